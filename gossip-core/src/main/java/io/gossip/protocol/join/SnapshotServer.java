@@ -404,12 +404,8 @@ public final class SnapshotServer {
 		}
 		if (queue.waitNanos(nowNanos) == 0) {
 			int bytes = sendFrame(nowNanos, transfer);
-			if (queue == this.asHelper && !this.budgets.isForming(nowNanos)) {
-				// Charge these bytes to the budget for updates, so that this node sends
-				// fewer updates while many nodes join. Other members send the same
-				// updates. While the cluster forms, all nodes need all records, so none
-				// may send less.
-				this.budgets.spendRumors(nowNanos, bytes);
+			if (queue == this.asHelper) {
+				this.budgets.spendSnapshot(nowNanos, bytes);
 			}
 			boolean isDone = transfer.cursor >= this.table.slots();
 			queue.onSent(nowNanos, bytes, isDone);

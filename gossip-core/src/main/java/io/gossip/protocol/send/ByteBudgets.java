@@ -154,7 +154,8 @@ public final class ByteBudgets {
 	private void retune(long nowNanos) {
 		double rumorRate = this.factor * this.rumorBytesPerSecond;
 		double bulkRate = this.factor * this.bulkBytesPerSecond;
-		this.rumors.retune(nowNanos, rumorRate, burstBytes(rumorRate));
+		// A larger burst of updates would come on top of the first snapshots.
+		this.rumors.retune(nowNanos, rumorRate, this.rumors.capacity());
 		this.bulk.retune(nowNanos, bulkRate, burstBytes(bulkRate));
 	}
 
@@ -211,6 +212,18 @@ public final class ByteBudgets {
 	/** Charges sent updates to their budget. */
 	public void spendRumors(long nowNanos, int bytes) {
 		this.rumors.take(nowNanos, bytes);
+	}
+
+	/**
+	 * Charges the snapshot for a referred joiner to the budget for updates, if that
+	 * budget is raised. Snapshots would use up an ordinary budget, so that no member
+	 * would hear of the joiners. While the cluster forms, snapshots are not charged,
+	 * because all nodes need all records.
+	 */
+	public void spendSnapshot(long nowNanos, int bytes) {
+		if (this.factor > 1 && !isForming(nowNanos)) {
+			spendRumors(nowNanos, bytes);
+		}
 	}
 
 	/** Charges sent broadcasts to their budget. */

@@ -180,6 +180,16 @@ class ByteBudgetsTest {
 		assertThat(newsOfASecond(120_000)).isLessThanOrEqualTo(100_000 + 25_000 + 1_000);
 	}
 
+	@Test
+	void snapshotsDelayUpdatesOnlyIfTheirBudgetIsRaised() {
+		this.lifecycle.joined(0);
+		this.budgets.spendSnapshot(0, 100_000);
+		assertThat(this.budgets.grantsRumors(0)).isTrue();
+		start(100, 0, 1000);
+		this.budgets.spendSnapshot(0, 100_000);
+		assertThat(this.budgets.grantsRumors(0)).isFalse();
+	}
+
 	private void start(int starts, int atMilli, int members) {
 		for (int member = 0; member < starts; member++) {
 			this.budgets.onMember(atMilli * MILLI, atMilli * MILLI, members, true);
