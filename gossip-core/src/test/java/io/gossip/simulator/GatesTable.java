@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Writes the table of gate results into a document: one row for each scenario, with the
@@ -59,7 +60,7 @@ final class GatesTable {
 		for (String row : rows) {
 			String[] cells = row.split("\\|");
 			String scenario = cells[1].trim();
-			seeds.computeIfAbsent(scenario, (key) -> new TreeSet<>()).add(Integer.valueOf(cells[2].trim()));
+			seeds.computeIfAbsent(scenario, (key) -> new TreeSet<>()).addAll(seeds(cells[2].trim()));
 			figures.merge(scenario, List.of(cells[3].trim()), GatesTable::appended);
 		}
 		StringBuilder table = new StringBuilder("| scenario | the worst of the seeds | seeds |\n|---|---|---|\n");
@@ -74,7 +75,18 @@ final class GatesTable {
 		return all;
 	}
 
-	private static String text(Iterable<Integer> seeds) {
+	/** Reads one seed, or a range such as {@code 1 to 20}. */
+	private static List<Integer> seeds(String cell) {
+		String[] ends = cell.split(" to ");
+		return IntStream.rangeClosed(Integer.parseInt(ends[0]), Integer.parseInt(ends[ends.length - 1]))
+			.boxed()
+			.toList();
+	}
+
+	private static String text(TreeSet<Integer> seeds) {
+		if (seeds.size() > 2 && seeds.size() == seeds.last() - seeds.first() + 1) {
+			return seeds.first() + " to " + seeds.last();
+		}
 		StringBuilder text = new StringBuilder();
 		seeds.forEach((seed) -> text.append(text.isEmpty() ? "" : ", ").append(seed));
 		return text.toString();

@@ -25,6 +25,13 @@ class GatesTableTest {
 	}
 
 	@Test
+	void onlyConsecutiveSeedsAreShownAsARange() {
+		assertThat(GatesTable.markdown(List.of("| tail | 1 to 3 | **3** |", "| tail | 4 | **4** |",
+				"| loss | 1 to 2 | **0** |", "| loss | 4 | **0** |")))
+			.contains("| tail | **4** | 1 to 4 |", "| loss | **0** | 1, 2, 4 |");
+	}
+
+	@Test
 	void theTableReplacesTheOneBetweenTheMarks() {
 		String text = "before\n<!-- gates: begin -->\nold\n<!-- gates: end -->\nafter\n";
 		assertThat(GatesTable.replaced(text, "new\n"))

@@ -3,6 +3,7 @@ package io.gossip.simulator;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,7 +28,7 @@ class HardFaultsTest {
 	private static final String[] LIMITS = { "storm:50 timesIdleBefore 3 timesIdleAfter30s 3 healthyFailed 0",
 			"storm:100 timesIdleAfter30s 3 healthyFailed 0", "storm:150 timesIdleAfter30s 3 healthyFailed 0",
 			"storm:200 timesIdleAfter60s 3 healthyFailed 0", "storm:400 timesIdleAfter60s 3 healthyFailed 0",
-			"storm:1000 timesIdleAfter60s 3 healthyFailed 0", "tail:40 p50 3.5 p99 5 max 5.5 healthyFailed 0",
+			"storm:1000 timesIdleAfter60s 3 healthyFailed 0", "tail:40 p50 3.5 p99 4.95 max 5.5 healthyFailed 0",
 			"pauses failed 0", "mass:90 seconds 25 healthyFailed 0", "mass:50 seconds 15 healthyFailed 0",
 			"alone:1 toldAfter 10 viewAfter 0 healed 5", "alone:5 viewAfter 30 healed 5",
 			"alone:20 viewAfter 30 healed 5", "mtu crossed 15", "lossy timesIdle 4",
@@ -57,6 +59,13 @@ class HardFaultsTest {
 		Gates.print("| `" + fault + "`, " + nodes + " nodes | " + seed + " | " + check(fault, nodes, seed) + " |");
 	}
 
+	@Tag("gate")
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2, 3 })
+	void sixThousandNodesNoticeAVanishedHostAtMostATenthLater(int seed) throws IOException {
+		theClusterKeepsTheLimitsOfEachFault("tail:40", 6000, seed);
+	}
+
 	/** With the usual settings, a host may stand still for two seconds. */
 	@Tag("gate")
 	@Test
@@ -69,14 +78,18 @@ class HardFaultsTest {
 		double median = seconds.get(seconds.size() / 2);
 		double rare = seconds.get(seconds.size() * 99 / 100);
 		double longest = seconds.get(seconds.size() - 1);
-		Gates.print("| " + seconds.size() + " vanished hosts, 100 nodes, s until noticed | 1 to 20 | p50 " + median
-				+ ", p99 " + rare + ", longest " + longest + " |");
+		Gates.print(("| %,d vanished hosts, 100 nodes, s until noticed | 1 to 20 | p50 **%.2f** (3.2),"
+				+ " p99 **%.2f** (4.5), longest **%.2f** (5) |")
+			.formatted(seconds.size(), median, rare, longest));
 		assertThat(median).isLessThan(3.2);
 		assertThat(rare).isLessThan(4.5);
 		assertThat(longest).isLessThan(5);
 	}
 
-	private static Map<String, Double> check(String fault, int nodes, int seed) {
+	/**
+	 * Plays a fault, checks its limits, and returns its figures for the table of gates.
+	 */
+	private static String check(String fault, int nodes, int seed) {
 		Map<String, Double> figures = HardFaults.play(fault, nodes, seed);
 		String kind = fault.split(":")[0];
 		String line = Stream.of(LIMITS)
@@ -84,11 +97,13 @@ class HardFaultsTest {
 			.findFirst()
 			.orElseGet(() -> Stream.of(LIMITS).filter((limits) -> limits.startsWith(kind)).findFirst().orElseThrow());
 		String[] words = line.split(" ");
+		StringJoiner cell = new StringJoiner("<br>");
 		for (int i = 1; i < words.length; i += 2) {
 			assertThat(figures.get(words[i])).as("%s of %s, %d nodes, seed %d", words[i], fault, nodes, seed)
 				.isLessThanOrEqualTo(Double.parseDouble(words[i + 1]));
+			cell.add("%s <= %s: **%.2f**".formatted(words[i], words[i + 1], figures.get(words[i])));
 		}
-		return figures;
+		return cell.toString();
 	}
 
 }
