@@ -22,14 +22,14 @@ class TraceTest {
 			38c8614a44db7509, partition --nodes 18 --zones 3 --seed 2 --duration 20s
 			93aea0c2a036e3a7, partition --nodes 45 --zones 3 --seed 6 --duration 20s
 			676837b0aa5861e1, pause --nodes 30 --seed 11 --duration 30s
-			141df8c2af21d890, soak --nodes 12 --seed 1 --duration 20s
+			80ece826c55adb07, soak --nodes 12 --seed 1 --duration 20s
 			df17c82a1fde15df, soak --nodes 14 --zones 3 --seed 21 --duration 15s
-			e73ed695659e4b4a, soak --nodes 16 --zones 2 --seed 32 --duration 20s
-			43c2875d4245bd00, soak --nodes 16 --zones 3 --seed 31 --duration 20s
-			63dd7f58c227b36b, soak --nodes 20 --zones 3 --seed 33 --duration 30s
-			0403efc9510b6328, soak --nodes 20 --zones 3 --seed 34 --duration 30s
-			8e4123f330febb79, soak --nodes 12 --seed 1 --duration 20s --seal real
-			f4057426a13b16f7, soak --nodes 16 --zones 2 --seed 32 --duration 20s --seal size
+			0690d1012d5de607, soak --nodes 16 --zones 2 --seed 32 --duration 20s
+			77c4108d2dc4b081, soak --nodes 16 --zones 3 --seed 31 --duration 20s
+			def038b95cecf51e, soak --nodes 20 --zones 3 --seed 33 --duration 30s
+			b701d9ea3634593f, soak --nodes 20 --zones 3 --seed 34 --duration 30s
+			18fe8c87dd6edf33, soak --nodes 12 --seed 1 --duration 20s --seal real
+			e593886def9dcda9, soak --nodes 16 --zones 2 --seed 32 --duration 20s --seal size
 			""")
 	void theTraceIsUnchanged(String hash, String command) {
 		ScenarioRun run = new ScenarioRun(SimulateOptions.parse(command.split(" ")));

@@ -233,26 +233,18 @@ public final class Suspicions {
 		get(slot).restart(nowNanos);
 	}
 
-	/** Counts that a suspicion starts again because no other member has confirmed it. */
-	public void countRound(int slot) {
-		get(slot).rounds++;
+	/**
+	 * Counts the answer of a witness.
+	 */
+	public void countAnswer(int slot) {
+		get(slot).answers++;
 	}
 
 	/**
-	 * Records that a witness has answered. This proves that another member knows the
-	 * suspect, and could confirm the suspicion. So {@link #rounds} starts again from
-	 * zero.
+	 * Returns how many answers witnesses have given since the timeout last started.
 	 */
-	public void vouch(int slot) {
-		get(slot).rounds = 0;
-	}
-
-	/**
-	 * Returns how often the suspicion has started again without a confirmation since the
-	 * last answer of a witness.
-	 */
-	public int rounds(int slot) {
-		return get(slot).rounds;
+	public int answers(int slot) {
+		return get(slot).answers;
 	}
 
 	/**
@@ -344,11 +336,7 @@ public final class Suspicions {
 
 		private int asks;
 
-		/**
-		 * How often the suspicion started again without a confirmation, see
-		 * {@link Suspicions#rounds}.
-		 */
-		private int rounds;
+		private int answers;
 
 		private boolean isHastened;
 
@@ -368,6 +356,7 @@ public final class Suspicions {
 		private void restart(long nowNanos) {
 			this.evidenceNanos = nowNanos;
 			this.asks = 0;
+			this.answers = 0;
 			this.refusers = 0;
 			this.isHastened = false;
 		}

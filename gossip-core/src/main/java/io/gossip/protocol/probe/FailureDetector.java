@@ -319,11 +319,6 @@ public final class FailureDetector {
 		return this.history.areMostSilent();
 	}
 
-	/** Returns whether many packets to or from this node get lost. */
-	public boolean losesPackets() {
-		return this.history.losesPackets();
-	}
-
 	/** Returns whether any probe is running. */
 	public boolean isProbing() {
 		return this.running != 0;

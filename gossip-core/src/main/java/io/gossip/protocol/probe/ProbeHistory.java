@@ -19,12 +19,6 @@ final class ProbeHistory {
 	private static final int SHARE_PROBES = 16;
 
 	/**
-	 * If more than this share of the first pings got lost, many packets get lost. This
-	 * takes three of the last sixteen probes.
-	 */
-	private static final double LOSSY_SHARE = 0.125;
-
-	/**
 	 * If every first ping gets lost, this node waits this many intervals longer before it
 	 * accuses a member. If half of them get lost, it waits a quarter as many, because two
 	 * pings in a row then get lost in a quarter of all cases.
@@ -104,11 +98,6 @@ final class ProbeHistory {
 	 */
 	boolean areMostSilent() {
 		return this.answersMissing > 0 && this.unanswered >= MOST;
-	}
-
-	/** Returns whether many packets to or from this node get lost. */
-	boolean losesPackets() {
-		return this.lostShare > LOSSY_SHARE;
 	}
 
 	/**

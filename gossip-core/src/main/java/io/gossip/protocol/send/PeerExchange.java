@@ -271,7 +271,7 @@ public final class PeerExchange {
 	 * three, there is one.
 	 */
 	public boolean hasWitnesses() {
-		return this.table.sizeIn() > 2 || this.zones.isAnyDeduced();
+		return this.table.sizeIn() > 2;
 	}
 
 	/**
@@ -280,9 +280,6 @@ public final class PeerExchange {
 	 * @return whether there was a witness to ask
 	 */
 	public boolean askWitness(int slot) {
-		if (!hasWitnesses()) {
-			return false;
-		}
 		long subject = this.table.id(slot);
 		if (this.order.sampleAcrossZones(this.witness, 1, slot, (other) -> false) == 0) {
 			return false;

@@ -19,16 +19,17 @@ import io.gossip.protocol.send.PeerExchange;
 public final class SuspicionCourse {
 
 	/**
-	 * How many times this node asks witnesses shortly before a suspicion ends. Witnesses
-	 * are members that may still hear from the suspect.
+	 * The number of answers that this node wants from witnesses before a suspicion ends.
+	 * Witnesses are members that may still hear from the suspect. One answer is not
+	 * enough, because that witness may have missed the refutation, too.
 	 */
-	private static final int WITNESS_ROUNDS = 2;
+	private static final int WITNESS_ANSWERS = 2;
 
 	/**
-	 * How many times this node asks witnesses if it may have missed the refutation,
-	 * because many packets get lost or its own process was paused.
+	 * The maximum number of questions to witnesses before a suspicion ends without their
+	 * answers.
 	 */
-	private static final int WITNESS_ROUNDS_IF_UNSURE = 4;
+	private static final int WITNESS_QUESTIONS_MAX = 8;
 
 	/**
 	 * While a zone is unreachable, the suspicions of its members end this long after the
@@ -36,13 +37,6 @@ public final class SuspicionCourse {
 	 * of the zone comes first, and all its members are declared failed together.
 	 */
 	public static final long REST_MARGIN_NANOS = 60_000_000_000L;
-
-	/**
-	 * If no other member confirms a suspicion, it starts again. After this many restarts,
-	 * this node marks a suspect that no other member knows as failed, and tells nobody.
-	 * An attacker may have invented the suspect.
-	 */
-	private static final int UNKNOWN_ROUNDS = 4;
 
 	/**
 	 * If this many members are suspected at once, this node's own network may be the
@@ -236,7 +230,8 @@ public final class SuspicionCourse {
 			plan(nowNanos, slot);
 			return Verdict.WAITS;
 		}
-		if (this.suspicions.asks(slot) < witnessRounds(slot) && this.peers.askWitness(slot)) {
+		if (this.suspicions.answers(slot) < WITNESS_ANSWERS && this.suspicions.asks(slot) < WITNESS_QUESTIONS_MAX
+				&& this.peers.askWitness(slot)) {
 			this.suspicions.countAsk(slot);
 			this.peers.askDoubted(slot);
 			long answered = nowNanos + this.suspicionTimes.witnessNanos();
@@ -249,16 +244,13 @@ public final class SuspicionCourse {
 		if (!isUnconfirmed(slot)) {
 			return Verdict.FAILED;
 		}
-		if (!this.times.hasHeardSince(this.suspicions.evidenceNanos(slot))
-				|| this.suspicions.rounds(slot) >= UNKNOWN_ROUNDS) {
-			// No other member can confirm. Either this node has received no packets since
-			// the accusation, or none of the members that it asked knows the suspect. So
-			// do not tell others of the failure.
+		if (this.suspicions.answers(slot) == 0) {
+			// No other member can confirm. Either this node is cut off, or no witness
+			// knows the suspect, which an attacker may have invented.
 			return Verdict.FAILED_HERE;
 		}
 		// The other members were asked to confirm, but none did. Ask them again.
 		putOff(slot, nowNanos);
-		this.suspicions.countRound(slot);
 		return Verdict.RESTARTS;
 	}
 
@@ -279,22 +271,19 @@ public final class SuspicionCourse {
 	 * Returns whether other members should have confirmed the accusation, but none did.
 	 */
 	private boolean isUnconfirmed(int slot) {
-		return this.peers.hasOthersToAsk() && this.suspicionTimes.confirmations(this.table.sizeIn()) > 0
-				&& this.suspicions.confirmations(slot) == 0;
+		return this.suspicionTimes.confirmations(this.table.sizeIn()) > 0 && this.suspicions.confirmations(slot) == 0;
 	}
 
 	/**
 	 * Handles the answer of a witness. A witness is a member that this node has asked
 	 * when it last heard from a suspect.
 	 * @param heardAgoNanos how long ago the witness heard from the suspect
-	 * @return whether this extends the suspicion
 	 */
-	public boolean onWitness(long nowNanos, int slot, long heardAgoNanos) {
-		if (this.suspicions.isRunning(slot)) {
-			this.suspicions.vouch(slot);
+	public void onWitness(long nowNanos, int slot, long heardAgoNanos) {
+		if (this.suspicions.isRunning(slot) && this.suspicions.asks(slot) > 0) {
+			this.suspicions.countAnswer(slot);
+			putOffBy(nowNanos, slot, heardAgoNanos);
 		}
-		return this.suspicions.isRunning(slot) && this.suspicions.asks(slot) > 0
-				&& putOffBy(nowNanos, slot, heardAgoNanos);
 	}
 
 	private boolean putOffBy(long nowNanos, int slot, long heardAgoNanos) {
@@ -330,21 +319,8 @@ public final class SuspicionCourse {
 	 * were asked often enough.
 	 */
 	private long nextQuestionNanos(int slot) {
-		int rounds = this.peers.hasWitnesses() ? witnessRounds(slot) - this.suspicions.asks(slot) : 0;
+		int rounds = this.peers.hasWitnesses() ? WITNESS_ANSWERS - this.suspicions.asks(slot) : 0;
 		return this.suspicions.deadlineNanos(slot) - Math.max(rounds, 0) * this.suspicionTimes.witnessNanos();
-	}
-
-	/**
-	 * Returns how many times to ask witnesses about a suspect. If many packets get lost,
-	 * this node asks more often, because the answers may get lost as well. It also does
-	 * so after a pause of this process. During the pause, its receive buffers may have
-	 * overflowed, so that the accusations arrived but the refutation was lost.
-	 */
-	private int witnessRounds(int slot) {
-		long newsNanos = this.suspicionTimes.minNanos(this.table.sizeIn());
-		boolean isUnsure = this.detector.losesPackets()
-				|| this.node.lifecycle().hasStalledSince(this.suspicions.evidenceNanos(slot) - newsNanos);
-		return isUnsure ? WITNESS_ROUNDS_IF_UNSURE : WITNESS_ROUNDS;
 	}
 
 	/**
@@ -356,12 +332,7 @@ public final class SuspicionCourse {
 		this.suspicions.extendAll(stallNanos);
 		for (int place = 0; place < this.suspicions.size(); place++) {
 			int slot = this.suspicions.slotAt(place);
-			long moved = this.deadlines.of(slot) + stallNanos;
-			// After a pause of this process, this node asks witnesses more often. So the
-			// first question may be due sooner than planned.
-			boolean isAtRest = this.suspicions.asks(slot) > 0 || this.zones.defers(slot, MemberState.FAILED);
-			long next = isAtRest ? moved : nextQuestionNanos(slot);
-			this.deadlines.set(slot, (next - moved < 0) ? next : moved);
+			this.deadlines.set(slot, this.deadlines.of(slot) + stallNanos);
 		}
 	}
 

@@ -168,6 +168,7 @@ class HearsayTest {
 		dead.answersPings = false;
 		peer.introduce(node);
 		dead.introduce(node);
+		peer.testifies = true;
 		peer.claim(node, dead, MemberState.FAILED, 1, 9);
 		this.harness.run(59 * EngineHarness.SECOND);
 		assertThat(node.stateOf(dead.id)).isEqualTo(MemberState.FAILED);

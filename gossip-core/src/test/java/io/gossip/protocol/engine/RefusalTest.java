@@ -200,6 +200,7 @@ class RefusalTest {
 		this.subject.introduce(observer);
 		for (int i = 0; i < PEERS; i++) {
 			TestPeer peer = this.harness.peer("peer" + i);
+			peer.testifies = true;
 			this.peers.add(peer);
 			peer.introduce(observer);
 		}

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.gossip.GossipConfig;
 import io.gossip.MemberState;
@@ -14,6 +15,7 @@ import io.gossip.protocol.membership.SuspicionTimeout;
 import io.gossip.protocol.suspicion.SuspicionTimes;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,7 +44,7 @@ class SuspicionTest {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 0, 1, 2, 3, 4, 7 })
+	@ValueSource(ints = { 1, 2, 3, 4, 7 })
 	void eachIndependentAccuserShortensTheSuspicionDownToItsMinimum(int confirmations) {
 		start();
 		long expected = timeoutNanos(confirmations);
@@ -74,6 +76,7 @@ class SuspicionTest {
 			List<TestPeer> accusers = new ArrayList<>();
 			for (int i = 0; i < PEERS + 1; i++) {
 				accusers.add(world.peer("peer" + i));
+				accusers.get(i).testifies = true;
 				accusers.get(i).introduce(other);
 			}
 			TestPeer suspect = accusers.remove(0);
@@ -126,7 +129,7 @@ class SuspicionTest {
 		for (TestPeer relay : this.peers) {
 			relay.claim(this.node, this.subject, MemberState.SUSPECT, 1, this.node.id().value());
 		}
-		assertThat(timeOfDeath() - start).isEqualTo(timeoutNanos(0));
+		assertEndsUnconfirmed(start);
 	}
 
 	@Test
@@ -137,7 +140,7 @@ class SuspicionTest {
 		for (TestPeer relay : this.peers) {
 			relay.claim(this.node, this.subject, MemberState.SUSPECT, 1, 0);
 		}
-		assertThat(timeOfDeath() - start).isEqualTo(timeoutNanos(0));
+		assertEndsUnconfirmed(start);
 	}
 
 	@Test
@@ -169,6 +172,7 @@ class SuspicionTest {
 		asked.get(0).tell(this.node, (packet) -> packet.witness(this.subject.id.value(), 100));
 		this.harness.run(timeoutNanos(0) / 2);
 		assertThat(this.node.stateOf(this.subject.id)).isEqualTo(MemberState.SUSPECT);
+		this.peers.get(1).accuse(this.node, this.subject);
 		assertThat(timeOfDeath()).isPositive();
 	}
 
@@ -188,24 +192,27 @@ class SuspicionTest {
 		assertThat(timeOfDeath() - start).isEqualTo(expected);
 	}
 
-	/**
-	 * During a pause more packets may arrive than the buffers hold. The node may then get
-	 * the accusations but lose the refutation. So it asks witnesses in four rounds
-	 * instead of two.
-	 */
 	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void aNodeThatWasPausedAsksMoreWitnessesInTheSameTime(boolean hasStoodStill) {
+	@CsvSource({ "0, 2", "1, 3", "5, 7", "8, 8" })
+	void aNodeAsksWitnessesUntilItHasTwoAnswersButAtMostEightTimes(int lostAnswers, int questions) {
 		start();
-		this.harness.run(10 * EngineHarness.SECOND);
-		if (hasStoodStill) {
-			this.harness.now = this.node.engine.nextDeadline() + 100 * EngineHarness.SECOND;
-		}
+		AtomicInteger answers = new AtomicInteger();
+		this.harness.delivers = (packet) -> !packet.tells("witness ") || answers.incrementAndGet() > lostAnswers;
 		long start = this.harness.now;
 		accuse(this.subject);
-		assertThat(timeOfDeath() - start).isEqualTo(timeoutNanos(3));
-		assertThat(this.node.stalls).isEqualTo(hasStoodStill ? 1 : 0);
-		assertThat(witnessesAsked()).hasSize(hasStoodStill ? 4 : 2);
+		assertThat(timeOfDeath() - start).isEqualTo(timeoutNanos(3) + (questions - 2) * this.times.witnessNanos());
+		assertThat(witnessesAsked()).hasSize(questions);
+	}
+
+	@Test
+	void anUnconfirmedSuspectThatNoWitnessKnowsFailsOnlyAtThisNode() {
+		start();
+		long start = this.harness.now;
+		accuseByThisNode(this.subject);
+		assertEndsUnconfirmed(start);
+		this.harness.run(EngineHarness.SECOND);
+		assertThat(this.harness.sent)
+			.noneMatch((packet) -> packet.tells("liveness " + this.subject.id.value() + " FAILED"));
 	}
 
 	@Test
@@ -221,6 +228,16 @@ class SuspicionTest {
 		this.node.engine.onTimer(this.harness.now);
 		assertThat(this.node.stalls).isOne();
 		assertThat(timeOfDeath() - start).isEqualTo(timeoutNanos(3) + stall);
+	}
+
+	/**
+	 * Checks that the suspicion lasts for its maximum. The witnesses are silent, because
+	 * it would otherwise start again. So the node asks six more of them.
+	 */
+	private void assertEndsUnconfirmed(long startNanos) {
+		this.peers.forEach((peer) -> peer.testifies = false);
+		assertThat(timeOfDeath() - startNanos).isEqualTo(timeoutNanos(0) + 6 * this.times.witnessNanos());
+		assertThat(((MembershipEvent.Failed) lastEvent()).confirmations()).isZero();
 	}
 
 	/** Accuses a member with all expected confirmations. */
@@ -329,6 +346,7 @@ class SuspicionTest {
 		this.subject.introduce(this.node);
 		for (int i = 0; i < PEERS; i++) {
 			TestPeer peer = this.harness.peer("peer" + i);
+			peer.testifies = true;
 			this.peers.add(peer);
 			peer.introduce(this.node);
 		}

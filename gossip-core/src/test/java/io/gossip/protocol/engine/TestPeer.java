@@ -19,6 +19,7 @@ import io.gossip.protocol.wire.PacketEncoder;
 import io.gossip.protocol.wire.PacketHeader;
 import io.gossip.protocol.wire.PacketScratch;
 import io.gossip.protocol.wire.Transcript;
+import io.gossip.protocol.wire.WireLimits;
 
 /**
  * A member that the test controls. It sends what the test says and records what it
@@ -41,6 +42,9 @@ final class TestPeer {
 	final List<EngineHarness.Packet> inbox = new ArrayList<>();
 
 	boolean answersPings = true;
+
+	/** Whether this peer answers as a witness that has not heard the suspect for long. */
+	boolean testifies;
 
 	int instance;
 
@@ -92,11 +96,18 @@ final class TestPeer {
 		for (String line : packet.lines()) {
 			if (this.answersPings && line.startsWith("ping ")) {
 				int sequence = Integer.parseInt(line.substring("ping ".length()));
-				byte[] ack = packet(0, (answer) -> answer.ack(sequence));
-				this.harness.send(new EngineHarness.Packet(this.address, packet.from(), packet.isFrame(),
-						TrafficClass.PROBE, ack, this.harness.now));
+				answer(packet, (answer) -> answer.ack(sequence));
+			}
+			else if (this.testifies && line.startsWith("witnessRequest ")) {
+				long subject = Long.parseLong(line.substring("witnessRequest ".length()));
+				answer(packet, (answer) -> answer.witness(subject, WireLimits.AGE_MILLIS_MAX));
 			}
 		}
+	}
+
+	private void answer(EngineHarness.Packet question, Consumer<PacketEncoder> content) {
+		this.harness.send(new EngineHarness.Packet(this.address, question.from(), question.isFrame(),
+				TrafficClass.PROBE, packet(0, content), this.harness.now));
 	}
 
 	/** Sends the record of this peer to a node, which adds the peer as a member. */
