@@ -120,19 +120,17 @@ public final class Sync implements SyncActions {
 	}
 
 	/**
-	 * Starts a sync with a peer.
-	 * @return false if the byte budget does not allow a sync now
+	 * Starts a sync with a peer, unless the byte budget is used up.
 	 */
-	boolean compareWith(long now, Address to, long id) {
+	void compareWith(long now, Address to, long id) {
 		this.nowNanos = now;
 		if (!this.budgets.grantsBulk(now, LEFT_BY_DIGESTS)) {
-			return false;
+			return;
 		}
 		this.packetsLeft = PACKETS_PER_STEP;
 		open(to, id);
 		this.node.observer().onSyncStarted();
 		this.antiEntropy.begin();
-		return true;
 	}
 
 	/**

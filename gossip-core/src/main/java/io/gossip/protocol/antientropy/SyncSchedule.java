@@ -163,10 +163,7 @@ public final class SyncSchedule {
 
 	/** Starts a sync with a peer, unless the byte budget is used up. */
 	public void compareWith(long nowNanos, Address to, long id) {
-		if (!this.sync.compareWith(nowNanos, to, id)) {
-			// No sync has started, so the next differing view hash may start one at once.
-			this.isTriggered = false;
-		}
+		this.sync.compareWith(nowNanos, to, id);
 	}
 
 	/**

@@ -160,16 +160,17 @@ public final class Credibility {
 			tellHeld(header, slot);
 			return;
 		}
-		boolean isTold = this.peers.tellOfFailure(nowNanos, slot, incarnation, instance, header.sender());
+		// A suspect needs no extra packet, because this node pings it before the end.
+		boolean isTold = this.table.state(slot) == MemberState.ALIVE
+				&& this.peers.tellOfFailure(nowNanos, slot, incarnation, instance, header.sender());
 		if (!header.isHearsay()) {
 			this.claims.onEarlyFailure(nowNanos, slot, incarnation, instance, accuser, header.sender());
 		}
 		else if (this.table.state(slot) == MemberState.SUSPECT) {
 			this.claims.onFailedElsewhere(nowNanos, slot, header.sender());
 		}
-		else if (isTold && this.sync.mayAsk() && !this.peers.askWitness(slot)) {
-			// There is nobody else who may know whether the member has failed.
-			this.detector.probe(nowNanos, slot);
+		else if (isTold && this.sync.mayAsk()) {
+			this.peers.askWitness(slot);
 		}
 	}
 

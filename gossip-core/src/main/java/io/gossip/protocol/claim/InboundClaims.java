@@ -204,11 +204,11 @@ public final class InboundClaims {
 	/**
 	 * Returns whether to tell other members if a record in this packet is new to this
 	 * node. This node also passes on what it learns from a sync, because other members
-	 * have probably missed it too. It does not do so while many updates wait, or for the
-	 * records that it receives when it joins.
+	 * have probably missed it too. It does not do so for the records that it receives
+	 * when it joins.
 	 */
 	private boolean isWorthTelling(PacketHeader header) {
-		return !header.isHearsay() || (!this.packet.isSnapshot && !this.packet.isReferral && !this.updates.isCrowded());
+		return !header.isHearsay() || (!this.packet.isSnapshot && !this.packet.isReferral);
 	}
 
 	/**

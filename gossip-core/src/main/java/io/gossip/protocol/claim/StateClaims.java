@@ -249,7 +249,7 @@ public class StateClaims {
 
 	/**
 	 * Returns whether a reported failure can be believed, because the member has had
-	 * enough time to refute. If this node has just joined, it assumes that.
+	 * enough time to refute.
 	 */
 	boolean isFailureDue(long nowNanos, int slot) {
 		return this.course.isDue(nowNanos, slot);

@@ -379,12 +379,7 @@ class EngineParts implements ProbeActions {
 
 	@Override
 	public void confirm(long nowNanos, int slot, long helper) {
-		// If the member's whole zone may be unreachable, this node tests that first, and
-		// has not accused the member yet. Then there is no accusation that the helper
-		// could confirm.
-		if (this.table.state(slot) == MemberState.SUSPECT) {
-			this.stateClaims.accuse(nowNanos, slot, helper);
-		}
+		this.stateClaims.accuse(nowNanos, slot, helper);
 	}
 
 	@Override
@@ -393,7 +388,6 @@ class EngineParts implements ProbeActions {
 			this.stateClaims.accuseRefused(nowNanos, slot);
 		}
 		else {
-			this.zones.onUnanswered(nowNanos, slot);
 			this.stateClaims.accuse(nowNanos, slot, this.node.selfId());
 		}
 	}

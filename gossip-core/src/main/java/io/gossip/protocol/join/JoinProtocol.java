@@ -51,8 +51,6 @@ public final class JoinProtocol {
 	/** For this long after a join, this node may ask again for the whole member table. */
 	private static final long TOP_UP_NANOS = 30_000_000_000L;
 
-	private static final long TOP_UP_PAUSE_NANOS = 500_000_000L;
-
 	private final NodeContext node;
 
 	private final MembershipTable table;
@@ -99,8 +97,6 @@ public final class JoinProtocol {
 
 	/** Whether to ask for the whole table, because some shares never arrived. */
 	private boolean wantsWhole;
-
-	private long nextTopUpNanos;
 
 	/**
 	 * Creates the protocol.
@@ -235,7 +231,7 @@ public final class JoinProtocol {
 
 	private void askForShares(long nowNanos) {
 		for (SnapshotShare share = this.shares.due(nowNanos); share != null; share = this.shares.due(nowNanos)) {
-			Address helper = helper(share);
+			Address helper = helper();
 			if (helper != null) {
 				ask(nowNanos, helper, true, share);
 			}
@@ -246,12 +242,12 @@ public final class JoinProtocol {
 	}
 
 	/**
-	 * Returns the member to ask for a share: one that has proved to answer, or a random
-	 * one, if possible an ALIVE one not yet asked for a share.
+	 * Returns a random member to ask for a share, if possible an ALIVE one not yet asked
+	 * for a share.
 	 */
-	private @Nullable Address helper(SnapshotShare share) {
-		Address helper = this.shares.proven(share);
-		boolean isGood = helper != null;
+	private @Nullable Address helper() {
+		Address helper = null;
+		boolean isGood = false;
 		for (int tries = 0; tries < HELPER_TRIES && !isGood; tries++) {
 			int slot = this.order.random();
 			if (slot != MembershipTable.NO_SLOT) {
@@ -378,10 +374,9 @@ public final class JoinProtocol {
 	 */
 	public boolean askAgain(long nowNanos, Address whom) {
 		if (this.node.phase() != ClusterPhase.JOINED || !this.node.lifecycle().isNewSince(nowNanos - TOP_UP_NANOS)
-				|| this.waiting || this.nextTopUpNanos - nowNanos > 0) {
+				|| this.waiting) {
 			return false;
 		}
-		this.nextTopUpNanos = nowNanos + TOP_UP_PAUSE_NANOS;
 		expectAnswers(nowNanos);
 		ask(nowNanos, whom, true, SnapshotShare.ANY);
 		this.timer.arm(this.deadlineNanos);
@@ -440,7 +435,6 @@ public final class JoinProtocol {
 			return false;
 		}
 		this.node.lifecycle().joined(nowNanos);
-		this.nextTopUpNanos = nowNanos;
 		this.attempts = 0;
 		stop();
 		this.timer.disarm();

@@ -95,26 +95,6 @@ final class SharesWanted {
 	}
 
 	/**
-	 * Returns a member that has already sent a share, null if there is none. The joiner
-	 * asks it if another member has not answered. Many members may be unreachable, for
-	 * example because a whole zone has restarted at other addresses. A member is returned
-	 * only once for each share that it has sent, so that it need not send all the others.
-	 */
-	@Nullable Address proven(SnapshotShare wanted) {
-		if (this.shares.get(wanted.index()).asked == null) {
-			return null;
-		}
-		for (Share share : this.shares) {
-			if (share.isTold && share.asked != null) {
-				Address proven = share.asked;
-				share.asked = null;
-				return proven;
-			}
-		}
-		return null;
-	}
-
-	/**
 	 * Records which member was asked for a share.
 	 * @param whom the address of the member, null if the joiner found no member to ask
 	 */

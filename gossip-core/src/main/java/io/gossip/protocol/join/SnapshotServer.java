@@ -85,12 +85,6 @@ public final class SnapshotServer {
 	/** The maximum number of members that a BUSY answer names. */
 	private static final int NAMES = 4;
 
-	/**
-	 * This node remembers the last joiners to which it has sent a snapshot, up to this
-	 * number. BUSY answers name some of them.
-	 */
-	private static final int SERVED = 16;
-
 	private final NodeContext node;
 
 	private final MembershipTable table;
@@ -122,14 +116,6 @@ public final class SnapshotServer {
 	 * fewer bytes per second, because all members share this work.
 	 */
 	private final SnapshotQueue asHelper;
-
-	/**
-	 * The identities of the last joiners that got a snapshot. They soon know all members,
-	 * and have time to answer.
-	 */
-	private final long[] served = new long[SERVED];
-
-	private int servedCount;
 
 	private final int[] names = new int[NAMES];
 
@@ -228,7 +214,6 @@ public final class SnapshotServer {
 			addJoiner(nowNanos, question);
 			this.outbox.encoder().markLast();
 			this.outbox.sendFrame(question.from(), TrafficClass.BULK);
-			onServed(question);
 			return;
 		}
 		int known = this.table.sizeIn();
@@ -350,10 +335,6 @@ public final class SnapshotServer {
 			nameSome(nowNanos, question);
 		}
 		this.outbox.sendFrame(question.from(), TrafficClass.BULK);
-		// Like the snapshots of a large table, these answers may take more bytes per
-		// second than the settings allow.
-		double rate = (double) Math.max(this.bytesPerSecond, (long) this.table.sizeIn() * this.recordBytes);
-		this.referrals.retune(nowNanos, REFERRALS_SHARE * rate, rate);
 		this.referrals.take(nowNanos, packet.length());
 	}
 
@@ -368,32 +349,10 @@ public final class SnapshotServer {
 	}
 
 	private void nameSome(long nowNanos, JoinQuestion question) {
-		int named = 0;
-		for (int i = 0; i < Math.min(this.servedCount, SERVED) && named < NAMES / 2; i++) {
-			int slot = this.table.slotOf(this.served[this.node.random().nextInt(Math.min(this.servedCount, SERVED))]);
-			if (slot != MembershipTable.NO_SLOT && this.table.isIn(slot)) {
-				this.outbox.record(nowNanos, slot);
-				named++;
-			}
-		}
 		int joiner = this.table.slotOf(question.joiner());
-		int count = this.order.sample(this.names, NAMES - named, joiner);
+		int count = this.order.sample(this.names, NAMES, joiner);
 		for (int i = 0; i < count; i++) {
 			this.outbox.record(nowNanos, this.names[i]);
-		}
-	}
-
-	/**
-	 * Remembers a joiner that got a snapshot. If this node still has the record of an
-	 * earlier start of the joiner, that start's address may be wrong, so it is not named.
-	 */
-	private void onServed(JoinQuestion question) {
-		if (isHeldOtherwise(question)) {
-			return;
-		}
-		this.served[this.servedCount++ % SERVED] = question.joiner();
-		if (this.servedCount == 2 * SERVED) {
-			this.servedCount = SERVED;
 		}
 	}
 
@@ -409,11 +368,8 @@ public final class SnapshotServer {
 			}
 			boolean isDone = transfer.cursor >= this.table.slots();
 			queue.onSent(nowNanos, bytes, isDone);
-			if (isDone) {
-				onServed(transfer.question);
-				if (transfer.records >= RECORDS_TO_LEARN) {
-					this.recordBytes = (int) Math.max(1, transfer.sentBytes / transfer.records);
-				}
+			if (isDone && transfer.records >= RECORDS_TO_LEARN) {
+				this.recordBytes = (int) Math.max(1, transfer.sentBytes / transfer.records);
 			}
 		}
 		if (queue.first() != null) {

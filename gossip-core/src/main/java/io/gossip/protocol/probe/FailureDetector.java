@@ -27,12 +27,6 @@ public final class FailureDetector {
 	/** The number of members that a node probes regularly, see {@link ProbePlan}. */
 	public static final int OBSERVER_RINGS = ProbePlan.RINGS;
 
-	/**
-	 * A helper must answer within this share of the remaining interval. The share
-	 * includes the way to the helper and back.
-	 */
-	private static final double HELPER_SHARE = 0.9;
-
 	/** The maximum number of running probes: one for each bit of {@link #running}. */
 	private static final int ROUNDS = Integer.SIZE;
 
@@ -56,8 +50,6 @@ public final class FailureDetector {
 	private final ProtocolObserver observer;
 
 	private final long intervalNanos;
-
-	private final long timeoutNanosMax;
 
 	private final int helpersWanted;
 
@@ -94,7 +86,6 @@ public final class FailureDetector {
 		this.actions = actions;
 		this.observer = observer;
 		this.intervalNanos = config.probeInterval().toNanos();
-		this.timeoutNanosMax = config.probeTimeout().toNanos();
 		this.helpersWanted = Math.min(config.indirectProbes(), ProbeRound.HELPERS_MAX);
 		this.nextSequence = firstSequence;
 		for (int i = 0; i < ROUNDS; i++) {
@@ -227,7 +218,6 @@ public final class FailureDetector {
 			if (why == UnreachableReason.REFUSED && !round.refused && this.actions.trustsRefusals(round.slot)) {
 				round.refused = true;
 				if (round.late) {
-					pingAgain(nowNanos, round);
 					long answered = nowNanos + timeoutNanos(round.slot);
 					round.dueNanos = (answered - round.endNanos < 0) ? answered : round.endNanos;
 				}
@@ -282,7 +272,9 @@ public final class FailureDetector {
 		ProbeRound round = this.rounds[index];
 		boolean isSurprise = !round.unanswered && !round.slow;
 		round.unanswered = true;
-		this.history.onUnanswered(isSurprise ? 1 : 0);
+		if (isSurprise) {
+			this.history.onUnanswered();
+		}
 		round.endNanos = nowNanos + this.health.scale(this.intervalNanos);
 		round.dueNanos = round.endNanos;
 		sendStreamPing(nowNanos, round);
@@ -352,12 +344,8 @@ public final class FailureDetector {
 		}
 		round.helperCount = count;
 		round.nackedHelpers = 0;
-		long leftNanos = (long) ((round.endNanos - nowNanos) * HELPER_SHARE);
+		int budgetMillis = (int) ((round.endNanos - nowNanos) / 1_000_000);
 		for (int i = 0; i < count; i++) {
-			int zone = this.table.zone(round.helpers[i]);
-			long wayNanos = this.roundTrips.usualNanos(zone, this.timeoutNanosMax / 2);
-			// If this node itself is late, there may be no time left.
-			int budgetMillis = (int) (Math.max(leftNanos - wayNanos, 0) / 1_000_000);
 			this.actions.sendPingRequest(nowNanos, round.helpers[i], round.sequence, round.targetId, budgetMillis);
 		}
 	}
@@ -446,12 +434,7 @@ public final class FailureDetector {
 		this.observer.onProbe(ProbeOutcome.TIMEOUT, nowNanos - round.sentNanos);
 		if (!this.actions.hasHeardAnyoneSince(round.sentNanos)) {
 			// This node hears nobody, so the problem is probably its own.
-			this.history.onUnanswered(1);
 			return;
-		}
-		if (round.slow) {
-			this.history.onLate();
-			this.history.onUnanswered(1);
 		}
 		this.actions.accuse(nowNanos, round.slot, false);
 		for (int i = 0; i < round.helperCount; i++) {

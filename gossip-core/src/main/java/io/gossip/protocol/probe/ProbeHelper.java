@@ -37,8 +37,6 @@ public final class ProbeHelper {
 	 */
 	private final long budgetNanosMax;
 
-	private final long budgetNanosMin;
-
 	private final Timer timer;
 
 	/**
@@ -56,7 +54,6 @@ public final class ProbeHelper {
 		this.detector = detector;
 		this.peers = peers;
 		this.outbox = outbox;
-		this.budgetNanosMin = node.config().failureDetection().probeTimeout().toNanos();
 		this.budgetNanosMax = node.config().failureDetection().probeInterval().toNanos()
 				* (node.config().failureDetection().maxLocalHealth() + 1);
 		this.timer = node.timer(Timer.Kind.HELP, this::onTimer);
@@ -75,8 +72,7 @@ public final class ProbeHelper {
 			return;
 		}
 		long budgetNanos = Math.min(budgetMillis * 1_000_000L, this.budgetNanosMax);
-		if (this.probes.begin(nowNanos, prober, from, sequence, own, target, budgetNanos,
-				this.budgetNanosMin) == RelayedProbes.NONE) {
+		if (this.probes.begin(nowNanos, prober, from, sequence, own, target, budgetNanos) == RelayedProbes.NONE) {
 			this.node.drop(DropReason.RELAYS_LIMIT);
 			return;
 		}

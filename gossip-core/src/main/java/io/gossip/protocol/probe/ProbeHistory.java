@@ -51,15 +51,17 @@ final class ProbeHistory {
 
 	/**
 	 * Records that the first ping of a probe had no answer within the ping timeout. The
-	 * probe goes on. A slow member counts only when this node accuses it.
+	 * probe goes on. Slow members do not count.
 	 */
 	void onLate() {
 		this.answersMissing = Math.min(this.answersMissing + ANSWERS_PER_LATE, 2 * ANSWERS_PER_LATE);
 	}
 
-	/** Counts probes that had no answer within an interval. */
-	void onUnanswered(int probes) {
-		this.unanswered += probes;
+	/**
+	 * Counts a probe that had no answer within an interval.
+	 */
+	void onUnanswered() {
+		this.unanswered++;
 	}
 
 	/**
@@ -76,8 +78,8 @@ final class ProbeHistory {
 	}
 
 	/**
-	 * Forgets the probes without an answer, because this process could not keep up or was
-	 * paused.
+	 * Forgets the probes without an answer, because this process was paused or a zone was
+	 * unreachable.
 	 */
 	void forgetUnanswered() {
 		this.unanswered = 0;

@@ -19,7 +19,7 @@ public final class RelayedProbes {
 	 * A request says how much time this node has for its answer. If the target is still
 	 * silent after this share of it, this node sends a NACK.
 	 */
-	private static final double NACK_SHARE = 0.6;
+	private static final double NACK_SHARE = 0.5;
 
 	private final long[] requesters;
 
@@ -60,12 +60,10 @@ public final class RelayedProbes {
 	 * @param sequence the sequence number of this node's ping
 	 * @param target the member to ping
 	 * @param budgetNanos how much time this node has for its answer
-	 * @param waitNanosMin the minimum time to wait for the target, because even a late
-	 * answer may be useful
 	 * @return the relayed probe, or {@link #NONE} if there is no room
 	 */
 	public int begin(long nowNanos, long requester, Address address, int requesterSequence, int sequence, long target,
-			long budgetNanos, long waitNanosMin) {
+			long budgetNanos) {
 		for (int probe = 0; probe < this.requesters.length; probe++) {
 			if (this.requesters[probe] == 0) {
 				this.requesters[probe] = requester;
@@ -74,7 +72,7 @@ public final class RelayedProbes {
 				this.sequences[probe] = sequence;
 				this.targets[probe] = target;
 				this.nacked[probe] = false;
-				this.endNanos[probe] = nowNanos + Math.max(budgetNanos, waitNanosMin);
+				this.endNanos[probe] = nowNanos + budgetNanos;
 				this.deadlines.set(probe, nowNanos + (long) (budgetNanos * NACK_SHARE));
 				return probe;
 			}

@@ -8,10 +8,9 @@ import io.gossip.protocol.ProtocolObserver;
 /**
  * Limits how many bytes this node sends per second for each purpose. Probes are never
  * delayed. Heavy probe traffic reduces the budget for updates, by at most half. Updates
- * and anti-entropy each wait while their own budget is used up. After a partition,
- * anti-entropy may also use the bytes that updates leave unused. If the driver, which
- * owns the sockets, reports that its send queue is full, anti-entropy stops at once.
- * Updates stop a gossip interval later.
+ * and anti-entropy each wait while their own budget is used up. If the driver, which owns
+ * the sockets, reports that its send queue is full, anti-entropy stops at once. Updates
+ * stop a gossip interval later.
  *
  * <p>
  * A packet may be sent if any bytes of its budget are left, because its length is known

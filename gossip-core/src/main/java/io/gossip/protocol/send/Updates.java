@@ -126,7 +126,7 @@ public final class Updates implements Rider, RumorSink {
 	}
 
 	/** Returns whether more updates wait than a few gossip ticks can send. */
-	public boolean isCrowded() {
+	private boolean isCrowded() {
 		return this.queue.size() > CROWD;
 	}
 

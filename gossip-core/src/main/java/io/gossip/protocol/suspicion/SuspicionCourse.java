@@ -179,11 +179,6 @@ public final class SuspicionCourse {
 	public boolean isDue(long nowNanos, int slot) {
 		int members = this.table.sizeIn();
 		long minNanos = this.suspicionTimes.minNanos(members);
-		if (this.node.lifecycle().isNewSince(nowNanos - minNanos)) {
-			// This node has just joined, so it may have missed a suspicion that began
-			// before that.
-			return true;
-		}
 		if (!this.suspicions.isRunning(slot)) {
 			return false;
 		}

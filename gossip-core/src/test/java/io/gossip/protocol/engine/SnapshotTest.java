@@ -45,29 +45,6 @@ class SnapshotTest {
 	}
 
 	@Test
-	void aBusySeedNamesNoJoinerOfWhichItKnowsOnlyAnEarlierStart() {
-		Node seed = seedThatIsSoonBusy();
-		TestPeer former = this.harness.peer("known");
-		former.introduce(seed);
-		TestPeer restarted = this.harness.peer("known");
-		restarted.tellByStream(seed, joining(restarted));
-		assertThat(this.harness.runUntil(
-				() -> restarted.inbox.stream().anyMatch((packet) -> packet.tells("snapshot 5 true")),
-				5 * EngineHarness.SECOND))
-			.isTrue();
-		List<TestPeer> joiners = new ArrayList<>();
-		for (int i = 0; i < 10; i++) {
-			joiners.add(this.harness.peer("fresh" + i));
-			joiners.get(i).tellByStream(seed, joining(joiners.get(i)));
-		}
-		this.harness.run(20 * EngineHarness.MILLI);
-		assertThat(joiners).flatMap((joiner) -> joiner.inbox)
-			.filteredOn((packet) -> packet.tells("busy"))
-			.hasSizeGreaterThan(5)
-			.noneMatch((packet) -> packet.tells("record " + former.id.value()));
-	}
-
-	@Test
 	void aJoinerWithTheSameViewHashGetsOnlyItsOwnRecord() {
 		List<Node> nodes = this.harness.cluster(20, (config) -> config);
 		TestPeer joiner = this.harness.peer("joiner");
