@@ -22,7 +22,7 @@ class TraceTest {
 			be704b8b2708f9ec, partition --nodes 18 --zones 3 --seed 2 --duration 20s
 			dabcdd1b3294ebfe, partition --nodes 45 --zones 3 --seed 6 --duration 20s
 			828ce813251eac7c, pause --nodes 30 --seed 11 --duration 30s
-			98b0686fcd04a29d, soak --nodes 12 --seed 1 --duration 20s
+			036d9b8ce9aab432, soak --nodes 12 --seed 1 --duration 20s
 			418cf9e9d06c2e98, soak --nodes 14 --zones 3 --seed 21 --duration 15s
 			b4e90af8df6f573e, soak --nodes 16 --zones 2 --seed 32 --duration 20s
 			0e9eaaabc869eb56, soak --nodes 16 --zones 3 --seed 31 --duration 20s

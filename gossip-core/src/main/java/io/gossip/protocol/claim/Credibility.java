@@ -160,7 +160,7 @@ public final class Credibility {
 			tellHeld(header, slot);
 			return;
 		}
-		// A suspect needs no extra packet, because this node pings it before the end.
+		// A suspect needs no extra packet, because each ping tells it of the suspicion.
 		boolean isTold = this.table.state(slot) == MemberState.ALIVE
 				&& this.peers.tellOfFailure(nowNanos, slot, incarnation, instance, header.sender());
 		if (!header.isHearsay()) {

@@ -165,7 +165,7 @@ public final class InboundPacket {
 		if (this.transitNanos < 0) {
 			int slot = this.table.slotOf(header.sender());
 			this.transitNanos = (slot == MembershipTable.NO_SLOT) ? 0
-					: this.roundTrips.usualNanos(this.table.zone(slot), 0) / 2;
+					: this.roundTrips.usualNanos(this.table.zone(slot)) / 2;
 		}
 		return this.nowNanos - ageMillis * 1_000_000L - this.transitNanos;
 	}

@@ -48,7 +48,7 @@ final class Observing {
 	private static Map<Zone, Duration> roundTrips(EngineParts parts) {
 		Map<Zone, Duration> roundTrips = new TreeMap<>(Comparator.comparing(Zone::name));
 		for (int zone = 0; zone <= parts.table.zones().count(); zone++) {
-			long nanos = parts.roundTrips.usualNanos(zone, 0);
+			long nanos = parts.roundTrips.usualNanos(zone);
 			if (nanos > 0) {
 				roundTrips.put(parts.table.zones().zone(zone), Duration.ofNanos(nanos));
 			}

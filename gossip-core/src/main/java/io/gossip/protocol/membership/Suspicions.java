@@ -234,10 +234,11 @@ public final class Suspicions {
 	}
 
 	/**
-	 * Counts the answer of a witness.
+	 * Counts the answer of a witness, but not more answers than questions. The network
+	 * may duplicate an answer.
 	 */
 	public void countAnswer(int slot) {
-		get(slot).answers++;
+		get(slot).answers = Math.min(answers(slot) + 1, asks(slot));
 	}
 
 	/**

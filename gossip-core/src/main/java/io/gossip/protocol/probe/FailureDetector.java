@@ -157,7 +157,7 @@ public final class FailureDetector {
 		this.running |= 1 << free;
 		ProbeRound round = this.rounds[free];
 		long usualNanos = this.plan.usualNanos(this.table.id(slot));
-		boolean isSlow = this.plan.isSlow(usualNanos, this.roundTrips.usualNanos(this.table.zone(slot), 0));
+		boolean isSlow = this.plan.isSlow(usualNanos, this.roundTrips.usualNanos(this.table.zone(slot)));
 		round.start(slot, this.table.id(slot), this.nextSequence, nowNanos,
 				nowNanos + this.health.scale(this.intervalNanos), place, isSlow);
 		round.address = this.table.member(slot).address();
@@ -180,7 +180,7 @@ public final class FailureDetector {
 
 	/** Returns whether the last answers of a member to planned probes were late. */
 	public boolean isLate(int slot) {
-		return this.plan.isLate(this.table.id(slot), this.roundTrips.usualNanos(this.table.zone(slot), 0));
+		return this.plan.isLate(this.table.id(slot), this.roundTrips.usualNanos(this.table.zone(slot)));
 	}
 
 	/**

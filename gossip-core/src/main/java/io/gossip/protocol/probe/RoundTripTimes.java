@@ -68,12 +68,11 @@ public final class RoundTripTimes {
 	}
 
 	/**
-	 * Returns the mean round trip to members of a zone.
-	 * @param unknown the result if no round trip is known
+	 * Returns the mean round trip to members of a zone, 0 if none is known.
 	 */
-	public long usualNanos(int zone, long unknown) {
+	public long usualNanos(int zone) {
 		Path path = path(zone);
-		return (path == null) ? unknown : path.meanNanos;
+		return (path == null) ? 0 : path.meanNanos;
 	}
 
 	private @Nullable Path path(int zone) {

@@ -240,7 +240,7 @@ public final class SuspicionCourse {
 			return Verdict.FAILED;
 		}
 		if (this.suspicions.answers(slot) == 0) {
-			// No other member can confirm. Either this node is cut off, or no witness
+			// No other member can confirm. Either this node reaches no witness, or none
 			// knows the suspect, which an attacker may have invented.
 			return Verdict.FAILED_HERE;
 		}

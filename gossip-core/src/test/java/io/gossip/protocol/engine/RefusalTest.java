@@ -147,6 +147,7 @@ class RefusalTest {
 		pinged(prober);
 		streamPing(prober);
 		prober.engine.onUnreachable(this.harness.now, this.subject.address, UnreachableReason.REFUSED);
+		this.harness.run(50 * EngineHarness.MILLI);
 		this.subject.answersPings = true;
 		this.subject.tell(prober, (packet) -> packet.ping(5));
 		this.harness.run(300 * EngineHarness.MILLI);

@@ -163,17 +163,21 @@ class SuspicionTest {
 	@Test
 	void aWitnessDelaysTheFailure() {
 		start();
-		accuseByThisNode(this.subject);
-		this.harness.run(timeoutNanos(0) - this.times.witnessNanos());
-		List<TestPeer> asked = this.peers.stream()
-			.filter((peer) -> peer.inbox.stream().anyMatch((packet) -> packet.tells("witnessRequest")))
-			.toList();
-		assertThat(asked).isNotEmpty();
-		asked.get(0).tell(this.node, (packet) -> packet.witness(this.subject.id.value(), 100));
-		this.harness.run(timeoutNanos(0) / 2);
-		assertThat(this.node.stateOf(this.subject.id)).isEqualTo(MemberState.SUSPECT);
-		this.peers.get(1).accuse(this.node, this.subject);
-		assertThat(timeOfDeath()).isPositive();
+		accuse(this.subject);
+		this.harness.run(timeoutNanos(3) - this.times.witnessNanos());
+		long answered = this.harness.now;
+		witnessesAsked().get(0).tell(this.node, (packet) -> packet.witness(this.subject.id.value(), 100));
+		assertThat(timeOfDeath() - answered).isEqualTo(timeoutNanos(3));
+	}
+
+	@Test
+	void aDuplicatedAnswerOfAWitnessDoesNotShortenTheSuspicion() {
+		start();
+		long start = this.harness.now;
+		accuse(this.subject);
+		this.harness.run(timeoutNanos(3) - 3 * this.times.witnessNanos() / 2);
+		witnessesAsked().get(0).tell(this.node, (packet) -> packet.witness(this.subject.id.value(), 60_000));
+		assertThat(timeOfDeath() - start).isEqualTo(timeoutNanos(3));
 	}
 
 	@Test

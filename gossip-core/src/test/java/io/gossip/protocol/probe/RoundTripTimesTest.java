@@ -30,7 +30,7 @@ class RoundTripTimesTest {
 		measure(ZoneIndex.NONE, 200, millis);
 		assertThat(this.times.timeoutNanos(ZoneIndex.NONE))
 			.isBetween(Math.max(millis * MILLI, RoundTripTimes.FLOOR_NANOS), (millis + 60) * MILLI);
-		assertThat(this.times.usualNanos(ZoneIndex.NONE, 0)).isEqualTo(millis * MILLI);
+		assertThat(this.times.usualNanos(ZoneIndex.NONE)).isEqualTo(millis * MILLI);
 	}
 
 	@Test
@@ -61,7 +61,7 @@ class RoundTripTimesTest {
 		assertThat(this.times.timeoutNanos(1)).isEqualTo(RoundTripTimes.FLOOR_NANOS);
 		assertThat(this.times.timeoutNanos(2)).isGreaterThan(200 * MILLI);
 		assertThat(this.times.timeoutNanos(3)).isEqualTo(CEILING);
-		assertThat(this.times.usualNanos(3, 7)).isEqualTo(7);
+		assertThat(this.times.usualNanos(3)).isZero();
 	}
 
 	private void measure(int zone, int times, long millis) {
