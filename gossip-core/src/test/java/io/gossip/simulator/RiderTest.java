@@ -31,13 +31,13 @@ class RiderTest {
 		List<Greeting> greetings = new ArrayList<>();
 		Simulation world = Simulation.builder().nodes(20).seed(1).engines((setup) -> {
 			greetings.add(new Greeting());
-			return (greetings.size() % 2 == 0) ? new GossipEngine(setup)
+			return (greetings.size() % 5 == 0) ? new GossipEngine(setup)
 					: greetings.get(greetings.size() - 1).engine(setup);
 		}).build();
 		world.startConverged();
 		greetings.get(0).send(4711);
 		world.run(Duration.ofSeconds(20));
-		assertThat(greetings.stream().filter((greeting) -> greeting.number() == 4711)).hasSizeGreaterThan(5);
+		assertThat(greetings.stream().filter((greeting) -> greeting.number() == 4711)).hasSize(16);
 		assertThat(world.isConverged()).isTrue();
 	}
 

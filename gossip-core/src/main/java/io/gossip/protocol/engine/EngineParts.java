@@ -189,7 +189,7 @@ class EngineParts implements ProbeActions {
 		this.detector = new FailureDetector(config.failureDetection(), this.table, order, rings, this.health,
 				this.roundTrips, probeSequence, this, setup.observer());
 		this.dissemination = new Dissemination(this.node, this.table, order, rings, this.updates, this.outbox,
-				this.detector::isLate);
+				this.detector::isSlow);
 		this.phases = new ObserverPhases(config.failureDetection().probeInterval().toNanos());
 		this.helper = new ProbeHelper(this.node, this.table, this.detector, this.peers, this.outbox);
 		this.sync = new Sync(this.node, facts, digest, this.budgets, this.outbox, setup.address());

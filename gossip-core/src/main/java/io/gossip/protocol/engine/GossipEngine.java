@@ -94,7 +94,8 @@ public final class GossipEngine {
 		this.views = new ViewBuilder(this.table, parts.unreachableZones);
 		this.pauseGuard = new PauseGuard(
 				Math.max(setup.config().failureDetection().probeInterval().toNanos() / 2, STALL_NANOS_MIN));
-		this.probeTimer = this.node.timer(Timer.Kind.PROBE_TICK, parts.detector::onTick);
+		this.probeTimer = this.node.timer(Timer.Kind.PROBE_TICK,
+				(nowNanos) -> parts.detector.onTick(nowNanos, this.node.random()));
 		this.roundsTimer = this.node.timer(Timer.Kind.PROBE_ROUNDS, parts.detector::onRoundsTimer);
 	}
 
@@ -466,7 +467,6 @@ public final class GossipEngine {
 		if (hash != this.lastViewHash) {
 			this.parts.divergence.onOwnHash(nowNanos, this.lastViewHash, hash);
 			this.parts.sentinels.onOwnHash(nowNanos, hash);
-			this.parts.detector.onViewChanged(nowNanos, this.node.random());
 			this.lastViewHash = hash;
 		}
 		// Once this node has joined and knows other members, skip what only a join needs.

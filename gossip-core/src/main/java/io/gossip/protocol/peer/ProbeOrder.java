@@ -8,9 +8,7 @@ import java.util.random.RandomGenerator;
 import io.gossip.protocol.membership.MembershipTable;
 
 /**
- * The live members other than this node, in random order. One probe in each cycle goes to
- * the next member of this order, so that this node probes every member once per round
- * (SWIM, section 4.3). This class also chooses random peers.
+ * Chooses random members: live ones other than this node.
  */
 public final class ProbeOrder {
 
@@ -33,15 +31,13 @@ public final class ProbeOrder {
 
 	private int[] order = new int[16];
 
-	/** One bit for each slot of the member table: whether the member is in this order. */
+	/** One bit for each slot of the member table: whether the member is listed here. */
 	private long[] listed = new long[1];
 
 	private int size;
 
-	private int cursor;
-
 	/**
-	 * Creates an empty order.
+	 * Creates the object. At first, it lists no member.
 	 * @param table the member table
 	 * @param reachable tells whether this node should send updates to the member in a
 	 * slot
@@ -60,10 +56,7 @@ public final class ProbeOrder {
 		}
 	}
 
-	/**
-	 * Adds a member at a random position among those that are still to be probed in this
-	 * round.
-	 */
+	/** Adds a member that has become live. A member that is not live is dropped later. */
 	public void add(int slot) {
 		if (isListed(slot)) {
 			return;
@@ -76,30 +69,7 @@ public final class ProbeOrder {
 			this.listed = Arrays.copyOf(this.listed, Math.max(word + 1, this.listed.length * 2));
 		}
 		this.listed[word] |= 1L << slot;
-		int place = this.cursor + this.random.nextInt(this.size - this.cursor + 1);
-		this.order[this.size++] = this.order[place];
-		this.order[place] = slot;
-	}
-
-	/**
-	 * Returns the next member of the round.
-	 * @return its slot, or {@link MembershipTable#NO_SLOT} if there is no other live
-	 * member
-	 */
-	public int next() {
-		while (this.size > 0) {
-			if (this.cursor >= this.size) {
-				shuffle();
-				this.cursor = 0;
-			}
-			int slot = this.order[this.cursor];
-			if (this.table.isIn(slot)) {
-				this.cursor++;
-				return slot;
-			}
-			removeAt(this.cursor);
-		}
-		return MembershipTable.NO_SLOT;
+		this.order[this.size++] = slot;
 	}
 
 	/**
@@ -116,7 +86,12 @@ public final class ProbeOrder {
 		return slot;
 	}
 
-	private int any() {
+	/**
+	 * Returns a random member, also if it is suspect or its zone is unreachable.
+	 * @return its slot, or {@link MembershipTable#NO_SLOT} if there is no other live
+	 * member
+	 */
+	public int any() {
 		while (this.size > 0) {
 			int place = this.random.nextInt(this.size);
 			int slot = this.order[place];
@@ -180,8 +155,8 @@ public final class ProbeOrder {
 
 	/**
 	 * Chooses distinct random members that can check whether another member (the subject)
-	 * is alive. To use different network paths, this method looks for one member of the
-	 * subject's zone, one of this node's zone and one of another zone. If a few draws do
+	 * is alive. To use different network paths, this method looks for a member of the
+	 * subject's zone, and for members of other zones, one from each. If a few draws do
 	 * not find them, it takes members of any zone.
 	 * @param slots receives their slots
 	 * @param count the maximum number of members
@@ -191,34 +166,33 @@ public final class ProbeOrder {
 	 * @return the number of chosen members
 	 */
 	public int sampleAcrossZones(int[] slots, int count, int subject, IntPredicate doubtful) {
-		int theirs = this.table.zone(subject);
-		int ours = this.table.zone(OWN_SLOT);
 		int found = 0;
-		boolean needsTheirs = true;
-		boolean needsOurs = ours != theirs && count > 1;
-		boolean needsOther = this.table.zones().count() > 1 && count > (needsOurs ? 2 : 1);
-		for (int tries = 0; found < count && tries < 8 * count; tries++) {
+		int misses = 0;
+		while (found < count && misses < 3 * TRIES) {
 			int slot = randomBut(doubtful);
 			if (slot == MembershipTable.NO_SLOT) {
 				break;
 			}
-			if (slot == subject || contains(slots, found, slot)) {
-				continue;
-			}
 			int zone = this.table.zone(slot);
-			boolean isTheirs = zone == theirs;
-			boolean isOurs = !isTheirs && zone == ours;
-			boolean isOther = !isTheirs && !isOurs;
-			boolean isWanted = (isTheirs && needsTheirs) || (isOurs && needsOurs) || (isOther && needsOther);
-			boolean isAnybodyWelcome = tries >= 4 * count || !(needsTheirs || needsOurs || needsOther);
-			if (isWanted || isAnybodyWelcome) {
+			boolean isWanted = (found == 0) ? zone == this.table.zone(subject) : !containsZone(slots, found, zone);
+			if ((isWanted || misses >= TRIES) && slot != subject && !contains(slots, found, slot)) {
 				slots[found++] = slot;
-				needsTheirs &= !isTheirs;
-				needsOurs &= !isOurs;
-				needsOther &= !isOther;
+				misses = 0;
+			}
+			else {
+				misses++;
 			}
 		}
 		return found;
+	}
+
+	private boolean containsZone(int[] slots, int count, int zone) {
+		for (int i = 0; i < count; i++) {
+			if (this.table.zone(slots[i]) == zone) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	private int randomBut(IntPredicate doubtful) {
@@ -246,27 +220,7 @@ public final class ProbeOrder {
 	private void removeAt(int place) {
 		int slot = this.order[place];
 		this.listed[slot >>> 6] &= ~(1L << slot);
-		int last = --this.size;
-		if (place < this.cursor) {
-			// The removed member was already probed in this round. Fill its position with
-			// the last probed member, and the position of that one with the last member
-			// of all.
-			this.cursor--;
-			this.order[place] = this.order[this.cursor];
-			this.order[this.cursor] = this.order[last];
-		}
-		else {
-			this.order[place] = this.order[last];
-		}
-	}
-
-	private void shuffle() {
-		for (int i = this.size - 1; i > 0; i--) {
-			int other = this.random.nextInt(i + 1);
-			int slot = this.order[i];
-			this.order[i] = this.order[other];
-			this.order[other] = slot;
-		}
+		this.order[place] = this.order[--this.size];
 	}
 
 }

@@ -130,15 +130,6 @@ public final class RingNeighbours {
 	}
 
 	/**
-	 * Returns the identity of the member that this node observes in a ring, 0 if there is
-	 * no other live member.
-	 */
-	public long observedId(int ring) {
-		int slot = observed(ring);
-		return (slot == MembershipTable.NO_SLOT) ? 0 : this.table.id(slot);
-	}
-
-	/**
 	 * Finds the distinct successors of this node in all rings.
 	 * @param slots receives their slots
 	 * @return the number of successors

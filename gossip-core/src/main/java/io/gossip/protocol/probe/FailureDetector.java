@@ -103,28 +103,25 @@ public final class FailureDetector {
 		this.plan.begin(nowNanos, random);
 	}
 
-	/** Plans the first probes of members that this node has not observed before. */
-	public void onViewChanged(long nowNanos, RandomGenerator random) {
-		for (int ring = 0; ring < OBSERVER_RINGS; ring++) {
-			this.plan.observe(nowNanos, ring, this.rings.observedId(ring), random);
-		}
-	}
-
 	/** Returns when to call {@link #onTick}. */
 	public long nextTick() {
 		return this.plan.nextNanos();
 	}
 
-	/** Starts the planned probes that are due. */
-	public void onTick(long nowNanos) {
-		if (nowNanos - this.plan.nextNanos() > LATE_NANOS) {
-			// This process cannot keep up, so it probes less often.
-			this.health.add(2);
-		}
-		this.plan.scale(nowNanos, this.health.score() + 1);
+	/**
+	 * Starts the planned probes that are due. A node in bad health skips most of them,
+	 * see {@link LocalHealth}.
+	 */
+	public void onTick(long nowNanos, RandomGenerator random) {
+		boolean isLate = nowNanos - this.plan.nextNanos() > LATE_NANOS;
 		for (int place = this.plan.takeDue(nowNanos); place != ProbePlan.NONE; place = this.plan.takeDue(nowNanos)) {
-			int slot = (place == ProbePlan.RANDOM) ? this.order.next() : this.rings.observed(place);
-			if (slot != MembershipTable.NO_SLOT) {
+			int slot = (place == ProbePlan.RANDOM) ? this.order.any() : this.rings.observed(place);
+			if (slot != MembershipTable.NO_SLOT && !this.health.skipsProbe(random)) {
+				// If this process cannot keep up, it probes less often. A skipped probe
+				// does not
+				// count, because it cannot improve the health either.
+				this.health.add(isLate ? 2 : 0);
+				isLate = false;
 				start(nowNanos, slot, place);
 			}
 		}
@@ -138,7 +135,7 @@ public final class FailureDetector {
 	/** Probes random members now, in addition to the planned probes. */
 	public void probeRandom(long nowNanos, int count) {
 		for (int i = 0; i < count; i++) {
-			int slot = this.order.next();
+			int slot = this.order.any();
 			if (slot != MembershipTable.NO_SLOT) {
 				probe(nowNanos, slot);
 			}
@@ -156,13 +153,11 @@ public final class FailureDetector {
 		}
 		this.running |= 1 << free;
 		ProbeRound round = this.rounds[free];
-		long usualNanos = this.plan.usualNanos(this.table.id(slot));
-		boolean isSlow = this.plan.isSlow(usualNanos, this.roundTrips.usualNanos(this.table.zone(slot)));
+		int silentIntervals = silentIntervals(slot);
 		round.start(slot, this.table.id(slot), this.nextSequence, nowNanos,
-				nowNanos + this.health.scale(this.intervalNanos), place, isSlow);
+				nowNanos + this.health.scale(this.intervalNanos), place, silentIntervals > 1);
 		round.address = this.table.member(slot).address();
-		round.intervalsLeft = this.history.patience(this.plan.silentIntervals(usualNanos, isSlow),
-				this.actions.patience(nowNanos, slot));
+		round.intervalsLeft = this.history.patience(silentIntervals, this.actions.patience(nowNanos, slot));
 		this.nextSequence += ProbeRound.PINGS_MAX;
 		round.dueNanos = nowNanos + timeoutNanos(slot);
 		this.actions.sendPing(nowNanos, slot, round.sequence, ProbePlan.ring(place));
@@ -178,9 +173,13 @@ public final class FailureDetector {
 		return null;
 	}
 
-	/** Returns whether the last answers of a member to planned probes were late. */
-	public boolean isLate(int slot) {
-		return this.plan.isLate(this.table.id(slot), this.roundTrips.usualNanos(this.table.zone(slot)));
+	/** Returns whether a member is slow, see {@link ProbePlan#silentIntervals}. */
+	public boolean isSlow(int slot) {
+		return silentIntervals(slot) > 1;
+	}
+
+	private int silentIntervals(int slot) {
+		return this.plan.silentIntervals(this.table.id(slot), this.roundTrips.usualNanos(this.table.zone(slot)));
 	}
 
 	/**

@@ -1,5 +1,7 @@
 package io.gossip.protocol.probe;
 
+import java.util.random.RandomGenerator;
+
 import io.gossip.protocol.ProtocolObserver;
 
 /**
@@ -40,6 +42,14 @@ public final class LocalHealth {
 	/** Returns the score, 0 to the maximum. */
 	public int score() {
 		return this.score;
+	}
+
+	/**
+	 * Returns whether to skip a planned probe. On average, this node makes one in
+	 * {@code score + 1}.
+	 */
+	boolean skipsProbe(RandomGenerator random) {
+		return this.score > 0 && random.nextInt(this.score + 1) > 0;
 	}
 
 	/**

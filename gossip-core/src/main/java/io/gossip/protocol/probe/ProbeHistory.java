@@ -105,7 +105,7 @@ final class ProbeHistory {
 	/**
 	 * Returns for how many intervals a member may be silent before it is accused. It may
 	 * be silent for longer if packets get lost.
-	 * @param usualIntervals how many intervals its usual round trip allows
+	 * @param usualIntervals how many intervals the lag of its answers allows
 	 * @param times how many times longer than others this member may be silent
 	 */
 	int patience(int usualIntervals, int times) {

@@ -32,31 +32,19 @@ final class ProbePlan {
 	private static final int PLACES = RINGS + 1;
 
 	/**
-	 * A member may be silent for about this many of its usual round trips before it is
-	 * accused, and a slow member for twice as many.
+	 * A member may be silent for this many times as long as its answers lag.
 	 */
-	private static final long SILENT_TIMES = 16;
+	private static final long SILENT_TIMES = 32;
 
 	private final long intervalNanos;
 
 	private final long[] dueNanos = new long[PLACES];
 
-	/** By ring: the member that this node observes. */
-	private final long[] observed = new long[RINGS];
-
-	/** By place: the member that has answered the last probe. */
+	/** By place: the last member whose round trip was measured, 0 if there was none. */
 	private final long[] subjects = new long[PLACES];
 
-	/** By place: the last round trip to the probed member, 0 if there was none. */
+	/** By place: the round trip to that member. */
 	private final long[] lastNanos = new long[PLACES];
-
-	/**
-	 * By place: the shorter one of the last two round trips. A single long one does not
-	 * count, because the member may have paused.
-	 */
-	private final long[] usualNanos = new long[PLACES];
-
-	private int scale = 1;
 
 	/** The place whose probe is due first. */
 	private int first;
@@ -70,59 +58,21 @@ final class ProbePlan {
 	}
 
 	/**
-	 * Plans the first probes. The random member may be probed at any time in the cycle,
-	 * so that nodes that start together do not all send their random probe in the same
-	 * interval.
+	 * Plans the first probes. The rings take turns, one in each interval. The random
+	 * member may be probed at any time in the cycle. Otherwise, nodes that start together
+	 * would send all random probes in the same interval, which overloads slow members.
 	 */
 	void begin(long nowNanos, RandomGenerator random) {
 		this.dueNanos[RANDOM] = nowNanos + (long) (random.nextDouble() * cycleNanos(this.intervalNanos));
 		for (int ring = 0; ring < RINGS; ring++) {
-			begin(nowNanos, ring, random);
+			this.dueNanos[ring] = nowNanos + (long) ((ring + random.nextDouble()) * this.intervalNanos);
 		}
-	}
-
-	/**
-	 * Plans the first probe in a ring. The rings take turns, one in each interval of the
-	 * cycle. So the observers of a new member do not all ping it at once.
-	 */
-	private void begin(long nowNanos, int ring, RandomGenerator random) {
-		this.dueNanos[ring] = nowNanos + (long) ((ring + random.nextDouble()) * this.scale * this.intervalNanos);
 		this.first = findFirst();
 	}
 
-	/**
-	 * Records which member this node observes in a ring. If it is another one than
-	 * before, the first probe of this ring is planned again.
-	 * @param subject the identity of the member, 0 if there is none
-	 */
-	void observe(long nowNanos, int ring, long subject, RandomGenerator random) {
-		if (this.observed[ring] != subject) {
-			this.observed[ring] = subject;
-			begin(nowNanos, ring, random);
-		}
-	}
-
-	/** Returns the duration of a cycle for a healthy node. */
+	/** Returns the duration of a cycle. */
 	static long cycleNanos(long intervalNanos) {
 		return PLACES * intervalNanos;
-	}
-
-	/**
-	 * Changes the length of the cycles. They are longer while this node is in bad health,
-	 * see {@link LocalHealth}. The time that is left until each probe changes in the same
-	 * way. Probes that are already due stay due.
-	 * @param times the length of a cycle, as a multiple of the usual length
-	 */
-	void scale(long nowNanos, int times) {
-		if (times == this.scale) {
-			return;
-		}
-		for (int place = 0; place < PLACES; place++) {
-			long left = this.dueNanos[place] - nowNanos;
-			this.dueNanos[place] += (left > 0) ? left / this.scale * times - left : 0;
-		}
-		this.scale = times;
-		this.first = findFirst();
 	}
 
 	/**
@@ -137,9 +87,7 @@ final class ProbePlan {
 			return NONE;
 		}
 		long cycleNanos = cycleNanos(this.intervalNanos);
-		long lateNanos = nowNanos - this.dueNanos[due];
-		long left = cycleNanos - ((lateNanos < cycleNanos) ? lateNanos : lateNanos % cycleNanos);
-		this.dueNanos[due] = nowNanos + this.scale * left;
+		this.dueNanos[due] = nowNanos + cycleNanos - (nowNanos - this.dueNanos[due]) % cycleNanos;
 		this.first = findFirst();
 		return due;
 	}
@@ -180,72 +128,36 @@ final class ProbePlan {
 		if (place == NONE) {
 			return;
 		}
-		if (place != RANDOM && shift != 0 && this.observed[place] == subject) {
+		if (place != RANDOM && shift != 0) {
 			this.dueNanos[place] += ObserverPhases.shiftNanos(shift, this.intervalNanos);
-			if (place == this.first) {
-				this.first = findFirst();
-			}
-			else if (this.dueNanos[place] - this.dueNanos[this.first] < 0) {
-				this.first = place;
-			}
-		}
-		if (this.subjects[place] != subject) {
-			this.subjects[place] = subject;
-			this.lastNanos[place] = 0;
-			this.usualNanos[place] = 0;
+			this.first = findFirst();
 		}
 		if (roundTripNanos > 0) {
-			this.usualNanos[place] = Math.min(this.lastNanos[place], roundTripNanos);
+			this.subjects[place] = subject;
 			this.lastNanos[place] = roundTripNanos;
 		}
 	}
 
-	/** Returns the usual round trip to a member, 0 if this node does not know it. */
-	long usualNanos(long subject) {
-		long usual = 0;
-		for (int place = 0; place < PLACES; place++) {
-			usual = (this.subjects[place] == subject) ? Math.max(usual, this.usualNanos[place]) : usual;
-		}
-		return usual;
-	}
-
 	/**
-	 * Returns whether the last answers of a member were late: by at least a twelfth of an
-	 * interval, compared with its zone. The result is false if this node does not observe
-	 * the member.
-	 * @param zoneNanos the usual round trip to the member's zone
+	 * Returns for how many intervals a member may be silent because it answers late. A
+	 * member is <em>slow</em> if this is more than one. Its lag is how much longer its
+	 * last round trip took than those of its zone. If it has several places in the plan,
+	 * the shortest round trip counts.
+	 * @param zoneNanos the usual round trip to the member's zone. At most a quarter of an
+	 * interval counts, because the whole zone may be slow
 	 */
-	boolean isLate(long subject, long zoneNanos) {
+	int silentIntervals(long subject, long zoneNanos) {
 		long shortestNanos = Long.MAX_VALUE;
 		for (int place = 0; place < PLACES; place++) {
-			boolean isKnown = this.subjects[place] == subject && this.lastNanos[place] > 0;
-			shortestNanos = isKnown ? Math.min(shortestNanos, this.lastNanos[place]) : shortestNanos;
+			if (this.subjects[place] == subject) {
+				shortestNanos = Math.min(shortestNanos, this.lastNanos[place]);
+			}
 		}
-		return shortestNanos != Long.MAX_VALUE && lagNanos(shortestNanos, zoneNanos) >= this.intervalNanos / 12;
-	}
-
-	/** Returns how much longer than for its zone a round trip to a member takes. */
-	private long lagNanos(long roundTripNanos, long zoneNanos) {
-		return roundTripNanos - Math.min(zoneNanos, this.intervalNanos / 4);
-	}
-
-	/**
-	 * Returns whether a member is slow: its answers take at least 1/32 of an interval
-	 * longer than those of its zone, or at least 9/32 of an interval.
-	 * @param usualNanos the usual round trip to the member
-	 * @param zoneNanos the usual round trip to its zone
-	 */
-	boolean isSlow(long usualNanos, long zoneNanos) {
-		return 2 * SILENT_TIMES * lagNanos(usualNanos, zoneNanos) >= this.intervalNanos;
-	}
-
-	/**
-	 * Returns for how many intervals a member may be silent, see {@link #SILENT_TIMES}.
-	 */
-	int silentIntervals(long usualNanos, boolean isSlow) {
-		long silentNanos = (isSlow ? 2 : 1) * SILENT_TIMES * usualNanos;
-		// Most members answer fast, so avoid the division, which takes long.
-		return (silentNanos < this.intervalNanos) ? 1 : (int) (silentNanos / this.intervalNanos) + 1;
+		if (shortestNanos == Long.MAX_VALUE) {
+			return 1;
+		}
+		long lagNanos = Math.max(shortestNanos - Math.min(zoneNanos, this.intervalNanos / 4), 0);
+		return 1 + (int) (SILENT_TIMES * lagNanos / this.intervalNanos);
 	}
 
 }

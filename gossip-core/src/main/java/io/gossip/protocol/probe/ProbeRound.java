@@ -35,8 +35,8 @@ final class ProbeRound {
 	int intervalsLeft;
 
 	/**
-	 * Whether the target usually answers late. It then gets fewer pings, because more of
-	 * them would make it slower.
+	 * Whether the target is slow. It then gets fewer pings, because more of them would
+	 * make it slower.
 	 */
 	boolean slow;
 

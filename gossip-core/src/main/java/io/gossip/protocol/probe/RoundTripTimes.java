@@ -22,9 +22,6 @@ public final class RoundTripTimes {
 
 	static final int WINDOW = 64;
 
-	/** The minimum number of round trips before the timeout is computed from them. */
-	static final int SAMPLES_MIN = 8;
-
 	private final long ceilingNanos;
 
 	/**
@@ -35,8 +32,8 @@ public final class RoundTripTimes {
 
 	/**
 	 * Creates the object. At first, no round trips are known.
-	 * @param ceilingNanos the maximum ping timeout, which also applies while too few
-	 * round trips are known
+	 * @param ceilingNanos the maximum ping timeout, which also applies while no round
+	 * trip is known
 	 */
 	public RoundTripTimes(long ceilingNanos) {
 		this.ceilingNanos = ceilingNanos;
@@ -61,7 +58,7 @@ public final class RoundTripTimes {
 	 */
 	public long timeoutNanos(int zone) {
 		Path path = path(zone);
-		if (path == null || path.count < SAMPLES_MIN) {
+		if (path == null) {
 			return this.ceilingNanos;
 		}
 		return Math.min(Math.max(path.slowNanos(), FLOOR_NANOS), this.ceilingNanos);

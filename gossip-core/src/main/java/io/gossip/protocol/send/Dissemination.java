@@ -32,7 +32,7 @@ public final class Dissemination {
 
 	private final Outbox outbox;
 
-	private final IntPredicate isLate;
+	private final IntPredicate isSlow;
 
 	private final Timer eagerTimer;
 
@@ -57,17 +57,17 @@ public final class Dissemination {
 	 * @param rings the members that this node pushes to
 	 * @param updates decides how many times each message is sent
 	 * @param outbox sends the packets, and lists the riders
-	 * @param isLate returns whether the member in a slot answers late
+	 * @param isSlow returns whether the member in a slot answers late
 	 */
 	public Dissemination(NodeContext node, MembershipTable table, ProbeOrder order, RingNeighbours rings,
-			Updates updates, Outbox outbox, IntPredicate isLate) {
+			Updates updates, Outbox outbox, IntPredicate isSlow) {
 		this.node = node;
 		this.table = table;
 		this.order = order;
 		this.rings = rings;
 		this.updates = updates;
 		this.outbox = outbox;
-		this.isLate = isLate;
+		this.isSlow = isSlow;
 		this.zoneChoice = new ZoneChoice(node, table, updates);
 		this.eagerTimer = node.timer(Timer.Kind.EAGER, this::push);
 		this.gossipTimer = node.timer(Timer.Kind.GOSSIP, this::onGossipTimer);
@@ -156,7 +156,7 @@ public final class Dissemination {
 	private int punctual(int count) {
 		int left = 0;
 		for (int i = 0; i < count; i++) {
-			if (!this.isLate.test(this.peers[i])) {
+			if (!this.isSlow.test(this.peers[i])) {
 				this.peers[left++] = this.peers[i];
 			}
 		}

@@ -35,6 +35,25 @@ class LateProbeTest {
 		assertThat(node.sent()).filteredOn((packet) -> packet.tells("pingRequest")).isNotEmpty();
 	}
 
+	/** Each late timer costs two points, and each answered probe gives one back. */
+	@Test
+	void aNodeRecoversItsHealthAlthoughEveryFifthTimerIsLate() {
+		EngineHarness harness = new EngineHarness(74);
+		Node node = harness.node("node");
+		node.join();
+		for (int i = 0; i < 20; i++) {
+			harness.peer("p" + i).introduce(node);
+		}
+		int scores = 0;
+		for (int round = 0; round < 200; round++) {
+			harness.run(4 * EngineHarness.SECOND);
+			harness.now = node.engine.nextDeadline() + 150 * EngineHarness.MILLI;
+			node.engine.onTimer(harness.now);
+			scores += node.engine.localHealth();
+		}
+		assertThat(scores / 200.0).as("the mean score just after a late timer").isBetween(1.0, 4.0);
+	}
+
 	@Test
 	void aStallVoidsTheOpenProbe() {
 		EngineHarness harness = new EngineHarness(72);

@@ -25,9 +25,9 @@ class ProbeTimingTest {
 	void withFastRoundTripsASilentMemberIsPingedOverAStreamSooner() {
 		Node node = this.harness.node("node");
 		List<TestPeer> peers = peers(node, 5);
-		peers.get(0).answersPings = false;
+		peers.forEach((peer) -> peer.answersPings = false);
 		assertThat(patienceMillis(node, peers.get(0))).as("before any round trip was measured").isEqualTo(500);
-		peers.get(0).answersPings = true;
+		peers.forEach((peer) -> peer.answersPings = true);
 		this.harness.run(30 * EngineHarness.SECOND);
 		peers.get(1).answersPings = false;
 		assertThat(patienceMillis(node, peers.get(1))).as("with round trips of 2 ms").isEqualTo(100);
@@ -77,14 +77,17 @@ class ProbeTimingTest {
 		this.harness.delay = (packet) -> packet.to().equals(target.address) ? 100 * EngineHarness.MILLI : 0;
 		this.harness.run(60 * EngineHarness.SECOND);
 		int before = this.harness.sent.size();
-		assertThat(silenceSeconds(node, target)).as("32 round trips of 102 ms").isEqualTo(4);
+		assertThat(silenceSeconds(node, target)).as("32 times a lag of about 80 ms").isEqualTo(3);
 		assertThat(pings(node, target, before).limit(3)).extracting(EngineHarness.Packet::isFrame)
 			.containsExactly(false, true, false);
 	}
 
-	/** The maximum is 32 s. */
+	/**
+	 * All members are equally far away. Up to 250 ms, that is no lag. The maximum is 32
+	 * s.
+	 */
 	@ParameterizedTest
-	@CsvSource({ "1,2", "50,2", "100,4", "600,32" })
+	@CsvSource({ "1,2", "100,2", "200,5", "650,32" })
 	void aMemberThatUsuallyAnswersSlowlyMayBeSilentForLonger(int latencyMillis, int expectedSeconds) {
 		this.harness.latency = latencyMillis * EngineHarness.MILLI;
 		Node node = this.harness.node("node", ProbeTimingTest::withoutHelpers);

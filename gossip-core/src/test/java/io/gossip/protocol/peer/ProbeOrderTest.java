@@ -1,13 +1,10 @@
 package io.gossip.protocol.peer;
 
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 import io.gossip.MemberState;
 import io.gossip.Zone;
@@ -25,73 +22,19 @@ class ProbeOrderTest {
 	private final MembershipTable table = new MembershipTable(8, RecordListener.NONE);
 
 	@Test
-	void everyMemberIsProbedOncePerRound() {
-		ProbeOrder order = order(1, 50);
-		List<List<Integer>> rounds = new ArrayList<>();
-		for (int round = 0; round < 20; round++) {
-			List<Integer> probed = new ArrayList<>();
-			for (int i = 0; i < 50; i++) {
-				probed.add(order.next());
+	void allLiveMembersAreChosenAndNoOthersWhileTheyFailAndReturn() {
+		ProbeOrder order = order(1, 30);
+		Random random = new Random(1);
+		for (int step = 0; step < 100; step++) {
+			int slot = random.nextInt(30);
+			boolean wasIn = this.table.isIn(slot);
+			this.table.setLiveness(slot, wasIn ? MemberState.FAILED : MemberState.ALIVE, step, 1, 0);
+			if (!wasIn) {
+				order.add(slot);
 			}
-			assertThat(probed).doesNotHaveDuplicates().hasSize(50);
-			rounds.add(probed);
-		}
-		assertThat(new HashSet<>(rounds)).as("rounds differ from each other").hasSize(20);
-	}
-
-	@Test
-	void aFailedMemberIsNotProbedUntilItReturns() {
-		for (long seed = 0; seed < 50; seed++) {
-			Random random = new Random(seed);
-			MembershipTable members = new MembershipTable(8, RecordListener.NONE);
-			ProbeOrder order = new ProbeOrder(members, (any) -> true, new SplittableRandom(seed));
-			for (int i = 1; i <= 30; i++) {
-				order.add(members.add(TestMembers.member(i), MemberState.ALIVE, 1, 1, 0));
-			}
-			int sinceChange = 0;
-			Map<Integer, Integer> last = new HashMap<>();
-			for (int step = 0; step < 3000; step++) {
-				if (random.nextInt(40) == 0) {
-					int slot = random.nextInt(30);
-					boolean in = members.isIn(slot);
-					members.setLiveness(slot, in ? MemberState.FAILED : MemberState.ALIVE, step, 1, 0);
-					if (!in) {
-						order.add(slot);
-					}
-					last.clear();
-					sinceChange = 0;
-				}
-				int next = order.next();
-				assertThat(members.isIn(next)).as("seed %d step %d", seed, step).isTrue();
-				last.put(next, step);
-				// After two full rounds without a change every live member must have been
-				// probed.
-				if (++sinceChange > 2 * members.sizeIn()) {
-					assertThat(last).as("seed %d step %d", seed, step).hasSize(members.sizeIn());
-				}
-			}
-		}
-	}
-
-	@Test
-	void aNewMemberIsProbedWithinTheRound() {
-		for (long seed = 0; seed < 200; seed++) {
-			MembershipTable members = new MembershipTable(8, RecordListener.NONE);
-			ProbeOrder order = new ProbeOrder(members, (any) -> true, new SplittableRandom(seed));
-			for (int i = 1; i <= 10; i++) {
-				order.add(members.add(TestMembers.member(i), MemberState.ALIVE, 1, 1, 0));
-			}
-			for (int i = 0; i < seed % 10; i++) {
-				order.next();
-			}
-			int fresh = members.add(TestMembers.member(99), MemberState.ALIVE, 1, 1, 0);
-			order.add(fresh);
-			order.add(fresh);
-			Set<Integer> rest = new HashSet<>();
-			for (long i = seed % 10; i < 11; i++) {
-				rest.add(order.next());
-			}
-			assertThat(rest).as("seed %d", seed).contains(fresh).hasSize((int) (11 - seed % 10));
+			assertThat(IntStream.generate(order::any).limit(1000).distinct()).as("step %d", step)
+				.hasSize(this.table.sizeIn())
+				.allMatch(this.table::isIn);
 		}
 	}
 
@@ -134,8 +77,8 @@ class ProbeOrderTest {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "1, 1, 1", "1, 2, 2", "2, 2, 2", "1, 3, 2", "2, 3, 3" })
-	void helpersAreFromTheSubjectsZoneThenTheOwnThenAnother(int zoneOfSubject, int count, int zonesWanted) {
+	@CsvSource({ "1, 1, 1", "1, 2, 2", "2, 2, 2", "1, 3, 3", "2, 3, 3" })
+	void helpersAreFromTheSubjectsZoneThenFromOthers(int zoneOfSubject, int count, int zonesWanted) {
 		ProbeOrder order = new ProbeOrder(this.table, (any) -> true, new SplittableRandom(7));
 		for (int i = 0; i < 60; i++) {
 			Zone zone = new Zone("zone-" + (1 + i % 3));
@@ -147,7 +90,6 @@ class ProbeOrderTest {
 		}
 		int subject = 2 + zoneOfSubject;
 		int subjectZone = this.table.zone(subject);
-		int ownZone = this.table.zone(0);
 		int[] slots = new int[3];
 		int asWanted = 0;
 		for (int round = 0; round < 1000; round++) {
@@ -157,8 +99,7 @@ class ProbeOrderTest {
 				assertThat(slots[i]).isNotEqualTo(subject);
 				zones.add(this.table.zone(slots[i]));
 			}
-			boolean hasBoth = zones.contains(subjectZone) && (count == 1 || zones.contains(ownZone));
-			asWanted += (hasBoth && zones.size() >= zonesWanted) ? 1 : 0;
+			asWanted += (zones.contains(subjectZone) && zones.size() >= zonesWanted) ? 1 : 0;
 		}
 		assertThat(asWanted).as("of 1,000").isGreaterThan(750);
 	}
@@ -177,7 +118,7 @@ class ProbeOrderTest {
 	@Test
 	void withoutOtherMembersNoneIsChosen() {
 		ProbeOrder order = new ProbeOrder(this.table, (any) -> true, new SplittableRandom(1));
-		assertThat(order.next()).isEqualTo(MembershipTable.NO_SLOT);
+		assertThat(order.any()).isEqualTo(MembershipTable.NO_SLOT);
 		assertThat(order.random()).isEqualTo(MembershipTable.NO_SLOT);
 		assertThat(order.sample(new int[4], 4, 0)).isZero();
 		int slot = this.table.add(TestMembers.member(1), MemberState.ALIVE, 1, 1, 0);
@@ -185,7 +126,7 @@ class ProbeOrderTest {
 		assertThat(order.sample(new int[4], 4, slot)).isZero();
 		assertThat(order.sample(new int[4], 4, MembershipTable.NO_SLOT)).isOne();
 		this.table.setLiveness(slot, MemberState.FAILED, 1, 1, 0);
-		assertThat(order.next()).isEqualTo(MembershipTable.NO_SLOT);
+		assertThat(order.any()).isEqualTo(MembershipTable.NO_SLOT);
 	}
 
 	private ProbeOrder order(long seed, int members) {

@@ -2,6 +2,8 @@ package io.gossip.protocol.probe;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 
 import io.gossip.protocol.ProtocolObserver;
 import org.junit.jupiter.api.Test;
@@ -37,6 +39,15 @@ class LocalHealthTest {
 		assertThat(health.scale(100)).isEqualTo(100);
 		health.add(3);
 		assertThat(health.scale(100)).isEqualTo(400);
+	}
+
+	@Test
+	void aNodeInBadHealthMakesOnlySomeOfItsProbes() {
+		LocalHealth health = new LocalHealth(8, this.observer);
+		SplittableRandom random = new SplittableRandom(1);
+		assertThat(IntStream.range(0, 1000).filter((probe) -> health.skipsProbe(random))).isEmpty();
+		health.add(3);
+		assertThat(IntStream.range(0, 1000).filter((probe) -> health.skipsProbe(random))).hasSizeBetween(700, 800);
 	}
 
 	@Test

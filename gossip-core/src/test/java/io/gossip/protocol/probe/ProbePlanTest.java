@@ -30,24 +30,12 @@ class ProbePlanTest {
 	}
 
 	@Test
-	void aNodeThatCannotKeepUpProbesLessOften() {
-		this.plan.begin(this.now, new SplittableRandom(1));
-		this.plan.scale(this.now, 4);
-		assertThat(probesWithin(4 * CYCLE)).hasSize(9);
-		assertThat(probesWithin(4 * CYCLE)).hasSize(9);
-		this.plan.scale(this.now, 1);
-		assertThat(probesWithin(CYCLE)).hasSize(9);
-	}
-
-	@Test
 	void afterALongPauseTheProbesAreSpreadOverTheCycleAsBefore() {
 		this.plan.begin(this.now, new SplittableRandom(1));
 		List<Integer> before = probesWithin(CYCLE);
 		this.now += 1000 * CYCLE;
-		this.plan.scale(this.now, 4);
 		assertThat(probesWithin(0)).hasSize(9);
 		assertThat(probesWithin(0)).isEmpty();
-		this.plan.scale(this.now, 1);
 		assertThat(probesWithin(CYCLE / 2)).hasSizeBetween(1, 8);
 		assertThat(probesWithin(CYCLE / 2)).hasSizeBetween(1, 8);
 		assertThat(probesWithin(CYCLE)).isEqualTo(before);
@@ -56,7 +44,6 @@ class ProbePlanTest {
 	@Test
 	void anAnswerShiftsTheNextProbeOfAnObservedMemberButNotOfARandomOne() {
 		this.plan.begin(this.now, new SplittableRandom(1));
-		observe(3, 77);
 		probesWithin(CYCLE);
 		long[] before = this.lastNanos.clone();
 		int halfAnIntervalLater = 3;
@@ -68,71 +55,31 @@ class ProbePlanTest {
 	}
 
 	@Test
-	void theObserversOfANewMemberTakeTurns() {
-		this.plan.begin(this.now, new SplittableRandom(1));
-		probesWithin(CYCLE / 2);
-		long joined = this.now;
-		for (int ring = 0; ring < ProbePlan.RINGS; ring++) {
-			observe(ring, 77);
-		}
-		probesWithin(CYCLE);
-		for (int ring = 0; ring < ProbePlan.RINGS; ring++) {
-			assertThat(this.lastNanos[ring] - joined).isBetween(ring * INTERVAL, (ring + 1) * INTERVAL);
-		}
-	}
-
-	@Test
-	void aMemberThatIsStillObservedKeepsItsTime() {
-		this.plan.begin(this.now, new SplittableRandom(1));
-		observe(2, 77);
-		probesWithin(CYCLE);
-		long before = this.lastNanos[2];
-		observe(2, 77);
-		probesWithin(CYCLE);
-		assertThat(this.lastNanos[2] - before).isEqualTo(CYCLE);
-	}
-
-	private void observe(int ring, long subject) {
-		this.plan.observe(this.now, ring, subject, new SplittableRandom(2));
-	}
-
-	@Test
-	void theUsualRoundTripIsTheShorterOneOfTheLastTwo() {
-		observe(2, 77);
-		this.plan.onAnswer(2, 77, 800, 0);
-		assertThat(this.plan.usualNanos(77)).as("after a single one, which may be due to a pause").isZero();
-		this.plan.onAnswer(2, 77, 400, 0);
-		assertThat(this.plan.usualNanos(77)).isEqualTo(400);
+	void aMemberMayBeSilentFor32TimesAsLongAsItsShortestRoundTripLags() {
+		long zone = INTERVAL / 100;
+		assertThat(this.plan.silentIntervals(77, zone)).as("a member that was not probed").isOne();
+		this.plan.onAnswer(2, 77, zone + INTERVAL / 4, 0);
+		assertThat(this.plan.silentIntervals(77, zone)).isEqualTo(9);
 		int unknownRoundTrip = 0;
 		this.plan.onAnswer(2, 77, unknownRoundTrip, 0);
-		assertThat(this.plan.usualNanos(77)).isEqualTo(400);
-		observe(2, 78);
-		assertThat(this.plan.usualNanos(77)).as("until another member answers").isEqualTo(400);
-		this.plan.onAnswer(2, 78, 20, 0);
-		assertThat(this.plan.usualNanos(77)).as("a member that is no longer observed").isZero();
-	}
-
-	@Test
-	void aMemberIsLateIfItsLastAnswersWereLaterThanThoseOfItsZone() {
-		long zone = INTERVAL / 100;
-		assertThat(this.plan.isLate(77, zone)).as("a member that is not observed").isFalse();
-		observe(2, 77);
-		observe(3, 77);
-		this.plan.onAnswer(2, 77, zone + INTERVAL / 12 + 1, 0);
-		assertThat(this.plan.isLate(77, zone)).isTrue();
-		assertThat(this.plan.isLate(77, 2 * zone)).isFalse();
+		assertThat(this.plan.silentIntervals(77, zone)).isEqualTo(9);
 		this.plan.onAnswer(3, 77, zone, 0);
-		assertThat(this.plan.isLate(77, zone)).as("one of two answers was not late").isFalse();
+		assertThat(this.plan.silentIntervals(77, zone)).as("one of two answers was not late").isOne();
+		this.plan.onAnswer(3, 78, zone, 0);
+		assertThat(this.plan.silentIntervals(77, zone)).as("another member has that place now").isEqualTo(9);
 	}
 
 	@Test
 	void aMemberIsSlowIfItsZoneIsNotJustAsFarAway() {
-		assertThat(this.plan.isSlow(INTERVAL / 32, 0)).isTrue();
-		assertThat(this.plan.isSlow(INTERVAL / 32 - 1, 0)).isFalse();
-		assertThat(this.plan.isSlow(INTERVAL / 4, INTERVAL / 4)).isFalse();
-		assertThat(this.plan.isSlow(INTERVAL / 2, INTERVAL / 2)).as("a zone that is too far away").isTrue();
-		assertThat(this.plan.silentIntervals(INTERVAL / 4, false)).isEqualTo(5);
-		assertThat(this.plan.silentIntervals(INTERVAL / 4, true)).isEqualTo(9);
+		assertThat(silentIntervals(INTERVAL / 32, 0)).isEqualTo(2);
+		assertThat(silentIntervals(INTERVAL / 32 - 1, 0)).isOne();
+		assertThat(silentIntervals(INTERVAL / 4, INTERVAL / 4)).isOne();
+		assertThat(silentIntervals(INTERVAL / 2, INTERVAL / 2)).as("a zone that is too far away").isEqualTo(9);
+	}
+
+	private int silentIntervals(long roundTripNanos, long zoneNanos) {
+		this.plan.onAnswer(2, 77, roundTripNanos, 0);
+		return this.plan.silentIntervals(77, zoneNanos);
 	}
 
 	/** Runs for some time and returns the places that were due, in their order. */

@@ -16,11 +16,9 @@ class RoundTripTimesTest {
 	private final RoundTripTimes times = new RoundTripTimes(CEILING);
 
 	@Test
-	void theTimeoutIsTheCeilingUntilThereAreEnoughSamples() {
-		for (int i = 0; i < RoundTripTimes.SAMPLES_MIN; i++) {
-			assertThat(this.times.timeoutNanos(ZoneIndex.NONE)).isEqualTo(CEILING);
-			this.times.onRoundTrip(ZoneIndex.NONE, MILLI);
-		}
+	void theTimeoutIsTheCeilingUntilARoundTripIsKnown() {
+		assertThat(this.times.timeoutNanos(ZoneIndex.NONE)).isEqualTo(CEILING);
+		this.times.onRoundTrip(ZoneIndex.NONE, MILLI);
 		assertThat(this.times.timeoutNanos(ZoneIndex.NONE)).isEqualTo(RoundTripTimes.FLOOR_NANOS);
 	}
 
