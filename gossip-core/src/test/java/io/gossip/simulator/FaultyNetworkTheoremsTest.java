@@ -18,6 +18,8 @@ import io.gossip.protocol.engine.EngineSetup;
 import io.gossip.protocol.engine.GossipEngine;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -25,6 +27,18 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class FaultyNetworkTheoremsTest {
 
 	private static final LinkProfile PLAIN = LinkProfile.ofLatency(Duration.ofMillis(1));
+
+	@Test
+	void aMemberThatWasTooBusyToRefuteComesBackByItself() {
+		Simulation world = Worlds.up(30);
+		SimulatedNode busy = world.node(7);
+		busy.slow(Duration.ofSeconds(3));
+		assertThat(world.runUntil((all) -> all.node(8).stateOf(busy) == MemberState.FAILED, Duration.ofMinutes(2)))
+			.isTrue();
+		world.run(Duration.ofSeconds(30));
+		busy.slow(Duration.ZERO);
+		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(30))).isTrue();
+	}
 
 	@Test
 	void withoutAZoneTimeoutBothSidesOfAPartitionFailEachOtherAndHealToOneHash() {
@@ -99,10 +113,11 @@ class FaultyNetworkTheoremsTest {
 						&& !failed.member().id().equals(deaf.id())));
 	}
 
-	@Test
-	void mostNodesNameTheMembersThatLoseMostPacketsAndNobodyElse() {
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2, 3, 4, 5, 6, 7, 8 })
+	void mostNodesNameTheMembersThatLoseMostPacketsAndNobodyElse(int seed) {
 		Map<Long, Set<String>> named = new HashMap<>();
-		Simulation world = Simulation.builder().nodes(60).recordsEvents(false).engines((setup) -> {
+		Simulation world = Simulation.builder().nodes(60).seed(seed).recordsEvents(false).engines((setup) -> {
 			ProtocolObserver names = new ProtocolObserver() {
 				@Override
 				public void onUnsteadyMembers(List<Member> members) {

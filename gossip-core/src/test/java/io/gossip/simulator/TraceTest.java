@@ -22,14 +22,14 @@ class TraceTest {
 			5430fbcd48a81338, partition --nodes 18 --zones 3 --seed 2 --duration 20s
 			4156b412a50092c0, partition --nodes 45 --zones 3 --seed 6 --duration 20s
 			a6b41e9a14d51b9f, pause --nodes 30 --seed 11 --duration 30s
-			132df839f609870b, soak --nodes 12 --seed 1 --duration 20s
+			5bf5196bb6156f0d, soak --nodes 12 --seed 1 --duration 20s
 			854fa29a191cbbff, soak --nodes 14 --zones 3 --seed 21 --duration 15s
-			5610eac337d20549, soak --nodes 16 --zones 2 --seed 32 --duration 20s
-			29de03830a69225f, soak --nodes 16 --zones 3 --seed 31 --duration 20s
-			430eae60dba24510, soak --nodes 20 --zones 3 --seed 33 --duration 30s
-			8ddf914ace1c429c, soak --nodes 20 --zones 3 --seed 34 --duration 30s
-			2d5f4309aa20c0eb, soak --nodes 12 --seed 1 --duration 20s --seal real
-			e7c6abd061d0d061, soak --nodes 16 --zones 2 --seed 32 --duration 20s --seal size
+			29f5c8b75e6cc689, soak --nodes 16 --zones 2 --seed 32 --duration 20s
+			8e95ebdd2914759b, soak --nodes 16 --zones 3 --seed 31 --duration 20s
+			25b620dd8a915238, soak --nodes 20 --zones 3 --seed 33 --duration 30s
+			1cc26c0b54e993e9, soak --nodes 20 --zones 3 --seed 34 --duration 30s
+			165fbe293c971f34, soak --nodes 12 --seed 1 --duration 20s --seal real
+			c7724e28a7eabcb3, soak --nodes 16 --zones 2 --seed 32 --duration 20s --seal size
 			""")
 	void theTraceIsUnchanged(String hash, String command) {
 		ScenarioRun run = new ScenarioRun(SimulateOptions.parse(command.split(" ")));

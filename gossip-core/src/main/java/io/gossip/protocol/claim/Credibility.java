@@ -178,15 +178,14 @@ public final class Credibility {
 	 * Handles a claim that is older than the state that this node holds. If the claim
 	 * says that a failed member is live, the peer may be right. If the failure may be a
 	 * consequence of a network partition, this node reverts it. Otherwise, this node
-	 * pings the member, which answers if it is alive. It does not ping a suspect, because
-	 * the peer will also declare it failed soon, or tell it of the suspicion.
+	 * pings the member, which answers if it is alive.
 	 */
 	void onOutdated(int slot, MemberState claimed, int incarnation) {
 		if (!claimed.isIn() || this.table.state(slot) != MemberState.FAILED
 				|| incarnation != this.table.incarnation(slot)) {
 			return;
 		}
-		if (!this.held.reclaim(this.packet.nowNanos, slot) && claimed == MemberState.ALIVE) {
+		if (!this.held.reclaim(this.packet.nowNanos, slot)) {
 			this.peers.askToRefute(this.packet.nowNanos, slot);
 		}
 	}

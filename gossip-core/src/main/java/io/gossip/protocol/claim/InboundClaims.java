@@ -100,13 +100,10 @@ public final class InboundClaims {
 			return;
 		}
 		long bornNanos = this.packet.bornNanos(header, ageMillis);
-		// Do not spread a suspicion that this node learns from a sync (a comparison of
-		// member tables). Its accuser has already told all members.
-		boolean isNews = !(header.isHearsay() && claimed == MemberState.SUSPECT);
 		int order = refused
 				? this.stateClaims.mergeRefusal(this.packet.nowNanos, slot, incarnation, instance, accuser, bornNanos)
 				: this.stateClaims.merge(this.packet.nowNanos, slot, claimed, incarnation, instance, accuser, bornNanos,
-						isNews);
+						true);
 		count(header, order > 0, bornNanos);
 		if (order == 0 && !header.isHearsay()) {
 			this.updates.heardAgain(slot, RumorKind.LIVENESS, accuser);

@@ -52,8 +52,6 @@ public class SelfRecord {
 	 */
 	private static final long RENEWAL_NANOS = 10_000_000_000L;
 
-	private static final int NONE = -1;
-
 	private final NodeContext node;
 
 	private final MembershipTable table;
@@ -81,12 +79,6 @@ public class SelfRecord {
 	 * last periodic sync.
 	 */
 	private int disputes;
-
-	/**
-	 * The incarnation in the last accusation that this node could not refute in time,
-	 * {@link #NONE} if it has refuted all.
-	 */
-	private int accusedIncarnation = NONE;
 
 	private long lastRefutedNanos;
 
@@ -268,8 +260,8 @@ public class SelfRecord {
 		}
 		if (!gone && this.backlog.isTooLong()) {
 			// The others have probably declared this node failed by now. If it came back,
-			// they would send it more packets, and it would soon fail again.
-			this.accusedIncarnation = Math.max(this.accusedIncarnation, incarnation);
+			// they would send it more packets, and it would soon fail again. Later,
+			// they answer its pings with corrections, and it refutes then.
 			this.node.drop(DropReason.TOO_BUSY);
 			return;
 		}
@@ -280,17 +272,6 @@ public class SelfRecord {
 		this.updates.tellStateFirst(MembershipTable.SELF, 0, nowNanos);
 		if (!gone) {
 			renewIfAccusedAgainAndAgain(nowNanos);
-		}
-	}
-
-	/**
-	 * Refutes the accusations that came while this node was too busy, if it no longer is.
-	 */
-	public void refuteLate(long nowNanos) {
-		if (this.accusedIncarnation != NONE && !this.backlog.isTooLong()) {
-			int incarnation = this.accusedIncarnation;
-			this.accusedIncarnation = NONE;
-			refute(nowNanos, MemberState.SUSPECT, incarnation);
 		}
 	}
 

@@ -64,8 +64,7 @@ public class StateClaims {
 	 * @param retention decides how long failed and left members stay in the table
 	 * @param states sets the states of members
 	 * @param updates the queue of updates to send
-	 * @param rings knows which members this node monitors, see
-	 * {@link RingNeighbours#isMonitored}
+	 * @param rings knows which members this node observes
 	 * @param detector probes members
 	 */
 	@SuppressWarnings("checkstyle:ParameterNumber")
@@ -124,23 +123,20 @@ public class StateClaims {
 				this.detector.onRefuted();
 			}
 			int nowMillis = this.times.millis(nowNanos);
-			if (returns && !this.damping.onReturn(nowMillis, this.table.id(slot), instance)) {
+			// If no helper has confirmed the accusation, the accuser may be the cause.
+			boolean wasSilent = returns && !this.course.isUnconfirmed(slot);
+			if (wasSilent && !this.damping.onReturn(nowMillis, this.table.id(slot), instance)) {
 				this.node.drop(DropReason.RETURNS_LIMIT);
 			}
 			apply(nowNanos, slot, claimed, incarnation, instance, accuser);
-			if (returns) {
+			if (wasSilent) {
 				tellUnsteady(nowMillis, slot);
 			}
 			if (this.table.isUsed(slot)) {
 				this.times.stateMade(slot, bornNanos);
 			}
 			if (isNews && this.table.isUsed(slot)) {
-				if (claimed == MemberState.LEFT) {
-					this.updates.tellStateFirst(slot, accuser, bornNanos);
-				}
-				else {
-					this.updates.tellState(slot, accuser, bornNanos);
-				}
+				this.updates.tellState(slot, accuser, bornNanos);
 			}
 		}
 		return order;
@@ -189,7 +185,7 @@ public class StateClaims {
 	/**
 	 * Handles an accusation by a member that could not open a stream, because the
 	 * suspect's host refused it. A second such accuser ends the suspicion early. So if
-	 * this node monitors the suspect, it also tries to open a stream.
+	 * this node observes the suspect, it also tries to open a stream.
 	 * @return the same as {@link #merge}
 	 */
 	int mergeRefusal(long nowNanos, int slot, int incarnation, int instance, long accuser, long bornNanos) {
@@ -198,7 +194,7 @@ public class StateClaims {
 			return order;
 		}
 		this.updates.tellState(slot, accuser, bornNanos);
-		if (accuser != this.node.selfId() && this.rings.isMonitored(slot)) {
+		if (accuser != this.node.selfId() && this.rings.isObserved(slot)) {
 			this.detector.probeByStream(nowNanos, slot);
 		}
 		return 1;
@@ -293,7 +289,6 @@ public class StateClaims {
 			case FAILED -> merge(nowNanos, slot, MemberState.FAILED, this.table.incarnation(slot),
 					this.table.instance(slot), accuser, nowNanos, true);
 			case FAILED_HERE -> this.states.failHere(nowNanos, slot);
-			case RESTARTS -> this.updates.tellState(slot, accuser, nowNanos);
 			case WAITS -> {
 				// The suspicion already has its next deadline.
 			}

@@ -474,7 +474,6 @@ public final class GossipEngine {
 		if (!isSettled && this.node.lifecycle().isActive()) {
 			this.joinCompletion.update(nowNanos);
 		}
-		this.parts.self.refuteLate(nowNanos);
 		boolean isTakingPart = this.node.lifecycle().isTakingPart();
 		if (isTakingPart) {
 			this.probeTimer.arm(this.parts.detector.nextTick());

@@ -13,8 +13,7 @@ import io.gossip.protocol.membership.ViewHash;
  * views compute equal rings. Each node pushes a new update, which means that it sends the
  * update at once to the next member in each ring (its successors). So the update reaches
  * all members with few duplicates. A node also probes its successors among all members
- * regularly, so it knows which of them are late. It also monitors the members directly
- * before it in the first ring, see {@link #MONITORED_MAX}.
+ * regularly, so it knows which of them are slow.
  *
  * <p>
  * Only this node's own neighbours are stored. A new member costs one comparison per ring.
@@ -27,13 +26,6 @@ public final class RingNeighbours {
 
 	/** The maximum number of rings. */
 	public static final int RINGS_MAX = 16;
-
-	/**
-	 * The number of members that this node monitors: those directly before it in the
-	 * first ring. If another node reports that the host of one of them refused a stream,
-	 * this node probes that member at once.
-	 */
-	public static final int MONITORED_MAX = 4;
 
 	/** The slot of this node in the member table. */
 	private static final int OWN_SLOT = 0;
@@ -59,14 +51,6 @@ public final class RingNeighbours {
 	 * for updates.
 	 */
 	private final int[] observed;
-
-	/**
-	 * The slots of the members directly before this node in the first ring, the nearest
-	 * first.
-	 */
-	private final int[] monitored = new int[MONITORED_MAX];
-
-	private int monitoredCount;
 
 	private boolean stale;
 
@@ -112,9 +96,6 @@ public final class RingNeighbours {
 		for (int ring = 0; ring < this.successors.length; ring++) {
 			this.stale |= this.successors[ring] == slot || this.nearSuccessors[ring] == slot;
 		}
-		for (int i = 0; i < this.monitoredCount; i++) {
-			this.stale |= this.monitored[i] == slot;
-		}
 		for (int observed : this.observed) {
 			this.stale |= observed == slot;
 		}
@@ -127,6 +108,12 @@ public final class RingNeighbours {
 	public int observed(int ring) {
 		refresh();
 		return this.observed[ring];
+	}
+
+	/** Returns whether this node observes a member in any ring. */
+	public boolean isObserved(int slot) {
+		refresh();
+		return Arrays.stream(this.observed).anyMatch((other) -> other == slot);
 	}
 
 	/**
@@ -175,41 +162,11 @@ public final class RingNeighbours {
 		return known ? count : count + 1;
 	}
 
-	/**
-	 * Returns whether this node monitors a member, see {@link #MONITORED_MAX}. A member
-	 * is monitored by the first nodes after it in the first ring, and by the first node
-	 * after it from another zone. That node reaches the member over another network path.
-	 */
-	public boolean isMonitored(int slot) {
-		refresh();
-		for (int i = 0; i < this.monitoredCount; i++) {
-			if (this.monitored[i] == slot) {
-				return true;
-			}
-		}
-		return isFirstOfAnotherZone(slot);
-	}
-
-	private boolean isFirstOfAnotherZone(int slot) {
-		int zone = this.table.zone(slot);
-		boolean isPossible = zone != this.table.zone(OWN_SLOT);
-		for (int i = 0; i < this.monitoredCount; i++) {
-			isPossible &= this.table.zone(this.monitored[i]) == zone;
-		}
-		long behind = -distance(0, slot);
-		for (int other = 1; isPossible && other < this.table.slots(); other++) {
-			isPossible = !this.table.isIn(other) || this.table.zone(other) == zone
-					|| Long.compareUnsigned(-distance(0, other), behind) > 0;
-		}
-		return isPossible;
-	}
-
 	private void refresh() {
 		if (!this.stale) {
 			return;
 		}
 		this.stale = false;
-		this.monitoredCount = 0;
 		Arrays.fill(this.successors, MembershipTable.NO_SLOT);
 		Arrays.fill(this.nearSuccessors, MembershipTable.NO_SLOT);
 		Arrays.fill(this.observed, MembershipTable.NO_SLOT);
@@ -231,21 +188,6 @@ public final class RingNeighbours {
 		}
 		for (int ring = 0; ring < this.observed.length; ring++) {
 			this.observed[ring] = nearer(ring, slot, this.observed[ring]);
-		}
-		for (int i = 0; i < this.monitoredCount; i++) {
-			if (this.monitored[i] == slot) {
-				return;
-			}
-		}
-		int place = this.monitoredCount;
-		long behind = -distance(0, slot);
-		while (place > 0 && Long.compareUnsigned(behind, -distance(0, this.monitored[place - 1])) < 0) {
-			place--;
-		}
-		if (place < MONITORED_MAX) {
-			this.monitoredCount = Math.min(this.monitoredCount + 1, MONITORED_MAX);
-			System.arraycopy(this.monitored, place, this.monitored, place + 1, this.monitoredCount - place - 1);
-			this.monitored[place] = slot;
 		}
 	}
 

@@ -302,7 +302,7 @@ public final class FailureDetector {
 	 * that the member has failed.
 	 */
 	public boolean isHeard() {
-		return this.history.isHeard() && this.health.score() == 0;
+		return this.history.isHeard();
 	}
 
 	/** Returns whether most members seem to be silent. */

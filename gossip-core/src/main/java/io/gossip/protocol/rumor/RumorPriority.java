@@ -6,13 +6,10 @@ package io.gossip.protocol.rumor;
  */
 public enum RumorPriority {
 
-	/**
-	 * A node's updates about its own state, its record when it joins, and reports that a
-	 * member has left.
-	 */
+	/** A node's updates about its own state, and its record when it joins. */
 	URGENT(4),
 
-	/** Failures, suspicions and refutations of other members. */
+	/** Failures, departures, suspicions and refutations of other members. */
 	STATE(2),
 
 	/** New members and changed metadata. */

@@ -16,10 +16,10 @@ import io.gossip.protocol.wire.PacketEncoder;
 public final class MemberMessages {
 
 	/**
-	 * The maximum number of unreachable zones that a packet names. The next packets name
-	 * the others.
+	 * The maximum number of unreachable zones that a packet names. The receiver finds any
+	 * others by its own probes.
 	 */
-	private static final int ZONES_MAX = 4;
+	private static final int ZONES_MAX = 16;
 
 	private final MembershipTable table;
 
@@ -30,12 +30,6 @@ public final class MemberMessages {
 	private final Suspicions suspicions;
 
 	private final PacketEncoder encoder;
-
-	/**
-	 * The first zone that the next packet may name. If many zones are unreachable,
-	 * several packets name them in turn.
-	 */
-	private int nextZone = 1;
 
 	private int roomBytes;
 
@@ -125,24 +119,17 @@ public final class MemberMessages {
 				this.table.member(slot).contentVersion());
 	}
 
-	/**
-	 * Adds up to four unreachable zones, each as the hash of its name. The next packets
-	 * name the others.
-	 */
+	/** Adds the unreachable zones, each as the hash of its name. */
 	void unreachableZones() {
 		if (this.zones.isEmpty()) {
 			return;
 		}
-		int told = 0;
-		int zone = this.nextZone;
-		while (zone <= this.table.zones().count() && told < ZONES_MAX) {
+		for (int zone = 1, told = 0; zone <= this.table.zones().count() && told < ZONES_MAX; zone++) {
 			if (this.zones.contains(zone)) {
 				this.encoder.zoneUnreachable(this.table.zones().hash(zone));
 				told++;
 			}
-			zone++;
 		}
-		this.nextZone = (zone <= this.table.zones().count()) ? zone : 1;
 	}
 
 }

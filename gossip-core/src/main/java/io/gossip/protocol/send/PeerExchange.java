@@ -309,7 +309,6 @@ public final class PeerExchange {
 		MembershipTable table = this.table;
 		int heardAgoMillis = this.times.millis(nowNanos) - table.heardMillis(slot);
 		PacketEncoder packet = this.outbox.begin(asker);
-		this.outbox.unreachableZones();
 		packet.witness(table.id(slot), Math.min(Math.max(heardAgoMillis, 0), WireLimits.AGE_MILLIS_MAX));
 		this.outbox.liveness(nowNanos, slot);
 		this.outbox.send(to, TrafficClass.PROBE);

@@ -171,20 +171,13 @@ public final class SuspicionCourse {
 
 	/**
 	 * Returns whether to believe a report that a suspect has failed. The suspect must
-	 * have had the time to refute. Normally, the suspicion must have lasted for the
-	 * minimum timeout, less the time that the accusation may have needed to reach this
-	 * node. If the suspect's host refused the streams of two accusers, a shorter time is
-	 * enough: the one in which an update reaches all members.
+	 * have had the time to refute. So the suspicion must have lasted for the minimum
+	 * timeout, less the time that the accusation may have needed to reach this node.
 	 */
 	public boolean isDue(long nowNanos, int slot) {
 		int members = this.table.sizeIn();
-		long minNanos = this.suspicionTimes.minNanos(members);
-		if (!this.suspicions.isRunning(slot)) {
-			return false;
-		}
-		long spreadNanos = this.suspicionTimes.spreadNanos(members);
-		long leastNanos = this.refusals.areEnough(slot) ? spreadNanos : minNanos - spreadNanos;
-		return nowNanos - this.suspicions.evidenceNanos(slot) >= leastNanos;
+		long leastNanos = this.suspicionTimes.minNanos(members) - this.suspicionTimes.spreadNanos(members);
+		return this.suspicions.isRunning(slot) && nowNanos - this.suspicions.evidenceNanos(slot) >= leastNanos;
 	}
 
 	/** Returns the first accuser of a suspect, zero if there is none. */
@@ -244,9 +237,9 @@ public final class SuspicionCourse {
 			// knows the suspect, which an attacker may have invented.
 			return Verdict.FAILED_HERE;
 		}
-		// The other members were asked to confirm, but none did. Ask them again.
+		// If the suspect has failed, its other observers will confirm that.
 		putOff(slot, nowNanos);
-		return Verdict.RESTARTS;
+		return Verdict.WAITS;
 	}
 
 	/**
@@ -263,10 +256,12 @@ public final class SuspicionCourse {
 	}
 
 	/**
-	 * Returns whether other members should have confirmed the accusation, but none did.
+	 * Returns whether other members should have confirmed the suspicion of a member, but
+	 * none did.
 	 */
-	private boolean isUnconfirmed(int slot) {
-		return this.suspicionTimes.confirmations(this.table.sizeIn()) > 0 && this.suspicions.confirmations(slot) == 0;
+	public boolean isUnconfirmed(int slot) {
+		return this.suspicions.isRunning(slot) && this.suspicionTimes.confirmations(this.table.sizeIn()) > 0
+				&& this.suspicions.confirmations(slot) == 0;
 	}
 
 	/**
@@ -287,9 +282,6 @@ public final class SuspicionCourse {
 		}
 		this.refusals.spend(slot);
 		putOff(slot, nowNanos);
-		// The member is alive, but this node has no refutation from it. Tell the member
-		// again that it is suspected.
-		this.peers.askToRefute(nowNanos, slot);
 		return true;
 	}
 
@@ -365,13 +357,7 @@ public final class SuspicionCourse {
 		FAILED_HERE,
 
 		/** The suspicion continues until its next deadline. */
-		WAITS,
-
-		/**
-		 * The suspicion starts again, and the other members are asked again to confirm
-		 * it.
-		 */
-		RESTARTS
+		WAITS
 
 	}
 

@@ -74,16 +74,19 @@ class HearsayTest {
 		int incarnation = node.engine.incarnation();
 		this.harness.now = node.engine.nextDeadline() + 3 * EngineHarness.SECOND;
 		teller.tell(node, (packet) -> packet.ping(7));
+		Runnable accuse = () -> teller.tell(node, (packet) -> packet.liveness(node.id().value(), MemberState.FAILED,
+				incarnation, node.engine.self().instance(), 0, 9));
 		for (int second = 1; second <= 6; second++) {
 			this.harness.now += EngineHarness.SECOND;
-			teller.tell(node, (packet) -> packet.liveness(node.id().value(), MemberState.FAILED, incarnation,
-					node.engine.self().instance(), 0, 9));
+			accuse.run();
 		}
 		this.harness.run(4 * EngineHarness.SECOND);
-		assertThat(node.drops(DropReason.TOO_BUSY)).isEqualTo(6);
+		accuse.run();
+		assertThat(node.drops(DropReason.TOO_BUSY)).isEqualTo(7);
 		assertThat(node.engine.incarnation()).isEqualTo(incarnation);
-		assertThat(this.harness.runUntil(() -> node.engine.incarnation() > incarnation, 10 * EngineHarness.SECOND))
-			.isTrue();
+		this.harness.run(10 * EngineHarness.SECOND);
+		accuse.run();
+		assertThat(node.engine.incarnation()).isGreaterThan(incarnation);
 	}
 
 	@Test

@@ -124,15 +124,30 @@ class ProbeTimingTest {
 		TestPeer target = peers.get(0);
 		for (int expected : new int[] { 2, 8, 32, 32 }) {
 			assertThat(silenceSeconds(node, target)).isEqualTo(expected);
-			target.answersPings = true;
-			target.incarnation++;
-			target.introduce(node);
-			assertThat(node.stateOf(target.id)).isEqualTo(MemberState.ALIVE);
-			// After a wrong accusation, the node itself waits longer for all members.
-			assertThat(this.harness.runUntil(() -> node.engine.localHealth() == 0, 60 * EngineHarness.SECOND)).isTrue();
+			peers.get(1).claim(node, target, MemberState.SUSPECT, target.incarnation, peers.get(1).id.value());
+			refute(node, target);
 		}
 		this.harness.run(1200 * EngineHarness.SECOND);
 		assertThat(silenceSeconds(node, target)).isEqualTo(2);
+	}
+
+	/** The accuser may be the one that loses packets. */
+	@Test
+	void aMemberGetsNoMoreTimeAfterAnAccusationThatNobodyConfirmed() {
+		Node node = this.harness.node("node", ProbeTimingTest::withoutHelpers);
+		TestPeer target = peers(node, 5).get(0);
+		assertThat(silenceSeconds(node, target)).isEqualTo(2);
+		refute(node, target);
+		assertThat(silenceSeconds(node, target)).isEqualTo(2);
+	}
+
+	private void refute(Node node, TestPeer target) {
+		target.answersPings = true;
+		target.incarnation++;
+		target.introduce(node);
+		assertThat(node.stateOf(target.id)).isEqualTo(MemberState.ALIVE);
+		// After a wrong accusation, the node itself waits longer for all members.
+		assertThat(this.harness.runUntil(() -> node.engine.localHealth() == 0, 60 * EngineHarness.SECOND)).isTrue();
 	}
 
 	@ParameterizedTest

@@ -2,7 +2,6 @@ package io.gossip.protocol.peer;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -10,7 +9,6 @@ import java.util.Random;
 import java.util.Set;
 
 import io.gossip.MemberState;
-import io.gossip.Zone;
 import io.gossip.protocol.membership.MembershipTable;
 import io.gossip.protocol.membership.RecordListener;
 import io.gossip.protocol.membership.TestMembers;
@@ -26,7 +24,7 @@ class RingNeighboursTest {
 			Random random = new Random(seed);
 			MembershipTable table = new MembershipTable(8, RecordListener.NONE);
 			int self = table.add(TestMembers.member(1), MemberState.ALIVE, 1, 1, 0);
-			RingNeighbours rings = new RingNeighbours(table, (any) -> true, 1, 3, 0);
+			RingNeighbours rings = new RingNeighbours(table, (any) -> true, 1, 3, 8);
 			for (int step = 0; step < 500; step++) {
 				long id = 2L + random.nextInt(25);
 				int slot = table.slotOf(id);
@@ -42,7 +40,7 @@ class RingNeighboursTest {
 					rings.onIn(slot);
 				}
 				if (random.nextBoolean()) {
-					RingNeighbours fresh = new RingNeighbours(table, (any) -> true, 1, 3, 0);
+					RingNeighbours fresh = new RingNeighbours(table, (any) -> true, 1, 3, 8);
 					for (int other = 0; other < table.slots(); other++) {
 						if (other != self && table.isIn(other)) {
 							fresh.onIn(other);
@@ -50,9 +48,9 @@ class RingNeighboursTest {
 					}
 					assertThat(successors(rings)).as("seed %d step %d", seed, step).isEqualTo(successors(fresh));
 					for (int other = 1; other < table.slots(); other++) {
-						assertThat(rings.isMonitored(other)).as("seed %d step %d slot %d", seed, step, other)
-							.isEqualTo(fresh.isMonitored(other));
-						assertThat(rings.isMonitored(other) && !table.isIn(other)).isFalse();
+						assertThat(rings.isObserved(other)).as("seed %d step %d slot %d", seed, step, other)
+							.isEqualTo(fresh.isObserved(other));
+						assertThat(rings.isObserved(other) && !table.isIn(other)).isFalse();
 					}
 				}
 			}
@@ -68,7 +66,7 @@ class RingNeighboursTest {
 			table.add(TestMembers.member(1000 + i), MemberState.ALIVE, 1, 1, 0);
 		}
 		for (int i = 0; i < members; i++) {
-			RingNeighbours ring = new RingNeighbours(table, (any) -> true, 1000 + i, 1, 0);
+			RingNeighbours ring = new RingNeighbours(table, (any) -> true, 1000 + i, 1, 1);
 			for (int other = 0; other < members; other++) {
 				if (other != i) {
 					ring.onIn(other);
@@ -87,43 +85,11 @@ class RingNeighboursTest {
 		}
 		assertThat(reached).as("members reached along one ring").hasSize(members);
 		for (int subject = 0; subject < members; subject++) {
-			int guards = 0;
+			int observers = 0;
 			for (RingNeighbours ring : rings) {
-				guards += ring.isMonitored(subject) ? 1 : 0;
+				observers += ring.isObserved(subject) ? 1 : 0;
 			}
-			assertThat(guards).as("the nodes that watch member %d", subject).isEqualTo(RingNeighbours.MONITORED_MAX);
-		}
-	}
-
-	@Test
-	void everyMemberIsWatchedFromAnotherZone() {
-		int members = 60;
-		Zone[] zones = new Zone[members];
-		Arrays.setAll(zones, (i) -> new Zone((i % 15 == 0) ? "small" : "large"));
-		int[] guards = new int[members];
-		int[] foreignGuards = new int[members];
-		for (int self = 0; self < members; self++) {
-			MembershipTable table = new MembershipTable(8, RecordListener.NONE);
-			int own = self;
-			RingNeighbours ring = new RingNeighbours(table, (any) -> true, 1000 + own, 1, 0);
-			table.add(TestMembers.member(1000 + own, zones[own]), MemberState.ALIVE, 1, 1, 0);
-			for (int other = 0; other < members; other++) {
-				if (other != own) {
-					ring.onIn(table.add(TestMembers.member(1000 + other, zones[other]), MemberState.ALIVE, 1, 1, 0));
-				}
-			}
-			for (int slot = 1; slot < members; slot++) {
-				int subject = (int) (table.id(slot) - 1000);
-				if (ring.isMonitored(slot)) {
-					guards[subject]++;
-					foreignGuards[subject] += zones[subject].equals(zones[own]) ? 0 : 1;
-				}
-			}
-		}
-		for (int subject = 0; subject < members; subject++) {
-			assertThat(foreignGuards[subject]).as("member %d", subject).isPositive();
-			assertThat(guards[subject]).as("member %d", subject)
-				.isBetween(RingNeighbours.MONITORED_MAX, RingNeighbours.MONITORED_MAX + 1);
+			assertThat(observers).as("the observers of member %d", subject).isOne();
 		}
 	}
 
