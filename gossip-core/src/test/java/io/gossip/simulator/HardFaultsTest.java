@@ -44,6 +44,12 @@ class HardFaultsTest {
 		check(fault, nodes, 1);
 	}
 
+	/** Such a node once began a roll call while 21 of its probes were overdue. */
+	@Test
+	void aSlowNodeDoesNotTakeItsOwnDelayForTheSilenceOfOthers() {
+		check("storm:200", 200, 6);
+	}
+
 	static Stream<Arguments> gates() {
 		return Stream.of(LIMITS)
 			.map((line) -> line.split(" ")[0])

@@ -368,8 +368,8 @@ class EngineParts implements ProbeActions {
 	}
 
 	@Override
-	public boolean hasHeardAnyoneSince(long sinceNanos) {
-		return !this.peers.hasOthersToAsk() || this.times.hasHeardSince(sinceNanos);
+	public boolean trustsSilenceSince(long sinceNanos) {
+		return !this.peers.hasOthersToAsk() || (this.times.hasHeardSince(sinceNanos) && !this.backlog.isTooLong());
 	}
 
 	@Override

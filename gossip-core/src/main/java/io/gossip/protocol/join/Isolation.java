@@ -36,18 +36,6 @@ public final class Isolation {
 	private static final int SILENT_INTERVALS = 6;
 
 	/**
-	 * The number of random members that this node pings first, to find out whether it is
-	 * cut off, or whether others that it had marked as failed are back.
-	 */
-	private static final int SAMPLE = 64;
-
-	/**
-	 * If most of the first members are silent, this node pings the others, too. This is
-	 * how many it pings at a time.
-	 */
-	private static final int BATCH = 128;
-
-	/**
 	 * How many times this node pings a silent member. Even if four of five pings get no
 	 * answer, more than half of the members answer one of these pings.
 	 */
@@ -58,9 +46,6 @@ public final class Isolation {
 	 * members may still have failed. The failure detector finds them.
 	 */
 	private static final int MEMBERS_PER_ANSWER = 3;
-
-	/** The number of probe intervals between two searches for silent members. */
-	private static final int PAUSE_INTERVALS = 3;
 
 	private final NodeContext node;
 
@@ -99,22 +84,8 @@ public final class Isolation {
 	/** Why this node is pinging many members now. */
 	private Search search = Search.NONE;
 
-	/**
-	 * Whether this node has heard nobody after its first pings, and has pinged more
-	 * members to be sure.
-	 */
-	private boolean isSecondLook;
-
 	/** How many times the present group of members was pinged. */
 	private int pings;
-
-	/**
-	 * Whether the last search for silent members has just ended, so that the next one
-	 * must wait.
-	 */
-	private boolean isPausing;
-
-	private long notBeforeNanos;
 
 	/**
 	 * Creates the object, which begins to work with the first {@link #update}.
@@ -177,9 +148,8 @@ public final class Isolation {
 	}
 
 	private boolean seemsCutOff(long nowNanos) {
-		this.isPausing &= this.notBeforeNanos - nowNanos > 0;
 		long sinceNanos = nowNanos - SILENT_INTERVALS * this.intervalNanos;
-		return !this.isPausing && (this.times.hasHeardUntil(sinceNanos) || findsMostSilent()) && this.table.sizeIn() > 1
+		return (this.times.hasHeardUntil(sinceNanos) || findsMostSilent()) && this.table.sizeIn() > 1
 				&& this.peers.hasOthersToAsk() && this.node.phase() == ClusterPhase.JOINED
 				&& !this.node.lifecycle().hasStalledSince(sinceNanos);
 	}
@@ -200,14 +170,13 @@ public final class Isolation {
 
 	private void begin(long nowNanos, Search what) {
 		this.search = what;
-		this.isSecondLook = false;
 		this.rollCall.begin(ScatteredSlots.of(this.table.slots(), this.node.random()), (what == Search.SILENT)
 				? (slot) -> this.table.isIn(slot) && this.zones.isReachable(slot) : this::mayReturn);
-		ask(nowNanos, SAMPLE);
+		ask(nowNanos);
 	}
 
-	private void ask(long nowNanos, int limit) {
-		this.rollCall.askNext(nowNanos, limit);
+	private void ask(long nowNanos) {
+		this.rollCall.askNext(nowNanos);
 		this.pings = 1;
 		this.timer.arm(nowNanos + this.intervalNanos / PINGS);
 	}
@@ -217,11 +186,7 @@ public final class Isolation {
 	}
 
 	private void onTimer(long nowNanos) {
-		if (this.node.lifecycle().hasStalledSince(this.rollCall.askedNanos())) {
-			// This process was paused, and may have missed the answers.
-			this.search = Search.NONE;
-		}
-		else if (this.search == Search.RETURNED) {
+		if (this.search == Search.RETURNED) {
 			this.search = Search.NONE;
 			if (2 * answered(nowNanos) >= this.rollCall.asked()) {
 				forEach(this::mayReturn, (slot) -> this.states.reviveHere(nowNanos, slot));
@@ -242,36 +207,23 @@ public final class Isolation {
 	 * node is cut off.
 	 */
 	private void judge(long nowNanos) {
-		boolean isFirst = this.rollCall.isFirst();
-		boolean hearsNobody = !this.times.hasHeardSince(this.rollCall.askedNanos());
-		if (isFirst && hearsNobody && !this.rollCall.isComplete()) {
-			// Perhaps all pinged members have failed, but others are alive. Ping more
-			// members before concluding that this node is cut off.
-			this.isSecondLook = true;
-			ask(nowNanos, BATCH);
-			return;
-		}
-		if (this.isSecondLook && !hearsNobody) {
-			begin(nowNanos, Search.SILENT);
-			return;
-		}
-		if (hearsNobody && (isFirst || this.isSecondLook)) {
-			end(nowNanos);
+		if (this.rollCall.isFirst() && !this.times.hasHeardSince(this.rollCall.askedNanos())) {
+			end();
 			tell(nowNanos);
 			this.isCutOff = true;
 			forEach(this.table::isIn, (slot) -> this.states.deduceFailure(nowNanos, slot));
 			return;
 		}
-		if (isFirst && answered(nowNanos) * MEMBERS_PER_ANSWER > this.rollCall.asked()) {
-			end(nowNanos);
+		if (this.rollCall.isFirst() && answered(nowNanos) * MEMBERS_PER_ANSWER > this.rollCall.asked()) {
+			end();
 			return;
 		}
 		this.rollCall.silent(nowNanos, (slot) -> this.states.deduceFailure(nowNanos, slot));
 		if (this.rollCall.isComplete()) {
-			end(nowNanos);
+			end();
 		}
 		else {
-			ask(nowNanos, BATCH);
+			ask(nowNanos);
 		}
 	}
 
@@ -280,10 +232,10 @@ public final class Isolation {
 		});
 	}
 
-	private void end(long nowNanos) {
+	/** Ends the search. The probes that led to it do not start another one. */
+	private void end() {
 		this.search = Search.NONE;
-		this.notBeforeNanos = nowNanos + PAUSE_INTERVALS * this.intervalNanos;
-		this.isPausing = true;
+		this.detector.forgetUnanswered();
 	}
 
 	private void tell(long nowNanos) {

@@ -16,6 +16,9 @@ import io.gossip.protocol.send.PeerExchange;
  */
 final class RollCall {
 
+	/** The maximum number of members in a batch. */
+	private static final int BATCH = 128;
+
 	private final MembershipTable table;
 
 	private final MemberTimes times;
@@ -60,11 +63,11 @@ final class RollCall {
 	}
 
 	/** Pings the members of the next batch. */
-	void askNext(long nowNanos, int limit) {
+	void askNext(long nowNanos) {
 		this.askedNanos = nowNanos;
 		this.isFirst = this.looked == 0;
 		this.batch.clear();
-		for (this.asked = 0; this.looked < this.slots.slots() && this.asked < limit; this.looked++) {
+		for (this.asked = 0; this.looked < this.slots.slots() && this.asked < BATCH; this.looked++) {
 			int slot = this.slots.at(this.looked);
 			if (this.wanted.test(slot)) {
 				this.batch.set(slot);

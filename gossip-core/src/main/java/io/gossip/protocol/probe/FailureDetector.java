@@ -269,7 +269,8 @@ public final class FailureDetector {
 	/** Begins another interval of a probe whose target has not answered yet. */
 	private void askAgain(long nowNanos, int index) {
 		ProbeRound round = this.rounds[index];
-		boolean isSurprise = !round.unanswered && !round.slow;
+		// If this process is late itself, it may not have read the answer yet.
+		boolean isSurprise = !round.unanswered && !round.slow && nowNanos - round.endNanos <= LATE_NANOS;
 		round.unanswered = true;
 		if (isSurprise) {
 			this.history.onUnanswered();
@@ -282,7 +283,7 @@ public final class FailureDetector {
 			this.actions.onUnanswered(nowNanos, round.slot);
 			askHelpers(nowNanos, round);
 		}
-		if (isSurprise && this.health.score() == 0 && this.actions.hasHeardAnyoneSince(round.sentNanos)) {
+		if (isSurprise && this.health.score() == 0 && this.actions.trustsSilenceSince(round.sentNanos)) {
 			// If one member has failed, others may have too, so probe another one now.
 			probeRandom(nowNanos, 1);
 		}
@@ -308,6 +309,11 @@ public final class FailureDetector {
 	/** Returns whether most members seem to be silent. */
 	public boolean findsMostSilent() {
 		return this.history.areMostSilent();
+	}
+
+	/** Forgets the probes without an answer, see {@link #findsMostSilent}. */
+	public void forgetUnanswered() {
+		this.history.forgetUnanswered();
 	}
 
 	/** Returns whether any probe is running. */
@@ -431,8 +437,8 @@ public final class FailureDetector {
 		ProbeRound round = this.rounds[index];
 		close(index);
 		this.observer.onProbe(ProbeOutcome.TIMEOUT, nowNanos - round.sentNanos);
-		if (!this.actions.hasHeardAnyoneSince(round.sentNanos)) {
-			// This node hears nobody, so the problem is probably its own.
+		if (!this.actions.trustsSilenceSince(round.sentNanos)) {
+			// The problem is probably this node itself.
 			return;
 		}
 		this.actions.accuse(nowNanos, round.slot, false);

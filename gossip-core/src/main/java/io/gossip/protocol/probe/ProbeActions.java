@@ -61,11 +61,12 @@ public interface ProbeActions {
 	void onUnanswered(long nowNanos, int slot);
 
 	/**
-	 * Returns whether this node has heard anything from any member since a time. In a
-	 * cluster of at most three members, the result is always true, because all others may
-	 * really have failed.
+	 * Returns whether the silence of a member since a time says something about that
+	 * member. It does not if this node has heard nobody since then, or is too busy to
+	 * read the answers. In a cluster of at most three members, the result is always true,
+	 * because all others may really have failed.
 	 */
-	boolean hasHeardAnyoneSince(long sinceNanos);
+	boolean trustsSilenceSince(long sinceNanos);
 
 	/**
 	 * Returns how many times longer than others a member may be silent before it is

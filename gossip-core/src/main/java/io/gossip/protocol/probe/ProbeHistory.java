@@ -77,10 +77,7 @@ final class ProbeHistory {
 		this.lostShare += ((isLost ? 1 : 0) - this.lostShare) / SHARE_PROBES;
 	}
 
-	/**
-	 * Forgets the probes without an answer, because this process was paused or a zone was
-	 * unreachable.
-	 */
+	/** Forgets the probes without an answer. */
 	void forgetUnanswered() {
 		this.unanswered = 0;
 	}
@@ -94,12 +91,9 @@ final class ProbeHistory {
 		return this.answersMissing <= ANSWERS_PER_LATE;
 	}
 
-	/**
-	 * Returns whether most members seem to be silent. The result is false if no late
-	 * probe counts any more.
-	 */
+	/** Returns whether most members seem to be silent. */
 	boolean areMostSilent() {
-		return this.answersMissing > 0 && this.unanswered >= MOST;
+		return this.unanswered >= MOST;
 	}
 
 	/**
