@@ -117,9 +117,6 @@ public final class Timer {
 		 */
 		SENTINEL_ASK(false),
 
-		/** Asks a sentinel again, because this node may have missed its broadcast. */
-		SENTINEL_DOUBT(false),
-
 		/**
 		 * Broadcasts this node's new view hash, because other nodes compare their view
 		 * with it.

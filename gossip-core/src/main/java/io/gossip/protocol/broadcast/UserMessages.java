@@ -83,14 +83,12 @@ public final class UserMessages {
 	/**
 	 * Broadcasts the view hash of this node to all members. Only a sentinel does this, a
 	 * node with whose view other members compare their own.
-	 * @return whether the broadcast was accepted
 	 */
-	public boolean tellViewHash(long nowNanos, long hash) {
+	public void tellViewHash(long nowNanos, long hash) {
 		boolean isSent = this.node.phase() == ClusterPhase.JOINED && this.node.config().dissemination().maxSends() > 0
 				&& this.sequence < WireLimits.VERSION_MAX && this.broadcasts.offer(this.node.selfId(),
 						this.node.selfInstance(), this.sequence, nowNanos, MessageBody.ofViewHash(hash));
 		this.sequence += isSent ? 1 : 0;
-		return isSent;
 	}
 
 	/**

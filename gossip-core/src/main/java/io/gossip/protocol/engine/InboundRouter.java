@@ -137,9 +137,7 @@ final class InboundRouter implements MessageHandler {
 		}
 		if (header.instance() == this.table.instance(slot)) {
 			this.parts.times.heard(this.packet.nowNanos, slot);
-			if (this.parts.zones.onHeard(this.packet.nowNanos, slot)) {
-				this.parts.sentinels.onZoneReachable(this.packet.nowNanos);
-			}
+			this.parts.zones.onHeard(this.packet.nowNanos, slot);
 			this.parts.isolation.onHeard(this.packet.nowNanos, slot);
 		}
 		MemberState held = this.table.state(slot);
@@ -232,7 +230,7 @@ final class InboundRouter implements MessageHandler {
 		boolean isRefutation = this.parts.peers.isRefutation(sequence);
 		if (isRefutation) {
 			// The ping of a sentinel has the same sequence number.
-			this.parts.sentinels.onAsked(header.sender(), header.instance());
+			this.parts.sentinels.onAnswer(header.sender(), this.packet.nowNanos);
 		}
 		FailureDetector detector = this.parts.detector;
 		if (detector.onAck(this.packet.nowNanos, sequence, header.sender(), this.packet.isFrame, header.shift())

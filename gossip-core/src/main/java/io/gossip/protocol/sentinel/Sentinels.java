@@ -1,10 +1,11 @@
 package io.gossip.protocol.sentinel;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
-import java.util.stream.IntStream;
 
 import io.gossip.ClusterPhase;
+import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.protocol.NodeContext;
 import io.gossip.protocol.Timer;
@@ -14,39 +15,32 @@ import io.gossip.protocol.send.PeerExchange;
 import io.gossip.protocol.suspicion.AskingDelay;
 
 /**
- * Compares this node's view with the views of some chosen members, the sentinels. This
- * node asks each sentinel for its view hash. From then on, the sentinel broadcasts its
- * view hash whenever its view has changed. So this node soon learns of a change in a
- * cluster of any size. If this node may have missed a broadcast, it asks again. This node
- * may itself be a sentinel of other nodes.
+ * Compares this node's view with the views of some chosen members, the sentinels. After
+ * each change of its own view, this node expects a view hash from each sentinel. If none
+ * comes, it asks the sentinel. A member that was asked broadcasts its view hash, and does
+ * so again after each change of its view. So few nodes need to ask, in a cluster of any
+ * size. This node may itself be a sentinel of other nodes.
  */
 public final class Sentinels {
 
 	/**
-	 * The time that a sentinel waits after a change of its view, before it broadcasts its
-	 * new view hash. Changes often come together, and the other members need the time to
-	 * receive them.
+	 * The time from a question or a change of its view until a sentinel broadcasts its
+	 * view hash. Both often come together, and the other members need the time to receive
+	 * the changes.
 	 */
 	private static final long SETTLING_NANOS = 500_000_000L;
 
 	/**
-	 * The maximum delay before this node asks a sentinel for its view hash. The sentinel
-	 * broadcasts its hash when the first member asks. The other members receive it within
-	 * this time, so most of them need not ask.
+	 * The minimum time from a change of this node's view until it asks a sentinel. The
+	 * sentinel's broadcast usually arrives within this time.
+	 */
+	private static final long PATIENCE_NANOS = 3 * SETTLING_NANOS;
+
+	/**
+	 * The maximum random delay of a question. The sentinel broadcasts its hash when the
+	 * first member asks, so most others need not ask.
 	 */
 	private static final long ASKING_NANOS = 2_000_000_000L;
-
-	/**
-	 * How long a sentinel's view may differ from that of this node, before this node asks
-	 * the sentinel again.
-	 */
-	private static final long DOUBT_NANOS = 2_000_000_000L;
-
-	/**
-	 * The maximum random delay of that question, for each member of the cluster. So a
-	 * sentinel gets at most 25 questions per second, even if all members doubt its view.
-	 */
-	private static final long DOUBT_NANOS_PER_MEMBER = 40_000_000L;
 
 	private final NodeContext node;
 
@@ -58,20 +52,19 @@ public final class Sentinels {
 
 	private final Timer askTimer;
 
-	private final Timer doubtTimer;
-
 	private final Timer tellTimer;
 
 	private List<SentinelView> views;
 
 	/**
-	 * By sentinel: its last instance that this node or another member has asked. Only a
-	 * sentinel that was asked broadcasts its view hash.
+	 * One bit for each sentinel that has neither broadcast nor answered since this node's
+	 * view last changed. A view hash in another packet does not count, because its sender
+	 * may not know that it is a sentinel.
 	 */
-	private final int[] askedInstances;
+	private final BitSet awaited = new BitSet();
 
-	/** By sentinel: when it sent the last view hash that has reached this node. */
-	private final long[] heardNanos;
+	/** The {@link #awaited} sentinels that were silent ever since the timer was armed. */
+	private final BitSet silent = new BitSet();
 
 	/** When the view hash of this node last changed. */
 	private long changedNanos;
@@ -81,9 +74,6 @@ public final class Sentinels {
 	 * hash.
 	 */
 	private boolean isWatched;
-
-	/** The view hash that this node has broadcast last, as a sentinel. */
-	private long toldHash;
 
 	/**
 	 * Creates the sentinels of a node.
@@ -100,10 +90,7 @@ public final class Sentinels {
 		this.peers = peers;
 		this.messages = messages;
 		this.views = ids.stream().map(SentinelView::unknown).toList();
-		this.askedInstances = new int[ids.size()];
-		this.heardNanos = new long[ids.size()];
 		this.askTimer = node.timer(Timer.Kind.SENTINEL_ASK, this::ask);
-		this.doubtTimer = node.timer(Timer.Kind.SENTINEL_DOUBT, this::askAgain);
 		this.tellTimer = node.timer(Timer.Kind.SENTINEL_TELL, this::tell);
 	}
 
@@ -120,26 +107,25 @@ public final class Sentinels {
 	 * sentinels. If this node is a sentinel itself, it broadcasts the new hash soon.
 	 */
 	public void onOwnHash(long nowNanos, long hash) {
-		this.changedNanos = nowNanos;
-		if (this.isWatched && !this.tellTimer.isArmed()) {
-			this.tellTimer.arm(nowNanos + SETTLING_NANOS);
+		if (this.isWatched) {
+			this.tellTimer.armBy(nowNanos + SETTLING_NANOS);
 		}
 		for (int i = 0; i < this.views.size(); i++) {
 			if (this.views.get(i).isAffected(hash)) {
 				replace(i, this.views.get(i).compared(nowNanos, hash));
 			}
 		}
-		if (!this.askTimer.isArmed() && IntStream.range(0, this.views.size()).anyMatch(this::isToAsk)) {
-			this.askTimer
-				.arm(nowNanos + AskingDelay.nanos(this.table.sizeIn(), ASKING_NANOS, this.node.random().nextDouble()));
-		}
-		if (!this.doubtTimer.isArmed() && IntStream.range(0, this.views.size()).anyMatch(this::isDoubted)) {
-			this.doubtTimer.arm(nowNanos + doubtNanos());
-		}
+		this.changedNanos = nowNanos;
+		this.awaited.set(0, this.views.size());
+		planQuestions(nowNanos);
 	}
 
-	private long doubtNanos() {
-		return DOUBT_NANOS + (long) (this.node.random().nextDouble() * this.table.sizeIn() * DOUBT_NANOS_PER_MEMBER);
+	private void planQuestions(long nowNanos) {
+		if (!this.awaited.isEmpty() && !this.askTimer.isArmed()) {
+			this.silent.or(this.awaited);
+			this.askTimer.arm(nowNanos + PATIENCE_NANOS
+					+ AskingDelay.nanos(this.table.sizeIn(), ASKING_NANOS, this.node.random().nextDouble()));
+		}
 	}
 
 	/**
@@ -151,9 +137,6 @@ public final class Sentinels {
 			SentinelView view = this.views.get(i);
 			if (view.id().value() != this.table.id(slot)) {
 				continue;
-			}
-			if (view.hash() == null || madeNanos - this.heardNanos[i] > 0) {
-				this.heardNanos[i] = madeNanos;
 			}
 			// Ignore an old view hash. A broadcast may arrive after the answer to a later
 			// ping.
@@ -167,18 +150,19 @@ public final class Sentinels {
 
 	/** Handles the view hash that a sentinel has broadcast. */
 	public void onBroadcast(long nowNanos, int slot, long hash, long madeNanos) {
-		onAsked(this.table.id(slot), this.table.instance(slot));
+		onAnswer(this.table.id(slot), madeNanos);
 		onViewHash(nowNanos, slot, hash, madeNanos);
 	}
 
 	/**
-	 * Records that a sentinel has been asked: it has answered this node, or it broadcasts
-	 * its view hash.
+	 * Records that a sentinel has answered this node, or has broadcast its view hash.
+	 * @param madeNanos when the sentinel sent its view hash
 	 */
-	public void onAsked(long sentinel, int instance) {
+	public void onAnswer(long sentinel, long madeNanos) {
 		for (int i = 0; i < this.views.size(); i++) {
 			if (this.views.get(i).id().value() == sentinel) {
-				this.askedInstances[i] = instance;
+				this.awaited.set(i, this.awaited.get(i) && madeNanos - this.changedNanos < 0);
+				this.silent.clear(i);
 			}
 		}
 	}
@@ -195,93 +179,32 @@ public final class Sentinels {
 	 * hash, so that other members need not ask for it.
 	 */
 	public void onWatched(long nowNanos) {
-		if (!this.isWatched) {
-			this.isWatched = true;
-			// Any other value than the current hash makes tell() broadcast the current
-			// one.
-			this.toldHash = ~this.table.viewHash();
-			this.tellTimer.arm(nowNanos);
-		}
+		this.isWatched = true;
+		this.tellTimer.armBy(nowNanos + SETTLING_NANOS);
 	}
 
-	/**
-	 * Broadcasts the view hash of this node once more if it is a sentinel. The members of
-	 * a zone that was unreachable may have missed it.
-	 */
-	public void onZoneReachable(long nowNanos) {
-		if (this.isWatched) {
-			this.toldHash = ~this.table.viewHash();
-			this.tellTimer.armBy(nowNanos + SETTLING_NANOS);
-		}
-	}
-
+	/** If the broadcast is not accepted, the members that wait for it ask again. */
 	private void tell(long nowNanos) {
-		if (this.table.viewHash() == this.toldHash) {
-			return;
-		}
-		if (this.messages.tellViewHash(nowNanos, this.table.viewHash())) {
-			this.toldHash = this.table.viewHash();
-		}
-		else if (this.node.config().dissemination().maxSends() > 0) {
-			// This node has not joined yet, or too many of its broadcasts wait.
-			this.tellTimer.arm(nowNanos + SETTLING_NANOS);
-		}
+		this.messages.tellViewHash(nowNanos, this.table.viewHash());
 	}
 
 	/**
-	 * Returns whether to ask a sentinel for its view hash, because it has not sent one
-	 * since its last start, or nobody has asked it.
+	 * Asks the sentinels that are still silent. A suspect is not asked, because it may be
+	 * too busy for the questions of all members.
 	 */
-	private boolean isToAsk(int index) {
-		SentinelView view = this.views.get(index);
-		int slot = slotOf(view);
-		return slot != MembershipTable.NO_SLOT && (view.hash() == null || this.table.instance(slot) != view.instance()
-				|| this.table.instance(slot) != this.askedInstances[index]);
-	}
-
-	/**
-	 * Returns whether this node may have missed the last view hash of a sentinel. This is
-	 * so if the two views differ, and this node has not heard from the sentinel since its
-	 * own view changed.
-	 */
-	private boolean isDoubted(int index) {
-		SentinelView view = this.views.get(index);
-		return slotOf(view) != MembershipTable.NO_SLOT && !isToAsk(index) && !view.isEqual()
-				&& this.heardNanos[index] - this.changedNanos < 0;
-	}
-
-	/** Returns the slot of a sentinel, {@code NO_SLOT} if it cannot be asked. */
-	private int slotOf(SentinelView view) {
-		int slot = this.table.slotOf(view.id().value());
-		boolean isOther = slot != MembershipTable.NO_SLOT && slot != MembershipTable.SELF;
-		return (isOther && this.table.isIn(slot)) ? slot : MembershipTable.NO_SLOT;
-	}
-
 	private void ask(long nowNanos) {
-		for (int i = 0; i < this.views.size(); i++) {
-			if (isToAsk(i)) {
-				watch(i);
-				// The ping or its answer may be lost, so check again later.
-				this.askTimer.arm(nowNanos + ASKING_NANOS);
+		for (int i = this.silent.nextSetBit(0); i >= 0; i = this.silent.nextSetBit(i + 1)) {
+			int slot = this.table.slotOf(this.views.get(i).id().value());
+			if (slot == MembershipTable.NO_SLOT || slot == MembershipTable.SELF || !this.table.isIn(slot)) {
+				// If the sentinel becomes live, the view of this node changes again.
+				this.awaited.clear(i);
+			}
+			else if (this.table.state(slot) == MemberState.ALIVE && this.node.phase() == ClusterPhase.JOINED) {
+				this.peers.watch(slot);
 			}
 		}
-	}
-
-	private void askAgain(long nowNanos) {
-		for (int i = 0; i < this.views.size(); i++) {
-			if (isDoubted(i)) {
-				if (this.views.get(i).isDivergent(nowNanos)) {
-					watch(i);
-				}
-				this.doubtTimer.armBy(nowNanos + doubtNanos());
-			}
-		}
-	}
-
-	private void watch(int index) {
-		if (this.node.phase() == ClusterPhase.JOINED) {
-			this.peers.watch(slotOf(this.views.get(index)));
-		}
+		this.silent.clear();
+		planQuestions(nowNanos);
 	}
 
 }

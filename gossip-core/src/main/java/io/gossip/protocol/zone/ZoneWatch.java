@@ -98,24 +98,21 @@ public final class ZoneWatch {
 	/**
 	 * Records a packet from a member. If the member's zone was unreachable, the packet
 	 * may show that the zone is reachable again.
-	 * @return whether the zone has just become reachable again
 	 */
-	public boolean onHeard(long nowNanos, int slot) {
+	public void onHeard(long nowNanos, int slot) {
 		int zone = this.table.zone(slot);
 		this.probes.onHeard(zone);
 		if (zone == ZoneIndex.NONE) {
-			return false;
+			return;
 		}
 		if (this.guard.onHeard(nowNanos, zone)) {
 			setReachable(nowNanos, zone);
-			return true;
 		}
-		if (this.zones.contains(zone)) {
+		else if (this.zones.contains(zone)) {
 			// This packet may have been sent before the partition and delayed. So ping
 			// the zone to make sure.
 			this.probes.begin(nowNanos, zone);
 		}
-		return false;
 	}
 
 	/**

@@ -15,7 +15,7 @@ class SentinelTest {
 	private final EngineHarness harness = new EngineHarness(31);
 
 	@Test
-	void aSentinelWhoseBroadcastQueueIsFullTellsItsViewHashLater() {
+	void aSentinelWhoseBroadcastQueueIsFullTellsItsViewHashWhenItIsAskedAgain() {
 		Node sentinel = this.harness.node("sentinel",
 				(config) -> config.limits((limits) -> limits.withMaxQueuedBroadcasts(4)));
 		TestPeer watcher = this.harness.peer("watcher");
@@ -24,13 +24,16 @@ class SentinelTest {
 		byte[] body = MessageBody.encode("topic", new byte[1], 1000, "");
 		assertThat(sentinel.engine.broadcast(this.harness.now, body)).isNull();
 		assertThat(sentinel.engine.broadcast(this.harness.now, body)).isEqualTo(DropReason.MESSAGES_LIMIT);
-		watcher.tell(sentinel, (packet) -> {
-			packet.markWatch();
-			packet.ping(1);
-		});
-		this.harness.run(5 * EngineHarness.SECOND);
-		String viewHash = Arrays.toString(MessageBody.ofViewHash(sentinel.engine.viewHash()));
-		assertThat(watcher.hear("broadcast")).anyMatch((line) -> line.endsWith(viewHash));
+		for (int question = 1; question <= 2; question++) {
+			watcher.tell(sentinel, (packet) -> {
+				packet.markWatch();
+				packet.ping(1);
+			});
+			this.harness.run(5 * EngineHarness.SECOND);
+			String viewHash = Arrays.toString(MessageBody.ofViewHash(sentinel.engine.viewHash()));
+			assertThat(watcher.hear("broadcast").stream().anyMatch((line) -> line.endsWith(viewHash)))
+				.isEqualTo(question == 2);
+		}
 	}
 
 	@Test
