@@ -90,12 +90,6 @@ public final class Timer {
 		SYNC(false),
 
 		/**
-		 * Compares the member table with that of a random member, because the view hashes
-		 * differed and no further one has arrived for a while.
-		 */
-		SILENCE(false),
-
-		/**
 		 * Ends the test whether a zone is unreachable, and tells other members of
 		 * unreachable zones. If a zone has been unreachable for too long, marks its
 		 * members as failed.

@@ -49,13 +49,6 @@ public final class SyncSchedule {
 	private static final long FORGERY_DELAY_NANOS = 1_000_000_000L;
 
 	/**
-	 * While syncs start sooner, this node waits this long for the next view hash. If none
-	 * arrives, it starts a sync with a random member. Between two view hashes, there may
-	 * be more than a second.
-	 */
-	private static final long SILENCE_NANOS = 750_000_000L;
-
-	/**
 	 * If the settings turn rumors off, the delay before a sync is this many times
 	 * shorter. With rumors, the longer delay gives updates the time to arrive first.
 	 */
@@ -75,17 +68,12 @@ public final class SyncSchedule {
 
 	private final Timer timer;
 
-	private final Timer silenceTimer;
-
 	/** When the next periodic sync is due if no forged report arrives. */
 	private long dueNanos;
 
 	private long lastTriggerNanos;
 
 	private boolean isTriggered;
-
-	/** The last view hash that this node received. */
-	private long lastHash;
 
 	/** When this node last received a view hash that was equal to its own. */
 	private long lastEqualNanos;
@@ -111,7 +99,6 @@ public final class SyncSchedule {
 		this.sync = sync;
 		this.beforeSync = beforeSync;
 		this.timer = node.timer(Timer.Kind.SYNC, this::onTimer);
-		this.silenceTimer = node.timer(Timer.Kind.SILENCE, this::onSilence);
 	}
 
 	/** Arms the timer of the periodic sync. */
@@ -139,26 +126,11 @@ public final class SyncSchedule {
 
 	private void onTimer(long nowNanos) {
 		this.beforeSync.accept(nowNanos);
-		compareWithAny(nowNanos);
-		begin(nowNanos);
-	}
-
-	private void compareWithAny(long nowNanos) {
 		int slot = this.order.random();
 		if (slot != MembershipTable.NO_SLOT) {
 			compareWith(nowNanos, this.table.member(slot).address(), this.table.id(slot));
 		}
-	}
-
-	/**
-	 * Starts a sync if the last received view hash differs, because no other has arrived
-	 * for a while.
-	 */
-	private void onSilence(long nowNanos) {
-		if (this.lastHash != this.table.viewHash() && looksCloser(nowNanos)) {
-			compareWithAny(nowNanos);
-			this.silenceTimer.arm(nowNanos + SILENCE_NANOS);
-		}
+		begin(nowNanos);
 	}
 
 	/** Starts a sync with a peer, unless the byte budget is used up. */
@@ -175,13 +147,8 @@ public final class SyncSchedule {
 		boolean matches = this.divergence.onReceived(nowNanos, sender, hash, this.table.viewHash());
 		this.node.observer().onViewHashCompared(sender, hash, !matches);
 		long differsNanos = differsForNanos(nowNanos, hash);
-		this.lastHash = hash;
 		if (hash == this.table.viewHash()) {
 			this.lastEqualNanos = nowNanos;
-			this.silenceTimer.disarm();
-		}
-		else if (looksCloser(nowNanos)) {
-			this.silenceTimer.arm(nowNanos + SILENCE_NANOS);
 		}
 		if (differsNanos == 0) {
 			return false;

@@ -5,9 +5,7 @@ import java.util.function.LongConsumer;
 import io.gossip.MemberState;
 import io.gossip.protocol.NodeContext;
 import io.gossip.protocol.membership.MembershipTable;
-import io.gossip.protocol.rumor.RumorKind;
 import io.gossip.protocol.send.PeerExchange;
-import io.gossip.protocol.send.Updates;
 import io.gossip.protocol.wire.PacketHeader;
 import io.gossip.protocol.wire.RecordCursor;
 
@@ -36,8 +34,6 @@ public final class InboundClaims {
 
 	private final PeerExchange peers;
 
-	private final Updates updates;
-
 	private final LongConsumer onReferral;
 
 	/**
@@ -51,14 +47,13 @@ public final class InboundClaims {
 	 * @param recordClaims updates the records of members
 	 * @param retention remembers failed members that are no longer in the table
 	 * @param peers requests records from peers, and corrects peers
-	 * @param updates the queue of updates to send
 	 * @param onReferral called with the identity of each member that a busy peer names,
 	 * so that this node can ask it for a snapshot
 	 */
 	@SuppressWarnings("checkstyle:ParameterNumber")
 	public InboundClaims(NodeContext node, MembershipTable table, InboundPacket packet, Credibility credibility,
 			SelfClaims selfClaims, StateClaims stateClaims, RecordClaims recordClaims, Retention retention,
-			PeerExchange peers, Updates updates, LongConsumer onReferral) {
+			PeerExchange peers, LongConsumer onReferral) {
 		this.node = node;
 		this.table = table;
 		this.packet = packet;
@@ -68,7 +63,6 @@ public final class InboundClaims {
 		this.recordClaims = recordClaims;
 		this.retention = retention;
 		this.peers = peers;
-		this.updates = updates;
 		this.onReferral = onReferral;
 	}
 
@@ -105,9 +99,6 @@ public final class InboundClaims {
 				: this.stateClaims.merge(this.packet.nowNanos, slot, claimed, incarnation, instance, accuser, bornNanos,
 						true);
 		count(header, order > 0, bornNanos);
-		if (order == 0 && !header.isHearsay()) {
-			this.updates.heardAgain(slot, RumorKind.LIVENESS, accuser);
-		}
 		if (order < 0) {
 			this.credibility.onOutdated(slot, claimed, incarnation);
 		}

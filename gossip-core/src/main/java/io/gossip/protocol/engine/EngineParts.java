@@ -257,7 +257,7 @@ class EngineParts implements ProbeActions {
 		RecordClaims records = new RecordClaims(this.node, facts, interner, this.stateClaims, this.states, retention,
 				this.updates, this.budgets);
 		return new InboundClaims(this.node, this.table, this.packet, credibility, this.selfClaims, this.stateClaims,
-				records, retention, this.peers, this.updates, this::onReferral);
+				records, retention, this.peers, this::onReferral);
 	}
 
 	private static NodeContext node(EngineSetup setup) {

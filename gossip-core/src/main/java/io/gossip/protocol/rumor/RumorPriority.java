@@ -1,8 +1,8 @@
 package io.gossip.protocol.rumor;
 
 /**
- * The priority of a rumor. If not all rumors fit a packet, the priorities take turns: out
- * of {@link #TURNS} packets, each priority goes first in a fixed number of them.
+ * The priority of a rumor. The priorities take turns: out of {@link #TURNS} packets, each
+ * priority goes first in a fixed number of them.
  */
 public enum RumorPriority {
 

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * update. Its bytes are made from the member table when it is sent, so that outdated
  * information does not spread. Rumors are ordered by {@link RumorPriority}. Within a
  * priority, those that were sent least often go first, and among them those that have
- * waited longest. If not all rumors fit, the priorities take turns in going first. A
- * rumor is removed when it has been sent often enough.
+ * waited longest. The priorities take turns in going first. A rumor is removed when it
+ * has been sent often enough.
  *
  * <p>
  * A member has at most one rumor about its content, and one about its state for each
@@ -35,12 +35,6 @@ public final class RumorQueue {
 	 * rumor queues behind the others of its priority.
 	 */
 	private static final int SENDS_IN_VAIN_MAX = 12;
-
-	/**
-	 * An update that is received again counts as sent this many times, see
-	 * {@link #onHeardAgain}.
-	 */
-	private static final int HEARD_AGAIN_SENDS = 1;
 
 	private static final int KINDS = RumorKind.values().length;
 
@@ -80,9 +74,6 @@ public final class RumorQueue {
 	private int freshLeft;
 
 	private int turn;
-
-	/** Whether any rumor did not fit the current packet. */
-	private boolean contested;
 
 	/**
 	 * Creates an empty queue.
@@ -197,7 +188,7 @@ public final class RumorQueue {
 	/**
 	 * Writes rumors to a packet until it is full, and counts them as sent.
 	 * @param sink writes to the packet
-	 * @param sendsLimit how many times a node sends one rumor in a cluster of this size
+	 * @param sendsLimit how many times a node sends one rumor
 	 * @return the number of rumors written
 	 */
 	public int drainTo(RumorSink sink, int sendsLimit) {
@@ -208,7 +199,7 @@ public final class RumorQueue {
 	 * Writes only rumors that this node has never sent, until the packet is full.
 	 * @param sink writes to the packet
 	 * @param receivers the number of members that get the packet
-	 * @param sendsLimit how many times a node sends one rumor in a cluster of this size
+	 * @param sendsLimit how many times a node sends one rumor
 	 * @return the number of rumors written
 	 */
 	public int drainFreshTo(RumorSink sink, int receivers, int sendsLimit) {
@@ -223,14 +214,13 @@ public final class RumorQueue {
 	 */
 	private int drain(RumorSink sink, int listCount, int times, int sendsLimit) {
 		int first = TURNS[this.turn];
-		this.contested = false;
 		pick(sink, first, listCount);
 		for (int priority = 0; priority < PRIORITIES.length; priority++) {
 			if (priority != first) {
 				pick(sink, priority, listCount);
 			}
 		}
-		this.turn = this.contested ? (this.turn + 1) % TURNS.length : this.turn;
+		this.turn = (this.turn + 1) % TURNS.length;
 		int count = this.picked.size();
 		this.picked.forEach((rumor) -> markSent(rumor, times, Math.min(sendsLimit, this.maxSends)));
 		this.picked.clear();
@@ -251,7 +241,6 @@ public final class RumorQueue {
 				}
 			}
 		}
-		this.contested |= misfits > 0;
 	}
 
 	private void markSent(Rumor rumor, int times, int limit) {
@@ -264,19 +253,6 @@ public final class RumorQueue {
 			unlink(rumor);
 			rumor.sends = sends;
 			link(rumor);
-		}
-	}
-
-	/**
-	 * Counts that a waiting update was received again. Other members spread the update
-	 * too, so this node sends it less often (Demers et al., "Epidemic algorithms", 1987:
-	 * feedback).
-	 * @param sendsLimit how many times a node sends one rumor in a cluster of this size
-	 */
-	public void onHeardAgain(int slot, RumorKind kind, long accuser, int sendsLimit) {
-		Rumor rumor = find(slot, kind, accuser);
-		if (rumor != null) {
-			markSent(rumor, HEARD_AGAIN_SENDS, Math.min(sendsLimit, this.maxSends));
 		}
 	}
 

@@ -7,10 +7,10 @@ import io.gossip.protocol.ProtocolObserver;
 
 /**
  * Limits how many bytes this node sends per second for each purpose. Probes are never
- * delayed. Heavy probe traffic reduces the budget for updates, by at most half. Updates
- * and anti-entropy each wait while their own budget is used up. If the driver, which owns
- * the sockets, reports that its send queue is full, anti-entropy stops at once. Updates
- * stop a gossip interval later.
+ * delayed. Their bytes reduce the budget for updates, by at most half. Updates and
+ * anti-entropy each wait while their own budget is used up. If the driver, which owns the
+ * sockets, reports that its send queue is full, anti-entropy stops at once. Updates stop
+ * a gossip interval later.
  *
  * <p>
  * A packet may be sent if any bytes of its budget are left, because its length is known
@@ -39,21 +39,12 @@ public final class ByteBudgets {
 	/** The budget for broadcasts, as a multiple of the budget for updates. */
 	private static final double MESSAGES_FACTOR = 4;
 
-	/**
-	 * Probe traffic up to this share of the budget for updates does not reduce that
-	 * budget.
-	 */
-	private static final double PROBES_SHARE = 0.1;
-
 	/** The maximum share of the budget for updates that probes can take. */
 	private static final double LENT_SHARE = 0.5;
 
 	private final ProtocolObserver observer;
 
 	private final TokenBucket rumors;
-
-	/** The bytes that probes may use before they reduce the budget for updates. */
-	private final TokenBucket probes;
 
 	/** The bytes that probes may take from the budget for updates. */
 	private final TokenBucket lent;
@@ -100,7 +91,6 @@ public final class ByteBudgets {
 		double messageRate = MESSAGES_FACTOR * this.rumorBytesPerSecond;
 		this.rumors = new TokenBucket(this.rumorBytesPerSecond, burstBytes(this.rumorBytesPerSecond));
 		double lentRate = LENT_SHARE * this.rumorBytesPerSecond;
-		this.probes = new TokenBucket(PROBES_SHARE * this.rumorBytesPerSecond, PROBES_SHARE * this.rumorBytesPerSecond);
 		this.lent = new TokenBucket(lentRate, lentRate * BURST_SECONDS);
 		this.messages = new TokenBucket(messageRate, burstBytes(messageRate));
 		this.bulk = new TokenBucket(this.bulkBytesPerSecond, burstBytes(this.bulkBytesPerSecond));
@@ -232,15 +222,12 @@ public final class ByteBudgets {
 
 	/**
 	 * Charges a sent probe packet, without the updates and broadcasts in it. If many
-	 * members ping this node at once, it answers all of them and sends fewer updates. The
-	 * bytes that encryption adds reduce the budget for updates even if there are few
-	 * probes. So a shared key does not raise the total traffic.
+	 * members ping this node at once, it answers all of them and sends fewer updates.
 	 */
 	void spendProbe(long nowNanos, int bytes) {
-		int total = bytes + HEADER_BYTES;
-		int borrowed = this.overheadBytes - HEADER_BYTES + (this.probes.tryTake(nowNanos, total) ? 0 : total);
-		if (borrowed > 0 && this.lent.tryTake(nowNanos, borrowed)) {
-			this.rumors.take(nowNanos, borrowed);
+		int total = bytes + this.overheadBytes;
+		if (this.lent.tryTake(nowNanos, total)) {
+			this.rumors.take(nowNanos, total);
 		}
 	}
 

@@ -26,10 +26,6 @@ public abstract class MessageRider implements Rider, MessageSink {
 	 */
 	private long receiver;
 
-	private int limitBytes;
-
-	private boolean isAnyWritten;
-
 	/**
 	 * Creates a rider.
 	 * @param queue the messages that wait to be sent
@@ -70,32 +66,22 @@ public abstract class MessageRider implements Rider, MessageSink {
 		return this.budgets.grantsMessages(now);
 	}
 
-	/**
-	 * If messages of other riders wait, too, this rider gets half of the remaining bytes.
-	 */
 	@Override
-	public int share(int remainingBytes) {
-		return remainingBytes / 2;
-	}
-
-	@Override
-	public int fill(PacketEncoder encoder, long now, long to, int maxBytes, int sendsLimit) {
-		begin(encoder, now, to, maxBytes);
+	public int fill(PacketEncoder encoder, long now, long to, int sendsLimit) {
+		begin(encoder, now, to);
 		return this.queue.drainTo(this, sendsLimit);
 	}
 
 	@Override
 	public int fillFresh(PacketEncoder encoder, long now, int receivers, int sendsLimit) {
-		begin(encoder, now, 0, encoder.remaining());
+		begin(encoder, now, 0);
 		return this.queue.drainFreshTo(this, receivers, sendsLimit);
 	}
 
-	private void begin(PacketEncoder encoder, long now, long to, int maxBytes) {
+	private void begin(PacketEncoder encoder, long now, long to) {
 		this.packet = encoder;
 		this.nowNanos = now;
 		this.receiver = to;
-		this.limitBytes = encoder.length() + maxBytes;
-		this.isAnyWritten = false;
 	}
 
 	@Override
@@ -103,13 +89,9 @@ public abstract class MessageRider implements Rider, MessageSink {
 		if (origin == this.receiver) {
 			return RumorSink.Verdict.SKIPPED;
 		}
-		// The first message in a packet may fill more than its share of the bytes.
-		// Otherwise, a large message would wait forever.
-		boolean fits = !this.isAnyWritten || this.packet.length() + body.length <= this.limitBytes;
-		if (!fits || !write(this.packet, this.nowNanos, origin, instance, number, bornNanos, body)) {
+		if (!write(this.packet, this.nowNanos, origin, instance, number, bornNanos, body)) {
 			return RumorSink.Verdict.FULL;
 		}
-		this.isAnyWritten = true;
 		return RumorSink.Verdict.WRITTEN;
 	}
 

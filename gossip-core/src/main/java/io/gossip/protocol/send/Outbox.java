@@ -382,10 +382,8 @@ public class Outbox {
 			this.written[index] = 0;
 			Rider rider = this.riders.get(index);
 			if ((granted & (1 << index)) != 0 && rider.size() > 0) {
-				int room = this.encoder.remaining();
 				int start = this.encoder.length();
-				count += rider.fill(this.encoder, nowNanos, receiver, (--waiting > 0) ? rider.share(room) : room,
-						sendsLimit);
+				count += rider.fill(this.encoder, nowNanos, receiver, sendsLimit);
 				this.written[index] = this.encoder.length() - start;
 			}
 		}

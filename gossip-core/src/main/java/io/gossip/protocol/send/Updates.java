@@ -14,12 +14,6 @@ import io.gossip.protocol.wire.WireLimits;
 /** The membership updates that wait to be sent, and how often each of them is sent. */
 public final class Updates implements Rider, RumorSink {
 
-	/** If more updates wait than this, this node sends each of them fewer times. */
-	private static final int CROWD = 256;
-
-	/** {@link #TICK_SENDS} if many updates wait. */
-	private static final int TICK_SENDS_CROWDED = 1;
-
 	/**
 	 * How many times this node sends an update at gossip ticks and with pings and acks,
 	 * after it has pushed the update to its ring successors.
@@ -97,14 +91,6 @@ public final class Updates implements Rider, RumorSink {
 		this.queue.retractLiveness(slot);
 	}
 
-	/**
-	 * Records that this node has received an update that it knew already. Other members
-	 * spread this update too, so this node sends it fewer times.
-	 */
-	public void heardAgain(int slot, RumorKind kind, long accuser) {
-		this.queue.onHeardAgain(slot, kind, accuser, sendsLimit());
-	}
-
 	/** Removes all waiting updates about a member. */
 	public void retract(int slot) {
 		this.queue.retract(slot);
@@ -125,18 +111,13 @@ public final class Updates implements Rider, RumorSink {
 		return this.queue.oldestNanos(0);
 	}
 
-	/** Returns whether more updates wait than a few gossip ticks can send. */
-	private boolean isCrowded() {
-		return this.queue.size() > CROWD;
-	}
-
 	@Override
 	public boolean isGranted(long now) {
 		return this.budgets.grantsRumors(now);
 	}
 
 	@Override
-	public int fill(PacketEncoder packet, long now, long to, int maxBytes, int sendsLimit) {
+	public int fill(PacketEncoder packet, long now, long to, int sendsLimit) {
 		this.nowNanos = now;
 		this.receiver = to;
 		return this.queue.drainTo(this, sendsLimit);
@@ -177,11 +158,7 @@ public final class Updates implements Rider, RumorSink {
 	 * reaches almost certainly all members. The setting {@code max-sends} limits it.
 	 */
 	int sendsLimit() {
-		int rounds = 32 - Integer.numberOfLeadingZeros(this.table.sizeIn());
-		// If many updates wait, send each of them fewer times. Members that miss an
-		// update get it by anti-entropy.
-		int tickSends = isCrowded() ? TICK_SENDS_CROWDED : TICK_SENDS;
-		int enough = Math.min(2 + rounds, this.node.config().dissemination().eagerFanout() + tickSends);
+		int enough = this.node.config().dissemination().eagerFanout() + TICK_SENDS;
 		return Math.min(this.node.config().dissemination().maxSends(), enough);
 	}
 

@@ -164,7 +164,7 @@ public final class AnnouncedPauses implements Rider {
 	}
 
 	@Override
-	public int fill(PacketEncoder packet, long nowNanos, long receiver, int maxBytes, int sendsLimit) {
+	public int fill(PacketEncoder packet, long nowNanos, long receiver, int sendsLimit) {
 		return write(packet, nowNanos, receiver, Integer.MAX_VALUE, 1, sendsLimit);
 	}
 

@@ -37,21 +37,12 @@ public interface Rider extends MessageReader {
 	boolean isGranted(long nowNanos);
 
 	/**
-	 * Returns how many of the remaining bytes of a packet these messages may fill if
-	 * messages of other riders wait, too.
-	 */
-	default int share(int remainingBytes) {
-		return remainingBytes;
-	}
-
-	/**
 	 * Writes messages to a packet until it is full.
 	 * @param receiver the identity of the receiver
-	 * @param maxBytes the maximum number of bytes
-	 * @param sendsLimit how many times a node sends one message in a cluster of this size
+	 * @param sendsLimit how many times a node sends one message
 	 * @return the number of messages written
 	 */
-	int fill(PacketEncoder packet, long nowNanos, long receiver, int maxBytes, int sendsLimit);
+	int fill(PacketEncoder packet, long nowNanos, long receiver, int sendsLimit);
 
 	/**
 	 * Writes only messages that this node has never sent. The same packet goes to several

@@ -55,7 +55,7 @@ public final class Greeting implements Rider {
 	}
 
 	@Override
-	public int fill(PacketEncoder packet, long nowNanos, long receiver, int maxBytes, int sendsLimit) {
+	public int fill(PacketEncoder packet, long nowNanos, long receiver, int sendsLimit) {
 		return fillFresh(packet, nowNanos, 1, sendsLimit);
 	}
 

@@ -193,36 +193,6 @@ class RepairTest {
 		assertThat(digestsAfterMillis.get(1)).isBetween(expectedMillis + 300L, expectedMillis + 700L);
 	}
 
-	/** After the join, a node may lack many updates, and peers may be silent for long. */
-	@Test
-	void aNewNodeWhoseHashDifferedComparesAgainAfterEachSilenceOf750Millis() {
-		Node node = newNode();
-		TestPeer peer = this.harness.peer("peer");
-		peer.introduce(node);
-		tellHash(peer, node, 12345);
-		this.harness.run(740 * EngineHarness.MILLI);
-		assertThat(node.syncs).isZero();
-		this.harness.run(20 * EngineHarness.MILLI);
-		assertThat(node.syncs).isEqualTo(1);
-		this.harness.run(750 * EngineHarness.MILLI);
-		assertThat(node.syncs).isEqualTo(2);
-		this.harness.run(30 * EngineHarness.SECOND);
-		int whileNew = node.syncs;
-		this.harness.run(30 * EngineHarness.SECOND);
-		assertThat(node.syncs).as("later").isEqualTo(whileNew);
-	}
-
-	@Test
-	void aNewNodeThatHearsAnEqualHashComparesNothing() {
-		Node node = newNode();
-		TestPeer peer = this.harness.peer("peer");
-		peer.introduce(node);
-		tellHash(peer, node, 12345);
-		tellHash(peer, node, node.engine.viewHash());
-		this.harness.run(5 * EngineHarness.SECOND);
-		assertThat(node.syncs).isZero();
-	}
-
 	/**
 	 * However much differs, every comparison repairs some records within the default byte
 	 * budget. No comparison spends the whole budget on finding the differences.

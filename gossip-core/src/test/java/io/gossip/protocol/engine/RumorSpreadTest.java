@@ -153,20 +153,6 @@ class RumorSpreadTest {
 	}
 
 	@Test
-	void anUpdateThatManyOthersAlsoSpreadIsNotSent() {
-		Node node = this.harness.node("node");
-		node.join();
-		List<TestPeer> peers = peers(node, 40);
-		this.harness.run(5 * EngineHarness.SECOND);
-		TestPeer subject = peers.get(0);
-		subject.incarnation = 4;
-		peers.forEach((peer) -> peer.claim(node, subject, MemberState.ALIVE, 4, 0));
-		this.harness.run(10 * EngineHarness.SECOND);
-		assertThat(node.incarnationOf(subject.id)).isEqualTo(4);
-		assertThat(node.sent()).noneMatch((packet) -> packet.tells("liveness " + subject.id.value() + " ALIVE 4"));
-	}
-
-	@Test
 	void aRefutationIsSentEvenIfTheQueueIsFull() {
 		Node node = this.harness.node("node", (config) -> config.limits((limits) -> limits.withMaxRumors(16)));
 		node.join();

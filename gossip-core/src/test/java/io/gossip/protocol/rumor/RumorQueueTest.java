@@ -101,23 +101,6 @@ class RumorQueueTest {
 	}
 
 	@Test
-	void aRumorThatIsHeardAgainCountsAsSentOnce() {
-		RumorQueue queue = new RumorQueue(16, 8);
-		queue.offer(1, RumorKind.LIVENESS, 7, RumorPriority.STATE, 0);
-		queue.onHeardAgain(1, RumorKind.LIVENESS, 8, 8);
-		assertThat(queue.fresh()).as("after the accusation of another accuser").isOne();
-		for (int heard = 1; heard <= 3; heard++) {
-			queue.onHeardAgain(1, RumorKind.LIVENESS, 7, 8);
-			assertThat(queue.fresh()).isZero();
-		}
-		int sends = 0;
-		while (queue.drainTo(TAKES_ALL, 8) > 0) {
-			sends++;
-		}
-		assertThat(sends).isEqualTo(5);
-	}
-
-	@Test
 	void aRumorIsSentAsOftenAsTheLimitAllows() {
 		for (int limit = 1; limit <= 10; limit++) {
 			RumorQueue queue = new RumorQueue(16, 8);
@@ -350,9 +333,7 @@ class RumorQueueTest {
 				.thenComparing((rumor) -> rumor.priority)
 				.thenComparingInt((rumor) -> rumor.rank(this.maxSends))
 				.thenComparingLong((rumor) -> rumor.order));
-			if (wanted.size() > room) {
-				this.turn = (this.turn + 1) % ROUND.length;
-			}
+			this.turn = (this.turn + 1) % ROUND.length;
 			List<Rumor> picked = wanted.stream().limit(room).toList();
 			for (Rumor rumor : picked) {
 				rumor.sends += receivers;

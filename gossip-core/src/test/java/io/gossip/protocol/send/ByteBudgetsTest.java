@@ -76,14 +76,8 @@ class ByteBudgetsTest {
 	}
 
 	@Test
-	void fewProbesDoNotShrinkTheRumorBudget() {
-		assertThat(newsBesideProbes(10)).isGreaterThanOrEqualTo(1_000_000);
-	}
-
-	@Test
-	void manyProbesShrinkTheRumorBudgetSoThatTheTotalStaysTheSame() {
-		int ownBytes = 10 * 10_000 + 10_000;
-		assertThat(newsBesideProbes(50) + 50 * 10_000).isLessThanOrEqualTo(1_000_000 + 25_000 + 1_000 + ownBytes);
+	void probesShrinkTheRumorBudgetSoThatTheTotalStaysTheSame() {
+		assertThat(newsBesideProbes(50) + 50 * 10_000).isBetween(1_000_000, 1_000_000 + 25_000 + 1_000);
 	}
 
 	@Test
@@ -97,8 +91,8 @@ class ByteBudgetsTest {
 			.dissemination((settings) -> settings.withMaxTrafficPerSecond(100_000))
 			.security((settings) -> settings.withKey("AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw="))
 			.build(), ProtocolObserver.NONE, this.lifecycle);
-		int seals = 10_000 / 20 * 35;
-		assertThat(newsBesideProbes(this.budgets, 50) - newsBesideProbes(sealed, 50)).isBetween(seals - 1_000,
+		int seals = 10_000 / 25 * 35;
+		assertThat(newsBesideProbes(this.budgets, 40) - newsBesideProbes(sealed, 40)).isBetween(seals - 1_000,
 				seals + 1_000);
 	}
 
