@@ -15,21 +15,21 @@ class TraceTest {
 
 	@ParameterizedTest
 	@CsvSource(textBlock = """
-			c8ca676bfc937797, flap --nodes 30 --seed 10 --duration 30s
-			f4f7810200b0f8f6, join --nodes 60 --seeds 1 --seed 7 --duration 1s
-			8fd10e6a8fad0fcc, loss --nodes 30 --loss 0.2 --seed 8 --duration 30s
-			91cf14f3defd707c, mission --nodes 45 --seed 5 --duration 30s
-			5430fbcd48a81338, partition --nodes 18 --zones 3 --seed 2 --duration 20s
-			4156b412a50092c0, partition --nodes 45 --zones 3 --seed 6 --duration 20s
-			a6b41e9a14d51b9f, pause --nodes 30 --seed 11 --duration 30s
-			5cae511762ed09bf, soak --nodes 12 --seed 1 --duration 20s
-			bb40056321b0e50c, soak --nodes 14 --zones 3 --seed 21 --duration 15s
-			21f3b46bd4c5d52c, soak --nodes 16 --zones 2 --seed 32 --duration 20s
-			ce34030a2a914975, soak --nodes 16 --zones 3 --seed 31 --duration 20s
-			15f3835d3e21be20, soak --nodes 20 --zones 3 --seed 33 --duration 30s
-			4c2ea21e20b587a9, soak --nodes 20 --zones 3 --seed 34 --duration 30s
-			7dfb752aef3e0d3a, soak --nodes 12 --seed 1 --duration 20s --seal real
-			567debcc30ebdfd6, soak --nodes 16 --zones 2 --seed 32 --duration 20s --seal size
+			a88ce135ecf55930, flap --nodes 30 --seed 10 --duration 30s
+			ee89a618b1a15c12, join --nodes 60 --seeds 1 --seed 7 --duration 1s
+			11e4d1263f68ae7b, loss --nodes 30 --loss 0.2 --seed 8 --duration 30s
+			eab2b8cff78d1051, mission --nodes 45 --seed 5 --duration 30s
+			556e0bf5fa8688cb, partition --nodes 18 --zones 3 --seed 2 --duration 20s
+			ec705847442375ec, partition --nodes 45 --zones 3 --seed 6 --duration 20s
+			15fb225a2c73deee, pause --nodes 30 --seed 11 --duration 30s
+			b342dc781203b7a7, soak --nodes 12 --seed 1 --duration 20s
+			edc0a3d88e7d269a, soak --nodes 14 --zones 3 --seed 21 --duration 15s
+			8e3d7ea47744193b, soak --nodes 16 --zones 2 --seed 32 --duration 20s
+			9aef0aa834bc2ce3, soak --nodes 16 --zones 3 --seed 31 --duration 20s
+			93615955a5dbf50f, soak --nodes 20 --zones 3 --seed 33 --duration 30s
+			576d122022356940, soak --nodes 20 --zones 3 --seed 34 --duration 30s
+			dfd83f0b52c47d30, soak --nodes 12 --seed 1 --duration 20s --seal real
+			458b764d1c444178, soak --nodes 16 --zones 2 --seed 32 --duration 20s --seal size
 			""")
 	void theTraceIsUnchanged(String hash, String command) {
 		ScenarioRun run = new ScenarioRun(SimulateOptions.parse(command.split(" ")));

@@ -258,7 +258,7 @@ public final class GossipEngine {
 	public void leave(long nowNanos) {
 		try (Step unused = enter(nowNanos)) {
 			if (this.node.lifecycle().isTakingPart()) {
-				this.parts.leave.begin(nowNanos, this.parts.join.askedInVain());
+				this.parts.leave.begin(nowNanos);
 			}
 		}
 	}

@@ -49,12 +49,9 @@ public final class Healing {
 		this.intervalNanos = node.config().healing().interval().toNanos();
 	}
 
-	/**
-	 * Schedules the first pings at a random moment of the interval, so that nodes which
-	 * start together take turns.
-	 */
+	/** Schedules the next pings. */
 	public void begin(long nowNanos) {
-		this.timer.arm(nowNanos + (long) (this.node.random().nextDouble() * this.intervalNanos));
+		this.timer.arm(nowNanos + this.node.jitter(this.intervalNanos));
 	}
 
 	/**
@@ -76,7 +73,7 @@ public final class Healing {
 		if (seed != null) {
 			this.peers.pingSeed(seed);
 		}
-		this.timer.arm(nowNanos + this.node.jitter(this.intervalNanos));
+		begin(nowNanos);
 	}
 
 	private int randomFailed() {

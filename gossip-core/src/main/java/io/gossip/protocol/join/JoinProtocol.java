@@ -5,7 +5,6 @@ import java.util.List;
 
 import io.gossip.Address;
 import io.gossip.ClusterPhase;
-import io.gossip.MemberState;
 import io.gossip.protocol.NodeContext;
 import io.gossip.protocol.Timer;
 import io.gossip.protocol.TrafficClass;
@@ -43,8 +42,6 @@ public final class JoinProtocol {
 	 * attempt, it counts as unreachable, because it may not be a gossip node.
 	 */
 	private static final int BUSY_MAX = 12;
-
-	private static final int LEAVE_SEEDS_MAX = 8;
 
 	private static final int HELPER_TRIES = 8;
 
@@ -181,10 +178,10 @@ public final class JoinProtocol {
 		this.seeds.shuffle(this.node.random());
 		this.seedsAsked = 0;
 		this.timesBusy = 0;
-		int slot = (this.attempts > 1 && !this.wantsWhole) ? this.order.random() : MembershipTable.NO_SLOT;
+		int slot = (this.attempts > 1) ? this.order.random() : MembershipTable.NO_SLOT;
 		if (slot != MembershipTable.NO_SLOT) {
 			// The seeds may be gone for good, so ask a known member as well.
-			ask(nowNanos, this.table.member(slot).address(), true, SnapshotShare.ANY);
+			ask(nowNanos, this.table.member(slot).address(), true, wanted());
 		}
 		askNext(nowNanos);
 	}
@@ -242,8 +239,7 @@ public final class JoinProtocol {
 	}
 
 	/**
-	 * Returns a random member to ask for a share, if possible an ALIVE one not yet asked
-	 * for a share.
+	 * Returns a random member to ask for a share, if possible one that was not asked yet.
 	 */
 	private @Nullable Address helper() {
 		Address helper = null;
@@ -252,7 +248,7 @@ public final class JoinProtocol {
 			int slot = this.order.random();
 			if (slot != MembershipTable.NO_SLOT) {
 				helper = this.table.member(slot).address();
-				isGood = this.table.state(slot) == MemberState.ALIVE && !this.shares.isAsked(helper);
+				isGood = !this.shares.isAsked(helper);
 			}
 		}
 		return helper;
@@ -402,12 +398,6 @@ public final class JoinProtocol {
 		int doublings = Math.min(this.attempts - 1, 30);
 		long delay = (initial > (max >> doublings)) ? max : initial << doublings;
 		return this.node.jitter(delay);
-	}
-
-	/** Returns a few seeds that have not answered, but may have added this node. */
-	public List<Address> askedInVain() {
-		boolean inVain = this.node.phase() == ClusterPhase.JOINING && this.attempts > 0;
-		return inVain ? this.seeds.first(LEAVE_SEEDS_MAX) : List.of();
 	}
 
 	/** Returns whether an answer belongs to this node's requests to join. */

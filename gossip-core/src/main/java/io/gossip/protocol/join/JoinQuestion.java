@@ -29,13 +29,4 @@ public record JoinQuestion(Address from, long joiner, int instance, int sequence
 		return earlier.joiner == this.joiner && (!this.share.isPart() || this.share.equals(earlier.share));
 	}
 
-	/**
-	 * Returns whether this request is a repetition of an earlier one for the same share.
-	 */
-	boolean repeats(JoinQuestion earlier) {
-		return this.share.isPart() && this.share.equals(earlier.share) && earlier.joiner == this.joiner
-				&& earlier.instance == this.instance && earlier.sequence == this.sequence
-				&& earlier.from.equals(this.from);
-	}
-
 }

@@ -1,8 +1,5 @@
 package io.gossip.protocol.join;
 
-import java.util.List;
-
-import io.gossip.Address;
 import io.gossip.ClusterPhase;
 import io.gossip.protocol.NodeContext;
 import io.gossip.protocol.Timer;
@@ -27,12 +24,6 @@ public final class LeaveProtocol {
 	 */
 	private static final int ANSWERS_WANTED = 3;
 
-	/**
-	 * The maximum number of times that this node tells the seeds that it leaves. It does
-	 * so only if it knows no other member.
-	 */
-	private static final int SEED_ROUNDS_MAX = 4;
-
 	private final NodeContext node;
 
 	private final MembershipTable table;
@@ -48,10 +39,6 @@ public final class LeaveProtocol {
 	private final int[] peers = new int[PEERS];
 
 	private final long[] answered = new long[ANSWERS_WANTED];
-
-	private List<Address> asked = List.of();
-
-	private int seedRounds;
 
 	private int answers;
 
@@ -76,12 +63,8 @@ public final class LeaveProtocol {
 		this.timer = node.timer(Timer.Kind.LEAVE, this::onTimer);
 	}
 
-	/**
-	 * Starts to leave.
-	 * @param seedsAsked the seeds that have not answered this node's request to join
-	 */
-	public void begin(long nowNanos, List<Address> seedsAsked) {
-		this.asked = seedsAsked;
+	/** Starts to leave. */
+	public void begin(long nowNanos) {
 		this.node.lifecycle().leaving();
 		this.sequence = this.node.random().nextInt();
 		this.endNanos = nowNanos + this.node.config().leave().timeout().toNanos();
@@ -106,30 +89,19 @@ public final class LeaveProtocol {
 	 */
 	private void tellSome(long nowNanos) {
 		int count = this.order.sample(this.peers, PEERS, MembershipTable.NO_SLOT);
-		boolean tellsSeeds = count == 0 && !this.asked.isEmpty() && this.seedRounds++ < SEED_ROUNDS_MAX;
-		if (count == 0 && !tellsSeeds) {
+		if (count == 0) {
 			this.node.lifecycle().left();
 			return;
 		}
-		if (tellsSeeds) {
-			// The seeds may have added this node although their answer never arrived.
-			for (Address seed : this.asked) {
-				tell(nowNanos, 0, seed);
-			}
-		}
 		for (int i = 0; i < count; i++) {
 			int slot = this.peers[i];
-			tell(nowNanos, this.table.id(slot), this.table.member(slot).address());
+			this.outbox.begin(this.table.id(slot));
+			this.outbox.liveness(nowNanos, MembershipTable.SELF);
+			this.outbox.encoder().ping(this.sequence);
+			this.outbox.send(this.table.member(slot).address(), TrafficClass.PROBE);
 		}
 		long again = nowNanos + this.node.config().dissemination().gossipInterval().toNanos();
 		this.timer.arm((again - this.endNanos < 0) ? again : this.endNanos);
-	}
-
-	private void tell(long nowNanos, long destination, Address to) {
-		this.outbox.begin(destination);
-		this.outbox.liveness(nowNanos, MembershipTable.SELF);
-		this.outbox.encoder().ping(this.sequence);
-		this.outbox.send(to, TrafficClass.PROBE);
 	}
 
 	/**

@@ -59,11 +59,6 @@ final class SeedList {
 		return this.seeds.get(this.next++ % size());
 	}
 
-	/** Returns the first seeds, but no more than the maximum. */
-	List<Address> first(int max) {
-		return this.seeds.subList(0, Math.min(size(), max));
-	}
-
 	/**
 	 * Returns a random seed that is not the address of a live member.
 	 * @return the address, null if all seeds that were compared are live members

@@ -3,7 +3,6 @@ package io.gossip.protocol.join;
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.Queue;
-import java.util.function.Predicate;
 
 import io.gossip.Address;
 import io.gossip.protocol.send.TokenBucket;
@@ -17,16 +16,11 @@ import org.jspecify.annotations.Nullable;
 final class SnapshotQueue {
 
 	/**
-	 * The maximum time until a joiner has its snapshot. If it would take longer, this
-	 * node refers the joiner to other members.
-	 */
-	private static final double PATIENCE_SECONDS = 1;
-
-	/**
-	 * The maximum time until a joiner has its share of the member table. After half a
+	 * The maximum time until a joiner has its snapshot, unless no other joiner waits. If
+	 * it would take longer, this node refers the joiner to other members. After half a
 	 * second without an answer, a joiner asks another member, so this must be less.
 	 */
-	private static final double SHARE_PATIENCE_SECONDS = 0.3;
+	private static final double PATIENCE_SECONDS = 0.3;
 
 	private static final int TRANSFERS_MAX = 1024;
 
@@ -45,26 +39,14 @@ final class SnapshotQueue {
 
 	boolean tryAdd(long nowNanos, SnapshotTransfer transfer) {
 		double rate = Math.max(this.bytesPerSecond, transfer.bytesPerSecondMin);
-		double patience = transfer.share.isPart() ? SHARE_PATIENCE_SECONDS : PATIENCE_SECONDS;
-		boolean isShort = this.waitingBytes + transfer.bytes <= patience * rate;
+		boolean isShort = this.waitingBytes + transfer.bytes <= PATIENCE_SECONDS * rate;
 		if (!this.transfers.isEmpty() && (!isShort || this.transfers.size() >= TRANSFERS_MAX)) {
 			return false;
 		}
 		this.transfers.add(transfer);
 		this.waitingBytes += transfer.bytes;
-		for (SnapshotTransfer other : this.transfers) {
-			// Keep the rate that the largest waiting snapshot needs.
-			rate = Math.max(rate, other.bytesPerSecondMin);
-		}
 		this.allowance.retune(nowNanos, rate, rate / 4);
 		return true;
-	}
-
-	/**
-	 * Returns whether a request repeats an earlier one whose share is still in the queue.
-	 */
-	boolean isUnderWay(JoinQuestion question) {
-		return this.transfers.stream().anyMatch((transfer) -> question.repeats(transfer.question));
 	}
 
 	@Nullable SnapshotTransfer first() {
@@ -83,21 +65,9 @@ final class SnapshotQueue {
 	}
 
 	void remove(Address to) {
-		removeIf((transfer) -> transfer.question.from().equals(to));
-	}
-
-	/**
-	 * Removes the snapshots of earlier requests that a new request of the same joiner
-	 * replaces.
-	 */
-	void replace(JoinQuestion question) {
-		removeIf((transfer) -> question.replaces(transfer.question));
-	}
-
-	private void removeIf(Predicate<SnapshotTransfer> isGone) {
 		for (Iterator<SnapshotTransfer> each = this.transfers.iterator(); each.hasNext();) {
 			SnapshotTransfer transfer = each.next();
-			if (isGone.test(transfer)) {
+			if (transfer.question.from().equals(to)) {
 				each.remove();
 				this.waitingBytes -= transfer.bytes;
 			}

@@ -43,19 +43,16 @@ public final class SnapshotServer {
 	private static final double REFERRALS_SHARE = 0.5;
 
 	/**
-	 * If a joiner knows more members than this, it may get the others by a sync instead
-	 * of a snapshot. A sync compares the member tables, and sends only what differs. A
-	 * BUSY answer to such a joiner names no members, because it knows enough members to
-	 * ask.
+	 * If a joiner knows more members than this, a BUSY answer names none, because the
+	 * joiner knows enough members to ask.
 	 */
 	private static final int SMALL = 64;
 
 	/**
-	 * If a joiner lacks at most one member in eight, it gets a sync and not a snapshot,
-	 * because a sync sends only what differs. If all members start together, a snapshot
-	 * is faster all the same, because the byte budget for syncs is soon used up.
+	 * If a joiner lacks at most one in this many members, it gets a sync and not a
+	 * snapshot, because a sync sends only what differs.
 	 */
-	private static final int MEMBERS_PER_MISSING = 8;
+	private static final int MEMBERS_PER_MISSING = 64;
 
 	private static final int FRAME_BYTES_MAX = 16 * 1024;
 
@@ -160,13 +157,6 @@ public final class SnapshotServer {
 			this.node.drop(DropReason.SNAPSHOTS_LIMIT);
 			return;
 		}
-		if (this.asSeed.isUnderWay(question) || this.asHelper.isUnderWay(question)) {
-			// The joiner has repeated its request. The snapshot for it keeps its place in
-			// the queue of snapshots.
-			return;
-		}
-		this.asSeed.replace(question);
-		this.asHelper.replace(question);
 		if (place < this.questions.size()) {
 			this.questions.set(place, question);
 		}
@@ -217,11 +207,8 @@ public final class SnapshotServer {
 			return;
 		}
 		int known = this.table.sizeIn();
-		boolean knowsMuch = (question.members() > SMALL && question.members() >= known / 2)
-				|| (question.isReferred() && question.members() >= known);
-		boolean isColdStart = this.budgets.isColdStart(nowNanos);
-		if (knowsMuch && !question.share().isPart() && !isIdleHelper(question, known, isColdStart)
-				&& compare(nowNanos, question)) {
+		boolean lacksFew = question.members() >= known - known / MEMBERS_PER_MISSING;
+		if (lacksFew && question.isReferred() && !question.share().isPart() && compare(nowNanos, question)) {
 			// The sync soon brings the missing members. The BUSY answer makes the joiner
 			// ask again after that, and it then gets a short answer.
 			refer(nowNanos, question);
@@ -236,16 +223,17 @@ public final class SnapshotServer {
 		boolean isInformed = this.node.phase() == ClusterPhase.JOINED || !question.isReferred();
 		long shareBytes = bytes / share.count();
 		SnapshotTransfer transfer = new SnapshotTransfer(question, share, shareBytes,
-				bytesPerSecondMin(shareBytes, isColdStart));
+				bytesPerSecondMin(nowNanos, shareBytes));
 		if (!isInformed || !queue.tryAdd(nowNanos, transfer)) {
 			refer(nowNanos, question);
 		}
 	}
 
 	/** Returns how many bytes of a snapshot to send per second, even beyond the limit. */
-	private double bytesPerSecondMin(long bytes, boolean isColdStart) {
+	private double bytesPerSecondMin(long nowNanos, long bytes) {
 		double usual = (double) bytes;
-		return isColdStart ? Math.max(usual, this.bytesPerSecond / (double) HELPER_PART_IN_COLD_START) : usual;
+		return this.budgets.isColdStart(nowNanos)
+				? Math.max(usual, this.bytesPerSecond / (double) HELPER_PART_IN_COLD_START) : usual;
 	}
 
 	/**
@@ -263,18 +251,6 @@ public final class SnapshotServer {
 		// they would all ask the same members for the other shares.
 		int count = (int) Math.min(bytes / SHARE_BYTES, SnapshotShare.COUNT_MAX);
 		return new SnapshotShare(this.node.random().nextInt(count), count);
-	}
-
-	/**
-	 * Returns whether a snapshot is faster than a sync for a joiner that knows many
-	 * members. This is so if another member referred the joiner to this node, and no
-	 * other referred joiner waits. The joiner must also lack many members, unless all
-	 * members have just started.
-	 */
-	private boolean isIdleHelper(JoinQuestion question, int known, boolean isColdStart) {
-		int few = isColdStart ? 0 : question.members() / MEMBERS_PER_MISSING;
-		return question.isReferred() && this.node.phase() == ClusterPhase.JOINED && this.asHelper.first() == null
-				&& known > question.members() + few;
 	}
 
 	/**

@@ -39,7 +39,7 @@ class LeaveTest {
 	}
 
 	@Test
-	void aNodeThatLeavesWhileItJoinsTellsTheSeedsThatItHasAsked() {
+	void aNodeThatLeavesBeforeItKnowsAnyMemberIsDeclaredFailed() {
 		Node seed = this.harness.node("seed");
 		seed.join();
 		this.harness.delivers = (packet) -> !packet.from().equals(seed.address);
@@ -48,9 +48,10 @@ class LeaveTest {
 		this.harness.run(EngineHarness.SECOND);
 		assertThat(seed.stateOf(node.id())).isEqualTo(MemberState.ALIVE);
 		node.engine.leave(this.harness.now);
-		assertThat(this.harness.runUntil(() -> node.engine.phase() == ClusterPhase.LEFT, 5 * EngineHarness.SECOND))
+		assertThat(node.engine.phase()).isEqualTo(ClusterPhase.LEFT);
+		this.harness.crash(node);
+		assertThat(this.harness.runUntil(() -> seed.stateOf(node.id()) == MemberState.FAILED, 5 * EngineHarness.SECOND))
 			.isTrue();
-		assertThat(seed.stateOf(node.id())).isEqualTo(MemberState.LEFT);
 	}
 
 	@Test

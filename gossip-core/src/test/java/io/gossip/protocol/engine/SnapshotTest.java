@@ -64,17 +64,16 @@ class SnapshotTest {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "60000, false, 150, false", "60000, true, 150, true", "60000, true, 199, false",
-			"0, true, 199, true" })
-	void aReferredJoinerGetsASnapshotIfItLacksManyMembersOrAllStartTogether(int ageMillis, boolean isReferred,
-			int members, boolean isToldAll) {
+	@CsvSource({ "false, 199, true", "true, 197, true", "true, 198, false" })
+	void aReferredJoinerGetsASyncInsteadOfASnapshotIfItLacksFewMembers(boolean isReferred, int members,
+			boolean isToldAll) {
 		Node node = this.harness.node("node");
 		node.join();
 		List<TestPeer> peers = new ArrayList<>();
 		for (int i = 0; i < 200; i++) {
 			TestPeer peer = this.harness.peer("p" + i);
 			peers.add(peer);
-			peer.tell(node, (packet) -> peer.record(packet, ageMillis));
+			peer.tell(node, (packet) -> peer.record(packet, 60_000));
 		}
 		// Wait until the burst of the anti-entropy budget is available again.
 		this.harness.run(EngineHarness.SECOND);

@@ -38,13 +38,6 @@ class SnapshotQueueTest {
 	}
 
 	@Test
-	void aJoinerThatWouldWaitForMoreThanASecondIsNotAdmitted() {
-		assertThat(this.queue.tryAdd(0, whole(1, 600))).isTrue();
-		assertThat(this.queue.tryAdd(0, whole(2, 400))).isTrue();
-		assertThat(this.queue.tryAdd(0, whole(3, 100))).isFalse();
-	}
-
-	@Test
 	void noMoreTransfersWaitThanTheLimitAllows() {
 		for (int joiner = 1; joiner <= 1024; joiner++) {
 			assertThat(this.queue.tryAdd(0, whole(joiner, 0))).isTrue();
@@ -55,9 +48,9 @@ class SnapshotQueueTest {
 	}
 
 	@Test
-	void aJoinerThatWouldWaitTooLongForAShareIsNotAdmitted() {
+	void aJoinerThatWouldWaitTooLongIsNotAdmitted() {
 		assertThat(this.queue.tryAdd(0, share(1, 0, 200))).isTrue();
-		assertThat(this.queue.tryAdd(0, share(2, 0, 100))).isTrue();
+		assertThat(this.queue.tryAdd(0, whole(2, 100))).isTrue();
 		assertThat(this.queue.tryAdd(0, share(3, 0, 100))).isFalse();
 	}
 
@@ -78,16 +71,6 @@ class SnapshotQueueTest {
 		long before = this.queue.waitNanos(0);
 		assertThat(this.queue.tryAdd(0, share(2, 0, 1_000_000))).isFalse();
 		assertThat(this.queue.waitNanos(0)).isEqualTo(before);
-	}
-
-	@Test
-	void aRequestForAShareIsUnderWayUntilItIsAnswered() {
-		this.queue.tryAdd(0, share(1, 3, 100));
-		assertThat(this.queue.isUnderWay(question(1, new SnapshotShare(3, 8)))).isTrue();
-		assertThat(this.queue.isUnderWay(question(1, new SnapshotShare(4, 8)))).isFalse();
-		assertThat(this.queue.isUnderWay(question(2, new SnapshotShare(3, 8)))).isFalse();
-		this.queue.onSent(0, 100, true);
-		assertThat(this.queue.isUnderWay(question(1, new SnapshotShare(3, 8)))).isFalse();
 	}
 
 	private static SnapshotTransfer whole(int joiner, long bytes) {
