@@ -7,7 +7,7 @@ import io.gossip.protocol.NodeContext;
 import io.gossip.protocol.Timer;
 import io.gossip.protocol.membership.Divergence;
 import io.gossip.protocol.membership.MembershipTable;
-import io.gossip.protocol.peer.ProbeOrder;
+import io.gossip.protocol.peer.RandomMembers;
 
 /**
  * Decides when this node starts a sync, and with which peer. In a sync, two nodes compare
@@ -60,7 +60,7 @@ public final class SyncSchedule {
 
 	private final Divergence divergence;
 
-	private final ProbeOrder order;
+	private final RandomMembers randomMembers;
 
 	private final Sync sync;
 
@@ -86,16 +86,16 @@ public final class SyncSchedule {
 	 * @param node the node
 	 * @param table the members
 	 * @param divergence measures for how long view hashes have differed
-	 * @param order chooses random members
+	 * @param randomMembers chooses random members
 	 * @param sync runs the syncs
 	 * @param beforeSync called before each periodic sync, with the current time
 	 */
-	public SyncSchedule(NodeContext node, MembershipTable table, Divergence divergence, ProbeOrder order, Sync sync,
-			LongConsumer beforeSync) {
+	public SyncSchedule(NodeContext node, MembershipTable table, Divergence divergence, RandomMembers randomMembers,
+			Sync sync, LongConsumer beforeSync) {
 		this.node = node;
 		this.table = table;
 		this.divergence = divergence;
-		this.order = order;
+		this.randomMembers = randomMembers;
 		this.sync = sync;
 		this.beforeSync = beforeSync;
 		this.timer = node.timer(Timer.Kind.SYNC, this::onTimer);
@@ -126,7 +126,7 @@ public final class SyncSchedule {
 
 	private void onTimer(long nowNanos) {
 		this.beforeSync.accept(nowNanos);
-		int slot = this.order.random();
+		int slot = this.randomMembers.random();
 		if (slot != MembershipTable.NO_SLOT) {
 			compareWith(nowNanos, this.table.member(slot).address(), this.table.id(slot));
 		}

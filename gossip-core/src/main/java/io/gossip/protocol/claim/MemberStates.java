@@ -15,7 +15,7 @@ import io.gossip.protocol.membership.MemberTimes;
 import io.gossip.protocol.membership.MembershipTable;
 import io.gossip.protocol.membership.Suspicions;
 import io.gossip.protocol.membership.UnreachableZones;
-import io.gossip.protocol.peer.ProbeOrder;
+import io.gossip.protocol.peer.RandomMembers;
 import io.gossip.protocol.peer.RingNeighbours;
 import io.gossip.protocol.send.Updates;
 import io.gossip.protocol.suspicion.MemberDeadlines;
@@ -39,7 +39,7 @@ public final class MemberStates {
 
 	private final Suspicions suspicions;
 
-	private final ProbeOrder order;
+	private final RandomMembers randomMembers;
 
 	private final RingNeighbours rings;
 
@@ -55,21 +55,21 @@ public final class MemberStates {
 	 * Creates the object that sets the states.
 	 * @param node the node
 	 * @param facts the member table, suspicions and unreachable zones
-	 * @param order the members to probe
+	 * @param randomMembers chooses random members
 	 * @param rings the members to which this node sends new updates at once
 	 * @param updates the queue of updates to send
 	 * @param deadlines knows when suspicions end
 	 * @param course starts and ends suspicions
 	 * @param retention decides how long failed and left members stay in the table
 	 */
-	public MemberStates(NodeContext node, MemberFacts facts, ProbeOrder order, RingNeighbours rings, Updates updates,
-			MemberDeadlines deadlines, SuspicionCourse course, Retention retention) {
+	public MemberStates(NodeContext node, MemberFacts facts, RandomMembers randomMembers, RingNeighbours rings,
+			Updates updates, MemberDeadlines deadlines, SuspicionCourse course, Retention retention) {
 		this.node = node;
 		this.table = facts.table();
 		this.times = facts.times();
 		this.zones = facts.zones();
 		this.suspicions = facts.suspicions();
-		this.order = order;
+		this.randomMembers = randomMembers;
 		this.rings = rings;
 		this.updates = updates;
 		this.deadlines = deadlines;
@@ -83,12 +83,12 @@ public final class MemberStates {
 	 */
 	public void adoptAll(long nowNanos, List<Member> members) {
 		this.table.reserve(members.size());
-		this.order.reserve(members.size());
+		this.randomMembers.reserve(members.size());
 		int nowMillis = this.times.millis(nowNanos);
 		for (Member member : members) {
 			if (member.id().value() != this.node.selfId()) {
-				this.order.add(this.table.add(member, MemberState.ALIVE, LocalIncarnation.FIRST, member.instance(),
-						nowMillis));
+				this.randomMembers.add(this.table.add(member, MemberState.ALIVE, LocalIncarnation.FIRST,
+						member.instance(), nowMillis));
 			}
 		}
 		this.rings.onManyChanged();
@@ -143,7 +143,7 @@ public final class MemberStates {
 
 	/** Starts to probe a member that is new or has come back, and emits the event. */
 	void enter(int slot) {
-		this.order.add(slot);
+		this.randomMembers.add(slot);
 		this.rings.onIn(slot);
 		this.node.effects().emit(new MembershipEvent.Joined(this.table.member(slot), this.table.incarnation(slot)));
 	}

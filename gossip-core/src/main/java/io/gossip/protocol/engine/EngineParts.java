@@ -40,7 +40,7 @@ import io.gossip.protocol.membership.MembershipTable;
 import io.gossip.protocol.membership.Suspicions;
 import io.gossip.protocol.membership.Tombstones;
 import io.gossip.protocol.membership.UnreachableZones;
-import io.gossip.protocol.peer.ProbeOrder;
+import io.gossip.protocol.peer.RandomMembers;
 import io.gossip.protocol.peer.RingNeighbours;
 import io.gossip.protocol.probe.Backlog;
 import io.gossip.protocol.probe.FailureDetector;
@@ -173,7 +173,7 @@ class EngineParts implements ProbeActions {
 		this.times = facts.times();
 		this.unreachableZones = facts.zones();
 		this.suspicions = facts.suspicions();
-		ProbeOrder order = new ProbeOrder(this.table, this::isWorthTelling, random);
+		RandomMembers randomMembers = new RandomMembers(this.table, this::isWorthTelling, random);
 		RingNeighbours rings = new RingNeighbours(this.table, this::isWorthTelling, this.node.selfId(),
 				config.dissemination().eagerFanout(), FailureDetector.OBSERVER_RINGS);
 		this.budgets = new ByteBudgets(config, setup.observer(), this.node.lifecycle());
@@ -182,18 +182,18 @@ class EngineParts implements ProbeActions {
 		this.updates = new Updates(this.node, this.table, members, this.budgets);
 		this.outbox = outbox(encoder, members);
 		this.broadcasts = new Broadcasts(this.node, this.outbox, this.budgets);
-		this.peers = new PeerExchange(this.node, facts, order, this.budgets, this.outbox, refutationSequence);
+		this.peers = new PeerExchange(this.node, facts, randomMembers, this.budgets, this.outbox, refutationSequence);
 		this.backlog = new Backlog(config.failureDetection());
 		this.health = new LocalHealth(config.failureDetection().maxLocalHealth(), setup.observer());
 		this.roundTrips = new RoundTripTimes(config.failureDetection().probeTimeout().toNanos());
-		this.detector = new FailureDetector(config.failureDetection(), this.table, order, rings, this.health,
+		this.detector = new FailureDetector(config.failureDetection(), this.table, randomMembers, rings, this.health,
 				this.roundTrips, probeSequence, this, setup.observer());
-		this.dissemination = new Dissemination(this.node, this.table, order, rings, this.updates, this.outbox,
+		this.dissemination = new Dissemination(this.node, this.table, randomMembers, rings, this.updates, this.outbox,
 				this.detector::isSlow);
 		this.phases = new ObserverPhases(config.failureDetection().probeInterval().toNanos());
 		this.helper = new ProbeHelper(this.node, this.table, this.detector, this.peers, this.outbox);
 		this.sync = new Sync(this.node, facts, digest, this.budgets, this.outbox, setup.address());
-		this.syncs = syncs(order);
+		this.syncs = syncs(randomMembers);
 		this.messages = new UserMessages(this.node, this.table, this.broadcasts, this.outbox, this::onViewHash);
 		this.sentinels = new Sentinels(this.node, this.table, setup.sentinels(), this.peers, this.messages);
 		this.values = new Values(this.node, this.budgets, this.outbox);
@@ -207,7 +207,8 @@ class EngineParts implements ProbeActions {
 		MemberDeadlines deadlines = deadlines(heap);
 		SuspicionCourse course = course(facts, deadlines);
 		Retention retention = retention(facts, heap, deadlines, course);
-		this.states = new MemberStates(this.node, facts, order, rings, this.updates, deadlines, course, retention);
+		this.states = new MemberStates(this.node, facts, randomMembers, rings, this.updates, deadlines, course,
+				retention);
 		this.stateClaims = stateClaims(facts, this.damping, deadlines, course, retention, rings);
 		HeldMembers held = new HeldMembers(this.node, facts, this.states);
 		this.selfClaims = new SelfClaims(this.node, this.table, this.packet, this.self, this.rival, this.peers,
@@ -218,16 +219,16 @@ class EngineParts implements ProbeActions {
 		this.zoneProbes = new ZoneProbes(this.node, facts, guard, this.peers, zoneTimer, zoneSequence);
 		this.zones = zones(facts, rings, held, guard, zoneTimer);
 
-		this.join = new JoinProtocol(this.node, this.table, order, this.self, this.outbox, joinSequence);
-		this.snapshots = new SnapshotServer(this.node, this.table, order, this.budgets, this.outbox, this.syncs,
+		this.join = new JoinProtocol(this.node, this.table, randomMembers, this.self, this.outbox, joinSequence);
+		this.snapshots = new SnapshotServer(this.node, this.table, randomMembers, this.budgets, this.outbox, this.syncs,
 				this.valueSync::tellJoiner);
-		this.leave = new LeaveProtocol(this.node, this.table, order, this.self, this.outbox);
+		this.leave = new LeaveProtocol(this.node, this.table, randomMembers, this.self, this.outbox);
 		this.healing = new Healing(this.node, this.table, this.join, this.peers);
 		this.isolation = new Isolation(this.node, facts, this.states, this.peers, this.detector, this.join, this.self);
 	}
 
-	private SyncSchedule syncs(ProbeOrder order) {
-		return new SyncSchedule(this.node, this.table, this.divergence, order, this.sync,
+	private SyncSchedule syncs(RandomMembers randomMembers) {
+		return new SyncSchedule(this.node, this.table, this.divergence, randomMembers, this.sync,
 				(nowNanos) -> this.self.endDispute(nowNanos));
 	}
 

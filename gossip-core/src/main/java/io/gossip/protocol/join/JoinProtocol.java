@@ -11,7 +11,7 @@ import io.gossip.protocol.TrafficClass;
 import io.gossip.protocol.UnreachableReason;
 import io.gossip.protocol.claim.SelfRecord;
 import io.gossip.protocol.membership.MembershipTable;
-import io.gossip.protocol.peer.ProbeOrder;
+import io.gossip.protocol.peer.RandomMembers;
 import io.gossip.protocol.send.Outbox;
 import io.gossip.protocol.wire.PacketEncoder;
 import io.gossip.protocol.wire.SnapshotShare;
@@ -52,7 +52,7 @@ public final class JoinProtocol {
 
 	private final MembershipTable table;
 
-	private final ProbeOrder order;
+	private final RandomMembers randomMembers;
 
 	private final SelfRecord self;
 
@@ -99,16 +99,16 @@ public final class JoinProtocol {
 	 * Creates the protocol.
 	 * @param node the node
 	 * @param table the member table
-	 * @param order chooses random members
+	 * @param randomMembers chooses random members
 	 * @param self the record of this node
 	 * @param outbox sends the requests
 	 * @param sequence the sequence number of all requests, which the answers repeat
 	 */
-	public JoinProtocol(NodeContext node, MembershipTable table, ProbeOrder order, SelfRecord self, Outbox outbox,
-			int sequence) {
+	public JoinProtocol(NodeContext node, MembershipTable table, RandomMembers randomMembers, SelfRecord self,
+			Outbox outbox, int sequence) {
 		this.node = node;
 		this.table = table;
-		this.order = order;
+		this.randomMembers = randomMembers;
 		this.self = self;
 		this.outbox = outbox;
 		this.sequence = sequence;
@@ -160,7 +160,7 @@ public final class JoinProtocol {
 		else {
 			if (this.timesBusy > 0 && this.referrals.isEmpty() && this.table.sizeIn() > 1) {
 				// No member named by a busy peer is left, so ask a random known member.
-				onReferral(this.table.id(this.order.random()));
+				onReferral(this.table.id(this.randomMembers.random()));
 			}
 			askNext(nowNanos);
 		}
@@ -178,7 +178,7 @@ public final class JoinProtocol {
 		this.seeds.shuffle(this.node.random());
 		this.seedsAsked = 0;
 		this.timesBusy = 0;
-		int slot = (this.attempts > 1) ? this.order.random() : MembershipTable.NO_SLOT;
+		int slot = (this.attempts > 1) ? this.randomMembers.random() : MembershipTable.NO_SLOT;
 		if (slot != MembershipTable.NO_SLOT) {
 			// The seeds may be gone for good, so ask a known member as well.
 			ask(nowNanos, this.table.member(slot).address(), true, wanted());
@@ -245,7 +245,7 @@ public final class JoinProtocol {
 		Address helper = null;
 		boolean isGood = false;
 		for (int tries = 0; tries < HELPER_TRIES && !isGood; tries++) {
-			int slot = this.order.random();
+			int slot = this.randomMembers.random();
 			if (slot != MembershipTable.NO_SLOT) {
 				helper = this.table.member(slot).address();
 				isGood = !this.shares.isAsked(helper);

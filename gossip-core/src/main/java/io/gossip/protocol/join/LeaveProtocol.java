@@ -6,7 +6,7 @@ import io.gossip.protocol.Timer;
 import io.gossip.protocol.TrafficClass;
 import io.gossip.protocol.claim.SelfRecord;
 import io.gossip.protocol.membership.MembershipTable;
-import io.gossip.protocol.peer.ProbeOrder;
+import io.gossip.protocol.peer.RandomMembers;
 import io.gossip.protocol.send.Outbox;
 
 /**
@@ -28,7 +28,7 @@ public final class LeaveProtocol {
 
 	private final MembershipTable table;
 
-	private final ProbeOrder order;
+	private final RandomMembers randomMembers;
 
 	private final SelfRecord self;
 
@@ -50,14 +50,15 @@ public final class LeaveProtocol {
 	 * Creates the protocol.
 	 * @param node the node
 	 * @param table the member table
-	 * @param order chooses random members
+	 * @param randomMembers chooses random members
 	 * @param self the record of this node
 	 * @param outbox sends the packets
 	 */
-	public LeaveProtocol(NodeContext node, MembershipTable table, ProbeOrder order, SelfRecord self, Outbox outbox) {
+	public LeaveProtocol(NodeContext node, MembershipTable table, RandomMembers randomMembers, SelfRecord self,
+			Outbox outbox) {
 		this.node = node;
 		this.table = table;
-		this.order = order;
+		this.randomMembers = randomMembers;
 		this.self = self;
 		this.outbox = outbox;
 		this.timer = node.timer(Timer.Kind.LEAVE, this::onTimer);
@@ -88,7 +89,7 @@ public final class LeaveProtocol {
 	 * timeout for leaving is very short.
 	 */
 	private void tellSome(long nowNanos) {
-		int count = this.order.sample(this.peers, PEERS, MembershipTable.NO_SLOT);
+		int count = this.randomMembers.sample(this.peers, PEERS, MembershipTable.NO_SLOT);
 		if (count == 0) {
 			this.node.lifecycle().left();
 			return;

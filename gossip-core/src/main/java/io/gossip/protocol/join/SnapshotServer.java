@@ -11,7 +11,7 @@ import io.gossip.protocol.Timer;
 import io.gossip.protocol.TrafficClass;
 import io.gossip.protocol.antientropy.SyncSchedule;
 import io.gossip.protocol.membership.MembershipTable;
-import io.gossip.protocol.peer.ProbeOrder;
+import io.gossip.protocol.peer.RandomMembers;
 import io.gossip.protocol.send.ByteBudgets;
 import io.gossip.protocol.send.Outbox;
 import io.gossip.protocol.send.TokenBucket;
@@ -86,7 +86,7 @@ public final class SnapshotServer {
 
 	private final MembershipTable table;
 
-	private final ProbeOrder order;
+	private final RandomMembers randomMembers;
 
 	private final ByteBudgets budgets;
 
@@ -123,18 +123,18 @@ public final class SnapshotServer {
 	 * Creates the server.
 	 * @param node the node
 	 * @param table the member table
-	 * @param order chooses random members
+	 * @param randomMembers chooses random members
 	 * @param budgets tells whether many nodes are joining at once
 	 * @param outbox sends the packets
 	 * @param syncs starts syncs with joiners that know most members already
 	 * @param preface sends what a joiner must know besides the members, which is the
 	 * cluster values
 	 */
-	public SnapshotServer(NodeContext node, MembershipTable table, ProbeOrder order, ByteBudgets budgets, Outbox outbox,
-			SyncSchedule syncs, Preface preface) {
+	public SnapshotServer(NodeContext node, MembershipTable table, RandomMembers randomMembers, ByteBudgets budgets,
+			Outbox outbox, SyncSchedule syncs, Preface preface) {
 		this.node = node;
 		this.table = table;
-		this.order = order;
+		this.randomMembers = randomMembers;
 		this.budgets = budgets;
 		this.outbox = outbox;
 		this.syncs = syncs;
@@ -326,7 +326,7 @@ public final class SnapshotServer {
 
 	private void nameSome(long nowNanos, JoinQuestion question) {
 		int joiner = this.table.slotOf(question.joiner());
-		int count = this.order.sample(this.names, NAMES, joiner);
+		int count = this.randomMembers.sample(this.names, NAMES, joiner);
 		for (int i = 0; i < count; i++) {
 			this.outbox.record(nowNanos, this.names[i]);
 		}

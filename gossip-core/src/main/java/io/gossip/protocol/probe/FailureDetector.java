@@ -9,7 +9,7 @@ import io.gossip.protocol.ProbeOutcome;
 import io.gossip.protocol.ProtocolObserver;
 import io.gossip.protocol.UnreachableReason;
 import io.gossip.protocol.membership.MembershipTable;
-import io.gossip.protocol.peer.ProbeOrder;
+import io.gossip.protocol.peer.RandomMembers;
 import io.gossip.protocol.peer.RingNeighbours;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +35,7 @@ public final class FailureDetector {
 
 	private final MembershipTable table;
 
-	private final ProbeOrder order;
+	private final RandomMembers randomMembers;
 
 	private final RingNeighbours rings;
 
@@ -66,7 +66,7 @@ public final class FailureDetector {
 	 * Creates a failure detector.
 	 * @param config the settings
 	 * @param table the member table
-	 * @param order chooses random members
+	 * @param randomMembers chooses random members
 	 * @param rings the members that this node observes
 	 * @param health the local health of this node
 	 * @param roundTrips the measured round trips of pings
@@ -74,11 +74,11 @@ public final class FailureDetector {
 	 * @param actions sends pings and makes accusations
 	 * @param observer is told the results of probes
 	 */
-	public FailureDetector(FailureDetectionSettings config, MembershipTable table, ProbeOrder order,
+	public FailureDetector(FailureDetectionSettings config, MembershipTable table, RandomMembers randomMembers,
 			RingNeighbours rings, LocalHealth health, RoundTripTimes roundTrips, int firstSequence,
 			ProbeActions actions, ProtocolObserver observer) {
 		this.table = table;
-		this.order = order;
+		this.randomMembers = randomMembers;
 		this.rings = rings;
 		this.plan = new ProbePlan(config.probeInterval().toNanos());
 		this.health = health;
@@ -115,7 +115,7 @@ public final class FailureDetector {
 	public void onTick(long nowNanos, RandomGenerator random) {
 		boolean isLate = nowNanos - this.plan.nextNanos() > LATE_NANOS;
 		for (int place = this.plan.takeDue(nowNanos); place != ProbePlan.NONE; place = this.plan.takeDue(nowNanos)) {
-			int slot = (place == ProbePlan.RANDOM) ? this.order.any() : this.rings.observed(place);
+			int slot = (place == ProbePlan.RANDOM) ? this.randomMembers.any() : this.rings.observed(place);
 			if (slot != MembershipTable.NO_SLOT && !this.health.skipsProbe(random)) {
 				// If this process cannot keep up, it probes less often. A skipped probe
 				// does not
@@ -135,7 +135,7 @@ public final class FailureDetector {
 	/** Probes random members now, in addition to the planned probes. */
 	public void probeRandom(long nowNanos, int count) {
 		for (int i = 0; i < count; i++) {
-			int slot = this.order.any();
+			int slot = this.randomMembers.any();
 			if (slot != MembershipTable.NO_SLOT) {
 				probe(nowNanos, slot);
 			}
@@ -342,7 +342,7 @@ public final class FailureDetector {
 	}
 
 	private void askHelpers(long nowNanos, ProbeRound round) {
-		int count = this.order.sampleAcrossZones(round.helpers, this.helpersWanted, round.slot,
+		int count = this.randomMembers.sampleAcrossZones(round.helpers, this.helpersWanted, round.slot,
 				(slot) -> this.actions.isNeverHeard(nowNanos, slot));
 		for (int i = 0; i < count; i++) {
 			round.helperIds[i] = this.table.id(round.helpers[i]);

@@ -7,7 +7,7 @@ import io.gossip.ClusterPhase;
 import io.gossip.protocol.NodeContext;
 import io.gossip.protocol.Timer;
 import io.gossip.protocol.membership.MembershipTable;
-import io.gossip.protocol.peer.ProbeOrder;
+import io.gossip.protocol.peer.RandomMembers;
 import io.gossip.protocol.peer.RingNeighbours;
 import io.gossip.protocol.wire.Rider;
 
@@ -24,7 +24,7 @@ public final class Dissemination {
 
 	private final MembershipTable table;
 
-	private final ProbeOrder order;
+	private final RandomMembers randomMembers;
 
 	private final RingNeighbours rings;
 
@@ -53,17 +53,17 @@ public final class Dissemination {
 	 * Creates the dissemination of a node.
 	 * @param node the node
 	 * @param table the members
-	 * @param order chooses random members
+	 * @param randomMembers chooses random members
 	 * @param rings the members that this node pushes to
 	 * @param updates decides how many times each message is sent
 	 * @param outbox sends the packets, and lists the riders
 	 * @param isSlow returns whether the member in a slot answers late
 	 */
-	public Dissemination(NodeContext node, MembershipTable table, ProbeOrder order, RingNeighbours rings,
+	public Dissemination(NodeContext node, MembershipTable table, RandomMembers randomMembers, RingNeighbours rings,
 			Updates updates, Outbox outbox, IntPredicate isSlow) {
 		this.node = node;
 		this.table = table;
-		this.order = order;
+		this.randomMembers = randomMembers;
 		this.rings = rings;
 		this.updates = updates;
 		this.outbox = outbox;
@@ -174,7 +174,7 @@ public final class Dissemination {
 			// next tick tries again.
 			return;
 		}
-		int count = this.order.sampleNear(this.peers, this.node.config().dissemination().gossipFanout(),
+		int count = this.randomMembers.sampleNear(this.peers, this.node.config().dissemination().gossipFanout(),
 				this.zoneChoice);
 		int written = 0;
 		for (int i = 0; i < count; i++) {

@@ -9,7 +9,7 @@ import io.gossip.protocol.membership.MemberFacts;
 import io.gossip.protocol.membership.MemberTimes;
 import io.gossip.protocol.membership.MembershipTable;
 import io.gossip.protocol.membership.UnreachableZones;
-import io.gossip.protocol.peer.ProbeOrder;
+import io.gossip.protocol.peer.RandomMembers;
 import io.gossip.protocol.peer.RingNeighbours;
 import io.gossip.protocol.wire.PacketEncoder;
 import io.gossip.protocol.wire.RecordCursor;
@@ -52,7 +52,7 @@ public final class PeerExchange {
 
 	private final UnreachableZones zones;
 
-	private final ProbeOrder order;
+	private final RandomMembers randomMembers;
 
 	private final ByteBudgets budgets;
 
@@ -76,20 +76,20 @@ public final class PeerExchange {
 	 * Creates the exchanges.
 	 * @param node the node
 	 * @param facts what this node knows of members
-	 * @param order chooses random members
+	 * @param randomMembers chooses random members
 	 * @param budgets the byte budgets
 	 * @param outbox sends the packets
 	 * @param refutationSequence the sequence number of pings that ask a member to refute,
 	 * and of pings to sentinels and seeds
 	 */
-	public PeerExchange(NodeContext node, MemberFacts facts, ProbeOrder order, ByteBudgets budgets, Outbox outbox,
-			int refutationSequence) {
+	public PeerExchange(NodeContext node, MemberFacts facts, RandomMembers randomMembers, ByteBudgets budgets,
+			Outbox outbox, int refutationSequence) {
 		int perSecond = node.config().limits().maxCorrectionsPerSecond();
 		this.node = node;
 		this.table = facts.table();
 		this.times = facts.times();
 		this.zones = facts.zones();
-		this.order = order;
+		this.randomMembers = randomMembers;
 		this.budgets = budgets;
 		this.outbox = outbox;
 		this.refutationSequence = refutationSequence;
@@ -281,7 +281,7 @@ public final class PeerExchange {
 	 */
 	public boolean askWitness(int slot) {
 		long subject = this.table.id(slot);
-		if (this.order.sampleAcrossZones(this.witness, 1, slot, (other) -> false) == 0) {
+		if (this.randomMembers.sampleAcrossZones(this.witness, 1, slot, (other) -> false) == 0) {
 			return false;
 		}
 		this.outbox.begin(this.table.id(this.witness[0])).witnessRequest(subject);

@@ -17,22 +17,22 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class ProbeOrderTest {
+class RandomMembersTest {
 
 	private final MembershipTable table = new MembershipTable(8, RecordListener.NONE);
 
 	@Test
 	void allLiveMembersAreChosenAndNoOthersWhileTheyFailAndReturn() {
-		ProbeOrder order = order(1, 30);
+		RandomMembers randomMembers = randomMembers(1, 30);
 		Random random = new Random(1);
 		for (int step = 0; step < 100; step++) {
 			int slot = random.nextInt(30);
 			boolean wasIn = this.table.isIn(slot);
 			this.table.setLiveness(slot, wasIn ? MemberState.FAILED : MemberState.ALIVE, step, 1, 0);
 			if (!wasIn) {
-				order.add(slot);
+				randomMembers.add(slot);
 			}
-			assertThat(IntStream.generate(order::any).limit(1000).distinct()).as("step %d", step)
+			assertThat(IntStream.generate(randomMembers::any).limit(1000).distinct()).as("step %d", step)
 				.hasSize(this.table.sizeIn())
 				.allMatch(this.table::isIn);
 		}
@@ -40,12 +40,12 @@ class ProbeOrderTest {
 
 	@Test
 	void aSampleHasDistinctLiveMembers() {
-		ProbeOrder order = order(3, 20);
+		RandomMembers randomMembers = randomMembers(3, 20);
 		this.table.setLiveness(4, MemberState.LEFT, 1, 1, 0);
 		int[] slots = new int[16];
 		boolean[] seen = new boolean[20];
 		for (int round = 0; round < 500; round++) {
-			int count = order.sample(slots, 3, 7);
+			int count = randomMembers.sample(slots, 3, 7);
 			assertThat(count).isEqualTo(3);
 			Set<Integer> distinct = new HashSet<>();
 			for (int i = 0; i < count; i++) {
@@ -61,31 +61,31 @@ class ProbeOrderTest {
 
 	@Test
 	void doubtfulMembersAreChosenOnlyIfThereAreHardlyAnyOthers() {
-		ProbeOrder order = order(5, 60);
+		RandomMembers randomMembers = randomMembers(5, 60);
 		int[] helpers = new int[3];
 		int doubtful = 0;
 		for (int round = 0; round < 1000; round++) {
-			assertThat(order.sampleAcrossZones(helpers, 3, 7, (slot) -> slot >= 20)).isEqualTo(3);
+			assertThat(randomMembers.sampleAcrossZones(helpers, 3, 7, (slot) -> slot >= 20)).isEqualTo(3);
 			for (int helper : helpers) {
 				doubtful += (helper >= 20) ? 1 : 0;
 			}
 		}
 		// Two thirds of the members are doubtful, and each draw tries eight members.
 		assertThat(doubtful).as("of 3,000").isLessThan(300);
-		assertThat(order.sampleAcrossZones(helpers, 3, 7, (slot) -> true)).as("if all members are doubtful")
+		assertThat(randomMembers.sampleAcrossZones(helpers, 3, 7, (slot) -> true)).as("if all members are doubtful")
 			.isEqualTo(3);
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "1, 1, 1", "1, 2, 2", "2, 2, 2", "1, 3, 3", "2, 3, 3" })
 	void helpersAreFromTheSubjectsZoneThenFromOthers(int zoneOfSubject, int count, int zonesWanted) {
-		ProbeOrder order = new ProbeOrder(this.table, (any) -> true, new SplittableRandom(7));
+		RandomMembers randomMembers = new RandomMembers(this.table, (any) -> true, new SplittableRandom(7));
 		for (int i = 0; i < 60; i++) {
 			Zone zone = new Zone("zone-" + (1 + i % 3));
 			int slot = this.table.add(TestMembers.member(i + 1, zone), MemberState.ALIVE, 1, 1, 0);
 			// The first member is this node itself, which it does not probe.
 			if (i > 0) {
-				order.add(slot);
+				randomMembers.add(slot);
 			}
 		}
 		int subject = 2 + zoneOfSubject;
@@ -93,7 +93,7 @@ class ProbeOrderTest {
 		int[] slots = new int[3];
 		int asWanted = 0;
 		for (int round = 0; round < 1000; round++) {
-			assertThat(order.sampleAcrossZones(slots, count, subject, (slot) -> false)).isEqualTo(count);
+			assertThat(randomMembers.sampleAcrossZones(slots, count, subject, (slot) -> false)).isEqualTo(count);
 			Set<Integer> zones = new HashSet<>();
 			for (int i = 0; i < count; i++) {
 				assertThat(slots[i]).isNotEqualTo(subject);
@@ -106,35 +106,35 @@ class ProbeOrderTest {
 
 	@Test
 	void inAClusterOfFourBothPossibleHelpersAreFound() {
-		ProbeOrder order = order(9, 3);
+		RandomMembers randomMembers = randomMembers(9, 3);
 		int[] slots = new int[2];
 		int found = 0;
 		for (int round = 0; round < 1000; round++) {
-			found += order.sampleAcrossZones(slots, 2, 0, (slot) -> false);
+			found += randomMembers.sampleAcrossZones(slots, 2, 0, (slot) -> false);
 		}
 		assertThat(found).as("of 2,000").isGreaterThan(1990);
 	}
 
 	@Test
 	void withoutOtherMembersNoneIsChosen() {
-		ProbeOrder order = new ProbeOrder(this.table, (any) -> true, new SplittableRandom(1));
-		assertThat(order.any()).isEqualTo(MembershipTable.NO_SLOT);
-		assertThat(order.random()).isEqualTo(MembershipTable.NO_SLOT);
-		assertThat(order.sample(new int[4], 4, 0)).isZero();
+		RandomMembers randomMembers = new RandomMembers(this.table, (any) -> true, new SplittableRandom(1));
+		assertThat(randomMembers.any()).isEqualTo(MembershipTable.NO_SLOT);
+		assertThat(randomMembers.random()).isEqualTo(MembershipTable.NO_SLOT);
+		assertThat(randomMembers.sample(new int[4], 4, 0)).isZero();
 		int slot = this.table.add(TestMembers.member(1), MemberState.ALIVE, 1, 1, 0);
-		order.add(slot);
-		assertThat(order.sample(new int[4], 4, slot)).isZero();
-		assertThat(order.sample(new int[4], 4, MembershipTable.NO_SLOT)).isOne();
+		randomMembers.add(slot);
+		assertThat(randomMembers.sample(new int[4], 4, slot)).isZero();
+		assertThat(randomMembers.sample(new int[4], 4, MembershipTable.NO_SLOT)).isOne();
 		this.table.setLiveness(slot, MemberState.FAILED, 1, 1, 0);
-		assertThat(order.any()).isEqualTo(MembershipTable.NO_SLOT);
+		assertThat(randomMembers.any()).isEqualTo(MembershipTable.NO_SLOT);
 	}
 
-	private ProbeOrder order(long seed, int members) {
-		ProbeOrder order = new ProbeOrder(this.table, (any) -> true, new SplittableRandom(seed));
+	private RandomMembers randomMembers(long seed, int members) {
+		RandomMembers randomMembers = new RandomMembers(this.table, (any) -> true, new SplittableRandom(seed));
 		for (int i = 1; i <= members; i++) {
-			order.add(this.table.add(TestMembers.member(i), MemberState.ALIVE, 1, 1, 0));
+			randomMembers.add(this.table.add(TestMembers.member(i), MemberState.ALIVE, 1, 1, 0));
 		}
-		return order;
+		return randomMembers;
 	}
 
 }

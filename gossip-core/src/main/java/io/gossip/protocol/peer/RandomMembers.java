@@ -10,7 +10,7 @@ import io.gossip.protocol.membership.MembershipTable;
 /**
  * Chooses random members: live ones other than this node.
  */
-public final class ProbeOrder {
+public final class RandomMembers {
 
 	/** The slot of this node in the member table. */
 	private static final int OWN_SLOT = 0;
@@ -29,7 +29,8 @@ public final class ProbeOrder {
 
 	private final RandomGenerator random;
 
-	private int[] order = new int[16];
+	/** The slots of the listed members. */
+	private int[] live = new int[16];
 
 	/** One bit for each slot of the member table: whether the member is listed here. */
 	private long[] listed = new long[1];
@@ -43,7 +44,7 @@ public final class ProbeOrder {
 	 * slot
 	 * @param random the source of randomness
 	 */
-	public ProbeOrder(MembershipTable table, IntPredicate reachable, RandomGenerator random) {
+	public RandomMembers(MembershipTable table, IntPredicate reachable, RandomGenerator random) {
 		this.table = table;
 		this.reachable = reachable;
 		this.random = random;
@@ -51,8 +52,8 @@ public final class ProbeOrder {
 
 	/** Makes room for an expected number of members. */
 	public void reserve(int capacity) {
-		if (capacity > this.order.length) {
-			this.order = Arrays.copyOf(this.order, capacity);
+		if (capacity > this.live.length) {
+			this.live = Arrays.copyOf(this.live, capacity);
 		}
 	}
 
@@ -61,15 +62,15 @@ public final class ProbeOrder {
 		if (isListed(slot)) {
 			return;
 		}
-		if (this.size == this.order.length) {
-			this.order = Arrays.copyOf(this.order, this.size * 2);
+		if (this.size == this.live.length) {
+			this.live = Arrays.copyOf(this.live, this.size * 2);
 		}
 		int word = slot >>> 6;
 		if (word >= this.listed.length) {
 			this.listed = Arrays.copyOf(this.listed, Math.max(word + 1, this.listed.length * 2));
 		}
 		this.listed[word] |= 1L << slot;
-		this.order[this.size++] = slot;
+		this.live[this.size++] = slot;
 	}
 
 	/**
@@ -94,7 +95,7 @@ public final class ProbeOrder {
 	public int any() {
 		while (this.size > 0) {
 			int place = this.random.nextInt(this.size);
-			int slot = this.order[place];
+			int slot = this.live[place];
 			if (this.table.isIn(slot)) {
 				return slot;
 			}
@@ -218,9 +219,9 @@ public final class ProbeOrder {
 	}
 
 	private void removeAt(int place) {
-		int slot = this.order[place];
+		int slot = this.live[place];
 		this.listed[slot >>> 6] &= ~(1L << slot);
-		this.order[place] = this.order[--this.size];
+		this.live[place] = this.live[--this.size];
 	}
 
 }
