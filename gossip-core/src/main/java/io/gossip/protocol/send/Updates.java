@@ -14,6 +14,12 @@ import io.gossip.protocol.wire.WireLimits;
 /** The membership updates that wait to be sent, and how often each of them is sent. */
 public final class Updates implements Rider, RumorSink {
 
+	/** If more updates wait than this, this node sends each of them fewer times. */
+	private static final int CROWD = 256;
+
+	/** {@link #TICK_SENDS} if many updates wait. */
+	private static final int TICK_SENDS_CROWDED = 1;
+
 	/**
 	 * How many times this node sends an update at gossip ticks and with pings and acks,
 	 * after it has pushed the update to its ring successors.
@@ -158,7 +164,10 @@ public final class Updates implements Rider, RumorSink {
 	 * reaches almost certainly all members. The setting {@code max-sends} limits it.
 	 */
 	int sendsLimit() {
-		int enough = this.node.config().dissemination().eagerFanout() + TICK_SENDS;
+		// If many updates wait, send each of them fewer times. Members that miss an
+		// update get it by anti-entropy.
+		int tickSends = (this.queue.size() > CROWD) ? TICK_SENDS_CROWDED : TICK_SENDS;
+		int enough = this.node.config().dissemination().eagerFanout() + tickSends;
 		return Math.min(this.node.config().dissemination().maxSends(), enough);
 	}
 
