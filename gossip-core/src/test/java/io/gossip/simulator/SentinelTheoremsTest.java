@@ -141,7 +141,7 @@ class SentinelTheoremsTest {
 		for (Simulation world : List.of(watched, unwatched)) {
 			world.run(Duration.ofSeconds(10));
 			world.statistics().reset();
-			world.run(Duration.ofMinutes(2));
+			world.run(Duration.ofMinutes(20));
 		}
 		assertThat(watched.statistics().bytesSent(0, TrafficClass.RUMOR)).isZero();
 		assertThat(bytesOfSentinel(watched)).isLessThanOrEqualTo(bytesOfSentinel(unwatched) * 102 / 100);
