@@ -132,6 +132,11 @@ public final class ByteBudgets {
 		return this.formation.isForming(nowNanos);
 	}
 
+	/** Returns whether the cluster was forming when a budget was last used. */
+	boolean wasForming() {
+		return this.factor == Formation.MOST_FACTOR;
+	}
+
 	private void updateFactor(long nowNanos) {
 		double now = this.formation.factor(nowNanos);
 		if (now != this.factor) {

@@ -14,7 +14,7 @@ final class Formation {
 	 * The budgets are multiplied by this factor while the cluster forms, which means that
 	 * most members have just started.
 	 */
-	private static final double MOST_FACTOR = 7;
+	static final double MOST_FACTOR = 7;
 
 	/** The minimum share of members that have just started for {@link #MOST_FACTOR}. */
 	private static final double MOST_SHARE = 0.6;

@@ -14,7 +14,10 @@ import io.gossip.protocol.wire.WireLimits;
 /** The membership updates that wait to be sent, and how often each of them is sent. */
 public final class Updates implements Rider, RumorSink {
 
-	/** If more updates wait than this, this node sends each of them fewer times. */
+	/**
+	 * While the cluster forms, this node sends updates fewer times if more than this
+	 * wait.
+	 */
 	private static final int CROWD = 256;
 
 	/** {@link #TICK_SENDS} if many updates wait. */
@@ -164,9 +167,10 @@ public final class Updates implements Rider, RumorSink {
 	 * reaches almost certainly all members. The setting {@code max-sends} limits it.
 	 */
 	int sendsLimit() {
-		// If many updates wait, send each of them fewer times. Members that miss an
-		// update get it by anti-entropy.
-		int tickSends = (this.queue.size() > CROWD) ? TICK_SENDS_CROWDED : TICK_SENDS;
+		// While the cluster forms, all nodes have the same updates to send. Members that
+		// miss one get it from a snapshot or a sync.
+		boolean isCrowded = this.queue.size() > CROWD && this.budgets.wasForming();
+		int tickSends = isCrowded ? TICK_SENDS_CROWDED : TICK_SENDS;
 		int enough = this.node.config().dissemination().eagerFanout() + tickSends;
 		return Math.min(this.node.config().dissemination().maxSends(), enough);
 	}
