@@ -118,8 +118,7 @@ public final class FailureDetector {
 			int slot = (place == ProbePlan.RANDOM) ? this.randomMembers.any() : this.rings.observed(place);
 			if (slot != MembershipTable.NO_SLOT && !this.health.skipsProbe(random)) {
 				// If this process cannot keep up, it probes less often. A skipped probe
-				// does not
-				// count, because it cannot improve the health either.
+				// does not count, because it cannot improve the health either.
 				this.health.add(isLate ? 2 : 0);
 				isLate = false;
 				start(nowNanos, slot, place);
