@@ -24,9 +24,9 @@ class TraceTest {
 			15fb225a2c73deee, pause --nodes 30 --seed 11 --duration 30s
 			b342dc781203b7a7, soak --nodes 12 --seed 1 --duration 20s
 			edc0a3d88e7d269a, soak --nodes 14 --zones 3 --seed 21 --duration 15s
-			8e3d7ea47744193b, soak --nodes 16 --zones 2 --seed 32 --duration 20s
+			69de0268eb6bcd0b, soak --nodes 16 --zones 2 --seed 32 --duration 20s
 			9aef0aa834bc2ce3, soak --nodes 16 --zones 3 --seed 31 --duration 20s
-			93615955a5dbf50f, soak --nodes 20 --zones 3 --seed 33 --duration 30s
+			9a1ce38105974892, soak --nodes 20 --zones 3 --seed 33 --duration 30s
 			576d122022356940, soak --nodes 20 --zones 3 --seed 34 --duration 30s
 			dfd83f0b52c47d30, soak --nodes 12 --seed 1 --duration 20s --seal real
 			458b764d1c444178, soak --nodes 16 --zones 2 --seed 32 --duration 20s --seal size

@@ -115,7 +115,8 @@ public final class PeerExchange {
 
 	/**
 	 * Tells a peer that a member has failed, although this node has no record of the
-	 * member any more.
+	 * member any more. The report is not marked as hearsay, so the peer suspects the
+	 * member. Otherwise, it would only ask witnesses, which may have no record either.
 	 * @param record the peer's record of the member, which it believes to be live
 	 */
 	public void tellForgotten(long nowNanos, Address to, long peer, RecordCursor record) {
@@ -127,7 +128,6 @@ public final class PeerExchange {
 			return;
 		}
 		PacketEncoder packet = this.outbox.beginRepair(peer);
-		packet.markHearsay();
 		packet.liveness(record.subject(), MemberState.FAILED, record.incarnation(), record.instance(), 0,
 				this.node.selfId());
 		this.outbox.sendBulk(nowNanos, to);

@@ -162,6 +162,21 @@ class HearsayTest {
 	}
 
 	@Test
+	void aNodeSuspectsAMemberIfAPeerReportsItAsAForgottenMember() {
+		List<Node> nodes = this.harness.cluster(2, (config) -> config);
+		Node teller = nodes.get(0);
+		Node holder = nodes.get(1);
+		TestPeer peer = this.harness.peer("peer");
+		TestPeer forgotten = this.harness.peer("forgotten");
+		peer.introduce(teller);
+		peer.claim(teller, forgotten, MemberState.FAILED, 1, 9);
+		forgotten.introduce(holder);
+		assertThat(this.harness.runUntil(() -> holder.stateOf(forgotten.id) == MemberState.SUSPECT,
+				60 * EngineHarness.SECOND))
+			.isTrue();
+	}
+
+	@Test
 	void failedMembersAreForgottenAfterTheRetention() {
 		Node node = this.harness.node("node",
 				(config) -> config.healing((settings) -> settings.withRetention(Duration.ofMinutes(1))));
