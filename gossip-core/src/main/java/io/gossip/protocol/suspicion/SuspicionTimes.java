@@ -5,6 +5,12 @@ import io.gossip.GossipConfig;
 /** How long the steps of a suspicion take in a cluster of a given size. */
 public final class SuspicionTimes {
 
+	/**
+	 * The maximum number of gossip rounds that count for the spread of an update. It is
+	 * reached at 512 members. Pushed updates need far less time, also in larger clusters.
+	 */
+	private static final int ROUNDS_MAX = 10;
+
 	private final GossipConfig config;
 
 	/** Creates the times from the settings. */
@@ -65,7 +71,7 @@ public final class SuspicionTimes {
 	 * only a fraction of this time, because nodes pass new updates on at once.
 	 */
 	public long spreadNanos(int members) {
-		int rounds = 32 - Integer.numberOfLeadingZeros(members);
+		int rounds = Math.min(32 - Integer.numberOfLeadingZeros(members), ROUNDS_MAX);
 		return this.config.dissemination().gossipInterval().toNanos() * rounds / 4;
 	}
 

@@ -123,6 +123,12 @@ class SuspicionTest {
 	}
 
 	@Test
+	void theShortestSuspicionStopsGrowingAt512Members() {
+		SuspicionTimes times = new SuspicionTimes(GossipConfig.defaults());
+		assertThat(times.minNanos(512)).isGreaterThan(times.minNanos(511)).isEqualTo(times.minNanos(10_000));
+	}
+
+	@Test
 	void anAccusationThatOtherPeersRepeatIsNoConfirmation() {
 		start();
 		long start = this.harness.now;
