@@ -146,10 +146,10 @@ public final class SyncSchedule {
 	public boolean onViewHash(long nowNanos, long sender, long hash) {
 		boolean matches = this.divergence.onReceived(nowNanos, sender, hash, this.table.viewHash());
 		this.node.observer().onViewHashCompared(sender, hash, !matches);
-		long differsNanos = differsForNanos(nowNanos, hash);
 		if (hash == this.table.viewHash()) {
 			this.lastEqualNanos = nowNanos;
 		}
+		long differsNanos = differsForNanos(nowNanos);
 		if (differsNanos == 0) {
 			return false;
 		}
@@ -169,11 +169,8 @@ public final class SyncSchedule {
 	 * late. After a join or a partition, it counts as different. It also does without
 	 * rumors, because then only a sync can bring the sender up to date.
 	 */
-	private long differsForNanos(long nowNanos, long hash) {
+	private long differsForNanos(long nowNanos) {
 		long differsNanos = this.divergence.differsForNanos(nowNanos);
-		if (hash == this.table.viewHash()) {
-			return looksCloser(nowNanos) ? 0 : differsNanos;
-		}
 		long unequalNanos = nowNanos - this.lastEqualNanos;
 		if (looksCloser(nowNanos)) {
 			return unequalNanos;
