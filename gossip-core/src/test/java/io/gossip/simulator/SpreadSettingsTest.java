@@ -127,8 +127,8 @@ class SpreadSettingsTest {
 					.antiEntropy(change)
 					.dissemination((settings) -> settings.withEagerFanout(0).withMaxSends(1))
 					.build());
-		// For a while after a join, nodes sync sooner when hashes differ.
-		world.run(Duration.ofSeconds(30));
+		// For a minute after a join, nodes sync sooner when hashes differ.
+		world.run(Duration.ofSeconds(70));
 		Duration start = world.now();
 		world.node(5).updateMetadata(Map.of("key", "value"));
 		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(10))).isTrue();

@@ -22,14 +22,14 @@ class TraceTest {
 			556e0bf5fa8688cb, partition --nodes 18 --zones 3 --seed 2 --duration 20s
 			ec705847442375ec, partition --nodes 45 --zones 3 --seed 6 --duration 20s
 			15fb225a2c73deee, pause --nodes 30 --seed 11 --duration 30s
-			b342dc781203b7a7, soak --nodes 12 --seed 1 --duration 20s
-			edc0a3d88e7d269a, soak --nodes 14 --zones 3 --seed 21 --duration 15s
-			69de0268eb6bcd0b, soak --nodes 16 --zones 2 --seed 32 --duration 20s
-			9aef0aa834bc2ce3, soak --nodes 16 --zones 3 --seed 31 --duration 20s
-			9a1ce38105974892, soak --nodes 20 --zones 3 --seed 33 --duration 30s
-			576d122022356940, soak --nodes 20 --zones 3 --seed 34 --duration 30s
-			dfd83f0b52c47d30, soak --nodes 12 --seed 1 --duration 20s --seal real
-			458b764d1c444178, soak --nodes 16 --zones 2 --seed 32 --duration 20s --seal size
+			569ad45079b4ed4a, soak --nodes 12 --seed 1 --duration 20s
+			281cae1e379ecaf5, soak --nodes 14 --zones 3 --seed 21 --duration 15s
+			14150eb1b96c7bd8, soak --nodes 16 --zones 2 --seed 32 --duration 20s
+			28bc311bda4161c6, soak --nodes 16 --zones 3 --seed 31 --duration 20s
+			a5bf2661117c0124, soak --nodes 20 --zones 3 --seed 33 --duration 30s
+			ec1c49304526e5c7, soak --nodes 20 --zones 3 --seed 34 --duration 30s
+			d60444196df67882, soak --nodes 12 --seed 1 --duration 20s --seal real
+			568f0302f78a3564, soak --nodes 16 --zones 2 --seed 32 --duration 20s --seal size
 			""")
 	void theTraceIsUnchanged(String hash, String command) {
 		ScenarioRun run = new ScenarioRun(SimulateOptions.parse(command.split(" ")));

@@ -19,16 +19,10 @@ import io.gossip.protocol.peer.RandomMembers;
 public final class SyncSchedule {
 
 	/**
-	 * For this long after this node has joined, a differing view hash starts a sync
-	 * sooner.
+	 * For this long after a join or the end of a partition, a differing view hash starts
+	 * a sync sooner.
 	 */
-	private static final long CLOSER_AFTER_JOIN_NANOS = 20_000_000_000L;
-
-	/**
-	 * For this long after the end of a partition, a differing view hash starts a sync
-	 * sooner. Even thousands of nodes have the same view again after half of this time.
-	 */
-	private static final long CLOSER_AFTER_HEAL_NANOS = 60_000_000_000L;
+	private static final long CLOSER_NANOS = 60_000_000_000L;
 
 	/**
 	 * How long view hashes must differ before a sync starts, while syncs start sooner.
@@ -194,22 +188,11 @@ public final class SyncSchedule {
 	}
 
 	/**
-	 * Makes syncs start sooner for a while, because a node that has just joined may lack
-	 * many members.
+	 * Makes syncs start sooner for a while, because this node may have missed many
+	 * updates. It has just joined, or a zone is reachable again.
 	 */
-	public void onJoined(long nowNanos) {
-		lookCloser(nowNanos, CLOSER_AFTER_JOIN_NANOS);
-	}
-
-	/**
-	 * Makes syncs start sooner for a while, because a zone is reachable again.
-	 */
-	public void onZoneReachable(long nowNanos) {
-		lookCloser(nowNanos, CLOSER_AFTER_HEAL_NANOS);
-	}
-
-	private void lookCloser(long nowNanos, long forNanos) {
-		this.closerUntilNanos = nowNanos + forNanos;
+	public void lookCloser(long nowNanos) {
+		this.closerUntilNanos = nowNanos + CLOSER_NANOS;
 		this.lastEqualNanos = nowNanos;
 	}
 

@@ -20,7 +20,7 @@ final class JoinCompletion {
 	void update(long nowNanos) {
 		if (this.parts.join.completeIfSettled(nowNanos, this.parts.rival.isChecking())) {
 			this.parts.healing.onJoined(nowNanos);
-			this.parts.syncs.onJoined(nowNanos);
+			this.parts.syncs.lookCloser(nowNanos);
 		}
 		this.parts.join.resumeIfNeeded(nowNanos);
 	}

@@ -148,7 +148,7 @@ public final class ZoneWatch {
 		// was unreachable.
 		this.detector.voidRounds();
 		this.held.releaseZone(nowNanos, zone);
-		this.syncs.onZoneReachable(nowNanos);
+		this.syncs.lookCloser(nowNanos);
 		this.expired.onReachable(nowNanos, zone);
 	}
 
