@@ -10,31 +10,25 @@ import java.util.concurrent.TimeUnit;
 
 import io.gossip.ClusterValueChanged;
 import io.gossip.ClusterValues;
-import io.gossip.GossipException;
 import io.gossip.boot.autoconfigure.TestNode;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
+import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-@ExtendWith(OutputCaptureExtension.class)
 class ClusterValuesTests {
 
 	private static final String KEY = "--gossip.security.key=AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=";
 
+	/** A setting that once turned values into properties. It must have no effect. */
 	private static final String PREFIX = "--gossip.values.property-prefixes=checkout";
 
 	private static void put(ConfigurableApplicationContext context, String key, String value) throws Exception {
@@ -42,64 +36,18 @@ class ClusterValuesTests {
 	}
 
 	@Test
-	void theLogNamesTheValuesThatAreAlreadyThereWhenTheyBecomeProperties(CapturedOutput output) throws Exception {
-		try (ConfigurableApplicationContext one = TestNode.run(Flags.class, KEY)) {
-			TestNode.awaitAlive(one, 1);
-			put(one, "checkout.limit\n", "not-in-the-log");
-			put(one, "other.flow", "1");
-			try (ConfigurableApplicationContext two = TestNode.run(Flags.class, KEY, PREFIX, TestNode.seed(one))) {
-				TestNode.awaitAlive(two, 2);
-				TestNode.await("the log", () -> output.getAll().contains("of this application: [checkout.limit?]"));
-			}
-		}
-		assertThat(output).doesNotContain("not-in-the-log");
-	}
-
-	@Test
-	void aValueOfOneApplicationIsAnEventAndAPropertyOfTheOther() throws Exception {
+	void aValueIsAnEventInTheOtherApplicationAndIsNeverEvaluated() throws Exception {
+		String expression = "#{T(java.lang.System).setProperty('gossip-test.evaluated','true')}";
 		try (ConfigurableApplicationContext one = TestNode.run(Flags.class, KEY);
 				ConfigurableApplicationContext two = TestNode.run(Flags.class, KEY, PREFIX, "--checkout.flow=old",
 						TestNode.seed(one), "--gossip.join.required=true")) {
-			assertThat(two.getBean(Flow.class).name()).isEqualTo("old");
-			put(one, "checkout.flow", "new");
-			put(one, "other.flow", "1");
+			put(one, "checkout.flow", expression);
 			Flags flags = two.getBean(Flags.class);
-			TestNode.await("both events", () -> flags.changes.size() == 2);
-			assertThat(flags.changes).extracting(ClusterValueChanged::key).contains("checkout.flow", "other.flow");
-			assertThat(two.getEnvironment().getProperty("checkout.flow")).isEqualTo("new");
-			assertThat(two.getEnvironment().getProperty("other.flow")).isNull();
-			assertThat(two.getBean(Flow.class).name()).as("a bean in the refresh scope").isEqualTo("new");
-			assertThat(two.getBean(Checkout.class).getFlow()).as("bound properties").isEqualTo("new");
-			assertThat(one.getEnvironment().getProperty("checkout.flow")).as("without prefixes").isNull();
-			one.getBean(ClusterValues.class).remove("checkout.flow");
-			TestNode.await("the old property", () -> two.getBean(Flow.class).name().equals("old"));
-		}
-	}
-
-	@Test
-	void valuesOfAnOpenClusterAreNoProperties(CapturedOutput output) throws Exception {
-		try (ConfigurableApplicationContext one = TestNode.run(Flags.class, PREFIX)) {
-			TestNode.awaitAlive(one, 1);
-			put(one, "checkout.flow", "new");
-			assertThat(one.getEnvironment().getProperty("checkout.flow")).isNull();
-		}
-		assertThat(output).contains("gossip.values.property-prefixes has no effect", "Set gossip.security.key");
-	}
-
-	@Test
-	void anEmptyPrefixIsNotAllowed() {
-		assertThatExceptionOfType(Exception.class)
-			.isThrownBy(() -> TestNode.run(Flags.class, KEY, "--gossip.values.property-prefixes[0]= "))
-			.havingRootCause()
-			.isInstanceOf(GossipException.InvalidSetting.class)
-			.withMessageContaining("must not contain an empty prefix");
-	}
-
-	@Test
-	void valuesAreAlsoPropertiesIfGossipIsSwitchedOff() throws Exception {
-		try (ConfigurableApplicationContext one = TestNode.run(Flags.class, PREFIX, "--gossip.enabled=false")) {
-			put(one, "checkout.flow", "new");
-			assertThat(one.getEnvironment().getProperty("checkout.flow")).isEqualTo("new");
+			TestNode.await("the event", () -> !flags.changes.isEmpty());
+			assertThat(flags.changes).extracting(ClusterValueChanged::newValue).containsExactly(expression);
+			two.getBean(ContextRefresher.class).refresh();
+			assertThat(two.getBean(Flow.class).name()).as("a bean in the refresh scope").isEqualTo("old");
+			assertThat(System.getProperty("gossip-test.evaluated")).isNull();
 		}
 	}
 
@@ -136,7 +84,6 @@ class ClusterValuesTests {
 
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
-	@EnableConfigurationProperties(Checkout.class)
 	static class Flags {
 
 		final List<ClusterValueChanged> changes = new CopyOnWriteArrayList<>();
@@ -164,21 +111,6 @@ class ClusterValuesTests {
 
 		String name() {
 			return this.name;
-		}
-
-	}
-
-	@ConfigurationProperties("checkout")
-	static class Checkout {
-
-		private String flow = "none";
-
-		public String getFlow() {
-			return this.flow;
-		}
-
-		public void setFlow(String flow) {
-			this.flow = flow;
 		}
 
 	}

@@ -7,3 +7,5 @@
 # docs: balancing: latency
 ---
 # docs: names: prices
+---
+# docs: http.server.requests, executor

@@ -3,9 +3,7 @@ package io.gossip.boot.autoconfigure;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
-import io.gossip.Address;
 import io.gossip.AntiEntropyMode;
 import io.gossip.SecuritySettings;
 import io.gossip.SslSettings;
@@ -41,7 +39,6 @@ import org.springframework.util.unit.DataSize;
  * @param discovery Integration with Spring Cloud.
  * @param health Health indicator.
  * @param endpoint Actuator endpoint.
- * @param values Values that all members share.
  * @param gauges Numbers that the members share.
  * @param cache Caches that all members share.
  * @param revocation Revoked members, which must not serve.
@@ -55,8 +52,8 @@ public record GossipProperties(@DefaultValue("true") boolean enabled, @DefaultVa
 		@DefaultValue Dissemination dissemination, @DefaultValue AntiEntropy antiEntropy, @DefaultValue Healing healing,
 		@DefaultValue Leave leave, @DefaultValue Limits limits, @DefaultValue Security security,
 		@DefaultValue Discovery discovery, @DefaultValue Health health, @DefaultValue Endpoint endpoint,
-		@DefaultValue Values values, @DefaultValue Gauges gauges, @DefaultValue Cache cache,
-		@DefaultValue Revocation revocation, @DefaultValue List<String> sentinels) {
+		@DefaultValue Gauges gauges, @DefaultValue Cache cache, @DefaultValue Revocation revocation,
+		@DefaultValue List<String> sentinels) {
 
 	/**
 	 * Identity of the node.
@@ -318,16 +315,6 @@ public record GossipProperties(@DefaultValue("true") boolean enabled, @DefaultVa
 	 * @param page Whether browsers get a web page from the endpoint instead of JSON.
 	 */
 	public record Endpoint(@DefaultValue("100") int maxEvents, @DefaultValue("true") boolean page) {
-	}
-
-	/**
-	 * Values that all members share.
-	 *
-	 * @param propertyPrefixes Prefixes of the cluster values that are also properties of
-	 * this application. They override all other property sources. Needs a key or
-	 * certificates.
-	 */
-	public record Values(@DefaultValue List<String> propertyPrefixes) {
 	}
 
 	/**

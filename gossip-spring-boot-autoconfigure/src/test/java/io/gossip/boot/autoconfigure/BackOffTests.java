@@ -28,7 +28,6 @@ import org.springframework.boot.context.annotation.Configurations;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.boot.web.context.reactive.StandardReactiveWebEnvironment;
-import org.springframework.cloud.context.scope.refresh.RefreshScope;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.support.SimpleThreadScope;
@@ -134,14 +133,13 @@ class BackOffTests {
 			setEnvironment(new StandardReactiveWebEnvironment());
 			TestPropertyValues
 				.of("management.endpoints.web.exposure.include=*", "gossip.discovery.balancing=latency",
-						"gossip.revocation.authority=" + authority, "gossip.values.property-prefixes=checkout",
-						"gossip.gauges.meters=executor.queued", "gossip.cache.names=prices")
+						"gossip.revocation.authority=" + authority, "gossip.gauges.meters=executor.queued",
+						"gossip.cache.names=prices")
 				.applyTo(this);
 			// The context counts as both kinds of web application.
 			getBeanFactory().registerScope("session", new SimpleThreadScope());
 			registerBeanDefinition("healthEndpoint", new RootBeanDefinition(HealthEndpoint.class));
 			registerBeanDefinition("meterRegistry", new RootBeanDefinition(SimpleMeterRegistry.class));
-			registerBeanDefinition("refreshScope", new RootBeanDefinition(RefreshScope.class));
 			registerBeanDefinition("topic", new RootBeanDefinition(Topic.class));
 			if (type != null) {
 				registerBeanDefinition(name, new RootBeanDefinition(type));

@@ -205,8 +205,7 @@ class PropertyMappingTests {
 				"gossip.leave.drain-delay", "gossip.revocation.authority", "gossip.revocation.interval",
 				"gossip.revocation.jdbc.initialize-schema", "gossip.revocation.max-age",
 				"gossip.revocation.when-unconfirmed", "gossip.revocation.zookeeper.connect-string", "gossip.seeds",
-				"gossip.seeds-file", "gossip.sentinels", "gossip.test.isolated", "gossip.test.seed-beans",
-				"gossip.values.property-prefixes");
+				"gossip.seeds-file", "gossip.sentinels", "gossip.test.isolated", "gossip.test.seed-beans");
 	}
 
 	private static GossipConfig config(Map<String, String> properties) {

@@ -1,3 +1,0 @@
-# docs: property-prefixes
----
-# docs: http.server.requests, executor
