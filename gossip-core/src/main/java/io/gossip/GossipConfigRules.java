@@ -81,6 +81,9 @@ final class GossipConfigRules {
 			text("node.metadata", entry.getKey(), 1, 255);
 			bytes += 4 + utf8Length(entry.getKey()) + utf8Length(entry.getValue());
 		}
+		ServiceMetadata.findProblem(node.metadata()).ifPresent((problem) -> {
+			throw new InvalidSetting("node.metadata", "unusable", "must let other members call this one: " + problem);
+		});
 		if (bytes > limits.maxMetadataSize()) {
 			throw new InvalidSetting("node.metadata", bytes + " bytes",
 					"must not exceed limits.max-metadata-size, which is " + limits.maxMetadataSize());

@@ -3,6 +3,7 @@ package io.gossip;
 import java.net.URI;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -47,16 +48,19 @@ public record Member(NodeId id, int instance, String name, Address address, Zone
 	/**
 	 * Returns the URI of the member's web server, such as {@code http://10.0.0.7:8080}.
 	 * {@link ClusterView#members(String)} returns only members that have one.
-	 * @throws IllegalStateException if the member publishes no port of a web server
+	 * @throws IllegalStateException if the member publishes no HTTP port, or an invalid
+	 * host or port
 	 */
 	public URI uri() {
-		int port = ServiceMembers.httpPort(this)
-			.orElseThrow(() -> new IllegalStateException(this + " cannot be called: its metadata '"
-					+ ServiceMetadata.HTTP_PORT + "' is " + this.metadata.get(ServiceMetadata.HTTP_PORT)
-					+ ", and must be the port of its web server"));
-		String host = this.metadata.get(ServiceMetadata.HTTP_HOST);
+		String port = this.metadata.get(ServiceMetadata.HTTP_PORT);
+		Optional<String> problem = (port != null) ? ServiceMetadata.findProblem(this.metadata)
+				: Optional.of("'" + ServiceMetadata.HTTP_PORT + "' is missing");
+		if (problem.isPresent()) {
+			throw new IllegalStateException(this + " cannot be called: its metadata " + problem.get());
+		}
+		String host = this.metadata.getOrDefault(ServiceMetadata.HTTP_HOST, this.address.host());
 		String scheme = Boolean.parseBoolean(this.metadata.get(ServiceMetadata.SECURE)) ? "https://" : "http://";
-		return URI.create(scheme + ((host != null) ? host + ":" + port : this.address.withPort(port)));
+		return URI.create(scheme + ServiceMetadata.inUriForm(host) + ":" + port);
 	}
 
 	/** Returns name and address. */

@@ -3,7 +3,6 @@ package io.gossip;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -14,8 +13,6 @@ import java.util.stream.Stream;
 final class ServiceMembers {
 
 	private static final String UP = "UP";
-
-	private static final int PORT_MAX = 0xFFFF;
 
 	private ServiceMembers() {
 	}
@@ -53,24 +50,10 @@ final class ServiceMembers {
 
 	private static boolean isServing(Member member) {
 		Map<String, String> metadata = member.metadata();
-		return metadata.containsKey(ServiceMetadata.SERVICE) && httpPort(member).isPresent()
+		return metadata.containsKey(ServiceMetadata.SERVICE) && metadata.containsKey(ServiceMetadata.HTTP_PORT)
+				&& ServiceMetadata.findProblem(metadata).isEmpty()
 				&& !"false".equalsIgnoreCase(metadata.get(ServiceMetadata.READY))
 				&& metadata.getOrDefault(ServiceMetadata.STATUS, UP).equalsIgnoreCase(UP);
-	}
-
-	/** Returns the port of a member's web server, empty if it publishes no valid one. */
-	static OptionalInt httpPort(Member member) {
-		String text = member.metadata().get(ServiceMetadata.HTTP_PORT);
-		if (text == null) {
-			return OptionalInt.empty();
-		}
-		try {
-			int port = Integer.parseInt(text);
-			return (port > 0 && port <= PORT_MAX) ? OptionalInt.of(port) : OptionalInt.empty();
-		}
-		catch (NumberFormatException ex) {
-			return OptionalInt.empty();
-		}
 	}
 
 }

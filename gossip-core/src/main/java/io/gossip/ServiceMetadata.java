@@ -1,5 +1,11 @@
 package io.gossip;
 
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
 /**
  * The metadata keys by which members find each other's services. With Spring Boot, the
  * library sets all of them except {@link #HTTP_HOST}.
@@ -51,7 +57,53 @@ public final class ServiceMetadata {
 	 */
 	public static final String STARTED = "started";
 
+	/** Underscores are not valid in DNS, but Docker Compose uses them. */
+	private static final Pattern HOST_NAME = Pattern.compile("\\w[\\w.-]{0,253}");
+
+	private static final Pattern PORT = Pattern.compile("[1-9][0-9]{0,4}");
+
 	private ServiceMetadata() {
+	}
+
+	/**
+	 * Checks the entries from which other members build the URI of a web server.
+	 * @param metadata the metadata of a member
+	 * @return which entry is invalid and why, or empty if {@link #HTTP_HOST} and
+	 * {@link #HTTP_PORT} are both valid or absent
+	 */
+	public static Optional<String> findProblem(Map<String, String> metadata) {
+		String host = metadata.get(HTTP_HOST);
+		if (host != null && !isHost(host)) {
+			return problem(HTTP_HOST, host, "a host name or an IP address, without scheme, port or spaces");
+		}
+		String port = metadata.get(HTTP_PORT);
+		if (port != null && !(PORT.matcher(port).matches() && Integer.parseInt(port) <= 0xFFFF)) {
+			return problem(HTTP_PORT, port, "a port from 1 to 65535");
+		}
+		return Optional.empty();
+	}
+
+	private static boolean isHost(String host) {
+		if (host.indexOf(':') < 0) {
+			return HOST_NAME.matcher(host).matches();
+		}
+		try {
+			String literal = inUriForm(host);
+			return literal.equals(new URI("http://" + literal).getHost());
+		}
+		catch (URISyntaxException ex) {
+			return false;
+		}
+	}
+
+	/** Puts an IPv6 address in brackets, unless it already has them. */
+	static String inUriForm(String host) {
+		return (host.indexOf(':') >= 0 && !host.startsWith("[")) ? "[" + host + "]" : host;
+	}
+
+	private static Optional<String> problem(String key, String value, String expected) {
+		// The value comes from another process and goes into the log.
+		return Optional.of("'" + key + "' is '" + value.replaceAll("\\p{Cntrl}", "?") + "' but must be " + expected);
 	}
 
 }

@@ -1,5 +1,6 @@
 package io.gossip;
 
+import java.net.URI;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /** Tests which members can be called for a service, and how. */
@@ -34,7 +36,27 @@ class ServiceMembersTest {
 		assertThat(view.services()).isEmpty();
 		assertThat(view.members("quotes")).isEmpty();
 		assertThatIllegalStateException().isThrownBy(broken.member()::uri)
-			.withMessageContainingAll("a (10.0.0.7:7946)", "'http.port' is " + port);
+			.withMessageContainingAll("a (10.0.0.7:7946)", "'http.port' is '" + port + "'");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "${POD_IP}", "host ", "http://host", "host:8080", "", "a/b", "user@host", "[::1",
+			"[::1]:80", "::1]/[", "a\nb" })
+	void anInvalidHostIsRejectedWhereItIsSetAndSkippedByOtherMembers(String host) {
+		MemberStatus broken = with("a", "http.host", host);
+		ClusterView view = ClusterView.of(broken, quotes("b", MemberState.ALIVE));
+		assertThat(view.members("quotes")).extracting(Member::uri).containsExactly(URI.create("http://10.0.0.7:80"));
+		assertThatExceptionOfType(GossipException.InvalidSetting.class)
+			.isThrownBy(
+					() -> GossipConfig.builder().node((node) -> node.withMetadata(broken.member().metadata())).build())
+			.withMessageContainingAll("'http.host'", "without scheme, port or spaces");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "2001:db8::1", "[2001:db8::1]" })
+	void anIpv6HostNeedsNoBrackets(String host) {
+		assertThat(ClusterView.of(with("a", "http.host", host)).members("quotes").get(0).uri())
+			.hasToString("http://[2001:db8::1]:80");
 	}
 
 	@Test

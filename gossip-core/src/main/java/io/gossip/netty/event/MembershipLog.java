@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.Supplier;
 
 import io.gossip.ClusterView;
@@ -19,6 +20,7 @@ import io.gossip.MembershipEvent.Suspected;
 import io.gossip.MembershipEvent.Updated;
 import io.gossip.MembershipEvent.ZoneReachable;
 import io.gossip.MembershipEvent.ZoneUnreachable;
+import io.gossip.ServiceMetadata;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,6 +55,7 @@ public final class MembershipLog {
 	 * kind, so that one line can name the members of several events.
 	 */
 	synchronized void add(MembershipEvent event) {
+		warnIfUncallable(event);
 		if (!this.together.isEmpty() && this.together.get(0).getClass() != event.getClass()) {
 			flush();
 		}
@@ -135,6 +138,16 @@ public final class MembershipLog {
 		List<String> shown = all.stream().sorted().limit(NAMES_MAX).toList();
 		String text = String.join(", ", shown);
 		return (all.size() > shown.size()) ? text + " and " + (all.size() - shown.size()) + " more" : text;
+	}
+
+	private static void warnIfUncallable(MembershipEvent event) {
+		Optional<String> problem = ServiceMetadata.findProblem(event.member().metadata());
+		boolean isNew = event instanceof Joined || (event instanceof Updated updated
+				&& !problem.equals(ServiceMetadata.findProblem(updated.previous().metadata())));
+		if (isNew && problem.isPresent()) {
+			LOGGER.warn("{} gets no calls, because its metadata {}. Correct gossip.node.metadata there.",
+					event.member(), problem.get());
+		}
 	}
 
 }

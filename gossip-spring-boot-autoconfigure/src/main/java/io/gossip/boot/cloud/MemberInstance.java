@@ -36,14 +36,10 @@ public class MemberInstance extends DefaultServiceInstance {
 		return metadata;
 	}
 
-	/** Returns the host to which requests to a member are sent. */
+	/** Returns the host to which requests to a member are sent, in the form of a URI. */
 	static String host(Member member) {
-		String given = member.metadata().get(ServiceMetadata.HTTP_HOST);
-		if (given != null) {
-			return given;
-		}
-		String host = member.address().host();
-		return (member.address().isIpv4()) ? host : "[" + host + "]";
+		String host = member.metadata().getOrDefault(ServiceMetadata.HTTP_HOST, member.address().host());
+		return (host.contains(":") && !host.startsWith("[")) ? "[" + host + "]" : host;
 	}
 
 	private static int port(Member member) {

@@ -96,7 +96,7 @@ class GossipPageInBrowserTests {
 				metadata.put(image, script);
 				metadata.put("service", image);
 				metadata.put("version", script);
-				metadata.put("http.host", "evil\" onclick=\"window.hacked=1");
+				metadata.put("management.port", "evil\" onclick=\"window.hacked=1");
 				metadata.put("http.port", "1");
 			});
 			open(one);
