@@ -49,10 +49,10 @@
 
 		<spring-boot.version>4.1.2</spring-boot.version>
 		<!-- Optional, and never from its bill of materials, the newest of which names artifacts that do not exist. -->
-		<spring-cloud-commons.version>5.0.2</spring-cloud-commons.version>
+		<spring-cloud-commons.version>5.0.5</spring-cloud-commons.version>
 		<curator.version>5.9.0</curator.version>
 		<axe-core.version>4.11.0</axe-core.version>
-		<spring-cloud-openfeign.version>5.0.2</spring-cloud-openfeign.version>
+		<spring-cloud-openfeign.version>5.0.4</spring-cloud-openfeign.version>
 		<archunit.version>1.5.0</archunit.version>
 		<jmh.version>1.37</jmh.version>
 		<jazzer.version>0.24.0</jazzer.version>
