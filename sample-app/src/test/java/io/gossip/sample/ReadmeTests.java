@@ -3,6 +3,7 @@ package io.gossip.sample;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -102,6 +103,16 @@ class ReadmeTests {
 			}
 		}
 		return names;
+	}
+
+	/** Revocation and certificates once promised more than they deliver. */
+	@Test
+	void theSecurityGuidesWarnThatACompromisedInstanceIsNotContained() {
+		Path guides = ROOT.resolve("gossip-spring-boot-starter/docs");
+		assertThat(guides.resolve("revocations.md")).content(StandardCharsets.UTF_8)
+			.contains("does not hold against a compromised instance");
+		assertThat(guides.resolve("security.md")).content(StandardCharsets.UTF_8)
+			.contains("Certificates do not enforce member names");
 	}
 
 }
