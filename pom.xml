@@ -42,8 +42,6 @@
 		<repository.url>https://example.org/gossip</repository.url>
 
 		<maven.compiler.release>17</maven.compiler.release>
-		<!-- -Werror stops at the first class with a warning; =false on the command line lists all. -->
-		<maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
 		<project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
 		<project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
@@ -56,6 +54,7 @@
 		<archunit.version>1.5.0</archunit.version>
 		<jmh.version>1.37</jmh.version>
 		<jazzer.version>0.24.0</jazzer.version>
+		<checkstyle.version>12.3.1</checkstyle.version>
 		<error-prone.version>2.42.0</error-prone.version>
 		<nullaway.version>0.14.3</nullaway.version>
 
@@ -66,6 +65,7 @@
 		<test.tags.excluded>gate,slow</test.tags.excluded>
 		<test.heap>768m</test.heap>
 		<test.jvm/>
+		<test.arguments>-Xmx${test.heap} ${test.jvm} -XX:+UseSerialGC -Xshare:off -XX:+EnableDynamicAgentLoading -Dfile.encoding=UTF-8</test.arguments>
 
 		<!-- Checks of Error Prone that are matters of style here: ordinals index arrays, and brackets help. -->
 		<error-prone.args>-Xep:BadImport:OFF -Xep:EnumOrdinal:OFF -Xep:RedundantControlFlow:OFF -Xep:UnnecessaryParentheses:OFF</error-prone.args>
@@ -266,77 +266,145 @@
 				</executions>
 			</plugin>
 			<plugin>
-				<groupId>io.spring.javaformat</groupId>
-				<artifactId>spring-javaformat-maven-plugin</artifactId>
-				<executions>
-					<execution>
-						<id>format</id>
-						<phase>validate</phase>
-						<goals>
-							<goal>validate</goal>
-						</goals>
-					</execution>
-				</executions>
-			</plugin>
-			<!-- Error Prone runs inside Maven's own JVM: .mvn/jvm.config opens javac to it. -->
-			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-compiler-plugin</artifactId>
 				<configuration>
 					<parameters>true</parameters>
-					<compilerArgs>
-						<!-- processing: "no processor claimed" is no defect. classfile: annotations of
-							optional dependencies of our dependencies are absent by design. -->
-						<arg>-Xlint:all,-processing,-classfile</arg>
-						<arg>-XDcompilePolicy=simple</arg>
-						<arg>--should-stop=ifError=FLOW</arg>
-						<arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true ${error-prone.args}</arg>
-					</compilerArgs>
-					<annotationProcessorPaths>
-						<path>
-							<groupId>com.google.errorprone</groupId>
-							<artifactId>error_prone_core</artifactId>
-							<version>${error-prone.version}</version>
-						</path>
-						<path>
-							<groupId>com.uber.nullaway</groupId>
-							<artifactId>nullaway</artifactId>
-							<version>${nullaway.version}</version>
-						</path>
-					</annotationProcessorPaths>
 				</configuration>
-				<executions>
-					<!-- Tests without NullAway: a null that nobody expects makes a test red anyway; and
-						of Error Prone only what is wrong, not what could be put more elegantly. -->
-					<execution>
-						<id>default-testCompile</id>
-						<configuration>
-							<compilerArgs combine.self="override">
-								<arg>-Xlint:all,-processing,-classfile</arg>
-								<arg>-XDcompilePolicy=simple</arg>
-								<arg>--should-stop=ifError=FLOW</arg>
-								<arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF ${error-prone.args}</arg>
-							</compilerArgs>
-						</configuration>
-					</execution>
-				</executions>
 			</plugin>
+			<!-- Classes named ...Tests use neither sockets nor real time. Their output goes to target/surefire-reports. -->
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
-					<!-- CI has two cores, and most tests use only one. -->
 					<forkCount>2</forkCount>
-					<enableAssertions>true</enableAssertions>
-					<argLine>-Xmx${test.heap} ${test.jvm} -XX:+UseSerialGC -Xshare:off -XX:+EnableDynamicAgentLoading -Dfile.encoding=UTF-8</argLine>
+					<argLine>${test.arguments}</argLine>
 					<excludedGroups>${test.tags.excluded}</excludedGroups>
+					<redirectTestOutputToFile>true</redirectTestOutputToFile>
 					<trimStackTrace>false</trimStackTrace>
 				</configuration>
+			</plugin>
+			<!-- Classes named ...IT may use both. Their output goes to target/failsafe-reports. -->
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-failsafe-plugin</artifactId>
+				<version>3.5.6</version>
+				<configuration>
+					<forkCount>2</forkCount>
+					<argLine>${test.arguments}</argLine>
+					<excludedGroups>${test.tags.excluded}</excludedGroups>
+					<redirectTestOutputToFile>true</redirectTestOutputToFile>
+					<trimStackTrace>false</trimStackTrace>
+					<!-- The jar of the sample is repackaged, and cannot be put on a class path. -->
+					<classesDirectory>${project.build.outputDirectory}</classesDirectory>
+				</configuration>
+				<executions>
+					<execution>
+						<goals>
+							<goal>integration-test</goal>
+							<goal>verify</goal>
+						</goals>
+					</execution>
+				</executions>
 			</plugin>
 		</plugins>
 	</build>
 
 	<profiles>
+		<!-- Formatting, Checkstyle, Error Prone and compiler warnings: mandatory in CI, but too slow for every build. -->
+		<profile>
+			<id>lint</id>
+			<properties>
+				<!-- -Werror stops at the first class with a warning; =false on the command line lists all. -->
+				<maven.compiler.failOnWarning>true</maven.compiler.failOnWarning>
+			</properties>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>io.spring.javaformat</groupId>
+						<artifactId>spring-javaformat-maven-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>format</id>
+								<phase>validate</phase>
+								<goals>
+									<goal>validate</goal>
+								</goals>
+							</execution>
+						</executions>
+					</plugin>
+					<!-- Error Prone runs inside Maven's own JVM: .mvn/jvm.config opens javac to it. -->
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-compiler-plugin</artifactId>
+						<configuration>
+							<compilerArgs>
+								<!-- processing: "no processor claimed" is no defect. classfile: annotations of
+									optional dependencies of our dependencies are absent by design. -->
+								<arg>-Xlint:all,-processing,-classfile</arg>
+								<arg>-XDcompilePolicy=simple</arg>
+								<arg>--should-stop=ifError=FLOW</arg>
+								<arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true ${error-prone.args}</arg>
+							</compilerArgs>
+							<annotationProcessorPaths combine.children="append">
+								<path>
+									<groupId>com.google.errorprone</groupId>
+									<artifactId>error_prone_core</artifactId>
+									<version>${error-prone.version}</version>
+								</path>
+								<path>
+									<groupId>com.uber.nullaway</groupId>
+									<artifactId>nullaway</artifactId>
+									<version>${nullaway.version}</version>
+								</path>
+							</annotationProcessorPaths>
+						</configuration>
+						<executions>
+							<!-- Tests without NullAway: a null that nobody expects makes a test red anyway; and
+								of Error Prone only what is wrong, not what could be put more elegantly. -->
+							<execution>
+								<id>default-testCompile</id>
+								<configuration>
+									<compilerArgs combine.self="override">
+										<arg>-Xlint:all,-processing,-classfile</arg>
+										<arg>-XDcompilePolicy=simple</arg>
+										<arg>--should-stop=ifError=FLOW</arg>
+										<arg>-Xplugin:ErrorProne -XepDisableAllWarnings -Xep:NullAway:OFF ${error-prone.args}</arg>
+									</compilerArgs>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-checkstyle-plugin</artifactId>
+						<version>3.6.0</version>
+						<dependencies>
+							<dependency>
+								<groupId>com.puppycrawl.tools</groupId>
+								<artifactId>checkstyle</artifactId>
+								<version>${checkstyle.version}</version>
+							</dependency>
+						</dependencies>
+						<executions>
+							<execution>
+								<id>conventions</id>
+								<phase>validate</phase>
+								<goals>
+									<goal>check</goal>
+								</goals>
+								<configuration>
+									<configLocation>${maven.multiModuleProjectDirectory}/.mvn/checkstyle.xml</configLocation>
+									<includeResources>false</includeResources>
+									<includeTestResources>false</includeTestResources>
+									<includeTestSourceDirectory>true</includeTestSourceDirectory>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
 		<!-- Everything, the long tests too. -->
 		<profile>
 			<id>gates</id>

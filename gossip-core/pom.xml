@@ -79,7 +79,6 @@
 			<id>benchmark</id>
 			<properties>
 				<skipTests>true</skipTests>
-				<maven.compiler.failOnWarning>false</maven.compiler.failOnWarning>
 				<benchmark.include>.*</benchmark.include>
 			</properties>
 			<build>

@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -113,6 +115,34 @@ class ReadmeTests {
 			.contains("does not hold against a compromised instance");
 		assertThat(guides.resolve("security.md")).content(StandardCharsets.UTF_8)
 			.contains("Certificates do not enforce member names");
+	}
+
+	/**
+	 * A document refers to a test as {@code Class}, {@code Class#method} or
+	 * {@code Class#prefix*}.
+	 */
+	@Test
+	void everyTestThatADocumentNamesExists() throws IOException {
+		Map<String, String> sources = new TreeMap<>();
+		for (String module : List.of("gossip-core", "gossip-spring-boot-autoconfigure", "gossip-spring-boot-starter",
+				"sample-app")) {
+			try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/test/java"))) {
+				for (Path file : files.filter(Files::isRegularFile).toList()) {
+					sources.merge(file.getFileName().toString(), Files.readString(file), String::concat);
+				}
+			}
+		}
+		List<String> missing = new ArrayList<>();
+		for (Path document : documents()) {
+			for (MatchResult name : matches(document, "`([A-Z]\\w*(?:Tests?|[a-z]IT))(?:#(\\w+)(\\*?))?`")) {
+				String source = sources.get(name.group(1) + ".java");
+				if (source == null || (name.group(2) != null
+						&& !source.contains("void " + name.group(2) + (name.group(3).isEmpty() ? "(" : "")))) {
+					missing.add(document.getFileName() + ": " + name.group());
+				}
+			}
+		}
+		assertThat(missing).isEmpty();
 	}
 
 }

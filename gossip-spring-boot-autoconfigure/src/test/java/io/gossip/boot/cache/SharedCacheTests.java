@@ -74,7 +74,7 @@ class SharedCacheTests implements SharedEvictions.Caches {
 	@Test
 	void anEvictionThatAnotherDecoratorDelaysUntilTheCommitIsSent() {
 		Cache delayed = new TransactionAwareCacheDecorator(this.cache);
-		TransactionTemplate transaction = new TransactionTemplate(new SharedCachesTests.NoTransactions());
+		TransactionTemplate transaction = new TransactionTemplate(new SharedCachesIT.NoTransactions());
 		transaction.executeWithoutResult((status) -> {
 			delayed.evict("tea");
 			assertThat(isSent()).isFalse();

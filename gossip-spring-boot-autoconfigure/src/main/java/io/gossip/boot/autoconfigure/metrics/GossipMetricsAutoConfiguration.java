@@ -3,7 +3,6 @@ package io.gossip.boot.autoconfigure.metrics;
 import io.gossip.GossipCluster;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.micrometer.GossipMetrics;
-import io.gossip.protocol.ProtocolObserver;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -1,0 +1,105 @@
+package io.gossip;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+
+/** Tests which member owns a key, and which member is the oldest. */
+class KeyOwnerTests {
+
+	private static final int KEYS = 100_000;
+
+	private static ClusterView view(List<Member> members) {
+		return view(members, MemberState.ALIVE);
+	}
+
+	private static ClusterView view(List<Member> members, MemberState firstState) {
+		return ClusterView.of(IntStream.range(0, members.size())
+			.mapToObj((i) -> new MemberStatus(members.get(i), (i == 0) ? firstState : MemberState.ALIVE, 1))
+			.toArray(MemberStatus[]::new));
+	}
+
+	private static List<Member> members(int count) {
+		return IntStream.range(0, count).mapToObj((i) -> Member.of("node-" + i, "10.0.0.7:7946")).toList();
+	}
+
+	private static Member owner(ClusterView view, int key) {
+		return view.ownerOf("key-" + key).orElseThrow();
+	}
+
+	@Test
+	void ifOneOfTenLeavesATenthOfTheKeysMoveAndNoOthers() {
+		List<Member> members = members(10);
+		ClusterView before = view(members);
+		for (Member leaver : members) {
+			ClusterView after = view(members.stream().filter((member) -> member != leaver).toList());
+			int moved = 0;
+			for (int key = 0; key < KEYS; key++) {
+				Member owner = owner(before, key);
+				if (owner.equals(leaver)) {
+					moved++;
+				}
+				else {
+					assertThat(owner(after, key)).isSameAs(owner);
+				}
+			}
+			assertThat((double) moved / KEYS).as("%s leaves", leaver).isCloseTo(0.1, within(0.01));
+		}
+	}
+
+	@Test
+	void theOrderOfMembersAndSuspicionsDoNotChangeTheOwner() {
+		List<Member> members = new ArrayList<>(members(7));
+		ClusterView one = view(members);
+		ClusterView suspecting = view(members, MemberState.SUSPECT);
+		Collections.shuffle(members, new Random(1));
+		ClusterView other = view(members);
+		assertThat(other.hash()).isEqualTo(one.hash()).isEqualTo(suspecting.hash());
+		for (int key = 0; key < 1000; key++) {
+			assertThat(owner(other, key)).isEqualTo(owner(one, key)).isEqualTo(owner(suspecting, key));
+		}
+	}
+
+	@Test
+	void aFailedMemberOwnsNothingAndAnEmptyViewHasNoOwner() {
+		Member only = members(1).get(0);
+		assertThat(view(List.of(only)).ownerOf("a")).contains(only);
+		assertThat(ClusterView.of(new MemberStatus(only, MemberState.FAILED, 1)).ownerOf("a")).isEmpty();
+		assertThat(ClusterView.of().ownerOf("a")).isEmpty();
+	}
+
+	@Test
+	void anInstanceOfAServiceOwnsItsKeys() {
+		Member order = Member.of("a", "10.0.0.7:1", Map.of("service", "orders"));
+		ClusterView view = view(List.of(order, Member.of("b", "10.0.0.7:2", Map.of("service", "quotes")),
+				Member.of("c", "10.0.0.7:3")));
+		for (int key = 0; key < 20; key++) {
+			assertThat(view.ownerOf("key-" + key, "orders")).contains(order);
+		}
+		assertThat(view.ownerOf("a", "other")).isEmpty();
+	}
+
+	@Test
+	void theOldestComesFirstThenTheIdentityDecides() {
+		Member old = started("z", "2026-05-01T12:00:00Z");
+		Member young = started("y", "2026-05-01T12:00:01Z");
+		Member twin = started("x", "2026-05-01T12:00:01Z");
+		Member unknown = Member.of("a", "10.0.0.7:7946");
+		List<Member> twins = (young.id().compareTo(twin.id()) < 0) ? List.of(young, twin) : List.of(twin, young);
+		assertThat(view(List.of(unknown, twin, young, old)).byAge()).containsExactly(old, twins.get(0), twins.get(1),
+				unknown);
+	}
+
+	private static Member started(String name, String time) {
+		return Member.of(name, "10.0.0.7:7946", Map.of("started", time));
+	}
+
+}

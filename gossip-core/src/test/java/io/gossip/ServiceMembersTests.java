@@ -1,0 +1,148 @@
+package io.gossip;
+
+import java.net.URI;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+/** Tests which members can be called for a service, and how. */
+class ServiceMembersTests {
+
+	@Test
+	void aMemberWithAServiceAndAPortIsReturnedInTheOrderOfNames() {
+		ClusterView view = ClusterView.of(quotes("b", MemberState.ALIVE), quotes("a", MemberState.ALIVE),
+				status("c", MemberState.ALIVE, Map.of("service", "orders", "http.port", "8083")));
+		assertThat(view.members("quotes")).extracting(Member::name).containsExactly("a", "b");
+		assertThat(view.members("quotes").get(0).uri()).hasToString("http://10.0.0.7:80");
+		assertThat(view.services()).containsExactly("orders", "quotes");
+		assertThat(view.members("nothing")).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "0", "65536", "-1", "http", "99999999999" })
+	void aMemberWithoutAUsablePortCannotBeCalled(String port) {
+		MemberStatus broken = status("a", MemberState.ALIVE, Map.of("service", "quotes", "http.port", port));
+		ClusterView view = ClusterView.of(broken, status("b", MemberState.ALIVE, Map.of("service", "quotes")));
+		assertThat(view.services()).isEmpty();
+		assertThat(view.members("quotes")).isEmpty();
+		assertThatIllegalStateException().isThrownBy(broken.member()::uri)
+			.withMessageContainingAll("a (10.0.0.7:7946)", "'http.port' is '" + port + "'");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "${POD_IP}", "host ", "http://host", "host:8080", "", "a/b", "user@host", "[::1",
+			"[::1]:80", "::1]/[", "a\nb" })
+	void anInvalidHostIsRejectedWhereItIsSetAndSkippedByOtherMembers(String host) {
+		MemberStatus broken = with("a", "http.host", host);
+		ClusterView view = ClusterView.of(broken, quotes("b", MemberState.ALIVE));
+		assertThat(view.members("quotes")).extracting(Member::uri).containsExactly(URI.create("http://10.0.0.7:80"));
+		assertThatExceptionOfType(GossipException.InvalidSetting.class)
+			.isThrownBy(
+					() -> GossipConfig.builder().node((node) -> node.withMetadata(broken.member().metadata())).build())
+			.withMessageContainingAll("'http.host'", "without scheme, port or spaces");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "2001:db8::1", "[2001:db8::1]" })
+	void anIpv6HostNeedsNoBrackets(String host) {
+		assertThat(ClusterView.of(with("a", "http.host", host)).members("quotes").get(0).uri())
+			.hasToString("http://[2001:db8::1]:80");
+	}
+
+	@Test
+	void aMemberThatIsNotReadyOrOutOfServiceIsLeftOut() {
+		ClusterView view = ClusterView.of(with("a", "service.status", "OUT_OF_SERVICE"),
+				with("b", "service.status", "up"), with("c", "service.ready", "false"),
+				with("d", "service.ready", "true"));
+		assertThat(view.members("quotes")).extracting(Member::name).containsExactly("b", "d");
+	}
+
+	@Test
+	void aSuspectIsLeftOutUnlessMoreThanHalfAreSuspected() {
+		MemberStatus alive = quotes("a", MemberState.ALIVE);
+		MemberStatus suspect = quotes("b", MemberState.SUSPECT);
+		assertThat(ClusterView.of(alive, suspect).members("quotes")).containsExactly(alive.member());
+		assertThat(ClusterView.of(alive, suspect, quotes("c", MemberState.SUSPECT)).members("quotes")).hasSize(3);
+		assertThat(ClusterView.of(suspect).members("quotes")).as("the only one").hasSize(1);
+	}
+
+	@Test
+	void theMembersOfAnUnreachableZoneAreLeftOut() {
+		Map<String, String> metadata = Map.of("service", "quotes", "http.port", "80");
+		MemberStatus near = new MemberStatus(member("a", new Zone("eu-1"), metadata), MemberState.SUSPECT, 1);
+		MemberStatus far = new MemberStatus(member("b", new Zone("eu-2"), metadata), MemberState.ALIVE, 1);
+		ClusterView view = new ViewOfZones(ClusterView.of(near, far), List.of(new Zone("eu-1")));
+		assertThat(view.members("quotes")).containsExactly(far.member());
+	}
+
+	@Test
+	void theUriFollowsTheMetadata() {
+		Map<String, String> metadata = new TreeMap<>(Map.of("http.port", "8443", "http.secure", "true"));
+		assertThat(Member.of("a", "[::1]:7946", metadata).uri()).hasToString("https://[0:0:0:0:0:0:0:1]:8443");
+		metadata.put("http.host", "a.example.org");
+		assertThat(Member.of("a", "[::1]:7946", metadata).uri()).hasToString("https://a.example.org:8443");
+	}
+
+	private static MemberStatus quotes(String name, MemberState state) {
+		return status(name, state, Map.of("service", "quotes", "http.port", "80"));
+	}
+
+	private static MemberStatus with(String name, String key, String value) {
+		return status(name, MemberState.ALIVE, Map.of("service", "quotes", "http.port", "80", key, value));
+	}
+
+	private static MemberStatus status(String name, MemberState state, Map<String, String> metadata) {
+		return new MemberStatus(member(name, Zone.NONE, metadata), state, 1);
+	}
+
+	private static Member member(String name, Zone zone, Map<String, String> metadata) {
+		return new Member(NodeId.ofName("test", name), 1, name, Address.parse("10.0.0.7:7946"), zone,
+				Collections.unmodifiableSortedMap(new TreeMap<>(metadata)), 1, 1, 1);
+	}
+
+	/** A view in which some zones are unreachable. */
+	private record ViewOfZones(ClusterView view, List<Zone> unreachableZones) implements ClusterView {
+
+		@Override
+		public List<MemberStatus> members() {
+			return this.view.members();
+		}
+
+		@Override
+		public List<MemberStatus> all() {
+			return this.view.all();
+		}
+
+		@Override
+		public Optional<MemberStatus> find(NodeId id) {
+			return this.view.find(id);
+		}
+
+		@Override
+		public int count(MemberState state) {
+			return this.view.count(state);
+		}
+
+		@Override
+		public long hash() {
+			return this.view.hash();
+		}
+
+		@Override
+		public long version() {
+			return this.view.version();
+		}
+
+	}
+
+}

@@ -1,0 +1,77 @@
+package io.gossip.simulator;
+
+import java.time.Duration;
+
+import io.gossip.GossipConfig;
+import io.gossip.MemberState;
+import io.gossip.MembershipEvent;
+import io.gossip.protocol.TrafficClass;
+import io.gossip.protocol.suspicion.SuspicionTimes;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * When many nodes suspect a live member, only a few of them ask it whether it is alive.
+ */
+class AskingTheoremsTests {
+
+	private static final int NODES = 1000;
+
+	private static final long ANSWERS_MAX = 25;
+
+	/** The subject had marked all others as failed, and asks some of them itself. */
+	private static final long OWN_PINGS = 2 * 64;
+
+	/** Time in which the first nodes ask, and all others hear the answer. */
+	private static final Duration ASKING = Duration.ofSeconds(2);
+
+	/**
+	 * The subject is unreachable until just before all others would ask it. The first
+	 * ones to ask get an answer, and this answer reaches the others before they ask.
+	 */
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 2, 3, 4, 5 })
+	void aLiveMemberThatAllSuspectIsAskedByOnlyAFew(long seed) {
+		// More confirmations than will arrive, so that the suspicions last until all are
+		// about to ask.
+		Simulation world = Simulation.builder()
+			.nodes(NODES)
+			.seed(seed)
+			.config(GossipConfig.builder()
+				.failureDetection(
+						(settings) -> settings.withSuspicionConfirmations(8).withProbeInterval(Duration.ofSeconds(5)))
+				.build())
+			.build();
+		world.startConverged();
+		world.run(Duration.ofSeconds(3));
+		SimulatedNode subject = world.node(500);
+		Partition cut = world.isolate(subject);
+		assertThat(world.runUntil(
+				(all) -> all.nodes().stream().anyMatch((node) -> node != subject && isSuspected(node, subject)),
+				Duration.ofSeconds(25)))
+			.isTrue();
+		SuspicionTimes times = new SuspicionTimes(world.config());
+		world.run(Duration.ofNanos(times.minNanos(NODES) - 2 * times.witnessNanos()).minusMillis(20));
+		assertThat(world.nodes().stream().filter((node) -> node != subject && isSuspected(node, subject)).count())
+			.as("suspicions")
+			.isGreaterThan(NODES * 9 / 10);
+		cut.heal();
+		world.statistics().reset();
+		world.run(ASKING);
+		assertThat(world.statistics().messagesSent(subject.index(), TrafficClass.PROBE)).as("answers")
+			.isBetween(1L, ANSWERS_MAX + OWN_PINGS);
+		assertThat(world.nodes())
+			.allMatch((node) -> node == subject || node.events(MembershipEvent.Failed.class).isEmpty());
+		assertThat(world.runUntil(
+				(all) -> Worlds.allOthers(all, subject, (node) -> node.stateOf(subject) == MemberState.ALIVE),
+				Duration.ofSeconds(5)))
+			.isTrue();
+	}
+
+	private static boolean isSuspected(SimulatedNode node, SimulatedNode subject) {
+		return node.stateOf(subject) == MemberState.SUSPECT;
+	}
+
+}

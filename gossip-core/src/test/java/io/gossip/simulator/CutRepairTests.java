@@ -1,0 +1,67 @@
+package io.gossip.simulator;
+
+import java.time.Duration;
+import java.util.Map;
+
+import io.gossip.GossipConfig;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * How nodes repair missed updates after a join or a partition. Rumors reach only half of
+ * the nodes here, and both the sync interval and the divergence delay are too long to
+ * help.
+ */
+class CutRepairTests {
+
+	private static final Duration NEVER = Duration.ofHours(20);
+
+	@Test
+	void inTheFirstMinuteAfterAJoinAMissedUpdateIsRepairedAtOnce() {
+		Simulation world = joined();
+		world.run(Duration.ofSeconds(30));
+		assertThatAMissedUpdateIsRepairedAtOnce(world);
+	}
+
+	@Test
+	void inTheFirstMinuteAfterAPartitionAMissedUpdateIsRepairedAtOnce() {
+		assertThatAMissedUpdateIsRepairedAtOnce(afterCut(Duration.ofSeconds(45)));
+	}
+
+	@Test
+	void laterAMissedUpdateIsRepairedOnlyAfterTheDivergenceDelay() {
+		Simulation world = afterCut(Duration.ofSeconds(90));
+		world.node(5).updateMetadata(Map.of("key", "value"));
+		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(60))).isFalse();
+	}
+
+	private static void assertThatAMissedUpdateIsRepairedAtOnce(Simulation world) {
+		world.node(5).updateMetadata(Map.of("key", "value"));
+		world.run(Duration.ofSeconds(1));
+		assertThat(world.isConverged()).as("converged by rumors alone").isFalse();
+		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(10))).isTrue();
+	}
+
+	private static Simulation joined() {
+		return Worlds.up(Simulation.builder()
+			.nodes(30)
+			.zones(2)
+			.config(GossipConfig.builder()
+				.antiEntropy((settings) -> settings.withDivergenceDelay(NEVER).withInterval(NEVER))
+				.dissemination((settings) -> settings.withEagerFanout(0).withMaxSends(1))
+				.build()));
+	}
+
+	private static Simulation afterCut(Duration pause) {
+		Simulation world = joined();
+		Partition cut = world.cutZone(0);
+		world.run(Duration.ofSeconds(60));
+		assertThat(world.nodes()).allMatch((node) -> !node.view().unreachableZones().isEmpty());
+		cut.heal();
+		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(10))).isTrue();
+		world.run(pause);
+		return world;
+	}
+
+}

@@ -1,0 +1,208 @@
+package io.gossip.simulator;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+
+import io.gossip.Member;
+import io.gossip.MemberState;
+import io.gossip.MembershipEvent;
+import io.gossip.Reading;
+import io.gossip.Readings;
+import io.gossip.protocol.gauges.SharedReadings;
+import io.gossip.simulator.report.Samples;
+import org.assertj.core.data.Percentage;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * How many readings the nodes of a cluster know, how old these are, and what they cost.
+ */
+class GaugesTheoremsTests {
+
+	private static final int QUEUE = SharedReadings.gauge("queue");
+
+	private static final int BYTES_PER_SECOND_MAX = 2500;
+
+	@Test
+	void aSmallClusterKnowsAllReadingsAndTheyAreFresh() {
+		double without = bytesWithoutGauges(100, 30);
+		Simulation world = sharing(100, 40);
+		Samples ages = ages(world, 100);
+		assertThat(ages.size()).as("readings that 100 nodes know").isEqualTo(100 * 100);
+		assertThat(ages.quantile(0.99)).isLessThan(10_000_000_000L);
+		assertThat(bytesPerSecond(world, 30) - without).isLessThan(BYTES_PER_SECOND_MAX);
+	}
+
+	@ParameterizedTest
+	@Tag("gate")
+	@CsvSource({ "20, 60", "100, 60", "1000, 60", "10000, 10" })
+	void readingsCostLittleInAClusterOfAnySize(int nodes, int seconds) {
+		// Two worlds of 10,000 nodes do not fit into the memory at the same time.
+		double without = bytesWithoutGauges(nodes, Math.min(seconds, 30));
+		Simulation world = sharing(nodes, seconds);
+		double bytesPerSecond = bytesPerSecond(world, seconds) - without;
+		Samples ages = ages(world, Math.min(nodes, 200));
+		System.out.printf("%d nodes: %.0f bytes per second and node; age median %.1f s, 99 %% %.1f s; coverage %.2f%n",
+				nodes, bytesPerSecond, ages.quantile(0.5) / 1e9, ages.quantile(0.99) / 1e9,
+				readings(world.node(0), world).coverage());
+		assertThat(bytesPerSecond).isLessThan(BYTES_PER_SECOND_MAX);
+		if (nodes <= 100) {
+			assertThat(ages.quantile(0.99)).isLessThan(10_000_000_000L);
+		}
+	}
+
+	@Test
+	void aLargeClusterKnowsASampleThatTellsTheMean() {
+		Simulation world = sharing(600, 40);
+		for (int i = 0; i < 600; i += 100) {
+			Readings readings = readings(world.node(i), world);
+			assertThat(readings.coverage()).isGreaterThan(0.3);
+			assertThat(readings.mean()).isCloseTo(299.5, Percentage.withPercentage(15));
+		}
+	}
+
+	@Test
+	void aReadingIsForgottenWhenItsMemberFailsOrNoLongerShares() {
+		Simulation world = sharing(10, 40);
+		Member victim = world.node(7).engine().self();
+		world.node(7).crash();
+		world.run(Duration.ofSeconds(20));
+		assertThat(readings(world.node(0), world).of(victim)).isEmpty();
+		assertThat(readings(world.node(0), world).all()).hasSize(9);
+	}
+
+	@Test
+	void gaugesChangeNeitherTheViewNorItsEvents() {
+		Simulation world = sharing(30, 40);
+		Simulation unused = Simulation.builder().nodes(30).seed(1).build();
+		unused.startConverged();
+		assertThat(world.node(0).engine().viewHash()).isNotZero();
+		assertThat(world.isConverged()).isTrue();
+		assertThat(Worlds.count(world, MembershipEvent.class)).isZero();
+		assertThat(world.statistics().divergence()).isZero();
+	}
+
+	/** Datagrams with readings may be too long for the path. The streams still answer. */
+	@Test
+	void noMemberFailsOnPathsThatDropLargeDatagrams() {
+		Simulation world = Simulation.builder()
+			.nodes(100)
+			.withinZone(LinkProfile.ofLatency(Duration.ofMillis(1)).withLargestDatagram(576))
+			.build();
+		world.startConverged();
+		share(world);
+		world.run(Duration.ofMinutes(3));
+		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isZero();
+		assertThat(Worlds.count(world, MembershipEvent.Suspected.class)).isZero();
+	}
+
+	@Test
+	@Tag("gate")
+	void readingsDelayNeitherFailuresNorUpdates() {
+		int runs = 40;
+		double[] with = new double[2];
+		double[] without = new double[2];
+		for (int seed = 1; seed <= runs; seed++) {
+			incidents(seed, true, with);
+			incidents(seed, false, without);
+		}
+		System.out.printf("with readings: failures %.0f ms, updates %.0f ms; without: %.0f ms, %.0f ms%n",
+				with[0] / runs, with[1] / runs, without[0] / runs, without[1] / runs);
+		assertThat(with[0]).isCloseTo(without[0], Percentage.withPercentage(10));
+		assertThat(with[1]).isCloseTo(without[1], Percentage.withPercentage(10));
+	}
+
+	/**
+	 * Adds the milliseconds until all nodes know of a crash, and of an update during 5 %
+	 * packet loss.
+	 */
+	private static void incidents(long seed, boolean isSharing, double[] millis) {
+		Simulation world = Simulation.builder()
+			.nodes(150)
+			.seed(seed)
+			.withinZone(LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss(0.05))
+			.build();
+		world.startConverged();
+		if (isSharing) {
+			share(world);
+		}
+		world.run(Duration.ofSeconds(20));
+		SimulatedNode victim = world.node(7);
+		victim.crash();
+		millis[0] += millisUntil(world, victim, (node) -> node.stateOf(victim) == MemberState.FAILED);
+		SimulatedNode writer = world.node(9);
+		writer.updateMetadata(Map.of("version", "2"));
+		millis[1] += millisUntil(world, writer,
+				(node) -> "2".equals(node.view().find(writer.id()).orElseThrow().member().metadata().get("version")));
+	}
+
+	private static long millisUntil(Simulation world, SimulatedNode subject, Predicate<SimulatedNode> condition) {
+		long startMillis = world.now().toMillis();
+		assertThat(world.runUntil((all) -> Worlds.allOthers(all, subject, condition), Duration.ofMinutes(2))).isTrue();
+		return world.now().toMillis() - startMillis;
+	}
+
+	private static Simulation sharing(int nodes, int seconds) {
+		Simulation world = Simulation.builder().nodes(nodes).seed(1).build();
+		world.startConverged();
+		share(world);
+		world.run(Duration.ofSeconds(seconds));
+		return world;
+	}
+
+	/** Lets each node read its gauge every second. The value is its number. */
+	private static void share(Simulation world) {
+		for (SimulatedNode node : world.nodes()) {
+			world.after(Duration.ofMillis(world.random().nextInt(1000)), () -> read(world, node));
+		}
+	}
+
+	private static void read(Simulation world, SimulatedNode node) {
+		if (node.isRunning()) {
+			node.engine()
+				.readings()
+				.read(node.clock().localNanos(world.now().toNanos()), new int[] { QUEUE },
+						new double[] { node.index() });
+			world.after(Duration.ofSeconds(1), () -> read(world, node));
+		}
+	}
+
+	private static Readings readings(SimulatedNode node, Simulation world) {
+		return node.engine()
+			.readings()
+			.readings(node.clock().localNanos(world.now().toNanos()), QUEUE, SharedReadings.RETENTION_NANOS);
+	}
+
+	private static Samples ages(Simulation world, int observers) {
+		Samples ages = new Samples();
+		for (SimulatedNode node : world.nodes().subList(0, observers)) {
+			List<Reading> readings = readings(node, world).all();
+			readings.forEach((reading) -> ages.add(reading.age().toNanos()));
+		}
+		return ages;
+	}
+
+	private static double bytesWithoutGauges(int nodes, int seconds) {
+		Simulation world = Simulation.builder().nodes(nodes).seed(1).recordsEvents(false).build();
+		world.startConverged();
+		world.run(Duration.ofSeconds(5));
+		return bytesPerSecond(world, seconds);
+	}
+
+	private static double bytesPerSecond(Simulation world, int seconds) {
+		world.statistics().reset();
+		world.run(Duration.ofSeconds(seconds));
+		double bytes = 0;
+		for (SimulatedNode node : world.nodes()) {
+			bytes += world.statistics().bytesSent(node.index());
+		}
+		return bytes / world.nodes().size() / seconds;
+	}
+
+}

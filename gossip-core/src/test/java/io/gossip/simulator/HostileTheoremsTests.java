@@ -1,0 +1,257 @@
+package io.gossip.simulator;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+import io.gossip.GossipConfig;
+import io.gossip.MemberState;
+import io.gossip.MembershipEvent;
+import io.gossip.protocol.DropReason;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Limits of the damage that one lying member can do. It sends 150 valid packets per
+ * second in its own name.
+ */
+class HostileTheoremsTests {
+
+	/**
+	 * Maximum bytes that a node sends in one second: the budgets of updates, application
+	 * messages and anti-entropy, plus probes.
+	 */
+	private static final int BYTES_IN_ONE_SECOND_MAX = 200_000;
+
+	private static final Set<Lie> ALL = EnumSet.allOf(Lie.class);
+
+	/**
+	 * All lies except departures. A report that a member has left is believed until that
+	 * member refutes it.
+	 */
+	private static final Set<Lie> NO_DEPARTURES = EnumSet.complementOf(EnumSet.of(Lie.DEPARTURES));
+
+	@Test
+	void aLyingMemberMakesHardlyAnyHealthyMemberFailAndTheClusterRecovers() {
+		// False failures come in groups, because one late step of a node leaves several
+		// doubts unanswered. So they are counted over all runs.
+		List<MembershipEvent> suspicions = new ArrayList<>();
+		List<MembershipEvent> deaths = new ArrayList<>();
+		for (long seed : new long[] { 1, 4, 6, 14 }) {
+			hardlyAnybodyIsDeclaredDead(12, seed, Duration.ofMinutes(1), 2, suspicions, deaths);
+		}
+		assertHardlyAnybody(suspicions, deaths);
+	}
+
+	@Test
+	void falseDeparturesAreRefuted() {
+		nothingLasts(12, 1, Duration.ofMinutes(1));
+	}
+
+	/**
+	 * Without a key, anybody can speak in the name of members. What they say ends five
+	 * seconds after they fall silent.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "12, 3", "12, 8", "12, 11", "12, 29", "2, 1" })
+	void fiveSecondsAfterAnImpersonatorFallsSilentAllRecordsAreTrue(int nodes, long seed) {
+		Simulation world = world(nodes, seed);
+		List<Lie> lies = List.of(Lie.DEPARTURES, Lie.DEATHS, Lie.FORGED_CONTENT, Lie.FUTURE);
+		HostileNode hostile = new HostileNode(world, world.node(nodes), lies, true);
+		hostile.begin();
+		world.run(Duration.ofSeconds(20));
+		assertThat(hostile.packets()).isGreaterThan(2_000);
+		assertThat(world.runUntil((all) -> !isEveryRecordTrue(all), Duration.ofSeconds(5))).isTrue();
+		hostile.fallSilent();
+		assertThat(world.runUntil(HostileTheoremsTests::isEveryRecordTrue, Duration.ofSeconds(5))).isTrue();
+	}
+
+	private static boolean isEveryRecordTrue(Simulation world) {
+		return world.nodes()
+			.stream()
+			.allMatch((observer) -> world.nodes()
+				.stream()
+				.allMatch((subject) -> observer.view()
+					.find(subject.id())
+					.filter((status) -> status.state() == MemberState.ALIVE
+							&& status.member().equals(subject.engine().self()))
+					.isPresent()));
+	}
+
+	@ParameterizedTest
+	@Tag("slow")
+	@ValueSource(longs = { 1, 2 })
+	void hardlyAnyOfSixtyHealthyMembersFailsInTenMinutes(long seed) {
+		List<MembershipEvent> suspicions = new ArrayList<>();
+		List<MembershipEvent> deaths = new ArrayList<>();
+		hardlyAnybodyIsDeclaredDead(60, seed, Duration.ofMinutes(10), 3, suspicions, deaths);
+		assertHardlyAnybody(suspicions, deaths);
+		assertThat(suspicions).as("suspicions of healthy members").hasSizeGreaterThan(100_000);
+	}
+
+	@ParameterizedTest
+	@Tag("slow")
+	@ValueSource(longs = { 1, 2 })
+	void sixtyMembersRecoverFromTenMinutesOfLies(long seed) {
+		nothingLasts(60, seed, Duration.ofMinutes(10));
+	}
+
+	/**
+	 * Runs a lying member and counts false failures. A few are allowed: all members are
+	 * accused all the time, so some refutations are late.
+	 * @param pairsMax the maximum number of pairs in which one healthy node sees another
+	 * as failed at the same time
+	 * @param suspicions receives the suspicions of healthy members
+	 * @param deaths receives the failures of healthy members
+	 */
+	private static void hardlyAnybodyIsDeclaredDead(int nodes, long seed, Duration duration, int pairsMax,
+			List<MembershipEvent> suspicions, List<MembershipEvent> deaths) {
+		Simulation world = world(nodes, seed);
+		HostileNode hostile = new HostileNode(world, world.node(nodes), List.copyOf(NO_DEPARTURES));
+		hostile.begin();
+		for (int second = 0; second < duration.toSeconds(); second++) {
+			world.run(Duration.ofSeconds(1));
+			assertThat(pairs(world, nodes, MemberState.FAILED) + pairs(world, nodes, null))
+				.as("healthy members seen as failed or unknown after %s", world.now())
+				.isLessThanOrEqualTo(pairsMax);
+			assertThat(pairs(world, nodes, MemberState.LEFT)).as("healthy members seen as left after %s", world.now())
+				.isZero();
+			assertTablesAreWithinLimits(world, nodes);
+		}
+		suspicions.addAll(events(world, nodes, MembershipEvent.Suspected.class));
+		deaths.addAll(events(world, nodes, MembershipEvent.Failed.class));
+		assertItTriedHard(world, hostile, duration.toSeconds());
+		comeToRest(world, nodes, hostile);
+	}
+
+	private static void assertHardlyAnybody(List<MembershipEvent> suspicions, List<MembershipEvent> deaths) {
+		assertThat(deaths).as("false failures among %,d suspicions of healthy members", suspicions.size())
+			.hasSizeLessThanOrEqualTo(1 + suspicions.size() / 10_000);
+	}
+
+	private static void nothingLasts(int nodes, long seed, Duration duration) {
+		Simulation world = world(nodes, seed);
+		HostileNode hostile = new HostileNode(world, world.node(nodes), List.copyOf(ALL));
+		hostile.begin();
+		for (int second = 0; second < duration.toSeconds(); second++) {
+			world.run(Duration.ofSeconds(1));
+			assertTablesAreWithinLimits(world, nodes);
+		}
+		assertItTriedHard(world, hostile, duration.toSeconds());
+		comeToRest(world, nodes, hostile);
+	}
+
+	/**
+	 * Creates a cluster of the given number of healthy nodes and one hostile node. The
+	 * member tables have room for twice as many.
+	 */
+	private static Simulation world(int nodes, long seed) {
+		GossipConfig config = GossipConfig.builder()
+			.limits((limits) -> limits.withMaxMembers(2 * nodes)
+				.withMaxTombstones(nodes)
+				.withMaxRumors(256)
+				.withMaxSuspicions(64)
+				.withMaxQueuedBroadcasts(64))
+			.build();
+		Simulation world = Worlds.up(Simulation.builder().nodes(nodes + 1).zones(3).seed(seed).config(config));
+		// For the first half minute, the traffic budgets are larger.
+		world.run(Duration.ofSeconds(40));
+		// A lying member breaks some invariants, such as to speak only of members that
+		// exist. Check only those that hold nevertheless.
+		world.world().invariants().clear();
+		world.require(new Invariants.PacketsWithinBudget(world));
+		world.require(new Invariants.StepsAreBounded());
+		world.require(new Invariants.QueuesWithinLimits(world));
+		world.statistics().reset();
+		return world;
+	}
+
+	private static void assertNobodyIs(Simulation world, int nodes, Set<MemberState> states) {
+		for (SimulatedNode observer : world.nodes().subList(0, nodes)) {
+			for (SimulatedNode subject : world.nodes().subList(0, nodes)) {
+				assertThat(observer.stateOf(subject)).as("%s at %s after %s", subject, observer, world.now())
+					.isNotNull()
+					.isNotIn(states);
+			}
+		}
+	}
+
+	private static void assertTablesAreWithinLimits(Simulation world, int nodes) {
+		for (SimulatedNode node : world.nodes().subList(0, nodes)) {
+			assertThat(node.view().all().size()).as("members at %s", node)
+				.isLessThanOrEqualTo(world.config().limits().maxMembers());
+		}
+	}
+
+	/**
+	 * Returns the number of pairs in which one healthy node sees another in a state. Null
+	 * means that it does not know the other.
+	 */
+	private static int pairs(Simulation world, int nodes, @Nullable MemberState state) {
+		int pairs = 0;
+		for (SimulatedNode observer : world.nodes().subList(0, nodes)) {
+			for (SimulatedNode subject : world.nodes().subList(0, nodes)) {
+				pairs += (observer.stateOf(subject) == state) ? 1 : 0;
+			}
+		}
+		return pairs;
+	}
+
+	/** Returns the events of healthy nodes about healthy nodes. */
+	private static List<MembershipEvent> events(Simulation world, int nodes, Class<? extends MembershipEvent> kind) {
+		List<MembershipEvent> events = new ArrayList<>();
+		for (SimulatedNode observer : world.nodes().subList(0, nodes)) {
+			for (MembershipEvent event : observer.events(kind)) {
+				SimulatedNode subject = world.statistics().nodeOf(event.member().id());
+				if (subject != null && subject.index() < nodes) {
+					events.add(event);
+				}
+			}
+		}
+		return events;
+	}
+
+	private static void assertItTriedHard(Simulation world, HostileNode hostile, long seconds) {
+		assertThat(hostile.packets()).as("hostile packets").isGreaterThan(100 * seconds);
+		// At least a million in ten minutes.
+		assertThat(hostile.fakes()).as("fake members").isGreaterThan(1_000_000 / 600 * seconds);
+		assertThat(world.statistics().drops(DropReason.MALFORMED)).as("malformed packets").isZero();
+		assertThat(world.statistics().drops(DropReason.TRUNCATED)).as("truncated packets").isZero();
+		for (DropReason reason : List.of(DropReason.MEMBERS_LIMIT, DropReason.IMPLAUSIBLE, DropReason.ACCUSATIONS_LIMIT,
+				DropReason.CORRECTIONS_LIMIT, DropReason.RATE_LIMIT)) {
+			assertThat(world.statistics().drops(reason)).as("%s", reason).isPositive();
+		}
+	}
+
+	private static void comeToRest(Simulation world, int nodes, HostileNode hostile) {
+		hostile.stop();
+		boolean isCalm = false;
+		for (int halfMinutes = 0; halfMinutes < 30 && !isCalm; halfMinutes++) {
+			isCalm = true;
+			for (int second = 0; second < 30; second++) {
+				world.run(Duration.ofSeconds(1));
+				isCalm &= world.isConverged();
+			}
+			isCalm &= world.nodes()
+				.subList(0, nodes)
+				.stream()
+				.allMatch((node) -> node.engine().suspicionsRunning() == 0);
+		}
+		assertThat(isCalm).as("one view hash for half a minute, and no suspicions").isTrue();
+		for (int node = 0; node < nodes; node++) {
+			assertThat(world.statistics().bursts().max(node)).as("most bytes sent in a second by %s", world.node(node))
+				.isLessThan(BYTES_IN_ONE_SECOND_MAX);
+		}
+		world.validate();
+		assertNobodyIs(world, nodes, EnumSet.of(MemberState.SUSPECT, MemberState.FAILED, MemberState.LEFT));
+	}
+
+}

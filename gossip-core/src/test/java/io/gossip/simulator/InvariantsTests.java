@@ -1,0 +1,29 @@
+package io.gossip.simulator;
+
+import java.time.Duration;
+
+import io.gossip.GossipConfig;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class InvariantsTests {
+
+	@Test
+	void aForgottenMemberMayReturnAtALowerIncarnation() {
+		Duration retention = Duration.ofMinutes(2);
+		Simulation world = Worlds.up(5,
+				GossipConfig.builder().healing((settings) -> settings.withRetention(retention)).build());
+		SimulatedNode node = world.node(4);
+		node.restart();
+		world.run(Duration.ofSeconds(10));
+		long before = world.node(0).incarnationOf(node);
+		node.crash();
+		world.run(retention.multipliedBy(2));
+		assertThat(world.node(0).stateOf(node)).as("the tombstone is dropped").isNull();
+		node.start();
+		world.run(Duration.ofSeconds(10));
+		assertThat(world.node(0).incarnationOf(node)).isLessThan(before);
+	}
+
+}

@@ -1,0 +1,40 @@
+package io.gossip.simulator;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
+
+import io.gossip.NodeId;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class OwnersTheoremsTests {
+
+	@Test
+	void allNodesWithTheSameViewNameTheSameOwnerWhileMembersComeAndGo() {
+		Simulation world = Simulation.builder().nodes(20).seed(3).build();
+		world.startConverged();
+		Map<Long, NodeId> owners = new HashMap<>();
+		int comparisons = 0;
+		for (int second = 0; second < 120; second++) {
+			SimulatedNode node = world.node(second % 20);
+			if (second % 7 == 0) {
+				node.vanish();
+				world.after(Duration.ofSeconds(20), node::start);
+			}
+			world.run(Duration.ofSeconds(1));
+			for (SimulatedNode each : world.nodes()) {
+				if (each.isRunning()) {
+					NodeId owner = each.view().ownerOf("report").orElseThrow().id();
+					NodeId known = owners.putIfAbsent(each.view().hash(), owner);
+					assertThat(owner).isEqualTo((known != null) ? known : owner);
+					comparisons += (known != null) ? 1 : 0;
+				}
+			}
+		}
+		assertThat(owners.size()).isGreaterThan(20);
+		assertThat(comparisons).isGreaterThan(1000);
+	}
+
+}

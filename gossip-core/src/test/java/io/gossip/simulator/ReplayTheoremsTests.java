@@ -1,0 +1,53 @@
+package io.gossip.simulator;
+
+import java.time.Duration;
+
+import io.gossip.MemberState;
+import io.gossip.MembershipEvent;
+import io.gossip.SecuritySettings;
+import io.gossip.protocol.DropReason;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Nodes with a key, whose datagrams all arrive again up to 30 seconds later. */
+class ReplayTheoremsTests {
+
+	private static final int SEEDS = 8;
+
+	/** Returns how long all others need to find a crashed member. */
+	private static Duration crash(long seed, double replay) {
+		Simulation world = Worlds.up(Simulation.builder()
+			.nodes(12)
+			.seed(seed)
+			.withinZone(LinkProfile.ofLatency(Duration.ofMillis(1)).withReplay(replay))
+			.security((name) -> SecuritySettings.DEFAULTS.withKey(Seals.KEY)));
+		world.run(Duration.ofSeconds(35));
+		assertThat(Worlds.count(world, MembershipEvent.Suspected.class)).isZero();
+		SimulatedNode subject = world.node(5);
+		subject.crash();
+		Duration before = world.now();
+		assertThat(world.runUntil(
+				(all) -> Worlds.allOthers(all, subject, (node) -> node.stateOf(subject) == MemberState.FAILED),
+				Duration.ofMinutes(1)))
+			.isTrue();
+		Duration found = world.now().minus(before);
+		world.run(Duration.ofSeconds(35));
+		assertThat(Worlds.allOthers(world, subject, (node) -> node.stateOf(subject) == MemberState.FAILED)).isTrue();
+		assertThat(world.statistics().drops(DropReason.REPLAYED) > 1000).isEqualTo(replay > 0);
+		return found;
+	}
+
+	@Test
+	void aCrashedMemberIsFoundAsFastAsWithoutRepeatedDatagrams() {
+		Duration usual = Duration.ZERO;
+		Duration repeated = Duration.ZERO;
+		for (long seed = 1; seed <= SEEDS; seed++) {
+			usual = usual.plus(crash(seed, 0));
+			repeated = repeated.plus(crash(seed, 1));
+		}
+		// The two networks draw different random delays.
+		assertThat(repeated.toMillis()).isLessThan(usual.toMillis() * 11 / 10);
+	}
+
+}

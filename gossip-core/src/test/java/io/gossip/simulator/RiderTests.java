@@ -1,0 +1,44 @@
+package io.gossip.simulator;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.gossip.protocol.engine.GossipEngine;
+import io.gossip.protocol.engine.Greeting;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A new kind of message is one class and one line of wiring. */
+class RiderTests {
+
+	@Test
+	void aNewKindOfMessageReachesAllNodes() {
+		List<Greeting> greetings = new ArrayList<>();
+		Simulation world = Simulation.builder().nodes(50).seed(1).engines((setup) -> {
+			greetings.add(new Greeting());
+			return greetings.get(greetings.size() - 1).engine(setup);
+		}).build();
+		world.startConverged();
+		greetings.get(7).send(4711);
+		world.run(Duration.ofSeconds(5));
+		assertThat(greetings).hasSize(50).extracting(Greeting::number).containsOnly(4711);
+	}
+
+	@Test
+	void nodesThatDoNotKnowTheCodeSkipTheMessage() {
+		List<Greeting> greetings = new ArrayList<>();
+		Simulation world = Simulation.builder().nodes(20).seed(1).engines((setup) -> {
+			greetings.add(new Greeting());
+			return (greetings.size() % 5 == 0) ? new GossipEngine(setup)
+					: greetings.get(greetings.size() - 1).engine(setup);
+		}).build();
+		world.startConverged();
+		greetings.get(0).send(4711);
+		world.run(Duration.ofSeconds(20));
+		assertThat(greetings.stream().filter((greeting) -> greeting.number() == 4711)).hasSize(16);
+		assertThat(world.isConverged()).isTrue();
+	}
+
+}

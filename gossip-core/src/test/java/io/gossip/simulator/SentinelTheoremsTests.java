@@ -1,0 +1,150 @@
+package io.gossip.simulator;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+import io.gossip.NodeId;
+import io.gossip.protocol.TrafficClass;
+import io.gossip.protocol.engine.GossipEngine;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * What nodes know of the view of a sentinel. Node 0 is the sentinel, and all others watch
+ * it.
+ */
+class SentinelTheoremsTests {
+
+	private static final NodeId SENTINEL = NodeId.ofName("default", "node-0");
+
+	private static final Duration FIVE_SECONDS = Duration.ofSeconds(5);
+
+	private static Simulation watching(int nodes, long seed) {
+		return watching(Simulation.builder().nodes(nodes).seed(seed));
+	}
+
+	private static Simulation watching(SimulationBuilder builder) {
+		Simulation world = builder.engines((setup) -> new GossipEngine(setup.watching(List.of(SENTINEL)))).build();
+		world.startConverged();
+		return world;
+	}
+
+	/** Returns how many nodes say that the sentinel has another view than they have. */
+	private static long divergent(Simulation world) {
+		return world.nodes().stream().filter((node) -> {
+			long nowNanos = node.clock().localNanos(world.now().toNanos());
+			return node.index() != 0 && node.engine().sentinels().get(0).isDivergent(nowNanos);
+		}).count();
+	}
+
+	private static long bytesOfSentinel(Simulation world) {
+		long bytes = 0;
+		for (TrafficClass trafficClass : TrafficClass.values()) {
+			bytes += world.statistics().bytesSent(0, trafficClass);
+		}
+		return bytes;
+	}
+
+	private static void allAreRightWithinFiveSeconds(int nodes, long seed) {
+		Simulation world = watching(nodes, seed);
+		world.run(FIVE_SECONDS);
+		assertThat(divergent(world)).as("after the start").isZero();
+
+		long bytesBefore = bytesOfSentinel(world);
+		world.node(1).updateMetadata(Map.of("version", "2"));
+		world.run(FIVE_SECONDS);
+		assertThat(divergent(world)).as("after a harmless update").isZero();
+		assertThat(bytesOfSentinel(world) - bytesBefore).as("bytes that the sentinel sent in five seconds")
+			.isLessThan(5 * 2048);
+
+		Partition cut = world.isolate(world.node(0));
+		world.node(1).updateMetadata(Map.of("version", "3"));
+		world.run(FIVE_SECONDS);
+		assertThat(divergent(world)).as("after an update that the sentinel missed").isEqualTo(nodes - 1);
+
+		cut.heal();
+		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(1))).isTrue();
+		world.run(FIVE_SECONDS);
+		assertThat(divergent(world)).as("after the sentinel has the update").isZero();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "3, 1", "3, 2", "60, 1", "60, 2", "200, 3" })
+	void theViewOfASentinelIsKnownWithinFiveSeconds(int nodes, long seed) {
+		allAreRightWithinFiveSeconds(nodes, seed);
+	}
+
+	@Test
+	@Tag("gate")
+	void theViewOfASentinelIsKnownWithinFiveSecondsByThreeThousandNodes() {
+		allAreRightWithinFiveSeconds(3000, 1);
+	}
+
+	/**
+	 * The nodes of a zone that is cut off miss the broadcast of the sentinel. Later, a
+	 * sync brings them the update, but the view of the sentinel does not change any more.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "20, 6", "100, 7" })
+	void aZoneThatWasCutOffKnowsTheViewOfTheSentinelSoonAfterTheHeal(int nodes, long seed) {
+		Simulation world = watching(Simulation.builder().nodes(nodes).zones(2).seed(seed));
+		world.run(FIVE_SECONDS);
+		Partition cut = world.partitionZones(List.of(1));
+		world.run(Duration.ofSeconds(20));
+		world.node(2).updateMetadata(Map.of("version", "2"));
+		world.run(FIVE_SECONDS);
+		cut.heal();
+		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(1))).isTrue();
+		world.run(FIVE_SECONDS);
+		assertThat(divergent(world)).isZero();
+	}
+
+	@Test
+	void aNodeThatMissedABroadcastOfTheSentinelAsksIt() {
+		Simulation world = watching(60, 8);
+		world.run(FIVE_SECONDS);
+		Partition cut = world.isolate(world.node(7));
+		world.node(2).updateMetadata(Map.of("version", "2"));
+		world.run(Duration.ofSeconds(3));
+		cut.heal();
+		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(1))).isTrue();
+		world.run(FIVE_SECONDS);
+		assertThat(divergent(world)).isZero();
+	}
+
+	@Test
+	void aSentinelThatIsStartedAgainIsAskedAgain() {
+		Simulation world = watching(20, 4);
+		world.run(FIVE_SECONDS);
+		world.node(0).crash();
+		world.run(Duration.ofSeconds(10));
+		assertThat(divergent(world)).as("while the sentinel is down").isEqualTo(19);
+		world.node(0).restart();
+		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(1))).isTrue();
+		world.run(FIVE_SECONDS);
+		assertThat(divergent(world)).isZero();
+		world.node(1).updateMetadata(Map.of("version", "2"));
+		world.run(FIVE_SECONDS);
+		assertThat(divergent(world)).isZero();
+	}
+
+	@Test
+	void aClusterWhoseViewDoesNotChangePaysNothingForItsSentinels() {
+		Simulation watched = watching(20, 5);
+		Simulation unwatched = Simulation.builder().nodes(20).seed(5).build();
+		unwatched.startConverged();
+		for (Simulation world : List.of(watched, unwatched)) {
+			world.run(Duration.ofSeconds(10));
+			world.statistics().reset();
+			world.run(Duration.ofMinutes(20));
+		}
+		assertThat(watched.statistics().bytesSent(0, TrafficClass.RUMOR)).isZero();
+		assertThat(bytesOfSentinel(watched)).isLessThanOrEqualTo(bytesOfSentinel(unwatched) * 102 / 100);
+	}
+
+}

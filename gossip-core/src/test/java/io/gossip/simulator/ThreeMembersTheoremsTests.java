@@ -1,0 +1,26 @@
+package io.gossip.simulator;
+
+import java.time.Duration;
+
+import io.gossip.MembershipEvent;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * In a cluster of three, a node asks the only other member before it declares anybody
+ * failed.
+ */
+class ThreeMembersTheoremsTests {
+
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 2, 3, 4, 5 })
+	void twoMembersThatCannotReachEachOtherDoNotFailWhileTheThirdReachesBoth(long seed) {
+		Simulation world = Worlds.up(Simulation.builder().nodes(3).seed(seed));
+		world.partitionPairs((from, to) -> from.index() + to.index() == 2 && from != to);
+		world.run(Duration.ofMinutes(5));
+		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isZero();
+	}
+
+}

@@ -1,0 +1,232 @@
+package io.gossip.simulator;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+import io.gossip.GossipConfig;
+import io.gossip.MemberState;
+import io.gossip.MembershipEvent;
+import io.gossip.Zone;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** What nodes do when a whole zone is unreachable (see PROTOCOL.md, section 3). */
+class ZoneTheoremsTests {
+
+	private static final Zone CUT = new Zone("zone-0");
+
+	private static Simulation zones(int nodes, int zones, long seed) {
+		return Worlds.up(farApart(nodes, zones, seed));
+	}
+
+	/**
+	 * Creates three zones whose members know each other but have not measured any round
+	 * trip.
+	 */
+	private static Simulation justStarted(long seed) {
+		Simulation world = farApart(300, 3, seed).build();
+		world.startConverged();
+		return world;
+	}
+
+	private static SimulationBuilder farApart(int nodes, int zones, long seed) {
+		return Simulation.builder()
+			.nodes(nodes)
+			.zones(zones)
+			.seed(seed)
+			.betweenZones(LinkProfile.ofLatency(Duration.ofMillis(40)));
+	}
+
+	/**
+	 * Returns whether all nodes outside see zone 0 as unreachable, and all nodes inside
+	 * see the two other zones as unreachable.
+	 */
+	private static boolean allSeeTheCut(Simulation world) {
+		return world.nodes().stream().allMatch((node) -> {
+			List<Zone> unreachable = node.view().unreachableZones();
+			return (node.zoneIndex() == 0) ? unreachable.size() == 2 : unreachable.equals(List.of(CUT));
+		});
+	}
+
+	private static boolean nobodySeesACut(Simulation world) {
+		return world.nodes().stream().allMatch((node) -> node.view().unreachableZones().isEmpty());
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 2, 3, 4, 5 })
+	void aPartitionedZoneIsUnreachableWithin15SecondsAndNoMemberFails(long seed) {
+		Simulation world = zones(90, 3, seed);
+		Partition cut = world.partitionZones(List.of(0));
+		assertThat(world.runUntil(ZoneTheoremsTests::allSeeTheCut, Duration.ofSeconds(15))).isTrue();
+		world.run(Duration.ofMinutes(5));
+		cut.heal();
+		assertThat(world.runUntil((all) -> nobodySeesACut(all) && all.isConverged(), Duration.ofSeconds(15))).isTrue();
+		world.run(Duration.ofSeconds(30));
+		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isZero();
+		world.validate();
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 2, 3 })
+	void membersOfAnUnreachableZoneAreNotSuspectedOneByOne(long seed) {
+		// Round trips are not measured yet, so the probe and the test of the zone end at
+		// the same time.
+		Simulation world = justStarted(seed);
+		world.partitionZones(List.of(0));
+		world.run(Duration.ofSeconds(30));
+		assertThat(allSeeTheCut(world)).isTrue();
+		assertThat(Worlds.count(world, MembershipEvent.Suspected.class)).isZero();
+	}
+
+	/**
+	 * The failure report spreads while only some nodes have noticed the partition. These
+	 * keep the member because its zone is unreachable, and the others believe the report.
+	 * In the end, all must agree.
+	 */
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 2, 3 })
+	void allNodesAgreeOnMembersThatFailedJustBeforeAPartition(long seed) {
+		Simulation world = justStarted(seed);
+		world.run(Duration.ofSeconds(30));
+		List<SimulatedNode> outside = world.nodes().stream().filter((node) -> node.zoneIndex() != 0).toList();
+		List<SimulatedNode> victims = world.zone(0).subList(20, 40);
+		for (SimulatedNode node : victims) {
+			node.vanish();
+			world.run(Duration.ofMillis(200));
+		}
+		Partition cut = world.partitionZones(List.of(0));
+		world.run(Duration.ofSeconds(20));
+		assertThat(outside.stream().map((node) -> node.engine().viewHash()).distinct()).hasSize(1);
+		cut.heal();
+		world.run(Duration.ofSeconds(60));
+		assertThat(victims).allSatisfy((victim) -> assertThat(
+				Worlds.allOthers(world, victim, (node) -> node.stateOf(victim) == MemberState.FAILED))
+			.isTrue());
+		world.validate();
+	}
+
+	@Test
+	void aMemberThatFailsInAnUnreachableZoneIsDeclaredFailedAfterTheHeal() {
+		Simulation world = zones(60, 3, 3);
+		Partition cut = world.partitionZones(List.of(0));
+		world.run(Duration.ofMinutes(1));
+		SimulatedNode victim = Worlds.zone(world, 0).get(3);
+		victim.vanish();
+		// Most probes in a small zone go to unreachable members, so detection takes
+		// longer.
+		SimulatedNode neighbour = Worlds.zone(world, 0).get(1);
+		assertThat(world.runUntil((all) -> neighbour.stateOf(victim) == MemberState.FAILED, Duration.ofMinutes(2)))
+			.isTrue();
+		assertThat(Worlds.zone(world, 1).get(1).stateOf(victim)).isNotEqualTo(MemberState.FAILED);
+		cut.heal();
+		world.run(Duration.ofMinutes(2));
+		assertThat(Worlds.allOthers(world, victim, (node) -> node.stateOf(victim) == MemberState.FAILED)).isTrue();
+		assertThat(Worlds.count(world, MembershipEvent.Failed.class))
+			.isEqualTo(Worlds.count(world, MembershipEvent.Failed.class, victim));
+		world.validate();
+	}
+
+	@Test
+	void aZoneThatStaysUnreachableFailsAfterTheTimeoutAndReturnsAfterTheHeal() {
+		Simulation world = Worlds.up(Simulation.builder()
+			.nodes(60)
+			.zones(3)
+			.config(GossipConfig.builder()
+				.failureDetection((detection) -> detection.withZoneUnreachableTimeout(Duration.ofMinutes(2)))
+				.build()));
+		Partition cut = world.partitionZones(List.of(0));
+		world.run(Duration.ofSeconds(110));
+		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isZero();
+		world.run(Duration.ofSeconds(60));
+		assertThat(Worlds.zone(world, 1)).allSatisfy((node) -> assertThat(node.view().size()).isEqualTo(40));
+		assertThat(Worlds.zone(world, 0)).allSatisfy((node) -> assertThat(node.view().size()).isEqualTo(20));
+		long failed = Worlds.count(world, MembershipEvent.Failed.class);
+		cut.heal();
+		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(20))).isTrue();
+		world.run(Duration.ofMinutes(1));
+		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isEqualTo(failed);
+		world.validate();
+	}
+
+	@Test
+	void theOnlyZoneIsNeverUnreachable() {
+		Simulation world = zones(40, 1, 1);
+		world.partition((node) -> 1 + node.index() % 2);
+		world.run(Duration.ofMinutes(1));
+		assertThat(world.nodes()).allSatisfy((node) -> assertThat(node.view().unreachableZones()).isEmpty());
+		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isEqualTo(40 * 20);
+	}
+
+	@Test
+	void aFailedRackInAReachableZoneIsDeclaredFailed() {
+		Simulation world = zones(90, 3, 1);
+		List<SimulatedNode> rack = Worlds.zone(world, 0).subList(0, 10);
+		rack.forEach(SimulatedNode::vanish);
+		world.run(Duration.ofMinutes(1));
+		for (SimulatedNode victim : rack) {
+			assertThat(Worlds.allOthers(world, victim, (node) -> node.stateOf(victim) == MemberState.FAILED)).isTrue();
+		}
+		assertThat(world.nodes().stream().filter(SimulatedNode::isRunning))
+			.allSatisfy((node) -> assertThat(node.view().unreachableZones()).isEmpty());
+	}
+
+	@Test
+	void withoutAZoneTimeoutTheMembersOfAPartitionedZoneFailOneByOne() {
+		Simulation world = Worlds.up(Simulation.builder()
+			.nodes(30)
+			.zones(3)
+			.config(GossipConfig.builder()
+				.failureDetection((detection) -> detection.withZoneUnreachableTimeout(Duration.ZERO))
+				.build()));
+		world.partitionZones(List.of(0));
+		world.run(Duration.ofMinutes(2));
+		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isEqualTo(20 * 10 + 10 * 20);
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 2, 3 })
+	void aZoneThatReturnsDoesNotReportMembersWithNewMetadataAsFailed(long seed) {
+		Simulation world = zones(60, 3, seed);
+		Partition cut = world.partitionZones(List.of(0));
+		world.run(Duration.ofMinutes(8));
+		assertThat(world.zone(0).get(0).stateOf(world.zone(1).get(0)))
+			.as("declared failed after the timeout of the zone")
+			.isEqualTo(MemberState.FAILED);
+		List<SimulatedNode> others = world.nodes().stream().filter((node) -> node.zoneIndex() != 0).toList();
+		others.forEach((node) -> node.updateMetadata(Map.of("key", "value")));
+		cut.heal();
+		long before = Worlds.count(world, MembershipEvent.Failed.class);
+		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(2))).isTrue();
+		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isEqualTo(before);
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 2, 3 })
+	void aZoneThatRestartsAtOtherAddressesIsFoundThereWithinTenSeconds(long seed) {
+		Simulation world = justStarted(seed);
+		world.run(Duration.ofSeconds(10));
+		List<SimulatedNode> zone = world.zone(1);
+		zone.forEach(SimulatedNode::restartElsewhere);
+		// Check only every half second, because the check costs more than the simulation.
+		boolean seen = false;
+		for (int i = 0; i < 20 && !seen; i++) {
+			world.run(Duration.ofMillis(500));
+			seen = world.nodes().stream().allMatch((observer) -> seesAll(observer, zone));
+		}
+		assertThat(seen).isTrue();
+	}
+
+	private static boolean seesAll(SimulatedNode observer, List<SimulatedNode> moved) {
+		return moved.stream()
+			.allMatch((subject) -> observer.view()
+				.find(subject.id())
+				.filter((status) -> status.state() == MemberState.ALIVE
+						&& status.member().address().equals(subject.address()))
+				.isPresent());
+	}
+
+}

@@ -1,0 +1,118 @@
+package io.gossip.boot;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+
+import io.gossip.ClusterValueChanged;
+import io.gossip.ClusterValues;
+import io.gossip.boot.autoconfigure.TestNode;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cloud.context.config.annotation.RefreshScope;
+import org.springframework.cloud.context.refresh.ContextRefresher;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class ClusterValuesIT {
+
+	private static final String KEY = "--gossip.security.key=AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=";
+
+	/** A setting that once turned values into properties. It must have no effect. */
+	private static final String PREFIX = "--gossip.values.property-prefixes=checkout";
+
+	private static void put(ConfigurableApplicationContext context, String key, String value) throws Exception {
+		context.getBean(ClusterValues.class).put(key, value).toCompletableFuture().get(30, TimeUnit.SECONDS);
+	}
+
+	@Test
+	void aValueIsAnEventInTheOtherApplicationAndIsNeverEvaluated() throws Exception {
+		String expression = "#{T(java.lang.System).setProperty('gossip-test.evaluated','true')}";
+		try (ConfigurableApplicationContext one = TestNode.run(Flags.class, KEY);
+				ConfigurableApplicationContext two = TestNode.run(Flags.class, KEY, PREFIX, "--checkout.flow=old",
+						TestNode.seed(one), "--gossip.join.required=true")) {
+			put(one, "checkout.flow", expression);
+			Flags flags = two.getBean(Flags.class);
+			TestNode.await("the event", () -> !flags.changes.isEmpty());
+			assertThat(flags.changes).extracting(ClusterValueChanged::newValue).containsExactly(expression);
+			two.getBean(ContextRefresher.class).refresh();
+			assertThat(two.getBean(Flow.class).name()).as("a bean in the refresh scope").isEqualTo("old");
+			assertThat(System.getProperty("gossip-test.evaluated")).isNull();
+		}
+	}
+
+	@Test
+	void theEndpointShowsValuesAndChangesThemIfAccessIsUnrestricted() throws Exception {
+		String exposed = "--management.endpoints.web.exposure.include=gossipvalues";
+		try (ConfigurableApplicationContext one = TestNode.web(Flags.class, exposed,
+				"--management.endpoint.gossipvalues.access=unrestricted")) {
+			TestNode.awaitAlive(one, 1);
+			assertThat(request(one, "/flow", "POST", "{\"value\": \"new\"}").statusCode()).isEqualTo(204);
+			assertThat(request(one, "", "GET", "").body()).isEqualTo("{\"flow\":\"new\"}");
+			assertThat(request(one, "/flow", "GET", "").body()).isEqualTo("new");
+			HttpResponse<String> tooLong = request(one, "/flow", "POST", "{\"value\": \"" + "v".repeat(500) + "\"}");
+			assertThat(tooLong.statusCode()).isEqualTo(400);
+			assertThat(request(one, "/flow", "DELETE", "").statusCode()).isEqualTo(204);
+			assertThat(request(one, "/flow", "GET", "").statusCode()).isEqualTo(404);
+		}
+		try (ConfigurableApplicationContext one = TestNode.web(Flags.class, exposed)) {
+			assertThat(request(one, "", "GET", "").body()).isEqualTo("{}");
+			assertThat(request(one, "/flow", "POST", "{\"value\": \"new\"}").statusCode()).isEqualTo(405);
+		}
+	}
+
+	private static HttpResponse<String> request(ConfigurableApplicationContext context, String path, String method,
+			String body) throws Exception {
+		String port = context.getEnvironment().getRequiredProperty("local.server.port");
+		URI uri = URI.create("http://127.0.0.1:" + port + "/actuator/gossipvalues" + path);
+		HttpRequest request = HttpRequest.newBuilder(uri)
+			.header("Content-Type", "application/json")
+			.method(method, HttpRequest.BodyPublishers.ofString(body))
+			.build();
+		return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Flags {
+
+		final List<ClusterValueChanged> changes = new CopyOnWriteArrayList<>();
+
+		@Bean
+		@RefreshScope
+		Flow flow(@Value("${checkout.flow:none}") String name) {
+			return new Flow(name);
+		}
+
+		@EventListener
+		void on(ClusterValueChanged change) {
+			this.changes.add(change);
+		}
+
+	}
+
+	static class Flow {
+
+		private final String name;
+
+		Flow(String name) {
+			this.name = name;
+		}
+
+		String name() {
+			return this.name;
+		}
+
+	}
+
+}

@@ -1,0 +1,133 @@
+package io.gossip.boot;
+
+import java.io.IOException;
+import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.gossip.boot.autoconfigure.TestNode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests applications whose nodes have a shared key. */
+@ExtendWith(OutputCaptureExtension.class)
+class SharedKeyIT {
+
+	private static final String KEY = "AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=";
+
+	private static final String NEXT_KEY = "BAsSGSAnLjU8Q0pRWF9mbXR7gomQl56lrLO6wcjP1t0=";
+
+	/** The first letters of the keys, to find also parts of them. */
+	private static final List<String> SECRETS = List.of(KEY.substring(0, 10), NEXT_KEY.substring(0, 10));
+
+	private static final String CHANGING = "--gossip.security.previous-key=" + KEY;
+
+	@Test
+	void endpointAndHealthNameTheMembersThatLackTheNewKey() throws Exception {
+		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.node.name=one",
+				"--gossip.security.key=" + NEXT_KEY, CHANGING)) {
+			try (ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one),
+					"--gossip.node.name=two", "--gossip.security.key=" + KEY)) {
+				TestNode.awaitAlive(one, 2);
+				TestNode.awaitAlive(two, 2);
+				assertThatTwoIsLacking(json(one, "/actuator/gossip").at("/security"));
+				assertThatTwoIsLacking(json(one, "/actuator/health").at("/components/gossip/details/security"));
+			}
+			try (ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one),
+					"--gossip.node.name=two", "--gossip.security.key=" + NEXT_KEY, CHANGING)) {
+				TestNode.awaitAlive(two, 2);
+				TestNode.awaitAlive(one, 2);
+				TestNode.await("no member that lacks the key",
+						() -> json(one, "/actuator/gossip").at("/security/lacking").isEmpty());
+			}
+		}
+	}
+
+	private static void assertThatTwoIsLacking(JsonNode security) {
+		assertThat(security.get("sealed").asBoolean()).isTrue();
+		assertThat(security.get("key").asString()).matches("[0-9a-f]{4}");
+		assertThat(security.get("previousKey").asString()).matches("[0-9a-f]{4}")
+			.isNotEqualTo(security.get("key").asString());
+		assertThat(security.get("acceptOpen").asBoolean()).isFalse();
+		assertThat(security.get("lacking")).hasSize(1);
+		assertThat(security.get("lacking").get(0).asString()).isEqualTo("two");
+	}
+
+	@Test
+	void noLogTextFormEndpointOrMeterContainsAKey(CapturedOutput output) throws Exception {
+		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--logging.level.io.gossip=trace",
+				"--logging.level.org.springframework.core.env=debug", "--management.endpoints.web.exposure.include=*",
+				"--management.endpoint.env.show-values=always", "--management.endpoint.configprops.show-values=always",
+				"--vault.key=" + NEXT_KEY, "--gossip.security.key=${vault.key}", CHANGING);
+				ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one),
+						"--gossip.security.key=" + NEXT_KEY);
+				ConfigurableApplicationContext stranger = TestNode.run(Nothing.class, TestNode.seed(one),
+						"--gossip.cluster=other", "--gossip.security.key=" + KEY)) {
+			TestNode.awaitAlive(one, 2);
+			TestNode.await("the refusal of the stranger", () -> output.getAll().contains("speaks with key"));
+			List<String> read = new ArrayList<>();
+			for (String path : paths(one)) {
+				String answer = TestNode.get(one, path).body();
+				read.add(path);
+				assertThat(SECRETS).as(path).noneMatch(answer::contains);
+			}
+			assertThat(read).contains("/actuator/env", "/actuator/configprops", "/actuator/gossip", "/actuator/health",
+					"/actuator/env/gossip.security.key", "/actuator/metrics/gossip.security.lacking");
+			assertThat(TestNode.get(one, "/actuator/env/gossip.security.key").body()).contains("******");
+			assertThat(TestNode.get(one, "/actuator/env").body()).contains("gossip.transport.bind-address",
+					"127.0.0.1");
+			for (ConfigurableApplicationContext context : List.of(one, two, stranger)) {
+				for (String name : context.getBeanDefinitionNames()) {
+					Object bean = context.getBean(name);
+					if (bean.getClass().getName().startsWith("io.gossip.")) {
+						assertThat(SECRETS).as(name).noneMatch(String.valueOf(bean)::contains);
+					}
+				}
+			}
+		}
+		assertThat(SECRETS).as("the log").noneMatch(output.getAll()::contains);
+	}
+
+	/** Returns the paths of all endpoints, and those of the keys and of each meter. */
+	private static List<String> paths(ConfigurableApplicationContext context) throws Exception {
+		List<String> paths = new ArrayList<>();
+		for (JsonNode link : json(context, "/actuator").get("_links")) {
+			String path = URI.create(link.get("href").asString().replaceAll("\\{.*", "")).getPath();
+			if (!link.get("templated").asBoolean() && !path.endsWith("/heapdump")) {
+				paths.add(path);
+			}
+		}
+		json(context, "/actuator/metrics").get("names")
+			.forEach((meter) -> paths.add("/actuator/metrics/" + meter.asString()));
+		paths.addAll(List.of("/actuator/env/gossip.security.key", "/actuator/env/gossip.security.previous-key",
+				"/actuator/env/vault.key", "/actuator/configprops/gossip"));
+		return paths;
+	}
+
+	private static JsonNode json(ConfigurableApplicationContext context, String path)
+			throws IOException, InterruptedException {
+		return JsonMapper.shared().readTree(TestNode.get(context, path).body());
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class Nothing {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Web {
+
+	}
+
+}

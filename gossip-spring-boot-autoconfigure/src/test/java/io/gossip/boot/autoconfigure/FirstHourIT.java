@@ -1,0 +1,220 @@
+package io.gossip.boot.autoconfigure;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import io.gossip.GossipCluster;
+import io.gossip.MembershipEvent;
+import io.gossip.boot.GossipClusterBuilderCustomizer;
+import io.gossip.netty.NettyGossipCluster;
+import io.gossip.protocol.ProtocolObserver;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.Order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Checks what a new user reads in the log, also after typical mistakes. */
+@ExtendWith(OutputCaptureExtension.class)
+class FirstHourIT {
+
+	private final ApplicationContextRunner runner = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class))
+		.withPropertyValues(TestNode.fastProperties());
+
+	@Test
+	void aFirstStartHasNoWarningAndSaysThatItIsTheFirstMember(CapturedOutput output) {
+		this.runner.withPropertyValues("gossip.transport.bind-address=0.0.0.0")
+			.run((context) -> TestNode.await("the line", () -> output.getAll().contains("is the first member")));
+		assertThat(output).contains("is the first member of cluster 'default'")
+			.contains("Gossip has no authentication");
+		assertThat(output).doesNotContain("WARN").doesNotContain("ERROR");
+	}
+
+	@Test
+	void anAdvertisedAddressThatOtherHostsCannotReachIsAWarning(CapturedOutput output) {
+		this.runner
+			.withPropertyValues("gossip.transport.bind-address=0.0.0.0", "gossip.transport.advertise-address=127.0.0.1")
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).contains("Other hosts cannot reach", "at 127.0.0.1:",
+				"Set gossip.transport.advertise-address");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "169.254.10.20", "[fe80::1]" })
+	void anAdvertisedAddressOfTheLinkIsAWarning(String address, CapturedOutput output) {
+		this.runner.withPropertyValues("gossip.transport.advertise-address=" + address)
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).contains("Only hosts on the same link can reach", "Set gossip.transport.advertise-address");
+	}
+
+	@Test
+	void theLogNamesWhoJoinsWhoFailsAndWhoRemains(CapturedOutput output) {
+		try (ConfigurableApplicationContext one = TestNode.run(Nothing.class, "--gossip.node.name=node-1");
+				ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one),
+						"--gossip.node.name=node-2")) {
+			TestNode.await("the join", () -> output.getAll().contains(") joined. 2 members: node-1, node-2"));
+			TestNode.await("the joiner's own line",
+					() -> output.getAll().contains("joined cluster 'default'. 2 members: node-1, node-2"));
+			TestNode.cluster(two).stop();
+			TestNode.await("the failure", () -> output.getAll()
+				.matches("(?s).*WARN .*node-2 [^ ]+ failed: it .*did not answer. 1 member: node-1.*"));
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "gossip.seed, gossip.seeds", "gossip.port, gossip.transport.port", "gossip.name, gossip.node.name",
+			"gossip.transport.max-frame-sise, gossip.transport.max-frame-size" })
+	void anUnknownPropertyIsNamedWithTheOneThatWasMeant(String wrong, String right, CapturedOutput output) {
+		this.runner.withPropertyValues(wrong + "=1").run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).containsOnlyOnce("The property '" + wrong + "'")
+			.contains("does not exist and has no effect. Did you mean '" + right + "'?");
+	}
+
+	@Test
+	void propertiesThatExistAreNoReasonToWarn(CapturedOutput output) {
+		this.runner
+			.withPropertyValues("gossip.seeds[0]=localhost", "gossip.node.metadata.role=reader",
+					"gossip.test.isolated=false", "gossip.antiEntropy.interval=20s", "gossiping.seed=1")
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).doesNotContain("does not exist");
+	}
+
+	@Test
+	void aShorterProbeIntervalAloneIsEnough() {
+		this.runner
+			.withPropertyValues("gossip.failure-detection.probe-interval=500ms",
+					"gossip.failure-detection.probe-timeout=")
+			.run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	@Test
+	void everyListenerThatThrowsIsLoggedUnderItsClassAndKeepsTheEventFromNobody(CapturedOutput output) {
+		try (ConfigurableApplicationContext one = TestNode.run(Broken.class);
+				ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one))) {
+			TestNode.await("the listener behind them", () -> !one.getBean(Broken.class).seen.isEmpty());
+			TestNode.awaitAlive(two, 2);
+			TestNode.await("both errors", () -> output.getAll().contains("planted by the second"));
+		}
+		String listener = "The gossip listener " + Broken.class.getName();
+		assertThat(output).contains(listener + ".first failed on Joined[", "planted by the first")
+			.contains(listener + ".second failed on Joined[", "planted by the second")
+			.contains("All other listeners got this event", "\tat " + Broken.class.getName() + ".first(");
+	}
+
+	@Test
+	void broadcastsBeyondTheLimitAreAWarningEvenIfNobodyLooksAtTheirResults(CapturedOutput output) {
+		try (ConfigurableApplicationContext one = TestNode.run(Nothing.class)) {
+			TestNode.awaitAlive(one, 1);
+			for (int i = 0; i < 100; i++) {
+				TestNode.cluster(one).broadcast("cache.clear", new byte[] { 42 });
+			}
+			TestNode.await("the warning", () -> output.getAll().contains("did not send a broadcast"));
+		}
+		assertThat(output).containsOnlyOnce("there were more than gossip.limits.max-broadcasts-per-second");
+	}
+
+	@Test
+	void severalClusterBeansAreNamedWithWhatToDo(CapturedOutput output) {
+		this.runner.withUserConfiguration(TwoNodes.class).run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).contains("There are 2 GossipCluster beans: blue, green.",
+				"Mark the one that the application should use as @Primary");
+	}
+
+	@Test
+	void anOwnClusterBeanIsToldOfTheCustomizer(CapturedOutput output) {
+		this.runner.withUserConfiguration(OneNode.class).run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).contains("The GossipCluster bean 'mine' is the application's own",
+				"define a GossipClusterBuilderCustomizer");
+	}
+
+	@Test
+	void aCustomizerReachesTheBuilderOfTheNode() {
+		this.runner.withUserConfiguration(Customizing.class)
+			.run((context) -> assertThat(context.getBean(GossipCluster.class).status().phase()).isNotNull());
+		assertThat(Customizing.CUSTOMIZED).isNotEmpty();
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class Nothing {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class Broken {
+
+		private final List<MembershipEvent> seen = new CopyOnWriteArrayList<>();
+
+		@EventListener
+		@Order(1)
+		void first(MembershipEvent.Joined event) {
+			throw new IllegalStateException("planted by the first");
+		}
+
+		@EventListener
+		@Order(2)
+		void second(MembershipEvent.Joined event) {
+			throw new IllegalStateException("planted by the second");
+		}
+
+		@EventListener
+		@Order(3)
+		void third(MembershipEvent.Joined event) {
+			this.seen.add(event);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class TwoNodes {
+
+		@Bean
+		NettyGossipCluster blue() {
+			return NettyGossipCluster.builder().build();
+		}
+
+		@Bean
+		NettyGossipCluster green() {
+			return NettyGossipCluster.builder().build();
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class OneNode {
+
+		@Bean
+		NettyGossipCluster mine() {
+			return NettyGossipCluster.builder().build();
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class Customizing {
+
+		private static final List<Object> CUSTOMIZED = new CopyOnWriteArrayList<>();
+
+		@Bean
+		GossipClusterBuilderCustomizer observing() {
+			return (builder) -> {
+				CUSTOMIZED.add(builder);
+				builder.observer(ProtocolObserver.NONE);
+			};
+		}
+
+	}
+
+}

@@ -1,0 +1,213 @@
+package io.gossip.boot.endpoint;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.gossip.Member;
+import io.gossip.MemberState;
+import io.gossip.boot.CallFilter;
+import io.gossip.boot.autoconfigure.TestNode;
+import jakarta.servlet.Filter;
+import jakarta.servlet.http.HttpServletResponse;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Opens the page of real nodes in a real browser, while they crash, die and lie. */
+class GossipPageInBrowserIT {
+
+	private static final Path SCREENS = Path.of("target", "screens");
+
+	private static final Duration NOTICED_MAX = Duration.ofSeconds(5);
+
+	private static Browser browser;
+
+	@BeforeAll
+	static void start() throws IOException {
+		Path program = Browser.find().orElse(null);
+		Assumptions.assumeTrue(program != null, "No browser: install Debian's package chromium");
+		browser = new Browser(program);
+	}
+
+	@AfterAll
+	static void stop() throws IOException {
+		if (browser != null) {
+			browser.close();
+		}
+	}
+
+	private static void open(ConfigurableApplicationContext context) {
+		String port = context.getEnvironment().getRequiredProperty("local.server.port");
+		browser.open("http://127.0.0.1:" + port + "/actuator/gossip", 1440, 900, false);
+	}
+
+	@Test
+	void aFailureIsShownWithItsCauseWithinFiveSeconds() throws Exception {
+		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.node.name=one");
+				ConfigurableApplicationContext two = TestNode.run(Web.class, TestNode.seed(one),
+						"--gossip.node.name=two");
+				ConfigurableApplicationContext three = TestNode.run(Web.class, TestNode.seed(one),
+						"--gossip.node.name=three")) {
+			TestNode.awaitAlive(one, 3);
+			TestNode.awaitAlive(two, 3);
+			open(one);
+			browser.await("#headline", "All 3 members are well");
+			browser.evaluate("""
+					new MutationObserver(() => {
+						if (document.querySelector('h2').textContent === 'three failed') {
+							window.noticedAt ??= Date.now();
+						}
+					}).observe(document.body, { subtree: true, childList: true, characterData: true })""");
+			TestNode.cluster(three).stop();
+			TestNode.await("the failure", () -> TestNode.cluster(one).view().count(MemberState.FAILED) == 1);
+			browser.await("#headline", "three failed");
+			assertThat(browser.text("#headline")).containsPattern("suspected by (one|two)");
+			assertThat(browser.text("#side")).containsPattern("three failedsuspected by (one|two)");
+			assertThat(browser.text("#figures")).contains("2 of 3");
+			browser.save(SCREENS.resolve("live-failed.png"), false);
+			long noticedMillis = browser.evaluate("window.noticedAt").asLong();
+			EventDescriptor failed = one.getBean(RecentEvents.class).newestFirst().get(0);
+			assertThat(Duration.ofMillis(noticedMillis - failed.time().toEpochMilli())).isLessThan(NOTICED_MAX);
+			assertThat(browser.errors()).isEmpty();
+		}
+	}
+
+	@Test
+	void hostileNamesAndMetadataAreOnlyText() throws Exception {
+		String image = "\"><img src=x onerror=window.hacked=1>";
+		String script = "</text><script>window.hacked=1</script>";
+		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.node.name=one",
+				"--gossip.cluster=" + script);
+				ConfigurableApplicationContext two = TestNode.run(Web.class, TestNode.seed(one),
+						"--gossip.cluster=" + script, "--gossip.node.name=" + image, "--gossip.node.zone=" + script)) {
+			TestNode.awaitAlive(one, 2);
+			TestNode.cluster(two).updateMetadata((metadata) -> {
+				metadata.put(image, script);
+				metadata.put("service", image);
+				metadata.put("version", script);
+				metadata.put("management.port", "evil\" onclick=\"window.hacked=1");
+				metadata.put("http.port", "1");
+			});
+			open(one);
+			browser.await("#side", "<script>");
+			browser.evaluate("""
+					const search = document.getElementById('search');
+					search.value = '<img';
+					search.dispatchEvent(new Event('input'));
+					search.dispatchEvent(new KeyboardEvent('keydown', { key: 'Enter' }));""");
+			browser.await("#side .title", image);
+			assertThat(browser.text("#side")).contains(script, "evil\" onclick");
+			browser.save(SCREENS.resolve("live-hostile.png"), false);
+			assertThatNothingHasRun();
+			browser.evaluate("document.querySelector('[data-view=table]').click()");
+			browser.await("#table", image);
+			TestNode.cluster(two).stop();
+			browser.await("#headline", image + " failed");
+			assertThatNothingHasRun();
+		}
+	}
+
+	private static void assertThatNothingHasRun() {
+		String foreign = "document.querySelectorAll('img, iframe, script:not([src]), [onclick], #side a').length";
+		assertThat(browser.evaluate("window.hacked ?? 0").asInt()).isZero();
+		assertThat(browser.evaluate(foreign).asInt()).isZero();
+		assertThat(browser.errors()).isEmpty();
+	}
+
+	@Test
+	void aNodeThatDiesLeavesItsAgeAndLinksToOthers() throws Exception {
+		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.node.name=one");
+				ConfigurableApplicationContext two = TestNode.web(Web.class, TestNode.seed(one),
+						"--gossip.node.name=two")) {
+			TestNode.awaitAlive(one, 2);
+			open(one);
+			browser.await("#headline", "All 2 members are well");
+			one.stop();
+			browser.await("#headline", "one does not answer");
+			assertThat(browser.text("#headline"))
+				.containsPattern("You see what it knew \\d+ s ago. Ask another: two\\.");
+			assertThat(browser.evaluate("document.body.className").asString()).isEqualTo("stale");
+			browser.save(SCREENS.resolve("live-node-gone.png"), false);
+			assertThat(browser.evaluate("document.querySelector('#headline a').href").asString()).isEqualTo(
+					"http://127.0.0.1:" + two.getEnvironment().getProperty("local.server.port") + "/actuator/gossip");
+		}
+	}
+
+	@Test
+	void aRevokedMemberIsNamed() throws Exception {
+		try (ConfigurableApplicationContext one = TestNode.web(Revoking.class, "--gossip.node.name=one");
+				ConfigurableApplicationContext two = TestNode.run(Web.class, TestNode.seed(one),
+						"--gossip.node.name=two")) {
+			TestNode.awaitAlive(two, 2);
+			open(one);
+			browser.await("#headline", "two is revoked");
+		}
+	}
+
+	@Test
+	void anExpiredLoginIsNamed() throws Exception {
+		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.node.name=one")) {
+			open(one);
+			browser.await("#headline", "This node is the only member");
+			one.getBean(AtomicBoolean.class).set(true);
+			browser.await("#headline", "Your login has expired");
+		}
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@Import(Web.class)
+	static class Revoking {
+
+		@Bean
+		CallFilter nobodyCallsTwo() {
+			return new CallFilter() {
+
+				@Override
+				public boolean mayCall(Member member) {
+					return !member.name().equals("two");
+				}
+
+				@Override
+				public void onChange(Runnable listener) {
+				}
+
+			};
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Web {
+
+		@Bean
+		AtomicBoolean isLocked() {
+			return new AtomicBoolean();
+		}
+
+		@Bean
+		Filter lock(AtomicBoolean isLocked) {
+			return (request, response, chain) -> {
+				if (isLocked.get()) {
+					((HttpServletResponse) response).sendError(HttpServletResponse.SC_UNAUTHORIZED);
+				}
+				else {
+					chain.doFilter(request, response);
+				}
+			};
+		}
+
+	}
+
+}

@@ -1,0 +1,136 @@
+package io.gossip.boot.endpoint;
+
+import java.io.IOException;
+import java.nio.file.Path;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Calls the functions of the page in a real browser, with answers in which single members
+ * differ.
+ */
+class PageModelIT {
+
+	/** Reads the answer about twelve members, and can change members before that. */
+	private static final String PRELUDE = """
+			(async () => {
+				const { figures, matches, read } = await import('./gossip/page/model.js');
+				const { times } = await import('./gossip/page/times.js');
+				const { tiles } = await import('./gossip/page/tiles.js');
+				const answer = await (await fetch(location.href, { headers: { Accept: 'application/json' } })).json();
+				const ago = (minutes) => new Date(Date.parse(answer.time) - minutes * 60_000).toISOString();
+				const allAlive = () => answer.members.forEach((member) => Object.assign(member,
+					{ state: 'ALIVE', accusers: undefined }));
+				const texts = (element) => [...element.querySelectorAll('text')].map((each) => each.textContent);
+			""";
+
+	private static PageServer server;
+
+	private static Browser browser;
+
+	private static String url;
+
+	@BeforeAll
+	static void start() throws IOException {
+		Path program = Browser.find().orElse(null);
+		Assumptions.assumeTrue(program != null, "No browser: install Debian's package chromium");
+		browser = new Browser(program);
+		server = new PageServer();
+		url = server.add("12", SampleCluster.ofTwelve());
+		browser.open(url, 1440, 900, false);
+		browser.await("#headline", "does not answer");
+	}
+
+	@AfterAll
+	static void stop() throws IOException {
+		if (server != null) {
+			browser.close();
+			server.close();
+		}
+	}
+
+	private static String evaluate(String script) {
+		return browser.evaluate(PRELUDE + script + "})()").asString();
+	}
+
+	@Test
+	void aMemberThatLeftIsOnTheMapForTenMinutesAndInTheHistoryForLonger() {
+		assertThat(evaluate("""
+				allAlive();
+				Object.assign(answer.members[0], { state: 'LEFT', since: ago(9) });
+				Object.assign(answer.members[1], { state: 'LEFT', since: ago(11) });
+				const { members, named } = read(answer);
+				return `${members.length} of ${named.size}`;
+				""")).isEqualTo("11 of 12");
+	}
+
+	@Test
+	void aFailureCountsForTenMinutes() {
+		String script = """
+				allAlive();
+				Object.assign(answer.members[0], { state: 'FAILED', since: ago(%d) });
+				const cluster = read(answer);
+				return [cluster.facts[0].title, figures(cluster)[0].value, figures(cluster)[0].of].join(' ');
+				""";
+		assertThat(evaluate(script.formatted(9))).isEqualTo("orders-1 failed 11 of 12");
+		assertThat(evaluate(script.formatted(11))).isEqualTo("All 11 members are well 11 false");
+	}
+
+	@Test
+	void aSearchFindsBeginningsAndWholeValues() {
+		String script = """
+				const member = { name: 'a-1', zone: 'eu 1', state: 'ALIVE', address: '10.0.0.1:7946', id: '1',
+					metadata: { service: 'My "Orders"', version: '2.1' } };
+				const service = `service=${JSON.stringify('My "Orders"')}`;
+				const queries = ['version=2', 'version="2"', 'version="2.1"', service, `${service} version="2.1"`,
+					'service="my', 'A- eu', 'zone="eu 1"', 'zone=eu alive', 'failed'];
+				return queries.filter((query) => matches(member, query)).join(', ');
+				""";
+		assertThat(evaluate(script)).isEqualTo("version=2, version=\"2.1\", service=\"My \\\"Orders\\\"\", "
+				+ "service=\"My \\\"Orders\\\"\" version=\"2.1\", A- eu, zone=\"eu 1\", zone=eu alive");
+	}
+
+	@Test
+	void theTimeLineShowsTheZonesThatHadEvents() {
+		assertThat(evaluate("""
+				answer.members.forEach((member, i) => member.zone = `zone-${i + 1}`);
+				answer.zones = answer.members.map(({ zone }) => ({ name: zone, reachable: true }));
+				const last = answer.members[11];
+				answer.events = [{ kind: 'Failed', id: last.id, member: last.name, time: answer.time }];
+				return texts(times(read(answer), 900, false)).filter((text) => text.startsWith('zone')).join(' ');
+				""")).matches("(zone-\\d+ ){5}zone-\\d+").contains("zone-1 ").endsWith("zone-12");
+	}
+
+	@Test
+	void aLongZoneNameStaysInItsPanel() {
+		String script = """
+				const name = 'a-zone-with-a-name-that-no-panel-can-hold-';
+				answer.zones = [0, 1, 2, 3, 4, 5].map((i) => ({ name: name + i, reachable: i !== 1 }));
+				answer.members.forEach((member, i) => member.zone = name + i % 6);
+				const { parts } = tiles(read(answer), { width: 900, height: 500 }, {});
+				document.querySelector('#map svg').replaceChildren(...parts.flat(9).filter(Boolean));
+				const right = (element) => element.getBoundingClientRect().right;
+				const panels = [...document.querySelectorAll('.panel')];
+				const inside = panels.filter((panel) => [...panel.querySelectorAll('text')]
+					.every((text) => right(text) <= right(panel.querySelector('rect'))));
+				return `${inside.length} of ${panels.length}`;
+				""";
+		assertThat(evaluate(script)).isEqualTo("6 of 6");
+	}
+
+	@Test
+	void thePageWorksWithoutStorage() {
+		browser.open(url, 1440, 900, true,
+				"Object.defineProperty(window, 'localStorage', { get() { throw new DOMException('forbidden'); } })");
+		browser.await("#headline", "does not answer");
+		browser.evaluate("document.getElementById('theme').click()");
+		assertThat(browser.evaluate("document.documentElement.dataset.theme").asString()).isEqualTo("light");
+		assertThat(browser.errors()).isEmpty();
+	}
+
+}

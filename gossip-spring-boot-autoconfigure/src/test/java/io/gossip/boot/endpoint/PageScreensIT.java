@@ -1,0 +1,160 @@
+package io.gossip.boot.endpoint;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.gossip.boot.autoconfigure.TestNode;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+import org.springframework.core.io.ClassPathResource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Opens the page in a real browser with clusters of 3 to 2,000 members. The screens are
+ * kept in {@code target/screens}, for people to look at.
+ */
+class PageScreensIT {
+
+	private static final Path SCREENS = Path.of("target", "screens");
+
+	private static final long DRAWN_MILLIS_MAX = 250;
+
+	private static final int DRAWINGS = 10;
+
+	/**
+	 * Measures the time from the arrival of the first answer until its picture is on the
+	 * screen.
+	 */
+	private static final String MEASURE = """
+			const text = Response.prototype.text;
+			Response.prototype.text = async function () {
+				const answer = await text.call(this);
+				window.arrived ??= performance.now();
+				return answer;
+			};
+			new MutationObserver((changes, observer) => {
+				if (document.querySelector('#map svg')) {
+					observer.disconnect();
+					requestAnimationFrame(() => setTimeout(() => window.drawn = performance.now() - window.arrived));
+				}
+			}).observe(document, { childList: true, subtree: true });
+			""";
+
+	private static Map<String, String> pages = new LinkedHashMap<>();
+
+	private static PageServer server;
+
+	private static Browser browser;
+
+	@BeforeAll
+	static void start() throws IOException {
+		Path program = Browser.find().orElse(null);
+		Assumptions.assumeTrue(program != null, "No browser: install Debian's package chromium");
+		browser = new Browser(program);
+		server = new PageServer();
+		pages.put("3", server.add("3", SampleCluster.ofThree()));
+		pages.put("12", server.add("12", SampleCluster.ofTwelve()));
+		pages.put("300", server.add("300", SampleCluster.morning(300, "eu-west-1a", "eu-west-1b", "eu-west-1c")));
+		pages.put("2000", server.add("2000", SampleCluster.deadRack(2000, SampleCluster.ZONES)));
+		pages.put("2000-zone", server.add("2000-zone", SampleCluster.unreachableZone(2000, SampleCluster.ZONES)));
+	}
+
+	@AfterAll
+	static void stop() throws IOException {
+		if (server != null) {
+			browser.close();
+			server.close();
+		}
+	}
+
+	private static void open(String page, int width, boolean isDark) {
+		browser.open(pages.get(page), width, (width < 600) ? 844 : 900, isDark);
+		TestNode.await("the map", () -> browser.evaluate("!!document.querySelector('#map svg')").asBoolean());
+	}
+
+	/** Keeps the screen of a page, and checks that it fits into the window. */
+	private static void look(String page, int width, boolean isDark) {
+		open(page, width, isDark);
+		browser.save(SCREENS.resolve(page + "-" + width + (isDark ? "-dark" : "-light") + ".png"), width < 600);
+		assertThat(browser.evaluate("document.documentElement.scrollWidth").asInt()).as("nothing is cut off")
+			.isLessThanOrEqualTo(width);
+		assertThat(browser.errors()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "3", "12", "300", "2000", "2000-zone" })
+	@Tag("gate")
+	void everySizeFitsOnDesktopsAndPhonesInBothThemes(String page) {
+		for (int width : new int[] { 1440, 390 }) {
+			look(page, width, false);
+			look(page, width, true);
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "3, 1440, false", "3, 390, true", "12, 1440, true", "300, 1440, false", "300, 390, false",
+			"2000, 1440, false", "2000, 390, true", "2000-zone, 1440, true" })
+	void thePageIsAccessibleAndCausesNoErrors(String page, int width, boolean isDark) throws IOException {
+		look(page, width, isDark);
+		assertThat(seriousProblems()).isEmpty();
+		browser.evaluate("document.querySelector('[data-view=table]').click()");
+		browser.evaluate("document.querySelector('td [data-open]').click()");
+		assertThat(seriousProblems()).as("the table, and a member").isEmpty();
+		assertThat(browser.errors()).isEmpty();
+		assertThat(browser.requests())
+			.allMatch((request) -> pages.get(page).startsWith("http://" + request.getAuthority()));
+	}
+
+	/**
+	 * Runs the rules of axe-core, and returns the rules that are broken with their
+	 * places.
+	 */
+	private static List<String> seriousProblems() throws IOException {
+		browser
+			.evaluate(new ClassPathResource("axe.min.js").getContentAsString(StandardCharsets.UTF_8) + "; undefined");
+		JsonNode problems = browser.evaluate("axe.run().then((found) => found.violations.filter((rule) => "
+				+ "['serious', 'critical'].includes(rule.impact)).map((rule) => rule.id + ': ' "
+				+ "+ rule.nodes.map((node) => node.target + ' ' + node.failureSummary).join('; ')))");
+		List<String> texts = new ArrayList<>();
+		problems.forEach((problem) -> texts.add(problem.asString()));
+		return texts;
+	}
+
+	@Test
+	void theRulesFindAnImageWithoutAText() throws IOException {
+		open("3", 1440, false);
+		browser.evaluate("document.querySelector('main').append(new Image()); document.images[0].src = '/x'");
+		assertThat(seriousProblems()).singleElement().asString().startsWith("image-alt");
+	}
+
+	@Test
+	@Tag("gate")
+	void twoThousandMembersAreDrawnWithinAQuarterOfASecond() {
+		browser.call("Page.addScriptToEvaluateOnNewDocument", Map.of("source", MEASURE));
+		List<Long> millis = new ArrayList<>();
+		for (int i = 0; i < DRAWINGS; i++) {
+			open("2000", 1440, false);
+			TestNode.await("the measure", () -> browser.evaluate("window.drawn > 0").asBoolean());
+			millis.add(browser.evaluate("Math.round(window.drawn)").asLong());
+		}
+		Collections.sort(millis);
+		System.out.println("2,000 members are drawn after " + millis + " ms");
+		assertThat(millis.get(DRAWINGS / 2)).isLessThanOrEqualTo(DRAWN_MILLIS_MAX);
+	}
+
+}

@@ -1,0 +1,71 @@
+package io.gossip.boot.revocation;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Starts an application without an authority in a process of its own, which prints its
+ * threads and every class that it loads.
+ */
+@Tag("gate")
+class RevocationsOffIT {
+
+	@Test
+	void withoutAnAuthorityThereIsNoThreadAndNoClassOfCurator() throws Exception {
+		String output = run();
+		assertThat(output).contains("io.gossip.netty.NettyGossipCluster ", "thread gossip-");
+		assertThat(output.lines()).noneMatch((line) -> line.contains("org.apache.curator."))
+			.noneMatch((line) -> line.contains("org.apache.zookeeper."))
+			.noneMatch((line) -> line.contains("com.zaxxer.hikari."))
+			.noneMatch((line) -> line.startsWith("thread gossip-revo"));
+		assertThat(run("--gossip.revocation.authority=zookeeper", "--gossip.node.name=one"))
+			.contains("org.apache.curator.", "thread gossip-revo");
+	}
+
+	private static String run(String... arguments) throws Exception {
+		ProcessBuilder builder = new ProcessBuilder(ProcessHandle.current().info().command().orElse("java"),
+				"-XX:TieredStopAtLevel=1", "-Xshare:off", "-Xlog:class+load", "-cp",
+				System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
+				Empty.class.getName());
+		builder.command().addAll(List.of(arguments));
+		Process process = builder.redirectErrorStream(true).start();
+		String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+		assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+		assertThat(process.exitValue()).as(output).isZero();
+		return output;
+	}
+
+	/** An application that prints its threads and ends. */
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Empty {
+
+		public static void main(String[] args) {
+			SpringApplication application = new SpringApplication(Empty.class);
+			application.setWebApplicationType(WebApplicationType.NONE);
+			application.setDefaultProperties(Map.of("gossip.transport.bind-address", "127.0.0.1",
+					"gossip.transport.port", "0", "gossip.leave.timeout", "1s"));
+			try (ConfigurableApplicationContext context = application.run(args)) {
+				System.out.println("started " + context.isRunning());
+				Thread.getAllStackTraces()
+					.keySet()
+					.forEach((thread) -> System.out.println("thread " + thread.getName()));
+			}
+		}
+
+	}
+
+}

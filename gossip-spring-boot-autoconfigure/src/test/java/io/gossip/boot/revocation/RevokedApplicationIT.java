@@ -1,0 +1,213 @@
+package io.gossip.boot.revocation;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+
+import javax.sql.DataSource;
+
+import io.gossip.GossipException;
+import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.revocation.RevocationEvent;
+import io.gossip.revocation.Revocations;
+import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.actuate.audit.AuditEvent;
+import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+
+/** Runs applications that share an embedded database as their authority. */
+class RevokedApplicationIT {
+
+	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
+
+	private String database = "";
+
+	@AfterEach
+	void closeAll() {
+		this.contexts.forEach(ConfigurableApplicationContext::close);
+	}
+
+	private ConfigurableApplicationContext run(WebApplicationType type, String name, String... arguments) {
+		List<String> all = new ArrayList<>(List.of(arguments));
+		all.add("--gossip.node.name=" + name);
+		all.add("--test.database=" + this.database);
+		ConfigurableApplicationContext context = TestNode.application(Shop.class)
+			.web(type)
+			.properties("spring.application.name=shop", "server.port=0", "server.address=127.0.0.1",
+					"gossip.leave.drain-delay=0", "management.endpoints.web.exposure.include=health,gossip,revocations",
+					"management.endpoint.revocations.access=unrestricted",
+					"management.endpoint.health.show-details=always", "gossip.revocation.authority=jdbc",
+					"gossip.revocation.jdbc.initialize-schema=true", "gossip.revocation.interval=1h",
+					"gossip.revocation.max-age=2h")
+			.run(all.toArray(String[]::new));
+		this.contexts.add(context);
+		return context;
+	}
+
+	@BeforeEach
+	void nameDatabase(TestInfo test) {
+		this.database = test.getTestMethod().orElseThrow().getName() + test.getDisplayName().replaceAll("\\W", "");
+	}
+
+	private static HttpResponse<String> send(ConfigurableApplicationContext context, String method, String path,
+			String body) throws Exception {
+		String port = context.getEnvironment().getRequiredProperty("local.server.port");
+		return HttpClient.newHttpClient()
+			.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+				.header("Content-Type", "application/json")
+				.method(method, HttpRequest.BodyPublishers.ofString(body))
+				.build(), HttpResponse.BodyHandlers.ofString());
+	}
+
+	private static int status(ConfigurableApplicationContext context, String path) throws Exception {
+		return send(context, "GET", path, "").statusCode();
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "SERVLET", "REACTIVE" })
+	void aRevokedInstanceAnswersOnlyBelowTheActuator(WebApplicationType type) throws Exception {
+		ConfigurableApplicationContext shop = run(type, "one");
+		assertThat(status(shop, "/nothing")).isEqualTo(404);
+		assertThat(send(shop, "POST", "/actuator/revocations", "{\"node\":\"one\",\"reason\":\"key leaked\"}").body())
+			.contains("\"revoked\":true", "\"member\":true");
+		assertThat(status(shop, "/nothing")).isEqualTo(503);
+		assertThat(status(shop, "/actuator/../nothing")).isNotEqualTo(404);
+		assertThat(status(shop, "/actuator/health/readiness")).isEqualTo(503);
+		assertThat(status(shop, "/actuator/health/liveness")).isEqualTo(200);
+		assertThat(send(shop, "GET", "/actuator/revocations", "").body()).contains("\"refusing\":true",
+				"\"reason\":\"key leaked\"", "\"by\":\"one\"");
+		assertThat(send(shop, "GET", "/actuator/health", "").body()).contains("OUT_OF_SERVICE",
+				"\"revoked\":[\"one\"]");
+		assertThat(send(shop, "GET", "/actuator/gossip", "").body()).contains("\"revoked\":[\"one\"]");
+		assertThat(shop.getBean(Shop.class).seen).extracting(Object::getClass)
+			.contains(RevocationEvent.Revoked.class)
+			.contains(AuditEvent.class);
+		assertThat(send(shop, "DELETE", "/actuator/revocations/one", "").statusCode()).isEqualTo(200);
+		assertThat(status(shop, "/nothing")).isEqualTo(404);
+		assertThat(status(shop, "/actuator/health/readiness")).isEqualTo(200);
+	}
+
+	@Test
+	void othersStopToCallARevokedInstanceAndCallItAgainWhenItIsReinstated() {
+		ConfigurableApplicationContext one = run(WebApplicationType.SERVLET, "one");
+		ConfigurableApplicationContext two = run(WebApplicationType.SERVLET, "two", TestNode.seed(one));
+		TestNode.await("both are instances", () -> instances(one).equals(List.of("one", "two")));
+		LoadBalancerClient balancer = one.getBean(LoadBalancerClient.class);
+		TestNode.await("two gets a call", () -> chosen(balancer).equals("two"));
+		one.getBean(Revocations.class).revoke("two", "");
+		assertThat(instances(one)).containsExactly("one");
+		for (int i = 0; i < 100; i++) {
+			assertThat(chosen(balancer)).isEqualTo("one");
+		}
+		TestNode.await("the revoked instance learns it", () -> two.getBean(Revocations.class).isRefusing());
+		TestNode.await("it says that it is not ready",
+				() -> TestNode.cluster(one)
+					.view()
+					.members("shop")
+					.stream()
+					.noneMatch((member) -> member.name().equals("two")));
+		one.getBean(Revocations.class).reinstate("two");
+		TestNode.await("two gets a call again", () -> chosen(balancer).equals("two"));
+	}
+
+	private static List<String> instances(ConfigurableApplicationContext context) {
+		return context.getBean(DiscoveryClient.class)
+			.getInstances("shop")
+			.stream()
+			.map(ServiceInstance::getInstanceId)
+			.toList();
+	}
+
+	private static String chosen(LoadBalancerClient balancer) {
+		ServiceInstance instance = balancer.choose("shop");
+		return (instance != null) ? String.valueOf(instance.getInstanceId()) : "none";
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "refuse, 503", "serve, 404" })
+	void anInstanceThatCannotReadTheListDoesWhatItWasTold(String policy, int status) throws Exception {
+		ConfigurableApplicationContext shop = run(WebApplicationType.SERVLET, "one",
+				"--gossip.revocation.when-unconfirmed=" + policy, "--gossip.revocation.jdbc.initialize-schema=false");
+		assertThat(status(shop, "/nothing")).as("there is no table").isEqualTo(status);
+		assertThat(send(shop, "GET", "/actuator/health", "").body()).contains("\"confirmed\":false",
+				"GOSSIP_REVOCATIONS");
+		HttpResponse<String> response = send(shop, "POST", "/actuator/revocations", "{\"node\":\"two\"}");
+		assertThat(response.statusCode()).isEqualTo(503);
+		assertThat(response.body()).contains("Nothing was decided", "\"member\":false");
+	}
+
+	@Test
+	void anApplicationWithoutADatabaseDoesNotStart() {
+		assertThatException()
+			.isThrownBy(() -> TestNode.run(Empty.class, "--gossip.node.name=one", "--gossip.revocation.authority=jdbc"))
+			.havingRootCause()
+			.isInstanceOf(GossipException.InvalidSetting.class)
+			.withMessageContainingAll("revocation.authority", "DataSource");
+	}
+
+	@Test
+	void anInstanceWithoutANameDoesNotStart() {
+		assertThatException()
+			.isThrownBy(() -> TestNode.run(Shop.class, "--test.database=none", "--gossip.revocation.authority=jdbc"))
+			.havingRootCause()
+			.isInstanceOf(GossipException.InvalidSetting.class)
+			.withMessageContaining("node.name");
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Empty {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Shop {
+
+		private final Queue<Object> seen = new ConcurrentLinkedQueue<>();
+
+		@Bean
+		DataSource dataSource(@Value("${test.database}") String name) {
+			JdbcDataSource source = new JdbcDataSource();
+			source.setURL("jdbc:h2:mem:" + name + ";DB_CLOSE_DELAY=-1");
+			return source;
+		}
+
+		@EventListener
+		void changed(RevocationEvent event) {
+			this.seen.add(event);
+		}
+
+		@EventListener
+		void audited(AuditApplicationEvent event) {
+			this.seen.add(event.getAuditEvent());
+		}
+
+	}
+
+}

@@ -1,0 +1,92 @@
+package io.gossip.sample;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.StringReader;
+import java.nio.charset.StandardCharsets;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Runs the demo in this JVM with {@code --demo.exit=true}, on free ports.
+ */
+class ClusterDemoIT {
+
+	private static final int LINES_MAX = 40;
+
+	private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+
+	@Test
+	void theStoryHappensAndEndsWithStatusZero() {
+		int status = run("--demo.step-limit=60s");
+		assertThat(status).as(output()).isZero();
+		assertThat(output().lines()).hasSizeLessThanOrEqualTo(LINES_MAX);
+		assertThat(output().chars()).as("a terminal without UTF-8 gets ASCII").allMatch((character) -> character < 128);
+		assertThat(output()).containsSubsequence("all three see the same cluster",
+				"a stranger without the key tells node-1 and node-2 that node-3 has left", "all 3 answer",
+				"node-3 crashes", "suspects node-3", "node-1 declared node-3 failed", "node-2 declared node-3 failed",
+				"calls since the crash failed", "node-2 repeats failed calls on another instance: 0 of",
+				"both survivors see the same cluster again", "node-3 is up", "node-1 and node-2 saw node-3 join again",
+				"node-3 has the flag that node-1 set while it was down: new-checkout=on", "node-3 answers calls again",
+				"node-3 says that it is not ready", "all three see the same cluster again",
+				"node-1 and node-2 saw node-3 leave", "node-1 saw node-2 leave", "ok every step happened");
+	}
+
+	@Test
+	void theStrangerWouldSucceedIfPacketsWithoutAKeyWereAccepted() {
+		int status = run("--demo.step-limit=60s", "--gossip.security.accept-open=true");
+		assertThat(status).as(output()).isOne();
+		assertThat(output()).containsPattern("FAILED node-[12] believes a stranger that node-3 has left");
+	}
+
+	@Test
+	void aStepThatDoesNotHappenIsNamedAndEndsWithStatusOne() {
+		int status = run("--demo.step-limit=200ms", "--gossip.seeds=127.0.0.1:1");
+		assertThat(status).as(output()).isOne();
+		assertThat(output()).contains("FAILED step \"node-1 sees node-2 join\" did not happen within 200 ms",
+				"node-1 sees node-1 ALIVE;");
+	}
+
+	@Test
+	void aNodeThatDoesNotStartIsReportedAndEndsWithStatusOne() {
+		int status = run("--gossip.failure-detection.probe-interval=1ms");
+		assertThat(status).as(output()).isOne();
+		assertThat(output()).contains("FAILED a node failed:", "probe-interval");
+	}
+
+	@Test
+	void keysCrashRestartAndPauseNodesWhilePeopleWatch() throws IOException {
+		PrintStream out = new PrintStream(this.bytes, true, StandardCharsets.UTF_8);
+		ClusterDemo demo = new ClusterDemo(
+				DemoSettings.of("--demo.http-port=0", "--demo.gossip-port=0", "--demo.step-limit=60s"),
+				new DemoConsole(out, false));
+		try {
+			assertThat(demo.run()).as(output()).isZero();
+			demo.play(new StringReader("3\n\n 3 \nP2\nwhat\n"));
+			assertThat(output()).containsSubsequence("Open http://127.0.0.1:", "/actuator/gossip in a browser to watch",
+					"is up", "ok every step happened", "Open http://127.0.0.1:", "curl", "node-3 has crashed",
+					"node-3 runs again", "node-2 pauses for 4 s", "1, 2 or 3 and Enter");
+		}
+		finally {
+			demo.close();
+		}
+	}
+
+	private int run(String... options) {
+		String[] args = new String[options.length + 3];
+		System.arraycopy(options, 0, args, 3, options.length);
+		args[0] = "--demo.exit=true";
+		args[1] = "--demo.http-port=0";
+		args[2] = "--demo.gossip-port=0";
+		PrintStream out = new PrintStream(this.bytes, true, StandardCharsets.UTF_8);
+		return new ClusterDemo(DemoSettings.of(args), new DemoConsole(out, false)).run();
+	}
+
+	private String output() {
+		return this.bytes.toString(StandardCharsets.UTF_8);
+	}
+
+}

@@ -1,0 +1,186 @@
+package io.gossip.sample;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.gossip.GossipConfig;
+import io.gossip.boot.revocation.metrics.RevocationMeters;
+import io.gossip.micrometer.GossipMetrics;
+import io.gossip.netty.NettyGossipCluster;
+import io.gossip.revocation.Decisions;
+import io.gossip.revocation.RevocationStatus;
+import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.yaml.snakeyaml.Yaml;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Checks that the dashboard and the alerts use existing meters. */
+class MonitoringIT {
+
+	private static final Path RULES = Path.of("monitoring/prometheus-rules.yml");
+
+	private static final Path DASHBOARD = Path.of("monitoring/grafana-dashboard.json");
+
+	private static final String NO_PROMTOOL = "No promtool: install Debian's package prometheus";
+
+	private static final Pattern SERIES = Pattern.compile("\\bgossip_[a-z_]+");
+
+	private static final Pattern TAG_VALUE = Pattern
+		.compile("(state|outcome|reason|direction)=\\\\?\"([a-z-]+)\\\\?\"");
+
+	@ParameterizedTest
+	@ValueSource(strings = { "monitoring/prometheus-rules.yml", "monitoring/grafana-dashboard.json" })
+	void everySeriesAndTagValueExists(String file) throws IOException {
+		String text = Files.readString(Path.of(file));
+		String scraped = scrape();
+		Set<String> used = SERIES.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
+		Set<String> known = SERIES.matcher(scraped).results().map(MatchResult::group).collect(Collectors.toSet());
+		assertThat(used).hasSizeGreaterThan(5).isSubsetOf(known);
+		TAG_VALUE.matcher(text)
+			.results()
+			.forEach((tag) -> assertThat(scraped).contains(tag.group(1) + "=\"" + tag.group(2) + "\""));
+	}
+
+	@Test
+	void everyPanelOfTheDashboardAsksForOneJob() throws IOException {
+		Set<String> shown = SERIES.matcher(Files.readString(DASHBOARD))
+			.results()
+			.map(MatchResult::group)
+			.collect(Collectors.toCollection(TreeSet::new));
+		assertThat(shown).hasSizeGreaterThanOrEqualTo(20);
+		JsonNode dashboard = JsonMapper.shared().readTree(DASHBOARD);
+		assertThat(dashboard.path("title").asString()).isEqualTo("Gossip");
+		for (JsonNode panel : dashboard.path("panels")) {
+			assertThat(panel.path("targets").size()).as(panel.path("title").asString()).isPositive();
+			assertThat(panel.path("targets").valueStream().map((target) -> target.path("expr").asString()))
+				.allSatisfy((expression) -> assertThat(expression).contains("job=\"$job\""));
+		}
+	}
+
+	@Test
+	void everyAlertSaysWhatItMeans() throws IOException {
+		var groups = (List<?>) ((Map<?, ?>) new Yaml().load(Files.readString(RULES))).get("groups");
+		var rules = (List<?>) ((Map<?, ?>) groups.get(0)).get("rules");
+		assertThat(rules).hasSizeGreaterThanOrEqualTo(8).allSatisfy((rule) -> {
+			var alert = (Map<?, ?>) rule;
+			assertThat(alert.get("alert")).asString().startsWith("Gossip");
+			assertThat(alert.get("annotations")).asString().contains("summary=", "description=");
+			assertThat(alert.get("labels")).asString().contains("severity=");
+		});
+	}
+
+	@Test
+	@EnabledIf(value = "isPromtoolInstalled", disabledReason = NO_PROMTOOL)
+	void theAlertsFireWhenTheyShouldAndOnlyThen() throws Exception {
+		promtool("check", RULES);
+		promtool("test", Path.of("monitoring/prometheus-rules-test.yml"));
+	}
+
+	@Test
+	@EnabledIf(value = "isPromtoolInstalled", disabledReason = NO_PROMTOOL)
+	void prometheusUnderstandsEveryQueryOfTheDashboard(@TempDir Path folder) throws Exception {
+		JsonNode dashboard = JsonMapper.shared().readTree(DASHBOARD);
+		List<Map<String, String>> rules = Stream
+			.concat(dashboard.findValues("targets").stream().flatMap(JsonNode::valueStream),
+					dashboard.path("annotations").path("list").valueStream())
+			.map((query) -> query.path("expr").asString().replace("$__rate_interval", "1m"))
+			.distinct()
+			.map((query) -> Map.of("record", "query", "expr", query))
+			.toList();
+		assertThat(rules).hasSizeGreaterThan(40);
+		Path file = Files.writeString(folder.resolve("queries.yml"),
+				new Yaml().dump(Map.of("groups", List.of(Map.of("name", "dashboard", "rules", rules)))));
+		promtool("check", file);
+	}
+
+	@Test
+	@EnabledIf(value = "isPromtoolInstalled", disabledReason = NO_PROMTOOL)
+	void theDashboardNamesAnInstanceThatNoLongerAnswers(@TempDir Path folder) throws Exception {
+		String query = JsonMapper.shared()
+			.readTree(DASHBOARD)
+			.findValues("expr")
+			.stream()
+			.map((expression) -> expression.asString().replace("$job", "shop"))
+			.filter((expression) -> expression.startsWith("max by (instance, name, version)"))
+			.findFirst()
+			.orElseThrow();
+		Path file = Files.writeString(folder.resolve("names.yml"), """
+				tests:
+				  - interval: 15s
+				    input_series:
+				      - { series: 'up{job="shop", instance="a"}', values: '1x8 0x40' }
+				      - { series: 'gossip_node{job="shop", instance="a", name="old"}', values: '1x4 stale' }
+				      - { series: 'gossip_node{job="shop", instance="a", name="new"}', values: '_x5 1x2 stale' }
+				      - { series: 'up{job="shop", instance="b"}', values: '1x50' }
+				      - { series: 'gossip_node{job="shop", instance="b", name="other"}', values: '1x50' }
+				    promql_expr_test:
+				      - expr: '0 * %s'
+				        eval_time: 10m
+				        exp_samples:
+				          - { labels: '{instance="a", name="new"}', value: 0 }
+				          - { labels: '{instance="b", name="other"}', value: 0 }
+				""".formatted(query));
+		promtool("test", file);
+	}
+
+	private static void promtool(String what, Path file) throws Exception {
+		Process promtool = new ProcessBuilder("promtool", what, "rules", file.toString()).redirectErrorStream(true)
+			.start();
+		String output = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+		assertThat(promtool.waitFor(30, TimeUnit.SECONDS)).isTrue();
+		assertThat(promtool.exitValue()).as(output).isZero();
+	}
+
+	static boolean isPromtoolInstalled() {
+		String path = System.getenv().getOrDefault("PATH", "");
+		return Pattern.compile(File.pathSeparator)
+			.splitAsStream(path)
+			.anyMatch((folder) -> Files.isExecutable(Path.of(folder, "promtool")));
+	}
+
+	private static String scrape() {
+		PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
+		GossipMetrics metrics = new GossipMetrics();
+		metrics.bindTo(registry);
+		RevocationMeters revocations = new RevocationMeters(
+				() -> new RevocationStatus(Decisions.NONE, true, null, false, List.of(), 0, 0, null));
+		revocations.bindTo(registry);
+		String scraped = nodeMeters(registry, metrics);
+		assertThat(List.of(metrics, revocations)).as("kept until here, because gauges hold it weakly").isNotNull();
+		return scraped;
+	}
+
+	private static String nodeMeters(PrometheusMeterRegistry registry, GossipMetrics metrics) {
+		GossipConfig config = GossipConfig.builder()
+			.transport((transport) -> transport.withBindAddress("127.0.0.1").withPort(0))
+			.build();
+		try (NettyGossipCluster node = NettyGossipCluster.builder().config(config).observer(metrics).build()) {
+			metrics.watch(node);
+			node.start();
+			Awaitility.await("the name").until(() -> registry.find("gossip.node").gauge() != null);
+			return registry.scrape();
+		}
+	}
+
+}
