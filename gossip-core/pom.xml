@@ -210,7 +210,7 @@
 										<classpath/>
 										<argument>-ea</argument>
 										<argument>-Xmx1500m</argument>
-										<argument>io.gossip.protocol.Fuzz</argument>
+										<argument>io.gossip.internal.protocol.Fuzz</argument>
 										<argument>${fuzz.target}</argument>
 										<argument>${fuzz.seconds}</argument>
 										<argument>${project.build.directory}/fuzz</argument>

@@ -4,6 +4,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
+import io.gossip.internal.runtime.LocalGossipCluster;
+
 /** A view with a fixed list of members, for tests and for {@link LocalGossipCluster}. */
 final class FixedView implements ClusterView {
 

@@ -11,9 +11,9 @@ import java.util.concurrent.TimeUnit;
 
 import io.gossip.GossipMessage;
 import io.gossip.MembershipEvent;
-import io.gossip.topic.MessagesMissed;
-import io.gossip.topic.NumberedTopic;
-import io.gossip.topic.TopicRunner;
+import io.gossip.MessagesMissed;
+import io.gossip.internal.topics.NumberedTopic;
+import io.gossip.internal.topics.TopicRunner;
 
 /**
  * Tells the other nodes which keys to evict from their caches, and evicts the keys that

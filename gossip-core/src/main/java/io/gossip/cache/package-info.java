@@ -1,6 +1,6 @@
 /**
  * Keeps old values out of the caches of all nodes: if one node evicts a key, the other
- * nodes evict it as well. Uses {@code io.gossip} and {@code io.gossip.topic}.
+ * nodes evict it as well. Uses {@code io.gossip} and {@code io.gossip.internal.topics}.
  */
 @NullMarked
 package io.gossip.cache;

@@ -25,7 +25,7 @@ import io.gossip.GossipException;
 import io.gossip.GossipMessage;
 import io.gossip.Member;
 import io.gossip.NodeId;
-import io.gossip.NodeSettings;
+import io.gossip.config.NodeSettings;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -2,13 +2,13 @@ package io.gossip.simulator;
 
 import io.gossip.ClusterPhase;
 import io.gossip.MemberState;
-import io.gossip.protocol.DropReason;
-import io.gossip.protocol.wire.MessageHandler;
-import io.gossip.protocol.wire.PacketDecoder;
-import io.gossip.protocol.wire.PacketHeader;
-import io.gossip.protocol.wire.RecordCursor;
-import io.gossip.protocol.wire.SnapshotShare;
-import io.gossip.protocol.wire.WireLimits;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.wire.MessageHandler;
+import io.gossip.internal.protocol.wire.PacketDecoder;
+import io.gossip.internal.protocol.wire.PacketHeader;
+import io.gossip.internal.protocol.wire.RecordCursor;
+import io.gossip.internal.protocol.wire.SnapshotShare;
+import io.gossip.internal.protocol.wire.WireLimits;
 import org.jspecify.annotations.Nullable;
 
 /**

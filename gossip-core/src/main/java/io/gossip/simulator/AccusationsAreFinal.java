@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import io.gossip.MembershipEvent;
-import io.gossip.protocol.DropReason;
+import io.gossip.diagnostics.DropReason;
 import org.jspecify.annotations.Nullable;
 
 /**

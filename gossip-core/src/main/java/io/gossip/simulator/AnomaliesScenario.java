@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 
-import io.gossip.simulator.report.Blocks;
+import io.gossip.simulator.internal.report.Blocks;
 
 /**
  * Measures false positives with the experiment of the Lifeguard paper. Some members are

@@ -5,11 +5,11 @@ import java.util.Arrays;
 import java.util.List;
 
 import io.gossip.GossipMessage;
-import io.gossip.protocol.wire.MessageBody;
-import io.gossip.protocol.wire.WireLimits;
-import io.gossip.simulator.report.Change;
-import io.gossip.simulator.report.Incident;
-import io.gossip.simulator.report.Samples;
+import io.gossip.internal.protocol.wire.MessageBody;
+import io.gossip.internal.protocol.wire.WireLimits;
+import io.gossip.simulator.internal.report.Change;
+import io.gossip.simulator.internal.report.Incident;
+import io.gossip.simulator.internal.report.Samples;
 
 /**
  * Lets nodes broadcast application messages while others publish new metadata, and

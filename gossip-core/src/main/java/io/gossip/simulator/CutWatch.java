@@ -1,6 +1,6 @@
 package io.gossip.simulator;
 
-import io.gossip.simulator.report.Samples;
+import io.gossip.simulator.internal.report.Samples;
 
 /**
  * Measures how long after the start of a partition each node finds a zone unreachable.

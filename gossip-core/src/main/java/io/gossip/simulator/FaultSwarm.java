@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 
-import io.gossip.simulator.network.SeededRandom;
+import io.gossip.simulator.internal.network.SeededRandom;
 
 /**
  * Injects random faults. The random seed also decides which kinds of faults occur and how

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 
-import io.gossip.simulator.report.Blocks;
+import io.gossip.simulator.internal.report.Blocks;
 
 /**
  * Lets a few members fail and return all the time, and measures how many events the other

@@ -5,8 +5,8 @@ import java.util.Arrays;
 import java.util.List;
 
 import io.gossip.MembershipEvent;
-import io.gossip.simulator.report.Incident;
-import io.gossip.simulator.report.Samples;
+import io.gossip.simulator.internal.report.Incident;
+import io.gossip.simulator.internal.report.Samples;
 
 /**
  * Measures, for each node, how long after the end of a fault its view changed for the

@@ -2,7 +2,7 @@ package io.gossip.simulator;
 
 import java.time.Duration;
 
-import io.gossip.simulator.report.Durations;
+import io.gossip.simulator.internal.report.Durations;
 
 /**
  * Repeats one kind of incident, such as a crash, with one random node after the other

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.gossip.LimitSettings;
+import io.gossip.config.LimitSettings;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.MembershipEvent;
-import io.gossip.TransportSettings;
+import io.gossip.config.TransportSettings;
 import org.jspecify.annotations.Nullable;
 
 /** The invariants that every simulation checks. */

@@ -3,9 +3,9 @@ package io.gossip.simulator;
 import java.util.List;
 import java.util.stream.IntStream;
 
-import io.gossip.simulator.network.BurstMeter;
-import io.gossip.simulator.report.Change;
-import io.gossip.simulator.report.Incident;
+import io.gossip.simulator.internal.network.BurstMeter;
+import io.gossip.simulator.internal.report.Change;
+import io.gossip.simulator.internal.report.Incident;
 
 /**
  * Starts all nodes within 200 ms, and measures how soon each has found all others through

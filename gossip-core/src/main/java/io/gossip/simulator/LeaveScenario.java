@@ -1,7 +1,7 @@
 package io.gossip.simulator;
 
 import io.gossip.MembershipEvent;
-import io.gossip.simulator.report.Change;
+import io.gossip.simulator.internal.report.Change;
 
 /**
  * Shuts nodes down gracefully, and measures how soon the others learn of it. Each node

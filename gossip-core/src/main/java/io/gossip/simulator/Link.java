@@ -1,6 +1,6 @@
 package io.gossip.simulator;
 
-import io.gossip.simulator.network.SeededRandom;
+import io.gossip.simulator.internal.network.SeededRandom;
 
 /**
  * Computes the delays of the packets on a link. The durations of its {@link LinkProfile}

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-import io.gossip.protocol.TrafficClass;
-import io.gossip.simulator.report.Figure;
-import io.gossip.simulator.report.Report;
-import io.gossip.simulator.report.Samples;
+import io.gossip.diagnostics.TrafficClass;
+import io.gossip.simulator.internal.report.Figure;
+import io.gossip.simulator.internal.report.Report;
+import io.gossip.simulator.internal.report.Samples;
 
 /** Measures the traffic of all nodes. */
 final class LoadFigures {

@@ -3,11 +3,11 @@ package io.gossip.simulator;
 import java.time.Duration;
 import java.util.Locale;
 
-import io.gossip.simulator.report.Change;
-import io.gossip.simulator.report.Durations;
-import io.gossip.simulator.report.Plot;
-import io.gossip.simulator.report.Report;
-import io.gossip.simulator.report.Samples;
+import io.gossip.simulator.internal.report.Change;
+import io.gossip.simulator.internal.report.Durations;
+import io.gossip.simulator.internal.report.Plot;
+import io.gossip.simulator.internal.report.Report;
+import io.gossip.simulator.internal.report.Samples;
 
 /**
  * Combines packet loss, pauses, updates and churn (members that fail, leave or restart)

@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.gossip.Address;
-import io.gossip.protocol.ProtocolObserver;
-import io.gossip.simulator.network.EventHeap;
-import io.gossip.simulator.network.EventKind;
-import io.gossip.simulator.network.PacketSlab;
-import io.gossip.simulator.network.SeededRandom;
+import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.simulator.internal.network.EventHeap;
+import io.gossip.simulator.internal.network.EventKind;
+import io.gossip.simulator.internal.network.PacketSlab;
+import io.gossip.simulator.internal.network.SeededRandom;
 import org.jspecify.annotations.Nullable;
 
 /**

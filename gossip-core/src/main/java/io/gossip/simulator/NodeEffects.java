@@ -3,8 +3,8 @@ package io.gossip.simulator;
 import io.gossip.Address;
 import io.gossip.GossipMessage;
 import io.gossip.MembershipEvent;
-import io.gossip.protocol.Effects;
-import io.gossip.protocol.TrafficClass;
+import io.gossip.internal.protocol.Effects;
+import io.gossip.diagnostics.TrafficClass;
 
 /** Passes the packets, messages and events of an engine to the simulation. */
 final class NodeEffects implements Effects {

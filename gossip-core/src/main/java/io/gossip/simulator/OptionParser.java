@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.GossipException;
-import io.gossip.protocol.wire.WireLimits;
-import io.gossip.simulator.report.Blocks;
-import io.gossip.simulator.report.Durations;
+import io.gossip.internal.protocol.wire.WireLimits;
+import io.gossip.simulator.internal.report.Blocks;
+import io.gossip.simulator.internal.report.Durations;
 import org.jspecify.annotations.Nullable;
 
 /** Parses the options of the command line. */

@@ -7,8 +7,8 @@ import java.util.Locale;
 
 import io.gossip.ClusterPhase;
 import io.gossip.ClusterView;
-import io.gossip.owner.SettledOwners;
-import io.gossip.simulator.report.Report;
+import io.gossip.internal.ownership.SettledOwners;
+import io.gossip.simulator.internal.report.Report;
 import org.jspecify.annotations.Nullable;
 
 /**

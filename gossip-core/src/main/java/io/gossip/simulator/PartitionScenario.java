@@ -2,7 +2,7 @@ package io.gossip.simulator;
 
 import java.time.Duration;
 
-import io.gossip.simulator.report.Change;
+import io.gossip.simulator.internal.report.Change;
 
 /**
  * Partitions a zone from the others, heals the partition, and measures how soon all nodes

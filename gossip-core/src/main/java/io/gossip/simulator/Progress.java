@@ -3,7 +3,7 @@ package io.gossip.simulator;
 import java.time.Duration;
 import java.util.Locale;
 
-import io.gossip.simulator.report.StatusLine;
+import io.gossip.simulator.internal.report.StatusLine;
 
 /** Shows the progress of a run on the status line. */
 final class Progress {

@@ -1,7 +1,7 @@
 package io.gossip.simulator;
 
 import io.gossip.MembershipEvent;
-import io.gossip.simulator.report.Change;
+import io.gossip.simulator.internal.report.Change;
 
 /**
  * Restarts processes, and measures how soon the other nodes know the new processes. About

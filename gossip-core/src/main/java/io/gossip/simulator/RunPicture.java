@@ -5,12 +5,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-import io.gossip.simulator.picture.Picture;
-import io.gossip.simulator.picture.Scene;
-import io.gossip.simulator.picture.Strip;
-import io.gossip.simulator.report.Curve;
-import io.gossip.simulator.report.Report;
-import io.gossip.simulator.report.Traffic;
+import io.gossip.simulator.internal.picture.Picture;
+import io.gossip.simulator.internal.picture.Scene;
+import io.gossip.simulator.internal.picture.Strip;
+import io.gossip.simulator.internal.report.Curve;
+import io.gossip.simulator.internal.report.Report;
+import io.gossip.simulator.internal.report.Traffic;
 
 /**
  * Writes the picture of a run. If the scenario repeats one kind of change, the picture

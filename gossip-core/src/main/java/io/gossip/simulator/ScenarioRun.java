@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 
 import io.gossip.MembershipEvent;
-import io.gossip.simulator.report.Durations;
-import io.gossip.simulator.report.Report;
-import io.gossip.simulator.report.StatusLine;
+import io.gossip.simulator.internal.report.Durations;
+import io.gossip.simulator.internal.report.Report;
+import io.gossip.simulator.internal.report.StatusLine;
 import org.jspecify.annotations.Nullable;
 
 /** One run of a scenario: its options, its simulation and its measurements. */

@@ -5,17 +5,17 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
-import io.gossip.SecuritySettings;
-import io.gossip.protocol.DropReason;
-import io.gossip.protocol.ProtocolObserver;
-import io.gossip.protocol.wire.PacketHeader;
-import io.gossip.seal.ClusterKey;
-import io.gossip.seal.DatagramOpener;
-import io.gossip.seal.DatagramSealer;
-import io.gossip.seal.Opening;
-import io.gossip.seal.SealedSources;
-import io.gossip.simulator.network.PacketSlab;
-import io.gossip.simulator.network.SeededRandom;
+import io.gossip.config.SecuritySettings;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.protocol.wire.PacketHeader;
+import io.gossip.internal.crypto.ClusterKey;
+import io.gossip.internal.crypto.DatagramOpener;
+import io.gossip.internal.crypto.DatagramSealer;
+import io.gossip.internal.crypto.Opening;
+import io.gossip.internal.crypto.SealedSources;
+import io.gossip.simulator.internal.network.PacketSlab;
+import io.gossip.simulator.internal.network.SeededRandom;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
-import io.gossip.simulator.report.StatusLine;
+import io.gossip.simulator.internal.report.StatusLine;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.TreeSet;
 
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 
 /** Reads settings from a file in the format of {@code application.properties}. */
 final class SettingsFile {

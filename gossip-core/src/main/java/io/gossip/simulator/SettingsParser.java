@@ -13,11 +13,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-import io.gossip.AntiEntropyMode;
-import io.gossip.GossipConfig;
-import io.gossip.NodeSettings;
-import io.gossip.SecuritySettings;
-import io.gossip.simulator.report.Durations;
+import io.gossip.config.AntiEntropyMode;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.NodeSettings;
+import io.gossip.config.SecuritySettings;
+import io.gossip.simulator.internal.report.Durations;
 
 /**
  * Parses settings by their names in {@code application.yml}, with or without the prefix

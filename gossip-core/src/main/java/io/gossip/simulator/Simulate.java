@@ -7,11 +7,11 @@ import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
 import java.time.Duration;
 
-import io.gossip.simulator.report.Goal;
-import io.gossip.simulator.report.JsonReport;
-import io.gossip.simulator.report.Report;
-import io.gossip.simulator.report.StatusLine;
-import io.gossip.simulator.report.Terminal;
+import io.gossip.simulator.internal.report.Goal;
+import io.gossip.simulator.internal.report.JsonReport;
+import io.gossip.simulator.internal.report.Report;
+import io.gossip.simulator.internal.report.StatusLine;
+import io.gossip.simulator.internal.report.Terminal;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 
-import io.gossip.GossipConfig;
-import io.gossip.simulator.report.Blocks;
-import io.gossip.simulator.report.Durations;
-import io.gossip.simulator.report.Plot;
+import io.gossip.config.GossipConfig;
+import io.gossip.simulator.internal.report.Blocks;
+import io.gossip.simulator.internal.report.Durations;
+import io.gossip.simulator.internal.report.Plot;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,16 +12,17 @@ import java.util.function.ObjLongConsumer;
 import io.gossip.Address;
 import io.gossip.ClusterPhase;
 import io.gossip.ClusterView;
+import io.gossip.GossipException;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.MembershipEvent;
 import io.gossip.MembershipListener;
 import io.gossip.NodeId;
 import io.gossip.Zone;
-import io.gossip.protocol.Effects;
-import io.gossip.protocol.engine.GossipEngine;
-import io.gossip.simulator.network.Input;
-import io.gossip.simulator.network.NodeClock;
+import io.gossip.internal.protocol.Effects;
+import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.simulator.internal.network.Input;
+import io.gossip.simulator.internal.network.NodeClock;
 import org.jspecify.annotations.Nullable;
 
 /**

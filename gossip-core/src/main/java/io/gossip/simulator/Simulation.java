@@ -9,9 +9,9 @@ import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 
 import io.gossip.ClusterPhase;
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.NodeId;
-import io.gossip.simulator.network.SeededRandom;
+import io.gossip.simulator.internal.network.SeededRandom;
 import org.jspecify.annotations.Nullable;
 
 /**

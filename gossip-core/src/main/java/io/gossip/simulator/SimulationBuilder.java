@@ -3,10 +3,10 @@ package io.gossip.simulator;
 import java.time.Duration;
 import java.util.function.Function;
 
-import io.gossip.GossipConfig;
-import io.gossip.SecuritySettings;
-import io.gossip.protocol.engine.EngineSetup;
-import io.gossip.protocol.engine.GossipEngine;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.SecuritySettings;
+import io.gossip.internal.protocol.engine.EngineSetup;
+import io.gossip.internal.protocol.engine.GossipEngine;
 import org.jspecify.annotations.Nullable;
 
 /** Builds a {@link Simulation}. */

@@ -1,6 +1,6 @@
 package io.gossip.simulator;
 
-import io.gossip.simulator.report.Durations;
+import io.gossip.simulator.internal.report.Durations;
 import org.jspecify.annotations.Nullable;
 
 /**

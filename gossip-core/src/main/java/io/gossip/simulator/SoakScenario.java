@@ -2,7 +2,7 @@ package io.gossip.simulator;
 
 import java.time.Duration;
 
-import io.gossip.simulator.report.Change;
+import io.gossip.simulator.internal.report.Change;
 
 /**
  * Injects random faults for a while, then ends them all. After that, all nodes must get

@@ -4,7 +4,7 @@ import java.util.BitSet;
 import java.util.function.Predicate;
 
 import io.gossip.MembershipEvent;
-import io.gossip.simulator.report.Incident;
+import io.gossip.simulator.internal.report.Incident;
 
 /**
  * Measures how long one change of a member, such as a crash, takes to reach the other

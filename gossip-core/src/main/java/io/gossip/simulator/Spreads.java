@@ -7,8 +7,8 @@ import java.util.function.Predicate;
 
 import io.gossip.ClusterPhase;
 import io.gossip.MembershipEvent;
-import io.gossip.simulator.report.Incident;
-import io.gossip.simulator.report.Samples;
+import io.gossip.simulator.internal.report.Incident;
+import io.gossip.simulator.internal.report.Samples;
 
 /**
  * Measures how long changes of members, such as crashes, take to reach the other nodes.

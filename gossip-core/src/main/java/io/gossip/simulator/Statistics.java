@@ -12,14 +12,14 @@ import io.gossip.Member;
 import io.gossip.MembershipEvent;
 import io.gossip.NodeId;
 import io.gossip.Zone;
-import io.gossip.protocol.DropReason;
-import io.gossip.protocol.ProbeOutcome;
-import io.gossip.protocol.ProtocolObserver;
-import io.gossip.protocol.TrafficClass;
-import io.gossip.protocol.Way;
-import io.gossip.simulator.network.BurstMeter;
-import io.gossip.simulator.report.Histogram;
-import io.gossip.simulator.report.Traffic;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.diagnostics.ProbeOutcome;
+import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.diagnostics.TrafficClass;
+import io.gossip.diagnostics.Way;
+import io.gossip.simulator.internal.network.BurstMeter;
+import io.gossip.simulator.internal.report.Histogram;
+import io.gossip.simulator.internal.report.Traffic;
 import org.jspecify.annotations.Nullable;
 
 /**

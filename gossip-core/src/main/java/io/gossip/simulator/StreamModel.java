@@ -3,12 +3,12 @@ package io.gossip.simulator;
 import java.util.List;
 
 import io.gossip.Address;
-import io.gossip.protocol.UnreachableReason;
-import io.gossip.simulator.network.EventHeap;
-import io.gossip.simulator.network.EventKind;
-import io.gossip.simulator.network.PacketSlab;
-import io.gossip.simulator.network.SeededRandom;
-import io.gossip.simulator.network.Slots;
+import io.gossip.internal.protocol.UnreachableReason;
+import io.gossip.simulator.internal.network.EventHeap;
+import io.gossip.simulator.internal.network.EventKind;
+import io.gossip.simulator.internal.network.PacketSlab;
+import io.gossip.simulator.internal.network.SeededRandom;
+import io.gossip.simulator.internal.network.Slots;
 import org.jspecify.annotations.Nullable;
 
 /**

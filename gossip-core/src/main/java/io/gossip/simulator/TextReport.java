@@ -6,13 +6,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.gossip.simulator.report.Blocks;
-import io.gossip.simulator.report.Curve;
-import io.gossip.simulator.report.Durations;
-import io.gossip.simulator.report.Figure;
-import io.gossip.simulator.report.Goal;
-import io.gossip.simulator.report.Plot;
-import io.gossip.simulator.report.Report;
+import io.gossip.simulator.internal.report.Blocks;
+import io.gossip.simulator.internal.report.Curve;
+import io.gossip.simulator.internal.report.Durations;
+import io.gossip.simulator.internal.report.Figure;
+import io.gossip.simulator.internal.report.Goal;
+import io.gossip.simulator.internal.report.Plot;
+import io.gossip.simulator.internal.report.Report;
 
 /**
  * Formats a report as text: the most important result, the options, tables with units,

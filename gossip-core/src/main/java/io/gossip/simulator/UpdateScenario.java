@@ -1,6 +1,6 @@
 package io.gossip.simulator;
 
-import io.gossip.simulator.report.Change;
+import io.gossip.simulator.internal.report.Change;
 
 /** Lets nodes publish new metadata, and measures how soon the other nodes have it. */
 final class UpdateScenario extends IncidentScenario {

@@ -6,9 +6,9 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 
-import io.gossip.simulator.picture.Row;
-import io.gossip.simulator.picture.State;
-import io.gossip.simulator.picture.Strip;
+import io.gossip.simulator.internal.picture.Row;
+import io.gossip.simulator.internal.picture.State;
+import io.gossip.simulator.internal.picture.Strip;
 
 /**
  * Records how many members each node sees over time, for the picture of a run. Members in

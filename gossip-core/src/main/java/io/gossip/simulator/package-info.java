@@ -1,8 +1,8 @@
 /**
  * The simulator: runs many real protocol engines in virtual time, with a simulated
  * network, simulated processes and simulated clocks. Uses {@code io.gossip},
- * {@code io.gossip.owner}, {@code io.gossip.seal}, {@code io.gossip.protocol} with its
- * subpackages, and the JDK only.
+ * {@code io.gossip.internal.ownership}, {@code io.gossip.internal.crypto},
+ * {@code io.gossip.internal.protocol} with its subpackages, and the JDK only.
  *
  * <p>
  * Tests, also those of applications, start with {@link io.gossip.simulator.Simulation}.

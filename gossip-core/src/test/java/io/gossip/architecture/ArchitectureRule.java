@@ -36,7 +36,7 @@ enum ArchitectureRule {
 		.because("dependencies go one way, the engine connects siblings, and the simulator needs only the JDK")),
 
 	PROTOCOL_KNOWS_NO_WORLD((root) -> noClasses().that()
-		.resideInAPackage(root + ".protocol..")
+		.resideInAPackage(root + ".internal.protocol..")
 		.should()
 		.dependOnClassesThat()
 		.resideInAnyPackage("java.util.concurrent..", "java.net..", "java.nio.channels..", "java.util.logging..",
@@ -48,13 +48,13 @@ enum ArchitectureRule {
 				+ "for metrics and logs")),
 
 	PROTOCOL_STEPS_DEPEND_ON_ARGUMENTS_ALONE((root) -> noClasses().that()
-		.resideInAPackage(root + ".protocol..")
+		.resideInAPackage(root + ".internal.protocol..")
 		.should()
 		.accessTargetWhere(Forbidden.anyOf(Forbidden.AMBIENT))
 		.because("time, randomness and identities must be passed as arguments")),
 
 	HASH_ORDER_DECIDES_NOTHING((root) -> noClasses().that()
-		.resideInAnyPackage(root + ".protocol..", root + ".simulator..")
+		.resideInAnyPackage(root + ".internal.protocol..", root + ".simulator..")
 		.should()
 		.dependOnClassesThat()
 		.belongToAnyOf(java.util.HashMap.class, java.util.HashSet.class, java.util.LinkedHashMap.class,
@@ -66,7 +66,7 @@ enum ArchitectureRule {
 				+ "keys")),
 
 	MATH_IS_THE_SAME_ON_EVERY_JDK((root) -> noClasses().that()
-		.resideInAnyPackage(root + ".protocol..", root + ".simulator..")
+		.resideInAnyPackage(root + ".internal.protocol..", root + ".simulator..")
 		.should()
 		.accessTargetWhere(Forbidden.anyOf(Forbidden.PLATFORM_MATH))
 		.because("the same seed must give the same trace on every JDK: use StrictMath")),

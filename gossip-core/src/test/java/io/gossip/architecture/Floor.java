@@ -14,36 +14,54 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 record Floor(String name, List<String> uses, List<String> libraries) {
 
 	/** What every floor of the protocol may use. */
-	private static final String[] BASE = { "", "protocol", "protocol.wire", "protocol.membership", "protocol.peer",
-			"protocol.rumor" };
+	private static final String[] BASE = { "", "config", "diagnostics", "internal.protocol", "internal.protocol.wire",
+			"internal.protocol.membership", "internal.protocol.peer", "internal.protocol.rumor" };
 
 	/** The floors. Each uses those that it names, never one above it. */
-	static final List<Floor> ALL = List.of(floor("seal").with("javax.crypto.."),
-			floor("").uses("seal").with("com.fasterxml.jackson.annotation..", "javax.net.ssl.."),
-			floor("revocation").uses("").with("org.slf4j.."), floor("owner").uses("").with("org.slf4j.."),
-			floor("topic").uses("").with("org.slf4j.."), floor("cache").uses("", "topic"), floor("protocol").uses(""),
-			floor("protocol.wire").uses("", "protocol"),
-			floor("protocol.membership").uses("", "protocol", "protocol.wire"),
-			floor("protocol.peer").uses("", "protocol", "protocol.wire", "protocol.membership"),
-			floor("protocol.rumor").uses("", "protocol", "protocol.wire", "protocol.membership"),
-			floor("protocol.send").uses(BASE), floor("protocol.probe").uses(BASE).and("protocol.send"),
-			floor("protocol.antientropy").uses(BASE).and("protocol.send"),
-			floor("protocol.broadcast").uses(BASE).and("protocol.send"),
-			floor("protocol.values").uses(BASE).and("protocol.send"),
-			floor("protocol.gauges").uses(BASE).and("protocol.send"),
-			floor("protocol.suspicion").uses(BASE).and("protocol.send", "protocol.probe"),
-			floor("protocol.sentinel").uses(BASE).and("protocol.send", "protocol.suspicion", "protocol.broadcast"),
-			floor("protocol.claim").uses(BASE)
-				.and("protocol.send", "protocol.probe", "protocol.antientropy", "protocol.suspicion"),
-			floor("protocol.zone").uses(BASE)
-				.and("protocol.send", "protocol.probe", "protocol.antientropy", "protocol.suspicion", "protocol.claim"),
-			floor("protocol.join").uses(BASE)
-				.and("protocol.send", "protocol.probe", "protocol.antientropy", "protocol.suspicion", "protocol.claim"),
-			floor("protocol.engine").uses("", "protocol.."),
-			floor("netty..").uses("", "seal", "owner", "protocol..")
-				.with("io.netty..", "org.slf4j..", "javax.naming..", "javax.net.ssl.."),
-			floor("micrometer..").uses("", "protocol", "netty..").with("io.micrometer.."),
-			floor("simulator..").uses("", "seal", "owner", "protocol.."));
+	static final List<Floor> ALL = List.of(floor("internal.crypto").with("javax.crypto.."),
+			floor("").with("com.fasterxml.jackson.annotation.."),
+			floor("config").uses("", "internal.crypto").with("javax.net.ssl.."), floor("diagnostics").uses(""),
+			floor("revocation").uses("", "config").with("org.slf4j.."), floor("cache").uses("", "internal.topics"),
+			floor("internal.protocol").uses("", "config", "diagnostics"),
+			floor("internal.protocol.wire").uses("", "config", "diagnostics", "internal.protocol"),
+			floor("internal.protocol.membership").uses("", "config", "diagnostics", "internal.protocol",
+					"internal.protocol.wire"),
+			floor("internal.protocol.peer").uses("", "config", "diagnostics", "internal.protocol",
+					"internal.protocol.wire", "internal.protocol.membership"),
+			floor("internal.protocol.rumor").uses("", "config", "diagnostics", "internal.protocol",
+					"internal.protocol.wire", "internal.protocol.membership"),
+			floor("internal.protocol.send").uses(BASE),
+			floor("internal.protocol.probe").uses(BASE).and("internal.protocol.send"),
+			floor("internal.protocol.antientropy").uses(BASE).and("internal.protocol.send"),
+			floor("internal.protocol.broadcast").uses(BASE).and("internal.protocol.send"),
+			floor("internal.protocol.values").uses(BASE).and("internal.protocol.send"),
+			floor("internal.protocol.gauges").uses(BASE).and("internal.protocol.send"),
+			floor("internal.protocol.suspicion").uses(BASE).and("internal.protocol.send", "internal.protocol.probe"),
+			floor("internal.protocol.sentinel").uses(BASE)
+				.and("internal.protocol.send", "internal.protocol.suspicion", "internal.protocol.broadcast"),
+			floor("internal.protocol.claim").uses(BASE)
+				.and("internal.protocol.send", "internal.protocol.probe", "internal.protocol.antientropy",
+						"internal.protocol.suspicion"),
+			floor("internal.protocol.zone").uses(BASE)
+				.and("internal.protocol.send", "internal.protocol.probe", "internal.protocol.antientropy",
+						"internal.protocol.suspicion", "internal.protocol.claim"),
+			floor("internal.protocol.join").uses(BASE)
+				.and("internal.protocol.send", "internal.protocol.probe", "internal.protocol.antientropy",
+						"internal.protocol.suspicion", "internal.protocol.claim"),
+			floor("internal.protocol.engine").uses("", "config", "diagnostics", "internal.protocol.."),
+			floor("internal.support").uses("").with("io.netty.."),
+			floor("internal.ownership").uses("").with("org.slf4j.."),
+			floor("internal.topics").uses("").with("org.slf4j.."),
+			floor("internal.events").uses("").with("org.slf4j.."),
+			floor("internal.seeds").uses("", "config", "internal.support").with("org.slf4j..", "javax.naming.."),
+			floor("internal.security").uses("", "config", "diagnostics", "internal.crypto", "internal.protocol..")
+				.with("javax.net.ssl.."),
+			floor("internal.transport").uses("", "config", "diagnostics", "internal..")
+				.with("io.netty..", "org.slf4j..", "javax.net.ssl.."),
+			floor("internal.runtime").uses("", "config", "diagnostics", "internal..").with("io.netty..", "org.slf4j.."),
+			floor("micrometer..").uses("", "diagnostics", "internal.runtime").with("io.micrometer.."),
+			floor("simulator..").uses("", "config", "diagnostics", "internal.crypto", "internal.ownership",
+					"internal.protocol.."));
 
 	private static Floor floor(String name) {
 		return new Floor(name, List.of(), List.of());

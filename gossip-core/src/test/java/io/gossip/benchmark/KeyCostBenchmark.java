@@ -5,7 +5,7 @@ import java.util.Base64;
 import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 
 /**
  * Compares a cluster at rest with a key and without one, in one JVM on real sockets. Both

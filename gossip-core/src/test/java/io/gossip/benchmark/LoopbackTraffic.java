@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.LongAdder;
 
 import io.gossip.Member;
 import io.gossip.NodeId;
-import io.gossip.protocol.ProtocolObserver;
-import io.gossip.protocol.TrafficClass;
+import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.diagnostics.TrafficClass;
 
 /** Counts the bytes, suspicions and false failures of all nodes of one cluster. */
 final class LoopbackTraffic implements ProtocolObserver {

@@ -6,18 +6,18 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 import io.gossip.Address;
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.Member;
 import io.gossip.MembershipEvent;
 import io.gossip.NodeId;
-import io.gossip.protocol.DeadlineHeap;
-import io.gossip.protocol.Effects;
-import io.gossip.protocol.ProtocolObserver;
-import io.gossip.protocol.TrafficClass;
-import io.gossip.protocol.engine.EngineSetup;
-import io.gossip.protocol.engine.GossipEngine;
-import io.gossip.protocol.membership.MemberInterner;
-import io.gossip.protocol.wire.PacketScratch;
+import io.gossip.internal.protocol.DeadlineHeap;
+import io.gossip.internal.protocol.Effects;
+import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.engine.EngineSetup;
+import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.internal.protocol.membership.MemberInterner;
+import io.gossip.internal.protocol.wire.PacketScratch;
 
 /**
  * A cluster at rest on a network without delay. It does as little as possible besides

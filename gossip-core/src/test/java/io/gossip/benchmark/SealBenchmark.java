@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 
-import io.gossip.seal.ClusterKey;
-import io.gossip.seal.DatagramOpener;
-import io.gossip.seal.DatagramSealer;
-import io.gossip.seal.Opening;
+import io.gossip.internal.crypto.ClusterKey;
+import io.gossip.internal.crypto.DatagramOpener;
+import io.gossip.internal.crypto.DatagramSealer;
+import io.gossip.internal.crypto.Opening;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;

@@ -8,21 +8,21 @@ import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.GossipException;
-import io.gossip.netty.NettyGossipCluster;
-import io.gossip.protocol.DropReason;
-import io.gossip.protocol.ProbeOutcome;
-import io.gossip.protocol.TrafficClass;
-import io.gossip.protocol.Way;
+import io.gossip.internal.runtime.NettyGossipCluster;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.diagnostics.ProbeOutcome;
+import io.gossip.diagnostics.TrafficClass;
+import io.gossip.diagnostics.Way;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 
-import static io.gossip.netty.Eventually.eventually;
-import static io.gossip.netty.Eventually.result;
+import static io.gossip.internal.runtime.Eventually.eventually;
+import static io.gossip.internal.runtime.Eventually.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 

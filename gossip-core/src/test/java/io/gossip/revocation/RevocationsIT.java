@@ -12,18 +12,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.gossip.GossipCluster;
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.GossipException;
-import io.gossip.LocalGossipCluster;
+import io.gossip.internal.runtime.LocalGossipCluster;
 import io.gossip.Member;
-import io.gossip.NodeSettings;
-import io.gossip.netty.NettyGossipCluster;
-import io.gossip.netty.TestNodes;
+import io.gossip.config.NodeSettings;
+import io.gossip.internal.runtime.NettyGossipCluster;
+import io.gossip.internal.runtime.TestNodes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import static io.gossip.netty.Eventually.eventually;
+import static io.gossip.internal.runtime.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 

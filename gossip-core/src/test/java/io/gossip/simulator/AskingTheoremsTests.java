@@ -2,11 +2,11 @@ package io.gossip.simulator;
 
 import java.time.Duration;
 
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.MemberState;
 import io.gossip.MembershipEvent;
-import io.gossip.protocol.TrafficClass;
-import io.gossip.protocol.suspicion.SuspicionTimes;
+import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.suspicion.SuspicionTimes;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 

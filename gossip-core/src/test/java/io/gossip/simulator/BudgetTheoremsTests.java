@@ -5,11 +5,11 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.MemberState;
 import io.gossip.MembershipEvent;
-import io.gossip.protocol.DropReason;
-import io.gossip.protocol.TrafficClass;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.diagnostics.TrafficClass;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -9,8 +9,8 @@ import java.util.random.RandomGenerator;
 
 import io.gossip.ClusterPhase;
 import io.gossip.cache.SharedEvictions;
-import io.gossip.protocol.wire.MessageBody;
-import io.gossip.protocol.wire.WireLimits;
+import io.gossip.internal.protocol.wire.MessageBody;
+import io.gossip.internal.protocol.wire.WireLimits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

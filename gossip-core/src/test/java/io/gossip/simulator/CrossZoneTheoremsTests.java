@@ -3,8 +3,8 @@ package io.gossip.simulator;
 import java.time.Duration;
 import java.util.Map;
 
-import io.gossip.GossipConfig;
-import io.gossip.protocol.TrafficClass;
+import io.gossip.config.GossipConfig;
+import io.gossip.diagnostics.TrafficClass;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

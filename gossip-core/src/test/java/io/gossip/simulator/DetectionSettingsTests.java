@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-import io.gossip.FailureDetectionSettings;
-import io.gossip.GossipConfig;
+import io.gossip.config.FailureDetectionSettings;
+import io.gossip.config.GossipConfig;
 import io.gossip.MemberState;
 import io.gossip.MembershipEvent;
-import io.gossip.protocol.ProbeOutcome;
-import io.gossip.protocol.TrafficClass;
+import io.gossip.diagnostics.ProbeOutcome;
+import io.gossip.diagnostics.TrafficClass;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

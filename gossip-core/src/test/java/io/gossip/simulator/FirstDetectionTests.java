@@ -2,7 +2,7 @@ package io.gossip.simulator;
 
 import java.time.Duration;
 
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.MembershipEvent;
 import org.junit.jupiter.api.Test;
 

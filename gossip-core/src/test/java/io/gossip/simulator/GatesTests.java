@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 import io.gossip.MembershipEvent;
 import io.gossip.NodeId;
-import io.gossip.protocol.TrafficClass;
+import io.gossip.diagnostics.TrafficClass;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -13,13 +13,13 @@ import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.NodeId;
 import io.gossip.Zone;
-import io.gossip.protocol.membership.ZoneIndex;
-import io.gossip.protocol.wire.MessageBody;
-import io.gossip.protocol.wire.PacketEncoder;
-import io.gossip.protocol.wire.PacketScratch;
-import io.gossip.protocol.wire.SnapshotShare;
-import io.gossip.protocol.wire.WireLimits;
-import io.gossip.simulator.network.SeededRandom;
+import io.gossip.internal.protocol.membership.ZoneIndex;
+import io.gossip.internal.protocol.wire.MessageBody;
+import io.gossip.internal.protocol.wire.PacketEncoder;
+import io.gossip.internal.protocol.wire.PacketScratch;
+import io.gossip.internal.protocol.wire.SnapshotShare;
+import io.gossip.internal.protocol.wire.WireLimits;
+import io.gossip.simulator.internal.network.SeededRandom;
 
 /**
  * A member that sends false information. Its engine is an honest one, so it answers pings

@@ -7,11 +7,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.MembershipEvent;
-import io.gossip.SecuritySettings;
-import io.gossip.protocol.DropReason;
-import io.gossip.protocol.TrafficClass;
+import io.gossip.config.SecuritySettings;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.diagnostics.TrafficClass;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

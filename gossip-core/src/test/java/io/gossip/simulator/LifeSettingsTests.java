@@ -5,13 +5,13 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 import io.gossip.ClusterPhase;
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.GossipException;
-import io.gossip.HealingSettings;
-import io.gossip.JoinSettings;
-import io.gossip.LimitSettings;
+import io.gossip.config.HealingSettings;
+import io.gossip.config.JoinSettings;
+import io.gossip.config.LimitSettings;
 import io.gossip.MemberState;
-import io.gossip.protocol.DropReason;
+import io.gossip.diagnostics.DropReason;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -2,7 +2,7 @@ package io.gossip.simulator;
 
 import java.time.Duration;
 
-import io.gossip.protocol.TrafficClass;
+import io.gossip.diagnostics.TrafficClass;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Test;
 

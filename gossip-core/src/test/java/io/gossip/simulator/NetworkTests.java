@@ -3,9 +3,9 @@ package io.gossip.simulator;
 import java.time.Duration;
 
 import io.gossip.Address;
-import io.gossip.simulator.network.EventHeap;
-import io.gossip.simulator.network.PacketSlab;
-import io.gossip.simulator.report.Samples;
+import io.gossip.simulator.internal.network.EventHeap;
+import io.gossip.simulator.internal.network.PacketSlab;
+import io.gossip.simulator.internal.report.Samples;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -5,10 +5,10 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-import io.gossip.GossipConfig;
-import io.gossip.protocol.engine.EngineSetup;
-import io.gossip.protocol.engine.GossipEngine;
-import io.gossip.protocol.engine.PlantedFaults;
+import io.gossip.config.GossipConfig;
+import io.gossip.internal.protocol.engine.EngineSetup;
+import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.internal.protocol.engine.PlantedFaults;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -4,8 +4,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 
-import io.gossip.simulator.report.StatusLine;
-import io.gossip.simulator.report.Terminal;
+import io.gossip.simulator.internal.report.StatusLine;
+import io.gossip.simulator.internal.report.Terminal;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.MemberState;
 import io.gossip.MembershipEvent;
 import org.junit.jupiter.api.Tag;

@@ -4,8 +4,8 @@ import java.time.Duration;
 
 import io.gossip.MemberState;
 import io.gossip.MembershipEvent;
-import io.gossip.SecuritySettings;
-import io.gossip.protocol.DropReason;
+import io.gossip.config.SecuritySettings;
+import io.gossip.diagnostics.DropReason;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.gossip.protocol.engine.GossipEngine;
-import io.gossip.protocol.engine.Greeting;
+import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.internal.protocol.engine.Greeting;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -3,9 +3,9 @@ package io.gossip.simulator;
 import java.time.Duration;
 import java.util.Arrays;
 
-import io.gossip.simulator.network.EventHeap;
-import io.gossip.simulator.network.PacketSlab;
-import io.gossip.simulator.network.SeededRandom;
+import io.gossip.simulator.internal.network.EventHeap;
+import io.gossip.simulator.internal.network.PacketSlab;
+import io.gossip.simulator.internal.network.SeededRandom;
 
 /**
  * The epidemic of Demers et al. (1987), section 1.4: push, with feedback and counter. In

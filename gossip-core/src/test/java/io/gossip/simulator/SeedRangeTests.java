@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-import io.gossip.simulator.report.StatusLine;
+import io.gossip.simulator.internal.report.StatusLine;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

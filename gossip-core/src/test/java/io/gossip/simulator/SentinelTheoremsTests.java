@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 import io.gossip.NodeId;
-import io.gossip.protocol.TrafficClass;
-import io.gossip.protocol.engine.GossipEngine;
+import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.engine.GossipEngine;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -8,8 +8,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
-import io.gossip.GossipConfig;
-import io.gossip.simulator.report.Durations;
+import io.gossip.config.GossipConfig;
+import io.gossip.simulator.internal.report.Durations;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-import io.gossip.AntiEntropySettings;
-import io.gossip.DisseminationSettings;
-import io.gossip.GossipConfig;
-import io.gossip.protocol.TrafficClass;
+import io.gossip.config.AntiEntropySettings;
+import io.gossip.config.DisseminationSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.diagnostics.TrafficClass;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.gossip.Address;
-import io.gossip.GossipConfig;
-import io.gossip.protocol.UnreachableReason;
-import io.gossip.simulator.network.EventHeap;
-import io.gossip.simulator.network.PacketSlab;
+import io.gossip.config.GossipConfig;
+import io.gossip.internal.protocol.UnreachableReason;
+import io.gossip.simulator.internal.network.EventHeap;
+import io.gossip.simulator.internal.network.PacketSlab;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 
 import io.gossip.MembershipEvent;
-import io.gossip.simulator.network.BurstMeter;
+import io.gossip.simulator.internal.network.BurstMeter;
 
 /**
  * Partitions one zone from the others, and heals the partition. Meanwhile some nodes

@@ -1,6 +1,6 @@
 package io.gossip.boot;
 
-import io.gossip.netty.NettyGossipCluster;
+import io.gossip.internal.runtime.NettyGossipCluster;
 
 /**
  * A customizer for the node that the auto-configuration builds. Beans of this type can

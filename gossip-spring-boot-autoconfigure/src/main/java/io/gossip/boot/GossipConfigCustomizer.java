@@ -1,6 +1,6 @@
 package io.gossip.boot;
 
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 
 /**
  * A customizer for the settings of the node. Beans of this type are called in the order

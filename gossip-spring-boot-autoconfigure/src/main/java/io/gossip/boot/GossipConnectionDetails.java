@@ -2,7 +2,7 @@ package io.gossip.boot;
 
 import java.util.List;
 
-import io.gossip.SeedProvider;
+import io.gossip.config.SeedProvider;
 
 import org.springframework.boot.autoconfigure.service.connection.ConnectionDetails;
 

@@ -1,7 +1,7 @@
 package io.gossip.boot;
 
 import io.gossip.GossipCluster;
-import io.gossip.netty.NettyGossipCluster;
+import io.gossip.internal.runtime.NettyGossipCluster;
 
 import org.springframework.context.ApplicationEvent;
 

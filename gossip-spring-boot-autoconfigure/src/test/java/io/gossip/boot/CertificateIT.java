@@ -11,7 +11,7 @@ import java.util.Base64;
 import java.util.List;
 
 import io.gossip.boot.autoconfigure.TestNode;
-import io.gossip.netty.NettyGossipCluster;
+import io.gossip.internal.runtime.NettyGossipCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;

@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.gossip.GossipCluster;
-import io.gossip.GossipConfig;
-import io.gossip.LocalGossipCluster;
+import io.gossip.config.GossipConfig;
+import io.gossip.internal.runtime.LocalGossipCluster;
 import io.gossip.MemberState;
 import io.gossip.MembershipEvent;
 import io.gossip.boot.autoconfigure.TestNode;

@@ -6,8 +6,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import io.gossip.GossipCluster;
 import io.gossip.Member;
 import io.gossip.boot.autoconfigure.TestNode;
-import io.gossip.owner.OwnerChanged;
-import io.gossip.owner.Owners;
+import io.gossip.OwnerChanged;
+import io.gossip.internal.ownership.Owners;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;

@@ -5,8 +5,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.gossip.GossipCluster;
-import io.gossip.GossipConfig;
-import io.gossip.LocalGossipCluster;
+import io.gossip.config.GossipConfig;
+import io.gossip.internal.runtime.LocalGossipCluster;
 import io.gossip.boot.autoconfigure.TestNode;
 import org.junit.jupiter.api.Test;
 

@@ -3,7 +3,7 @@ package io.gossip.sample;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
-import io.gossip.protocol.ProtocolObserver;
+import io.gossip.diagnostics.ProtocolObserver;
 
 /**
  * Pauses a node, as a long garbage collection would. An observer is called on the event

@@ -11,8 +11,8 @@ import java.util.zip.CRC32C;
 
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
-import io.gossip.protocol.wire.PacketEncoder;
-import io.gossip.protocol.wire.PacketScratch;
+import io.gossip.internal.protocol.wire.PacketEncoder;
+import io.gossip.internal.protocol.wire.PacketScratch;
 
 /**
  * A process that reaches the ports of the nodes but does not have their key. It sends

@@ -7,7 +7,7 @@
  * {@code QuoteController} are meant to be copied. These classes use only
  * {@code io.gossip}, Spring and the JDK. {@code ClusterDemo} and the classes named
  * {@code Demo...} are only needed for the demo. Two of them also use
- * {@code io.gossip.protocol}, to pause a node and to forge packets.
+ * {@code io.gossip.internal.protocol}, to pause a node and to forge packets.
  */
 @NullMarked
 package io.gossip.sample;

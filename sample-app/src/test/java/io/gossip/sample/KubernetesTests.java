@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.StreamSupport;
 
-import io.gossip.LeaveSettings;
+import io.gossip.config.LeaveSettings;
 import io.gossip.boot.autoconfigure.GossipProperties;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;

@@ -15,10 +15,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.boot.revocation.metrics.RevocationMeters;
 import io.gossip.micrometer.GossipMetrics;
-import io.gossip.netty.NettyGossipCluster;
+import io.gossip.internal.runtime.NettyGossipCluster;
 import io.gossip.revocation.Decisions;
 import io.gossip.revocation.RevocationStatus;
 import io.micrometer.prometheusmetrics.PrometheusConfig;

@@ -1,9 +1,9 @@
 package io.gossip.boot.autoconfigure;
 
 import io.gossip.GossipCluster;
-import io.gossip.GossipConfig;
-import io.gossip.LocalGossipCluster;
-import io.gossip.SeedProvider;
+import io.gossip.config.GossipConfig;
+import io.gossip.internal.runtime.LocalGossipCluster;
+import io.gossip.config.SeedProvider;
 import io.gossip.boot.GossipClusterBuilderCustomizer;
 import io.gossip.boot.GossipConfigCustomizer;
 import io.gossip.boot.GossipConnectionDetails;
@@ -13,9 +13,9 @@ import io.gossip.boot.MemberMetadataContributor;
 import io.gossip.boot.MembershipEventPublisher;
 import io.gossip.boot.Readiness;
 import io.gossip.boot.ReadinessCheck;
-import io.gossip.netty.NettyGossipCluster;
-import io.gossip.protocol.CompositeObserver;
-import io.gossip.protocol.ProtocolObserver;
+import io.gossip.internal.runtime.NettyGossipCluster;
+import io.gossip.internal.protocol.CompositeObserver;
+import io.gossip.diagnostics.ProtocolObserver;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

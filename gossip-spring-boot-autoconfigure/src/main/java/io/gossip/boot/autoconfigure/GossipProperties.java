@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-import io.gossip.AntiEntropyMode;
-import io.gossip.SecuritySettings;
-import io.gossip.SslSettings;
+import io.gossip.config.AntiEntropyMode;
+import io.gossip.config.SecuritySettings;
+import io.gossip.config.SslSettings;
 import io.gossip.revocation.WhenUnconfirmed;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +16,7 @@ import org.springframework.util.unit.DataSize;
 
 /**
  * Configuration properties of the gossip node. The settings of the node have the same
- * names and defaults as in {@link io.gossip.GossipConfig}.
+ * names and defaults as in {@link io.gossip.config.GossipConfig}.
  *
  * @param enabled Whether to start a gossip node with the application. If false, the
  * application is the only member of a cluster of one.

@@ -2,7 +2,7 @@ package io.gossip.boot.autoconfigure;
 
 import java.util.List;
 
-import io.gossip.SeedProvider;
+import io.gossip.config.SeedProvider;
 import io.gossip.boot.GossipConnectionDetails;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

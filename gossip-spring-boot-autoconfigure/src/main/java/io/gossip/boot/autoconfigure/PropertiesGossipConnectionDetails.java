@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.gossip.SeedProvider;
+import io.gossip.config.SeedProvider;
 import io.gossip.boot.GossipConnectionDetails;
-import io.gossip.netty.NettyGossipCluster;
+import io.gossip.internal.runtime.NettyGossipCluster;
 
 /**
  * Provides the seeds that the {@code gossip.seeds} and {@code gossip.seeds-file}

@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 
 import io.gossip.GossipCluster;
 import io.gossip.cache.SharedEvictions;
-import io.gossip.topic.TopicRunner;
+import io.gossip.internal.topics.TopicRunner;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 import io.gossip.GossipCluster;
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.ServiceMetadata;
 import io.gossip.boot.GossipLifecycle;
 

@@ -3,8 +3,8 @@ package io.gossip.boot.endpoint;
 import java.util.List;
 
 import io.gossip.ClusterStatus;
-import io.gossip.GossipConfig;
-import io.gossip.protocol.DropReason;
+import io.gossip.config.GossipConfig;
+import io.gossip.diagnostics.DropReason;
 
 /**
  * The limit of one kind of traffic, and how often the node has reached it. Probes have no

@@ -2,7 +2,7 @@ package io.gossip.boot.endpoint;
 
 import java.util.List;
 
-import io.gossip.netty.ViewComparison;
+import io.gossip.diagnostics.ViewComparison;
 import org.jspecify.annotations.Nullable;
 
 /**

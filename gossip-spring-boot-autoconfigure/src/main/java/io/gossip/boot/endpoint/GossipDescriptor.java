@@ -3,7 +3,7 @@ package io.gossip.boot.endpoint;
 import java.time.Instant;
 import java.util.List;
 
-import io.gossip.netty.SecurityStatus;
+import io.gossip.diagnostics.SecurityStatus;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

@@ -11,7 +11,7 @@ import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.NodeId;
-import io.gossip.protocol.Observations;
+import io.gossip.diagnostics.Observations;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

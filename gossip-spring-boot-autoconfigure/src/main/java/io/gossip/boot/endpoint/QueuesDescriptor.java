@@ -1,8 +1,8 @@
 package io.gossip.boot.endpoint;
 
 import io.gossip.ClusterStatus;
-import io.gossip.GossipConfig;
-import io.gossip.netty.EventStatistics;
+import io.gossip.config.GossipConfig;
+import io.gossip.internal.runtime.EventStatistics;
 
 /**
  * The lengths of the queues and their limits.

@@ -1,7 +1,7 @@
 package io.gossip.boot.endpoint;
 
 import io.gossip.ClusterView;
-import io.gossip.netty.SentinelStatus;
+import io.gossip.internal.runtime.SentinelStatus;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package io.gossip.boot.endpoint;
 
-import io.gossip.protocol.Observations;
+import io.gossip.diagnostics.Observations;
 import org.jspecify.annotations.Nullable;
 
 /**

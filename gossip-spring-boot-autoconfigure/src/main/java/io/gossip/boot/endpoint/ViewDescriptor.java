@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.gossip.ClusterView;
-import io.gossip.protocol.Observations;
+import io.gossip.diagnostics.Observations;
 
 /**
  * A view of the cluster, and the members that have this view.

@@ -11,7 +11,7 @@ import io.gossip.ClusterView;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.Zone;
-import io.gossip.protocol.Observations;
+import io.gossip.diagnostics.Observations;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,8 +1,8 @@
 /**
  * The {@code /actuator/gossip} and {@code /actuator/gossipvalues} endpoints. Uses
- * {@code io.gossip}, {@code io.gossip.netty}, the observations of
- * {@code io.gossip.protocol}, {@code io.gossip.boot} and Spring Boot's actuator, which is
- * optional.
+ * {@code io.gossip}, {@code io.gossip.internal.runtime}, the observations of
+ * {@code io.gossip.internal.protocol}, {@code io.gossip.boot} and Spring Boot's actuator,
+ * which is optional.
  */
 @NullMarked
 package io.gossip.boot.endpoint;

@@ -12,11 +12,11 @@ import io.gossip.ClusterPhase;
 import io.gossip.ClusterStatus;
 import io.gossip.ClusterView;
 import io.gossip.GossipCluster;
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.MemberState;
 import io.gossip.Zone;
-import io.gossip.netty.NettyGossipCluster;
-import io.gossip.netty.SecurityStatus;
+import io.gossip.internal.runtime.NettyGossipCluster;
+import io.gossip.diagnostics.SecurityStatus;
 
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;

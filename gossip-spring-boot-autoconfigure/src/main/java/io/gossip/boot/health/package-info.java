@@ -1,5 +1,5 @@
 /**
- * The health of a node. Uses {@code io.gossip}, {@code io.gossip.netty},
+ * The health of a node. Uses {@code io.gossip}, {@code io.gossip.internal.runtime},
  * {@code io.gossip.boot} and Spring Boot's health module, which is optional.
  */
 @NullMarked

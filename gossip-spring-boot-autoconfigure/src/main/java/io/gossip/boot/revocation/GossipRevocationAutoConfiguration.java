@@ -1,7 +1,7 @@
 package io.gossip.boot.revocation;
 
 import io.gossip.GossipCluster;
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.boot.MembershipEventPublisher;
 import io.gossip.boot.Readiness;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;

@@ -3,7 +3,7 @@ package io.gossip.boot.topic;
 import io.gossip.GossipCluster;
 import io.gossip.boot.MembershipEventPublisher;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
-import io.gossip.topic.Topic;
+import io.gossip.internal.topics.Topic;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.LazyInitializationExcludeFilter;

@@ -4,8 +4,8 @@ import java.util.List;
 
 import io.gossip.GossipMessage;
 import io.gossip.boot.MembershipEventPublisher;
-import io.gossip.topic.MessagesMissed;
-import io.gossip.topic.Topic;
+import io.gossip.MessagesMissed;
+import io.gossip.internal.topics.Topic;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 

@@ -1,6 +1,6 @@
 /**
  * Messages of the application's own topics as application events. Uses {@code
- * io.gossip.topic} and {@code io.gossip.boot}.
+ * io.gossip.internal.topics} and {@code io.gossip.boot}.
  */
 @NullMarked
 package io.gossip.boot.topic;

@@ -66,14 +66,14 @@ enum AutoConfigurationRule {
 		.notHaveRawReturnType(assignableTo(Executor.class))
 		.because("an Executor bean makes Spring Boot drop the application's own task executor")),
 
-	ONLY_THE_FLOORS_FOR_USERS_ARE_TOUCHED(
-			(root) -> noClasses().that()
-				.resideInAPackage(root + "..")
-				.should()
-				.dependOnClassesThat(resideInAPackage("io.gossip..").and(not(resideInAnyPackage("io.gossip",
-						"io.gossip.netty", "io.gossip.cache", "io.gossip.micrometer", "io.gossip.owner",
-						"io.gossip.protocol", "io.gossip.revocation", "io.gossip.topic", root + ".."))))
-				.because("the Spring module may use only the public packages of gossip-core")),
+	ONLY_THE_FLOORS_FOR_USERS_ARE_TOUCHED((root) -> noClasses().that()
+		.resideInAPackage(root + "..")
+		.should()
+		.dependOnClassesThat(resideInAPackage("io.gossip..").and(not(resideInAnyPackage("io.gossip", "io.gossip.config",
+				"io.gossip.diagnostics", "io.gossip.internal.runtime", "io.gossip.cache", "io.gossip.micrometer",
+				"io.gossip.internal.ownership", "io.gossip.internal.protocol", "io.gossip.revocation",
+				"io.gossip.internal.topics", root + ".."))))
+		.because("the Spring module may use only the public packages of gossip-core")),
 
 	OPTIONAL_TECHNOLOGY_HAS_A_PACKAGE_OF_ITS_OWN((root) -> CompositeArchRule
 		.of(Map

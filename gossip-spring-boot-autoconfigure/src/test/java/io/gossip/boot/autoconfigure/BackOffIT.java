@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.gossip.GossipCluster;
-import io.gossip.topic.Topic;
+import io.gossip.internal.topics.Topic;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-import io.gossip.GossipConfig;
-import io.gossip.SslSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.SslSettings;
 import io.gossip.Zone;
 import org.junit.jupiter.api.Test;
 

@@ -10,12 +10,12 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import io.gossip.AntiEntropyMode;
-import io.gossip.GossipConfig;
+import io.gossip.config.AntiEntropyMode;
+import io.gossip.config.GossipConfig;
 import io.gossip.GossipException.InvalidSetting;
-import io.gossip.NodeSettings;
-import io.gossip.SecuritySettings;
-import io.gossip.TransportSettings;
+import io.gossip.config.NodeSettings;
+import io.gossip.config.SecuritySettings;
+import io.gossip.config.TransportSettings;
 import io.gossip.Zone;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -11,7 +11,7 @@ import java.time.Instant;
 
 import io.gossip.ClusterPhase;
 import io.gossip.GossipCluster;
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.MemberState;
 import io.gossip.boot.CallFilters;
 import io.gossip.boot.GossipLifecycle;

@@ -6,7 +6,7 @@ import java.util.List;
 
 import io.gossip.Member;
 import io.gossip.MembershipEvent;
-import io.gossip.netty.NettyGossipCluster;
+import io.gossip.internal.runtime.NettyGossipCluster;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -15,15 +15,15 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import io.gossip.ClusterPhase;
 import io.gossip.GossipCluster;
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.MemberState;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.boot.autoconfigure.UnknownProperties;
 import io.gossip.boot.autoconfigure.health.GossipHealthContributorAutoConfiguration;
-import io.gossip.netty.NettyGossipCluster;
-import io.gossip.protocol.ProbeOutcome;
-import io.gossip.protocol.ProtocolObserver;
+import io.gossip.internal.runtime.NettyGossipCluster;
+import io.gossip.diagnostics.ProbeOutcome;
+import io.gossip.diagnostics.ProtocolObserver;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 

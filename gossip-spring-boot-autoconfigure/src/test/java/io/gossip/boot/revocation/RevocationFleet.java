@@ -11,9 +11,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.gossip.GossipCluster.Subscription;
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.boot.autoconfigure.TestNode;
-import io.gossip.netty.NettyGossipCluster;
+import io.gossip.internal.runtime.NettyGossipCluster;
 import io.gossip.revocation.Authority;
 import io.gossip.revocation.RevocationSettings;
 import io.gossip.revocation.Revocations;

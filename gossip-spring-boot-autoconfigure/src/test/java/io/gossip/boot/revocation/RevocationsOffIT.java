@@ -26,7 +26,7 @@ class RevocationsOffIT {
 	@Test
 	void withoutAnAuthorityThereIsNoThreadAndNoClassOfCurator() throws Exception {
 		String output = run();
-		assertThat(output).contains("io.gossip.netty.NettyGossipCluster ", "thread gossip-");
+		assertThat(output).contains("io.gossip.internal.runtime.NettyGossipCluster ", "thread gossip-");
 		assertThat(output.lines()).noneMatch((line) -> line.contains("org.apache.curator."))
 			.noneMatch((line) -> line.contains("org.apache.zookeeper."))
 			.noneMatch((line) -> line.contains("com.zaxxer.hikari."))

@@ -10,10 +10,10 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import javax.sql.DataSource;
 
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.MemberState;
 import io.gossip.boot.autoconfigure.TestNode;
-import io.gossip.netty.NettyGossipCluster;
+import io.gossip.internal.runtime.NettyGossipCluster;
 import io.gossip.revocation.RevocationEvent;
 import io.gossip.revocation.Revocations;
 import io.netty.channel.EventLoopGroup;

@@ -8,8 +8,8 @@ import io.gossip.GossipCluster;
 import io.gossip.GossipException;
 import io.gossip.GossipMessage;
 import io.gossip.boot.autoconfigure.TestNode;
-import io.gossip.topic.MessagesMissed;
-import io.gossip.topic.Topic;
+import io.gossip.MessagesMissed;
+import io.gossip.internal.topics.Topic;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;

@@ -2,8 +2,8 @@ package orders;
 
 import io.gossip.GossipCluster;
 import io.gossip.GossipMessage;
-import io.gossip.topic.MessagesMissed;
-import io.gossip.topic.Topic;
+import io.gossip.MessagesMissed;
+import io.gossip.internal.topics.Topic;
 
 import org.springframework.cache.Cache;
 import org.springframework.context.annotation.Bean;

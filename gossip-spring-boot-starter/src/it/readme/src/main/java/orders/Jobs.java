@@ -3,8 +3,8 @@ package orders;
 import java.util.concurrent.locks.Lock;
 
 import io.gossip.GossipCluster;
-import io.gossip.owner.OwnerChanged;
-import io.gossip.owner.Owners;
+import io.gossip.OwnerChanged;
+import io.gossip.internal.ownership.Owners;
 
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.Lifecycle;

@@ -15,7 +15,7 @@ import io.gossip.GossipCluster;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
-import io.gossip.topic.Topic;
+import io.gossip.internal.topics.Topic;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

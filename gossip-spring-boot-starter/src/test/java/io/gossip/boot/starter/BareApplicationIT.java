@@ -6,10 +6,10 @@ import java.util.stream.Stream;
 
 import io.gossip.ClusterPhase;
 import io.gossip.GossipCluster;
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.GossipException;
-import io.gossip.SslSettings;
-import io.gossip.netty.NettyGossipCluster;
+import io.gossip.config.SslSettings;
+import io.gossip.internal.runtime.NettyGossipCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

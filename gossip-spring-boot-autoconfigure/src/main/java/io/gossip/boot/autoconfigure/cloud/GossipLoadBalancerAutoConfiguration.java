@@ -2,7 +2,7 @@ package io.gossip.boot.autoconfigure.cloud;
 
 import io.gossip.Gauges;
 import io.gossip.GossipCluster;
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.Zone;
 import io.gossip.boot.CallFilter;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;

@@ -2,7 +2,7 @@ package io.gossip.boot.autoconfigure.cloud;
 
 import io.gossip.Member;
 import io.gossip.Zone;
-import io.gossip.protocol.ProtocolObserver;
+import io.gossip.diagnostics.ProtocolObserver;
 
 /**
  * Calls the {@link LoadBalancerCacheEvictor} at once when a member or a zone becomes

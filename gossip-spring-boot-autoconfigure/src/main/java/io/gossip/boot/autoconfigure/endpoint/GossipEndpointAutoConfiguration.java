@@ -3,7 +3,7 @@ package io.gossip.boot.autoconfigure.endpoint;
 import java.time.Clock;
 
 import io.gossip.GossipCluster;
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.boot.CallFilter;
 import io.gossip.boot.CallFilters;
 import io.gossip.boot.GossipLifecycle;

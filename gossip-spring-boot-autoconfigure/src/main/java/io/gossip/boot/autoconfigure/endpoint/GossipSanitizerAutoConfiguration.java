@@ -1,6 +1,6 @@
 package io.gossip.boot.autoconfigure.endpoint;
 
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.endpoint.GossipKeySanitizer;
 

@@ -1,7 +1,7 @@
 package io.gossip.boot.autoconfigure.health;
 
 import io.gossip.GossipCluster;
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.boot.autoconfigure.UnknownProperties;

@@ -3,8 +3,8 @@ package io.gossip.boot.autoconfigure.owners;
 import io.gossip.GossipCluster;
 import io.gossip.boot.MembershipEventPublisher;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
-import io.gossip.owner.OwnerChanged;
-import io.gossip.owner.Owners;
+import io.gossip.OwnerChanged;
+import io.gossip.internal.ownership.Owners;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;

@@ -1,6 +1,6 @@
 /**
  * The auto-configuration of key owners: each key, such as the name of a job, has one
- * member as its owner. Uses {@code io.gossip}, {@code io.gossip.owner} and
+ * member as its owner. Uses {@code io.gossip}, {@code io.gossip.internal.ownership} and
  * {@code io.gossip.boot}.
  */
 @NullMarked

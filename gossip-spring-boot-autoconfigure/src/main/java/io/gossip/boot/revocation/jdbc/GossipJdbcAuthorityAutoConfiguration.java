@@ -2,7 +2,7 @@ package io.gossip.boot.revocation.jdbc;
 
 import javax.sql.DataSource;
 
-import io.gossip.GossipConfig;
+import io.gossip.config.GossipConfig;
 import io.gossip.GossipException;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;

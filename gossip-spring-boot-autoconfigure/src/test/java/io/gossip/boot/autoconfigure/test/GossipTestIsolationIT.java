@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.List;
 
 import io.gossip.GossipCluster;
-import io.gossip.GossipConfig;
-import io.gossip.SeedProvider;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.SeedProvider;
 import io.gossip.boot.GossipConnectionDetails;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import org.junit.jupiter.api.Nested;

@@ -1,0 +1,49 @@
+package io.gossip.config;
+
+import java.nio.file.Path;
+import java.util.List;
+
+/**
+ * A source of seeds, the addresses through which a node joins the cluster. The node asks
+ * the provider at every attempt to join, and then regularly. The provider may block,
+ * because it is not called on the event loop.
+ *
+ * <p>
+ * A seed has one of these forms:
+ * <ul>
+ * <li>{@code host:port}, {@code host} (with port 7946) or {@code [ipv6]:port}: all
+ * addresses of the host;</li>
+ * <li>{@code srv:_gossip._udp.example.org}: the hosts and ports in the SRV records of
+ * this name, which must be a full domain name;</li>
+ * <li>{@code file:/etc/gossip/seeds}: the seeds in this file, one per line. A {@code #}
+ * starts a comment.</li>
+ * </ul>
+ * Names and files are looked up again each time. If a lookup fails, the log says so, and
+ * the node uses the last known result until the lookup succeeds.
+ *
+ * <p>
+ * The JVM looks up the hosts and caches each address for 30 seconds and each failed
+ * lookup for 10 seconds. So the node may learn a host's new address up to 30 seconds
+ * late. The security properties {@code networkaddress.cache.ttl} and
+ * {@code networkaddress.cache.negative.ttl} change these times. SRV records are not
+ * cached.
+ */
+@FunctionalInterface
+public interface SeedProvider {
+
+	/**
+	 * Returns the current seeds, or an empty list if there are none.
+	 */
+	List<String> seeds();
+
+	/**
+	 * Returns a provider of the seeds in a file, which the node reads again each time. An
+	 * orchestrator may write the file, for example.
+	 * @param file the file, which may not exist yet
+	 */
+	static SeedProvider ofFile(Path file) {
+		List<String> seeds = List.of("file:" + file.toAbsolutePath());
+		return () -> seeds;
+	}
+
+}

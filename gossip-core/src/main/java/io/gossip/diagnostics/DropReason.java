@@ -1,0 +1,249 @@
+package io.gossip.diagnostics;
+
+import java.util.Locale;
+
+/**
+ * The reason why the engine or its driver dropped an input or skipped some work. Bad
+ * input never causes an exception. It is only counted, with one of these reasons.
+ */
+public enum DropReason {
+
+	/** The packet is shorter than its fields require. */
+	TRUNCATED,
+
+	/** The packet has bytes that no correct encoder writes. */
+	MALFORMED,
+
+	/** The packet has a protocol version that this node does not support. */
+	VERSION,
+
+	/** The packet or message is larger than allowed. */
+	OVERSIZE,
+
+	/** The packet comes from another cluster. */
+	WRONG_CLUSTER,
+
+	/** The packet is addressed to another node. */
+	WRONG_DESTINATION,
+
+	/**
+	 * The sealed (encrypted) datagram was not made for the present start of this node.
+	 * Either the sender has not heard from this node since the start, or an attacker has
+	 * repeated an old datagram.
+	 */
+	EARLIER_START,
+
+	/** The packet is not encrypted, although this node has a key. */
+	NOT_SEALED,
+
+	/** The packet is encrypted with a key that this node does not have. */
+	UNKNOWN_KEY,
+
+	/**
+	 * The encrypted datagram was received before, or it is so old that this node cannot
+	 * tell.
+	 */
+	REPLAYED,
+
+	/**
+	 * The encrypted packet was changed on its way, or its sender does not have the key
+	 * that the packet names.
+	 */
+	FORGED,
+
+	/**
+	 * A stream was closed, because its TLS handshake failed or the certificate does not
+	 * name the peer. The handshake fails if one side does not use TLS, or does not trust
+	 * the certificate of the other.
+	 */
+	NOT_TRUSTED,
+
+	/** This node sent the packet itself. */
+	OWN_PACKET,
+
+	/** The packet comes from another running process that uses this node's identity. */
+	IDENTITY_CONFLICT,
+
+	/** The reply answers no open request of this node. */
+	UNMATCHED_REPLY,
+
+	/**
+	 * The packet makes a claim that is probably forged, for example a very high version
+	 * number.
+	 */
+	IMPLAUSIBLE,
+
+	/**
+	 * This node is no member: it has not joined yet, it is leaving or has left, or
+	 * another process uses its identity.
+	 */
+	NOT_READY,
+
+	/** The member table is full, so this node ignored a new member. */
+	MEMBERS_LIMIT,
+
+	/**
+	 * The queue of updates that wait to be sent is full, so one of them was discarded.
+	 */
+	RUMORS_LIMIT,
+
+	/**
+	 * The record of a failed or left member (its tombstone) was deleted early, because
+	 * there are too many tombstones or members.
+	 */
+	TOMBSTONES_LIMIT,
+
+	/**
+	 * This node did not start the timer after which a suspect is declared failed, because
+	 * too many members are suspected at once.
+	 */
+	SUSPICIONS_LIMIT,
+
+	/**
+	 * An accusation was ignored, because its accuser has failed or left, or has recently
+	 * accused too many members.
+	 */
+	ACCUSATIONS_LIMIT,
+
+	/**
+	 * A member announced that it will pause. This node ignored the announcement, because
+	 * too many members have announced a pause.
+	 */
+	PAUSES_LIMIT,
+
+	/**
+	 * A request to ping a member on behalf of another node was refused, because too many
+	 * such pings are running.
+	 */
+	RELAYS_LIMIT,
+
+	/**
+	 * This node did not send a correction, or did not ask a member to refute a report. It
+	 * had sent too many such packets within a second. A correction tells a member which
+	 * state and versions this node has recorded for it.
+	 */
+	CORRECTIONS_LIMIT,
+
+	/**
+	 * Updates are delayed. Either the byte budget for them is used up, or the driver's
+	 * send queue is full.
+	 */
+	RUMOR_BUDGET,
+
+	/**
+	 * This node did not send a record, or another message that repairs differences
+	 * between member tables. Either the byte budget for such repairs (syncs) is used up,
+	 * or the driver's send queue is filling up. A later sync repeats the repair.
+	 */
+	BULK_BUDGET,
+
+	/**
+	 * A sync compares two member tables. One packet asked for too many answers, or this
+	 * node had to read too many table rows within a second. The next sync does the rest.
+	 */
+	REPAIR_LIMIT,
+
+	/** This node did not probe a member, because too many probes are running. */
+	PROBES_LIMIT,
+
+	/**
+	 * This node was accused, but did not refute this at once, because it handles its
+	 * packets too late. It refutes the accusation when it has caught up.
+	 */
+	TOO_BUSY,
+
+	/** There are too many zones, so this member is treated as if it had no zone. */
+	ZONES_LIMIT,
+
+	/**
+	 * A member that was suspected or failed and came back may be silent for longer before
+	 * it is accused again. Too many members came back, so the one that did so longest ago
+	 * has lost this extra time.
+	 */
+	RETURNS_LIMIT,
+
+	/**
+	 * A request, a probe or a report that a forgotten member has failed was not sent, or
+	 * a request was not answered, because there were too many in a short time.
+	 */
+	RATE_LIMIT,
+
+	/**
+	 * A joining node asked for the records of all members (a snapshot). This node did not
+	 * send them now. The joining node asks other members, or asks again later.
+	 */
+	SNAPSHOTS_LIMIT,
+
+	/** A packet was not sent, because the driver's send queue was full. */
+	SEND_QUEUE_FULL,
+
+	/** The network refused a datagram, for example because there is no route. */
+	SEND_FAILED,
+
+	/**
+	 * A stream was refused or closed, because too many are open or the process cannot
+	 * open more.
+	 */
+	CONNECTIONS_LIMIT,
+
+	/**
+	 * Broadcasts or changes of cluster values are delayed. Either the byte budget for
+	 * them is used up, or the driver's send queue is full.
+	 */
+	MESSAGE_BUDGET,
+
+	/** The application sent a broadcast, but the settings disable broadcasts. */
+	BROADCASTS_OFF,
+
+	/**
+	 * An application message came from an unknown node, or was addressed to a member that
+	 * is unknown, failed or left. Or an unknown node requested the record of a member.
+	 */
+	UNKNOWN_MEMBER,
+
+	/**
+	 * A broadcast was dropped, because too many are queued or too many members have sent
+	 * some recently.
+	 */
+	MESSAGES_LIMIT,
+
+	/**
+	 * The application sent more broadcasts per second than the settings allow, or changed
+	 * too many cluster values.
+	 */
+	MESSAGE_RATE_LIMIT,
+
+	/**
+	 * A broadcast was too old when it arrived, or it waited in the queue for too long.
+	 */
+	MESSAGE_STALE,
+
+	/**
+	 * An application message was not delivered, because the message listeners are too
+	 * slow.
+	 */
+	MESSAGE_QUEUE_FULL,
+
+	/**
+	 * A cluster value was not set or not accepted, because all values together are too
+	 * large.
+	 */
+	VALUES_LIMIT,
+
+	/** A gauge was not shared, because the cluster shares too many others. */
+	GAUGES_LIMIT,
+
+	/**
+	 * This node could not write its incarnation and its content version to its state
+	 * directory.
+	 */
+	STATE_WRITE_FAILED;
+
+	/**
+	 * Returns the name that metrics and diagnostics show, such as {@code wrong-cluster}.
+	 */
+	public String label() {
+		return name().toLowerCase(Locale.ROOT).replace('_', '-');
+	}
+
+}

@@ -1,0 +1,124 @@
+package io.gossip.internal.events;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs the exceptions that listeners throw, with their stack traces. The logger has the
+ * name of the listener's class, so that people look for the error there. If a listener
+ * throws the same type of exception again and again, one exception per minute is logged.
+ * The log line then counts those that were left out.
+ */
+final class ListenerErrorLog {
+
+	private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+	private static final int PLACES_MAX = 64;
+
+	/**
+	 * The prefixes of classes that may stand between the event queue and the listener in
+	 * a stack trace: reflection, proxies and Spring.
+	 */
+	private static final List<String> INFRASTRUCTURE = List.of("java.", "javax.", "jdk.", "sun.",
+			"org.springframework.", "io.gossip.boot.MembershipEventPublisher.", "io.gossip.boot.ContextListeners.");
+
+	private final LongSupplier clockNanos;
+
+	private final AtomicLong count = new AtomicLong();
+
+	/**
+	 * When each exception was last logged, by listener method and type of exception. If
+	 * there are too many entries, the one that was used least recently is removed.
+	 */
+	private final Map<String, Place> places = new LinkedHashMap<>(16, 0.75f, true) {
+
+		private static final long serialVersionUID = 1L;
+
+		@Override
+		protected boolean removeEldestEntry(Map.Entry<String, Place> eldest) {
+			return size() > PLACES_MAX;
+		}
+
+	};
+
+	ListenerErrorLog(LongSupplier clockNanos) {
+		this.clockNanos = clockNanos;
+	}
+
+	long count() {
+		return this.count.get();
+	}
+
+	/**
+	 * Logs an exception, unless the listener's last one of the same type was logged less
+	 * than a minute ago.
+	 * @param listener the listener that threw it
+	 * @param event the event or message that the listener received
+	 * @param error the exception
+	 */
+	synchronized void log(Object listener, Object event, Throwable error) {
+		this.count.incrementAndGet();
+		StackTraceElement method = methodOf(error);
+		String type = (method != null) ? method.getClassName() : listener.getClass().getName();
+		String name = (method != null) ? type + "." + method.getMethodName() : type;
+		Place place = this.places.computeIfAbsent(name + " " + error.getClass().getName(), (any) -> new Place());
+		long nowNanos = this.clockNanos.getAsLong();
+		if (place.isLogged && nowNanos - place.loggedNanos < PAUSE_NANOS) {
+			place.unlogged++;
+			return;
+		}
+		String more = (place.unlogged > 0)
+				? " This happened " + place.unlogged + " more times since it was last logged." : "";
+		place.isLogged = true;
+		place.loggedNanos = nowNanos;
+		place.unlogged = 0;
+		Logger logger = LoggerFactory.getLogger(type);
+		logger.error(
+				"The gossip listener " + name + " failed on " + event + ". All other listeners got this event." + more,
+				error);
+	}
+
+	/**
+	 * Returns the listener method that threw the exception or called the code that did.
+	 * It is the outermost method of the application in the stack trace, null if there is
+	 * none.
+	 */
+	private static @Nullable StackTraceElement methodOf(Throwable error) {
+		StackTraceElement[] trace = error.getStackTrace();
+		int queue = trace.length - 1;
+		while (queue >= 0 && !trace[queue].getClassName().equals(ListenerQueue.class.getName())) {
+			queue--;
+		}
+		for (int i = queue - 1; i >= 0; i--) {
+			String type = trace[i].getClassName() + ".";
+			if (!type.startsWith("io.gossip.internal.") && !type.contains("$$")
+					&& INFRASTRUCTURE.stream().noneMatch(type::startsWith)) {
+				return trace[i];
+			}
+		}
+		return null;
+	}
+
+	/**
+	 * When an exception of one method and type was last logged, and how many were not
+	 * logged since.
+	 */
+	private static final class Place {
+
+		private boolean isLogged;
+
+		private long loggedNanos;
+
+		private long unlogged;
+
+	}
+
+}

@@ -1,0 +1,153 @@
+package io.gossip.internal.events;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+import io.gossip.ClusterView;
+import io.gossip.MemberStatus;
+import io.gossip.MembershipEvent;
+import io.gossip.MembershipEvent.Failed;
+import io.gossip.MembershipEvent.Isolated;
+import io.gossip.MembershipEvent.Joined;
+import io.gossip.MembershipEvent.Left;
+import io.gossip.MembershipEvent.Reconnected;
+import io.gossip.MembershipEvent.Recovered;
+import io.gossip.MembershipEvent.Suspected;
+import io.gossip.MembershipEvent.Updated;
+import io.gossip.MembershipEvent.ZoneReachable;
+import io.gossip.MembershipEvent.ZoneUnreachable;
+import io.gossip.ServiceMetadata;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The log of membership changes, under the logger {@code io.gossip.membership}. If many
+ * members join, leave, fail or recover at the same time, one line names them together. So
+ * a thousand joins do not fill the log. Any thread may call the methods.
+ */
+public final class MembershipLog {
+
+	static final String LOGGER_NAME = "io.gossip.membership";
+
+	private static final Logger LOGGER = LoggerFactory.getLogger(LOGGER_NAME);
+
+	/** The maximum number of members that one log line names. */
+	private static final int NAMES_MAX = 5;
+
+	private final Supplier<ClusterView> view;
+
+	private final List<MembershipEvent> together = new ArrayList<>();
+
+	/**
+	 * Creates a log.
+	 * @param view the view of this node
+	 */
+	public MembershipLog(Supplier<ClusterView> view) {
+		this.view = view;
+	}
+
+	/**
+	 * Adds an event. It is held back until the next {@link #flush} or an event of another
+	 * kind, so that one line can name the members of several events.
+	 */
+	synchronized void add(MembershipEvent event) {
+		warnIfUncallable(event);
+		if (!this.together.isEmpty() && this.together.get(0).getClass() != event.getClass()) {
+			flush();
+		}
+		this.together.add(event);
+	}
+
+	/** Logs the events that are held back. */
+	synchronized void flush() {
+		if (this.together.isEmpty()) {
+			return;
+		}
+		MembershipEvent first = this.together.get(0);
+		if (this.together.size() == 1) {
+			log(first, first.member().toString());
+		}
+		else if (first instanceof Joined || first instanceof Left || first instanceof Failed
+				|| first instanceof Recovered) {
+			log(first, names(this.together.stream().map((event) -> event.member().name()).toList()));
+		}
+		else {
+			this.together.forEach((event) -> log(event, event.member().toString()));
+		}
+		this.together.clear();
+	}
+
+	private void log(MembershipEvent event, String who) {
+		if (event instanceof Joined) {
+			LOGGER.info("{} joined. {}", who, members(this.view.get()));
+		}
+		else if (event instanceof Left) {
+			LOGGER.info("{} left. {}", who, members(this.view.get()));
+		}
+		else if (event instanceof Failed failed) {
+			LOGGER.warn("{} failed: it{} did not answer. {}", who, duration(failed.suspectedFor()),
+					members(this.view.get()));
+		}
+		else if (event instanceof Recovered) {
+			LOGGER.info("{} recovered: it was suspected, and answers again", who);
+		}
+		else if (event instanceof Updated updated && updated.isRestart()) {
+			LOGGER.info("{} restarted", who);
+		}
+		else if (event instanceof Isolated) {
+			LOGGER.warn("{} is isolated: it sees no other member", who);
+		}
+		else if (event instanceof Reconnected) {
+			LOGGER.info("{} is no longer isolated. {}", who, members(this.view.get()));
+		}
+		else if (event instanceof ZoneUnreachable unreachable) {
+			LOGGER.warn("Zone '{}' is unreachable: none of its members answers {}", unreachable.zone(), who);
+		}
+		else if (event instanceof ZoneReachable reachable) {
+			LOGGER.info("Zone '{}' is reachable again", reachable.zone());
+		}
+		else if (event instanceof Suspected) {
+			LOGGER.debug("{} is suspected: it does not answer", who);
+		}
+		else {
+			LOGGER.debug("{}", event);
+		}
+	}
+
+	private static String duration(Duration suspectedFor) {
+		return (suspectedFor.toMillis() < 100) ? ""
+				: String.format(Locale.ROOT, " was suspected for %.1f s and", suspectedFor.toMillis() / 1000.0);
+	}
+
+	/**
+	 * Returns the number of members, the names of a few, and the view hash. Nodes with
+	 * the same view hash have the same members.
+	 */
+	public static String members(ClusterView view) {
+		List<String> names = view.members().stream().map(MemberStatus::member).map((member) -> member.name()).toList();
+		return ((names.size() == 1) ? "1 member: " : names.size() + " members: ") + names(names) + " (view hash "
+				+ view.hashText() + ")";
+	}
+
+	/** Returns the names of a few members, and the number of the others. */
+	public static String names(List<String> all) {
+		List<String> shown = all.stream().sorted().limit(NAMES_MAX).toList();
+		String text = String.join(", ", shown);
+		return (all.size() > shown.size()) ? text + " and " + (all.size() - shown.size()) + " more" : text;
+	}
+
+	private static void warnIfUncallable(MembershipEvent event) {
+		Optional<String> problem = ServiceMetadata.findProblem(event.member().metadata());
+		boolean isNew = event instanceof Joined || (event instanceof Updated updated
+				&& !problem.equals(ServiceMetadata.findProblem(updated.previous().metadata())));
+		if (isNew && problem.isPresent()) {
+			LOGGER.warn("{} gets no calls, because its metadata {}. Correct gossip.node.metadata there.",
+					event.member(), problem.get());
+		}
+	}
+
+}

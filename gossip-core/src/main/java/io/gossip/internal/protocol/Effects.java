@@ -1,0 +1,58 @@
+package io.gossip.internal.protocol;
+
+import io.gossip.Address;
+import io.gossip.ClusterValueChanged;
+import io.gossip.GossipMessage;
+import io.gossip.MembershipEvent;
+import io.gossip.diagnostics.TrafficClass;
+
+/**
+ * The actions that the engine performs through its driver, which has the sockets and the
+ * clock. The engine calls these methods only while it handles an input. Implementations
+ * must not call the engine.
+ */
+public interface Effects {
+
+	/**
+	 * Sends a datagram. It may get lost.
+	 * @param to the address of the receiver
+	 * @param trafficClass the purpose of the datagram, for byte limits and metrics
+	 * @param buffer the bytes; the engine overwrites them after this method returns
+	 * @param offset the position of the first byte
+	 * @param length the number of bytes
+	 */
+	void sendDatagram(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length);
+
+	/**
+	 * Sends a frame, which is a packet on a stream. Frames arrive reliably and in order.
+	 * If sending fails, the driver reports it through {@code onUnreachable}. If a stream
+	 * to or from {@code to} is open, the frame is sent on that stream. Otherwise, the
+	 * driver opens one.
+	 * @param to the address of the receiver
+	 * @param trafficClass the purpose of the frame, for byte limits and metrics
+	 * @param buffer the bytes; the engine overwrites them after this method returns
+	 * @param offset the position of the first byte
+	 * @param length the number of bytes
+	 */
+	void sendFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length);
+
+	/**
+	 * Publishes an event. Listeners receive it after the engine has handled the input.
+	 */
+	void emit(MembershipEvent event);
+
+	/**
+	 * Delivers an application message. Listeners receive it after the engine has handled
+	 * the input.
+	 */
+	default void deliver(GossipMessage message) {
+	}
+
+	/**
+	 * Publishes a change of a cluster value. Listeners receive it after the engine has
+	 * handled the input.
+	 */
+	default void changed(ClusterValueChanged change) {
+	}
+
+}

@@ -1,0 +1,51 @@
+package io.gossip.internal.protocol;
+
+import java.util.function.LongConsumer;
+import java.util.random.RandomGenerator;
+
+import io.gossip.ClusterPhase;
+import io.gossip.config.GossipConfig;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.diagnostics.ProtocolObserver;
+
+/**
+ * What every part of a node may use: settings, identity, randomness, timers and effects.
+ * It contains no information about other members.
+ *
+ * @param config the settings
+ * @param selfId the identity of this node
+ * @param selfInstance a random number that is new at every start of the node
+ * @param clusterId the CRC-32C of the cluster's name
+ * @param random the source of randomness
+ * @param effects sends packets and publishes events
+ * @param observer receives what metrics and logs need
+ * @param timers the timers of this node
+ * @param lifecycle the phase of this node
+ */
+public record NodeContext(GossipConfig config, long selfId, int selfInstance, int clusterId, RandomGenerator random,
+		Effects effects, ProtocolObserver observer, Timers timers, Lifecycle lifecycle) {
+
+	/** Returns the phase of this node. */
+	public ClusterPhase phase() {
+		return this.lifecycle.phase();
+	}
+
+	/** Creates the timer of a kind. It runs the action at its deadline. */
+	public Timer timer(Timer.Kind kind, LongConsumer action) {
+		return this.timers.create(kind, action);
+	}
+
+	/** Counts an input that was dropped, or an action that was skipped. */
+	public void drop(DropReason reason) {
+		this.observer.onDropped(reason);
+	}
+
+	/**
+	 * Returns the given duration, shortened at random by up to a quarter, so that nodes
+	 * do not all act at the same moment.
+	 */
+	public long jitter(long nanos) {
+		return nanos - (long) (this.random.nextDouble() * 0.25 * nanos);
+	}
+
+}

@@ -1,0 +1,101 @@
+package io.gossip.internal.protocol.antientropy;
+
+import io.gossip.internal.protocol.membership.RecordListener;
+import io.gossip.internal.protocol.membership.ViewHash;
+
+/**
+ * A tree of hashes over the live members in this node's table. Two cluster nodes compare
+ * their trees to find differences between their tables, which takes only a few hundred
+ * bytes. The tree has 16 inner nodes with 16 leaves each. The identity of a member
+ * decides to which leaf it belongs. The hash of a leaf or an inner node is the exclusive
+ * or of the hashes of all records in it. So a changed record changes the hashes of only
+ * one leaf and one inner node.
+ */
+public final class DigestTree implements RecordListener {
+
+	/** The number of inner nodes, and the number of leaves below each of them. */
+	public static final int WIDTH = 16;
+
+	/** The number of leaves. */
+	public static final int LEAVES = WIDTH * WIDTH;
+
+	private final long[] inner = new long[WIDTH];
+
+	private final long[] leaves = new long[LEAVES];
+
+	/** The number of live members in each leaf. */
+	private final int[] sizes = new int[LEAVES];
+
+	/** Returns the number of the leaf that a member belongs to, 0 to 255. */
+	public static int leafOf(long id) {
+		// Mixing the bits divides the members evenly among the leaves, even if their
+		// identities are similar.
+		return (int) (ViewHash.mix(id) >>> 56);
+	}
+
+	/**
+	 * Returns whether the leaf of a member is one of the given leaves.
+	 * @param id the identity of the member
+	 * @param prefix the number of the inner node above the leaves
+	 * @param leaves one bit for each leaf below that node
+	 */
+	public static boolean isAmong(long id, int prefix, int leaves) {
+		int leaf = leafOf(id);
+		return leaf / WIDTH == prefix && (leaves & (1 << leaf % WIDTH)) != 0;
+	}
+
+	@Override
+	public void onRecordChanged(long id, long before, long after) {
+		int leaf = leafOf(id);
+		this.leaves[leaf] ^= before ^ after;
+		this.inner[leaf / WIDTH] ^= before ^ after;
+		this.sizes[leaf] += ((after != 0) ? 1 : 0) - ((before != 0) ? 1 : 0);
+	}
+
+	/**
+	 * Returns the hash of an inner node or a leaf, folded to 32 bits.
+	 * @param level 0 for the inner nodes, 1 for the leaves
+	 * @param prefix the number of the inner node above the leaf, or 0 at level 0
+	 * @param child the number of the inner node or leaf, 0 to 15
+	 */
+	public int hash(int level, int prefix, int child) {
+		return ViewHash.fold((level == 0) ? this.inner[child] : this.leaves[prefix * WIDTH + child]);
+	}
+
+	/**
+	 * Returns the number of live members in the given leaves.
+	 * @param prefix the number of the inner node above the leaves
+	 * @param leaves one bit for each leaf below that node
+	 */
+	public int size(int prefix, int leaves) {
+		int size = 0;
+		for (int child = 0; child < WIDTH; child++) {
+			size += ((leaves & (1 << child)) != 0) ? this.sizes[prefix * WIDTH + child] : 0;
+		}
+		return size;
+	}
+
+	/**
+	 * Chooses leaves whose record hashes fit one packet together. At least one leaf is
+	 * chosen, even if it is too large.
+	 * @param prefix the number of the inner node above the leaves
+	 * @param leaves one bit for each leaf to choose from
+	 * @param first the leaf to start with, 0 to 15
+	 * @param room the number of record hashes that fit
+	 * @return one bit for each chosen leaf
+	 */
+	public int fitting(int prefix, int leaves, int first, int room) {
+		int chosen = 0;
+		int left = room;
+		for (int i = 0; i < WIDTH; i++) {
+			int bit = 1 << (first + i) % WIDTH;
+			int size = size(prefix, leaves & bit);
+			if ((leaves & bit) != 0 && (chosen == 0 || size <= left)) {
+				chosen |= bit;
+				left -= size;
+			}
+		}
+		return chosen;
+	}
+
+}

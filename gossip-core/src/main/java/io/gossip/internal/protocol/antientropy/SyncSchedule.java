@@ -1,0 +1,199 @@
+package io.gossip.internal.protocol.antientropy;
+
+import java.util.function.LongConsumer;
+
+import io.gossip.Address;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.Timer;
+import io.gossip.internal.protocol.membership.Divergence;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.peer.RandomMembers;
+
+/**
+ * Decides when this node starts a sync, and with which peer. In a sync, two nodes compare
+ * their member tables and repair the differences. At regular intervals, this node syncs
+ * with a random member. Packets also contain the sender's view hash, which stands for the
+ * live members that the sender sees. If the view hashes of peers have differed from that
+ * of this node for too long, it syncs with the peer that sent the last one.
+ */
+public final class SyncSchedule {
+
+	/**
+	 * For this long after a join or the end of a partition, a differing view hash starts
+	 * a sync sooner.
+	 */
+	private static final long CLOSER_NANOS = 60_000_000_000L;
+
+	/**
+	 * How long view hashes must differ before a sync starts, while syncs start sooner.
+	 */
+	private static final long CLOSER_DELAY_NANOS = 500_000_000L;
+
+	/**
+	 * The minimum time between two syncs that start because view hashes differ. The first
+	 * sync may meet a peer that lacks the same updates.
+	 */
+	private static final long PAUSE_NANOS = 500_000_000L;
+
+	/**
+	 * The time from the last forged report about this node to the next periodic sync,
+	 * unless that sync is due sooner. Within this time, the refutation reaches all
+	 * members.
+	 */
+	private static final long FORGERY_DELAY_NANOS = 1_000_000_000L;
+
+	/**
+	 * If the settings turn rumors off, the delay before a sync is this many times
+	 * shorter. With rumors, the longer delay gives updates the time to arrive first.
+	 */
+	private static final int SOONER_WITHOUT_RUMORS = 4;
+
+	private final NodeContext node;
+
+	private final MembershipTable table;
+
+	private final Divergence divergence;
+
+	private final RandomMembers randomMembers;
+
+	private final Sync sync;
+
+	private final LongConsumer beforeSync;
+
+	private final Timer timer;
+
+	/** When the next periodic sync is due if no forged report arrives. */
+	private long dueNanos;
+
+	private long lastTriggerNanos;
+
+	private boolean isTriggered;
+
+	/** When this node last received a view hash that was equal to its own. */
+	private long lastEqualNanos;
+
+	/** Until this time, a differing view hash starts a sync sooner. */
+	private long closerUntilNanos = Long.MIN_VALUE / 2;
+
+	/**
+	 * Creates the schedule.
+	 * @param node the node
+	 * @param table the members
+	 * @param divergence measures for how long view hashes have differed
+	 * @param randomMembers chooses random members
+	 * @param sync runs the syncs
+	 * @param beforeSync called before each periodic sync, with the current time
+	 */
+	public SyncSchedule(NodeContext node, MembershipTable table, Divergence divergence, RandomMembers randomMembers,
+			Sync sync, LongConsumer beforeSync) {
+		this.node = node;
+		this.table = table;
+		this.divergence = divergence;
+		this.randomMembers = randomMembers;
+		this.sync = sync;
+		this.beforeSync = beforeSync;
+		this.timer = node.timer(Timer.Kind.SYNC, this::onTimer);
+	}
+
+	/** Arms the timer of the periodic sync. */
+	public void begin(long nowNanos) {
+		long interval = this.node.config().antiEntropy().interval().toNanos();
+		if (interval > 0) {
+			this.dueNanos = nowNanos + this.node.jitter(interval);
+			this.timer.arm(this.dueNanos);
+		}
+	}
+
+	/**
+	 * Starts the next periodic sync in a second, because a peer has a wrong record of
+	 * this node. The record may be forged, or come from an earlier start. Some members
+	 * may have believed that this node had left, so it has missed their updates. Further
+	 * reports put the sync off again, but never beyond the time at which it is due
+	 * anyway.
+	 */
+	public void onForgery(long nowNanos) {
+		if (this.timer.isArmed()) {
+			this.timer.arm(this.dueNanos);
+			this.timer.armBy(nowNanos + FORGERY_DELAY_NANOS);
+		}
+	}
+
+	private void onTimer(long nowNanos) {
+		this.beforeSync.accept(nowNanos);
+		int slot = this.randomMembers.random();
+		if (slot != MembershipTable.NO_SLOT) {
+			compareWith(nowNanos, this.table.member(slot).address(), this.table.id(slot));
+		}
+		begin(nowNanos);
+	}
+
+	/** Starts a sync with a peer, unless the byte budget is used up. */
+	public void compareWith(long nowNanos, Address to, long id) {
+		this.sync.compareWith(nowNanos, to, id);
+	}
+
+	/**
+	 * Records the view hash of a peer.
+	 * @return whether view hashes have differed for so long that this node should start a
+	 * sync with the sender
+	 */
+	public boolean onViewHash(long nowNanos, long sender, long hash) {
+		boolean matches = this.divergence.onReceived(nowNanos, sender, hash, this.table.viewHash());
+		this.node.observer().onViewHashCompared(sender, hash, !matches);
+		if (hash == this.table.viewHash()) {
+			this.lastEqualNanos = nowNanos;
+		}
+		long differsNanos = differsForNanos(nowNanos);
+		if (differsNanos == 0) {
+			return false;
+		}
+		long delayNanos = delayNanos(nowNanos);
+		if (differsNanos < delayNanos
+				|| (this.isTriggered && nowNanos - this.lastTriggerNanos < Math.min(delayNanos, PAUSE_NANOS))) {
+			return false;
+		}
+		this.isTriggered = true;
+		this.lastTriggerNanos = nowNanos;
+		return true;
+	}
+
+	/**
+	 * Returns for how long view hashes have differed. Normally, a view hash that this
+	 * node itself had a few seconds ago counts as equal, because its sender may only be
+	 * late. After a join or a partition, it counts as different. It also does without
+	 * rumors, because then only a sync can bring the sender up to date.
+	 */
+	private long differsForNanos(long nowNanos) {
+		long differsNanos = this.divergence.differsForNanos(nowNanos);
+		long unequalNanos = nowNanos - this.lastEqualNanos;
+		if (looksCloser(nowNanos)) {
+			return unequalNanos;
+		}
+		return isWithoutRumors() ? Math.max(differsNanos, unequalNanos) : differsNanos;
+	}
+
+	/** Returns for how long view hashes must differ before a sync starts. */
+	private long delayNanos(long nowNanos) {
+		long delayNanos = this.node.config().antiEntropy().divergenceDelay().toNanos()
+				/ (isWithoutRumors() ? SOONER_WITHOUT_RUMORS : 1);
+		return looksCloser(nowNanos) ? Math.min(delayNanos, CLOSER_DELAY_NANOS) : delayNanos;
+	}
+
+	private boolean looksCloser(long nowNanos) {
+		return this.closerUntilNanos - nowNanos > 0;
+	}
+
+	private boolean isWithoutRumors() {
+		return this.node.config().dissemination().maxSends() == 0;
+	}
+
+	/**
+	 * Makes syncs start sooner for a while, because this node may have missed many
+	 * updates. It has just joined, or a zone is reachable again.
+	 */
+	public void lookCloser(long nowNanos) {
+		this.closerUntilNanos = nowNanos + CLOSER_NANOS;
+		this.lastEqualNanos = nowNanos;
+	}
+
+}

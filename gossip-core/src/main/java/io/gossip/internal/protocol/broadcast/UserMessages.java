@@ -1,0 +1,214 @@
+package io.gossip.internal.protocol.broadcast;
+
+import io.gossip.ClusterPhase;
+import io.gossip.GossipMessage;
+import io.gossip.Member;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.send.Outbox;
+import io.gossip.internal.protocol.send.TokenBucket;
+import io.gossip.internal.protocol.wire.MessageBody;
+import io.gossip.internal.protocol.wire.PacketHeader;
+import io.gossip.internal.protocol.wire.WireLimits;
+import io.gossip.internal.protocol.wire.WireReader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends and receives the messages of the application. This node passes received
+ * broadcasts on, and delivers each only once. Direct messages go to one member.
+ */
+public final class UserMessages {
+
+	private final NodeContext node;
+
+	private final MembershipTable table;
+
+	private final Broadcasts broadcasts;
+
+	private final Outbox outbox;
+
+	private final HeardMessages heard;
+
+	private final TokenBucket allowance;
+
+	private final ViewListener listener;
+
+	private int sequence;
+
+	/**
+	 * Creates the part of a node that handles messages of the application.
+	 * @param node the node
+	 * @param table the members
+	 * @param broadcasts the broadcasts that wait to be sent
+	 * @param outbox sends direct messages
+	 * @param listener receives view hashes, which some members broadcast as well
+	 */
+	public UserMessages(NodeContext node, MembershipTable table, Broadcasts broadcasts, Outbox outbox,
+			ViewListener listener) {
+		this.node = node;
+		this.table = table;
+		this.broadcasts = broadcasts;
+		this.outbox = outbox;
+		// Room for the current instance of each member, and for the one before a restart.
+		this.heard = new HeardMessages(2 * node.config().limits().maxMembers(), 2 * Broadcasts.LIFETIME_NANOS);
+		int perSecond = node.config().limits().maxBroadcastsPerSecond();
+		this.allowance = new TokenBucket(perSecond, perSecond);
+		this.listener = listener;
+	}
+
+	/**
+	 * Sends a broadcast to all members.
+	 * @return why the broadcast was dropped, or null if it was accepted
+	 */
+	public @Nullable DropReason broadcast(long nowNanos, byte[] body) {
+		if (this.node.phase() != ClusterPhase.JOINED) {
+			return dropped(DropReason.NOT_READY);
+		}
+		if (this.node.config().dissemination().maxSends() == 0) {
+			return dropped(DropReason.BROADCASTS_OFF);
+		}
+		if (this.sequence == WireLimits.VERSION_MAX || !this.allowance.tryTake(nowNanos, 1)) {
+			return dropped(DropReason.MESSAGE_RATE_LIMIT);
+		}
+		if (!this.broadcasts.offer(this.node.selfId(), this.node.selfInstance(), this.sequence, nowNanos, body)) {
+			return DropReason.MESSAGES_LIMIT;
+		}
+		this.sequence++;
+		this.node.observer().onMessageSent(GossipMessage.Kind.BROADCAST, body.length);
+		return null;
+	}
+
+	/**
+	 * Broadcasts the view hash of this node to all members. Only a sentinel does this, a
+	 * node with whose view other members compare their own.
+	 */
+	public void tellViewHash(long nowNanos, long hash) {
+		boolean isSent = this.node.phase() == ClusterPhase.JOINED && this.node.config().dissemination().maxSends() > 0
+				&& this.sequence < WireLimits.VERSION_MAX && this.broadcasts.offer(this.node.selfId(),
+						this.node.selfInstance(), this.sequence, nowNanos, MessageBody.ofViewHash(hash));
+		this.sequence += isSent ? 1 : 0;
+	}
+
+	/**
+	 * Sends a direct message to one member.
+	 * @return why the message was dropped, or null if it was sent
+	 */
+	public @Nullable DropReason send(long target, byte[] body) {
+		if (this.node.phase() != ClusterPhase.JOINED) {
+			return dropped(DropReason.NOT_READY);
+		}
+		int slot = this.table.slotOf(target);
+		if (slot == MembershipTable.NO_SLOT || slot == MembershipTable.SELF || !this.table.isIn(slot)) {
+			return dropped(DropReason.UNKNOWN_MEMBER);
+		}
+		if (!this.outbox.beginFrame(target).direct(body)) {
+			return dropped(DropReason.OVERSIZE);
+		}
+		this.outbox.sendFrame(this.table.member(slot).address(), TrafficClass.RUMOR);
+		if (!MessageBody.isReserved(body)) {
+			this.node.observer().onMessageSent(GossipMessage.Kind.DIRECT, body.length);
+		}
+		return null;
+	}
+
+	private DropReason dropped(DropReason reason) {
+		this.node.drop(reason);
+		return reason;
+	}
+
+	/**
+	 * Handles a received broadcast. If it is new, this node delivers it and passes it on.
+	 */
+	public void onBroadcast(long nowNanos, long origin, int instance, int number, long bornNanos, WireReader body) {
+		if (!this.node.lifecycle().isActive()) {
+			return;
+		}
+		if (origin == this.node.selfId()) {
+			this.node.observer().onMessageDuplicate();
+			return;
+		}
+		int slot = this.table.slotOf(origin);
+		if (slot == MembershipTable.NO_SLOT || !isStart(slot, instance)) {
+			this.node.drop(DropReason.UNKNOWN_MEMBER);
+			return;
+		}
+		if (nowNanos - bornNanos > Broadcasts.LIFETIME_NANOS) {
+			this.node.drop(DropReason.MESSAGE_STALE);
+			return;
+		}
+		switch (this.heard.hear(nowNanos, origin, instance, number)) {
+			case DUPLICATE -> this.node.observer().onMessageDuplicate();
+			case FULL -> this.node.drop(DropReason.MESSAGES_LIMIT);
+			case NEW -> {
+				byte[] bytes = body.readRest();
+				if (MessageBody.isViewHash(bytes)) {
+					this.listener.onViewHash(nowNanos, slot, MessageBody.viewHash(bytes), bornNanos);
+				}
+				else if (!MessageBody.isReserved(bytes)) {
+					deliver(this.table.member(slot), bytes, GossipMessage.Kind.BROADCAST);
+				}
+				if (this.node.config().dissemination().maxSends() > 0) {
+					this.broadcasts.offer(origin, instance, number, bornNanos, bytes);
+				}
+			}
+		}
+	}
+
+	/**
+	 * Returns whether a broadcast comes from an instance of its origin that this node
+	 * knows. Without this check, broadcasts of invented instances could fill
+	 * {@link HeardMessages}. If a broadcast of a new instance arrives before the record
+	 * of that instance, this node ignores it. It accepts the next copy from another
+	 * member.
+	 */
+	private boolean isStart(int slot, int instance) {
+		return instance == this.table.instance(slot) || instance == this.table.member(slot).instance();
+	}
+
+	/**
+	 * Delivers a direct message to the application. The sender must be a known member,
+	 * and the message must have arrived over a stream.
+	 */
+	public void onDirect(PacketHeader header, boolean isFrame, WireReader body) {
+		if (!this.node.lifecycle().isActive()) {
+			return;
+		}
+		int slot = this.table.slotOf(header.sender());
+		if (slot == MembershipTable.NO_SLOT) {
+			this.node.drop(DropReason.UNKNOWN_MEMBER);
+		}
+		else if (!isFrame) {
+			this.node.drop(DropReason.IMPLAUSIBLE);
+		}
+		else {
+			deliver(this.table.member(slot), body.readRest(), GossipMessage.Kind.DIRECT);
+		}
+	}
+
+	private void deliver(Member origin, byte[] body, GossipMessage.Kind kind) {
+		if (!MessageBody.isReserved(body)) {
+			this.node.observer().onMessageReceived(kind, body.length);
+		}
+		this.node.effects()
+			.deliver(new GossipMessage(origin, MessageBody.topic(body), MessageBody.payload(body), kind));
+	}
+
+	/**
+	 * Receives the view hashes that sentinels broadcast. A sentinel is a member with
+	 * whose view other members compare their own.
+	 */
+	@FunctionalInterface
+	public interface ViewListener {
+
+		/**
+		 * Handles the view hash that a sentinel has broadcast.
+		 * @param slot the slot of the sentinel
+		 * @param madeNanos when the sentinel had this view hash
+		 */
+		void onViewHash(long nowNanos, int slot, long hash, long madeNanos);
+
+	}
+
+}

@@ -1,0 +1,227 @@
+package io.gossip.internal.protocol.claim;
+
+import io.gossip.Address;
+import io.gossip.Member;
+import io.gossip.MemberState;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.antientropy.Sync;
+import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.Precedence;
+import io.gossip.internal.protocol.membership.UnreachableZones;
+import io.gossip.internal.protocol.probe.FailureDetector;
+import io.gossip.internal.protocol.send.PeerExchange;
+import io.gossip.internal.protocol.wire.PacketHeader;
+import io.gossip.internal.protocol.wire.RecordCursor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides whether this node believes what a peer claims about another member. If this
+ * node doubts that a member has failed, it asks the member itself, if it can. A live
+ * member then refutes.
+ */
+public final class Credibility {
+
+	private final NodeContext node;
+
+	private final MembershipTable table;
+
+	private final UnreachableZones zones;
+
+	private final InboundPacket packet;
+
+	private final StateClaims claims;
+
+	private final HeldMembers held;
+
+	private final PeerExchange peers;
+
+	private final FailureDetector detector;
+
+	private final Sync sync;
+
+	/**
+	 * Creates the object that checks the claims.
+	 * @param node the node
+	 * @param facts the member table, suspicions and unreachable zones
+	 * @param packet the packet that is being handled
+	 * @param claims updates the states of members after believed claims
+	 * @param held keeps members of unreachable zones from being declared failed
+	 * @param peers asks members for records and refutations
+	 * @param detector probes members
+	 * @param sync tells other members which state this node has recorded for a member
+	 */
+	public Credibility(NodeContext node, MemberFacts facts, InboundPacket packet, StateClaims claims, HeldMembers held,
+			PeerExchange peers, FailureDetector detector, Sync sync) {
+		this.node = node;
+		this.table = facts.table();
+		this.zones = facts.zones();
+		this.packet = packet;
+		this.claims = claims;
+		this.held = held;
+		this.peers = peers;
+		this.detector = detector;
+		this.sync = sync;
+	}
+
+	/** Returns whether this node believes a claim about the state of a known member. */
+	boolean believes(PacketHeader header, int slot, MemberState claimed, int incarnation, int instance, long accuser) {
+		if (Plausibility.isTooHigh(incarnation)) {
+			this.node.drop(DropReason.IMPLAUSIBLE);
+			return false;
+		}
+		if (Plausibility.needsTheMember(incarnation, this.table.incarnation(slot))) {
+			askTheMember(this.table.id(slot), this.table.member(slot).address());
+			return false;
+		}
+		return believesFailure(header, slot, claimed, incarnation, instance, accuser);
+	}
+
+	/**
+	 * Returns whether this node believes the incarnation, the content version and the
+	 * address in a record. It believes a very high version only if the member itself has
+	 * sent the record over a stream. The same applies to another address, because a
+	 * member never changes its address while it runs.
+	 */
+	boolean believesContent(PacketHeader header, RecordCursor record, int slot) {
+		boolean isKnown = slot != MembershipTable.NO_SLOT;
+		if (Plausibility.isTooHigh(record.incarnation()) || Plausibility.isTooHigh(record.contentVersion())) {
+			this.node.drop(DropReason.IMPLAUSIBLE);
+			return false;
+		}
+		if (!Plausibility.needsTheMember(record.incarnation(), isKnown ? this.table.incarnation(slot) : 0)
+				&& !Plausibility.needsTheMember(record.contentVersion(),
+						isKnown ? this.table.member(slot).contentVersion() : 0)
+				&& !(isKnown && isMoved(record, this.table.member(slot)))) {
+			return true;
+		}
+		Address address = record.address();
+		if (this.packet.isFrame && header.sender() == record.subject() && this.packet.from.equals(address)) {
+			return true;
+		}
+		askTheMember(record.subject(), address);
+		return false;
+	}
+
+	/** Returns whether a newer record of the same instance has another address. */
+	private static boolean isMoved(RecordCursor record, Member held) {
+		return record.contentInstance() == held.instance() && record.contentVersion() > held.contentVersion()
+				&& !record.address().equals(held.address());
+	}
+
+	/**
+	 * Asks a member for its record over a stream. An attacker who can only send datagrams
+	 * cannot forge the answer.
+	 */
+	private void askTheMember(long subject, Address address) {
+		this.node.drop(DropReason.IMPLAUSIBLE);
+		this.peers.askFor(this.packet.nowNanos, address, true, subject, subject);
+	}
+
+	/**
+	 * Returns whether this node believes a claim. It believes all claims except some
+	 * reports that a live member has failed. It doubts such a report if it comes from a
+	 * sync, or if the member had no time to refute yet. It also doubts the report if the
+	 * sender does not seem to hear this node, because this node may then have missed the
+	 * refutation.
+	 */
+	boolean believesFailure(PacketHeader header, int slot, MemberState claimed, int incarnation, int instance,
+			long accuser) {
+		if (claimed != MemberState.FAILED || !this.table.isIn(slot) || (!header.isHearsay()
+				&& isHeardBySender(header.sender()) && this.claims.isFailureDue(this.packet.nowNanos, slot))) {
+			return true;
+		}
+		if (Precedence.compareLiveness(incarnation, claimed, instance, this.table.incarnation(slot),
+				this.table.state(slot), this.table.instance(slot)) > 0) {
+			doubt(header, slot, incarnation, instance, accuser);
+		}
+		return false;
+	}
+
+	/**
+	 * Returns whether the sender of the packet seems to hear this node. If it is suspect
+	 * or failed, it may hear nobody, and so has missed all refutations.
+	 */
+	private boolean isHeardBySender(long sender) {
+		int slot = this.table.slotOf(sender);
+		boolean isSuspect = slot != MembershipTable.NO_SLOT && this.table.state(slot) != MemberState.ALIVE;
+		return this.packet.isAnswer || (!isSuspect && this.detector.isHeard());
+	}
+
+	private void doubt(PacketHeader header, int slot, int incarnation, int instance, long accuser) {
+		long nowNanos = this.packet.nowNanos;
+		if (header.isHearsay() && this.zones.defers(slot, MemberState.FAILED)) {
+			// This node cannot ask the member, because its zone is unreachable. Adopt the
+			// incarnation of the report, but not the failure, and tell the sender so.
+			if (incarnation > this.table.incarnation(slot)) {
+				this.held.hold(nowNanos, slot, incarnation, instance);
+			}
+			tellHeld(header, slot);
+			return;
+		}
+		// A suspect needs no extra packet, because each ping tells it of the suspicion.
+		boolean isTold = this.table.state(slot) == MemberState.ALIVE
+				&& this.peers.tellOfFailure(nowNanos, slot, incarnation, instance, header.sender());
+		if (!header.isHearsay()) {
+			this.claims.onEarlyFailure(nowNanos, slot, incarnation, instance, accuser, header.sender());
+		}
+		else if (this.table.state(slot) == MemberState.SUSPECT) {
+			this.claims.onFailedElsewhere(nowNanos, slot, header.sender());
+		}
+		else if (isTold && this.sync.mayAsk()) {
+			this.peers.askWitness(slot);
+		}
+	}
+
+	/**
+	 * Handles a claim that is older than the state that this node holds. If the claim
+	 * says that a failed member is live, the peer may be right. If the failure may be a
+	 * consequence of a network partition, this node reverts it. Otherwise, this node
+	 * pings the member, which answers if it is alive.
+	 */
+	void onOutdated(int slot, MemberState claimed, int incarnation) {
+		if (!claimed.isIn() || this.table.state(slot) != MemberState.FAILED
+				|| incarnation != this.table.incarnation(slot)) {
+			return;
+		}
+		if (!this.held.reclaim(this.packet.nowNanos, slot)) {
+			this.peers.askToRefute(this.packet.nowNanos, slot);
+		}
+	}
+
+	/** Tells the sender of the packet which state this node holds for another member. */
+	void tellHeld(PacketHeader header, int slot) {
+		Address address = addressForAnswer(header);
+		if (address != null && slot != this.table.slotOf(header.sender())) {
+			this.sync.open(address, header.sender());
+			this.sync.sendLiveness(slot);
+		}
+	}
+
+	/**
+	 * Tells the sender of the packet that a member has failed, although this node no
+	 * longer has its record. This node does not remember whether the member has left
+	 * instead.
+	 */
+	void tellForgotten(PacketHeader header, RecordCursor record) {
+		Address address = addressForAnswer(header);
+		if (address != null) {
+			this.peers.tellForgotten(this.packet.nowNanos, address, header.sender(), record);
+		}
+	}
+
+	/**
+	 * Returns where to send an answer about another member, null if there should be none.
+	 * The answer is a datagram. If the packet came over a stream, the answer must go to
+	 * the address in the sender's record.
+	 */
+	private @Nullable Address addressForAnswer(PacketHeader header) {
+		int teller = this.table.slotOf(header.sender());
+		if (teller == MembershipTable.NO_SLOT || this.packet.isSnapshot || this.packet.isReferral) {
+			return null;
+		}
+		return this.packet.isFrame ? this.table.member(teller).address() : this.packet.from;
+	}
+
+}

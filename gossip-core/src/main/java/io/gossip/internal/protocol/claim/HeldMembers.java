@@ -1,0 +1,103 @@
+package io.gossip.internal.protocol.claim;
+
+import io.gossip.MemberState;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MemberTimes;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.UnreachableZones;
+
+/**
+ * Keeps the members of an unreachable zone from being declared failed, until the zone has
+ * been unreachable for too long. A member that was declared failed shortly before its
+ * zone became unreachable may be alive, because its refutation could not arrive. This
+ * class reverts such failures.
+ */
+public final class HeldMembers {
+
+	/**
+	 * If a member failed at most this long before its zone became unreachable, its
+	 * failure is reverted. Every node notices a partition within this time, so an older
+	 * failure has another cause.
+	 */
+	private static final long LATE_NANOS = 10_000_000_000L;
+
+	/**
+	 * If a peer still reports a failed member as live, its failure is reverted even if it
+	 * happened this long before its zone became unreachable. So the peer and this node
+	 * agree again.
+	 */
+	private static final long DISPUTED_NANOS = 60_000_000_000L;
+
+	private final MembershipTable table;
+
+	private final MemberTimes times;
+
+	private final UnreachableZones zones;
+
+	private final MemberStates states;
+
+	private final long timeoutNanos;
+
+	/**
+	 * Creates the object, which serves all zones.
+	 * @param node the node
+	 * @param facts the member table, suspicions and unreachable zones
+	 * @param states sets the states of members
+	 */
+	public HeldMembers(NodeContext node, MemberFacts facts, MemberStates states) {
+		this.table = facts.table();
+		this.times = facts.times();
+		this.zones = facts.zones();
+		this.states = states;
+		this.timeoutNanos = node.config().failureDetection().zoneUnreachableTimeout().toNanos();
+	}
+
+	/**
+	 * Handles a zone that has just become unreachable. Recent failures of its members are
+	 * reverted, and suspicions of its members pause.
+	 */
+	public void holdZone(long nowNanos, int zone) {
+		for (int slot = 0; slot < this.table.slots(); slot++) {
+			if (this.table.isUsed(slot) && this.table.zone(slot) == zone && isYoungFailure(slot, LATE_NANOS)) {
+				hold(nowNanos, slot, this.table.incarnation(slot), this.table.instance(slot));
+			}
+		}
+		this.states.restSuspicions(zone, nowNanos + this.timeoutNanos);
+	}
+
+	/** Marks all suspects of a zone as alive, because the zone is reachable again. */
+	public void releaseZone(long nowNanos, int zone) {
+		this.states.withdrawSuspicions(nowNanos, zone);
+	}
+
+	/**
+	 * Reverts the failure of a member that a peer reports as live, if the member's zone
+	 * is unreachable and the failure is recent.
+	 * @return whether the failure was reverted
+	 */
+	boolean reclaim(long nowNanos, int slot) {
+		int zone = this.table.zone(slot);
+		return this.zones.contains(zone) && !this.zones.isExpired(zone) && isYoungFailure(slot, DISPUTED_NANOS)
+				&& hold(nowNanos, slot, this.table.incarnation(slot), this.table.instance(slot));
+	}
+
+	/**
+	 * Makes a failed member of an unreachable zone suspect. If the member is alive or
+	 * suspect, it keeps this state and only gets the given incarnation.
+	 * @return false if nothing was changed, because there are too many suspicions
+	 */
+	boolean hold(long nowNanos, int slot, int incarnation, int instance) {
+		return this.states.holdWithZone(nowNanos, slot, incarnation, instance,
+				this.zones.sinceNanos(this.table.zone(slot)) + this.timeoutNanos);
+	}
+
+	private boolean isYoungFailure(int slot, long nanos) {
+		// Both times are int milliseconds, which overflow after 24 days. Their difference
+		// as an int is still right.
+		int ageMillis = this.times.millis(this.zones.sinceNanos(this.table.zone(slot))) - this.table.sinceMillis(slot);
+		return this.table.state(slot) == MemberState.FAILED && !this.zones.isDeduced(slot)
+				&& ageMillis <= nanos / 1_000_000;
+	}
+
+}

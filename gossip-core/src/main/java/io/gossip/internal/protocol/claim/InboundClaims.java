@@ -1,0 +1,216 @@
+package io.gossip.internal.protocol.claim;
+
+import java.util.function.LongConsumer;
+
+import io.gossip.MemberState;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.send.PeerExchange;
+import io.gossip.internal.protocol.wire.PacketHeader;
+import io.gossip.internal.protocol.wire.RecordCursor;
+
+/**
+ * Handles the claims about members in received packets. A claim is what the packet says
+ * about the state or the record of a member. This class checks each claim, updates the
+ * member table with it, and corrects senders whose claims are outdated.
+ */
+public final class InboundClaims {
+
+	private final NodeContext node;
+
+	private final MembershipTable table;
+
+	private final InboundPacket packet;
+
+	private final Credibility credibility;
+
+	private final SelfClaims selfClaims;
+
+	private final StateClaims stateClaims;
+
+	private final RecordClaims recordClaims;
+
+	private final Retention retention;
+
+	private final PeerExchange peers;
+
+	private final LongConsumer onReferral;
+
+	/**
+	 * Creates the handler.
+	 * @param node the node
+	 * @param table the members
+	 * @param packet the packet that is being handled
+	 * @param credibility decides which claims are believed
+	 * @param selfClaims handles claims about this node
+	 * @param stateClaims updates the states of members
+	 * @param recordClaims updates the records of members
+	 * @param retention remembers failed members that are no longer in the table
+	 * @param peers requests records from peers, and corrects peers
+	 * @param onReferral called with the identity of each member that a busy peer names,
+	 * so that this node can ask it for a snapshot
+	 */
+	@SuppressWarnings("checkstyle:ParameterNumber")
+	public InboundClaims(NodeContext node, MembershipTable table, InboundPacket packet, Credibility credibility,
+			SelfClaims selfClaims, StateClaims stateClaims, RecordClaims recordClaims, Retention retention,
+			PeerExchange peers, LongConsumer onReferral) {
+		this.node = node;
+		this.table = table;
+		this.packet = packet;
+		this.credibility = credibility;
+		this.selfClaims = selfClaims;
+		this.stateClaims = stateClaims;
+		this.recordClaims = recordClaims;
+		this.retention = retention;
+		this.peers = peers;
+		this.onReferral = onReferral;
+	}
+
+	/**
+	 * Handles a claim about the state of a member.
+	 * @param named the accuser that the packet names, zero if there is none
+	 * @param refused whether the accuser tried to open a stream and the member's host
+	 * refused it
+	 */
+	public void onState(PacketHeader header, long subject, MemberState claimed, int incarnation, int instance,
+			int ageMillis, long named, boolean refused) {
+		if (this.packet.isIgnored()) {
+			return;
+		}
+		if (subject == this.node.selfId()) {
+			this.selfClaims.onClaim(header, claimed, incarnation, instance, 0);
+			return;
+		}
+		int slot = this.table.slotOf(subject);
+		if (slot == MembershipTable.NO_SLOT) {
+			onStateOfUnknown(header, subject, claimed, incarnation, instance);
+			return;
+		}
+		// A lying member could invent an accuser for each accusation, and so evade the
+		// limit for each accuser.
+		boolean isInvented = named != 0 && this.table.slotOf(named) == MembershipTable.NO_SLOT;
+		long accuser = isInvented ? header.sender() : named;
+		if (!this.credibility.believes(header, slot, claimed, incarnation, instance, accuser)) {
+			return;
+		}
+		long bornNanos = this.packet.bornNanos(header, ageMillis);
+		int order = refused
+				? this.stateClaims.mergeRefusal(this.packet.nowNanos, slot, incarnation, instance, accuser, bornNanos)
+				: this.stateClaims.merge(this.packet.nowNanos, slot, claimed, incarnation, instance, accuser, bornNanos,
+						true);
+		count(header, order > 0, bornNanos);
+		if (order < 0) {
+			this.credibility.onOutdated(slot, claimed, incarnation);
+		}
+	}
+
+	private void onStateOfUnknown(PacketHeader header, long subject, MemberState claimed, int incarnation,
+			int instance) {
+		// Ignore a suspicion of an unknown member, because an attacker may have invented
+		// the member. If the member exists, it refutes, and this node learns of it from
+		// the refutation.
+		if (claimed == MemberState.ALIVE) {
+			this.peers.askFor(this.packet.nowNanos, this.packet.from, this.packet.isFrame, header.sender(), subject);
+		}
+		else if (claimed == MemberState.FAILED) {
+			this.retention.onUnknownFailed(subject, instance, incarnation);
+		}
+	}
+
+	/** Handles the whole record of a member. */
+	public void onRecord(PacketHeader header, RecordCursor record) {
+		if (this.packet.isIgnored()) {
+			return;
+		}
+		if (record.subject() == this.node.selfId()) {
+			this.selfClaims.onRecord(header, record);
+			return;
+		}
+		int slot = this.table.slotOf(record.subject());
+		boolean isKnown = slot != MembershipTable.NO_SLOT;
+		if (!this.credibility.believesContent(header, record, slot)
+				|| (isKnown ? !believesRecord(header, record, slot) : isForgotten(header, record))) {
+			return;
+		}
+		long bornNanos = this.packet.bornNanos(header, record.ageMillis());
+		boolean isNewContent = !isKnown || this.recordClaims.compareContent(record, slot) > 0;
+		long contentNanos = isNewContent ? this.packet.bornNanos(header, record.contentAgeMillis()) : bornNanos;
+		boolean changed = this.recordClaims.merge(this.packet.nowNanos, record, bornNanos, contentNanos,
+				isWorthTelling(header));
+		// If the member is new to this node, its state may be newer than its content.
+		// Report the age of the newer one.
+		boolean isNewerState = !isKnown && bornNanos - contentNanos > 0;
+		count(header, changed, isNewerState ? bornNanos : contentNanos);
+		if (this.packet.isReferral) {
+			this.onReferral.accept(record.subject());
+		}
+		if (!changed && isKnown) {
+			onOutdatedRecord(header, record, slot);
+		}
+	}
+
+	/**
+	 * Returns whether to ignore the record of a member that is not in the table. This is
+	 * so if the member is known to have failed or left at the same incarnation and
+	 * instance. If a peer says that the member is alive, this node asks the member itself
+	 * for its record, and tells the peer.
+	 */
+	private boolean isForgotten(PacketHeader header, RecordCursor record) {
+		if (header.sender() == record.subject() || !this.retention.isForgotten(record)) {
+			return false;
+		}
+		if (record.state().isIn()) {
+			this.peers.askFor(this.packet.nowNanos, record.decodeMember().address(), false, record.subject(),
+					record.subject());
+			this.credibility.tellForgotten(header, record);
+		}
+		return true;
+	}
+
+	private boolean believesRecord(PacketHeader header, RecordCursor record, int slot) {
+		// The joiner has the same identity as a live member. It must first find out
+		// whether that member still runs. Until then, its request to join must not
+		// replace the member's record.
+		boolean isJoinOfKnown = this.packet.isJoin && record.subject() == header.sender() && this.table.isIn(slot)
+				&& this.table.instance(slot) != record.instance();
+		return !isJoinOfKnown && this.credibility.believesFailure(header, slot, record.state(), record.incarnation(),
+				record.instance(), record.accuser());
+	}
+
+	private void onOutdatedRecord(PacketHeader header, RecordCursor record, int slot) {
+		this.credibility.onOutdated(slot, record.state(), record.incarnation());
+		if (header.isHearsay() && record.state().isIn() && !this.table.isIn(slot)) {
+			this.credibility.tellHeld(header, slot);
+		}
+		boolean isOwnRecord = record.subject() == header.sender();
+		if (isOwnRecord && this.recordClaims.compareContent(record, slot) < 0 && !header.isCorrection()
+				&& !this.packet.isJoin) {
+			this.peers.correct(this.packet.nowNanos, this.packet.from, this.packet.isFrame, slot);
+		}
+	}
+
+	/**
+	 * Returns whether to tell other members if a record in this packet is new to this
+	 * node. This node also passes on what it learns from a sync, because other members
+	 * have probably missed it too. It does not do so for the records that it receives
+	 * when it joins.
+	 */
+	private boolean isWorthTelling(PacketHeader header) {
+		return !header.isHearsay() || (!this.packet.isSnapshot && !this.packet.isReferral);
+	}
+
+	/**
+	 * Reports to the observer whether a received update was new. A known record from a
+	 * sync does not count as a duplicate, because a sync always sends some records that
+	 * do not differ.
+	 */
+	private void count(PacketHeader header, boolean isNew, long madeNanos) {
+		if (isNew) {
+			this.packet.reportNew(header, madeNanos);
+		}
+		else if (!header.isHearsay()) {
+			this.node.observer().onRumorDuplicate();
+		}
+	}
+
+}

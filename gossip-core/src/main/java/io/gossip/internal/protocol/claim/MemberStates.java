@@ -1,0 +1,245 @@
+package io.gossip.internal.protocol.claim;
+
+import java.time.Duration;
+import java.util.List;
+
+import io.gossip.Member;
+import io.gossip.MemberState;
+import io.gossip.MembershipEvent;
+import io.gossip.NodeId;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.membership.LocalIncarnation;
+import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MemberTimes;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.Suspicions;
+import io.gossip.internal.protocol.membership.UnreachableZones;
+import io.gossip.internal.protocol.peer.RandomMembers;
+import io.gossip.internal.protocol.peer.RingNeighbours;
+import io.gossip.internal.protocol.send.Updates;
+import io.gossip.internal.protocol.suspicion.MemberDeadlines;
+import io.gossip.internal.protocol.suspicion.SuspicionCourse;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sets the states of members. If a state changes, this class also emits the event, starts
+ * or ends the suspicion, and updates the list of members to probe. The record of a failed
+ * or left member stays in the table for a while, as its tombstone.
+ */
+public final class MemberStates {
+
+	private final NodeContext node;
+
+	private final MembershipTable table;
+
+	private final MemberTimes times;
+
+	private final UnreachableZones zones;
+
+	private final Suspicions suspicions;
+
+	private final RandomMembers randomMembers;
+
+	private final RingNeighbours rings;
+
+	private final Updates updates;
+
+	private final MemberDeadlines deadlines;
+
+	private final SuspicionCourse course;
+
+	private final Retention retention;
+
+	/**
+	 * Creates the object that sets the states.
+	 * @param node the node
+	 * @param facts the member table, suspicions and unreachable zones
+	 * @param randomMembers chooses random members
+	 * @param rings the members to which this node sends new updates at once
+	 * @param updates the queue of updates to send
+	 * @param deadlines knows when suspicions end
+	 * @param course starts and ends suspicions
+	 * @param retention decides how long failed and left members stay in the table
+	 */
+	public MemberStates(NodeContext node, MemberFacts facts, RandomMembers randomMembers, RingNeighbours rings,
+			Updates updates, MemberDeadlines deadlines, SuspicionCourse course, Retention retention) {
+		this.node = node;
+		this.table = facts.table();
+		this.times = facts.times();
+		this.zones = facts.zones();
+		this.suspicions = facts.suspicions();
+		this.randomMembers = randomMembers;
+		this.rings = rings;
+		this.updates = updates;
+		this.deadlines = deadlines;
+		this.course = course;
+		this.retention = retention;
+	}
+
+	/**
+	 * Adds all members of a cluster that is already running, for simulations. This emits
+	 * no events and sends no updates.
+	 */
+	public void adoptAll(long nowNanos, List<Member> members) {
+		this.table.reserve(members.size());
+		this.randomMembers.reserve(members.size());
+		int nowMillis = this.times.millis(nowNanos);
+		for (Member member : members) {
+			if (member.id().value() != this.node.selfId()) {
+				this.randomMembers.add(this.table.add(member, MemberState.ALIVE, LocalIncarnation.FIRST,
+						member.instance(), nowMillis));
+			}
+		}
+		this.rings.onManyChanged();
+	}
+
+	/** Sets the state of a member, emits the event, and starts or ends its suspicion. */
+	void apply(long nowNanos, int slot, MemberState after, int incarnation, int instance, long accuser) {
+		MemberState before = this.table.state(slot);
+		MembershipEvent.@Nullable Failed failed = (before.isIn() && after == MemberState.FAILED)
+				? failure(nowNanos, slot, incarnation, accuser) : null;
+		if (before == MemberState.FAILED && after.isIn() && instance == this.table.instance(slot)) {
+			this.node.observer().onFailureRefuted(this.table.member(slot));
+		}
+		this.course.end(slot, instance);
+		this.table.setLiveness(slot, after, incarnation, instance, this.times.millis(nowNanos));
+		this.zones.settle(slot);
+		this.updates.retractState(slot);
+		this.deadlines.cancel(slot);
+		if (after.isIn()) {
+			enterState(nowNanos, slot, before, after, accuser);
+			return;
+		}
+		if (before.isIn()) {
+			this.rings.onOut(slot);
+		}
+		Member member = this.table.member(slot);
+		this.retention.keep(nowNanos, slot, 0);
+		if (failed != null) {
+			this.node.observer().onFailure(member);
+			this.node.effects().emit(failed);
+		}
+		else if (before.isIn()) {
+			this.node.effects().emit(new MembershipEvent.Left(member, incarnation));
+		}
+	}
+
+	private void enterState(long nowNanos, int slot, MemberState before, MemberState after, long accuser) {
+		Member member = this.table.member(slot);
+		int incarnation = this.table.incarnation(slot);
+		if (!before.isIn()) {
+			enter(slot);
+		}
+		if (after == MemberState.SUSPECT) {
+			suspect(nowNanos, slot, before, accuser);
+		}
+		else if (before == MemberState.SUSPECT) {
+			this.rings.onIn(slot);
+			this.node.observer().onSuspicionRefuted(member);
+			this.node.effects().emit(new MembershipEvent.Recovered(member, incarnation));
+		}
+	}
+
+	/** Starts to probe a member that is new or has come back, and emits the event. */
+	void enter(int slot) {
+		this.randomMembers.add(slot);
+		this.rings.onIn(slot);
+		this.node.effects().emit(new MembershipEvent.Joined(this.table.member(slot), this.table.incarnation(slot)));
+	}
+
+	private void suspect(long nowNanos, int slot, MemberState before, long accuser) {
+		this.course.begin(nowNanos, slot, accuser);
+		if (before != MemberState.SUSPECT) {
+			this.rings.onOut(slot);
+			Member member = this.table.member(slot);
+			this.node.observer().onSuspicionStarted(member);
+			NodeId who = new NodeId((accuser != 0) ? accuser : this.node.selfId());
+			this.node.effects().emit(new MembershipEvent.Suspected(member, this.table.incarnation(slot), who));
+		}
+	}
+
+	private MembershipEvent.Failed failure(long nowNanos, int slot, int incarnation, long accuser) {
+		boolean suspected = this.suspicions.isRunning(slot);
+		long first = suspected ? this.suspicions.accuser(slot) : accuser;
+		Duration suspectedFor = suspected ? Duration.ofNanos(nowNanos - this.suspicions.startNanos(slot))
+				: Duration.ZERO;
+		return new MembershipEvent.Failed(this.table.member(slot), incarnation, (first != 0) ? new NodeId(first) : null,
+				suspected ? this.suspicions.confirmations(slot) : 0, suspectedFor);
+	}
+
+	/** Marks a member as failed without telling other members. */
+	public void failHere(long nowNanos, int slot) {
+		apply(nowNanos, slot, MemberState.FAILED, this.table.incarnation(slot), this.table.instance(slot), 0);
+	}
+
+	/**
+	 * Marks a member as failed, because a whole group of members is silent, for example a
+	 * zone. This node tells nobody, because the members may be alive behind a partition.
+	 * When it hears the member again, it marks the member as alive, without waiting for a
+	 * refutation.
+	 */
+	public void deduceFailure(long nowNanos, int slot) {
+		this.suspicions.end(slot);
+		failHere(nowNanos, slot);
+		if (this.table.isUsed(slot)) {
+			this.zones.deduce(slot);
+		}
+	}
+
+	/** Marks a suspect or failed member as alive without telling other members. */
+	public void reviveHere(long nowNanos, int slot) {
+		apply(nowNanos, slot, MemberState.ALIVE, this.table.incarnation(slot), this.table.instance(slot), 0);
+	}
+
+	/**
+	 * Sets the incarnation of a member of an unreachable zone without telling other
+	 * members. An alive member stays alive. Any other member becomes suspect, and is
+	 * declared failed only if the zone is still unreachable at the given time.
+	 * @param untilNanos when the zone will have been unreachable for too long
+	 * @return false if nothing was changed, because there are too many suspicions
+	 */
+	boolean holdWithZone(long nowNanos, int slot, int incarnation, int instance, long untilNanos) {
+		if (this.table.state(slot) == MemberState.ALIVE) {
+			apply(nowNanos, slot, MemberState.ALIVE, incarnation, instance, 0);
+			return true;
+		}
+		if (this.suspicions.isFull() && !this.suspicions.isRunning(slot)) {
+			this.node.drop(DropReason.SUSPICIONS_LIMIT);
+			return false;
+		}
+		apply(nowNanos, slot, MemberState.SUSPECT, incarnation, instance, 0);
+		rest(slot, untilNanos);
+		return true;
+	}
+
+	/**
+	 * Pauses all suspicions of members of an unreachable zone. If the zone is still
+	 * unreachable at the given time, this node declares these members failed.
+	 * @param untilNanos when the zone will have been unreachable for too long
+	 */
+	void restSuspicions(int zone, long untilNanos) {
+		for (int place = 0; place < this.suspicions.size(); place++) {
+			int slot = this.suspicions.slotAt(place);
+			if (this.table.zone(slot) == zone) {
+				rest(slot, untilNanos);
+			}
+		}
+	}
+
+	private void rest(int slot, long untilNanos) {
+		this.updates.retractState(slot);
+		this.deadlines.set(slot, untilNanos + SuspicionCourse.REST_MARGIN_NANOS);
+	}
+
+	/** Marks all suspects of a zone as alive, because the zone is reachable again. */
+	void withdrawSuspicions(long nowNanos, int zone) {
+		for (int place = this.suspicions.size() - 1; place >= 0; place--) {
+			int slot = this.suspicions.slotAt(place);
+			if (this.table.zone(slot) == zone) {
+				reviveHere(nowNanos, slot);
+			}
+		}
+	}
+
+}

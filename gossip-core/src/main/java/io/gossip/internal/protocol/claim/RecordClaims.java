@@ -1,0 +1,157 @@
+package io.gossip.internal.protocol.claim;
+
+import io.gossip.Member;
+import io.gossip.MemberState;
+import io.gossip.MembershipEvent;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MemberInterner;
+import io.gossip.internal.protocol.membership.MemberTimes;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.Precedence;
+import io.gossip.internal.protocol.send.ByteBudgets;
+import io.gossip.internal.protocol.send.Updates;
+import io.gossip.internal.protocol.wire.RecordCursor;
+
+/**
+ * Updates the member table with received records of other members. A record contains the
+ * state of a member and its content, for example its address and metadata.
+ */
+public final class RecordClaims {
+
+	private final NodeContext node;
+
+	private final MembershipTable table;
+
+	private final MemberTimes times;
+
+	private final MemberInterner interner;
+
+	private final StateClaims claims;
+
+	private final MemberStates states;
+
+	private final Retention retention;
+
+	private final Updates updates;
+
+	private final ByteBudgets budgets;
+
+	/**
+	 * Creates the object that merges records into the table.
+	 * @param node the node
+	 * @param facts the member table, suspicions and unreachable zones
+	 * @param interner the member objects that all nodes on this thread share
+	 * @param claims updates the states of known members
+	 * @param states sets the states of new members
+	 * @param retention decides how long failed and left members stay in the table
+	 * @param updates the queue of updates to send
+	 * @param budgets the byte budgets, which grow while many members join
+	 */
+	public RecordClaims(NodeContext node, MemberFacts facts, MemberInterner interner, StateClaims claims,
+			MemberStates states, Retention retention, Updates updates, ByteBudgets budgets) {
+		this.node = node;
+		this.table = facts.table();
+		this.times = facts.times();
+		this.interner = interner;
+		this.claims = claims;
+		this.states = states;
+		this.retention = retention;
+		this.updates = updates;
+		this.budgets = budgets;
+	}
+
+	/**
+	 * Updates the table with the record of a member other than this node.
+	 * @param bornNanos when the member got the state in the record
+	 * @param contentNanos when the member got the content in the record
+	 * @param isNews whether to tell other members if the record changes the table
+	 * @return whether the record changed the table
+	 */
+	boolean merge(long nowNanos, RecordCursor record, long bornNanos, long contentNanos, boolean isNews) {
+		int slot = this.table.slotOf(record.subject());
+		if (slot == MembershipTable.NO_SLOT) {
+			return addUnknown(nowNanos, record, bornNanos, contentNanos, isNews);
+		}
+		int content = compareContent(record, slot);
+		Member previous = this.table.member(slot);
+		if (content > 0) {
+			this.table.setMember(slot, decode(record));
+			this.times.contentMade(slot, contentNanos);
+			if (previous.instance() != record.contentInstance()) {
+				this.budgets.onMember(nowNanos, contentNanos, this.table.sizeIn(), isNews);
+			}
+		}
+		boolean wasIn = this.table.isIn(slot);
+		// If the content is new, do not spread the state alone. The whole record, which
+		// is spread below, contains the state.
+		int liveness = this.claims.merge(nowNanos, slot, record.state(), record.incarnation(), record.instance(),
+				record.accuser(), bornNanos, isNews && content <= 0);
+		if (content > 0 && this.table.isUsed(slot)) {
+			if (wasIn && this.table.isIn(slot)) {
+				this.node.effects()
+					.emit(new MembershipEvent.Updated(this.table.member(slot), this.table.incarnation(slot), previous));
+			}
+			// If this node already held the member as failed, do not spread the record.
+			// It also contains the state, so it would tell others that the member has
+			// failed. After a partition, perhaps only this node believes that.
+			boolean isOldFailure = !this.table.isIn(slot) && liveness <= 0;
+			// If the member has restarted, the table may hold the new content and the
+			// failure of the earlier instance. Do not spread both in one record, because
+			// others would believe that the new instance failed.
+			boolean isOfTwoStarts = !this.table.isIn(slot) && this.table.instance(slot) != record.contentInstance();
+			if (isNews && !isOldFailure && !isOfTwoStarts) {
+				this.updates.tellRecord(slot, contentNanos);
+			}
+		}
+		return content > 0 || liveness > 0;
+	}
+
+	/** Compares the content of a record with the content that this node holds. */
+	int compareContent(RecordCursor record, int slot) {
+		return Precedence.compareContent(record.contentVersion(), record.contentInstance(),
+				this.table.member(slot).contentVersion(), this.table.member(slot).instance());
+	}
+
+	private boolean addUnknown(long nowNanos, RecordCursor record, long bornNanos, long contentNanos, boolean isNews) {
+		boolean isFull = this.table.size() >= this.node.config().limits().maxMembers();
+		if (isFull && !(record.state().isIn() && this.retention.makeRoom(nowNanos))) {
+			this.node.drop(DropReason.MEMBERS_LIMIT);
+			return false;
+		}
+		if (!record.state().isIn() && !this.retention.isAdoptable(record)) {
+			return false;
+		}
+		boolean isIn = record.state().isIn();
+		int slot = this.table.add(decode(record), isIn ? MemberState.ALIVE : record.state(), record.incarnation(),
+				record.instance(), this.times.millis(nowNanos));
+		this.times.stateMade(slot, bornNanos);
+		this.times.contentMade(slot, contentNanos);
+		if (isIn) {
+			this.states.enter(slot);
+			this.budgets.onMember(nowNanos, contentNanos, this.table.sizeIn(), isNews);
+			if (record.state() == MemberState.SUSPECT) {
+				this.states.apply(nowNanos, slot, MemberState.SUSPECT, record.incarnation(), record.instance(),
+						record.accuser());
+			}
+		}
+		else {
+			this.retention.keep(nowNanos, slot, record.ageMillis() * 1_000_000L);
+		}
+		if (isNews && this.table.isUsed(slot)) {
+			this.updates.tellRecord(slot, bornNanos);
+		}
+		return true;
+	}
+
+	private Member decode(RecordCursor record) {
+		Member known = this.interner.find(record.subject(), record.contentInstance(), record.contentVersion());
+		Member member = (known != null) ? known : this.interner.intern(record.decodeMember());
+		if (this.table.zones().isBeyondLimit(member.zone())) {
+			this.node.drop(DropReason.ZONES_LIMIT);
+		}
+		return member;
+	}
+
+}

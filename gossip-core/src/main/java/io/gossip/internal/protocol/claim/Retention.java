@@ -1,0 +1,178 @@
+package io.gossip.internal.protocol.claim;
+
+import java.util.BitSet;
+
+import io.gossip.MemberState;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.membership.ForgottenMembers;
+import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MemberTimes;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.Tombstones;
+import io.gossip.internal.protocol.membership.UnreachableZones;
+import io.gossip.internal.protocol.send.PeerExchange;
+import io.gossip.internal.protocol.send.Updates;
+import io.gossip.internal.protocol.suspicion.MemberDeadlines;
+import io.gossip.internal.protocol.suspicion.SuspicionCourse;
+import io.gossip.internal.protocol.wire.RecordCursor;
+
+/**
+ * Decides how long failed and left members stay in the table, and which of them are
+ * removed first if there are too many. The record of such a member is called its
+ * tombstone.
+ */
+public final class Retention {
+
+	/**
+	 * If a tombstone is older than this share of the retention time, a node no longer
+	 * accepts it from peers. Without this limit, two nodes that delete a tombstone at
+	 * different times could pass it back and forth forever.
+	 */
+	private static final double ADOPTABLE_SHARE = 0.9;
+
+	/**
+	 * If the table is full, a new member may replace a tombstone of at least this age. A
+	 * younger one must stay, because the failed member may still refute. If this node has
+	 * never heard from the failed member, any age is enough.
+	 */
+	private static final int GONE_FOR_MILLIS = 60_000;
+
+	/**
+	 * The mean number of nodes that ask a member whether it has really left. They ask,
+	 * because an attacker who forges a packet can claim that a member has left.
+	 */
+	private static final int ASKERS = 8;
+
+	/** The time from the last report that a member has left until these nodes ask it. */
+	private static final long ASKED_AFTER_NANOS = 1_000_000_000L;
+
+	private final NodeContext node;
+
+	private final MembershipTable table;
+
+	private final MemberTimes times;
+
+	private final UnreachableZones zones;
+
+	private final Tombstones tombstones;
+
+	private final ForgottenMembers forgotten;
+
+	private final MemberDeadlines deadlines;
+
+	private final SuspicionCourse course;
+
+	private final Updates updates;
+
+	private final PeerExchange peers;
+
+	/** By slot: whether to ask the member at its next deadline if it has really left. */
+	private final BitSet toAsk = new BitSet();
+
+	private final long retentionNanos;
+
+	/**
+	 * Creates the object that keeps the tombstones.
+	 * @param node the node
+	 * @param facts the member table, suspicions and unreachable zones
+	 * @param tombstones chooses which tombstone to delete first
+	 * @param deadlines knows when tombstones expire
+	 * @param course ends the suspicions of removed members
+	 * @param updates the queue of updates to send
+	 * @param peers asks members whether they have really left
+	 */
+	public Retention(NodeContext node, MemberFacts facts, Tombstones tombstones, MemberDeadlines deadlines,
+			SuspicionCourse course, Updates updates, PeerExchange peers) {
+		this.node = node;
+		this.table = facts.table();
+		this.times = facts.times();
+		this.zones = facts.zones();
+		this.tombstones = tombstones;
+		this.forgotten = new ForgottenMembers(node.config().limits().maxMembers());
+		this.deadlines = deadlines;
+		this.course = course;
+		this.updates = updates;
+		this.peers = peers;
+		this.retentionNanos = node.config().healing().retention().toNanos();
+	}
+
+	/**
+	 * Keeps a failed or left member in the table until the retention time is over.
+	 * @param ageNanos how long ago the member failed or left
+	 */
+	void keep(long nowNanos, int slot, long ageNanos) {
+		boolean asks = this.table.state(slot) == MemberState.LEFT && ageNanos == 0
+				&& this.node.random().nextInt(Math.max(this.table.sizeIn(), 1)) < ASKERS;
+		this.toAsk.set(slot, asks);
+		this.deadlines.set(slot, nowNanos + (asks ? ASKED_AFTER_NANOS : Math.max(this.retentionNanos - ageNanos, 0)));
+		if (this.tombstones.size() > this.node.config().limits().maxTombstones()) {
+			forgetOne(nowNanos, 0);
+		}
+	}
+
+	/**
+	 * Deletes an old tombstone to make room for a new member in a full table.
+	 * @return whether there is room
+	 */
+	boolean makeRoom(long nowNanos) {
+		return forgetOne(nowNanos, GONE_FOR_MILLIS);
+	}
+
+	private boolean forgetOne(long nowNanos, int goneForMillis) {
+		int slot = this.tombstones.toForget(this.times.millis(nowNanos), goneForMillis);
+		if (slot == MembershipTable.NO_SLOT) {
+			return false;
+		}
+		this.node.drop(DropReason.TOMBSTONES_LIMIT);
+		this.forgotten.add(this.table.id(slot), this.table.instance(slot), this.table.incarnation(slot));
+		forget(slot);
+		return true;
+	}
+
+	/**
+	 * Handles the deadline of a failed or left member. If this node still has to ask the
+	 * member whether it has really left, it asks now, and the next deadline removes the
+	 * member. Otherwise, this deadline removes it.
+	 */
+	void onDeadline(long nowNanos, int slot) {
+		if (!this.toAsk.get(slot)) {
+			forget(slot);
+			return;
+		}
+		boolean isAsked = this.peers.askToRefute(nowNanos, slot);
+		this.toAsk.set(slot, !isAsked);
+		this.deadlines.set(slot, nowNanos + (isAsked ? this.retentionNanos : ASKED_AFTER_NANOS));
+	}
+
+	/** Removes a member from the table. */
+	void forget(int slot) {
+		this.deadlines.cancel(slot);
+		this.course.forget(slot);
+		this.updates.retract(slot);
+		this.zones.settle(slot);
+		this.table.remove(slot);
+	}
+
+	/** Returns whether a received tombstone is young enough to add it to the table. */
+	boolean isAdoptable(RecordCursor record) {
+		return record.ageMillis() < this.node.config().healing().retention().toMillis() * ADOPTABLE_SHARE;
+	}
+
+	/**
+	 * Remembers the failure of a member that is not in the table, so that outdated
+	 * reports cannot add the member as live.
+	 */
+	void onUnknownFailed(long subject, int instance, int incarnation) {
+		this.forgotten.add(subject, instance, incarnation);
+	}
+
+	/**
+	 * Returns whether a member that is not in the table is known to have failed or left
+	 * at the incarnation and instance in its record.
+	 */
+	boolean isForgotten(RecordCursor record) {
+		return this.forgotten.contains(record.subject(), record.instance(), record.incarnation());
+	}
+
+}

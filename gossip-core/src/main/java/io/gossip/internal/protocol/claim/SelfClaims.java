@@ -1,0 +1,148 @@
+package io.gossip.internal.protocol.claim;
+
+import io.gossip.Address;
+import io.gossip.MemberState;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.antientropy.SyncSchedule;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.send.PeerExchange;
+import io.gossip.internal.protocol.wire.PacketHeader;
+import io.gossip.internal.protocol.wire.RecordCursor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles what peers claim about this node, and refutes wrong claims. If a claim is about
+ * another instance with the same identity, this node finds out whether that instance is
+ * running. It may be an earlier start of this node, or another process that uses the same
+ * name.
+ */
+public final class SelfClaims {
+
+	private final NodeContext node;
+
+	private final MembershipTable table;
+
+	private final InboundPacket packet;
+
+	private final SelfRecord self;
+
+	private final Rival rival;
+
+	private final PeerExchange peers;
+
+	private final SyncSchedule syncs;
+
+	/**
+	 * Creates the handler.
+	 * @param node the node
+	 * @param table the members
+	 * @param packet the packet that is being handled
+	 * @param self the record of this node
+	 * @param rival checks whether another process has this node's identity
+	 * @param peers asks peers for records
+	 * @param syncs brings the updates that this node missed while other members believed
+	 * that it had left
+	 */
+	public SelfClaims(NodeContext node, MembershipTable table, InboundPacket packet, SelfRecord self, Rival rival,
+			PeerExchange peers, SyncSchedule syncs) {
+		this.node = node;
+		this.table = table;
+		this.packet = packet;
+		this.self = self;
+		this.rival = rival;
+		this.peers = peers;
+		this.syncs = syncs;
+	}
+
+	/** Handles a record of this node that a peer sent. */
+	void onRecord(PacketHeader header, RecordCursor record) {
+		Address address = record.decodeMember().address();
+		if (!isExceedable(header, record.incarnation(), record.contentVersion())) {
+			return;
+		}
+		if (record.instance() == this.node.selfInstance()) {
+			this.self.outdoContent(this.packet.nowNanos, record.contentVersion(), record.contentInstance());
+		}
+		handle(header, record.state(), record.incarnation(), record.instance(), record.contentVersion(), address);
+	}
+
+	/**
+	 * Handles a claim about this node that is not a whole record.
+	 * @param contentVersion the claimed content version, zero if there is none
+	 */
+	public void onClaim(PacketHeader header, MemberState claimed, int incarnation, int instance, int contentVersion) {
+		if (isExceedable(header, incarnation, contentVersion)) {
+			handle(header, claimed, incarnation, instance, contentVersion, null);
+		}
+	}
+
+	/**
+	 * Handles a claim after {@link #isExceedable} has accepted its versions.
+	 * @param address the address in the record, null if the claim is not a whole record
+	 */
+	private void handle(PacketHeader header, MemberState claimed, int incarnation, int instance, int contentVersion,
+			@Nullable Address address) {
+		boolean isContentForged = contentVersion > this.self.member().contentVersion() && this.self.isDisputed();
+		if (isContentForged || (claimed == MemberState.LEFT && incarnation >= this.self.incarnation())) {
+			this.syncs.onForgery(this.packet.nowNanos);
+		}
+		if (!this.self.onClaim(this.packet.nowNanos, claimed, incarnation, instance, contentVersion)) {
+			return;
+		}
+		boolean isAhead = this.self.isAheadOf(incarnation, contentVersion);
+		if (isAhead && this.rival.isGone(instance)) {
+			return;
+		}
+		if (address == null) {
+			// Request the whole record, because only it contains the address of the other
+			// instance.
+			this.peers.askFor(this.packet.nowNanos, this.packet.from, this.packet.isFrame, header.sender(),
+					this.node.selfId());
+		}
+		else if (address.equals(this.self.member().address())) {
+			// The other instance has the address that this node uses now, so it must be
+			// an earlier start that has ended.
+			if (!isAhead) {
+				this.self.takeOver(this.packet.nowNanos, incarnation, contentVersion);
+			}
+		}
+		else {
+			this.rival.check(this.packet.nowNanos, address, instance, incarnation, contentVersion);
+		}
+	}
+
+	/**
+	 * Returns whether this node may raise its own versions above those of a claim. It
+	 * always does so for ordinary versions. A datagram with a very high version may be
+	 * forged. This node therefore believes such a version only on a stream that it has
+	 * opened itself. The version may be real, because an earlier start of this node may
+	 * have used it.
+	 */
+	private boolean isExceedable(PacketHeader header, int incarnation, int contentVersion) {
+		if (!Plausibility.needsTheMember(incarnation, this.self.incarnation())
+				&& !Plausibility.needsTheMember(contentVersion, this.self.member().contentVersion())) {
+			return true;
+		}
+		if (!Plausibility.canBeExceeded(incarnation) || !Plausibility.canBeExceeded(contentVersion)) {
+			this.node.drop(DropReason.IMPLAUSIBLE);
+			return false;
+		}
+		if (this.packet.isSnapshot || this.packet.isReferral) {
+			return true;
+		}
+		int slot = this.table.slotOf(header.sender());
+		if (slot == MembershipTable.NO_SLOT) {
+			this.node.drop(DropReason.IMPLAUSIBLE);
+			return false;
+		}
+		Address address = this.table.member(slot).address();
+		if (this.packet.isFrame && this.packet.from.equals(address)) {
+			return true;
+		}
+		this.node.drop(DropReason.IMPLAUSIBLE);
+		this.peers.askFor(this.packet.nowNanos, address, true, header.sender(), this.node.selfId());
+		return false;
+	}
+
+}

@@ -1,0 +1,327 @@
+package io.gossip.internal.protocol.claim;
+
+import java.util.SortedMap;
+
+import io.gossip.Address;
+import io.gossip.ClusterPhase;
+import io.gossip.Member;
+import io.gossip.MemberState;
+import io.gossip.NodeId;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.membership.LocalIncarnation;
+import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MemberTimes;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.probe.Backlog;
+import io.gossip.internal.protocol.probe.LocalHealth;
+import io.gossip.internal.protocol.send.Updates;
+import io.gossip.internal.protocol.wire.WireLimits;
+
+/**
+ * This node's own record. Only this node raises the versions in it: to refute wrong
+ * claims, to publish new metadata, and to replace the record of an earlier instance.
+ */
+public class SelfRecord {
+
+	/**
+	 * If this node refutes more accusations than this in close succession, it spreads its
+	 * whole record again. Other members may have a wrong address for it, and therefore
+	 * get no answer.
+	 */
+	private static final int REFUTATIONS_MAX = 1;
+
+	/**
+	 * Two refutations are in close succession if they are at most this many probe
+	 * intervals apart. After a refutation, another member may need 9 intervals to probe
+	 * this node again, and wait up to 32 intervals for an answer.
+	 */
+	private static final int SUCCESSION_INTERVALS = 48;
+
+	/**
+	 * If a peer claims a content version that this node has never used, this node exceeds
+	 * it by a random step up to this one. An attacker who forges more records can then
+	 * hardly guess the new version. If the forged and the real record had the same
+	 * version, members would take them for equal, and some would keep the forged one.
+	 */
+	private static final int STEP_MAX = 1 << 10;
+
+	/**
+	 * If this node is accused again and again, it spreads its whole record at the
+	 * earliest this long after the first refutation.
+	 */
+	private static final long RENEWAL_NANOS = 10_000_000_000L;
+
+	private final NodeContext node;
+
+	private final MembershipTable table;
+
+	private final MemberTimes times;
+
+	private final Updates updates;
+
+	private final LocalHealth health;
+
+	private final Backlog backlog;
+
+	private final LocalIncarnation versions = new LocalIncarnation();
+
+	private Member member;
+
+	/**
+	 * The number of refutations in close succession, counted again from zero when the
+	 * content changes.
+	 */
+	private int refutations;
+
+	/**
+	 * How often peers have claimed a higher content version than this node has, since the
+	 * last periodic sync.
+	 */
+	private int disputes;
+
+	private long lastRefutedNanos;
+
+	private long nextRenewalNanos;
+
+	/**
+	 * Creates the record.
+	 * @param node the node
+	 * @param facts the member table, suspicions and unreachable zones
+	 * @param updates the queue of updates to send
+	 * @param health the local health, which gets worse when other members suspect this
+	 * node
+	 * @param backlog tells whether this node is too busy to refute accusations
+	 * @param name the human-readable name of this node
+	 * @param address the address at which other members reach this node
+	 */
+	public SelfRecord(NodeContext node, MemberFacts facts, Updates updates, LocalHealth health, Backlog backlog,
+			String name, Address address) {
+		this.node = node;
+		this.table = facts.table();
+		this.times = facts.times();
+		this.updates = updates;
+		this.health = health;
+		this.backlog = backlog;
+		this.member = new Member(new NodeId(node.selfId()), node.selfInstance(), name, address,
+				node.config().node().zone(), node.config().node().metadata(), this.versions.contentVersion(),
+				WireLimits.PROTOCOL_VERSION_MIN, WireLimits.PROTOCOL_VERSION);
+	}
+
+	/** Returns this node as other members see it. */
+	public Member member() {
+		return this.member;
+	}
+
+	/** Returns the incarnation of this node. */
+	public int incarnation() {
+		return this.versions.incarnation();
+	}
+
+	/**
+	 * Sets the versions above those of an earlier start of this node. Must be called
+	 * before {@link #enter}.
+	 */
+	public void resumeFrom(int incarnation, int contentVersion) {
+		if (!isPlausible(incarnation) || !isPlausible(contentVersion)) {
+			throw new IllegalArgumentException("incarnation " + incarnation + " and content version " + contentVersion
+					+ " must be from 0 to " + (WireLimits.VERSION_MAX - 2));
+		}
+		this.versions.raiseAbove(incarnation);
+		this.versions.raiseContentAbove(contentVersion);
+		this.member = withContent(this.member.metadata());
+	}
+
+	private static boolean isPlausible(int version) {
+		return version >= 0 && version < WireLimits.VERSION_MAX - 1;
+	}
+
+	/** Adds this node to its own table. */
+	public void enter(long nowNanos) {
+		int slot = this.table.add(this.member, MemberState.ALIVE, incarnation(), this.node.selfInstance(),
+				this.times.millis(nowNanos));
+		if (slot != MembershipTable.SELF) {
+			throw new IllegalStateException("this node must be the first in its table, not at slot " + slot);
+		}
+	}
+
+	public void updateMetadata(long nowNanos, SortedMap<String, String> metadata) {
+		this.versions.contentChanged();
+		contentChanged(nowNanos, metadata);
+		// New metadata is not urgent, so the record waits in the queue like other
+		// updates.
+		this.updates.tellRecord(MembershipTable.SELF, nowNanos);
+	}
+
+	/**
+	 * Handles a claim about this node.
+	 * @param claimed the claimed state
+	 * @param contentVersion the claimed content version, zero if there is none
+	 * @return true if the claim is about another instance that may be running; the caller
+	 * must then check that before this node takes over the identity
+	 */
+	boolean onClaim(long nowNanos, MemberState claimed, int incarnation, int instance, int contentVersion) {
+		if (instance == this.node.selfInstance()) {
+			refute(nowNanos, claimed, incarnation);
+			if (contentVersion > this.versions.contentVersion()) {
+				// Only this node raises its content version. If a peer knows a higher
+				// one, it comes from an earlier instance or is forged, so exceed it.
+				outbid(nowNanos, contentVersion);
+				this.disputes++;
+			}
+			return false;
+		}
+		boolean isAhead = isAheadOf(incarnation, contentVersion);
+		if (claimed.isIn()) {
+			// While this node joins, its higher versions prove nothing, because it may
+			// have restored them from an earlier start. The other instance may be
+			// running.
+			return !isAhead || this.node.phase() == ClusterPhase.JOINING;
+		}
+		if (!isAhead) {
+			takeOver(nowNanos, incarnation, contentVersion);
+		}
+		return false;
+	}
+
+	private void outbid(long nowNanos, int contentVersion) {
+		this.versions.raiseContentAbove(contentVersion + this.node.random().nextInt(STEP_MAX));
+		contentChanged(nowNanos, this.member.metadata());
+		announce(nowNanos);
+	}
+
+	/**
+	 * Returns whether a peer has claimed a higher content version than this node has,
+	 * since the last periodic sync. One such claim may come from an earlier instance of
+	 * this node. If another one follows, it is forged.
+	 */
+	boolean isDisputed() {
+		return this.disputes > 0;
+	}
+
+	/**
+	 * Spreads the record once more, with a higher version, if peers have claimed higher
+	 * content versions several times. Somebody then forges records, and may also have
+	 * forged one with the newest version of this node. Members that hold this record
+	 * would not notice that it differs.
+	 */
+	public void endDispute(long nowNanos) {
+		if (this.disputes > 1) {
+			outbid(nowNanos, this.member.contentVersion());
+		}
+		this.disputes = 0;
+	}
+
+	/**
+	 * Returns whether both versions of this node are above the claimed versions of
+	 * another instance.
+	 */
+	boolean isAheadOf(int incarnation, int contentVersion) {
+		return incarnation < incarnation() && contentVersion < this.versions.contentVersion();
+	}
+
+	/**
+	 * Takes over the identity of an earlier instance: raises both versions above its
+	 * versions, and spreads the record of this node.
+	 */
+	void takeOver(long nowNanos, int incarnation, int contentVersion) {
+		this.versions.raiseAbove(incarnation);
+		this.versions.raiseContentAbove(contentVersion);
+		setLiveness(nowNanos);
+		contentChanged(nowNanos, this.member.metadata());
+		announce(nowNanos);
+	}
+
+	/**
+	 * Raises the content version above that of an earlier instance. Other members compare
+	 * state and content separately. So they may know that this instance is alive, and
+	 * still hold the address and metadata of the earlier one.
+	 */
+	void outdoContent(long nowNanos, int contentVersion, int contentInstance) {
+		if (contentInstance != this.node.selfInstance() && contentVersion >= this.versions.contentVersion()) {
+			this.versions.raiseContentAbove(contentVersion);
+			contentChanged(nowNanos, this.member.metadata());
+			announce(nowNanos);
+		}
+	}
+
+	/** Refutes a claim about this start of the node, unless the claim is true. */
+	protected void refute(long nowNanos, MemberState claimed, int incarnation) {
+		boolean gone = this.node.lifecycle().isGone();
+		boolean wrong = gone ? claimed != MemberState.LEFT : claimed != MemberState.ALIVE;
+		if (incarnation < incarnation() || (incarnation == incarnation() && !wrong)) {
+			return;
+		}
+		if (gone && incarnation == incarnation()) {
+			// At the same incarnation, LEFT wins over every other state. So it is enough
+			// to send LEFT again, without a higher incarnation.
+			this.updates.tellStateFirst(MembershipTable.SELF, 0, nowNanos);
+			return;
+		}
+		if (!gone && this.backlog.isTooLong()) {
+			// The others have probably declared this node failed by now. If it came back,
+			// they would send it more packets, and it would soon fail again. Later,
+			// they answer its pings with corrections, and it refutes then.
+			this.node.drop(DropReason.TOO_BUSY);
+			return;
+		}
+		this.versions.raiseAbove(incarnation);
+		setLiveness(nowNanos);
+		this.health.add(gone ? 0 : 1);
+		this.node.observer().onSelfRefuted(incarnation());
+		this.updates.tellStateFirst(MembershipTable.SELF, 0, nowNanos);
+		if (!gone) {
+			renewIfAccusedAgainAndAgain(nowNanos);
+		}
+	}
+
+	/**
+	 * Spreads the whole record with a new content version if this node is accused again
+	 * and again. Other members may hold a wrong record with the present version, for
+	 * example with a wrong address.
+	 */
+	private void renewIfAccusedAgainAndAgain(long nowNanos) {
+		long intervalNanos = this.node.config().failureDetection().probeInterval().toNanos();
+		if (nowNanos - this.lastRefutedNanos > SUCCESSION_INTERVALS * intervalNanos) {
+			this.refutations = 0;
+		}
+		this.lastRefutedNanos = nowNanos;
+		if (this.refutations++ == 0) {
+			this.nextRenewalNanos = nowNanos + RENEWAL_NANOS;
+		}
+		if (this.refutations > REFUTATIONS_MAX && this.nextRenewalNanos - nowNanos <= 0) {
+			updateMetadata(nowNanos, this.member.metadata());
+		}
+	}
+
+	/** Marks this node as LEFT in its own record, and tells the other members. */
+	public void leave(long nowNanos) {
+		setLiveness(nowNanos);
+		this.updates.tellStateFirst(MembershipTable.SELF, 0, nowNanos);
+	}
+
+	/** Spreads the whole record of this node before other updates. */
+	public void announce(long nowNanos) {
+		this.updates.tellRecordFirst(MembershipTable.SELF, nowNanos);
+	}
+
+	private void setLiveness(long nowNanos) {
+		boolean gone = this.node.lifecycle().isGone();
+		this.table.setLiveness(MembershipTable.SELF, gone ? MemberState.LEFT : MemberState.ALIVE, incarnation(),
+				this.node.selfInstance(), this.times.millis(nowNanos));
+	}
+
+	private void contentChanged(long nowNanos, SortedMap<String, String> metadata) {
+		this.refutations = 0;
+		this.member = withContent(metadata);
+		this.table.setMember(MembershipTable.SELF, this.member);
+		this.times.contentMade(MembershipTable.SELF, nowNanos);
+	}
+
+	private Member withContent(SortedMap<String, String> metadata) {
+		return new Member(this.member.id(), this.member.instance(), this.member.name(), this.member.address(),
+				this.member.zone(), metadata, this.versions.contentVersion(), this.member.protocolMin(),
+				this.member.protocolMax());
+	}
+
+}

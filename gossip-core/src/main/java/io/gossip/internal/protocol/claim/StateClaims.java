@@ -1,0 +1,298 @@
+package io.gossip.internal.protocol.claim;
+
+import io.gossip.MemberState;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MemberTimes;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.Precedence;
+import io.gossip.internal.protocol.membership.UnreachableZones;
+import io.gossip.internal.protocol.peer.RingNeighbours;
+import io.gossip.internal.protocol.probe.FailureDetector;
+import io.gossip.internal.protocol.send.Updates;
+import io.gossip.internal.protocol.suspicion.FlapDamping;
+import io.gossip.internal.protocol.suspicion.MemberDeadlines;
+import io.gossip.internal.protocol.suspicion.SuspicionCourse;
+
+/**
+ * Changes the state of another member if a claim is newer than the state that this node
+ * holds. The claims come from packets, from this node's own accusations, and from
+ * suspicions that end.
+ */
+public class StateClaims {
+
+	/**
+	 * The maximum number of suspicions and tombstones that one timer event ends. If more
+	 * are due, the timer fires again at once.
+	 */
+	private static final int DEADLINES_PER_STEP = 16;
+
+	private final NodeContext node;
+
+	private final MembershipTable table;
+
+	private final MemberTimes times;
+
+	private final UnreachableZones zones;
+
+	private final FlapDamping damping;
+
+	private final MemberDeadlines deadlines;
+
+	private final SuspicionCourse course;
+
+	private final Retention retention;
+
+	private final MemberStates states;
+
+	private final Updates updates;
+
+	private final RingNeighbours rings;
+
+	private final FailureDetector detector;
+
+	private final AccuserLimit accusers = new AccuserLimit();
+
+	/**
+	 * Creates the object that handles the claims.
+	 * @param node the node
+	 * @param facts the member table, suspicions and unreachable zones
+	 * @param damping counts how often members fail and return
+	 * @param deadlines knows when suspicions end and tombstones expire
+	 * @param course decides how long suspicions last
+	 * @param retention decides how long failed and left members stay in the table
+	 * @param states sets the states of members
+	 * @param updates the queue of updates to send
+	 * @param rings knows which members this node observes
+	 * @param detector probes members
+	 */
+	@SuppressWarnings("checkstyle:ParameterNumber")
+	public StateClaims(NodeContext node, MemberFacts facts, FlapDamping damping, MemberDeadlines deadlines,
+			SuspicionCourse course, Retention retention, MemberStates states, Updates updates, RingNeighbours rings,
+			FailureDetector detector) {
+		this.node = node;
+		this.table = facts.table();
+		this.times = facts.times();
+		this.zones = facts.zones();
+		this.damping = damping;
+		this.deadlines = deadlines;
+		this.course = course;
+		this.retention = retention;
+		this.states = states;
+		this.updates = updates;
+		this.rings = rings;
+		this.detector = detector;
+	}
+
+	/**
+	 * Handles a claim about the state of a known member other than this node. If the
+	 * claim is newer than the state that this node holds, the state changes.
+	 * @param accuser the accuser, zero if there is none
+	 * @param bornNanos when the claimed state began
+	 * @param isNews whether to tell other members if the state changes
+	 * @return a positive number if the state changed or a suspicion was confirmed, a
+	 * negative number if the claim is older than the state that this node holds, zero if
+	 * the claim says nothing new or is ignored
+	 */
+	protected int merge(long nowNanos, int slot, MemberState claimed, int incarnation, int instance, long accuser,
+			long bornNanos, boolean isNews) {
+		int order = Precedence.compareLiveness(incarnation, claimed, instance, this.table.incarnation(slot),
+				this.table.state(slot), this.table.instance(slot));
+		if (order >= 0 && this.zones.defers(slot, claimed)) {
+			return 0;
+		}
+		if (order > 0 && claimed == MemberState.FAILED && incarnation == this.table.incarnation(slot)
+				&& this.course.isExcused(nowNanos, slot)) {
+			// The member has announced a pause. The peer that reports the failure has not
+			// heard of the pause, so ignore the report.
+			return 0;
+		}
+		if (order == 0 && claimed == MemberState.SUSPECT && this.course.confirm(nowNanos, slot, accuser)) {
+			this.updates.tellState(slot, accuser, bornNanos);
+			return 1;
+		}
+		if (order > 0) {
+			if (claimed == MemberState.SUSPECT && isIgnored(nowNanos, accuser)) {
+				this.node.drop(DropReason.ACCUSATIONS_LIMIT);
+				return 0;
+			}
+			boolean returns = claimed == MemberState.ALIVE && this.table.state(slot) != MemberState.ALIVE
+					&& this.table.state(slot) != MemberState.LEFT && instance == this.table.instance(slot);
+			if (returns && this.course.accuser(slot) == this.node.selfId()) {
+				this.detector.onRefuted();
+			}
+			int nowMillis = this.times.millis(nowNanos);
+			// If no helper has confirmed the accusation, the accuser may be the cause.
+			boolean wasSilent = returns && !this.course.isUnconfirmed(slot);
+			if (wasSilent && !this.damping.onReturn(nowMillis, this.table.id(slot), instance)) {
+				this.node.drop(DropReason.RETURNS_LIMIT);
+			}
+			apply(nowNanos, slot, claimed, incarnation, instance, accuser);
+			if (wasSilent) {
+				tellUnsteady(nowMillis, slot);
+			}
+			if (this.table.isUsed(slot)) {
+				this.times.stateMade(slot, bornNanos);
+			}
+			if (isNews && this.table.isUsed(slot)) {
+				this.updates.tellState(slot, accuser, bornNanos);
+			}
+		}
+		return order;
+	}
+
+	/**
+	 * Tells the observer which members stop answering and come back again and again, if
+	 * the given one does.
+	 */
+	private void tellUnsteady(int nowMillis, int slot) {
+		if (isUnsteady(nowMillis, slot)) {
+			this.node.observer()
+				.onUnsteadyMembers(this.damping.members()
+					.mapToInt(this.table::slotOf)
+					.filter((other) -> isUnsteady(nowMillis, other))
+					.mapToObj(this.table::member)
+					.toList());
+		}
+	}
+
+	private boolean isUnsteady(int nowMillis, int slot) {
+		return slot != MembershipTable.NO_SLOT && this.table.isIn(slot)
+				&& this.damping.isUnsteady(nowMillis, this.table.id(slot), this.table.instance(slot));
+	}
+
+	/** Sets the state of a member. */
+	protected final void apply(long nowNanos, int slot, MemberState state, int incarnation, int instance,
+			long accuser) {
+		this.states.apply(nowNanos, slot, state, incarnation, instance, accuser);
+	}
+
+	/**
+	 * Returns whether to ignore an accusation because of its accuser. An accuser that has
+	 * failed or left may hear nobody, and then accuses everybody. Other accusers may only
+	 * accuse a limited number of members per second.
+	 */
+	private boolean isIgnored(long nowNanos, long accuser) {
+		if (accuser == 0 || accuser == this.node.selfId()) {
+			return false;
+		}
+		int slot = this.table.slotOf(accuser);
+		return (slot != MembershipTable.NO_SLOT && !this.table.isIn(slot))
+				|| !this.accusers.tryAccuse(nowNanos, accuser);
+	}
+
+	/**
+	 * Handles an accusation by a member that could not open a stream, because the
+	 * suspect's host refused it. A second such accuser ends the suspicion early. So if
+	 * this node observes the suspect, it also tries to open a stream.
+	 * @return the same as {@link #merge}
+	 */
+	int mergeRefusal(long nowNanos, int slot, int incarnation, int instance, long accuser, long bornNanos) {
+		int order = merge(nowNanos, slot, MemberState.SUSPECT, incarnation, instance, accuser, bornNanos, true);
+		if (order < 0 || this.zones.defers(slot, MemberState.SUSPECT) || !this.course.refuse(nowNanos, slot, accuser)) {
+			return order;
+		}
+		this.updates.tellState(slot, accuser, bornNanos);
+		if (accuser != this.node.selfId() && this.rings.isObserved(slot)) {
+			this.detector.probeByStream(nowNanos, slot);
+		}
+		return 1;
+	}
+
+	/**
+	 * Returns whether a refused stream counts as evidence that a member has failed. It
+	 * does not if the member's host has refused a stream before, and the member was
+	 * alive.
+	 */
+	public boolean trustsRefusals(int slot) {
+		return this.course.trustsRefusals(slot);
+	}
+
+	/** Accuses a member whose host refused a stream from this node. */
+	public void accuseRefused(long nowNanos, int slot) {
+		mergeRefusal(nowNanos, slot, this.table.incarnation(slot), this.table.instance(slot), this.node.selfId(),
+				nowNanos);
+	}
+
+	/**
+	 * Makes a member suspect, or confirms the suspicion, and tells other members.
+	 * @param accuser the member that got no answer from the suspect
+	 */
+	public void accuse(long nowNanos, int slot, long accuser) {
+		merge(nowNanos, slot, MemberState.SUSPECT, this.table.incarnation(slot), this.table.instance(slot), accuser,
+				nowNanos, true);
+	}
+
+	/**
+	 * Handles the answer of a witness. A witness is a member that this node has asked
+	 * when it last heard from a suspect.
+	 * @param heardAgoNanos how long ago the witness heard from the suspect
+	 */
+	public void onWitness(long nowNanos, int slot, long heardAgoNanos) {
+		this.course.onWitness(nowNanos, slot, heardAgoNanos);
+	}
+
+	/**
+	 * Handles a peer's report that a suspect has failed. The peer has already waited for
+	 * a refutation, so this node waits only for the minimum time.
+	 * @param teller the peer that sent the report
+	 */
+	void onFailedElsewhere(long nowNanos, int slot, long teller) {
+		accuse(nowNanos, slot, teller);
+		this.course.onFailedElsewhere(nowNanos, slot, teller);
+	}
+
+	/**
+	 * Returns whether a reported failure can be believed, because the member has had
+	 * enough time to refute.
+	 */
+	boolean isFailureDue(long nowNanos, int slot) {
+		return this.course.isDue(nowNanos, slot);
+	}
+
+	/**
+	 * Handles a report that a live member failed, if this node doubts it. This node only
+	 * makes the member suspect, and counts the peer that sent the report ({@code teller})
+	 * as an accuser.
+	 */
+	void onEarlyFailure(long nowNanos, int slot, int incarnation, int instance, long accuser, long teller) {
+		merge(nowNanos, slot, MemberState.SUSPECT, incarnation, instance, accuser, nowNanos, true);
+		onFailedElsewhere(nowNanos, slot, teller);
+	}
+
+	/** Extends every suspicion, because this process was paused. */
+	public void extendSuspicions(long stallNanos) {
+		this.course.extendAll(stallNanos);
+	}
+
+	/** Ends suspicions and deletes tombstones whose time is over. */
+	public void onTimer(long nowNanos) {
+		for (int budget = DEADLINES_PER_STEP; budget > 0; budget--) {
+			int slot = this.deadlines.firstDue(nowNanos);
+			if (slot == MembershipTable.NO_SLOT) {
+				break;
+			}
+			if (this.table.state(slot) == MemberState.SUSPECT) {
+				onSuspicionEnds(nowNanos, slot);
+			}
+			else {
+				this.retention.onDeadline(nowNanos, slot);
+			}
+		}
+		this.deadlines.armAfter(nowNanos);
+	}
+
+	private void onSuspicionEnds(long nowNanos, int slot) {
+		long accuser = this.course.accuser(slot);
+		switch (this.course.verdict(nowNanos, slot)) {
+			case FAILED -> merge(nowNanos, slot, MemberState.FAILED, this.table.incarnation(slot),
+					this.table.instance(slot), accuser, nowNanos, true);
+			case FAILED_HERE -> this.states.failHere(nowNanos, slot);
+			case WAITS -> {
+				// The suspicion already has its next deadline.
+			}
+		}
+	}
+
+}

@@ -1,0 +1,401 @@
+package io.gossip.internal.protocol.engine;
+
+import java.util.random.RandomGenerator;
+
+import io.gossip.config.GossipConfig;
+import io.gossip.MemberState;
+import io.gossip.internal.protocol.DeadlineHeap;
+import io.gossip.internal.protocol.Lifecycle;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.Timer;
+import io.gossip.internal.protocol.Timers;
+import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.antientropy.DigestTree;
+import io.gossip.internal.protocol.antientropy.Sync;
+import io.gossip.internal.protocol.antientropy.SyncSchedule;
+import io.gossip.internal.protocol.broadcast.Broadcasts;
+import io.gossip.internal.protocol.broadcast.UserMessages;
+import io.gossip.internal.protocol.claim.Credibility;
+import io.gossip.internal.protocol.claim.HeldMembers;
+import io.gossip.internal.protocol.claim.InboundClaims;
+import io.gossip.internal.protocol.claim.InboundPacket;
+import io.gossip.internal.protocol.claim.MemberStates;
+import io.gossip.internal.protocol.claim.RecordClaims;
+import io.gossip.internal.protocol.claim.Retention;
+import io.gossip.internal.protocol.claim.Rival;
+import io.gossip.internal.protocol.claim.SelfClaims;
+import io.gossip.internal.protocol.claim.SelfRecord;
+import io.gossip.internal.protocol.claim.StateClaims;
+import io.gossip.internal.protocol.gauges.SharedReadings;
+import io.gossip.internal.protocol.join.Healing;
+import io.gossip.internal.protocol.join.Isolation;
+import io.gossip.internal.protocol.join.JoinProtocol;
+import io.gossip.internal.protocol.join.LeaveProtocol;
+import io.gossip.internal.protocol.join.SnapshotServer;
+import io.gossip.internal.protocol.membership.Divergence;
+import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MemberInterner;
+import io.gossip.internal.protocol.membership.MemberTimes;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.Suspicions;
+import io.gossip.internal.protocol.membership.Tombstones;
+import io.gossip.internal.protocol.membership.UnreachableZones;
+import io.gossip.internal.protocol.peer.RandomMembers;
+import io.gossip.internal.protocol.peer.RingNeighbours;
+import io.gossip.internal.protocol.probe.Backlog;
+import io.gossip.internal.protocol.probe.FailureDetector;
+import io.gossip.internal.protocol.probe.LocalHealth;
+import io.gossip.internal.protocol.probe.ObserverPhases;
+import io.gossip.internal.protocol.probe.ProbeActions;
+import io.gossip.internal.protocol.probe.ProbeHelper;
+import io.gossip.internal.protocol.probe.RoundTripTimes;
+import io.gossip.internal.protocol.send.ByteBudgets;
+import io.gossip.internal.protocol.send.Dissemination;
+import io.gossip.internal.protocol.send.MemberMessages;
+import io.gossip.internal.protocol.send.Outbox;
+import io.gossip.internal.protocol.send.PeerExchange;
+import io.gossip.internal.protocol.send.Updates;
+import io.gossip.internal.protocol.sentinel.Sentinels;
+import io.gossip.internal.protocol.suspicion.AnnouncedPauses;
+import io.gossip.internal.protocol.suspicion.FlapDamping;
+import io.gossip.internal.protocol.suspicion.MemberDeadlines;
+import io.gossip.internal.protocol.suspicion.SuspicionCourse;
+import io.gossip.internal.protocol.values.ValueSync;
+import io.gossip.internal.protocol.values.Values;
+import io.gossip.internal.protocol.wire.PacketEncoder;
+import io.gossip.internal.protocol.wire.PacketHeader;
+import io.gossip.internal.protocol.zone.ExpiredZones;
+import io.gossip.internal.protocol.zone.ZoneGuard;
+import io.gossip.internal.protocol.zone.ZoneProbes;
+import io.gossip.internal.protocol.zone.ZoneWatch;
+
+/**
+ * Creates all parts of a node and connects them. A part may only call parts on lower
+ * floors, which ARCHITECTURE.md lists. If a part must report something to a higher floor,
+ * it calls this class, which passes the report on.
+ */
+class EngineParts implements ProbeActions {
+
+	final NodeContext node;
+
+	final MembershipTable table;
+
+	final UnreachableZones unreachableZones;
+
+	final Suspicions suspicions;
+
+	final Divergence divergence = new Divergence();
+
+	final ByteBudgets budgets;
+
+	final Updates updates;
+
+	final Broadcasts broadcasts;
+
+	final Outbox outbox;
+
+	final LocalHealth health;
+
+	final Backlog backlog;
+
+	final MemberTimes times;
+
+	final PeerExchange peers;
+
+	final RoundTripTimes roundTrips;
+
+	final FailureDetector detector;
+
+	final ObserverPhases phases;
+
+	final ProbeHelper helper;
+
+	final Sync sync;
+
+	final SyncSchedule syncs;
+
+	final SelfRecord self;
+
+	final Rival rival;
+
+	final InboundPacket packet;
+
+	final MemberStates states;
+
+	final StateClaims stateClaims;
+
+	final SelfClaims selfClaims;
+
+	final InboundClaims claims;
+
+	final AnnouncedPauses pauses;
+
+	private final FlapDamping damping = new FlapDamping();
+
+	final ZoneProbes zoneProbes;
+
+	final ZoneWatch zones;
+
+	final JoinProtocol join;
+
+	final SnapshotServer snapshots;
+
+	final LeaveProtocol leave;
+
+	final Healing healing;
+
+	final Isolation isolation;
+
+	final Dissemination dissemination;
+
+	final UserMessages messages;
+
+	final Sentinels sentinels;
+
+	final Values values;
+
+	final ValueSync valueSync;
+
+	final SharedReadings readings;
+
+	@SuppressWarnings("this-escape")
+	EngineParts(EngineSetup setup) {
+		GossipConfig config = setup.config();
+		RandomGenerator random = setup.random();
+		int zoneSequence = random.nextInt();
+		int probeSequence = random.nextInt();
+		int joinSequence = random.nextInt();
+		int refutationSequence = random.nextInt();
+		this.node = node(setup);
+		DigestTree digest = new DigestTree();
+		MemberFacts facts = facts(setup, digest);
+		this.table = facts.table();
+		this.times = facts.times();
+		this.unreachableZones = facts.zones();
+		this.suspicions = facts.suspicions();
+		RandomMembers randomMembers = new RandomMembers(this.table, this::isWorthTelling, random);
+		RingNeighbours rings = new RingNeighbours(this.table, this::isWorthTelling, this.node.selfId(),
+				config.dissemination().eagerFanout(), FailureDetector.OBSERVER_RINGS);
+		this.budgets = new ByteBudgets(config, setup.observer(), this.node.lifecycle());
+		PacketEncoder encoder = new PacketEncoder(setup.scratch(), this.node.clusterId());
+		MemberMessages members = new MemberMessages(facts, encoder);
+		this.updates = new Updates(this.node, this.table, members, this.budgets);
+		this.outbox = outbox(encoder, members);
+		this.broadcasts = new Broadcasts(this.node, this.outbox, this.budgets);
+		this.peers = new PeerExchange(this.node, facts, randomMembers, this.budgets, this.outbox, refutationSequence);
+		this.backlog = new Backlog(config.failureDetection());
+		this.health = new LocalHealth(config.failureDetection().maxLocalHealth(), setup.observer());
+		this.roundTrips = new RoundTripTimes(config.failureDetection().probeTimeout().toNanos());
+		this.detector = new FailureDetector(config.failureDetection(), this.table, randomMembers, rings, this.health,
+				this.roundTrips, probeSequence, this, setup.observer());
+		this.dissemination = new Dissemination(this.node, this.table, randomMembers, rings, this.updates, this.outbox,
+				this.detector::isSlow);
+		this.phases = new ObserverPhases(config.failureDetection().probeInterval().toNanos());
+		this.helper = new ProbeHelper(this.node, this.table, this.detector, this.peers, this.outbox);
+		this.sync = new Sync(this.node, facts, digest, this.budgets, this.outbox, setup.address());
+		this.syncs = syncs(randomMembers);
+		this.messages = new UserMessages(this.node, this.table, this.broadcasts, this.outbox, this::onViewHash);
+		this.sentinels = new Sentinels(this.node, this.table, setup.sentinels(), this.peers, this.messages);
+		this.values = new Values(this.node, this.budgets, this.outbox);
+		this.valueSync = new ValueSync(this.node, this.table, this.values, this.outbox);
+		this.readings = new SharedReadings(this.node, this.table, this.outbox);
+		this.self = self(facts, setup);
+		this.rival = new Rival(this.node, this.self, this.outbox);
+		this.pauses = new AnnouncedPauses(this.node, this.table, this.budgets, this.outbox);
+		this.packet = new InboundPacket(this.node, facts, this.roundTrips, setup.address());
+		DeadlineHeap heap = new DeadlineHeap(1);
+		MemberDeadlines deadlines = deadlines(heap);
+		SuspicionCourse course = course(facts, deadlines);
+		Retention retention = retention(facts, heap, deadlines, course);
+		this.states = new MemberStates(this.node, facts, randomMembers, rings, this.updates, deadlines, course,
+				retention);
+		this.stateClaims = stateClaims(facts, this.damping, deadlines, course, retention, rings);
+		HeldMembers held = new HeldMembers(this.node, facts, this.states);
+		this.selfClaims = new SelfClaims(this.node, this.table, this.packet, this.self, this.rival, this.peers,
+				this.syncs);
+		this.claims = claims(facts, setup.interner(), held, retention);
+		ZoneGuard guard = new ZoneGuard(this.unreachableZones);
+		Timer zoneTimer = this.node.timer(Timer.Kind.ZONES, this::onZonesTimer);
+		this.zoneProbes = new ZoneProbes(this.node, facts, guard, this.peers, zoneTimer, zoneSequence);
+		this.zones = zones(facts, rings, held, guard, zoneTimer);
+
+		this.join = new JoinProtocol(this.node, this.table, randomMembers, this.self, this.outbox, joinSequence);
+		this.snapshots = new SnapshotServer(this.node, this.table, randomMembers, this.budgets, this.outbox, this.syncs,
+				this.valueSync::tellJoiner);
+		this.leave = new LeaveProtocol(this.node, this.table, randomMembers, this.self, this.outbox);
+		this.healing = new Healing(this.node, this.table, this.join, this.peers);
+		this.isolation = new Isolation(this.node, facts, this.states, this.peers, this.detector, this.join, this.self);
+	}
+
+	private SyncSchedule syncs(RandomMembers randomMembers) {
+		return new SyncSchedule(this.node, this.table, this.divergence, randomMembers, this.sync,
+				(nowNanos) -> this.self.endDispute(nowNanos));
+	}
+
+	private MemberDeadlines deadlines(DeadlineHeap heap) {
+		return new MemberDeadlines(heap, this.node.timer(Timer.Kind.MEMBERS, this::onMembersTimer));
+	}
+
+	private SuspicionCourse course(MemberFacts facts, MemberDeadlines deadlines) {
+		return new SuspicionCourse(this.node, facts, this.pauses, deadlines, this.detector, this.peers);
+	}
+
+	private Retention retention(MemberFacts facts, DeadlineHeap heap, MemberDeadlines deadlines,
+			SuspicionCourse course) {
+		return new Retention(this.node, facts, new Tombstones(this.table, heap), deadlines, course, this.updates,
+				this.peers);
+	}
+
+	private ZoneWatch zones(MemberFacts facts, RingNeighbours rings, HeldMembers held, ZoneGuard guard, Timer timer) {
+		ExpiredZones expired = new ExpiredZones(this.node, facts, this.states, this.peers, timer);
+		return new ZoneWatch(this.node, facts, guard, this.zoneProbes, expired, held, rings, this.detector, this.syncs,
+				timer);
+	}
+
+	private InboundClaims claims(MemberFacts facts, MemberInterner interner, HeldMembers held, Retention retention) {
+		Credibility credibility = new Credibility(this.node, facts, this.packet, this.stateClaims, held, this.peers,
+				this.detector, this.sync);
+		RecordClaims records = new RecordClaims(this.node, facts, interner, this.stateClaims, this.states, retention,
+				this.updates, this.budgets);
+		return new InboundClaims(this.node, this.table, this.packet, credibility, this.selfClaims, this.stateClaims,
+				records, retention, this.peers, this::onReferral);
+	}
+
+	private static NodeContext node(EngineSetup setup) {
+		Timers timers = new Timers();
+		return new NodeContext(setup.config(), setup.id().value(), setup.instance(),
+				PacketHeader.clusterIdOf(setup.config().node().cluster()), setup.random(), setup.effects(),
+				setup.observer(), timers, new Lifecycle(timers));
+	}
+
+	private static MemberFacts facts(EngineSetup setup, DigestTree digest) {
+		MembershipTable table = new MembershipTable(16, digest);
+		return new MemberFacts(table, new MemberTimes(table), new UnreachableZones(table),
+				new Suspicions(setup.config().limits().maxSuspicions()));
+	}
+
+	/**
+	 * Creates the part that sends packets. Tests override this method to plant a bug, and
+	 * check that the simulator detects it.
+	 */
+	Outbox outbox(PacketEncoder encoder, MemberMessages members) {
+		return new Outbox(this.node, this.table, this.updates, this.budgets, encoder, members);
+	}
+
+	/** Creates the record of this node. Tests override this method to plant a bug. */
+	SelfRecord self(MemberFacts facts, EngineSetup setup) {
+		return new SelfRecord(this.node, facts, this.updates, this.health, this.backlog, setup.name(), setup.address());
+	}
+
+	/**
+	 * Creates the part that handles claims about the states of members. Tests override
+	 * this method to plant a bug.
+	 */
+	StateClaims stateClaims(MemberFacts facts, FlapDamping damping, MemberDeadlines deadlines, SuspicionCourse course,
+			Retention retention, RingNeighbours rings) {
+		return new StateClaims(this.node, facts, damping, deadlines, course, retention, this.states, this.updates,
+				rings, this.detector);
+	}
+
+	/**
+	 * Returns whether to send a member packets that only contain updates. A suspect gets
+	 * none: if it is alive but slow, they would make it slower. Members of unreachable
+	 * zones get none either. All of them get the updates with pings, or later by a sync,
+	 * which compares member tables.
+	 */
+	private boolean isWorthTelling(int slot) {
+		return this.table.state(slot) != MemberState.SUSPECT && this.unreachableZones.isReachable(slot);
+	}
+
+	/**
+	 * Handles a pause of this process. Meanwhile, this node may have missed answers and
+	 * refutations. So it ends its probes without accusing anybody, and gives suspects
+	 * more time.
+	 */
+	void onStall(long nowNanos, long stallNanos) {
+		this.node.lifecycle().stalled(nowNanos);
+		this.node.observer().onStall(stallNanos);
+		this.detector.voidRounds();
+		this.zoneProbes.onStall();
+		this.stateClaims.extendSuspicions(stallNanos);
+	}
+
+	private void onMembersTimer(long nowNanos) {
+		this.stateClaims.onTimer(nowNanos);
+	}
+
+	private void onZonesTimer(long nowNanos) {
+		this.zones.onTimer(nowNanos);
+	}
+
+	private void onViewHash(long nowNanos, int slot, long hash, long madeNanos) {
+		this.sentinels.onBroadcast(nowNanos, slot, hash, madeNanos);
+	}
+
+	private void onReferral(long id) {
+		this.join.onReferral(id);
+	}
+
+	@Override
+	public void sendPing(long nowNanos, int slot, int sequence, int ring) {
+		this.peers.sendPing(nowNanos, slot, sequence, ring);
+	}
+
+	@Override
+	public void sendStreamPing(long nowNanos, int slot, int sequence) {
+		this.outbox.beginFrame(this.table.id(slot)).ping(sequence);
+		this.outbox.sendFrame(this.table.member(slot).address(), TrafficClass.PROBE);
+	}
+
+	@Override
+	public void sendPingRequest(long nowNanos, int helperSlot, int sequence, long target, int budgetMillis) {
+		this.outbox.begin(this.table.id(helperSlot)).pingRequest(sequence, target, budgetMillis);
+		this.outbox.sendProbe(nowNanos, this.table.member(helperSlot).address(), this.table.id(helperSlot));
+	}
+
+	@Override
+	public boolean hasHeardSince(long nowNanos, int slot, long sinceNanos) {
+		return nowNanos - this.times.heardAgoNanos(nowNanos, slot) - sinceNanos > 0;
+	}
+
+	@Override
+	public boolean isNeverHeard(long nowNanos, int slot) {
+		return this.times.isNeverHeard(nowNanos, slot);
+	}
+
+	@Override
+	public void onUnanswered(long nowNanos, int slot) {
+		this.zones.onUnanswered(nowNanos, slot);
+	}
+
+	@Override
+	public boolean trustsSilenceSince(long sinceNanos) {
+		return !this.peers.hasOthersToAsk() || (this.times.hasHeardSince(sinceNanos) && !this.backlog.isTooLong());
+	}
+
+	@Override
+	public int patience(long nowNanos, int slot) {
+		return this.damping.factor(this.times.millis(nowNanos), this.table.id(slot), this.table.instance(slot));
+	}
+
+	@Override
+	public void confirm(long nowNanos, int slot, long helper) {
+		this.stateClaims.accuse(nowNanos, slot, helper);
+	}
+
+	@Override
+	public void accuse(long nowNanos, int slot, boolean refused) {
+		if (refused) {
+			this.stateClaims.accuseRefused(nowNanos, slot);
+		}
+		else {
+			this.stateClaims.accuse(nowNanos, slot, this.node.selfId());
+		}
+	}
+
+	@Override
+	public boolean trustsRefusals(int slot) {
+		return this.stateClaims.trustsRefusals(slot);
+	}
+
+}

@@ -1,0 +1,58 @@
+package io.gossip.internal.protocol.engine;
+
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+import io.gossip.Address;
+import io.gossip.config.GossipConfig;
+import io.gossip.NodeId;
+import io.gossip.config.SecuritySettings;
+import io.gossip.internal.protocol.Effects;
+import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.protocol.membership.MemberInterner;
+import io.gossip.internal.protocol.wire.PacketScratch;
+
+/**
+ * Everything that an engine needs to start.
+ *
+ * @param config the settings
+ * @param id the identity of the node
+ * @param instance 32 random bits for this start of the node
+ * @param name the name of the node for people; if none is configured, its service or
+ * cluster, and its address
+ * @param address the address at which other nodes reach this one
+ * @param random the source of randomness
+ * @param interner lets several nodes in one thread share equal member objects, to save
+ * memory
+ * @param effects sends packets and emits events for the engine
+ * @param observer receives what metrics and traces need
+ * @param scratch writes and reads packets, up to the size of the largest frame ({@code
+ * transport.max-frame-size}). All nodes of a thread may share it.
+ * @param sentinels the identities of the members whose view this node compares with its
+ * own
+ */
+public record EngineSetup(GossipConfig config, NodeId id, int instance, String name, Address address,
+		RandomGenerator random, MemberInterner interner, Effects effects, ProtocolObserver observer,
+		PacketScratch scratch, List<NodeId> sentinels) {
+
+	/** Creates a setup without sentinels. */
+	public EngineSetup(GossipConfig config, NodeId id, int instance, String name, Address address,
+			RandomGenerator random, MemberInterner interner, Effects effects, ProtocolObserver observer,
+			PacketScratch scratch) {
+		this(config, id, instance, name, address, random, interner, effects, observer, scratch, List.of());
+	}
+
+	/** Returns this setup with other sentinels. */
+	public EngineSetup watching(List<NodeId> others) {
+		return new EngineSetup(this.config, this.id, this.instance, this.name, this.address, this.random, this.interner,
+				this.effects, this.observer, this.scratch, List.copyOf(others));
+	}
+
+	/** Returns this setup with other security settings, for example other keys. */
+	public EngineSetup with(SecuritySettings security) {
+		return new EngineSetup(this.config.toBuilder().security((old) -> security).build(), this.id, this.instance,
+				this.name, this.address, this.random, this.interner, this.effects, this.observer, this.scratch,
+				this.sentinels);
+	}
+
+}

@@ -1,0 +1,500 @@
+package io.gossip.internal.protocol.engine;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+
+import io.gossip.Address;
+import io.gossip.ClusterPhase;
+import io.gossip.ClusterView;
+import io.gossip.GossipException;
+import io.gossip.Member;
+import io.gossip.MemberState;
+import io.gossip.NodeId;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.NodeSettings;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.diagnostics.Observations;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.Timer;
+import io.gossip.internal.protocol.Timers;
+import io.gossip.internal.protocol.UnreachableReason;
+import io.gossip.internal.protocol.gauges.SharedReadings;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.ViewBuilder;
+import io.gossip.internal.protocol.probe.PauseGuard;
+import io.gossip.internal.protocol.sentinel.SentinelView;
+import io.gossip.internal.protocol.values.Values;
+import io.gossip.internal.protocol.wire.MessageBody;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One node of the protocol, without a thread, clock, socket or random source of its own.
+ * A driver passes in each input with the current time. The engine handles the input
+ * completely, and acts through its {@code Effects}. The driver must call {@link #onTimer}
+ * at the time that {@link #nextDeadline()} returns.
+ *
+ * <p>
+ * Only one thread may use an engine at a time. Effects and observers must not call it. If
+ * they do, it throws an {@link IllegalStateException}.
+ */
+@SuppressWarnings("try") // try blocks only close their Step, and do not use it
+public final class GossipEngine {
+
+	/** The result of {@link #nextDeadline()} if no timer is armed. */
+	public static final long NO_DEADLINE = Timers.NO_DEADLINE;
+
+	/** The maximum number of timers that fire in one call of {@link #onTimer}. */
+	private static final int TIMERS_PER_STEP = 32;
+
+	private static final long STALL_NANOS_MIN = 100_000_000L;
+
+	private final NodeContext node;
+
+	private final MembershipTable table;
+
+	private final EngineParts parts;
+
+	private final InboundRouter router;
+
+	private final Doubts doubts;
+
+	private final JoinCompletion joinCompletion;
+
+	private final ViewBuilder views;
+
+	private final PauseGuard pauseGuard;
+
+	private final Timer probeTimer;
+
+	private final Timer roundsTimer;
+
+	private final Step step = this::exit;
+
+	private boolean stepping;
+
+	private long lastViewHash;
+
+	private long lastStepNanos;
+
+	/**
+	 * Creates a node that has not started.
+	 * @param setup the settings and everything else that the node needs
+	 */
+	public GossipEngine(EngineSetup setup) {
+		this(setup, new EngineParts(setup));
+	}
+
+	GossipEngine(EngineSetup setup, EngineParts parts) {
+		this.parts = parts;
+		this.node = parts.node;
+		this.table = parts.table;
+		this.router = new InboundRouter(parts, setup);
+		this.doubts = new Doubts(this.node, this.table, parts.detector);
+		this.joinCompletion = new JoinCompletion(parts);
+		this.views = new ViewBuilder(this.table, parts.unreachableZones);
+		this.pauseGuard = new PauseGuard(
+				Math.max(setup.config().failureDetection().probeInterval().toNanos() / 2, STALL_NANOS_MIN));
+		this.probeTimer = this.node.timer(Timer.Kind.PROBE_TICK,
+				(nowNanos) -> parts.detector.onTick(nowNanos, this.node.random()));
+		this.roundsTimer = this.node.timer(Timer.Kind.PROBE_ROUNDS, parts.detector::onRoundsTimer);
+	}
+
+	/**
+	 * Starts the node. If it has started already, this only replaces its seeds.
+	 * @param nowNanos the current time
+	 * @param seeds the addresses at which to look for the cluster, empty for the first
+	 * node
+	 */
+	public void join(long nowNanos, List<Address> seeds) {
+		try (Step unused = enter(nowNanos)) {
+			this.parts.join.seeds(seeds);
+			if (this.node.phase() == ClusterPhase.STOPPED) {
+				this.parts.self.enter(nowNanos);
+				this.parts.join.begin(nowNanos);
+				startTimers(nowNanos);
+			}
+		}
+	}
+
+	/** Plans the first probe, the first sync and the first ping of a failed member. */
+	private void startTimers(long nowNanos) {
+		this.parts.detector.begin(nowNanos, this.node.random());
+		this.parts.syncs.begin(nowNanos);
+		this.parts.healing.begin(nowNanos);
+	}
+
+	/**
+	 * Starts the node for simulations, as a member of a cluster that is already running.
+	 * The node knows all members from the start. Starting it emits no events and sends no
+	 * packets.
+	 * @param nowNanos the current time
+	 * @param seeds the addresses at which to look for the cluster if all other members
+	 * are lost
+	 * @param members all members, with or without this node
+	 */
+	public void startConverged(long nowNanos, List<Address> seeds, List<Member> members) {
+		try (Step unused = enter(nowNanos)) {
+			if (this.node.phase() != ClusterPhase.STOPPED) {
+				throw new IllegalStateException("the node has started already");
+			}
+			// No member counts as just started, because the cluster is an hour old.
+			this.parts.self.enter(nowNanos - Duration.ofHours(1).toNanos());
+			this.parts.states.adoptAll(nowNanos, members);
+			this.parts.join.skip(seeds);
+			startTimers(nowNanos);
+		}
+	}
+
+	/**
+	 * Restores the versions of an earlier start of this node. This start begins above
+	 * them, so that members do not take its updates for old ones. Call it before
+	 * {@link #join}.
+	 * @param incarnation the last version of the node's state, 0 if it is unknown
+	 * @param contentVersion the last version of its metadata, 0 if it is unknown
+	 * @throws IllegalStateException if the node has started
+	 * @throws IllegalArgumentException if a version is negative or too high
+	 */
+	public void resumeFrom(int incarnation, int contentVersion) {
+		if (this.node.phase() != ClusterPhase.STOPPED) {
+			throw new IllegalStateException("call resumeFrom before join; the phase is now " + this.node.phase());
+		}
+		this.parts.self.resumeFrom(incarnation, contentVersion);
+	}
+
+	/**
+	 * Handles a datagram.
+	 * @param nowNanos the current time
+	 * @param from the address of the sender
+	 * @param buffer the bytes; the driver may overwrite them after this method returns
+	 * @param offset the position of the first byte
+	 * @param length the number of bytes
+	 */
+	public void onDatagram(long nowNanos, Address from, byte[] buffer, int offset, int length) {
+		try (Step unused = enter(nowNanos)) {
+			this.node.observer().onDatagramReceived(length + this.parts.outbox.sealBytes());
+			this.router.onPacket(nowNanos, from, false, buffer, offset, length);
+		}
+	}
+
+	/**
+	 * Handles a frame, which is a packet that came over a stream.
+	 * @param nowNanos the current time
+	 * @param from the address of the other end of the stream, to which answers go
+	 * @param buffer the bytes; the driver may overwrite them after this method returns
+	 * @param offset the position of the first byte
+	 * @param length the number of bytes
+	 */
+	public void onFrame(long nowNanos, Address from, byte[] buffer, int offset, int length) {
+		try (Step unused = enter(nowNanos)) {
+			this.node.observer().onFrameReceived(length);
+			this.router.onPacket(nowNanos, from, true, buffer, offset, length);
+		}
+	}
+
+	/** Fires the timers that are due now. If none is due, nothing happens. */
+	public void onTimer(long nowNanos) {
+		try (Step unused = enter(nowNanos)) {
+			this.parts.backlog.onTimers();
+			int served = 0;
+			while (served < TIMERS_PER_STEP && this.node.timers().fireNext(nowNanos)) {
+				served++;
+			}
+			if (served > 0 && this.node.lifecycle().isActive()) {
+				this.parts.isolation.update(nowNanos);
+			}
+		}
+	}
+
+	/**
+	 * Handles a frame that could not be delivered.
+	 * @param nowNanos the current time
+	 * @param to the address of the receiver
+	 * @param why the reason
+	 */
+	public void onUnreachable(long nowNanos, Address to, UnreachableReason why) {
+		try (Step unused = enter(nowNanos)) {
+			// The receiver may be a joining node, which now lacks a part of the member
+			// table. It asks again, so do not send the rest.
+			this.parts.snapshots.onUnreachable(to);
+			this.parts.join.onUnreachable(nowNanos, to, why);
+			this.parts.detector.onStreamFailed(nowNanos, to, why);
+			if (why == UnreachableReason.REFUSED) {
+				this.parts.rival.onRefused(nowNanos, to);
+			}
+		}
+	}
+
+	/**
+	 * Records whether the driver has room for more packets. If it has none, anti-entropy
+	 * stops at once, and updates stop one gossip interval later. Probes never wait.
+	 */
+	public void onWritable(long nowNanos, boolean isWritable) {
+		try (Step unused = enter(nowNanos)) {
+			this.parts.budgets.onWritable(nowNanos, isWritable);
+		}
+	}
+
+	/**
+	 * Tells other members at once that this process is about to pause. They then wait
+	 * longer before they declare this node failed, up to the limit in their settings.
+	 * @param nowNanos the current time
+	 * @param pauseNanos the maximum length of the pause
+	 */
+	public void announcePause(long nowNanos, long pauseNanos) {
+		try (Step unused = enter(nowNanos)) {
+			if (this.node.lifecycle().isTakingPart()) {
+				this.parts.pauses.announce(nowNanos, pauseNanos);
+				// Do not wait for a timer, because the pause may begin before it fires.
+				this.parts.dissemination.push(nowNanos);
+			}
+		}
+	}
+
+	/**
+	 * Starts to leave the cluster. The phase becomes LEAVING. It becomes LEFT when enough
+	 * members have acknowledged this, or after a timeout.
+	 * @param nowNanos the current time
+	 */
+	public void leave(long nowNanos) {
+		try (Step unused = enter(nowNanos)) {
+			if (this.node.lifecycle().isTakingPart()) {
+				this.parts.leave.begin(nowNanos);
+			}
+		}
+	}
+
+	/**
+	 * Replaces the metadata of this node.
+	 * @param nowNanos the current time
+	 * @param metadata the new keys and values
+	 * @throws GossipException.InvalidSetting if the metadata breaks the rules of
+	 * {@link NodeSettings#metadata()}
+	 */
+	public void updateMetadata(long nowNanos, SortedMap<String, String> metadata) {
+		// Check the metadata now, because other members drop an invalid record.
+		GossipConfig updated = this.node.config().toBuilder().node((node) -> node.withMetadata(metadata)).build();
+		try (Step unused = enter(nowNanos)) {
+			if (this.node.lifecycle().isActive()) {
+				this.parts.self.updateMetadata(nowNanos, updated.node().metadata());
+			}
+		}
+	}
+
+	/** Probes a member at once, because the application got no answer from it. */
+	public void doubt(long nowNanos, NodeId member) {
+		try (Step unused = enter(nowNanos)) {
+			this.doubts.probe(nowNanos, member.value());
+		}
+	}
+
+	/** Sends an encoded message to all members. Returns null, or why it was not sent. */
+	public @Nullable DropReason broadcast(long nowNanos, byte[] body) {
+		try (Step unused = enter(nowNanos)) {
+			return this.parts.messages.broadcast(nowNanos, body);
+		}
+	}
+
+	/**
+	 * Sends a message to one member over a stream.
+	 * @param nowNanos the current time
+	 * @param target the identity of the member
+	 * @param body the message, encoded by {@link MessageBody#encode}
+	 * @return the reason if the message is not sent, otherwise null
+	 */
+	public @Nullable DropReason send(long nowNanos, NodeId target, byte[] body) {
+		try (Step unused = enter(nowNanos)) {
+			return this.parts.messages.send(target.value(), body);
+		}
+	}
+
+	/** Sets a cluster value (null removes it). Returns null, or why it was not set. */
+	public @Nullable DropReason putValue(long nowNanos, String key, @Nullable String value) {
+		try (Step unused = enter(nowNanos)) {
+			return this.parts.values.put(nowNanos, key, value);
+		}
+	}
+
+	/** Returns the cluster values: keys and values that all members share. */
+	public Values values() {
+		return this.parts.values;
+	}
+
+	/** Returns the gauge readings that the members share, such as queue lengths. */
+	public SharedReadings readings() {
+		return this.parts.readings;
+	}
+
+	/** Returns when to call {@link #onTimer}, or {@link #NO_DEADLINE}. */
+	public long nextDeadline() {
+		return this.node.timers().nextDeadline();
+	}
+
+	/**
+	 * Returns the members as this node knows them. The result is the same instance until
+	 * something changes.
+	 */
+	public ClusterView view() {
+		return this.views.view();
+	}
+
+	/** Returns the phase of this node. */
+	public ClusterPhase phase() {
+		return this.node.phase();
+	}
+
+	/** Returns this node as other members see it. */
+	public Member self() {
+		return this.parts.self.member();
+	}
+
+	/** Returns the incarnation of this node. */
+	public int incarnation() {
+		return this.parts.self.incarnation();
+	}
+
+	/** Returns the view hash, see {@link ClusterView#hash()}. */
+	public long viewHash() {
+		return this.table.viewHash();
+	}
+
+	/** Returns the local health score. Zero means healthy. */
+	public int localHealth() {
+		return this.parts.health.score();
+	}
+
+	/** Returns when the oldest waiting update was created, zero if none waits. */
+	public long oldestRumorNanos() {
+		return this.parts.updates.oldestNanos();
+	}
+
+	/** Returns the number of broadcasts that wait to be sent. */
+	public int messagesQueued() {
+		return this.parts.broadcasts.size();
+	}
+
+	/** Returns the share of received view hashes that differ from this node's, 0 to 1. */
+	public double divergence() {
+		return this.parts.divergence.share();
+	}
+
+	/** Returns a number that changes whenever {@link #divergentPeers()} may change. */
+	public int divergenceRevision() {
+		return this.parts.divergence.revision();
+	}
+
+	/** Returns how many members lately sent another view hash than this node's. */
+	public int divergentPeers() {
+		return this.parts.divergence.peers();
+	}
+
+	/**
+	 * Returns the address at which another process with this node's identity has been
+	 * noticed, null if there was none.
+	 */
+	public @Nullable Address rival() {
+		return this.parts.rival.conflict();
+	}
+
+	/** Returns when this node last noticed the process at {@link #rival()}. */
+	public long rivalNanos() {
+		return this.parts.rival.conflictNanos();
+	}
+
+	/** Returns the number of updates that wait to be sent. */
+	public int rumorsQueued() {
+		return this.parts.updates.size();
+	}
+
+	/** Returns whether this node hears no other member, although there should be some. */
+	public boolean isolated() {
+		return this.node.lifecycle().isActive() && this.parts.isolation.isIsolated();
+	}
+
+	/** Returns the number of attempts to join since the last success. */
+	public int joinAttempts() {
+		return this.parts.join.attempts();
+	}
+
+	/**
+	 * Returns what this node knows of the views of the sentinels, which are members that
+	 * it compares its own view with. The result is the same instance until something
+	 * changes.
+	 */
+	public List<SentinelView> sentinels() {
+		return this.parts.sentinels.views();
+	}
+
+	/** Returns the number of running suspicions. */
+	public int suspicionsRunning() {
+		return this.parts.suspicions.size();
+	}
+
+	/** Returns the number of members in a state. This is cheaper than building a view. */
+	public int count(MemberState memberState) {
+		return this.table.count(memberState);
+	}
+
+	/** Returns what this node has observed of other members, in addition to its view. */
+	public Observations observations(long nowNanos) {
+		return Observing.of(this.parts, nowNanos);
+	}
+
+	/** Begins to handle an input. Closing the returned step ends this. */
+	private Step enter(long nowNanos) {
+		if (this.stepping) {
+			throw new IllegalStateException(
+					"the engine was called from within one of its own steps; effects and observers must not call it");
+		}
+		this.stepping = true;
+		long deadline = nextDeadline();
+		if (deadline != NO_DEADLINE) {
+			// Count a pause of this process once, even if several packets arrive before
+			// the timer fires.
+			long sinceNanos = (this.lastStepNanos - deadline > 0) ? this.lastStepNanos : deadline;
+			this.parts.backlog.onStep(nowNanos, sinceNanos);
+			long stall = this.pauseGuard.stallNanos(nowNanos, sinceNanos);
+			if (stall > 0) {
+				this.parts.onStall(nowNanos, stall);
+			}
+		}
+		this.lastStepNanos = nowNanos;
+		return this.step;
+	}
+
+	private void exit() {
+		long nowNanos = this.lastStepNanos;
+		long hash = this.table.viewHash();
+		if (hash != this.lastViewHash) {
+			this.parts.divergence.onOwnHash(nowNanos, this.lastViewHash, hash);
+			this.parts.sentinels.onOwnHash(nowNanos, hash);
+			this.lastViewHash = hash;
+		}
+		// Once this node has joined and knows other members, skip what only a join needs.
+		boolean isSettled = this.node.phase() == ClusterPhase.JOINED && this.table.sizeIn() > 1;
+		if (!isSettled && this.node.lifecycle().isActive()) {
+			this.joinCompletion.update(nowNanos);
+		}
+		boolean isTakingPart = this.node.lifecycle().isTakingPart();
+		if (isTakingPart) {
+			this.probeTimer.arm(this.parts.detector.nextTick());
+		}
+		if (isTakingPart && this.parts.detector.isProbing()) {
+			this.roundsTimer.arm(this.parts.detector.nextDeadline());
+		}
+		else {
+			this.roundsTimer.disarm();
+		}
+		this.parts.dissemination.arm(nowNanos);
+		this.stepping = false;
+	}
+
+	/** The input that the engine is handling. */
+	private interface Step extends AutoCloseable {
+
+		@Override
+		void close();
+
+	}
+
+}

@@ -1,0 +1,478 @@
+package io.gossip.internal.protocol.engine;
+
+import io.gossip.Address;
+import io.gossip.ClusterPhase;
+import io.gossip.MemberState;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.claim.InboundPacket;
+import io.gossip.internal.protocol.claim.Plausibility;
+import io.gossip.internal.protocol.join.JoinQuestion;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.Precedence;
+import io.gossip.internal.protocol.probe.FailureDetector;
+import io.gossip.internal.protocol.send.Outbox;
+import io.gossip.internal.protocol.wire.MessageHandler;
+import io.gossip.internal.protocol.wire.MessageReader;
+import io.gossip.internal.protocol.wire.MessageType;
+import io.gossip.internal.protocol.wire.PacketDecoder;
+import io.gossip.internal.protocol.wire.PacketHeader;
+import io.gossip.internal.protocol.wire.RecordCursor;
+import io.gossip.internal.protocol.wire.Rider;
+import io.gossip.internal.protocol.wire.SnapshotShare;
+import io.gossip.internal.protocol.wire.WireReader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles received packets. It first checks the whole packet, and then passes each
+ * message to the part of the node that handles it. Finally, it compares the sender's
+ * incarnation and instance in the packet header with those in the member table.
+ */
+final class InboundRouter implements MessageHandler {
+
+	private final NodeContext node;
+
+	private final MembershipTable table;
+
+	private final EngineParts parts;
+
+	private final PacketDecoder decoder;
+
+	/** Whether this node compares its view with those of others. */
+	private final boolean hasSentinels;
+
+	private final InboundPacket packet;
+
+	private final EarlierStart earlierStart;
+
+	InboundRouter(EngineParts parts, EngineSetup setup) {
+		this.decoder = new PacketDecoder(setup.scratch());
+		this.hasSentinels = !setup.sentinels().isEmpty();
+		this.node = parts.node;
+		this.table = parts.table;
+		this.parts = parts;
+		this.packet = parts.packet;
+		this.earlierStart = new EarlierStart(parts.outbox, parts.packet.from);
+		parts.outbox.riders().stream().filter((rider) -> rider.code() != Rider.TYPED).forEach(this.decoder::add);
+		parts.outbox.attachments().forEach(this.decoder::add);
+		this.decoder.add(parts.values);
+	}
+
+	void onPacket(long now, Address source, boolean overStream, byte[] buffer, int offset, int length) {
+		DropReason reason = this.decoder.open(buffer, offset, length);
+		PacketHeader header = this.decoder.header();
+		if (reason == null) {
+			reason = check(header);
+		}
+		if (reason == null) {
+			reason = this.decoder.validate();
+		}
+		if (reason == null && this.decoder.isJoinWithoutRecord()) {
+			reason = DropReason.MALFORMED;
+		}
+		if (reason != null) {
+			this.node.drop(reason);
+			if (reason == DropReason.WRONG_CLUSTER && overStream && !header.isCorrection()
+					&& this.decoder.validate() == null) {
+				this.parts.peers.tellOtherCluster(now, source, header.sender());
+			}
+		}
+		else if (!overStream && header.isForAnotherStart(this.node.selfInstance())) {
+			this.node.drop(DropReason.EARLIER_START);
+			this.earlierStart.answer(source, this.decoder);
+		}
+		else {
+			this.packet.begin(now, source, overStream, header);
+			this.parts.outbox.onHeard(header.sender(), header.instance());
+			if (this.packet.isRival) {
+				this.node.drop(DropReason.IDENTITY_CONFLICT);
+				if (!overStream && this.node.phase() == ClusterPhase.JOINED
+						&& this.parts.rival.isHeardAgain(now, header.instance())) {
+					this.parts.rival.onAlive(now, source);
+				}
+			}
+			this.parts.sync.onPacket(now);
+			this.decoder.dispatch(this);
+			this.parts.sync.flush();
+			this.parts.peers.flushAnswers(now, source, overStream, header.sender());
+			if (!this.packet.isIgnored()) {
+				compareWithSender(header);
+			}
+		}
+		this.decoder.release();
+	}
+
+	private @Nullable DropReason check(PacketHeader header) {
+		if (header.clusterId() != this.node.clusterId()) {
+			return DropReason.WRONG_CLUSTER;
+		}
+		if (header.destination() != 0 && header.destination() != this.node.selfId()) {
+			return DropReason.WRONG_DESTINATION;
+		}
+		if (header.sender() == this.node.selfId() && header.instance() == this.node.selfInstance()) {
+			return DropReason.OWN_PACKET;
+		}
+		return (this.node.lifecycle().isActive() || this.node.phase() == ClusterPhase.LEFT) ? null
+				: DropReason.NOT_READY;
+	}
+
+	/**
+	 * Compares the sender's incarnation and instance in the packet header with those in
+	 * the member table. If those in the header are older, this node tells the sender what
+	 * the table says about it. The sender then raises its own versions above these. If
+	 * those in the header are newer, this node requests the sender's record.
+	 */
+	private void compareWithSender(PacketHeader header) {
+		int slot = this.table.slotOf(header.sender());
+		if (slot == MembershipTable.NO_SLOT) {
+			if (!this.packet.isJoin) {
+				this.parts.peers.askFor(this.packet.nowNanos, this.packet.from, this.packet.isFrame, header.sender(),
+						header.sender());
+			}
+			return;
+		}
+		if (header.hasViewHash() && !this.packet.isJoin && this.node.phase() == ClusterPhase.JOINED) {
+			onViewHash(header, slot);
+		}
+		if (header.instance() == this.table.instance(slot)) {
+			this.parts.times.heard(this.packet.nowNanos, slot);
+			this.parts.zones.onHeard(this.packet.nowNanos, slot);
+			this.parts.isolation.onHeard(this.packet.nowNanos, slot);
+		}
+		MemberState held = this.table.state(slot);
+		int order = Precedence.compareLiveness(header.incarnation(), MemberState.ALIVE, header.instance(),
+				this.table.incarnation(slot), held, this.table.instance(slot));
+		boolean saysGoodbye = held == MemberState.LEFT && header.instance() == this.table.instance(slot)
+				&& header.incarnation() == this.table.incarnation(slot);
+		if (order < 0 && !saysGoodbye && !header.isCorrection() && !this.parts.unreachableZones.isDeduced(slot)) {
+			this.parts.peers.correct(this.packet.nowNanos, this.packet.from, this.packet.isFrame, slot);
+		}
+		else if (!this.packet.isJoin && (order > 0 || (order == 0 && this.table.isOfTwoStarts(slot)))) {
+			// Do not request the record of a joiner. The joiner spreads its record
+			// itself, as soon as it knows that no other process has its identity.
+			boolean overStream = Plausibility.needsTheMember(header.incarnation(), this.table.incarnation(slot));
+			this.parts.peers.askFor(this.packet.nowNanos,
+					overStream ? this.table.member(slot).address() : this.packet.from,
+					overStream || this.packet.isFrame, header.sender(), header.sender());
+		}
+		else if (order == 0 && !header.isCorrection() && hasOtherAddress(header, slot)) {
+			this.parts.peers.correct(this.packet.nowNanos, this.packet.from, false, slot);
+		}
+	}
+
+	/**
+	 * Returns whether this node probably has a wrong address for the sender. This is
+	 * likely if the packet comes from another address, and the sender's view hash differs
+	 * from this node's. An attacker may have spread a forged address, so that nobody else
+	 * can reach the sender and tell it. The address alone proves nothing, because behind
+	 * a NAT it always differs.
+	 */
+	private boolean hasOtherAddress(PacketHeader header, int slot) {
+		return !this.packet.isFrame && header.hasViewHash() && header.viewHash() != this.table.viewHash()
+				&& !this.packet.from.equals(this.table.member(slot).address());
+	}
+
+	private void onViewHash(PacketHeader header, int slot) {
+		long now = this.packet.nowNanos;
+		if (this.hasSentinels) {
+			this.parts.sentinels.onViewHash(now, slot, header.viewHash(), now);
+		}
+		if (this.parts.syncs.onViewHash(now, header.sender(), header.viewHash())) {
+			// Use the address in the member's record. The source address of a datagram
+			// may not accept streams.
+			Address own = this.table.member(slot).address();
+			if (!this.parts.join.askAgain(now, own)) {
+				this.parts.syncs.compareWith(now, this.packet.isFrame ? own : this.packet.from, header.sender());
+			}
+		}
+	}
+
+	@Override
+	public void onPing(PacketHeader header, int sequence) {
+		if (!this.packet.takes(MessageType.PING)) {
+			return;
+		}
+		Outbox packets = this.parts.outbox;
+		boolean isStranger = this.packet.isRival || isUnknown(header);
+		if (isStranger && !this.packet.isFrame) {
+			// The source address may be forged. An answer that is longer than the ping
+			// would help an attacker to flood the owner of that address.
+			packets.begin(header.sender()).ack(sequence);
+			packets.send(this.packet.from, TrafficClass.PROBE);
+			return;
+		}
+		if (header.isWatch()) {
+			this.parts.sentinels.onWatched(this.packet.nowNanos);
+		}
+		packets.beginWithHash(header.sender());
+		packets.unreachableZones();
+		if (header.isOfObserver()) {
+			packets.encoder().shift(this.parts.phases.onPing(this.packet.nowNanos, header.ring()));
+		}
+		packets.encoder().ack(sequence);
+		if (this.packet.isFrame) {
+			packets.sendFrame(this.packet.from, TrafficClass.PROBE);
+		}
+		else {
+			packets.sendProbe(this.packet.nowNanos, this.packet.from, header.sender());
+		}
+	}
+
+	@Override
+	public void onAck(PacketHeader header, int sequence) {
+		if (this.packet.isRival) {
+			if (this.parts.rival.isAnswer(sequence)) {
+				this.parts.rival.onAlive(this.packet.nowNanos, this.packet.from);
+			}
+			return;
+		}
+		boolean isRefutation = this.parts.peers.isRefutation(sequence);
+		if (isRefutation) {
+			// The ping of a sentinel has the same sequence number.
+			this.parts.sentinels.onAnswer(header.sender(), this.packet.nowNanos);
+		}
+		FailureDetector detector = this.parts.detector;
+		if (detector.onAck(this.packet.nowNanos, sequence, header.sender(), this.packet.isFrame, header.shift())
+				|| this.parts.leave.onAck(sequence, header.sender()) || isRefutation
+				|| this.parts.zoneProbes.isAnswer(sequence)) {
+			this.packet.isAnswer = true;
+			return;
+		}
+		if (!this.parts.helper.onAck(sequence, header.sender())) {
+			this.node.drop(DropReason.UNMATCHED_REPLY);
+		}
+	}
+
+	@Override
+	public void onPingRequest(PacketHeader header, int sequence, long target, int budgetMillis) {
+		if (this.packet.isRival || !this.packet.takes(MessageType.PING_REQUEST)) {
+			return;
+		}
+		this.parts.helper.onRequest(this.packet.nowNanos, this.packet.from, header.sender(), sequence, target,
+				budgetMillis);
+	}
+
+	@Override
+	public void onNack(PacketHeader header, int sequence, long target) {
+		if (!this.packet.isRival && !this.parts.detector.onNack(sequence, header.sender(), target)) {
+			this.node.drop(DropReason.UNMATCHED_REPLY);
+		}
+	}
+
+	@Override
+	public void onRelayedAck(PacketHeader header, int sequence, long target) {
+		if (!this.packet.isRival
+				&& !this.parts.detector.onRelayedAck(this.packet.nowNanos, sequence, header.sender(), target)) {
+			this.node.drop(DropReason.UNMATCHED_REPLY);
+		}
+	}
+
+	@Override
+	public void onBroadcast(PacketHeader header, long origin, int instance, int sequence, int ageMillis,
+			WireReader body) {
+		if (!this.packet.isIgnored()) {
+			this.parts.messages.onBroadcast(this.packet.nowNanos, origin, instance, sequence,
+					this.packet.bornNanos(header, ageMillis), body);
+		}
+	}
+
+	@Override
+	public void onDirect(PacketHeader header, WireReader body) {
+		if (!this.packet.isIgnored()) {
+			this.parts.messages.onDirect(header, this.packet.isFrame, body);
+		}
+	}
+
+	@Override
+	public void onLiveness(PacketHeader header, long subject, MemberState claimed, int incarnation, int instance,
+			int ageMillis, long accuser) {
+		this.parts.claims.onState(header, subject, claimed, incarnation, instance, ageMillis, accuser, false);
+	}
+
+	@Override
+	public void onRefusal(PacketHeader header, long subject, int incarnation, int instance, int ageMillis,
+			long accuser) {
+		this.parts.claims.onState(header, subject, MemberState.SUSPECT, incarnation, instance, ageMillis, accuser,
+				true);
+	}
+
+	@Override
+	public void onPause(PacketHeader header, long subject, int incarnation, int instance, int number, int leftMillis) {
+		if (!this.packet.isIgnored()) {
+			this.parts.pauses.onAnnounced(this.packet.nowNanos, header.sender() == subject, subject, incarnation,
+					instance, number, leftMillis);
+		}
+	}
+
+	@Override
+	public void onRecord(PacketHeader header, RecordCursor record) {
+		this.parts.claims.onRecord(header, record);
+	}
+
+	@Override
+	public void onRecordRequest(PacketHeader header, long subject) {
+		int slot = this.table.slotOf(subject);
+		// While this node joins, another process may turn out to have its identity. Do
+		// not spread the record of this node before that is clear.
+		boolean isInDoubt = slot == MembershipTable.SELF && this.parts.rival.isChecking()
+				&& this.node.phase() == ClusterPhase.JOINING;
+		if (this.packet.isRival || isInDoubt || slot == MembershipTable.NO_SLOT) {
+			return;
+		}
+		if (isUnknown(header) && !this.packet.isFrame && slot != MembershipTable.SELF) {
+			// The source address may be forged, and a record is longer than the request.
+			// Sending it would help an attacker to flood the owner of that address.
+			this.node.drop(DropReason.UNKNOWN_MEMBER);
+			return;
+		}
+		this.parts.peers.answerRequest(slot);
+	}
+
+	@Override
+	public void onWitnessRequest(PacketHeader header, long subject) {
+		int slot = this.table.slotOf(subject);
+		if (this.packet.isRival || this.packet.isFrame || !this.packet.takes(MessageType.WITNESS_REQUEST)) {
+			return;
+		}
+		if (slot != MembershipTable.NO_SLOT) {
+			this.parts.peers.testify(this.packet.nowNanos, this.packet.from, header.sender(), slot);
+		}
+	}
+
+	@Override
+	public void onWitness(PacketHeader header, long subject, int heardAgoMillis) {
+		int slot = this.table.slotOf(subject);
+		if (!this.packet.isRival && slot != MembershipTable.NO_SLOT) {
+			this.packet.isAnswer = true;
+			this.parts.stateClaims.onWitness(this.packet.nowNanos, slot, heardAgoMillis * 1_000_000L);
+		}
+	}
+
+	@Override
+	public void onZoneUnreachableClaim(PacketHeader header, long zoneHash) {
+		if (!this.packet.isRival) {
+			this.parts.zones.onClaim(this.packet.nowNanos, zoneHash);
+		}
+	}
+
+	@Override
+	public void onNotice(PacketHeader header, long subject, int contentInstance, int contentVersion) {
+		if (this.packet.isRival || subject == this.node.selfId()) {
+			return;
+		}
+		int slot = this.table.slotOf(subject);
+		if (slot == MembershipTable.NO_SLOT || Precedence.compareContent(contentVersion, contentInstance,
+				this.table.member(slot).contentVersion(), this.table.member(slot).instance()) > 0) {
+			this.parts.peers.askFor(this.packet.nowNanos, this.packet.from, this.packet.isFrame, header.sender(),
+					subject);
+		}
+	}
+
+	@Override
+	public void onCorrection(PacketHeader header, MemberState claimed, int incarnation, int instance,
+			int contentVersion) {
+		if (!this.packet.isRival) {
+			this.parts.selfClaims.onClaim(header, claimed, incarnation, instance, contentVersion);
+		}
+	}
+
+	@Override
+	public void onJoin(PacketHeader header, int sequence, boolean isReferred, int members, SnapshotShare share) {
+		if (!this.packet.isFrame || this.node.phase() == ClusterPhase.LEFT) {
+			// Accept a request to join only over a stream. The answer is long, and the
+			// source address of a datagram can be forged.
+			this.node.drop(this.packet.isFrame ? DropReason.NOT_READY : DropReason.MALFORMED);
+			this.packet.isVoid = true;
+			return;
+		}
+		if (!this.packet.takes(MessageType.JOIN)) {
+			return;
+		}
+		this.packet.isJoin = true;
+		this.parts.snapshots.ask(this.packet.nowNanos, new JoinQuestion(this.packet.from, header.sender(),
+				header.instance(), sequence, isReferred, members, header.viewHash(), share));
+	}
+
+	@Override
+	public void onSnapshot(PacketHeader header, int sequence, boolean last, SnapshotShare share) {
+		if (this.packet.isRival) {
+			// The peer that answers has this node's identity, so another process uses it.
+			if (this.parts.join.isAnswer(sequence)) {
+				this.parts.rival.onAlive(this.packet.nowNanos, this.packet.from);
+			}
+			return;
+		}
+		if (!this.parts.join.isAnswer(sequence)) {
+			this.packet.isVoid = true;
+			this.node.drop(DropReason.UNMATCHED_REPLY);
+		}
+		else {
+			this.packet.isSnapshot = true;
+			this.parts.join.onSnapshot(this.packet.nowNanos, share, last);
+		}
+	}
+
+	@Override
+	public void onBusy(PacketHeader header, int sequence) {
+		this.packet.isReferral = !this.packet.isRival && this.parts.join.isAnswer(sequence);
+		if (this.packet.isReferral) {
+			this.parts.join.onBusy(this.packet.nowNanos, this.packet.from);
+		}
+		else {
+			this.packet.isVoid = true;
+			this.node.drop(DropReason.UNMATCHED_REPLY);
+		}
+	}
+
+	@Override
+	public void onDigest(PacketHeader header, int level, int prefix, WireReader hashes) {
+		if (isComparable(header)) {
+			this.parts.sync.open(this.packet.from, header.sender()).onDigest(level, prefix, hashes);
+		}
+	}
+
+	@Override
+	public void onLeaves(PacketHeader header, int prefix, int leaves, boolean takes, WireReader hashes) {
+		if (isComparable(header) && this.parts.sync.mayWalk()) {
+			this.parts.sync.open(this.packet.from, header.sender()).onLeaves(prefix, leaves, takes, hashes);
+		}
+	}
+
+	@Override
+	public void onVersions(PacketHeader header, long subject, MemberState claimed, int incarnation, int instance,
+			int contentVersion, int contentInstance) {
+		if (isComparable(header) && subject != this.node.selfId()) {
+			this.parts.sync.open(this.packet.from, header.sender())
+				.onVersions(subject, claimed, incarnation, instance, contentVersion, contentInstance);
+		}
+	}
+
+	@Override
+	public void onHashRequest(PacketHeader header, int hash) {
+		if (isComparable(header) && !this.parts.sync.open(this.packet.from, header.sender()).onHashRequest(hash)) {
+			this.node.drop(DropReason.REPAIR_LIMIT);
+		}
+	}
+
+	@Override
+	public void onOther(PacketHeader header, MessageReader reader, WireReader body) {
+		if (!this.packet.isIgnored()) {
+			reader.take(this.packet.nowNanos, header, this.packet.isFrame, body);
+		}
+	}
+
+	/**
+	 * Returns whether this node compares its member table with the sender's (a sync). It
+	 * does so only with known members. The address of an unknown sender may be forged,
+	 * and the answer may be longer than the packet.
+	 */
+	private boolean isComparable(PacketHeader header) {
+		return !this.packet.isRival && !this.packet.isFrame && !isUnknown(header);
+	}
+
+	private boolean isUnknown(PacketHeader header) {
+		return this.table.slotOf(header.sender()) == MembershipTable.NO_SLOT;
+	}
+
+}

@@ -1,0 +1,275 @@
+package io.gossip.internal.protocol.join;
+
+import java.util.function.IntConsumer;
+import java.util.function.IntPredicate;
+
+import io.gossip.ClusterPhase;
+import io.gossip.MembershipEvent.Isolated;
+import io.gossip.MembershipEvent.Reconnected;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.Timer;
+import io.gossip.internal.protocol.claim.MemberStates;
+import io.gossip.internal.protocol.claim.SelfRecord;
+import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MemberTimes;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.ScatteredSlots;
+import io.gossip.internal.protocol.membership.UnreachableZones;
+import io.gossip.internal.protocol.probe.FailureDetector;
+import io.gossip.internal.protocol.send.PeerExchange;
+
+/**
+ * Notices that this node is cut off, alone or with a few others. If most members are
+ * silent for a while, this node pings many members. If at most one in three answers, this
+ * node marks all silent members as failed. It tells nobody, because these members may be
+ * alive on the other side of a network partition. As soon as this node hears one of them
+ * again, it pings some of the others, too. If at least half of these answer, it marks all
+ * the others as alive.
+ */
+public final class Isolation {
+
+	/**
+	 * If no packet of any member arrives for this many probe intervals, this node
+	 * suspects that it is cut off. In each interval, it has pinged a member, and another
+	 * member should have pinged it.
+	 */
+	private static final int SILENT_INTERVALS = 6;
+
+	/**
+	 * How many times this node pings a silent member. Even if four of five pings get no
+	 * answer, more than half of the members answer one of these pings.
+	 */
+	private static final int PINGS = 4;
+
+	/**
+	 * If more than one in this many members answers, this node is not cut off. Some
+	 * members may still have failed. The failure detector finds them.
+	 */
+	private static final int MEMBERS_PER_ANSWER = 3;
+
+	private final NodeContext node;
+
+	private final MembershipTable table;
+
+	private final MemberTimes times;
+
+	private final UnreachableZones zones;
+
+	private final MemberStates states;
+
+	private final PeerExchange peers;
+
+	private final FailureDetector detector;
+
+	private final JoinProtocol join;
+
+	private final SelfRecord self;
+
+	private final RollCall rollCall;
+
+	private final Timer timer;
+
+	private final long intervalNanos;
+
+	/** Whether this node has marked all others as failed, because it hears nobody. */
+	private boolean isCutOff;
+
+	/**
+	 * Whether this node has emitted {@link Isolated}, and not {@link Reconnected} since.
+	 */
+	private boolean isTold;
+
+	private long sinceNanos;
+
+	/** Why this node is pinging many members now. */
+	private Search search = Search.NONE;
+
+	/** How many times the present group of members was pinged. */
+	private int pings;
+
+	/**
+	 * Creates the object, which begins to work with the first {@link #update}.
+	 * @param node the node
+	 * @param facts the member table and the times at which members were heard
+	 * @param states sets the states of members
+	 * @param peers pings members
+	 * @param detector knows whether most probes had no answer
+	 * @param join the join protocol, which knows whether there are seeds
+	 * @param self the record of this node
+	 */
+	public Isolation(NodeContext node, MemberFacts facts, MemberStates states, PeerExchange peers,
+			FailureDetector detector, JoinProtocol join, SelfRecord self) {
+		this.node = node;
+		this.table = facts.table();
+		this.times = facts.times();
+		this.zones = facts.zones();
+		this.states = states;
+		this.peers = peers;
+		this.detector = detector;
+		this.join = join;
+		this.self = self;
+		this.rollCall = new RollCall(facts, peers);
+		this.timer = node.timer(Timer.Kind.ISOLATION, this::onTimer);
+		this.intervalNanos = node.config().failureDetection().probeInterval().toNanos();
+	}
+
+	/** Returns whether this node hears no other member, although there should be some. */
+	public boolean isIsolated() {
+		return this.isCutOff || this.join.isIsolated();
+	}
+
+	/** Checks whether this node seems to be cut off, or hears other members again. */
+	public void update(long nowNanos) {
+		if (this.isTold) {
+			// While the members return, this node still counts as isolated. So its
+			// application keeps the last view until most of them are back.
+			if (this.search != Search.RETURNED
+					&& (this.table.sizeIn() > 1 || this.times.hasHeardSince(this.sinceNanos))) {
+				this.isTold = false;
+				this.isCutOff = false;
+				this.node.effects().emit(new Reconnected(this.self.member(), this.self.incarnation()));
+			}
+		}
+		else if (this.search == Search.NONE && seemsCutOff(nowNanos)) {
+			begin(nowNanos, Search.SILENT);
+		}
+		else if (this.table.sizeIn() <= 1 && this.join.isIsolated()
+				&& (this.node.phase() == ClusterPhase.JOINED || this.join.attempts() > 1)) {
+			// A node that is still starting counts as isolated only after its first
+			// attempt to join has failed.
+			tell(nowNanos);
+		}
+	}
+
+	private boolean findsMostSilent() {
+		// If a zone is unreachable, its members are silent too. That does not mean that
+		// this node is cut off.
+		return this.detector.findsMostSilent() && this.zones.isEmpty();
+	}
+
+	private boolean seemsCutOff(long nowNanos) {
+		long sinceNanos = nowNanos - SILENT_INTERVALS * this.intervalNanos;
+		return (this.times.hasHeardUntil(sinceNanos) || findsMostSilent()) && this.table.sizeIn() > 1
+				&& this.peers.hasOthersToAsk() && this.node.phase() == ClusterPhase.JOINED
+				&& !this.node.lifecycle().hasStalledSince(sinceNanos);
+	}
+
+	/**
+	 * Handles a packet from a member. Perhaps this node had marked the member as failed
+	 * only because most members were silent. It then marks the member as alive again, and
+	 * checks whether other such members are back, too.
+	 */
+	public void onHeard(long nowNanos, int slot) {
+		if (mayReturn(slot)) {
+			this.states.reviveHere(nowNanos, slot);
+			if (this.search == Search.NONE) {
+				begin(nowNanos, Search.RETURNED);
+			}
+		}
+	}
+
+	private void begin(long nowNanos, Search what) {
+		this.search = what;
+		this.rollCall.begin(ScatteredSlots.of(this.table.slots(), this.node.random()), (what == Search.SILENT)
+				? (slot) -> this.table.isIn(slot) && this.zones.isReachable(slot) : this::mayReturn);
+		ask(nowNanos);
+	}
+
+	private void ask(long nowNanos) {
+		this.rollCall.askNext(nowNanos);
+		this.pings = 1;
+		this.timer.arm(nowNanos + this.intervalNanos / PINGS);
+	}
+
+	private boolean mayReturn(int slot) {
+		return this.zones.isDeduced(slot) && !this.zones.isExpired(this.table.zone(slot));
+	}
+
+	private void onTimer(long nowNanos) {
+		if (this.search == Search.RETURNED) {
+			this.search = Search.NONE;
+			if (2 * answered(nowNanos) >= this.rollCall.asked()) {
+				forEach(this::mayReturn, (slot) -> this.states.reviveHere(nowNanos, slot));
+			}
+		}
+		else if (this.pings < PINGS) {
+			this.pings++;
+			this.rollCall.silent(nowNanos, this.peers::askDoubted);
+			this.timer.arm(nowNanos + this.intervalNanos / PINGS);
+		}
+		else {
+			judge(nowNanos);
+		}
+	}
+
+	/**
+	 * Decides whether the silent members of the last group have failed, and whether this
+	 * node is cut off.
+	 */
+	private void judge(long nowNanos) {
+		if (this.rollCall.isFirst() && !this.times.hasHeardSince(this.rollCall.askedNanos())) {
+			end();
+			tell(nowNanos);
+			this.isCutOff = true;
+			forEach(this.table::isIn, (slot) -> this.states.deduceFailure(nowNanos, slot));
+			return;
+		}
+		if (this.rollCall.isFirst() && answered(nowNanos) * MEMBERS_PER_ANSWER > this.rollCall.asked()) {
+			end();
+			return;
+		}
+		this.rollCall.silent(nowNanos, (slot) -> this.states.deduceFailure(nowNanos, slot));
+		if (this.rollCall.isComplete()) {
+			end();
+		}
+		else {
+			ask(nowNanos);
+		}
+	}
+
+	private int answered(long nowNanos) {
+		return this.rollCall.asked() - this.rollCall.silent(nowNanos, (slot) -> {
+		});
+	}
+
+	/** Ends the search. The probes that led to it do not start another one. */
+	private void end() {
+		this.search = Search.NONE;
+		this.detector.forgetUnanswered();
+	}
+
+	private void tell(long nowNanos) {
+		this.isTold = true;
+		this.sinceNanos = nowNanos;
+		this.node.effects().emit(new Isolated(this.self.member(), this.self.incarnation()));
+	}
+
+	private void forEach(IntPredicate isWanted, IntConsumer action) {
+		for (int slot = 1; slot < this.table.slots(); slot++) {
+			if (this.table.isUsed(slot) && isWanted.test(slot)) {
+				action.accept(slot);
+			}
+		}
+	}
+
+	/** The reasons to ping many members at once. */
+	private enum Search {
+
+		/** This node is not pinging many members. */
+		NONE,
+
+		/**
+		 * To find members that are silent, although this node believes that they are
+		 * alive.
+		 */
+		SILENT,
+
+		/**
+		 * To find members that answer again, although this node has marked them as
+		 * failed.
+		 */
+		RETURNED
+
+	}
+
+}

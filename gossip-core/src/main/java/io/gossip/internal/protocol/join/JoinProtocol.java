@@ -1,0 +1,466 @@
+package io.gossip.internal.protocol.join;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.gossip.Address;
+import io.gossip.ClusterPhase;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.Timer;
+import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.UnreachableReason;
+import io.gossip.internal.protocol.claim.SelfRecord;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.peer.RandomMembers;
+import io.gossip.internal.protocol.send.Outbox;
+import io.gossip.internal.protocol.wire.PacketEncoder;
+import io.gossip.internal.protocol.wire.SnapshotShare;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Joins the cluster. This node asks a seed, which is a configured address, for the
+ * records of all members. If the seed is silent, this node asks another seed. If the seed
+ * is busy, this node asks members that the seed names. Attempts repeat with growing
+ * pauses. If this node loses all other members later, it joins again.
+ */
+public final class JoinProtocol {
+
+	/** The maximum number of seeds to ask in an attempt. A busy peer resets the count. */
+	private static final int SEEDS_PER_ATTEMPT = 3;
+
+	/** An attempt ends after this many attempt timeouts, even if peers keep answering. */
+	private static final int TIMEOUTS_PER_ATTEMPT = 10;
+
+	/** The maximum number of referrals, which are members named by busy peers. */
+	private static final int REFERRALS_MAX = 16;
+
+	/** The maximum pause after a busy peer. */
+	private static final long BUSY_PAUSE_NANOS = 100_000_000L;
+
+	/**
+	 * A peer that closes the stream counts as busy. But after this many busy peers in an
+	 * attempt, it counts as unreachable, because it may not be a gossip node.
+	 */
+	private static final int BUSY_MAX = 12;
+
+	private static final int HELPER_TRIES = 8;
+
+	/** For this long after a join, this node may ask again for the whole member table. */
+	private static final long TOP_UP_NANOS = 30_000_000_000L;
+
+	private final NodeContext node;
+
+	private final MembershipTable table;
+
+	private final RandomMembers randomMembers;
+
+	private final SelfRecord self;
+
+	private final Outbox outbox;
+
+	private final Timer timer;
+
+	private final int sequence;
+
+	private final SeedList seeds;
+
+	/** The peers that were asked in the current attempt and may still answer. */
+	private final List<Address> asked = new ArrayList<>();
+
+	/** The members that busy peers have named, and that this node may ask next. */
+	private final List<Address> referrals = new ArrayList<>();
+
+	/** When the current attempt fails, unless another answer arrives before. */
+	private long deadlineNanos;
+
+	/** When the current attempt fails in any case. */
+	private long attemptEndNanos;
+
+	private int seedsAsked;
+
+	/** How often a peer was busy in the current attempt. */
+	private int timesBusy;
+
+	private boolean waiting;
+
+	private boolean wasInCompany;
+
+	private int attempts;
+
+	private boolean answered;
+
+	/** The shares (parts) of the member table that are still missing. */
+	private final SharesWanted shares = new SharesWanted();
+
+	/** Whether to ask for the whole table, because some shares never arrived. */
+	private boolean wantsWhole;
+
+	/**
+	 * Creates the protocol.
+	 * @param node the node
+	 * @param table the member table
+	 * @param randomMembers chooses random members
+	 * @param self the record of this node
+	 * @param outbox sends the requests
+	 * @param sequence the sequence number of all requests, which the answers repeat
+	 */
+	public JoinProtocol(NodeContext node, MembershipTable table, RandomMembers randomMembers, SelfRecord self,
+			Outbox outbox, int sequence) {
+		this.node = node;
+		this.table = table;
+		this.randomMembers = randomMembers;
+		this.self = self;
+		this.outbox = outbox;
+		this.sequence = sequence;
+		this.seeds = new SeedList(self.member().address());
+		this.timer = node.timer(Timer.Kind.JOIN, this::onTimer);
+	}
+
+	/** Replaces the seeds. This node itself does not count as one. */
+	public void seeds(List<Address> fresh) {
+		this.seeds.set(fresh);
+	}
+
+	/** Starts to join. Without seeds, this node is a cluster of its own. */
+	public void begin(long nowNanos) {
+		this.node.lifecycle().start(!this.seeds.isEmpty());
+		if (!this.seeds.isEmpty()) {
+			this.timer.arm(nowNanos);
+		}
+	}
+
+	/**
+	 * Makes a simulated node a member without asking the seeds. A later join uses them.
+	 */
+	public void skip(List<Address> fresh) {
+		seeds(fresh);
+		this.node.lifecycle().start(false);
+	}
+
+	/** Begins, continues or ends an attempt. Does nothing if the join is complete. */
+	private void onTimer(long nowNanos) {
+		boolean isComplete = !isIsolated() && !this.shares.isAny() && !this.wantsWhole;
+		if (!this.node.lifecycle().isTakingPart() || (this.node.phase() == ClusterPhase.JOINED && isComplete)) {
+			this.attempts = 0;
+			stop();
+		}
+		else if (this.seeds.isEmpty()) {
+			// There are no seeds any more, so this node is a cluster of its own.
+			onAnswered();
+		}
+		else if (!this.waiting) {
+			beginAttempt(nowNanos);
+		}
+		else if (this.deadlineNanos - nowNanos <= 0) {
+			giveUp(nowNanos);
+		}
+		else if (this.shares.isAny()) {
+			askForShares(nowNanos);
+		}
+		else {
+			if (this.timesBusy > 0 && this.referrals.isEmpty() && this.table.sizeIn() > 1) {
+				// No member named by a busy peer is left, so ask a random known member.
+				onReferral(this.table.id(this.randomMembers.random()));
+			}
+			askNext(nowNanos);
+		}
+	}
+
+	private void stop() {
+		this.waiting = false;
+		this.wantsWhole = false;
+		this.shares.clear();
+	}
+
+	private void beginAttempt(long nowNanos) {
+		this.attempts++;
+		expectAnswers(nowNanos);
+		this.seeds.shuffle(this.node.random());
+		this.seedsAsked = 0;
+		this.timesBusy = 0;
+		int slot = (this.attempts > 1) ? this.randomMembers.random() : MembershipTable.NO_SLOT;
+		if (slot != MembershipTable.NO_SLOT) {
+			// The seeds may be gone for good, so ask a known member as well.
+			ask(nowNanos, this.table.member(slot).address(), true, wanted());
+		}
+		askNext(nowNanos);
+	}
+
+	private void expectAnswers(long nowNanos) {
+		this.waiting = true;
+		this.asked.clear();
+		this.referrals.clear();
+		this.attemptEndNanos = nowNanos + TIMEOUTS_PER_ATTEMPT * timeoutNanos();
+		extend(nowNanos);
+	}
+
+	private void extend(long nowNanos) {
+		long usualNanos = nowNanos + timeoutNanos();
+		this.deadlineNanos = (usualNanos - this.attemptEndNanos < 0) ? usualNanos : this.attemptEndNanos;
+	}
+
+	private long timeoutNanos() {
+		return this.node.config().join().attemptTimeout().toNanos();
+	}
+
+	/**
+	 * Asks a member that a busy peer has named. If there is none, asks a seed. If the
+	 * asked peer is silent for a while, this node asks the next one as well.
+	 */
+	private void askNext(long nowNanos) {
+		long nextNanos = this.deadlineNanos;
+		if (!this.referrals.isEmpty()) {
+			ask(nowNanos, this.referrals.remove(this.node.random().nextInt(this.referrals.size())), true, wanted());
+			nextNanos = nowNanos + SharesWanted.PATIENCE_NANOS;
+		}
+		else if (this.seedsAsked < Math.min(SEEDS_PER_ATTEMPT, this.seeds.size())) {
+			ask(nowNanos, this.seeds.next(), false, wanted());
+			this.seedsAsked++;
+			nextNanos = nowNanos + timeoutNanos() / SEEDS_PER_ATTEMPT;
+		}
+		this.timer.arm(this.deadlineNanos);
+		this.timer.armBy(nextNanos);
+	}
+
+	private SnapshotShare wanted() {
+		return this.wantsWhole ? SnapshotShare.WHOLE : SnapshotShare.ANY;
+	}
+
+	private void askForShares(long nowNanos) {
+		for (SnapshotShare share = this.shares.due(nowNanos); share != null; share = this.shares.due(nowNanos)) {
+			Address helper = helper();
+			if (helper != null) {
+				ask(nowNanos, helper, true, share);
+			}
+			this.shares.onAsked(nowNanos, share, helper);
+		}
+		this.timer.arm(this.deadlineNanos);
+		this.timer.armBy(this.shares.nextDueNanos());
+	}
+
+	/**
+	 * Returns a random member to ask for a share, if possible one that was not asked yet.
+	 */
+	private @Nullable Address helper() {
+		Address helper = null;
+		boolean isGood = false;
+		for (int tries = 0; tries < HELPER_TRIES && !isGood; tries++) {
+			int slot = this.randomMembers.random();
+			if (slot != MembershipTable.NO_SLOT) {
+				helper = this.table.member(slot).address();
+				isGood = !this.shares.isAsked(helper);
+			}
+		}
+		return helper;
+	}
+
+	/** Handles an unreachable peer. If there is no other to ask, the attempt ends. */
+	public void onUnreachable(long nowNanos, Address to, UnreachableReason why) {
+		if (!this.node.lifecycle().isTakingPart() || !this.waiting) {
+			return;
+		}
+		if (this.shares.isAny()) {
+			onShareRefused(nowNanos, to);
+			return;
+		}
+		if (!this.asked.remove(to) || !this.asked.isEmpty()) {
+			return;
+		}
+		boolean isCrowded = why == UnreachableReason.BROKEN || why == UnreachableReason.OVERLOAD;
+		if (isCrowded && this.timesBusy < BUSY_MAX) {
+			// The peer seems to run, but it or this node has too many open streams.
+			onBusy(nowNanos, to);
+		}
+		else if (this.referrals.isEmpty() && this.seedsAsked >= Math.min(SEEDS_PER_ATTEMPT, this.seeds.size())) {
+			giveUp(nowNanos);
+		}
+		else {
+			askNext(nowNanos);
+		}
+	}
+
+	private void onShareRefused(long nowNanos, Address by) {
+		this.shares.onRefused(nowNanos, by);
+		this.timer.armBy(this.shares.nextDueNanos());
+	}
+
+	/** Handles a busy peer. After a pause, this node asks a member named by the peer. */
+	public void onBusy(long nowNanos, Address by) {
+		if (!this.waiting) {
+			return;
+		}
+		if (this.shares.isAny()) {
+			onShareRefused(nowNanos, by);
+			return;
+		}
+		this.asked.remove(by);
+		this.timesBusy++;
+		extend(nowNanos);
+		// If all named members are busy too, ask the seeds again.
+		this.seedsAsked = 0;
+		// Half of the pause is random, so that joiners do not all return at once.
+		this.timer.arm(nowNanos + (long) ((1 + this.node.random().nextDouble()) * BUSY_PAUSE_NANOS / 2));
+	}
+
+	/** Records a member that a busy peer has named. */
+	public void onReferral(long id) {
+		int slot = this.table.slotOf(id);
+		if (this.waiting && slot != MembershipTable.NO_SLOT && slot != MembershipTable.SELF && this.table.isIn(slot)
+				&& this.referrals.size() < REFERRALS_MAX) {
+			this.referrals.add(this.table.member(slot).address());
+		}
+	}
+
+	/**
+	 * Handles a packet of a snapshot. If the packet belongs to one of several shares of
+	 * the member table, this node asks other members for the other shares.
+	 * @param share the share to which the packet belongs
+	 * @param isLast whether this is the last packet of the share
+	 */
+	public void onSnapshot(long nowNanos, SnapshotShare share, boolean isLast) {
+		if (!share.isPart()) {
+			if (isLast) {
+				onAnswered();
+			}
+			else if (!this.shares.isAny()) {
+				onProgress(nowNanos);
+			}
+		}
+		else if (this.node.lifecycle().isTakingPart() && this.waiting && !this.wantsWhole) {
+			boolean isOneMore = this.shares.onTold(nowNanos, share, isLast);
+			if (!this.shares.isAny()) {
+				onAnswered();
+				return;
+			}
+			if (isOneMore) {
+				onProgress(nowNanos);
+			}
+			// Ask later, because the members to ask are in the rest of this packet.
+			this.timer.armBy(this.shares.nextDueNanos());
+		}
+	}
+
+	/** Extends the attempt, and asks no other peer while this one is answering. */
+	private void onProgress(long nowNanos) {
+		if (this.waiting) {
+			extend(nowNanos);
+			this.timer.arm(this.deadlineNanos);
+		}
+	}
+
+	private void giveUp(long nowNanos) {
+		if (this.node.phase() == ClusterPhase.JOINED && !isIsolated()) {
+			// This node is a member, and only lacks a part of another snapshot. Syncs
+			// bring the rest.
+			stop();
+			return;
+		}
+		this.waiting = false;
+		this.wantsWhole = this.shares.isAny();
+		this.shares.clear();
+		long delay = retryDelayNanos();
+		this.timer.arm(nowNanos + delay);
+		this.node.observer().onJoinAttempt(this.attempts, delay);
+	}
+
+	/**
+	 * Asks a member for another snapshot, if this node has joined recently. If little is
+	 * missing, the member starts a sync instead.
+	 * @return whether this node has asked
+	 */
+	public boolean askAgain(long nowNanos, Address whom) {
+		if (this.node.phase() != ClusterPhase.JOINED || !this.node.lifecycle().isNewSince(nowNanos - TOP_UP_NANOS)
+				|| this.waiting) {
+			return false;
+		}
+		expectAnswers(nowNanos);
+		ask(nowNanos, whom, true, SnapshotShare.ANY);
+		this.timer.arm(this.deadlineNanos);
+		return true;
+	}
+
+	private void ask(long nowNanos, Address whom, boolean isReferred, SnapshotShare share) {
+		if (this.waiting && !share.isPart()) {
+			this.asked.add(whom);
+		}
+		PacketEncoder packet = this.outbox.beginFrame(0);
+		// If the peer has the same view hash, this node already knows all members. The
+		// peer then sends only its record of this node, with the versions to exceed.
+		packet.viewHash(this.table.viewHash());
+		packet.join(this.sequence, isReferred, this.table.sizeIn(), share);
+		this.outbox.record(nowNanos, MembershipTable.SELF);
+		this.outbox.sendFrame(whom, TrafficClass.BULK);
+	}
+
+	private long retryDelayNanos() {
+		long initial = this.node.config().join().initialRetryInterval().toNanos();
+		long max = this.node.config().join().maxRetryInterval().toNanos();
+		int doublings = Math.min(this.attempts - 1, 30);
+		long delay = (initial > (max >> doublings)) ? max : initial << doublings;
+		return this.node.jitter(delay);
+	}
+
+	/** Returns whether an answer belongs to this node's requests to join. */
+	public boolean isAnswer(int answeredSequence) {
+		return answeredSequence == this.sequence;
+	}
+
+	private void onAnswered() {
+		this.answered = true;
+		stop();
+		if (this.node.phase() == ClusterPhase.JOINING) {
+			// The join may still wait for the check that no other process has this node's
+			// identity. That check has its own timer.
+			this.timer.disarm();
+		}
+	}
+
+	/**
+	 * Makes this node a member if it has received a whole snapshot and no rival is being
+	 * checked. A rival is another process with the same identity.
+	 * @return whether this node has just become a member
+	 */
+	public boolean completeIfSettled(long nowNanos, boolean isRivalInDoubt) {
+		if (this.node.phase() != ClusterPhase.JOINING || !this.answered || isRivalInDoubt) {
+			return false;
+		}
+		this.node.lifecycle().joined(nowNanos);
+		this.attempts = 0;
+		stop();
+		this.timer.disarm();
+		this.self.announce(nowNanos);
+		return true;
+	}
+
+	/** Joins at once if a member has contacted this node, or if all members are lost. */
+	public void resumeIfNeeded(long nowNanos) {
+		boolean inCompany = this.table.sizeIn() > 1;
+		if (this.node.phase() == ClusterPhase.JOINING && inCompany && !this.wasInCompany && !this.waiting
+				&& !this.answered) {
+			// This node has learned of a member since the last attempt, so seeds may run.
+			this.timer.arm(nowNanos);
+		}
+		this.wasInCompany = inCompany;
+		if (this.node.phase() == ClusterPhase.JOINED && isIsolated() && !this.timer.isArmed()) {
+			this.timer.arm(nowNanos);
+		}
+	}
+
+	/** Returns whether there are seeds, but no other live member is known. */
+	public boolean isIsolated() {
+		return !this.seeds.isEmpty() && this.table.sizeIn() <= 1;
+	}
+
+	public int attempts() {
+		return this.attempts;
+	}
+
+	/**
+	 * Returns a random seed that is not the address of a live member.
+	 * @return the address, null if a few random seeds are all live members
+	 */
+	public @Nullable Address strangerAmongSeeds() {
+		return this.seeds.stranger(this.table, this.node.random());
+	}
+
+}

@@ -1,0 +1,129 @@
+package io.gossip.internal.protocol.join;
+
+import io.gossip.ClusterPhase;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.Timer;
+import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.claim.SelfRecord;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.peer.RandomMembers;
+import io.gossip.internal.protocol.send.Outbox;
+
+/**
+ * Leaves the cluster gracefully. This node tells several members directly that it leaves.
+ * It repeats this until enough members have acknowledged it or the time is up.
+ */
+public final class LeaveProtocol {
+
+	/** The number of random members that this node tells at a time that it leaves. */
+	private static final int PEERS = 8;
+
+	/**
+	 * This node has left once this many members have acknowledged that it leaves, or all
+	 * members if there are fewer.
+	 */
+	private static final int ANSWERS_WANTED = 3;
+
+	private final NodeContext node;
+
+	private final MembershipTable table;
+
+	private final RandomMembers randomMembers;
+
+	private final SelfRecord self;
+
+	private final Outbox outbox;
+
+	private final Timer timer;
+
+	private final int[] peers = new int[PEERS];
+
+	private final long[] answered = new long[ANSWERS_WANTED];
+
+	private int answers;
+
+	private int sequence;
+
+	private long endNanos;
+
+	/**
+	 * Creates the protocol.
+	 * @param node the node
+	 * @param table the member table
+	 * @param randomMembers chooses random members
+	 * @param self the record of this node
+	 * @param outbox sends the packets
+	 */
+	public LeaveProtocol(NodeContext node, MembershipTable table, RandomMembers randomMembers, SelfRecord self,
+			Outbox outbox) {
+		this.node = node;
+		this.table = table;
+		this.randomMembers = randomMembers;
+		this.self = self;
+		this.outbox = outbox;
+		this.timer = node.timer(Timer.Kind.LEAVE, this::onTimer);
+	}
+
+	/** Starts to leave. */
+	public void begin(long nowNanos) {
+		this.node.lifecycle().leaving();
+		this.sequence = this.node.random().nextInt();
+		this.endNanos = nowNanos + this.node.config().leave().timeout().toNanos();
+		this.self.leave(nowNanos);
+		tellSome(nowNanos);
+	}
+
+	private void onTimer(long nowNanos) {
+		if (this.node.phase() != ClusterPhase.LEAVING) {
+			return;
+		}
+		if (nowNanos - this.endNanos >= 0) {
+			this.node.lifecycle().left();
+			return;
+		}
+		tellSome(nowNanos);
+	}
+
+	/**
+	 * Tells some members that this node leaves. This happens at least once, even if the
+	 * timeout for leaving is very short.
+	 */
+	private void tellSome(long nowNanos) {
+		int count = this.randomMembers.sample(this.peers, PEERS, MembershipTable.NO_SLOT);
+		if (count == 0) {
+			this.node.lifecycle().left();
+			return;
+		}
+		for (int i = 0; i < count; i++) {
+			int slot = this.peers[i];
+			this.outbox.begin(this.table.id(slot));
+			this.outbox.liveness(nowNanos, MembershipTable.SELF);
+			this.outbox.encoder().ping(this.sequence);
+			this.outbox.send(this.table.member(slot).address(), TrafficClass.PROBE);
+		}
+		long again = nowNanos + this.node.config().dissemination().gossipInterval().toNanos();
+		this.timer.arm((again - this.endNanos < 0) ? again : this.endNanos);
+	}
+
+	/**
+	 * Handles an ACK. It may answer a ping that told a member that this node leaves.
+	 * @return whether the ACK answers such a ping
+	 */
+	public boolean onAck(int answeredSequence, long sender) {
+		if (this.node.phase() != ClusterPhase.LEAVING || answeredSequence != this.sequence) {
+			return false;
+		}
+		for (int i = 0; i < this.answers; i++) {
+			if (this.answered[i] == sender) {
+				return true;
+			}
+		}
+		this.answered[this.answers++] = sender;
+		if (this.answers >= Math.min(ANSWERS_WANTED, this.table.sizeIn())) {
+			this.node.lifecycle().left();
+			this.timer.disarm();
+		}
+		return true;
+	}
+
+}

@@ -1,0 +1,85 @@
+package io.gossip.internal.protocol.join;
+
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+import io.gossip.Address;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The seeds of a node, which are the addresses at which it looks for the cluster. The
+ * list also knows which seed to ask next.
+ */
+final class SeedList {
+
+	/**
+	 * The maximum number of seeds that one call of {@link #stranger} compares with the
+	 * members. Each comparison reads the whole member table.
+	 */
+	private static final int STRANGERS_LOOKED_FOR = 8;
+
+	private final Address own;
+
+	private List<Address> seeds = List.of();
+
+	private int next;
+
+	/**
+	 * Creates an empty list.
+	 * @param own the address of this node, which is never one of its seeds
+	 */
+	SeedList(Address own) {
+		this.own = own;
+	}
+
+	/** Replaces the seeds. */
+	void set(List<Address> fresh) {
+		this.seeds = fresh.stream().filter((seed) -> !seed.equals(this.own)).distinct().toList();
+	}
+
+	boolean isEmpty() {
+		return this.seeds.isEmpty();
+	}
+
+	int size() {
+		return this.seeds.size();
+	}
+
+	/**
+	 * Chooses a random seed as the next one, so that joiners do not all ask the same
+	 * seed.
+	 */
+	void shuffle(RandomGenerator random) {
+		this.next = random.nextInt(size());
+	}
+
+	/** Returns the next seed. After the last seed, it continues with the first one. */
+	Address next() {
+		return this.seeds.get(this.next++ % size());
+	}
+
+	/**
+	 * Returns a random seed that is not the address of a live member.
+	 * @return the address, null if all seeds that were compared are live members
+	 */
+	@Nullable Address stranger(MembershipTable table, RandomGenerator random) {
+		int start = isEmpty() ? 0 : random.nextInt(size());
+		for (int i = 0; i < Math.min(size(), STRANGERS_LOOKED_FOR); i++) {
+			Address seed = this.seeds.get((start + i) % size());
+			if (!isMember(table, seed)) {
+				return seed;
+			}
+		}
+		return null;
+	}
+
+	private static boolean isMember(MembershipTable table, Address address) {
+		boolean isFound = false;
+		for (int slot = 0; slot < table.slots() && !isFound; slot++) {
+			isFound = table.isIn(slot) && table.member(slot).address().equals(address);
+		}
+		return isFound;
+	}
+
+}

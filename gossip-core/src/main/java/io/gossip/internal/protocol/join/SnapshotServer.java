@@ -1,0 +1,395 @@
+package io.gossip.internal.protocol.join;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.gossip.Address;
+import io.gossip.ClusterPhase;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.Timer;
+import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.antientropy.SyncSchedule;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.peer.RandomMembers;
+import io.gossip.internal.protocol.send.ByteBudgets;
+import io.gossip.internal.protocol.send.Outbox;
+import io.gossip.internal.protocol.send.TokenBucket;
+import io.gossip.internal.protocol.wire.PacketEncoder;
+import io.gossip.internal.protocol.wire.SnapshotShare;
+
+/**
+ * Answers nodes that join. It sends each joiner a snapshot, which contains the records of
+ * all members, as fast as the settings allow. The joiner can use each frame of the
+ * snapshot as soon as it arrives.
+ *
+ * <p>
+ * If the member table is large, a joiner gets one share of it, and asks other members for
+ * the other shares. If the joiner already has the same view as this node, the answer is
+ * one short frame. If the joiner would have to wait too long, this node refers it to
+ * other members.
+ */
+public final class SnapshotServer {
+
+	/** The maximum number of requests that wait for an answer. */
+	private static final int QUESTIONS_MAX = 4096;
+
+	private static final int ANSWERS_PER_STEP = 32;
+
+	/**
+	 * The maximum traffic of BUSY answers, as a fraction of the maximum traffic of
+	 * snapshots. A BUSY answer tells a joiner to ask other members.
+	 */
+	private static final double REFERRALS_SHARE = 0.5;
+
+	/**
+	 * If a joiner knows more members than this, a BUSY answer names none, because the
+	 * joiner knows enough members to ask.
+	 */
+	private static final int SMALL = 64;
+
+	/**
+	 * If a joiner lacks at most one in this many members, it gets a sync and not a
+	 * snapshot, because a sync sends only what differs.
+	 */
+	private static final int MEMBERS_PER_MISSING = 64;
+
+	private static final int FRAME_BYTES_MAX = 16 * 1024;
+
+	/** The maximum size of a member table that is sent as a whole and not in shares. */
+	private static final long WHOLE_BYTES_MAX = 32 * 1024;
+
+	private static final long SHARE_BYTES = 8 * 1024;
+
+	/**
+	 * If a snapshot had at least this many records, this node estimates the size of a
+	 * record from it.
+	 */
+	private static final int RECORDS_TO_LEARN = 8;
+
+	/**
+	 * For joiners that have learned of this node from another member, the maximum traffic
+	 * of snapshots is divided by this number, because all members share this work.
+	 */
+	private static final int HELPER_PART = 16;
+
+	/**
+	 * {@link #HELPER_PART} if all members start together. All of them then need all
+	 * records, so each node sends more snapshots.
+	 */
+	private static final int HELPER_PART_IN_COLD_START = 4;
+
+	/** The maximum number of members that a BUSY answer names. */
+	private static final int NAMES = 4;
+
+	private final NodeContext node;
+
+	private final MembershipTable table;
+
+	private final RandomMembers randomMembers;
+
+	private final ByteBudgets budgets;
+
+	private final Outbox outbox;
+
+	private final SyncSchedule syncs;
+
+	private final Preface preface;
+
+	private final Timer timer;
+
+	/** The waiting requests in order of arrival: one for each joiner or share. */
+	private final List<JoinQuestion> questions = new ArrayList<>();
+
+	private final TokenBucket referrals;
+
+	private final long bytesPerSecond;
+
+	/** Snapshots for joiners that ask this node as a seed. */
+	private final SnapshotQueue asSeed;
+
+	/**
+	 * Snapshots for joiners that have learned of this node from another member. They get
+	 * fewer bytes per second, because all members share this work.
+	 */
+	private final SnapshotQueue asHelper;
+
+	private final int[] names = new int[NAMES];
+
+	/** The estimated size of a record in bytes. */
+	private int recordBytes = 100;
+
+	/**
+	 * Creates the server.
+	 * @param node the node
+	 * @param table the member table
+	 * @param randomMembers chooses random members
+	 * @param budgets tells whether many nodes are joining at once
+	 * @param outbox sends the packets
+	 * @param syncs starts syncs with joiners that know most members already
+	 * @param preface sends what a joiner must know besides the members, which is the
+	 * cluster values
+	 */
+	public SnapshotServer(NodeContext node, MembershipTable table, RandomMembers randomMembers, ByteBudgets budgets,
+			Outbox outbox, SyncSchedule syncs, Preface preface) {
+		this.node = node;
+		this.table = table;
+		this.randomMembers = randomMembers;
+		this.budgets = budgets;
+		this.outbox = outbox;
+		this.syncs = syncs;
+		this.preface = preface;
+		this.bytesPerSecond = node.config().join().maxSnapshotTrafficPerSecond();
+		this.asSeed = new SnapshotQueue(this.bytesPerSecond);
+		this.asHelper = new SnapshotQueue(this.bytesPerSecond / HELPER_PART);
+		this.referrals = new TokenBucket(REFERRALS_SHARE * this.bytesPerSecond, this.bytesPerSecond);
+		this.timer = node.timer(Timer.Kind.SNAPSHOT, this::onTimer);
+	}
+
+	/**
+	 * Queues the request of a joiner. This node answers only after it has read the whole
+	 * packet, because the joiner's own record follows the request. Without this record,
+	 * the view hashes of the two would differ.
+	 */
+	public void ask(long nowNanos, JoinQuestion question) {
+		int place = placeOf(question);
+		if (place == this.questions.size() && place == QUESTIONS_MAX) {
+			this.node.drop(DropReason.SNAPSHOTS_LIMIT);
+			return;
+		}
+		if (place < this.questions.size()) {
+			this.questions.set(place, question);
+		}
+		else {
+			this.questions.add(question);
+		}
+		this.timer.armBy(nowNanos);
+	}
+
+	private int placeOf(JoinQuestion question) {
+		int place = 0;
+		while (place < this.questions.size() && !question.replaces(this.questions.get(place))) {
+			place++;
+		}
+		return place;
+	}
+
+	/** Removes all requests and snapshots of a joiner that cannot be reached. */
+	public void onUnreachable(Address to) {
+		this.questions.removeIf((question) -> question.from().equals(to));
+		this.asSeed.remove(to);
+		this.asHelper.remove(to);
+	}
+
+	/**
+	 * Answers waiting requests, and sends the next frames of snapshots if the budgets
+	 * allow it.
+	 */
+	private void onTimer(long nowNanos) {
+		for (int answers = 0; answers < ANSWERS_PER_STEP && !this.questions.isEmpty()
+				&& this.referrals.waitNanos(nowNanos, 1) == 0; answers++) {
+			answer(nowNanos, this.questions.remove(0));
+		}
+		if (!this.questions.isEmpty()) {
+			this.timer.armBy(nowNanos + this.referrals.waitNanos(nowNanos, 1));
+		}
+		sendNext(nowNanos, this.asSeed);
+		sendNext(nowNanos, this.asHelper);
+	}
+
+	private void answer(long nowNanos, JoinQuestion question) {
+		if (question.viewHash() == this.table.viewHash()) {
+			this.referrals.take(nowNanos, sendPreface(nowNanos, question));
+			beginSnapshot(question, question.share().isPart() ? question.share() : SnapshotShare.WHOLE);
+			addJoiner(nowNanos, question);
+			this.outbox.encoder().markLast();
+			this.outbox.sendFrame(question.from(), TrafficClass.BULK);
+			return;
+		}
+		int known = this.table.sizeIn();
+		boolean lacksFew = question.members() >= known - known / MEMBERS_PER_MISSING;
+		if (lacksFew && question.isReferred() && !question.share().isPart() && compare(nowNanos, question)) {
+			// The sync soon brings the missing members. The BUSY answer makes the joiner
+			// ask again after that, and it then gets a short answer.
+			refer(nowNanos, question);
+			return;
+		}
+		SnapshotQueue queue = question.isReferred() ? this.asHelper : this.asSeed;
+		long bytes = (long) known * this.recordBytes;
+		SnapshotShare share = (question.share().count() > 0) ? question.share() : shareOf(nowNanos, bytes);
+		// While this node joins, it knows too few members. It still serves joiners that
+		// ask it as a seed, but not those that were referred to it, because they can ask
+		// other members.
+		boolean isInformed = this.node.phase() == ClusterPhase.JOINED || !question.isReferred();
+		long shareBytes = bytes / share.count();
+		SnapshotTransfer transfer = new SnapshotTransfer(question, share, shareBytes,
+				bytesPerSecondMin(nowNanos, shareBytes));
+		if (!isInformed || !queue.tryAdd(nowNanos, transfer)) {
+			refer(nowNanos, question);
+		}
+	}
+
+	/** Returns how many bytes of a snapshot to send per second, even beyond the limit. */
+	private double bytesPerSecondMin(long nowNanos, long bytes) {
+		double usual = (double) bytes;
+		return this.budgets.isColdStart(nowNanos)
+				? Math.max(usual, this.bytesPerSecond / (double) HELPER_PART_IN_COLD_START) : usual;
+	}
+
+	/**
+	 * Decides how much of the member table a joiner gets if its request leaves this open.
+	 * If the table is large, the joiner gets one of several shares. It then asks the
+	 * members in this share for the other shares. While the cluster forms, those members
+	 * know too little, so the joiner gets the whole table.
+	 */
+	private SnapshotShare shareOf(long nowNanos, long bytes) {
+		boolean isAtRest = this.node.phase() == ClusterPhase.JOINED && !this.budgets.isForming(nowNanos);
+		if (!isAtRest || bytes <= WHOLE_BYTES_MAX) {
+			return SnapshotShare.WHOLE;
+		}
+		// Choose a random share, so that joiners learn of different members. Otherwise,
+		// they would all ask the same members for the other shares.
+		int count = (int) Math.min(bytes / SHARE_BYTES, SnapshotShare.COUNT_MAX);
+		return new SnapshotShare(this.node.random().nextInt(count), count);
+	}
+
+	/**
+	 * Starts a sync with a joiner that knows many members already, for example after all
+	 * nodes have started together.
+	 * @return false if the joiner is not a live member, and no sync was started
+	 */
+	private boolean compare(long nowNanos, JoinQuestion question) {
+		int slot = this.table.slotOf(question.joiner());
+		boolean isKnown = slot != MembershipTable.NO_SLOT && this.table.isIn(slot);
+		if (isKnown) {
+			this.syncs.compareWith(nowNanos, this.table.member(slot).address(), question.joiner());
+		}
+		return isKnown;
+	}
+
+	/**
+	 * Sends a joiner the preface: what it must know besides the members. If the joiner
+	 * asks for one share of the table, it has got the preface with an earlier share.
+	 * @return the number of bytes sent
+	 */
+	private int sendPreface(long nowNanos, JoinQuestion question) {
+		return question.share().isPart() ? 0 : this.preface.send(nowNanos, question.from(), question.joiner());
+	}
+
+	private PacketEncoder beginSnapshot(JoinQuestion question, SnapshotShare share) {
+		PacketEncoder packet = this.outbox.beginFrame(question.joiner());
+		packet.markHearsay();
+		packet.snapshot(question.sequence(), share);
+		return packet;
+	}
+
+	/**
+	 * Adds the record that this node has of the joiner to the packet, even if it says
+	 * that the joiner has failed or left. A restarted joiner learns from this record
+	 * which versions it must exceed.
+	 */
+	private void addJoiner(long nowNanos, JoinQuestion question) {
+		int slot = this.table.slotOf(question.joiner());
+		if (slot != MembershipTable.NO_SLOT) {
+			this.outbox.record(nowNanos, slot);
+		}
+	}
+
+	/**
+	 * Sends a BUSY answer. If the joiner knows few members, the answer names some that it
+	 * may ask instead.
+	 */
+	private void refer(long nowNanos, JoinQuestion question) {
+		this.node.drop(DropReason.SNAPSHOTS_LIMIT);
+		PacketEncoder packet = this.outbox.beginFrame(question.joiner());
+		packet.markHearsay();
+		packet.busy(question.sequence());
+		if (isHeldOtherwise(question)) {
+			addJoiner(nowNanos, question);
+		}
+		if (question.members() <= SMALL) {
+			nameSome(nowNanos, question);
+		}
+		this.outbox.sendFrame(question.from(), TrafficClass.BULK);
+		this.referrals.take(nowNanos, packet.length());
+	}
+
+	/**
+	 * Returns whether this node knows another instance with the joiner's identity. It may
+	 * be an earlier start of the joiner, or another process that still runs. The joiner
+	 * must find that out before it contacts other members.
+	 */
+	private boolean isHeldOtherwise(JoinQuestion question) {
+		int slot = this.table.slotOf(question.joiner());
+		return slot != MembershipTable.NO_SLOT && this.table.instance(slot) != question.instance();
+	}
+
+	private void nameSome(long nowNanos, JoinQuestion question) {
+		int joiner = this.table.slotOf(question.joiner());
+		int count = this.randomMembers.sample(this.names, NAMES, joiner);
+		for (int i = 0; i < count; i++) {
+			this.outbox.record(nowNanos, this.names[i]);
+		}
+	}
+
+	private void sendNext(long nowNanos, SnapshotQueue queue) {
+		SnapshotTransfer transfer = queue.first();
+		if (transfer == null) {
+			return;
+		}
+		if (queue.waitNanos(nowNanos) == 0) {
+			int bytes = sendFrame(nowNanos, transfer);
+			if (queue == this.asHelper) {
+				this.budgets.spendSnapshot(nowNanos, bytes);
+			}
+			boolean isDone = transfer.cursor >= this.table.slots();
+			queue.onSent(nowNanos, bytes, isDone);
+			if (isDone && transfer.records >= RECORDS_TO_LEARN) {
+				this.recordBytes = (int) Math.max(1, transfer.sentBytes / transfer.records);
+			}
+		}
+		if (queue.first() != null) {
+			this.timer.armBy(nowNanos + queue.waitNanos(nowNanos));
+		}
+	}
+
+	private int sendFrame(long nowNanos, SnapshotTransfer transfer) {
+		int prefaceBytes = transfer.joinerTold ? 0 : sendPreface(nowNanos, transfer.question);
+		PacketEncoder packet = beginSnapshot(transfer.question, transfer.share);
+		if (!transfer.joinerTold) {
+			addJoiner(nowNanos, transfer.question);
+			transfer.records++;
+			transfer.joinerTold = true;
+		}
+		int slot = transfer.cursor;
+		while (slot < this.table.slots() && packet.length() < FRAME_BYTES_MAX) {
+			boolean isWanted = this.table.isIn(slot) && transfer.share.includes(this.table.id(slot))
+					&& this.table.id(slot) != transfer.question.joiner();
+			if (isWanted && !this.outbox.record(nowNanos, slot)) {
+				break;
+			}
+			transfer.records += isWanted ? 1 : 0;
+			slot++;
+		}
+		transfer.cursor = slot;
+		if (slot >= this.table.slots()) {
+			packet.markLast();
+		}
+		transfer.sentBytes += packet.length();
+		this.outbox.sendFrame(transfer.question.from(), TrafficClass.BULK);
+		return prefaceBytes + packet.length();
+	}
+
+	/** Sends a joiner what it must know besides the members: the cluster values. */
+	@FunctionalInterface
+	public interface Preface {
+
+		/**
+		 * Sends frames to a joiner. The snapshot follows on the same stream.
+		 * @return the number of bytes sent
+		 */
+		int send(long nowNanos, Address to, long joiner);
+
+	}
+
+}

@@ -1,0 +1,376 @@
+package io.gossip.internal.protocol.membership;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+
+import io.gossip.NodeId;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The running suspicions: when each began, how long it may last, and which members have
+ * accused the suspect. Each accuser counts once, however often and through however many
+ * members its accusation arrives.
+ */
+public final class Suspicions {
+
+	/** The maximum number of accusers to store: the first one and eight confirmations. */
+	private static final int ACCUSERS_MAX = 9;
+
+	/**
+	 * The answer to a ping spreads this many times faster than it takes all nodes to end
+	 * a suspicion, see {@link #earlyPingNanos}.
+	 */
+	private static final int TURNS_PER_PING = 8;
+
+	private final int capacity;
+
+	/**
+	 * For each slot of the member table: the position of the suspicion in {@link #places}
+	 * plus one, or zero if there is none.
+	 */
+	private int[] placeOfSlot = new int[1];
+
+	private @Nullable Suspicion[] places = new Suspicion[4];
+
+	private int size;
+
+	/**
+	 * Creates an empty list of suspicions.
+	 * @param capacity the maximum number of suspicions
+	 */
+	public Suspicions(int capacity) {
+		this.capacity = capacity;
+	}
+
+	/** Returns whether there is no room for another suspicion. */
+	public boolean isFull() {
+		return this.size >= this.capacity;
+	}
+
+	/** Returns the number of running suspicions. */
+	public int size() {
+		return this.size;
+	}
+
+	/**
+	 * Starts a suspicion. It replaces a running one of the same member.
+	 * @param slot the slot of the suspect
+	 * @param accuser the identity of the accuser, or zero if it is unknown
+	 * @param expectedConfirmations the number of confirmations that reduce the timeout to
+	 * its minimum, 0 to 8
+	 * @param min the minimum timeout in nanoseconds
+	 * @param max the maximum timeout in nanoseconds
+	 * @param turnNanos how long this node waits after the timeout, so that the accuser
+	 * can declare the suspect failed first; 0 if this node is the accuser
+	 */
+	public void start(int slot, long nowNanos, long accuser, int expectedConfirmations, long min, long max,
+			long turnNanos) {
+		end(slot);
+		if (slot >= this.placeOfSlot.length) {
+			this.placeOfSlot = Arrays.copyOf(this.placeOfSlot, Math.max(slot + 1, this.placeOfSlot.length * 2));
+		}
+		if (this.size == this.places.length) {
+			this.places = Arrays.copyOf(this.places, this.size * 2);
+		}
+		this.places[this.size++] = new Suspicion(slot, nowNanos, accuser, expectedConfirmations, min, max, turnNanos);
+		this.placeOfSlot[slot] = this.size;
+	}
+
+	/**
+	 * Counts another accuser of a suspect.
+	 * @return whether the accuser is new and further confirmations were expected
+	 */
+	public boolean confirm(int slot, long accuser) {
+		Suspicion suspicion = find(slot);
+		if (suspicion == null || accuser == 0 || suspicion.accuserCount > suspicion.expected
+				|| suspicion.indexOf(accuser) >= 0) {
+			return false;
+		}
+		suspicion.accusers[suspicion.accuserCount++] = accuser;
+		return true;
+	}
+
+	/**
+	 * Counts an accuser whose stream the suspect's host has refused. This means that no
+	 * process listens there. So the accuser counts even if no more confirmations are
+	 * expected.
+	 * @return whether this refusal is new
+	 */
+	public boolean refuse(int slot, long accuser) {
+		Suspicion suspicion = find(slot);
+		if (suspicion == null || accuser == 0) {
+			return false;
+		}
+		int index = suspicion.indexOf(accuser);
+		if (index < 0) {
+			// If the list is full, replace the last accuser. All expected confirmations
+			// have been counted by then.
+			index = Math.min(suspicion.accuserCount, ACCUSERS_MAX - 1);
+			suspicion.accusers[index] = accuser;
+			suspicion.refusers &= ~(1 << index);
+			suspicion.accuserCount = index + 1;
+		}
+		boolean isNew = (suspicion.refusers & (1 << index)) == 0;
+		suspicion.refusers |= 1 << index;
+		return isNew;
+	}
+
+	/** Returns whether the suspect's host has refused a stream of an accuser. */
+	public boolean wasRefused(int slot, long accuser) {
+		Suspicion suspicion = find(slot);
+		int index = (suspicion == null) ? -1 : suspicion.indexOf(accuser);
+		return suspicion != null && index >= 0 && (suspicion.refusers & (1 << index)) != 0;
+	}
+
+	/**
+	 * Returns the number of accusers whose stream the suspect's host has refused, or zero
+	 * if the member is not suspected.
+	 */
+	public int refusers(int slot) {
+		Suspicion suspicion = find(slot);
+		return (suspicion == null) ? 0 : Integer.bitCount(suspicion.refusers);
+	}
+
+	/**
+	 * Makes a suspicion end no later than the given time. If there is a sign of life of
+	 * the suspect before that time, the full timeout starts again.
+	 */
+	public void hasten(int slot, long nanos) {
+		Suspicion suspicion = get(slot);
+		if (!suspicion.isHastened || nanos - suspicion.hastenedNanos < 0) {
+			suspicion.isHastened = true;
+			suspicion.hastenedNanos = nanos;
+		}
+	}
+
+	/** Adds the given time to the minimum and to the maximum timeout of a suspicion. */
+	public void lengthen(int slot, long nanos) {
+		get(slot).minNanos += nanos;
+		get(slot).maxNanos += nanos;
+	}
+
+	/**
+	 * Makes a suspicion end no later than after its minimum timeout, see {@link #hasten}.
+	 */
+	public void hastenToMin(int slot) {
+		hasten(slot, minDeadlineNanos(slot));
+	}
+
+	/** Ends the suspicion of a member, if there is one. */
+	public void end(int slot) {
+		int place = placeOf(slot);
+		if (place < 0) {
+			return;
+		}
+		Suspicion last = at(--this.size);
+		this.places[place] = last;
+		this.placeOfSlot[last.slot] = place + 1;
+		this.places[this.size] = null;
+		this.placeOfSlot[slot] = 0;
+	}
+
+	/** Returns whether a member is suspected. */
+	public boolean isRunning(int slot) {
+		return placeOf(slot) >= 0;
+	}
+
+	/** Returns when the suspicion of a member ends, unless the member refutes before. */
+	public long deadlineNanos(int slot) {
+		Suspicion suspicion = get(slot);
+		long deadline = suspicion.evidenceNanos + SuspicionTimeout.nanos(suspicion.accuserCount - 1, suspicion.expected,
+				suspicion.minNanos, suspicion.maxNanos) + suspicion.turnNanos;
+		boolean sooner = suspicion.isHastened && suspicion.hastenedNanos - deadline < 0;
+		return sooner ? suspicion.hastenedNanos : deadline;
+	}
+
+	/** Returns when the suspicion of a member began. */
+	public long startNanos(int slot) {
+		return get(slot).startNanos;
+	}
+
+	/**
+	 * Returns when the timeout of a suspicion last started. Only a sign of life after
+	 * this time extends the suspicion.
+	 */
+	public long evidenceNanos(int slot) {
+		return get(slot).evidenceNanos;
+	}
+
+	/**
+	 * Returns when this node pings the suspect: soon after the minimum timeout. The nodes
+	 * take turns, so that most of them hear the answer to the first ping before.
+	 */
+	public long earlyPingNanos(int slot) {
+		return minDeadlineNanos(slot) + get(slot).turnNanos / TURNS_PER_PING;
+	}
+
+	private long minDeadlineNanos(int slot) {
+		return get(slot).evidenceNanos + get(slot).minNanos;
+	}
+
+	/**
+	 * Counts that this node has asked witnesses about a suspect, shortly before the
+	 * suspicion ends. A witness is a member that may have heard from the suspect.
+	 */
+	public void countAsk(int slot) {
+		get(slot).asks++;
+	}
+
+	/**
+	 * Returns how many times this node has asked witnesses about the suspect since the
+	 * timeout last started.
+	 */
+	public int asks(int slot) {
+		return get(slot).asks;
+	}
+
+	/**
+	 * Starts the timeout of a suspicion again, for example after a sign of life. Earlier
+	 * refusals of streams and earlier calls of {@link #hasten} no longer count.
+	 */
+	public void putOff(int slot, long nowNanos) {
+		get(slot).restart(nowNanos);
+	}
+
+	/**
+	 * Counts the answer of a witness, but not more answers than questions. The network
+	 * may duplicate an answer.
+	 */
+	public void countAnswer(int slot) {
+		get(slot).answers = Math.min(answers(slot) + 1, asks(slot));
+	}
+
+	/**
+	 * Returns how many answers witnesses have given since the timeout last started.
+	 */
+	public int answers(int slot) {
+		return get(slot).answers;
+	}
+
+	/**
+	 * Returns the identity of the first accuser of a member. It is zero if the accuser is
+	 * unknown or the member is not suspected.
+	 */
+	public long accuser(int slot) {
+		Suspicion suspicion = find(slot);
+		return (suspicion == null) ? 0 : suspicion.accusers[0];
+	}
+
+	/** Returns the known accusers of a suspect, the first one first. */
+	public List<NodeId> accusers(int slot) {
+		Suspicion suspicion = get(slot);
+		return Arrays.stream(suspicion.accusers, 0, suspicion.accuserCount)
+			.filter((accuser) -> accuser != 0)
+			.mapToObj(NodeId::new)
+			.toList();
+	}
+
+	/** Returns the number of accusers after the first one. */
+	public int confirmations(int slot) {
+		return get(slot).accuserCount - 1;
+	}
+
+	/** Returns the slot of the suspect at a position in this list, 0 to size - 1. */
+	public int slotAt(int place) {
+		return at(place).slot;
+	}
+
+	/**
+	 * Gives all suspects more time. This process itself was paused, so it may not have
+	 * read their refutations yet.
+	 * @param stallNanos the length of the pause
+	 */
+	public void extendAll(long stallNanos) {
+		for (int place = 0; place < this.size; place++) {
+			Suspicion suspicion = at(place);
+			suspicion.startNanos += stallNanos;
+			suspicion.evidenceNanos += stallNanos;
+			suspicion.hastenedNanos += stallNanos;
+		}
+	}
+
+	private int placeOf(int slot) {
+		return (slot < this.placeOfSlot.length) ? this.placeOfSlot[slot] - 1 : -1;
+	}
+
+	private @Nullable Suspicion find(int slot) {
+		int place = placeOf(slot);
+		return (place < 0) ? null : this.places[place];
+	}
+
+	private Suspicion get(int slot) {
+		return at(placeOf(slot));
+	}
+
+	private Suspicion at(int place) {
+		return Objects.requireNonNull(this.places[place]);
+	}
+
+	/** One suspicion. */
+	private static final class Suspicion {
+
+		private final int slot;
+
+		private final long turnNanos;
+
+		private long minNanos;
+
+		private long maxNanos;
+
+		private final int expected;
+
+		private final long[] accusers = new long[ACCUSERS_MAX];
+
+		private int accuserCount = 1;
+
+		/**
+		 * One bit for each accuser, set if the suspect's host has refused a stream of the
+		 * accuser.
+		 */
+		private int refusers;
+
+		private long startNanos;
+
+		/** When the current timeout began, see {@link Suspicions#evidenceNanos}. */
+		private long evidenceNanos;
+
+		private int asks;
+
+		private int answers;
+
+		private boolean isHastened;
+
+		private long hastenedNanos;
+
+		Suspicion(int slot, long nowNanos, long accuser, int expected, long minNanos, long maxNanos, long turnNanos) {
+			this.turnNanos = turnNanos;
+			this.slot = slot;
+			this.minNanos = minNanos;
+			this.maxNanos = maxNanos;
+			this.expected = expected;
+			this.accusers[0] = accuser;
+			this.startNanos = nowNanos;
+			restart(nowNanos);
+		}
+
+		private void restart(long nowNanos) {
+			this.evidenceNanos = nowNanos;
+			this.asks = 0;
+			this.answers = 0;
+			this.refusers = 0;
+			this.isHastened = false;
+		}
+
+		private int indexOf(long accuser) {
+			for (int i = 0; i < this.accuserCount; i++) {
+				if (this.accusers[i] == accuser) {
+					return i;
+				}
+			}
+			return -1;
+		}
+
+	}
+
+}

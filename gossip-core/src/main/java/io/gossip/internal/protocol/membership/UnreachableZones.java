@@ -1,0 +1,139 @@
+package io.gossip.internal.protocol.membership;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+
+import io.gossip.MemberState;
+import io.gossip.Zone;
+
+/**
+ * Records which zones are unreachable, and which failures this node has only
+ * <em>deduced</em>. If many members are silent at once, for example a whole zone, this
+ * node marks them as failed without proof. It does not tell other members of such
+ * failures, because the network may be the cause.
+ */
+public final class UnreachableZones {
+
+	private final MembershipTable table;
+
+	private final PerZone<Reach> reaches = new PerZone<>(Reach::new);
+
+	private int count;
+
+	/** The slots of the members whose failure is only deduced, see {@link #deduce}. */
+	private final BitSet deduced = new BitSet();
+
+	/** Creates an object that treats all zones of a table as reachable at first. */
+	public UnreachableZones(MembershipTable table) {
+		this.table = table;
+	}
+
+	/** Records that a zone is unreachable. */
+	public void add(long nowNanos, int zone) {
+		this.count += contains(zone) ? 0 : 1;
+		this.reaches.of(zone).isUnreachable = true;
+		this.reaches.of(zone).sinceNanos = nowNanos;
+		this.table.touch();
+	}
+
+	/** Records that a zone is reachable again. */
+	public void remove(int zone) {
+		this.count -= contains(zone) ? 1 : 0;
+		this.reaches.of(zone).isUnreachable = false;
+		this.table.touch();
+	}
+
+	/** Returns whether a zone is unreachable. */
+	public boolean contains(int zone) {
+		return this.count > 0 && this.reaches.of(zone).isUnreachable;
+	}
+
+	/** Returns whether all zones are reachable. */
+	public boolean isEmpty() {
+		return this.count == 0;
+	}
+
+	/** Returns when a zone became unreachable. */
+	public long sinceNanos(int zone) {
+		return this.reaches.of(zone).sinceNanos;
+	}
+
+	/**
+	 * Returns whether a zone has expired: it was unreachable for so long that its members
+	 * are now declared failed.
+	 */
+	public boolean isExpired(int zone) {
+		return this.reaches.of(zone).isExpired;
+	}
+
+	/** Sets whether a zone has expired, see {@link #isExpired}. */
+	public void setExpired(int zone, boolean isExpired) {
+		this.reaches.of(zone).isExpired = isExpired;
+	}
+
+	/** Returns whether the zone of a member is reachable. */
+	public boolean isReachable(int slot) {
+		return !contains(this.table.zone(slot));
+	}
+
+	/**
+	 * Returns whether this node ignores the claim that a member is suspect or failed,
+	 * because the member's zone is unreachable.
+	 */
+	public boolean defers(int slot, MemberState claimed) {
+		return (claimed == MemberState.SUSPECT || claimed == MemberState.FAILED) && !isReachable(slot);
+	}
+
+	/**
+	 * Records that the failure of a member is only deduced: this node marked the member
+	 * as failed because many members were silent at once.
+	 */
+	public void deduce(int slot) {
+		this.deduced.set(slot);
+	}
+
+	/**
+	 * Removes the mark that {@link #deduce} has set, because the member has a new state
+	 * or leaves the table.
+	 */
+	public void settle(int slot) {
+		this.deduced.clear(slot);
+	}
+
+	/** Returns whether the failure of any member is only deduced, see {@link #deduce}. */
+	public boolean isAnyDeduced() {
+		return !this.deduced.isEmpty();
+	}
+
+	/** Returns whether the failure of a member is only deduced, see {@link #deduce}. */
+	public boolean isDeduced(int slot) {
+		return this.deduced.get(slot);
+	}
+
+	/** Returns the unreachable zones. */
+	public List<Zone> zones() {
+		if (isEmpty()) {
+			return List.of();
+		}
+		List<Zone> zones = new ArrayList<>();
+		for (int zone = 1; zone <= this.table.zones().count(); zone++) {
+			if (contains(zone)) {
+				zones.add(this.table.zones().zone(zone));
+			}
+		}
+		return List.copyOf(zones);
+	}
+
+	/** Whether a zone can be reached. */
+	private static final class Reach {
+
+		private boolean isUnreachable;
+
+		private long sinceNanos;
+
+		private boolean isExpired;
+
+	}
+
+}

@@ -1,0 +1,68 @@
+package io.gossip.internal.protocol.membership;
+
+import io.gossip.ClusterView;
+import io.gossip.MemberState;
+import io.gossip.MemberStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Builds the cluster view from the member table. It copies the chunks of the table that
+ * have changed since the last view, and shares the unchanged chunks with that view.
+ */
+public final class ViewBuilder {
+
+	private final MembershipTable table;
+
+	private final UnreachableZones zones;
+
+	private TableView view = TableView.EMPTY;
+
+	/**
+	 * Creates a builder.
+	 * @param table the members
+	 * @param zones the unreachable zones
+	 */
+	public ViewBuilder(MembershipTable table, UnreachableZones zones) {
+		this.table = table;
+		this.zones = zones;
+	}
+
+	/** Returns the current view. The same object is returned until something changes. */
+	public ClusterView view() {
+		if (this.view.version() == this.table.version()) {
+			return this.view;
+		}
+		int chunks = (this.table.slots() + MembershipTable.CHUNK_SLOTS - 1) / MembershipTable.CHUNK_SLOTS;
+		@Nullable MemberStatus[][] copied = new MemberStatus[chunks][];
+		for (int chunk = 0; chunk < chunks; chunk++) {
+			boolean dirty = this.table.takeDirtyChunk(chunk);
+			copied[chunk] = (dirty || chunk >= this.view.chunks()) ? copy(chunk) : this.view.chunk(chunk);
+		}
+		int[] counts = new int[MemberState.LEFT.ordinal() + 1];
+		for (int ordinal = 0; ordinal < counts.length; ordinal++) {
+			counts[ordinal] = this.table.count(MemberState.of(ordinal));
+		}
+		this.view = new TableView(copied, counts, this.zones.zones(), this.table.viewHash(), this.table.version());
+		return this.view;
+	}
+
+	private @Nullable MemberStatus[] copy(int chunk) {
+		@Nullable MemberStatus[] statuses = new MemberStatus[MembershipTable.CHUNK_SLOTS];
+		int base = chunk * MembershipTable.CHUNK_SLOTS;
+		@Nullable MemberStatus[] before = (chunk < this.view.chunks()) ? this.view.chunk(chunk) : statuses;
+		for (int i = 0; i < statuses.length; i++) {
+			if (this.table.isUsed(base + i)) {
+				statuses[i] = status(base + i, before[i]);
+			}
+		}
+		return statuses;
+	}
+
+	private MemberStatus status(int slot, @Nullable MemberStatus before) {
+		boolean same = before != null && before.member().equals(this.table.member(slot))
+				&& before.state() == this.table.state(slot) && before.incarnation() == this.table.incarnation(slot);
+		return (before != null && same) ? before
+				: new MemberStatus(this.table.member(slot), this.table.state(slot), this.table.incarnation(slot));
+	}
+
+}

@@ -1,0 +1,461 @@
+package io.gossip.internal.protocol.probe;
+
+import java.util.random.RandomGenerator;
+
+import io.gossip.Address;
+import io.gossip.config.FailureDetectionSettings;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.diagnostics.ProbeOutcome;
+import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.protocol.UnreachableReason;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.peer.RandomMembers;
+import io.gossip.internal.protocol.peer.RingNeighbours;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Probes other members, about one per interval (see {@link ProbePlan}). If the target
+ * does not answer soon, this node pings it again, also over a stream. After an interval,
+ * it asks other members (helpers) to ping the target as well. An answer to any of these
+ * pings ends the probe, however late it is. If no answer has come after a second
+ * interval, this node accuses the target (SWIM, section 3.1). It waits longer for a slow
+ * member, and for one that has refuted accusations lately. If the target's host refuses a
+ * stream, this node waits less.
+ */
+public final class FailureDetector {
+
+	/** The number of members that a node probes regularly, see {@link ProbePlan}. */
+	public static final int OBSERVER_RINGS = ProbePlan.RINGS;
+
+	/** The maximum number of running probes: one for each bit of {@link #running}. */
+	private static final int ROUNDS = Integer.SIZE;
+
+	/** A probe timer that fires this late shows that this process cannot keep up. */
+	private static final long LATE_NANOS = 100_000_000L;
+
+	private final MembershipTable table;
+
+	private final RandomMembers randomMembers;
+
+	private final RingNeighbours rings;
+
+	private final ProbePlan plan;
+
+	private final ProbeActions actions;
+
+	private final LocalHealth health;
+
+	private final RoundTripTimes roundTrips;
+
+	private final ProtocolObserver observer;
+
+	private final long intervalNanos;
+
+	private final int helpersWanted;
+
+	private final ProbeRound[] rounds = new ProbeRound[ROUNDS];
+
+	/** One bit for each position in {@link #rounds} that has a running probe. */
+	private int running;
+
+	private int nextSequence;
+
+	private final ProbeHistory history = new ProbeHistory();
+
+	/**
+	 * Creates a failure detector.
+	 * @param config the settings
+	 * @param table the member table
+	 * @param randomMembers chooses random members
+	 * @param rings the members that this node observes
+	 * @param health the local health of this node
+	 * @param roundTrips the measured round trips of pings
+	 * @param firstSequence the sequence number of the first ping
+	 * @param actions sends pings and makes accusations
+	 * @param observer is told the results of probes
+	 */
+	public FailureDetector(FailureDetectionSettings config, MembershipTable table, RandomMembers randomMembers,
+			RingNeighbours rings, LocalHealth health, RoundTripTimes roundTrips, int firstSequence,
+			ProbeActions actions, ProtocolObserver observer) {
+		this.table = table;
+		this.randomMembers = randomMembers;
+		this.rings = rings;
+		this.plan = new ProbePlan(config.probeInterval().toNanos());
+		this.health = health;
+		this.roundTrips = roundTrips;
+		this.actions = actions;
+		this.observer = observer;
+		this.intervalNanos = config.probeInterval().toNanos();
+		this.helpersWanted = Math.min(config.indirectProbes(), ProbeRound.HELPERS_MAX);
+		this.nextSequence = firstSequence;
+		for (int i = 0; i < ROUNDS; i++) {
+			this.rounds[i] = new ProbeRound();
+		}
+	}
+
+	/** Returns a sequence number that no other open request of this node has. */
+	public int takeSequence() {
+		return this.nextSequence++;
+	}
+
+	/** Plans the first probes. */
+	public void begin(long nowNanos, RandomGenerator random) {
+		this.plan.begin(nowNanos, random);
+	}
+
+	/** Returns when to call {@link #onTick}. */
+	public long nextTick() {
+		return this.plan.nextNanos();
+	}
+
+	/**
+	 * Starts the planned probes that are due. A node in bad health skips most of them,
+	 * see {@link LocalHealth}.
+	 */
+	public void onTick(long nowNanos, RandomGenerator random) {
+		boolean isLate = nowNanos - this.plan.nextNanos() > LATE_NANOS;
+		for (int place = this.plan.takeDue(nowNanos); place != ProbePlan.NONE; place = this.plan.takeDue(nowNanos)) {
+			int slot = (place == ProbePlan.RANDOM) ? this.randomMembers.any() : this.rings.observed(place);
+			if (slot != MembershipTable.NO_SLOT && !this.health.skipsProbe(random)) {
+				// If this process cannot keep up, it probes less often. A skipped probe
+				// does not count, because it cannot improve the health either.
+				this.health.add(isLate ? 2 : 0);
+				isLate = false;
+				start(nowNanos, slot, place);
+			}
+		}
+	}
+
+	/** Probes a member now, unless it is being probed or too many probes are running. */
+	public void probe(long nowNanos, int slot) {
+		start(nowNanos, slot, ProbePlan.NONE);
+	}
+
+	/** Probes random members now, in addition to the planned probes. */
+	public void probeRandom(long nowNanos, int count) {
+		for (int i = 0; i < count; i++) {
+			int slot = this.randomMembers.any();
+			if (slot != MembershipTable.NO_SLOT) {
+				probe(nowNanos, slot);
+			}
+		}
+	}
+
+	private void start(long nowNanos, int slot, int place) {
+		if (probeOf(this.table.id(slot)) != null) {
+			return;
+		}
+		int free = Integer.numberOfTrailingZeros(~this.running);
+		if (free == ROUNDS) {
+			this.observer.onDropped(DropReason.PROBES_LIMIT);
+			return;
+		}
+		this.running |= 1 << free;
+		ProbeRound round = this.rounds[free];
+		int silentIntervals = silentIntervals(slot);
+		round.start(slot, this.table.id(slot), this.nextSequence, nowNanos,
+				nowNanos + this.health.scale(this.intervalNanos), place, silentIntervals > 1);
+		round.address = this.table.member(slot).address();
+		round.intervalsLeft = this.history.patience(silentIntervals, this.actions.patience(nowNanos, slot));
+		this.nextSequence += ProbeRound.PINGS_MAX;
+		round.dueNanos = nowNanos + timeoutNanos(slot);
+		this.actions.sendPing(nowNanos, slot, round.sequence, ProbePlan.ring(place));
+	}
+
+	private @Nullable ProbeRound probeOf(long target) {
+		for (int rest = this.running; rest != 0; rest &= rest - 1) {
+			ProbeRound round = this.rounds[Integer.numberOfTrailingZeros(rest)];
+			if (round.targetId == target && isStillTarget(round)) {
+				return round;
+			}
+		}
+		return null;
+	}
+
+	/** Returns whether a member is slow, see {@link ProbePlan#silentIntervals}. */
+	public boolean isSlow(int slot) {
+		return silentIntervals(slot) > 1;
+	}
+
+	private int silentIntervals(int slot) {
+		return this.plan.silentIntervals(this.table.id(slot), this.roundTrips.usualNanos(this.table.zone(slot)));
+	}
+
+	/**
+	 * Probes a member by datagram and stream at once. There is a reason to believe that
+	 * it has failed: its host refused the stream of another member, or the application
+	 * got no answer.
+	 */
+	public void probeByStream(long nowNanos, int slot) {
+		probe(nowNanos, slot);
+		ProbeRound round = probeOf(this.table.id(slot));
+		if (round != null) {
+			sendStreamPing(nowNanos, round);
+		}
+	}
+
+	private void sendStreamPing(long nowNanos, ProbeRound round) {
+		if (!round.streamed) {
+			round.streamed = true;
+			this.actions.sendStreamPing(nowNanos, round.slot, round.sequence);
+		}
+	}
+
+	/**
+	 * Handles a failed stream to the target of a probe. If the target's host refused the
+	 * stream, the probe ends early, as soon as an answer to a datagram would have
+	 * arrived. If the stream broke, it may have been an old one, so this node pings over
+	 * a new stream.
+	 */
+	public void onStreamFailed(long nowNanos, Address to, UnreachableReason why) {
+		for (int rest = this.running; rest != 0; rest &= rest - 1) {
+			ProbeRound round = this.rounds[Integer.numberOfTrailingZeros(rest)];
+			if (!isStillTarget(round) || !to.equals(round.address)) {
+				continue;
+			}
+			if (why == UnreachableReason.REFUSED && !round.refused && this.actions.trustsRefusals(round.slot)) {
+				round.refused = true;
+				if (round.late) {
+					long answered = nowNanos + timeoutNanos(round.slot);
+					round.dueNanos = (answered - round.endNanos < 0) ? answered : round.endNanos;
+				}
+			}
+			else if (why == UnreachableReason.BROKEN && round.streamed && !round.streamedAgain) {
+				round.streamedAgain = true;
+				this.actions.sendStreamPing(nowNanos, round.slot, round.sequence);
+			}
+		}
+	}
+
+	private long timeoutNanos(int slot) {
+		return this.health.scale(this.roundTrips.timeoutNanos(this.table.zone(slot)));
+	}
+
+	/** Continues or ends each probe whose next step is due. */
+	public void onRoundsTimer(long nowNanos) {
+		while (isProbing() && nextDeadline() - nowNanos <= 0) {
+			int index = first();
+			ProbeRound round = this.rounds[index];
+			if (!isStillTarget(round)) {
+				close(index);
+			}
+			else if (round.refused && !this.actions.hasHeardSince(nowNanos, round.slot, round.sentNanos)) {
+				close(index);
+				this.observer.onProbe(ProbeOutcome.TIMEOUT, nowNanos - round.sentNanos);
+				this.actions.accuse(nowNanos, round.slot, true);
+			}
+			else if (!round.late) {
+				round.late = true;
+				round.dueNanos = round.endNanos;
+				if (!round.slow) {
+					this.history.onLate();
+					sendStreamPing(nowNanos, round);
+					pingAgain(nowNanos, round);
+				}
+			}
+			else if (nowNanos - round.endNanos < 0) {
+				round.dueNanos = round.endNanos;
+			}
+			else if (--round.intervalsLeft > 0) {
+				askAgain(nowNanos, index);
+			}
+			else {
+				finish(nowNanos, index);
+			}
+		}
+	}
+
+	/** Begins another interval of a probe whose target has not answered yet. */
+	private void askAgain(long nowNanos, int index) {
+		ProbeRound round = this.rounds[index];
+		// If this process is late itself, it may not have read the answer yet.
+		boolean isSurprise = !round.unanswered && !round.slow && nowNanos - round.endNanos <= LATE_NANOS;
+		round.unanswered = true;
+		if (isSurprise) {
+			this.history.onUnanswered();
+		}
+		round.endNanos = nowNanos + this.health.scale(this.intervalNanos);
+		round.dueNanos = round.endNanos;
+		sendStreamPing(nowNanos, round);
+		pingAgain(nowNanos, round);
+		if (round.intervalsLeft == 1) {
+			this.actions.onUnanswered(nowNanos, round.slot);
+			askHelpers(nowNanos, round);
+		}
+		if (isSurprise && this.health.score() == 0 && this.actions.trustsSilenceSince(round.sentNanos)) {
+			// If one member has failed, others may have too, so probe another one now.
+			probeRandom(nowNanos, 1);
+		}
+	}
+
+	/**
+	 * Records that a member has refuted an accusation by this node. The accusation was
+	 * wrong, so the problem may be this node itself.
+	 */
+	public void onRefuted() {
+		this.health.add(2);
+	}
+
+	/**
+	 * Returns whether other members seem to hear this node. If not, this node may have
+	 * missed their refutations. So it asks a member itself before it believes a report
+	 * that the member has failed.
+	 */
+	public boolean isHeard() {
+		return this.history.isHeard();
+	}
+
+	/** Returns whether most members seem to be silent. */
+	public boolean findsMostSilent() {
+		return this.history.areMostSilent();
+	}
+
+	/** Forgets the probes without an answer, see {@link #findsMostSilent}. */
+	public void forgetUnanswered() {
+		this.history.forgetUnanswered();
+	}
+
+	/** Returns whether any probe is running. */
+	public boolean isProbing() {
+		return this.running != 0;
+	}
+
+	/** Returns when to call {@link #onRoundsTimer}. A probe must be running. */
+	public long nextDeadline() {
+		return this.rounds[first()].dueNanos;
+	}
+
+	/** Returns the position of the running probe whose next step is due first. */
+	private int first() {
+		int first = Integer.numberOfTrailingZeros(this.running);
+		for (int rest = this.running & (this.running - 1); rest != 0; rest &= rest - 1) {
+			int index = Integer.numberOfTrailingZeros(rest);
+			first = this.rounds[index].isDueBefore(this.rounds[first]) ? index : first;
+		}
+		return first;
+	}
+
+	private void pingAgain(long nowNanos, ProbeRound round) {
+		round.repeats = Math.min(round.repeats + 1, ProbeRound.PINGS_MAX - 1);
+		this.actions.sendPing(nowNanos, round.slot, round.sequence + round.repeats, RingNeighbours.NO_RING);
+	}
+
+	private void askHelpers(long nowNanos, ProbeRound round) {
+		int count = this.randomMembers.sampleAcrossZones(round.helpers, this.helpersWanted, round.slot,
+				(slot) -> this.actions.isNeverHeard(nowNanos, slot));
+		for (int i = 0; i < count; i++) {
+			round.helperIds[i] = this.table.id(round.helpers[i]);
+		}
+		round.helperCount = count;
+		round.nackedHelpers = 0;
+		int budgetMillis = (int) ((round.endNanos - nowNanos) / 1_000_000);
+		for (int i = 0; i < count; i++) {
+			this.actions.sendPingRequest(nowNanos, round.helpers[i], round.sequence, round.targetId, budgetMillis);
+		}
+	}
+
+	/**
+	 * Handles an ACK.
+	 * @param sequence the sequence number of the answered ping
+	 * @param sender the member that sent the ACK
+	 * @param overStream whether the ACK came over a stream
+	 * @param shift a code that tells this node when to ping the sender next time
+	 * @return whether the ACK answers a ping of this detector
+	 */
+	public boolean onAck(long nowNanos, int sequence, long sender, boolean overStream, int shift) {
+		int index = find(sequence, sender);
+		if (index < 0) {
+			return false;
+		}
+		ProbeRound round = this.rounds[index];
+		long roundTripNanos = 0;
+		if (!overStream && sequence == round.sequence && isStillTarget(round)) {
+			// Each datagram has its own number, so a late answer gives a valid time, too.
+			roundTripNanos = nowNanos - round.sentNanos;
+			this.roundTrips.onRoundTrip(this.table.zone(round.slot), roundTripNanos);
+		}
+		// A late answer says little about the turns, and must not bring further pings.
+		this.plan.onAnswer(round.place, sender, roundTripNanos, round.late ? 0 : shift);
+		succeed(nowNanos, index, round.late ? ProbeOutcome.INDIRECT : ProbeOutcome.DIRECT);
+		return true;
+	}
+
+	/** Handles a helper's message that the target has answered. */
+	public boolean onRelayedAck(long nowNanos, int sequence, long helper, long target) {
+		int index = find(sequence, target);
+		if (index < 0 || this.rounds[index].helperIndex(helper) < 0) {
+			return false;
+		}
+		succeed(nowNanos, index, ProbeOutcome.INDIRECT);
+		return true;
+	}
+
+	/**
+	 * Handles a helper's message that the target has not answered the helper either. If
+	 * this node accuses the target, the helper counts as another accuser.
+	 */
+	public boolean onNack(int sequence, long helper, long target) {
+		int index = find(sequence, target);
+		int helperIndex = (index < 0) ? -1 : this.rounds[index].helperIndex(helper);
+		if (helperIndex >= 0) {
+			this.rounds[index].nackedHelpers |= 1 << helperIndex;
+		}
+		return helperIndex >= 0;
+	}
+
+	/**
+	 * Ends all probes without accusing the targets. They may be silent only because this
+	 * process was paused or their zone was unreachable.
+	 */
+	public void voidRounds() {
+		this.history.forgetUnanswered();
+		for (int rest = this.running; rest != 0; rest &= rest - 1) {
+			close(Integer.numberOfTrailingZeros(rest));
+		}
+	}
+
+	private int find(int sequence, long target) {
+		for (int rest = this.running; rest != 0; rest &= rest - 1) {
+			int index = Integer.numberOfTrailingZeros(rest);
+			if (this.rounds[index].matches(sequence, target)) {
+				return index;
+			}
+		}
+		return -1;
+	}
+
+	private void succeed(long nowNanos, int index, ProbeOutcome outcome) {
+		close(index);
+		ProbeRound round = this.rounds[index];
+		this.history.onAnswered(round.late && !round.slow, round.place != ProbePlan.NONE);
+		this.health.add(round.late ? 0 : -1);
+		this.observer.onProbe(outcome, nowNanos - round.sentNanos);
+	}
+
+	private void finish(long nowNanos, int index) {
+		ProbeRound round = this.rounds[index];
+		close(index);
+		this.observer.onProbe(ProbeOutcome.TIMEOUT, nowNanos - round.sentNanos);
+		if (!this.actions.trustsSilenceSince(round.sentNanos)) {
+			// The problem is probably this node itself.
+			return;
+		}
+		this.actions.accuse(nowNanos, round.slot, false);
+		for (int i = 0; i < round.helperCount; i++) {
+			if ((round.nackedHelpers & (1 << i)) != 0) {
+				this.actions.confirm(nowNanos, round.slot, round.helperIds[i]);
+			}
+		}
+	}
+
+	private void close(int index) {
+		this.running &= ~(1 << index);
+	}
+
+	/** Returns whether the target is still live, and at the address that was pinged. */
+	private boolean isStillTarget(ProbeRound round) {
+		return this.table.isIn(round.slot) && this.table.id(round.slot) == round.targetId
+				&& this.table.member(round.slot).address().equals(round.address);
+	}
+
+}

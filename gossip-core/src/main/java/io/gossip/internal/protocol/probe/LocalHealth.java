@@ -1,0 +1,64 @@
+package io.gossip.internal.protocol.probe;
+
+import java.util.random.RandomGenerator;
+
+import io.gossip.diagnostics.ProtocolObserver;
+
+/**
+ * This node's estimate of its own health. Score 0 is healthy. If several members do not
+ * answer, the problem may be this node itself. The higher the score, the longer this node
+ * waits for answers before it accuses others (Lifeguard, section IV.A).
+ */
+public final class LocalHealth {
+
+	private final int max;
+
+	private final ProtocolObserver observer;
+
+	private int score;
+
+	/**
+	 * Creates the estimate. At first, the node is healthy.
+	 * @param max the maximum score; 0 means that the node always counts as healthy
+	 * @param observer is told every change of the score
+	 */
+	public LocalHealth(int max, ProtocolObserver observer) {
+		this.max = max;
+		this.observer = observer;
+	}
+
+	/**
+	 * Changes the score.
+	 * @param points positive for signs of bad health, negative for good ones
+	 */
+	public void add(int points) {
+		int changed = Math.min(Math.max(this.score + points, 0), this.max);
+		if (changed != this.score) {
+			this.score = changed;
+			this.observer.onLocalHealth(changed);
+		}
+	}
+
+	/** Returns the score, 0 to the maximum. */
+	public int score() {
+		return this.score;
+	}
+
+	/**
+	 * Returns whether to skip a planned probe. On average, this node makes one in
+	 * {@code score + 1}.
+	 */
+	boolean skipsProbe(RandomGenerator random) {
+		return this.score > 0 && random.nextInt(this.score + 1) > 0;
+	}
+
+	/**
+	 * Lengthens a time according to the score.
+	 * @param nanos the time that applies to a healthy node
+	 * @return {@code nanos * (score + 1)}
+	 */
+	public long scale(long nanos) {
+		return nanos * (this.score + 1);
+	}
+
+}

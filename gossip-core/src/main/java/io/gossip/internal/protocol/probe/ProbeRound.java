@@ -1,0 +1,114 @@
+package io.gossip.internal.protocol.probe;
+
+import io.gossip.Address;
+import org.jspecify.annotations.Nullable;
+
+/** One probe of a member, from the ping to the answer or the accusation. */
+final class ProbeRound {
+
+	static final int HELPERS_MAX = 16;
+
+	/**
+	 * The number of sequence numbers that a probe reserves, one for each of its pings.
+	 */
+	static final int PINGS_MAX = 64;
+
+	final int[] helpers = new int[HELPERS_MAX];
+
+	final long[] helperIds = new long[HELPERS_MAX];
+
+	int slot;
+
+	long targetId;
+
+	int sequence;
+
+	long sentNanos;
+
+	/** When the present interval of the probe ends. */
+	long endNanos;
+
+	/** When the next step of the probe is due, unless it has ended. */
+	long dueNanos;
+
+	/** The number of intervals until the target is accused, including the present one. */
+	int intervalsLeft;
+
+	/**
+	 * Whether the target is slow. It then gets fewer pings, because more of them would
+	 * make it slower.
+	 */
+	boolean slow;
+
+	/** Whether an interval has ended without an answer. */
+	boolean unanswered;
+
+	/** Whether the first ping has timed out. */
+	boolean late;
+
+	/**
+	 * How many times the target was pinged again. Each ping has its own sequence number.
+	 */
+	int repeats;
+
+	/**
+	 * The place of the probe in the {@link ProbePlan}, {@link ProbePlan#NONE} if it was
+	 * not planned.
+	 */
+	int place;
+
+	/** Whether the target was also pinged over a stream. */
+	boolean streamed;
+
+	/** The address that is pinged. The target may restart at another one. */
+	@Nullable Address address;
+
+	/** Whether the stream broke and another one was tried. */
+	boolean streamedAgain;
+
+	/** Whether the target's host refused a stream. */
+	boolean refused;
+
+	int helperCount;
+
+	/** One bit for each helper that has reported that the target is silent. */
+	int nackedHelpers;
+
+	void start(int targetSlot, long target, int newSequence, long nowNanos, long end, int newPlace, boolean isSlow) {
+		this.slot = targetSlot;
+		this.targetId = target;
+		this.sequence = newSequence;
+		this.sentNanos = nowNanos;
+		this.endNanos = end;
+		this.slow = isSlow;
+		this.late = false;
+		this.unanswered = false;
+		this.repeats = 0;
+		this.place = newPlace;
+		this.streamed = false;
+		this.streamedAgain = false;
+		this.refused = false;
+		this.helperCount = 0;
+		this.nackedHelpers = 0;
+	}
+
+	boolean isDueBefore(ProbeRound other) {
+		long differenceNanos = this.dueNanos - other.dueNanos;
+		return differenceNanos < 0 || (differenceNanos == 0 && this.sequence - other.sequence < 0);
+	}
+
+	boolean matches(int answeredSequence, long target) {
+		return this.targetId == target && answeredSequence - this.sequence >= 0
+				&& answeredSequence - this.sequence <= this.repeats;
+	}
+
+	int helperIndex(long id) {
+		for (int i = 0; i < this.helperCount; i++) {
+			if (this.helperIds[i] == id) {
+				return i;
+			}
+		}
+		return -1;
+	}
+
+}

@@ -1,0 +1,447 @@
+package io.gossip.internal.protocol.send;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.gossip.Address;
+import io.gossip.Member;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.wire.Attachment;
+import io.gossip.internal.protocol.wire.PacketEncoder;
+import io.gossip.internal.protocol.wire.Rider;
+
+/**
+ * Writes and sends the packets of this node. The caller begins a packet, adds messages
+ * and sends it. If a probe has room to spare, {@link Rider riders} such as updates and
+ * broadcasts fill it up.
+ */
+public class Outbox {
+
+	/**
+	 * The maximum number of {@link Rider riders}, which are kinds of messages. Bit masks
+	 * have one bit for each rider.
+	 */
+	static final int RIDERS_MAX = 16;
+
+	/**
+	 * The maximum length of a packet header, rounded up. With a view hash and the
+	 * receiver's instance, a header has up to 43 bytes.
+	 */
+	private static final int HEADER_BYTES_MAX = 48;
+
+	/**
+	 * The maximum size of a datagram that repairs a difference between two tables. Every
+	 * IPv4 host must accept this size (RFC 1122), so these datagrams arrive even where
+	 * larger ones are lost.
+	 */
+	private static final int REPAIR_BYTES_MAX = 548;
+
+	private final NodeContext node;
+
+	private final MembershipTable table;
+
+	private final Updates updates;
+
+	private final ByteBudgets budgets;
+
+	private final PacketEncoder encoder;
+
+	private final MemberMessages members;
+
+	private final List<Rider> riders = new ArrayList<>();
+
+	private final List<Attachment> attachments = new ArrayList<>();
+
+	/** For each rider: the number of bytes that it has added to the current packet. */
+	private final int[] written = new int[RIDERS_MAX];
+
+	/**
+	 * The position of the rider that may fill a packet first. If several riders have
+	 * messages, it changes for each packet, so that none of them waits forever.
+	 */
+	private int first;
+
+	/**
+	 * The number of bytes that the seal (encryption) adds to each datagram, 0 without a
+	 * seal.
+	 */
+	private final int sealBytes;
+
+	private final int datagramBytes;
+
+	/**
+	 * The identity of the peer that sent the last received packet. The peer need not be
+	 * in the member table yet.
+	 */
+	private long heardPeer;
+
+	/**
+	 * The instance of the peer that sent the last received packet.
+	 */
+	private int heardInstance;
+
+	/**
+	 * Creates an outbox.
+	 * @param node the node
+	 * @param table the members
+	 * @param updates the queued updates, which become the first rider
+	 * @param budgets the byte budgets
+	 * @param encoder writes the packets
+	 * @param members writes messages about members
+	 */
+	public Outbox(NodeContext node, MembershipTable table, Updates updates, ByteBudgets budgets, PacketEncoder encoder,
+			MemberMessages members) {
+		this.node = node;
+		this.table = table;
+		this.updates = updates;
+		this.budgets = budgets;
+		this.encoder = encoder;
+		this.members = members;
+		this.sealBytes = node.config().security().datagramOverheadBytes();
+		this.datagramBytes = node.config().transport().maxDatagramSize() - this.sealBytes;
+		members.roomBytes(this.datagramBytes - HEADER_BYTES_MAX);
+		add(updates);
+	}
+
+	/**
+	 * Adds a rider, unless it was added before. A rider that is seldom used adds itself
+	 * with its first message, because each rider makes every packet a little slower.
+	 */
+	public final void add(Rider rider) {
+		if (this.riders.contains(rider)) {
+			return;
+		}
+		if (this.riders.size() == RIDERS_MAX) {
+			throw new IllegalStateException("there are " + RIDERS_MAX + " riders already");
+		}
+		this.riders.add(rider);
+	}
+
+	/** Adds a kind of message to the pings and acks of this node. */
+	public final void add(Attachment attachment) {
+		this.attachments.add(attachment);
+	}
+
+	/** Returns the attachments in the order in which they were added. */
+	public List<Attachment> attachments() {
+		return this.attachments;
+	}
+
+	/** Returns the riders in the order in which they were added. */
+	public List<Rider> riders() {
+		return this.riders;
+	}
+
+	/**
+	 * Records the instance of a peer that has just sent a packet. A node has a new
+	 * instance, a random number, after each start. If datagrams are sealed, the answers
+	 * name this instance, so that the peer drops them if it has restarted since. This
+	 * works even if the member table has no record of the peer or an older one.
+	 */
+	public void onHeard(long peer, int instance) {
+		this.heardPeer = peer;
+		this.heardInstance = instance;
+	}
+
+	/** Returns the instance that a sealed datagram names, 0 if it is unknown or open. */
+	private int instanceOf(long destination) {
+		if (this.sealBytes == 0) {
+			return 0;
+		}
+		if (destination == this.heardPeer) {
+			return this.heardInstance;
+		}
+		int slot = this.table.slotOf(destination);
+		return (slot != MembershipTable.NO_SLOT) ? this.table.instance(slot) : 0;
+	}
+
+	/** Returns the maximum size of a packet that is sent as a datagram. */
+	protected int datagramBytes() {
+		return this.datagramBytes;
+	}
+
+	/** Returns how many bytes a datagram has for messages, without its header. */
+	public int roomBytes() {
+		return this.members.roomBytes();
+	}
+
+	/** Returns the number of bytes that the seal adds to each datagram. */
+	public int sealBytes() {
+		return this.sealBytes;
+	}
+
+	/** Returns the encoder of the packet that is being written. */
+	public PacketEncoder encoder() {
+		return this.encoder;
+	}
+
+	/** Begins a datagram, and returns the encoder to add messages to. */
+	public PacketEncoder begin(long destination) {
+		return begin(destination, instanceOf(destination));
+	}
+
+	/**
+	 * Begins a datagram to a certain instance of a node, and returns the encoder to add
+	 * messages to. If datagrams are sealed (encrypted), the header names the instance.
+	 * After a restart, the receiver thus ignores datagrams that were meant for its
+	 * earlier start.
+	 */
+	public PacketEncoder begin(long destination, int instance) {
+		return beginDatagram(datagramBytes(), destination, instance);
+	}
+
+	/**
+	 * Begins a datagram that repairs a difference between two tables. Its maximum size is
+	 * small, so that it passes every network path.
+	 */
+	public PacketEncoder beginRepair(long destination) {
+		return beginDatagram(repairBytes(), destination, instanceOf(destination));
+	}
+
+	private int repairBytes() {
+		return Math.min(datagramBytes(), REPAIR_BYTES_MAX - this.sealBytes);
+	}
+
+	private PacketEncoder beginDatagram(int bytes, long destination, int instance) {
+		start(bytes, destination);
+		if (this.sealBytes > 0) {
+			this.encoder.receiver(instance);
+		}
+		return this.encoder;
+	}
+
+	/**
+	 * Begins a datagram with this node's view hash in its header, so that the receiver
+	 * notices if the two nodes see different members.
+	 */
+	public PacketEncoder beginWithHash(long destination) {
+		PacketEncoder packet = begin(destination);
+		packet.viewHash(this.table.viewHash());
+		return packet;
+	}
+
+	/** Begins a packet for a stream (a frame), which may be larger than a datagram. */
+	public PacketEncoder beginFrame(long destination) {
+		int bytes = Math.min(this.node.config().transport().maxFrameSize(), this.encoder.buffer().length);
+		return start(bytes, destination);
+	}
+
+	private PacketEncoder start(int bytes, long destination) {
+		this.encoder.start(bytes, destination, this.node.selfId(), this.node.selfInstance(),
+				this.table.incarnation(MembershipTable.SELF));
+		return this.encoder;
+	}
+
+	/** Adds the record of a member to the packet. */
+	public boolean record(long nowNanos, int slot) {
+		return this.members.record(nowNanos, slot);
+	}
+
+	/** Adds the state of a member to the packet. */
+	public boolean liveness(long nowNanos, int slot) {
+		return this.members.liveness(nowNanos, slot);
+	}
+
+	/** Adds the state of a member and the version numbers that this node has for it. */
+	public boolean versions(int slot) {
+		return this.members.versions(slot);
+	}
+
+	/**
+	 * Adds the state and versions that this node has stored for the receiver. If they are
+	 * wrong, the receiver can refute them.
+	 */
+	public void correction(int slot) {
+		this.members.correction(slot);
+	}
+
+	/** Adds the unreachable zones to the packet. */
+	public void unreachableZones() {
+		this.members.unreachableZones();
+	}
+
+	/** Sends the datagram without adding messages of riders. */
+	public void send(Address to, TrafficClass trafficClass) {
+		this.node.effects().sendDatagram(to, trafficClass, this.encoder.buffer(), 0, this.encoder.length());
+		this.node.observer().onDatagramSent(trafficClass, this.encoder.length() + this.sealBytes);
+	}
+
+	/** Sends the packet as a frame. */
+	public void sendFrame(Address to, TrafficClass trafficClass) {
+		this.node.effects().sendFrame(to, trafficClass, this.encoder.buffer(), 0, this.encoder.length());
+		this.node.observer().onFrameSent(trafficClass, this.encoder.length());
+	}
+
+	/**
+	 * Fills up the datagram of a probe with waiting updates and broadcasts, then with
+	 * attachments, and sends it. The bytes of updates and broadcasts are charged to their
+	 * own budgets, so the next gossip ticks can send less.
+	 */
+	public void sendProbe(long nowNanos, Address to, long destination) {
+		int bytes = this.encoder.length();
+		int granted = granted(nowNanos);
+		fill(nowNanos, destination, granted);
+		for (int i = 0; i < this.attachments.size(); i++) {
+			this.attachments.get(i).attach(nowNanos, this.encoder);
+		}
+		send(to, TrafficClass.PROBE);
+		this.budgets.spendProbe(nowNanos, bytes);
+		for (int i = 0; granted != 0 && i < this.riders.size(); i++) {
+			if (this.written[i] > 0) {
+				this.riders.get(i).pay(nowNanos, this.written[i]);
+			}
+		}
+	}
+
+	/** Returns one bit for each rider that has messages and may send them now. */
+	int granted(long nowNanos) {
+		int granted = 0;
+		for (int i = 0; i < this.riders.size(); i++) {
+			Rider rider = this.riders.get(i);
+			granted |= (rider.size() > 0 && rider.isGranted(nowNanos)) ? 1 << i : 0;
+		}
+		return granted;
+	}
+
+	/**
+	 * Sends a member a datagram that contains only messages of riders. If no rider has a
+	 * message for this member, no datagram is sent.
+	 * @param granted one bit for each rider that may send
+	 * @return the number of messages sent
+	 */
+	int sendRiders(long nowNanos, int slot, int granted) {
+		long destination = this.table.id(slot);
+		begin(destination);
+		int count = fill(nowNanos, destination, granted);
+		if (count > 0) {
+			send(this.table.member(slot).address(), TrafficClass.RUMOR);
+			// The budget of the first rider that may send also pays for the headers.
+			int payer = Integer.numberOfTrailingZeros(granted);
+			int others = 0;
+			for (int i = 0; i < this.riders.size(); i++) {
+				if (i != payer && this.written[i] > 0) {
+					this.riders.get(i).pay(nowNanos, this.written[i]);
+					others += this.written[i];
+				}
+			}
+			this.riders.get(payer).pay(nowNanos, this.encoder.length() - others + this.budgets.overheadBytes());
+		}
+		return count;
+	}
+
+	/**
+	 * Sends several members those messages of a rider that this node has never sent. Each
+	 * member gets the same datagram.
+	 * @return the number of messages sent
+	 */
+	int sendFresh(long nowNanos, Rider rider, int[] slots, int count) {
+		if (count == 0) {
+			return 0;
+		}
+		begin(this.table.id(slots[0])).markPush();
+		int messages = rider.fillFresh(this.encoder, nowNanos, count, this.updates.sendsLimit());
+		for (int i = 0; i < count && messages > 0; i++) {
+			redirect(slots[i]);
+			send(this.table.member(slots[i]).address(), TrafficClass.RUMOR);
+			rider.pay(nowNanos, this.encoder.length() + this.budgets.overheadBytes());
+		}
+		return messages;
+	}
+
+	private void redirect(int slot) {
+		this.encoder.redirect(this.table.id(slot));
+		if (this.sealBytes > 0) {
+			this.encoder.redirectTo(instanceOf(this.table.id(slot)));
+		}
+	}
+
+	/**
+	 * Lets riders fill up the packet. If several riders have messages, they take turns to
+	 * write first.
+	 */
+	private int fill(long nowNanos, long receiver, int granted) {
+		if (granted == 0) {
+			return 0;
+		}
+		int sendsLimit = this.updates.sendsLimit();
+		int waiting = 0;
+		for (int i = 0; i < this.riders.size(); i++) {
+			waiting += ((granted & (1 << i)) != 0 && this.riders.get(i).size() > 0) ? 1 : 0;
+		}
+		if (waiting > 1) {
+			do {
+				this.first = (this.first + 1) % this.riders.size();
+			}
+			while ((granted & (1 << this.first)) == 0 || this.riders.get(this.first).size() == 0);
+		}
+		int count = 0;
+		for (int i = 0; i < this.riders.size(); i++) {
+			int index = (this.first + i) % this.riders.size();
+			this.written[index] = 0;
+			Rider rider = this.riders.get(index);
+			if ((granted & (1 << index)) != 0 && rider.size() > 0) {
+				int start = this.encoder.length();
+				count += rider.fill(this.encoder, nowNanos, receiver, sendsLimit);
+				this.written[index] = this.encoder.length() - start;
+			}
+		}
+		return count;
+	}
+
+	/** Sends the datagram and charges it to the budget of anti-entropy. */
+	public void sendBulk(long nowNanos, Address to) {
+		sendBulk(nowNanos, to, false);
+	}
+
+	/**
+	 * Sends the packet and charges it to the budget of anti-entropy.
+	 * @param overStream whether to send a frame over a stream
+	 */
+	public void sendBulk(long nowNanos, Address to, boolean overStream) {
+		send(to, TrafficClass.BULK, overStream);
+		this.budgets.spendBulk(nowNanos, this.encoder.length());
+	}
+
+	/**
+	 * Sends the packet as a frame or a datagram.
+	 * @param overStream whether to send a frame over a stream
+	 */
+	void send(Address to, TrafficClass trafficClass, boolean overStream) {
+		if (overStream) {
+			sendFrame(to, trafficClass);
+		}
+		else {
+			send(to, trafficClass);
+		}
+	}
+
+	/**
+	 * Sends the record of a member in a small datagram if it fits, otherwise over a
+	 * stream. The packet is charged to the budget of anti-entropy.
+	 * @param isHearsay whether the record is part of a sync. The receiver then checks its
+	 * claims before it believes them
+	 */
+	public void sendRecord(long nowNanos, Address to, long destination, int slot, boolean isHearsay) {
+		Member member = this.table.member(slot);
+		boolean fits = PacketEncoder.recordLengthMax(member) <= repairBytes() - HEADER_BYTES_MAX;
+		PacketEncoder packet = fits ? beginRepair(destination) : beginFrame(destination);
+		if (isHearsay) {
+			packet.markHearsay();
+		}
+		record(nowNanos, slot);
+		sendBulk(nowNanos, fits ? to : streamAddress(to, destination), !fits);
+	}
+
+	/**
+	 * Returns the address to which this node opens a stream. This is the address in the
+	 * receiver's record, because the source address of a datagram may be forged. The
+	 * source address is only used if there is no record.
+	 */
+	private Address streamAddress(Address source, long destination) {
+		int slot = this.table.slotOf(destination);
+		return (slot != MembershipTable.NO_SLOT) ? this.table.member(slot).address() : source;
+	}
+
+}

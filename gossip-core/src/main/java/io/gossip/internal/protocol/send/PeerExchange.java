@@ -1,0 +1,380 @@
+package io.gossip.internal.protocol.send;
+
+import io.gossip.Address;
+import io.gossip.MemberState;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MemberTimes;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.UnreachableZones;
+import io.gossip.internal.protocol.peer.RandomMembers;
+import io.gossip.internal.protocol.peer.RingNeighbours;
+import io.gossip.internal.protocol.wire.PacketEncoder;
+import io.gossip.internal.protocol.wire.RecordCursor;
+import io.gossip.internal.protocol.wire.WireLimits;
+
+/**
+ * Short direct exchanges with one peer: corrections, record requests, pings that ask a
+ * member to refute, and questions to witnesses. A correction tells a member which state
+ * this node has stored for it. A witness tells when it last heard from a suspect. If a
+ * received packet can cause an exchange, its rate is limited. So a flood of received
+ * packets does not cause a flood of sent ones.
+ */
+public final class PeerExchange {
+
+	private static final long SECOND_NANOS = 1_000_000_000L;
+
+	/**
+	 * The maximum number of record requests that this node sends per second, together
+	 * with its reports that forgotten members have failed.
+	 */
+	private static final int QUESTIONS_PER_SECOND = 200;
+
+	/**
+	 * The maximum number of answers per second, to record requests and to questions about
+	 * suspects.
+	 */
+	private static final int ANSWERS_PER_SECOND = 500;
+
+	/**
+	 * In a cluster of at most this many live members, a suspicion needs no confirmation
+	 * by others.
+	 */
+	private static final int SMALL_MEMBERS_MAX = 3;
+
+	private final NodeContext node;
+
+	private final MembershipTable table;
+
+	private final MemberTimes times;
+
+	private final UnreachableZones zones;
+
+	private final RandomMembers randomMembers;
+
+	private final ByteBudgets budgets;
+
+	private final Outbox outbox;
+
+	private final RateLimiter corrections;
+
+	private final RateLimiter questions;
+
+	private final RateLimiter answers;
+
+	private final ReplyBatch answersDue = new ReplyBatch();
+
+	private final RateLimiter refutationPings;
+
+	private final int[] witness = new int[1];
+
+	private final int refutationSequence;
+
+	/**
+	 * Creates the exchanges.
+	 * @param node the node
+	 * @param facts what this node knows of members
+	 * @param randomMembers chooses random members
+	 * @param budgets the byte budgets
+	 * @param outbox sends the packets
+	 * @param refutationSequence the sequence number of pings that ask a member to refute,
+	 * and of pings to sentinels and seeds
+	 */
+	public PeerExchange(NodeContext node, MemberFacts facts, RandomMembers randomMembers, ByteBudgets budgets,
+			Outbox outbox, int refutationSequence) {
+		int perSecond = node.config().limits().maxCorrectionsPerSecond();
+		this.node = node;
+		this.table = facts.table();
+		this.times = facts.times();
+		this.zones = facts.zones();
+		this.randomMembers = randomMembers;
+		this.budgets = budgets;
+		this.outbox = outbox;
+		this.refutationSequence = refutationSequence;
+		this.corrections = new RateLimiter(SECOND_NANOS, perSecond);
+		this.refutationPings = new RateLimiter(SECOND_NANOS, perSecond);
+		this.questions = new RateLimiter(SECOND_NANOS / 5, QUESTIONS_PER_SECOND);
+		this.answers = new RateLimiter(0, ANSWERS_PER_SECOND);
+	}
+
+	/**
+	 * Tells a member which state this node has stored for it. If that state is wrong, the
+	 * member refutes it.
+	 */
+	public void correct(long nowNanos, Address to, boolean overStream, int slot) {
+		if (!this.corrections.tryAcquire(nowNanos, this.table.id(slot))) {
+			this.node.drop(DropReason.CORRECTIONS_LIMIT);
+			return;
+		}
+		this.outbox.begin(this.table.id(slot)).markCorrection();
+		this.outbox.correction(slot);
+		this.outbox.send(to, TrafficClass.PROBE, overStream);
+	}
+
+	/**
+	 * Tells a peer that a member has failed, although this node has no record of the
+	 * member any more. The report is not marked as hearsay, so the peer suspects the
+	 * member. Otherwise, it would only ask witnesses, which may have no record either.
+	 * @param record the peer's record of the member, which it believes to be live
+	 */
+	public void tellForgotten(long nowNanos, Address to, long peer, RecordCursor record) {
+		if (!this.questions.tryAcquire(nowNanos, peer ^ record.subject())) {
+			this.node.drop(DropReason.RATE_LIMIT);
+			return;
+		}
+		if (!this.budgets.grantsBulk(nowNanos)) {
+			return;
+		}
+		PacketEncoder packet = this.outbox.beginRepair(peer);
+		packet.liveness(record.subject(), MemberState.FAILED, record.incarnation(), record.instance(), 0,
+				this.node.selfId());
+		this.outbox.sendBulk(nowNanos, to);
+	}
+
+	/**
+	 * Answers a node of another cluster that has opened a stream to this node. Without an
+	 * answer, that node would believe that its seed is down, and its user would not
+	 * notice the wrong cluster name.
+	 */
+	public void tellOtherCluster(long nowNanos, Address to, long stranger) {
+		if (!this.corrections.tryAcquire(nowNanos, stranger)) {
+			this.node.drop(DropReason.CORRECTIONS_LIMIT);
+			return;
+		}
+		PacketEncoder packet = this.outbox.beginFrame(stranger);
+		packet.markCorrection();
+		packet.hideCluster();
+		packet.ack(0);
+		this.outbox.sendFrame(to, TrafficClass.BULK);
+	}
+
+	/** Requests the record of a member from a peer. */
+	public void askFor(long nowNanos, Address to, boolean overStream, long peer, long subject) {
+		if (!this.node.lifecycle().isActive()) {
+			return;
+		}
+		if (!this.questions.tryAcquire(nowNanos, subject)) {
+			this.node.drop(DropReason.RATE_LIMIT);
+			return;
+		}
+		if (!this.budgets.grantsBulk(nowNanos)) {
+			return;
+		}
+		this.outbox.begin(peer).recordRequest(subject);
+		this.outbox.sendBulk(nowNanos, to, overStream);
+	}
+
+	/**
+	 * Remembers that the received packet requests the record of a member.
+	 * {@link #flushAnswers} sends the record.
+	 */
+	public void answerRequest(int slot) {
+		if (!this.answersDue.add(ReplyBatch.Kind.RECORD, this.table.id(slot))) {
+			this.node.drop(DropReason.RATE_LIMIT);
+		}
+	}
+
+	/** Sends the records that the received packet has requested to its sender. */
+	public void flushAnswers(long nowNanos, Address to, boolean overStream, long peer) {
+		int count = this.answersDue.size();
+		for (int first = 0; first < count;) {
+			if (!this.answers.tryAcquire(nowNanos, peer)) {
+				this.node.drop(DropReason.RATE_LIMIT);
+				break;
+			}
+			if (!this.budgets.grantsBulk(nowNanos)) {
+				break;
+			}
+			first = answerFrom(nowNanos, first, to, overStream, peer);
+		}
+		this.answersDue.clear();
+	}
+
+	private int answerFrom(long nowNanos, int first, Address to, boolean overStream, long peer) {
+		PacketEncoder packet = overStream ? this.outbox.beginFrame(peer) : this.outbox.beginRepair(peer);
+		int next = first;
+		int slot = MembershipTable.NO_SLOT;
+		boolean fits = true;
+		while (next < this.answersDue.size() && fits) {
+			slot = this.table.slotOf(this.answersDue.value(next));
+			fits = slot == MembershipTable.NO_SLOT || this.outbox.record(nowNanos, slot);
+			next += fits ? 1 : 0;
+		}
+		if (packet.messages() > 0) {
+			this.outbox.sendBulk(nowNanos, to, overStream);
+		}
+		else if (!fits) {
+			// Not even one record fitted the packet. Send this record alone, over a
+			// stream if necessary.
+			this.outbox.sendRecord(nowNanos, to, peer, slot, false);
+			next++;
+		}
+		return next;
+	}
+
+	/**
+	 * Pings a member. If the member is suspect or failed in the table of this node, the
+	 * packet says so, and the member can refute. It does not say so if the member's zone
+	 * is unreachable, or if this node has only deduced the failure because many members
+	 * were silent.
+	 * @param ring the ring in which this node observes the member, which means that it
+	 * pings the member once per probe cycle; {@link RingNeighbours#NO_RING} for any other
+	 * ping
+	 */
+	public void sendPing(long nowNanos, int slot, int sequence, int ring) {
+		beginPing(slot, sequence, ring);
+		this.outbox.sendProbe(nowNanos, this.table.member(slot).address(), this.table.id(slot));
+	}
+
+	/**
+	 * Pings a member without sending updates. Use this for members that may be
+	 * unreachable, and to send many pings at once.
+	 */
+	public void sendPlainPing(int slot, int sequence) {
+		beginPing(slot, sequence, RingNeighbours.NO_RING);
+		this.outbox.send(this.table.member(slot).address(), TrafficClass.PROBE);
+	}
+
+	private void beginPing(int slot, int sequence, int ring) {
+		MembershipTable table = this.table;
+		PacketEncoder packet = this.outbox.beginWithHash(table.id(slot));
+		if (ring != RingNeighbours.NO_RING) {
+			packet.markObserver(ring);
+		}
+		this.outbox.unreachableZones();
+		if (table.state(slot) != MemberState.ALIVE && this.zones.isReachable(slot) && !this.zones.isDeduced(slot)) {
+			// Tell the member that it is suspect or failed here. This correction comes
+			// before the ping, so that the ACK contains the refutation. If this node has
+			// only deduced the failure from the silence of many members, no refutation is
+			// needed.
+			this.outbox.correction(slot);
+		}
+		packet.ping(sequence);
+	}
+
+	/**
+	 * Returns whether the cluster has other members that could confirm what this node
+	 * observes. In a cluster of three, only one other member could confirm, and it may
+	 * have failed as well.
+	 */
+	public boolean hasOthersToAsk() {
+		// A deduced failure is one that this node assumed because many members fell
+		// silent at once. The table then has few live members, but the cluster may have
+		// many.
+		return this.table.sizeIn() > SMALL_MEMBERS_MAX || this.zones.isAnyDeduced();
+	}
+
+	/**
+	 * Returns whether any other member may still hear from a suspect. In a cluster of
+	 * three, there is one.
+	 */
+	public boolean hasWitnesses() {
+		return this.table.sizeIn() > 2;
+	}
+
+	/**
+	 * Asks a witness when it last heard from a member. If a few random tries find one,
+	 * the witness is from the member's zone.
+	 * @return whether there was a witness to ask
+	 */
+	public boolean askWitness(int slot) {
+		long subject = this.table.id(slot);
+		if (this.randomMembers.sampleAcrossZones(this.witness, 1, slot, (other) -> false) == 0) {
+			return false;
+		}
+		this.outbox.begin(this.table.id(this.witness[0])).witnessRequest(subject);
+		this.outbox.send(this.table.member(this.witness[0]).address(), TrafficClass.PROBE);
+		return true;
+	}
+
+	/**
+	 * Pings a member that may have failed. If it is a suspect, it may have refuted
+	 * already, and only this node may have missed that.
+	 */
+	public void askDoubted(int slot) {
+		sendPlainPing(slot, this.refutationSequence);
+	}
+
+	/**
+	 * Answers as a witness: tells a peer when this node last heard from a member, and in
+	 * which state it sees the member.
+	 */
+	public void testify(long nowNanos, Address to, long asker, int slot) {
+		if (!this.answers.tryAcquire(nowNanos, asker)) {
+			this.node.drop(DropReason.RATE_LIMIT);
+			return;
+		}
+		MembershipTable table = this.table;
+		int heardAgoMillis = this.times.millis(nowNanos) - table.heardMillis(slot);
+		PacketEncoder packet = this.outbox.begin(asker);
+		packet.witness(table.id(slot), Math.min(Math.max(heardAgoMillis, 0), WireLimits.AGE_MILLIS_MAX));
+		this.outbox.liveness(nowNanos, slot);
+		this.outbox.send(to, TrafficClass.PROBE);
+	}
+
+	/**
+	 * Tells a member that a peer reported it as failed. If the member is alive, it
+	 * refutes.
+	 * @return whether the ping was sent; if not, the rate limit did not allow it
+	 */
+	public boolean tellOfFailure(long nowNanos, int slot, int incarnation, int instance, long accuser) {
+		if (!this.refutationPings.tryAcquire(nowNanos, this.table.id(slot))) {
+			this.node.drop(DropReason.CORRECTIONS_LIMIT);
+			return false;
+		}
+		PacketEncoder packet = this.outbox.begin(this.table.id(slot));
+		packet.liveness(this.table.id(slot), MemberState.FAILED, incarnation, instance, 0, accuser);
+		packet.ping(this.refutationSequence);
+		this.outbox.send(this.table.member(slot).address(), TrafficClass.BULK);
+		return true;
+	}
+
+	/**
+	 * Pings a member that is suspect, failed or left according to this node. The ping
+	 * tells the member this state. If the member is alive, it refutes.
+	 * @return whether the ping was sent; if not, the rate limit did not allow it
+	 */
+	public boolean askToRefute(long nowNanos, int slot) {
+		boolean may = this.refutationPings.tryAcquire(nowNanos, this.table.id(slot));
+		if (may) {
+			sendPlainPing(slot, this.refutationSequence);
+		}
+		else {
+			this.node.drop(DropReason.CORRECTIONS_LIMIT);
+		}
+		return may;
+	}
+
+	/**
+	 * Pings a sentinel, a member with whose view this node compares its own. The ACK
+	 * contains the sentinel's view hash. The ping also makes the sentinel broadcast its
+	 * view hash after each later change.
+	 */
+	public void watch(int slot) {
+		PacketEncoder packet = this.outbox.beginWithHash(this.table.id(slot));
+		packet.markWatch();
+		packet.ping(this.refutationSequence);
+		this.outbox.send(this.table.member(slot).address(), TrafficClass.PROBE);
+	}
+
+	/**
+	 * Pings the address of a seed at which this node knows no member. The seed may belong
+	 * to another part of the cluster, which a partition has separated.
+	 */
+	public void pingSeed(Address seed) {
+		this.outbox.beginWithHash(0).ping(this.refutationSequence);
+		this.outbox.send(seed, TrafficClass.BULK);
+	}
+
+	/**
+	 * Returns whether an ACK answers a ping that asked a member to refute, or a ping to a
+	 * sentinel or seed.
+	 * @param sequence the sequence number in the ACK
+	 */
+	public boolean isRefutation(int sequence) {
+		return sequence == this.refutationSequence;
+	}
+
+}

@@ -1,0 +1,49 @@
+package io.gossip.internal.protocol.send;
+
+import io.gossip.internal.protocol.membership.ViewHash;
+
+/**
+ * Limits how often something is done for one member, and how often in total. It remembers
+ * only a fixed number of members, and a new one may replace another. An attacker who
+ * invents members can therefore not fill the memory, and the total limit still holds.
+ */
+public final class RateLimiter {
+
+	private static final int PLACES = 64;
+
+	private final long[] keys = new long[PLACES];
+
+	private final long[] times = new long[PLACES];
+
+	private final long intervalNanos;
+
+	private final TokenBucket inAll;
+
+	/**
+	 * Creates a limiter.
+	 * @param intervalNanos the minimum time between two actions for one member
+	 * @param perSecondMax the maximum number of actions per second for all members
+	 */
+	public RateLimiter(long intervalNanos, int perSecondMax) {
+		this.intervalNanos = intervalNanos;
+		this.inAll = new TokenBucket(perSecondMax, perSecondMax);
+	}
+
+	/**
+	 * Returns whether the action is allowed now. If so, it is counted.
+	 * @param key the identity of the member, not zero
+	 */
+	public boolean tryAcquire(long nowNanos, long key) {
+		int place = (int) ViewHash.mix(key) & (PLACES - 1);
+		if (this.keys[place] == key && nowNanos - this.times[place] < this.intervalNanos) {
+			return false;
+		}
+		if (!this.inAll.tryTake(nowNanos, 1)) {
+			return false;
+		}
+		this.keys[place] = key;
+		this.times[place] = nowNanos;
+		return true;
+	}
+
+}

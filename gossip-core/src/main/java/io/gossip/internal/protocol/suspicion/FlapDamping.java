@@ -1,0 +1,114 @@
+package io.gossip.internal.protocol.suspicion;
+
+import java.util.Arrays;
+import java.util.stream.LongStream;
+
+/**
+ * Gives more time to members that refute confirmed accusations, or fail and come back
+ * without a restart. After the first return, a member may be silent for four times as
+ * long before it is accused, and after the second for 16 times as long. One return is
+ * forgotten every ten minutes. A process that pauses again and again is therefore no
+ * longer accused each time. When a member restarts, its returns are forgotten.
+ *
+ * <p>
+ * The idea comes from route flap damping (RFC 2439). There, routers avoid an unstable
+ * route for longer. Here, nodes wait longer for an unstable member.
+ */
+public final class FlapDamping {
+
+	/**
+	 * The maximum number of members whose returns are counted. If there are more, the one
+	 * that came back longest ago is forgotten.
+	 */
+	static final int MEMBERS_MAX = 128;
+
+	static final int FORGET_MILLIS = 600_000;
+
+	private static final int RETURNS_MAX = 2;
+
+	private final long[] ids = new long[MEMBERS_MAX];
+
+	private final int[] instances = new int[MEMBERS_MAX];
+
+	private final byte[] returns = new byte[MEMBERS_MAX];
+
+	private final int[] lastMillis = new int[MEMBERS_MAX];
+
+	private int count;
+
+	/**
+	 * Records that a suspect or failed member has come back without a restart.
+	 * @param nowMillis the current time of this node, which may overflow
+	 * @return whether there was room; if not, another member was forgotten
+	 */
+	public boolean onReturn(int nowMillis, long id, int instance) {
+		int place = find(id, instance);
+		boolean hasRoom = place >= 0 || this.count < MEMBERS_MAX;
+		if (place < 0) {
+			place = (this.count < MEMBERS_MAX) ? this.count++ : oldest(nowMillis);
+			this.ids[place] = id;
+			this.instances[place] = instance;
+			this.returns[place] = 0;
+		}
+		else {
+			this.returns[place] = (byte) remembered(nowMillis, place);
+		}
+		this.returns[place] = (byte) Math.min(this.returns[place] + 1, RETURNS_MAX);
+		this.lastMillis[place] = nowMillis;
+		return hasRoom;
+	}
+
+	/**
+	 * Returns how many times longer than others a member may be silent: 1, 4 or 16.
+	 * @param nowMillis the current time of this node, which may overflow
+	 */
+	public int factor(int nowMillis, long id, int instance) {
+		return 1 << (2 * returns(nowMillis, id, instance));
+	}
+
+	/**
+	 * Returns whether a member stops answering for a while, and comes back, again and
+	 * again.
+	 * @param nowMillis the current time of this node, which may overflow
+	 */
+	public boolean isUnsteady(int nowMillis, long id, int instance) {
+		return returns(nowMillis, id, instance) == RETURNS_MAX;
+	}
+
+	/** Returns the identities of the members whose returns are counted. */
+	public LongStream members() {
+		return Arrays.stream(this.ids, 0, this.count).distinct();
+	}
+
+	private int returns(int nowMillis, long id, int instance) {
+		int place = find(id, instance);
+		return (place < 0) ? 0 : remembered(nowMillis, place);
+	}
+
+	private int remembered(int nowMillis, int place) {
+		// Divide as unsigned, because the difference of these int times turns negative
+		// after 24 days without a return.
+		int forgotten = Integer.divideUnsigned(nowMillis - this.lastMillis[place], FORGET_MILLIS);
+		return Math.max(this.returns[place] - forgotten, 0);
+	}
+
+	private int find(long id, int instance) {
+		for (int place = 0; place < this.count; place++) {
+			if (this.ids[place] == id && this.instances[place] == instance) {
+				return place;
+			}
+		}
+		return -1;
+	}
+
+	private int oldest(int nowMillis) {
+		int oldest = 0;
+		for (int place = 1; place < this.count; place++) {
+			if (nowMillis - this.lastMillis[place] > nowMillis - this.lastMillis[oldest]) {
+				oldest = place;
+			}
+		}
+		return oldest;
+	}
+
+}

@@ -1,0 +1,312 @@
+package io.gossip.internal.protocol.wire;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.gossip.MemberState;
+import io.gossip.diagnostics.DropReason;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decodes packets and passes their messages to a handler. {@link #open} reads the header,
+ * {@link #validate} checks every message and {@link #dispatch} calls the handler. The
+ * handler is therefore never called for an invalid packet.
+ */
+public final class PacketDecoder {
+
+	/** The handler that is used while a packet is validated. It ignores all messages. */
+	private static final MessageHandler CHECK = new MessageHandler() {
+	};
+
+	private final PacketHeader header;
+
+	private final WireReader packet;
+
+	private final WireReader message;
+
+	private final RecordCursor record;
+
+	/** The readers of all messages that are not a {@link MessageType}. */
+	private final List<MessageReader> readers = new ArrayList<>();
+
+	/** Whether the packet has a JOIN, but not the record of its sender. */
+	private boolean isJoinWithoutRecord;
+
+	private int messagesAt;
+
+	private int messagesLength;
+
+	/** Creates a decoder with objects of its own. */
+	public PacketDecoder() {
+		this(new PacketScratch(0));
+	}
+
+	/** Creates a decoder with objects that it shares with others. */
+	public PacketDecoder(PacketScratch scratch) {
+		this.header = scratch.header;
+		this.packet = scratch.packet;
+		this.message = scratch.message;
+		this.record = scratch.record;
+	}
+
+	/** Adds the reader of a kind of message that is not a {@link MessageType}. */
+	public void add(MessageReader reader) {
+		if (MessageType.ofCode(reader.code()) != null || readerOf(reader.code()) != null) {
+			throw new IllegalArgumentException("the message code " + reader.code() + " is in use");
+		}
+		this.readers.add(reader);
+	}
+
+	private @Nullable MessageReader readerOf(int code) {
+		for (int i = 0; i < this.readers.size(); i++) {
+			if (this.readers.get(i).code() == code) {
+				return this.readers.get(i);
+			}
+		}
+		return null;
+	}
+
+	/**
+	 * Opens a packet and reads its header.
+	 * @param buffer the packet; it must not change until {@link #release}
+	 * @param offset the position of its first byte
+	 * @param length the number of its bytes
+	 * @return the reason why the header is invalid, or null if it is valid
+	 */
+	public @Nullable DropReason open(byte[] buffer, int offset, int length) {
+		this.packet.wrap(buffer, offset, length);
+		int version = this.packet.readByte();
+		if (length > 0 && (version < WireLimits.PROTOCOL_VERSION_MIN || version > WireLimits.PROTOCOL_VERSION)) {
+			return DropReason.VERSION;
+		}
+		this.header.read(this.packet);
+		if (this.packet.isFailed()) {
+			return DropReason.TRUNCATED;
+		}
+		if (this.header.sender == 0) {
+			return DropReason.MALFORMED;
+		}
+		this.messagesAt = this.packet.position();
+		this.messagesLength = this.packet.remaining();
+		return null;
+	}
+
+	/** Returns the header of the open packet. */
+	public PacketHeader header() {
+		return this.header;
+	}
+
+	/**
+	 * Checks every message of the open packet.
+	 * @return the reason why the packet is invalid, or null if it is valid
+	 */
+	public @Nullable DropReason validate() {
+		int messages = 0;
+		boolean isJoin = false;
+		boolean hasOwnRecord = false;
+		while (this.packet.remaining() > 0) {
+			int code = this.packet.readByte();
+			int length = this.packet.readVarint(1 << 20);
+			if (this.packet.isFailed() || length > this.packet.remaining()) {
+				return DropReason.TRUNCATED;
+			}
+			if (++messages > WireLimits.MESSAGES_MAX) {
+				return DropReason.MALFORMED;
+			}
+			this.message.wrap(this.packet.buffer(), this.packet.position(), length);
+			MessageType type = MessageType.ofCode(code);
+			MessageReader reader = (type != null) ? null : readerOf(code);
+			if (type != null) {
+				read(type, CHECK);
+			}
+			else if (reader != null) {
+				reader.check(this.message);
+			}
+			else {
+				this.message.skip(length);
+			}
+			if (this.message.isFailed() || this.message.remaining() > 0) {
+				return DropReason.MALFORMED;
+			}
+			isJoin |= type == MessageType.JOIN;
+			hasOwnRecord |= type == MessageType.RECORD && this.record.subject() == this.header.sender;
+			this.packet.skip(length);
+		}
+		this.isJoinWithoutRecord = isJoin && !hasOwnRecord;
+		return (messages > 0) ? null : DropReason.TRUNCATED;
+	}
+
+	/**
+	 * Returns whether the validated packet has a JOIN, but not the record of its sender.
+	 * A joiner always sends both, so the caller must drop such a packet. Each message in
+	 * it is well formed.
+	 */
+	public boolean isJoinWithoutRecord() {
+		return this.isJoinWithoutRecord;
+	}
+
+	/**
+	 * Calls the handler for every message of the open packet. The packet must have been
+	 * validated.
+	 */
+	public void dispatch(MessageHandler handler) {
+		this.packet.wrap(this.packet.buffer(), this.messagesAt, this.messagesLength);
+		while (this.packet.remaining() > 0) {
+			int code = this.packet.readByte();
+			MessageType type = MessageType.ofCode(code);
+			int length = this.packet.readVarint(1 << 20);
+			this.message.wrap(this.packet.buffer(), this.packet.position(), length);
+			if (type != null) {
+				read(type, handler);
+			}
+			else {
+				MessageReader reader = readerOf(code);
+				if (reader != null) {
+					handler.onOther(this.header, reader, this.message);
+				}
+			}
+			this.packet.skip(length);
+		}
+	}
+
+	/** Releases the buffer of the open packet. */
+	public void release() {
+		this.packet.release();
+		this.message.release();
+		this.record.release();
+	}
+
+	/**
+	 * Reads a message and passes it to the handler. If the message is invalid, the reader
+	 * is marked as failed.
+	 */
+	private void read(MessageType type, MessageHandler handler) {
+		WireReader reader = this.message;
+		switch (type) {
+			case PING -> handler.onPing(this.header, reader.readInt());
+			case ACK -> handler.onAck(this.header, reader.readInt());
+			case PING_REQUEST -> handler.onPingRequest(this.header, reader.readInt(), identity(), age());
+			case NACK -> handler.onNack(this.header, reader.readInt(), identity());
+			case RELAYED_ACK -> handler.onRelayedAck(this.header, reader.readInt(), identity());
+			case WITNESS_REQUEST -> handler.onWitnessRequest(this.header, identity());
+			case WITNESS -> handler.onWitness(this.header, identity(), age());
+			case ZONE_UNREACHABLE -> handler.onZoneUnreachableClaim(this.header, reader.readLong());
+			case LIVENESS -> readLiveness(handler);
+			case REFUSAL -> handler.onRefusal(this.header, identity(), version(), reader.readInt(), age(), identity());
+			case PAUSE -> handler.onPause(this.header, identity(), version(), reader.readInt(), version(), age());
+			case BROADCAST -> readBroadcast(handler);
+			case DIRECT -> {
+				checkBody(handler, Integer.MAX_VALUE - 1);
+				handler.onDirect(this.header, reader);
+			}
+			case RECORD -> readRecord(handler);
+			case RECORD_REQUEST -> {
+				require(reader.remaining() > 0);
+				while (reader.remaining() > 0) {
+					handler.onRecordRequest(this.header, identity());
+				}
+			}
+			case CORRECTION -> handler.onCorrection(this.header, state(), version(), reader.readInt(), version());
+			case NOTICE -> handler.onNotice(this.header, identity(), reader.readInt(), version());
+			case JOIN -> handler.onJoin(this.header, reader.readInt(), flag(), version(), SnapshotShare.read(reader));
+			case BUSY -> handler.onBusy(this.header, reader.readInt());
+			case SNAPSHOT -> handler.onSnapshot(this.header, reader.readInt(), flag(), SnapshotShare.read(reader));
+			case DIGEST -> {
+				int level = reader.readByte();
+				int prefix = reader.readByte();
+				require(level <= 1 && prefix < ((level == 0) ? 1 : WireLimits.DIGEST_WIDTH)
+						&& reader.remaining() == WireLimits.DIGEST_WIDTH * Integer.BYTES);
+				handler.onDigest(this.header, level, prefix, reader);
+				reader.skip(reader.remaining());
+			}
+			case LEAVES -> {
+				int prefix = reader.readByte();
+				int leaves = reader.readShort();
+				boolean takes = flag();
+				require(prefix < WireLimits.DIGEST_WIDTH && leaves != 0 && reader.remaining() % Integer.BYTES == 0);
+				handler.onLeaves(this.header, prefix, leaves, takes, reader);
+				reader.skip(reader.remaining());
+			}
+			case VERSIONS -> handler.onVersions(this.header, identity(), state(), version(), reader.readInt(),
+					version(), reader.readInt());
+			case HASH_REQUEST -> {
+				require(reader.remaining() > 0 && reader.remaining() % Integer.BYTES == 0);
+				while (reader.remaining() > 0) {
+					handler.onHashRequest(this.header, reader.readInt());
+				}
+			}
+		}
+	}
+
+	private void readLiveness(MessageHandler handler) {
+		long subject = identity();
+		MemberState state = state();
+		int incarnation = version();
+		int instance = this.message.readInt();
+		int ageMillis = age();
+		long accuser = WireLimits.hasAccuser(state) ? this.message.readLong() : 0;
+		handler.onLiveness(this.header, subject, state, incarnation, instance, ageMillis, accuser);
+	}
+
+	private void readBroadcast(MessageHandler handler) {
+		long origin = identity();
+		int instance = this.message.readInt();
+		int sequence = version();
+		int ageMillis = age();
+		checkBody(handler, WireLimits.BROADCAST_BYTES_MAX);
+		handler.onBroadcast(this.header, origin, instance, sequence, ageMillis, this.message);
+	}
+
+	private void readRecord(MessageHandler handler) {
+		if (handler == CHECK) {
+			this.record.validate(this.message);
+		}
+		else {
+			this.record.open(this.message);
+			handler.onRecord(this.header, this.record);
+		}
+	}
+
+	/**
+	 * Checks the body of an application message while the packet is validated. Later, the
+	 * handler reads the body itself.
+	 */
+	private void checkBody(MessageHandler handler, int bytesMax) {
+		if (handler == CHECK) {
+			MessageBody.validate(this.message, bytesMax);
+		}
+	}
+
+	private void require(boolean isValid) {
+		if (!isValid) {
+			this.message.fail();
+		}
+	}
+
+	private long identity() {
+		long identity = this.message.readLong();
+		require(identity != 0);
+		return identity;
+	}
+
+	private int version() {
+		return this.message.readVarint(WireLimits.VERSION_MAX);
+	}
+
+	private int age() {
+		return this.message.readVarint(WireLimits.AGE_MILLIS_MAX);
+	}
+
+	private MemberState state() {
+		int ordinal = this.message.readByte();
+		require(ordinal <= MemberState.LEFT.ordinal());
+		return MemberState.of(Math.min(ordinal, MemberState.LEFT.ordinal()));
+	}
+
+	private boolean flag() {
+		int value = this.message.readByte();
+		require(value <= 1);
+		return value != 0;
+	}
+
+}

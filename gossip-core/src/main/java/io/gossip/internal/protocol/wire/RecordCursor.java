@@ -1,0 +1,240 @@
+package io.gossip.internal.protocol.wire;
+
+import java.util.Collections;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+import io.gossip.Address;
+import io.gossip.Member;
+import io.gossip.MemberState;
+import io.gossip.NodeId;
+import io.gossip.Zone;
+
+/**
+ * Reads a member's record directly from a packet. The state and the version numbers are
+ * read at once. The content is decoded only on request, because most received records are
+ * already known. The cursor is valid until the handler returns.
+ */
+public final class RecordCursor {
+
+	private final WireReader content = new WireReader();
+
+	private long subject;
+
+	private MemberState state = MemberState.ALIVE;
+
+	private int incarnation;
+
+	private int instance;
+
+	private int ageMillis;
+
+	private long accuser;
+
+	private int contentInstance;
+
+	private int contentVersion;
+
+	private int contentOffset;
+
+	private int contentBytes;
+
+	/** Checks a whole record. The reader must end where the record ends. */
+	void validate(WireReader reader) {
+		readVersions(reader);
+		int protocolMin = reader.readByte();
+		int protocolMax = reader.readByte();
+		if (protocolMin == 0 || protocolMin > protocolMax) {
+			reader.fail();
+		}
+		validateAddress(reader);
+		reader.skipText(1, WireLimits.NAME_BYTES_MAX);
+		reader.skipText(0, WireLimits.ZONE_BYTES_MAX);
+		validateMetadata(reader);
+		int extensionBytes = reader.readVarint(0xFFFF);
+		if (extensionBytes != reader.remaining()) {
+			reader.fail();
+		}
+		reader.skip(extensionBytes);
+	}
+
+	/** Reads the state and the version numbers of a record that has been validated. */
+	void open(WireReader reader) {
+		readVersions(reader);
+		this.contentOffset = reader.position();
+		this.contentBytes = reader.remaining();
+		this.content.wrap(reader.buffer(), this.contentOffset, this.contentBytes);
+		reader.skip(reader.remaining());
+	}
+
+	void release() {
+		this.content.release();
+	}
+
+	private void readVersions(WireReader reader) {
+		this.subject = reader.readLong();
+		int ordinal = reader.readByte();
+		if (ordinal > MemberState.LEFT.ordinal() || this.subject == 0) {
+			reader.fail();
+			ordinal = 0;
+		}
+		this.state = MemberState.of(ordinal);
+		this.incarnation = reader.readVarint(WireLimits.VERSION_MAX);
+		this.instance = reader.readInt();
+		this.ageMillis = reader.readVarint(WireLimits.AGE_MILLIS_MAX);
+		this.accuser = WireLimits.hasAccuser(this.state) ? reader.readLong() : 0;
+		this.contentInstance = reader.readInt();
+		this.contentVersion = reader.readVarint(WireLimits.VERSION_MAX);
+	}
+
+	private static void validateAddress(WireReader reader) {
+		int octets = reader.readByte();
+		if (octets != 4 && octets != 16) {
+			reader.fail();
+			return;
+		}
+		boolean isHost = (octets == 4) ? reader.readInt() != 0 : isIpv6Host(reader.readLong(), reader.readLong());
+		// Nobody can be reached at a wildcard address or at port zero.
+		if (!isHost || reader.readShort() == 0) {
+			reader.fail();
+		}
+	}
+
+	/**
+	 * Returns false for the IPv6 wildcard and for IPv4 addresses in IPv6 form. IPv4
+	 * addresses must use the four-byte form, so that an IPv4 wildcard is always detected.
+	 */
+	private static boolean isIpv6Host(long high, long low) {
+		return high != 0 || (low != 0 && low >>> 32 != 0xFFFF);
+	}
+
+	private static void validateMetadata(WireReader reader) {
+		int entries = reader.readVarint(WireLimits.METADATA_ENTRIES_MAX);
+		int start = reader.position();
+		for (int i = 0; i < entries && !reader.isFailed(); i++) {
+			reader.skipText(1, WireLimits.METADATA_KEY_BYTES_MAX);
+			reader.skipText(reader.readShort(), 0, WireLimits.METADATA_BYTES_MAX);
+		}
+		if (reader.position() - start > WireLimits.METADATA_BYTES_MAX) {
+			reader.fail();
+		}
+	}
+
+	/**
+	 * Decodes the content: address, name, zone and metadata. This method may be called
+	 * several times.
+	 */
+	public Member decodeMember() {
+		WireReader reader = this.content;
+		reader.wrap(reader.buffer(), this.contentOffset, this.contentBytes);
+		int protocolMin = reader.readByte();
+		int protocolMax = reader.readByte();
+		Address address = decodeAddress(reader);
+		String name = reader.readText();
+		String zone = reader.readText();
+		return new Member(new NodeId(this.subject), this.contentInstance, name, address,
+				zone.isEmpty() ? Zone.NONE : new Zone(zone), decodeMetadata(reader), this.contentVersion, protocolMin,
+				protocolMax);
+	}
+
+	/** Decodes only the address. */
+	public Address address() {
+		WireReader reader = this.content;
+		reader.wrap(reader.buffer(), this.contentOffset, this.contentBytes);
+		reader.skip(2);
+		return decodeAddress(reader);
+	}
+
+	private static Address decodeAddress(WireReader reader) {
+		byte[] octets = new byte[reader.readByte()];
+		for (int i = 0; i < octets.length; i++) {
+			octets[i] = (byte) reader.readByte();
+		}
+		return Address.ofOctets(octets, reader.readShort());
+	}
+
+	private static SortedMap<String, String> decodeMetadata(WireReader reader) {
+		int entries = reader.readVarint(WireLimits.METADATA_ENTRIES_MAX);
+		if (entries == 0) {
+			return Collections.emptySortedMap();
+		}
+		SortedMap<String, String> metadata = new TreeMap<>();
+		for (int i = 0; i < entries; i++) {
+			String key = reader.readText();
+			metadata.put(key, reader.readText(reader.readShort()));
+		}
+		return Collections.unmodifiableSortedMap(metadata);
+	}
+
+	/**
+	 * Returns the age of the content in milliseconds. If the record does not say how old
+	 * the content is, it is as old as the state.
+	 */
+	public int contentAgeMillis() {
+		WireReader reader = this.content;
+		reader.wrap(reader.buffer(), this.contentOffset, this.contentBytes);
+		reader.skip(2);
+		reader.skip(reader.readByte() + 2);
+		reader.skip(reader.readByte());
+		reader.skip(reader.readByte());
+		for (int left = reader.readVarint(WireLimits.METADATA_ENTRIES_MAX); left > 0; left--) {
+			reader.skip(reader.readByte());
+			reader.skip(reader.readShort());
+		}
+		reader.readVarint(0xFFFF);
+		while (reader.remaining() > 0) {
+			int code = reader.readByte();
+			int length = reader.readByte();
+			if (code == WireLimits.EXTENSION_AGE) {
+				int age = reader.readVarint(WireLimits.AGE_MILLIS_MAX);
+				return reader.isFailed() ? this.ageMillis : age;
+			}
+			reader.skip(length);
+		}
+		return this.ageMillis;
+	}
+
+	/** Returns the identity of the member. */
+	public long subject() {
+		return this.subject;
+	}
+
+	/** Returns the state of the member. */
+	public MemberState state() {
+		return this.state;
+	}
+
+	/** Returns the incarnation that the state belongs to. */
+	public int incarnation() {
+		return this.incarnation;
+	}
+
+	/** Returns the instance that the state belongs to. */
+	public int instance() {
+		return this.instance;
+	}
+
+	/** Returns the age of the state in milliseconds. */
+	public int ageMillis() {
+		return this.ageMillis;
+	}
+
+	/**
+	 * Returns the first accuser of the member, or zero if it is unknown or if nobody
+	 * accused the member.
+	 */
+	public long accuser() {
+		return this.accuser;
+	}
+
+	/** Returns the instance that created the content. */
+	public int contentInstance() {
+		return this.contentInstance;
+	}
+
+	/** Returns the version of the content. */
+	public int contentVersion() {
+		return this.contentVersion;
+	}
+
+}

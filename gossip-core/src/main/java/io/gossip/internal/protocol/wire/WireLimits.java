@@ -1,0 +1,99 @@
+package io.gossip.internal.protocol.wire;
+
+import io.gossip.MemberState;
+
+/** The limits of the wire format. Both the sender and the receiver enforce them. */
+public final class WireLimits {
+
+	/** The protocol version that this node sends. */
+	public static final int PROTOCOL_VERSION = 1;
+
+	/** The oldest protocol version that this node supports. */
+	public static final int PROTOCOL_VERSION_MIN = 1;
+
+	/** The maximum length of a node's name in bytes of UTF-8. */
+	public static final int NAME_BYTES_MAX = 128;
+
+	/** The maximum length of a zone's name in bytes of UTF-8. */
+	public static final int ZONE_BYTES_MAX = 64;
+
+	/**
+	 * The maximum size of a member's encoded metadata in bytes. Settings cannot raise it.
+	 */
+	public static final int METADATA_BYTES_MAX = 6144;
+
+	/** The maximum number of metadata entries of a member. */
+	public static final int METADATA_ENTRIES_MAX = 256;
+
+	/** The maximum length of a metadata key in bytes of UTF-8. */
+	public static final int METADATA_KEY_BYTES_MAX = 255;
+
+	/**
+	 * The maximum incarnation or content version in a packet. It is a little lower than
+	 * the maximum of an {@code int}, so that a member that raises its own version above a
+	 * false claim causes no overflow.
+	 */
+	public static final int VERSION_MAX = Integer.MAX_VALUE - 1024;
+
+	/**
+	 * The maximum age of an update in milliseconds (24 days). Older updates are sent with
+	 * this age.
+	 */
+	public static final int AGE_MILLIS_MAX = 24 * 24 * 3600 * 1000;
+
+	/**
+	 * The code of the record extension that contains the age of the content. Extensions
+	 * are optional fields at the end of a record.
+	 */
+	static final int EXTENSION_AGE = 1;
+
+	/** The maximum length of a topic in bytes of UTF-8. */
+	public static final int TOPIC_BYTES_MAX = 64;
+
+	/**
+	 * The maximum size of a broadcast's topic and payload in bytes. With this size a
+	 * broadcast fits the smallest allowed datagram.
+	 */
+	public static final int BROADCAST_BYTES_MAX = 448;
+
+	/** The maximum length of the key of a cluster value in bytes of UTF-8. */
+	public static final int VALUE_KEY_BYTES_MAX = 127;
+
+	/**
+	 * The maximum size of the key and the text of a cluster value in bytes. So each
+	 * change fits the smallest allowed datagram.
+	 */
+	public static final int VALUE_BYTES_MAX = 448;
+
+	/**
+	 * The number of bytes in a frame that are reserved for everything but the topic and
+	 * payload of a direct message.
+	 */
+	public static final int DIRECT_OVERHEAD_BYTES = 64;
+
+	/**
+	 * The maximum number of messages in a packet. The receiver drops a packet with more.
+	 */
+	public static final int MESSAGES_MAX = 4096;
+
+	/** The number of hashes in a DIGEST. */
+	public static final int DIGEST_WIDTH = 16;
+
+	private WireLimits() {
+	}
+
+	/** Returns whether messages with this state include the accuser. */
+	static boolean hasAccuser(MemberState state) {
+		return state == MemberState.SUSPECT || state == MemberState.FAILED;
+	}
+
+	/**
+	 * Returns the age of an update as it is written, rounded to the nearest millisecond.
+	 */
+	public static int ageMillis(long nowNanos, long bornNanos) {
+		// If every node rounded down, an update would look younger with each hop.
+		long millis = (nowNanos - bornNanos + 500_000) / 1_000_000;
+		return (int) Math.min(Math.max(millis, 0), AGE_MILLIS_MAX);
+	}
+
+}

@@ -1,0 +1,160 @@
+package io.gossip.internal.protocol.zone;
+
+import java.util.Arrays;
+
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.Timer;
+import io.gossip.internal.protocol.claim.MemberStates;
+import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.UnreachableZones;
+import io.gossip.internal.protocol.membership.ZoneIndex;
+import io.gossip.internal.protocol.send.PeerExchange;
+
+/**
+ * Marks the members of a zone as failed when the zone has been unreachable for too long.
+ * Each node does this by itself and tells no other node, because the members may be alive
+ * behind a partition. When the zone is reachable again, each node marks the members as
+ * alive. So the members need not refute anything.
+ */
+public final class ExpiredZones {
+
+	/**
+	 * The maximum number of members that are marked as failed or alive in one step. For a
+	 * larger zone, the timer fires again at once.
+	 */
+	private static final int MEMBERS_PER_STEP = 256;
+
+	private static final int DONE = -1;
+
+	private final NodeContext node;
+
+	private final MembershipTable table;
+
+	private final UnreachableZones zones;
+
+	private final MemberStates states;
+
+	private final PeerExchange peers;
+
+	private final Timer timer;
+
+	private final long timeoutNanos;
+
+	private final long pingNanos;
+
+	/**
+	 * By zone: the slot of the member table at which the next step continues,
+	 * {@link #DONE} if there is nothing to do.
+	 */
+	private int[] cursors = {};
+
+	/**
+	 * Creates the object, which serves all zones.
+	 * @param node the node
+	 * @param facts the member table, suspicions and unreachable zones
+	 * @param states sets the states of members
+	 * @param peers pings members
+	 * @param timer the timer for all work on zones
+	 */
+	public ExpiredZones(NodeContext node, MemberFacts facts, MemberStates states, PeerExchange peers, Timer timer) {
+		this.node = node;
+		this.table = facts.table();
+		this.zones = facts.zones();
+		this.states = states;
+		this.peers = peers;
+		this.timer = timer;
+		this.timeoutNanos = node.config().failureDetection().zoneUnreachableTimeout().toNanos();
+		this.pingNanos = node.config().failureDetection().probeInterval().toNanos();
+	}
+
+	/**
+	 * Handles a zone that became unreachable. If this node was still marking members of
+	 * the zone as alive, it stops.
+	 */
+	void onUnreachable(int zone) {
+		if (this.cursors.length == 0) {
+			this.cursors = new int[ZoneIndex.ZONES_MAX + 1];
+			Arrays.fill(this.cursors, DONE);
+		}
+		this.cursors[zone] = DONE;
+	}
+
+	/**
+	 * Handles a zone that is reachable again. Starts to mark those members as alive that
+	 * counted as failed only because the zone was unreachable for too long.
+	 */
+	void onReachable(long nowNanos, int zone) {
+		this.cursors[zone] = DONE;
+		if (this.zones.isExpired(zone)) {
+			this.cursors[zone] = 0;
+			this.timer.armBy(nowNanos);
+		}
+	}
+
+	/**
+	 * If a zone has been unreachable for the whole timeout, marks its members as failed.
+	 * If the zone is reachable again, marks them as alive. A large zone needs several
+	 * calls.
+	 */
+	void onTimer(long nowNanos, int zone) {
+		if (zone >= this.cursors.length) {
+			return;
+		}
+		boolean isUnreachable = this.zones.contains(zone);
+		if (isUnreachable && !this.zones.isExpired(zone)) {
+			long endNanos = this.zones.sinceNanos(zone) + this.timeoutNanos;
+			if (endNanos - nowNanos > 0) {
+				this.timer.armBy(endNanos);
+				return;
+			}
+			this.zones.setExpired(zone, true);
+			this.cursors[zone] = 0;
+		}
+		if (this.cursors[zone] != DONE) {
+			walk(nowNanos, zone, isUnreachable);
+		}
+		if (isUnreachable && this.zones.isExpired(zone)) {
+			pingOne(nowNanos, zone);
+		}
+	}
+
+	/**
+	 * Pings one failed member of a zone, to notice when the zone is reachable again.
+	 * Regular probes skip failed members.
+	 */
+	private void pingOne(long nowNanos, int zone) {
+		int failed = this.table.findFrom(this.node.random().nextInt(this.table.slots()),
+				(slot) -> this.zones.isDeduced(slot) && this.table.zone(slot) == zone);
+		if (failed != MembershipTable.NO_SLOT) {
+			this.peers.askToRefute(nowNanos, failed);
+		}
+		this.timer.armBy(nowNanos + this.node.jitter(this.pingNanos));
+	}
+
+	private void walk(long nowNanos, int zone, boolean isUnreachable) {
+		int slot = this.cursors[zone];
+		for (int budget = MEMBERS_PER_STEP; slot < this.table.slots() && budget > 0; slot++) {
+			if (!this.table.isUsed(slot) || this.table.zone(slot) != zone) {
+				continue;
+			}
+			if (isUnreachable && this.table.isIn(slot)) {
+				this.states.deduceFailure(nowNanos, slot);
+				budget--;
+			}
+			else if (!isUnreachable && this.zones.isDeduced(slot)) {
+				this.states.reviveHere(nowNanos, slot);
+				budget--;
+			}
+		}
+		boolean isDone = slot >= this.table.slots();
+		this.cursors[zone] = isDone ? DONE : slot;
+		if (!isDone) {
+			this.timer.armBy(nowNanos);
+		}
+		else if (!isUnreachable) {
+			this.zones.setExpired(zone, false);
+		}
+	}
+
+}

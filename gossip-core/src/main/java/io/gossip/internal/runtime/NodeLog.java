@@ -1,0 +1,354 @@
+package io.gossip.internal.runtime;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+import io.gossip.Address;
+import io.gossip.ClusterView;
+import io.gossip.config.GossipConfig;
+import io.gossip.GossipException;
+import io.gossip.Member;
+import io.gossip.internal.events.MembershipLog;
+import io.gossip.internal.seeds.SeedResolver;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.crypto.ClusterKey;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Logs the start, the joining and the problems of this node. Problems that people must
+ * solve also become warnings in health checks. Only the event loop may call the methods
+ * that change fields, unless noted.
+ */
+final class NodeLog implements ProtocolObserver {
+
+	private static final Logger LOGGER = LoggerFactory.getLogger(NettyGossipCluster.class);
+
+	private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
+
+	/**
+	 * The number of refuted suspicions within two minutes at which this node warns that
+	 * other members probably cannot reach it. Lost packets alone cause fewer suspicions.
+	 */
+	private static final int REFUTATIONS = 3;
+
+	private static final long REFUTATIONS_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+	private static final long RIVAL_MILLIS = TimeUnit.MINUTES.toMillis(2);
+
+	/**
+	 * How long health checks show the warning about members that stop answering again and
+	 * again, after one of them has last come back.
+	 */
+	private static final long UNSTEADY_MILLIS = TimeUnit.MINUTES.toMillis(10);
+
+	/**
+	 * How long health checks show a warning about the certificate. The hourly check of
+	 * the certificate renews the warning in time.
+	 */
+	private static final long CERTIFICATE_MILLIS = TimeUnit.HOURS.toMillis(2);
+
+	private static final int HOURS_PER_DAY = 24;
+
+	private final String node;
+
+	private final String cluster;
+
+	private final Address advertised;
+
+	private final NodeWarnings warnings;
+
+	private final Set<DropReason> reasonsSeen = EnumSet.noneOf(DropReason.class);
+
+	private final ArrayDeque<Long> refutationNanos = new ArrayDeque<>();
+
+	private volatile String seeds = "[]";
+
+	private boolean isOtherClusterHeard;
+
+	private long seedLoggedNanos;
+
+	private boolean isAddressLogged;
+
+	private @Nullable String conflict;
+
+	private @Nullable Address rivalLogged;
+
+	private boolean isStateLogged;
+
+	private int certificateWarnings;
+
+	NodeLog(String node, String cluster, Address advertised, NodeWarnings warnings) {
+		this.node = node;
+		this.cluster = cluster;
+		this.advertised = advertised;
+		this.warnings = warnings;
+	}
+
+	/**
+	 * Logs the addresses of this node, and warns if other hosts cannot reach the
+	 * advertised address.
+	 * @param bound the address that the node listens on
+	 * @param config the settings of the node
+	 */
+	void started(Address bound, GossipConfig config) {
+		String reached = this.advertised.equals(bound) ? "" : ", and other members reach it at " + this.advertised;
+		LOGGER.info("Gossip node '{}' of cluster '{}' listens on {} (UDP and TCP){}", this.node, this.cluster, bound,
+				reached);
+		if (this.advertised.isLoopback() && !bound.isLoopback()) {
+			LOGGER.warn("Other hosts cannot reach gossip node '{}' at {}. Set gossip.transport.advertise-address to an"
+					+ " address of this host that they can reach.", this.node, this.advertised);
+		}
+		if (this.advertised.isLinkLocal()) {
+			LOGGER.warn(
+					"Only hosts on the same link can reach gossip node '{}' at {}. Set"
+							+ " gossip.transport.advertise-address to an address that all members can reach.",
+					this.node, this.advertised);
+		}
+		List<ClusterKey> keys = config.security().keys(this.cluster);
+		if (!keys.isEmpty()) {
+			seals(keys);
+		}
+		else if (!config.security().isSealed() && !bound.isLoopback()) {
+			LOGGER.info(
+					"Gossip has no authentication: any process that can reach {} can join or disturb cluster '{}'. Set"
+							+ " gossip.security.key, or keep the port within a trusted network.",
+					bound, this.cluster);
+		}
+	}
+
+	/** Logs the ids of the one or two keys that seal the packets of this node. */
+	void seals(List<ClusterKey> keys) {
+		LOGGER.info("Gossip node '{}' seals its packets with {}", this.node,
+				(keys.size() == 1) ? "key " + keys.get(0) : "keys " + keys.get(0) + " and " + keys.get(1));
+	}
+
+	/** Logs that this node uses a new certificate. Any thread may call this method. */
+	void certificateReplaced(Instant end) {
+		this.warnings.clear(NodeWarnings.Kind.CERTIFICATE);
+		this.warnings.clear(NodeWarnings.Kind.CERTIFICATE_REFUSED);
+		LOGGER.info("Gossip node '{}' uses a new certificate, which ends on {}", this.node, end);
+	}
+
+	/**
+	 * Logs that this node keeps its certificate, because the new one is not valid. Any
+	 * thread may call this method.
+	 */
+	void certificateRefused(GossipException.InvalidSetting reason) {
+		String problem = "The new certificate cannot be used, so the old one stays. " + reason.getMessage() + ".";
+		this.warnings.set(NodeWarnings.Kind.CERTIFICATE_REFUSED, problem);
+		LOGGER.warn("Gossip node '{}': {}", this.node, problem);
+	}
+
+	/**
+	 * Warns if the certificate expires soon. This method is called every hour. Health
+	 * checks show the warning all the time, but the log gets it only once a day.
+	 * @param end when the certificate expires
+	 * @param isSoon whether to warn
+	 */
+	void certificateEnds(Instant end, boolean isSoon) {
+		if (!isSoon) {
+			return;
+		}
+		String problem = "The certificate of this node ends on " + end
+				+ ". Renew it in the bundle of gossip.security.ssl.bundle. Without a valid one, this node cannot join"
+				+ " again.";
+		this.warnings.set(NodeWarnings.Kind.CERTIFICATE, problem, CERTIFICATE_MILLIS);
+		if (this.certificateWarnings++ % HOURS_PER_DAY == 0) {
+			LOGGER.warn("Gossip node '{}': {}", this.node, problem);
+		}
+	}
+
+	/**
+	 * Records the configured seeds and the problems of their last lookup, so that later
+	 * log messages can name them. The thread of the {@link SeedResolver} calls this
+	 * method.
+	 */
+	void resolved(SeedResolver.Seeds found) {
+		String problems = found.problems().isEmpty() ? "" : " (" + String.join("; ", found.problems()) + ")";
+		this.seeds = found.texts() + problems;
+	}
+
+	void joined(ClusterView view) {
+		this.warnings.clear(NodeWarnings.Kind.NO_SEED);
+		this.warnings.clear(NodeWarnings.Kind.OTHER_KEY);
+		if (view.size() <= 1) {
+			LOGGER.info("Gossip node '{}' is the first member of cluster '{}'", this.node, this.cluster);
+		}
+		else {
+			LOGGER.info("Gossip node '{}' joined cluster '{}'. {}", this.node, this.cluster,
+					MembershipLog.members(view));
+		}
+	}
+
+	/**
+	 * Logs a peer whose packets this node refuses, because their keys or certificates do
+	 * not match. If this node has contacted the peer, health checks warn as well.
+	 * @param sentence the description of the peer
+	 * @param isAsked whether this node has contacted the peer, for example as a seed
+	 */
+	void refusedPeer(String sentence, boolean isAsked) {
+		LOGGER.warn("Gossip node '{}': {}", this.node, sentence);
+		if (isAsked) {
+			this.warnings.set(NodeWarnings.Kind.OTHER_KEY, sentence, RIVAL_MILLIS);
+		}
+	}
+
+	void failed(Throwable failure) {
+		LOGGER.error(
+				"Gossip node '" + this.node + "' of cluster '" + this.cluster
+						+ "' stopped because of an internal error (please report it). Restart the application.",
+				failure);
+	}
+
+	void late(String what) {
+		LOGGER.debug("{} after gossip node '{}' had stopped", what, this.node);
+	}
+
+	void stateUnusable(Path file, @Nullable String problem) {
+		LOGGER.warn("Gossip node '{}' cannot use its state file {}: {}. It replaces the file and learns its version"
+				+ " numbers from the other members. If this happens again, check whether another process writes"
+				+ " to gossip.node.state-directory.", this.node, file, problem);
+	}
+
+	/**
+	 * Logs the first failure to write the state file. Further failures are only counted.
+	 */
+	void stateNotWritten(Path file, Exception failure) {
+		if (!this.isStateLogged) {
+			this.isStateLogged = true;
+			LOGGER.warn(
+					"Gossip node '{}' cannot write its state file {}: {}. Check the free space and the permissions of"
+							+ " gossip.node.state-directory. The node runs on, but after a restart it may have to learn"
+							+ " its version numbers from the other members. Further failures are only counted.",
+					this.node, file, failure.toString());
+		}
+	}
+
+	void stuck() {
+		LOGGER.error("The event loop of gossip node '{}' does not stop: something blocks it", this.node);
+	}
+
+	/**
+	 * Warns that an attempt to join failed, because no seed answered. The first attempt
+	 * is ignored, because the seeds may start at the same time as this node. Later, only
+	 * attempts 2, 4, 8 and so on are logged, and one attempt per hour. So a node that is
+	 * meant to be alone does not fill the log.
+	 */
+	@Override
+	public void onJoinAttempt(int attempt, long retryDelayNanos) {
+		if (attempt == 1) {
+			return;
+		}
+		String problem = this.isOtherClusterHeard
+				? "A seed of " + this.seeds + " belongs to another cluster: gossip.cluster is '" + this.cluster
+						+ "' here. Set the same name on all nodes."
+				: "No seed of " + this.seeds + " answers. Check gossip.seeds, that gossip.cluster is '" + this.cluster
+						+ "' and gossip.security.key the same there, and that UDP and TCP pass between the hosts.";
+		this.isOtherClusterHeard = false;
+		this.warnings.set(NodeWarnings.Kind.NO_SEED, problem,
+				2 * TimeUnit.NANOSECONDS.toMillis(retryDelayNanos) + TimeUnit.MINUTES.toMillis(1));
+		long nowNanos = System.nanoTime();
+		if (Integer.bitCount(attempt) == 1 || nowNanos - this.seedLoggedNanos >= HOUR_NANOS) {
+			this.seedLoggedNanos = nowNanos;
+			LOGGER.warn("Gossip node '{}' is alone after {} attempts to join. {} It keeps trying.", this.node, attempt,
+					problem);
+		}
+	}
+
+	/**
+	 * Handles a refuted claim that this node is suspect or failed. If there were
+	 * {@link #REFUTATIONS} within two minutes, other members probably cannot reach this
+	 * node. The log gets this warning only once.
+	 */
+	@Override
+	public void onSelfRefuted(int incarnation) {
+		long nowNanos = System.nanoTime();
+		this.refutationNanos.addLast(nowNanos);
+		if (this.refutationNanos.size() < REFUTATIONS) {
+			return;
+		}
+		long firstNanos = this.refutationNanos.removeFirst();
+		if (nowNanos - firstNanos > REFUTATIONS_NANOS) {
+			return;
+		}
+		String problem = "Other members suspect this node again and again, though it runs. Perhaps they do not reach it"
+				+ " at " + this.advertised
+				+ ": then set gossip.transport.advertise-address, and let UDP and TCP pass. Or"
+				+ " this process pauses for longer than gossip.failure-detection.tolerated-pause.";
+		this.warnings.set(NodeWarnings.Kind.ADDRESS_UNREACHABLE, problem, TimeUnit.MINUTES.toMillis(1));
+		if (!this.isAddressLogged) {
+			this.isAddressLogged = true;
+			LOGGER.warn("Gossip node '{}': {}", this.node, problem);
+		}
+	}
+
+	/**
+	 * Warns of members that stop answering and come back again and again. The log gets
+	 * this warning when the first ones appear. In health checks, it stays up to date.
+	 */
+	@Override
+	public void onUnsteadyMembers(List<Member> members) {
+		String names = MembershipLog.names(members.stream().map(Member::name).toList());
+		String problem = "Again and again, " + names + " did not answer for a while: packets get lost, or the process"
+				+ " pauses. Check the network, the CPU load and the garbage collection there.";
+		boolean isFirst = this.warnings.set(NodeWarnings.Kind.UNSTEADY_MEMBERS, problem, UNSTEADY_MILLIS);
+		if (isFirst) {
+			LOGGER.warn("Gossip node '{}': {}", this.node, problem);
+		}
+	}
+
+	@Override
+	public void onIdentityConflict(Member self, Address rival) {
+		this.conflict = "The name '" + self.name() + "' is taken in cluster '" + this.cluster
+				+ "': another live node has it at " + rival
+				+ ". Set a gossip.node.name of its own on each node, or stop the other one.";
+		this.warnings.set(NodeWarnings.Kind.NAME_TAKEN, this.conflict, RIVAL_MILLIS);
+		if (this.rivalLogged == null || !this.rivalLogged.equals(rival)) {
+			this.rivalLogged = rival;
+			LOGGER.warn("Gossip node at {}: {}", self.address(), this.conflict);
+		}
+	}
+
+	/**
+	 * Returns why this node cannot join: another live node has the same name. The text
+	 * also says what to do. Health checks show it, too.
+	 */
+	String refused() {
+		String reason = (this.conflict != null) ? this.conflict
+				: "The name '" + this.node + "' is taken in cluster '" + this.cluster + "' by another live node.";
+		this.warnings.set(NodeWarnings.Kind.NAME_TAKEN, reason);
+		return reason;
+	}
+
+	@Override
+	public void onDropped(DropReason reason) {
+		if (reason == DropReason.WRONG_CLUSTER) {
+			this.isOtherClusterHeard = true;
+		}
+		if (!this.reasonsSeen.add(reason)) {
+			return;
+		}
+		if (reason == DropReason.MESSAGE_RATE_LIMIT) {
+			LOGGER.warn("Gossip node '{}' did not send a broadcast or change a value: there were more than"
+					+ " gossip.limits.max-broadcasts-per-second. Do it less often, or raise the limit. Further"
+					+ " drops are only counted.", this.node);
+		}
+		else if (reason == DropReason.TOO_BUSY) {
+			LOGGER.warn("Gossip node '{}' handles packets too late, so other members declare it failed. It comes back"
+					+ " when it keeps up. Give this process more CPU time.", this.node);
+		}
+		else {
+			LOGGER.debug("Gossip node '{}' dropped something for the first time: {}. Further drops are only counted.",
+					this.node, reason.label());
+		}
+	}
+
+}

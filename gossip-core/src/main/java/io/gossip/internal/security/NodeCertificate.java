@@ -1,0 +1,121 @@
+package io.gossip.internal.security;
+
+import java.security.cert.Certificate;
+import java.security.cert.CertificateExpiredException;
+import java.security.cert.CertificateNotYetValidException;
+import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Date;
+
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+
+import io.gossip.GossipException.InvalidSetting;
+import io.gossip.config.NodeSettings;
+
+/**
+ * The certificate with which a node opens and accepts streams.
+ *
+ * @param context creates the TLS engines
+ * @param certificate the certificate itself
+ */
+public record NodeCertificate(SSLContext context, X509Certificate certificate) {
+
+	private static final String SETTING = "security.ssl.bundle";
+
+	private static final String[] PROTOCOLS = { "TLSv1.3" };
+
+	/**
+	 * Checks a certificate as the other members will do. For this, the node opens a
+	 * stream to itself in memory. This may take a second if it is the first TLS stream of
+	 * the process.
+	 * @param context creates the TLS engines
+	 * @param node the settings of the node, which contain its name
+	 * @param now the current time
+	 * @throws InvalidSetting if other members would refuse the certificate
+	 */
+	public static NodeCertificate of(SSLContext context, NodeSettings node, Instant now) {
+		X509Certificate certificate = ownCertificate(context);
+		try {
+			certificate.checkValidity(Date.from(now));
+		}
+		catch (CertificateExpiredException | CertificateNotYetValidException ex) {
+			throw notValidNow(ex);
+		}
+		PeerIdentity identity = PeerIdentity.of(certificate, node.cluster());
+		if (!identity.names().contains(node.name())) {
+			throw new InvalidSetting(SETTING,
+					"a bundle with a certificate for "
+							+ (identity.names().isEmpty() ? "no name" : String.join(", ", identity.names())),
+					"must have one for gossip.node.name, which is '" + node.name()
+							+ "': as a subject alternative name of type DNS or URI, without a wildcard");
+		}
+		return new NodeCertificate(context, certificate);
+	}
+
+	private static X509Certificate ownCertificate(SSLContext context) {
+		SSLEngine opener = engine(context, true);
+		try {
+			MemoryHandshake.run(opener, engine(context, false));
+			Certificate[] chain = opener.getSession().getLocalCertificates();
+			if (chain != null && chain[0] instanceof X509Certificate own) {
+				return own;
+			}
+			throw new SSLException("there is no certificate for clients");
+		}
+		catch (SSLException ex) {
+			for (Throwable cause = ex; cause != null; cause = cause.getCause()) {
+				if (cause instanceof CertificateExpiredException || cause instanceof CertificateNotYetValidException) {
+					throw notValidNow(cause);
+				}
+			}
+			throw new InvalidSetting(SETTING, "a bundle that does not trust its own certificate (" + rootOf(ex) + ")",
+					"must have a keystore with the certificate of this node and its private key, and a truststore"
+							+ " with the authority that has issued the certificates of all members");
+		}
+	}
+
+	private static InvalidSetting notValidNow(Throwable reason) {
+		return new InvalidSetting(SETTING,
+				((reason instanceof CertificateExpiredException) ? "a bundle with an expired certificate"
+						: "a bundle with a certificate of the future") + " (" + reason.getMessage() + ")",
+				"must have a certificate that is valid now: renew it, or correct the clock of this host");
+	}
+
+	/**
+	 * Returns the message of the original exception, which is the last in the chain of
+	 * causes.
+	 */
+	static String rootOf(Throwable failure) {
+		Throwable root = failure;
+		while (root.getCause() != null) {
+			root = root.getCause();
+		}
+		return (root.getMessage() != null) ? root.getMessage() : root.toString();
+	}
+
+	/**
+	 * Creates the TLS engine of a new stream.
+	 * @param isOpener whether this node opens the stream
+	 */
+	public SSLEngine engine(boolean isOpener) {
+		return engine(this.context, isOpener);
+	}
+
+	private static SSLEngine engine(SSLContext context, boolean isOpener) {
+		// An engine without the address of the peer resumes no earlier session. So each
+		// stream checks both certificates.
+		SSLEngine engine = context.createSSLEngine();
+		engine.setUseClientMode(isOpener);
+		engine.setNeedClientAuth(!isOpener);
+		engine.setEnabledProtocols(PROTOCOLS);
+		return engine;
+	}
+
+	/** Returns when the certificate expires. */
+	public Instant end() {
+		return this.certificate.getNotAfter().toInstant();
+	}
+
+}

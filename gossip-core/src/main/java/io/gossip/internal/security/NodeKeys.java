@@ -1,0 +1,56 @@
+package io.gossip.internal.security;
+
+import java.util.List;
+
+import io.gossip.config.GossipConfig;
+import io.gossip.internal.crypto.ClusterKey;
+
+/**
+ * The keys in the settings of a node: first {@code security.key}, then
+ * {@code security.previous-key}. Only the event loop may use them, because a
+ * {@link ClusterKey} is not thread-safe.
+ *
+ * @param all the keys, empty if the settings have none
+ * @param acceptsOpen whether the node also accepts open packets, which are not encrypted
+ */
+public record NodeKeys(List<ClusterKey> all, boolean acceptsOpen) {
+
+	/** Stands for a node without a key or certificate. It accepts only open packets. */
+	public static final NodeKeys NONE = new NodeKeys(List.of(), true);
+
+	/**
+	 * Stands for a node with a certificate. Such nodes create and exchange the keys for
+	 * their datagrams by themselves. These keys form a
+	 * {@link io.gossip.internal.crypto.KeyRing}.
+	 */
+	private static final NodeKeys OF_RING = new NodeKeys(List.of(), false);
+
+	/** Returns whether the node has a certificate instead of a shared key. */
+	boolean areOfRing() {
+		return !isSealed() && !this.acceptsOpen;
+	}
+
+	/** Returns the keys in the settings of a node that starts. */
+	public static NodeKeys of(GossipConfig config) {
+		if (config.security().ssl() != null) {
+			return OF_RING;
+		}
+		return config.security().isSealed()
+				? new NodeKeys(config.security().keys(config.node().cluster()), config.security().acceptOpen()) : NONE;
+	}
+
+	/** Returns whether the node seals its packets with a key from its settings. */
+	public boolean isSealed() {
+		return !this.all.isEmpty();
+	}
+
+	/**
+	 * Returns whether the cluster introduces or changes its key. The node then sends each
+	 * datagram twice: with the new key, and as before the change. So nodes with the old
+	 * settings can read one of the two.
+	 */
+	public boolean isChanging() {
+		return this.all.size() > 1 || (isSealed() && this.acceptsOpen);
+	}
+
+}

@@ -1,0 +1,66 @@
+package io.gossip.internal.seeds;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads a list of seeds from a file. This may block. */
+final class SeedFile {
+
+	/**
+	 * The maximum size of the file in bytes. A few seeds are enough to find the cluster.
+	 */
+	static final int BYTES_MAX = 64 * 1024;
+
+	static final int LINES_MAX = 1000;
+
+	private SeedFile() {
+	}
+
+	/**
+	 * Reads the seeds, one per line. Empty lines and comments, which begin with
+	 * {@code #}, are skipped.
+	 * @throws IOException if the file cannot be used; the message says why
+	 */
+	static List<String> read(Path path) throws IOException {
+		byte[] bytes = bytes(path);
+		if (bytes.length > BYTES_MAX) {
+			throw new IOException("has more than " + BYTES_MAX + " bytes; a few seeds are enough");
+		}
+		List<String> seeds = new ArrayList<>();
+		int lines = 0;
+		for (String line : (Iterable<String>) new String(bytes, StandardCharsets.UTF_8).lines()::iterator) {
+			if (++lines > LINES_MAX) {
+				throw new IOException("has more than " + LINES_MAX + " lines; a few seeds are enough");
+			}
+			int comment = line.indexOf('#');
+			String seed = ((comment < 0) ? line : line.substring(0, comment)).strip();
+			if (!seed.isEmpty()) {
+				seeds.add(seed);
+			}
+		}
+		return seeds;
+	}
+
+	private static byte[] bytes(Path path) throws IOException {
+		if (Files.exists(path) && !Files.isRegularFile(path)) {
+			// Reading a pipe could block forever.
+			throw new IOException("is not a file");
+		}
+		try (InputStream in = Files.newInputStream(path)) {
+			return in.readNBytes(BYTES_MAX + 1);
+		}
+		catch (NoSuchFileException ex) {
+			throw new IOException("does not exist", ex);
+		}
+		catch (IOException | SecurityException ex) {
+			throw new IOException("cannot be read: " + ex, ex);
+		}
+	}
+
+}

@@ -1,0 +1,241 @@
+package io.gossip.internal.seeds;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import io.gossip.Address;
+import io.gossip.GossipException.InvalidSetting;
+import io.gossip.config.SeedProvider;
+import io.gossip.internal.support.DaemonThreads;
+import io.gossip.internal.support.SocketAddresses;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds the addresses of the seeds. It calls the {@link SeedProvider}, reads seed files
+ * and asks name servers. This may block, so it happens on a separate thread, which ends
+ * when it is idle. If one request runs and another one waits, further requests are
+ * dropped.
+ *
+ * <p>
+ * If the provider fails or a file, service or host cannot be looked up, the result of the
+ * last successful attempt is used.
+ */
+public final class SeedResolver {
+
+	/** The maximum number of hosts that are looked up for one service. */
+	static final int SERVICE_HOSTS_MAX = 64;
+
+	private static final Logger LOGGER = LoggerFactory.getLogger(SeedResolver.class);
+
+	private final SeedProvider provider;
+
+	private final Lookup lookup;
+
+	private final ServiceLookup services;
+
+	private final OwnAddresses own;
+
+	private final ThreadPoolExecutor executor;
+
+	private List<String> lastTexts = List.of();
+
+	private final LastFound<String> lines = new LastFound<>();
+
+	private final LastFound<SeedAddress> hosts = new LastFound<>();
+
+	private final LastFound<InetAddress> addresses = new LastFound<>();
+
+	public SeedResolver(SeedProvider provider, Lookup lookup, ServiceLookup services, OwnAddresses own,
+			ThreadFactory threadFactory) {
+		this.provider = provider;
+		this.lookup = lookup;
+		this.services = services;
+		this.own = own;
+		this.executor = DaemonThreads.oneAtATime(1, threadFactory);
+	}
+
+	/** Returns a resolver that uses the name servers of this host. */
+	public static SeedResolver ofHost(SeedProvider provider, OwnAddresses own, String node) {
+		return new SeedResolver(provider, InetAddress::getAllByName, new DnsServices(DnsServices.HOST_SERVERS), own,
+				new DaemonThreads("gossip-seeds-" + node));
+	}
+
+	/** Looks up host names. */
+	@FunctionalInterface
+	public interface Lookup {
+
+		/** Returns all addresses of a host. */
+		InetAddress[] addresses(String host) throws UnknownHostException;
+
+	}
+
+	/** Looks up the SRV records of services. */
+	@FunctionalInterface
+	interface ServiceLookup {
+
+		/**
+		 * Returns the hosts and ports of a service, at least one. Those with the best
+		 * priority come first.
+		 */
+		List<SeedAddress> services(String name) throws NotFound;
+
+	}
+
+	/** Reports that no host of a service was found. */
+	static final class NotFound extends Exception {
+
+		private static final long serialVersionUID = 1L;
+
+		NotFound(@Nullable String problem, @Nullable Throwable cause) {
+			super(problem, cause);
+		}
+
+	}
+
+	/**
+	 * The result of a search.
+	 *
+	 * @param texts the seeds as the provider returned them
+	 * @param addresses the addresses of the seeds, including last known ones, without
+	 * duplicates and without this node
+	 * @param problems what went wrong, one sentence each
+	 * @param isNone whether there are no seeds other than this node; false if there are
+	 * seeds that cannot be found
+	 */
+	public record Seeds(List<String> texts, List<Address> addresses, List<String> problems, boolean isNone) {
+	}
+
+	/**
+	 * Starts a search. The receiver is called with the result on the resolver's thread.
+	 */
+	public void request(Consumer<Seeds> receiver) {
+		this.executor.execute(() -> receiver.accept(resolve()));
+	}
+
+	Seeds resolve() {
+		SeedAnswer answer = new SeedAnswer();
+		this.lines.next();
+		this.hosts.next();
+		this.addresses.next();
+		try {
+			this.lastTexts = List.copyOf(this.provider.seeds());
+		}
+		catch (Throwable ex) {
+			// The provider is code of the application and may throw anything. Continue
+			// with its last known seeds. If the search ended here, a node that is alone
+			// would never find other members again.
+			answer.problem("the seed provider has failed: " + ex);
+			LOGGER.debug("The seed provider has failed", ex);
+		}
+		for (String text : this.lastTexts) {
+			resolve(text, false, answer);
+		}
+		return answer.toSeeds(this.lastTexts);
+	}
+
+	private void resolve(String text, boolean isInFile, SeedAnswer answer) {
+		try {
+			SeedSource source = SeedSource.parse(text);
+			if (source instanceof SeedSource.Host host) {
+				resolve(text, host.address(), answer);
+			}
+			else if (source instanceof SeedSource.Service service) {
+				resolve(text, service, answer);
+			}
+			else if (source instanceof SeedSource.ListFile file && !isInFile) {
+				for (String line : lines(text, file, answer)) {
+					resolve(line, true, answer);
+				}
+			}
+			else {
+				answer.problem(text, "is in a seed file, but a seed file cannot name another one");
+			}
+		}
+		catch (InvalidSetting ex) {
+			answer.problem(text, "is not a seed: it " + ex.rule());
+		}
+	}
+
+	private List<String> lines(String text, SeedSource.ListFile file, SeedAnswer answer) {
+		String path = file.path().toString();
+		try {
+			return this.lines.found(path, SeedFile.read(file.path()));
+		}
+		catch (IOException ex) {
+			answer.problem(text, String.valueOf(ex.getMessage()));
+			return this.lines.notFound(path);
+		}
+	}
+
+	private void resolve(String text, SeedSource.Service service, SeedAnswer answer) {
+		if (!answer.takeLookup()) {
+			return;
+		}
+		for (SeedAddress host : hosts(text, service.name(), answer)) {
+			resolve(text, host, answer);
+		}
+	}
+
+	private List<SeedAddress> hosts(String text, String service, SeedAnswer answer) {
+		try {
+			List<SeedAddress> found = this.services.services(service);
+			return this.hosts.found(service, found.stream().limit(SERVICE_HOSTS_MAX).toList());
+		}
+		catch (NotFound ex) {
+			answer.problem(text, "cannot be resolved: " + ex.getMessage());
+			return this.hosts.notFound(service);
+		}
+		catch (RuntimeException | LinkageError ex) {
+			// Name services that are plugged into the JVM may throw this. Continue the
+			// search with the last known hosts.
+			answer.problem(text, "cannot be resolved: " + ex);
+			return this.hosts.notFound(service);
+		}
+	}
+
+	private void resolve(String text, SeedAddress seed, SeedAnswer answer) {
+		if (!answer.takeLookup()) {
+			return;
+		}
+		for (InetAddress host : addresses(text, seed.host(), answer)) {
+			if (host.isAnyLocalAddress()) {
+				answer.problem(text, "is a wildcard address, at which no node can be reached");
+			}
+			else if (this.own.contains(host, seed.port())) {
+				answer.self();
+			}
+			else {
+				answer.address(SocketAddresses.of(host, seed.port()));
+			}
+		}
+	}
+
+	private List<InetAddress> addresses(String text, String host, SeedAnswer answer) {
+		try {
+			InetAddress[] found = this.lookup.addresses(host);
+			return this.addresses.found(host, Stream.of(found).limit(SeedAnswer.ADDRESSES_MAX).toList());
+		}
+		catch (UnknownHostException ex) {
+			answer.problem(text, "cannot be resolved" + (text.contains(host) ? "" : ": no host " + host));
+			return this.addresses.notFound(host);
+		}
+		catch (RuntimeException | LinkageError ex) {
+			answer.problem(text, "cannot be resolved: " + ex);
+			return this.addresses.notFound(host);
+		}
+	}
+
+	/** Interrupts the running search and drops the waiting one. */
+	public void close() {
+		this.executor.shutdownNow();
+	}
+
+}

@@ -1,0 +1,64 @@
+package io.gossip.internal.seeds;
+
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+
+import io.gossip.GossipException.InvalidSetting;
+
+/**
+ * The kinds of seeds: a host, a service whose hosts are in the DNS, or a file of seeds.
+ */
+public sealed interface SeedSource {
+
+	/** A host. If it has several addresses, each of them is a seed. */
+	record Host(SeedAddress address) implements SeedSource {
+	}
+
+	/** A service, given by the full domain name of its SRV records. */
+	record Service(String name) implements SeedSource {
+	}
+
+	/** A file with a list of seeds. */
+	record ListFile(Path path) implements SeedSource {
+	}
+
+	/**
+	 * Parses a seed.
+	 * @throws InvalidSetting if the text is not a seed
+	 */
+	static SeedSource parse(String text) {
+		String seed = text.strip();
+		int colon = seed.indexOf(':');
+		String rest = seed.substring(colon + 1);
+		// A host may be called 'srv' or 'file': 'file:7946' is a host and a port.
+		if (colon > 0 && !rest.isEmpty() && !rest.chars().allMatch((c) -> c >= '0' && c <= '9')) {
+			String kind = seed.substring(0, colon);
+			if (kind.equals("srv")) {
+				return new Service(domainName(text, rest));
+			}
+			if (kind.equals("file")) {
+				return new ListFile(path(text, rest));
+			}
+		}
+		return new Host(SeedAddress.parse(text));
+	}
+
+	private static String domainName(String text, String name) {
+		String full = name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
+		if (full.length() > 253 || !full.matches("[A-Za-z0-9_-]{1,63}(\\.[A-Za-z0-9_-]{1,63})+")) {
+			throw new InvalidSetting("seeds", "'" + text + "'",
+					"must be srv: and a full domain name, such as srv:_gossip._udp.example.org");
+		}
+		return full;
+	}
+
+	private static Path path(String text, String path) {
+		try {
+			return Path.of(path);
+		}
+		catch (InvalidPathException ex) {
+			throw new InvalidSetting("seeds", "'" + text + "'", "must be file: and a valid path: " + ex.getMessage());
+		}
+	}
+
+}

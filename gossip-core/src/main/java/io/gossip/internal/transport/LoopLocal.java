@@ -1,0 +1,88 @@
+package io.gossip.internal.transport;
+
+import io.gossip.internal.protocol.membership.MemberInterner;
+import io.gossip.internal.protocol.wire.PacketScratch;
+import io.gossip.internal.support.SocketAddresses;
+import io.netty.util.concurrent.FastThreadLocal;
+
+/**
+ * The objects that all nodes of one event loop share: scratch buffers, converted
+ * addresses, and the interner, which keeps equal member objects only once. Sharing is
+ * safe, because all these nodes run on the one thread of the event loop.
+ */
+public final class LoopLocal {
+
+	private static final int MEMBERS_MAX = 1 << 14;
+
+	private static final FastThreadLocal<LoopLocal> CURRENT = new FastThreadLocal<>() {
+
+		@Override
+		protected LoopLocal initialValue() {
+			return new LoopLocal();
+		}
+
+	};
+
+	private final SocketAddresses addresses = new SocketAddresses();
+
+	private final MemberInterner interner = new MemberInterner(MEMBERS_MAX);
+
+	private PacketScratch packetScratch = new PacketScratch(0);
+
+	private byte[] receiveScratch = {};
+
+	private byte[] openScratch = {};
+
+	private byte[] sealScratch = {};
+
+	private LoopLocal() {
+	}
+
+	/** Returns the shared objects of the current thread, which must run an event loop. */
+	public static LoopLocal current() {
+		return CURRENT.get();
+	}
+
+	SocketAddresses addresses() {
+		return this.addresses;
+	}
+
+	public MemberInterner interner() {
+		return this.interner;
+	}
+
+	/** Returns the objects with which engines write and read packets. */
+	public PacketScratch packetScratch(int bytes) {
+		if (this.packetScratch.bytes() < bytes) {
+			this.packetScratch = new PacketScratch(bytes);
+		}
+		return this.packetScratch;
+	}
+
+	/**
+	 * Returns the buffer for received packets. The next packet overwrites its content.
+	 */
+	byte[] receiveScratch(int bytes) {
+		if (this.receiveScratch.length < bytes) {
+			this.receiveScratch = new byte[bytes];
+		}
+		return this.receiveScratch;
+	}
+
+	/** Returns the buffer for the decrypted content of received packets. */
+	public byte[] openScratch(int bytes) {
+		if (this.openScratch.length < bytes) {
+			this.openScratch = new byte[bytes];
+		}
+		return this.openScratch;
+	}
+
+	/** Returns the buffer for the encrypted (sealed) form of packets to send. */
+	public byte[] sealScratch(int bytes) {
+		if (this.sealScratch.length < bytes) {
+			this.sealScratch = new byte[bytes];
+		}
+		return this.sealScratch;
+	}
+
+}

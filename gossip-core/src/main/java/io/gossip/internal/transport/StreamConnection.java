@@ -1,0 +1,351 @@
+package io.gossip.internal.transport;
+
+import java.util.ArrayDeque;
+
+import io.gossip.Address;
+import io.gossip.internal.security.PeerIdentity;
+import io.gossip.internal.security.RefusalLog;
+import io.gossip.internal.transport.StreamGreeting.Progress;
+import io.gossip.internal.crypto.StreamSeal;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One TCP stream between this node and a peer. Either side may have opened it. In a
+ * cluster with a shared key, both sides first agree on a key (the greeting). Nodes with
+ * certificates begin with a TLS handshake instead. Until the stream can be used, frames
+ * wait in the order in which they were sent.
+ */
+final class StreamConnection extends ChannelInboundHandlerAdapter {
+
+	private final StreamEndpoint endpoint;
+
+	private final Address remote;
+
+	private final StreamGreeting greeting;
+
+	private final FrameAssembler assembler;
+
+	private final ArrayDeque<Frame> waiting = new ArrayDeque<>();
+
+	private @Nullable Channel channel;
+
+	private boolean connected;
+
+	private boolean closed;
+
+	private int unsentBytes;
+
+	private long lastUsedNanos;
+
+	/** Whether the peer opened the stream. */
+	private final boolean isInbound;
+
+	/**
+	 * Whether the peer opened the stream and has not sent a whole frame yet. Anybody can
+	 * open such streams, so their number is limited.
+	 */
+	private boolean isStranger;
+
+	/** Whether this node, not the peer, sent the last frame. */
+	private boolean isLastOutbound;
+
+	/** The nodes that the certificate of the peer names, null if it has shown none. */
+	private @Nullable PeerIdentity peer;
+
+	/**
+	 * A frame to send. If it carries a direct message, the result is completed when the
+	 * frame is sent.
+	 */
+	private record Frame(ByteBuf bytes, @Nullable MessageResult result) {
+
+		void lose() {
+			this.bytes.release();
+			loseResult();
+		}
+
+		void loseResult() {
+			if (this.result != null) {
+				this.result.lose("the receiver cannot be reached, or the stream to it broke");
+			}
+		}
+
+	}
+
+	StreamConnection(StreamEndpoint endpoint, Address remote, boolean isInbound, StreamGreeting greeting,
+			int maxFrameSize, long nowNanos) {
+		this.endpoint = endpoint;
+		this.isInbound = isInbound;
+		this.isStranger = isInbound;
+		this.greeting = greeting;
+		this.isLastOutbound = !isInbound;
+		this.remote = remote;
+		this.assembler = new FrameAssembler(maxFrameSize);
+		this.lastUsedNanos = nowNanos;
+	}
+
+	Address remote() {
+		return this.remote;
+	}
+
+	int unsentBytes() {
+		return this.unsentBytes;
+	}
+
+	long idleNanos(long nowNanos) {
+		return nowNanos - this.lastUsedNanos;
+	}
+
+	/**
+	 * Returns whether no frame waits or is partly sent or received, so that closing the
+	 * stream loses nothing.
+	 */
+	boolean isQuiet() {
+		return this.connected && this.unsentBytes == 0 && this.assembler.bytesHeld() == 0;
+	}
+
+	/**
+	 * Returns whether the side that opened the stream received the last frame, which is
+	 * probably the answer to its request.
+	 */
+	boolean isAnswered() {
+		return this.isInbound == this.isLastOutbound;
+	}
+
+	/** Returns whether the peer opened the stream and has not sent a whole frame yet. */
+	boolean isStranger() {
+		return this.isStranger;
+	}
+
+	boolean isInbound() {
+		return this.isInbound;
+	}
+
+	boolean isClosed() {
+		return this.closed;
+	}
+
+	void attach(Channel newChannel) {
+		this.channel = newChannel;
+	}
+
+	/**
+	 * Sends a frame, which begins with its length. The buffer is released when the frame
+	 * is sent or lost.
+	 */
+	void send(ByteBuf bytes, @Nullable MessageResult result) {
+		Frame frame = new Frame(bytes, result);
+		this.unsentBytes += bytes.readableBytes();
+		if (this.connected) {
+			write(frame);
+		}
+		else {
+			this.waiting.add(frame);
+		}
+	}
+
+	/** Begins the greeting after the peer has shown its certificate. */
+	void identified(PeerIdentity identity) {
+		if (!this.closed) {
+			this.peer = identity;
+			greet();
+		}
+	}
+
+	/** Ends the stream because its TLS handshake has failed. */
+	void refused(RefusalLog.Problem problem, Throwable cause) {
+		// Anybody can open a stream and then not continue, so this is not logged.
+		if (problem == RefusalLog.Problem.NO_HANDSHAKE && this.isInbound) {
+			this.endpoint.ended(this, false);
+		}
+		else if (!this.closed) {
+			this.endpoint.refused(this, problem, cause);
+		}
+	}
+
+	/**
+	 * Begins the greeting, in which both sides agree on a key. The side that opened the
+	 * stream is the first to send its hello, which lists the ids of its keys. If this
+	 * node sends no hello, the stream can be used at once.
+	 */
+	void greet() {
+		if (this.greeting.own() == null) {
+			greeted();
+		}
+		else if (!this.isInbound) {
+			sayHello();
+		}
+	}
+
+	private void sayHello() {
+		byte[] hello = this.greeting.own();
+		if (this.channel != null && hello != null) {
+			ChannelFuture unused = this.channel.writeAndFlush(Unpooled.wrappedBuffer(hello));
+		}
+	}
+
+	/**
+	 * Returns whether this node opened the stream and has sent its hello, but the peer
+	 * has sent nothing yet.
+	 */
+	boolean isUnanswered() {
+		return !this.isInbound && !this.connected && this.greeting.own() != null && this.greeting.isUnheard();
+	}
+
+	/** Moves the waiting frames to another stream, and closes this one. */
+	void replaceBy(StreamConnection other) {
+		other.waiting.addAll(this.waiting);
+		other.unsentBytes += this.unsentBytes;
+		this.waiting.clear();
+		this.unsentBytes = 0;
+		close();
+	}
+
+	/** Ends the greeting, and sends the frames that have waited for it. */
+	private void greeted() {
+		this.connected = true;
+		this.lastUsedNanos = this.endpoint.nowNanos();
+		while (!this.waiting.isEmpty()) {
+			write(this.waiting.remove());
+		}
+		flush();
+	}
+
+	private void write(Frame frame) {
+		Channel open = this.channel;
+		if (open == null || this.closed) {
+			frame.lose();
+			return;
+		}
+		int bytes = frame.bytes.readableBytes();
+		StreamSeal seal = this.greeting.seal();
+		if (seal != null) {
+			seal(seal, frame.bytes);
+		}
+		open.write(frame.bytes).addListener((future) -> {
+			if (!future.isSuccess()) {
+				frame.loseResult();
+			}
+			else if (frame.result != null) {
+				frame.result.accept();
+			}
+			if (future.isSuccess() && !this.closed) {
+				this.unsentBytes -= bytes;
+				this.isLastOutbound = true;
+				this.lastUsedNanos = this.endpoint.nowNanos();
+				this.endpoint.sent(bytes);
+			}
+		});
+	}
+
+	/** Replaces the content of a frame with its sealed form. */
+	private void seal(StreamSeal seal, ByteBuf bytes) {
+		int length = bytes.readableBytes() - FrameAssembler.LENGTH_BYTES;
+		byte[] target = this.endpoint.sealScratch(length + StreamSeal.OVERHEAD_BYTES);
+		int sealed = seal.seal(bytes.array(), bytes.arrayOffset() + bytes.readerIndex() + FrameAssembler.LENGTH_BYTES,
+				length, target);
+		bytes.clear().writeInt(sealed).writeBytes(target, 0, sealed);
+	}
+
+	void flush() {
+		if (this.connected && this.channel != null) {
+			this.channel.flush();
+		}
+	}
+
+	/**
+	 * Closes the stream.
+	 * @return how many bytes were not sent
+	 */
+	int close() {
+		int lost = this.unsentBytes;
+		this.closed = true;
+		this.unsentBytes = 0;
+		this.waiting.forEach(Frame::lose);
+		this.waiting.clear();
+		if (this.channel != null) {
+			ClosedQuietly.close(this.channel);
+		}
+		return lost;
+	}
+
+	@Override
+	public void channelRead(ChannelHandlerContext context, Object message) {
+		ByteBuf bytes = (ByteBuf) message;
+		try {
+			if (!this.closed && (this.connected || isGreeted(bytes))
+					&& !this.assembler.feed(bytes, this.endpoint.receiveScratch(), this::onFrame)) {
+				this.endpoint.unintelligible(this);
+			}
+		}
+		finally {
+			bytes.release();
+		}
+	}
+
+	/** Reads the hello of the peer. Returns whether the stream can now be used. */
+	private boolean isGreeted(ByteBuf bytes) {
+		Progress progress = this.greeting.read(bytes);
+		// Answer even if the two sides have no common key. The peer then learns the key
+		// ids of this node, and can log them.
+		if (this.isInbound && (progress == Progress.AGREED || progress == Progress.UNKNOWN_KEY)) {
+			sayHello();
+		}
+		switch (progress) {
+			case AGREED, OPEN -> {
+				this.endpoint.agreed(this.greeting);
+				greeted();
+			}
+			case NOT_SEALED, UNKNOWN_KEY -> this.endpoint.refused(this, this.greeting, progress);
+			default -> {
+				// The rest of the hello is still on its way.
+			}
+		}
+		return this.connected && !this.closed;
+	}
+
+	private boolean onFrame(byte[] buffer, int offset, int length) {
+		StreamSeal seal = this.greeting.seal();
+		if (seal == null) {
+			return onOpenedFrame(buffer, offset, length);
+		}
+		byte[] target = this.endpoint.openScratch(length);
+		int opened = seal.open(buffer, offset, length, target);
+		if (opened < 0) {
+			this.endpoint.forged(this);
+			return false;
+		}
+		return onOpenedFrame(target, 0, opened);
+	}
+
+	private boolean onOpenedFrame(byte[] buffer, int offset, int length) {
+		if (this.peer != null && !this.peer.isSender(buffer, offset, length)) {
+			this.endpoint.misnamed(this, this.peer);
+			return false;
+		}
+		if (this.isStranger) {
+			this.isStranger = false;
+			this.endpoint.introduced(this);
+		}
+		this.isLastOutbound = false;
+		this.lastUsedNanos = this.endpoint.nowNanos();
+		this.endpoint.received(this, buffer, offset, length);
+		return !this.closed;
+	}
+
+	@Override
+	public void channelInactive(ChannelHandlerContext context) {
+		this.endpoint.ended(this, false);
+	}
+
+	@Override
+	public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+		this.endpoint.ended(this, true);
+	}
+
+}

@@ -1,0 +1,500 @@
+package io.gossip.internal.transport;
+
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.TimeUnit;
+
+import io.gossip.Address;
+import io.gossip.config.TransportSettings;
+import io.gossip.internal.security.PeerIdentity;
+import io.gossip.internal.security.RefusalLog;
+import io.gossip.internal.transport.StreamGreeting.Progress;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.UnreachableReason;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.bootstrap.ServerBootstrap;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
+import io.netty.channel.ChannelFactory;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.ConnectTimeoutException;
+import io.netty.channel.EventLoop;
+import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Opens, accepts and closes the TCP streams of a node, and sends frames over them. There
+ * is one stream for each address of a peer. If too many streams are open, an idle one is
+ * closed to make room for another.
+ *
+ * <p>
+ * Anybody can open a stream and send nothing. So a stream that a peer has opened counts
+ * as a stranger until the peer has sent a whole frame. If there are too many strangers,
+ * the oldest is closed.
+ */
+public final class StreamEndpoint {
+
+	/** The maximum number of bytes that wait on all streams. Further frames are lost. */
+	static final int UNSENT_BYTES_MAX = 1 << 25;
+
+	/** The maximum number of bytes that wait on one stream. Further frames are lost. */
+	static final int UNSENT_BYTES_PER_STREAM_MAX = 1 << 21;
+
+	/**
+	 * If more bytes than this wait on a stream, it takes no further direct message. So
+	 * the protocol always has room, see {@link #UNSENT_BYTES_PER_STREAM_MAX}.
+	 */
+	static final int UNSENT_MESSAGE_BYTES_MAX = UNSENT_BYTES_PER_STREAM_MAX / 4;
+
+	/** The maximum number of streams whose peers have not sent a whole frame yet. */
+	static final int STRANGERS_MAX = 64;
+
+	/** The idle time after which a stream may be closed to make room for another. */
+	private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	/**
+	 * Like {@link #QUIET_NANOS}, but for a stream that is probably no longer needed: the
+	 * side that opened it has received the last frame, probably the answer.
+	 */
+	private static final long ANSWERED_NANOS = TimeUnit.MILLISECONDS.toNanos(150);
+
+	/**
+	 * The time within which a failed connection counts as refused by the other host. If
+	 * connecting fails later, the kernel of this host gave up waiting for an answer.
+	 */
+	private static final long REFUSAL_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
+	private final EventLoop loop;
+
+	private final LoopLocal local;
+
+	private final TransportSettings transport;
+
+	private final Inbound inbound;
+
+	private final StreamGreetings greetings;
+
+	private final Bootstrap connector;
+
+	private final Map<Address, StreamConnection> connections = new HashMap<>();
+
+	/** The streams whose peers have not sent a whole frame yet, the oldest first. */
+	private final ArrayDeque<StreamConnection> strangers = new ArrayDeque<>();
+
+	private final List<StreamConnection> unflushed = new ArrayList<>();
+
+	private @Nullable Channel server;
+
+	private long unsentBytes;
+
+	private @Nullable ScheduledFuture<?> nextSweep;
+
+	private boolean closed;
+
+	private StreamEndpoint(EventLoop loop, LoopLocal local, TransportSettings transport, Inbound inbound,
+			StreamGreetings greetings, ChannelFactory<? extends SocketChannel> sockets) {
+		this.loop = loop;
+		this.local = local;
+		this.transport = transport;
+		this.inbound = inbound;
+		this.greetings = greetings;
+		this.connector = new Bootstrap().group(loop)
+			.channelFactory(sockets)
+			.disableResolver()
+			.option(ChannelOption.TCP_NODELAY, true)
+			.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, Math.toIntExact(transport.connectTimeout().toMillis()));
+	}
+
+	/** Creates an endpoint for a bound socket, which {@link #close} closes as well. */
+	public static StreamEndpoint open(BoundPort port, EventLoop loop, LoopLocal local, TransportSettings transport,
+			Inbound inbound, StreamGreetings greetings) {
+		return open(port, loop, local, transport, inbound, greetings, NioSocketChannel::new);
+	}
+
+	/**
+	 * Creates an endpoint whose outgoing sockets come from the given factory. Tests use a
+	 * factory that fails.
+	 */
+	public static StreamEndpoint open(BoundPort port, EventLoop loop, LoopLocal local, TransportSettings transport,
+			Inbound inbound, StreamGreetings greetings, ChannelFactory<? extends SocketChannel> sockets) {
+		StreamEndpoint endpoint = new StreamEndpoint(loop, local, transport, inbound, greetings, sockets);
+		ChannelFuture registered = new ServerBootstrap().group(loop, loop)
+			.channelFactory(() -> new NioServerSocketChannel(port.streams()))
+			.childOption(ChannelOption.TCP_NODELAY, true)
+			.childHandler(new ChannelInitializer<SocketChannel>() {
+
+				@Override
+				protected void initChannel(SocketChannel channel) {
+					endpoint.accept(channel);
+				}
+
+			})
+			.register();
+		endpoint.server = registered.syncUninterruptibly().channel();
+		return endpoint;
+	}
+
+	private void accept(SocketChannel channel) {
+		InetSocketAddress source = channel.remoteAddress();
+		if (this.closed || source == null) {
+			ClosedQuietly.close(channel);
+			return;
+		}
+		Address remote = this.local.addresses().toAddress(source);
+		if (!makeRoom() || this.connections.containsKey(remote)) {
+			this.inbound.onDropped(DropReason.CONNECTIONS_LIMIT);
+			ClosedQuietly.close(channel);
+			return;
+		}
+		if (this.strangers.size() >= STRANGERS_MAX) {
+			dismissStranger();
+		}
+		StreamConnection connection = add(remote, true, this.greetings.begin(false));
+		this.strangers.add(connection);
+		connection.attach(channel);
+		channel.pipeline().addLast(connection);
+		this.greetings.begin(channel, connection);
+	}
+
+	private void dismissStranger() {
+		remove(this.strangers.element());
+		this.inbound.onDropped(DropReason.CONNECTIONS_LIMIT);
+	}
+
+	/** Records that a peer that opened a stream has sent its first whole frame. */
+	void introduced(StreamConnection connection) {
+		this.strangers.remove(connection);
+	}
+
+	public void send(Address to, byte[] buffer, int offset, int length) {
+		send(to, buffer, offset, length, null);
+	}
+
+	/**
+	 * Sends a frame.
+	 * @param to the receiver
+	 * @param buffer the bytes, which are copied
+	 * @param offset the index of the first byte
+	 * @param length the number of bytes
+	 * @param result the result of the direct message in the frame, null for a frame of
+	 * the protocol
+	 */
+	public void send(Address to, byte[] buffer, int offset, int length, @Nullable MessageResult result) {
+		if (this.closed) {
+			lose(result, "the node has stopped");
+			return;
+		}
+		StreamConnection connection = this.connections.get(to);
+		if (connection == null) {
+			if (!makeRoom()) {
+				this.inbound.onDropped(DropReason.CONNECTIONS_LIMIT);
+				this.inbound.onUnreachable(to, UnreachableReason.OVERLOAD);
+				lose(result, "transport.max-connections streams are open");
+				return;
+			}
+			connection = connect(to, this.greetings.begin(true));
+		}
+		int bytes = FrameAssembler.LENGTH_BYTES + length;
+		if (result != null && connection.unsentBytes() > UNSENT_MESSAGE_BYTES_MAX) {
+			this.inbound.onDropped(DropReason.SEND_QUEUE_FULL);
+			result.refuse(DropReason.SEND_QUEUE_FULL);
+			return;
+		}
+		if (connection.unsentBytes() + bytes > UNSENT_BYTES_PER_STREAM_MAX
+				|| this.unsentBytes + bytes > UNSENT_BYTES_MAX) {
+			this.inbound.onDropped(DropReason.SEND_QUEUE_FULL);
+			this.inbound.onUnreachable(to, UnreachableReason.OVERLOAD);
+			lose(result, "too many bytes wait on the streams of this node");
+			return;
+		}
+		if (connection.isClosed()) {
+			lose(result, "the stream to the receiver is closed");
+			return;
+		}
+		// A frame is sealed after the greeting, within its array. So it needs a heap
+		// buffer with some room.
+		ByteBuf frame = this.greetings.isSealed()
+				? ByteBufAllocator.DEFAULT.heapBuffer(bytes + this.greetings.overheadBytes())
+				: ByteBufAllocator.DEFAULT.directBuffer(bytes);
+		frame.writeInt(length);
+		frame.writeBytes(buffer, offset, length);
+		this.unsentBytes += bytes;
+		connection.send(frame, result);
+		this.unflushed.add(connection);
+	}
+
+	private static void lose(@Nullable MessageResult result, String why) {
+		if (result != null) {
+			result.lose(why);
+		}
+	}
+
+	private StreamConnection connect(Address to, StreamGreeting greeting) {
+		StreamConnection connection = add(to, false, greeting);
+		long startedNanos = nowNanos();
+		ChannelFuture connecting = this.connector.clone()
+			.handler(connection)
+			.connect(this.local.addresses().toSocketAddress(to));
+		if (connecting.cause() == null) {
+			connection.attach(connecting.channel());
+		}
+		// Switch to the event loop first: if the process has no free file descriptor,
+		// another thread may report the failure.
+		connecting.addListener((future) -> onLoop(() -> onConnected(connection, connecting, startedNanos)));
+		return connection;
+	}
+
+	private void onLoop(Runnable task) {
+		if (this.loop.inEventLoop()) {
+			task.run();
+		}
+		else {
+			this.loop.execute(task);
+		}
+	}
+
+	private void onConnected(StreamConnection connection, ChannelFuture connecting, long startedNanos) {
+		if (connecting.isSuccess()) {
+			if (connection.isClosed()) {
+				ClosedQuietly.close(connecting.channel());
+			}
+			else {
+				this.greetings.begin(connecting.channel(), connection);
+			}
+		}
+		else if (!connection.isClosed()) {
+			remove(connection);
+			UnreachableReason reason = reason(connecting.cause(), nowNanos() - startedNanos);
+			if (reason == UnreachableReason.OVERLOAD) {
+				this.inbound.onDropped(DropReason.CONNECTIONS_LIMIT);
+			}
+			this.inbound.onUnreachable(connection.remote(), reason);
+		}
+	}
+
+	/**
+	 * Returns why a connection failed. Only a refusal proves that nothing listens at the
+	 * address. The kernel reports a refusal and its own timeout with the same type of
+	 * exception, so the duration tells them apart. If no socket could be created, this
+	 * node is overloaded.
+	 */
+	static UnreachableReason reason(@Nullable Throwable cause, long tookNanos) {
+		if (cause instanceof ChannelException) {
+			return UnreachableReason.OVERLOAD;
+		}
+		boolean refused = cause instanceof ConnectException && !(cause instanceof ConnectTimeoutException)
+				&& tookNanos < REFUSAL_NANOS_MAX;
+		return (refused) ? UnreachableReason.REFUSED : UnreachableReason.TIMEOUT;
+	}
+
+	private StreamConnection add(Address remote, boolean isInbound, StreamGreeting greeting) {
+		StreamConnection connection = new StreamConnection(this, remote, isInbound, greeting, frameBytesMax(),
+				nowNanos());
+		this.connections.put(remote, connection);
+		if (this.nextSweep == null) {
+			scheduleSweep();
+		}
+		return connection;
+	}
+
+	private boolean makeRoom() {
+		if (this.connections.size() < this.transport.maxConnections()) {
+			return true;
+		}
+		long now = nowNanos();
+		StreamConnection quietest = null;
+		for (StreamConnection connection : this.connections.values()) {
+			long quietNanos = connection.isAnswered() ? ANSWERED_NANOS : QUIET_NANOS;
+			if (connection.isQuiet() && connection.idleNanos(now) >= quietNanos
+					&& (quietest == null || connection.idleNanos(now) > quietest.idleNanos(now))) {
+				quietest = connection;
+			}
+		}
+		if (quietest != null) {
+			remove(quietest);
+		}
+		else if (!this.strangers.isEmpty()) {
+			dismissStranger();
+		}
+		return this.connections.size() < this.transport.maxConnections();
+	}
+
+	private int remove(StreamConnection connection) {
+		this.connections.remove(connection.remote(), connection);
+		if (connection.isStranger()) {
+			this.strangers.remove(connection);
+		}
+		int lost = connection.close();
+		this.unsentBytes -= lost;
+		return lost;
+	}
+
+	/** Removes a stream that the peer has closed or that is broken. */
+	void ended(StreamConnection connection, boolean broken) {
+		if (connection.isClosed()) {
+			return;
+		}
+		// The peer may have no key yet. Open the stream again, without a hello.
+		if (connection.isUnanswered() && this.greetings.retriesOpen(connection.remote())) {
+			this.connections.remove(connection.remote(), connection);
+			connection.replaceBy(connect(connection.remote(), this.greetings.beginOpen()));
+			return;
+		}
+		int lost = remove(connection);
+		// If the stream was idle for long, the peer has closed it because nobody uses it.
+		// Otherwise, the peer has stopped or made room for others, and may not have read
+		// the last frame. Tell the engine, because it may have to repeat a request.
+		boolean isIgnored = !connection.isInbound() && !connection.isAnswered()
+				&& connection.idleNanos(nowNanos()) < this.transport.idleTimeout().toNanos() / 2;
+		if (broken || lost > 0 || isIgnored) {
+			this.inbound.onUnreachable(connection.remote(), UnreachableReason.BROKEN);
+		}
+	}
+
+	/** Closes a stream on which the peer sent invalid data instead of frames. */
+	void unintelligible(StreamConnection connection) {
+		remove(connection);
+		this.inbound.onDropped(DropReason.OVERSIZE);
+	}
+
+	void agreed(StreamGreeting greeting) {
+		if (greeting.seal() != null) {
+			this.greetings.agreed();
+		}
+	}
+
+	/**
+	 * Closes a stream on which the two sides have not agreed on a key. Another try would
+	 * fail as well, so frames to this peer count as undeliverable.
+	 */
+	void refused(StreamConnection connection, StreamGreeting greeting, Progress progress) {
+		remove(connection);
+		this.inbound.onDropped(this.greetings.refuse(connection.remote(), greeting, progress, !connection.isInbound()));
+		if (!connection.isInbound()) {
+			this.inbound.onUnreachable(connection.remote(), UnreachableReason.TIMEOUT);
+		}
+	}
+
+	/** Closes a stream whose TLS handshake has failed. */
+	void refused(StreamConnection connection, RefusalLog.Problem problem, Throwable cause) {
+		remove(connection);
+		this.inbound.onDropped(DropReason.NOT_TRUSTED);
+		this.greetings.refuse(connection.remote(), problem, cause, !connection.isInbound());
+		if (!connection.isInbound()) {
+			// A peer that only closes the stream may have too many of them. BROKEN tells
+			// the engine that another try can succeed.
+			this.inbound.onUnreachable(connection.remote(), (problem == RefusalLog.Problem.NO_HANDSHAKE)
+					? UnreachableReason.BROKEN : UnreachableReason.TIMEOUT);
+		}
+	}
+
+	/** Closes a stream because the certificate of the peer does not name the sender. */
+	void misnamed(StreamConnection connection, PeerIdentity peer) {
+		remove(connection);
+		this.inbound.onDropped(DropReason.NOT_TRUSTED);
+		this.greetings.misnamed(connection.remote(), peer);
+	}
+
+	/**
+	 * Closes a stream because its peer has sent a frame that was not encrypted with the
+	 * agreed key.
+	 */
+	void forged(StreamConnection connection) {
+		remove(connection);
+		this.inbound.onDropped(DropReason.FORGED);
+		this.greetings.forged(connection.remote());
+	}
+
+	void received(StreamConnection connection, byte[] buffer, int offset, int length) {
+		this.inbound.onFrame(connection.remote(), buffer, offset, length);
+	}
+
+	void sent(int bytes) {
+		this.unsentBytes -= bytes;
+	}
+
+	byte[] receiveScratch() {
+		return this.local.receiveScratch(frameBytesMax());
+	}
+
+	byte[] openScratch(int bytes) {
+		return this.local.openScratch(bytes);
+	}
+
+	byte[] sealScratch(int bytes) {
+		return this.local.sealScratch(bytes);
+	}
+
+	private int frameBytesMax() {
+		return this.transport.maxFrameSize() + this.greetings.overheadBytes();
+	}
+
+	long nowNanos() {
+		return System.nanoTime();
+	}
+
+	int openConnections() {
+		return this.connections.size();
+	}
+
+	long unsentBytes() {
+		return this.unsentBytes;
+	}
+
+	private void scheduleSweep() {
+		long pause = Math.max(TimeUnit.MILLISECONDS.toNanos(20), this.transport.idleTimeout().toNanos() / 4);
+		this.nextSweep = this.loop.schedule(this::sweep, pause, TimeUnit.NANOSECONDS);
+	}
+
+	private void sweep() {
+		long now = nowNanos();
+		List<StreamConnection> idle = new ArrayList<>();
+		for (StreamConnection connection : this.connections.values()) {
+			if (connection.idleNanos(now) > this.transport.idleTimeout().toNanos()) {
+				idle.add(connection);
+			}
+		}
+		for (StreamConnection connection : idle) {
+			if (remove(connection) > 0) {
+				this.inbound.onUnreachable(connection.remote(), UnreachableReason.TIMEOUT);
+			}
+		}
+		this.nextSweep = null;
+		if (!this.closed && !this.connections.isEmpty()) {
+			scheduleSweep();
+		}
+	}
+
+	public void flush() {
+		for (int i = 0; i < this.unflushed.size(); i++) {
+			this.unflushed.get(i).flush();
+		}
+		this.unflushed.clear();
+	}
+
+	public void close() {
+		this.closed = true;
+		if (this.nextSweep != null) {
+			this.nextSweep.cancel(false);
+		}
+		if (this.server != null) {
+			ClosedQuietly.close(this.server);
+		}
+		for (StreamConnection connection : List.copyOf(this.connections.values())) {
+			remove(connection);
+		}
+	}
+
+}

@@ -1,9 +1,0 @@
-/**
- * The keys and the certificate of a running node, and the log of peers whose keys or
- * certificates do not match. Uses {@code io.gossip}, {@code io.gossip.seal}, and the drop
- * reasons and packet headers of the protocol.
- */
-@NullMarked
-package io.gossip.netty.security;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * Decides which claims about members this node believes, changes the member table
- * accordingly, and refutes wrong claims about this node. Uses the packages on all lower
- * floors (see ARCHITECTURE.md), for example {@code suspicion}.
- */
-@NullMarked
-package io.gossip.protocol.claim;
-
-import org.jspecify.annotations.NullMarked;

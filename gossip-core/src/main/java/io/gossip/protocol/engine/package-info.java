@@ -1,9 +1,0 @@
-/**
- * Puts together one node from all parts of the protocol. Uses every other package of the
- * protocol. A driver, which has the thread, the clock and the sockets, calls this
- * package.
- */
-@NullMarked
-package io.gossip.protocol.engine;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Lets a node join and leave a cluster, and unites a cluster after a partition. Uses the
- * package {@code claim} and all floors below it (see ARCHITECTURE.md).
- */
-@NullMarked
-package io.gossip.protocol.join;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,9 +1,0 @@
-/**
- * What this node knows about all members: the member table, the rules for which version
- * is newer, this node's own versions, and the view hash. Uses {@code io.gossip}, {@code
- * io.gossip.protocol} and its package {@code wire}.
- */
-@NullMarked
-package io.gossip.protocol.membership;
-
-import org.jspecify.annotations.NullMarked;

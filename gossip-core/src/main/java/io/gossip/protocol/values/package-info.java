@@ -1,9 +1,0 @@
-/**
- * The values of the cluster: a small map that all members share. Uses {@code io.gossip},
- * {@code io.gossip.protocol} and its packages {@code wire}, {@code membership}, {@code
- * rumor} and {@code send}.
- */
-@NullMarked
-package io.gossip.protocol.values;
-
-import org.jspecify.annotations.NullMarked;

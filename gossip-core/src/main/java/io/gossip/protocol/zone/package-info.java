@@ -1,8 +1,0 @@
-/**
- * Finds out which other zones are unreachable, and when they are reachable again. Uses
- * the package {@code claim} and all floors below it (see ARCHITECTURE.md).
- */
-@NullMarked
-package io.gossip.protocol.zone;
-
-import org.jspecify.annotations.NullMarked;

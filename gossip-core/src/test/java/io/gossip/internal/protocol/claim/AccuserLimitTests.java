@@ -1,0 +1,33 @@
+package io.gossip.internal.protocol.claim;
+
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class AccuserLimitTests {
+
+	private final AccuserLimit limit = new AccuserLimit();
+
+	private int accusations(int nowMillis, long accuser) {
+		int count = 0;
+		while (count < 1000 && this.limit.tryAccuse(nowMillis * 1_000_000L, accuser)) {
+			count++;
+		}
+		return count;
+	}
+
+	@Test
+	void anAccuserMayAccuseInABurstAndThenTwicePerSecond() {
+		assertThat(accusations(0, 7)).isEqualTo(AccuserLimit.BURST);
+		assertThat(accusations(499, 7)).isZero();
+		assertThat(accusations(1000, 7)).isEqualTo(2);
+		assertThat(accusations(100_000, 7)).isEqualTo(AccuserLimit.BURST);
+	}
+
+	@Test
+	void eachAccuserHasItsOwnLimit() {
+		accusations(0, 7);
+		assertThat(accusations(0, 8)).isEqualTo(AccuserLimit.BURST);
+	}
+
+}

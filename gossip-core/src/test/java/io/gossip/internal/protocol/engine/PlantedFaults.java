@@ -1,0 +1,92 @@
+package io.gossip.internal.protocol.engine;
+
+import io.gossip.MemberState;
+import io.gossip.internal.protocol.claim.Retention;
+import io.gossip.internal.protocol.claim.SelfRecord;
+import io.gossip.internal.protocol.claim.StateClaims;
+import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.peer.RingNeighbours;
+import io.gossip.internal.protocol.send.MemberMessages;
+import io.gossip.internal.protocol.send.Outbox;
+import io.gossip.internal.protocol.suspicion.FlapDamping;
+import io.gossip.internal.protocol.suspicion.MemberDeadlines;
+import io.gossip.internal.protocol.suspicion.SuspicionCourse;
+import io.gossip.internal.protocol.wire.PacketEncoder;
+
+/** Engines with one fault each, for the tests that must find it. */
+public final class PlantedFaults {
+
+	private PlantedFaults() {
+	}
+
+	/** Returns an engine that believes any claim that a failed member lives. */
+	public static GossipEngine staleAliveOverFailed(EngineSetup setup) {
+		return new GossipEngine(setup, new EngineParts(setup) {
+
+			@Override
+			StateClaims stateClaims(MemberFacts facts, FlapDamping damping, MemberDeadlines deadlines,
+					SuspicionCourse course, Retention retention, RingNeighbours rings) {
+				return new StateClaims(this.node, facts, damping, deadlines, course, retention, this.states,
+						this.updates, rings, this.detector) {
+
+					@Override
+					protected int merge(long nowNanos, int slot, MemberState claimed, int incarnation, int instance,
+							long accuser, long bornNanos, boolean isNews) {
+						if (claimed == MemberState.ALIVE && facts.table().state(slot) == MemberState.FAILED) {
+							apply(nowNanos, slot, claimed, incarnation, instance, accuser);
+							return 1;
+						}
+						return super.merge(nowNanos, slot, claimed, incarnation, instance, accuser, bornNanos, isNews);
+					}
+
+				};
+			}
+
+		});
+	}
+
+	/** Returns an engine that fills packets up to the end of its buffer. */
+	public static GossipEngine packetWithoutBound(EngineSetup setup) {
+		return new GossipEngine(setup, new EngineParts(setup) {
+
+			@Override
+			Outbox outbox(PacketEncoder encoder, MemberMessages members) {
+				return new Outbox(this.node, this.table, this.updates, this.budgets, encoder, members) {
+
+					@Override
+					protected int datagramBytes() {
+						return encoder.buffer().length;
+					}
+
+				};
+			}
+
+		});
+	}
+
+	/** Returns an engine that does not refute every second accusation of itself. */
+	public static GossipEngine everySecondRefutationDropped(EngineSetup setup) {
+		return new GossipEngine(setup, new EngineParts(setup) {
+
+			@Override
+			SelfRecord self(MemberFacts facts, EngineSetup parts) {
+				return new SelfRecord(this.node, facts, this.updates, this.health, this.backlog, parts.name(),
+						parts.address()) {
+
+					private int refutations;
+
+					@Override
+					protected void refute(long nowNanos, MemberState claimed, int incarnation) {
+						boolean isRefutation = claimed != MemberState.ALIVE && incarnation >= incarnation();
+						if (!isRefutation || ++this.refutations % 2 != 0) {
+							super.refute(nowNanos, claimed, incarnation);
+						}
+					}
+
+				};
+			}
+
+		});
+	}
+
+}

@@ -1,0 +1,252 @@
+package io.gossip.internal.protocol.engine;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+import io.gossip.config.GossipConfig;
+import io.gossip.MemberState;
+import io.gossip.MembershipEvent;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class ProbeTimingTests {
+
+	private final EngineHarness harness = new EngineHarness(81);
+
+	@Test
+	void withFastRoundTripsASilentMemberIsPingedOverAStreamSooner() {
+		Node node = this.harness.node("node");
+		List<TestPeer> peers = peers(node, 5);
+		peers.forEach((peer) -> peer.answersPings = false);
+		assertThat(patienceMillis(node, peers.get(0))).as("before any round trip was measured").isEqualTo(500);
+		peers.forEach((peer) -> peer.answersPings = true);
+		this.harness.run(30 * EngineHarness.SECOND);
+		peers.get(1).answersPings = false;
+		assertThat(patienceMillis(node, peers.get(1))).as("with round trips of 2 ms").isEqualTo(100);
+	}
+
+	@Test
+	void lateAnswersMakeTheNodeWaitLongerUnlessTheyCameOverAStream() {
+		Node node = this.harness.node("node");
+		List<TestPeer> peers = peers(node, 5);
+		this.harness.run(30 * EngineHarness.SECOND);
+		this.harness.delivers = (packet) -> packet.isFrame() || !packet.tells("ack ");
+		this.harness.run(10 * EngineHarness.SECOND);
+		this.harness.delivers = (packet) -> true;
+		peers.get(1).answersPings = false;
+		assertThat(patienceMillis(node, peers.get(1))).as("after answers over streams").isEqualTo(100);
+		peers.get(1).answersPings = true;
+		this.harness.latency = 75 * EngineHarness.MILLI;
+		this.harness.run(20 * EngineHarness.SECOND);
+		peers.get(2).answersPings = false;
+		assertThat(patienceMillis(node, peers.get(2))).as("with round trips of 150 ms").isBetween(151L, 300L);
+	}
+
+	/**
+	 * Otherwise, a member that pauses after a lost ping would seem to be silent for
+	 * longer than its pause.
+	 */
+	@Test
+	void aPingIsRepeatedAsSoonAsItsAnswerIsLate() {
+		Node node = this.harness.node("node");
+		TestPeer target = peers(node, 5).get(0);
+		this.harness.run(30 * EngineHarness.SECOND);
+		int before = this.harness.sent.size();
+		this.harness.delivers = (packet) -> !packet.isFrame() && pings(node, target, before).count() != 1;
+		this.harness.run(9 * EngineHarness.SECOND);
+		List<EngineHarness.Packet> pings = pings(node, target, before).limit(3).toList();
+		assertThat(pings).extracting(EngineHarness.Packet::isFrame).containsExactly(false, true, false);
+		assertThat(pings.get(2).sentNanos() - pings.get(0).sentNanos()).isEqualTo(100 * EngineHarness.MILLI);
+		assertThat(this.harness.sent.stream().skip(before)).as("the repeated ping was answered")
+			.noneMatch((packet) -> packet.tells("pingRequest "));
+	}
+
+	/** More packets would make it slower. */
+	@Test
+	void aMemberThatIsSlowerThanItsZoneGetsOneDatagramBeforeTheLastInterval() {
+		Node node = this.harness.node("node", ProbeTimingTests::withoutHelpers);
+		TestPeer target = peers(node, 5).get(0);
+		this.harness.delay = (packet) -> packet.to().equals(target.address) ? 100 * EngineHarness.MILLI : 0;
+		this.harness.run(60 * EngineHarness.SECOND);
+		int before = this.harness.sent.size();
+		assertThat(silenceSeconds(node, target)).as("32 times a lag of about 80 ms").isEqualTo(3);
+		assertThat(pings(node, target, before).limit(3)).extracting(EngineHarness.Packet::isFrame)
+			.containsExactly(false, true, false);
+	}
+
+	/**
+	 * All members are equally far away. Up to 250 ms, that is no lag. The maximum is 32
+	 * s.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "1,2", "100,2", "200,5", "650,32" })
+	void aMemberThatUsuallyAnswersSlowlyMayBeSilentForLonger(int latencyMillis, int expectedSeconds) {
+		this.harness.latency = latencyMillis * EngineHarness.MILLI;
+		Node node = this.harness.node("node", ProbeTimingTests::withoutHelpers);
+		List<TestPeer> peers = peers(node, 5);
+		this.harness.run(60 * EngineHarness.SECOND);
+		assertThat(node.events).noneMatch((event) -> event instanceof MembershipEvent.Suspected);
+		assertThat(silenceSeconds(node, peers.get(0))).isEqualTo(expectedSeconds);
+	}
+
+	@Test
+	void aMemberThatRestartsElsewhereDuringAProbeIsNotAccused() {
+		Node node = this.harness.node("node", ProbeTimingTests::withoutHelpers);
+		TestPeer target = peers(node, 5).get(0);
+		this.harness.run(20 * EngineHarness.SECOND);
+		target.answersPings = false;
+		int before = this.harness.sent.size();
+		assertThat(this.harness.runUntil(() -> pings(node, target, before).findAny().isPresent(),
+				20 * EngineHarness.SECOND))
+			.isTrue();
+		this.harness.run(2 * EngineHarness.SECOND - 5 * EngineHarness.MILLI);
+		TestPeer restarted = this.harness.peer(target.name);
+		restarted.incarnation = 2;
+		restarted.contentVersion = 2;
+		restarted.introduce(node);
+		this.harness.run(20 * EngineHarness.SECOND);
+		assertThat(node.engine.view().find(target.id).orElseThrow().member().address()).isEqualTo(restarted.address);
+		assertThat(node.events).noneMatch((event) -> event instanceof MembershipEvent.Suspected);
+	}
+
+	@Test
+	void aMemberThatRefutesMayBeSilentForLongerUntilItsReturnsAreForgotten() {
+		Node node = this.harness.node("node", ProbeTimingTests::withoutHelpers);
+		List<TestPeer> peers = peers(node, 5);
+		TestPeer target = peers.get(0);
+		for (int expected : new int[] { 2, 8, 32, 32 }) {
+			assertThat(silenceSeconds(node, target)).isEqualTo(expected);
+			peers.get(1).claim(node, target, MemberState.SUSPECT, target.incarnation, peers.get(1).id.value());
+			refute(node, target);
+		}
+		this.harness.run(1200 * EngineHarness.SECOND);
+		assertThat(silenceSeconds(node, target)).isEqualTo(2);
+	}
+
+	/** The accuser may be the one that loses packets. */
+	@Test
+	void aMemberGetsNoMoreTimeAfterAnAccusationThatNobodyConfirmed() {
+		Node node = this.harness.node("node", ProbeTimingTests::withoutHelpers);
+		TestPeer target = peers(node, 5).get(0);
+		assertThat(silenceSeconds(node, target)).isEqualTo(2);
+		refute(node, target);
+		assertThat(silenceSeconds(node, target)).isEqualTo(2);
+	}
+
+	private void refute(Node node, TestPeer target) {
+		target.answersPings = true;
+		target.incarnation++;
+		target.introduce(node);
+		assertThat(node.stateOf(target.id)).isEqualTo(MemberState.ALIVE);
+		// After a wrong accusation, the node itself waits longer for all members.
+		assertThat(this.harness.runUntil(() -> node.engine.localHealth() == 0, 60 * EngineHarness.SECOND)).isTrue();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1000,500,1", "1000,500,100", "1000,500,200", "200,100,40", "100,50,20", "20,10,4", "1000,10,1" })
+	void theNackOfAHelperIsInTimeWithAnySettings(int intervalMillis, int timeoutMillis, int latencyMillis) {
+		this.harness.latency = latencyMillis * EngineHarness.MILLI;
+		List<Node> nodes = this.harness.cluster(5,
+				(config) -> config
+					.failureDetection((settings) -> settings.withProbeInterval(Duration.ofMillis(intervalMillis))
+						.withProbeTimeout(Duration.ofMillis(timeoutMillis))));
+		this.harness.run(20L * intervalMillis * EngineHarness.MILLI);
+		Node crashed = nodes.get(4);
+		this.harness.crash(crashed);
+		String accusation = "liveness " + crashed.id().value() + " SUSPECT ";
+		assertThat(
+				this.harness.runUntil(() -> this.harness.sent.stream().anyMatch((packet) -> packet.tells(accusation)),
+						40L * intervalMillis * EngineHarness.MILLI))
+			.isTrue();
+		EngineHarness.Packet first = this.harness.sent.stream()
+			.filter((packet) -> packet.tells(accusation))
+			.findFirst()
+			.orElseThrow();
+		assertThat(first.lines()).filteredOn((line) -> line.startsWith(accusation))
+			.as("the helpers whose NACK was in time confirm the accusation")
+			.hasSizeGreaterThan(1);
+	}
+
+	@Test
+	void theAgeOfARumorIncludesItsTimeOnTheNetwork() {
+		this.harness.latency = 20 * EngineHarness.MILLI;
+		List<Node> nodes = this.harness.cluster(2, (config) -> config);
+		this.harness.run(30 * EngineHarness.SECOND);
+		nodes.get(0).rumorAges.clear();
+		nodes.get(1).engine.updateMetadata(this.harness.now, new TreeMap<>());
+		this.harness.run(EngineHarness.SECOND);
+		assertThat(nodes.get(0).rumorAges).isNotEmpty()
+			.allSatisfy((age) -> assertThat(age).isBetween(20 * EngineHarness.MILLI, 26 * EngineHarness.MILLI));
+	}
+
+	private List<TestPeer> peers(Node node, int count) {
+		node.join();
+		List<TestPeer> peers = new ArrayList<>();
+		for (int i = 0; i < count; i++) {
+			TestPeer peer = this.harness.peer("peer" + i);
+			peer.introduce(node);
+			peers.add(peer);
+		}
+		return peers;
+	}
+
+	/** Without helpers, no time is added to wait for confirmations. */
+	private static GossipConfig.Builder withoutHelpers(GossipConfig.Builder config) {
+		return config.failureDetection((settings) -> settings.withIndirectProbes(0));
+	}
+
+	/**
+	 * Makes a peer silent, and returns how many seconds after the first ping of a probe
+	 * the node accuses it.
+	 */
+	private double silenceSeconds(Node node, TestPeer target) {
+		target.answersPings = false;
+		target.inbox.clear();
+		assertThat(
+				this.harness.runUntil(() -> node.stateOf(target.id) == MemberState.SUSPECT, 90 * EngineHarness.SECOND))
+			.isTrue();
+		// The pings of one probe have consecutive sequence numbers.
+		Map<Integer, Long> pings = new LinkedHashMap<>();
+		for (EngineHarness.Packet packet : target.inbox) {
+			packet.lines()
+				.stream()
+				.filter((line) -> line.startsWith("ping "))
+				.forEach((line) -> pings.putIfAbsent(Integer.valueOf(line.substring(5)), packet.sentNanos()));
+		}
+		int first = pings.keySet().stream().reduce((earlier, later) -> later).orElseThrow();
+		while (pings.containsKey(first - 1)) {
+			first--;
+		}
+		return (this.harness.now - pings.get(first)) / (double) EngineHarness.SECOND;
+	}
+
+	/**
+	 * Returns how many milliseconds the node waits for a silent peer before it also pings
+	 * it over a stream.
+	 */
+	private long patienceMillis(Node node, TestPeer target) {
+		int before = this.harness.sent.size();
+		assertThat(this.harness.runUntil(() -> pings(node, target, before).anyMatch((packet) -> packet.isFrame()),
+				30 * EngineHarness.SECOND))
+			.isTrue();
+		List<EngineHarness.Packet> pings = pings(node, target, before).toList();
+		assertThat(pings).extracting(EngineHarness.Packet::isFrame).startsWith(false, true);
+		return (pings.get(1).sentNanos() - pings.get(0).sentNanos()) / EngineHarness.MILLI;
+	}
+
+	private Stream<EngineHarness.Packet> pings(Node node, TestPeer target, int before) {
+		return this.harness.sent.stream()
+			.skip(before)
+			.filter((packet) -> packet.from().equals(node.address) && packet.to().equals(target.address)
+					&& packet.tells("ping "));
+	}
+
+}

@@ -1,0 +1,287 @@
+package io.gossip.internal.protocol.engine;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+import io.gossip.ClusterPhase;
+import io.gossip.MemberState;
+import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.UnreachableReason;
+import io.gossip.internal.protocol.wire.SnapshotShare;
+import org.assertj.core.api.InstanceOfAssertFactories;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A joiner gets a large table in shares, which many members send. */
+class SharedSnapshotTests {
+
+	private static final int NODES = 30;
+
+	/**
+	 * The metadata size of each member. The whole table has 60 KB, which makes seven
+	 * shares.
+	 */
+	private static final int METADATA_BYTES = 2000;
+
+	private final EngineHarness harness = new EngineHarness(7);
+
+	@Test
+	void aLargeTableIsSentByManyMembersInSmallShares() {
+		List<Node> nodes = atRest();
+		Node joiner = this.harness.node("joiner");
+		join(joiner, nodes.get(0));
+		assertThat(joiner.engine.view().size()).isEqualTo(NODES + 1);
+		List<Node> tellers = nodes.stream().filter((node) -> bytesTold(node) > 0).toList();
+		assertThat(tellers).hasSizeGreaterThanOrEqualTo(5);
+		assertThat(nodes).as("no member sends half of the table")
+			.allSatisfy((node) -> assertThat(bytesTold(node)).isLessThan(NODES * METADATA_BYTES / 2));
+		assertThat(nodes.stream().mapToInt(SharedSnapshotTests::bytesTold).sum()).as("each record is sent once")
+			.isLessThan(NODES * (METADATA_BYTES + 200));
+	}
+
+	@Test
+	void aNewMemberThatLacksManyOthersGetsThemInSharesToo() {
+		List<Node> nodes = atRest();
+		TestPeer seed = this.harness.peer("seed");
+		Node joiner = this.harness.node("joiner");
+		joinAlone(joiner, seed);
+		assertThat(joiner.engine.phase()).isEqualTo(ClusterPhase.JOINED);
+		joiner.join(nodes.get(0));
+		assertThat(this.harness.runUntil(() -> joiner.engine.view().size() > NODES, 60 * EngineHarness.SECOND))
+			.isTrue();
+		assertThat(nodes).filteredOn((node) -> bytesTold(node) > 0).hasSizeGreaterThanOrEqualTo(5);
+	}
+
+	@Test
+	void aNewMemberDoesNotJoinAgainIfSharesAreMissing() {
+		TestPeer seed = this.harness.peer("seed");
+		Node joiner = this.harness.node("joiner");
+		int sequence = joinAlone(joiner, seed);
+		for (int i = 0; i < 10; i++) {
+			seed.tell(joiner, (packet) -> {
+				packet.viewHash(4711);
+				packet.ping(1);
+			});
+			this.harness.run(100 * EngineHarness.MILLI);
+		}
+		assertThat(seed.hear("join")).as("the joiner wants another snapshot").hasSize(1);
+		tellShare(joiner, seed, sequence, 0, seed);
+		this.harness.run(60 * EngineHarness.SECOND);
+		assertThat(seed.hear("join")).as("requests for the missing shares").isNotEmpty();
+		assertThat(joiner.joinAttempts).isZero();
+	}
+
+	@Test
+	void aMemberThatDoesNotSendItsShareIsReplacedByAnother() {
+		List<Node> nodes = atRest();
+		nodes.subList(1, 13).forEach(this.harness::crash);
+		Node joiner = this.harness.node("joiner");
+		joiner.join(nodes.get(0));
+		assertThat(this.harness.runUntil(() -> joiner.engine.phase() == ClusterPhase.JOINED, 4 * EngineHarness.SECOND))
+			.isTrue();
+		assertThat(joiner.engine.view().all()).hasSize(NODES + 1);
+		assertThat(joiner.sent()).as("the join does not start again")
+			.filteredOn((packet) -> packet.tells("join"))
+			.filteredOn((packet) -> packet.to().equals(nodes.get(0).address))
+			.hasSizeLessThanOrEqualTo(3);
+	}
+
+	@Test
+	void aMemberThatJoinedInSharesSendsSharesToOthers() {
+		List<Node> nodes = atRest();
+		Node joiner = this.harness.node("joiner");
+		join(joiner, nodes.get(0));
+		// The joiner learns the usual length of a record from the first snapshot that it
+		// sends.
+		join(this.harness.node("second"), joiner);
+		this.harness.sent.clear();
+		join(this.harness.node("third"), joiner);
+		assertThat(bytesTold(joiner)).as("the joiner sends only a share, too").isBetween(1, 20_000);
+	}
+
+	/**
+	 * All members are new to the joiner, even if they started long ago. It must not
+	 * spread them as fast as in a cluster that forms.
+	 */
+	@Test
+	void aJoinerThatGetsSharesKeepsTheNormalRumorBudget() {
+		TestPeer seed = this.harness.peer("seed");
+		Node joiner = this.harness.node("joiner");
+		joiner.join(List.of(seed.address));
+		this.harness.run(5 * EngineHarness.MILLI);
+		int sequence = sequenceAskedOf(seed);
+		List<TestPeer> members = new ArrayList<>();
+		for (int i = 0; i < 140; i++) {
+			members.add(this.harness.peer("member" + i));
+			members.get(i).metadata.put("k", "v".repeat(900));
+		}
+		seed.tellByStream(joiner, (packet) -> {
+			packet.markHearsay();
+			packet.snapshot(sequence, new SnapshotShare(0, 4));
+			members.subList(0, 40)
+				.forEach((member) -> packet.record(member.member(), MemberState.ALIVE, 1, member.instance, 60_000, 0));
+		});
+		this.harness.run(5 * EngineHarness.MILLI);
+		int before = joiner.sent().size();
+		for (TestPeer member : members.subList(40, 140)) {
+			member.tell(joiner,
+					(packet) -> packet.record(member.member(), MemberState.ALIVE, 1, member.instance, 60_000, 0));
+			this.harness.run(10 * EngineHarness.MILLI);
+		}
+		assertThat(joiner.engine.phase()).isEqualTo(ClusterPhase.JOINING);
+		assertThat(joiner.sent()
+			.subList(before, joiner.sent().size())
+			.stream()
+			.filter((packet) -> packet.trafficClass() == TrafficClass.RUMOR)
+			.mapToInt((packet) -> packet.bytes().length)
+			.sum()).as("bytes sent with a budget of 20 KB a second and a burst of 5 KB").isBetween(15_000, 27_000);
+	}
+
+	@Test
+	void whileTheClusterFormsOneMemberSendsTheWholeTable() {
+		List<Node> nodes = large();
+		Node joiner = this.harness.node("joiner");
+		joiner.join(nodes.get(0));
+		assertThat(this.harness.runUntil(() -> joiner.engine.phase() == ClusterPhase.JOINED, EngineHarness.SECOND))
+			.isTrue();
+		assertThat(nodes.stream().filter((node) -> bytesTold(node) > 0)).containsExactly(nodes.get(0));
+	}
+
+	@Test
+	void aJoinerThatMissesAShareRequestsTheWholeTableNext() {
+		TestPeer seed = this.harness.peer("seed");
+		TestPeer silent = this.harness.peer("silent");
+		Node joiner = this.harness.node("joiner");
+		joiner.join(List.of(seed.address));
+		int sequence = sequenceAskedOf(seed);
+		tellShare(joiner, seed, sequence, 0, silent);
+		List<String> asked = silent.hear("join");
+		assertThat(asked).isNotEmpty().allMatch((line) -> line.endsWith("count=4]"));
+		for (int refusal = 0; refusal < 100; refusal++) {
+			joiner.engine.onUnreachable(this.harness.now, silent.address, UnreachableReason.REFUSED);
+			joiner.engine.onUnreachable(this.harness.now, seed.address, UnreachableReason.REFUSED);
+		}
+		assertThat(joiner.engine.nextDeadline()).as("the joiner pauses").isGreaterThan(this.harness.now);
+		seed.hear();
+		this.harness.run(6 * EngineHarness.SECOND);
+		assertThat(seed.hear("join")).first(InstanceOfAssertFactories.STRING).endsWith("count=1]");
+		for (int late = 1; late < 4; late++) {
+			tellShare(joiner, seed, sequence, late, silent);
+		}
+		assertThat(joiner.engine.phase()).as("late shares of an old attempt do not count")
+			.isEqualTo(ClusterPhase.JOINING);
+	}
+
+	@Test
+	void aMemberThatSendsEndlessEmptyFramesCannotBlockAJoin() {
+		List<Node> nodes = atRest();
+		TestPeer liar = this.harness.peer("liar");
+		Node joiner = this.harness.node("joiner");
+		joiner.join(List.of(liar.address));
+		int sequence = sequenceAskedOf(liar);
+		tellShare(joiner, liar, sequence, 0, liar);
+		for (int tenth = 0; tenth < 400 && joiner.joinAttempts == 0; tenth++) {
+			goOn(joiner, liar, sequence, SnapshotShare.WHOLE);
+			for (int share = 1; share < 4; share++) {
+				goOn(joiner, liar, sequence, new SnapshotShare(share, 4));
+			}
+			this.harness.run(100 * EngineHarness.MILLI);
+		}
+		assertThat(joiner.joinAttempts).as("attempts that were given up").isEqualTo(1);
+		joiner.join(nodes.get(0));
+		for (int tenth = 0; tenth < 100 && joiner.engine.phase() == ClusterPhase.JOINING; tenth++) {
+			goOn(joiner, liar, sequence, SnapshotShare.WHOLE);
+			this.harness.run(100 * EngineHarness.MILLI);
+		}
+		assertThat(joiner.engine.phase()).isEqualTo(ClusterPhase.JOINED);
+	}
+
+	@Test
+	void aJoinerInConflictRequestsNoMoreShares() {
+		TestPeer seed = this.harness.peer("seed");
+		TestPeer silent = this.harness.peer("silent");
+		TestPeer rival = this.harness.peer("joiner");
+		Node joiner = this.harness.node("joiner");
+		joiner.join(List.of(seed.address));
+		int sequence = sequenceAskedOf(seed);
+		tellShare(joiner, seed, sequence, 0, silent);
+		silent.hear();
+		rival.tellByStream(joiner, (packet) -> {
+			packet.snapshot(sequence, SnapshotShare.WHOLE);
+			packet.markLast();
+		});
+		assertThat(joiner.engine.phase()).isEqualTo(ClusterPhase.CONFLICT);
+		joiner.engine.onUnreachable(this.harness.now, silent.address, UnreachableReason.REFUSED);
+		tellShare(joiner, seed, sequence, 1, silent);
+		assertThat(joiner.engine.nextDeadline()).isEqualTo(GossipEngine.NO_DEADLINE);
+	}
+
+	private static int sequenceAskedOf(TestPeer peer) {
+		return Integer.parseInt(peer.hear("join").get(0).split(" ", -1)[1]);
+	}
+
+	private void goOn(Node joiner, TestPeer teller, int sequence, SnapshotShare share) {
+		teller.tellByStream(joiner, (packet) -> {
+			packet.markHearsay();
+			packet.snapshot(sequence, share);
+		});
+	}
+
+	/**
+	 * Makes a node join a seed that knows no other member.
+	 * @return the sequence number of its requests to join
+	 */
+	private static int joinAlone(Node joiner, TestPeer seed) {
+		joiner.join(List.of(seed.address));
+		int sequence = sequenceAskedOf(seed);
+		seed.tellByStream(joiner, (packet) -> {
+			packet.markHearsay();
+			packet.snapshot(sequence, SnapshotShare.WHOLE);
+			packet.markLast();
+			seed.record(packet);
+		});
+		return sequence;
+	}
+
+	private void join(Node node, Node seed) {
+		node.join(seed);
+		// The joiner may have to ask one member for two shares, which then come one after
+		// the other.
+		assertThat(this.harness.runUntil(() -> node.engine.phase() == ClusterPhase.JOINED, 200 * EngineHarness.MILLI))
+			.isTrue();
+	}
+
+	private void tellShare(Node joiner, TestPeer teller, int sequence, int share, TestPeer told) {
+		teller.tellByStream(joiner, (packet) -> {
+			packet.markHearsay();
+			packet.snapshot(sequence, new SnapshotShare(share, 4));
+			packet.markLast();
+			packet.record(told.member(), MemberState.ALIVE, 1, told.instance, 0, 0);
+		});
+	}
+
+	private List<Node> atRest() {
+		List<Node> nodes = large();
+		// A new cluster counts as forming for half a minute.
+		this.harness.run(40 * EngineHarness.SECOND);
+		this.harness.sent.clear();
+		return nodes;
+	}
+
+	private List<Node> large() {
+		return this.harness.cluster(NODES, (config) -> config
+			.node((node) -> node.withMetadata(new TreeMap<>(Map.of("k", "v".repeat(METADATA_BYTES))))));
+	}
+
+	private static int bytesTold(Node node) {
+		return node.sent()
+			.stream()
+			.filter((packet) -> packet.isFrame() && packet.tells("snapshot"))
+			.mapToInt((packet) -> packet.bytes().length)
+			.sum();
+	}
+
+}

@@ -1,0 +1,133 @@
+package io.gossip.internal.protocol.suspicion;
+
+import java.util.Collections;
+import java.util.SplittableRandom;
+
+import io.gossip.Address;
+import io.gossip.config.GossipConfig;
+import io.gossip.GossipMessage;
+import io.gossip.Member;
+import io.gossip.MemberState;
+import io.gossip.MembershipEvent;
+import io.gossip.NodeId;
+import io.gossip.Zone;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.Effects;
+import io.gossip.internal.protocol.Lifecycle;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.protocol.Timers;
+import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MemberTimes;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.RecordListener;
+import io.gossip.internal.protocol.membership.Suspicions;
+import io.gossip.internal.protocol.membership.UnreachableZones;
+import io.gossip.internal.protocol.send.ByteBudgets;
+import io.gossip.internal.protocol.send.MemberMessages;
+import io.gossip.internal.protocol.send.Outbox;
+import io.gossip.internal.protocol.send.Updates;
+import io.gossip.internal.protocol.wire.PacketEncoder;
+import io.gossip.internal.protocol.wire.PacketScratch;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class AnnouncedPausesTests {
+
+	private static final long SECOND = 1_000_000_000L;
+
+	private final MembershipTable table = new MembershipTable(16, RecordListener.NONE);
+
+	private int drops;
+
+	private final AnnouncedPauses pauses = pauses();
+
+	private AnnouncedPauses pauses() {
+		ProtocolObserver observer = new ProtocolObserver() {
+
+			@Override
+			public void onDropped(DropReason reason) {
+				AnnouncedPausesTests.this.drops++;
+			}
+
+		};
+		GossipConfig config = GossipConfig.defaults();
+		Timers timers = new Timers();
+		NodeContext node = new NodeContext(config, 1, 1, 1, new SplittableRandom(1), new NoEffects(), observer, timers,
+				new Lifecycle(timers));
+		for (int id = 1; id <= 100; id++) {
+			this.table.add(new Member(new NodeId(id), 7, "m" + id, Address.ofIpv4(id, 7946), Zone.NONE,
+					Collections.emptySortedMap(), 1, 1, 1), MemberState.ALIVE, 3, 7, 0);
+		}
+		ByteBudgets budgets = new ByteBudgets(config, observer, node.lifecycle());
+		PacketEncoder encoder = new PacketEncoder(new PacketScratch(2048), 1);
+		MemberMessages messages = new MemberMessages(new MemberFacts(this.table, new MemberTimes(this.table),
+				new UnreachableZones(this.table), new Suspicions(1)), encoder);
+		Outbox outbox = new Outbox(node, this.table, new Updates(node, this.table, messages, budgets), budgets, encoder,
+				messages);
+		return new AnnouncedPauses(node, this.table, budgets, outbox);
+	}
+
+	private void announce(long nowNanos, int slot, int number, int leftMillis) {
+		this.pauses.onAnnounced(nowNanos, true, slot + 1L, 3, 7, number, leftMillis);
+	}
+
+	@Test
+	void aPauseEndsWithTheIncarnationOfItsMember() {
+		announce(0, 5, 1, 1000);
+		assertThat(this.pauses.isAnnounced(5)).isTrue();
+		assertThat(this.pauses.isAnnounced(6)).isFalse();
+		this.table.setLiveness(5, MemberState.ALIVE, 4, 7, 0);
+		assertThat(this.pauses.isAnnounced(5)).isFalse();
+	}
+
+	@Test
+	void aRepeatedAnnouncementDoesNotExtendThePause() {
+		announce(0, 5, 2, 1000);
+		announce(SECOND / 2, 5, 2, 1000);
+		announce(SECOND / 2, 5, 1, 9000);
+		assertThat(this.pauses.endNanos(5)).isEqualTo(SECOND);
+		assertThat(this.pauses.size()).isOne();
+		announce(SECOND / 2, 5, 3, 1000);
+		assertThat(this.pauses.endNanos(5)).isEqualTo(SECOND / 2 + SECOND);
+		assertThat(this.pauses.size()).isOne();
+	}
+
+	@Test
+	void theNumberOfPausesIsLimitedAndEndedOnesMakeRoom() {
+		for (int slot = 1; slot <= AnnouncedPauses.PAUSES_MAX; slot++) {
+			announce(0, slot, 1, 1000 + slot);
+		}
+		announce(0, 99, 1, 5000);
+		assertThat(this.drops).isOne();
+		assertThat(this.pauses.isAnnounced(99)).isFalse();
+		announce(1_001_000_000L, 99, 1, 5000);
+		assertThat(this.pauses.isAnnounced(99)).isTrue();
+		assertThat(this.pauses.isAnnounced(1)).isFalse();
+		assertThat(this.pauses.isAnnounced(2)).isTrue();
+	}
+
+	/** A world on which nothing acts. */
+	private static final class NoEffects implements Effects {
+
+		@Override
+		public void sendDatagram(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length) {
+		}
+
+		@Override
+		public void sendFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length) {
+		}
+
+		@Override
+		public void emit(MembershipEvent event) {
+		}
+
+		@Override
+		public void deliver(GossipMessage message) {
+		}
+
+	}
+
+}

@@ -1,0 +1,208 @@
+package io.gossip.internal.protocol.values;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+
+import io.gossip.internal.protocol.wire.PacketEncoder;
+import io.gossip.internal.protocol.wire.PacketScratch;
+import io.gossip.internal.protocol.wire.WireLimits;
+import io.gossip.internal.protocol.wire.WireReader;
+import io.gossip.internal.protocol.wire.WireWriter;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class ValueTableTests {
+
+	private static final long DAY = 24 * 3600 * 1_000_000_000L;
+
+	private static final int HISTORIES = 100_000;
+
+	private static final int NODES_MAX = 4;
+
+	private static final int STEPS_MAX = 24;
+
+	private static final int KEYS = 2;
+
+	/**
+	 * In each history, nodes set and remove values, receive single changes of others, and
+	 * restart without their memory. Then each receives the table of every other one.
+	 */
+	@Test
+	void afterAnyHistoryNodesThatExchangeTheirTablesHoldTheSame() {
+		SplittableRandom random = new SplittableRandom(27);
+		int conflicts = 0;
+		for (int history = 0; history < HISTORIES; history++) {
+			List<ValueTable> tables = play(random);
+			ValueTable first = tables.get(0);
+			conflicts += tables.stream().anyMatch((table) -> table.hash() != first.hash()) ? 1 : 0;
+			// The second round is for the first node, which the others have not told all.
+			for (int round = 0; round < 2; round++) {
+				for (ValueTable from : tables) {
+					tables.forEach((to) -> from.entries().forEach((entry) -> merge(to, entry)));
+				}
+			}
+			for (ValueTable table : tables) {
+				assertThat(table.hash()).as("history %d", history).isEqualTo(first.hash());
+				assertThat(List.copyOf(table.entries())).isEqualTo(List.copyOf(first.entries()));
+			}
+		}
+		assertThat(conflicts).as("histories after which nodes disagreed").isGreaterThan(HISTORIES / 2);
+	}
+
+	@Test
+	void removedValuesLeaveTheirRoomToNewOnes() {
+		ValueTable table = new ValueTable();
+		for (int i = 0; i < 10; i++) {
+			table.put(ValueEntry.of("key-" + i, "v".repeat(100), 1, 7, 0), DAY);
+		}
+		ValueEntry next = ValueEntry.of("next", "v".repeat(100), 1, 7, 0);
+		assertThat(table.hasRoomForValue(next, 1500)).isFalse();
+		for (int i = 0; i < 10; i++) {
+			table.put(ValueEntry.of("key-" + i, null, 2, 7, 0), DAY);
+		}
+		assertThat(table.hasRoomForValue(next, 1500)).isTrue();
+	}
+
+	private static List<ValueTable> play(SplittableRandom random) {
+		List<ValueTable> tables = new ArrayList<>();
+		for (int i = random.nextInt(2, NODES_MAX + 1); i > 0; i--) {
+			tables.add(new ValueTable());
+		}
+		for (int step = random.nextInt(STEPS_MAX); step > 0; step--) {
+			int node = random.nextInt(tables.size());
+			ValueTable table = tables.get(node);
+			String key = "key-" + random.nextInt(KEYS);
+			switch (random.nextInt(8)) {
+				case 0 -> tables.set(node, new ValueTable());
+				case 1, 2, 3 -> {
+					ValueEntry old = table.find(key);
+					String value = (random.nextInt(4) == 0) ? null : "value-" + random.nextInt(100);
+					table.put(ValueEntry.of(key, value, (old != null) ? old.version + 1 : 1, 1 + node, 0), DAY);
+				}
+				default -> {
+					ValueEntry heard = tables.get(random.nextInt(tables.size())).find(key);
+					if (heard != null) {
+						merge(table, heard);
+					}
+				}
+			}
+		}
+		return tables;
+	}
+
+	private static void merge(ValueTable table, ValueEntry entry) {
+		if (table.isNews(entry)) {
+			table.put(entry, DAY);
+		}
+	}
+
+	@Test
+	void theHashIsThatOfTheValuesThatAreSet() {
+		ValueTable table = new ValueTable();
+		assertThat(table.hash()).isZero();
+		table.put(ValueEntry.of("a", "1", 1, 1, 0), DAY);
+		int one = table.hash();
+		table.put(ValueEntry.of("b", "", 1, 1, 0), DAY);
+		assertThat(table.hash()).isNotEqualTo(one).isNotZero();
+		table.put(ValueEntry.of("b", null, 2, 1, 0), DAY);
+		assertThat(table.hash()).isEqualTo(one);
+		table.put(ValueEntry.of("a", null, 2, 1, 0), DAY);
+		assertThat(table.hash()).isZero();
+		assertThat(table.entries()).hasSize(2);
+	}
+
+	@Test
+	void tombstonesAreForgottenAfterTheRetentionAndValuesNever() {
+		ValueTable table = new ValueTable();
+		table.put(ValueEntry.of("set", "1", 1, 1, 0), DAY);
+		table.put(ValueEntry.of("early", null, 1, 1, 100), DAY);
+		table.put(ValueEntry.of("late", null, 1, 1, 200), DAY);
+		table.expire(DAY + 99, DAY);
+		assertThat(table.entries()).hasSize(3);
+		table.expire(DAY + 100, DAY);
+		assertThat(table.entries()).extracting((entry) -> entry.key).containsExactly("late", "set");
+		table.expire(DAY + 200, DAY);
+		assertThat(table.entries()).extracting((entry) -> entry.key).containsExactly("set");
+		table.expire(100 * DAY, DAY);
+		assertThat(table.entries()).hasSize(1);
+	}
+
+	@Test
+	void anEntryThatMakesTheTableSmallerAlwaysHasRoom() {
+		ValueTable table = new ValueTable();
+		table.put(ValueEntry.of("a", "x".repeat(100), 1, 1, 0), DAY);
+		assertThat(table.hasRoom(ValueEntry.of("b", "", 1, 1, 0), 150)).isFalse();
+		assertThat(table.hasRoom(ValueEntry.of("b", "", 1, 1, 0), 170)).isTrue();
+		assertThat(table.hasRoom(ValueEntry.of("a", "x".repeat(99), 2, 1, 0), 1)).isTrue();
+		assertThat(table.hasRoom(ValueEntry.of("a", null, 2, 1, 0), 1)).isTrue();
+	}
+
+	@ParameterizedTest
+	@CsvSource(nullValues = "-", value = { "a, 1", "a, ''", "schlüssel, größer", "a, -" })
+	void aChangeSurvivesItsMessage(String key, String value) {
+		ValueEntry entry = ValueEntry.of(key, value, 300, -7, 5_000_000);
+		ValueEntry read = ValueEntry.read(9_000_000, checked(body(entry, 4)));
+		assertThat(read).isEqualTo(entry).hasSameHashCodeAs(entry);
+		assertThat(read.key).isEqualTo(key);
+		assertThat(read.value()).isEqualTo(value);
+		assertThat(read.bornNanos).isEqualTo(5_000_000);
+	}
+
+	@Test
+	void theLargestChangeFitsTheSmallestDatagram() {
+		String key = "k".repeat(WireLimits.VALUE_KEY_BYTES_MAX);
+		String value = "v".repeat(WireLimits.VALUE_BYTES_MAX - key.length());
+		ValueEntry entry = ValueEntry.of(key, value, WireLimits.VERSION_MAX, -1, 0);
+		PacketEncoder packet = new PacketEncoder(new PacketScratch(512), 1);
+		packet.start(512, -1, -1, -1, WireLimits.VERSION_MAX);
+		assertThat(Values.write(packet, DAY, entry.writer, entry.version, 0, entry.body)).isTrue();
+		checked(body(entry, 0));
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 8, 10, 11, 12 })
+	void aDamagedChangeIsMalformed(int position) {
+		byte[] body = body(ValueEntry.of("a", "1", 1, 1, 0), 0);
+		if (position == 0) {
+			// The writer becomes zero.
+			body[7] = 0;
+		}
+		else {
+			body[position] = (byte) 0xC0;
+		}
+		assertThat(isMalformed(body)).isTrue();
+	}
+
+	@Test
+	void aRemovedValueHasNoText() {
+		byte[] body = body(ValueEntry.of("a", "1", 1, 1, 0), 0);
+		body[10] = 0;
+		assertThat(isMalformed(body)).isTrue();
+	}
+
+	private static byte[] body(ValueEntry entry, int ageMillis) {
+		byte[] buffer = new byte[512];
+		WireWriter writer = new WireWriter(buffer);
+		writer.start(buffer.length);
+		ValueEntry.write(writer, entry.writer, entry.version, ageMillis, entry.body);
+		return Arrays.copyOf(buffer, writer.length());
+	}
+
+	private static boolean isMalformed(byte[] body) {
+		WireReader reader = new WireReader().wrap(body, 0, body.length);
+		ValueEntry.check(reader);
+		return reader.isFailed() || reader.remaining() > 0;
+	}
+
+	private static WireReader checked(byte[] body) {
+		assertThat(isMalformed(body)).isFalse();
+		return new WireReader().wrap(body, 0, body.length);
+	}
+
+}
