@@ -60,7 +60,7 @@ public interface GossipCluster extends AutoCloseable {
 	boolean owns(String key);
 
 	/** Returns the state of this node, for health checks and diagnostics. */
-	ClusterStatus status();
+	NodeStatus status();
 
 	/**
 	 * Returns the metadata that this node publishes. After a change,
@@ -112,7 +112,7 @@ public interface GossipCluster extends AutoCloseable {
 	 * ignores further calls.
 	 * @param member the member that did not answer
 	 */
-	void doubt(Member member);
+	void probe(Member member);
 
 	/**
 	 * Adds a listener for membership events. The listener remains subscribed if the node

@@ -38,12 +38,12 @@ final class SecurityRules {
 			throw new InvalidSetting("security.previous-key", "set",
 					"must not be set without security.key: to go back to a single key, set that one as security.key");
 		}
-		if (security.acceptOpen() && security.key() == null) {
-			throw new InvalidSetting("security.accept-open", true,
+		if (security.acceptPlaintext() && security.key() == null) {
+			throw new InvalidSetting("security.accept-plaintext", true,
 					"must not be set without security.key: without a key, all packets are open");
 		}
-		if (security.acceptOpen() && security.previousKey() != null) {
-			throw new InvalidSetting("security.accept-open", true,
+		if (security.acceptPlaintext() && security.previousKey() != null) {
+			throw new InvalidSetting("security.accept-plaintext", true,
 					"must not be set together with security.previous-key: first seal the cluster, then change the key");
 		}
 		List<ClusterKey> keys = security.keys(node.cluster());
@@ -55,9 +55,9 @@ final class SecurityRules {
 	}
 
 	private static void checkSsl(SecuritySettings security, SslSettings ssl, NodeSettings node) {
-		if (security.key() != null || security.previousKey() != null || security.acceptOpen()) {
+		if (security.key() != null || security.previousKey() != null || security.acceptPlaintext()) {
 			throw new InvalidSetting("security.ssl.bundle", "set",
-					"must not be set together with security.key, security.previous-key or security.accept-open: a"
+					"must not be set together with security.key, security.previous-key or security.accept-plaintext: a"
 							+ " cluster has either certificates or a shared key, so remove one of them");
 		}
 		if (node.name() == null) {

@@ -17,29 +17,29 @@ import org.jspecify.annotations.Nullable;
  * shared key
  * @param previousKey the old key, which this node also uses while the cluster changes its
  * key; null otherwise
- * @param acceptOpen whether this node also sends and accepts packets that are not sealed.
- * This is for the time in which a running cluster introduces a key
+ * @param acceptPlaintext whether this node also sends and accepts packets that are not
+ * sealed. This is for the time in which a running cluster introduces a key
  * @param ssl certificates, which replace a shared key; null if there are none
  */
-public record SecuritySettings(@Nullable String key, @Nullable String previousKey, boolean acceptOpen,
+public record SecuritySettings(@Nullable String key, @Nullable String previousKey, boolean acceptPlaintext,
 		@Nullable SslSettings ssl) {
 
 	public static final SecuritySettings DEFAULTS = new SecuritySettings(null, null, false, null);
 
 	public SecuritySettings withKey(@Nullable String key) {
-		return new SecuritySettings(key, this.previousKey, this.acceptOpen, this.ssl);
+		return new SecuritySettings(key, this.previousKey, this.acceptPlaintext, this.ssl);
 	}
 
 	public SecuritySettings withPreviousKey(@Nullable String previousKey) {
-		return new SecuritySettings(this.key, previousKey, this.acceptOpen, this.ssl);
+		return new SecuritySettings(this.key, previousKey, this.acceptPlaintext, this.ssl);
 	}
 
-	public SecuritySettings withAcceptOpen(boolean acceptOpen) {
-		return new SecuritySettings(this.key, this.previousKey, acceptOpen, this.ssl);
+	public SecuritySettings withAcceptPlaintext(boolean acceptPlaintext) {
+		return new SecuritySettings(this.key, this.previousKey, acceptPlaintext, this.ssl);
 	}
 
 	public SecuritySettings withSsl(@Nullable SslSettings ssl) {
-		return new SecuritySettings(this.key, this.previousKey, this.acceptOpen, ssl);
+		return new SecuritySettings(this.key, this.previousKey, this.acceptPlaintext, ssl);
 	}
 
 	/** Returns whether this node seals its packets. */
@@ -82,14 +82,14 @@ public record SecuritySettings(@Nullable String key, @Nullable String previousKe
 	String toString(String cluster) {
 		List<ClusterKey> keys = keys(cluster);
 		return "SecuritySettings[key=" + (keys.isEmpty() ? "none" : "id " + keys.get(0)) + ", previousKey="
-				+ ((keys.size() < 2) ? "none" : "id " + keys.get(1)) + ", acceptOpen=" + this.acceptOpen + ", ssl="
-				+ ((this.ssl != null) ? "set" : "none") + "]";
+				+ ((keys.size() < 2) ? "none" : "id " + keys.get(1)) + ", acceptPlaintext=" + this.acceptPlaintext
+				+ ", ssl=" + ((this.ssl != null) ? "set" : "none") + "]";
 	}
 
 	@Override
 	public String toString() {
 		return "SecuritySettings[key=" + ((this.key != null) ? "set" : "none") + ", previousKey="
-				+ ((this.previousKey != null) ? "set" : "none") + ", acceptOpen=" + this.acceptOpen + ", ssl="
+				+ ((this.previousKey != null) ? "set" : "none") + ", acceptPlaintext=" + this.acceptPlaintext + ", ssl="
 				+ ((this.ssl != null) ? "set" : "none") + "]";
 	}
 

@@ -34,7 +34,7 @@ public enum DropReason {
 	EARLIER_START,
 
 	/** The packet is not encrypted, although this node has a key. */
-	NOT_SEALED,
+	NOT_ENCRYPTED,
 
 	/** The packet is encrypted with a key that this node does not have. */
 	UNKNOWN_KEY,

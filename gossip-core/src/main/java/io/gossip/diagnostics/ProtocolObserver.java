@@ -80,7 +80,7 @@ public interface ProtocolObserver {
 	 * the time since the update was made. If this node started later than that, it is the
 	 * time since the start.
 	 */
-	default void onUpdateHeard(Way way, long ageNanos) {
+	default void onUpdateHeard(UpdateSource way, long ageNanos) {
 	}
 
 	/** A membership update arrived that this node already knew. */

@@ -8,18 +8,18 @@ import org.jspecify.annotations.Nullable;
  * How a node protects its packets, for metrics, health checks and diagnostics. It
  * contains key ids, never keys.
  *
- * @param sealed whether packets are sealed with a key
+ * @param encrypted whether packets are encrypted
  * @param key the id of the key, null if there is none
  * @param previousKey the id of the previous key, null if there is none
- * @param acceptOpen whether the node also accepts packets without a seal, while the
+ * @param acceptPlaintext whether the node also accepts packets without a seal, while the
  * cluster introduces a key
  * @param lacking the names of the live members from which this node has received no
  * packet under {@code key} yet. It is empty unless there is a previous key or open
  * packets are accepted. When it is empty on all nodes, remove {@code previous-key} or
- * {@code accept-open} from the settings.
+ * {@code accept-plaintext} from the settings.
  * @param sessions how many sessions this node remembers, to recognize repeated datagrams.
  * Each start of another node is a session.
  */
-public record SecurityStatus(boolean sealed, @Nullable String key, @Nullable String previousKey, boolean acceptOpen,
-		List<String> lacking, int sessions) {
+public record SecurityStatus(boolean encrypted, @Nullable String key, @Nullable String previousKey,
+		boolean acceptPlaintext, List<String> lacking, int sessions) {
 }

@@ -209,8 +209,8 @@ public enum GossipMeters implements MeterDocumentation {
 
 		/**
 		 * The way in which an update reached this node: {@code rumor}, {@code push},
-		 * {@code anti-entropy}, {@code snapshot} or {@code stream}. The {@code Way} enum
-		 * explains them.
+		 * {@code anti-entropy}, {@code snapshot} or {@code stream}. The
+		 * {@code UpdateSource} enum explains them.
 		 */
 		WAY,
 

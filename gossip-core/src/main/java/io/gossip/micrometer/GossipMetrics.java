@@ -13,7 +13,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 
 import io.gossip.Address;
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.GossipCluster;
 import io.gossip.GossipMessage;
 import io.gossip.Member;
@@ -25,7 +25,7 @@ import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.ProbeOutcome;
 import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.diagnostics.TrafficClass;
-import io.gossip.diagnostics.Way;
+import io.gossip.diagnostics.UpdateSource;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -52,7 +52,7 @@ public final class GossipMetrics implements MeterBinder, ProtocolObserver {
 
 	private static final DropReason[] REASONS = DropReason.values();
 
-	private static final Way[] WAYS = Way.values();
+	private static final UpdateSource[] SOURCES = UpdateSource.values();
 
 	/**
 	 * The drop reasons that the Prometheus alerts of this project use. Their counters
@@ -109,7 +109,7 @@ public final class GossipMetrics implements MeterBinder, ProtocolObserver {
 	/**
 	 * The timers of all registries, for each way in which an update can reach this node.
 	 */
-	private final List<List<Timer>> convergenceTimers = Stream.of(WAYS)
+	private final List<List<Timer>> convergenceTimers = Stream.of(SOURCES)
 		.<List<Timer>>map((way) -> new CopyOnWriteArrayList<>())
 		.toList();
 
@@ -177,7 +177,7 @@ public final class GossipMetrics implements MeterBinder, ProtocolObserver {
 		bindGauges(registry);
 		this.directProbeTimers.add(timer(GossipMeters.PROBE).serviceLevelObjectives(PROBE_BUCKETS).register(registry));
 		this.indirectProbeTimers.add(timer(GossipMeters.PROBE_INDIRECT).register(registry));
-		for (Way way : WAYS) {
+		for (UpdateSource way : SOURCES) {
 			this.convergenceTimers.get(way.ordinal())
 				.add(timer(GossipMeters.CONVERGENCE).tag(GossipMeters.Tags.WAY.asString(), way.label())
 					.serviceLevelObjectives(CONVERGENCE_BUCKETS)
@@ -230,7 +230,7 @@ public final class GossipMetrics implements MeterBinder, ProtocolObserver {
 			gauge(registry, GossipMeters.MEMBERS, Tags.of(GossipMeters.Tags.STATE.asString(), label(state)),
 					(node) -> node.view().count(state));
 		}
-		for (ClusterPhase phase : ClusterPhase.values()) {
+		for (NodePhase phase : NodePhase.values()) {
 			gauge(registry, GossipMeters.PHASE, Tags.of(GossipMeters.Tags.PHASE.asString(), label(phase)),
 					(node) -> (node.status().phase() == phase) ? 1 : 0);
 		}
@@ -340,7 +340,7 @@ public final class GossipMetrics implements MeterBinder, ProtocolObserver {
 	}
 
 	@Override
-	public void onUpdateHeard(Way way, long ageNanos) {
+	public void onUpdateHeard(UpdateSource way, long ageNanos) {
 		record(this.convergenceTimers.get(way.ordinal()), ageNanos);
 	}
 

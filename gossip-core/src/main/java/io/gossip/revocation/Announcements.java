@@ -24,7 +24,7 @@ final class Announcements {
 
 	private final List<Consumer<RevocationEvent>> listeners = new CopyOnWriteArrayList<>();
 
-	private Decisions announced = Decisions.NONE;
+	private RevocationList announced = RevocationList.NONE;
 
 	private boolean isConfirmed = true;
 
@@ -46,7 +46,7 @@ final class Announcements {
 	 * @param confirmed whether this node has read the decisions recently, within
 	 * {@code max-age}
 	 */
-	synchronized void announce(Decisions decisions, boolean confirmed) {
+	synchronized void announce(RevocationList decisions, boolean confirmed) {
 		List<RevocationEvent> events = new ArrayList<>();
 		decisions.revocations().forEach((node, revocation) -> {
 			if (!this.announced.isRevoked(node)) {

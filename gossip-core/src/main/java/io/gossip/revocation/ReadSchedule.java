@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Plans when this node reads the list of revoked nodes again: an interval after the last
- * read, or sooner after a failed read or a report of a change. The authority and other
+ * read, or sooner after a failed read or a report of a change. The store and other
  * members send such reports. These may be forged, so they cause at most ten reads per
  * second.
  */

@@ -8,14 +8,14 @@ import org.jspecify.annotations.Nullable;
  * The decision that a node must not serve.
  *
  * @param node the name of the node
- * @param since when it was revoked, null if the {@link Authority} does not know
+ * @param since when it was revoked, null if the {@link RevocationStore} does not know
  * @param by who revoked it: a person or the name of a node; empty if unknown
  * @param reason why it was revoked, empty if unknown
  */
 public record Revocation(String node, @Nullable Instant since, String by, String reason) {
 
 	/**
-	 * Removes control characters, because the authority keeps each revocation as a line.
+	 * Removes control characters, because the store keeps each revocation as a line.
 	 */
 	public Revocation {
 		if (node.isBlank() || !node.equals(oneLine(node))) {

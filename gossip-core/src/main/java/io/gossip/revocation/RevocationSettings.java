@@ -5,10 +5,10 @@ import java.time.Duration;
 import io.gossip.GossipException.InvalidSetting;
 
 /**
- * Settings of the revocations. An authority, such as a database, has the list of the
- * nodes that must not serve, and each node reads this list regularly.
+ * Settings of the revocations. A store, such as a database, has the list of the nodes
+ * that must not serve, and each node reads this list regularly.
  *
- * @param interval time between two reads of the authority, 100 ms or more
+ * @param interval time between two reads of the store, 100 ms or more
  * @param maxAge how long after the last successful read the list still counts as
  * confirmed; more than the interval
  * @param whenUnconfirmed what this instance does while the list is unconfirmed

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * The two threads of the revocations.
  *
- * @param reader calls the authority, which may block
+ * @param reader calls the store, which may block
  * @param listeners calls the listeners, which may be slow
  */
 record RevocationThreads(ScheduledThreadPoolExecutor reader, ExecutorService listeners) implements AutoCloseable {

@@ -36,10 +36,10 @@ import org.slf4j.LoggerFactory;
  * reinstatement.
  *
  * <p>
- * This node reads the list from the authority at every interval, and when the authority
- * reports a change. A member that changes the list also broadcasts a hint, and the others
- * then read it soon. Only what a node reads from the authority changes its list. Any
- * thread may call the methods.
+ * This node reads the list from the store at every interval, and when the store reports a
+ * change. A member that changes the list also broadcasts a hint, and the others then read
+ * it soon. Only what a node reads from the store changes its list. Any thread may call
+ * the methods.
  */
 public final class Revocations implements AutoCloseable {
 
@@ -61,8 +61,8 @@ public final class Revocations implements AutoCloseable {
 	private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
 	/**
-	 * The maximum delay after a hint or a report of the authority, so that not all
-	 * members read at the same time.
+	 * The maximum delay after a hint or a report of the store, so that not all members
+	 * read at the same time.
 	 */
 	private static final int HINT_MILLIS_MAX = 1000;
 
@@ -70,11 +70,11 @@ public final class Revocations implements AutoCloseable {
 
 	private final String self;
 
-	private final Authority authority;
+	private final RevocationStore store;
 
 	private final RevocationSettings settings;
 
-	private final @Nullable KeptDecisions file;
+	private final @Nullable RevocationFile file;
 
 	private final Announcements announcements;
 
@@ -88,7 +88,7 @@ public final class Revocations implements AutoCloseable {
 
 	private final AtomicBoolean isExpiryPlanned = new AtomicBoolean();
 
-	private volatile KnownDecisions known = KnownDecisions.kept(Decisions.NONE);
+	private volatile KnownList known = KnownList.kept(RevocationList.NONE);
 
 	private volatile @Nullable String failure;
 
@@ -102,29 +102,29 @@ public final class Revocations implements AutoCloseable {
 	 * Creates the object. Until {@link #start()}, it knows of no revoked node.
 	 * @param cluster the node, which sends and receives the hints
 	 * @param node the identity of the node. It must have a name
-	 * @param authority decides which nodes are revoked
+	 * @param store decides which nodes are revoked
 	 * @param settings the settings
 	 * @throws GossipException.InvalidSetting if the node has no name
 	 */
-	public Revocations(GossipCluster cluster, NodeSettings node, Authority authority, RevocationSettings settings) {
+	public Revocations(GossipCluster cluster, NodeSettings node, RevocationStore store, RevocationSettings settings) {
 		if (node.name() == null) {
 			throw new GossipException.InvalidSetting("node.name", "not set",
 					"must be set to use revocations. With a random name, a revoked node would escape by a restart");
 		}
 		this.cluster = cluster;
 		this.self = node.name();
-		this.authority = authority;
+		this.store = store;
 		this.settings = settings;
 		this.hints = new Hints(cluster);
 		this.announcements = new Announcements(this.self);
 		this.file = (node.stateDirectory() != null)
-				? new KeptDecisions(node.stateDirectory(), NodeId.ofName(node.cluster(), this.self)) : null;
+				? new RevocationFile(node.stateDirectory(), NodeId.ofName(node.cluster(), this.self)) : null;
 		this.schedule = new ReadSchedule(settings.interval(), System.nanoTime());
 	}
 
 	/**
-	 * Starts to read the authority. This method waits for the first read, but no longer
-	 * than two seconds, so that a revoked node does not begin to serve. If this object is
+	 * Starts to read the store. This method waits for the first read, but no longer than
+	 * two seconds, so that a revoked node does not begin to serve. If this object is
 	 * started already, this method does nothing.
 	 */
 	public void start() {
@@ -145,7 +145,7 @@ public final class Revocations implements AutoCloseable {
 				changed();
 			});
 			this.subscriptions = List.of(this.cluster.subscribeToMessages(this::onMessage),
-					this.authority.watch(this::readSoon));
+					this.store.watch(this::readSoon));
 		}
 		try {
 			first.get(FIRST_READ_MILLIS, TimeUnit.MILLISECONDS);
@@ -154,7 +154,7 @@ public final class Revocations implements AutoCloseable {
 			Thread.currentThread().interrupt();
 		}
 		catch (ExecutionException | TimeoutException ex) {
-			LOGGER.warn("The authority has not answered within {} ms. {}", FIRST_READ_MILLIS, consequence());
+			LOGGER.warn("The store has not answered within {} ms. {}", FIRST_READ_MILLIS, consequence());
 		}
 	}
 
@@ -162,10 +162,10 @@ public final class Revocations implements AutoCloseable {
 	private void restore() {
 		if (this.file != null && !this.known.isRead()) {
 			try {
-				this.known = KnownDecisions.kept(this.file.read());
+				this.known = KnownList.kept(this.file.read());
 			}
 			catch (IOException ex) {
-				LOGGER.warn("{} cannot be used: {}. Until the authority answers, this node knows no revocations",
+				LOGGER.warn("{} cannot be used: {}. Until the store answers, this node knows no revocations",
 						this.file.path(), ex.getMessage());
 			}
 		}
@@ -188,11 +188,11 @@ public final class Revocations implements AutoCloseable {
 	}
 
 	/**
-	 * Revokes a node. When this method returns, the authority has the decision.
+	 * Revokes a node. When this method returns, the store has the decision.
 	 * @param node the name of the node, which need not be a member
 	 * @param reason why, for the people who ask later
-	 * @throws GossipException if the authority does not answer. The message says whether
-	 * the decision may have been made
+	 * @throws GossipException if the store does not answer. The message says whether the
+	 * decision may have been made
 	 */
 	public void revoke(String node, String reason) {
 		revoke(node, reason, this.self);
@@ -203,8 +203,8 @@ public final class Revocations implements AutoCloseable {
 	 * @param node the name of the node, which need not be a member
 	 * @param reason why, for the people who ask later
 	 * @param by who decided it
-	 * @throws GossipException if the authority does not answer. The message says whether
-	 * the decision may have been made
+	 * @throws GossipException if the store does not answer. The message says whether the
+	 * decision may have been made
 	 */
 	public void revoke(String node, String reason, String by) {
 		Revocation revocation = new Revocation(node, Instant.now().truncatedTo(ChronoUnit.SECONDS), by, reason);
@@ -214,14 +214,14 @@ public final class Revocations implements AutoCloseable {
 	/**
 	 * Reinstates a node. If it is not revoked, this method does nothing.
 	 * @param node the name of the node
-	 * @throws GossipException if the authority does not answer. The message says whether
-	 * the decision may have been made
+	 * @throws GossipException if the store does not answer. The message says whether the
+	 * decision may have been made
 	 */
 	public void reinstate(String node) {
 		decide((decisions) -> decisions.without(node));
 	}
 
-	private void decide(UnaryOperator<Decisions> change) {
+	private void decide(UnaryOperator<RevocationList> change) {
 		RevocationThreads running = this.threads;
 		if (running == null) {
 			throw new GossipException("Revocations cannot be changed before this node starts or after it stops");
@@ -247,22 +247,20 @@ public final class Revocations implements AutoCloseable {
 	}
 
 	private static GossipException unanswered(@Nullable Throwable cause) {
-		return new GossipException(
-				"The authority did not confirm the decision, so it may have been made or not. When the"
-						+ " authority answers again, look at the list, and repeat the decision if it is missing",
-				cause);
+		return new GossipException("The store did not confirm the decision, so it may have been made or not. When the"
+				+ " store answers again, look at the list, and repeat the decision if it is missing", cause);
 	}
 
-	private void commit(UnaryOperator<Decisions> change) throws Exception {
+	private void commit(UnaryOperator<RevocationList> change) throws Exception {
 		for (int i = 0; i < ATTEMPTS_MAX; i++) {
 			long beganNanos = System.nanoTime();
-			Decisions current = readToDecide();
-			Decisions next = change.apply(current);
+			RevocationList current = readToDecide();
+			RevocationList next = change.apply(current);
 			if (next.equals(current)) {
 				onRead(current, beganNanos);
 				return;
 			}
-			if (this.authority.replace(current, next)) {
+			if (this.store.replace(current, next)) {
 				this.hints.send(next.version());
 				// This node does not receive its own hint, so read the list here.
 				readSafely();
@@ -277,18 +275,18 @@ public final class Revocations implements AutoCloseable {
 	}
 
 	/** Reads the list, but does not save it yet. Meanwhile, others could change it. */
-	private Decisions readToDecide() {
+	private RevocationList readToDecide() {
 		try {
 			return ask();
 		}
 		catch (Exception ex) {
-			throw new GossipException("Nothing was decided, because the authority cannot be read: " + ex, ex);
+			throw new GossipException("Nothing was decided, because the store cannot be read: " + ex, ex);
 		}
 	}
 
 	private void onMessage(GossipMessage message) {
 		if (message.topic().equals(TOPIC) && message.size() == Long.BYTES
-				&& ByteBuffer.wrap(message.payload()).getLong() != this.known.decisions().version()) {
+				&& ByteBuffer.wrap(message.payload()).getLong() != this.known.list().version()) {
 			readSoon();
 		}
 	}
@@ -331,10 +329,10 @@ public final class Revocations implements AutoCloseable {
 		}
 	}
 
-	private Decisions ask() throws Exception {
+	private RevocationList ask() throws Exception {
 		this.reads.incrementAndGet();
 		try {
-			return this.authority.read();
+			return this.store.read();
 		}
 		catch (Exception ex) {
 			onFailedRead(ex);
@@ -342,26 +340,26 @@ public final class Revocations implements AutoCloseable {
 		}
 	}
 
-	private void onRead(Decisions read, long beganNanos) {
-		KnownDecisions before = this.known;
-		boolean isNews = !read.equals(before.decisions()) || !isConfirmed();
-		KnownDecisions after = before.after(read, beganNanos);
+	private void onRead(RevocationList read, long beganNanos) {
+		KnownList before = this.known;
+		boolean isNews = !read.equals(before.list()) || !isConfirmed();
+		KnownList after = before.after(read, beganNanos);
 		this.known = after;
 		if (this.failure != null) {
 			this.failure = null;
-			LOGGER.info("The authority answers again");
+			LOGGER.info("The store answers again");
 		}
 		if (!isNews) {
 			return;
 		}
 		changed();
 		planExpiry();
-		if (!read.equals(before.decisions())) {
-			if (read.version() <= before.decisions().version()) {
+		if (!read.equals(before.list())) {
+			if (read.version() <= before.list().version()) {
 				LOGGER.error(
-						"The authority has lost decisions: its version went back from {} to {}. Nodes that were"
+						"The store has lost decisions: its version went back from {} to {}. Nodes that were"
 								+ " revoked before and are not now: {}. Revoke them again if they must not serve",
-						before.decisions().version(), read.version(), after.lost());
+						before.list().version(), read.version(), after.lost());
 			}
 			keep(read);
 		}
@@ -373,12 +371,12 @@ public final class Revocations implements AutoCloseable {
 		boolean isFirst = this.failure == null;
 		this.failure = cause.toString();
 		if (isFirst && this.threads != null) {
-			LOGGER.warn("The authority cannot be read: {}. {}", cause.toString(), consequence());
+			LOGGER.warn("The store cannot be read: {}. {}", cause.toString(), consequence());
 			changed();
 		}
 	}
 
-	/** Returns what this node does while the authority does not answer, for the log. */
+	/** Returns what this node does while the store does not answer, for the log. */
 	private String consequence() {
 		return switch (this.settings.whenUnconfirmed()) {
 			case SERVE -> "This node keeps to the revocations that it knows, and serves on";
@@ -387,13 +385,13 @@ public final class Revocations implements AutoCloseable {
 		};
 	}
 
-	private void keep(Decisions decisions) {
+	private void keep(RevocationList decisions) {
 		if (this.file != null) {
 			try {
 				this.file.write(decisions);
 			}
 			catch (IOException ex) {
-				LOGGER.warn("{} cannot be written. If this node is restarted while the authority does not answer, it"
+				LOGGER.warn("{} cannot be written. If this node is restarted while the store does not answer, it"
 						+ " forgets the revocations", this.file.path(), ex);
 			}
 		}
@@ -410,7 +408,7 @@ public final class Revocations implements AutoCloseable {
 		}
 		RevocationThreads running = this.threads;
 		if (running != null) {
-			running.listeners().execute(() -> this.announcements.announce(this.known.decisions(), isConfirmed()));
+			running.listeners().execute(() -> this.announcements.announce(this.known.list(), isConfirmed()));
 		}
 	}
 
@@ -444,7 +442,7 @@ public final class Revocations implements AutoCloseable {
 
 	/** Returns whether a node is revoked, as far as this node knows. */
 	public boolean isRevoked(String node) {
-		return this.known.decisions().isRevoked(node);
+		return this.known.list().isRevoked(node);
 	}
 
 	/**
@@ -466,10 +464,10 @@ public final class Revocations implements AutoCloseable {
 
 	/** Returns what this node knows, for health checks and metrics. */
 	public RevocationStatus status() {
-		KnownDecisions current = this.known;
+		KnownList current = this.known;
 		Duration age = current.isRead() ? Duration.ofNanos(System.nanoTime() - current.beganNanos()) : null;
-		return new RevocationStatus(current.decisions(), isConfirmed(), age, isRefusing(), current.lost(),
-				this.reads.get(), this.failedReads.get(), this.failure);
+		return new RevocationStatus(current.list(), isConfirmed(), age, isRefusing(), current.lost(), this.reads.get(),
+				this.failedReads.get(), this.failure);
 	}
 
 	/**
@@ -492,7 +490,7 @@ public final class Revocations implements AutoCloseable {
 
 	@Override
 	public String toString() {
-		return "revocations known to " + this.self + ": " + this.known.decisions().revocations().keySet();
+		return "revocations known to " + this.self + ": " + this.known.list().revocations().keySet();
 	}
 
 }

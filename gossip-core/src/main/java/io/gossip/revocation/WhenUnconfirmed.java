@@ -7,14 +7,14 @@ package io.gossip.revocation;
 public enum WhenUnconfirmed {
 
 	/**
-	 * It serves on. If the authority fails, all instances stay available, but a
-	 * revocation may be enforced late.
+	 * It serves on. If the store fails, all instances stay available, but a revocation
+	 * may be enforced late.
 	 */
 	SERVE,
 
 	/**
 	 * It refuses requests as if it were revoked. No revoked instance serves for long, but
-	 * if the authority fails, all instances stop.
+	 * if the store fails, all instances stop.
 	 */
 	REFUSE
 

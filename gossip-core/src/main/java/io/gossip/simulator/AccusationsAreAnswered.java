@@ -1,6 +1,6 @@
 package io.gossip.simulator;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.MemberState;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.wire.MessageHandler;
@@ -61,7 +61,7 @@ final class AccusationsAreAnswered implements Invariant {
 	}
 
 	private static boolean isMember(SimulatedNode node) {
-		return node.phase() == ClusterPhase.JOINING || node.phase() == ClusterPhase.JOINED;
+		return node.phase() == NodePhase.JOINING || node.phase() == NodePhase.JOINED;
 	}
 
 	/** Finds the highest incarnation at which a packet accuses its receiver. */

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 
 /**
  * Measures how long nodes that can reach each other had different views. It compares
@@ -56,7 +56,7 @@ final class Disagreement {
 	private boolean isThereAny() {
 		List<SimulatedNode> speakers = new ArrayList<>(2);
 		for (SimulatedNode node : this.simulation.nodes()) {
-			if (node.isResponsive() && node.phase() == ClusterPhase.JOINED && differs(speakers, node)) {
+			if (node.isResponsive() && node.phase() == NodePhase.JOINED && differs(speakers, node)) {
 				return true;
 			}
 		}

@@ -38,7 +38,7 @@ final class MissionScenario extends Scenario {
 		run.bringUp();
 		Simulation simulation = run.simulation();
 		HealWatch heal = new HealWatch(simulation);
-		Unrest unrest = new Unrest(run);
+		BackgroundChurn unrest = new BackgroundChurn(run);
 		Duration duration = run.options().duration();
 		Duration before = duration.dividedBy(5);
 		Duration cutFor = duration.dividedBy(2);
@@ -65,7 +65,7 @@ final class MissionScenario extends Scenario {
 		setGoals(run, unrest, heal, cutFor, bytesMax);
 	}
 
-	private static void measure(ScenarioRun run, Unrest unrest, HealWatch heal) {
+	private static void measure(ScenarioRun run, BackgroundChurn unrest, HealWatch heal) {
 		Report figures = run.figures();
 		figures.number("updates", unrest.updates());
 		figures.number("updatesUnfinished", run.spreads().active());
@@ -79,7 +79,8 @@ final class MissionScenario extends Scenario {
 	}
 
 	/** Adds the four goals to the report, and whether the measurements reach them. */
-	private static void setGoals(ScenarioRun run, Unrest unrest, HealWatch heal, Duration cutFor, int bytesMax) {
+	private static void setGoals(ScenarioRun run, BackgroundChurn unrest, HealWatch heal, Duration cutFor,
+			int bytesMax) {
 		Report figures = run.figures();
 		Samples updates = run.spreads().ninetyNine();
 		long unheard = run.spreads().unheard();
@@ -93,7 +94,7 @@ final class MissionScenario extends Scenario {
 						+ ((run.options().zones() > 1) ? "a zone" : "half of the cluster") + " is back within "
 						+ Durations.words(HEAL_GOAL),
 				Plot.time(heal.each().max()), heal.each().max() <= HEAL_GOAL.toNanos());
-		figures.goal("no member fails because it pauses for " + Durations.words(Unrest.PAUSE),
+		figures.goal("no member fails because it pauses for " + Durations.words(BackgroundChurn.PAUSE),
 				unrest.pausesTooLong() + " of " + unrest.pauses(), unrest.pausesTooLong() == 0);
 		figures.goal(
 				String.format(Locale.ROOT, "no node sends more than %,d B in a second",

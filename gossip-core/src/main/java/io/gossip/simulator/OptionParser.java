@@ -89,8 +89,8 @@ final class OptionParser {
 			throw new IllegalArgumentException(
 					"option --zones is " + zones + ": it must not exceed --nodes, which is " + nodes);
 		}
-		boolean sealsDatagrams = this.values.containsKey("--seal") && isSecond("--seal", "size", "real");
-		if (sealsDatagrams && nodes > Seals.NODES_MAX) {
+		boolean encryptsDatagrams = this.values.containsKey("--seal") && isSecond("--seal", "size", "real");
+		if (encryptsDatagrams && nodes > Seals.NODES_MAX) {
 			throw new IllegalArgumentException("option --seal is 'real': --nodes must not exceed " + Seals.NODES_MAX
 					+ ", but is " + nodes + "; use --seal size for more");
 		}
@@ -104,7 +104,7 @@ final class OptionParser {
 				wholeNumber("--seed", Long.MIN_VALUE, Long.MAX_VALUE), number("--runs", 1, RUNS_MAX),
 				number("--jobs", 1, 256), duration("--duration", 1), share("--loss"), latency, between,
 				isSecond("--start", "cold", "warm"), blocks(nodes), announced, config, List.copyOf(assignments),
-				sealsDatagrams, isSecond("--format", "text", "json"), picture(), command(arguments));
+				encryptsDatagrams, isSecond("--format", "text", "json"), picture(), command(arguments));
 	}
 
 	private @Nullable Path picture() {

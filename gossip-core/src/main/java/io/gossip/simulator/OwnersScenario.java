@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.ClusterView;
 import io.gossip.internal.ownership.SettledOwners;
 import io.gossip.simulator.internal.report.Report;
@@ -125,7 +125,7 @@ final class OwnersScenario extends Scenario {
 		}
 
 		private void count(long now, SimulatedNode node, int[] owners) {
-			if (!node.isResponsive() || node.phase() != ClusterPhase.JOINED) {
+			if (!node.isResponsive() || node.phase() != NodePhase.JOINED) {
 				this.memories[node.index()] = null;
 				return;
 			}

@@ -82,7 +82,7 @@ final class Seals {
 		int sourcesMax = 2 * this.settings.config().limits().maxMembers();
 		Start fresh = new Start(node.epoch(), security.datagramOverheadBytes(),
 				keys.isEmpty() ? null : new DatagramSealer(keys, new SeededRandom(session)),
-				new DatagramOpener(keys, sourcesMax), keys.isEmpty() || security.acceptOpen(),
+				new DatagramOpener(keys, sourcesMax), keys.isEmpty() || security.acceptPlaintext(),
 				new SealedSources<>(sourcesMax));
 		this.starts.set(node.index(), fresh);
 		return fresh;
@@ -90,7 +90,7 @@ final class Seals {
 
 	/** Returns how much longer the seal makes a datagram of the node. */
 	int overheadBytes(SimulatedNode from) {
-		return this.settings.sealsDatagrams() ? startOf(from).overheadBytes
+		return this.settings.encryptsDatagrams() ? startOf(from).overheadBytes
 				: this.settings.config().security().datagramOverheadBytes();
 	}
 
@@ -99,7 +99,7 @@ final class Seals {
 	 * several while the cluster changes its key.
 	 */
 	int begin(SimulatedNode from) {
-		DatagramSealer sealer = this.settings.sealsDatagrams() ? startOf(from).sealer : null;
+		DatagramSealer sealer = this.settings.encryptsDatagrams() ? startOf(from).sealer : null;
 		if (sealer == null) {
 			return 1;
 		}
@@ -113,7 +113,7 @@ final class Seals {
 	 * last copy is not sealed.
 	 */
 	int store(SimulatedNode from, int copy, byte[] buffer, int offset, int length) {
-		DatagramSealer sealer = this.settings.sealsDatagrams() ? startOf(from).sealer : null;
+		DatagramSealer sealer = this.settings.encryptsDatagrams() ? startOf(from).sealer : null;
 		if (sealer == null) {
 			return this.packets.store(buffer, offset, length);
 		}
@@ -132,12 +132,13 @@ final class Seals {
 	 * node has opened another copy of it
 	 */
 	int open(long nowNanos, SimulatedNode to, int source, int packet, ProtocolObserver observer) {
-		if (!this.settings.sealsDatagrams()) {
+		if (!this.settings.encryptsDatagrams()) {
 			return packet;
 		}
 		Start start = startOf(to);
 		Opening opening = start.opener.open(this.packets.bytes(packet), 0, this.packets.length(packet), this.scratch);
-		if (opening == Opening.NOT_SEALED && start.speaksOpen && start.sealedSources.acceptsOpen(source, nowNanos)) {
+		if (opening == Opening.NOT_ENCRYPTED && start.speaksOpen
+				&& start.sealedSources.acceptsPlaintext(source, nowNanos)) {
 			return packet;
 		}
 		this.packets.release(packet);

@@ -33,16 +33,16 @@ import org.jspecify.annotations.Nullable;
  * @param announced the length of the announced pauses, zero if pauses are not announced
  * @param config the configuration of all nodes
  * @param settings the settings that the user gave, as name=value
- * @param sealsDatagrams whether datagrams are really encrypted. If not, a key only makes
- * them longer.
+ * @param encryptsDatagrams whether datagrams are really encrypted. If not, a key only
+ * makes them longer.
  * @param json whether to print the report as JSON
  * @param picture the file for the picture of the run, null if none is wanted
  * @param commandWithoutSeed the command that repeats the run, without its random seed
  */
 record SimulateOptions(String scenario, int nodes, int zones, int seeds, long seed, int runs, int jobs,
 		Duration duration, double loss, Duration latency, Duration zoneLatency, boolean startsWarm,
-		@Nullable Blocks blocks, Duration announced, GossipConfig config, List<String> settings, boolean sealsDatagrams,
-		boolean json, @Nullable Path picture, String commandWithoutSeed) {
+		@Nullable Blocks blocks, Duration announced, GossipConfig config, List<String> settings,
+		boolean encryptsDatagrams, boolean json, @Nullable Path picture, String commandWithoutSeed) {
 
 	/**
 	 * The number of racks in each zone. It is small, so that racks have several nodes
@@ -66,7 +66,7 @@ record SimulateOptions(String scenario, int nodes, int zones, int seeds, long se
 	SimulateOptions withSeed(long other) {
 		return new SimulateOptions(this.scenario, this.nodes, this.zones, this.seeds, other, 1, 1, this.duration,
 				this.loss, this.latency, this.zoneLatency, this.startsWarm, this.blocks, this.announced, this.config,
-				this.settings, this.sealsDatagrams, this.json, this.picture, this.commandWithoutSeed);
+				this.settings, this.encryptsDatagrams, this.json, this.picture, this.commandWithoutSeed);
 	}
 
 	/** Describes the nodes, for people. */
@@ -112,7 +112,7 @@ record SimulateOptions(String scenario, int nodes, int zones, int seeds, long se
 			.withinZone(LinkProfile.ofLatency(this.latency).withLoss(this.loss))
 			.betweenZones(LinkProfile.ofLatency(this.zoneLatency).withLoss(this.loss))
 			.recordsEvents(false)
-			.sealsDatagrams(this.sealsDatagrams);
+			.encryptsDatagrams(this.encryptsDatagrams);
 	}
 
 }

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.function.ObjLongConsumer;
 
 import io.gossip.Address;
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.ClusterView;
 import io.gossip.GossipException;
 import io.gossip.Member;
@@ -71,7 +71,7 @@ public final class SimulatedNode {
 
 	private boolean stopsWhenLeft;
 
-	private final Wellness wellness;
+	private final ProcessHealth processHealth;
 
 	private int keptIncarnation;
 
@@ -94,7 +94,7 @@ public final class SimulatedNode {
 		this.name = "node-" + index;
 		this.id = NodeId.ofName(world.settings().config().node().cluster(), this.name);
 		this.effects = new NodeEffects(world, this);
-		this.wellness = new Wellness(world);
+		this.processHealth = new ProcessHealth(world);
 		this.clock = new NodeClock(world.nowNanos(), clockNanos);
 		this.host = world.hosts().add(this);
 	}
@@ -141,7 +141,7 @@ public final class SimulatedNode {
 
 	/** Returns whether the process runs and is not paused. */
 	public boolean isResponsive() {
-		return this.engine != null && !this.wellness.isPaused();
+		return this.engine != null && !this.processHealth.isPaused();
 	}
 
 	/**
@@ -149,7 +149,7 @@ public final class SimulatedNode {
 	 * slowed within the last ten seconds.
 	 */
 	public boolean isHealthy() {
-		return isResponsive() && this.serviceNanos == 0 && this.wellness.isWell();
+		return isResponsive() && this.serviceNanos == 0 && this.processHealth.isWell();
 	}
 
 	/**
@@ -158,13 +158,13 @@ public final class SimulatedNode {
 	 * {@code failure-detection.tolerated-pause}.
 	 */
 	boolean mustLive() {
-		return this.engine != null && this.serviceNanos == 0 && this.wellness.mustLive();
+		return this.engine != null && this.serviceNanos == 0 && this.processHealth.mustLive();
 	}
 
 	/** Returns whether the process runs and is not leaving. */
 	public boolean isStaying() {
-		return this.engine != null && !this.stopsWhenLeft && this.engine.phase() != ClusterPhase.LEFT
-				&& this.engine.phase() != ClusterPhase.LEAVING;
+		return this.engine != null && !this.stopsWhenLeft && this.engine.phase() != NodePhase.LEFT
+				&& this.engine.phase() != NodePhase.LEAVING;
 	}
 
 	/** Returns whether the host runs, even if the process does not. */
@@ -173,8 +173,8 @@ public final class SimulatedNode {
 	}
 
 	/** Returns the phase of the node in its lifecycle. */
-	public ClusterPhase phase() {
-		return (this.engine != null) ? this.engine.phase() : ClusterPhase.STOPPED;
+	public NodePhase phase() {
+		return (this.engine != null) ? this.engine.phase() : NodePhase.STOPPED;
 	}
 
 	/**
@@ -245,7 +245,7 @@ public final class SimulatedNode {
 			throw new IllegalStateException(this.name + " runs already");
 		}
 		if (this.epoch > 0) {
-			this.wellness.onRecovery();
+			this.processHealth.onRecovery();
 		}
 		// Another node may have taken the address meanwhile, see restartAt.
 		if (this.world.hosts().resident(this.host) != this) {
@@ -353,7 +353,7 @@ public final class SimulatedNode {
 		long endNanos = this.world.nowNanos() + duration.toNanos();
 		pauseUntil(endNanos);
 		this.world.at(endNanos, () -> {
-			if (this.wellness.isPauseOver()) {
+			if (this.processHealth.isPauseOver()) {
 				resume();
 			}
 		});
@@ -361,16 +361,16 @@ public final class SimulatedNode {
 
 	private void pauseUntil(long endNanos) {
 		if (this.engine != null) {
-			this.wellness.onPause(endNanos);
+			this.processHealth.onPause(endNanos);
 		}
 	}
 
 	/** Resumes a paused process. */
 	public void resume() {
-		if (!this.wellness.isPaused()) {
+		if (!this.processHealth.isPaused()) {
 			return;
 		}
-		this.wellness.onResume();
+		this.processHealth.onResume();
 		if (this.engine != null) {
 			scheduleWork();
 			this.world.arm(this);
@@ -380,7 +380,7 @@ public final class SimulatedNode {
 	/** Sets how long the process needs per packet or timer. Zero is normal speed. */
 	public void slow(Duration perInput) {
 		this.serviceNanos = perInput.toNanos();
-		this.wellness.onRecovery();
+		this.processHealth.onRecovery();
 	}
 
 	/**
@@ -404,7 +404,7 @@ public final class SimulatedNode {
 		this.keptContentVersion = this.engine.self().contentVersion();
 		this.engine = null;
 		this.epoch++;
-		this.wellness.onResume();
+		this.processHealth.onResume();
 		this.inbound.clear();
 		this.timerNanos = Long.MAX_VALUE;
 		this.timerWaits = false;
@@ -412,11 +412,11 @@ public final class SimulatedNode {
 		while (!this.inputs.isEmpty()) {
 			this.world.release(this.inputs.remove().packet());
 		}
-		this.wellness.onRecovery();
+		this.processHealth.onRecovery();
 	}
 
 	boolean mustQueue() {
-		return this.wellness.isPaused() || this.serviceNanos > 0 || !this.inputs.isEmpty();
+		return this.processHealth.isPaused() || this.serviceNanos > 0 || !this.inputs.isEmpty();
 	}
 
 	ArrayDeque<Input> inputs() {
@@ -424,7 +424,7 @@ public final class SimulatedNode {
 	}
 
 	void scheduleWork() {
-		if (!this.workScheduled && !this.wellness.isPaused() && !this.inputs.isEmpty()) {
+		if (!this.workScheduled && !this.processHealth.isPaused() && !this.inputs.isEmpty()) {
 			this.workScheduled = true;
 			this.world.scheduleWork(this, this.serviceNanos);
 		}

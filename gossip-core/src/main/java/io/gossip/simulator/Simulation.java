@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.config.GossipConfig;
 import io.gossip.NodeId;
 import io.gossip.simulator.internal.network.SeededRandom;
@@ -347,7 +347,7 @@ public final class Simulation {
 			if (node.isStaying()) {
 				first = (first != null) ? first : node;
 				count++;
-				if (node.phase() != ClusterPhase.JOINED || node.engine().viewHash() != first.engine().viewHash()) {
+				if (node.phase() != NodePhase.JOINED || node.engine().viewHash() != first.engine().viewHash()) {
 					return false;
 				}
 			}

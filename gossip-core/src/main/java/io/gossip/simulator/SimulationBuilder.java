@@ -36,7 +36,7 @@ public final class SimulationBuilder {
 
 	private boolean recordsEvents = true;
 
-	private boolean sealsDatagrams;
+	private boolean encryptsDatagrams;
 
 	private @Nullable Function<String, SecuritySettings> security;
 
@@ -132,8 +132,8 @@ public final class SimulationBuilder {
 	 * nothing is encrypted, and the simulation runs faster. It then only counts the bytes
 	 * that a seal would add.
 	 */
-	public SimulationBuilder sealsDatagrams(boolean seals) {
-		this.sealsDatagrams = seals;
+	public SimulationBuilder encryptsDatagrams(boolean seals) {
+		this.encryptsDatagrams = seals;
 		return this;
 	}
 
@@ -144,7 +144,7 @@ public final class SimulationBuilder {
 	 */
 	public SimulationBuilder security(Function<String, SecuritySettings> byName) {
 		this.security = byName;
-		return sealsDatagrams(true);
+		return encryptsDatagrams(true);
 	}
 
 	/**
@@ -168,7 +168,7 @@ public final class SimulationBuilder {
 		}
 		return new Simulation(new SimulationSettings(this.scenario, this.command, this.nodes, this.zones,
 				this.racksPerZone, Math.min(this.seeds, this.nodes), this.seed, this.startSpread, this.config,
-				this.withinZone, this.betweenZones, this.recordsEvents, this.sealsDatagrams,
+				this.withinZone, this.betweenZones, this.recordsEvents, this.encryptsDatagrams,
 				(keys != null) ? keys : (name) -> this.config.security(), factory));
 	}
 

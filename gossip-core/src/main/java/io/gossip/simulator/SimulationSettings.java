@@ -24,14 +24,14 @@ import io.gossip.internal.protocol.engine.GossipEngine;
  * @param withinZone the link between nodes of the same zone
  * @param betweenZones the link between nodes of different zones
  * @param recordsEvents whether the nodes record their events
- * @param sealsDatagrams whether datagrams are really sealed with the key in the
+ * @param encryptsDatagrams whether datagrams are really sealed with the key in the
  * configuration. If not, a key only makes them longer.
  * @param security returns the keys of a node by its name, at each of its starts
  * @param engines creates the engines of the nodes
  */
 record SimulationSettings(String scenario, String command, int nodes, int zones, int racksPerZone, int seeds, long seed,
 		Duration startSpread, GossipConfig config, LinkProfile withinZone, LinkProfile betweenZones,
-		boolean recordsEvents, boolean sealsDatagrams, Function<String, SecuritySettings> security,
+		boolean recordsEvents, boolean encryptsDatagrams, Function<String, SecuritySettings> security,
 		Function<EngineSetup, GossipEngine> engines) {
 
 	/**

@@ -5,7 +5,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.Predicate;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.MembershipEvent;
 import io.gossip.simulator.internal.report.Incident;
 import io.gossip.simulator.internal.report.Samples;
@@ -59,7 +59,7 @@ final class Spreads implements SimulationListener {
 	 * learned of the change, so this class does not wait for it.
 	 */
 	private static boolean isIn(SimulatedNode node) {
-		return node.isStaying() && node.phase() == ClusterPhase.JOINED;
+		return node.isStaying() && node.phase() == NodePhase.JOINED;
 	}
 
 	private boolean isCutOff(SimulatedNode one, SimulatedNode other) {

@@ -16,7 +16,7 @@ import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.ProbeOutcome;
 import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.diagnostics.TrafficClass;
-import io.gossip.diagnostics.Way;
+import io.gossip.diagnostics.UpdateSource;
 import io.gossip.simulator.internal.network.BurstMeter;
 import io.gossip.simulator.internal.report.Histogram;
 import io.gossip.simulator.internal.report.Traffic;
@@ -258,10 +258,10 @@ public final class Statistics implements ProtocolObserver {
 	}
 
 	@Override
-	public void onUpdateHeard(Way way, long ageNanos) {
-		if (way != Way.SNAPSHOT) {
+	public void onUpdateHeard(UpdateSource way, long ageNanos) {
+		if (way != UpdateSource.SNAPSHOT) {
 			this.updateAges.add(ageNanos);
-			this.rumorsHeard += (way != Way.SYNC) ? 1 : 0;
+			this.rumorsHeard += (way != UpdateSource.SYNC) ? 1 : 0;
 		}
 	}
 

@@ -3,7 +3,7 @@ package io.gossip.simulator;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.ClusterView;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
@@ -53,7 +53,7 @@ final class Validations {
 		for (List<SimulatedNode> group : groups(simulation)) {
 			SimulatedNode first = group.get(0);
 			for (SimulatedNode node : group) {
-				if (node.phase() != ClusterPhase.JOINED) {
+				if (node.phase() != NodePhase.JOINED) {
 					return node.name() + " is " + node.phase() + ", not JOINED";
 				}
 				if (node.engine().viewHash() != first.engine().viewHash()) {

@@ -6,7 +6,7 @@ import java.util.function.BiConsumer;
 import java.util.function.ObjLongConsumer;
 
 import io.gossip.Address;
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.config.GossipConfig;
 import io.gossip.GossipMessage;
 import io.gossip.Member;
@@ -303,7 +303,7 @@ final class World {
 		}
 		arm(node);
 		this.delivery.run();
-		if (node.isRunning() && node.stopsWhenLeft() && node.phase() == ClusterPhase.LEFT) {
+		if (node.isRunning() && node.stopsWhenLeft() && node.phase() == NodePhase.LEFT) {
 			node.crash();
 		}
 	}

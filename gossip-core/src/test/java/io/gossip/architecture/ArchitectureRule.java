@@ -28,11 +28,11 @@ enum ArchitectureRule {
 	EVERY_CLASS_IS_ON_A_FLOOR((root) -> classes().that()
 		.resideInAPackage(root + "..")
 		.should()
-		.resideInAnyPackage(Floor.ALL.stream().map((floor) -> Floor.at(root, floor.name())).toArray(String[]::new))
-		.because("a package without a Floor has no dependency rules: add it to Floor.ALL")),
+		.resideInAnyPackage(Layer.ALL.stream().map((layer) -> Layer.at(root, layer.name())).toArray(String[]::new))
+		.because("a package without a Layer has no dependency rules: add it to Layer.ALL")),
 
 	FLOORS_USE_ONLY_WHAT_IS_BELOW_THEM((root) -> CompositeArchRule
-		.of(Floor.ALL.stream().map((floor) -> floor.rule(root)).toList())
+		.of(Layer.ALL.stream().map((layer) -> layer.rule(root)).toList())
 		.because("dependencies go one way, the engine connects siblings, and the simulator needs only the JDK")),
 
 	PROTOCOL_KNOWS_NO_WORLD((root) -> noClasses().that()

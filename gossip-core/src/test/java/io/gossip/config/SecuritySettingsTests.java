@@ -42,9 +42,10 @@ class SecuritySettingsTests {
 						(s) -> s.withKey(KEY).withPreviousKey(KEY)),
 				new Wrong("security.previous-key", "is set", "set that one as security.key",
 						(s) -> s.withPreviousKey(KEY)),
-				new Wrong("security.accept-open", "is true", "without security.key", (s) -> s.withAcceptOpen(true)),
-				new Wrong("security.accept-open", "is true", "first seal the cluster",
-						(s) -> s.withKey(KEY).withPreviousKey(OTHER).withAcceptOpen(true)));
+				new Wrong("security.accept-plaintext", "is true", "without security.key",
+						(s) -> s.withAcceptPlaintext(true)),
+				new Wrong("security.accept-plaintext", "is true", "first seal the cluster",
+						(s) -> s.withKey(KEY).withPreviousKey(OTHER).withAcceptPlaintext(true)));
 	}
 
 	@ParameterizedTest
@@ -67,7 +68,7 @@ class SecuritySettingsTests {
 		assertThat(config.toString()).contains("key=id 9145", "previousKey=id ")
 			.doesNotContain(KEY.substring(0, 8), OTHER.substring(0, 8));
 		assertThat(config.security().toString()).contains("key=set").doesNotContain(KEY.substring(0, 8));
-		assertThat(GossipConfig.defaults().toString()).contains("key=none, previousKey=none, acceptOpen=false");
+		assertThat(GossipConfig.defaults().toString()).contains("key=none, previousKey=none, acceptPlaintext=false");
 		assertThat(config.toString()).contains("leave=" + config.leave(), "node=" + config.node());
 	}
 

@@ -14,7 +14,7 @@ import io.gossip.internal.runtime.NettyGossipCluster;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.ProbeOutcome;
 import io.gossip.diagnostics.TrafficClass;
-import io.gossip.diagnostics.Way;
+import io.gossip.diagnostics.UpdateSource;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
@@ -156,8 +156,8 @@ class GossipMetricsIT {
 	@Test
 	void theAgeOfAnUpdateIsToldApartByTheWayThatItCame() {
 		this.metrics.bindTo(this.registry);
-		this.metrics.onUpdateHeard(Way.PUSH, Duration.ofMillis(31).toNanos());
-		this.metrics.onUpdateHeard(Way.SYNC, Duration.ofSeconds(120).toNanos());
+		this.metrics.onUpdateHeard(UpdateSource.PUSH, Duration.ofMillis(31).toNanos());
+		this.metrics.onUpdateHeard(UpdateSource.SYNC, Duration.ofSeconds(120).toNanos());
 		assertThat(this.registry.get("gossip.convergence").tag("way", "push").timer().max(TimeUnit.MILLISECONDS))
 			.isEqualTo(31);
 		assertThat(this.registry.get("gossip.convergence").tag("way", "anti-entropy").timer().max(TimeUnit.SECONDS))

@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests when a node reads the authority, at times that an {@code int} cannot hold. */
+/** Tests when a node reads the store, at times that an {@code int} cannot hold. */
 class ReadScheduleTests {
 
 	private static final long SECOND = 1_000_000_000;

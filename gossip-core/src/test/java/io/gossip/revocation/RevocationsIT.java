@@ -36,7 +36,7 @@ class RevocationsIT {
 
 	private static final Duration OFTEN = Duration.ofMillis(100);
 
-	private final InMemoryAuthority authority = new InMemoryAuthority(false);
+	private final InMemoryStore store = new InMemoryStore(false);
 
 	private final List<AutoCloseable> open = new ArrayList<>();
 
@@ -56,7 +56,7 @@ class RevocationsIT {
 
 	private Revocations started(GossipCluster cluster, String name, RevocationSettings settings) {
 		NodeSettings node = NodeSettings.DEFAULTS.withName(name).withStateDirectory(this.folder);
-		Revocations revocations = new Revocations(cluster, node, this.authority, settings);
+		Revocations revocations = new Revocations(cluster, node, this.store, settings);
 		this.open.add(revocations);
 		revocations.start();
 		return revocations;
@@ -66,13 +66,13 @@ class RevocationsIT {
 	void whoRevokesANodeEnforcesItAtOnceAndReinstatesIt() {
 		Revocations one = started("one", RARELY);
 		one.revoke("two", "key leaked", "Ann");
-		assertThat(this.authority.decisions().isRevoked("two")).isTrue();
+		assertThat(this.store.list().isRevoked("two")).isTrue();
 		assertThat(one.isRevoked("two")).isTrue();
 		assertThat(one.mayCall(Member.of("two", "10.0.0.2:7946"))).isFalse();
 		assertThat(one.isRefusing()).isFalse();
 		one.reinstate("two");
 		assertThat(one.isRevoked("two")).isFalse();
-		assertThat(this.authority.decisions().version()).isEqualTo(2);
+		assertThat(this.store.list().version()).isEqualTo(2);
 	}
 
 	@Test
@@ -112,11 +112,11 @@ class RevocationsIT {
 			NettyGossipCluster[] both = pair(nodes);
 			Revocations one = started(both[0], "one", RARELY);
 			Revocations two = started(both[1], "two", RARELY);
-			int before = this.authority.reads();
+			int before = this.store.reads();
 			both[0].broadcast(Revocations.TOPIC, ByteBuffer.allocate(8).putLong(Long.MAX_VALUE).array());
 			both[0].broadcast(Revocations.TOPIC, new byte[] { 1 });
-			eventually("the hint makes the other member read", () -> this.authority.reads() > before);
-			assertThat(two.status().decisions()).isEqualTo(Decisions.NONE);
+			eventually("the hint makes the other member read", () -> this.store.reads() > before);
+			assertThat(two.status().list()).isEqualTo(RevocationList.NONE);
 			one.revoke("three", "");
 			eventually("the next hint is heard", () -> two.isRevoked("three"));
 		}
@@ -132,22 +132,22 @@ class RevocationsIT {
 	}
 
 	@Test
-	void aReportOfTheAuthorityBringsTheNextReadForward() {
-		InMemoryAuthority reporting = new InMemoryAuthority(true);
+	void aReportOfTheStoreBringsTheNextReadForward() {
+		InMemoryStore reporting = new InMemoryStore(true);
 		GossipCluster cluster = new LocalGossipCluster(GossipConfig.defaults());
 		NodeSettings node = NodeSettings.DEFAULTS.withName("one");
 		try (Revocations revocations = new Revocations(cluster, node, reporting, RARELY)) {
 			revocations.start();
-			Decisions next = Decisions.NONE.with(new Revocation("two", null, "", ""));
-			assertThat(reporting.decisions()).isEqualTo(Decisions.NONE);
+			RevocationList next = RevocationList.NONE.with(new Revocation("two", null, "", ""));
+			assertThat(reporting.list()).isEqualTo(RevocationList.NONE);
 			assertThatReplaced(reporting, next);
 			eventually("the node reads", () -> revocations.isRevoked("two"));
 		}
 	}
 
-	private static void assertThatReplaced(InMemoryAuthority authority, Decisions next) {
+	private static void assertThatReplaced(InMemoryStore store, RevocationList next) {
 		try {
-			assertThat(authority.replace(authority.decisions(), next)).isTrue();
+			assertThat(store.replace(store.list(), next)).isTrue();
 		}
 		catch (Exception ex) {
 			throw new AssertionError(ex);
@@ -157,7 +157,7 @@ class RevocationsIT {
 	@Test
 	void withoutAnyHintTheNextReadFindsTheRevocation() {
 		Revocations one = started("one", new RevocationSettings(OFTEN, Duration.ofHours(1), WhenUnconfirmed.SERVE));
-		this.authority.restore(Decisions.NONE.with(new Revocation("two", null, "", "")));
+		this.store.restore(RevocationList.NONE.with(new Revocation("two", null, "", "")));
 		eventually("the next read finds it", () -> one.isRevoked("two"));
 	}
 
@@ -167,35 +167,35 @@ class RevocationsIT {
 		Queue<RevocationEvent> events = new ConcurrentLinkedQueue<>();
 		one.subscribe(events::add);
 		one.revoke("two", "");
-		this.authority.setDown(true);
+		this.store.setDown(true);
 		eventually("it is unconfirmed", () -> !one.status().confirmed());
 		assertThat(one.isRevoked("two")).isTrue();
 		assertThat(one.isRefusing()).as("the policy is to serve").isFalse();
 		eventually("an event says so", () -> events.contains(new RevocationEvent.Unconfirmed()));
-		assertThat(one.status().failure()).contains("the authority is down");
-		this.authority.setDown(false);
+		assertThat(one.status().failure()).contains("the store is down");
+		this.store.setDown(false);
 		eventually("an event says that it is confirmed", () -> events.contains(new RevocationEvent.Confirmed()));
 		assertThat(one.status().failure()).isNull();
 	}
 
 	@Test
 	void ifItMustRefuseANodeWithAnOldListBehavesAsIfItWereRevoked() {
-		this.authority.setDown(true);
+		this.store.setDown(true);
 		Revocations one = started("one", new RevocationSettings(OFTEN, Duration.ofMillis(300), WhenUnconfirmed.REFUSE));
 		assertThat(one.isRefusing()).as("before the first read").isTrue();
-		this.authority.setDown(false);
+		this.store.setDown(false);
 		eventually("it serves after the first read", () -> !one.isRefusing());
-		this.authority.setDown(true);
+		this.store.setDown(true);
 		eventually("it refuses when the list is too old", one::isRefusing);
 	}
 
 	@Test
 	void aReadThatFailsAfterADecisionIsRepeatedSoon() {
 		Revocations one = started("one", RARELY);
-		this.authority.setDown(true);
+		this.store.setDown(true);
 		assertThatExceptionOfType(GossipException.class).isThrownBy(() -> one.revoke("two", ""));
-		this.authority.restore(Decisions.NONE.with(new Revocation("three", null, "", "")));
-		this.authority.setDown(false);
+		this.store.restore(RevocationList.NONE.with(new Revocation("three", null, "", "")));
+		this.store.setDown(false);
 		eventually("the node reads long before the interval ends", () -> one.isRevoked("three"));
 	}
 
@@ -207,7 +207,7 @@ class RevocationsIT {
 		one.subscribe(events::add);
 		one.observe(() -> confirmed.add(one.status().confirmed()));
 		one.revoke("two", "");
-		this.authority.setDown(true);
+		this.store.setDown(true);
 		eventually("a read fails", () -> one.status().failure() != null);
 		one.stop();
 		eventually("the list is too old", () -> confirmed.contains(false));
@@ -221,18 +221,18 @@ class RevocationsIT {
 		Revocations one = started("one", new RevocationSettings(OFTEN, Duration.ofMillis(300), WhenUnconfirmed.REFUSE));
 		Queue<Boolean> seen = new ConcurrentLinkedQueue<>();
 		one.observe(() -> seen.add(one.isRefusing()));
-		this.authority.setDown(true);
+		this.store.setDown(true);
 		eventually("an observer sees that the node refuses", () -> seen.contains(true));
 	}
 
 	@Test
-	void theAuthorityIsRightEvenIfItHasLostDecisions() {
+	void theStoreIsRightEvenIfItHasLostDecisions() {
 		Revocations one = started("one", new RevocationSettings(OFTEN, Duration.ofHours(1), WhenUnconfirmed.SERVE));
 		one.revoke("two", "");
-		Decisions backup = this.authority.decisions();
+		RevocationList backup = this.store.list();
 		one.revoke("three", "");
-		this.authority.restore(backup);
-		eventually("the node follows the authority", () -> !one.isRevoked("three"));
+		this.store.restore(backup);
+		eventually("the node follows the store", () -> !one.isRevoked("three"));
 		assertThat(one.isRevoked("two")).isTrue();
 		assertThat(one.status().lost()).containsExactly("three");
 		one.revoke("three", "again");
@@ -246,19 +246,19 @@ class RevocationsIT {
 		eventually("the file is written",
 				() -> this.folder.toFile().list((directory, name) -> name.endsWith(".revocations")).length == 1);
 		one.close();
-		this.authority.setDown(true);
+		this.store.setDown(true);
 		Revocations again = started("one", RARELY);
 		assertThat(again.isRefusing()).isTrue();
 		assertThat(again.status().confirmed()).isFalse();
 	}
 
 	@Test
-	void aDecisionThatTheAuthorityDoesNotConfirmThrowsAnException() {
+	void aDecisionThatTheStoreDoesNotConfirmThrowsAnException() {
 		Revocations one = started("one", RARELY);
-		this.authority.setReadOnly(true);
+		this.store.setReadOnly(true);
 		assertThatExceptionOfType(GossipException.class).isThrownBy(() -> one.revoke("two", ""))
 			.withMessageContaining("may have been made or not");
-		this.authority.setDown(true);
+		this.store.setDown(true);
 		assertThatExceptionOfType(GossipException.class).isThrownBy(() -> one.revoke("two", ""))
 			.withMessageContaining("Nothing was decided");
 		assertThat(one.isRevoked("two")).isFalse();
@@ -283,8 +283,8 @@ class RevocationsIT {
 		for (Thread thread : threads) {
 			thread.join();
 		}
-		assertThat(this.authority.decisions().revocations()).hasSize(100);
-		assertThat(this.authority.decisions().version()).isEqualTo(100);
+		assertThat(this.store.list().revocations()).hasSize(100);
+		assertThat(this.store.list().version()).isEqualTo(100);
 	}
 
 	@Test
@@ -295,7 +295,7 @@ class RevocationsIT {
 		slow.observe(() -> quick.revoke("node-" + count.incrementAndGet(), "decided while the other node enforces"));
 		quick.revoke("node-0", "");
 		slow.revoke("two", "");
-		assertThat(this.authority.decisions().isRevoked("two")).isTrue();
+		assertThat(this.store.list().isRevoked("two")).isTrue();
 	}
 
 	@Test
@@ -329,7 +329,7 @@ class RevocationsIT {
 	void aNodeWithoutANameCannotBeRevoked() {
 		GossipCluster cluster = new LocalGossipCluster(GossipConfig.defaults());
 		assertThatExceptionOfType(GossipException.InvalidSetting.class)
-			.isThrownBy(() -> new Revocations(cluster, NodeSettings.DEFAULTS, this.authority, RARELY))
+			.isThrownBy(() -> new Revocations(cluster, NodeSettings.DEFAULTS, this.store, RARELY))
 			.withMessageContainingAll("node.name", "escape by a restart");
 	}
 

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.cache.SharedEvictions;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.protocol.wire.WireLimits;
@@ -168,7 +168,7 @@ class CacheTheoremsTests {
 		}
 
 		void onTimer() {
-			boolean isMember = this.node.phase() == ClusterPhase.JOINED;
+			boolean isMember = this.node.phase() == NodePhase.JOINED;
 			if (isMember && !this.isJoined) {
 				this.evictions.joined(now());
 			}

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import io.gossip.Address;
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.ClusterValueChanged;
 import io.gossip.config.GossipConfig;
 import io.gossip.MembershipEvent;
@@ -146,7 +146,7 @@ class ClusterValuesTheoremsTests {
 		assertThat(world.nodes()).allMatch((node) -> node.engine().values().hash() == hash(world));
 		SimulatedNode joiner = world.addNode();
 		joiner.start();
-		assertThat(world.runUntil((all) -> joiner.phase() == ClusterPhase.JOINED, Duration.ofMinutes(1))).isTrue();
+		assertThat(world.runUntil((all) -> joiner.phase() == NodePhase.JOINED, Duration.ofMinutes(1))).isTrue();
 		assertThat(joiner.engine().values().hash()).isEqualTo(hash(world));
 		assertThat(this.changes.get(joiner.name())).hasSize(count)
 			.allMatch((change) -> change.oldValue() == null && change.age().compareTo(FIVE_SECONDS) > 0);

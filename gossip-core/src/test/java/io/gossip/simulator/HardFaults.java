@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.MembershipEvent;
 
 /**
@@ -354,7 +354,7 @@ final class HardFaults {
 		half.forEach(SimulatedNode::start);
 		Map<String, Double> figures = new LinkedHashMap<>();
 		figures.put("joined",
-				secondsUntil(world, 60, () -> half.stream().allMatch((node) -> node.phase() == ClusterPhase.JOINED)));
+				secondsUntil(world, 60, () -> half.stream().allMatch((node) -> node.phase() == NodePhase.JOINED)));
 		figures.put("converged", secondsUntil(world, 60, world::isConverged));
 		world.run(Duration.ofSeconds(10));
 		figures.put("kBMax", bytesMax(world));
@@ -373,8 +373,8 @@ final class HardFaults {
 			some.forEach(SimulatedNode::leave);
 			world.run(Duration.ofSeconds(5));
 			some.forEach(SimulatedNode::start);
-			slowest = Math.max(slowest, secondsUntil(world, 60,
-					() -> some.stream().allMatch((node) -> node.phase() == ClusterPhase.JOINED)));
+			slowest = Math.max(slowest,
+					secondsUntil(world, 60, () -> some.stream().allMatch((node) -> node.phase() == NodePhase.JOINED)));
 			world.run(Duration.ofSeconds(5));
 		}
 		Map<String, Double> figures = new LinkedHashMap<>();

@@ -58,7 +58,7 @@ class KeyChangeTheoremsTests {
 		SecuritySettings sealed = SecuritySettings.DEFAULTS.withKey(KEY);
 		Simulation common = twoZones(Simulation.builder()
 			.config(GossipConfig.builder().security((open) -> sealed).build())
-			.sealsDatagrams(true));
+			.encryptsDatagrams(true));
 		Simulation single = twoZones(Simulation.builder().security((name) -> sealed));
 		assertThat(single.network().datagramsLost()).isEqualTo(common.network().datagramsLost()).isPositive();
 		assertThat(single.statistics().bytesBetweenZones(TrafficClass.PROBE))
@@ -76,10 +76,10 @@ class KeyChangeTheoremsTests {
 	private static void sealAndOpen(int nodes) {
 		Deployments deployments = new Deployments(nodes, SecuritySettings.DEFAULTS);
 		deployments.deployAsBefore();
-		deployments.deploy((both) -> both.withKey(KEY).withAcceptOpen(true));
+		deployments.deploy((both) -> both.withKey(KEY).withAcceptPlaintext(true));
 		deployments.deploy((sealed) -> sealed.withKey(KEY));
-		assertThat(deployments.drops(DropReason.NOT_SEALED)).as("second copies").isPositive();
-		deployments.deploy((both) -> both.withKey(KEY).withAcceptOpen(true));
+		assertThat(deployments.drops(DropReason.NOT_ENCRYPTED)).as("second copies").isPositive();
+		deployments.deploy((both) -> both.withKey(KEY).withAcceptPlaintext(true));
 		deployments.deploy((open) -> open);
 	}
 

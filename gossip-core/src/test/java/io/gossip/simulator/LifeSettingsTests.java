@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.config.GossipConfig;
 import io.gossip.GossipException;
 import io.gossip.config.HealingSettings;
@@ -73,7 +73,7 @@ class LifeSettingsTests {
 			lonely.leave();
 			world.run(Duration.ofMillis(seconds * 1000 - 300));
 			assertThat(lonely.isRunning()).isTrue();
-			assertThat(lonely.phase()).isEqualTo(ClusterPhase.LEAVING);
+			assertThat(lonely.phase()).isEqualTo(NodePhase.LEAVING);
 			world.run(Duration.ofMillis(600));
 			assertThat(lonely.isRunning()).isFalse();
 		}

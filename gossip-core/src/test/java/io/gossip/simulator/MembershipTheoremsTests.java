@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.gossip.Address;
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.MemberState;
 import io.gossip.MembershipEvent;
 import org.junit.jupiter.api.Test;
@@ -40,7 +40,7 @@ class MembershipTheoremsTests {
 		Simulation world = Simulation.builder().nodes(2).seeds(1).build();
 		world.node(1).start();
 		world.run(Duration.ofMinutes(5));
-		assertThat(world.node(1).phase()).isEqualTo(ClusterPhase.JOINING);
+		assertThat(world.node(1).phase()).isEqualTo(NodePhase.JOINING);
 		world.node(0).start();
 		assertThat(world.runUntil((all) -> all.isConverged(), Duration.ofSeconds(40))).isTrue();
 		assertThat(world.node(1).view().size()).isEqualTo(2);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-import io.gossip.ClusterStatus;
+import io.gossip.NodeStatus;
 
 /**
  * Thrown if {@code gossip.join.required} is true, but no seed answers within
@@ -29,7 +29,7 @@ public class GossipJoinFailedException extends RuntimeException {
 	 * @param timeout how long the node waited
 	 * @param status the status of the node at the end of this time
 	 */
-	public GossipJoinFailedException(Duration timeout, ClusterStatus status) {
+	public GossipJoinFailedException(Duration timeout, NodeStatus status) {
 		this(timeout, status.joinAttempts(), status.drops(), status.warnings());
 	}
 

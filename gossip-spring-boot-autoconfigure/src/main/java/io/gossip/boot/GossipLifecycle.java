@@ -6,8 +6,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-import io.gossip.ClusterPhase;
-import io.gossip.ClusterStatus;
+import io.gossip.NodePhase;
+import io.gossip.NodeStatus;
 import io.gossip.GossipCluster;
 import io.gossip.GossipException;
 import io.gossip.ServiceMetadata;
@@ -136,7 +136,7 @@ public final class GossipLifecycle implements SmartLifecycle, DisposableBean {
 	 * Makes the node leave the cluster while the application keeps running.
 	 * @return the phase of the node afterwards
 	 */
-	public ClusterPhase leaveOnly() {
+	public NodePhase leaveOnly() {
 		synchronized (this.transition) {
 			if (isRunning()) {
 				leave();
@@ -164,23 +164,23 @@ public final class GossipLifecycle implements SmartLifecycle, DisposableBean {
 	 */
 	@Override
 	public boolean isRunning() {
-		ClusterPhase phase = phase(this.cluster);
-		return phase != ClusterPhase.STOPPED && phase != ClusterPhase.BROKEN;
+		NodePhase phase = phase(this.cluster);
+		return phase != NodePhase.STOPPED && phase != NodePhase.BROKEN;
 	}
 
 	/** Returns whether a node is a member, or about to become one. */
 	public static boolean isActive(GossipCluster cluster) {
-		ClusterPhase phase = phase(cluster);
-		return phase == ClusterPhase.JOINING || phase == ClusterPhase.JOINED;
+		NodePhase phase = phase(cluster);
+		return phase == NodePhase.JOINING || phase == NodePhase.JOINED;
 	}
 
 	/**
 	 * Returns the phase of a node. A mocked cluster in a test has no status and counts as
 	 * stopped.
 	 */
-	private static ClusterPhase phase(GossipCluster cluster) {
-		ClusterStatus status = cluster.status();
-		return (status != null) ? status.phase() : ClusterPhase.STOPPED;
+	private static NodePhase phase(GossipCluster cluster) {
+		NodeStatus status = cluster.status();
+		return (status != null) ? status.phase() : NodePhase.STOPPED;
 	}
 
 	@Override

@@ -105,7 +105,7 @@ class CertificateIT {
 						with(certificate("ca", "two"), TestNode.seed(one), "--gossip.join.required=true"))) {
 			TestNode.awaitAlive(one, 2);
 			TestNode.awaitAlive(two, 2);
-			assertThat(one.getBean(NettyGossipCluster.class).security().sealed()).isTrue();
+			assertThat(one.getBean(NettyGossipCluster.class).security().encrypted()).isTrue();
 			one.getBean(SslBundleRegistry.class)
 				.updateBundle("gossip", one.getBean(SslBundles.class).getBundle("gossip"));
 			TestNode.await("the new certificate", () -> output.getAll().contains("'one' uses a new certificate"));

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.GossipCluster;
 import io.gossip.MembershipEvent;
 import io.gossip.boot.autoconfigure.TestNode;
@@ -49,13 +49,13 @@ class ContextHierarchyIT {
 	@Test
 	void aNodeInAParentContextOutlivesItsChildrenAndTellsItsOwnListeners() {
 		try (ConfigurableApplicationContext parent = TestNode.run(WithRecorder.class, "--gossip.node.name=parent")) {
-			TestNode.await("JOINED", () -> TestNode.cluster(parent).status().phase() == ClusterPhase.JOINED);
+			TestNode.await("JOINED", () -> TestNode.cluster(parent).status().phase() == NodePhase.JOINED);
 			ConfigurableApplicationContext child = new SpringApplicationBuilder(WithRecorder.class).parent(parent)
 				.web(WebApplicationType.NONE)
 				.run();
 			assertThat(child.getBean(GossipCluster.class)).isSameAs(parent.getBean(GossipCluster.class));
 			child.close();
-			assertThat(TestNode.cluster(parent).status().phase()).isEqualTo(ClusterPhase.JOINED);
+			assertThat(TestNode.cluster(parent).status().phase()).isEqualTo(NodePhase.JOINED);
 			try (ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(parent),
 					"--gossip.node.name=two")) {
 				TestNode.await("Joined", () -> parent.getBean(Recorder.class).seen.contains("Joined two"));

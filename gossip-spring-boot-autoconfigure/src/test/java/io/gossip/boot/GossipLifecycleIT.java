@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.GossipCluster;
 import io.gossip.MemberState;
 import io.gossip.boot.autoconfigure.TestNode;
@@ -39,11 +39,11 @@ class GossipLifecycleIT {
 			GossipCluster cluster = TestNode.cluster(context);
 			var first = cluster.localMember();
 			context.stop();
-			assertThat(cluster.status().phase()).isEqualTo(ClusterPhase.STOPPED);
+			assertThat(cluster.status().phase()).isEqualTo(NodePhase.STOPPED);
 			assertThat(context.getBean(GossipLifecycle.class).isRunning()).isFalse();
 			context.start();
 			assertThat(context.getBean(GossipLifecycle.class).isRunning()).isTrue();
-			TestNode.await("JOINED", () -> cluster.status().phase() == ClusterPhase.JOINED);
+			TestNode.await("JOINED", () -> cluster.status().phase() == NodePhase.JOINED);
 			assertThat(cluster.localMember().id()).isEqualTo(first.id());
 			assertThat(cluster.localMember().instance()).isNotEqualTo(first.instance());
 		}
@@ -139,7 +139,7 @@ class GossipLifecycleIT {
 		assertThatException().isThrownBy(() -> TestNode.run(FailsLate.class).close())
 			.isInstanceOf(ApplicationContextException.class);
 		assertThat(FailsLate.STARTED).hasSize(1)
-			.allSatisfy((cluster) -> assertThat(cluster.status().phase()).isEqualTo(ClusterPhase.STOPPED));
+			.allSatisfy((cluster) -> assertThat(cluster.status().phase()).isEqualTo(NodePhase.STOPPED));
 	}
 
 	@Test
@@ -195,7 +195,7 @@ class GossipLifecycleIT {
 
 				@Override
 				public void start() {
-					assertThat(cluster.status().phase()).isNotEqualTo(ClusterPhase.STOPPED);
+					assertThat(cluster.status().phase()).isNotEqualTo(NodePhase.STOPPED);
 					STARTED.add(cluster);
 					throw new IllegalStateException("planted late failure");
 				}

@@ -41,7 +41,7 @@ class GossipMessageIT {
 	void nothingIsToldOnceTheContextHasBegunToClose() {
 		ConfigurableApplicationContext one = TestNode.run(Recorder.class);
 		Recorder recorder = one.getBean(Recorder.class);
-		MembershipEventPublisher publisher = one.getBean(MembershipEventPublisher.class);
+		GossipEventPublisher publisher = one.getBean(GossipEventPublisher.class);
 		GossipMessage message = new GossipMessage(TestNode.cluster(one).localMember(), "t", new byte[0],
 				GossipMessage.Kind.DIRECT);
 		publisher.onMessage(message);

@@ -54,11 +54,11 @@ class SharedKeyIT {
 	}
 
 	private static void assertThatTwoIsLacking(JsonNode security) {
-		assertThat(security.get("sealed").asBoolean()).isTrue();
+		assertThat(security.get("encrypted").asBoolean()).isTrue();
 		assertThat(security.get("key").asString()).matches("[0-9a-f]{4}");
 		assertThat(security.get("previousKey").asString()).matches("[0-9a-f]{4}")
 			.isNotEqualTo(security.get("key").asString());
-		assertThat(security.get("acceptOpen").asBoolean()).isFalse();
+		assertThat(security.get("acceptPlaintext").asBoolean()).isFalse();
 		assertThat(security.get("lacking")).hasSize(1);
 		assertThat(security.get("lacking").get(0).asString()).isEqualTo("two");
 	}

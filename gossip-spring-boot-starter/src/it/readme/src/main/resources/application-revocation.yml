@@ -1,1 +1,1 @@
-# docs: authority: jdbc
+# docs: store: jdbc

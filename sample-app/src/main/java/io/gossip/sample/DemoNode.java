@@ -170,7 +170,7 @@ final class DemoNode {
 	 * key.
 	 */
 	long ignoredPackets() {
-		return running().cluster().status().drops().getOrDefault("not-sealed", 0L);
+		return running().cluster().status().drops().getOrDefault("not-encrypted", 0L);
 	}
 
 	/** Returns the address of the page that shows the cluster. */

@@ -41,12 +41,12 @@ public final class RevocationDemo {
 
 	private final List<DemoNode> nodes = new ArrayList<>();
 
-	private RevocationDemo(TestingServer authority, String... args) {
+	private RevocationDemo(TestingServer store, String... args) {
 		String key = DemoSettings.of(args).nodeProperties().get("gossip.security.key");
 		for (int i = 1; i <= NODES; i++) {
 			List<String> options = new ArrayList<>(List.of("--gossip.security.key=" + key,
-					"--logging.level.org.apache=off", "--gossip.revocation.authority=zookeeper",
-					"--gossip.revocation.zookeeper.connect-string=" + authority.getConnectString(),
+					"--logging.level.org.apache=off", "--gossip.revocation.store=zookeeper",
+					"--gossip.revocation.zookeeper.connect-string=" + store.getConnectString(),
 					"--gossip.revocation.interval=1s", "--gossip.revocation.max-age=5s",
 					"--gossip.revocation.when-unconfirmed=" + ((i == 2) ? "refuse" : "serve"),
 					"--management.endpoint.revocations.access=unrestricted",
@@ -63,10 +63,10 @@ public final class RevocationDemo {
 	public static void main(String[] args) throws Exception {
 		// Without this, the server would log everything until the first node starts.
 		LoggingSystem.get(RevocationDemo.class.getClassLoader()).beforeInitialize();
-		try (TestingServer authority = new TestingServer()) {
-			RevocationDemo demo = new RevocationDemo(authority, args);
+		try (TestingServer store = new TestingServer()) {
+			RevocationDemo demo = new RevocationDemo(store, args);
 			try {
-				demo.tell(authority);
+				demo.tell(store);
 				if (!DemoSettings.of(args).exit()) {
 					demo.invite();
 				}
@@ -78,7 +78,7 @@ public final class RevocationDemo {
 		System.exit(0);
 	}
 
-	private void tell(TestingServer authority) throws Exception {
+	private void tell(TestingServer store) throws Exception {
 		DemoNode first = this.nodes.get(0);
 		DemoNode second = this.nodes.get(1);
 		DemoNode third = this.nodes.get(2);
@@ -99,7 +99,7 @@ public final class RevocationDemo {
 				+ Duration.ofNanos(System.nanoTime() - startNanos).toMillis()
 				+ " ms. The others do not call it any more");
 
-		authority.stop();
+		store.stop();
 		this.console.event("ZooKeeper is cut off");
 		await("a node refuses because it cannot confirm the list", () -> status(second) == UNAVAILABLE);
 		check("the node that may serve answers", status(first) == OK);
@@ -107,7 +107,7 @@ public final class RevocationDemo {
 		this.console.event("after 5 s, " + first.name() + " still serves, " + second.name()
 				+ " refuses as it was told to, " + "and " + third.name() + " is still revoked");
 
-		authority.restart();
+		store.restart();
 		await("the node serves again", () -> status(second) == OK);
 		this.console.event("ZooKeeper is back, and " + second.name() + " serves again");
 

@@ -37,7 +37,7 @@ class ClusterDemoIT {
 
 	@Test
 	void theStrangerWouldSucceedIfPacketsWithoutAKeyWereAccepted() {
-		int status = run("--demo.step-limit=60s", "--gossip.security.accept-open=true");
+		int status = run("--demo.step-limit=60s", "--gossip.security.accept-plaintext=true");
 		assertThat(status).as(output()).isOne();
 		assertThat(output()).containsPattern("FAILED node-[12] believes a stranger that node-3 has left");
 	}

@@ -19,7 +19,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.boot.revocation.metrics.RevocationMeters;
 import io.gossip.micrometer.GossipMetrics;
 import io.gossip.internal.runtime.NettyGossipCluster;
-import io.gossip.revocation.Decisions;
+import io.gossip.revocation.RevocationList;
 import io.gossip.revocation.RevocationStatus;
 import io.micrometer.prometheusmetrics.PrometheusConfig;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
@@ -164,7 +164,7 @@ class MonitoringIT {
 		GossipMetrics metrics = new GossipMetrics();
 		metrics.bindTo(registry);
 		RevocationMeters revocations = new RevocationMeters(
-				() -> new RevocationStatus(Decisions.NONE, true, null, false, List.of(), 0, 0, null));
+				() -> new RevocationStatus(RevocationList.NONE, true, null, false, List.of(), 0, 0, null));
 		revocations.bindTo(registry);
 		String scraped = nodeMeters(registry, metrics);
 		assertThat(List.of(metrics, revocations)).as("kept until here, because gauges hold it weakly").isNotNull();

@@ -84,7 +84,7 @@ public final class DatagramOpener {
 	 */
 	public Opening open(byte[] buffer, int offset, int bytes, byte[] target) {
 		if (bytes == 0 || (buffer[offset] & 0xFF) != DatagramSealer.MARK) {
-			return Opening.NOT_SEALED;
+			return Opening.NOT_ENCRYPTED;
 		}
 		if (bytes <= DatagramSealer.OVERHEAD_BYTES) {
 			return Opening.TRUNCATED;

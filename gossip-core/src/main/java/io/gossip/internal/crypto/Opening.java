@@ -13,7 +13,7 @@ public enum Opening {
 	SECOND_COPY,
 
 	/** The datagram is not sealed. */
-	NOT_SEALED,
+	NOT_ENCRYPTED,
 
 	/** The datagram is shorter than an empty sealed one. */
 	TRUNCATED,

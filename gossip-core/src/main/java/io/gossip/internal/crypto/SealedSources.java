@@ -38,7 +38,7 @@ public final class SealedSources<S> {
 	}
 
 	/** Returns whether to accept an open (unencrypted) datagram from a source. */
-	public boolean acceptsOpen(S source, long nowNanos) {
+	public boolean acceptsPlaintext(S source, long nowNanos) {
 		Long sealed = this.sealedNanos.isEmpty() ? null : this.sealedNanos.get(source);
 		return sealed == null || nowNanos - sealed >= PAUSE_NANOS;
 	}

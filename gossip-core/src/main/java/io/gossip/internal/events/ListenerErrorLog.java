@@ -28,7 +28,7 @@ final class ListenerErrorLog {
 	 * a stack trace: reflection, proxies and Spring.
 	 */
 	private static final List<String> INFRASTRUCTURE = List.of("java.", "javax.", "jdk.", "sun.",
-			"org.springframework.", "io.gossip.boot.MembershipEventPublisher.", "io.gossip.boot.ContextListeners.");
+			"org.springframework.", "io.gossip.boot.GossipEventPublisher.", "io.gossip.boot.ContextListeners.");
 
 	private final LongSupplier clockNanos;
 

@@ -10,7 +10,7 @@ import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.ProbeOutcome;
 import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.diagnostics.TrafficClass;
-import io.gossip.diagnostics.Way;
+import io.gossip.diagnostics.UpdateSource;
 
 /** Passes each call to two observers. */
 public final class CompositeObserver implements ProtocolObserver {
@@ -130,7 +130,7 @@ public final class CompositeObserver implements ProtocolObserver {
 	}
 
 	@Override
-	public void onUpdateHeard(Way way, long ageNanos) {
+	public void onUpdateHeard(UpdateSource way, long ageNanos) {
 		this.first.onUpdateHeard(way, ageNanos);
 		this.second.onUpdateHeard(way, ageNanos);
 	}

@@ -1,13 +1,13 @@
 package io.gossip.internal.protocol;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 
 /** The phase of the node. All changes of the phase happen here. */
 public final class Lifecycle {
 
 	private final Timers timers;
 
-	private ClusterPhase phase = ClusterPhase.STOPPED;
+	private NodePhase phase = NodePhase.STOPPED;
 
 	private boolean hasJoined;
 
@@ -27,13 +27,13 @@ public final class Lifecycle {
 	}
 
 	/** Returns the phase. */
-	public ClusterPhase phase() {
+	public NodePhase phase() {
 		return this.phase;
 	}
 
 	/** Returns whether the node is joining, has joined or is leaving. */
 	public boolean isActive() {
-		return isTakingPart() || this.phase == ClusterPhase.LEAVING;
+		return isTakingPart() || this.phase == NodePhase.LEAVING;
 	}
 
 	/**
@@ -41,12 +41,12 @@ public final class Lifecycle {
 	 * the node begins to leave.
 	 */
 	public boolean isTakingPart() {
-		return this.phase == ClusterPhase.JOINING || this.phase == ClusterPhase.JOINED;
+		return this.phase == NodePhase.JOINING || this.phase == NodePhase.JOINED;
 	}
 
 	/** Returns whether the node is leaving or has left. */
 	public boolean isGone() {
-		return this.phase == ClusterPhase.LEAVING || this.phase == ClusterPhase.LEFT;
+		return this.phase == NodePhase.LEAVING || this.phase == NodePhase.LEFT;
 	}
 
 	/**
@@ -54,7 +54,7 @@ public final class Lifecycle {
 	 * cluster, it must join first. Otherwise, it is a member at once.
 	 */
 	public void start(boolean hasSeeds) {
-		this.phase = hasSeeds ? ClusterPhase.JOINING : ClusterPhase.JOINED;
+		this.phase = hasSeeds ? NodePhase.JOINING : NodePhase.JOINED;
 	}
 
 	/**
@@ -62,7 +62,7 @@ public final class Lifecycle {
 	 * answered its request to join.
 	 */
 	public void joined(long nowNanos) {
-		this.phase = ClusterPhase.JOINED;
+		this.phase = NodePhase.JOINED;
 		this.hasJoined = true;
 		this.joinedNanos = nowNanos;
 	}
@@ -72,23 +72,23 @@ public final class Lifecycle {
 	 * looks for lost members.
 	 */
 	public void leaving() {
-		this.phase = ClusterPhase.LEAVING;
+		this.phase = NodePhase.LEAVING;
 		this.timers.disarmForLeaving();
 	}
 
 	public void left() {
-		this.phase = ClusterPhase.LEFT;
+		this.phase = NodePhase.LEFT;
 	}
 
 	/** Stops the node for good, because another running process uses its identity. */
 	public void refused() {
-		this.phase = ClusterPhase.CONFLICT;
+		this.phase = NodePhase.CONFLICT;
 		this.timers.disarmAll();
 	}
 
 	/** Returns whether the node is still joining, or has joined after the given time. */
 	public boolean isNewSince(long sinceNanos) {
-		return this.phase == ClusterPhase.JOINING || (this.hasJoined && this.joinedNanos - sinceNanos > 0);
+		return this.phase == NodePhase.JOINING || (this.hasJoined && this.joinedNanos - sinceNanos > 0);
 	}
 
 	/**

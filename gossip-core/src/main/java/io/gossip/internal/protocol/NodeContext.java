@@ -3,7 +3,7 @@ package io.gossip.internal.protocol;
 import java.util.function.LongConsumer;
 import java.util.random.RandomGenerator;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.config.GossipConfig;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.ProtocolObserver;
@@ -26,7 +26,7 @@ public record NodeContext(GossipConfig config, long selfId, int selfInstance, in
 		Effects effects, ProtocolObserver observer, Timers timers, Lifecycle lifecycle) {
 
 	/** Returns the phase of this node. */
-	public ClusterPhase phase() {
+	public NodePhase phase() {
 		return this.lifecycle.phase();
 	}
 

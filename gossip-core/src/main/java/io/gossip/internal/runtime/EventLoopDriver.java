@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ObjLongConsumer;
 
 import io.gossip.Address;
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.GossipMessage;
 import io.gossip.NodeId;
 import io.gossip.internal.transport.Inbound;
@@ -81,7 +81,7 @@ final class EventLoopDriver implements Inbound {
 	interface Watcher {
 
 		/** Called when the node has entered another phase, such as {@code JOINED}. */
-		void onPhase(ClusterPhase phase);
+		void onPhase(NodePhase phase);
 
 		/**
 		 * Called when one of the two version numbers of the node has grown: the
@@ -278,8 +278,8 @@ final class EventLoopDriver implements Inbound {
 		}
 		tellVersions(running.engine);
 		if (newPhase) {
-			ClusterPhase phase = running.published.phase();
-			if (phase == ClusterPhase.JOINED) {
+			NodePhase phase = running.published.phase();
+			if (phase == NodePhase.JOINED) {
 				this.application.values().joined(running.engine.self().id());
 			}
 			this.watcher.onPhase(phase);

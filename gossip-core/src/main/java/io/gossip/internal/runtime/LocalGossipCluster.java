@@ -10,8 +10,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 import io.gossip.Address;
-import io.gossip.ClusterPhase;
-import io.gossip.ClusterStatus;
+import io.gossip.NodePhase;
+import io.gossip.NodeStatus;
 import io.gossip.ClusterValues;
 import io.gossip.ClusterView;
 import io.gossip.Gauges;
@@ -43,7 +43,7 @@ public final class LocalGossipCluster implements GossipCluster {
 
 	private final LocalGauges gauges = new LocalGauges(this::localMember);
 
-	private volatile ClusterPhase phase = ClusterPhase.STOPPED;
+	private volatile NodePhase phase = NodePhase.STOPPED;
 
 	/** Whether the node was ever started. It then stays in its own view. */
 	private volatile boolean wasStarted;
@@ -67,7 +67,7 @@ public final class LocalGossipCluster implements GossipCluster {
 	@Override
 	public synchronized void start() {
 		this.wasStarted = true;
-		this.phase = ClusterPhase.JOINED;
+		this.phase = NodePhase.JOINED;
 		if (this.terminated.isDone()) {
 			this.terminated = new CompletableFuture<>();
 		}
@@ -90,12 +90,12 @@ public final class LocalGossipCluster implements GossipCluster {
 
 	@Override
 	public boolean owns(String key) {
-		return this.phase == ClusterPhase.JOINED;
+		return this.phase == NodePhase.JOINED;
 	}
 
 	@Override
-	public ClusterStatus status() {
-		return ClusterStatus.quiet(this.phase);
+	public NodeStatus status() {
+		return NodeStatus.quiet(this.phase);
 	}
 
 	@Override
@@ -120,7 +120,7 @@ public final class LocalGossipCluster implements GossipCluster {
 	}
 
 	@Override
-	public void doubt(Member member) {
+	public void probe(Member member) {
 		// There is no other member to probe.
 	}
 
@@ -159,15 +159,15 @@ public final class LocalGossipCluster implements GossipCluster {
 
 	@Override
 	public CompletionStage<Void> leave() {
-		if (this.phase == ClusterPhase.JOINED) {
-			this.phase = ClusterPhase.LEFT;
+		if (this.phase == NodePhase.JOINED) {
+			this.phase = NodePhase.LEFT;
 		}
 		return DONE;
 	}
 
 	@Override
 	public synchronized void stop() {
-		this.phase = ClusterPhase.STOPPED;
+		this.phase = NodePhase.STOPPED;
 		this.terminated.complete(null);
 	}
 

@@ -14,8 +14,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 
 import io.gossip.Address;
-import io.gossip.ClusterPhase;
-import io.gossip.ClusterStatus;
+import io.gossip.NodePhase;
+import io.gossip.NodeStatus;
 import io.gossip.ClusterValues;
 import io.gossip.ClusterView;
 import io.gossip.Gauges;
@@ -205,9 +205,9 @@ public final class NettyGossipCluster implements GossipCluster {
 	}
 
 	@Override
-	public ClusterStatus status() {
+	public NodeStatus status() {
 		NodeRun current = this.run;
-		return (current != null) ? current.state().status() : ClusterStatus.quiet(ClusterPhase.STOPPED);
+		return (current != null) ? current.state().status() : NodeStatus.quiet(NodePhase.STOPPED);
 	}
 
 	/**
@@ -300,10 +300,10 @@ public final class NettyGossipCluster implements GossipCluster {
 	}
 
 	@Override
-	public void doubt(Member member) {
+	public void probe(Member member) {
 		NodeRun current = this.run;
 		if (current != null && current.isActive()) {
-			current.tell((driver) -> driver.input((engine, nowNanos) -> engine.doubt(nowNanos, member.id())));
+			current.tell((driver) -> driver.input((engine, nowNanos) -> engine.probe(nowNanos, member.id())));
 		}
 	}
 

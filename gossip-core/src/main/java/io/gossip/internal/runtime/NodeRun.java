@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import io.gossip.Address;
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.GossipException;
 import io.gossip.GossipMessage;
 import io.gossip.Member;
@@ -234,7 +234,7 @@ final class NodeRun implements EventLoopDriver.Watcher, SeedSearch.Node {
 	}
 
 	@Override
-	public void onPhase(ClusterPhase phase) {
+	public void onPhase(NodePhase phase) {
 		switch (phase) {
 			case JOINED -> {
 				this.log.joined(state().view());
@@ -277,7 +277,7 @@ final class NodeRun implements EventLoopDriver.Watcher, SeedSearch.Node {
 		LeaveSettings leave = this.plan.config().leave();
 		submit(() -> {
 			this.driver.input(GossipEngine::leave);
-			if (state().phase() == ClusterPhase.LEAVING) {
+			if (state().phase() == NodePhase.LEAVING) {
 				this.leaveTimeout = this.loop.schedule(this.milestones::reachLeft,
 						leave.timeout().plus(LEAVE_SLACK).toNanos(), TimeUnit.NANOSECONDS);
 			}
@@ -353,7 +353,7 @@ final class NodeRun implements EventLoopDriver.Watcher, SeedSearch.Node {
 
 	/** Returns false if the node was stopped, or if an internal error has stopped it. */
 	boolean isActive() {
-		return !this.stopped.get() && state().phase() != ClusterPhase.BROKEN;
+		return !this.stopped.get() && state().phase() != NodePhase.BROKEN;
 	}
 
 	/**

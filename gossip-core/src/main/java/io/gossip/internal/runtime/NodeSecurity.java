@@ -19,14 +19,14 @@ import io.gossip.internal.crypto.ClusterKey;
 import io.gossip.internal.crypto.KeyRing;
 import io.gossip.internal.security.CertificateSource;
 import io.gossip.internal.security.NodeKeys;
-import io.gossip.internal.security.RefusalLog;
+import io.gossip.internal.security.RejectedPeers;
 import io.gossip.internal.support.DaemonThreads;
 import io.gossip.internal.transport.BoundPort;
 import io.gossip.internal.transport.DatagramEndpoint;
 import io.gossip.internal.transport.Inbound;
 import io.gossip.internal.transport.LoopLocal;
 import io.gossip.internal.transport.StreamEndpoint;
-import io.gossip.internal.transport.StreamGreetings;
+import io.gossip.internal.transport.StreamHandshakes;
 import io.gossip.internal.transport.TlsStreams;
 import io.netty.channel.EventLoop;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +67,7 @@ final class NodeSecurity implements RingExchange.Wire {
 
 	private final LoopLocal local;
 
-	private final RefusalLog refusals;
+	private final RejectedPeers refusals;
 
 	private final KeyChange change;
 
@@ -102,14 +102,14 @@ final class NodeSecurity implements RingExchange.Wire {
 	 * @param sink receives a description of each peer whose packets this node refuses
 	 */
 	NodeSecurity(GossipConfig config, @Nullable CertificateSource certificate, SecureRandom random, Inbound next,
-			Supplier<ClusterView> view, NodeId self, NodeLog log, RefusalLog.Sink sink) {
+			Supplier<ClusterView> view, NodeId self, NodeLog log, RejectedPeers.Sink sink) {
 		int membersMax = config.limits().maxMembers();
 		this.config = config;
 		this.keys = NodeKeys.of(config);
 		this.random = random;
 		this.local = LoopLocal.current();
 		this.log = log;
-		this.refusals = new RefusalLog(this.keys, System::nanoTime, sink);
+		this.refusals = new RejectedPeers(this.keys, System::nanoTime, sink);
 		this.change = new KeyChange(this.keys.isChanging(), membersMax);
 		this.ring = (certificate != null && config.security().ssl() != null)
 				? ring(config.security().ssl(), certificate, view, self) : null;
@@ -157,10 +157,10 @@ final class NodeSecurity implements RingExchange.Wire {
 	 */
 	DriverEffects open(BoundPort port, EventLoop loop) {
 		DatagramEndpoint datagrams = DatagramEndpoint.open(port, loop, this.local, this.opened);
-		StreamGreetings greetings = new StreamGreetings(this.keys, this.random, this.refusals,
+		StreamHandshakes handshakes = new StreamHandshakes(this.keys, this.random, this.refusals,
 				(this.ring != null) ? this.ring.tls : null);
 		StreamEndpoint newStreams = StreamEndpoint.open(port, loop, this.local, this.config.transport(), this.opened,
-				greetings);
+				handshakes);
 		SealedDatagrams newSealed = new SealedDatagrams(datagrams, this.local, this.keys, this.random);
 		this.streams = newStreams;
 		this.sealed = newSealed;
@@ -216,7 +216,8 @@ final class NodeSecurity implements RingExchange.Wire {
 			int sessions) {
 		List<ClusterKey> keys = (ofRing != null) ? List.of(ofRing) : config.security().keys(config.node().cluster());
 		return new SecurityStatus(config.security().isSealed(), keys.isEmpty() ? null : keys.get(0).toString(),
-				(keys.size() < 2) ? null : keys.get(1).toString(), config.security().acceptOpen(), lacking, sessions);
+				(keys.size() < 2) ? null : keys.get(1).toString(), config.security().acceptPlaintext(), lacking,
+				sessions);
 	}
 
 }

@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 
 import io.gossip.Address;
 import io.gossip.internal.security.NodeKeys;
-import io.gossip.internal.security.RefusalLog;
+import io.gossip.internal.security.RejectedPeers;
 import io.gossip.internal.transport.Inbound;
 import io.gossip.internal.transport.LoopLocal;
 import io.gossip.diagnostics.DropReason;
@@ -36,7 +36,7 @@ final class OpenedDatagrams implements Inbound {
 
 	private final DatagramOpener opener;
 
-	private final RefusalLog log;
+	private final RejectedPeers log;
 
 	private final KeyChange change;
 
@@ -53,7 +53,7 @@ final class OpenedDatagrams implements Inbound {
 
 	private volatile int sessions;
 
-	OpenedDatagrams(Inbound next, LoopLocal local, NodeKeys keys, RefusalLog log, KeyChange change,
+	OpenedDatagrams(Inbound next, LoopLocal local, NodeKeys keys, RejectedPeers log, KeyChange change,
 			LongSupplier clockNanos, int membersMax, @Nullable RingExchange ring) {
 		this.next = next;
 		this.local = local;
@@ -84,7 +84,7 @@ final class OpenedDatagrams implements Inbound {
 				// While the cluster changes its key, each datagram comes in two copies,
 				// one for each key. This node has already handled the other copy.
 			}
-			case NOT_SEALED -> onOpen(from, buffer, offset, length);
+			case NOT_ENCRYPTED -> onOpen(from, buffer, offset, length);
 			default -> {
 				this.next.onDropped(DropReason.valueOf(opening.name()));
 				if (opening == Opening.UNKNOWN_KEY && this.ring != null) {
@@ -108,22 +108,22 @@ final class OpenedDatagrams implements Inbound {
 		if (this.keys.isChanging()) {
 			this.change.onHeard(packet, this.opener.length(), this.opener.isUnderFirstKey());
 		}
-		if (this.keys.acceptsOpen()) {
+		if (this.keys.acceptsPlaintext()) {
 			this.sealedSources.onSealed(from, this.clockNanos.getAsLong());
 		}
 		this.next.onDatagram(from, packet, 0, this.opener.length());
 	}
 
 	private void onOpen(Address from, byte[] buffer, int offset, int length) {
-		if (!this.keys.acceptsOpen()) {
-			this.next.onDropped(DropReason.NOT_SEALED);
+		if (!this.keys.acceptsPlaintext()) {
+			this.next.onDropped(DropReason.NOT_ENCRYPTED);
 			if (this.log.isStranger(from)) {
 				this.log.notSealed(from);
 			}
 			return;
 		}
 		this.log.understood(from);
-		if (!this.keys.isSealed() || this.sealedSources.acceptsOpen(from, this.clockNanos.getAsLong())) {
+		if (!this.keys.isSealed() || this.sealedSources.acceptsPlaintext(from, this.clockNanos.getAsLong())) {
 			this.next.onDatagram(from, buffer, offset, length);
 		}
 	}

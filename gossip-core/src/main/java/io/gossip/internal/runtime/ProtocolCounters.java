@@ -12,8 +12,7 @@ import io.gossip.diagnostics.ProtocolObserver;
 
 /**
  * Counts suspicions, failures and dropped packets during one run of a node, for
- * {@code ClusterStatus}. Only the event loop writes the counters. Any thread may read
- * them.
+ * {@code NodeStatus}. Only the event loop writes the counters. Any thread may read them.
  */
 final class ProtocolCounters implements ProtocolObserver {
 

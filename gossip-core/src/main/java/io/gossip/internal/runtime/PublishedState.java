@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.List;
 
 import io.gossip.Address;
-import io.gossip.ClusterPhase;
-import io.gossip.ClusterStatus;
+import io.gossip.NodePhase;
+import io.gossip.NodeStatus;
 import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.MemberState;
@@ -33,7 +33,7 @@ final class PublishedState {
 
 	private volatile ClusterView view;
 
-	private volatile ClusterPhase phase = ClusterPhase.JOINING;
+	private volatile NodePhase phase = NodePhase.JOINING;
 
 	private volatile Member self;
 
@@ -96,7 +96,7 @@ final class PublishedState {
 			publishFigures(engine);
 		}
 		ClusterView newView = engine.view();
-		if (newView != this.view && engine.phase() != ClusterPhase.STOPPED) {
+		if (newView != this.view && engine.phase() != NodePhase.STOPPED) {
 			this.owners.replaced(System.nanoTime(), this.view);
 			this.view = newView;
 		}
@@ -109,11 +109,11 @@ final class PublishedState {
 		}
 		// The engine is STOPPED until the node has looked up its seeds. The application
 		// sees this as a part of JOINING.
-		ClusterPhase newPhase = (engine.phase() != ClusterPhase.STOPPED) ? engine.phase() : ClusterPhase.JOINING;
+		NodePhase newPhase = (engine.phase() != NodePhase.STOPPED) ? engine.phase() : NodePhase.JOINING;
 		if (newPhase == this.phase) {
 			return false;
 		}
-		if (newPhase == ClusterPhase.JOINED && this.view.size() > 1) {
+		if (newPhase == NodePhase.JOINED && this.view.size() > 1) {
 			this.owners.joined(System.nanoTime());
 		}
 		this.phase = newPhase;
@@ -139,7 +139,7 @@ final class PublishedState {
 
 	void fail(Throwable cause) {
 		this.failure = cause;
-		this.phase = ClusterPhase.BROKEN;
+		this.phase = NodePhase.BROKEN;
 	}
 
 	/**
@@ -147,7 +147,7 @@ final class PublishedState {
 	 * remains readable.
 	 */
 	synchronized void stop() {
-		this.phase = ClusterPhase.STOPPED;
+		this.phase = NodePhase.STOPPED;
 		this.isolated = false;
 	}
 
@@ -157,10 +157,10 @@ final class PublishedState {
 
 	/** Returns whether this node owns a key and may act as its owner. */
 	boolean owns(String key) {
-		return this.phase == ClusterPhase.JOINED && this.owners.owns(System.nanoTime(), this.view, this.self, key);
+		return this.phase == NodePhase.JOINED && this.owners.owns(System.nanoTime(), this.view, this.self, key);
 	}
 
-	ClusterPhase phase() {
+	NodePhase phase() {
 		return this.phase;
 	}
 
@@ -186,11 +186,11 @@ final class PublishedState {
 		return (heard != null && System.nanoTime() - this.rivalNanos < RIVAL_NANOS) ? heard : null;
 	}
 
-	synchronized ClusterStatus status() {
+	synchronized NodeStatus status() {
 		int queued = this.rumorsQueued;
 		Duration age = (queued > 0) ? Duration.ofNanos(Math.max(0, System.nanoTime() - this.oldestRumorNanos))
 				: Duration.ZERO;
-		return new ClusterStatus(this.phase, this.isolated, this.joinAttempts, this.localHealth, this.maxLocalHealth,
+		return new NodeStatus(this.phase, this.isolated, this.joinAttempts, this.localHealth, this.maxLocalHealth,
 				this.divergence, this.divergentPeers, queued, age, this.messagesQueued,
 				this.counters.suspicionsPerMinute(), this.counters.suspicions(), this.counters.suspicionsRefuted(),
 				this.counters.failures(), this.counters.failuresRefuted(), this.counters.drops(), freshRival(),

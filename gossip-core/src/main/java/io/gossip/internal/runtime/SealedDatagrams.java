@@ -36,7 +36,7 @@ final class SealedDatagrams {
 		this.local = local;
 		this.random = random;
 		this.sealer = keys.isSealed() ? new DatagramSealer(keys.all(), random) : null;
-		this.sendsOpen = keys.acceptsOpen();
+		this.sendsOpen = keys.acceptsPlaintext();
 	}
 
 	/** Seals all further datagrams with the given key. */

@@ -1,7 +1,7 @@
 package io.gossip.internal.runtime;
 
 import io.gossip.GossipException;
-import io.gossip.internal.security.RefusalLog;
+import io.gossip.internal.security.RejectedPeers;
 import io.gossip.diagnostics.ProtocolObserver;
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * and its seeds do not match. The future that {@code GossipCluster.joined()} has returned
  * then fails. The node still keeps trying to join.
  */
-final class SeedTrust implements ProtocolObserver, RefusalLog.Sink {
+final class SeedTrust implements ProtocolObserver, RejectedPeers.Sink {
 
 	private final NodeLog log;
 

@@ -11,9 +11,10 @@ import io.gossip.internal.crypto.ClusterKey;
  * {@link ClusterKey} is not thread-safe.
  *
  * @param all the keys, empty if the settings have none
- * @param acceptsOpen whether the node also accepts open packets, which are not encrypted
+ * @param acceptsPlaintext whether the node also accepts open packets, which are not
+ * encrypted
  */
-public record NodeKeys(List<ClusterKey> all, boolean acceptsOpen) {
+public record NodeKeys(List<ClusterKey> all, boolean acceptsPlaintext) {
 
 	/** Stands for a node without a key or certificate. It accepts only open packets. */
 	public static final NodeKeys NONE = new NodeKeys(List.of(), true);
@@ -27,7 +28,7 @@ public record NodeKeys(List<ClusterKey> all, boolean acceptsOpen) {
 
 	/** Returns whether the node has a certificate instead of a shared key. */
 	boolean areOfRing() {
-		return !isSealed() && !this.acceptsOpen;
+		return !isSealed() && !this.acceptsPlaintext;
 	}
 
 	/** Returns the keys in the settings of a node that starts. */
@@ -36,7 +37,8 @@ public record NodeKeys(List<ClusterKey> all, boolean acceptsOpen) {
 			return OF_RING;
 		}
 		return config.security().isSealed()
-				? new NodeKeys(config.security().keys(config.node().cluster()), config.security().acceptOpen()) : NONE;
+				? new NodeKeys(config.security().keys(config.node().cluster()), config.security().acceptPlaintext())
+				: NONE;
 	}
 
 	/** Returns whether the node seals its packets with a key from its settings. */
@@ -50,7 +52,7 @@ public record NodeKeys(List<ClusterKey> all, boolean acceptsOpen) {
 	 * settings can read one of the two.
 	 */
 	public boolean isChanging() {
-		return this.all.size() > 1 || (isSealed() && this.acceptsOpen);
+		return this.all.size() > 1 || (isSealed() && this.acceptsPlaintext);
 	}
 
 }

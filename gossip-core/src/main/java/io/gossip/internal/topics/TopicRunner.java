@@ -5,8 +5,8 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-import io.gossip.ClusterPhase;
-import io.gossip.ClusterStatus;
+import io.gossip.NodePhase;
+import io.gossip.NodeStatus;
 import io.gossip.GossipCluster;
 import io.gossip.GossipCluster.Subscription;
 import io.gossip.GossipException;
@@ -94,9 +94,9 @@ public final class TopicRunner implements AutoCloseable {
 
 	private void look(MissedListener listener) {
 		try {
-			ClusterStatus status = this.cluster.status();
+			NodeStatus status = this.cluster.status();
 			// A mocked cluster in a test has no status.
-			boolean isMember = status != null && status.phase() == ClusterPhase.JOINED;
+			boolean isMember = status != null && status.phase() == NodePhase.JOINED;
 			if (isMember && !this.isJoined) {
 				this.client.joined(System.nanoTime());
 			}

@@ -4,8 +4,8 @@ import java.util.ArrayDeque;
 
 import io.gossip.Address;
 import io.gossip.internal.security.PeerIdentity;
-import io.gossip.internal.security.RefusalLog;
-import io.gossip.internal.transport.StreamGreeting.Progress;
+import io.gossip.internal.security.RejectedPeers;
+import io.gossip.internal.transport.StreamHandshake.Progress;
 import io.gossip.internal.crypto.StreamSeal;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One TCP stream between this node and a peer. Either side may have opened it. In a
- * cluster with a shared key, both sides first agree on a key (the greeting). Nodes with
+ * cluster with a shared key, both sides first agree on a key (the handshake). Nodes with
  * certificates begin with a TLS handshake instead. Until the stream can be used, frames
  * wait in the order in which they were sent.
  */
@@ -27,7 +27,7 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 
 	private final Address remote;
 
-	private final StreamGreeting greeting;
+	private final StreamHandshake handshake;
 
 	private final FrameAssembler assembler;
 
@@ -77,12 +77,12 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 
 	}
 
-	StreamConnection(StreamEndpoint endpoint, Address remote, boolean isInbound, StreamGreeting greeting,
+	StreamConnection(StreamEndpoint endpoint, Address remote, boolean isInbound, StreamHandshake handshake,
 			int maxFrameSize, long nowNanos) {
 		this.endpoint = endpoint;
 		this.isInbound = isInbound;
 		this.isStranger = isInbound;
-		this.greeting = greeting;
+		this.handshake = handshake;
 		this.isLastOutbound = !isInbound;
 		this.remote = remote;
 		this.assembler = new FrameAssembler(maxFrameSize);
@@ -149,7 +149,7 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 		}
 	}
 
-	/** Begins the greeting after the peer has shown its certificate. */
+	/** Begins the handshake after the peer has shown its certificate. */
 	void identified(PeerIdentity identity) {
 		if (!this.closed) {
 			this.peer = identity;
@@ -158,9 +158,9 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 	}
 
 	/** Ends the stream because its TLS handshake has failed. */
-	void refused(RefusalLog.Problem problem, Throwable cause) {
+	void refused(RejectedPeers.Problem problem, Throwable cause) {
 		// Anybody can open a stream and then not continue, so this is not logged.
-		if (problem == RefusalLog.Problem.NO_HANDSHAKE && this.isInbound) {
+		if (problem == RejectedPeers.Problem.NO_HANDSHAKE && this.isInbound) {
 			this.endpoint.ended(this, false);
 		}
 		else if (!this.closed) {
@@ -169,12 +169,12 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 	}
 
 	/**
-	 * Begins the greeting, in which both sides agree on a key. The side that opened the
+	 * Begins the handshake, in which both sides agree on a key. The side that opened the
 	 * stream is the first to send its hello, which lists the ids of its keys. If this
 	 * node sends no hello, the stream can be used at once.
 	 */
 	void greet() {
-		if (this.greeting.own() == null) {
+		if (this.handshake.own() == null) {
 			greeted();
 		}
 		else if (!this.isInbound) {
@@ -183,7 +183,7 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 	}
 
 	private void sayHello() {
-		byte[] hello = this.greeting.own();
+		byte[] hello = this.handshake.own();
 		if (this.channel != null && hello != null) {
 			ChannelFuture unused = this.channel.writeAndFlush(Unpooled.wrappedBuffer(hello));
 		}
@@ -194,7 +194,7 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 	 * has sent nothing yet.
 	 */
 	boolean isUnanswered() {
-		return !this.isInbound && !this.connected && this.greeting.own() != null && this.greeting.isUnheard();
+		return !this.isInbound && !this.connected && this.handshake.own() != null && this.handshake.isUnheard();
 	}
 
 	/** Moves the waiting frames to another stream, and closes this one. */
@@ -206,7 +206,7 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 		close();
 	}
 
-	/** Ends the greeting, and sends the frames that have waited for it. */
+	/** Ends the handshake, and sends the frames that have waited for it. */
 	private void greeted() {
 		this.connected = true;
 		this.lastUsedNanos = this.endpoint.nowNanos();
@@ -223,7 +223,7 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 			return;
 		}
 		int bytes = frame.bytes.readableBytes();
-		StreamSeal seal = this.greeting.seal();
+		StreamSeal seal = this.handshake.seal();
 		if (seal != null) {
 			seal(seal, frame.bytes);
 		}
@@ -290,7 +290,7 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 
 	/** Reads the hello of the peer. Returns whether the stream can now be used. */
 	private boolean isGreeted(ByteBuf bytes) {
-		Progress progress = this.greeting.read(bytes);
+		Progress progress = this.handshake.read(bytes);
 		// Answer even if the two sides have no common key. The peer then learns the key
 		// ids of this node, and can log them.
 		if (this.isInbound && (progress == Progress.AGREED || progress == Progress.UNKNOWN_KEY)) {
@@ -298,10 +298,10 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 		}
 		switch (progress) {
 			case AGREED, OPEN -> {
-				this.endpoint.agreed(this.greeting);
+				this.endpoint.agreed(this.handshake);
 				greeted();
 			}
-			case NOT_SEALED, UNKNOWN_KEY -> this.endpoint.refused(this, this.greeting, progress);
+			case NOT_ENCRYPTED, UNKNOWN_KEY -> this.endpoint.refused(this, this.handshake, progress);
 			default -> {
 				// The rest of the hello is still on its way.
 			}
@@ -310,7 +310,7 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 	}
 
 	private boolean onFrame(byte[] buffer, int offset, int length) {
-		StreamSeal seal = this.greeting.seal();
+		StreamSeal seal = this.handshake.seal();
 		if (seal == null) {
 			return onOpenedFrame(buffer, offset, length);
 		}

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import io.gossip.Address;
 import io.gossip.config.TransportSettings;
 import io.gossip.internal.security.PeerIdentity;
-import io.gossip.internal.security.RefusalLog;
-import io.gossip.internal.transport.StreamGreeting.Progress;
+import io.gossip.internal.security.RejectedPeers;
+import io.gossip.internal.transport.StreamHandshake.Progress;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.netty.bootstrap.Bootstrap;
@@ -84,7 +84,7 @@ public final class StreamEndpoint {
 
 	private final Inbound inbound;
 
-	private final StreamGreetings greetings;
+	private final StreamHandshakes handshakes;
 
 	private final Bootstrap connector;
 
@@ -104,12 +104,12 @@ public final class StreamEndpoint {
 	private boolean closed;
 
 	private StreamEndpoint(EventLoop loop, LoopLocal local, TransportSettings transport, Inbound inbound,
-			StreamGreetings greetings, ChannelFactory<? extends SocketChannel> sockets) {
+			StreamHandshakes handshakes, ChannelFactory<? extends SocketChannel> sockets) {
 		this.loop = loop;
 		this.local = local;
 		this.transport = transport;
 		this.inbound = inbound;
-		this.greetings = greetings;
+		this.handshakes = handshakes;
 		this.connector = new Bootstrap().group(loop)
 			.channelFactory(sockets)
 			.disableResolver()
@@ -119,8 +119,8 @@ public final class StreamEndpoint {
 
 	/** Creates an endpoint for a bound socket, which {@link #close} closes as well. */
 	public static StreamEndpoint open(BoundPort port, EventLoop loop, LoopLocal local, TransportSettings transport,
-			Inbound inbound, StreamGreetings greetings) {
-		return open(port, loop, local, transport, inbound, greetings, NioSocketChannel::new);
+			Inbound inbound, StreamHandshakes handshakes) {
+		return open(port, loop, local, transport, inbound, handshakes, NioSocketChannel::new);
 	}
 
 	/**
@@ -128,8 +128,8 @@ public final class StreamEndpoint {
 	 * factory that fails.
 	 */
 	public static StreamEndpoint open(BoundPort port, EventLoop loop, LoopLocal local, TransportSettings transport,
-			Inbound inbound, StreamGreetings greetings, ChannelFactory<? extends SocketChannel> sockets) {
-		StreamEndpoint endpoint = new StreamEndpoint(loop, local, transport, inbound, greetings, sockets);
+			Inbound inbound, StreamHandshakes handshakes, ChannelFactory<? extends SocketChannel> sockets) {
+		StreamEndpoint endpoint = new StreamEndpoint(loop, local, transport, inbound, handshakes, sockets);
 		ChannelFuture registered = new ServerBootstrap().group(loop, loop)
 			.channelFactory(() -> new NioServerSocketChannel(port.streams()))
 			.childOption(ChannelOption.TCP_NODELAY, true)
@@ -161,11 +161,11 @@ public final class StreamEndpoint {
 		if (this.strangers.size() >= STRANGERS_MAX) {
 			dismissStranger();
 		}
-		StreamConnection connection = add(remote, true, this.greetings.begin(false));
+		StreamConnection connection = add(remote, true, this.handshakes.begin(false));
 		this.strangers.add(connection);
 		connection.attach(channel);
 		channel.pipeline().addLast(connection);
-		this.greetings.begin(channel, connection);
+		this.handshakes.begin(channel, connection);
 	}
 
 	private void dismissStranger() {
@@ -204,7 +204,7 @@ public final class StreamEndpoint {
 				lose(result, "transport.max-connections streams are open");
 				return;
 			}
-			connection = connect(to, this.greetings.begin(true));
+			connection = connect(to, this.handshakes.begin(true));
 		}
 		int bytes = FrameAssembler.LENGTH_BYTES + length;
 		if (result != null && connection.unsentBytes() > UNSENT_MESSAGE_BYTES_MAX) {
@@ -223,10 +223,10 @@ public final class StreamEndpoint {
 			lose(result, "the stream to the receiver is closed");
 			return;
 		}
-		// A frame is sealed after the greeting, within its array. So it needs a heap
+		// A frame is sealed after the handshake, within its array. So it needs a heap
 		// buffer with some room.
-		ByteBuf frame = this.greetings.isSealed()
-				? ByteBufAllocator.DEFAULT.heapBuffer(bytes + this.greetings.overheadBytes())
+		ByteBuf frame = this.handshakes.isSealed()
+				? ByteBufAllocator.DEFAULT.heapBuffer(bytes + this.handshakes.overheadBytes())
 				: ByteBufAllocator.DEFAULT.directBuffer(bytes);
 		frame.writeInt(length);
 		frame.writeBytes(buffer, offset, length);
@@ -241,8 +241,8 @@ public final class StreamEndpoint {
 		}
 	}
 
-	private StreamConnection connect(Address to, StreamGreeting greeting) {
-		StreamConnection connection = add(to, false, greeting);
+	private StreamConnection connect(Address to, StreamHandshake handshake) {
+		StreamConnection connection = add(to, false, handshake);
 		long startedNanos = nowNanos();
 		ChannelFuture connecting = this.connector.clone()
 			.handler(connection)
@@ -271,7 +271,7 @@ public final class StreamEndpoint {
 				ClosedQuietly.close(connecting.channel());
 			}
 			else {
-				this.greetings.begin(connecting.channel(), connection);
+				this.handshakes.begin(connecting.channel(), connection);
 			}
 		}
 		else if (!connection.isClosed()) {
@@ -299,8 +299,8 @@ public final class StreamEndpoint {
 		return (refused) ? UnreachableReason.REFUSED : UnreachableReason.TIMEOUT;
 	}
 
-	private StreamConnection add(Address remote, boolean isInbound, StreamGreeting greeting) {
-		StreamConnection connection = new StreamConnection(this, remote, isInbound, greeting, frameBytesMax(),
+	private StreamConnection add(Address remote, boolean isInbound, StreamHandshake handshake) {
+		StreamConnection connection = new StreamConnection(this, remote, isInbound, handshake, frameBytesMax(),
 				nowNanos());
 		this.connections.put(remote, connection);
 		if (this.nextSweep == null) {
@@ -347,9 +347,9 @@ public final class StreamEndpoint {
 			return;
 		}
 		// The peer may have no key yet. Open the stream again, without a hello.
-		if (connection.isUnanswered() && this.greetings.retriesOpen(connection.remote())) {
+		if (connection.isUnanswered() && this.handshakes.retriesOpen(connection.remote())) {
 			this.connections.remove(connection.remote(), connection);
-			connection.replaceBy(connect(connection.remote(), this.greetings.beginOpen()));
+			connection.replaceBy(connect(connection.remote(), this.handshakes.beginOpen()));
 			return;
 		}
 		int lost = remove(connection);
@@ -369,9 +369,9 @@ public final class StreamEndpoint {
 		this.inbound.onDropped(DropReason.OVERSIZE);
 	}
 
-	void agreed(StreamGreeting greeting) {
-		if (greeting.seal() != null) {
-			this.greetings.agreed();
+	void agreed(StreamHandshake handshake) {
+		if (handshake.seal() != null) {
+			this.handshakes.agreed();
 		}
 	}
 
@@ -379,23 +379,24 @@ public final class StreamEndpoint {
 	 * Closes a stream on which the two sides have not agreed on a key. Another try would
 	 * fail as well, so frames to this peer count as undeliverable.
 	 */
-	void refused(StreamConnection connection, StreamGreeting greeting, Progress progress) {
+	void refused(StreamConnection connection, StreamHandshake handshake, Progress progress) {
 		remove(connection);
-		this.inbound.onDropped(this.greetings.refuse(connection.remote(), greeting, progress, !connection.isInbound()));
+		this.inbound
+			.onDropped(this.handshakes.refuse(connection.remote(), handshake, progress, !connection.isInbound()));
 		if (!connection.isInbound()) {
 			this.inbound.onUnreachable(connection.remote(), UnreachableReason.TIMEOUT);
 		}
 	}
 
 	/** Closes a stream whose TLS handshake has failed. */
-	void refused(StreamConnection connection, RefusalLog.Problem problem, Throwable cause) {
+	void refused(StreamConnection connection, RejectedPeers.Problem problem, Throwable cause) {
 		remove(connection);
 		this.inbound.onDropped(DropReason.NOT_TRUSTED);
-		this.greetings.refuse(connection.remote(), problem, cause, !connection.isInbound());
+		this.handshakes.refuse(connection.remote(), problem, cause, !connection.isInbound());
 		if (!connection.isInbound()) {
 			// A peer that only closes the stream may have too many of them. BROKEN tells
 			// the engine that another try can succeed.
-			this.inbound.onUnreachable(connection.remote(), (problem == RefusalLog.Problem.NO_HANDSHAKE)
+			this.inbound.onUnreachable(connection.remote(), (problem == RejectedPeers.Problem.NO_HANDSHAKE)
 					? UnreachableReason.BROKEN : UnreachableReason.TIMEOUT);
 		}
 	}
@@ -404,7 +405,7 @@ public final class StreamEndpoint {
 	void misnamed(StreamConnection connection, PeerIdentity peer) {
 		remove(connection);
 		this.inbound.onDropped(DropReason.NOT_TRUSTED);
-		this.greetings.misnamed(connection.remote(), peer);
+		this.handshakes.misnamed(connection.remote(), peer);
 	}
 
 	/**
@@ -414,7 +415,7 @@ public final class StreamEndpoint {
 	void forged(StreamConnection connection) {
 		remove(connection);
 		this.inbound.onDropped(DropReason.FORGED);
-		this.greetings.forged(connection.remote());
+		this.handshakes.forged(connection.remote());
 	}
 
 	void received(StreamConnection connection, byte[] buffer, int offset, int length) {
@@ -438,7 +439,7 @@ public final class StreamEndpoint {
 	}
 
 	private int frameBytesMax() {
-		return this.transport.maxFrameSize() + this.greetings.overheadBytes();
+		return this.transport.maxFrameSize() + this.handshakes.overheadBytes();
 	}
 
 	long nowNanos() {

@@ -11,7 +11,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 
 import io.gossip.internal.security.NodeCertificate;
 import io.gossip.internal.security.PeerIdentity;
-import io.gossip.internal.security.RefusalLog;
+import io.gossip.internal.security.RejectedPeers;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -82,7 +82,7 @@ public final class TlsStreams {
 		@Override
 		public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
 			if (cause.getCause() instanceof SSLException refusal) {
-				this.connection.refused(RefusalLog.Problem.NOT_TRUSTED_THERE, refusal);
+				this.connection.refused(RejectedPeers.Problem.NOT_TRUSTED_THERE, refusal);
 			}
 			else {
 				context.fireExceptionCaught(cause);
@@ -91,15 +91,15 @@ public final class TlsStreams {
 
 	}
 
-	private static RefusalLog.Problem problem(Throwable cause) {
+	private static RejectedPeers.Problem problem(Throwable cause) {
 		if (cause instanceof NotSslRecordException) {
-			return RefusalLog.Problem.NO_CERTIFICATE;
+			return RejectedPeers.Problem.NO_CERTIFICATE;
 		}
 		if (cause instanceof ClosedChannelException || cause instanceof SslHandshakeTimeoutException) {
-			return RefusalLog.Problem.NO_HANDSHAKE;
+			return RejectedPeers.Problem.NO_HANDSHAKE;
 		}
 		boolean isTold = cause.getMessage() != null && cause.getMessage().contains("fatal alert");
-		return isTold ? RefusalLog.Problem.NOT_TRUSTED_THERE : RefusalLog.Problem.NOT_TRUSTED_HERE;
+		return isTold ? RejectedPeers.Problem.NOT_TRUSTED_THERE : RejectedPeers.Problem.NOT_TRUSTED_HERE;
 	}
 
 }

@@ -60,8 +60,8 @@ class DatagramSealTests {
 	void whatIsNotGenuineIsRefusedForItsReason() {
 		DatagramOpener opener = opener(10, Keys.FIRST);
 		byte[] datagram = next(sealer(1, Keys.FIRST));
-		assertThat(open(opener, PACKET)).isEqualTo(Opening.NOT_SEALED);
-		assertThat(open(opener, new byte[0])).isEqualTo(Opening.NOT_SEALED);
+		assertThat(open(opener, PACKET)).isEqualTo(Opening.NOT_ENCRYPTED);
+		assertThat(open(opener, new byte[0])).isEqualTo(Opening.NOT_ENCRYPTED);
 		assertThat(open(opener, Arrays.copyOf(datagram, DatagramSealer.OVERHEAD_BYTES))).isEqualTo(Opening.TRUNCATED);
 		assertThat(open(opener, next(sealer(1, Keys.SECOND)))).isEqualTo(Opening.UNKNOWN_KEY);
 		assertThat(open(opener, Arrays.copyOf(datagram, datagram.length - 1))).isEqualTo(Opening.FORGED);

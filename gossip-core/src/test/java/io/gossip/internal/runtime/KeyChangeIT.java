@@ -88,9 +88,9 @@ class KeyChangeIT {
 	@Test
 	void aRunningClusterIsSealedAndOpenedAgainWithoutAFailure() throws Exception {
 		deploy((open) -> open);
-		deploy((both) -> both.withKey(KEY).withAcceptOpen(true));
+		deploy((both) -> both.withKey(KEY).withAcceptPlaintext(true));
 		deploy((sealed) -> sealed.withKey(KEY));
-		deploy((both) -> both.withKey(KEY).withAcceptOpen(true));
+		deploy((both) -> both.withKey(KEY).withAcceptPlaintext(true));
 		deploy((open) -> open);
 	}
 
@@ -116,9 +116,9 @@ class KeyChangeIT {
 		this.detection = (fast) -> FailureDetectionSettings.DEFAULTS;
 		deploy((open) -> open);
 		int usual = suspicionsDuring((open) -> open);
-		List<UnaryOperator<SecuritySettings>> changes = List.of((both) -> both.withKey(KEY).withAcceptOpen(true),
+		List<UnaryOperator<SecuritySettings>> changes = List.of((both) -> both.withKey(KEY).withAcceptPlaintext(true),
 				(sealed) -> sealed.withKey(KEY), (both) -> both.withKey(NEW_KEY).withPreviousKey(KEY),
-				(fresh) -> fresh.withKey(NEW_KEY), (both) -> both.withKey(NEW_KEY).withAcceptOpen(true),
+				(fresh) -> fresh.withKey(NEW_KEY), (both) -> both.withKey(NEW_KEY).withAcceptPlaintext(true),
 				(open) -> open);
 		for (UnaryOperator<SecuritySettings> change : changes) {
 			assertThat(suspicionsDuring(change)).isLessThanOrEqualTo(usual);

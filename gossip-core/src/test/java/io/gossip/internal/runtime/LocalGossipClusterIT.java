@@ -5,7 +5,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.ClusterValueChanged;
 import io.gossip.GossipCluster;
 import io.gossip.MemberStatus;
@@ -27,11 +27,11 @@ class LocalGossipClusterIT {
 		assertThat(this.cluster.view().members()).extracting(MemberStatus::member)
 			.containsExactly(this.cluster.localMember());
 		assertThat(this.cluster.joined().toCompletableFuture()).isCompleted();
-		assertThat(this.cluster.status().phase()).isEqualTo(ClusterPhase.JOINED);
+		assertThat(this.cluster.status().phase()).isEqualTo(NodePhase.JOINED);
 		assertThat(this.cluster.leave().toCompletableFuture()).isCompleted();
-		assertThat(this.cluster.status().phase()).isEqualTo(ClusterPhase.LEFT);
+		assertThat(this.cluster.status().phase()).isEqualTo(NodePhase.LEFT);
 		this.cluster.close();
-		assertThat(this.cluster.status().phase()).isEqualTo(ClusterPhase.STOPPED);
+		assertThat(this.cluster.status().phase()).isEqualTo(NodePhase.STOPPED);
 	}
 
 	@Test

@@ -6,7 +6,7 @@ import java.util.Queue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.config.GossipConfig;
 import io.gossip.GossipException;
 import io.gossip.Member;
@@ -102,9 +102,9 @@ class NettyGossipClusterIT {
 		Queue<MembershipEvent> events = eventsOf(first);
 		result(second.leave());
 		eventually("left", () -> saw(events, MembershipEvent.Left.class, "second"));
-		assertThat(second.status().phase()).isEqualTo(ClusterPhase.LEFT);
+		assertThat(second.status().phase()).isEqualTo(NodePhase.LEFT);
 		second.stop();
-		assertThat(second.status().phase()).isEqualTo(ClusterPhase.STOPPED);
+		assertThat(second.status().phase()).isEqualTo(NodePhase.STOPPED);
 		assertThat(saw(events, MembershipEvent.Failed.class, "second")).isFalse();
 	}
 
@@ -270,7 +270,7 @@ class NettyGossipClusterIT {
 			.isThrownBy(() -> node.putMetadata("key", "x".repeat(10_000)))
 			.withMessageContaining("node.metadata")
 			.withMessageContaining("limits.max-metadata-size");
-		assertThat(node.status().phase()).isEqualTo(ClusterPhase.JOINED);
+		assertThat(node.status().phase()).isEqualTo(NodePhase.JOINED);
 	}
 
 	@Test
@@ -284,7 +284,7 @@ class NettyGossipClusterIT {
 			.isInstanceOf(GossipException.NameConflict.class)
 			.hasMessageContaining("'second'")
 			.hasMessageContaining(second.address().toString());
-		assertThat(impostor.status().phase()).isEqualTo(ClusterPhase.CONFLICT);
+		assertThat(impostor.status().phase()).isEqualTo(NodePhase.CONFLICT);
 		eventually("the others still agree", () -> isOneView(first, second));
 	}
 
@@ -296,7 +296,7 @@ class NettyGossipClusterIT {
 		NettyGossipCluster second = this.nodes.node(CLUSTER, "second", (builder) -> builder.seeds("127.0.0.1:" + port));
 		second.start();
 		eventually("attempts", () -> second.status().joinAttempts() >= 3);
-		assertThat(second.status().phase()).isEqualTo(ClusterPhase.JOINING);
+		assertThat(second.status().phase()).isEqualTo(NodePhase.JOINING);
 		assertThat(second.status().isolated()).isTrue();
 		assertThat(second.view().size()).isEqualTo(1);
 		NettyGossipCluster late = this.nodes.add(NettyGossipCluster.builder()
@@ -328,7 +328,7 @@ class NettyGossipClusterIT {
 		NettyGossipCluster second = this.nodes.node(CLUSTER, "second",
 				(builder) -> builder.seedProvider(() -> isKnown[0] ? List.of(first.address().toString()) : List.of()));
 		second.start();
-		eventually("alone", () -> second.status().phase() == ClusterPhase.JOINED);
+		eventually("alone", () -> second.status().phase() == NodePhase.JOINED);
 		isKnown[0] = true;
 		eventually("one view", () -> isOneView(first, second));
 	}
@@ -346,7 +346,7 @@ class NettyGossipClusterIT {
 				() -> second.status().isolated() && second.status().joinAttempts() > 0);
 		seeds.set(List.of());
 		eventually("it forms a cluster of its own",
-				() -> !second.status().isolated() && second.status().phase() == ClusterPhase.JOINED);
+				() -> !second.status().isolated() && second.status().phase() == NodePhase.JOINED);
 		eventually("it no longer tries to join", () -> second.status().joinAttempts() == 0);
 	}
 

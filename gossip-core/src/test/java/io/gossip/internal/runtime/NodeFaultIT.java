@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.config.GossipConfig;
 import io.gossip.GossipException;
 import io.gossip.MembershipEvent;
@@ -71,7 +71,7 @@ class NodeFaultIT {
 			}
 		}
 		eventually("counted", () -> drops(node) >= 100);
-		assertThat(node.status().phase()).isEqualTo(ClusterPhase.JOINED);
+		assertThat(node.status().phase()).isEqualTo(NodePhase.JOINED);
 		assertThat(node.view().version()).isEqualTo(version);
 		NettyGossipCluster second = started("second", node);
 		eventually("one view", () -> TestNodes.isOneView(node, second));
@@ -98,7 +98,7 @@ class NodeFaultIT {
 			assertThat(isClosedByPeer(socket)).isTrue();
 		}
 		eventually("counted", () -> node.status().drops().getOrDefault("oversize", 0L) == 1);
-		assertThat(node.status().phase()).isEqualTo(ClusterPhase.JOINED);
+		assertThat(node.status().phase()).isEqualTo(NodePhase.JOINED);
 	}
 
 	private static boolean isClosedByPeer(Socket socket) {
@@ -190,7 +190,7 @@ class NodeFaultIT {
 			.withMessageContaining("Port " + port + " on 127.0.0.1")
 			.withMessageContaining("set transport.port")
 			.matches((ex) -> ex.port() == port);
-		assertThat(second.status().phase()).isEqualTo(ClusterPhase.STOPPED);
+		assertThat(second.status().phase()).isEqualTo(NodePhase.STOPPED);
 	}
 
 }

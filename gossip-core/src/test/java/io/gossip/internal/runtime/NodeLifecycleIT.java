@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.config.GossipConfig;
 import io.gossip.GossipException;
 import io.gossip.internal.support.DaemonThreads;
@@ -50,7 +50,7 @@ class NodeLifecycleIT {
 	@Test
 	void aNodeThatWasNeverStartedHasNoMembers() {
 		NettyGossipCluster node = this.nodes.node(CLUSTER, "idle");
-		assertThat(node.status().phase()).isEqualTo(ClusterPhase.STOPPED);
+		assertThat(node.status().phase()).isEqualTo(NodePhase.STOPPED);
 		assertThat(node.view().all()).isEmpty();
 		assertThat(node.leave().toCompletableFuture()).isCompleted();
 		assertThatExceptionOfType(GossipException.class).isThrownBy(node::localMember)
@@ -169,7 +169,7 @@ class NodeLifecycleIT {
 		NettyGossipCluster node = this.nodes.add(NettyGossipCluster.builder().config(config).build());
 		assertThatExceptionOfType(GossipException.InvalidSetting.class).isThrownBy(node::start)
 			.withMessageContaining("transport.advertise-address");
-		assertThat(node.status().phase()).isEqualTo(ClusterPhase.STOPPED);
+		assertThat(node.status().phase()).isEqualTo(NodePhase.STOPPED);
 		assertPortIsFree(port);
 	}
 
@@ -177,13 +177,13 @@ class NodeLifecycleIT {
 	void aListenerMayStopItsNode() throws Exception {
 		NettyGossipCluster first = this.nodes.node(CLUSTER, "first");
 		first.start();
-		CompletableFuture<ClusterPhase> stopped = new CompletableFuture<>();
+		CompletableFuture<NodePhase> stopped = new CompletableFuture<>();
 		first.subscribe((event) -> {
 			first.stop();
 			stopped.complete(first.status().phase());
 		});
 		this.nodes.node(CLUSTER, "second", first).start();
-		assertThat(result(stopped)).isEqualTo(ClusterPhase.STOPPED);
+		assertThat(result(stopped)).isEqualTo(NodePhase.STOPPED);
 	}
 
 	@Test
@@ -203,7 +203,7 @@ class NodeLifecycleIT {
 		self.set(node);
 		node.start();
 		result(node.terminated());
-		assertThat(node.status().phase()).isEqualTo(ClusterPhase.STOPPED);
+		assertThat(node.status().phase()).isEqualTo(NodePhase.STOPPED);
 		assertThat(node.status().failure()).isNull();
 	}
 
@@ -255,9 +255,9 @@ class NodeLifecycleIT {
 		assertThatThrownBy(() -> result(second.terminated())).isInstanceOf(ExecutionException.class)
 			.cause()
 			.hasMessageContaining("planted");
-		assertThat(second.status().phase()).isEqualTo(ClusterPhase.BROKEN);
+		assertThat(second.status().phase()).isEqualTo(NodePhase.BROKEN);
 		assertThat(second.status().failure()).hasMessage("planted");
-		assertThat(first.status().phase()).isEqualTo(ClusterPhase.JOINED);
+		assertThat(first.status().phase()).isEqualTo(NodePhase.JOINED);
 		isBroken[0] = false;
 		second.start();
 		assertPortIsFree(port);
@@ -297,7 +297,7 @@ class NodeLifecycleIT {
 		int port = node.address().port();
 		group.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
 		node.stop();
-		assertThat(node.status().phase()).isEqualTo(ClusterPhase.STOPPED);
+		assertThat(node.status().phase()).isEqualTo(NodePhase.STOPPED);
 		assertPortIsFree(port);
 	}
 

@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
 
 import io.gossip.Address;
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.config.GossipConfig;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
@@ -72,7 +72,7 @@ public final class TestNodes implements AutoCloseable {
 
 	public static boolean isOneView(NettyGossipCluster... nodes) {
 		return Arrays.stream(nodes)
-			.allMatch((node) -> node.status().phase() == ClusterPhase.JOINED && node.view().size() == nodes.length
+			.allMatch((node) -> node.status().phase() == NodePhase.JOINED && node.view().size() == nodes.length
 					&& node.view().hash() == nodes[0].view().hash());
 	}
 

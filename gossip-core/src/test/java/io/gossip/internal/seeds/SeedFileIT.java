@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.config.SeedProvider;
 import io.gossip.internal.runtime.NettyGossipCluster;
 import io.gossip.internal.runtime.TestNodes;
@@ -54,7 +54,7 @@ class SeedFileIT {
 					(builder) -> builder.seedProvider(SeedProvider.ofFile(path)));
 			node.start();
 			eventually("it tries to join without success", () -> node.status().joinAttempts() > 0);
-			assertThat(node.status().phase()).isEqualTo(ClusterPhase.JOINING);
+			assertThat(node.status().phase()).isEqualTo(NodePhase.JOINING);
 			file("# just written\n" + seed.address() + "\n");
 			eventually("both nodes agree", () -> TestNodes.isOneView(seed, node));
 		}

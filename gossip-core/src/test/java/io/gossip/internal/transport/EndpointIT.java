@@ -24,7 +24,7 @@ import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.runtime.Eventually;
 import io.gossip.internal.security.NodeKeys;
-import io.gossip.internal.security.RefusalLog;
+import io.gossip.internal.security.RejectedPeers;
 import io.gossip.internal.support.DaemonThreads;
 import io.gossip.internal.support.SocketAddresses;
 import io.netty.channel.ChannelException;
@@ -44,8 +44,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests the endpoints with real sockets, but without an engine. */
 class EndpointIT {
 
-	private static final StreamGreetings OPEN = new StreamGreetings(NodeKeys.NONE, new SplittableRandom(1),
-			new RefusalLog(NodeKeys.NONE, System::nanoTime, (sentence, isAsked) -> {
+	private static final StreamHandshakes OPEN = new StreamHandshakes(NodeKeys.NONE, new SplittableRandom(1),
+			new RejectedPeers(NodeKeys.NONE, System::nanoTime, (sentence, isAsked) -> {
 			}), null);
 
 	private final EventLoop loop = new SingleThreadIoEventLoop(null, new DaemonThreads("endpoint-test"),

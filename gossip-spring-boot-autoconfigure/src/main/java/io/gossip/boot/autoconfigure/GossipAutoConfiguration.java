@@ -4,13 +4,13 @@ import io.gossip.GossipCluster;
 import io.gossip.config.GossipConfig;
 import io.gossip.internal.runtime.LocalGossipCluster;
 import io.gossip.config.SeedProvider;
-import io.gossip.boot.GossipClusterBuilderCustomizer;
+import io.gossip.boot.GossipNodeBuilderCustomizer;
 import io.gossip.boot.GossipConfigCustomizer;
 import io.gossip.boot.GossipConnectionDetails;
 import io.gossip.boot.GossipLifecycle;
 import io.gossip.boot.LocalMetadata;
 import io.gossip.boot.MemberMetadataContributor;
-import io.gossip.boot.MembershipEventPublisher;
+import io.gossip.boot.GossipEventPublisher;
 import io.gossip.boot.Readiness;
 import io.gossip.boot.ReadinessCheck;
 import io.gossip.internal.runtime.NettyGossipCluster;
@@ -93,8 +93,8 @@ public final class GossipAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipCluster.class)
-	MembershipEventPublisher gossipMembershipEventPublisher(GossipCluster cluster, ApplicationContext context) {
-		return new MembershipEventPublisher(cluster, context);
+	GossipEventPublisher gossipMembershipEventPublisher(GossipCluster cluster, ApplicationContext context) {
+		return new GossipEventPublisher(cluster, context);
 	}
 
 	@Bean
@@ -116,7 +116,7 @@ public final class GossipAutoConfiguration {
 
 	@Bean
 	static LazyInitializationExcludeFilter gossipLazyInitializationExcludeFilter() {
-		return LazyInitializationExcludeFilter.forBeanTypes(GossipLifecycle.class, MembershipEventPublisher.class,
+		return LazyInitializationExcludeFilter.forBeanTypes(GossipLifecycle.class, GossipEventPublisher.class,
 				OwnClusterBeans.class);
 	}
 
@@ -156,7 +156,7 @@ public final class GossipAutoConfiguration {
 		@Bean(destroyMethod = "close")
 		@ConditionalOnBooleanProperty(name = "gossip.enabled", matchIfMissing = true)
 		NettyGossipCluster gossipCluster(GossipConfig config, SeedProvider seedProvider,
-				ObjectProvider<ProtocolObserver> observers, ObjectProvider<GossipClusterBuilderCustomizer> customizers,
+				ObjectProvider<ProtocolObserver> observers, ObjectProvider<GossipNodeBuilderCustomizer> customizers,
 				GossipProperties properties, Environment environment) {
 			NettyGossipCluster.Builder builder = NettyGossipCluster.builder()
 				.config(config)

@@ -247,12 +247,12 @@ public record GossipProperties(@DefaultValue("true") boolean enabled, @DefaultVa
 	 * encrypted and authenticated. Without a key, anybody who reaches the port can join.
 	 * @param previousKey Old key that this node also uses while the members change to the
 	 * new one.
-	 * @param acceptOpen Whether this node also sends and accepts unprotected packets.
-	 * Needed only while a running cluster gets its first key.
+	 * @param acceptPlaintext Whether this node also sends and accepts unprotected
+	 * packets. Needed only while a running cluster gets its first key.
 	 * @param ssl Certificates instead of a shared key.
 	 */
 	public record Security(@Nullable String key, @Nullable String previousKey,
-			@DefaultValue("false") boolean acceptOpen, @DefaultValue Ssl ssl) {
+			@DefaultValue("false") boolean acceptPlaintext, @DefaultValue Ssl ssl) {
 
 		@Override
 		public String toString() {
@@ -260,15 +260,15 @@ public record GossipProperties(@DefaultValue("true") boolean enabled, @DefaultVa
 		}
 
 		SecuritySettings settings(@Nullable SslSettings certificates) {
-			return new SecuritySettings(this.key, this.previousKey, this.acceptOpen, certificates);
+			return new SecuritySettings(this.key, this.previousKey, this.acceptPlaintext, certificates);
 		}
 
 		/**
 		 * Certificates instead of a shared key.
 		 *
 		 * @param bundle Name of the SSL bundle with the certificate of this node, its
-		 * private key and the authority of all members. The certificate must contain the
-		 * name of the node.
+		 * private key and the store of all members. The certificate must contain the name
+		 * of the node.
 		 */
 		public record Ssl(@Nullable String bundle) {
 		}
@@ -339,22 +339,22 @@ public record GossipProperties(@DefaultValue("true") boolean enabled, @DefaultVa
 	/**
 	 * Revoked members, which must not serve.
 	 *
-	 * @param authority Store that decides which members are revoked. Without one,
-	 * revocations are off.
+	 * @param store Store that decides which members are revoked. Without one, revocations
+	 * are off.
 	 * @param whenUnconfirmed What this instance does while it cannot confirm that it is
 	 * not revoked.
 	 * @param maxAge How old the list of revocations may become before it counts as
 	 * unconfirmed.
-	 * @param interval Time between two reads of the authority.
-	 * @param jdbc Database as the authority.
-	 * @param zookeeper ZooKeeper as the authority.
+	 * @param interval Time between two reads of the store.
+	 * @param jdbc Database as the store.
+	 * @param zookeeper ZooKeeper as the store.
 	 */
-	public record Revocation(@Nullable RevocationAuthority authority,
+	public record Revocation(@Nullable RevocationStoreType store,
 			@DefaultValue("serve") WhenUnconfirmed whenUnconfirmed, @DefaultValue("1m") Duration maxAge,
 			@DefaultValue("10s") Duration interval, @DefaultValue Jdbc jdbc, @DefaultValue Zookeeper zookeeper) {
 
 		/**
-		 * Database as the authority.
+		 * Database as the store.
 		 *
 		 * @param initializeSchema Whether to create the table 'gossip_revocations' if it
 		 * does not exist.
@@ -363,7 +363,7 @@ public record GossipProperties(@DefaultValue("true") boolean enabled, @DefaultVa
 		}
 
 		/**
-		 * ZooKeeper as the authority.
+		 * ZooKeeper as the store.
 		 *
 		 * @param connectString Servers of the ensemble, as host:port with commas. Unused
 		 * if the application has a CuratorFramework bean.

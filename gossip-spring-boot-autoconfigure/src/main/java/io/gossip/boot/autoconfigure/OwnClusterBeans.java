@@ -35,7 +35,7 @@ final class OwnClusterBeans implements SmartInitializingSingleton {
 		}
 		else if (names.length == 1 && this.beans.getBeanNamesForType(LocalMetadata.class).length == 0) {
 			LOGGER.info("The GossipCluster bean '{}' is the application's own, so the gossip.* properties do not apply."
-					+ " To change the node that the library configures, define a GossipClusterBuilderCustomizer"
+					+ " To change the node that the library configures, define a GossipNodeBuilderCustomizer"
 					+ " instead.", names[0]);
 		}
 	}

@@ -38,7 +38,7 @@ public class GossipDiscoveryClient implements DiscoveryClient {
 	 * @param order the order of this client among all discovery clients. If several
 	 * clients know a service, the one with the lowest order provides its instances
 	 */
-	public GossipDiscoveryClient(GossipCluster cluster, @Nullable UnansweredCalls calls, @Nullable CallFilter filter,
+	public GossipDiscoveryClient(GossipCluster cluster, @Nullable OutlierDetector calls, @Nullable CallFilter filter,
 			int order) {
 		this.instances = new ServiceInstances(cluster, calls, filter);
 		this.order = order;

@@ -39,7 +39,7 @@ public class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient {
 	 * the first answer that is not empty. This client answers at once, so it also wins
 	 * against a client with a lower order that answers later
 	 */
-	public GossipReactiveDiscoveryClient(GossipCluster cluster, @Nullable UnansweredCalls calls,
+	public GossipReactiveDiscoveryClient(GossipCluster cluster, @Nullable OutlierDetector calls,
 			@Nullable CallFilter filter, int order) {
 		this.instances = new ServiceInstances(cluster, calls, filter);
 		this.order = order;

@@ -3,7 +3,7 @@ package io.gossip.boot.cloud;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-import io.gossip.ClusterStatus;
+import io.gossip.NodeStatus;
 import io.gossip.ClusterView;
 import io.gossip.GossipCluster;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ final class LastKnownView implements Supplier<ClusterView> {
 
 	static LastKnownView of(GossipCluster cluster) {
 		LastKnownView view = new LastKnownView(cluster::view, () -> {
-			ClusterStatus status = cluster.status();
+			NodeStatus status = cluster.status();
 			// The status is null if the cluster is a mock in a test.
 			return status != null && status.isolated();
 		});

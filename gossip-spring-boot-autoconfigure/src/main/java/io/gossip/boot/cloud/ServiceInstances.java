@@ -20,11 +20,11 @@ final class ServiceInstances {
 
 	private final Supplier<ClusterView> view;
 
-	private final @Nullable UnansweredCalls calls;
+	private final @Nullable OutlierDetector calls;
 
 	private final Predicate<Member> mayCall;
 
-	ServiceInstances(GossipCluster cluster, @Nullable UnansweredCalls calls, @Nullable CallFilter filter) {
+	ServiceInstances(GossipCluster cluster, @Nullable OutlierDetector calls, @Nullable CallFilter filter) {
 		this.view = LastKnownView.of(cluster);
 		this.calls = calls;
 		this.mayCall = (filter != null) ? filter::mayCall : (member) -> true;

@@ -2,7 +2,7 @@ package io.gossip.boot.endpoint;
 
 import java.util.List;
 
-import io.gossip.ClusterStatus;
+import io.gossip.NodeStatus;
 import io.gossip.config.GossipConfig;
 import io.gossip.diagnostics.DropReason;
 
@@ -22,7 +22,7 @@ public record BudgetDescriptor(String traffic, long bytesPerSecond, long postpon
 	/** How many times more bytes broadcasts may use than membership updates. */
 	private static final long MESSAGES_FACTOR = 4;
 
-	static List<BudgetDescriptor> of(ClusterStatus status, GossipConfig config) {
+	static List<BudgetDescriptor> of(NodeStatus status, GossipConfig config) {
 		return List.of(
 				new BudgetDescriptor("rumor", config.dissemination().maxTrafficPerSecond(),
 						drops(status, DropReason.RUMOR_BUDGET)),
@@ -34,7 +34,7 @@ public record BudgetDescriptor(String traffic, long bytesPerSecond, long postpon
 						drops(status, DropReason.SNAPSHOTS_LIMIT)));
 	}
 
-	private static long drops(ClusterStatus status, DropReason reason) {
+	private static long drops(NodeStatus status, DropReason reason) {
 		return status.drops().getOrDefault(reason.label(), 0L);
 	}
 

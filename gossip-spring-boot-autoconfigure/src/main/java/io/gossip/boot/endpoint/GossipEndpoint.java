@@ -11,8 +11,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-import io.gossip.ClusterPhase;
-import io.gossip.ClusterStatus;
+import io.gossip.NodePhase;
+import io.gossip.NodeStatus;
 import io.gossip.ClusterView;
 import io.gossip.GossipCluster;
 import io.gossip.config.GossipConfig;
@@ -96,7 +96,7 @@ public class GossipEndpoint {
 		Instant now = this.events.now();
 		String version = version(view, events, observations);
 		boolean isKnown = version.equals(known);
-		ClusterStatus status = this.cluster.status();
+		NodeStatus status = this.cluster.status();
 		NettyGossipCluster netty = (this.cluster instanceof NettyGossipCluster ours) ? ours : null;
 		EventStatistics statistics = (netty != null) ? netty.eventStatistics() : new EventStatistics(0, 0, 0);
 		List<SentinelStatus> sentinels = (netty != null) ? netty.sentinels() : List.of();
@@ -133,7 +133,7 @@ public class GossipEndpoint {
 	 * text also contains the instance, a number that is new at each start.
 	 */
 	private String version(ClusterView view, long events, Observations observations) {
-		boolean isStarted = this.cluster.status().phase() != ClusterPhase.STOPPED;
+		boolean isStarted = this.cluster.status().phase() != NodePhase.STOPPED;
 		int instance = isStarted ? this.cluster.localMember().instance() : 0;
 		int accusers = observations.accusers().values().stream().mapToInt(List::size).sum();
 		return HexFormat.of().toHexDigits(instance) + "-" + view.version() + "-" + events + "-" + accusers;
@@ -238,8 +238,8 @@ public class GossipEndpoint {
 	}
 
 	private NodeDescriptor node(ClusterView view) {
-		ClusterPhase phase = this.cluster.status().phase();
-		if (phase == ClusterPhase.STOPPED) {
+		NodePhase phase = this.cluster.status().phase();
+		if (phase == NodePhase.STOPPED) {
 			// A node that was never started has no identity yet.
 			return NodeDescriptor.stopped();
 		}

@@ -2,7 +2,7 @@ package io.gossip.boot.endpoint;
 
 import java.util.HexFormat;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.Member;
 import org.jspecify.annotations.Nullable;
 
@@ -20,14 +20,14 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param instance a random number that is new at each start of the node
  * @param incarnation the incarnation, null if the node is not in its own view yet
  */
-public record NodeDescriptor(ClusterPhase phase, @Nullable String id, @Nullable String name, @Nullable String address,
+public record NodeDescriptor(NodePhase phase, @Nullable String id, @Nullable String name, @Nullable String address,
 		@Nullable String zone, @Nullable String instance, @Nullable Long incarnation) implements OperationResponseBody {
 
 	static NodeDescriptor stopped() {
-		return new NodeDescriptor(ClusterPhase.STOPPED, null, null, null, null, null, null);
+		return new NodeDescriptor(NodePhase.STOPPED, null, null, null, null, null, null);
 	}
 
-	static NodeDescriptor of(Member self, @Nullable Long incarnation, ClusterPhase phase) {
+	static NodeDescriptor of(Member self, @Nullable Long incarnation, NodePhase phase) {
 		return new NodeDescriptor(phase, self.id().toString(), self.name(), self.address().toString(),
 				self.zone().name(), HexFormat.of().toHexDigits(self.instance()), incarnation);
 	}

@@ -1,6 +1,6 @@
 package io.gossip.boot.endpoint;
 
-import io.gossip.ClusterStatus;
+import io.gossip.NodeStatus;
 import io.gossip.config.GossipConfig;
 import io.gossip.internal.runtime.EventStatistics;
 
@@ -22,7 +22,7 @@ import io.gossip.internal.runtime.EventStatistics;
 public record QueuesDescriptor(int rumors, int maxRumors, long oldestRumorMillis, int broadcasts, int maxBroadcasts,
 		int events, int maxEvents, long eventsCoalesced, long listenerErrors) {
 
-	static QueuesDescriptor of(ClusterStatus status, EventStatistics events, GossipConfig config) {
+	static QueuesDescriptor of(NodeStatus status, EventStatistics events, GossipConfig config) {
 		return new QueuesDescriptor(status.rumorsQueued(), config.limits().maxRumors(),
 				status.oldestRumorAge().toMillis(), status.messagesQueued(), config.limits().maxQueuedBroadcasts(),
 				events.queued(), config.limits().maxQueuedEvents(), events.coalesced(), events.listenerErrors());

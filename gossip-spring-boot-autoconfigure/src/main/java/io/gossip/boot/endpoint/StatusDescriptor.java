@@ -3,7 +3,7 @@ package io.gossip.boot.endpoint;
 import java.util.List;
 import java.util.Map;
 
-import io.gossip.ClusterStatus;
+import io.gossip.NodeStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +36,7 @@ public record StatusDescriptor(boolean isolated, int joinAttempts, int localHeal
 		long failures, long failuresRefuted, Map<String, Long> drops, @Nullable String rival, List<String> warnings,
 		@Nullable String failure) {
 
-	static StatusDescriptor of(ClusterStatus status) {
+	static StatusDescriptor of(NodeStatus status) {
 		return new StatusDescriptor(status.isolated(), status.joinAttempts(), status.localHealth(),
 				status.maxLocalHealth(), status.divergence(), status.divergentPeers(), status.suspicionsPerMinute(),
 				status.suspicions(), status.suspicionsRefuted(), status.failures(), status.failuresRefuted(),

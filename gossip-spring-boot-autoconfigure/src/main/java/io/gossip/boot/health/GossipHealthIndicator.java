@@ -8,8 +8,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.gossip.ClusterPhase;
-import io.gossip.ClusterStatus;
+import io.gossip.NodePhase;
+import io.gossip.NodeStatus;
 import io.gossip.ClusterView;
 import io.gossip.GossipCluster;
 import io.gossip.config.GossipConfig;
@@ -85,7 +85,7 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
 
 	@Override
 	protected void doHealthCheck(Health.Builder builder) {
-		ClusterStatus status = this.cluster.status();
+		NodeStatus status = this.cluster.status();
 		if (status == null) {
 			// The cluster is a mock in a test.
 			builder.unknown();
@@ -109,7 +109,7 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
 		}
 	}
 
-	private void decide(Health.Builder builder, ClusterStatus status, boolean isDiverged) {
+	private void decide(Health.Builder builder, NodeStatus status, boolean isDiverged) {
 		switch (status.phase()) {
 			case JOINING, JOINED -> builder.status(statusOfMember(status, isDiverged));
 			case STOPPED, LEAVING, LEFT -> builder.outOfService();
@@ -130,8 +130,8 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
 	 * seed answers or the node begins its second attempt to join. From then on, the node
 	 * works alone and keeps trying to join.
 	 */
-	private Status statusOfMember(ClusterStatus status, boolean isDiverged) {
-		if (status.phase() == ClusterPhase.JOINING && status.joinAttempts() <= 1) {
+	private Status statusOfMember(NodeStatus status, boolean isDiverged) {
+		if (status.phase() == NodePhase.JOINING && status.joinAttempts() <= 1) {
 			return Status.OUT_OF_SERVICE;
 		}
 		if (status.isolated()) {
@@ -140,7 +140,7 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
 		return (isDiverged) ? new Status(this.conditions.divergedStatus()) : Status.UP;
 	}
 
-	private void describeWarnings(Health.Builder builder, ClusterStatus status) {
+	private void describeWarnings(Health.Builder builder, NodeStatus status) {
 		List<String> warnings = new ArrayList<>(this.configurationWarnings);
 		warnings.addAll(status.warnings());
 		if (!warnings.isEmpty()) {
@@ -185,7 +185,7 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
 		}
 	}
 
-	private void describeCondition(Health.Builder builder, ClusterStatus status) {
+	private void describeCondition(Health.Builder builder, NodeStatus status) {
 		builder.withDetail("isolated", status.isolated());
 		if (status.joinAttempts() > 0) {
 			builder.withDetail("joinAttempts", status.joinAttempts());
@@ -208,13 +208,13 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
 		}
 		SecurityStatus security = netty.security();
 		Map<String, Object> details = new LinkedHashMap<>();
-		details.put("sealed", security.sealed());
+		details.put("encrypted", security.encrypted());
 		if (security.key() != null) {
 			details.put("key", security.key());
 			if (security.previousKey() != null) {
 				details.put("previousKey", security.previousKey());
 			}
-			details.put("acceptOpen", security.acceptOpen());
+			details.put("acceptPlaintext", security.acceptPlaintext());
 			details.put("lacking", security.lacking().stream().limit(NAMES_MAX).toList());
 		}
 		if (security.lacking().size() > NAMES_MAX) {

@@ -2,11 +2,11 @@ package io.gossip.boot.revocation;
 
 import io.gossip.GossipCluster;
 import io.gossip.config.GossipConfig;
-import io.gossip.boot.MembershipEventPublisher;
+import io.gossip.boot.GossipEventPublisher;
 import io.gossip.boot.Readiness;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
-import io.gossip.revocation.Authority;
+import io.gossip.revocation.RevocationStore;
 import io.gossip.revocation.RevocationSettings;
 import io.gossip.revocation.Revocations;
 
@@ -23,14 +23,14 @@ import org.springframework.context.annotation.Bean;
 
 /**
  * Enforces revocations: a revoked instance refuses requests, and the other members do not
- * call it. An {@link Authority}, such as a database, decides which nodes are revoked.
- * Without such a bean, which {@code gossip.revocation.authority} or the application
+ * call it. An {@link RevocationStore}, such as a database, decides which nodes are
+ * revoked. Without such a bean, which {@code gossip.revocation.store} or the application
  * defines, there are no revocations.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class, before = ApplicationAvailabilityAutoConfiguration.class)
 @ConditionalOnClass(GossipCluster.class)
 @ConditionalOnSingleCandidate(GossipCluster.class)
-@ConditionalOnBean({ Authority.class, GossipConfig.class, GossipProperties.class })
+@ConditionalOnBean({ RevocationStore.class, GossipConfig.class, GossipProperties.class })
 public final class GossipRevocationAutoConfiguration {
 
 	GossipRevocationAutoConfiguration() {
@@ -38,12 +38,12 @@ public final class GossipRevocationAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	Revocations gossipRevocations(GossipCluster cluster, GossipConfig config, Authority authority,
-			GossipProperties properties, ObjectProvider<MembershipEventPublisher> publisher) {
+	Revocations gossipRevocations(GossipCluster cluster, GossipConfig config, RevocationStore store,
+			GossipProperties properties, ObjectProvider<GossipEventPublisher> publisher) {
 		GossipProperties.Revocation revocation = properties.revocation();
 		RevocationSettings settings = new RevocationSettings(revocation.interval(), revocation.maxAge(),
 				revocation.whenUnconfirmed());
-		Revocations revocations = new Revocations(cluster, config.node(), authority, settings);
+		Revocations revocations = new Revocations(cluster, config.node(), store, settings);
 		revocations.subscribe((event) -> publisher.ifAvailable((each) -> each.publish(event)));
 		return revocations;
 	}

@@ -1,7 +1,7 @@
 package io.gossip.boot.topic;
 
 import io.gossip.GossipCluster;
-import io.gossip.boot.MembershipEventPublisher;
+import io.gossip.boot.GossipEventPublisher;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.internal.topics.Topic;
 
@@ -16,7 +16,7 @@ import org.springframework.context.annotation.Bean;
 /** Publishes the messages of all {@link Topic} beans as application events. */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnClass(GossipCluster.class)
-@ConditionalOnBean({ Topic.class, MembershipEventPublisher.class })
+@ConditionalOnBean({ Topic.class, GossipEventPublisher.class })
 public final class GossipTopicsAutoConfiguration {
 
 	GossipTopicsAutoConfiguration() {
@@ -24,7 +24,7 @@ public final class GossipTopicsAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(name = "gossipTopicEvents")
-	TopicEvents gossipTopicEvents(ObjectProvider<Topic> topics, MembershipEventPublisher publisher) {
+	TopicEvents gossipTopicEvents(ObjectProvider<Topic> topics, GossipEventPublisher publisher) {
 		return new TopicEvents(topics.orderedStream().toList(), publisher);
 	}
 

@@ -3,7 +3,7 @@ package io.gossip.boot.topic;
 import java.util.List;
 
 import io.gossip.GossipMessage;
-import io.gossip.boot.MembershipEventPublisher;
+import io.gossip.boot.GossipEventPublisher;
 import io.gossip.MessagesMissed;
 import io.gossip.internal.topics.Topic;
 
@@ -18,9 +18,9 @@ final class TopicEvents implements SmartInitializingSingleton {
 
 	private final List<Topic> topics;
 
-	private final MembershipEventPublisher publisher;
+	private final GossipEventPublisher publisher;
 
-	TopicEvents(List<Topic> topics, MembershipEventPublisher publisher) {
+	TopicEvents(List<Topic> topics, GossipEventPublisher publisher) {
 		this.topics = topics;
 		this.publisher = publisher;
 	}

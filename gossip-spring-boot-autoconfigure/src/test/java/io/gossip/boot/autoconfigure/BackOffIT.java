@@ -133,7 +133,7 @@ class BackOffIT {
 			setEnvironment(new StandardReactiveWebEnvironment());
 			TestPropertyValues
 				.of("management.endpoints.web.exposure.include=*", "gossip.discovery.balancing=latency",
-						"gossip.revocation.authority=" + authority, "gossip.gauges.meters=executor.queued",
+						"gossip.revocation.store=" + authority, "gossip.gauges.meters=executor.queued",
 						"gossip.cache.names=prices")
 				.applyTo(this);
 			// The context counts as both kinds of web application.

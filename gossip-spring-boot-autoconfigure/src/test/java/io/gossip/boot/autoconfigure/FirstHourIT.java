@@ -5,7 +5,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.gossip.GossipCluster;
 import io.gossip.MembershipEvent;
-import io.gossip.boot.GossipClusterBuilderCustomizer;
+import io.gossip.boot.GossipNodeBuilderCustomizer;
 import io.gossip.internal.runtime.NettyGossipCluster;
 import io.gossip.diagnostics.ProtocolObserver;
 import org.junit.jupiter.api.Test;
@@ -137,7 +137,7 @@ class FirstHourIT {
 	void anOwnClusterBeanIsToldOfTheCustomizer(CapturedOutput output) {
 		this.runner.withUserConfiguration(OneNode.class).run((context) -> assertThat(context).hasNotFailed());
 		assertThat(output).contains("The GossipCluster bean 'mine' is the application's own",
-				"define a GossipClusterBuilderCustomizer");
+				"define a GossipNodeBuilderCustomizer");
 	}
 
 	@Test
@@ -208,7 +208,7 @@ class FirstHourIT {
 		private static final List<Object> CUSTOMIZED = new CopyOnWriteArrayList<>();
 
 		@Bean
-		GossipClusterBuilderCustomizer observing() {
+		GossipNodeBuilderCustomizer observing() {
 			return (builder) -> {
 				CUSTOMIZED.add(builder);
 				builder.observer(ProtocolObserver.NONE);

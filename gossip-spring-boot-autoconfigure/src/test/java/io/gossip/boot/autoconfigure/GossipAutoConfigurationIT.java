@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.GossipCluster;
 import io.gossip.config.GossipConfig;
 import io.gossip.internal.runtime.LocalGossipCluster;
@@ -15,7 +15,7 @@ import io.gossip.Zone;
 import io.gossip.boot.GossipConfigCustomizer;
 import io.gossip.boot.GossipConnectionDetails;
 import io.gossip.boot.GossipLifecycle;
-import io.gossip.boot.MembershipEventPublisher;
+import io.gossip.boot.GossipEventPublisher;
 import io.gossip.boot.autoconfigure.endpoint.GossipEndpointAutoConfiguration;
 import io.gossip.boot.autoconfigure.health.GossipHealthContributorAutoConfiguration;
 import io.gossip.boot.endpoint.GossipEndpoint;
@@ -79,9 +79,9 @@ class GossipAutoConfigurationIT {
 				.hasSingleBean(SeedProvider.class)
 				.hasSingleBean(GossipConnectionDetails.class)
 				.hasSingleBean(GossipLifecycle.class)
-				.hasSingleBean(MembershipEventPublisher.class);
+				.hasSingleBean(GossipEventPublisher.class);
 			GossipCluster cluster = context.getBean(GossipCluster.class);
-			TestNode.await("JOINED", () -> cluster.status().phase() == ClusterPhase.JOINED);
+			TestNode.await("JOINED", () -> cluster.status().phase() == NodePhase.JOINED);
 			assertThat(cluster.view().size()).isOne();
 			assertThat(cluster.localMember().address().isLoopback()).isTrue();
 		});
@@ -92,7 +92,7 @@ class GossipAutoConfigurationIT {
 		this.runner.run((context) -> {
 			GossipCluster cluster = context.getBean(GossipCluster.class);
 			context.close();
-			assertThat(cluster.status().phase()).isEqualTo(ClusterPhase.STOPPED);
+			assertThat(cluster.status().phase()).isEqualTo(NodePhase.STOPPED);
 			// Futures complete on another thread, shortly after the stop.
 			assertThat(cluster.terminated().toCompletableFuture()).succeedsWithin(Duration.ofSeconds(30));
 		});
@@ -104,7 +104,7 @@ class GossipAutoConfigurationIT {
 			assertThat(context).hasNotFailed().hasSingleBean(GossipCluster.class).doesNotHaveBean(SeedProvider.class);
 			GossipCluster cluster = context.getBean(GossipCluster.class);
 			assertThat(cluster).isInstanceOf(LocalGossipCluster.class);
-			assertThat(cluster.status().phase()).isEqualTo(ClusterPhase.JOINED);
+			assertThat(cluster.status().phase()).isEqualTo(NodePhase.JOINED);
 			assertThat(cluster.view().size()).isOne();
 		});
 	}
@@ -152,7 +152,7 @@ class GossipAutoConfigurationIT {
 			assertThat(cluster.localMember().name()).isEqualTo("own");
 			assertThat(cluster.localMember().metadata()).containsOnlyKeys("started");
 			context.close();
-			assertThat(cluster.status().phase()).isEqualTo(ClusterPhase.STOPPED);
+			assertThat(cluster.status().phase()).isEqualTo(NodePhase.STOPPED);
 		});
 	}
 
@@ -193,7 +193,7 @@ class GossipAutoConfigurationIT {
 		this.runner.withUserConfiguration(OwnLifecycle.class)
 			.run((context) -> assertThat(context).hasSingleBean(GossipLifecycle.class)
 				.hasBean("ownLifecycle")
-				.hasSingleBean(MembershipEventPublisher.class)
+				.hasSingleBean(GossipEventPublisher.class)
 				.hasBean("ownPublisher"));
 	}
 
@@ -283,8 +283,8 @@ class GossipAutoConfigurationIT {
 		}
 
 		@Bean
-		MembershipEventPublisher ownPublisher(GossipCluster cluster, ApplicationContext context) {
-			return new MembershipEventPublisher(cluster, context);
+		GossipEventPublisher ownPublisher(GossipCluster cluster, ApplicationContext context) {
+			return new GossipEventPublisher(cluster, context);
 		}
 
 	}

@@ -140,7 +140,7 @@ class PropertyMappingTests {
 	void theKeysOfTheClusterAreThoseOfTheProperties() {
 		Map<String, String> changing = Map.of("gossip.security.key", KEY, "gossip.security.previous-key", OTHER_KEY);
 		assertThat(config(changing).security()).isEqualTo(new SecuritySettings(KEY, OTHER_KEY, false, null));
-		Map<String, String> sealing = Map.of("gossip.security.key", KEY, "gossip.security.accept-open", "true");
+		Map<String, String> sealing = Map.of("gossip.security.key", KEY, "gossip.security.accept-plaintext", "true");
 		assertThat(config(sealing).security()).isEqualTo(new SecuritySettings(KEY, null, true, null));
 	}
 
@@ -150,7 +150,7 @@ class PropertyMappingTests {
 		Stream.concat(properties(), limits()).forEach((arguments) -> tested.put("gossip." + arguments.get()[0], ""));
 		tested.put("gossip.node.metadata", "");
 		tested.put("gossip.node.state-directory", "");
-		List.of("key", "previous-key", "accept-open", "ssl.bundle")
+		List.of("key", "previous-key", "accept-plaintext", "ssl.bundle")
 			.forEach((name) -> tested.put("gossip.security." + name, ""));
 		propertiesOfTheModule().forEach((name) -> tested.put(name, ""));
 		assertThat(PropertyTable.properties()).extracting(PropertyTable.Property::name)
@@ -202,7 +202,7 @@ class PropertyMappingTests {
 				"gossip.endpoint.page", "gossip.gauges.max-age", "gossip.gauges.meters",
 				"gossip.health.diverged-status", "gossip.health.divergence-delay", "gossip.health.divergence-threshold",
 				"gossip.health.isolated-status", "gossip.join.required", "gossip.join.timeout",
-				"gossip.leave.drain-delay", "gossip.revocation.authority", "gossip.revocation.interval",
+				"gossip.leave.drain-delay", "gossip.revocation.store", "gossip.revocation.interval",
 				"gossip.revocation.jdbc.initialize-schema", "gossip.revocation.max-age",
 				"gossip.revocation.when-unconfirmed", "gossip.revocation.zookeeper.connect-string", "gossip.seeds",
 				"gossip.seeds-file", "gossip.sentinels", "gossip.test.isolated", "gossip.test.seed-beans");

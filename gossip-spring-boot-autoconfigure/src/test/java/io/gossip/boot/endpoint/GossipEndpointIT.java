@@ -9,7 +9,7 @@ import java.util.List;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.GossipCluster;
 import io.gossip.config.GossipConfig;
 import io.gossip.MemberState;
@@ -93,7 +93,7 @@ class GossipEndpointIT {
 			assertThat(json.propertyNames()).containsExactlyInAnyOrder("time", "version", "node", "cluster", "viewHash",
 					"members", "zones", "status", "queues", "budgets", "security", "sentinels", "spread", "views",
 					"revoked", "events");
-			assertThat(json.get("security").get("sealed").asBoolean()).isFalse();
+			assertThat(json.get("security").get("encrypted").asBoolean()).isFalse();
 			assertThat(json.get("cluster").asString()).isEqualTo("blue");
 			assertThat(json.get("viewHash").asString()).matches("[0-9]{7}");
 			assertThat(json.get("node").propertyNames()).containsExactlyInAnyOrder("phase", "id", "name", "address",
@@ -251,7 +251,7 @@ class GossipEndpointIT {
 	void nothingCanBeChangedUnlessAccessIsUnrestricted() throws Exception {
 		try (ConfigurableApplicationContext one = TestNode.web(Web.class)) {
 			assertThat(post(one, "leave").statusCode()).isEqualTo(405);
-			assertThat(TestNode.cluster(one).status().phase()).isEqualTo(ClusterPhase.JOINED);
+			assertThat(TestNode.cluster(one).status().phase()).isEqualTo(NodePhase.JOINED);
 		}
 	}
 

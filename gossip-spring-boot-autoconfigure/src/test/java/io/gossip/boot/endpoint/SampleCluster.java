@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
 import org.jspecify.annotations.Nullable;
@@ -170,7 +170,7 @@ final class SampleCluster {
 		StatusDescriptor status = new StatusDescriptor(false, 0, 0, 8, 0, 0, suspects, suspects, 0, 0, 0, Map.of(),
 				null, List.of(), null);
 		return new GossipDescriptor(NOW, "1",
-				new NodeDescriptor(ClusterPhase.JOINED, node.id(), node.name(), node.address(), node.zone(),
+				new NodeDescriptor(NodePhase.JOINED, node.id(), node.name(), node.address(), node.zone(),
 						node.instance(), 1L),
 				this.name, "4821093", this.members, zones(node.zone()), status, null, List.of(), null, List.of(),
 				new SpreadDescriptor(31, 118), List.of(new ViewDescriptor("4821093", heard(node))), List.of(),

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.GossipCluster;
 import io.gossip.config.GossipConfig;
 import io.gossip.MemberState;
@@ -61,7 +61,7 @@ class GossipHealthIndicatorIT {
 	void aNodeThatHasJoinedIsUp() {
 		this.runner.withPropertyValues("gossip.node.name=one").run((context) -> {
 			assertThat(context.getBean(HealthContributorRegistry.class).getContributor("gossip")).isNotNull();
-			awaitPhase(context, ClusterPhase.JOINED);
+			awaitPhase(context, NodePhase.JOINED);
 			Health health = health(context);
 			assertThat(health.getStatus()).isEqualTo(Status.UP);
 			assertThat(health.getDetails()).containsEntry("cluster", "default")
@@ -134,13 +134,13 @@ class GossipHealthIndicatorIT {
 			.withPropertyValues("gossip.health.diverged-status=OUT_OF_SERVICE", "gossip.health.divergence-threshold=-1",
 					"gossip.health.divergence-delay=0")
 			.run((context) -> {
-				awaitPhase(context, ClusterPhase.JOINED);
+				awaitPhase(context, NodePhase.JOINED);
 				assertThat(health(context).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
 				assertThat(health(context).getDetails()).containsEntry("diverged", true);
 			});
 		this.runner.withPropertyValues("gossip.health.divergence-threshold=-1", "gossip.health.divergence-delay=0")
 			.run((context) -> {
-				awaitPhase(context, ClusterPhase.JOINED);
+				awaitPhase(context, NodePhase.JOINED);
 				assertThat(health(context).getStatus()).isEqualTo(Status.UP);
 			});
 	}
@@ -152,7 +152,7 @@ class GossipHealthIndicatorIT {
 		try (ConfigurableApplicationContext context = TestNode.application(Web.class)
 			.web(WebApplicationType.SERVLET)
 			.run(properties)) {
-			awaitPhase(context, ClusterPhase.JOINED);
+			awaitPhase(context, NodePhase.JOINED);
 			assertThat(statusCode(context, "readiness")).isEqualTo(200);
 			TestNode.cluster(context).stop();
 			assertThat(statusCode(context, "readiness")).isEqualTo(503);
@@ -189,9 +189,9 @@ class GossipHealthIndicatorIT {
 	void aNodeThatHasLeftOrIsStoppedIsOutOfService() {
 		this.runner.run((context) -> {
 			GossipCluster cluster = context.getBean(GossipCluster.class);
-			awaitPhase(context, ClusterPhase.JOINED);
+			awaitPhase(context, NodePhase.JOINED);
 			cluster.leave().toCompletableFuture().join();
-			awaitPhase(context, ClusterPhase.LEFT);
+			awaitPhase(context, NodePhase.LEFT);
 			assertThat(health(context).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
 			cluster.stop();
 			assertThat(health(context).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
@@ -217,7 +217,7 @@ class GossipHealthIndicatorIT {
 			GossipCluster cluster = context.getBean(GossipCluster.class);
 			String seed = "--gossip.seeds=" + cluster.localMember().address();
 			try (ConfigurableApplicationContext two = TestNode.run(Nothing.class, seed)) {
-				awaitPhase(context, ClusterPhase.BROKEN);
+				awaitPhase(context, NodePhase.BROKEN);
 				assertThat(two.isRunning()).isTrue();
 			}
 			Health health = health(context);
@@ -235,7 +235,7 @@ class GossipHealthIndicatorIT {
 			TestNode.awaitAlive(one, 2);
 			try (ConfigurableApplicationContext rival = TestNode.run(Nothing.class, TestNode.seed(one),
 					"--gossip.node.name=same")) {
-				awaitPhase(rival, ClusterPhase.CONFLICT);
+				awaitPhase(rival, NodePhase.CONFLICT);
 				Health health = new GossipHealthIndicator(TestNode.cluster(rival), rival.getBean(GossipConfig.class),
 						CONDITIONS, List.of())
 					.health();
@@ -299,7 +299,7 @@ class GossipHealthIndicatorIT {
 		return health;
 	}
 
-	private static void awaitPhase(ApplicationContext context, ClusterPhase phase) {
+	private static void awaitPhase(ApplicationContext context, NodePhase phase) {
 		GossipCluster cluster = context.getBean(GossipCluster.class);
 		TestNode.await(phase.name(), () -> cluster.status().phase() == phase);
 	}

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
 
-import io.gossip.boot.revocation.jdbc.JdbcAuthority;
-import io.gossip.revocation.Decisions;
+import io.gossip.boot.revocation.jdbc.JdbcRevocationStore;
+import io.gossip.revocation.RevocationList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIf;
 
@@ -28,14 +28,14 @@ class RevocationByHandIT {
 	void theDocumentedSqlRevokesTheFirstNodeAndAnotherOne() throws Exception {
 		String sql = documentedSql();
 		try (PostgresServer server = PostgresServer.start();
-				JdbcAuthority authority = new JdbcAuthority(server.dataSource(), "default", true);
+				JdbcRevocationStore store = new JdbcRevocationStore(server.dataSource(), "default", true);
 				Connection connection = server.dataSource().getConnection();
 				Statement statement = connection.createStatement()) {
-			assertThat(authority.read()).isEqualTo(Decisions.NONE);
+			assertThat(store.read()).isEqualTo(RevocationList.NONE);
 			assertThat(statement.executeUpdate(sql)).isOne();
-			assertThat(authority.read().revocations()).containsOnlyKeys("orders-3");
+			assertThat(store.read().revocations()).containsOnlyKeys("orders-3");
 			assertThat(statement.executeUpdate(sql.replace("orders-3", "orders-4"))).isOne();
-			Decisions both = authority.read();
+			RevocationList both = store.read();
 			assertThat(both.version()).isEqualTo(2);
 			assertThat(both.revocations()).containsOnlyKeys("orders-3", "orders-4");
 		}

@@ -14,7 +14,7 @@ import io.gossip.GossipCluster.Subscription;
 import io.gossip.config.GossipConfig;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.internal.runtime.NettyGossipCluster;
-import io.gossip.revocation.Authority;
+import io.gossip.revocation.RevocationStore;
 import io.gossip.revocation.RevocationSettings;
 import io.gossip.revocation.Revocations;
 import io.gossip.revocation.WhenUnconfirmed;
@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Many real nodes in this process that share an authority. */
+/** Many real nodes in this process that share a store. */
 final class RevocationFleet implements AutoCloseable {
 
 	private final List<NettyGossipCluster> clusters = new ArrayList<>();
 
 	private final List<Revocations> nodes = new ArrayList<>();
 
-	private final Supplier<Authority> authorities;
+	private final Supplier<RevocationStore> stores;
 
 	private final Duration interval;
 
@@ -39,12 +39,12 @@ final class RevocationFleet implements AutoCloseable {
 
 	/**
 	 * Creates a fleet without nodes.
-	 * @param authorities creates the authority of each node
+	 * @param stores creates the store of each node
 	 * @param folder the state directory of all nodes, null for none. Many nodes that
 	 * write to one disk at the same time would delay each other
 	 */
-	RevocationFleet(Supplier<Authority> authorities, Duration interval, Duration maxAge, @Nullable Path folder) {
-		this.authorities = authorities;
+	RevocationFleet(Supplier<RevocationStore> stores, Duration interval, Duration maxAge, @Nullable Path folder) {
+		this.stores = stores;
 		this.interval = interval;
 		this.maxAge = maxAge;
 		this.folder = folder;
@@ -78,7 +78,7 @@ final class RevocationFleet implements AutoCloseable {
 			.build();
 		this.clusters.add(cluster);
 		cluster.start();
-		Revocations revocations = new Revocations(cluster, config.node(), this.authorities.get(),
+		Revocations revocations = new Revocations(cluster, config.node(), this.stores.get(),
 				new RevocationSettings(this.interval, this.maxAge, whenUnconfirmed));
 		this.nodes.add(revocations);
 		revocations.start();
@@ -99,7 +99,7 @@ final class RevocationFleet implements AutoCloseable {
 		GossipConfig config = GossipConfig.builder()
 			.node((node) -> node.withCluster("fleet").withName("node-" + index).withStateDirectory(this.folder))
 			.build();
-		Revocations restarted = new Revocations(cluster, config.node(), this.authorities.get(),
+		Revocations restarted = new Revocations(cluster, config.node(), this.stores.get(),
 				new RevocationSettings(this.interval, this.maxAge, WhenUnconfirmed.SERVE));
 		this.nodes.set(index, restarted);
 		restarted.start();

@@ -13,9 +13,9 @@ import java.util.concurrent.locks.LockSupport;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.gossip.boot.autoconfigure.TestNode;
-import io.gossip.boot.revocation.jdbc.JdbcAuthority;
-import io.gossip.revocation.Authority;
-import io.gossip.revocation.Decisions;
+import io.gossip.boot.revocation.jdbc.JdbcRevocationStore;
+import io.gossip.revocation.RevocationStore;
+import io.gossip.revocation.RevocationList;
 import io.gossip.revocation.Revocations;
 import io.gossip.revocation.WhenUnconfirmed;
 import org.junit.jupiter.api.AfterEach;
@@ -40,7 +40,7 @@ class RevocationGateIT {
 
 	private static final Duration RARELY = Duration.ofHours(1);
 
-	private final List<JdbcAuthority> authorities = new ArrayList<>();
+	private final List<JdbcRevocationStore> stores = new ArrayList<>();
 
 	@TempDir
 	private Path folder;
@@ -54,22 +54,22 @@ class RevocationGateIT {
 
 	@AfterEach
 	void stopServer() throws Exception {
-		for (JdbcAuthority authority : this.authorities) {
-			authority.close();
+		for (JdbcRevocationStore store : this.stores) {
+			store.close();
 		}
 		this.server.close();
 	}
 
-	private Authority authority() {
+	private RevocationStore store() {
 		HikariDataSource pool = new HikariDataSource();
 		pool.setJdbcUrl(this.server.url());
-		JdbcAuthority authority = new JdbcAuthority(pool, "fleet", true);
-		this.authorities.add(authority);
-		return authority;
+		JdbcRevocationStore store = new JdbcRevocationStore(pool, "fleet", true);
+		this.stores.add(store);
+		return store;
 	}
 
 	private RevocationFleet fleet(Duration interval, Duration maxAge) {
-		return new RevocationFleet(this::authority, interval, maxAge, this.folder);
+		return new RevocationFleet(this::store, interval, maxAge, this.folder);
 	}
 
 	private static void print(String format, Object... arguments) {
@@ -78,7 +78,7 @@ class RevocationGateIT {
 
 	@Test
 	void withHintsTheLastOfTwentyNodesEnforcesADecisionWithinAQuarterOfASecond() throws Exception {
-		try (RevocationFleet fleet = new RevocationFleet(this::authority, RARELY, RARELY.multipliedBy(2), null)) {
+		try (RevocationFleet fleet = new RevocationFleet(this::store, RARELY, RARELY.multipliedBy(2), null)) {
 			fleet.startTogether(NODES);
 			List<Double> millis = new ArrayList<>();
 			for (int i = 0; i < 100; i++) {
@@ -136,7 +136,7 @@ class RevocationGateIT {
 			for (int i = 1; i < NODES; i++) {
 				assertThat(fleet.node(i).isRefusing()).as("node %d", i).isEqualTo(i >= NODES / 2);
 			}
-			assertThat(fleet.restart(0).isRefusing()).as("restarted while the authority is dead").isTrue();
+			assertThat(fleet.restart(0).isRefusing()).as("restarted while the store is dead").isTrue();
 			this.server.restart();
 			millis = fleet.awaitAll((node) -> node.status().confirmed());
 			print("back: all confirmed after %.0f ms, reading every %d ms", millis, interval.toMillis());
@@ -161,7 +161,7 @@ class RevocationGateIT {
 		try (RevocationFleet fleet = fleet(RARELY, RARELY.multipliedBy(2))) {
 			fleet.startTogether(3);
 			fleet.millisUntilAll(() -> fleet.node(1).revoke("victim", ""), (node) -> node.isRevoked("victim"));
-			Decisions before = fleet.node(0).status().decisions();
+			RevocationList before = fleet.node(0).status().list();
 			long readsBefore = fleet.node(0).status().reads();
 			long startNanos = System.nanoTime();
 			int hints = 10_000 * seconds;
@@ -177,7 +177,7 @@ class RevocationGateIT {
 			long reads = fleet.node(0).status().reads() - readsBefore;
 			print("%.0f forged hints per second: %.1f reads per second", hints / tookSeconds, reads / tookSeconds);
 			assertThat(reads).isBetween(1L, (long) (10 * tookSeconds) + 2);
-			assertThat(fleet.node(0).status().decisions()).isEqualTo(before);
+			assertThat(fleet.node(0).status().list()).isEqualTo(before);
 			fleet.node(1).reinstate("victim");
 			long decidedNanos = System.nanoTime();
 			TestNode.await("the next decision", () -> !fleet.node(0).isRevoked("victim"));

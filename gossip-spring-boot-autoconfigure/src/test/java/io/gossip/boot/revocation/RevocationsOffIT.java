@@ -17,22 +17,22 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Starts an application without an authority in a process of its own, which prints its
- * threads and every class that it loads.
+ * Starts an application without a store in a process of its own, which prints its threads
+ * and every class that it loads.
  */
 @Tag("gate")
 class RevocationsOffIT {
 
 	@Test
-	void withoutAnAuthorityThereIsNoThreadAndNoClassOfCurator() throws Exception {
+	void withoutAnStoreThereIsNoThreadAndNoClassOfCurator() throws Exception {
 		String output = run();
 		assertThat(output).contains("io.gossip.internal.runtime.NettyGossipCluster ", "thread gossip-");
 		assertThat(output.lines()).noneMatch((line) -> line.contains("org.apache.curator."))
 			.noneMatch((line) -> line.contains("org.apache.zookeeper."))
 			.noneMatch((line) -> line.contains("com.zaxxer.hikari."))
 			.noneMatch((line) -> line.startsWith("thread gossip-revo"));
-		assertThat(run("--gossip.revocation.authority=zookeeper", "--gossip.node.name=one"))
-			.contains("org.apache.curator.", "thread gossip-revo");
+		assertThat(run("--gossip.revocation.store=zookeeper", "--gossip.node.name=one")).contains("org.apache.curator.",
+				"thread gossip-revo");
 	}
 
 	private static String run(String... arguments) throws Exception {

@@ -40,7 +40,7 @@ import org.springframework.context.event.EventListener;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
-/** Runs applications that share an embedded database as their authority. */
+/** Runs applications that share an embedded database as their store. */
 class RevokedApplicationIT {
 
 	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
@@ -61,7 +61,7 @@ class RevokedApplicationIT {
 			.properties("spring.application.name=shop", "server.port=0", "server.address=127.0.0.1",
 					"gossip.leave.drain-delay=0", "management.endpoints.web.exposure.include=health,gossip,revocations",
 					"management.endpoint.revocations.access=unrestricted",
-					"management.endpoint.health.show-details=always", "gossip.revocation.authority=jdbc",
+					"management.endpoint.health.show-details=always", "gossip.revocation.store=jdbc",
 					"gossip.revocation.jdbc.initialize-schema=true", "gossip.revocation.interval=1h",
 					"gossip.revocation.max-age=2h")
 			.run(all.toArray(String[]::new));
@@ -164,16 +164,16 @@ class RevokedApplicationIT {
 	@Test
 	void anApplicationWithoutADatabaseDoesNotStart() {
 		assertThatException()
-			.isThrownBy(() -> TestNode.run(Empty.class, "--gossip.node.name=one", "--gossip.revocation.authority=jdbc"))
+			.isThrownBy(() -> TestNode.run(Empty.class, "--gossip.node.name=one", "--gossip.revocation.store=jdbc"))
 			.havingRootCause()
 			.isInstanceOf(GossipException.InvalidSetting.class)
-			.withMessageContainingAll("revocation.authority", "DataSource");
+			.withMessageContainingAll("revocation.store", "DataSource");
 	}
 
 	@Test
 	void anInstanceWithoutANameDoesNotStart() {
 		assertThatException()
-			.isThrownBy(() -> TestNode.run(Shop.class, "--test.database=none", "--gossip.revocation.authority=jdbc"))
+			.isThrownBy(() -> TestNode.run(Shop.class, "--test.database=none", "--gossip.revocation.store=jdbc"))
 			.havingRootCause()
 			.isInstanceOf(GossipException.InvalidSetting.class)
 			.withMessageContaining("node.name");

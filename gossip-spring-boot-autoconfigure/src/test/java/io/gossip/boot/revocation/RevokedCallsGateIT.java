@@ -86,7 +86,7 @@ class RevokedCallsGateIT {
 	@Test
 	void noCallBeginsAfterTheEventAlsoWhileMostInstancesAreSuspected() throws Exception {
 		try (ConfigurableApplicationContext caller = TestNode.run(Caller.class, "--gossip.node.name=caller",
-				"--gossip.revocation.authority=jdbc", "--gossip.revocation.jdbc.initialize-schema=true",
+				"--gossip.revocation.store=jdbc", "--gossip.revocation.jdbc.initialize-schema=true",
 				"--gossip.failure-detection.tolerated-pause=" + LONG_PAUSE)) {
 			String seed = TestNode.cluster(caller).localMember().address().toString();
 			for (int i = 0; i < INSTANCES; i++) {

@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
-import io.gossip.boot.revocation.zookeeper.ZooKeeperAuthority;
-import io.gossip.revocation.Authority;
+import io.gossip.boot.revocation.zookeeper.ZooKeeperRevocationStore;
+import io.gossip.revocation.RevocationStore;
 import io.gossip.revocation.Revocations;
 import org.apache.curator.framework.CuratorFramework;
 import org.junit.jupiter.api.Tag;
@@ -33,7 +33,7 @@ class ZooKeeperGateIT {
 	@Test
 	void allNodesEnforceTheNextRevocationAfterTheLeaderWasKilledAndAreCurrentAfterAnOutage() throws Exception {
 		try (ZooKeeperEnsemble ensemble = new ZooKeeperEnsemble(this.folder.resolve("ensemble"));
-				RevocationFleet fleet = new RevocationFleet(() -> authority(ensemble), Duration.ofSeconds(10), MAX_AGE,
+				RevocationFleet fleet = new RevocationFleet(() -> store(ensemble), Duration.ofSeconds(10), MAX_AGE,
 						Files.createDirectory(this.folder.resolve("state")))) {
 			fleet.startTogether(NODES);
 			double millis = revoke(fleet, 1, "first");
@@ -63,11 +63,11 @@ class ZooKeeperGateIT {
 		return fleet.millisUntilAll(() -> node.revoke(victim, ""), (each) -> each.isRevoked(victim));
 	}
 
-	private synchronized Authority authority(ZooKeeperEnsemble ensemble) {
-		CuratorFramework client = ZooKeeperAuthority.client(ensemble.connectString());
+	private synchronized RevocationStore store(ZooKeeperEnsemble ensemble) {
+		CuratorFramework client = ZooKeeperRevocationStore.client(ensemble.connectString());
 		this.clients.add(client);
 		client.start();
-		return new ZooKeeperAuthority(client, "fleet");
+		return new ZooKeeperRevocationStore(client, "fleet");
 	}
 
 	private static void print(String format, Object... arguments) {

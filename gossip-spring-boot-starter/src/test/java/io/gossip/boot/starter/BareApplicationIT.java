@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.GossipCluster;
 import io.gossip.config.GossipConfig;
 import io.gossip.GossipException;
@@ -43,7 +43,7 @@ class BareApplicationIT {
 		try (ConfigurableApplicationContext context = run()) {
 			GossipCluster cluster = context.getBean(GossipCluster.class);
 			cluster.joined().toCompletableFuture().get(30, TimeUnit.SECONDS);
-			assertThat(cluster.status().phase()).isEqualTo(ClusterPhase.JOINED);
+			assertThat(cluster.status().phase()).isEqualTo(NodePhase.JOINED);
 			assertThat(context.getEnvironment().getProperty("local.gossip.port", Integer.class)).isPositive();
 		}
 	}

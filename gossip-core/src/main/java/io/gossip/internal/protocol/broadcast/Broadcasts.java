@@ -4,7 +4,7 @@ import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.rumor.MessageQueue;
 import io.gossip.internal.protocol.send.ByteBudgets;
-import io.gossip.internal.protocol.send.MessageRider;
+import io.gossip.internal.protocol.send.MessagePiggyback;
 import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.WireLimits;
@@ -14,7 +14,7 @@ import io.gossip.internal.protocol.wire.WireLimits;
  * application to all members. This node sends its own broadcasts and passes on those that
  * it has received.
  */
-public final class Broadcasts extends MessageRider {
+public final class Broadcasts extends MessagePiggyback {
 
 	private final NodeContext node;
 

@@ -1,6 +1,6 @@
 package io.gossip.internal.protocol.broadcast;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.GossipMessage;
 import io.gossip.Member;
 import io.gossip.diagnostics.DropReason;
@@ -63,7 +63,7 @@ public final class UserMessages {
 	 * @return why the broadcast was dropped, or null if it was accepted
 	 */
 	public @Nullable DropReason broadcast(long nowNanos, byte[] body) {
-		if (this.node.phase() != ClusterPhase.JOINED) {
+		if (this.node.phase() != NodePhase.JOINED) {
 			return dropped(DropReason.NOT_READY);
 		}
 		if (this.node.config().dissemination().maxSends() == 0) {
@@ -85,7 +85,7 @@ public final class UserMessages {
 	 * node with whose view other members compare their own.
 	 */
 	public void tellViewHash(long nowNanos, long hash) {
-		boolean isSent = this.node.phase() == ClusterPhase.JOINED && this.node.config().dissemination().maxSends() > 0
+		boolean isSent = this.node.phase() == NodePhase.JOINED && this.node.config().dissemination().maxSends() > 0
 				&& this.sequence < WireLimits.VERSION_MAX && this.broadcasts.offer(this.node.selfId(),
 						this.node.selfInstance(), this.sequence, nowNanos, MessageBody.ofViewHash(hash));
 		this.sequence += isSent ? 1 : 0;
@@ -96,7 +96,7 @@ public final class UserMessages {
 	 * @return why the message was dropped, or null if it was sent
 	 */
 	public @Nullable DropReason send(long target, byte[] body) {
-		if (this.node.phase() != ClusterPhase.JOINED) {
+		if (this.node.phase() != NodePhase.JOINED) {
 			return dropped(DropReason.NOT_READY);
 		}
 		int slot = this.table.slotOf(target);

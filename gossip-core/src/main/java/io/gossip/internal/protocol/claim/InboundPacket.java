@@ -3,7 +3,7 @@ package io.gossip.internal.protocol.claim;
 import io.gossip.Address;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
-import io.gossip.diagnostics.Way;
+import io.gossip.diagnostics.UpdateSource;
 import io.gossip.internal.protocol.membership.MemberFacts;
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipTable;
@@ -124,17 +124,17 @@ public final class InboundPacket {
 	}
 
 	/** Returns how the updates in this packet have reached this node. */
-	private Way way(PacketHeader header) {
+	private UpdateSource way(PacketHeader header) {
 		if (this.isSnapshot || this.isReferral) {
-			return Way.SNAPSHOT;
+			return UpdateSource.SNAPSHOT;
 		}
 		if (header.isHearsay()) {
-			return Way.SYNC;
+			return UpdateSource.SYNC;
 		}
 		if (this.isFrame) {
-			return Way.STREAM;
+			return UpdateSource.STREAM;
 		}
-		return header.isPush() ? Way.PUSH : Way.RUMOR;
+		return header.isPush() ? UpdateSource.PUSH : UpdateSource.RUMOR;
 	}
 
 	/**
@@ -145,9 +145,9 @@ public final class InboundPacket {
 	 */
 	void reportNew(PacketHeader header, long madeNanos) {
 		long ageNanos = Math.min(this.nowNanos - madeNanos, this.times.runningNanos(this.nowNanos));
-		Way way = way(header);
+		UpdateSource way = way(header);
 		this.node.observer().onUpdateHeard(way, ageNanos);
-		if (way != Way.SNAPSHOT) {
+		if (way != UpdateSource.SNAPSHOT) {
 			this.ages.add(ageNanos);
 		}
 	}

@@ -19,7 +19,7 @@ import io.gossip.internal.protocol.peer.RandomMembers;
 import io.gossip.internal.protocol.peer.RingNeighbours;
 import io.gossip.internal.protocol.send.Updates;
 import io.gossip.internal.protocol.suspicion.MemberDeadlines;
-import io.gossip.internal.protocol.suspicion.SuspicionCourse;
+import io.gossip.internal.protocol.suspicion.SuspicionTracker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +47,7 @@ public final class MemberStates {
 
 	private final MemberDeadlines deadlines;
 
-	private final SuspicionCourse course;
+	private final SuspicionTracker course;
 
 	private final Retention retention;
 
@@ -63,7 +63,7 @@ public final class MemberStates {
 	 * @param retention decides how long failed and left members stay in the table
 	 */
 	public MemberStates(NodeContext node, MemberFacts facts, RandomMembers randomMembers, RingNeighbours rings,
-			Updates updates, MemberDeadlines deadlines, SuspicionCourse course, Retention retention) {
+			Updates updates, MemberDeadlines deadlines, SuspicionTracker course, Retention retention) {
 		this.node = node;
 		this.table = facts.table();
 		this.times = facts.times();
@@ -229,7 +229,7 @@ public final class MemberStates {
 
 	private void rest(int slot, long untilNanos) {
 		this.updates.retractState(slot);
-		this.deadlines.set(slot, untilNanos + SuspicionCourse.REST_MARGIN_NANOS);
+		this.deadlines.set(slot, untilNanos + SuspicionTracker.REST_MARGIN_NANOS);
 	}
 
 	/** Marks all suspects of a zone as alive, because the zone is reachable again. */

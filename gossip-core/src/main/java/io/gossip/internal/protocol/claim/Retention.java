@@ -14,7 +14,7 @@ import io.gossip.internal.protocol.membership.UnreachableZones;
 import io.gossip.internal.protocol.send.PeerExchange;
 import io.gossip.internal.protocol.send.Updates;
 import io.gossip.internal.protocol.suspicion.MemberDeadlines;
-import io.gossip.internal.protocol.suspicion.SuspicionCourse;
+import io.gossip.internal.protocol.suspicion.SuspicionTracker;
 import io.gossip.internal.protocol.wire.RecordCursor;
 
 /**
@@ -61,7 +61,7 @@ public final class Retention {
 
 	private final MemberDeadlines deadlines;
 
-	private final SuspicionCourse course;
+	private final SuspicionTracker course;
 
 	private final Updates updates;
 
@@ -83,7 +83,7 @@ public final class Retention {
 	 * @param peers asks members whether they have really left
 	 */
 	public Retention(NodeContext node, MemberFacts facts, Tombstones tombstones, MemberDeadlines deadlines,
-			SuspicionCourse course, Updates updates, PeerExchange peers) {
+			SuspicionTracker course, Updates updates, PeerExchange peers) {
 		this.node = node;
 		this.table = facts.table();
 		this.times = facts.times();

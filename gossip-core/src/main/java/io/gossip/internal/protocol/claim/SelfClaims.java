@@ -27,7 +27,7 @@ public final class SelfClaims {
 
 	private final SelfRecord self;
 
-	private final Rival rival;
+	private final DuplicateNode rival;
 
 	private final PeerExchange peers;
 
@@ -44,8 +44,8 @@ public final class SelfClaims {
 	 * @param syncs brings the updates that this node missed while other members believed
 	 * that it had left
 	 */
-	public SelfClaims(NodeContext node, MembershipTable table, InboundPacket packet, SelfRecord self, Rival rival,
-			PeerExchange peers, SyncSchedule syncs) {
+	public SelfClaims(NodeContext node, MembershipTable table, InboundPacket packet, SelfRecord self,
+			DuplicateNode rival, PeerExchange peers, SyncSchedule syncs) {
 		this.node = node;
 		this.table = table;
 		this.packet = packet;

@@ -3,7 +3,7 @@ package io.gossip.internal.protocol.claim;
 import java.util.SortedMap;
 
 import io.gossip.Address;
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
@@ -176,7 +176,7 @@ public class SelfRecord {
 			// While this node joins, its higher versions prove nothing, because it may
 			// have restored them from an earlier start. The other instance may be
 			// running.
-			return !isAhead || this.node.phase() == ClusterPhase.JOINING;
+			return !isAhead || this.node.phase() == NodePhase.JOINING;
 		}
 		if (!isAhead) {
 			takeOver(nowNanos, incarnation, contentVersion);

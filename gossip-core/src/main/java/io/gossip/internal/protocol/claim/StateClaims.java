@@ -13,7 +13,7 @@ import io.gossip.internal.protocol.probe.FailureDetector;
 import io.gossip.internal.protocol.send.Updates;
 import io.gossip.internal.protocol.suspicion.FlapDamping;
 import io.gossip.internal.protocol.suspicion.MemberDeadlines;
-import io.gossip.internal.protocol.suspicion.SuspicionCourse;
+import io.gossip.internal.protocol.suspicion.SuspicionTracker;
 
 /**
  * Changes the state of another member if a claim is newer than the state that this node
@@ -40,7 +40,7 @@ public class StateClaims {
 
 	private final MemberDeadlines deadlines;
 
-	private final SuspicionCourse course;
+	private final SuspicionTracker course;
 
 	private final Retention retention;
 
@@ -69,7 +69,7 @@ public class StateClaims {
 	 */
 	@SuppressWarnings("checkstyle:ParameterNumber")
 	public StateClaims(NodeContext node, MemberFacts facts, FlapDamping damping, MemberDeadlines deadlines,
-			SuspicionCourse course, Retention retention, MemberStates states, Updates updates, RingNeighbours rings,
+			SuspicionTracker course, Retention retention, MemberStates states, Updates updates, RingNeighbours rings,
 			FailureDetector detector) {
 		this.node = node;
 		this.table = facts.table();

@@ -22,7 +22,7 @@ import io.gossip.internal.protocol.claim.InboundPacket;
 import io.gossip.internal.protocol.claim.MemberStates;
 import io.gossip.internal.protocol.claim.RecordClaims;
 import io.gossip.internal.protocol.claim.Retention;
-import io.gossip.internal.protocol.claim.Rival;
+import io.gossip.internal.protocol.claim.DuplicateNode;
 import io.gossip.internal.protocol.claim.SelfClaims;
 import io.gossip.internal.protocol.claim.SelfRecord;
 import io.gossip.internal.protocol.claim.StateClaims;
@@ -45,7 +45,7 @@ import io.gossip.internal.protocol.peer.RingNeighbours;
 import io.gossip.internal.protocol.probe.Backlog;
 import io.gossip.internal.protocol.probe.FailureDetector;
 import io.gossip.internal.protocol.probe.LocalHealth;
-import io.gossip.internal.protocol.probe.ObserverPhases;
+import io.gossip.internal.protocol.probe.ProberPhases;
 import io.gossip.internal.protocol.probe.ProbeActions;
 import io.gossip.internal.protocol.probe.ProbeHelper;
 import io.gossip.internal.protocol.probe.RoundTripTimes;
@@ -59,7 +59,7 @@ import io.gossip.internal.protocol.sentinel.Sentinels;
 import io.gossip.internal.protocol.suspicion.AnnouncedPauses;
 import io.gossip.internal.protocol.suspicion.FlapDamping;
 import io.gossip.internal.protocol.suspicion.MemberDeadlines;
-import io.gossip.internal.protocol.suspicion.SuspicionCourse;
+import io.gossip.internal.protocol.suspicion.SuspicionTracker;
 import io.gossip.internal.protocol.values.ValueSync;
 import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.protocol.wire.PacketEncoder;
@@ -106,7 +106,7 @@ class EngineParts implements ProbeActions {
 
 	final FailureDetector detector;
 
-	final ObserverPhases phases;
+	final ProberPhases phases;
 
 	final ProbeHelper helper;
 
@@ -116,7 +116,7 @@ class EngineParts implements ProbeActions {
 
 	final SelfRecord self;
 
-	final Rival rival;
+	final DuplicateNode rival;
 
 	final InboundPacket packet;
 
@@ -190,7 +190,7 @@ class EngineParts implements ProbeActions {
 				this.roundTrips, probeSequence, this, setup.observer());
 		this.dissemination = new Dissemination(this.node, this.table, randomMembers, rings, this.updates, this.outbox,
 				this.detector::isSlow);
-		this.phases = new ObserverPhases(config.failureDetection().probeInterval().toNanos());
+		this.phases = new ProberPhases(config.failureDetection().probeInterval().toNanos());
 		this.helper = new ProbeHelper(this.node, this.table, this.detector, this.peers, this.outbox);
 		this.sync = new Sync(this.node, facts, digest, this.budgets, this.outbox, setup.address());
 		this.syncs = syncs(randomMembers);
@@ -200,12 +200,12 @@ class EngineParts implements ProbeActions {
 		this.valueSync = new ValueSync(this.node, this.table, this.values, this.outbox);
 		this.readings = new SharedReadings(this.node, this.table, this.outbox);
 		this.self = self(facts, setup);
-		this.rival = new Rival(this.node, this.self, this.outbox);
+		this.rival = new DuplicateNode(this.node, this.self, this.outbox);
 		this.pauses = new AnnouncedPauses(this.node, this.table, this.budgets, this.outbox);
 		this.packet = new InboundPacket(this.node, facts, this.roundTrips, setup.address());
 		DeadlineHeap heap = new DeadlineHeap(1);
 		MemberDeadlines deadlines = deadlines(heap);
-		SuspicionCourse course = course(facts, deadlines);
+		SuspicionTracker course = course(facts, deadlines);
 		Retention retention = retention(facts, heap, deadlines, course);
 		this.states = new MemberStates(this.node, facts, randomMembers, rings, this.updates, deadlines, course,
 				retention);
@@ -236,12 +236,12 @@ class EngineParts implements ProbeActions {
 		return new MemberDeadlines(heap, this.node.timer(Timer.Kind.MEMBERS, this::onMembersTimer));
 	}
 
-	private SuspicionCourse course(MemberFacts facts, MemberDeadlines deadlines) {
-		return new SuspicionCourse(this.node, facts, this.pauses, deadlines, this.detector, this.peers);
+	private SuspicionTracker course(MemberFacts facts, MemberDeadlines deadlines) {
+		return new SuspicionTracker(this.node, facts, this.pauses, deadlines, this.detector, this.peers);
 	}
 
 	private Retention retention(MemberFacts facts, DeadlineHeap heap, MemberDeadlines deadlines,
-			SuspicionCourse course) {
+			SuspicionTracker course) {
 		return new Retention(this.node, facts, new Tombstones(this.table, heap), deadlines, course, this.updates,
 				this.peers);
 	}
@@ -291,7 +291,7 @@ class EngineParts implements ProbeActions {
 	 * Creates the part that handles claims about the states of members. Tests override
 	 * this method to plant a bug.
 	 */
-	StateClaims stateClaims(MemberFacts facts, FlapDamping damping, MemberDeadlines deadlines, SuspicionCourse course,
+	StateClaims stateClaims(MemberFacts facts, FlapDamping damping, MemberDeadlines deadlines, SuspicionTracker course,
 			Retention retention, RingNeighbours rings) {
 		return new StateClaims(this.node, facts, damping, deadlines, course, retention, this.states, this.updates,
 				rings, this.detector);

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 
 import io.gossip.Address;
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.ClusterView;
 import io.gossip.GossipException;
 import io.gossip.Member;
@@ -57,7 +57,7 @@ public final class GossipEngine {
 
 	private final InboundRouter router;
 
-	private final Doubts doubts;
+	private final RequestedProbes doubts;
 
 	private final JoinCompletion joinCompletion;
 
@@ -90,7 +90,7 @@ public final class GossipEngine {
 		this.node = parts.node;
 		this.table = parts.table;
 		this.router = new InboundRouter(parts, setup);
-		this.doubts = new Doubts(this.node, this.table, parts.detector);
+		this.doubts = new RequestedProbes(this.node, this.table, parts.detector);
 		this.joinCompletion = new JoinCompletion(parts);
 		this.views = new ViewBuilder(this.table, parts.unreachableZones);
 		this.pauseGuard = new PauseGuard(
@@ -109,7 +109,7 @@ public final class GossipEngine {
 	public void join(long nowNanos, List<Address> seeds) {
 		try (Step unused = enter(nowNanos)) {
 			this.parts.join.seeds(seeds);
-			if (this.node.phase() == ClusterPhase.STOPPED) {
+			if (this.node.phase() == NodePhase.STOPPED) {
 				this.parts.self.enter(nowNanos);
 				this.parts.join.begin(nowNanos);
 				startTimers(nowNanos);
@@ -135,7 +135,7 @@ public final class GossipEngine {
 	 */
 	public void startConverged(long nowNanos, List<Address> seeds, List<Member> members) {
 		try (Step unused = enter(nowNanos)) {
-			if (this.node.phase() != ClusterPhase.STOPPED) {
+			if (this.node.phase() != NodePhase.STOPPED) {
 				throw new IllegalStateException("the node has started already");
 			}
 			// No member counts as just started, because the cluster is an hour old.
@@ -156,7 +156,7 @@ public final class GossipEngine {
 	 * @throws IllegalArgumentException if a version is negative or too high
 	 */
 	public void resumeFrom(int incarnation, int contentVersion) {
-		if (this.node.phase() != ClusterPhase.STOPPED) {
+		if (this.node.phase() != NodePhase.STOPPED) {
 			throw new IllegalStateException("call resumeFrom before join; the phase is now " + this.node.phase());
 		}
 		this.parts.self.resumeFrom(incarnation, contentVersion);
@@ -282,7 +282,7 @@ public final class GossipEngine {
 	}
 
 	/** Probes a member at once, because the application got no answer from it. */
-	public void doubt(long nowNanos, NodeId member) {
+	public void probe(long nowNanos, NodeId member) {
 		try (Step unused = enter(nowNanos)) {
 			this.doubts.probe(nowNanos, member.value());
 		}
@@ -339,7 +339,7 @@ public final class GossipEngine {
 	}
 
 	/** Returns the phase of this node. */
-	public ClusterPhase phase() {
+	public NodePhase phase() {
 		return this.node.phase();
 	}
 
@@ -471,7 +471,7 @@ public final class GossipEngine {
 			this.lastViewHash = hash;
 		}
 		// Once this node has joined and knows other members, skip what only a join needs.
-		boolean isSettled = this.node.phase() == ClusterPhase.JOINED && this.table.sizeIn() > 1;
+		boolean isSettled = this.node.phase() == NodePhase.JOINED && this.table.sizeIn() > 1;
 		if (!isSettled && this.node.lifecycle().isActive()) {
 			this.joinCompletion.update(nowNanos);
 		}

@@ -1,7 +1,7 @@
 package io.gossip.internal.protocol.engine;
 
 import io.gossip.Address;
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.MemberState;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
@@ -19,7 +19,7 @@ import io.gossip.internal.protocol.wire.MessageType;
 import io.gossip.internal.protocol.wire.PacketDecoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.wire.RecordCursor;
-import io.gossip.internal.protocol.wire.Rider;
+import io.gossip.internal.protocol.wire.Piggyback;
 import io.gossip.internal.protocol.wire.SnapshotShare;
 import io.gossip.internal.protocol.wire.WireReader;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +54,10 @@ final class InboundRouter implements MessageHandler {
 		this.parts = parts;
 		this.packet = parts.packet;
 		this.earlierStart = new EarlierStart(parts.outbox, parts.packet.from);
-		parts.outbox.riders().stream().filter((rider) -> rider.code() != Rider.TYPED).forEach(this.decoder::add);
+		parts.outbox.piggybacks()
+			.stream()
+			.filter((piggyback) -> piggyback.code() != Piggyback.TYPED)
+			.forEach(this.decoder::add);
 		parts.outbox.attachments().forEach(this.decoder::add);
 		this.decoder.add(parts.values);
 	}
@@ -87,7 +90,7 @@ final class InboundRouter implements MessageHandler {
 			this.parts.outbox.onHeard(header.sender(), header.instance());
 			if (this.packet.isRival) {
 				this.node.drop(DropReason.IDENTITY_CONFLICT);
-				if (!overStream && this.node.phase() == ClusterPhase.JOINED
+				if (!overStream && this.node.phase() == NodePhase.JOINED
 						&& this.parts.rival.isHeardAgain(now, header.instance())) {
 					this.parts.rival.onAlive(now, source);
 				}
@@ -113,8 +116,7 @@ final class InboundRouter implements MessageHandler {
 		if (header.sender() == this.node.selfId() && header.instance() == this.node.selfInstance()) {
 			return DropReason.OWN_PACKET;
 		}
-		return (this.node.lifecycle().isActive() || this.node.phase() == ClusterPhase.LEFT) ? null
-				: DropReason.NOT_READY;
+		return (this.node.lifecycle().isActive() || this.node.phase() == NodePhase.LEFT) ? null : DropReason.NOT_READY;
 	}
 
 	/**
@@ -132,7 +134,7 @@ final class InboundRouter implements MessageHandler {
 			}
 			return;
 		}
-		if (header.hasViewHash() && !this.packet.isJoin && this.node.phase() == ClusterPhase.JOINED) {
+		if (header.hasViewHash() && !this.packet.isJoin && this.node.phase() == NodePhase.JOINED) {
 			onViewHash(header, slot);
 		}
 		if (header.instance() == this.table.instance(slot)) {
@@ -207,7 +209,7 @@ final class InboundRouter implements MessageHandler {
 		}
 		packets.beginWithHash(header.sender());
 		packets.unreachableZones();
-		if (header.isOfObserver()) {
+		if (header.isOfProber()) {
 			packets.encoder().shift(this.parts.phases.onPing(this.packet.nowNanos, header.ring()));
 		}
 		packets.encoder().ack(sequence);
@@ -316,7 +318,7 @@ final class InboundRouter implements MessageHandler {
 		// While this node joins, another process may turn out to have its identity. Do
 		// not spread the record of this node before that is clear.
 		boolean isInDoubt = slot == MembershipTable.SELF && this.parts.rival.isChecking()
-				&& this.node.phase() == ClusterPhase.JOINING;
+				&& this.node.phase() == NodePhase.JOINING;
 		if (this.packet.isRival || isInDoubt || slot == MembershipTable.NO_SLOT) {
 			return;
 		}
@@ -379,7 +381,7 @@ final class InboundRouter implements MessageHandler {
 
 	@Override
 	public void onJoin(PacketHeader header, int sequence, boolean isReferred, int members, SnapshotShare share) {
-		if (!this.packet.isFrame || this.node.phase() == ClusterPhase.LEFT) {
+		if (!this.packet.isFrame || this.node.phase() == NodePhase.LEFT) {
 			// Accept a request to join only over a stream. The answer is long, and the
 			// source address of a datagram can be forged.
 			this.node.drop(this.packet.isFrame ? DropReason.NOT_READY : DropReason.MALFORMED);

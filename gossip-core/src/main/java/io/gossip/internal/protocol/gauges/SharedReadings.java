@@ -14,9 +14,10 @@ import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.send.TokenBucket;
-import io.gossip.internal.protocol.wire.Attachment;
+import io.gossip.internal.protocol.wire.MessageType;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
+import io.gossip.internal.protocol.wire.ProbePiggyback;
 import io.gossip.internal.protocol.wire.WireReader;
 import io.gossip.internal.protocol.wire.WireWriter;
 
@@ -26,7 +27,7 @@ import io.gossip.internal.protocol.wire.WireWriter;
  * last. In a small cluster, each node thus knows the readings of all members. In a large
  * cluster, it knows those of a random sample.
  */
-public final class SharedReadings implements Attachment {
+public final class SharedReadings implements ProbePiggyback {
 
 	/**
 	 * How long a node keeps a reading, in nanoseconds. A packet gives the age of a
@@ -36,8 +37,6 @@ public final class SharedReadings implements Attachment {
 
 	/** The maximum number of different gauges that the members can share. */
 	public static final int GAUGES_MAX = GaugeColumns.MAX;
-
-	private static final int CODE = 28;
 
 	private static final long MILLI_NANOS = 1_000_000L;
 
@@ -136,7 +135,7 @@ public final class SharedReadings implements Attachment {
 
 	@Override
 	public int code() {
-		return CODE;
+		return MessageType.READINGS;
 	}
 
 	@Override
@@ -152,7 +151,7 @@ public final class SharedReadings implements Attachment {
 			return;
 		}
 		int startBytes = packet.length();
-		WireWriter writer = packet.beginOther(CODE).writeByte(gauges);
+		WireWriter writer = packet.beginOther(MessageType.READINGS).writeByte(gauges);
 		for (int column = 0; column < GaugeColumns.MAX; column++) {
 			if (this.columns.isUsed(column)) {
 				writer.writeInt(this.columns.gauge(column));

@@ -1,7 +1,7 @@
 package io.gossip.internal.protocol.join;
 
 import io.gossip.Address;
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.MemberState;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
@@ -69,7 +69,7 @@ public final class Healing {
 		if (dead != MembershipTable.NO_SLOT) {
 			this.peers.askToRefute(nowNanos, dead);
 		}
-		@Nullable Address seed = (this.node.phase() == ClusterPhase.JOINED) ? this.join.strangerAmongSeeds() : null;
+		@Nullable Address seed = (this.node.phase() == NodePhase.JOINED) ? this.join.strangerAmongSeeds() : null;
 		if (seed != null) {
 			this.peers.pingSeed(seed);
 		}

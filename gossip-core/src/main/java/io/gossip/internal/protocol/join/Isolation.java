@@ -3,7 +3,7 @@ package io.gossip.internal.protocol.join;
 import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.MembershipEvent.Isolated;
 import io.gossip.MembershipEvent.Reconnected;
 import io.gossip.internal.protocol.NodeContext;
@@ -134,7 +134,7 @@ public final class Isolation {
 			begin(nowNanos, Search.SILENT);
 		}
 		else if (this.table.sizeIn() <= 1 && this.join.isIsolated()
-				&& (this.node.phase() == ClusterPhase.JOINED || this.join.attempts() > 1)) {
+				&& (this.node.phase() == NodePhase.JOINED || this.join.attempts() > 1)) {
 			// A node that is still starting counts as isolated only after its first
 			// attempt to join has failed.
 			tell(nowNanos);
@@ -150,7 +150,7 @@ public final class Isolation {
 	private boolean seemsCutOff(long nowNanos) {
 		long sinceNanos = nowNanos - SILENT_INTERVALS * this.intervalNanos;
 		return (this.times.hasHeardUntil(sinceNanos) || findsMostSilent()) && this.table.sizeIn() > 1
-				&& this.peers.hasOthersToAsk() && this.node.phase() == ClusterPhase.JOINED
+				&& this.peers.hasOthersToAsk() && this.node.phase() == NodePhase.JOINED
 				&& !this.node.lifecycle().hasStalledSince(sinceNanos);
 	}
 

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.gossip.Address;
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.diagnostics.TrafficClass;
@@ -140,7 +140,7 @@ public final class JoinProtocol {
 	/** Begins, continues or ends an attempt. Does nothing if the join is complete. */
 	private void onTimer(long nowNanos) {
 		boolean isComplete = !isIsolated() && !this.shares.isAny() && !this.wantsWhole;
-		if (!this.node.lifecycle().isTakingPart() || (this.node.phase() == ClusterPhase.JOINED && isComplete)) {
+		if (!this.node.lifecycle().isTakingPart() || (this.node.phase() == NodePhase.JOINED && isComplete)) {
 			this.attempts = 0;
 			stop();
 		}
@@ -349,7 +349,7 @@ public final class JoinProtocol {
 	}
 
 	private void giveUp(long nowNanos) {
-		if (this.node.phase() == ClusterPhase.JOINED && !isIsolated()) {
+		if (this.node.phase() == NodePhase.JOINED && !isIsolated()) {
 			// This node is a member, and only lacks a part of another snapshot. Syncs
 			// bring the rest.
 			stop();
@@ -369,7 +369,7 @@ public final class JoinProtocol {
 	 * @return whether this node has asked
 	 */
 	public boolean askAgain(long nowNanos, Address whom) {
-		if (this.node.phase() != ClusterPhase.JOINED || !this.node.lifecycle().isNewSince(nowNanos - TOP_UP_NANOS)
+		if (this.node.phase() != NodePhase.JOINED || !this.node.lifecycle().isNewSince(nowNanos - TOP_UP_NANOS)
 				|| this.waiting) {
 			return false;
 		}
@@ -408,7 +408,7 @@ public final class JoinProtocol {
 	private void onAnswered() {
 		this.answered = true;
 		stop();
-		if (this.node.phase() == ClusterPhase.JOINING) {
+		if (this.node.phase() == NodePhase.JOINING) {
 			// The join may still wait for the check that no other process has this node's
 			// identity. That check has its own timer.
 			this.timer.disarm();
@@ -421,7 +421,7 @@ public final class JoinProtocol {
 	 * @return whether this node has just become a member
 	 */
 	public boolean completeIfSettled(long nowNanos, boolean isRivalInDoubt) {
-		if (this.node.phase() != ClusterPhase.JOINING || !this.answered || isRivalInDoubt) {
+		if (this.node.phase() != NodePhase.JOINING || !this.answered || isRivalInDoubt) {
 			return false;
 		}
 		this.node.lifecycle().joined(nowNanos);
@@ -435,13 +435,13 @@ public final class JoinProtocol {
 	/** Joins at once if a member has contacted this node, or if all members are lost. */
 	public void resumeIfNeeded(long nowNanos) {
 		boolean inCompany = this.table.sizeIn() > 1;
-		if (this.node.phase() == ClusterPhase.JOINING && inCompany && !this.wasInCompany && !this.waiting
+		if (this.node.phase() == NodePhase.JOINING && inCompany && !this.wasInCompany && !this.waiting
 				&& !this.answered) {
 			// This node has learned of a member since the last attempt, so seeds may run.
 			this.timer.arm(nowNanos);
 		}
 		this.wasInCompany = inCompany;
-		if (this.node.phase() == ClusterPhase.JOINED && isIsolated() && !this.timer.isArmed()) {
+		if (this.node.phase() == NodePhase.JOINED && isIsolated() && !this.timer.isArmed()) {
 			this.timer.arm(nowNanos);
 		}
 	}

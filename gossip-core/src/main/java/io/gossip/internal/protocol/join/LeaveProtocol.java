@@ -1,6 +1,6 @@
 package io.gossip.internal.protocol.join;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.diagnostics.TrafficClass;
@@ -74,7 +74,7 @@ public final class LeaveProtocol {
 	}
 
 	private void onTimer(long nowNanos) {
-		if (this.node.phase() != ClusterPhase.LEAVING) {
+		if (this.node.phase() != NodePhase.LEAVING) {
 			return;
 		}
 		if (nowNanos - this.endNanos >= 0) {
@@ -110,7 +110,7 @@ public final class LeaveProtocol {
 	 * @return whether the ACK answers such a ping
 	 */
 	public boolean onAck(int answeredSequence, long sender) {
-		if (this.node.phase() != ClusterPhase.LEAVING || answeredSequence != this.sequence) {
+		if (this.node.phase() != NodePhase.LEAVING || answeredSequence != this.sequence) {
 			return false;
 		}
 		for (int i = 0; i < this.answers; i++) {

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.gossip.Address;
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
@@ -220,7 +220,7 @@ public final class SnapshotServer {
 		// While this node joins, it knows too few members. It still serves joiners that
 		// ask it as a seed, but not those that were referred to it, because they can ask
 		// other members.
-		boolean isInformed = this.node.phase() == ClusterPhase.JOINED || !question.isReferred();
+		boolean isInformed = this.node.phase() == NodePhase.JOINED || !question.isReferred();
 		long shareBytes = bytes / share.count();
 		SnapshotTransfer transfer = new SnapshotTransfer(question, share, shareBytes,
 				bytesPerSecondMin(nowNanos, shareBytes));
@@ -243,7 +243,7 @@ public final class SnapshotServer {
 	 * know too little, so the joiner gets the whole table.
 	 */
 	private SnapshotShare shareOf(long nowNanos, long bytes) {
-		boolean isAtRest = this.node.phase() == ClusterPhase.JOINED && !this.budgets.isForming(nowNanos);
+		boolean isAtRest = this.node.phase() == NodePhase.JOINED && !this.budgets.isForming(nowNanos);
 		if (!isAtRest || bytes <= WHOLE_BYTES_MAX) {
 			return SnapshotShare.WHOLE;
 		}

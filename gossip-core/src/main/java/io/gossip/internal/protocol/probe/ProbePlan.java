@@ -10,7 +10,7 @@ import io.gossip.internal.protocol.peer.RingNeighbours;
  * successors in {@value #RINGS} rings, which are circular orders of all members. So each
  * member is also probed by {@value #RINGS} others, its observers. The member tells them
  * when to ping it, so that their pings are spread over the cycle (see
- * {@link ObserverPhases}). A crash is thus noticed after little more than an interval,
+ * {@link ProberPhases}). A crash is thus noticed after little more than an interval,
  * however large the cluster is.
  */
 final class ProbePlan {
@@ -122,14 +122,14 @@ final class ProbePlan {
 	 * @param subject the identity of the member that has answered
 	 * @param roundTripNanos the round trip, 0 if it is unknown
 	 * @param shift a code with which the member asks for an earlier or later ping next
-	 * time, see {@link ObserverPhases}
+	 * time, see {@link ProberPhases}
 	 */
 	void onAnswer(int place, long subject, long roundTripNanos, int shift) {
 		if (place == NONE) {
 			return;
 		}
 		if (place != RANDOM && shift != 0) {
-			this.dueNanos[place] += ObserverPhases.shiftNanos(shift, this.intervalNanos);
+			this.dueNanos[place] += ProberPhases.shiftNanos(shift, this.intervalNanos);
 			this.first = findFirst();
 		}
 		if (roundTripNanos > 0) {

@@ -65,7 +65,7 @@ public final class ByteBudgets {
 
 	private final int bulkBytesPerSecond;
 
-	private final Formation formation;
+	private final StartupBoost formation;
 
 	/** The number by which the budgets are multiplied while many members start. */
 	private double factor = 1;
@@ -83,7 +83,7 @@ public final class ByteBudgets {
 
 	public ByteBudgets(GossipConfig config, ProtocolObserver observer, Lifecycle lifecycle) {
 		this.observer = observer;
-		this.formation = new Formation(lifecycle);
+		this.formation = new StartupBoost(lifecycle);
 		this.overheadBytes = HEADER_BYTES + config.security().datagramOverheadBytes();
 		this.rumorBytesPerSecond = config.dissemination().maxTrafficPerSecond();
 		this.bulkBytesPerSecond = config.antiEntropy().maxTrafficPerSecond();
@@ -134,7 +134,7 @@ public final class ByteBudgets {
 
 	/** Returns whether the cluster was forming when a budget was last used. */
 	boolean wasForming() {
-		return this.factor == Formation.MOST_FACTOR;
+		return this.factor == StartupBoost.MOST_FACTOR;
 	}
 
 	private void updateFactor(long nowNanos) {

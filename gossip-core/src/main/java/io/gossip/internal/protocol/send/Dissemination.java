@@ -3,17 +3,17 @@ package io.gossip.internal.protocol.send;
 import java.util.List;
 import java.util.function.IntPredicate;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.peer.RandomMembers;
 import io.gossip.internal.protocol.peer.RingNeighbours;
-import io.gossip.internal.protocol.wire.Rider;
+import io.gossip.internal.protocol.wire.Piggyback;
 
 /**
- * Spreads updates, broadcasts and the messages of other {@link Rider riders} without
- * waiting for probes. This node pushes new messages: it sends them at once to its
+ * Spreads updates, broadcasts and the messages of other {@link Piggyback piggybacks}
+ * without waiting for probes. This node pushes new messages: it sends them at once to its
  * successors in the {@link RingNeighbours rings}, except to those that answer late. After
  * that, it sends them to random members at each gossip tick, until they have been sent
  * often enough.
@@ -43,9 +43,9 @@ public final class Dissemination {
 	private final int[] peers = new int[2 * RingNeighbours.RINGS_MAX];
 
 	/**
-	 * For each rider: the number of new messages that the last push could not send, for
-	 * example because the byte budget was used up. No push is planned only for them. They
-	 * wait for the gossip timer.
+	 * For each piggyback: the number of new messages that the last push could not send,
+	 * for example because the byte budget was used up. No push is planned only for them.
+	 * They wait for the gossip timer.
 	 */
 	private final int[] unpushed = new int[Outbox.RIDERS_MAX];
 
@@ -56,7 +56,7 @@ public final class Dissemination {
 	 * @param randomMembers chooses random members
 	 * @param rings the members that this node pushes to
 	 * @param updates decides how many times each message is sent
-	 * @param outbox sends the packets, and lists the riders
+	 * @param outbox sends the packets, and lists the piggybacks
 	 * @param isSlow returns whether the member in a slot answers late
 	 */
 	public Dissemination(NodeContext node, MembershipTable table, RandomMembers randomMembers, RingNeighbours rings,
@@ -75,7 +75,7 @@ public final class Dissemination {
 
 	/** Arms the timers for the next push and the next gossip tick, if messages wait. */
 	public void arm(long nowNanos) {
-		if (isIdle() || this.node.phase() == ClusterPhase.CONFLICT) {
+		if (isIdle() || this.node.phase() == NodePhase.CONFLICT) {
 			return;
 		}
 		if (hasMoreToPush() && this.node.config().dissemination().eagerFanout() > 0 && !this.eagerTimer.isArmed()) {
@@ -88,14 +88,15 @@ public final class Dissemination {
 	}
 
 	private boolean isIdle() {
-		// Most riders add themselves with their first message. So there is often no other
-		// rider than the updates.
-		List<Rider> riders = this.outbox.riders();
+		// Most piggybacks add themselves with their first message. So there is often no
+		// other
+		// piggyback than the updates.
+		List<Piggyback> piggybacks = this.outbox.piggybacks();
 		if (this.updates.size() > 0) {
 			return false;
 		}
-		for (int i = 1; i < riders.size(); i++) {
-			if (riders.get(i).size() > 0) {
+		for (int i = 1; i < piggybacks.size(); i++) {
+			if (piggybacks.get(i).size() > 0) {
 				return false;
 			}
 		}
@@ -103,10 +104,10 @@ public final class Dissemination {
 	}
 
 	private boolean hasMoreToPush() {
-		List<Rider> riders = this.outbox.riders();
+		List<Piggyback> piggybacks = this.outbox.piggybacks();
 		boolean hasMore = false;
-		for (int i = 0; i < riders.size(); i++) {
-			int fresh = riders.get(i).fresh();
+		for (int i = 0; i < piggybacks.size(); i++) {
+			int fresh = piggybacks.get(i).fresh();
 			this.unpushed[i] = Math.min(this.unpushed[i], fresh);
 			hasMore |= fresh > this.unpushed[i];
 		}
@@ -118,23 +119,23 @@ public final class Dissemination {
 	 * that this node has not sent to any member yet.
 	 */
 	public void push(long nowNanos) {
-		List<Rider> riders = this.outbox.riders();
+		List<Piggyback> piggybacks = this.outbox.piggybacks();
 		if (!isAnyFresh()) {
 			return;
 		}
 		int count = punctual(Math.min(successors(), this.updates.sendsLimit()));
-		for (int i = 0; i < riders.size(); i++) {
-			Rider rider = riders.get(i);
-			boolean isSent = rider.fresh() > 0 && rider.isGranted(nowNanos)
-					&& this.outbox.sendFresh(nowNanos, rider, this.peers, count) > 0;
-			this.unpushed[i] = isSent ? 0 : rider.fresh();
+		for (int i = 0; i < piggybacks.size(); i++) {
+			Piggyback piggyback = piggybacks.get(i);
+			boolean isSent = piggyback.fresh() > 0 && piggyback.isGranted(nowNanos)
+					&& this.outbox.sendFresh(nowNanos, piggyback, this.peers, count) > 0;
+			this.unpushed[i] = isSent ? 0 : piggyback.fresh();
 		}
 	}
 
 	private boolean isAnyFresh() {
-		List<Rider> riders = this.outbox.riders();
-		for (int i = 0; i < riders.size(); i++) {
-			if (riders.get(i).fresh() > 0) {
+		List<Piggyback> piggybacks = this.outbox.piggybacks();
+		for (int i = 0; i < piggybacks.size(); i++) {
+			if (piggybacks.get(i).fresh() > 0) {
 				return true;
 			}
 		}
@@ -164,9 +165,9 @@ public final class Dissemination {
 	}
 
 	private void onGossipTimer(long nowNanos) {
-		List<Rider> riders = this.outbox.riders();
-		for (int i = 0; i < riders.size(); i++) {
-			riders.get(i).expire(nowNanos);
+		List<Piggyback> piggybacks = this.outbox.piggybacks();
+		for (int i = 0; i < piggybacks.size(); i++) {
+			piggybacks.get(i).expire(nowNanos);
 		}
 		int granted = this.outbox.granted(nowNanos);
 		if (granted == 0) {
@@ -178,16 +179,16 @@ public final class Dissemination {
 				this.zoneChoice);
 		int written = 0;
 		for (int i = 0; i < count; i++) {
-			written += this.outbox.sendRiders(nowNanos, this.peers[i], granted);
+			written += this.outbox.sendPiggybacks(nowNanos, this.peers[i], granted);
 		}
 		int others = this.table.sizeIn() - (this.table.isIn(MembershipTable.SELF) ? 1 : 0);
 		if (written == 0 && count >= others) {
 			// This node has tried every other member, and none needs the remaining
 			// messages. For example, no member gets updates about itself. Delete the
 			// messages, because they would wait forever.
-			for (int i = 0; i < riders.size(); i++) {
+			for (int i = 0; i < piggybacks.size(); i++) {
 				if ((granted & (1 << i)) != 0) {
-					riders.get(i).clear();
+					piggybacks.get(i).clear();
 				}
 			}
 		}

@@ -8,20 +8,20 @@ import io.gossip.Member;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.membership.MembershipTable;
-import io.gossip.internal.protocol.wire.Attachment;
+import io.gossip.internal.protocol.wire.ProbePiggyback;
 import io.gossip.internal.protocol.wire.PacketEncoder;
-import io.gossip.internal.protocol.wire.Rider;
+import io.gossip.internal.protocol.wire.Piggyback;
 
 /**
  * Writes and sends the packets of this node. The caller begins a packet, adds messages
- * and sends it. If a probe has room to spare, {@link Rider riders} such as updates and
- * broadcasts fill it up.
+ * and sends it. If a probe has room to spare, {@link Piggyback piggybacks} such as
+ * updates and broadcasts fill it up.
  */
 public class Outbox {
 
 	/**
-	 * The maximum number of {@link Rider riders}, which are kinds of messages. Bit masks
-	 * have one bit for each rider.
+	 * The maximum number of {@link Piggyback piggybacks}, which are kinds of messages.
+	 * Bit masks have one bit for each piggyback.
 	 */
 	static final int RIDERS_MAX = 16;
 
@@ -50,16 +50,18 @@ public class Outbox {
 
 	private final MemberMessages members;
 
-	private final List<Rider> riders = new ArrayList<>();
+	private final List<Piggyback> piggybacks = new ArrayList<>();
 
-	private final List<Attachment> attachments = new ArrayList<>();
+	private final List<ProbePiggyback> attachments = new ArrayList<>();
 
-	/** For each rider: the number of bytes that it has added to the current packet. */
+	/**
+	 * For each piggyback: the number of bytes that it has added to the current packet.
+	 */
 	private final int[] written = new int[RIDERS_MAX];
 
 	/**
-	 * The position of the rider that may fill a packet first. If several riders have
-	 * messages, it changes for each packet, so that none of them waits forever.
+	 * The position of the piggyback that may fill a packet first. If several piggybacks
+	 * have messages, it changes for each packet, so that none of them waits forever.
 	 */
 	private int first;
 
@@ -86,7 +88,7 @@ public class Outbox {
 	 * Creates an outbox.
 	 * @param node the node
 	 * @param table the members
-	 * @param updates the queued updates, which become the first rider
+	 * @param updates the queued updates, which become the first piggyback
 	 * @param budgets the byte budgets
 	 * @param encoder writes the packets
 	 * @param members writes messages about members
@@ -106,32 +108,33 @@ public class Outbox {
 	}
 
 	/**
-	 * Adds a rider, unless it was added before. A rider that is seldom used adds itself
-	 * with its first message, because each rider makes every packet a little slower.
+	 * Adds a piggyback, unless it was added before. A piggyback that is seldom used adds
+	 * itself with its first message, because each piggyback makes every packet a little
+	 * slower.
 	 */
-	public final void add(Rider rider) {
-		if (this.riders.contains(rider)) {
+	public final void add(Piggyback piggyback) {
+		if (this.piggybacks.contains(piggyback)) {
 			return;
 		}
-		if (this.riders.size() == RIDERS_MAX) {
-			throw new IllegalStateException("there are " + RIDERS_MAX + " riders already");
+		if (this.piggybacks.size() == RIDERS_MAX) {
+			throw new IllegalStateException("there are " + RIDERS_MAX + " piggybacks already");
 		}
-		this.riders.add(rider);
+		this.piggybacks.add(piggyback);
 	}
 
 	/** Adds a kind of message to the pings and acks of this node. */
-	public final void add(Attachment attachment) {
+	public final void add(ProbePiggyback attachment) {
 		this.attachments.add(attachment);
 	}
 
 	/** Returns the attachments in the order in which they were added. */
-	public List<Attachment> attachments() {
+	public List<ProbePiggyback> attachments() {
 		return this.attachments;
 	}
 
-	/** Returns the riders in the order in which they were added. */
-	public List<Rider> riders() {
-		return this.riders;
+	/** Returns the piggybacks in the order in which they were added. */
+	public List<Piggyback> piggybacks() {
+		return this.piggybacks;
 	}
 
 	/**
@@ -262,7 +265,7 @@ public class Outbox {
 		this.members.unreachableZones();
 	}
 
-	/** Sends the datagram without adding messages of riders. */
+	/** Sends the datagram without adding messages of piggybacks. */
 	public void send(Address to, TrafficClass trafficClass) {
 		this.node.effects().sendDatagram(to, trafficClass, this.encoder.buffer(), 0, this.encoder.length());
 		this.node.observer().onDatagramSent(trafficClass, this.encoder.length() + this.sealBytes);
@@ -288,64 +291,64 @@ public class Outbox {
 		}
 		send(to, TrafficClass.PROBE);
 		this.budgets.spendProbe(nowNanos, bytes);
-		for (int i = 0; granted != 0 && i < this.riders.size(); i++) {
+		for (int i = 0; granted != 0 && i < this.piggybacks.size(); i++) {
 			if (this.written[i] > 0) {
-				this.riders.get(i).pay(nowNanos, this.written[i]);
+				this.piggybacks.get(i).pay(nowNanos, this.written[i]);
 			}
 		}
 	}
 
-	/** Returns one bit for each rider that has messages and may send them now. */
+	/** Returns one bit for each piggyback that has messages and may send them now. */
 	int granted(long nowNanos) {
 		int granted = 0;
-		for (int i = 0; i < this.riders.size(); i++) {
-			Rider rider = this.riders.get(i);
-			granted |= (rider.size() > 0 && rider.isGranted(nowNanos)) ? 1 << i : 0;
+		for (int i = 0; i < this.piggybacks.size(); i++) {
+			Piggyback piggyback = this.piggybacks.get(i);
+			granted |= (piggyback.size() > 0 && piggyback.isGranted(nowNanos)) ? 1 << i : 0;
 		}
 		return granted;
 	}
 
 	/**
-	 * Sends a member a datagram that contains only messages of riders. If no rider has a
-	 * message for this member, no datagram is sent.
-	 * @param granted one bit for each rider that may send
+	 * Sends a member a datagram that contains only messages of piggybacks. If no
+	 * piggyback has a message for this member, no datagram is sent.
+	 * @param granted one bit for each piggyback that may send
 	 * @return the number of messages sent
 	 */
-	int sendRiders(long nowNanos, int slot, int granted) {
+	int sendPiggybacks(long nowNanos, int slot, int granted) {
 		long destination = this.table.id(slot);
 		begin(destination);
 		int count = fill(nowNanos, destination, granted);
 		if (count > 0) {
 			send(this.table.member(slot).address(), TrafficClass.RUMOR);
-			// The budget of the first rider that may send also pays for the headers.
+			// The budget of the first piggyback that may send also pays for the headers.
 			int payer = Integer.numberOfTrailingZeros(granted);
 			int others = 0;
-			for (int i = 0; i < this.riders.size(); i++) {
+			for (int i = 0; i < this.piggybacks.size(); i++) {
 				if (i != payer && this.written[i] > 0) {
-					this.riders.get(i).pay(nowNanos, this.written[i]);
+					this.piggybacks.get(i).pay(nowNanos, this.written[i]);
 					others += this.written[i];
 				}
 			}
-			this.riders.get(payer).pay(nowNanos, this.encoder.length() - others + this.budgets.overheadBytes());
+			this.piggybacks.get(payer).pay(nowNanos, this.encoder.length() - others + this.budgets.overheadBytes());
 		}
 		return count;
 	}
 
 	/**
-	 * Sends several members those messages of a rider that this node has never sent. Each
-	 * member gets the same datagram.
+	 * Sends several members those messages of a piggyback that this node has never sent.
+	 * Each member gets the same datagram.
 	 * @return the number of messages sent
 	 */
-	int sendFresh(long nowNanos, Rider rider, int[] slots, int count) {
+	int sendFresh(long nowNanos, Piggyback piggyback, int[] slots, int count) {
 		if (count == 0) {
 			return 0;
 		}
 		begin(this.table.id(slots[0])).markPush();
-		int messages = rider.fillFresh(this.encoder, nowNanos, count, this.updates.sendsLimit());
+		int messages = piggyback.fillFresh(this.encoder, nowNanos, count, this.updates.sendsLimit());
 		for (int i = 0; i < count && messages > 0; i++) {
 			redirect(slots[i]);
 			send(this.table.member(slots[i]).address(), TrafficClass.RUMOR);
-			rider.pay(nowNanos, this.encoder.length() + this.budgets.overheadBytes());
+			piggyback.pay(nowNanos, this.encoder.length() + this.budgets.overheadBytes());
 		}
 		return messages;
 	}
@@ -358,8 +361,8 @@ public class Outbox {
 	}
 
 	/**
-	 * Lets riders fill up the packet. If several riders have messages, they take turns to
-	 * write first.
+	 * Lets piggybacks fill up the packet. If several piggybacks have messages, they take
+	 * turns to write first.
 	 */
 	private int fill(long nowNanos, long receiver, int granted) {
 		if (granted == 0) {
@@ -367,23 +370,23 @@ public class Outbox {
 		}
 		int sendsLimit = this.updates.sendsLimit();
 		int waiting = 0;
-		for (int i = 0; i < this.riders.size(); i++) {
-			waiting += ((granted & (1 << i)) != 0 && this.riders.get(i).size() > 0) ? 1 : 0;
+		for (int i = 0; i < this.piggybacks.size(); i++) {
+			waiting += ((granted & (1 << i)) != 0 && this.piggybacks.get(i).size() > 0) ? 1 : 0;
 		}
 		if (waiting > 1) {
 			do {
-				this.first = (this.first + 1) % this.riders.size();
+				this.first = (this.first + 1) % this.piggybacks.size();
 			}
-			while ((granted & (1 << this.first)) == 0 || this.riders.get(this.first).size() == 0);
+			while ((granted & (1 << this.first)) == 0 || this.piggybacks.get(this.first).size() == 0);
 		}
 		int count = 0;
-		for (int i = 0; i < this.riders.size(); i++) {
-			int index = (this.first + i) % this.riders.size();
+		for (int i = 0; i < this.piggybacks.size(); i++) {
+			int index = (this.first + i) % this.piggybacks.size();
 			this.written[index] = 0;
-			Rider rider = this.riders.get(index);
-			if ((granted & (1 << index)) != 0 && rider.size() > 0) {
+			Piggyback piggyback = this.piggybacks.get(index);
+			if ((granted & (1 << index)) != 0 && piggyback.size() > 0) {
 				int start = this.encoder.length();
-				count += rider.fill(this.encoder, nowNanos, receiver, sendsLimit);
+				count += piggyback.fill(this.encoder, nowNanos, receiver, sendsLimit);
 				this.written[index] = this.encoder.length() - start;
 			}
 		}

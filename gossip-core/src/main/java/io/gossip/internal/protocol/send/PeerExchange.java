@@ -241,7 +241,7 @@ public final class PeerExchange {
 		MembershipTable table = this.table;
 		PacketEncoder packet = this.outbox.beginWithHash(table.id(slot));
 		if (ring != RingNeighbours.NO_RING) {
-			packet.markObserver(ring);
+			packet.markProber(ring);
 		}
 		this.outbox.unreachableZones();
 		if (table.state(slot) != MemberState.ALIVE && this.zones.isReachable(slot) && !this.zones.isDeduced(slot)) {

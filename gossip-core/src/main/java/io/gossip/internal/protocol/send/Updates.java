@@ -8,11 +8,11 @@ import io.gossip.internal.protocol.rumor.RumorPriority;
 import io.gossip.internal.protocol.rumor.RumorQueue;
 import io.gossip.internal.protocol.rumor.RumorSink;
 import io.gossip.internal.protocol.wire.PacketEncoder;
-import io.gossip.internal.protocol.wire.Rider;
+import io.gossip.internal.protocol.wire.Piggyback;
 import io.gossip.internal.protocol.wire.WireLimits;
 
 /** The membership updates that wait to be sent, and how often each of them is sent. */
-public final class Updates implements Rider, RumorSink {
+public final class Updates implements Piggyback, RumorSink {
 
 	/**
 	 * While the cluster forms, this node sends updates fewer times if more than this

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.internal.protocol.NodeContext;
@@ -199,7 +199,7 @@ public final class Sentinels {
 				// If the sentinel becomes live, the view of this node changes again.
 				this.awaited.clear(i);
 			}
-			else if (this.table.state(slot) == MemberState.ALIVE && this.node.phase() == ClusterPhase.JOINED) {
+			else if (this.table.state(slot) == MemberState.ALIVE && this.node.phase() == NodePhase.JOINED) {
 				this.peers.watch(slot);
 			}
 		}

@@ -11,7 +11,7 @@ import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.send.ByteBudgets;
 import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.wire.PacketEncoder;
-import io.gossip.internal.protocol.wire.Rider;
+import io.gossip.internal.protocol.wire.Piggyback;
 import io.gossip.internal.protocol.wire.WireLimits;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * announcement spreads to all members. They wait for the end of the pause before they
  * declare the paused member failed.
  */
-public final class AnnouncedPauses implements Rider {
+public final class AnnouncedPauses implements Piggyback {
 
 	/**
 	 * The maximum number of pauses to remember. If it is reached, this node removes the

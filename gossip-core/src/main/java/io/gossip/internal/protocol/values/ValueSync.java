@@ -1,16 +1,17 @@
 package io.gossip.internal.protocol.values;
 
 import io.gossip.Address;
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.diagnostics.DropReason;
-import io.gossip.internal.protocol.NodeContext;
 import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.send.TokenBucket;
-import io.gossip.internal.protocol.wire.Attachment;
+import io.gossip.internal.protocol.wire.MessageType;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
+import io.gossip.internal.protocol.wire.ProbePiggyback;
 import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.internal.protocol.wire.WireReader;
 
@@ -20,9 +21,7 @@ import io.gossip.internal.protocol.wire.WireReader;
  * another hash, this node asks it for all values over a stream, and answers with its own
  * if they still differ. A joiner gets all values before it is a member.
  */
-public final class ValueSync implements Attachment {
-
-	private static final int CODE = 27;
+public final class ValueSync implements ProbePiggyback {
 
 	/**
 	 * This kind of message rides on pings and acks. It tells the hash of the sender's
@@ -99,7 +98,7 @@ public final class ValueSync implements Attachment {
 
 	@Override
 	public int code() {
-		return CODE;
+		return MessageType.VALUE_SYNC;
 	}
 
 	@Override
@@ -110,7 +109,7 @@ public final class ValueSync implements Attachment {
 	}
 
 	private static boolean write(PacketEncoder packet, int kind, int hash) {
-		packet.beginOther(CODE).writeByte(kind).writeInt(hash);
+		packet.beginOther(MessageType.VALUE_SYNC).writeByte(kind).writeInt(hash);
 		return packet.endOther();
 	}
 
@@ -127,7 +126,7 @@ public final class ValueSync implements Attachment {
 		int kind = body.readByte();
 		int hash = body.readInt();
 		int slot = this.members.slotOf(header.sender());
-		if (this.node.phase() != ClusterPhase.JOINED || slot == MembershipTable.NO_SLOT || !this.members.isIn(slot)) {
+		if (this.node.phase() != NodePhase.JOINED || slot == MembershipTable.NO_SLOT || !this.members.isIn(slot)) {
 			return;
 		}
 		if (kind == HASH) {

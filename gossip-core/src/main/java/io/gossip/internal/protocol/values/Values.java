@@ -4,16 +4,17 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Objects;
 
-import io.gossip.ClusterPhase;
 import io.gossip.ClusterValueChanged;
 import io.gossip.NodeId;
+import io.gossip.NodePhase;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.rumor.MessageQueue;
 import io.gossip.internal.protocol.send.ByteBudgets;
-import io.gossip.internal.protocol.send.MessageRider;
+import io.gossip.internal.protocol.send.MessagePiggyback;
 import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.send.TokenBucket;
+import io.gossip.internal.protocol.wire.MessageType;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.wire.WireLimits;
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * change of a value like a broadcast, and merges the changes by other members. If a
  * change gets lost, {@link ValueSync} notices and repairs the difference.
  */
-public final class Values extends MessageRider {
+public final class Values extends MessagePiggyback {
 
 	/**
 	 * The maximum size of all values in bytes after a change by this node. The node
@@ -39,8 +40,6 @@ public final class Values extends MessageRider {
 	 * partition may both have added values up to {@link #BYTES_MAX}.
 	 */
 	static final int MERGED_BYTES_MAX = 4 * BYTES_MAX;
-
-	private static final int CODE = 26;
 
 	/**
 	 * The maximum number of changes that wait to be sent. If it is reached, a new change
@@ -85,7 +84,7 @@ public final class Values extends MessageRider {
 	 * @return why the value cannot be changed, or null if the key has the new value now
 	 */
 	public @Nullable DropReason put(long now, String key, @Nullable String value) {
-		if (this.node.phase() != ClusterPhase.JOINED) {
+		if (this.node.phase() != NodePhase.JOINED) {
 			return dropped(DropReason.NOT_READY);
 		}
 		this.table.expire(now, this.retentionNanos);
@@ -138,7 +137,7 @@ public final class Values extends MessageRider {
 
 	@Override
 	public int code() {
-		return CODE;
+		return MessageType.VALUES;
 	}
 
 	@Override
@@ -161,7 +160,7 @@ public final class Values extends MessageRider {
 			this.node.drop(DropReason.VALUES_LIMIT);
 			return;
 		}
-		adopt(now, entry, !isFrame || this.node.phase() == ClusterPhase.JOINED);
+		adopt(now, entry, !isFrame || this.node.phase() == NodePhase.JOINED);
 	}
 
 	private void adopt(long now, ValueEntry entry, boolean isPassedOn) {
@@ -186,7 +185,8 @@ public final class Values extends MessageRider {
 
 	/** Adds an entry to a packet if it fits. */
 	static boolean write(PacketEncoder packet, long now, long writer, int version, long bornNanos, byte[] body) {
-		ValueEntry.write(packet.beginOther(CODE), writer, version, WireLimits.ageMillis(now, bornNanos), body);
+		ValueEntry.write(packet.beginOther(MessageType.VALUES), writer, version, WireLimits.ageMillis(now, bornNanos),
+				body);
 		return packet.endOther();
 	}
 

@@ -89,6 +89,17 @@ public enum MessageType {
 	/** Asks for the records that have certain hashes. */
 	HASH_REQUEST(25);
 
+	/**
+	 * Carries cluster values. A {@link MessageReader} reads this and the following codes.
+	 */
+	public static final int VALUES = 26;
+
+	/** Compares the cluster values of two nodes. */
+	public static final int VALUE_SYNC = 27;
+
+	/** Carries the readings of shared gauges. */
+	public static final int READINGS = 28;
+
 	private static final @Nullable MessageType[] BY_CODE = byCode();
 
 	private final int code;

@@ -129,7 +129,7 @@ public final class PacketEncoder {
 	 * per probe cycle.
 	 * @param ring the ring in which this node observes the receiver, 0 to 7
 	 */
-	public void markObserver(int ring) {
+	public void markProber(int ring) {
 		mark(PacketHeader.FLAG_OBSERVER | ring << PacketHeader.RING_POSITION);
 	}
 

@@ -183,7 +183,7 @@ public final class PacketHeader {
 	 * node a sentinel, which broadcasts its view hash after each change.
 	 */
 	public boolean isWatch() {
-		return !isOfObserver() && (this.flags & FLAG_WATCH) != 0;
+		return !isOfProber() && (this.flags & FLAG_WATCH) != 0;
 	}
 
 	/**
@@ -199,7 +199,7 @@ public final class PacketHeader {
 	 * Returns whether the ping in this packet comes from an observer, one of the few
 	 * members that ping this node regularly. The ACK tells an observer when to ping next.
 	 */
-	public boolean isOfObserver() {
+	public boolean isOfProber() {
 		return (this.flags & FLAG_OBSERVER) != 0;
 	}
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.ClusterView;
 import io.gossip.MemberState;
 import io.gossip.diagnostics.DropReason;
@@ -180,7 +180,7 @@ class BadPacketTests {
 		assertThat(asleep.drops(DropReason.NOT_READY)).isOne();
 		assertThat(asleep.allDrops()).isOne();
 		assertThat(asleep.sent()).isEmpty();
-		assertThat(asleep.engine.phase()).isEqualTo(ClusterPhase.STOPPED);
+		assertThat(asleep.engine.phase()).isEqualTo(NodePhase.STOPPED);
 		assertThat(asleep.engine.nextDeadline()).isEqualTo(GossipEngine.NO_DEADLINE);
 		assertThat(asleep.engine.view().all()).isEmpty();
 	}

@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.gossip.Address;
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.ClusterView;
 import io.gossip.config.GossipConfig;
 import io.gossip.MemberState;
@@ -150,9 +150,9 @@ class EngineStepTests {
 	void aNodeWithoutSeedsHasJoinedAtOnce() {
 		EngineHarness harness = new EngineHarness(6);
 		Node node = harness.node("alone");
-		assertThat(node.engine.phase()).isEqualTo(ClusterPhase.STOPPED);
+		assertThat(node.engine.phase()).isEqualTo(NodePhase.STOPPED);
 		node.join();
-		assertThat(node.engine.phase()).isEqualTo(ClusterPhase.JOINED);
+		assertThat(node.engine.phase()).isEqualTo(NodePhase.JOINED);
 		assertThat(node.engine.view().size()).isOne();
 		assertThat(node.engine.isolated()).isFalse();
 		assertThat(harness.sent).isEmpty();

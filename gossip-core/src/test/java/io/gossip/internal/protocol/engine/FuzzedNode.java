@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 
 import io.gossip.Address;
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.LimitSettings;
 import io.gossip.MemberState;
@@ -117,7 +117,7 @@ final class FuzzedNode implements Effects, ProtocolObserver {
 	}
 
 	private void requireSelf() {
-		if (this.engine.phase() == ClusterPhase.STOPPED) {
+		if (this.engine.phase() == NodePhase.STOPPED) {
 			return;
 		}
 		MemberStatus self = this.engine.view().find(this.engine.self().id()).orElseThrow();
@@ -125,7 +125,7 @@ final class FuzzedNode implements Effects, ProtocolObserver {
 	}
 
 	private boolean isGone() {
-		return this.engine.phase() == ClusterPhase.LEAVING || this.engine.phase() == ClusterPhase.LEFT;
+		return this.engine.phase() == NodePhase.LEAVING || this.engine.phase() == NodePhase.LEFT;
 	}
 
 	private static void require(boolean holds, String what, int value) {

@@ -2,13 +2,13 @@ package io.gossip.internal.protocol.engine;
 
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
-import io.gossip.internal.protocol.wire.Rider;
+import io.gossip.internal.protocol.wire.Piggyback;
 import io.gossip.internal.protocol.wire.WireReader;
 
 /**
  * A new kind of message: one number, which each node passes on when it first hears of it.
  */
-public final class Greeting implements Rider {
+public final class Greeting implements Piggyback {
 
 	private static final int CODE = 99;
 
@@ -16,7 +16,7 @@ public final class Greeting implements Rider {
 
 	private int sends = Integer.MAX_VALUE;
 
-	/** Creates an engine with this rider. This is the one line of wiring. */
+	/** Creates an engine with this piggyback. This is the one line of wiring. */
 	public GossipEngine engine(EngineSetup setup) {
 		EngineParts parts = new EngineParts(setup);
 		parts.outbox.add(this);
@@ -24,8 +24,8 @@ public final class Greeting implements Rider {
 	}
 
 	/** Sends a number to all nodes. */
-	public void send(int greeting) {
-		this.number = greeting;
+	public void send(int handshake) {
+		this.number = handshake;
 		this.sends = 0;
 	}
 

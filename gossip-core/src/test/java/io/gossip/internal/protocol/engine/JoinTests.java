@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 
 import io.gossip.Address;
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.MemberState;
 import io.gossip.MembershipEvent;
 import io.gossip.diagnostics.DropReason;
@@ -25,8 +25,8 @@ class JoinTests {
 		Node joiner = this.harness.node("joiner");
 		seed.join();
 		joiner.join(seed);
-		assertThat(joiner.engine.phase()).isEqualTo(ClusterPhase.JOINING);
-		assertThat(this.harness.runUntil(() -> joiner.engine.phase() == ClusterPhase.JOINED, EngineHarness.SECOND))
+		assertThat(joiner.engine.phase()).isEqualTo(NodePhase.JOINING);
+		assertThat(this.harness.runUntil(() -> joiner.engine.phase() == NodePhase.JOINED, EngineHarness.SECOND))
 			.isTrue();
 		assertThat(seed.engine.viewHash()).isEqualTo(joiner.engine.viewHash()).isNotZero();
 		assertThat(seed.engine.view().hash()).isEqualTo(seed.engine.viewHash());
@@ -45,9 +45,9 @@ class JoinTests {
 			this.harness.run(300 * EngineHarness.MILLI);
 		}
 		assertThat(this.harness.runUntil(() -> EngineHarness.agree(nodes, 3), 10 * EngineHarness.SECOND)).isTrue();
-		assertThat(this.harness.runUntil(
-				() -> nodes.stream().allMatch((node) -> node.engine.phase() == ClusterPhase.JOINED),
-				10 * EngineHarness.SECOND))
+		assertThat(
+				this.harness.runUntil(() -> nodes.stream().allMatch((node) -> node.engine.phase() == NodePhase.JOINED),
+						10 * EngineHarness.SECOND))
 			.isTrue();
 	}
 
@@ -57,7 +57,7 @@ class JoinTests {
 		Node node = this.harness.node("node");
 		node.join(List.of(down));
 		this.harness.run(600 * EngineHarness.SECOND);
-		assertThat(node.engine.phase()).isEqualTo(ClusterPhase.JOINING);
+		assertThat(node.engine.phase()).isEqualTo(NodePhase.JOINING);
 		assertThat(node.engine.isolated()).isTrue();
 		assertThat(node.joinAttempts).isBetween(15, 30);
 		assertThat(node.engine.joinAttempts()).isBetween(node.joinAttempts, node.joinAttempts + 1);
@@ -81,7 +81,7 @@ class JoinTests {
 		seed.join(node);
 		assertThat(this.harness.runUntil(() -> EngineHarness.agree(List.of(seed, node), 2), 30 * EngineHarness.SECOND))
 			.isTrue();
-		assertThat(this.harness.runUntil(() -> node.engine.phase() == ClusterPhase.JOINED, 30 * EngineHarness.SECOND))
+		assertThat(this.harness.runUntil(() -> node.engine.phase() == NodePhase.JOINED, 30 * EngineHarness.SECOND))
 			.isTrue();
 		assertThat(node.engine.joinAttempts()).isZero();
 		assertThat(node.engine.isolated()).isFalse();
@@ -93,7 +93,7 @@ class JoinTests {
 		Node other = this.harness.node("other");
 		node.join(List.of(this.harness.nextAddress()));
 		other.join(node);
-		assertThat(this.harness.runUntil(() -> node.engine.phase() == ClusterPhase.JOINED, 10 * EngineHarness.SECOND))
+		assertThat(this.harness.runUntil(() -> node.engine.phase() == NodePhase.JOINED, 10 * EngineHarness.SECOND))
 			.isTrue();
 		assertThat(EngineHarness.agree(List.of(node, other), 2)).isTrue();
 	}
@@ -105,7 +105,7 @@ class JoinTests {
 		Node node = this.harness.node("node");
 		node.join(List.of(nodes.get(0).address, nodes.get(1).address, nodes.get(2).address, stranger.address));
 		// The node may ask the stranger first, which does not answer.
-		assertThat(this.harness.runUntil(() -> node.engine.phase() == ClusterPhase.JOINED, 10 * EngineHarness.SECOND))
+		assertThat(this.harness.runUntil(() -> node.engine.phase() == NodePhase.JOINED, 10 * EngineHarness.SECOND))
 			.isTrue();
 		this.harness.run(EngineHarness.SECOND);
 		assertThat(stranger.hear("ping")).isNotEmpty();
@@ -151,7 +151,7 @@ class JoinTests {
 			packet.record(nodes.get(1).engine.self(), MemberState.ALIVE, 1, nodes.get(1).engine.self().instance(), 0,
 					0);
 		});
-		assertThat(this.harness.runUntil(() -> joiner.engine.phase() == ClusterPhase.JOINED, EngineHarness.SECOND))
+		assertThat(this.harness.runUntil(() -> joiner.engine.phase() == NodePhase.JOINED, EngineHarness.SECOND))
 			.isTrue();
 		assertThat(joiner.engine.view().size()).isGreaterThanOrEqualTo(4);
 		assertThat(joiner.sent()).filteredOn((packet) -> packet.tells("join " + sequence + " true"))
@@ -240,7 +240,7 @@ class JoinTests {
 			alive.join();
 			Node joiner = world.node("joiner");
 			joiner.join(List.of(world.nextAddress(), alive.address, world.nextAddress()));
-			assertThat(world.runUntil(() -> joiner.engine.phase() == ClusterPhase.JOINED,
+			assertThat(world.runUntil(() -> joiner.engine.phase() == NodePhase.JOINED,
 					2 * EngineHarness.SECOND + 100 * EngineHarness.MILLI))
 				.as("seed %d", seed)
 				.isTrue();
@@ -255,7 +255,7 @@ class JoinTests {
 		Node joiner = this.harness.node("joiner");
 		joiner.join(seed);
 		this.harness.run(10 * EngineHarness.SECOND);
-		assertThat(joiner.engine.phase()).isEqualTo(ClusterPhase.JOINING);
+		assertThat(joiner.engine.phase()).isEqualTo(NodePhase.JOINING);
 		assertThat(joiner.drops(DropReason.WRONG_CLUSTER)).isPositive().isEqualTo(seed.drops(DropReason.WRONG_CLUSTER));
 		assertThat(seed.engine.view().all()).hasSize(1);
 		assertThat(joiner.engine.view().all()).hasSize(1);

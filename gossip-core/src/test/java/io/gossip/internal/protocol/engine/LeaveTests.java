@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.gossip.Address;
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.MemberState;
 import io.gossip.MembershipEvent;
 import io.gossip.internal.protocol.UnreachableReason;
@@ -23,7 +23,7 @@ class LeaveTests {
 		Node node = this.harness.node("node");
 		node.join();
 		node.engine.leave(this.harness.now);
-		assertThat(node.engine.phase()).isEqualTo(ClusterPhase.LEFT);
+		assertThat(node.engine.phase()).isEqualTo(NodePhase.LEFT);
 		assertThat(node.stateOf(node.id())).isEqualTo(MemberState.LEFT);
 		this.harness.run(EngineHarness.SECOND);
 		assertThat(node.engine.nextDeadline()).isEqualTo(GossipEngine.NO_DEADLINE);
@@ -35,7 +35,7 @@ class LeaveTests {
 		Node node = this.harness.node("node");
 		node.join(List.of(this.harness.nextAddress()));
 		node.engine.leave(this.harness.now);
-		assertThat(node.engine.phase()).isEqualTo(ClusterPhase.LEFT);
+		assertThat(node.engine.phase()).isEqualTo(NodePhase.LEFT);
 	}
 
 	@Test
@@ -48,7 +48,7 @@ class LeaveTests {
 		this.harness.run(EngineHarness.SECOND);
 		assertThat(seed.stateOf(node.id())).isEqualTo(MemberState.ALIVE);
 		node.engine.leave(this.harness.now);
-		assertThat(node.engine.phase()).isEqualTo(ClusterPhase.LEFT);
+		assertThat(node.engine.phase()).isEqualTo(NodePhase.LEFT);
 		this.harness.crash(node);
 		assertThat(this.harness.runUntil(() -> seed.stateOf(node.id()) == MemberState.FAILED, 5 * EngineHarness.SECOND))
 			.isTrue();
@@ -62,7 +62,7 @@ class LeaveTests {
 		Node leaver = nodes.get(3);
 		leaver.engine.leave(this.harness.now);
 		this.harness.run(EngineHarness.MILLI);
-		assertThat(leaver.engine.phase()).isEqualTo(ClusterPhase.LEFT);
+		assertThat(leaver.engine.phase()).isEqualTo(NodePhase.LEFT);
 		this.harness.run(2 * this.harness.latency);
 		assertThat(nodes.subList(0, 3)).allMatch((node) -> node.stateOf(leaver.id()) == MemberState.LEFT);
 	}
@@ -76,7 +76,7 @@ class LeaveTests {
 		this.harness.run(10 * EngineHarness.MILLI);
 		node.engine.leave(this.harness.now);
 		this.harness.run(EngineHarness.SECOND);
-		assertThat(node.engine.phase()).isEqualTo(ClusterPhase.LEFT);
+		assertThat(node.engine.phase()).isEqualTo(NodePhase.LEFT);
 		node.engine.onUnreachable(this.harness.now, seed, why);
 		assertThat(node.engine.nextDeadline()).isEqualTo(GossipEngine.NO_DEADLINE);
 	}
@@ -87,10 +87,9 @@ class LeaveTests {
 		this.harness.run(2 * EngineHarness.SECOND);
 		Node leaver = nodes.get(2);
 		leaver.engine.leave(this.harness.now);
-		assertThat(leaver.engine.phase()).isEqualTo(ClusterPhase.LEAVING);
+		assertThat(leaver.engine.phase()).isEqualTo(NodePhase.LEAVING);
 		long start = this.harness.now;
-		assertThat(this.harness.runUntil(() -> leaver.engine.phase() == ClusterPhase.LEFT, EngineHarness.SECOND))
-			.isTrue();
+		assertThat(this.harness.runUntil(() -> leaver.engine.phase() == NodePhase.LEFT, EngineHarness.SECOND)).isTrue();
 		assertThat(this.harness.now - start).as("a round trip").isLessThan(10 * EngineHarness.MILLI);
 		this.harness.run(EngineHarness.SECOND);
 		this.harness.crash(leaver);
@@ -114,7 +113,7 @@ class LeaveTests {
 		this.harness.delivers = (packet) -> !packet.from().equals(leaver.address);
 		long start = this.harness.now;
 		leaver.engine.leave(start);
-		assertThat(this.harness.runUntil(() -> leaver.engine.phase() == ClusterPhase.LEFT, 60 * EngineHarness.SECOND))
+		assertThat(this.harness.runUntil(() -> leaver.engine.phase() == NodePhase.LEFT, 60 * EngineHarness.SECOND))
 			.isTrue();
 		assertThat(this.harness.now - start).isEqualTo(5 * EngineHarness.SECOND);
 	}
@@ -126,8 +125,7 @@ class LeaveTests {
 		node.join();
 		peer.introduce(node);
 		node.engine.leave(this.harness.now);
-		assertThat(this.harness.runUntil(() -> node.engine.phase() == ClusterPhase.LEFT, EngineHarness.SECOND))
-			.isTrue();
+		assertThat(this.harness.runUntil(() -> node.engine.phase() == NodePhase.LEFT, EngineHarness.SECOND)).isTrue();
 		int instance = node.engine.self().instance();
 		this.harness.run(5 * EngineHarness.SECOND);
 		for (MemberState accused : List.of(MemberState.SUSPECT, MemberState.FAILED)) {

@@ -343,7 +343,7 @@ class LimitsTests {
 		for (int i = 0; i < 40; i++) {
 			// The application may doubt 20 members in a second.
 			this.harness.run((i % 20 == 0) ? EngineHarness.SECOND : 0);
-			node.engine.doubt(this.harness.now, peers.get(i).id);
+			node.engine.probe(this.harness.now, peers.get(i).id);
 		}
 		assertThat(node.drops(DropReason.PROBES_LIMIT)).as("32 of 40 are probed").isEqualTo(8);
 	}

@@ -2,7 +2,7 @@ package io.gossip.internal.protocol.engine;
 
 import java.util.List;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.MemberState;
 import io.gossip.MembershipEvent;
 import io.gossip.diagnostics.DropReason;
@@ -26,8 +26,7 @@ class NameConflictTests {
 		Node holder = nodes.get(3);
 		Node rival = this.harness.node("n3", this.harness.nextAddress(), instance, (config) -> config);
 		rival.join(nodes.get(0));
-		assertThat(
-				this.harness.runUntil(() -> rival.engine.phase() == ClusterPhase.CONFLICT, 10 * EngineHarness.SECOND))
+		assertThat(this.harness.runUntil(() -> rival.engine.phase() == NodePhase.CONFLICT, 10 * EngineHarness.SECOND))
 			.isTrue();
 		assertThat(rival.conflicts).isOne();
 		assertThat(rival.engine.nextDeadline()).isEqualTo(GossipEngine.NO_DEADLINE);
@@ -53,14 +52,14 @@ class NameConflictTests {
 		assertThat(this.harness.runUntil(() -> other.engine.view().size() == 2, 10 * EngineHarness.SECOND)).isTrue();
 		this.harness.run(2 * EngineHarness.SECOND);
 		Node holder = nodes.get(2);
-		assertThat(rival.engine.phase()).isEqualTo(ClusterPhase.JOINED);
+		assertThat(rival.engine.phase()).isEqualTo(NodePhase.JOINED);
 		assertThat(holder.engine.rival()).isNull();
 		other.join(nodes.get(0));
 		long minutes = 5;
 		this.harness.run(minutes * 60 * EngineHarness.SECOND);
 		for (Node node : List.of(holder, rival)) {
 			Node twin = (node == holder) ? rival : holder;
-			assertThat(node.engine.phase()).isEqualTo(ClusterPhase.JOINED);
+			assertThat(node.engine.phase()).isEqualTo(NodePhase.JOINED);
 			List<MembershipEvent> told = node.events.stream()
 				.filter((event) -> event instanceof MembershipEvent.Conflicted)
 				.toList();
@@ -84,9 +83,9 @@ class NameConflictTests {
 			Node rival = world.node("n3");
 			rival.engine.resumeFrom(kept, kept);
 			rival.join(nodes.get(0));
-			assertThat(world.runUntil(() -> rival.engine.phase() != ClusterPhase.JOINING, 10 * EngineHarness.SECOND))
+			assertThat(world.runUntil(() -> rival.engine.phase() != NodePhase.JOINING, 10 * EngineHarness.SECOND))
 				.isTrue();
-			assertThat(rival.engine.phase()).as("seed %d", seed).isEqualTo(ClusterPhase.CONFLICT);
+			assertThat(rival.engine.phase()).as("seed %d", seed).isEqualTo(NodePhase.CONFLICT);
 			assertThat(rival.conflicts).isOne();
 			world.run(10 * EngineHarness.SECOND);
 			assertThat(EngineHarness.agree(nodes, 4)).isTrue();
@@ -109,11 +108,11 @@ class NameConflictTests {
 		this.harness.run(4 * this.harness.latency);
 		assertThat(after.engine.joinAttempts()).as("the seed has answered").isOne();
 		after.engine.onUnreachable(this.harness.now, nodes.get(1).address, UnreachableReason.REFUSED);
-		assertThat(after.engine.phase()).as("another host refuses").isEqualTo(ClusterPhase.JOINING);
+		assertThat(after.engine.phase()).as("another host refuses").isEqualTo(NodePhase.JOINING);
 		after.engine.onUnreachable(this.harness.now, before.address, UnreachableReason.TIMEOUT);
-		assertThat(after.engine.phase()).as("a timeout is not a refusal").isEqualTo(ClusterPhase.JOINING);
+		assertThat(after.engine.phase()).as("a timeout is not a refusal").isEqualTo(NodePhase.JOINING);
 		after.engine.onUnreachable(this.harness.now, before.address, UnreachableReason.REFUSED);
-		assertThat(after.engine.phase()).isEqualTo(ClusterPhase.JOINED);
+		assertThat(after.engine.phase()).isEqualTo(NodePhase.JOINED);
 		this.harness.run(10 * this.harness.latency);
 		assertThat(nodes.get(0).memberOf(after.id()).address()).isEqualTo(after.address);
 	}
@@ -133,7 +132,7 @@ class NameConflictTests {
 			packet.busy(sequence);
 			packet.record(holder.engine.self(), MemberState.ALIVE, 1, holder.engine.self().instance(), 0, 0);
 		});
-		assertThat(this.harness.runUntil(() -> rival.engine.phase() == ClusterPhase.CONFLICT, EngineHarness.SECOND))
+		assertThat(this.harness.runUntil(() -> rival.engine.phase() == NodePhase.CONFLICT, EngineHarness.SECOND))
 			.isTrue();
 	}
 
@@ -151,7 +150,7 @@ class NameConflictTests {
 						&& nodes.get(1).memberOf(resumed.id()).address().equals(resumed.address),
 				5 * EngineHarness.SECOND))
 			.isTrue();
-		assertThat(resumed.engine.phase()).isEqualTo(ClusterPhase.JOINED);
+		assertThat(resumed.engine.phase()).isEqualTo(NodePhase.JOINED);
 		assertThat(resumed.conflicts).isZero();
 	}
 
@@ -161,10 +160,9 @@ class NameConflictTests {
 		seed.join();
 		Node rival = this.harness.node("same", this.harness.nextAddress(), 5, (config) -> config);
 		rival.join(seed);
-		assertThat(
-				this.harness.runUntil(() -> rival.engine.phase() == ClusterPhase.CONFLICT, 10 * EngineHarness.SECOND))
+		assertThat(this.harness.runUntil(() -> rival.engine.phase() == NodePhase.CONFLICT, 10 * EngineHarness.SECOND))
 			.isTrue();
-		assertThat(seed.engine.phase()).isEqualTo(ClusterPhase.JOINED);
+		assertThat(seed.engine.phase()).isEqualTo(NodePhase.JOINED);
 		assertThat(seed.memberOf(seed.id()).address()).isEqualTo(seed.address);
 	}
 

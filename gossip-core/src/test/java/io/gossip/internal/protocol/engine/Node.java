@@ -17,7 +17,7 @@ import io.gossip.internal.protocol.Effects;
 import io.gossip.diagnostics.ProbeOutcome;
 import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.diagnostics.TrafficClass;
-import io.gossip.diagnostics.Way;
+import io.gossip.diagnostics.UpdateSource;
 import org.jspecify.annotations.Nullable;
 
 /** An engine in the harness. Records its events, messages and counts. */
@@ -41,7 +41,7 @@ final class Node implements Effects, ProtocolObserver {
 
 	int failuresRefuted;
 
-	final List<Way> ways = new ArrayList<>();
+	final List<UpdateSource> ways = new ArrayList<>();
 
 	int conflicts;
 
@@ -164,7 +164,7 @@ final class Node implements Effects, ProtocolObserver {
 	}
 
 	@Override
-	public void onUpdateHeard(Way way, long ageNanos) {
+	public void onUpdateHeard(UpdateSource way, long ageNanos) {
 		this.ways.add(way);
 		this.rumorAges.add(ageNanos);
 	}

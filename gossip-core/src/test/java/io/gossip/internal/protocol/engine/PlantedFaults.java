@@ -10,7 +10,7 @@ import io.gossip.internal.protocol.send.MemberMessages;
 import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.suspicion.FlapDamping;
 import io.gossip.internal.protocol.suspicion.MemberDeadlines;
-import io.gossip.internal.protocol.suspicion.SuspicionCourse;
+import io.gossip.internal.protocol.suspicion.SuspicionTracker;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 
 /** Engines with one fault each, for the tests that must find it. */
@@ -25,7 +25,7 @@ public final class PlantedFaults {
 
 			@Override
 			StateClaims stateClaims(MemberFacts facts, FlapDamping damping, MemberDeadlines deadlines,
-					SuspicionCourse course, Retention retention, RingNeighbours rings) {
+					SuspicionTracker course, Retention retention, RingNeighbours rings) {
 				return new StateClaims(this.node, facts, damping, deadlines, course, retention, this.states,
 						this.updates, rings, this.detector) {
 

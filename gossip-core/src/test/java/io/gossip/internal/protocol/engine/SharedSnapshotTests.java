@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.MemberState;
 import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.UnreachableReason;
@@ -48,7 +48,7 @@ class SharedSnapshotTests {
 		TestPeer seed = this.harness.peer("seed");
 		Node joiner = this.harness.node("joiner");
 		joinAlone(joiner, seed);
-		assertThat(joiner.engine.phase()).isEqualTo(ClusterPhase.JOINED);
+		assertThat(joiner.engine.phase()).isEqualTo(NodePhase.JOINED);
 		joiner.join(nodes.get(0));
 		assertThat(this.harness.runUntil(() -> joiner.engine.view().size() > NODES, 60 * EngineHarness.SECOND))
 			.isTrue();
@@ -80,7 +80,7 @@ class SharedSnapshotTests {
 		nodes.subList(1, 13).forEach(this.harness::crash);
 		Node joiner = this.harness.node("joiner");
 		joiner.join(nodes.get(0));
-		assertThat(this.harness.runUntil(() -> joiner.engine.phase() == ClusterPhase.JOINED, 4 * EngineHarness.SECOND))
+		assertThat(this.harness.runUntil(() -> joiner.engine.phase() == NodePhase.JOINED, 4 * EngineHarness.SECOND))
 			.isTrue();
 		assertThat(joiner.engine.view().all()).hasSize(NODES + 1);
 		assertThat(joiner.sent()).as("the join does not start again")
@@ -131,7 +131,7 @@ class SharedSnapshotTests {
 					(packet) -> packet.record(member.member(), MemberState.ALIVE, 1, member.instance, 60_000, 0));
 			this.harness.run(10 * EngineHarness.MILLI);
 		}
-		assertThat(joiner.engine.phase()).isEqualTo(ClusterPhase.JOINING);
+		assertThat(joiner.engine.phase()).isEqualTo(NodePhase.JOINING);
 		assertThat(joiner.sent()
 			.subList(before, joiner.sent().size())
 			.stream()
@@ -145,7 +145,7 @@ class SharedSnapshotTests {
 		List<Node> nodes = large();
 		Node joiner = this.harness.node("joiner");
 		joiner.join(nodes.get(0));
-		assertThat(this.harness.runUntil(() -> joiner.engine.phase() == ClusterPhase.JOINED, EngineHarness.SECOND))
+		assertThat(this.harness.runUntil(() -> joiner.engine.phase() == NodePhase.JOINED, EngineHarness.SECOND))
 			.isTrue();
 		assertThat(nodes.stream().filter((node) -> bytesTold(node) > 0)).containsExactly(nodes.get(0));
 	}
@@ -171,8 +171,7 @@ class SharedSnapshotTests {
 		for (int late = 1; late < 4; late++) {
 			tellShare(joiner, seed, sequence, late, silent);
 		}
-		assertThat(joiner.engine.phase()).as("late shares of an old attempt do not count")
-			.isEqualTo(ClusterPhase.JOINING);
+		assertThat(joiner.engine.phase()).as("late shares of an old attempt do not count").isEqualTo(NodePhase.JOINING);
 	}
 
 	@Test
@@ -192,11 +191,11 @@ class SharedSnapshotTests {
 		}
 		assertThat(joiner.joinAttempts).as("attempts that were given up").isEqualTo(1);
 		joiner.join(nodes.get(0));
-		for (int tenth = 0; tenth < 100 && joiner.engine.phase() == ClusterPhase.JOINING; tenth++) {
+		for (int tenth = 0; tenth < 100 && joiner.engine.phase() == NodePhase.JOINING; tenth++) {
 			goOn(joiner, liar, sequence, SnapshotShare.WHOLE);
 			this.harness.run(100 * EngineHarness.MILLI);
 		}
-		assertThat(joiner.engine.phase()).isEqualTo(ClusterPhase.JOINED);
+		assertThat(joiner.engine.phase()).isEqualTo(NodePhase.JOINED);
 	}
 
 	@Test
@@ -213,7 +212,7 @@ class SharedSnapshotTests {
 			packet.snapshot(sequence, SnapshotShare.WHOLE);
 			packet.markLast();
 		});
-		assertThat(joiner.engine.phase()).isEqualTo(ClusterPhase.CONFLICT);
+		assertThat(joiner.engine.phase()).isEqualTo(NodePhase.CONFLICT);
 		joiner.engine.onUnreachable(this.harness.now, silent.address, UnreachableReason.REFUSED);
 		tellShare(joiner, seed, sequence, 1, silent);
 		assertThat(joiner.engine.nextDeadline()).isEqualTo(GossipEngine.NO_DEADLINE);
@@ -250,7 +249,7 @@ class SharedSnapshotTests {
 		node.join(seed);
 		// The joiner may have to ask one member for two shares, which then come one after
 		// the other.
-		assertThat(this.harness.runUntil(() -> node.engine.phase() == ClusterPhase.JOINED, 200 * EngineHarness.MILLI))
+		assertThat(this.harness.runUntil(() -> node.engine.phase() == NodePhase.JOINED, 200 * EngineHarness.MILLI))
 			.isTrue();
 	}
 

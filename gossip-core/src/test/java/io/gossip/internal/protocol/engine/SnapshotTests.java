@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.config.GossipConfig;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.SnapshotShare;
@@ -134,7 +134,7 @@ class SnapshotTests {
 		Node joiner = this.harness.node("joiner");
 		joiner.join(seed);
 		assertThat(this.harness.runUntil(() -> joiner.engine.view().size() == 502, 2 * EngineHarness.SECOND)).isTrue();
-		assertThat(joiner.engine.phase()).isEqualTo(ClusterPhase.JOINED);
+		assertThat(joiner.engine.phase()).isEqualTo(NodePhase.JOINED);
 		assertThat(seed.sent()).filteredOn((packet) -> packet.isFrame())
 			.hasSizeGreaterThan(4)
 			.allMatch((packet) -> packet.bytes().length <= 24 * 1024);

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import io.gossip.MemberState;
-import io.gossip.diagnostics.Way;
+import io.gossip.diagnostics.UpdateSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -61,7 +61,7 @@ class UpdateAgeTests {
 	private void assertThatItCameLateBySync() {
 		this.harness.delivers = (packet) -> true;
 		assertThat(this.harness.runUntil(this::isLateUpToDate, 30 * EngineHarness.SECOND)).isTrue();
-		assertThat(this.late.ways.get(this.late.ways.size() - 1)).isEqualTo(Way.SYNC);
+		assertThat(this.late.ways.get(this.late.ways.size() - 1)).isEqualTo(UpdateSource.SYNC);
 		assertThat(this.late.rumorAges.get(this.late.rumorAges.size() - 1)).isBetween(LATE_NANOS,
 				LATE_NANOS + 30 * EngineHarness.SECOND);
 	}
@@ -88,7 +88,7 @@ class UpdateAgeTests {
 	void anUpdateThatIsPushedIsYoung() {
 		update("new");
 		this.harness.run(EngineHarness.SECOND);
-		assertThat(this.late.ways).containsExactly(Way.PUSH);
+		assertThat(this.late.ways).containsExactly(UpdateSource.PUSH);
 		assertThat(this.late.rumorAges).singleElement()
 			.satisfies((age) -> assertThat(age).isLessThan(EngineHarness.SECOND));
 	}
@@ -97,7 +97,7 @@ class UpdateAgeTests {
 	void anUpdateThatIsTooLargeForADatagramComesOverAStream() {
 		update("x".repeat(2000));
 		assertThat(this.harness.runUntil(this::isLateUpToDate, 10 * EngineHarness.SECOND)).isTrue();
-		assertThat(this.late.ways).containsExactly(Way.STREAM);
+		assertThat(this.late.ways).containsExactly(UpdateSource.STREAM);
 		assertThat(this.late.rumorAges).singleElement()
 			.satisfies((age) -> assertThat(age).isBetween(1L, EngineHarness.SECOND));
 	}
@@ -108,7 +108,7 @@ class UpdateAgeTests {
 		Node joiner = this.harness.node("joiner");
 		joiner.join(List.of(this.author.address));
 		this.harness.run(5 * EngineHarness.SECOND);
-		assertThat(joiner.ways).hasSize(4).containsOnly(Way.SNAPSHOT);
+		assertThat(joiner.ways).hasSize(4).containsOnly(UpdateSource.SNAPSHOT);
 		assertThat(joiner.rumorAges).allSatisfy((age) -> assertThat(age).isLessThan(EngineHarness.SECOND));
 	}
 

@@ -6,8 +6,8 @@ import java.util.concurrent.TimeoutException;
 
 import io.gossip.Member;
 import io.gossip.boot.cloud.MemberInstance;
-import io.gossip.boot.cloud.UnansweredCalls.Failure;
-import io.gossip.boot.cloud.UnansweredCalls;
+import io.gossip.boot.cloud.OutlierDetector.Failure;
+import io.gossip.boot.cloud.OutlierDetector;
 import io.netty.channel.ChannelException;
 import org.jspecify.annotations.Nullable;
 
@@ -31,9 +31,9 @@ final class CallFeedback implements LoadBalancerLifecycle<Object, Object, Servic
 	 */
 	private static final int CAUSES_MAX = 16;
 
-	private final UnansweredCalls calls;
+	private final OutlierDetector calls;
 
-	CallFeedback(UnansweredCalls calls) {
+	CallFeedback(OutlierDetector calls) {
 		this.calls = calls;
 	}
 

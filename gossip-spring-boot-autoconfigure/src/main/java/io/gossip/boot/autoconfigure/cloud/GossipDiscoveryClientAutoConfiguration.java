@@ -6,7 +6,7 @@ import io.gossip.boot.CallFilters;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.boot.cloud.GossipDiscoveryClient;
-import io.gossip.boot.cloud.UnansweredCalls;
+import io.gossip.boot.cloud.OutlierDetector;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -53,7 +53,7 @@ public final class GossipDiscoveryClientAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean
-		GossipDiscoveryClient gossipDiscoveryClient(GossipCluster cluster, ObjectProvider<UnansweredCalls> calls,
+		GossipDiscoveryClient gossipDiscoveryClient(GossipCluster cluster, ObjectProvider<OutlierDetector> calls,
 				ObjectProvider<CallFilter> filters, GossipProperties properties) {
 			return new GossipDiscoveryClient(cluster, calls.getIfAvailable(),
 					new CallFilters(filters.stream().toList()), properties.discovery().order());

@@ -7,7 +7,7 @@ import io.gossip.Zone;
 import io.gossip.boot.CallFilter;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
-import io.gossip.boot.cloud.UnansweredCalls;
+import io.gossip.boot.cloud.OutlierDetector;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -49,20 +49,20 @@ public final class GossipLoadBalancerAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	UnansweredCalls gossipUnansweredCalls(GossipCluster cluster) {
-		return new UnansweredCalls(cluster::doubt);
+	OutlierDetector gossipUnansweredCalls(GossipCluster cluster) {
+		return new OutlierDetector(cluster::probe);
 	}
 
 	@Bean
 	@ConditionalOnMissingBean(name = "gossipCallFeedback")
-	CallFeedback gossipCallFeedback(UnansweredCalls calls) {
+	CallFeedback gossipCallFeedback(OutlierDetector calls) {
 		return new CallFeedback(calls);
 	}
 
 	@Bean
 	@ConditionalOnMissingBean(name = "gossipLoadBalancerCacheEvictor")
 	LoadBalancerCacheEvictor gossipLoadBalancerCacheEvictor(GossipCluster cluster, Outages outages,
-			UnansweredCalls calls, ObjectProvider<CallFilter> filters, BeanFactory beans) {
+			OutlierDetector calls, ObjectProvider<CallFilter> filters, BeanFactory beans) {
 		// Look up the cache managers by type: Spring Cloud excludes them from injection.
 		LoadBalancerCacheEvictor evictor = new LoadBalancerCacheEvictor(cluster,
 				beans.getBeanProvider(LoadBalancerCacheManager.class), outages, calls);

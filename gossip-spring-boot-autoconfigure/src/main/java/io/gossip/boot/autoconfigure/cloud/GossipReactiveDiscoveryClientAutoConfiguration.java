@@ -6,7 +6,7 @@ import io.gossip.boot.CallFilters;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.boot.cloud.GossipReactiveDiscoveryClient;
-import io.gossip.boot.cloud.UnansweredCalls;
+import io.gossip.boot.cloud.OutlierDetector;
 import reactor.core.publisher.Flux;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -41,7 +41,7 @@ public final class GossipReactiveDiscoveryClientAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	GossipReactiveDiscoveryClient gossipReactiveDiscoveryClient(GossipCluster cluster,
-			ObjectProvider<UnansweredCalls> calls, ObjectProvider<CallFilter> filters, GossipProperties properties) {
+			ObjectProvider<OutlierDetector> calls, ObjectProvider<CallFilter> filters, GossipProperties properties) {
 		return new GossipReactiveDiscoveryClient(cluster, calls.getIfAvailable(),
 				new CallFilters(filters.stream().toList()), properties.discovery().order());
 	}

@@ -13,7 +13,7 @@ import io.gossip.Member;
 import io.gossip.MembershipEvent;
 import io.gossip.MembershipListener;
 import io.gossip.ServiceMetadata;
-import io.gossip.boot.cloud.UnansweredCalls;
+import io.gossip.boot.cloud.OutlierDetector;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.InitializingBean;
@@ -49,7 +49,7 @@ final class LoadBalancerCacheEvictor
 
 	private final Outages outages;
 
-	private final UnansweredCalls calls;
+	private final OutlierDetector calls;
 
 	private final Executor later;
 
@@ -62,12 +62,12 @@ final class LoadBalancerCacheEvictor
 	};
 
 	LoadBalancerCacheEvictor(GossipCluster cluster, ObjectProvider<? extends CacheManager> caches, Outages outages,
-			UnansweredCalls calls) {
+			OutlierDetector calls) {
 		this(cluster, caches, outages, calls, CompletableFuture.delayedExecutor(LOOKUP_MILLIS, TimeUnit.MILLISECONDS));
 	}
 
 	LoadBalancerCacheEvictor(GossipCluster cluster, ObjectProvider<? extends CacheManager> caches, Outages outages,
-			UnansweredCalls calls, Executor later) {
+			OutlierDetector calls, Executor later) {
 		this.cluster = cluster;
 		this.caches = caches;
 		this.outages = outages;

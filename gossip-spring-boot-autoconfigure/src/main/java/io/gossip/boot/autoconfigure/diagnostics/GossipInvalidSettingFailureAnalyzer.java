@@ -35,7 +35,7 @@ final class GossipInvalidSettingFailureAnalyzer extends AbstractFailureAnalyzer<
 			" In a container, use a volume that outlives the container. If it is unset, the node learns its version"
 					+ " numbers from the others when it joins.",
 			"security.key", SAME_KEY, "security.previous-key",
-			" It is needed only while the key changes. Otherwise, remove it.", "security.accept-open",
+			" It is needed only while the key changes. Otherwise, remove it.", "security.accept-plaintext",
 			" It is needed only while an open cluster is being sealed. Otherwise, remove it.", "security.ssl.bundle",
 			" Each instance needs a certificate of its own.");
 

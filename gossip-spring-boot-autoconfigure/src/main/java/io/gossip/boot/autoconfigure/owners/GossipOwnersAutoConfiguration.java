@@ -1,7 +1,7 @@
 package io.gossip.boot.autoconfigure.owners;
 
 import io.gossip.GossipCluster;
-import io.gossip.boot.MembershipEventPublisher;
+import io.gossip.boot.GossipEventPublisher;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.OwnerChanged;
 import io.gossip.internal.ownership.Owners;
@@ -28,7 +28,7 @@ public final class GossipOwnersAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	Owners gossipOwners(GossipCluster cluster, ObjectProvider<MembershipEventPublisher> publisher) {
+	Owners gossipOwners(GossipCluster cluster, ObjectProvider<GossipEventPublisher> publisher) {
 		Owners owners = new Owners(cluster);
 		owners.subscribe((event) -> publisher.ifAvailable((each) -> each.publish(event)));
 		return owners;

@@ -20,8 +20,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param ageMillis the age of the list, null if this node has never read it
  * @param refusing whether this node answers requests with status 503
  * @param revoked the revoked nodes
- * @param lost the names of nodes whose revocation the authority has lost, for example
- * because an old backup was restored. They are no longer revoked
+ * @param lost the names of nodes whose revocation the store has lost, for example because
+ * an old backup was restored. They are no longer revoked
  * @param problem why the last read failed, null if it succeeded
  */
 public record RevocationsDescriptor(long version, boolean confirmed, @Nullable Long ageMillis, boolean refusing,
@@ -46,9 +46,9 @@ public record RevocationsDescriptor(long version, boolean confirmed, @Nullable L
 	}
 
 	static RevocationsDescriptor of(RevocationStatus status, Predicate<String> isMember) {
-		return new RevocationsDescriptor(status.decisions().version(), status.confirmed(),
+		return new RevocationsDescriptor(status.list().version(), status.confirmed(),
 				(status.age() != null) ? status.age().toMillis() : null, status.refusing(),
-				status.decisions()
+				status.list()
 					.revocations()
 					.values()
 					.stream()

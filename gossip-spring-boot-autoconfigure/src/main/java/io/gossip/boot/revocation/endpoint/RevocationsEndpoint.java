@@ -60,7 +60,7 @@ public class RevocationsEndpoint {
 	 * @param node the name of the node
 	 * @param reason why, for the people who ask later
 	 * @return the decision; with status 400 if the name is invalid, and with status 503
-	 * if the authority did not confirm the decision
+	 * if the store did not confirm the decision
 	 */
 	@WriteOperation
 	public WebEndpointResponse<DecisionDescriptor> revoke(SecurityContext context, String node,
@@ -74,7 +74,7 @@ public class RevocationsEndpoint {
 	 * Reinstates a node.
 	 * @param context tells who asks
 	 * @param node the name of the node
-	 * @return the decision; with status 503 if the authority did not confirm it
+	 * @return the decision; with status 503 if the store did not confirm it
 	 */
 	@DeleteOperation
 	public WebEndpointResponse<DecisionDescriptor> reinstate(SecurityContext context, @Selector String node) {

@@ -37,7 +37,7 @@ public class RevocationHealthIndicator extends AbstractHealthIndicator {
 			builder.up();
 		}
 		builder.withDetail("confirmed", status.confirmed())
-			.withDetail("revoked", status.decisions().revocations().keySet().stream().limit(NAMES_MAX).toList());
+			.withDetail("revoked", status.list().revocations().keySet().stream().limit(NAMES_MAX).toList());
 		if (status.age() != null) {
 			builder.withDetail("ageMillis", status.age().toMillis());
 		}

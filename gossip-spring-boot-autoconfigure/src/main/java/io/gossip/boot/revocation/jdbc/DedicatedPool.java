@@ -7,12 +7,12 @@ import javax.sql.DataSource;
 import com.zaxxer.hikari.HikariDataSource;
 
 /**
- * A connection pool for the authority alone, with one connection. If the application uses
- * all connections of its own pool, the node can still read the revocations. After an
- * outage of the database, the node also connects sooner. While threads of the application
- * wait for a connection, the application's pool makes longer and longer pauses between
- * its attempts to connect. This pool does not share these pauses. This class needs
- * HikariCP, Spring Boot's default pool.
+ * A connection pool for the store alone, with one connection. If the application uses all
+ * connections of its own pool, the node can still read the revocations. After an outage
+ * of the database, the node also connects sooner. While threads of the application wait
+ * for a connection, the application's pool makes longer and longer pauses between its
+ * attempts to connect. This pool does not share these pauses. This class needs HikariCP,
+ * Spring Boot's default pool.
  */
 final class DedicatedPool {
 

@@ -1,6 +1,5 @@
 /**
- * A database as the authority of the revocations. Uses {@code io.gossip.revocation} and
- * JDBC.
+ * A database as the store of the revocations. Uses {@code io.gossip.revocation} and JDBC.
  */
 @NullMarked
 package io.gossip.boot.revocation.jdbc;

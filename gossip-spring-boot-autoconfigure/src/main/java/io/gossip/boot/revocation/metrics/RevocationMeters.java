@@ -26,7 +26,7 @@ public class RevocationMeters implements MeterBinder {
 
 	@Override
 	public void bindTo(MeterRegistry registry) {
-		Gauge.builder("gossip.revocation.nodes", this, (each) -> each.status().decisions().revocations().size())
+		Gauge.builder("gossip.revocation.nodes", this, (each) -> each.status().list().revocations().size())
 			.description("Revoked nodes")
 			.baseUnit("nodes")
 			.register(registry);
@@ -38,14 +38,14 @@ public class RevocationMeters implements MeterBinder {
 			.description("1 while the list of revocations is older than gossip.revocation.max-age")
 			.register(registry);
 		Gauge.builder("gossip.revocation.lost", this, (each) -> each.status().lost().size())
-			.description("Revoked nodes that the authority has forgotten")
+			.description("Revoked nodes that the store has forgotten")
 			.register(registry);
 		FunctionCounter.builder("gossip.revocation.reads", this, (each) -> each.status().reads())
-			.description("Reads of the authority")
+			.description("Reads of the store")
 			.baseUnit("reads")
 			.register(registry);
 		FunctionCounter.builder("gossip.revocation.failures", this, (each) -> each.status().failedReads())
-			.description("Reads of the authority that failed")
+			.description("Reads of the store that failed")
 			.register(registry);
 	}
 

@@ -1,6 +1,6 @@
 /**
- * ZooKeeper as the authority of the revocations. Uses {@code io.gossip.revocation} and
- * Apache Curator, which is optional.
+ * ZooKeeper as the store of the revocations. Uses {@code io.gossip.revocation} and Apache
+ * Curator, which is optional.
  */
 @NullMarked
 package io.gossip.boot.revocation.zookeeper;

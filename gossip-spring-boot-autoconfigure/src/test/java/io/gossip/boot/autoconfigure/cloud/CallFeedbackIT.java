@@ -18,8 +18,8 @@ import java.util.function.Function;
 import io.gossip.Member;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.boot.cloud.MemberInstance;
-import io.gossip.boot.cloud.UnansweredCalls;
-import io.gossip.boot.cloud.UnansweredCalls.Failure;
+import io.gossip.boot.cloud.OutlierDetector;
+import io.gossip.boot.cloud.OutlierDetector.Failure;
 import io.netty.channel.ConnectTimeoutException;
 import org.junit.jupiter.api.Test;
 
@@ -125,7 +125,7 @@ class CallFeedbackIT {
 		AtomicLong nanos = new AtomicLong();
 		CallLatencies latencies = new CallLatencies(nanos::get);
 		List<LoadBalancerLifecycle<Object, Object, ServiceInstance>> lifecycles = List
-			.of(new CallFeedback(new UnansweredCalls(doubted::add)), new LatencyFeedback(latencies));
+			.of(new CallFeedback(new OutlierDetector(doubted::add)), new LatencyFeedback(latencies));
 		MemberInstance instance = new MemberInstance("shop",
 				Member.of("one", "10.0.0.7:7946", Map.of("http.port", "80")));
 		Request<Object> request = new DefaultRequest<>();

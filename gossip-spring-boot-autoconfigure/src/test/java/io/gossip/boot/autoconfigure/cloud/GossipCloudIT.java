@@ -14,7 +14,7 @@ import io.gossip.Member;
 import io.gossip.MembershipEvent;
 import io.gossip.Zone;
 import io.gossip.boot.autoconfigure.TestNode;
-import io.gossip.boot.cloud.UnansweredCalls;
+import io.gossip.boot.cloud.OutlierDetector;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -116,7 +116,7 @@ class GossipCloudIT {
 			TestNode.await("its own view", () -> cluster.view().size() == 1);
 			Outages outages = new Outages();
 			LoadBalancerCacheEvictor evictor = new LoadBalancerCacheEvictor(cluster,
-					beans.getBeanProvider(CacheManager.class), outages, new UnansweredCalls(cluster::doubt),
+					beans.getBeanProvider(CacheManager.class), outages, new OutlierDetector(cluster::probe),
 					later::add);
 			evictor.afterPropertiesSet();
 			evictor.afterSingletonsInstantiated();

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.gossip.ClusterPhase;
-import io.gossip.ClusterStatus;
+import io.gossip.NodePhase;
+import io.gossip.NodeStatus;
 import io.gossip.boot.GossipConfigCustomizer;
 import io.gossip.boot.GossipJoinFailedException;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
@@ -130,9 +130,9 @@ class GossipFailureAnalyzersIT {
 	@Test
 	void aClusterIsSealedFirstAndChangesItsKeyLater(CapturedOutput output) {
 		assertFailsToStart(Application.class, "--gossip.security.key=" + KEY,
-				"--gossip.security.previous-key=" + OTHER_KEY, "--gossip.security.accept-open=true");
+				"--gossip.security.previous-key=" + OTHER_KEY, "--gossip.security.accept-plaintext=true");
 		assertThat(output)
-			.contains("The property 'gossip.security.accept-open' is true, which is not valid: it must not be set"
+			.contains("The property 'gossip.security.accept-plaintext' is true, which is not valid: it must not be set"
 					+ " together with security.previous-key: first seal the cluster, then change the key.")
 			.contains("It is needed only while an open cluster is being sealed.")
 			.doesNotContain(KEY.substring(0, 8), OTHER_KEY.substring(0, 8));
@@ -203,8 +203,8 @@ class GossipFailureAnalyzersIT {
 	@Test
 	void seedsOfAnotherClusterAreToldApartFromSilentOnes() {
 		TreeMap<String, Long> drops = new TreeMap<>(Map.of("wrong-cluster", 7L));
-		ClusterStatus status = new ClusterStatus(ClusterPhase.JOINING, true, 3, 0, 8, 0, 0, 0, Duration.ZERO, 0, 0, 0,
-				0, 0, 0, drops, null, List.of(), null);
+		NodeStatus status = new NodeStatus(NodePhase.JOINING, true, 3, 0, 8, 0, 0, 0, Duration.ZERO, 0, 0, 0, 0, 0, 0,
+				drops, null, List.of(), null);
 		MockEnvironment environment = new MockEnvironment().withProperty("gossip.cluster", "blue")
 			.withProperty("gossip.seeds[0]", "host-a:7946")
 			.withProperty("gossip.seeds[1]", "host-b:7946")
@@ -224,7 +224,7 @@ class GossipFailureAnalyzersIT {
 		try (ConfigurableApplicationContext one = TestNode.run(Nothing.class);
 				ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one),
 						"--gossip.join.required=true")) {
-			assertThat(TestNode.cluster(two).status().phase()).isEqualTo(ClusterPhase.JOINED);
+			assertThat(TestNode.cluster(two).status().phase()).isEqualTo(NodePhase.JOINED);
 			assertThat(TestNode.cluster(two).view().size()).isEqualTo(2);
 			assertThat(one.isActive()).isTrue();
 		}

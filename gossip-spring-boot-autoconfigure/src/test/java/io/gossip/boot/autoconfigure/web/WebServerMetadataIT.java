@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-import io.gossip.ClusterPhase;
+import io.gossip.NodePhase;
 import io.gossip.GossipCluster;
 import io.gossip.MemberState;
 import io.gossip.MembershipEvent;
@@ -76,7 +76,7 @@ class WebServerMetadataIT {
 	void theServerOfAChildContextIsPublishedByTheNodeOfItsParent() {
 		try (ConfigurableApplicationContext parent = TestNode.run(Nothing.class)) {
 			GossipCluster cluster = TestNode.cluster(parent);
-			TestNode.await("JOINED", () -> cluster.status().phase() == ClusterPhase.JOINED);
+			TestNode.await("JOINED", () -> cluster.status().phase() == NodePhase.JOINED);
 			assertThat(cluster.localMember().metadata()).doesNotContainKey("http.port");
 			for (int start = 0; start < 2; start++) {
 				try (ConfigurableApplicationContext child = new SpringApplicationBuilder(Web.class).parent(parent)
@@ -141,7 +141,7 @@ class WebServerMetadataIT {
 		}
 		try (ConfigurableApplicationContext alone = web("--gossip.leave.drain-delay=1h")) {
 			alone.stop();
-			assertThat(TestNode.cluster(alone).status().phase()).isEqualTo(ClusterPhase.STOPPED);
+			assertThat(TestNode.cluster(alone).status().phase()).isEqualTo(NodePhase.STOPPED);
 		}
 	}
 

@@ -1,0 +1,226 @@
+package io.gossip.internal.protocol.claim;
+
+import io.gossip.Address;
+import io.gossip.NodePhase;
+import io.gossip.MembershipEvent;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.Timer;
+import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.send.Outbox;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks whether another process with this node's identity is running. It may have the
+ * same configured name, or be an earlier start of this node. This class pings the address
+ * of the other process for one probe interval. An answer means a conflict. If there is no
+ * answer, or the host refuses the stream, this node takes over the identity: it raises
+ * its versions above those of the other process.
+ */
+public final class DuplicateNode {
+
+	private static final int PINGS_MAX = 3;
+
+	private static final int HEARD_INTERVALS_MAX = 30;
+
+	/** The minimum time between two reports of the same conflict. */
+	private static final long TELL_AGAIN_NANOS = 60_000_000_000L;
+
+	private final NodeContext node;
+
+	private final SelfRecord self;
+
+	private final Outbox outbox;
+
+	private final Timer timer;
+
+	private @Nullable Address address;
+
+	private int sequence;
+
+	private int pings;
+
+	private int incarnation;
+
+	private int contentVersion;
+
+	/** The instance (start of a process) that is being checked, or was checked last. */
+	private int instance;
+
+	private boolean isGone;
+
+	/**
+	 * The instance (start of a process) that last sent a packet with this node's
+	 * identity.
+	 */
+	private int heardInstance;
+
+	private long heardNanos;
+
+	private boolean isHeard;
+
+	/**
+	 * The last address at which another process with this node's identity was running,
+	 * null if there was none.
+	 */
+	private @Nullable Address conflict;
+
+	private long conflictNanos;
+
+	private long toldNanos;
+
+	/**
+	 * Creates the check.
+	 * @param node the node
+	 * @param self the record of this node
+	 * @param outbox sends the pings
+	 */
+	public DuplicateNode(NodeContext node, SelfRecord self, Outbox outbox) {
+		this.node = node;
+		this.self = self;
+		this.outbox = outbox;
+		this.timer = node.timer(Timer.Kind.RIVAL, this::onTimer);
+	}
+
+	/**
+	 * Starts to check whether another process with this node's identity is running,
+	 * unless a check is running already.
+	 * @param at the address of the other process
+	 */
+	void check(long nowNanos, Address at, int claimedInstance, int claimedIncarnation, int claimedContentVersion) {
+		this.incarnation = Math.max(claimedIncarnation, this.incarnation);
+		this.contentVersion = Math.max(claimedContentVersion, this.contentVersion);
+		if (this.address == null) {
+			this.address = at;
+			this.instance = claimedInstance;
+			this.isGone = false;
+			this.sequence = this.node.random().nextInt();
+			this.pings = 0;
+			ping(nowNanos);
+		}
+	}
+
+	public boolean isChecking() {
+		return this.address != null;
+	}
+
+	/** Returns whether an ACK answers a ping of the running check. */
+	public boolean isAnswer(int answeredSequence) {
+		return this.address != null && answeredSequence == this.sequence;
+	}
+
+	private void end() {
+		this.address = null;
+		this.timer.disarm();
+	}
+
+	private void onTimer(long nowNanos) {
+		if (this.pings < PINGS_MAX) {
+			ping(nowNanos);
+		}
+		else {
+			takeOver(nowNanos);
+		}
+	}
+
+	/**
+	 * Handles a stream that a host has refused. If this node was checking another process
+	 * at that address, that process is not running. This node then takes over the
+	 * identity.
+	 */
+	public void onRefused(long nowNanos, Address at) {
+		if (this.address != null && this.address.equals(at)) {
+			takeOver(nowNanos);
+		}
+	}
+
+	private void takeOver(long nowNanos) {
+		end();
+		this.isGone = true;
+		this.self.takeOver(nowNanos, this.incarnation, this.contentVersion);
+	}
+
+	/**
+	 * Records a packet from another process with this node's identity. One packet does
+	 * not prove a conflict. The other process may have just ended, or it may be a joiner
+	 * that gives up as soon as it hears of this node.
+	 * @return whether the same process also sent a packet 1 to 30 probe intervals ago
+	 */
+	public boolean isHeardAgain(long nowNanos, int claimedInstance) {
+		long intervalNanos = this.node.config().failureDetection().probeInterval().toNanos();
+		long agoNanos = nowNanos - this.heardNanos;
+		boolean isSame = this.isHeard && claimedInstance == this.heardInstance
+				&& agoNanos < HEARD_INTERVALS_MAX * intervalNanos;
+		if (isSame && agoNanos < intervalNanos) {
+			return false;
+		}
+		this.isHeard = true;
+		this.heardInstance = claimedInstance;
+		this.heardNanos = nowNanos;
+		return isSame;
+	}
+
+	/**
+	 * Handles the proof that another process with this node's identity is running. If
+	 * this node is still joining, it stops for good. If it is a member, it reports the
+	 * conflict.
+	 * @param at the address of the other process
+	 */
+	public void onAlive(long nowNanos, Address at) {
+		end();
+		boolean isReported = this.conflict != null && this.conflict.equals(at)
+				&& nowNanos - this.toldNanos < TELL_AGAIN_NANOS;
+		this.conflict = at;
+		this.conflictNanos = nowNanos;
+		if (!isReported) {
+			this.toldNanos = nowNanos;
+		}
+		if (this.node.phase() == NodePhase.JOINING) {
+			this.node.lifecycle().refused();
+		}
+		else if (!isReported) {
+			this.node.effects().emit(new MembershipEvent.Conflicted(this.self.member(), this.self.incarnation(), at));
+		}
+		this.node.observer().onIdentityConflict(this.self.member(), at);
+	}
+
+	/**
+	 * Returns the last address at which another process with this node's identity was
+	 * running, null if there was none.
+	 */
+	public @Nullable Address conflict() {
+		return this.conflict;
+	}
+
+	/**
+	 * Returns when this node last heard another running process with its identity. If
+	 * there was none, the value has no meaning.
+	 */
+	public long conflictNanos() {
+		return this.conflictNanos;
+	}
+
+	/**
+	 * Returns whether a check has found that an instance is not running. Claims about
+	 * that instance are then out of date.
+	 */
+	boolean isGone(int claimedInstance) {
+		return this.isGone && claimedInstance == this.instance;
+	}
+
+	private void ping(long nowNanos) {
+		Address to = this.address;
+		if (to != null) {
+			if (this.pings == 0) {
+				// Ping over a stream too. If the other process has ended but its host is
+				// up, the host refuses the stream at once.
+				this.outbox.beginFrame(this.node.selfId()).ping(this.sequence);
+				this.outbox.sendFrame(to, TrafficClass.BULK);
+			}
+			this.pings++;
+			this.outbox.begin(this.node.selfId(), this.instance).ping(this.sequence);
+			this.outbox.send(to, TrafficClass.BULK);
+			this.timer.arm(nowNanos + this.node.config().failureDetection().probeInterval().toNanos() / PINGS_MAX);
+		}
+	}
+
+}

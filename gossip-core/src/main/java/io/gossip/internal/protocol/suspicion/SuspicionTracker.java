@@ -1,0 +1,364 @@
+package io.gossip.internal.protocol.suspicion;
+
+import io.gossip.MemberState;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MemberTimes;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.Suspicions;
+import io.gossip.internal.protocol.membership.UnreachableZones;
+import io.gossip.internal.protocol.probe.FailureDetector;
+import io.gossip.internal.protocol.send.PeerExchange;
+
+/**
+ * Runs each suspicion from start to end: how long it lasts, who confirms it, which
+ * members are asked whether they still hear from the suspect, and whether the suspect is
+ * declared failed.
+ */
+public final class SuspicionTracker {
+
+	/**
+	 * The number of answers that this node wants from witnesses before a suspicion ends.
+	 * Witnesses are members that may still hear from the suspect. One answer is not
+	 * enough, because that witness may have missed the refutation, too.
+	 */
+	private static final int WITNESS_ANSWERS = 2;
+
+	/**
+	 * The maximum number of questions to witnesses before a suspicion ends without their
+	 * answers.
+	 */
+	private static final int WITNESS_QUESTIONS_MAX = 8;
+
+	/**
+	 * While a zone is unreachable, the suspicions of its members end this long after the
+	 * timeout of the zone (the setting {@code zone-unreachable-timeout}). So the timeout
+	 * of the zone comes first, and all its members are declared failed together.
+	 */
+	public static final long REST_MARGIN_NANOS = 60_000_000_000L;
+
+	/**
+	 * If this many members are suspected at once, this node's own network may be the
+	 * cause. This node then probes as many random members, to find out whether the others
+	 * hear it.
+	 */
+	private static final int SUSPICIONS_OF_PARTITION = 3;
+
+	private final NodeContext node;
+
+	private final MembershipTable table;
+
+	private final MemberTimes times;
+
+	private final UnreachableZones zones;
+
+	private final AnnouncedPauses pauses;
+
+	private final Suspicions suspicions;
+
+	private final SuspicionTimes suspicionTimes;
+
+	private final RefusedConnections refusals;
+
+	private final MemberDeadlines deadlines;
+
+	private final FailureDetector detector;
+
+	private final PeerExchange peers;
+
+	/**
+	 * Creates the object that runs all suspicions.
+	 * @param node the node
+	 * @param facts the member table, suspicions and unreachable zones
+	 * @param pauses the announced pauses
+	 * @param deadlines knows when the next step of each suspicion is due
+	 * @param detector probes suspects
+	 * @param peers asks witnesses and suspects
+	 */
+	public SuspicionTracker(NodeContext node, MemberFacts facts, AnnouncedPauses pauses, MemberDeadlines deadlines,
+			FailureDetector detector, PeerExchange peers) {
+		this.node = node;
+		this.table = facts.table();
+		this.times = facts.times();
+		this.zones = facts.zones();
+		this.pauses = pauses;
+		this.suspicions = facts.suspicions();
+		this.suspicionTimes = new SuspicionTimes(node.config());
+		this.refusals = new RefusedConnections(node.config(), this.table, this.suspicions, this.suspicionTimes);
+		this.deadlines = deadlines;
+		this.detector = detector;
+		this.peers = peers;
+	}
+
+	/**
+	 * Starts the suspicion of a member. If another node is the accuser, this node waits a
+	 * little longer at the end. The accuser can then declare the member failed first, and
+	 * this node hears of it.
+	 */
+	public void begin(long nowNanos, int slot, long accuser) {
+		if (this.suspicions.isFull()) {
+			// The suspicion starts later, if there is room when a peer accuses the member
+			// again or reports it as failed.
+			this.node.drop(DropReason.SUSPICIONS_LIMIT);
+			return;
+		}
+		int members = this.table.sizeIn();
+		long turnNanos = (accuser == this.node.selfId()) ? 0
+				: this.suspicionTimes.turnNanos(members, this.node.random().nextDouble());
+		this.suspicions.start(slot, nowNanos, accuser, this.suspicionTimes.confirmations(members),
+				this.suspicionTimes.minNanos(members), this.suspicionTimes.maxNanos(members), turnNanos);
+		plan(nowNanos, slot);
+		if (this.suspicions.size() == SUSPICIONS_OF_PARTITION) {
+			this.detector.probeRandom(nowNanos, SUSPICIONS_OF_PARTITION);
+		}
+	}
+
+	/**
+	 * Counts another accuser of a suspect, who confirms the suspicion.
+	 * @return whether the accuser is new and another confirmation was expected
+	 */
+	public boolean confirm(long nowNanos, int slot, long accuser) {
+		if (beginIfNoneRuns(nowNanos, slot, accuser)) {
+			return true;
+		}
+		boolean isNews = this.suspicions.confirm(slot, accuser);
+		if (isNews && this.suspicions.asks(slot) == 0) {
+			plan(nowNanos, slot);
+		}
+		return isNews;
+	}
+
+	/**
+	 * Counts an accuser that could not open a stream, because the suspect's host refused
+	 * it.
+	 * @return whether the refusal is new evidence that the suspect has failed
+	 */
+	public boolean refuse(long nowNanos, int slot, long accuser) {
+		boolean isNews = this.refusals.count(nowNanos, slot, accuser);
+		if (isNews && this.suspicions.asks(slot) == 0) {
+			plan(nowNanos, slot);
+		}
+		return isNews;
+	}
+
+	/**
+	 * Handles a peer's report that a suspect has failed. The peer has already waited
+	 * until its own suspicion ended, so this node waits only for the minimum timeout.
+	 * @param teller the peer that sent the report
+	 */
+	public void onFailedElsewhere(long nowNanos, int slot, long teller) {
+		beginIfNoneRuns(nowNanos, slot, teller);
+		if (this.suspicions.isRunning(slot)) {
+			this.suspicions.hastenToMin(slot);
+			if (this.suspicions.asks(slot) == 0) {
+				plan(nowNanos, slot);
+			}
+		}
+	}
+
+	/**
+	 * Starts a suspicion that could not start at the first accusation, because too many
+	 * others were running.
+	 */
+	private boolean beginIfNoneRuns(long nowNanos, int slot, long accuser) {
+		if (this.suspicions.isRunning(slot) || this.table.state(slot) != MemberState.SUSPECT) {
+			return false;
+		}
+		begin(nowNanos, slot, accuser);
+		return this.suspicions.isRunning(slot);
+	}
+
+	/**
+	 * Returns whether to believe a report that a suspect has failed. The suspect must
+	 * have had the time to refute. So the suspicion must have lasted for the minimum
+	 * timeout, less the time that the accusation may have needed to reach this node.
+	 */
+	public boolean isDue(long nowNanos, int slot) {
+		int members = this.table.sizeIn();
+		long leastNanos = this.suspicionTimes.minNanos(members) - this.suspicionTimes.spreadNanos(members);
+		return this.suspicions.isRunning(slot) && nowNanos - this.suspicions.evidenceNanos(slot) >= leastNanos;
+	}
+
+	/** Returns the first accuser of a suspect, zero if there is none. */
+	public long accuser(int slot) {
+		return this.suspicions.accuser(slot);
+	}
+
+	/** Returns whether a refused stream counts as evidence that a member has failed. */
+	public boolean trustsRefusals(int slot) {
+		return this.refusals.areTrusted(slot);
+	}
+
+	/**
+	 * Decides what to do when the next step of a suspicion is due. Before this node
+	 * declares the suspect failed, it asks witnesses, which are members that may still
+	 * hear from the suspect, and the suspect itself. If this node or a witness has heard
+	 * from the suspect since the accusation, the timeout starts again. If many packets
+	 * are lost, asking witnesses avoids more errors than longer timeouts.
+	 */
+	public Verdict verdict(long nowNanos, int slot) {
+		if (this.zones.defers(slot, MemberState.FAILED)) {
+			// The suspect's zone is unreachable, so the suspicion waits until the zone
+			// has been unreachable for too long. This deadline came earlier, for example
+			// because a sign of life had restarted the suspicion.
+			long timeoutNanos = this.node.config().failureDetection().zoneUnreachableTimeout().toNanos();
+			this.deadlines.set(slot, nowNanos + timeoutNanos + REST_MARGIN_NANOS);
+			return Verdict.WAITS;
+		}
+		if (isExcused(nowNanos, slot)) {
+			this.deadlines.set(slot, excuseEndNanos(slot));
+			return Verdict.WAITS;
+		}
+		if (putOffBy(nowNanos, slot, this.times.heardAgoNanos(nowNanos, slot))) {
+			return Verdict.WAITS;
+		}
+		if (nextQuestionNanos(slot) - nowNanos > 0) {
+			this.peers.askDoubted(slot);
+			plan(nowNanos, slot);
+			return Verdict.WAITS;
+		}
+		if (this.suspicions.answers(slot) < WITNESS_ANSWERS && this.suspicions.asks(slot) < WITNESS_QUESTIONS_MAX
+				&& this.peers.askWitness(slot)) {
+			this.suspicions.countAsk(slot);
+			this.peers.askDoubted(slot);
+			long answered = nowNanos + this.suspicionTimes.witnessNanos();
+			long planned = nextQuestionNanos(slot);
+			this.deadlines.set(slot, (planned - answered > 0) ? planned : answered);
+			return Verdict.WAITS;
+		}
+		// Declare the suspect failed if another member has confirmed the accusation, or
+		// if the cluster is too small for that.
+		if (!isUnconfirmed(slot)) {
+			return Verdict.FAILED;
+		}
+		if (this.suspicions.answers(slot) == 0) {
+			// No other member can confirm. Either this node reaches no witness, or none
+			// knows the suspect, which an attacker may have invented.
+			return Verdict.FAILED_HERE;
+		}
+		// If the suspect has failed, its other observers will confirm that.
+		putOff(slot, nowNanos);
+		return Verdict.WAITS;
+	}
+
+	/**
+	 * Returns whether a member may be silent because it has announced a pause. It may be
+	 * silent for one minimum suspicion timeout longer than the pause. The announcement
+	 * does not count if the member's host refused the streams of two accusers.
+	 */
+	public boolean isExcused(long nowNanos, int slot) {
+		return this.pauses.isAnnounced(slot) && excuseEndNanos(slot) - nowNanos > 0 && !this.refusals.areEnough(slot);
+	}
+
+	private long excuseEndNanos(int slot) {
+		return this.pauses.endNanos(slot) + this.suspicionTimes.minNanos(this.table.sizeIn());
+	}
+
+	/**
+	 * Returns whether other members should have confirmed the suspicion of a member, but
+	 * none did.
+	 */
+	public boolean isUnconfirmed(int slot) {
+		return this.suspicions.isRunning(slot) && this.suspicionTimes.confirmations(this.table.sizeIn()) > 0
+				&& this.suspicions.confirmations(slot) == 0;
+	}
+
+	/**
+	 * Handles the answer of a witness. A witness is a member that this node has asked
+	 * when it last heard from a suspect.
+	 * @param heardAgoNanos how long ago the witness heard from the suspect
+	 */
+	public void onWitness(long nowNanos, int slot, long heardAgoNanos) {
+		if (this.suspicions.isRunning(slot) && this.suspicions.asks(slot) > 0) {
+			this.suspicions.countAnswer(slot);
+			putOffBy(nowNanos, slot, heardAgoNanos);
+		}
+	}
+
+	private boolean putOffBy(long nowNanos, int slot, long heardAgoNanos) {
+		if (nowNanos - heardAgoNanos - this.suspicions.evidenceNanos(slot) <= 0) {
+			return false;
+		}
+		this.refusals.spend(slot);
+		putOff(slot, nowNanos);
+		return true;
+	}
+
+	private void putOff(int slot, long nowNanos) {
+		this.suspicions.putOff(slot, nowNanos);
+		plan(nowNanos, slot);
+	}
+
+	/**
+	 * Sets the next deadline of a suspicion. If it will last longer than the minimum
+	 * timeout, this node pings the suspect at that time. Perhaps the suspect has refuted,
+	 * and only this node has missed that.
+	 */
+	private void plan(long nowNanos, int slot) {
+		long early = this.suspicions.earlyPingNanos(slot);
+		long question = nextQuestionNanos(slot);
+		this.deadlines.set(slot, (early - nowNanos > 0 && early - question < 0) ? early : question);
+	}
+
+	/**
+	 * Returns when to ask witnesses the next time, or when the suspicion ends if they
+	 * were asked often enough.
+	 */
+	private long nextQuestionNanos(int slot) {
+		int rounds = this.peers.hasWitnesses() ? WITNESS_ANSWERS - this.suspicions.asks(slot) : 0;
+		return this.suspicions.deadlineNanos(slot) - Math.max(rounds, 0) * this.suspicionTimes.witnessNanos();
+	}
+
+	/**
+	 * Gives all suspects more time, because this process was paused and could not receive
+	 * their refutations.
+	 * @param stallNanos the length of the pause
+	 */
+	public void extendAll(long stallNanos) {
+		this.suspicions.extendAll(stallNanos);
+		for (int place = 0; place < this.suspicions.size(); place++) {
+			int slot = this.suspicions.slotAt(place);
+			this.deadlines.set(slot, this.deadlines.of(slot) + stallNanos);
+		}
+	}
+
+	/**
+	 * Ends the suspicion of a member, if there is one.
+	 * @param instance the instance of the member from now on; if it is a new one, the
+	 * member has restarted
+	 */
+	public void end(int slot, int instance) {
+		if (instance != this.table.instance(slot)) {
+			this.refusals.forget(slot);
+		}
+		else {
+			this.refusals.spend(slot);
+		}
+		this.suspicions.end(slot);
+	}
+
+	/** Ends the suspicion of a member that is removed from the table. */
+	public void forget(int slot) {
+		this.suspicions.end(slot);
+		this.refusals.forget(slot);
+	}
+
+	/** What happens when the deadline of a suspicion is over. */
+	public enum Verdict {
+
+		/** The member is declared failed. */
+		FAILED,
+
+		/**
+		 * This node marks the member as failed, but does not tell the others, because
+		 * none of them could confirm it.
+		 */
+		FAILED_HERE,
+
+		/** The suspicion continues until its next deadline. */
+		WAITS
+
+	}
+
+}

@@ -1,0 +1,231 @@
+package io.gossip.internal.security;
+
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
+
+import io.gossip.Address;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.crypto.ClusterKey;
+
+/**
+ * Describes, for the log, the peers whose packets this node refuses, because their keys
+ * or certificates do not match. It writes at most one sentence per minute for each
+ * reason. The sentence names the peer, the key ids of both sides, and the setting to
+ * change.
+ */
+public final class RejectedPeers {
+
+	private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+	/**
+	 * The number of refused datagrams in a row after which the log describes their
+	 * sender. While a cluster changes its key, each datagram comes in two copies, and
+	 * this node may be able to read only one of them.
+	 */
+	private static final int DATAGRAMS = 4;
+
+	private static final int SOURCES_MAX = 64;
+
+	private static final String SSL_BUNDLE = "gossip.security.ssl.bundle";
+
+	/** The ids of the keys in the settings of this node, empty if there are none. */
+	private final String own;
+
+	private final boolean hasCertificate;
+
+	private final LongSupplier clockNanos;
+
+	private final Sink sink;
+
+	private final Map<Subject, Long> lastNanos = new HashMap<>();
+
+	/** By address: how many datagrams from it were refused in a row. */
+	private final Map<Address, Integer> refused = new LinkedHashMap<>();
+
+	private boolean isUnderstood;
+
+	/**
+	 * Creates a log.
+	 * @param keys the keys of this node
+	 * @param clockNanos returns the current time
+	 * @param sink receives the sentences about refused peers
+	 */
+	public RejectedPeers(NodeKeys keys, LongSupplier clockNanos, Sink sink) {
+		this.own = ids(keys.all().stream().map(ClusterKey::id).toList());
+		this.hasCertificate = keys.areOfRing();
+		this.clockNanos = clockNanos;
+		this.sink = sink;
+	}
+
+	/** What a sentence is about. For each subject, one sentence per minute is written. */
+	private record Subject(DropReason reason, boolean isAsked) {
+	}
+
+	/** Receives the sentences about refused peers. */
+	@FunctionalInterface
+	public interface Sink {
+
+		/**
+		 * Writes a sentence to the log.
+		 * @param sentence the sentence
+		 * @param isAsked whether this node has contacted the peer, for example as a seed.
+		 * If so, the settings of this node are probably wrong.
+		 */
+		void onRefused(String sentence, boolean isAsked);
+
+		/**
+		 * Handles a peer that this node has contacted, if their keys or certificates
+		 * certainly do not match. Unlike {@link #onRefused}, this method is not limited
+		 * to one call per minute.
+		 * @param sentence the sentence that describes the peer
+		 */
+		default void onMismatch(String sentence) {
+		}
+
+	}
+
+	/** The reasons why a TLS handshake with a peer failed. */
+	public enum Problem {
+
+		/** This node does not trust the certificate of the peer. */
+		NOT_TRUSTED_HERE,
+
+		/** The peer does not trust the certificate of this node. */
+		NOT_TRUSTED_THERE,
+
+		/** The peer does not use TLS. */
+		NO_CERTIFICATE,
+
+		/** The peer has closed the stream, or does not answer. */
+		NO_HANDSHAKE
+
+	}
+
+	/** Records that a peer and this node have agreed on a key for a stream. */
+	public void agreed() {
+		this.isUnderstood = true;
+	}
+
+	/**
+	 * Records an accepted datagram. It ends a series of refused ones from the same
+	 * address.
+	 */
+	public void understood(Address source) {
+		this.isUnderstood = true;
+		if (!this.refused.isEmpty()) {
+			this.refused.remove(source);
+		}
+	}
+
+	/**
+	 * Records a refused datagram.
+	 * @return whether its sender should be described now, because several datagrams in a
+	 * row were refused
+	 */
+	public boolean isStranger(Address source) {
+		if (this.refused.size() >= SOURCES_MAX && !this.refused.containsKey(source)) {
+			this.refused.remove(this.refused.keySet().iterator().next());
+		}
+		return this.refused.merge(source, 1, Integer::sum) >= DATAGRAMS;
+	}
+
+	/** Describes a peer whose keys this node does not have. */
+	public void unknownKey(Address peer, List<Integer> keyIds, boolean isAsked) {
+		String whose = peer + " speaks with key " + ids(keyIds);
+		String sentence = this.own.isEmpty() ? whose + ", but this node has no key. Set gossip.security.key."
+				: whose + ", which this node does not have (it has " + this.own
+						+ "). Set the same gossip.security.key and gossip.cluster on both, or"
+						+ " gossip.security.previous-key while the key changes.";
+		write(DropReason.UNKNOWN_KEY, isAsked, sentence);
+		if (isAsked) {
+			this.sink.onMismatch(sentence);
+		}
+	}
+
+	/** Describes a peer that sends packets without a seal (not encrypted). */
+	public void notSealed(Address peer) {
+		write(DropReason.NOT_ENCRYPTED, false, peer + " speaks without a key, but this node has " + (this.hasCertificate
+				? "a certificate. Set " + SSL_BUNDLE + " there." : "key " + this.own + remedy()));
+	}
+
+	/**
+	 * Describes a peer that has closed a stream after the hello of this node, which lists
+	 * the ids of its keys. A peer without a key does this, but a peer with too many open
+	 * streams does it as well. If this node has already understood any peer, its key is
+	 * probably right. In this case, nothing is written.
+	 */
+	public void hungUp(Address peer) {
+		if (!this.isUnderstood) {
+			write(DropReason.NOT_ENCRYPTED, true, peer + " does not answer this node, which speaks with key " + this.own
+					+ ", and may have no key" + remedy());
+		}
+	}
+
+	private static String remedy() {
+		return ". Set gossip.security.key there. While an open cluster is being sealed, set"
+				+ " gossip.security.accept-plaintext here.";
+	}
+
+	/**
+	 * Describes the sender of a packet that names a key of this node, but is not sealed
+	 * with it.
+	 */
+	public void forged(Address peer) {
+		write(DropReason.FORGED, false, peer + " sent a packet that names a key of this node"
+				+ (this.own.isEmpty() ? "" : " (" + this.own + ")")
+				+ ", but is not sealed with it. It was damaged on its way, or somebody without the key has made it.");
+	}
+
+	/** Describes a peer with which the TLS handshake has failed. */
+	public void notTrusted(Address peer, Problem problem, Throwable cause, boolean isAsked) {
+		String sentence = peer + switch (problem) {
+			case NOT_TRUSTED_HERE -> " has a certificate that this node does not trust ("
+					+ NodeCertificate.rootOf(cause) + "). " + sameAuthority();
+			case NOT_TRUSTED_THERE -> " does not trust the certificate of this node (" + NodeCertificate.rootOf(cause)
+					+ "). " + sameAuthority();
+			case NO_CERTIFICATE -> " speaks without a certificate. Set " + SSL_BUNDLE + " there.";
+			case NO_HANDSHAKE -> " does not answer when this node shows its certificate, and may have none. Set "
+					+ SSL_BUNDLE + " there.";
+		};
+		write(DropReason.NOT_TRUSTED, isAsked, sentence);
+		if (isAsked && problem != Problem.NO_HANDSHAKE) {
+			this.sink.onMismatch(sentence);
+		}
+	}
+
+	private static String sameAuthority() {
+		return "On both, the truststore of " + SSL_BUNDLE
+				+ " must have the authority that has issued the certificate of the other.";
+	}
+
+	/**
+	 * Describes a peer that has sent a packet in the name of a node that its certificate
+	 * does not contain.
+	 */
+	public void misnamed(Address peer, PeerIdentity identity) {
+		write(DropReason.NOT_TRUSTED, false,
+				peer + " has a certificate for "
+						+ (identity.names().isEmpty() ? "nobody" : String.join(", ", identity.names()))
+						+ ", but speaks for another node. It needs a certificate for its gossip.node.name.");
+	}
+
+	private void write(DropReason reason, boolean isAsked, String sentence) {
+		long nowNanos = this.clockNanos.getAsLong();
+		Subject subject = new Subject(reason, isAsked);
+		Long last = this.lastNanos.get(subject);
+		if (last == null || nowNanos - last >= PAUSE_NANOS) {
+			this.lastNanos.put(subject, nowNanos);
+			this.sink.onRefused(sentence, isAsked);
+		}
+	}
+
+	private static String ids(List<Integer> keyIds) {
+		return keyIds.stream().map(ClusterKey::text).collect(Collectors.joining(" and "));
+	}
+
+}

@@ -1,0 +1,123 @@
+package io.gossip.internal.transport;
+
+import java.util.random.RandomGenerator;
+
+import io.gossip.Address;
+import io.gossip.internal.security.NodeKeys;
+import io.gossip.internal.security.PeerIdentity;
+import io.gossip.internal.security.RejectedPeers;
+import io.gossip.internal.transport.StreamHandshake.Progress;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.crypto.StreamSeal;
+import io.netty.channel.Channel;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Begins the streams of a node. With a shared key, both sides agree on a key in a
+ * handshake. With certificates, they begin with a TLS handshake instead. Logs the peers
+ * with which this fails.
+ */
+public final class StreamHandshakes {
+
+	private final NodeKeys keys;
+
+	private final RandomGenerator random;
+
+	private final RejectedPeers log;
+
+	private final @Nullable TlsStreams certificates;
+
+	/**
+	 * Prepares the handshakes.
+	 * @param keys the keys of this node
+	 * @param random a secure source of random bytes
+	 * @param log describes the peers whose keys or certificates do not match
+	 * @param certificates begins each stream with a TLS handshake, null if this node has
+	 * no certificate
+	 */
+	public StreamHandshakes(NodeKeys keys, RandomGenerator random, RejectedPeers log,
+			@Nullable TlsStreams certificates) {
+		this.keys = keys;
+		this.random = random;
+		this.log = log;
+		this.certificates = certificates;
+	}
+
+	/** Begins the TLS handshake or the handshake of a stream that was just connected. */
+	void begin(Channel channel, StreamConnection connection) {
+		if (this.certificates != null) {
+			this.certificates.begin(channel, connection);
+		}
+		else {
+			connection.greet();
+		}
+	}
+
+	StreamHandshake begin(boolean isOpener) {
+		return new StreamHandshake(this.keys, this.random, isOpener, this.keys.isSealed());
+	}
+
+	/**
+	 * Begins the handshake of a second stream to a peer. The peer has closed the first
+	 * one after the hello of this node, so it may have no key. This node sends no hello
+	 * this time.
+	 */
+	StreamHandshake beginOpen() {
+		return new StreamHandshake(this.keys, this.random, true, false);
+	}
+
+	boolean isSealed() {
+		return this.keys.isSealed();
+	}
+
+	/** Returns by how many bytes the seal makes a frame longer, 0 without a key. */
+	int overheadBytes() {
+		return this.keys.isSealed() ? StreamSeal.OVERHEAD_BYTES : 0;
+	}
+
+	void agreed() {
+		this.log.agreed();
+	}
+
+	/**
+	 * Handles a peer that has closed a stream after the hello of this node. The peer may
+	 * have no key. If this node also speaks to peers without a key, it tries again
+	 * without a hello.
+	 * @return whether to open the stream again without a hello
+	 */
+	boolean retriesOpen(Address peer) {
+		if (!this.keys.acceptsPlaintext()) {
+			this.log.hungUp(peer);
+		}
+		return this.keys.acceptsPlaintext();
+	}
+
+	/** Logs a peer whose handshake has failed, and returns the reason for the metrics. */
+	DropReason refuse(Address peer, StreamHandshake handshake, Progress progress, boolean isAsked) {
+		if (progress == Progress.UNKNOWN_KEY) {
+			this.log.unknownKey(peer, handshake.othersKeyIds(), isAsked);
+			return DropReason.UNKNOWN_KEY;
+		}
+		this.log.notSealed(peer);
+		return DropReason.NOT_ENCRYPTED;
+	}
+
+	/** Logs a peer with which the TLS handshake has failed. */
+	void refuse(Address peer, RejectedPeers.Problem problem, Throwable cause, boolean isAsked) {
+		this.log.notTrusted(peer, problem, cause, isAsked);
+	}
+
+	/**
+	 * Logs a peer that has sent a packet in the name of a node that its certificate does
+	 * not contain.
+	 */
+	void misnamed(Address peer, PeerIdentity identity) {
+		this.log.misnamed(peer, identity);
+	}
+
+	/** Logs a peer that has sent a frame that was not encrypted with the agreed key. */
+	void forged(Address peer) {
+		this.log.forged(peer);
+	}
+
+}

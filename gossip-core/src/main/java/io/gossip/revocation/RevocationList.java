@@ -1,0 +1,131 @@
+package io.gossip.revocation;
+
+import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+import io.gossip.GossipException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The decisions of the store: which nodes are revoked. The store keeps them as one text,
+ * so each read is consistent. Writers need no lock, because
+ * {@link RevocationStore#replace} fails if the version has changed.
+ *
+ * @param version the version of the text, which grows by one with each replacement; 0 if
+ * there is no text yet
+ * @param revocations the revocations by name of the node, unmodifiable
+ */
+public record RevocationList(long version, SortedMap<String, Revocation> revocations) {
+
+	/** The maximum size of the text in bytes: as much as a TEXT column of MySQL holds. */
+	public static final int BYTES_MAX = 65_535;
+
+	/** The decisions while nobody has ever revoked a node. */
+	public static final RevocationList NONE = new RevocationList(0, Collections.emptySortedMap());
+
+	private static final int FIELDS = 4;
+
+	public RevocationList {
+		revocations = Collections.unmodifiableSortedMap(new TreeMap<>((Map<String, Revocation>) revocations));
+	}
+
+	/**
+	 * Returns the text that the store keeps: a line for each node, with name, time,
+	 * person and reason, separated by tabs. Tabs at the end of a line are left out. So
+	 * the text does not become longer than the one that a person has written.
+	 */
+	public String text() {
+		StringBuilder text = new StringBuilder();
+		this.revocations.values().forEach((each) -> {
+			String since = (each.since() != null) ? each.since().toString() : "";
+			String line = String.join("\t", each.node(), since, each.by(), each.reason());
+			text.append(line.stripTrailing()).append('\n');
+		});
+		return text.toString();
+	}
+
+	/**
+	 * Parses the text of the store. People may have edited it: a line needs only the name
+	 * of the node.
+	 * @param version the version of the text
+	 * @param text the text
+	 * @throws GossipException if the text is too long or has a line that is not valid
+	 */
+	public static RevocationList parse(long version, String text) {
+		if (text.length() > BYTES_MAX) {
+			throw new GossipException("The list of revocations has more than " + BYTES_MAX + " characters");
+		}
+		SortedMap<String, Revocation> revocations = new TreeMap<>();
+		text.lines().filter((line) -> !line.isBlank()).forEach((line) -> {
+			Revocation revocation = revocation(line);
+			revocations.put(revocation.node(), revocation);
+		});
+		return new RevocationList(version, revocations);
+	}
+
+	private static Revocation revocation(String line) {
+		String[] fields = line.split("\t", FIELDS);
+		try {
+			return new Revocation(fields[0].strip(), instant(field(fields, 1)), field(fields, 2), field(fields, 3));
+		}
+		catch (DateTimeException | IllegalArgumentException ex) {
+			throw new GossipException(
+					"The list of revocations has the line '" + line + "', which must be the name of a"
+							+ " node, a time such as 2026-01-31T12:00:00Z, a person and a reason, separated by tabs",
+					ex);
+		}
+	}
+
+	private static String field(String[] fields, int index) {
+		return (index < fields.length) ? fields[index].strip() : "";
+	}
+
+	private static @Nullable Instant instant(String text) {
+		return text.isEmpty() ? null : Instant.parse(text);
+	}
+
+	/** Returns whether a node is revoked. */
+	public boolean isRevoked(String node) {
+		return this.revocations.containsKey(node);
+	}
+
+	/**
+	 * Returns the next version, in which a node is revoked, or this one if it has the
+	 * same revocation already.
+	 * @throws GossipException.LimitReached if the text would be too long
+	 */
+	RevocationList with(Revocation revocation) {
+		if (revocation.equals(this.revocations.get(revocation.node()))) {
+			return this;
+		}
+		SortedMap<String, Revocation> changed = new TreeMap<>((Map<String, Revocation>) this.revocations);
+		changed.put(revocation.node(), revocation);
+		RevocationList next = new RevocationList(this.version + 1, changed);
+		int bytes = next.text().getBytes(StandardCharsets.UTF_8).length;
+		if (bytes > BYTES_MAX) {
+			throw new GossipException.LimitReached("revocations",
+					"The list of revocations would have " + bytes + " bytes, and the limit is " + BYTES_MAX
+							+ ". Reinstate" + " nodes that do not exist any more, or give a shorter reason.");
+		}
+		return next;
+	}
+
+	/**
+	 * Returns the next version, in which a node is not revoked, or this one if it is not
+	 * revoked now.
+	 */
+	RevocationList without(String node) {
+		if (!isRevoked(node)) {
+			return this;
+		}
+		SortedMap<String, Revocation> changed = new TreeMap<>((Map<String, Revocation>) this.revocations);
+		changed.remove(node);
+		return new RevocationList(this.version + 1, changed);
+	}
+
+}

@@ -1,0 +1,102 @@
+package io.gossip.architecture;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import com.tngtech.archunit.lang.ArchRule;
+
+import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
+
+/**
+ * A layer of gossip-core: one package and its allowed dependencies. A package may use
+ * itself, the listed layers below it, the JDK and the listed libraries.
+ */
+record Layer(String name, List<String> uses, List<String> libraries) {
+
+	/** What every layer of the protocol may use. */
+	private static final String[] BASE = { "", "config", "diagnostics", "internal.protocol", "internal.protocol.wire",
+			"internal.protocol.membership", "internal.protocol.peer", "internal.protocol.rumor" };
+
+	/** The layers. Each uses those that it names, never one above it. */
+	static final List<Layer> ALL = List.of(layer("internal.crypto").with("javax.crypto.."),
+			layer("").with("com.fasterxml.jackson.annotation.."),
+			layer("config").uses("", "internal.crypto").with("javax.net.ssl.."), layer("diagnostics").uses(""),
+			layer("revocation").uses("", "config").with("org.slf4j.."), layer("cache").uses("", "internal.topics"),
+			layer("internal.protocol").uses("", "config", "diagnostics"),
+			layer("internal.protocol.wire").uses("", "config", "diagnostics", "internal.protocol"),
+			layer("internal.protocol.membership").uses("", "config", "diagnostics", "internal.protocol",
+					"internal.protocol.wire"),
+			layer("internal.protocol.peer").uses("", "config", "diagnostics", "internal.protocol",
+					"internal.protocol.wire", "internal.protocol.membership"),
+			layer("internal.protocol.rumor").uses("", "config", "diagnostics", "internal.protocol",
+					"internal.protocol.wire", "internal.protocol.membership"),
+			layer("internal.protocol.send").uses(BASE),
+			layer("internal.protocol.probe").uses(BASE).and("internal.protocol.send"),
+			layer("internal.protocol.antientropy").uses(BASE).and("internal.protocol.send"),
+			layer("internal.protocol.broadcast").uses(BASE).and("internal.protocol.send"),
+			layer("internal.protocol.values").uses(BASE).and("internal.protocol.send"),
+			layer("internal.protocol.gauges").uses(BASE).and("internal.protocol.send"),
+			layer("internal.protocol.suspicion").uses(BASE).and("internal.protocol.send", "internal.protocol.probe"),
+			layer("internal.protocol.sentinel").uses(BASE)
+				.and("internal.protocol.send", "internal.protocol.suspicion", "internal.protocol.broadcast"),
+			layer("internal.protocol.claim").uses(BASE)
+				.and("internal.protocol.send", "internal.protocol.probe", "internal.protocol.antientropy",
+						"internal.protocol.suspicion"),
+			layer("internal.protocol.zone").uses(BASE)
+				.and("internal.protocol.send", "internal.protocol.probe", "internal.protocol.antientropy",
+						"internal.protocol.suspicion", "internal.protocol.claim"),
+			layer("internal.protocol.join").uses(BASE)
+				.and("internal.protocol.send", "internal.protocol.probe", "internal.protocol.antientropy",
+						"internal.protocol.suspicion", "internal.protocol.claim"),
+			layer("internal.protocol.engine").uses("", "config", "diagnostics", "internal.protocol.."),
+			layer("internal.support").uses("").with("io.netty.."),
+			layer("internal.ownership").uses("").with("org.slf4j.."),
+			layer("internal.topics").uses("").with("org.slf4j.."),
+			layer("internal.events").uses("").with("org.slf4j.."),
+			layer("internal.seeds").uses("", "config", "internal.support").with("org.slf4j..", "javax.naming.."),
+			layer("internal.security").uses("", "config", "diagnostics", "internal.crypto", "internal.protocol..")
+				.with("javax.net.ssl.."),
+			layer("internal.transport").uses("", "config", "diagnostics", "internal..")
+				.with("io.netty..", "org.slf4j..", "javax.net.ssl.."),
+			layer("internal.runtime").uses("", "config", "diagnostics", "internal..").with("io.netty..", "org.slf4j.."),
+			layer("micrometer..").uses("", "diagnostics", "internal.runtime").with("io.micrometer.."),
+			layer("simulator..").uses("", "config", "diagnostics", "internal.crypto", "internal.ownership",
+					"internal.protocol.."));
+
+	private static Layer layer(String name) {
+		return new Layer(name, List.of(), List.of());
+	}
+
+	private Layer uses(String... layers) {
+		return new Layer(this.name, List.of(layers), this.libraries);
+	}
+
+	private Layer and(String... layers) {
+		List<String> all = new ArrayList<>(this.uses);
+		all.addAll(List.of(layers));
+		return new Layer(this.name, all, this.libraries);
+	}
+
+	private Layer with(String... packages) {
+		return new Layer(this.name, this.uses, List.of(packages));
+	}
+
+	/** Returns the package pattern of a layer below a root package. */
+	static String at(String root, String layer) {
+		return layer.isEmpty() ? root : root + "." + layer;
+	}
+
+	ArchRule rule(String root) {
+		List<String> allowed = new ArrayList<>(List.of("java..", "org.jspecify.."));
+		allowed.addAll(this.libraries);
+		allowed.add(at(root, this.name));
+		this.uses.forEach((layer) -> allowed.add(at(root, layer)));
+		return classes().that()
+			.resideInAPackage(at(root, this.name))
+			.should()
+			.onlyDependOnClassesThat()
+			.resideInAnyPackage(allowed.toArray(String[]::new))
+			.allowEmptyShould(true);
+	}
+
+}

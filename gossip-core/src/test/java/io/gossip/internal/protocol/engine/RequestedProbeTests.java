@@ -1,0 +1,100 @@
+package io.gossip.internal.protocol.engine;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.gossip.MemberState;
+import io.gossip.NodeId;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.UnreachableReason;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests what a node does if the application got no answer from a member. */
+class RequestedProbeTests {
+
+	private final EngineHarness harness = new EngineHarness(95);
+
+	private final TestPeer subject = this.harness.peer("subject");
+
+	private final Node node = this.harness.node("node", SuspicionTests::withRareProbes);
+
+	@Test
+	void aCrashedMemberIsSuspectedWithinAPingTimeoutThoughNoProbeWasDue() {
+		start();
+		this.subject.answersPings = false;
+		doubt(this.subject.id);
+		assertThat(pings()).as("by datagram and by stream").isEqualTo(2);
+		this.node.engine.onUnreachable(this.harness.now, this.subject.address, UnreachableReason.REFUSED);
+		assertThat(this.harness.runUntil(() -> this.node.stateOf(this.subject.id) == MemberState.SUSPECT,
+				EngineHarness.SECOND))
+			.isTrue();
+	}
+
+	@Test
+	void aMemberThatAnswersStaysAliveAndIsProbedTwiceASecondHoweverOftenItIsDoubted() {
+		start();
+		for (int i = 0; i < 1000; i++) {
+			doubt(this.subject.id);
+			this.harness.run(2 * EngineHarness.MILLI);
+		}
+		assertThat(pings()).as("in two seconds").isEqualTo(2 * 4);
+		assertThat(this.node.drops(DropReason.RATE_LIMIT)).isEqualTo(1000 - 4);
+		assertThat(this.node.stateOf(this.subject.id)).isEqualTo(MemberState.ALIVE);
+	}
+
+	@Test
+	void theNumberOfDoubtedMembersThatAreProbedPerSecondIsLimited() {
+		this.node.join();
+		List<TestPeer> peers = new ArrayList<>();
+		for (int i = 0; i < 2 * RequestedProbes.PER_SECOND_MAX; i++) {
+			TestPeer peer = this.harness.peer("p" + i);
+			peer.introduce(this.node);
+			peers.add(peer);
+		}
+		this.harness.run(5 * EngineHarness.MILLI);
+		peers.forEach((peer) -> {
+			doubt(peer.id);
+			this.harness.run(5 * EngineHarness.MILLI);
+		});
+		assertThat(this.node.drops(DropReason.RATE_LIMIT)).isBetween(1, RequestedProbes.PER_SECOND_MAX);
+		assertThat(peers.stream().filter((peer) -> peer.inbox.stream().anyMatch((packet) -> packet.tells("ping "))))
+			.hasSizeGreaterThanOrEqualTo(RequestedProbes.PER_SECOND_MAX / 2);
+	}
+
+	@Test
+	void doubtsAboutUnknownMembersAndAboutTheNodeItselfAreIgnored() {
+		start();
+		doubt(this.node.id());
+		doubt(NodeId.ofName(EngineHarness.CLUSTER, "nobody"));
+		assertThat(this.node.sent()).noneMatch((packet) -> packet.tells("ping "));
+	}
+
+	@Test
+	void aNodeThatLeavesDoubtsNobody() {
+		start();
+		this.node.engine.leave(this.harness.now);
+		long before = pings();
+		doubt(this.subject.id);
+		assertThat(pings()).isEqualTo(before);
+	}
+
+	private void start() {
+		this.node.join();
+		this.subject.introduce(this.node);
+		this.harness.run(5 * EngineHarness.MILLI);
+	}
+
+	private void doubt(NodeId member) {
+		this.node.engine.probe(this.harness.now, member);
+	}
+
+	private long pings() {
+		return this.node.sent()
+			.stream()
+			.filter((packet) -> packet.to().equals(this.subject.address) && packet.tells("ping "))
+			.count();
+	}
+
+}

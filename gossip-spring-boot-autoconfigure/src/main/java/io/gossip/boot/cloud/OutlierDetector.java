@@ -1,0 +1,296 @@
+package io.gossip.boot.cloud;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
+
+import io.gossip.Member;
+import io.gossip.NodeId;
+
+/**
+ * The calls of this application that members did not answer. The node probes such a
+ * member at once, so that a crash is noticed before the next planned probe.
+ *
+ * <p>
+ * If a member leaves three calls in a row unanswered, it is left out: this application
+ * sends it no more calls. From time to time, one call tries whether the member answers
+ * again. At most half of the members of a service are left out. If more members do not
+ * answer, the problem may be the network of this node.
+ */
+public class OutlierDetector {
+
+	/** The number of unanswered calls in a row after which a member is left out. */
+	static final int FAILURES_MAX = 3;
+
+	/** How long a member is left out before the first call tries it again. */
+	static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
+
+	/** The maximum time between two calls that try a member again. */
+	static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
+	/**
+	 * The minimum time between two probes of a member whose calls end as
+	 * {@link Failure#SILENT}. The member may be slow, and more packets would make it
+	 * slower.
+	 */
+	static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+	/** The maximum number of members whose unanswered calls are remembered. */
+	private static final int MEMBERS_MAX = 1024;
+
+	private final Consumer<Member> probe;
+
+	private final LongSupplier nanoTime;
+
+	/**
+	 * Returns an executor that waits for a number of nanoseconds before it runs a task.
+	 */
+	private final LongFunction<Executor> later;
+
+	/**
+	 * The members that have left a call unanswered. The entry that was used last is at
+	 * the end. If the map is full, it removes the first entry.
+	 */
+	private final Map<NodeId, Failures> failures = new LinkedHashMap<>(16, 0.75f, true) {
+
+		private static final long serialVersionUID = 1L;
+
+		@Override
+		protected boolean removeEldestEntry(Map.Entry<NodeId, Failures> eldest) {
+			return size() > MEMBERS_MAX;
+		}
+
+	};
+
+	private volatile Consumer<Member> listener = (member) -> {
+	};
+
+	/** How an unanswered call ended. */
+	public enum Failure {
+
+		/** The host refused the connection, so the process has probably ended. */
+		REFUSED,
+
+		/** There was no answer in time, or the connection broke. */
+		SILENT
+
+	}
+
+	/**
+	 * Creates an instance that knows of no unanswered call yet.
+	 * @param probe makes the node probe a member, such as {@code cluster::probe}
+	 */
+	public OutlierDetector(Consumer<Member> probe) {
+		this(probe, System::nanoTime, (nanos) -> CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS));
+	}
+
+	OutlierDetector(Consumer<Member> probe, LongSupplier nanoTime, LongFunction<Executor> later) {
+		this.probe = probe;
+		this.nanoTime = nanoTime;
+		this.later = later;
+	}
+
+	/**
+	 * Sets the listener.
+	 * @param newListener receives each member that is left out from now on, or that may
+	 * be called again
+	 */
+	public void listener(Consumer<Member> newListener) {
+		this.listener = newListener;
+	}
+
+	/**
+	 * Records that a call to a member starts.
+	 * @param member the member
+	 */
+	public void onStart(Member member) {
+		long nowNanos = this.nanoTime.getAsLong();
+		long pauseNanos;
+		synchronized (this) {
+			Failures known = this.failures.get(member.id());
+			if (known == null || !known.isRetryDue(member, nowNanos)) {
+				return;
+			}
+			// This call tries the member again. Until the next pause is over, the member
+			// gets no other calls.
+			known.isRetried = true;
+			pauseNanos = known.leaveOut(nowNanos);
+		}
+		changed(member, pauseNanos);
+	}
+
+	/**
+	 * Records that a member has answered a call.
+	 * @param member the member
+	 */
+	public void onAnswer(Member member) {
+		synchronized (this) {
+			Failures known = this.failures.get(member.id());
+			if (known == null || !known.end(member)) {
+				return;
+			}
+		}
+		this.listener.accept(member);
+	}
+
+	/**
+	 * Records that a member did not answer a call.
+	 * @param member the member
+	 * @param failure how the call ended
+	 */
+	public void onFailure(Member member, Failure failure) {
+		long nowNanos = this.nanoTime.getAsLong();
+		boolean isDoubted;
+		long pauseNanos;
+		synchronized (this) {
+			Failures known = this.failures.computeIfAbsent(member.id(), (id) -> new Failures(member, nowNanos));
+			isDoubted = known.isDoubted(failure, nowNanos);
+			pauseNanos = known.add(member, nowNanos);
+		}
+		if (isDoubted) {
+			this.probe.accept(member);
+		}
+		if (pauseNanos > 0) {
+			changed(member, pauseNanos);
+		}
+	}
+
+	/**
+	 * Notifies the listener that a member is left out. After the pause, notifies it
+	 * again, because the member may then be called.
+	 */
+	private void changed(Member member, long pauseNanos) {
+		this.listener.accept(member);
+		this.later.apply(pauseNanos).execute(() -> this.listener.accept(member));
+	}
+
+	/**
+	 * Returns the members of a service without those that are left out.
+	 * @param members all members of the service
+	 */
+	List<Member> answering(List<Member> members) {
+		long nowNanos = this.nanoTime.getAsLong();
+		List<Member> answering = new ArrayList<>(members);
+		synchronized (this) {
+			members.stream()
+				.filter((member) -> leftOutNanos(member, nowNanos) > 0)
+				.sorted(Comparator.comparingLong((member) -> -leftOutNanos(member, nowNanos)))
+				.limit(members.size() / 2)
+				.forEach(answering::remove);
+		}
+		return answering;
+	}
+
+	/**
+	 * Returns how long a member that is left out has not answered, 0 if it is not left
+	 * out.
+	 */
+	private long leftOutNanos(Member member, long nowNanos) {
+		Failures known = this.failures.get(member.id());
+		return (known != null && known.isLeftOut(member, nowNanos)) ? Math.max(1, nowNanos - known.sinceNanos) : 0;
+	}
+
+	/** The unanswered calls to one member. */
+	private static final class Failures {
+
+		/**
+		 * The {@link Member#instance()} of the process that did not answer. After a
+		 * restart, the member has another one, and these calls no longer count.
+		 */
+		private int instance;
+
+		/** The number of unanswered calls since the last answer. */
+		private int inRow;
+
+		/** When the first unanswered call since the last answer ended. */
+		private long sinceNanos;
+
+		private long pauseNanos = PAUSE_NANOS_MIN;
+
+		/** When a call may try the member again. Valid only if the member is left out. */
+		private long retryNanos;
+
+		/** Whether a call is trying the member again. */
+		private boolean isRetried;
+
+		/** When a call that ended as {@link Failure#SILENT} last caused a probe. */
+		private long silentNanos;
+
+		private Failures(Member member, long nowNanos) {
+			this.instance = member.instance();
+			this.silentNanos = nowNanos - SILENT_NANOS;
+		}
+
+		private boolean isLeftOut(Member member, long nowNanos) {
+			return isUnanswering(member) && this.retryNanos - nowNanos > 0;
+		}
+
+		private boolean isRetryDue(Member member, long nowNanos) {
+			return isUnanswering(member) && this.retryNanos - nowNanos <= 0;
+		}
+
+		private boolean isUnanswering(Member member) {
+			return this.instance == member.instance() && this.inRow >= FAILURES_MAX;
+		}
+
+		private boolean isDoubted(Failure failure, long nowNanos) {
+			if (failure == Failure.REFUSED) {
+				return true;
+			}
+			boolean isDue = nowNanos - this.silentNanos >= SILENT_NANOS;
+			this.silentNanos = isDue ? nowNanos : this.silentNanos;
+			return isDue;
+		}
+
+		/**
+		 * Counts an unanswered call.
+		 * @return for how many nanoseconds to leave out the member from now on, 0 if
+		 * nothing changes
+		 */
+		private long add(Member member, long nowNanos) {
+			if (this.instance != member.instance()) {
+				this.instance = member.instance();
+				end(member);
+			}
+			if (this.inRow == 0) {
+				this.sinceNanos = nowNanos;
+			}
+			this.inRow++;
+			if (this.isRetried) {
+				this.isRetried = false;
+				this.pauseNanos = Math.min(2 * this.pauseNanos, PAUSE_NANOS_MAX);
+				return leaveOut(nowNanos);
+			}
+			// Further unanswered calls change nothing, because most of them started
+			// before the member was left out.
+			return (this.inRow == FAILURES_MAX) ? leaveOut(nowNanos) : 0;
+		}
+
+		private long leaveOut(long nowNanos) {
+			this.retryNanos = nowNanos + this.pauseNanos;
+			return this.pauseNanos;
+		}
+
+		/**
+		 * Forgets the unanswered calls, because the member has answered or was restarted.
+		 * @return whether the member was left out
+		 */
+		private boolean end(Member member) {
+			boolean wasLeftOut = isUnanswering(member);
+			this.inRow = 0;
+			this.isRetried = false;
+			this.pauseNanos = PAUSE_NANOS_MIN;
+			return wasLeftOut;
+		}
+
+	}
+
+}

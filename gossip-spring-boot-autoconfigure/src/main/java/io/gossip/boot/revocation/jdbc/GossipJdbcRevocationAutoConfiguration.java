@@ -1,0 +1,61 @@
+package io.gossip.boot.revocation.jdbc;
+
+import javax.sql.DataSource;
+
+import io.gossip.config.GossipConfig;
+import io.gossip.GossipException;
+import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
+import io.gossip.boot.autoconfigure.GossipProperties;
+import io.gossip.boot.revocation.GossipRevocationAutoConfiguration;
+import io.gossip.revocation.RevocationStore;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.ImportRuntimeHints;
+
+/**
+ * Makes the application's database the store if {@code gossip.revocation.store} is
+ * {@code jdbc}.
+ */
+@AutoConfiguration(after = GossipAutoConfiguration.class, before = GossipRevocationAutoConfiguration.class,
+		afterName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
+@ConditionalOnProperty(name = "gossip.revocation.store", havingValue = "jdbc")
+@ConditionalOnBean({ GossipConfig.class, GossipProperties.class })
+@ImportRuntimeHints(GossipJdbcRevocationAutoConfiguration.SchemaHints.class)
+public final class GossipJdbcRevocationAutoConfiguration {
+
+	GossipJdbcRevocationAutoConfiguration() {
+	}
+
+	@Bean
+	@ConditionalOnMissingBean(RevocationStore.class)
+	JdbcRevocationStore gossipJdbcStore(ObjectProvider<DataSource> dataSource, GossipConfig config,
+			GossipProperties properties) {
+		DataSource unique = dataSource.getIfUnique();
+		if (unique == null) {
+			throw new GossipException.InvalidSetting("revocation.store", "'jdbc'",
+					"needs exactly one DataSource bean. Add a database to the application. If it has several, mark one"
+							+ " as @Primary, or define a JdbcRevocationStore bean");
+		}
+		return new JdbcRevocationStore(unique, config.node().cluster(),
+				properties.revocation().jdbc().initializeSchema());
+	}
+
+	/** Adds {@code schema.sql}, which creates the table, to native images. */
+	static class SchemaHints implements RuntimeHintsRegistrar {
+
+		@Override
+		public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+			hints.resources().registerPattern("io/gossip/boot/revocation/jdbc/schema.sql");
+		}
+
+	}
+
+}

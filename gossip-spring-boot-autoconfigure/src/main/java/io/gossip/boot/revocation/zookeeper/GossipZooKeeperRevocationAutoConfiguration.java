@@ -1,0 +1,68 @@
+package io.gossip.boot.revocation.zookeeper;
+
+import io.gossip.config.GossipConfig;
+import io.gossip.GossipException;
+import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
+import io.gossip.boot.autoconfigure.GossipProperties;
+import io.gossip.boot.revocation.GossipRevocationAutoConfiguration;
+import io.gossip.revocation.RevocationStore;
+import org.apache.curator.framework.CuratorFramework;
+
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/**
+ * Makes ZooKeeper the store if {@code gossip.revocation.store} is {@code zookeeper}.
+ */
+@AutoConfiguration(after = GossipAutoConfiguration.class, before = GossipRevocationAutoConfiguration.class,
+		afterName = "org.springframework.cloud.zookeeper.ZookeeperAutoConfiguration")
+@ConditionalOnProperty(name = "gossip.revocation.store", havingValue = "zookeeper")
+@ConditionalOnBean({ GossipConfig.class, GossipProperties.class })
+public final class GossipZooKeeperRevocationAutoConfiguration {
+
+	GossipZooKeeperRevocationAutoConfiguration() {
+	}
+
+	/** Defines the store, and a client if the application has none. */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(CuratorFramework.class)
+	static class ClientConfiguration {
+
+		@Bean(initMethod = "start", destroyMethod = "close")
+		@ConditionalOnMissingBean
+		CuratorFramework gossipCuratorFramework(GossipProperties properties) {
+			return ZooKeeperRevocationStore.client(properties.revocation().zookeeper().connectString());
+		}
+
+		@Bean
+		@ConditionalOnMissingBean(RevocationStore.class)
+		ZooKeeperRevocationStore gossipZooKeeperStore(CuratorFramework client, GossipConfig config) {
+			return new ZooKeeperRevocationStore(client, config.node().cluster());
+		}
+
+	}
+
+	/**
+	 * Fails the start if the application lacks the library for ZooKeeper. Otherwise,
+	 * revocations would be off, and nobody would notice.
+	 */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnMissingClass("org.apache.curator.framework.CuratorFramework")
+	static class MissingConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean
+		RevocationStore gossipMissingStore() {
+			throw new GossipException.InvalidSetting("revocation.store", "'zookeeper'",
+					"needs the library org.apache.curator:curator-framework. Add it to the application");
+		}
+
+	}
+
+}

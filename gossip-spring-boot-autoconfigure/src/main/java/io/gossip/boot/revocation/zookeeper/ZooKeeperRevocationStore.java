@@ -1,0 +1,140 @@
+package io.gossip.boot.revocation.zookeeper;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+import io.gossip.GossipCluster.Subscription;
+import io.gossip.revocation.RevocationStore;
+import io.gossip.revocation.RevocationList;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.framework.state.ConnectionStateListener;
+import org.apache.curator.retry.RetryUntilElapsed;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.data.Stat;
+
+/**
+ * A ZooKeeper ensemble as the store. The list of revocations of each cluster is one znode
+ * below {@code /gossip/revocations}. ZooKeeper counts the versions of a znode from 0.
+ * This class counts them from 1, because its version 0 means that there is no list yet.
+ */
+public final class ZooKeeperRevocationStore implements RevocationStore {
+
+	private static final String FOLDER = "/gossip/revocations/";
+
+	private static final long SYNC_SECONDS = 5;
+
+	private static final int SESSION_MILLIS = 10_000;
+
+	private static final int CONNECTION_MILLIS = 3000;
+
+	private static final int RETRY_MILLIS = 200;
+
+	private final CuratorFramework client;
+
+	private final String path;
+
+	private volatile Runnable changed = () -> {
+	};
+
+	/**
+	 * Reports that the list has changed. ZooKeeper calls a watcher only once, so each
+	 * read sets it again.
+	 */
+	private final Watcher watcher = (event) -> {
+		// An event of type None only tells that the connection has changed.
+		if (event.getType() != Watcher.Event.EventType.None) {
+			this.changed.run();
+		}
+	};
+
+	/**
+	 * Creates the store of a cluster.
+	 * @param client a client that is started
+	 * @param cluster the name of the cluster
+	 */
+	public ZooKeeperRevocationStore(CuratorFramework client, String cluster) {
+		this.client = client;
+		this.path = FOLDER + URLEncoder.encode(cluster, StandardCharsets.UTF_8);
+	}
+
+	/**
+	 * Returns a client that repeats failed requests for three seconds. In this time, the
+	 * ensemble can usually elect a new leader.
+	 * @param connectString the servers, as host:port with commas
+	 * @return a client that is not started
+	 */
+	public static CuratorFramework client(String connectString) {
+		return CuratorFrameworkFactory.builder()
+			.connectString(connectString)
+			.sessionTimeoutMs(SESSION_MILLIS)
+			.connectionTimeoutMs(CONNECTION_MILLIS)
+			.retryPolicy(new RetryUntilElapsed(CONNECTION_MILLIS, RETRY_MILLIS))
+			.ensembleTracker(false)
+			.build();
+	}
+
+	@Override
+	public RevocationList read() throws Exception {
+		sync();
+		Stat stat = this.client.checkExists().usingWatcher(this.watcher).forPath(this.path);
+		if (stat == null) {
+			return RevocationList.NONE;
+		}
+		byte[] text = this.client.getData().storingStatIn(stat).forPath(this.path);
+		return RevocationList.parse(stat.getVersion() + 1L, new String(text, StandardCharsets.UTF_8));
+	}
+
+	/**
+	 * Waits until the server of this client knows all that the leader knows. Otherwise,
+	 * the next read could miss a recent decision.
+	 */
+	private void sync() throws Exception {
+		CompletableFuture<Integer> synced = new CompletableFuture<>();
+		this.client.sync().inBackground((framework, event) -> synced.complete(event.getResultCode())).forPath("/");
+		KeeperException.Code code = KeeperException.Code.get(synced.get(SYNC_SECONDS, TimeUnit.SECONDS));
+		if (code != KeeperException.Code.OK) {
+			throw KeeperException.create(code, this.path);
+		}
+	}
+
+	@Override
+	public boolean replace(RevocationList expected, RevocationList next) throws Exception {
+		byte[] text = next.text().getBytes(StandardCharsets.UTF_8);
+		try {
+			if (expected.version() == 0) {
+				this.client.create().creatingParentsIfNeeded().forPath(this.path, text);
+			}
+			else {
+				this.client.setData().withVersion((int) expected.version() - 1).forPath(this.path, text);
+			}
+			return true;
+		}
+		catch (KeeperException.NodeExistsException | KeeperException.BadVersionException
+				| KeeperException.NoNodeException ex) {
+			return false;
+		}
+	}
+
+	@Override
+	public Subscription watch(Runnable newChanged) {
+		this.changed = newChanged;
+		// Read the list after each reconnect, because the client may have missed a
+		// change.
+		ConnectionStateListener listener = (framework, state) -> {
+			if (state.isConnected()) {
+				newChanged.run();
+			}
+		};
+		this.client.getConnectionStateListenable().addListener(listener);
+		return () -> {
+			this.client.getConnectionStateListenable().removeListener(listener);
+			this.changed = () -> {
+			};
+		};
+	}
+
+}

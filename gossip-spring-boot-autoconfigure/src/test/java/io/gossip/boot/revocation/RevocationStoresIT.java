@@ -1,0 +1,85 @@
+package io.gossip.boot.revocation;
+
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+import javax.sql.DataSource;
+
+import io.gossip.GossipCluster.Subscription;
+import io.gossip.boot.revocation.jdbc.JdbcRevocationStore;
+import io.gossip.boot.revocation.zookeeper.ZooKeeperRevocationStore;
+import io.gossip.revocation.RevocationStore;
+import io.gossip.revocation.RevocationList;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.test.TestingServer;
+import org.h2.jdbcx.JdbcConnectionPool;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Checks that each store keeps the contract. */
+class RevocationStoresIT {
+
+	/** Checks a store that nobody has used yet. */
+	private static void assertThatContractIsKept(RevocationStore one, RevocationStore other) throws Exception {
+		assertThat(one.read()).isEqualTo(RevocationList.NONE);
+		RevocationList first = RevocationList.parse(1,
+				"node-1\t2026-01-31T12:00:00Z\tAnn\tkey leaked, \u00fcber Nacht\n");
+		assertThat(one.replace(RevocationList.NONE, first)).isTrue();
+		assertThat(other.read()).isEqualTo(first);
+		assertThat(other.replace(RevocationList.NONE, first)).as("the first decision is made already").isFalse();
+		RevocationList second = RevocationList.parse(2, "x".repeat(RevocationList.BYTES_MAX - 4) + "\n");
+		assertThat(other.replace(first, second)).isTrue();
+		assertThat(one.replace(first, second)).as("the expected version is replaced already").isFalse();
+		assertThat(one.read()).isEqualTo(second);
+	}
+
+	@Test
+	void anEmbeddedDatabaseKeepsTheContract() throws Exception {
+		JdbcConnectionPool pool = JdbcConnectionPool.create("jdbc:h2:mem:contract", "sa", "");
+		try {
+			assertThatContractIsKept(new JdbcRevocationStore(pool, "test", true),
+					new JdbcRevocationStore(pool, "test", false));
+			assertThat(new JdbcRevocationStore(pool, "another cluster", false).read()).isEqualTo(RevocationList.NONE);
+		}
+		finally {
+			pool.dispose();
+		}
+	}
+
+	@Test
+	@Tag("gate")
+	@EnabledIf(value = "io.gossip.boot.revocation.PostgresServer#isInstalled",
+			disabledReason = "PostgreSQL is not installed, or this is not Linux")
+	void postgresKeepsTheContract() throws Exception {
+		try (PostgresServer server = PostgresServer.start()) {
+			DataSource source = server.dataSource();
+			assertThatContractIsKept(new JdbcRevocationStore(source, "test", true),
+					new JdbcRevocationStore(source, "test", true));
+		}
+	}
+
+	@Test
+	void zooKeeperKeepsTheContractAndReportsChanges() throws Exception {
+		try (TestingServer server = new TestingServer(); CuratorFramework client = client(server.getConnectString())) {
+			RevocationStore one = new ZooKeeperRevocationStore(client, "a/b");
+			assertThat(one.read()).isEqualTo(RevocationList.NONE);
+			CountDownLatch reported = new CountDownLatch(1);
+			Subscription subscription = one.watch(reported::countDown);
+			one.read();
+			RevocationStore other = new ZooKeeperRevocationStore(client, "a/b");
+			assertThatContractIsKept(other, one);
+			assertThat(reported.await(30, TimeUnit.SECONDS)).isTrue();
+			subscription.cancel();
+		}
+	}
+
+	private static CuratorFramework client(String servers) {
+		CuratorFramework client = ZooKeeperRevocationStore.client(servers);
+		client.start();
+		return client;
+	}
+
+}
