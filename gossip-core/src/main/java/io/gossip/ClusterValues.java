@@ -3,60 +3,62 @@ package io.gossip;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
-
-import io.gossip.GossipCluster.Subscription;
+import java.util.function.Consumer;
 
 /**
- * Small texts that all members of the cluster share, such as feature flags. A change
- * reaches the other members within a second. Members that join later or were partitioned
- * get all values. The values exist only in the memory of the members, so they are lost
- * when the last member stops.
+ * An eventually consistent key-value map, replicated to every member, for example for
+ * feature flags. Members that join later or were partitioned catch up. The values exist
+ * only in memory, so they are lost when the last member stops.
  *
  * <p>
- * For a moment, members may see different values. If several members change a value at
- * the same time, or on both sides of a partition, one of the changes wins everywhere. Do
- * not use values for secrets, or for what must never be wrong, such as locks.
+ * For a moment, members may see different values. Of concurrent writes to one key, or
+ * writes on both sides of a partition, one wins everywhere. Every member can read and
+ * write every value, so do not use them for secrets or locks.
+ *
+ * <p>
+ * Only a node that has joined can write. To set a value at startup, do it when the
+ * {@linkplain NodeEvent.PhaseChanged phase changes} to {@link NodePhase#JOINED}.
  */
 public interface ClusterValues {
 
-	/**
-	 * Returns a value as this node knows it.
-	 * @param key the key
-	 * @return the value, empty if there is none
-	 */
+	/** Returns a value as this node knows it, without blocking. */
 	Optional<String> get(String key);
 
 	/** Returns a copy of all values as this node knows them. */
 	SortedMap<String, String> all();
 
 	/**
-	 * Sets a value for all members.
-	 * @param key the key, 1 to 127 bytes of UTF-8
-	 * @param value the value; key and value together have at most 448 bytes
-	 * @return completes when this node has the value and begins to tell the others;
-	 * exceptionally with {@link GossipException.LimitReached} if all values together
-	 * would exceed 64 KB or this node changes values too often, or with a
-	 * {@link GossipException} if this node is not a member
-	 * @throws GossipException if the key or the value has a wrong length, or the node
-	 * does not run
+	 * Sets a value. When this method returns, {@link #get} on this node sees it, and the
+	 * node has begun to tell the others.
+	 * @param key 1 to 127 bytes of UTF-8
+	 * @param value at most 448 bytes of UTF-8 together with the key
+	 * @throws IllegalArgumentException if the key is empty, or key or value are too long
+	 * @throws IllegalStateException if the node has not joined, or has left
+	 * @throws GossipException.LimitReached if all values together would exceed 64 KB, or
+	 * this node writes too fast (by default 200 writes at once, then 20 per second)
 	 */
-	CompletionStage<Void> put(String key, String value);
+	void put(String key, String value);
 
 	/**
-	 * Removes a value for all members.
-	 * @param key the key
-	 * @return completes when this node has removed the value and begins to tell the
-	 * others; exceptionally like {@link #put}
-	 * @throws GossipException if the node does not run
+	 * Like {@link #put}, but without blocking.
+	 * @throws IllegalArgumentException if the key is empty, or key or value are too long
 	 */
-	CompletionStage<Void> remove(String key);
+	CompletionStage<Void> putAsync(String key, String value);
+
+	/** Removes a value, with the same guarantees and exceptions as {@link #put}. */
+	void remove(String key);
 
 	/**
-	 * Adds a listener for changes, those of this node included. After each start of the
-	 * node, it also gets the values that were set before.
-	 * @param listener the listener
-	 * @return a subscription that removes it
+	 * Like {@link #remove}, but without blocking.
+	 * @throws IllegalArgumentException if the key is empty or too long
 	 */
-	Subscription subscribe(ClusterValueListener listener);
+	CompletionStage<Void> removeAsync(String key);
+
+	/**
+	 * Adds a listener for changes from now on, including this node's own. When the node
+	 * joins, the values that it learns are changes, too. A slow listener may skip
+	 * intermediate values of a key, but always learns the last one.
+	 */
+	Subscription subscribe(Consumer<? super ClusterValueChanged> listener);
 
 }

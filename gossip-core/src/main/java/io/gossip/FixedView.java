@@ -4,9 +4,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-import io.gossip.internal.runtime.LocalGossipCluster;
-
-/** A view with a fixed list of members, for tests and for {@link LocalGossipCluster}. */
+/**
+ * A view with a fixed list of members, for tests and for a node that has not joined yet.
+ */
 final class FixedView implements ClusterView {
 
 	private final List<MemberStatus> all;
@@ -16,8 +16,8 @@ final class FixedView implements ClusterView {
 	}
 
 	@Override
-	public List<MemberStatus> members() {
-		return this.all.stream().filter((status) -> status.state().isIn()).toList();
+	public List<Member> members() {
+		return this.all.stream().filter((status) -> status.state().isIn()).map(MemberStatus::member).toList();
 	}
 
 	@Override
@@ -38,8 +38,7 @@ final class FixedView implements ClusterView {
 	@Override
 	public long hash() {
 		long hash = 0;
-		for (MemberStatus status : members()) {
-			Member member = status.member();
+		for (Member member : members()) {
 			hash ^= 31 * (31 * member.id().value() + member.instance()) + member.contentVersion();
 		}
 		return hash;
@@ -53,7 +52,7 @@ final class FixedView implements ClusterView {
 	@Override
 	public String toString() {
 		return members().size() + " members, view hash " + hashText() + ": "
-				+ members().stream().map((status) -> status.member().name()).toList();
+				+ members().stream().map(Member::name).toList();
 	}
 
 }

@@ -2,7 +2,10 @@ package io.gossip;
 
 import org.jspecify.annotations.Nullable;
 
-/** Reports that a node cannot do what the caller asked for. */
+/**
+ * Reports a condition that the caller could not have prevented, such as an unreachable
+ * member. Bad arguments and calls at the wrong time throw the JDK's usual exceptions.
+ */
 public class GossipException extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;
@@ -22,51 +25,6 @@ public class GossipException extends RuntimeException {
 	 */
 	public GossipException(String message, @Nullable Throwable cause) {
 		super(message, cause);
-	}
-
-	/** A setting has a value that its rule forbids. */
-	public static final class InvalidSetting extends GossipException {
-
-		private static final long serialVersionUID = 1L;
-
-		private final String setting;
-
-		private final String value;
-
-		private final String rule;
-
-		/**
-		 * Creates an exception for an invalid setting.
-		 * @param setting the name of the setting, such as
-		 * {@code failure-detection.probe-interval}
-		 * @param value the configured value
-		 * @param rule the rule that the value breaks, such as "must be 10ms or more"
-		 */
-		public InvalidSetting(String setting, Object value, String rule) {
-			super("Setting '" + setting + "' is " + value + ": it " + rule);
-			this.setting = setting;
-			this.value = String.valueOf(value);
-			this.rule = rule;
-		}
-
-		/**
-		 * Returns the name of the setting, such as
-		 * {@code failure-detection.probe-interval}.
-		 */
-		public String setting() {
-			return this.setting;
-		}
-
-		/** Returns the configured value. */
-		public String value() {
-			return this.value;
-		}
-
-		/** Returns the rule that the value breaks. */
-		public String rule() {
-			return this.rule;
-		}
-
 	}
 
 	/** The port to listen on cannot be bound. */
@@ -95,7 +53,7 @@ public class GossipException extends RuntimeException {
 	}
 
 	/**
-	 * The node refused a request of the application, such as a broadcast, because a limit
+	 * The node rejected a call, such as a {@code publish}, because a rate or size limit
 	 * is reached.
 	 */
 	public static final class LimitReached extends GossipException {
@@ -107,7 +65,7 @@ public class GossipException extends RuntimeException {
 		/**
 		 * Creates an exception for a limit that is reached.
 		 * @param limit the name of the limit, such as
-		 * {@code limits.max-queued-broadcasts}
+		 * {@code advanced.limits.max-queued-broadcasts}
 		 * @param message what was tried, and what to do
 		 */
 		public LimitReached(String limit, String message) {
@@ -116,7 +74,8 @@ public class GossipException extends RuntimeException {
 		}
 
 		/**
-		 * Returns the name of the limit, such as {@code limits.max-queued-broadcasts}.
+		 * Returns the name of the limit, such as
+		 * {@code advanced.limits.max-queued-broadcasts}.
 		 */
 		public String limit() {
 			return this.limit;
@@ -140,8 +99,7 @@ public class GossipException extends RuntimeException {
 	}
 
 	/**
-	 * No seed has answered this node. The keys or certificates of this node and at least
-	 * one seed do not match.
+	 * The node cannot join, because its key or certificate does not match that of a seed.
 	 */
 	public static final class NotTrusted extends GossipException {
 

@@ -36,8 +36,7 @@ final class KeyOwner {
 		long hash = hash(key);
 		Member owner = null;
 		long highest = 0;
-		for (MemberStatus status : view.members()) {
-			Member member = status.member();
+		for (Member member : view.members()) {
 			long score = mix(hash ^ member.id().value());
 			// Members are sorted by identity, so the first of two equal scores wins on
 			// all nodes.

@@ -7,67 +7,88 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+
 /**
- * What a node publishes about itself to all other members. Only that node can change it.
- * Each change raises the content version. The state and incarnation of the member are not
- * part of this record. They are in the {@link ClusterView}.
+ * An immutable snapshot of what a node publishes about itself. Its state, such as alive
+ * or suspected, is in the {@link ClusterView}.
  *
- * @param id the identity
- * @param instance a random number that is new at each start of the node
- * @param name the name; at most 128 bytes of UTF-8
- * @param address the UDP and TCP address at which other members reach the node
- * @param zone the failure domain, such as an availability zone
- * @param metadata keys and values that the application publishes, unmodifiable
- * @param contentVersion the version of address, zone and metadata; 1 or more
- * @param protocolMin the lowest protocol version that the member understands
- * @param protocolMax the highest protocol version that the member understands
+ * <p>
+ * Two members are equal if they have the same {@link #id()}, even if their metadata or
+ * address differ, so members work as map keys and in sets. A set keeps the snapshot that
+ * was added first: to follow {@link MemberEvent.Updated}, remove it before adding the new
+ * one. Applications should not implement this interface; tests can use
+ * {@link #of(String, String)}.
  */
-public record Member(NodeId id, int instance, String name, Address address, Zone zone,
-		SortedMap<String, String> metadata, int contentVersion, int protocolMin, int protocolMax) {
+@JsonPropertyOrder({ "id", "name", "address", "zone", "metadata", "instance", "contentVersion" })
+public interface Member {
 
 	/**
 	 * Creates a member for tests of code that handles members and events.
-	 * @param name the name
+	 * @param name the name, from which the id is derived
 	 * @param address the address, such as {@code 10.0.0.7:7946}
 	 */
-	public static Member of(String name, String address) {
+	static Member of(String name, String address) {
 		return of(name, address, Map.of());
 	}
 
 	/**
 	 * Creates a member with metadata for tests.
-	 * @param name the name
-	 * @param address the address, such as {@code 10.0.0.7:7946}
-	 * @param metadata keys and values
+	 * @see #of(String, String)
 	 */
-	public static Member of(String name, String address, Map<String, String> metadata) {
-		return new Member(NodeId.ofName("default", name), 1, name, Address.parse(address), Zone.NONE,
-				Collections.unmodifiableSortedMap(new TreeMap<>(metadata)), 1, 1, 1);
+	static Member of(String name, String address, Map<String, String> metadata) {
+		return new FixedMember(NodeId.ofName("default", name), name, Address.parse(address), Zone.NONE,
+				Collections.unmodifiableSortedMap(new TreeMap<>(metadata)), 1, 1);
 	}
+
+	/** Returns the identity, which a named node keeps across restarts. */
+	@JsonProperty
+	NodeId id();
+
+	/** Returns the configured name, or else one such as {@code orders@10.0.0.7:7946}. */
+	@JsonProperty
+	String name();
+
+	/** Returns the UDP and TCP address at which other members reach the node. */
+	@JsonProperty
+	Address address();
+
+	/** Returns the failure domain, or {@link Zone#NONE}. */
+	@JsonProperty
+	Zone zone();
+
+	/**
+	 * Returns the unmodifiable keys and values that the member publishes.
+	 * @see ServiceMetadata
+	 */
+	@JsonProperty
+	SortedMap<String, String> metadata();
+
+	/** Returns a random number that is new at each start of the node. */
+	@JsonProperty
+	int instance();
+
+	/** Returns a number that grows whenever address, zone or metadata change. */
+	@JsonProperty
+	int contentVersion();
 
 	/**
 	 * Returns the URI of the member's web server, such as {@code http://10.0.0.7:8080}.
-	 * {@link ClusterView#members(String)} returns only members that have one.
+	 * {@link ClusterView#instancesOf(String)} returns only members that have one.
 	 * @throws IllegalStateException if the member publishes no HTTP port, or an invalid
 	 * host or port
 	 */
-	public URI uri() {
-		String port = this.metadata.get(ServiceMetadata.HTTP_PORT);
-		Optional<String> problem = (port != null) ? ServiceMetadata.findProblem(this.metadata)
+	default URI uri() {
+		String port = metadata().get(ServiceMetadata.HTTP_PORT);
+		Optional<String> problem = (port != null) ? ServiceMetadata.findProblem(metadata())
 				: Optional.of("'" + ServiceMetadata.HTTP_PORT + "' is missing");
 		if (problem.isPresent()) {
 			throw new IllegalStateException(this + " cannot be called: its metadata " + problem.get());
 		}
-		String host = this.metadata.getOrDefault(ServiceMetadata.HTTP_HOST, this.address.host());
-		String scheme = Boolean.parseBoolean(this.metadata.get(ServiceMetadata.SECURE)) ? "https://" : "http://";
+		String host = metadata().getOrDefault(ServiceMetadata.HTTP_HOST, address().host());
+		String scheme = Boolean.parseBoolean(metadata().get(ServiceMetadata.SECURE)) ? "https://" : "http://";
 		return URI.create(scheme + ServiceMetadata.inUriForm(host) + ":" + port);
-	}
-
-	/** Returns name and address. */
-	@Override
-	public String toString() {
-		String text = this.address.toString();
-		return this.name.endsWith(text) ? this.name : this.name + " (" + text + ")";
 	}
 
 }

@@ -3,34 +3,36 @@ package io.gossip;
 import org.jspecify.annotations.Nullable;
 
 /**
- * This node may have missed messages of a topic. What the application has learned from
- * earlier messages may be out of date. So it should read the data again from their
- * source, such as a database.
+ * Tells that this node may have missed messages of a {@link Topic}. Whatever the
+ * application derived from earlier messages may be stale, so it should read the current
+ * state from its source, such as a database.
  *
- * @param topic the topic
- * @param cause how the messages were missed
- * @param origin the member whose messages were missed, null if it can be any member
+ * @param topic the name of the topic
+ * @param cause why messages may be missing
+ * @param sender the member whose messages may be missing, or null if it can be any member
  */
-public record MessagesMissed(String topic, Cause cause, @Nullable Member origin) {
+public record MessagesMissed(String topic, Cause cause, @Nullable Member sender) {
 
-	/** How messages were missed. */
+	/** Why messages may be missing. */
 	public enum Cause {
 
-		/** A message did not arrive. */
+		/**
+		 * A message did not arrive within two seconds of a later one, could not be
+		 * decoded, or was dropped because the listeners were too slow.
+		 */
 		LOST,
 
 		/**
-		 * A member has failed, left or was restarted. Perhaps it could not send its last
-		 * messages before that.
+		 * A member failed, restarted or left, perhaps before it could send its last
+		 * messages. A member that left may still finish requests, so this is reported 4
+		 * and again 35 seconds after it left.
 		 */
 		GONE,
 
-		/**
-		 * The network was partitioned, this node was paused, or a failed member is back.
-		 */
+		/** A partition has healed, a failed member is back, or this node was paused. */
 		PARTITION,
 
-		/** This node has just joined the cluster. */
+		/** This node has just joined, and did not receive earlier messages. */
 		JOINED
 
 	}

@@ -1,6 +1,9 @@
 package io.gossip;
 
-/** The phases in the life of a node. */
+/**
+ * The phases of a node's lifecycle, whose changes are {@link NodeEvent.PhaseChanged}
+ * events.
+ */
 public enum NodePhase {
 
 	/** Not started, or stopped. */
@@ -12,7 +15,7 @@ public enum NodePhase {
 	/** A member of the cluster, perhaps the only one. */
 	JOINED,
 
-	/** The cluster refused the node, because another live process has its name. */
+	/** The cluster rejected the node, because another live process has its name. */
 	CONFLICT,
 
 	/** The node is telling the other members that it leaves. */

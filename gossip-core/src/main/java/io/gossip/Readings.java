@@ -9,7 +9,7 @@ import java.util.Optional;
 /**
  * The readings of one shared gauge that this node knows. In a cluster of up to about a
  * hundred members, these are the readings of all members that share the gauge. In a
- * larger one, they are a random sample. The object never changes.
+ * larger one, they are a random sample. Instances are immutable.
  */
 public final class Readings {
 
@@ -21,7 +21,7 @@ public final class Readings {
 	private final int members;
 
 	/**
-	 * Creates an object, also for tests of code that uses readings.
+	 * Creates readings, for example for tests of code that uses them.
 	 * @param readings the readings, at most one of each member
 	 * @param members the number of all members of the cluster
 	 */

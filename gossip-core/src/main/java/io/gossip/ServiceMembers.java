@@ -42,8 +42,9 @@ final class ServiceMembers {
 
 	private static Stream<MemberStatus> serving(ClusterView view) {
 		List<Zone> unreachable = view.unreachableZones();
-		return view.members()
+		return view.all()
 			.stream()
+			.filter((status) -> status.state().isIn())
 			.filter((status) -> isServing(status.member()))
 			.filter((status) -> !unreachable.contains(status.member().zone()));
 	}

@@ -1,20 +1,28 @@
 package io.gossip;
 
+import java.util.Objects;
 import java.util.function.DoubleSupplier;
 
 /**
- * A number that this member shares with the other members, such as the length of a queue.
+ * A measurement that this member shares with the others, such as the length of a queue.
+ * Pass it to {@link Gauges#share}, or make it a Spring bean.
  *
  * @param name the name of the gauge, the same in all members that share it
- * @param value returns the present value, 0 or more. It is called about once per second,
- * and must not block. {@code NaN} means that there is no value now
+ * @param value returns the current value, 0 or more; negative values count as 0. It is
+ * called about once per second, and must not block. {@code NaN} means that there is no
+ * value now
  */
 public record SharedGauge(String name, DoubleSupplier value) {
+
+	public SharedGauge {
+		Objects.requireNonNull(name, "name");
+		Objects.requireNonNull(value, "value");
+	}
 
 	/**
 	 * Creates a gauge.
 	 * @param name the name
-	 * @param value returns the present value, for example {@code queue::size}
+	 * @param value returns the current value, for example {@code queue::size}
 	 */
 	public static SharedGauge of(String name, DoubleSupplier value) {
 		return new SharedGauge(name, value);

@@ -1,9 +1,8 @@
 package io.gossip.config;
 
 /**
- * The direction in which member records are sent when two nodes compare their tables
- * (Demers et al. 1987, section 1.3). The settings of the node that starts the comparison
- * decide the direction.
+ * The direction in which member records are sent during anti-entropy (Demers et al. 1987,
+ * section 1.3). The settings of the node that starts the comparison decide the direction.
  */
 public enum AntiEntropyMode {
 

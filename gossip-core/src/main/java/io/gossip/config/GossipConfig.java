@@ -1,170 +1,167 @@
 package io.gossip.config;
 
-import java.util.function.UnaryOperator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 
-import io.gossip.GossipException;
+import javax.net.ssl.SSLContext;
+
+import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of a node, immutable and validated. Each group of settings is a record
- * with {@code DEFAULTS} and a {@code with} method for every component.
+ * The validated, immutable configuration of a node. It holds the values that were set,
+ * and falls back on the {@link Preset} and then on each setting's default.
  *
- * @param node the identity of the node
- * @param transport sockets and packet sizes
- * @param join how the node joins the cluster
- * @param failureDetection how the node detects failed members
- * @param dissemination how membership updates spread
- * @param antiEntropy how nodes find and repair differences between their tables
- * @param healing how the two sides of a partition find each other again
- * @param leave how the node leaves the cluster
- * @param limits the limits on memory and traffic
- * @param security the shared key, or certificates
+ * <pre>
+ * GossipConfig config = GossipConfig.builder()
+ *     .set(Settings.CLUSTER, "orders")
+ *     .set(Settings.TOLERATED_PAUSE, Duration.ofSeconds(5))
+ *     .build();
+ * </pre>
+ *
+ * @see Settings
+ * @see AdvancedSettings
  */
-public record GossipConfig(NodeSettings node, TransportSettings transport, JoinSettings join,
-		FailureDetectionSettings failureDetection, DisseminationSettings dissemination, AntiEntropySettings antiEntropy,
-		HealingSettings healing, LeaveSettings leave, LimitSettings limits, SecuritySettings security) {
+public final class GossipConfig {
+
+	private final Map<Setting<?>, Object> values;
+
+	private final Map<Setting<?>, Object> preset;
+
+	private final @Nullable Supplier<SSLContext> sslContext;
+
+	private GossipConfig(Builder builder) {
+		this.values = Map.copyOf(builder.values);
+		this.preset = ((Preset) this.values.getOrDefault(Settings.PRESET, Preset.LAN)).defaults();
+		this.sslContext = builder.sslContext;
+	}
+
+	/** Returns the default configuration, which suits a local network. */
+	public static GossipConfig defaults() {
+		return builder().build();
+	}
+
+	/** Returns a builder in which nothing is set. */
+	public static Builder builder() {
+		return new Builder();
+	}
+
+	/** Returns a builder that starts from this configuration. */
+	public Builder toBuilder() {
+		Builder builder = new Builder();
+		builder.values.putAll(this.values);
+		builder.sslContext = this.sslContext;
+		return builder;
+	}
 
 	/**
-	 * Checks the settings.
-	 * @throws GossipException.InvalidSetting if a setting breaks its rule
+	 * Returns the effective value of a setting.
+	 * @throws NoSuchElementException if the setting is not set and has no default, such
+	 * as {@link Settings#NODE_NAME}; use {@link #find} for those
 	 */
-	public GossipConfig {
-		GossipConfigRules.check(node, transport, join, failureDetection, dissemination, antiEntropy, healing, leave,
-				limits);
-		SecurityRules.check(security, node);
+	public <T> T get(Setting<T> setting) {
+		T value = lookUp(setting);
+		if (value == null) {
+			throw new NoSuchElementException("Setting '" + setting + "' is not set and has no default");
+		}
+		return value;
 	}
 
-	/** Returns the default settings, which suit a local network. */
-	public static GossipConfig defaults() {
-		return new GossipConfig(NodeSettings.DEFAULTS, TransportSettings.DEFAULTS, JoinSettings.DEFAULTS,
-				FailureDetectionSettings.DEFAULTS, DisseminationSettings.DEFAULTS, AntiEntropySettings.DEFAULTS,
-				HealingSettings.DEFAULTS, LeaveSettings.DEFAULTS, LimitSettings.DEFAULTS, SecuritySettings.DEFAULTS);
+	/** Returns the effective value of a setting, or empty if it has none. */
+	public <T> Optional<T> find(Setting<T> setting) {
+		return Optional.ofNullable(lookUp(setting));
 	}
 
-	/** Returns a builder that starts from the defaults. */
-	public static Builder builder() {
-		return defaults().toBuilder();
+	@SuppressWarnings("unchecked") // Builder.set ensures the type
+	private <T> @Nullable T lookUp(Setting<T> setting) {
+		Object value = this.values.getOrDefault(setting, this.preset.get(setting));
+		return (value != null) ? (T) value : setting.defaultIn(this);
 	}
 
-	/** Returns a builder that starts from these settings. */
-	public Builder toBuilder() {
-		return new Builder(this);
+	boolean isSet(Setting<?> setting) {
+		return this.values.containsKey(setting);
 	}
 
-	/** Returns all settings as text, with key ids instead of keys. */
+	/** Returns the source of this node's certificate, or empty if it has none. */
+	public Optional<Supplier<SSLContext>> sslContext() {
+		return Optional.ofNullable(this.sslContext);
+	}
+
+	/** Returns whether the node encrypts its packets, with a key or with certificates. */
+	public boolean isEncrypted() {
+		return isSet(Settings.KEY) || this.sslContext != null;
+	}
+
+	/** Returns the effective values of all settings, with keys masked. */
 	@Override
 	public String toString() {
-		return "GossipConfig[node=" + this.node + ", transport=" + this.transport + ", join=" + this.join
-				+ ", failureDetection=" + this.failureDetection + ", dissemination=" + this.dissemination
-				+ ", antiEntropy=" + this.antiEntropy + ", healing=" + this.healing + ", leave=" + this.leave
-				+ ", limits=" + this.limits + ", security=" + this.security.toString(this.node.cluster()) + "]";
+		StringJoiner text = new StringJoiner(", ", "GossipConfig[", "]");
+		for (Setting<?> setting : Setting.all()) {
+			boolean isSecret = setting.equals(Settings.KEY) || setting.equals(Settings.PREVIOUS_KEY);
+			find(setting).ifPresent((value) -> text.add(setting + "=" + (isSecret ? "******" : Setting.format(value))));
+		}
+		return text.toString();
 	}
 
-	/**
-	 * A builder of settings. Each method takes a function that receives one group of
-	 * settings and returns the changed group.
-	 */
+	/** A builder of configurations. It is not thread-safe. */
 	public static final class Builder {
 
-		private NodeSettings node;
+		private final Map<Setting<?>, Object> values = new HashMap<>();
 
-		private TransportSettings transport;
+		private @Nullable Supplier<SSLContext> sslContext;
 
-		private JoinSettings join;
-
-		private FailureDetectionSettings failureDetection;
-
-		private DisseminationSettings dissemination;
-
-		private AntiEntropySettings antiEntropy;
-
-		private HealingSettings healing;
-
-		private LeaveSettings leave;
-
-		private LimitSettings limits;
-
-		private SecuritySettings security;
-
-		private Builder(GossipConfig start) {
-			this.node = start.node;
-			this.transport = start.transport;
-			this.join = start.join;
-			this.failureDetection = start.failureDetection;
-			this.dissemination = start.dissemination;
-			this.antiEntropy = start.antiEntropy;
-			this.healing = start.healing;
-			this.leave = start.leave;
-			this.limits = start.limits;
-			this.security = start.security;
+		private Builder() {
 		}
 
-		/** Changes {@link GossipConfig#node()}. */
-		public Builder node(UnaryOperator<NodeSettings> change) {
-			this.node = change.apply(this.node);
+		/**
+		 * Sets a value.
+		 * @param value the value, or null to restore the default
+		 * @throws InvalidSettingException if the value is outside the setting's range
+		 */
+		public <T> Builder set(Setting<T> setting, @Nullable T value) {
+			if (value != null) {
+				this.values.put(setting, setting.check(value));
+			}
+			else {
+				this.values.remove(setting);
+			}
 			return this;
 		}
 
-		/** Changes {@link GossipConfig#transport()}. */
-		public Builder transport(UnaryOperator<TransportSettings> change) {
-			this.transport = change.apply(this.transport);
-			return this;
+		/** Adds one entry to {@link Settings#METADATA}, and keeps the others. */
+		public Builder metadata(String key, String value) {
+			Map<String, String> metadata = new TreeMap<>(new GossipConfig(this).get(Settings.METADATA));
+			metadata.put(key, value);
+			return set(Settings.METADATA, metadata);
 		}
 
-		/** Changes {@link GossipConfig#join()}. */
-		public Builder join(UnaryOperator<JoinSettings> change) {
-			this.join = change.apply(this.join);
-			return this;
-		}
-
-		/** Changes {@link GossipConfig#failureDetection()}. */
-		public Builder failureDetection(UnaryOperator<FailureDetectionSettings> change) {
-			this.failureDetection = change.apply(this.failureDetection);
-			return this;
-		}
-
-		/** Changes {@link GossipConfig#dissemination()}. */
-		public Builder dissemination(UnaryOperator<DisseminationSettings> change) {
-			this.dissemination = change.apply(this.dissemination);
-			return this;
-		}
-
-		/** Changes {@link GossipConfig#antiEntropy()}. */
-		public Builder antiEntropy(UnaryOperator<AntiEntropySettings> change) {
-			this.antiEntropy = change.apply(this.antiEntropy);
-			return this;
-		}
-
-		/** Changes {@link GossipConfig#healing()}. */
-		public Builder healing(UnaryOperator<HealingSettings> change) {
-			this.healing = change.apply(this.healing);
-			return this;
-		}
-
-		/** Changes {@link GossipConfig#leave()}. */
-		public Builder leave(UnaryOperator<LeaveSettings> change) {
-			this.leave = change.apply(this.leave);
-			return this;
-		}
-
-		/** Changes {@link GossipConfig#limits()}. */
-		public Builder limits(UnaryOperator<LimitSettings> change) {
-			this.limits = change.apply(this.limits);
-			return this;
-		}
-
-		/** Changes {@link GossipConfig#security()}. */
-		public Builder security(UnaryOperator<SecuritySettings> change) {
-			this.security = change.apply(this.security);
+		/**
+		 * Uses certificates instead of a shared key. The nodes then create the keys for
+		 * their datagrams themselves and exchange them over mutual TLS. This needs
+		 * {@link Settings#NODE_NAME} and the library {@code io.netty:netty-handler}.
+		 * @param source returns this node's certificate and private key, and the
+		 * authorities that it trusts. The node calls it every few seconds, so it must not
+		 * block. New connections use the context that it returned last. Null switches
+		 * certificates off.
+		 */
+		public Builder sslContext(@Nullable Supplier<SSLContext> source) {
+			this.sslContext = source;
 			return this;
 		}
 
 		/**
-		 * Returns the settings.
-		 * @throws GossipException.InvalidSetting if a setting breaks its rule
+		 * Builds the configuration.
+		 * @throws InvalidSettingException if settings contradict each other, or if the
+		 * metadata or a key is not valid
 		 */
 		public GossipConfig build() {
-			return new GossipConfig(this.node, this.transport, this.join, this.failureDetection, this.dissemination,
-					this.antiEntropy, this.healing, this.leave, this.limits, this.security);
+			GossipConfig config = new GossipConfig(this);
+			GossipConfigRules.check(config);
+			return config;
 		}
 
 	}

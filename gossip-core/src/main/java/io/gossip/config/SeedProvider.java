@@ -5,8 +5,8 @@ import java.util.List;
 
 /**
  * A source of seeds, the addresses through which a node joins the cluster. The node asks
- * the provider at every attempt to join, and then regularly. The provider may block,
- * because it is not called on the event loop.
+ * the provider at every attempt to join, and then regularly. The provider runs on a
+ * background thread, and may block.
  *
  * <p>
  * A seed has one of these forms:
@@ -23,7 +23,7 @@ import java.util.List;
  *
  * <p>
  * The JVM looks up the hosts and caches each address for 30 seconds and each failed
- * lookup for 10 seconds. So the node may learn a host's new address up to 30 seconds
+ * lookup for 10 seconds, so the node may learn a host's new address up to 30 seconds
  * late. The security properties {@code networkaddress.cache.ttl} and
  * {@code networkaddress.cache.negative.ttl} change these times. SRV records are not
  * cached.

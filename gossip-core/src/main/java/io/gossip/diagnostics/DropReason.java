@@ -3,8 +3,8 @@ package io.gossip.diagnostics;
 import java.util.Locale;
 
 /**
- * The reason why the engine or its driver dropped an input or skipped some work. Bad
- * input never causes an exception. It is only counted, with one of these reasons.
+ * Why a node dropped an input or skipped some work. Bad input never causes an exception,
+ * but is counted under one of these reasons.
  */
 public enum DropReason {
 
@@ -27,9 +27,9 @@ public enum DropReason {
 	WRONG_DESTINATION,
 
 	/**
-	 * The sealed (encrypted) datagram was not made for the present start of this node.
-	 * Either the sender has not heard from this node since the start, or an attacker has
-	 * repeated an old datagram.
+	 * The encrypted datagram was meant for an earlier start of this node. Either the
+	 * sender has not heard from this node since the start, or an attacker has replayed an
+	 * old datagram.
 	 */
 	EARLIER_START,
 
@@ -74,7 +74,7 @@ public enum DropReason {
 	IMPLAUSIBLE,
 
 	/**
-	 * This node is no member: it has not joined yet, it is leaving or has left, or
+	 * This node is not a member: it has not joined yet, it is leaving or has left, or
 	 * another process uses its identity.
 	 */
 	NOT_READY,
@@ -125,21 +125,20 @@ public enum DropReason {
 	CORRECTIONS_LIMIT,
 
 	/**
-	 * Updates are delayed. Either the byte budget for them is used up, or the driver's
-	 * send queue is full.
+	 * Updates are delayed, because their traffic limit is reached or the send queue is
+	 * full.
 	 */
 	RUMOR_BUDGET,
 
 	/**
-	 * This node did not send a record, or another message that repairs differences
-	 * between member tables. Either the byte budget for such repairs (syncs) is used up,
-	 * or the driver's send queue is filling up. A later sync repeats the repair.
+	 * Anti-entropy is postponed, because its traffic limit is reached or the send queue
+	 * is filling up.
 	 */
 	BULK_BUDGET,
 
 	/**
-	 * A sync compares two member tables. One packet asked for too many answers, or this
-	 * node had to read too many table rows within a second. The next sync does the rest.
+	 * An anti-entropy exchange asked for too much work within a second, so the next one
+	 * does the rest.
 	 */
 	REPAIR_LIMIT,
 
@@ -156,9 +155,8 @@ public enum DropReason {
 	ZONES_LIMIT,
 
 	/**
-	 * A member that was suspected or failed and came back may be silent for longer before
-	 * it is accused again. Too many members came back, so the one that did so longest ago
-	 * has lost this extra time.
+	 * Flap damping tracks too many members, so the one that came back longest ago has
+	 * lost its extra time to answer.
 	 */
 	RETURNS_LIMIT,
 
@@ -174,7 +172,7 @@ public enum DropReason {
 	 */
 	SNAPSHOTS_LIMIT,
 
-	/** A packet was not sent, because the driver's send queue was full. */
+	/** A packet was not sent, because the send queue was full. */
 	SEND_QUEUE_FULL,
 
 	/** The network refused a datagram, for example because there is no route. */
@@ -187,8 +185,8 @@ public enum DropReason {
 	CONNECTIONS_LIMIT,
 
 	/**
-	 * Broadcasts or changes of cluster values are delayed. Either the byte budget for
-	 * them is used up, or the driver's send queue is full.
+	 * Broadcasts or changes of cluster values are delayed, because their traffic limit is
+	 * reached or the send queue is full.
 	 */
 	MESSAGE_BUDGET,
 

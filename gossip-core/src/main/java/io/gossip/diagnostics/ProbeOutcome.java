@@ -9,8 +9,8 @@ public enum ProbeOutcome {
 	DIRECT,
 
 	/**
-	 * The target answered only after the ping timeout, or through a helper. A helper is a
-	 * member that pings the target for this node.
+	 * The target answered only after the ping timeout, or through an indirect probe by
+	 * another member.
 	 */
 	INDIRECT,
 

@@ -3,14 +3,14 @@ package io.gossip.diagnostics;
 import java.util.List;
 
 import io.gossip.Address;
-import io.gossip.GossipMessage;
 import io.gossip.Member;
 import io.gossip.Zone;
 
 /**
- * Receives everything that metrics, traces and statistics need. The engine calls these
- * methods while it handles an input, on the thread that runs the engine. Implementations
- * must be quick, must not throw exceptions and must not call the engine.
+ * Observes the protocol, for metrics and tracing. All methods are called on the node
+ * thread, so they must be quick and must not block: a slow observer makes this node miss
+ * its probes. An exception is logged and has no other effect. Register an observer with
+ * {@link Diagnostics#observe}, or make it a Spring bean.
  */
 public interface ProtocolObserver {
 
@@ -18,11 +18,11 @@ public interface ProtocolObserver {
 	ProtocolObserver NONE = new ProtocolObserver() {
 	};
 
-	/** The engine gave a datagram with {@code bytes} of UDP payload to the driver. */
+	/** A datagram with {@code bytes} of UDP payload was sent. */
 	default void onDatagramSent(TrafficClass trafficClass, int bytes) {
 	}
 
-	/** The engine gave a frame with {@code bytes} of payload to the driver. */
+	/** A TCP frame with {@code bytes} of payload was sent. */
 	default void onFrameSent(TrafficClass trafficClass, int bytes) {
 	}
 
@@ -63,14 +63,13 @@ public interface ProtocolObserver {
 
 	/**
 	 * This node refuted a wrong claim about itself, for example that it has failed. It
-	 * did so with a new incarnation, which is the version of its state.
+	 * now has the given incarnation.
 	 */
 	default void onSelfRefuted(int incarnation) {
 	}
 
 	/**
-	 * This node's estimate of its own health changed. Score 0 means healthy, and a higher
-	 * score is worse.
+	 * Lifeguard's local health score changed: 0 is healthy, and higher is worse.
 	 */
 	default void onLocalHealth(int score) {
 	}
@@ -80,7 +79,7 @@ public interface ProtocolObserver {
 	 * the time since the update was made. If this node started later than that, it is the
 	 * time since the start.
 	 */
-	default void onUpdateHeard(UpdateSource way, long ageNanos) {
+	default void onUpdateHeard(UpdateSource source, long ageNanos) {
 	}
 
 	/** A membership update arrived that this node already knew. */
@@ -88,11 +87,11 @@ public interface ProtocolObserver {
 	}
 
 	/** An application message with {@code bytes} of topic and payload was sent. */
-	default void onMessageSent(GossipMessage.Kind kind, int bytes) {
+	default void onMessageSent(int bytes) {
 	}
 
 	/** An application message with {@code bytes} of topic and payload was received. */
-	default void onMessageReceived(GossipMessage.Kind kind, int bytes) {
+	default void onMessageReceived(int bytes) {
 	}
 
 	/** A broadcast of the application arrived that this node already knew. */
@@ -114,9 +113,10 @@ public interface ProtocolObserver {
 	}
 
 	/**
-	 * Another running process uses this node's identity. Its address is {@code rival}.
+	 * Another running process uses this node's identity. Its address is
+	 * {@code duplicate}.
 	 */
-	default void onIdentityConflict(Member self, Address rival) {
+	default void onIdentityConflict(Member self, Address duplicate) {
 	}
 
 	/**
@@ -131,8 +131,7 @@ public interface ProtocolObserver {
 	}
 
 	/**
-	 * This node started a sync with a peer, to find and repair differences between their
-	 * member tables.
+	 * This node started an anti-entropy exchange with a peer.
 	 */
 	default void onSyncStarted() {
 	}

@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
  * @param encrypted whether packets are encrypted
  * @param key the id of the key, null if there is none
  * @param previousKey the id of the previous key, null if there is none
- * @param acceptPlaintext whether the node also accepts packets without a seal, while the
- * cluster introduces a key
+ * @param acceptPlaintext whether the node also accepts plaintext packets, while the
+ * cluster gets its first key
  * @param lacking the names of the live members from which this node has received no
- * packet under {@code key} yet. It is empty unless there is a previous key or open
- * packets are accepted. When it is empty on all nodes, remove {@code previous-key} or
+ * packet under {@code key} yet. It is empty unless there is a previous key or plaintext
+ * is accepted. When it is empty on all nodes, remove {@code previous-key} or
  * {@code accept-plaintext} from the settings.
- * @param sessions how many sessions this node remembers, to recognize repeated datagrams.
+ * @param sessions how many sessions this node remembers, to recognize replayed datagrams.
  * Each start of another node is a session.
  */
 public record SecurityStatus(boolean encrypted, @Nullable String key, @Nullable String previousKey,

@@ -1,21 +1,19 @@
 package io.gossip.diagnostics;
 
-/** The way by which a membership update reached this node for the first time. */
+/** How a membership update first reached this node. */
 public enum UpdateSource {
 
 	/**
-	 * The update came in a packet of a probe, or in one of the packets that each member
-	 * regularly sends to random members.
+	 * The update was piggybacked on a probe, or came with periodic gossip.
 	 */
 	RUMOR("rumor"),
 
 	/**
-	 * The update came in a packet that another member sent soon after it had learned of
-	 * the update.
+	 * Another member pushed the update eagerly, right after learning of it.
 	 */
 	PUSH("push"),
 
-	/** A comparison of member tables (a sync) showed that this node lacked the update. */
+	/** Anti-entropy showed that this node lacked the update. */
 	SYNC("anti-entropy"),
 
 	/** The update was among the records that this node received when it joined. */

@@ -41,7 +41,10 @@ public enum GossipMeters implements MeterDocumentation {
 	 * node started.
 	 */
 	CONVERGENCE("gossip.convergence", Meter.Type.TIMER, null,
-			"Age of each membership update when this node first received it, by the way that it came", Tags.WAY),
+			"Age of each membership update when this node first received it"),
+
+	UPDATES("gossip.updates", Meter.Type.COUNTER, null, "Membership updates that were new to this node, by source",
+			Tags.SOURCE),
 
 	/**
 	 * A received packet may serve several purposes, so its class is {@code any}.
@@ -54,7 +57,7 @@ public enum GossipMeters implements MeterDocumentation {
 
 	/**
 	 * Dashboards read the name of this node from the tags. The meter appears when the
-	 * node has joined, because the node may not know its own name before it has an
+	 * node has started, because the node may not know its own name before it has an
 	 * address.
 	 */
 	NODE("gossip.node", Meter.Type.GAUGE, null, "Always 1. The tags describe this node", Tags.NAME, Tags.ZONE,
@@ -96,11 +99,10 @@ public enum GossipMeters implements MeterDocumentation {
 	 * While the cluster introduces or changes a shared key, this is above 0 at first.
 	 * When it is 0 on all nodes, the old key or unencrypted packets are no longer needed.
 	 */
-	SECURITY_LACKING("gossip.security.lacking", Meter.Type.GAUGE, null,
-			"Members that do not speak with the key of this node yet"),
+	SECURITY_LACKING("gossip.security.lacking", Meter.Type.GAUGE, null, "Members that do not use this node's key yet"),
 
 	SECURITY_SESSIONS("gossip.security.sessions", Meter.Type.GAUGE, null,
-			"Starts of other nodes whose sealed datagrams this node would recognize if they were repeated"),
+			"Sessions of other nodes that the replay protection remembers"),
 
 	SELF_REFUTATIONS("gossip.self.refutations", Meter.Type.COUNTER, null,
 			"False claims about this node that it has refuted"),
@@ -208,11 +210,11 @@ public enum GossipMeters implements MeterDocumentation {
 		CLASS,
 
 		/**
-		 * The way in which an update reached this node: {@code rumor}, {@code push},
+		 * How an update reached this node: {@code rumor}, {@code push},
 		 * {@code anti-entropy}, {@code snapshot} or {@code stream}. The
 		 * {@code UpdateSource} enum explains them.
 		 */
-		WAY,
+		SOURCE,
 
 		/** A phase in the life of this node, such as {@code joined}. */
 		PHASE,

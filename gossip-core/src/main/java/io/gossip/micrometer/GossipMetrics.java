@@ -4,28 +4,25 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.stream.Stream;
 import java.util.function.ToDoubleFunction;
-import java.util.function.ToLongFunction;
 import java.util.stream.LongStream;
 
 import io.gossip.Address;
-import io.gossip.NodePhase;
-import io.gossip.GossipCluster;
-import io.gossip.GossipMessage;
 import io.gossip.Member;
 import io.gossip.MemberState;
-import io.gossip.internal.runtime.EventStatistics;
-import io.gossip.internal.runtime.NettyGossipCluster;
-import io.gossip.internal.runtime.SentinelStatus;
+import io.gossip.NodePhase;
 import io.gossip.diagnostics.DropReason;
+import io.gossip.diagnostics.NodeStatus;
 import io.gossip.diagnostics.ProbeOutcome;
 import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.diagnostics.SentinelStatus;
 import io.gossip.diagnostics.TrafficClass;
 import io.gossip.diagnostics.UpdateSource;
+import io.gossip.node.GossipNode;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -36,23 +33,16 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what happens on one node, and provides the counts to Micrometer as
- * {@link GossipMeters}. Set this object as the observer of the node, pass the node to
- * {@link #watch}, and bind this object to any number of registries, in any order.
+ * Provides the {@link GossipMeters} of one node to any number of Micrometer registries.
+ * Create it before the node starts, so that it counts all packets.
  *
  * <p>
- * The registries read the counters from this object. So all registries show the same
- * counters, and a restart of the node does not reset them. A timer has only the times
- * measured after its registry was bound. Registries keep weak references: keep a
- * reference to this object for as long as you need its meters.
+ * All registries show the same counters, which a restart of the node does not reset. A
+ * timer has only what was measured after its registry was bound.
  */
-public final class GossipMetrics implements MeterBinder, ProtocolObserver {
+public final class GossipMetrics implements MeterBinder {
 
 	private static final TrafficClass[] CLASSES = TrafficClass.values();
-
-	private static final DropReason[] REASONS = DropReason.values();
-
-	private static final UpdateSource[] SOURCES = UpdateSource.values();
 
 	/**
 	 * The drop reasons that the Prometheus alerts of this project use. Their counters
@@ -68,8 +58,7 @@ public final class GossipMetrics implements MeterBinder, ProtocolObserver {
 	 * The counters without tags whose counts this object keeps itself. It reads the other
 	 * counters without tags from the node.
 	 */
-	private static final List<GossipMeters> PLAIN = List.of(GossipMeters.SUSPICIONS, GossipMeters.SUSPICIONS_REFUTED,
-			GossipMeters.FAILURES, GossipMeters.FAILURES_REFUTED, GossipMeters.SELF_REFUTATIONS,
+	private static final List<GossipMeters> PLAIN = List.of(GossipMeters.SELF_REFUTATIONS,
 			GossipMeters.RUMORS_DUPLICATE, GossipMeters.MESSAGES_SENT, GossipMeters.MESSAGES_RECEIVED,
 			GossipMeters.MESSAGES_DUPLICATE, GossipMeters.SYNCS, GossipMeters.JOIN_ATTEMPTS,
 			GossipMeters.IDENTITY_CONFLICTS, GossipMeters.PROBE_TIMEOUTS);
@@ -90,13 +79,13 @@ public final class GossipMetrics implements MeterBinder, ProtocolObserver {
 	 */
 	private static final int RECEIVED = CLASSES.length;
 
+	private final GossipNode node;
+
 	private final Tags tags;
 
 	private final AtomicLongArray packets = new AtomicLongArray(CLASSES.length + 1);
 
 	private final AtomicLongArray bytes = new AtomicLongArray(CLASSES.length + 1);
-
-	private final AtomicLongArray drops = new AtomicLongArray(REASONS.length);
 
 	/**
 	 * The counts of the {@link #PLAIN} counters. The index is the ordinal of the counter
@@ -106,12 +95,12 @@ public final class GossipMetrics implements MeterBinder, ProtocolObserver {
 
 	private final CopyOnWriteArrayList<MeterRegistry> registries = new CopyOnWriteArrayList<>();
 
-	/**
-	 * The timers of all registries, for each way in which an update can reach this node.
-	 */
-	private final List<List<Timer>> convergenceTimers = Stream.of(SOURCES)
-		.<List<Timer>>map((way) -> new CopyOnWriteArrayList<>())
-		.toList();
+	private final AtomicLongArray updates = new AtomicLongArray(UpdateSource.values().length);
+
+	/** The drop reasons whose counters exist. */
+	private final Set<DropReason> reasons = ConcurrentHashMap.newKeySet();
+
+	private final List<Timer> convergenceTimers = new CopyOnWriteArrayList<>();
 
 	private final List<Timer> directProbeTimers = new CopyOnWriteArrayList<>();
 
@@ -119,45 +108,33 @@ public final class GossipMetrics implements MeterBinder, ProtocolObserver {
 
 	private final List<Timer> stallTimers = new CopyOnWriteArrayList<>();
 
-	private volatile @Nullable GossipCluster cluster;
-
-	/**
-	 * This node as it was when {@link GossipCluster#joined()} completed, null before
-	 * that.
-	 */
+	/** This node as it was when it started, or null before that. */
 	private @Nullable Member self;
 
-	/** Creates meters without additional tags. */
-	public GossipMetrics() {
-		this(Tags.empty());
+	/** Creates the meters of a node. */
+	public GossipMetrics(GossipNode node) {
+		this(node, Tags.empty());
 	}
 
 	/**
-	 * Creates meters with additional tags. If several nodes share a registry, each node
-	 * needs other tags, so that their meters differ.
-	 * @param tags the tags
+	 * Creates the meters of a node with additional tags, which several nodes that share a
+	 * registry need.
 	 */
-	public GossipMetrics(Iterable<Tag> tags) {
+	public GossipMetrics(GossipNode node, Iterable<Tag> tags) {
+		this.node = node;
 		this.tags = Tags.of(tags);
+		this.reasons.addAll(ALERTED);
+		node.diagnostics().observe(new Observer());
+		node.services().subscribe((event) -> describe());
+		describe();
 	}
 
-	/**
-	 * Sets the node whose members, queues and view hash the gauges show. Until this
-	 * method is called, the gauges are NaN. Call it before the node starts.
-	 * @param watched the node
-	 * @return this object
-	 */
-	public GossipMetrics watch(GossipCluster watched) {
-		this.cluster = watched;
-		// If the seeds do not trust the node, the stage fails. The node may still join
-		// later, so register its name in any case.
-		watched.joined().whenComplete((nothing, refusal) -> describe(watched.localMember()));
-		return this;
-	}
-
-	private synchronized void describe(Member node) {
-		this.self = node;
-		this.registries.forEach((registry) -> bindNode(registry, node));
+	private synchronized void describe() {
+		if (this.self == null && this.node.cluster().view().size() > 0) {
+			Member started = this.node.cluster().localMember();
+			this.self = started;
+			this.registries.forEach((registry) -> bindNode(registry, started));
+		}
 	}
 
 	private void bindNode(MeterRegistry registry, Member node) {
@@ -177,12 +154,8 @@ public final class GossipMetrics implements MeterBinder, ProtocolObserver {
 		bindGauges(registry);
 		this.directProbeTimers.add(timer(GossipMeters.PROBE).serviceLevelObjectives(PROBE_BUCKETS).register(registry));
 		this.indirectProbeTimers.add(timer(GossipMeters.PROBE_INDIRECT).register(registry));
-		for (UpdateSource way : SOURCES) {
-			this.convergenceTimers.get(way.ordinal())
-				.add(timer(GossipMeters.CONVERGENCE).tag(GossipMeters.Tags.WAY.asString(), way.label())
-					.serviceLevelObjectives(CONVERGENCE_BUCKETS)
-					.register(registry));
-		}
+		this.convergenceTimers
+			.add(timer(GossipMeters.CONVERGENCE).serviceLevelObjectives(CONVERGENCE_BUCKETS).register(registry));
 		this.stallTimers.add(timer(GossipMeters.STALL).register(registry));
 		Member node = this.self;
 		if (node != null) {
@@ -198,21 +171,27 @@ public final class GossipMetrics implements MeterBinder, ProtocolObserver {
 		for (GossipMeters meter : PLAIN) {
 			counter(registry, meter, Tags.empty(), (self) -> self.counts.get(meter.ordinal()));
 		}
-		counter(registry, GossipMeters.EVENTS_COALESCED, Tags.empty(),
-				(self) -> events(self.cluster, EventStatistics::coalesced));
-		counter(registry, GossipMeters.LISTENER_ERRORS, Tags.empty(),
-				(self) -> events(self.cluster, EventStatistics::listenerErrors));
-		bindTraffic(registry);
-		for (DropReason reason : REASONS) {
-			if (ALERTED.contains(reason) || this.drops.get(reason.ordinal()) > 0) {
-				bindDrops(registry, reason);
-			}
+		counter(registry, GossipMeters.SUSPICIONS, Tags.empty(), (self) -> self.status().suspicions());
+		counter(registry, GossipMeters.SUSPICIONS_REFUTED, Tags.empty(), (self) -> self.status().suspicionsRefuted());
+		counter(registry, GossipMeters.FAILURES, Tags.empty(), (self) -> self.status().failures());
+		counter(registry, GossipMeters.FAILURES_REFUTED, Tags.empty(), (self) -> self.status().failuresRefuted());
+		counter(registry, GossipMeters.EVENTS_COALESCED, Tags.empty(), (self) -> self.status().eventsCoalesced());
+		counter(registry, GossipMeters.LISTENER_ERRORS, Tags.empty(), (self) -> self.status().listenerErrors());
+		for (UpdateSource source : UpdateSource.values()) {
+			counter(registry, GossipMeters.UPDATES, Tags.of(GossipMeters.Tags.SOURCE.asString(), source.label()),
+					(self) -> self.updates.get(source.ordinal()));
 		}
+		bindTraffic(registry);
+		this.reasons.forEach((reason) -> bindDrops(registry, reason));
+	}
+
+	private NodeStatus status() {
+		return this.node.diagnostics().status();
 	}
 
 	private void bindDrops(MeterRegistry registry, DropReason reason) {
 		counter(registry, GossipMeters.DROPS, Tags.of(GossipMeters.Tags.REASON.asString(), reason.label()),
-				(self) -> self.drops.get(reason.ordinal()));
+				(self) -> self.status().drops().getOrDefault(reason.label(), 0L));
 	}
 
 	private void bindTraffic(MeterRegistry registry) {
@@ -228,33 +207,28 @@ public final class GossipMetrics implements MeterBinder, ProtocolObserver {
 	private void bindGauges(MeterRegistry registry) {
 		for (MemberState state : MemberState.values()) {
 			gauge(registry, GossipMeters.MEMBERS, Tags.of(GossipMeters.Tags.STATE.asString(), label(state)),
-					(node) -> node.view().count(state));
+					(node) -> node.cluster().view().count(state));
 		}
 		for (NodePhase phase : NodePhase.values()) {
 			gauge(registry, GossipMeters.PHASE, Tags.of(GossipMeters.Tags.PHASE.asString(), label(phase)),
-					(node) -> (node.status().phase() == phase) ? 1 : 0);
+					(node) -> (node.phase() == phase) ? 1 : 0);
 		}
-		gauge(registry, GossipMeters.SUSPICIONS_RATE, Tags.empty(), (node) -> node.status().suspicionsPerMinute());
-		gauge(registry, GossipMeters.RUMORS_QUEUED, Tags.empty(), (node) -> node.status().rumorsQueued());
-		gauge(registry, GossipMeters.RUMORS_OLDEST, Tags.empty(),
-				(node) -> node.status().oldestRumorAge().toNanos() / 1e9);
-		gauge(registry, GossipMeters.LOCAL_HEALTH, Tags.empty(), (node) -> node.status().localHealth());
-		gauge(registry, GossipMeters.VIEW_HASH, Tags.empty(), (node) -> Double.parseDouble(node.view().hashText()));
-		gauge(registry, GossipMeters.VIEW_DIVERGENCE, Tags.empty(), (node) -> node.status().divergence());
-		gauge(registry, GossipMeters.ZONES_UNREACHABLE, Tags.empty(), (node) -> node.view().unreachableZones().size());
-		gauge(registry, GossipMeters.SENTINELS_DIVERGENT, Tags.empty(), GossipMetrics::sentinelsDivergent);
+		gauge(registry, GossipMeters.SUSPICIONS_RATE, Tags.empty(), (node) -> status().suspicionsPerMinute());
+		gauge(registry, GossipMeters.RUMORS_QUEUED, Tags.empty(), (node) -> status().rumorsQueued());
+		gauge(registry, GossipMeters.RUMORS_OLDEST, Tags.empty(), (node) -> status().oldestRumorAge().toNanos() / 1e9);
+		gauge(registry, GossipMeters.LOCAL_HEALTH, Tags.empty(), (node) -> status().localHealth());
+		gauge(registry, GossipMeters.VIEW_HASH, Tags.empty(),
+				(node) -> Double.parseDouble(node.cluster().view().hashText()));
+		gauge(registry, GossipMeters.VIEW_DIVERGENCE, Tags.empty(), (node) -> status().divergence());
+		gauge(registry, GossipMeters.ZONES_UNREACHABLE, Tags.empty(),
+				(node) -> node.cluster().view().unreachableZones().size());
+		gauge(registry, GossipMeters.SENTINELS_DIVERGENT, Tags.empty(),
+				(node) -> node.diagnostics().sentinels().stream().filter(SentinelStatus::divergent).count());
 		gauge(registry, GossipMeters.SECURITY_LACKING, Tags.empty(),
-				(node) -> (node instanceof NettyGossipCluster netty) ? netty.security().lacking().size() : 0);
+				(node) -> node.diagnostics().security().lacking().size());
 		gauge(registry, GossipMeters.SECURITY_SESSIONS, Tags.empty(),
-				(node) -> (node instanceof NettyGossipCluster netty) ? netty.security().sessions() : 0);
-		gauge(registry, GossipMeters.EVENTS_QUEUED, Tags.empty(), (node) -> events(node, EventStatistics::queued));
-	}
-
-	private static long sentinelsDivergent(GossipCluster node) {
-		if (!(node instanceof NettyGossipCluster netty)) {
-			return 0;
-		}
-		return netty.sentinels().stream().filter(SentinelStatus::divergent).count();
+				(node) -> node.diagnostics().security().sessions());
+		gauge(registry, GossipMeters.EVENTS_QUEUED, Tags.empty(), (node) -> status().eventsQueued());
 	}
 
 	private void counter(MeterRegistry registry, GossipMeters meter, Tags own, ToDoubleFunction<GossipMetrics> value) {
@@ -265,15 +239,12 @@ public final class GossipMetrics implements MeterBinder, ProtocolObserver {
 			.register(registry);
 	}
 
-	private void gauge(MeterRegistry registry, GossipMeters meter, Tags own, ToDoubleFunction<GossipCluster> value) {
-		Gauge.builder(meter.getName(), this, (self) -> {
-			GossipCluster watched = self.cluster;
-			return (watched != null) ? value.applyAsDouble(watched) : Double.NaN;
-		}).description(meter.description()).baseUnit(meter.getBaseUnit()).tags(this.tags.and(own)).register(registry);
-	}
-
-	private static long events(@Nullable GossipCluster node, ToLongFunction<EventStatistics> value) {
-		return (node instanceof NettyGossipCluster netty) ? value.applyAsLong(netty.eventStatistics()) : 0;
+	private void gauge(MeterRegistry registry, GossipMeters meter, Tags own, ToDoubleFunction<GossipNode> value) {
+		Gauge.builder(meter.getName(), this.node, value)
+			.description(meter.description())
+			.baseUnit(meter.getBaseUnit())
+			.tags(this.tags.and(own))
+			.register(registry);
 	}
 
 	private static String label(Enum<?> value) {
@@ -294,119 +265,108 @@ public final class GossipMetrics implements MeterBinder, ProtocolObserver {
 		}
 	}
 
-	@Override
-	public void onDatagramSent(TrafficClass trafficClass, int length) {
-		add(trafficClass.ordinal(), length);
-	}
-
-	@Override
-	public void onFrameSent(TrafficClass trafficClass, int length) {
-		add(trafficClass.ordinal(), length);
-	}
-
-	@Override
-	public void onDatagramReceived(int length) {
-		add(RECEIVED, length);
-	}
-
-	@Override
-	public void onFrameReceived(int length) {
-		add(RECEIVED, length);
-	}
-
-	private void add(int index, int length) {
-		this.packets.incrementAndGet(index);
-		this.bytes.addAndGet(index, length);
-	}
-
-	@Override
-	public void onDropped(DropReason reason) {
-		if (this.drops.incrementAndGet(reason.ordinal()) == 1 && !ALERTED.contains(reason)) {
-			registerFirst(reason);
-		}
-	}
-
 	private synchronized void registerFirst(DropReason reason) {
 		this.registries.forEach((registry) -> bindDrops(registry, reason));
 	}
 
-	@Override
-	public void onProbe(ProbeOutcome outcome, long roundTripNanos) {
-		switch (outcome) {
-			case DIRECT -> record(this.directProbeTimers, roundTripNanos);
-			case INDIRECT -> record(this.indirectProbeTimers, roundTripNanos);
-			case TIMEOUT -> count(GossipMeters.PROBE_TIMEOUTS);
+	/** Counts what the status of the node does not. */
+	private final class Observer implements ProtocolObserver {
+
+		@Override
+		public void onDatagramSent(TrafficClass trafficClass, int length) {
+			add(trafficClass.ordinal(), length);
 		}
-	}
 
-	@Override
-	public void onUpdateHeard(UpdateSource way, long ageNanos) {
-		record(this.convergenceTimers.get(way.ordinal()), ageNanos);
-	}
+		@Override
+		public void onFrameSent(TrafficClass trafficClass, int length) {
+			add(trafficClass.ordinal(), length);
+		}
 
-	@Override
-	public void onSuspicionStarted(Member subject) {
-		count(GossipMeters.SUSPICIONS);
-	}
+		@Override
+		public void onDatagramReceived(int length) {
+			add(RECEIVED, length);
+		}
 
-	@Override
-	public void onSuspicionRefuted(Member subject) {
-		count(GossipMeters.SUSPICIONS_REFUTED);
-	}
+		@Override
+		public void onFrameReceived(int length) {
+			add(RECEIVED, length);
+		}
 
-	@Override
-	public void onFailure(Member subject) {
-		count(GossipMeters.FAILURES);
-	}
+		private void add(int index, int length) {
+			GossipMetrics.this.packets.incrementAndGet(index);
+			GossipMetrics.this.bytes.addAndGet(index, length);
+		}
 
-	@Override
-	public void onFailureRefuted(Member subject) {
-		count(GossipMeters.FAILURES_REFUTED);
-	}
+		@Override
+		public void onDropped(DropReason reason) {
+			if (GossipMetrics.this.reasons.add(reason)) {
+				registerFirst(reason);
+			}
+		}
 
-	@Override
-	public void onSelfRefuted(int incarnation) {
-		count(GossipMeters.SELF_REFUTATIONS);
-	}
+		@Override
+		public void onProbe(ProbeOutcome outcome, long roundTripNanos) {
+			switch (outcome) {
+				case DIRECT -> record(GossipMetrics.this.directProbeTimers, roundTripNanos);
+				case INDIRECT -> record(GossipMetrics.this.indirectProbeTimers, roundTripNanos);
+				case TIMEOUT -> count(GossipMeters.PROBE_TIMEOUTS);
+			}
+		}
 
-	@Override
-	public void onRumorDuplicate() {
-		count(GossipMeters.RUMORS_DUPLICATE);
-	}
+		@Override
+		public void onUpdateHeard(UpdateSource source, long ageNanos) {
+			GossipMetrics.this.updates.incrementAndGet(source.ordinal());
+			// A joiner's snapshot says nothing about how fast updates spread.
+			if (source != UpdateSource.SNAPSHOT) {
+				record(GossipMetrics.this.convergenceTimers, ageNanos);
+			}
+		}
 
-	@Override
-	public void onMessageSent(GossipMessage.Kind kind, int bytes) {
-		count(GossipMeters.MESSAGES_SENT);
-	}
+		@Override
+		public void onSelfRefuted(int incarnation) {
+			count(GossipMeters.SELF_REFUTATIONS);
+		}
 
-	@Override
-	public void onMessageReceived(GossipMessage.Kind kind, int bytes) {
-		count(GossipMeters.MESSAGES_RECEIVED);
-	}
+		@Override
+		public void onRumorDuplicate() {
+			count(GossipMeters.RUMORS_DUPLICATE);
+		}
 
-	@Override
-	public void onMessageDuplicate() {
-		count(GossipMeters.MESSAGES_DUPLICATE);
-	}
+		@Override
+		public void onMessageSent(int bytes) {
+			count(GossipMeters.MESSAGES_SENT);
+		}
 
-	@Override
-	public void onSyncStarted() {
-		count(GossipMeters.SYNCS);
-	}
+		@Override
+		public void onMessageReceived(int bytes) {
+			count(GossipMeters.MESSAGES_RECEIVED);
+		}
 
-	@Override
-	public void onJoinAttempt(int attempt, long retryDelayNanos) {
-		count(GossipMeters.JOIN_ATTEMPTS);
-	}
+		@Override
+		public void onMessageDuplicate() {
+			count(GossipMeters.MESSAGES_DUPLICATE);
+		}
 
-	@Override
-	public void onIdentityConflict(Member self, Address rival) {
-		count(GossipMeters.IDENTITY_CONFLICTS);
-	}
+		@Override
+		public void onSyncStarted() {
+			count(GossipMeters.SYNCS);
+		}
 
-	@Override
-	public void onStall(long stallNanos) {
-		record(this.stallTimers, stallNanos);
+		@Override
+		public void onJoinAttempt(int attempt, long retryDelayNanos) {
+			count(GossipMeters.JOIN_ATTEMPTS);
+		}
+
+		@Override
+		public void onIdentityConflict(Member self, Address duplicate) {
+			count(GossipMeters.IDENTITY_CONFLICTS);
+		}
+
+		@Override
+		public void onStall(long stallNanos) {
+			record(GossipMetrics.this.stallTimers, stallNanos);
+		}
+
 	}
 
 }

@@ -1,7 +1,6 @@
 /**
- * The meters of a node. Uses Micrometer, {@code io.gossip},
- * {@code io.gossip.internal.protocol} and {@code io.gossip.internal.runtime}. No other
- * package of this module needs Micrometer, so an application can run without it.
+ * Micrometer meters for a node: bind a {@link io.gossip.micrometer.GossipMetrics} to a
+ * registry. No other package needs Micrometer, which is an optional dependency.
  */
 @NullMarked
 package io.gossip.micrometer;

@@ -3,10 +3,10 @@ package io.gossip.revocation;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-import io.gossip.GossipCluster.Subscription;
-import io.gossip.ListenerErrors;
+import io.gossip.Subscription;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,7 +14,8 @@ import org.slf4j.LoggerFactory;
  * Tells the application's listeners which nodes were revoked or reinstated since the last
  * call. It also tells them when the decisions become unconfirmed or confirmed. If a
  * listener is slow, further changes wait, and are then announced together. If a node was
- * revoked and reinstated meanwhile, neither is announced. So no queue of events can grow.
+ * revoked and reinstated meanwhile, neither is announced. No queue of events can
+ * therefore grow.
  */
 final class Announcements {
 
@@ -22,23 +23,24 @@ final class Announcements {
 
 	private final String self;
 
-	private final List<Consumer<RevocationEvent>> listeners = new CopyOnWriteArrayList<>();
+	private final List<Consumer<? super RevocationEvent>> listeners = new CopyOnWriteArrayList<>();
+
+	private final BiConsumer<Object, Throwable> onFailure;
 
 	private RevocationList announced = RevocationList.NONE;
 
 	private boolean isConfirmed = true;
 
-	/**
-	 * Creates the object. At first, no revocation is announced.
-	 * @param self the name of this node
-	 */
-	Announcements(String self) {
+	Announcements(String self, BiConsumer<Object, Throwable> onFailure) {
 		this.self = self;
+		this.onFailure = onFailure;
 	}
 
-	Subscription subscribe(Consumer<RevocationEvent> listener) {
-		this.listeners.add(listener);
-		return () -> this.listeners.remove(listener);
+	Subscription subscribe(Consumer<? super RevocationEvent> listener) {
+		// A wrapper of its own lets each subscription remove only itself.
+		Consumer<RevocationEvent> entry = listener::accept;
+		this.listeners.add(entry);
+		return () -> this.listeners.remove(entry);
 	}
 
 	/**
@@ -46,7 +48,7 @@ final class Announcements {
 	 * @param confirmed whether this node has read the decisions recently, within
 	 * {@code max-age}
 	 */
-	synchronized void announce(RevocationList decisions, boolean confirmed) {
+	void announce(RevocationList decisions, boolean confirmed) {
 		List<RevocationEvent> events = new ArrayList<>();
 		decisions.revocations().forEach((node, revocation) -> {
 			if (!this.announced.isRevoked(node)) {
@@ -70,15 +72,12 @@ final class Announcements {
 	}
 
 	private void tell(RevocationEvent event) {
-		for (Consumer<RevocationEvent> listener : this.listeners) {
+		for (Consumer<? super RevocationEvent> listener : this.listeners) {
 			try {
 				listener.accept(event);
 			}
-			catch (ListenerErrors ex) {
-				ex.errors().forEach((error) -> LOGGER.error("A listener failed at {}", event, error));
-			}
-			catch (RuntimeException ex) {
-				LOGGER.error("A listener failed at {}", event, ex);
+			catch (Throwable ex) {
+				this.onFailure.accept(event, ex);
 			}
 		}
 	}

@@ -5,7 +5,7 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decision that a node must not serve.
+ * An entry of the {@link RevocationList}: a node that must not serve.
  *
  * @param node the name of the node
  * @param since when it was revoked, null if the {@link RevocationStore} does not know

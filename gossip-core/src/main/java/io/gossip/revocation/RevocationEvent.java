@@ -12,7 +12,7 @@ public sealed interface RevocationEvent {
 	 * A node is revoked. When this event arrives, {@link Revocations#mayCall} already
 	 * returns false for it.
 	 *
-	 * @param revocation the decision
+	 * @param revocation its entry in the list
 	 * @param isLocal whether this node itself is revoked
 	 */
 	record Revoked(Revocation revocation, boolean isLocal) implements RevocationEvent {

@@ -12,9 +12,9 @@ import io.gossip.GossipException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The decisions of the store: which nodes are revoked. The store keeps them as one text,
- * so each read is consistent. Writers need no lock, because
- * {@link RevocationStore#replace} fails if the version has changed.
+ * The revoked nodes of a cluster. The store keeps them as one text, so each read is
+ * consistent. Writers need no lock, because {@link RevocationStore#replace} fails if the
+ * version has changed.
  *
  * @param version the version of the text, which grows by one with each replacement; 0 if
  * there is no text yet
@@ -25,7 +25,7 @@ public record RevocationList(long version, SortedMap<String, Revocation> revocat
 	/** The maximum size of the text in bytes: as much as a TEXT column of MySQL holds. */
 	public static final int BYTES_MAX = 65_535;
 
-	/** The decisions while nobody has ever revoked a node. */
+	/** The list while nobody has ever revoked a node. */
 	public static final RevocationList NONE = new RevocationList(0, Collections.emptySortedMap());
 
 	private static final int FIELDS = 4;
@@ -36,8 +36,8 @@ public record RevocationList(long version, SortedMap<String, Revocation> revocat
 
 	/**
 	 * Returns the text that the store keeps: a line for each node, with name, time,
-	 * person and reason, separated by tabs. Tabs at the end of a line are left out. So
-	 * the text does not become longer than the one that a person has written.
+	 * person and reason, separated by tabs. Trailing tabs are omitted, so that a list
+	 * that was edited by hand does not grow.
 	 */
 	public String text() {
 		StringBuilder text = new StringBuilder();

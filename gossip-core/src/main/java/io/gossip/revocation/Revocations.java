@@ -3,15 +3,12 @@ package io.gossip.revocation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.concurrent.CancellationException;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -19,13 +16,21 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
+import io.gossip.Codec;
 import io.gossip.GossipCluster;
-import io.gossip.GossipCluster.Subscription;
 import io.gossip.GossipException;
-import io.gossip.GossipMessage;
 import io.gossip.Member;
+import io.gossip.MessagesMissed;
 import io.gossip.NodeId;
-import io.gossip.config.NodeSettings;
+import io.gossip.Subscription;
+import io.gossip.Topic;
+import io.gossip.TopicMessage;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.config.Settings;
+import io.gossip.config.WhenUnconfirmed;
+import io.gossip.node.GossipNode;
+import io.gossip.node.NodeServices;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,52 +38,65 @@ import org.slf4j.LoggerFactory;
 /**
  * The revocations as this node knows them, and the way to change them. A revoked node
  * gets no calls and must not serve, but it stays a member, so that it learns of its
- * reinstatement.
+ * reinstatement. Revocation relies on that node running unmodified code, so it does not
+ * contain a compromised one.
  *
  * <p>
- * This node reads the list from the store at every interval, and when the store reports a
- * change. A member that changes the list also broadcasts a hint, and the others then read
- * it soon. Only what a node reads from the store changes its list. Any thread may call
- * the methods.
+ * The node reads the list from the store at every {@link Settings#REVOCATION_INTERVAL},
+ * when the store reports a change, and when another member hints that it has changed the
+ * list. All methods are thread-safe.
  */
 public final class Revocations implements AutoCloseable {
 
-	/** The topic of hints: broadcasts that contain the version of a changed list. */
-	public static final String TOPIC = "gossip.revocations";
-
 	private static final Logger LOGGER = LoggerFactory.getLogger(Revocations.class);
 
-	/** The maximum time that {@link #start()} waits for the first read. */
-	private static final long FIRST_READ_MILLIS = 2000;
+	/** How long {@link #start()} waits for the first read. */
+	private static final Duration FIRST_READ_TIMEOUT = Duration.ofSeconds(2);
 
-	/** The maximum time that a caller waits until its decision is stored. */
-	private static final long DECISION_SECONDS = 10;
+	private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
 
-	/** The maximum number of attempts to change the list while other nodes do so, too. */
+	/** How often a write is attempted while other nodes change the list, too. */
 	private static final int ATTEMPTS_MAX = 20;
 
-	/** The maximum time from a failed read to the next one. */
+	/** The longest time from a failed read to the next one. */
 	private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-	/**
-	 * The maximum delay after a hint or a report of the store, so that not all members
-	 * read at the same time.
-	 */
+	/** The longest jitter after a hint, so that not all members read at once. */
 	private static final int HINT_MILLIS_MAX = 1000;
 
+	private static final int HINT_ATTEMPTS_MAX = 10;
+
+	private static final Codec<Long> VERSION = Codec.of(
+			(version) -> ByteBuffer.allocate(Long.BYTES).putLong(version).array(),
+			(bytes) -> ByteBuffer.wrap(bytes).getLong());
+
 	private final GossipCluster cluster;
+
+	private final NodeServices services;
 
 	private final String self;
 
 	private final RevocationStore store;
 
-	private final RevocationSettings settings;
+	private final Duration interval;
+
+	private final Duration maxAge;
+
+	private final WhenUnconfirmed whenUnconfirmed;
 
 	private final @Nullable RevocationFile file;
 
-	private final Announcements announcements;
+	private final Topic<Long> hints;
 
-	private final Hints hints;
+	/** Calls the store, which may block. */
+	private final NodeServices.TaskQueue reader;
+
+	/** Notices that the list has expired, even while the store or a listener blocks. */
+	private final NodeServices.TaskQueue expiry;
+
+	private final NodeServices.TaskQueue announcer;
+
+	private final Announcements announcements;
 
 	private final List<Runnable> observers = new CopyOnWriteArrayList<>();
 
@@ -92,73 +110,73 @@ public final class Revocations implements AutoCloseable {
 
 	private volatile @Nullable String failure;
 
-	private volatile @Nullable RevocationThreads threads;
-
-	private volatile ReadSchedule schedule;
+	/** Null unless this object is started. */
+	private volatile @Nullable ReadSchedule schedule;
 
 	private List<Subscription> subscriptions = List.of();
 
 	/**
-	 * Creates the object. Until {@link #start()}, it knows of no revoked node.
-	 * @param cluster the node, which sends and receives the hints
-	 * @param node the identity of the node. It must have a name
-	 * @param store decides which nodes are revoked
-	 * @param settings the settings
-	 * @throws GossipException.InvalidSetting if the node has no name
+	 * Creates the revocations of a node. None are known until {@link #start()}.
+	 * @param node the node, whose configuration has the revocation settings
+	 * @throws InvalidSettingException if the node has no name
 	 */
-	public Revocations(GossipCluster cluster, NodeSettings node, RevocationStore store, RevocationSettings settings) {
-		if (node.name() == null) {
-			throw new GossipException.InvalidSetting("node.name", "not set",
-					"must be set to use revocations. With a random name, a revoked node would escape by a restart");
-		}
-		this.cluster = cluster;
-		this.self = node.name();
-		this.store = store;
-		this.settings = settings;
-		this.hints = new Hints(cluster);
-		this.announcements = new Announcements(this.self);
-		this.file = (node.stateDirectory() != null)
-				? new RevocationFile(node.stateDirectory(), NodeId.ofName(node.cluster(), this.self)) : null;
-		this.schedule = new ReadSchedule(settings.interval(), System.nanoTime());
+	public Revocations(GossipNode node, RevocationStore store) {
+		GossipConfig config = node.config();
+		this.self = config.find(Settings.NODE_NAME)
+			.orElseThrow(() -> new InvalidSettingException(Settings.NODE_NAME.name(), "not set",
+					"must be set to use revocations. With a random name, a revoked node would escape by a restart"));
+		this.cluster = node.cluster();
+		this.services = node.services();
+		this.store = Objects.requireNonNull(store, "store");
+		this.interval = config.get(Settings.REVOCATION_INTERVAL);
+		this.maxAge = config.get(Settings.REVOCATION_MAX_AGE);
+		this.whenUnconfirmed = config.get(Settings.WHEN_UNCONFIRMED);
+		this.file = config.find(Settings.STATE_DIRECTORY)
+			.map((directory) -> new RevocationFile(directory, NodeId.ofName(config.get(Settings.CLUSTER), this.self)))
+			.orElse(null);
+		this.hints = this.services.reservedTopic("revocations", VERSION);
+		this.reader = this.services.newTaskQueue();
+		this.expiry = this.services.newTaskQueue();
+		this.announcer = this.services.newTaskQueue();
+		this.announcements = new Announcements(this.self, this.services::reportFailure);
 	}
 
 	/**
-	 * Starts to read the store. This method waits for the first read, but no longer than
-	 * two seconds, so that a revoked node does not begin to serve. If this object is
-	 * started already, this method does nothing.
+	 * Starts to read the store, and waits up to two seconds for the first read, so that a
+	 * revoked node does not begin to serve. If it is already started, this method does
+	 * nothing.
 	 */
 	public void start() {
-		Future<?> first;
+		CompletableFuture<Void> first = new CompletableFuture<>();
 		synchronized (this) {
-			if (this.threads != null) {
+			if (this.schedule != null) {
 				return;
 			}
 			restore();
 			this.failure = null;
-			RevocationThreads started = new RevocationThreads(this.self);
-			this.schedule = new ReadSchedule(this.settings.interval(), System.nanoTime());
-			this.threads = started;
-			first = started.reader().submit(() -> {
+			this.schedule = new ReadSchedule(this.interval, this.services.nanoTime());
+			this.reader.execute(() -> {
 				readIfDue();
-				// After a restart, the listeners may have missed a change, even if this
-				// read has found none.
+				// After a restart, listeners may have missed a change that is no news
+				// now.
 				changed();
+				first.complete(null);
 			});
-			this.subscriptions = List.of(this.cluster.subscribeToMessages(this::onMessage),
+			this.subscriptions = List.of(this.hints.subscribe(this::onHint), this.hints.onMissed(this::onMissed),
 					this.store.watch(this::readSoon));
 		}
 		try {
-			first.get(FIRST_READ_MILLIS, TimeUnit.MILLISECONDS);
+			this.services.await(first, FIRST_READ_TIMEOUT);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
 		catch (ExecutionException | TimeoutException ex) {
-			LOGGER.warn("The store has not answered within {} ms. {}", FIRST_READ_MILLIS, consequence());
+			LOGGER.warn("The revocation store has not answered within {} ms. {}", FIRST_READ_TIMEOUT.toMillis(),
+					consequence());
 		}
 	}
 
-	/** Reads the list that this node has saved before a restart. */
 	private void restore() {
 		if (this.file != null && !this.known.isRead()) {
 			try {
@@ -171,156 +189,173 @@ public final class Revocations implements AutoCloseable {
 		}
 	}
 
-	/** Stops reading. After {@code max-age}, the list counts as unconfirmed. */
+	/**
+	 * Stops reading until the next {@link #start()}. After
+	 * {@link Settings#REVOCATION_MAX_AGE}, the list counts as unconfirmed.
+	 */
 	public synchronized void stop() {
-		RevocationThreads running = this.threads;
-		if (running != null) {
-			this.threads = null;
-			this.subscriptions.forEach(Subscription::cancel);
-			this.subscriptions = List.of();
-			running.close();
-		}
+		this.schedule = null;
+		this.subscriptions.forEach(Subscription::close);
+		this.subscriptions = List.of();
 	}
 
+	/** Same as {@link #stop()}. */
 	@Override
 	public void close() {
 		stop();
 	}
 
 	/**
-	 * Revokes a node. When this method returns, the store has the decision.
-	 * @param node the name of the node, which need not be a member
-	 * @param reason why, for the people who ask later
-	 * @throws GossipException if the store does not answer. The message says whether the
-	 * decision may have been made
+	 * Revokes a node in the name of this one.
+	 * @see #revoke(String, String, String)
 	 */
 	public void revoke(String node, String reason) {
 		revoke(node, reason, this.self);
 	}
 
 	/**
-	 * Revokes a node in the name of a person.
+	 * Revokes a node, and waits up to ten seconds until the store has the change.
 	 * @param node the name of the node, which need not be a member
 	 * @param reason why, for the people who ask later
 	 * @param by who decided it
-	 * @throws GossipException if the store does not answer. The message says whether the
-	 * decision may have been made
+	 * @throws IllegalArgumentException if the name is blank or has control characters
+	 * @throws IllegalStateException if this object is not started
+	 * @throws GossipException if the store does not answer; the message says whether the
+	 * change may have been made
 	 */
 	public void revoke(String node, String reason, String by) {
-		Revocation revocation = new Revocation(node, Instant.now().truncatedTo(ChronoUnit.SECONDS), by, reason);
-		decide((decisions) -> decisions.with(revocation));
+		Revocation revocation = new Revocation(node, this.services.now().truncatedTo(ChronoUnit.SECONDS), by, reason);
+		write((list) -> list.with(revocation));
 	}
 
 	/**
-	 * Reinstates a node. If it is not revoked, this method does nothing.
-	 * @param node the name of the node
-	 * @throws GossipException if the store does not answer. The message says whether the
-	 * decision may have been made
+	 * Reinstates a node if it is revoked. It waits and throws like
+	 * {@link #revoke(String, String, String)}.
 	 */
 	public void reinstate(String node) {
-		decide((decisions) -> decisions.without(node));
+		Objects.requireNonNull(node, "node");
+		write((list) -> list.without(node));
 	}
 
-	private void decide(UnaryOperator<RevocationList> change) {
-		RevocationThreads running = this.threads;
-		if (running == null) {
-			throw new GossipException("Revocations cannot be changed before this node starts or after it stops");
+	private void write(UnaryOperator<RevocationList> change) {
+		if (this.schedule == null) {
+			throw new IllegalStateException("Revocations cannot be changed before they are started or after they stop");
 		}
-		Future<?> decision = running.reader().submit(() -> {
-			commit(change);
-			return null;
-		});
+		CompletableFuture<Void> result = new CompletableFuture<>();
+		this.reader.execute(() -> attempt(change, 1, result));
 		try {
-			decision.get(DECISION_SECONDS, TimeUnit.SECONDS);
+			this.services.await(result, WRITE_TIMEOUT);
 		}
-		catch (TimeoutException | CancellationException ex) {
-			decision.cancel(false);
-			throw unanswered(ex);
+		catch (TimeoutException ex) {
+			result.cancel(false);
+			throw unconfirmed(ex);
 		}
 		catch (ExecutionException ex) {
-			throw (ex.getCause() instanceof GossipException cause) ? cause : unanswered(ex.getCause());
+			throw (ex.getCause() instanceof GossipException cause) ? cause : unconfirmed(ex.getCause());
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			throw unanswered(ex);
+			throw unconfirmed(ex);
 		}
 	}
 
-	private static GossipException unanswered(@Nullable Throwable cause) {
-		return new GossipException("The store did not confirm the decision, so it may have been made or not. When the"
-				+ " store answers again, look at the list, and repeat the decision if it is missing", cause);
+	private static GossipException unconfirmed(@Nullable Throwable cause) {
+		return new GossipException(
+				"The revocation store did not confirm the change, so it may or may not have been"
+						+ " made. When the store answers again, check the list and repeat the change if it is missing",
+				cause);
 	}
 
-	private void commit(UnaryOperator<RevocationList> change) throws Exception {
-		for (int i = 0; i < ATTEMPTS_MAX; i++) {
-			long beganNanos = System.nanoTime();
-			RevocationList current = readToDecide();
-			RevocationList next = change.apply(current);
-			if (next.equals(current)) {
-				onRead(current, beganNanos);
-				return;
-			}
-			if (this.store.replace(current, next)) {
-				this.hints.send(next.version());
-				// This node does not receive its own hint, so read the list here.
-				readSafely();
-				return;
-			}
-			// Another node was faster. Wait for a random time, longer after each attempt,
-			// so that the nodes do not keep colliding.
-			TimeUnit.MICROSECONDS.sleep(ThreadLocalRandom.current().nextInt(1000 * (i + 1)));
-		}
-		throw new GossipException("Other nodes changed the list of revocations " + ATTEMPTS_MAX
-				+ " times while this node tried to. Try again");
-	}
-
-	/** Reads the list, but does not save it yet. Meanwhile, others could change it. */
-	private RevocationList readToDecide() {
+	private void attempt(UnaryOperator<RevocationList> change, int attempt, CompletableFuture<Void> result) {
 		try {
-			return ask();
+			if (result.isDone() || commit(change)) {
+				result.complete(null);
+			}
+			else if (attempt < ATTEMPTS_MAX) {
+				// A growing random backoff keeps the nodes from colliding again.
+				this.reader.schedule(Duration.ofNanos(this.services.random().nextInt(1_000_000 * attempt)),
+						() -> attempt(change, attempt + 1, result));
+			}
+			else {
+				throw new GossipException("Other nodes changed the revocation list " + ATTEMPTS_MAX
+						+ " times while this node tried to. Try again");
+			}
+		}
+		catch (Exception | Error ex) {
+			result.completeExceptionally(ex);
+		}
+	}
+
+	/** Applies a change by compare-and-set. Returns false if another node was faster. */
+	private boolean commit(UnaryOperator<RevocationList> change) throws Exception {
+		long beganNanos = this.services.nanoTime();
+		RevocationList current;
+		try {
+			current = ask();
 		}
 		catch (Exception ex) {
-			throw new GossipException("Nothing was decided, because the store cannot be read: " + ex, ex);
+			throw new GossipException("Nothing was changed, because the revocation store cannot be read: " + ex, ex);
 		}
+		RevocationList next = change.apply(current);
+		if (next.equals(current)) {
+			onRead(current, beganNanos);
+			return true;
+		}
+		if (!this.store.replace(current, next)) {
+			return false;
+		}
+		hint(next.version(), HINT_ATTEMPTS_MAX);
+		readSafely();
+		return true;
 	}
 
-	private void onMessage(GossipMessage message) {
-		if (message.topic().equals(TOPIC) && message.size() == Long.BYTES
-				&& ByteBuffer.wrap(message.payload()).getLong() != this.known.list().version()) {
+	/**
+	 * Tells the other members to read the list. A rejected hint is repeated, because they
+	 * cannot notice that the first message of a member is missing.
+	 */
+	private void hint(long version, int attempts) {
+		var unused = this.hints.publishAsync(version).whenComplete((nothing, rejection) -> {
+			if (rejection != null && attempts > 1) {
+				this.reader.schedule(Duration.ofSeconds(1), () -> hint(version, attempts - 1));
+			}
+		});
+	}
+
+	private void onHint(TopicMessage<Long> hint) {
+		if (hint.payload() != this.known.list().version()) {
 			readSoon();
 		}
 	}
 
-	/** Reads the list after a random delay, so that not all members read at once. */
-	private void readSoon() {
-		int millisMax = Math.min(HINT_MILLIS_MAX, this.cluster.view().size());
-		long delayNanos = TimeUnit.MILLISECONDS.toNanos(1) * ThreadLocalRandom.current().nextInt(millisMax + 1);
-		bringForward(delayNanos);
-	}
-
-	private void bringForward(long delayNanos) {
-		long waitNanos = this.schedule.bringForward(System.nanoTime(), delayNanos);
-		if (waitNanos >= 0) {
-			readAfter(waitNanos);
+	private void onMissed(MessagesMissed missed) {
+		if (missed.cause() == MessagesMissed.Cause.LOST || missed.cause() == MessagesMissed.Cause.PARTITION) {
+			readSoon();
 		}
 	}
 
-	private void readAfter(long nanos) {
-		RevocationThreads running = this.threads;
-		if (running != null) {
-			Future<?> unused = running.reader().schedule(this::readIfDue, nanos, TimeUnit.NANOSECONDS);
+	private void readSoon() {
+		int millisMax = Math.min(HINT_MILLIS_MAX, this.cluster.view().size());
+		bringForward(TimeUnit.MILLISECONDS.toNanos(this.services.random().nextInt(millisMax + 1)));
+	}
+
+	private void bringForward(long delayNanos) {
+		ReadSchedule current = this.schedule;
+		long waitNanos = (current != null) ? current.bringForward(this.services.nanoTime(), delayNanos) : -1;
+		if (waitNanos >= 0) {
+			this.reader.schedule(Duration.ofNanos(waitNanos), this::readIfDue);
 		}
 	}
 
 	private void readIfDue() {
-		if (this.schedule.begin(System.nanoTime())) {
-			readAfter(this.settings.interval().toNanos());
+		ReadSchedule current = this.schedule;
+		if (current != null && current.begin(this.services.nanoTime())) {
+			this.reader.schedule(this.interval, this::readIfDue);
 			readSafely();
 		}
 	}
 
 	private void readSafely() {
-		long beganNanos = System.nanoTime();
+		long beganNanos = this.services.nanoTime();
 		try {
 			onRead(ask(), beganNanos);
 		}
@@ -347,7 +382,7 @@ public final class Revocations implements AutoCloseable {
 		this.known = after;
 		if (this.failure != null) {
 			this.failure = null;
-			LOGGER.info("The store answers again");
+			LOGGER.info("The revocation store answers again");
 		}
 		if (!isNews) {
 			return;
@@ -357,11 +392,11 @@ public final class Revocations implements AutoCloseable {
 		if (!read.equals(before.list())) {
 			if (read.version() <= before.list().version()) {
 				LOGGER.error(
-						"The store has lost decisions: its version went back from {} to {}. Nodes that were"
-								+ " revoked before and are not now: {}. Revoke them again if they must not serve",
+						"The revocation store has lost data: its version went back from {} to {}. These nodes are no"
+								+ " longer revoked: {}. Revoke them again if they must not serve",
 						before.list().version(), read.version(), after.lost());
 			}
-			keep(read);
+			save(read);
 		}
 	}
 
@@ -370,29 +405,28 @@ public final class Revocations implements AutoCloseable {
 		bringForward(RETRY_NANOS);
 		boolean isFirst = this.failure == null;
 		this.failure = cause.toString();
-		if (isFirst && this.threads != null) {
-			LOGGER.warn("The store cannot be read: {}. {}", cause.toString(), consequence());
+		if (isFirst && this.schedule != null) {
+			LOGGER.warn("The revocation store cannot be read: {}. {}", cause.toString(), consequence());
 			changed();
 		}
 	}
 
-	/** Returns what this node does while the store does not answer, for the log. */
 	private String consequence() {
-		return switch (this.settings.whenUnconfirmed()) {
-			case SERVE -> "This node keeps to the revocations that it knows, and serves on";
-			case REFUSE -> "This node refuses requests if its last successful read is more than "
-					+ this.settings.maxAge().toMillis() + " ms old";
+		return switch (this.whenUnconfirmed) {
+			case SERVE -> "Continuing to serve with the last known revocation list";
+			case REFUSE -> "This node refuses requests once its last successful read is more than "
+					+ this.maxAge.toMillis() + " ms old";
 		};
 	}
 
-	private void keep(RevocationList decisions) {
+	private void save(RevocationList list) {
 		if (this.file != null) {
 			try {
-				this.file.write(decisions);
+				this.file.write(list);
 			}
 			catch (IOException ex) {
-				LOGGER.warn("{} cannot be written. If this node is restarted while the store does not answer, it"
-						+ " forgets the revocations", this.file.path(), ex);
+				LOGGER.warn("{} cannot be written. If this node restarts during an outage of the store, it forgets the"
+						+ " revocations", this.file.path(), ex);
 			}
 		}
 	}
@@ -402,90 +436,88 @@ public final class Revocations implements AutoCloseable {
 			try {
 				observer.run();
 			}
-			catch (RuntimeException ex) {
-				LOGGER.error("An observer failed to enforce the revocations", ex);
+			catch (Throwable ex) {
+				this.services.reportFailure("a change of the revocations", ex);
 			}
 		}
-		RevocationThreads running = this.threads;
-		if (running != null) {
-			running.listeners().execute(() -> this.announcements.announce(this.known.list(), isConfirmed()));
+		if (this.schedule != null) {
+			this.announcer.execute(() -> this.announcements.announce(this.known.list(), isConfirmed()));
 		}
 	}
 
 	/** Plans to tell observers and listeners when the list becomes unconfirmed. */
 	private void planExpiry() {
 		if (this.isExpiryPlanned.compareAndSet(false, true)) {
-			expireAfter(this.settings.maxAge().toNanos());
+			checkExpiry();
 		}
 	}
 
-	private void expireAfter(long nanos) {
-		CompletableFuture.delayedExecutor(nanos, TimeUnit.NANOSECONDS).execute(() -> {
-			long leftNanos = this.known.confirmedNanos(System.nanoTime(), this.settings.maxAge());
-			if (leftNanos > 0) {
-				expireAfter(leftNanos);
-				return;
-			}
-			this.isExpiryPlanned.set(false);
-			changed();
-			if (isConfirmed()) {
-				// A read has succeeded meanwhile. It did not plan the next check, because
-				// this one was still planned.
-				planExpiry();
-			}
-		});
+	private void checkExpiry() {
+		long leftNanos = this.known.confirmedNanos(this.services.nanoTime(), this.maxAge);
+		if (leftNanos > 0) {
+			this.expiry.schedule(Duration.ofNanos(leftNanos), this::checkExpiry);
+			return;
+		}
+		this.isExpiryPlanned.set(false);
+		changed();
+		if (isConfirmed()) {
+			// A read that succeeded meanwhile found this check still planned.
+			planExpiry();
+		}
 	}
 
 	private boolean isConfirmed() {
-		return this.known.confirmedNanos(System.nanoTime(), this.settings.maxAge()) > 0;
+		return this.known.confirmedNanos(this.services.nanoTime(), this.maxAge) > 0;
 	}
 
-	/** Returns whether a node is revoked, as far as this node knows. */
+	/** Returns whether the node with this name is revoked, as far as this node knows. */
 	public boolean isRevoked(String node) {
 		return this.known.list().isRevoked(node);
 	}
 
 	/**
-	 * Returns whether this node may call a member: whether the member is not revoked. Use
-	 * it to choose whom to call:
-	 * {@code cluster.view().members("quotes", revocations::mayCall)}.
+	 * Returns whether a member is not revoked. Use it to choose whom to call:
+	 * {@code cluster.view().instancesOf("quotes", revocations::mayCall)}.
 	 */
 	public boolean mayCall(Member member) {
 		return !isRevoked(member.name());
 	}
 
 	/**
-	 * Returns whether this node must not serve. This is so if it is revoked. It is also
-	 * so if the list is unconfirmed and the settings say {@link WhenUnconfirmed#REFUSE}.
+	 * Returns whether this node must not serve, because it is revoked, or because the
+	 * list is unconfirmed and the policy is {@link WhenUnconfirmed#REFUSE}.
 	 */
 	public boolean isRefusing() {
-		return isRevoked(this.self) || (this.settings.whenUnconfirmed() == WhenUnconfirmed.REFUSE && !isConfirmed());
+		return isRevoked(this.self) || (this.whenUnconfirmed == WhenUnconfirmed.REFUSE && !isConfirmed());
 	}
 
 	/** Returns what this node knows, for health checks and metrics. */
 	public RevocationStatus status() {
 		KnownList current = this.known;
-		Duration age = current.isRead() ? Duration.ofNanos(System.nanoTime() - current.beganNanos()) : null;
+		Duration age = current.isRead() ? Duration.ofNanos(this.services.nanoTime() - current.beganNanos()) : null;
 		return new RevocationStatus(current.list(), isConfirmed(), age, isRefusing(), current.lost(), this.reads.get(),
 				this.failedReads.get(), this.failure);
 	}
 
 	/**
-	 * Adds a listener for events. It is called on a separate thread, with one event at a
-	 * time. So it may block.
+	 * Adds a listener for events. Listeners are called in order on a background thread,
+	 * and may block.
 	 */
-	public Subscription subscribe(Consumer<RevocationEvent> listener) {
-		return this.announcements.subscribe(listener);
+	public Subscription subscribe(Consumer<? super RevocationEvent> listener) {
+		return this.announcements.subscribe(Objects.requireNonNull(listener, "listener"));
 	}
 
 	/**
-	 * Adds an observer that enforces the revocations. It is called at once when the
-	 * results of {@link #isRevoked} or {@link #isRefusing} may have changed. It must be
-	 * quick, because the next read waits for it.
+	 * Adds an observer that enforces the revocations. It is called as soon as
+	 * {@link #isRevoked} or {@link #isRefusing} may have changed, and must be quick,
+	 * because the next read waits for it.
 	 */
 	public Subscription observe(Runnable observer) {
-		this.observers.add(observer);
-		return () -> this.observers.remove(observer);
+		// A wrapper of its own lets each subscription remove only itself.
+		@SuppressWarnings("UnnecessaryMethodReference")
+		Runnable entry = Objects.requireNonNull(observer, "observer")::run;
+		this.observers.add(entry);
+		return () -> this.observers.remove(entry);
 	}
 
 	@Override

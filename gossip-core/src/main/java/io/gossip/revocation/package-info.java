@@ -1,7 +1,7 @@
 /**
- * Revocations: a store, such as a database, decides which nodes must not serve. After a
- * change, a broadcast tells the members to read the list again. The broadcast itself
- * never changes the list. Uses {@code io.gossip}.
+ * Takes instances out of service through a shared store, such as a database. Only the
+ * store changes a node's list; gossip merely tells the members to read it again. Start at
+ * {@link io.gossip.revocation.Revocations}.
  */
 @NullMarked
 package io.gossip.revocation;

@@ -5,7 +5,10 @@ import java.util.Comparator;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.gossip.MembershipEvent;
+import io.gossip.ClusterEvent;
+import io.gossip.MemberEvent;
+import io.gossip.NodeEvent;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.diagnostics.DropReason;
 import org.jspecify.annotations.Nullable;
 
@@ -45,9 +48,12 @@ final class AccusationsAreFinal implements Invariant {
 	}
 
 	@Override
-	public @Nullable String onEvent(Simulation simulation, SimulatedNode observer, MembershipEvent event) {
-		if (event instanceof MembershipEvent.Isolated) {
+	public @Nullable String onEvent(Simulation simulation, SimulatedNode observer, ClusterEvent any) {
+		if (any instanceof NodeEvent.Isolated) {
 			this.isolated.set(observer.index());
+		}
+		if (!(any instanceof MemberEvent event)) {
+			return null;
 		}
 		SimulatedNode subject = simulation.statistics().nodeOf(event.member().id());
 		if (subject == null || !observer.isRunning() || !Watched.includes(simulation, observer)
@@ -56,10 +62,10 @@ final class AccusationsAreFinal implements Invariant {
 		}
 		Pair pair = new Pair(observer.index(), observer.epoch(), subject.index());
 		long before = this.held.getOrDefault(pair, 0L);
-		boolean isDeduced = event instanceof MembershipEvent.Failed failed && failed.accuser() == null;
-		boolean accuses = event instanceof MembershipEvent.Suspected || event instanceof MembershipEvent.Left
-				|| (event instanceof MembershipEvent.Failed && !isDeduced);
-		boolean isAnswer = event instanceof MembershipEvent.Joined || event instanceof MembershipEvent.Recovered;
+		boolean isDeduced = event instanceof MemberEvent.Failed failed && failed.accuser() == null;
+		boolean accuses = event instanceof MemberEvent.Suspected || event instanceof MemberEvent.Left
+				|| (event instanceof MemberEvent.Failed && !isDeduced);
+		boolean isAnswer = event instanceof MemberEvent.Joined || event instanceof MemberEvent.Recovered;
 		boolean staysAccused = !isAnswer && !isDeduced && (before & 1) != 0;
 		this.held.put(pair, 2 * event.incarnation() + ((accuses || staysAccused) ? 1 : 0));
 		if (this.isolated.get(observer.index()) || simulation.statistics().hasCut(observer, subject.zoneIndex())) {
@@ -82,7 +88,7 @@ final class AccusationsAreFinal implements Invariant {
 	 * old incarnation.
 	 */
 	static boolean mayHaveForgotten(Simulation simulation) {
-		return simulation.now().compareTo(simulation.config().healing().retention()) >= 0
+		return simulation.now().compareTo(simulation.config().get(AdvancedSettings.RETENTION)) >= 0
 				|| simulation.statistics().drops(DropReason.TOMBSTONES_LIMIT) > 0;
 	}
 

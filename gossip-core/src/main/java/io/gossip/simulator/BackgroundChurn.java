@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-import io.gossip.MembershipEvent;
+import io.gossip.ClusterEvent;
+import io.gossip.MemberEvent;
+import io.gossip.config.Settings;
 
 /**
  * Simulates the normal changes in a large cluster. At any time, about one process in a
@@ -75,10 +77,10 @@ final class BackgroundChurn {
 	 * Counts a pause that made another node, which can reach the member, declare it
 	 * failed.
 	 */
-	private void onEvent(SimulatedNode observer, long atNanos, MembershipEvent event) {
-		SimulatedNode subject = this.simulation.node(event.member().id());
-		if (event instanceof MembershipEvent.Failed && subject != null
-				&& atNanos < this.pausedUntilNanos[subject.index()]
+	private void onEvent(SimulatedNode observer, long atNanos, ClusterEvent event) {
+		SimulatedNode subject = (event instanceof MemberEvent.Failed failed)
+				? this.simulation.node(failed.member().id()) : null;
+		if (subject != null && atNanos < this.pausedUntilNanos[subject.index()]
 				&& !this.simulation.network().isBlocked(observer.index(), subject.index())) {
 			this.pausedUntilNanos[subject.index()] = 0;
 			this.pausesTooLong++;
@@ -143,7 +145,8 @@ final class BackgroundChurn {
 			case 1 -> node.leave();
 			default -> node.restartElsewhere();
 		}
-		this.simulation.after(this.simulation.config().leave().timeout().plus(DOWN_TIME), () -> comeBack(node));
+		this.simulation.after(this.simulation.config().get(Settings.LEAVE_TIMEOUT).plus(DOWN_TIME),
+				() -> comeBack(node));
 	}
 
 	private void comeBack(SimulatedNode node) {

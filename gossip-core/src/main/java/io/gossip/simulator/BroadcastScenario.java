@@ -4,9 +4,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
-import io.gossip.GossipMessage;
+import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.wire.MessageBody;
-import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.simulator.internal.report.Change;
 import io.gossip.simulator.internal.report.Incident;
 import io.gossip.simulator.internal.report.Samples;
@@ -76,8 +75,7 @@ final class BroadcastScenario extends IncidentScenario {
 			this.tookNanos.add(took);
 			this.sentNanos.add(world.nowNanos());
 			String topic = Integer.toString(this.sentNanos.size() - 1);
-			if (!world.broadcast(origin,
-					MessageBody.encode(topic, new byte[bytes], WireLimits.BROADCAST_BYTES_MAX, ""))) {
+			if (!world.broadcast(origin, MessageBody.encode(topic, new byte[bytes]))) {
 				this.tookNanos.remove(this.tookNanos.size() - 1);
 				this.sentNanos.remove(this.sentNanos.size() - 1);
 				this.refused++;

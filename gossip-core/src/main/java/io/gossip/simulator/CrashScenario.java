@@ -1,6 +1,6 @@
 package io.gossip.simulator;
 
-import io.gossip.MembershipEvent;
+import io.gossip.MemberEvent;
 import io.gossip.simulator.internal.report.Change;
 
 /**
@@ -23,8 +23,7 @@ final class CrashScenario extends IncidentScenario {
 		}
 		run.spreads().excuse(node);
 		Spread news = run.spreads()
-			.watch(node, MembershipEvent.Failed.class::isInstance,
-					() -> run.simulation().after(DOWN_TIME, node::start));
+			.watch(node, MemberEvent.Failed.class::isInstance, () -> run.simulation().after(DOWN_TIME, node::start));
 		startAtLatest(run, node, news);
 	}
 

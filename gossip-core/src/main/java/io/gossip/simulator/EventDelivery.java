@@ -3,9 +3,9 @@ package io.gossip.simulator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
-import io.gossip.MembershipEvent;
-import io.gossip.MembershipListener;
+import io.gossip.ClusterEvent;
 
 /**
  * Delivers membership events from the engines to the listeners. An event is delivered
@@ -33,7 +33,7 @@ final class EventDelivery {
 		return this.listeners;
 	}
 
-	void add(SimulatedNode emitter, MembershipEvent event) {
+	void add(SimulatedNode emitter, ClusterEvent event) {
 		this.waiting.add(() -> deliver(emitter, event));
 	}
 
@@ -53,7 +53,7 @@ final class EventDelivery {
 		this.running = false;
 	}
 
-	private void deliver(SimulatedNode node, MembershipEvent event) {
+	private void deliver(SimulatedNode node, ClusterEvent event) {
 		for (Invariant invariant : this.world.invariants()) {
 			this.world.fail(invariant.onEvent(this.simulation, node, event));
 		}
@@ -64,8 +64,8 @@ final class EventDelivery {
 		for (SimulationListener listener : this.listeners) {
 			listener.onEvent(node, this.world.nowNanos(), event);
 		}
-		for (MembershipListener listener : node.listeners()) {
-			listener.onEvent(event);
+		for (Consumer<ClusterEvent> listener : node.listeners()) {
+			listener.accept(event);
 		}
 	}
 

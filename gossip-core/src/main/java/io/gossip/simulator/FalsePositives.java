@@ -4,7 +4,7 @@ import java.util.BitSet;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.gossip.MembershipEvent;
+import io.gossip.MemberEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -56,7 +56,7 @@ final class FalsePositives {
 		this.blocked = nodes;
 	}
 
-	void onSuspected(SimulatedNode observer, SimulatedNode subject, MembershipEvent event) {
+	void onSuspected(SimulatedNode observer, SimulatedNode subject, MemberEvent event) {
 		if (event.incarnation() > this.suspected.getOrDefault(subject.index(), 0L) && isWell(subject)
 				&& reach(observer, subject)) {
 			this.suspected.put(subject.index(), event.incarnation());
@@ -73,7 +73,7 @@ final class FalsePositives {
 	 * @param accuser the node that suspected the subject first, or the observer if that
 	 * node is unknown
 	 */
-	void onFailed(SimulatedNode observer, SimulatedNode subject, MembershipEvent event, SimulatedNode accuser) {
+	void onFailed(SimulatedNode observer, SimulatedNode subject, MemberEvent event, SimulatedNode accuser) {
 		if (event.incarnation() <= this.deadByHealthy.getOrDefault(subject.index(), 0L) || !mustLive(subject)
 				|| !reach(observer, subject)) {
 			return;

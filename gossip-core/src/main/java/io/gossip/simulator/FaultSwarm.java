@@ -99,7 +99,7 @@ final class FaultSwarm {
 			case 12 -> changeLinks(worse(this.within), worse(this.between));
 			case 13 -> {
 				if (node.isStaying()) {
-					node.updateMetadata(Map.of("fault", Integer.toString(this.faults)));
+					node.replaceMetadata(Map.of("fault", Integer.toString(this.faults)));
 				}
 			}
 			case 14 -> node.restartRemembering();

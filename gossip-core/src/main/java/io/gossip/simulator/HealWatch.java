@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 
-import io.gossip.MembershipEvent;
+import io.gossip.ClusterEvent;
+import io.gossip.MemberEvent;
 import io.gossip.simulator.internal.report.Incident;
 import io.gossip.simulator.internal.report.Samples;
 
@@ -31,8 +32,8 @@ final class HealWatch implements SimulationListener {
 	}
 
 	@Override
-	public void onEvent(SimulatedNode observer, long atNanos, MembershipEvent event) {
-		if (!(event instanceof MembershipEvent.Suspected) && !(event instanceof MembershipEvent.Recovered)) {
+	public void onEvent(SimulatedNode observer, long atNanos, ClusterEvent event) {
+		if (!(event instanceof MemberEvent.Suspected) && !(event instanceof MemberEvent.Recovered)) {
 			this.lastNanos[observer.index()] = atNanos;
 		}
 	}

@@ -2,6 +2,7 @@ package io.gossip.simulator;
 
 import java.time.Duration;
 
+import io.gossip.config.Settings;
 import io.gossip.simulator.internal.report.Durations;
 
 /**
@@ -91,7 +92,7 @@ abstract class IncidentScenario extends Scenario {
 	 * {@link #DOWN_MAX}, the node starts anyway.
 	 */
 	static void startAtLatest(ScenarioRun run, SimulatedNode node, Spread news) {
-		run.simulation().after(run.simulation().config().leave().timeout().plus(DOWN_MAX), () -> {
+		run.simulation().after(run.simulation().config().get(Settings.LEAVE_TIMEOUT).plus(DOWN_MAX), () -> {
 			if (run.spreads().abandon(news)) {
 				node.start();
 			}

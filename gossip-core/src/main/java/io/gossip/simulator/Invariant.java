@@ -1,6 +1,6 @@
 package io.gossip.simulator;
 
-import io.gossip.MembershipEvent;
+import io.gossip.ClusterEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,7 +27,7 @@ public interface Invariant {
 	 * @param event the event
 	 * @return the violation, null if the rule holds
 	 */
-	default @Nullable String onEvent(Simulation simulation, SimulatedNode observer, MembershipEvent event) {
+	default @Nullable String onEvent(Simulation simulation, SimulatedNode observer, ClusterEvent event) {
 		return null;
 	}
 

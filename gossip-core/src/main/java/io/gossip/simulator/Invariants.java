@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.gossip.config.LimitSettings;
+import io.gossip.ClusterEvent;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
-import io.gossip.MembershipEvent;
-import io.gossip.config.TransportSettings;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
 import org.jspecify.annotations.Nullable;
 
 /** The invariants that every simulation checks. */
@@ -27,15 +28,16 @@ final class Invariants {
 	/** No packet is larger than the configured maximum. */
 	static final class PacketsWithinBudget implements Invariant {
 
-		private final TransportSettings transport;
+		private final GossipConfig transport;
 
 		PacketsWithinBudget(Simulation simulation) {
-			this.transport = simulation.config().transport();
+			this.transport = simulation.config();
 		}
 
 		@Override
 		public @Nullable String onSend(Simulation simulation, SimulatedNode sender, boolean datagram, int length) {
-			int max = datagram ? this.transport.maxDatagramSize() : this.transport.maxFrameSize();
+			int max = datagram ? this.transport.get(AdvancedSettings.MAX_DATAGRAM_SIZE)
+					: this.transport.get(AdvancedSettings.MAX_FRAME_SIZE);
 			if (length >= 1 && length <= max) {
 				return null;
 			}
@@ -91,7 +93,10 @@ final class Invariants {
 		private final Map<Integer, Long> reached = new TreeMap<>();
 
 		@Override
-		public @Nullable String onEvent(Simulation simulation, SimulatedNode observer, MembershipEvent event) {
+		public @Nullable String onEvent(Simulation simulation, SimulatedNode observer, ClusterEvent any) {
+			if (!(any instanceof MemberEvent event)) {
+				return null;
+			}
 			SimulatedNode subject = simulation.statistics().nodeOf(event.member().id());
 			if (subject == null) {
 				return observer.name() + " knows " + event.member() + ", which is not part of this simulation";
@@ -194,10 +199,10 @@ final class Invariants {
 	 */
 	static final class QueuesWithinLimits implements Invariant {
 
-		private final LimitSettings limits;
+		private final GossipConfig limits;
 
 		QueuesWithinLimits(Simulation simulation) {
-			this.limits = simulation.config().limits();
+			this.limits = simulation.config();
 		}
 
 		@Override
@@ -205,18 +210,18 @@ final class Invariants {
 			if (!node.isRunning()) {
 				return null;
 			}
-			if (node.engine().rumorsQueued() > this.limits.maxRumors()) {
+			if (node.engine().rumorsQueued() > this.limits.get(AdvancedSettings.MAX_RUMORS)) {
 				return node.name() + " queues " + node.engine().rumorsQueued() + " rumors; the limit is "
-						+ this.limits.maxRumors();
+						+ this.limits.get(AdvancedSettings.MAX_RUMORS);
 			}
-			if (node.engine().suspicionsRunning() > this.limits.maxSuspicions()) {
+			if (node.engine().suspicionsRunning() > this.limits.get(AdvancedSettings.MAX_SUSPICIONS)) {
 				return node.name() + " runs " + node.engine().suspicionsRunning() + " suspicions; the limit is "
-						+ this.limits.maxSuspicions();
+						+ this.limits.get(AdvancedSettings.MAX_SUSPICIONS);
 			}
 			int tombstones = node.engine().count(MemberState.FAILED) + node.engine().count(MemberState.LEFT);
-			if (tombstones > this.limits.maxTombstones()) {
+			if (tombstones > this.limits.get(AdvancedSettings.MAX_TOMBSTONES)) {
 				return node.name() + " keeps " + tombstones + " tombstones; the limit is "
-						+ this.limits.maxTombstones();
+						+ this.limits.get(AdvancedSettings.MAX_TOMBSTONES);
 			}
 			return null;
 		}

@@ -1,6 +1,7 @@
 package io.gossip.simulator;
 
-import io.gossip.MembershipEvent;
+import io.gossip.MemberEvent;
+import io.gossip.config.Settings;
 import io.gossip.simulator.internal.report.Change;
 
 /**
@@ -17,11 +18,12 @@ final class LeaveScenario extends IncidentScenario {
 	void happen(ScenarioRun run, SimulatedNode node) {
 		run.spreads().excuse(node);
 		Spread news = run.spreads().watch(node, (event) -> {
-			if (event instanceof MembershipEvent.Failed) {
+			if (event instanceof MemberEvent.Failed) {
 				throw run.simulation().failure(node.name() + " left, but was declared failed");
 			}
-			return event instanceof MembershipEvent.Left;
-		}, () -> run.simulation().after(run.simulation().config().leave().timeout().plus(DOWN_TIME), node::start));
+			return event instanceof MemberEvent.Left;
+		}, () -> run.simulation()
+			.after(run.simulation().config().get(Settings.LEAVE_TIMEOUT).plus(DOWN_TIME), node::start));
 		startAtLatest(run, node, news);
 		node.leave();
 	}

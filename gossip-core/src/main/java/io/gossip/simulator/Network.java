@@ -152,7 +152,7 @@ final class Network {
 	 * it
 	 */
 	int open(long nowNanos, SimulatedNode to, int source, int packet, ProtocolObserver observer) {
-		return this.seals.open(nowNanos, to, source, packet, observer);
+		return this.seals.open(nowNanos, to, this.hosts.address(source), packet, observer);
 	}
 
 	private long delayNanos(Link link, long nowNanos, int from, int to) {

@@ -1,25 +1,46 @@
 package io.gossip.simulator;
 
 import io.gossip.Address;
-import io.gossip.GossipMessage;
-import io.gossip.MembershipEvent;
-import io.gossip.internal.protocol.Effects;
+import io.gossip.ClusterEvent;
+import io.gossip.ClusterValueChanged;
 import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.Effects;
+import io.gossip.internal.protocol.GossipMessage;
+import org.jspecify.annotations.Nullable;
 
-/** Passes the packets, messages and events of an engine to the simulation. */
+/**
+ * Passes the packets, messages and events of an engine to the simulation. If the node has
+ * a runtime, that gets them as well, and decides what is transmitted.
+ */
 final class NodeEffects implements Effects {
 
 	private final World world;
 
 	private final SimulatedNode node;
 
+	private @Nullable Effects runtime;
+
 	NodeEffects(World world, SimulatedNode node) {
 		this.world = world;
 		this.node = node;
 	}
 
+	/** Sets the effects of the runtime that drives the engine, or null for none. */
+	void runtime(@Nullable Effects effects) {
+		this.runtime = effects;
+	}
+
 	@Override
 	public void sendDatagram(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length) {
+		if (this.runtime != null) {
+			this.runtime.sendDatagram(to, trafficClass, buffer, offset, length);
+		}
+		else {
+			transmitDatagram(to, trafficClass, buffer, offset, length);
+		}
+	}
+
+	void transmitDatagram(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length) {
 		int overhead = Statistics.DATAGRAM_OVERHEAD_BYTES + this.world.network().sealBytes(this.node);
 		this.world.statistics().sentTo(this.node, to, trafficClass, length + overhead);
 		this.world.sendDatagram(this.node, to, buffer, offset, length);
@@ -27,18 +48,41 @@ final class NodeEffects implements Effects {
 
 	@Override
 	public void sendFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length) {
+		if (this.runtime != null) {
+			this.runtime.sendFrame(to, trafficClass, buffer, offset, length);
+		}
+		else {
+			transmitFrame(to, trafficClass, buffer, offset, length);
+		}
+	}
+
+	/** Returns the connection that carries the frame, or null if there can be none. */
+	@Nullable Stream transmitFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length) {
 		this.world.statistics().sentTo(this.node, to, trafficClass, length + Statistics.FRAME_OVERHEAD_BYTES);
-		this.world.sendFrame(this.node, to, buffer, offset, length);
+		return this.world.sendFrame(this.node, to, buffer, offset, length);
 	}
 
 	@Override
 	public void deliver(GossipMessage message) {
 		this.world.delivered(this.node, message);
+		if (this.runtime != null) {
+			this.runtime.deliver(message);
+		}
 	}
 
 	@Override
-	public void emit(MembershipEvent event) {
+	public void emit(ClusterEvent event) {
 		this.world.emitted(this.node, event);
+		if (this.runtime != null) {
+			this.runtime.emit(event);
+		}
+	}
+
+	@Override
+	public void changed(ClusterValueChanged change) {
+		if (this.runtime != null) {
+			this.runtime.changed(change);
+		}
 	}
 
 }

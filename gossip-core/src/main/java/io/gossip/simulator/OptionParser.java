@@ -9,7 +9,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import io.gossip.config.GossipConfig;
-import io.gossip.GossipException;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.config.Settings;
 import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.simulator.internal.report.Blocks;
 import io.gossip.simulator.internal.report.Durations;
@@ -24,7 +25,7 @@ final class OptionParser {
 
 	private static final List<String> OPTIONS = List.of("--nodes", "--zones", "--seeds", "--metadata", "--seed",
 			"--runs", "--jobs", "--duration", "--loss", "--latency", "--zone-latency", "--start", "--set", "--config",
-			"--anomalies", "--blocked", "--interval", "--announced", "--seal", "--format", "--picture");
+			"--anomalies", "--blocked", "--interval", "--announced", "--encrypt", "--format", "--picture");
 
 	/** The options that exist only in scenarios that have defaults for them. */
 	private static final List<String> SPECIAL = List.of("--anomalies", "--blocked", "--interval", "--announced");
@@ -89,10 +90,10 @@ final class OptionParser {
 			throw new IllegalArgumentException(
 					"option --zones is " + zones + ": it must not exceed --nodes, which is " + nodes);
 		}
-		boolean encryptsDatagrams = this.values.containsKey("--seal") && isSecond("--seal", "size", "real");
+		boolean encryptsDatagrams = this.values.containsKey("--encrypt") && isSecond("--encrypt", "size", "real");
 		if (encryptsDatagrams && nodes > Seals.NODES_MAX) {
-			throw new IllegalArgumentException("option --seal is 'real': --nodes must not exceed " + Seals.NODES_MAX
-					+ ", but is " + nodes + "; use --seal size for more");
+			throw new IllegalArgumentException("option --encrypt is 'real': --nodes must not exceed " + Seals.NODES_MAX
+					+ ", but is " + nodes + "; use --encrypt size for more");
 		}
 		Duration latency = duration("--latency", 1);
 		Duration between = this.values.containsKey("--zone-latency") ? duration("--zone-latency", 1)
@@ -214,15 +215,15 @@ final class OptionParser {
 		}
 		int metadataBytes = number("--metadata", 0, WireLimits.METADATA_BYTES_MAX);
 		if (metadataBytes > 0) {
-			builder.node((node) -> node.withMetadata(new TreeMap<>(Map.of("m", "x".repeat(metadataBytes)))));
+			builder.set(Settings.METADATA, new TreeMap<>(Map.of("m", "x".repeat(metadataBytes))));
 		}
-		if (this.values.containsKey("--seal")) {
-			builder.security((security) -> security.withKey(Seals.KEY));
+		if (this.values.containsKey("--encrypt")) {
+			builder.set(Settings.KEY, Seals.KEY);
 		}
 		try {
 			return builder.build();
 		}
-		catch (GossipException.InvalidSetting ex) {
+		catch (InvalidSettingException ex) {
 			throw new IllegalArgumentException(ex.getMessage(), ex);
 		}
 	}

@@ -5,8 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
-import io.gossip.NodePhase;
 import io.gossip.ClusterView;
+import io.gossip.NodePhase;
+import io.gossip.config.Settings;
 import io.gossip.internal.ownership.SettledOwners;
 import io.gossip.simulator.internal.report.Report;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +50,7 @@ final class OwnersScenario extends Scenario {
 		churn(run, endNanos);
 		run.simulation().run(duration);
 		run.measureLoad();
-		run.simulation().run(DOWN_TIME.plus(run.simulation().config().leave().timeout()));
+		run.simulation().run(DOWN_TIME.plus(run.simulation().config().get(Settings.LEAVE_TIMEOUT)));
 		Watch partition = new Watch(run);
 		Partition cut = run.simulation().partitionHalves();
 		partition.look(run.simulation().world().nowNanos() + CUT.toNanos());
@@ -84,7 +85,7 @@ final class OwnersScenario extends Scenario {
 			case 2 -> node.pause(PAUSE);
 			default -> node.restartElsewhere();
 		}
-		run.simulation().after(run.simulation().config().leave().timeout().plus(DOWN_TIME), node::start);
+		run.simulation().after(run.simulation().config().get(Settings.LEAVE_TIMEOUT).plus(DOWN_TIME), node::start);
 	}
 
 	/** Counts every 50 ms how many nodes believe that they own each of the keys. */
@@ -183,7 +184,7 @@ final class OwnersScenario extends Scenario {
 		private void see(SimulatedNode node) {
 			this.view = node.view();
 			for (int key = 0; key < KEYS; key++) {
-				this.owned[key] = this.view.ownerOf("key" + key)
+				this.owned[key] = this.view.ownerOf("key" + key, (member) -> true)
 					.filter((owner) -> owner.id().equals(node.id()))
 					.isPresent();
 			}

@@ -2,6 +2,8 @@ package io.gossip.simulator;
 
 import java.time.Duration;
 
+import io.gossip.config.Settings;
+
 /**
  * Pauses about 3 % of the processes at any time, and measures how many members are
  * suspected or declared failed. Each pause lasts for
@@ -25,7 +27,7 @@ final class PauseScenario extends Scenario {
 		run.bringUp();
 		Simulation simulation = run.simulation();
 		Duration announced = run.options().announced();
-		long pauseNanos = announced.isZero() ? simulation.config().failureDetection().toleratedPause().toNanos()
+		long pauseNanos = announced.isZero() ? simulation.config().get(Settings.TOLERATED_PAUSE).toNanos()
 				: announced.toNanos();
 		long endNanos = simulation.world().nowNanos() + run.options().duration().toNanos();
 		int atOnce = Math.max(1, run.options().nodes() / NODES_PER_PAUSE);

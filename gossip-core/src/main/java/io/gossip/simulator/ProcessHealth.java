@@ -1,5 +1,7 @@
 package io.gossip.simulator;
 
+import io.gossip.config.Settings;
+
 /**
  * Knows whether other nodes may rightly suspect a process or declare it failed, because
  * it was stopped, paused or slow a short time ago.
@@ -73,7 +75,7 @@ final class ProcessHealth {
 
 	private boolean isPauseTooLong() {
 		return this.world.nowNanos()
-				- this.pausedSinceNanos > this.world.settings().config().failureDetection().toleratedPause().toNanos();
+				- this.pausedSinceNanos > this.world.settings().config().get(Settings.TOLERATED_PAUSE).toNanos();
 	}
 
 }

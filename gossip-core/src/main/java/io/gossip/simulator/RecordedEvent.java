@@ -2,7 +2,7 @@ package io.gossip.simulator;
 
 import java.time.Duration;
 
-import io.gossip.MembershipEvent;
+import io.gossip.ClusterEvent;
 
 /**
  * A membership event that a node emitted.
@@ -10,5 +10,5 @@ import io.gossip.MembershipEvent;
  * @param at the virtual time at which the node emitted the event
  * @param event the event
  */
-public record RecordedEvent(Duration at, MembershipEvent event) {
+public record RecordedEvent(Duration at, ClusterEvent event) {
 }

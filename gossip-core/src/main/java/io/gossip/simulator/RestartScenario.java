@@ -1,6 +1,6 @@
 package io.gossip.simulator;
 
-import io.gossip.MembershipEvent;
+import io.gossip.MemberEvent;
 import io.gossip.simulator.internal.report.Change;
 
 /**
@@ -18,10 +18,8 @@ final class RestartScenario extends IncidentScenario {
 		run.spreads().excuse(node);
 		int before = node.engine().self().instance();
 		run.spreads()
-			.watch(node,
-					(event) -> event.member().instance() != before
-							&& (event instanceof MembershipEvent.Updated || event instanceof MembershipEvent.Joined),
-					() -> {
+			.watch(node, (event) -> event.member().instance() != before
+					&& (event instanceof MemberEvent.Updated || event instanceof MemberEvent.Joined), () -> {
 					});
 		switch (run.random().nextInt(4)) {
 			case 0 -> node.restart();

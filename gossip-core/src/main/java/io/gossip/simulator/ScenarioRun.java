@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.random.RandomGenerator;
 
-import io.gossip.MembershipEvent;
+import io.gossip.MemberEvent;
 import io.gossip.simulator.internal.report.Durations;
 import io.gossip.simulator.internal.report.Report;
 import io.gossip.simulator.internal.report.StatusLine;
@@ -202,12 +202,10 @@ final class ScenarioRun {
 	 */
 	void update(SimulatedNode node) {
 		int version = node.engine().self().contentVersion() + 1;
-		this.spreads.watch(node,
-				(event) -> event.member().contentVersion() >= version
-						&& (event instanceof MembershipEvent.Updated || event instanceof MembershipEvent.Joined),
-				() -> {
+		this.spreads.watch(node, (event) -> event.member().contentVersion() >= version
+				&& (event instanceof MemberEvent.Updated || event instanceof MemberEvent.Joined), () -> {
 				});
-		node.updateMetadata(Map.of("version", Integer.toString(version)));
+		node.replaceMetadata(Map.of("version", Integer.toString(version)));
 	}
 
 	/**

@@ -61,7 +61,7 @@ final class SeedLookups {
 	private void refresh() {
 		boolean isAnyPaused = false;
 		for (SimulatedNode node : this.world.nodes()) {
-			if (node.isRunning() && this.known.getOrDefault(node.index(), 0) != this.moves) {
+			if (node.isRunning() && node.runtime() == null && this.known.getOrDefault(node.index(), 0) != this.moves) {
 				if (node.isResponsive()) {
 					this.world.joinSeeds(node);
 				}

@@ -1,7 +1,5 @@
 package io.gossip.simulator;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Arrays;
@@ -11,12 +9,11 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
-import io.gossip.config.AntiEntropyMode;
 import io.gossip.config.GossipConfig;
-import io.gossip.config.NodeSettings;
-import io.gossip.config.SecuritySettings;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.config.Setting;
 import io.gossip.simulator.internal.report.Durations;
 
 /**
@@ -26,25 +23,17 @@ import io.gossip.simulator.internal.report.Durations;
  */
 final class SettingsParser {
 
-	/**
-	 * The settings of the sockets. Users cannot set them, because the simulation does.
-	 */
-	private static final List<String> ASSIGNED = List.of("transport.bind-address", "transport.port",
-			"transport.port-range", "transport.advertise-address", "transport.advertise-port");
+	/** The settings that the simulation assigns itself, or that the engine ignores. */
+	private static final Pattern IGNORED = Pattern
+		.compile("cluster|sentinels|(node|transport|security|revocation|advanced\\.(security|gauges))\\..*");
 
-	private static final SortedMap<String, Setting> SETTINGS = new TreeMap<>();
+	private static final SortedMap<String, Setting<?>> SETTINGS = new TreeMap<>();
 
 	static {
-		for (RecordComponent group : GossipConfig.class.getRecordComponents()) {
-			if (group.getType() != NodeSettings.class && group.getType() != SecuritySettings.class) {
-				for (RecordComponent value : group.getType().getRecordComponents()) {
-					String name = dashed(group.getName()) + "." + dashed(value.getName());
-					if (!ASSIGNED.contains(name)) {
-						SETTINGS.put(name, new Setting(group, value));
-					}
-				}
-			}
-		}
+		Setting.all()
+			.stream()
+			.filter((setting) -> !IGNORED.matcher(setting.name()).matches())
+			.forEach((setting) -> SETTINGS.put(setting.name(), setting));
 	}
 
 	private SettingsParser() {
@@ -65,13 +54,16 @@ final class SettingsParser {
 	 */
 	static void apply(GossipConfig.Builder builder, String name, String value) {
 		String plain = plainName(name);
-		Setting setting = SETTINGS.get(plain);
+		Setting<?> setting = SETTINGS.get(plain);
 		if (setting == null) {
 			throw new IllegalArgumentException("setting '" + plain
 					+ "' is unknown or has no effect in the simulator; choose one of " + String.join(", ", names()));
 		}
 		try {
-			setting.apply(builder, value);
+			set(builder, setting, value);
+		}
+		catch (InvalidSettingException ex) {
+			throw ex;
 		}
 		catch (NumberFormatException ex) {
 			throw new IllegalArgumentException("setting '" + plain + "' is '" + value + "', which is not a number", ex);
@@ -86,32 +78,32 @@ final class SettingsParser {
 		return (name.startsWith("gossip.")) ? name.substring("gossip.".length()) : name;
 	}
 
-	/** Converts a name such as {@code maxRumors} to {@code max-rumors}. */
-	private static String dashed(String name) {
-		return name.replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
+	@SuppressWarnings("unchecked") // parse returns the type of the setting
+	private static <T> void set(GossipConfig.Builder builder, Setting<T> setting, String text) {
+		builder.set(setting, (T) parse(setting, text));
 	}
 
-	private static Object parse(RecordComponent value, String text) {
-		Class<?> type = value.getType();
+	private static Object parse(Setting<?> setting, String text) {
+		Class<?> type = setting.type();
 		if (type == Duration.class) {
 			return duration(text);
 		}
-		if (type == double.class) {
+		if (type == Double.class) {
 			return Double.valueOf(text);
 		}
-		if (type == AntiEntropyMode.class) {
-			return antiEntropyMode(text);
+		if (type.isEnum()) {
+			List<String> names = Arrays.stream(type.getEnumConstants()).map((each) -> dashed(each.toString())).toList();
+			int index = names.indexOf(dashed(text));
+			if (index < 0) {
+				throw new IllegalArgumentException("'" + text + "' must be one of " + String.join(", ", names));
+			}
+			return type.getEnumConstants()[index];
 		}
-		boolean isSize = value.getName().endsWith("Size") || value.getName().contains("Traffic");
-		return isSize ? bytes(text) : Integer.valueOf(text);
+		return setting.isSize() ? bytes(text) : Integer.valueOf(text);
 	}
 
-	private static AntiEntropyMode antiEntropyMode(String text) {
-		String name = text.toUpperCase(Locale.ROOT).replace('-', '_');
-		return Arrays.stream(AntiEntropyMode.values())
-			.filter((mode) -> mode.name().equals(name))
-			.findFirst()
-			.orElseThrow(() -> new IllegalArgumentException("'" + text + "' must be push, pull or push-pull"));
+	private static String dashed(String name) {
+		return name.toLowerCase(Locale.ROOT).replace('_', '-');
 	}
 
 	/**
@@ -143,37 +135,6 @@ final class SettingsParser {
 		catch (ArithmeticException ex) {
 			throw new NumberFormatException(text);
 		}
-	}
-
-	/**
-	 * A setting, such as {@code limits.max-rumors}: the group {@code limits} and the
-	 * value {@code maxRumors} in it.
-	 */
-	private record Setting(RecordComponent group, RecordComponent value) {
-
-		void apply(GossipConfig.Builder builder, String text) {
-			Object parsed = parse(this.value, text);
-			UnaryOperator<Object> change = (old) -> invoke(old, "with" + capitalized(this.value.getName()),
-					this.value.getType(), parsed);
-			invoke(builder, this.group.getName(), UnaryOperator.class, change);
-		}
-
-		private static String capitalized(String name) {
-			return Character.toUpperCase(name.charAt(0)) + name.substring(1);
-		}
-
-		private static Object invoke(Object target, String method, Class<?> type, Object argument) {
-			try {
-				return target.getClass().getMethod(method, type).invoke(target, argument);
-			}
-			catch (InvocationTargetException ex) {
-				throw (ex.getCause() instanceof RuntimeException cause) ? cause : new IllegalStateException(ex);
-			}
-			catch (ReflectiveOperationException ex) {
-				throw new IllegalStateException(ex);
-			}
-		}
-
 	}
 
 }

@@ -7,27 +7,32 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
 import io.gossip.Address;
-import io.gossip.NodePhase;
+import io.gossip.ClusterEvent;
 import io.gossip.ClusterView;
-import io.gossip.GossipException;
+import io.gossip.GossipCluster;
 import io.gossip.Member;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
-import io.gossip.MembershipListener;
 import io.gossip.NodeId;
+import io.gossip.NodePhase;
+import io.gossip.Topic;
 import io.gossip.Zone;
-import io.gossip.internal.protocol.Effects;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
+import io.gossip.internal.protocol.CompositeObserver;
+import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.node.GossipNode;
 import io.gossip.simulator.internal.network.Input;
 import io.gossip.simulator.internal.network.NodeClock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated node: a host with a process that runs one engine. Tests control it through
- * its methods.
+ * A simulated node: a host with a process that runs the real protocol. A test injects
+ * faults through its methods, and attaches application code to {@link #cluster()}.
  */
 public final class SimulatedNode {
 
@@ -45,7 +50,7 @@ public final class SimulatedNode {
 
 	private final int zoneIndex;
 
-	private final Effects effects;
+	private final NodeEffects effects;
 
 	private final List<Stream> streams = new ArrayList<>(2);
 
@@ -53,7 +58,7 @@ public final class SimulatedNode {
 
 	private final List<RecordedEvent> recorded = new ArrayList<>(0);
 
-	private final List<MembershipListener> listeners = new ArrayList<>(0);
+	private final List<Consumer<ClusterEvent>> listeners = new ArrayList<>(0);
 
 	private final ArrayDeque<Input> inputs = new ArrayDeque<>(1);
 
@@ -62,6 +67,17 @@ public final class SimulatedNode {
 	private int host;
 
 	private @Nullable GossipEngine engine;
+
+	private @Nullable SimulatedRuntime runtime;
+
+	private GossipConfig config;
+
+	private boolean isEncrypted;
+
+	/** Observes the current engine. A runtime adds itself when it takes over. */
+	private CompositeObserver observer = new CompositeObserver();
+
+	private boolean isBooted;
 
 	private int epoch;
 
@@ -92,7 +108,8 @@ public final class SimulatedNode {
 		this.index = index;
 		this.zoneIndex = zoneIndex;
 		this.name = "node-" + index;
-		this.id = NodeId.ofName(world.settings().config().node().cluster(), this.name);
+		this.id = NodeId.ofName(world.settings().config().get(Settings.CLUSTER), this.name);
+		this.config = world.settings().config();
 		this.effects = new NodeEffects(world, this);
 		this.processHealth = new ProcessHealth(world);
 		this.clock = new NodeClock(world.nowNanos(), clockNanos);
@@ -200,6 +217,92 @@ public final class SimulatedNode {
 			.incarnation();
 	}
 
+	/**
+	 * Returns the API for application code, with the same implementation as in
+	 * production. Its listeners run in virtual time, on the thread that calls
+	 * {@link Simulation#run}, and only while the simulation runs. A blocking method, such
+	 * as {@link Topic#send}, runs the simulation until it returns, whereas waiting for
+	 * the stage of an {@code Async} method does not, and would hang. As in production, an
+	 * exception in a listener is only logged, so record what listeners see and assert on
+	 * that afterwards.
+	 *
+	 * <p>
+	 * The object stays the same across {@link #crash()} and {@link #restart()}, together
+	 * with its subscriptions. To see a node's first events, call this method before the
+	 * node starts. A node that is already running has not been waiting for any key, and
+	 * at once owns those that are assigned to it.
+	 */
+	public GossipCluster cluster() {
+		return gossipNode().cluster();
+	}
+
+	/**
+	 * Returns the node behind {@link #cluster()}, for code that needs its lifecycle or
+	 * diagnostics. Once it has been closed, this node cannot start again.
+	 * @throws IllegalStateException if the first call is made while the node is paused
+	 */
+	public GossipNode gossipNode() {
+		SimulatedRuntime existing = this.runtime;
+		if (existing != null) {
+			return existing.gossipNode();
+		}
+		if (this.processHealth.isPaused()) {
+			throw new IllegalStateException(this.name + " is paused: get its cluster before the pause begins");
+		}
+		this.config = (this.engine != null)
+				? this.config.toBuilder().set(Settings.METADATA, this.engine.self().metadata()).build()
+				: this.world.configOf(this);
+		SimulatedRuntime created = new SimulatedRuntime(this.world, this, this.effects, this.config);
+		this.runtime = created;
+		startRuntime();
+		return created.gossipNode();
+	}
+
+	/** Lets the runtime, if there is one, take over the engine, if there is one. */
+	void startRuntime() {
+		if (this.runtime != null && this.engine != null) {
+			start(this.runtime);
+		}
+	}
+
+	/** Returns once the engine has begun to join, as it does without a runtime. */
+	private void start(SimulatedRuntime driver) {
+		try {
+			driver.gossipNode().start();
+		}
+		catch (IllegalStateException ex) {
+			// The runtime is closed, so nothing could drive the engine.
+			endProcess();
+			throw ex;
+		}
+		this.world.runUntil(
+				() -> !isResponsive() || phase() != NodePhase.STOPPED || driver.runtime().phase() != NodePhase.JOINING,
+				Long.MAX_VALUE);
+	}
+
+	/** Returns the engine for a run of the runtime: the existing one, or a new one. */
+	GossipEngine engineFor(EngineSetup setup) {
+		if (this.engine == null) {
+			createEngine(setup.config());
+		}
+		this.effects.runtime(setup.effects());
+		this.observer.add(setup.observer());
+		return engine();
+	}
+
+	@Nullable SimulatedRuntime runtime() {
+		return this.runtime;
+	}
+
+	/** Returns the configuration of the current or last process. */
+	GossipConfig config() {
+		return this.config;
+	}
+
+	boolean isEncrypted() {
+		return this.isEncrypted;
+	}
+
 	GossipEngine engine() {
 		if (this.engine == null) {
 			throw new IllegalStateException(this.name + " does not run");
@@ -213,7 +316,7 @@ public final class SimulatedNode {
 	}
 
 	/** Returns the events of one kind, if the simulation records events. */
-	public <E extends MembershipEvent> List<E> events(Class<E> kind) {
+	public <E extends ClusterEvent> List<E> events(Class<E> kind) {
 		return this.recorded.stream().map(RecordedEvent::event).filter(kind::isInstance).map(kind::cast).toList();
 	}
 
@@ -221,7 +324,7 @@ public final class SimulatedNode {
 	 * Adds a listener for the events of this node. It stays subscribed if the node
 	 * restarts. It is called on the thread of the simulation.
 	 */
-	public void subscribe(MembershipListener listener) {
+	public void subscribe(Consumer<ClusterEvent> listener) {
 		this.listeners.add(listener);
 	}
 
@@ -230,8 +333,13 @@ public final class SimulatedNode {
 		if (this.engine != null) {
 			return;
 		}
-		create();
-		this.world.joinSeeds(this);
+		if (this.runtime != null) {
+			start(this.runtime);
+		}
+		else {
+			create();
+			this.world.joinSeeds(this);
+		}
 	}
 
 	/** Starts the created engine with a complete view, so that it need not join. */
@@ -244,6 +352,25 @@ public final class SimulatedNode {
 		if (this.engine != null) {
 			throw new IllegalStateException(this.name + " runs already");
 		}
+		boot();
+		createEngine((this.runtime != null)
+				? this.config.toBuilder().set(Settings.METADATA, this.runtime.runtime().metadata()).build()
+				: this.world.configOf(this));
+	}
+
+	private void createEngine(GossipConfig current) {
+		this.config = current;
+		this.isEncrypted = current.isEncrypted();
+		this.observer = new CompositeObserver(this.world.statistics());
+		this.engine = this.world.newEngine(this, current, this.effects, this.observer);
+	}
+
+	/** Starts a process on the host, unless one is running. It has no engine yet. */
+	void boot() {
+		if (this.isBooted) {
+			return;
+		}
+		this.isBooted = true;
 		if (this.epoch > 0) {
 			this.processHealth.onRecovery();
 		}
@@ -256,7 +383,6 @@ public final class SimulatedNode {
 		this.hostUp = true;
 		this.stopsWhenLeft = false;
 		this.timerNanos = Long.MAX_VALUE;
-		this.engine = this.world.newEngine(this, this.effects);
 	}
 
 	/** Kills the process. Its host still runs and refuses connections. */
@@ -290,7 +416,12 @@ public final class SimulatedNode {
 		stop();
 		create();
 		engine().resumeFrom(this.keptIncarnation, this.keptContentVersion);
-		this.world.joinSeeds(this);
+		if (this.runtime != null) {
+			startRuntime();
+		}
+		else {
+			this.world.joinSeeds(this);
+		}
 	}
 
 	/** Restarts the process at an address that was never used before. */
@@ -322,25 +453,52 @@ public final class SimulatedNode {
 	/** Leaves the cluster gracefully. The process stops once the node has left. */
 	public void leave() {
 		this.stopsWhenLeft = true;
-		tell(GossipEngine::leave);
+		if (this.runtime == null) {
+			tell(GossipEngine::leave);
+			return;
+		}
+		int leaving = this.epoch;
+		var unused = this.runtime.gossipNode().leaveAsync().thenRun(() -> {
+			if (this.epoch == leaving) {
+				stop();
+			}
+		});
 	}
 
 	/**
-	 * Replaces the metadata of the node.
-	 * @throws GossipException if the metadata is too large
+	 * Replaces all metadata of the node. {@link GossipCluster#putMetadata} changes one
+	 * entry.
+	 * @throws IllegalArgumentException if the metadata is too large
 	 */
-	public void updateMetadata(Map<String, String> metadata) {
-		tell((engine, nowNanos) -> engine.updateMetadata(nowNanos, new TreeMap<>(metadata)));
+	public void replaceMetadata(Map<String, String> metadata) {
+		if (this.runtime == null) {
+			tell((engine, nowNanos) -> engine.updateMetadata(nowNanos, new TreeMap<>(metadata)));
+			return;
+		}
+		cluster().updateMetadata((current) -> {
+			current.clear();
+			current.putAll(metadata);
+		});
 	}
 
 	/** Calls the engine with the current time of the node's clock. */
 	void tell(ObjLongConsumer<GossipEngine> input) {
-		this.world.tell(this, input);
+		if (this.runtime != null) {
+			this.runtime.runtime().tell(input);
+		}
+		else {
+			this.world.tell(this, input);
+		}
 	}
 
 	/** Announces to the other members that the process is about to pause. */
 	public void announcePause(Duration duration) {
-		tell((engine, nowNanos) -> engine.announcePause(nowNanos, duration.toNanos()));
+		if (this.runtime != null) {
+			this.runtime.gossipNode().announcePause(duration);
+		}
+		else {
+			tell((engine, nowNanos) -> engine.announcePause(nowNanos, duration.toNanos()));
+		}
 	}
 
 	/** Pauses the process if it runs. If too many packets wait, datagrams are lost. */
@@ -396,9 +554,20 @@ public final class SimulatedNode {
 	}
 
 	private void stop() {
+		// End the process first, so that a pause or a backlog cannot delay the halt.
+		endProcess();
+		if (this.runtime != null) {
+			this.runtime.gossipNode().halt();
+		}
+	}
+
+	/** Ends the process, but not the runtime, which outlives it. */
+	void endProcess() {
 		if (this.engine == null) {
 			return;
 		}
+		this.isBooted = false;
+		this.effects.runtime(null);
 		this.world.stopping(this);
 		this.keptIncarnation = this.engine.incarnation();
 		this.keptContentVersion = this.engine.self().contentVersion();
@@ -410,13 +579,14 @@ public final class SimulatedNode {
 		this.timerWaits = false;
 		this.workScheduled = false;
 		while (!this.inputs.isEmpty()) {
-			this.world.release(this.inputs.remove().packet());
+			this.world.discard(this.inputs.remove());
 		}
 		this.processHealth.onRecovery();
 	}
 
 	boolean mustQueue() {
-		return this.processHealth.isPaused() || this.serviceNanos > 0 || !this.inputs.isEmpty();
+		return this.engine != null
+				&& (this.processHealth.isPaused() || this.serviceNanos > 0 || !this.inputs.isEmpty());
 	}
 
 	ArrayDeque<Input> inputs() {
@@ -446,7 +616,7 @@ public final class SimulatedNode {
 		return this.recorded;
 	}
 
-	List<MembershipListener> listeners() {
+	List<Consumer<ClusterEvent>> listeners() {
 		return this.listeners;
 	}
 

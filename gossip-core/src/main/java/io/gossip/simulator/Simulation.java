@@ -1,6 +1,7 @@
 package io.gossip.simulator;
 
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.BiPredicate;
@@ -8,39 +9,34 @@ import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 
+import io.gossip.NodeId;
 import io.gossip.NodePhase;
 import io.gossip.config.GossipConfig;
-import io.gossip.NodeId;
 import io.gossip.simulator.internal.network.SeededRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a cluster of nodes in virtual time. A run depends only on its random seed and on
- * the calls of the test. The class is not thread-safe.
- *
- * <p>
- * A test builds a simulation, starts it, and subscribes listeners to some nodes. Then it
- * injects faults, lets virtual time pass, and checks the events or the views of the
- * nodes. It never waits in real time, and the same seed always gives the same events.
- * Members of a zone that vanishes are declared failed only after
- * {@code failure-detection.zone-unreachable-timeout}. So this example lets ten minutes
- * pass:
+ * Runs a cluster in virtual time. A test builds a simulation, attaches its code to the
+ * {@linkplain SimulatedNode#cluster() cluster} of each node, starts the nodes, injects
+ * faults and lets time pass. It never waits in real time, and the same seed always gives
+ * the same run. This class is not thread-safe.
  *
  * <pre>
- * Simulation world = Simulation.builder().nodes(9).zones(3).seed(7).build();
- * world.startConverged();
- * world.node(0).subscribe(listener);
- * world.failZone(2);
- * world.run(Duration.ofMinutes(10));
- * assertThat(world.node(0).events(MembershipEvent.Failed.class)).hasSize(3);
+ * Simulation world = Simulation.builder().nodes(3).seed(7).build();
+ * List&lt;String&gt; failed = new ArrayList&lt;&gt;();
+ * world.node(0).cluster().subscribe(MemberEvent.Failed.class, (event) -&gt; failed.add(event.member().name()));
+ * world.startAll();
+ * world.run(Duration.ofSeconds(10));
+ * world.node(2).crash();
+ * world.run(Duration.ofSeconds(10));
+ * assertThat(failed).containsExactly("node-2");
  * </pre>
  *
  * <p>
- * The simulation checks the invariants of the protocol after every step and throws a
- * {@link SimulationFailure} if one is broken. In a step, a node handles one input, such
- * as a packet. {@link #validate()} checks the rules that must hold when all faults have
- * ended. A listener may change the simulation, including the node that it listens to. Its
- * changes happen after the step that caused the event.
+ * The simulation checks the invariants of the protocol after every step, in which a node
+ * handles one input such as a packet, and throws a {@link SimulationFailure} if one is
+ * broken. {@link #validate()} checks the rules that must hold once all faults have ended.
+ * A listener may change the simulation, including the node that it listens to.
  */
 public final class Simulation {
 
@@ -51,6 +47,8 @@ public final class Simulation {
 	private final World world;
 
 	private final SeededRandom random;
+
+	private int startsPending;
 
 	private Runnable pulse = () -> {
 	};
@@ -73,20 +71,25 @@ public final class Simulation {
 
 	/**
 	 * Starts all nodes that do not run, at random times within
-	 * {@link SimulationBuilder#startSpread}.
+	 * {@link SimulationBuilder#startSpread}. They join through the seeds while the
+	 * simulation runs, as real nodes do.
 	 */
 	public void startAll() {
 		long spreadNanos = this.world.settings().startSpread().toNanos();
 		for (SimulatedNode node : this.world.nodes()) {
 			long delay = (node.index() == 0 || spreadNanos == 0) ? 0 : this.random.nextLong(spreadNanos);
-			this.world.at(this.world.nowNanos() + delay, node::start);
+			this.startsPending++;
+			this.world.at(this.world.nowNanos() + delay, () -> {
+				this.startsPending--;
+				node.start();
+			});
 		}
 	}
 
 	/**
 	 * Starts all nodes as a cluster that has long been at rest. Each node knows all
-	 * others, and no events were emitted. This skips the join phase in tests of later
-	 * behaviour.
+	 * others at once, so there are no {@code Joined} events. This skips the join phase in
+	 * tests of later behaviour.
 	 * @throws IllegalStateException if a node already runs
 	 */
 	public void startConverged() {
@@ -212,21 +215,33 @@ public final class Simulation {
 
 	/**
 	 * Partitions the network. Nodes of different sides cannot reach each other.
-	 * @param sideOf returns the side of a node, 0 if the partition does not affect it
+	 * @param sideOf returns the side of a node, such as 1 or 2; nodes on side 0 are not
+	 * affected
 	 * @return the partition, which can be healed
 	 */
 	public Partition partition(ToIntFunction<SimulatedNode> sideOf) {
-		return cut(new Partition(sideOf, false));
+		return cut(new Partition(checkSides(sideOf), false));
 	}
 
 	/**
 	 * Partitions the network in one direction. Packets from a lower side to a higher one
 	 * are blocked.
-	 * @param sideOf returns the side of a node, 0 if the partition does not affect it
+	 * @param sideOf returns the side of a node, such as 1 or 2; nodes on side 0 are not
+	 * affected
 	 * @return the partition, which can be healed
 	 */
 	public Partition partitionOneWay(ToIntFunction<SimulatedNode> sideOf) {
-		return cut(new Partition(sideOf, true));
+		return cut(new Partition(checkSides(sideOf), true));
+	}
+
+	/** Rejects the sides 0 and 1, with which a test would pass without any partition. */
+	private ToIntFunction<SimulatedNode> checkSides(ToIntFunction<SimulatedNode> sideOf) {
+		int[] sides = nodes().stream().mapToInt(sideOf).distinct().sorted().toArray();
+		if (Arrays.equals(sides, new int[] { 0, 1 })) {
+			throw new IllegalArgumentException(
+					"The sides 0 and 1 separate nobody, because side 0 reaches all nodes: use 1 and 2");
+		}
+		return sideOf;
 	}
 
 	/**
@@ -338,7 +353,8 @@ public final class Simulation {
 
 	/**
 	 * Returns whether all running nodes have the same view, and whether it contains
-	 * exactly these nodes. Nodes that are leaving are not checked.
+	 * exactly these nodes. Nodes that are leaving are not checked, and the result is
+	 * false until all nodes of {@link #startAll()} have started.
 	 */
 	public boolean isConverged() {
 		SimulatedNode first = null;
@@ -352,7 +368,7 @@ public final class Simulation {
 				}
 			}
 		}
-		return first == null || first.view().size() == count;
+		return this.startsPending == 0 && (first == null || first.view().size() == count);
 	}
 
 	/**
@@ -369,7 +385,10 @@ public final class Simulation {
 
 	/** Checks one rule, and throws a failure if it is broken. */
 	void require(Validation validation) {
-		this.world.fail(validation.check(this));
+		String violation = validation.check(this);
+		if (violation != null) {
+			throw failure(violation);
+		}
 	}
 
 	/**

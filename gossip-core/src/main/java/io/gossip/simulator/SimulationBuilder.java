@@ -1,13 +1,12 @@
 package io.gossip.simulator;
 
 import java.time.Duration;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 import io.gossip.config.GossipConfig;
-import io.gossip.config.SecuritySettings;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
-import org.jspecify.annotations.Nullable;
 
 /** Builds a {@link Simulation}. */
 public final class SimulationBuilder {
@@ -38,7 +37,8 @@ public final class SimulationBuilder {
 
 	private boolean encryptsDatagrams;
 
-	private @Nullable Function<String, SecuritySettings> security;
+	private BiConsumer<SimulatedNode, GossipConfig.Builder> nodeConfig = (node, builder) -> {
+	};
 
 	private Function<EngineSetup, GossipEngine> engines = GossipEngine::new;
 
@@ -77,8 +77,8 @@ public final class SimulationBuilder {
 	}
 
 	/**
-	 * Sets the number of seeds, at least 1. These are the first nodes, through which the
-	 * others join.
+	 * Sets the number of seed nodes, at least 1. These are the first nodes, through which
+	 * the others join.
 	 */
 	public SimulationBuilder seeds(int count) {
 		this.seeds = atLeastOne("seeds", count);
@@ -92,8 +92,8 @@ public final class SimulationBuilder {
 	}
 
 	/**
-	 * Sets the period in which the nodes start at random times. The first node starts
-	 * immediately.
+	 * Sets the period in which the nodes start at random times. The first node starts as
+	 * soon as the simulation runs.
 	 */
 	public SimulationBuilder startSpread(Duration spread) {
 		this.startSpread = spread;
@@ -128,9 +128,9 @@ public final class SimulationBuilder {
 	}
 
 	/**
-	 * Sets whether datagrams are really sealed with the key in the configuration. If not,
-	 * nothing is encrypted, and the simulation runs faster. It then only counts the bytes
-	 * that a seal would add.
+	 * Sets whether datagrams are really encrypted with the key in the configuration. If
+	 * not, nothing is encrypted, and the simulation runs faster. It then only counts the
+	 * bytes that encryption would add.
 	 */
 	public SimulationBuilder encryptsDatagrams(boolean seals) {
 		this.encryptsDatagrams = seals;
@@ -138,13 +138,17 @@ public final class SimulationBuilder {
 	}
 
 	/**
-	 * Sets the keys of each node by its name, instead of those in the configuration. The
-	 * function is called at each start of a node, so that tests can change keys while the
-	 * cluster runs. Datagrams are then really sealed.
+	 * Adjusts the common configuration for single nodes, for example to give them a
+	 * service with {@code builder.metadata("service", "orders")}. To count as
+	 * {@linkplain io.gossip.ClusterView#instancesOf instances} that can be called, they
+	 * also need an {@code http.port}. The simulation assigns names, zones and addresses
+	 * itself.
+	 * @param adjustment is called at each start of a node, or only once if
+	 * {@link SimulatedNode#cluster()} is used
 	 */
-	public SimulationBuilder security(Function<String, SecuritySettings> byName) {
-		this.security = byName;
-		return encryptsDatagrams(true);
+	public SimulationBuilder configure(BiConsumer<SimulatedNode, GossipConfig.Builder> adjustment) {
+		this.nodeConfig = adjustment;
+		return this;
 	}
 
 	/**
@@ -161,15 +165,10 @@ public final class SimulationBuilder {
 		if (this.zones > 64) {
 			throw new IllegalArgumentException("zones " + this.zones + " must not exceed 64");
 		}
-		Function<String, SecuritySettings> keys = this.security;
-		Function<EngineSetup, GossipEngine> factory = this.engines;
-		if (keys != null) {
-			factory = (setup) -> this.engines.apply(setup.with(keys.apply(setup.name())));
-		}
-		return new Simulation(new SimulationSettings(this.scenario, this.command, this.nodes, this.zones,
-				this.racksPerZone, Math.min(this.seeds, this.nodes), this.seed, this.startSpread, this.config,
-				this.withinZone, this.betweenZones, this.recordsEvents, this.encryptsDatagrams,
-				(keys != null) ? keys : (name) -> this.config.security(), factory));
+		return new Simulation(
+				new SimulationSettings(this.scenario, this.command, this.nodes, this.zones, this.racksPerZone,
+						Math.min(this.seeds, this.nodes), this.seed, this.startSpread, this.config, this.withinZone,
+						this.betweenZones, this.recordsEvents, this.encryptsDatagrams, this.nodeConfig, this.engines));
 	}
 
 	private static int atLeastOne(String name, int value) {

@@ -1,6 +1,6 @@
 package io.gossip.simulator;
 
-import io.gossip.MembershipEvent;
+import io.gossip.ClusterEvent;
 
 /**
  * Receives the membership events of all nodes. It is called after the node has handled
@@ -15,6 +15,6 @@ public interface SimulationListener {
 	 * @param atNanos the virtual time of the event
 	 * @param event the event
 	 */
-	void onEvent(SimulatedNode observer, long atNanos, MembershipEvent event);
+	void onEvent(SimulatedNode observer, long atNanos, ClusterEvent event);
 
 }

@@ -1,10 +1,10 @@
 package io.gossip.simulator;
 
 import java.time.Duration;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 import io.gossip.config.GossipConfig;
-import io.gossip.config.SecuritySettings;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
 
@@ -26,12 +26,12 @@ import io.gossip.internal.protocol.engine.GossipEngine;
  * @param recordsEvents whether the nodes record their events
  * @param encryptsDatagrams whether datagrams are really sealed with the key in the
  * configuration. If not, a key only makes them longer.
- * @param security returns the keys of a node by its name, at each of its starts
+ * @param nodeConfig adjusts the common configuration for one node
  * @param engines creates the engines of the nodes
  */
 record SimulationSettings(String scenario, String command, int nodes, int zones, int racksPerZone, int seeds, long seed,
 		Duration startSpread, GossipConfig config, LinkProfile withinZone, LinkProfile betweenZones,
-		boolean recordsEvents, boolean encryptsDatagrams, Function<String, SecuritySettings> security,
+		boolean recordsEvents, boolean encryptsDatagrams, BiConsumer<SimulatedNode, GossipConfig.Builder> nodeConfig,
 		Function<EngineSetup, GossipEngine> engines) {
 
 	/**

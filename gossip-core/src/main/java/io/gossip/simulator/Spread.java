@@ -3,7 +3,7 @@ package io.gossip.simulator;
 import java.util.BitSet;
 import java.util.function.Predicate;
 
-import io.gossip.MembershipEvent;
+import io.gossip.MemberEvent;
 import io.gossip.simulator.internal.report.Incident;
 
 /**
@@ -14,7 +14,7 @@ final class Spread {
 
 	private final SimulatedNode subject;
 
-	private final Predicate<MembershipEvent> isTheNews;
+	private final Predicate<MemberEvent> isTheNews;
 
 	private final long startNanos;
 
@@ -38,8 +38,8 @@ final class Spread {
 
 	private final Incident incident;
 
-	Spread(SimulatedNode subject, Predicate<MembershipEvent> isTheNews, long startNanos, BitSet missing,
-			Incident incident, Runnable whenDone) {
+	Spread(SimulatedNode subject, Predicate<MemberEvent> isTheNews, long startNanos, BitSet missing, Incident incident,
+			Runnable whenDone) {
 		this.subject = subject;
 		this.isTheNews = isTheNews;
 		this.startNanos = startNanos;
@@ -54,12 +54,12 @@ final class Spread {
 	 * Handles an event that a node emitted. Returns whether it is the first event by
 	 * which this node reports the change.
 	 */
-	boolean heard(SimulatedNode observer, long atNanos, MembershipEvent event) {
+	boolean heard(SimulatedNode observer, long atNanos, MemberEvent event) {
 		if (event.member().id().value() != this.subject.id().value() || !this.missing.get(observer.index())) {
 			return false;
 		}
 		if (!this.isTheNews.test(event)) {
-			if (event instanceof MembershipEvent.Suspected) {
+			if (event instanceof MemberEvent.Suspected) {
 				this.incident.suspects(observer.index(), atNanos - this.startNanos);
 			}
 			return false;

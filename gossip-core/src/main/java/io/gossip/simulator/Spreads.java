@@ -5,8 +5,9 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.function.Predicate;
 
+import io.gossip.ClusterEvent;
+import io.gossip.MemberEvent;
 import io.gossip.NodePhase;
-import io.gossip.MembershipEvent;
 import io.gossip.simulator.internal.report.Incident;
 import io.gossip.simulator.internal.report.Samples;
 
@@ -42,7 +43,7 @@ final class Spreads implements SimulationListener {
 	 * @param isTheNews matches the events with which other nodes report the change
 	 * @param whenDone runs when the change has reached all these nodes
 	 */
-	Spread watch(SimulatedNode subject, Predicate<MembershipEvent> isTheNews, Runnable whenDone) {
+	Spread watch(SimulatedNode subject, Predicate<MemberEvent> isTheNews, Runnable whenDone) {
 		BitSet missing = new BitSet(this.simulation.nodes().size());
 		for (SimulatedNode node : this.simulation.nodes()) {
 			missing.set(node.index(), node != subject && isIn(node) && !isCutOff(subject, node));
@@ -67,7 +68,10 @@ final class Spreads implements SimulationListener {
 	}
 
 	@Override
-	public void onEvent(SimulatedNode observer, long atNanos, MembershipEvent event) {
+	public void onEvent(SimulatedNode observer, long atNanos, ClusterEvent any) {
+		if (!(any instanceof MemberEvent event)) {
+			return;
+		}
 		for (int i = this.active.size() - 1; i >= 0; i--) {
 			Spread spread = this.active.get(i);
 			if (spread.heard(observer, atNanos, event)) {

@@ -8,8 +8,9 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 
 import io.gossip.Address;
+import io.gossip.ClusterEvent;
 import io.gossip.Member;
-import io.gossip.MembershipEvent;
+import io.gossip.MemberEvent;
 import io.gossip.NodeId;
 import io.gossip.Zone;
 import io.gossip.diagnostics.DropReason;
@@ -174,25 +175,29 @@ public final class Statistics implements ProtocolObserver {
 		return this.byId.get(id);
 	}
 
-	void onEvent(SimulatedNode observer, MembershipEvent event) {
+	void onEvent(SimulatedNode observer, ClusterEvent any) {
+		if (!(any instanceof MemberEvent event)) {
+			this.events++;
+			return;
+		}
 		SimulatedNode subject = nodeOf(event.member().id());
 		if (subject == null) {
 			return;
 		}
 		this.events++;
-		if (event instanceof MembershipEvent.Joined) {
+		if (event instanceof MemberEvent.Joined) {
 			this.figures.get(observer.index()).membersIn++;
 		}
-		else if (event instanceof MembershipEvent.Left) {
+		else if (event instanceof MemberEvent.Left) {
 			this.figures.get(observer.index()).membersIn--;
 		}
-		else if (event instanceof MembershipEvent.Failed failed) {
+		else if (event instanceof MemberEvent.Failed failed) {
 			this.figures.get(observer.index()).membersIn--;
 			this.failures++;
 			SimulatedNode accuser = (failed.accuser() != null) ? this.byId.get(failed.accuser()) : null;
 			this.falsePositives.onFailed(observer, subject, event, (accuser != null) ? accuser : observer);
 		}
-		else if (event instanceof MembershipEvent.Suspected) {
+		else if (event instanceof MemberEvent.Suspected) {
 			this.suspicions++;
 			this.falsePositives.onSuspected(observer, subject, event);
 		}
@@ -282,7 +287,7 @@ public final class Statistics implements ProtocolObserver {
 	}
 
 	@Override
-	public void onIdentityConflict(Member self, Address rival) {
+	public void onIdentityConflict(Member self, Address duplicate) {
 		this.conflicts++;
 	}
 

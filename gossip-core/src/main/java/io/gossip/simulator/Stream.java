@@ -1,6 +1,9 @@
 package io.gossip.simulator;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
 
 import io.gossip.Address;
 
@@ -63,6 +66,8 @@ final class Stream {
 
 	private final long[] stalledNanos = new long[2];
 
+	private final List<Consumer<Boolean>> onConnected = new ArrayList<>(0);
+
 	Stream(SimulatedNode client, int serverHost, Address ephemeral, long nowNanos) {
 		this.client = client;
 		this.clientEpoch = client.epoch();
@@ -97,6 +102,18 @@ final class Stream {
 	void stall(int direction, long untilNanos) {
 		this.stalledNanos[direction] = untilNanos;
 		this.arrivedNanos[direction] = Math.max(this.arrivedNanos[direction], untilNanos);
+	}
+
+	/** Adds an action that learns whether the connection could be opened. */
+	void onConnected(Consumer<Boolean> action) {
+		this.onConnected.add(action);
+	}
+
+	/** Ends the attempt to connect, or closes the connection. */
+	void enter(Phase next) {
+		this.phase = next;
+		this.onConnected.forEach((action) -> action.accept(next == Phase.OPEN));
+		this.onConnected.clear();
 	}
 
 }

@@ -3,6 +3,7 @@ package io.gossip.simulator;
 import java.util.List;
 
 import io.gossip.Address;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.simulator.internal.network.EventHeap;
 import io.gossip.simulator.internal.network.EventKind;
@@ -81,9 +82,9 @@ final class StreamModel {
 		this.hosts = hosts;
 		this.network = network;
 		this.random = new SeededRandom(seed);
-		this.maxConnections = settings.config().transport().maxConnections();
-		this.connectTimeoutNanos = settings.config().transport().connectTimeout().toNanos();
-		this.idleTimeoutNanos = settings.config().transport().idleTimeout().toNanos();
+		this.maxConnections = settings.config().get(AdvancedSettings.MAX_CONNECTIONS);
+		this.connectTimeoutNanos = settings.config().get(AdvancedSettings.CONNECT_TIMEOUT).toNanos();
+		this.idleTimeoutNanos = settings.config().get(AdvancedSettings.IDLE_TIMEOUT).toNanos();
 	}
 
 	/**
@@ -94,13 +95,14 @@ final class StreamModel {
 		return this.streams.size();
 	}
 
-	void send(long nowNanos, SimulatedNode from, Address to, byte[] buffer, int offset, int length) {
+	/** Sends a frame, and returns its connection, or null if there can be none. */
+	@Nullable Stream send(long nowNanos, SimulatedNode from, Address to, byte[] buffer, int offset, int length) {
 		int host = this.hosts.host(to);
 		Stream stream = (to.port() != Hosts.PORT) ? openedBy(host, from, to) : openedTo(nowNanos, from, host);
 		if (stream == null) {
 			UnreachableReason why = (to.port() != Hosts.PORT) ? UnreachableReason.BROKEN : UnreachableReason.OVERLOAD;
 			unreachable(nowNanos, from, from.epoch(), to, why);
-			return;
+			return null;
 		}
 		int packet = this.packets.store(buffer, offset, length);
 		int direction = (to.port() != Hosts.PORT) ? Stream.FROM_SERVER : Stream.FROM_CLIENT;
@@ -110,6 +112,7 @@ final class StreamModel {
 		else {
 			transmit(nowNanos, stream, direction, packet);
 		}
+		return stream;
 	}
 
 	/**
@@ -246,7 +249,7 @@ final class StreamModel {
 	}
 
 	private void opened(long nowNanos, Stream stream) {
-		stream.phase = Stream.Phase.OPEN;
+		stream.enter(Stream.Phase.OPEN);
 		stream.usedNanos = nowNanos;
 		push(nowNanos + this.idleTimeoutNanos, stream, STEP_IDLE, 0);
 		while (!stream.waiting.isEmpty()) {
@@ -420,7 +423,7 @@ final class StreamModel {
 		if (server != null) {
 			server.inbound().remove(stream);
 		}
-		stream.phase = Stream.Phase.CLOSED;
+		stream.enter(Stream.Phase.CLOSED);
 		stream.client.streams().remove(stream);
 		while (!stream.waiting.isEmpty()) {
 			this.packets.release(stream.waiting.remove());

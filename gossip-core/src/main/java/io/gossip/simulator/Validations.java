@@ -3,10 +3,11 @@ package io.gossip.simulator;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.gossip.NodePhase;
 import io.gossip.ClusterView;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
+import io.gossip.NodePhase;
+import io.gossip.internal.protocol.MemberRecord;
 import org.jspecify.annotations.Nullable;
 
 /** The rules that must hold when all faults have ended and all updates have spread. */
@@ -73,13 +74,14 @@ final class Validations {
 	}
 
 	private static String difference(SimulatedNode one, SimulatedNode other) {
-		for (MemberStatus status : one.view().members()) {
+		for (MemberStatus status : live(one)) {
 			MemberStatus theirs = other.view().find(status.member().id()).orElse(null);
-			if (theirs == null || !theirs.state().isIn() || !theirs.member().equals(status.member())) {
+			if (theirs == null || !theirs.state().isIn()
+					|| !MemberRecord.isIdentical(theirs.member(), status.member())) {
 				return "; the first holds " + text(status) + ", the second " + text(theirs);
 			}
 		}
-		for (MemberStatus status : other.view().members()) {
+		for (MemberStatus status : live(other)) {
 			MemberStatus theirs = one.view().find(status.member().id()).orElse(null);
 			if (theirs == null || !theirs.state().isIn()) {
 				return "; the first holds " + text(theirs) + ", the second " + text(status);
@@ -172,6 +174,10 @@ final class Validations {
 			}
 		}
 		return null;
+	}
+
+	private static List<MemberStatus> live(SimulatedNode node) {
+		return node.view().all().stream().filter((status) -> status.state().isIn()).toList();
 	}
 
 }

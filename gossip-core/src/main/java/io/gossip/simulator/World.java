@@ -3,21 +3,26 @@ package io.gossip.simulator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
 
 import io.gossip.Address;
-import io.gossip.NodePhase;
-import io.gossip.config.GossipConfig;
-import io.gossip.GossipMessage;
+import io.gossip.ClusterEvent;
 import io.gossip.Member;
-import io.gossip.MembershipEvent;
+import io.gossip.NodePhase;
 import io.gossip.Zone;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
+import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.internal.protocol.Effects;
+import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketScratch;
+import io.gossip.internal.runtime.Inbound;
 import io.gossip.simulator.internal.network.EventHeap;
 import io.gossip.simulator.internal.network.EventKind;
 import io.gossip.simulator.internal.network.Input;
@@ -83,6 +88,12 @@ final class World {
 
 	private long eventsDone;
 
+	/** The failure that ended the run. A runtime may have caught it on its way up. */
+	private @Nullable Throwable abortion;
+
+	/** How many calls wait in {@link #runUntil}. */
+	private int waits;
+
 	private long inputsLost;
 
 	private final SeedLookups seeds = new SeedLookups(this);
@@ -106,7 +117,7 @@ final class World {
 		// With many more positions than members, few members share a position and replace
 		// each other.
 		this.interner = new MemberInterner(Math.max(1024, 32 * settings.nodes()));
-		this.scratch = new PacketScratch(settings.config().transport().maxFrameSize());
+		this.scratch = new PacketScratch(settings.config().get(AdvancedSettings.MAX_FRAME_SIZE));
 		this.zones = new Zone[settings.zones()];
 		for (int i = 0; i < this.zones.length; i++) {
 			this.zones[i] = (this.zones.length == 1) ? Zone.NONE : new Zone("zone-" + i);
@@ -142,7 +153,52 @@ final class World {
 		this.nowNanos = this.events.timeNanos();
 		this.eventsDone++;
 		dispatch();
+		if (this.abortion != null) {
+			Throwable failure = this.abortion;
+			this.abortion = (this.waits > 0) ? failure : null;
+			if (failure instanceof Error error) {
+				throw error;
+			}
+			throw (RuntimeException) failure;
+		}
 		return true;
+	}
+
+	/** Processes events for a call that blocks, until it is done or the time is up. */
+	void runUntil(BooleanSupplier isDone, long timeoutNanos) {
+		long limitNanos = this.nowNanos + Math.min(timeoutNanos, Long.MAX_VALUE / 2);
+		this.waits++;
+		try {
+			boolean hasMore = true;
+			while (hasMore && !isDone.getAsBoolean()) {
+				hasMore = step(limitNanos);
+			}
+		}
+		catch (RuntimeException | Error ex) {
+			// The caller may be a listener, whose exceptions are only logged.
+			this.abortion = ex;
+			throw ex;
+		}
+		finally {
+			this.waits--;
+		}
+	}
+
+	/**
+	 * Runs a task of a node's runtime now, or when its paused or slow process gets to it.
+	 */
+	void runOn(SimulatedNode node, Runnable task) {
+		input(node, EventKind.ACTION, this.script.add(task), PacketSlab.NONE, 0);
+	}
+
+	/**
+	 * Discards an input of a process that has stopped. The runtime outlives its tasks.
+	 */
+	void discard(Input input) {
+		release(input.packet());
+		if (input.kind() == EventKind.ACTION) {
+			at(this.nowNanos, this.script.take(input.argument()));
+		}
 	}
 
 	private void dispatch() {
@@ -221,7 +277,7 @@ final class World {
 			return;
 		}
 		node.timerNanos(Long.MAX_VALUE);
-		if (!node.isResponsive()) {
+		if (!node.isResponsive() || node.runtime() != null) {
 			return;
 		}
 		long deadline = node.engine().nextDeadline();
@@ -248,7 +304,8 @@ final class World {
 	 */
 	void arm(SimulatedNode node) {
 		long deadline = node.engine().nextDeadline();
-		if (deadline == GossipEngine.NO_DEADLINE || !node.isResponsive() || node.timerWaits()) {
+		if (deadline == GossipEngine.NO_DEADLINE || !node.isResponsive() || node.timerWaits()
+				|| node.runtime() != null) {
 			return;
 		}
 		long atNanos = node.clock().worldNanos(deadline, this.nowNanos);
@@ -259,8 +316,10 @@ final class World {
 	}
 
 	private void process(SimulatedNode node, EventKind kind, int argument, int arrived, long value) {
-		GossipEngine engine = node.engine();
-		long local = node.clock().localNanos(this.nowNanos);
+		if (kind == EventKind.ACTION) {
+			this.script.take(argument).run();
+			return;
+		}
 		this.statistics.stepping(node);
 		int packet = (kind == EventKind.DATAGRAM)
 				? this.network.open(this.nowNanos, node, argument, arrived, this.statistics) : arrived;
@@ -272,6 +331,34 @@ final class World {
 			this.invariants.get(i)
 				.onReceive(this.simulation, node, this.packets.bytes(packet), this.packets.length(packet));
 		}
+		SimulatedRuntime runtime = node.runtime();
+		if (runtime != null) {
+			runtime.receive((inbound) -> receive(inbound, kind, argument, packet, value));
+		}
+		else {
+			drive(node, kind, argument, packet, value);
+		}
+		release(packet);
+		afterStep(node);
+	}
+
+	private void receive(Inbound inbound, EventKind kind, int argument, int packet, long value) {
+		switch (kind) {
+			case DATAGRAM -> inbound.onDatagram(this.hosts.address(argument), this.packets.bytes(packet), 0,
+					this.packets.length(packet));
+			case FRAME ->
+				inbound.onFrame(this.hosts.unpacked(value), this.packets.bytes(packet), 0, this.packets.length(packet));
+			case UNREACHABLE -> inbound.onUnreachable(this.hosts.unpacked(value), REASONS[argument]);
+			default -> {
+				// A timer from before the runtime took over, which has set its own.
+			}
+		}
+	}
+
+	/** Passes an input straight to the engine of a node without a runtime. */
+	private void drive(SimulatedNode node, EventKind kind, int argument, int packet, long value) {
+		GossipEngine engine = node.engine();
+		long local = node.clock().localNanos(this.nowNanos);
 		try {
 			switch (kind) {
 				case DATAGRAM -> engine.onDatagram(local, this.hosts.address(argument), this.packets.bytes(packet), 0,
@@ -288,13 +375,17 @@ final class World {
 		catch (RuntimeException ex) {
 			throw failure(node.name() + " failed to handle " + kind + ": " + ex, ex);
 		}
-		release(packet);
-		afterStep(node);
 	}
 
-	private void afterStep(SimulatedNode node) {
+	/** Checks the invariants, and delivers the events of a node that has made a step. */
+	void afterStep(SimulatedNode node) {
+		if (!node.isRunning() || node.phase() == NodePhase.STOPPED) {
+			// A runtime also has tasks before its engine starts and after it has stopped.
+			this.delivery.run();
+			return;
+		}
 		// If no seed has answered, look up the seeds again, as a real node does.
-		if (this.statistics.takeJoinAttempt(node)) {
+		if (this.statistics.takeJoinAttempt(node) && node.runtime() == null) {
 			joinSeeds(node);
 			return;
 		}
@@ -308,17 +399,26 @@ final class World {
 		}
 	}
 
-	GossipEngine newEngine(SimulatedNode node, Effects effects) {
-		GossipConfig config = this.settings.config()
-			.toBuilder()
-			.node((common) -> common.withName(node.name()).withZone(node.zone()))
-			.build();
+	/** Returns the configuration with which a node starts. */
+	GossipConfig configOf(SimulatedNode node) {
+		GossipConfig.Builder builder = this.settings.config().toBuilder();
+		this.settings.nodeConfig().accept(node, builder);
+		return builder.set(Settings.NODE_NAME, node.name()).set(Settings.ZONE, node.zone().name()).build();
+	}
+
+	GossipEngine newEngine(SimulatedNode node, GossipConfig config, Effects effects, ProtocolObserver observer) {
 		SeededRandom random = new SeededRandom(stream((long) node.epoch() << 32 | node.index() + 16L));
 		this.statistics.stepping(node);
 		this.statistics.starting(node);
 		return this.settings.engines()
 			.apply(new EngineSetup(config, node.id(), this.instances.nextInt(), node.name(), node.address(), random,
-					this.interner, effects, this.statistics, this.scratch));
+					this.interner, effects, observer, this.scratch)
+				.watchingConfiguredSentinels());
+	}
+
+	/** Returns the current addresses of the seeds, as a name lookup would. */
+	List<Address> seedsOf(SimulatedNode node) {
+		return this.seeds.lookUp(node);
 	}
 
 	/** Passes the current addresses of the seeds to a node, as a name lookup would. */
@@ -337,6 +437,7 @@ final class World {
 			this.statistics.knowsAll(node, members.size() - 1);
 			afterStep(node);
 		}
+		this.nodes.forEach(SimulatedNode::startRuntime);
 	}
 
 	/** If the moved node is a seed, lets the other nodes look up its address later. */
@@ -372,11 +473,11 @@ final class World {
 		this.network.send(this.nowNanos, node, to, buffer, offset, length);
 	}
 
-	void sendFrame(SimulatedNode node, Address to, byte[] buffer, int offset, int length) {
+	@Nullable Stream sendFrame(SimulatedNode node, Address to, byte[] buffer, int offset, int length) {
 		for (int i = 0; i < this.invariants.size(); i++) {
 			fail(this.invariants.get(i).onSend(this.simulation, node, false, length));
 		}
-		this.streams.send(this.nowNanos, node, to, buffer, offset, length);
+		return this.streams.send(this.nowNanos, node, to, buffer, offset, length);
 	}
 
 	/** Broadcasts a message. Returns whether the node accepted it. */
@@ -395,7 +496,7 @@ final class World {
 		this.messageListener.accept(node, message);
 	}
 
-	void emitted(SimulatedNode node, MembershipEvent event) {
+	void emitted(SimulatedNode node, ClusterEvent event) {
 		this.delivery.add(node, event);
 	}
 
@@ -408,10 +509,18 @@ final class World {
 		return new SimulationFailure(this.settings, this.nowNanos, violation, cause);
 	}
 
+	/** Returns a failure to throw, which ends the run even if a runtime catches it. */
+	SimulationFailure abort(String violation, @Nullable Throwable cause) {
+		SimulationFailure failure = (this.abortion instanceof SimulationFailure first) ? first
+				: failure(violation, cause);
+		this.abortion = failure;
+		return failure;
+	}
+
 	/** Throws a failure, which ends the run, unless the violation is null. */
 	void fail(@Nullable String violation) {
 		if (violation != null) {
-			throw failure(violation, null);
+			throw abort(violation, null);
 		}
 	}
 

@@ -1,19 +1,15 @@
 /**
- * The simulator: runs many real protocol engines in virtual time, with a simulated
- * network, simulated processes and simulated clocks. Uses {@code io.gossip},
- * {@code io.gossip.internal.ownership}, {@code io.gossip.internal.crypto},
- * {@code io.gossip.internal.protocol} with its subpackages, and the JDK only.
+ * A deterministic simulator that runs real nodes in virtual time, with a simulated
+ * network, processes and clocks. Tests start at {@link io.gossip.simulator.Simulation},
+ * attach application code to {@link io.gossip.simulator.SimulatedNode#cluster()}, and
+ * inject faults through the node, a {@link io.gossip.simulator.Partition} or a
+ * {@link io.gossip.simulator.LinkProfile}. The command line is
+ * {@link io.gossip.simulator.Simulate}.
  *
  * <p>
- * Tests, also those of applications, start with {@link io.gossip.simulator.Simulation}.
- * They inject faults through {@link io.gossip.simulator.SimulatedNode},
- * {@link io.gossip.simulator.Partition} and {@link io.gossip.simulator.LinkProfile}. The
- * command line starts with {@link io.gossip.simulator.Simulate}.
- *
- * <p>
- * A run depends only on its random seed and on the calls of the test or scenario. So a
- * run must stay on one thread and must not read the real time. It must not iterate over
- * hash collections either, because their order may change.
+ * A run depends only on its random seed and on the calls of the test, provided that the
+ * test stays on one thread, does not read the real time, and does not depend on the order
+ * of hash collections.
  */
 @NullMarked
 package io.gossip.simulator;

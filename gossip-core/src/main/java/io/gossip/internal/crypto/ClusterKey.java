@@ -2,6 +2,7 @@ package io.gossip.internal.crypto;
 
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.util.Base64;
 import java.util.HexFormat;
 
 import javax.crypto.Mac;
@@ -114,6 +115,22 @@ public final class ClusterKey {
 	@Override
 	public String toString() {
 		return text(this.id);
+	}
+
+	/**
+	 * Derives the key of a cluster from a secret in Base64.
+	 * @throws IllegalArgumentException if the text is not Base64
+	 */
+	public static ClusterKey parse(String secret, String cluster) {
+		return of(decode(secret), cluster);
+	}
+
+	/**
+	 * Decodes a secret, ignoring the line break with which files often end.
+	 * @throws IllegalArgumentException if the text is not Base64
+	 */
+	public static byte[] decode(String secret) {
+		return Base64.getDecoder().decode(secret.strip());
 	}
 
 }

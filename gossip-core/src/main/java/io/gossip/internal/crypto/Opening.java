@@ -12,7 +12,10 @@ public enum Opening {
 	 */
 	SECOND_COPY,
 
-	/** The datagram is not sealed. */
+	/** The datagram is plaintext, and this node accepts that. */
+	PLAINTEXT,
+
+	/** The datagram is plaintext. */
 	NOT_ENCRYPTED,
 
 	/** The datagram is shorter than an empty sealed one. */

@@ -6,27 +6,26 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.gossip.ClusterEvent;
 import io.gossip.Member;
-import io.gossip.MembershipEvent;
-import io.gossip.MembershipEvent.Conflicted;
-import io.gossip.MembershipEvent.Failed;
-import io.gossip.MembershipEvent.Isolated;
-import io.gossip.MembershipEvent.Joined;
-import io.gossip.MembershipEvent.Left;
-import io.gossip.MembershipEvent.Reconnected;
-import io.gossip.MembershipEvent.Recovered;
-import io.gossip.MembershipEvent.Suspected;
-import io.gossip.MembershipEvent.Updated;
-import io.gossip.MembershipEvent.ZoneReachable;
-import io.gossip.MembershipEvent.ZoneUnreachable;
+import io.gossip.MemberEvent;
+import io.gossip.MemberEvent.Failed;
+import io.gossip.MemberEvent.Joined;
+import io.gossip.MemberEvent.Left;
+import io.gossip.MemberEvent.Recovered;
+import io.gossip.MemberEvent.Suspected;
+import io.gossip.MemberEvent.Updated;
+import io.gossip.NodeEvent;
 import io.gossip.NodeId;
+import io.gossip.NodePhase;
+import io.gossip.internal.protocol.MemberRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Merges the events that wait for slow listeners. For each member, only those events
- * remain that lead from the state that the listeners saw last to the current state. If a
- * member joined and failed in between, the listeners see neither event. Several updates
- * of a member become one.
+ * remain that lead from the state that the listeners saw last to the current one. If a
+ * member joined and failed in between, the listeners see neither event. Of the events
+ * about this node, the last one on each subject remains.
  */
 final class EventCoalescer {
 
@@ -34,22 +33,50 @@ final class EventCoalescer {
 	}
 
 	/**
-	 * Merges the events in a queue. The remaining events of a member stay in order. They
-	 * take the place in the queue that the first event of the member had.
-	 * @param queue the events, which no listener has seen
+	 * Merges the events in a queue. The remaining events of a member stay in order, at
+	 * the place of its first event.
 	 * @return how many events were removed
 	 */
-	static int coalesce(ArrayDeque<MembershipEvent> queue) {
+	static int coalesce(ArrayDeque<ClusterEvent> queue) {
 		int before = queue.size();
-		Map<NodeId, Net> nets = new LinkedHashMap<>();
-		for (MembershipEvent event : queue) {
-			nets.computeIfAbsent(event.member().id(), (id) -> new Net(event)).add(event);
+		Map<Object, List<ClusterEvent>> bySubject = new LinkedHashMap<>();
+		for (ClusterEvent event : queue) {
+			if (event instanceof NodeEvent.PhaseChanged change && change.phase() == NodePhase.JOINING) {
+				// This node has restarted with an empty view, so the earlier events about
+				// members no longer lead anywhere.
+				bySubject.keySet().removeIf(NodeId.class::isInstance);
+			}
+			bySubject.computeIfAbsent(subjectOf(event), (subject) -> new ArrayList<>()).add(event);
 		}
 		queue.clear();
-		for (Net net : nets.values()) {
-			queue.addAll(net.events());
-		}
+		bySubject.forEach((subject, events) -> {
+			if (subject instanceof NodeId) {
+				Net net = new Net((MemberEvent) events.get(0));
+				events.forEach((event) -> net.add((MemberEvent) event));
+				queue.addAll(net.events());
+			}
+			else {
+				queue.add(events.get(events.size() - 1));
+			}
+		});
 		return before - queue.size();
+	}
+
+	private static Object subjectOf(ClusterEvent event) {
+		if (event instanceof MemberEvent change) {
+			return change.member().id();
+		}
+		if (event instanceof NodeEvent.ZoneUnreachable unreachable) {
+			return unreachable.zone();
+		}
+		if (event instanceof NodeEvent.ZoneReachable reachable) {
+			return reachable.zone();
+		}
+		if (event instanceof NodeEvent.PhaseChanged) {
+			// There are only a few per start, and listeners rely on each of them.
+			return new Object();
+		}
+		return (event instanceof NodeEvent.Reconnected) ? NodeEvent.Isolated.class : event.getClass();
 	}
 
 	/**
@@ -71,33 +98,22 @@ final class EventCoalescer {
 		/**
 		 * The last event that said that the member failed or left, null if there is none.
 		 */
-		private @Nullable MembershipEvent closing;
+		private @Nullable MemberEvent closing;
 
 		private @Nullable Joined joined;
 
 		private @Nullable Suspected suspected;
 
-		private @Nullable MembershipEvent recovered;
+		private @Nullable MemberEvent recovered;
 
-		/**
-		 * The newest event of each kind about this node itself. The key is the kind, with
-		 * the zone if the event has one.
-		 */
-		private final Map<String, MembershipEvent> aboutThisNode = new LinkedHashMap<>();
+		private MemberEvent last;
 
-		private MembershipEvent last;
-
-		Net(MembershipEvent first) {
+		Net(MemberEvent first) {
 			this.wasIn = !(first instanceof Joined);
 			this.last = first;
 		}
 
-		void add(MembershipEvent event) {
-			String kind = kindAboutThisNode(event);
-			if (kind != null) {
-				this.aboutThisNode.put(kind, event);
-				return;
-			}
+		void add(MemberEvent event) {
 			this.last = event;
 			if (event instanceof Joined opening) {
 				this.joined = opening;
@@ -125,8 +141,8 @@ final class EventCoalescer {
 			}
 		}
 
-		List<MembershipEvent> events() {
-			List<MembershipEvent> events = new ArrayList<>();
+		List<MemberEvent> events() {
+			List<MemberEvent> events = new ArrayList<>();
 			boolean isIn = !(this.last instanceof Failed || this.last instanceof Left);
 			if (this.wasIn && this.closing != null) {
 				events.add(this.closing);
@@ -137,7 +153,7 @@ final class EventCoalescer {
 			if (this.joined != null) {
 				events.add(new Joined(this.last.member(), this.joined.incarnation()));
 			}
-			else if (this.previous != null && !this.previous.equals(this.last.member())) {
+			else if (this.previous != null && !MemberRecord.isIdentical(this.previous, this.last.member())) {
 				events.add(new Updated(this.last.member(), this.last.incarnation(), this.previous));
 			}
 			boolean toldSuspect = this.joined == null && Boolean.TRUE.equals(this.wasSuspect);
@@ -147,25 +163,7 @@ final class EventCoalescer {
 			else if (this.recovered != null && toldSuspect) {
 				events.add(this.recovered);
 			}
-			events.addAll(this.aboutThisNode.values());
 			return events;
-		}
-
-		/**
-		 * Returns the kind of an event about this node itself, null for all other events.
-		 * A newer event replaces an older one of the same kind.
-		 */
-		private static @Nullable String kindAboutThisNode(MembershipEvent event) {
-			if (event instanceof Conflicted) {
-				return "name";
-			}
-			if (event instanceof Isolated || event instanceof Reconnected) {
-				return "company";
-			}
-			if (event instanceof ZoneUnreachable unreachable) {
-				return "zone " + unreachable.zone();
-			}
-			return (event instanceof ZoneReachable reachable) ? "zone " + reachable.zone() : null;
 		}
 
 	}

@@ -1,5 +1,6 @@
 package io.gossip.internal.events;
 
+import java.lang.reflect.UndeclaredThrowableException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
+import io.gossip.internal.protocol.CompositeObserver;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,7 +30,13 @@ final class ListenerErrorLog {
 	 * a stack trace: reflection, proxies and Spring.
 	 */
 	private static final List<String> INFRASTRUCTURE = List.of("java.", "javax.", "jdk.", "sun.",
-			"org.springframework.", "io.gossip.boot.GossipEventPublisher.", "io.gossip.boot.ContextListeners.");
+			"org.springframework.", "io.gossip.internal.", "io.gossip.GossipCluster.",
+			"io.gossip.revocation.Revocations.", "io.gossip.revocation.Announcements.",
+			"io.gossip.boot.autoconfigure.Readiness.");
+
+	/** The classes that call the code of the application. */
+	private static final List<String> CALLERS = List.of(Callbacks.class.getName(), CompositeObserver.class.getName(),
+			"org.springframework.context.event.SimpleApplicationEventMulticaster");
 
 	private final LongSupplier clockNanos;
 
@@ -60,15 +68,17 @@ final class ListenerErrorLog {
 	/**
 	 * Logs an exception, unless the listener's last one of the same type was logged less
 	 * than a minute ago.
-	 * @param listener the listener that threw it
 	 * @param event the event or message that the listener received
-	 * @param error the exception
+	 * @param thrown the exception
 	 */
-	synchronized void log(Object listener, Object event, Throwable error) {
+	synchronized void log(Object event, Throwable thrown) {
+		// Spring wraps checked exceptions, and the wrapper does not show who threw them.
+		Throwable error = (thrown instanceof UndeclaredThrowableException && thrown.getCause() != null)
+				? thrown.getCause() : thrown;
 		this.count.incrementAndGet();
 		StackTraceElement method = methodOf(error);
-		String type = (method != null) ? method.getClassName() : listener.getClass().getName();
-		String name = (method != null) ? type + "." + method.getMethodName() : type;
+		String type = (method != null) ? method.getClassName() : Callbacks.class.getName();
+		String name = (method != null) ? type + "." + method.getMethodName() : "of the application";
 		Place place = this.places.computeIfAbsent(name + " " + error.getClass().getName(), (any) -> new Place());
 		long nowNanos = this.clockNanos.getAsLong();
 		if (place.isLogged && nowNanos - place.loggedNanos < PAUSE_NANOS) {
@@ -82,26 +92,23 @@ final class ListenerErrorLog {
 		place.unlogged = 0;
 		Logger logger = LoggerFactory.getLogger(type);
 		logger.error(
-				"The gossip listener " + name + " failed on " + event + ". All other listeners got this event." + more,
+				"The gossip callback " + name + " failed on " + event + ". Other listeners are not affected." + more,
 				error);
 	}
 
 	/**
-	 * Returns the listener method that threw the exception or called the code that did.
-	 * It is the outermost method of the application in the stack trace, null if there is
-	 * none.
+	 * Returns the application's method that the library called, or null if the stack
+	 * trace shows none.
 	 */
 	private static @Nullable StackTraceElement methodOf(Throwable error) {
-		StackTraceElement[] trace = error.getStackTrace();
-		int queue = trace.length - 1;
-		while (queue >= 0 && !trace[queue].getClassName().equals(ListenerQueue.class.getName())) {
-			queue--;
-		}
-		for (int i = queue - 1; i >= 0; i--) {
-			String type = trace[i].getClassName() + ".";
-			if (!type.startsWith("io.gossip.internal.") && !type.contains("$$")
-					&& INFRASTRUCTURE.stream().noneMatch(type::startsWith)) {
-				return trace[i];
+		StackTraceElement method = null;
+		for (StackTraceElement frame : error.getStackTrace()) {
+			String type = frame.getClassName() + ".";
+			if (CALLERS.contains(frame.getClassName())) {
+				return method;
+			}
+			if (!type.contains("$$") && INFRASTRUCTURE.stream().noneMatch(type::startsWith)) {
+				method = frame;
 			}
 		}
 		return null;

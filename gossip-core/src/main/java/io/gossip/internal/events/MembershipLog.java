@@ -4,30 +4,29 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.function.Supplier;
 
+import io.gossip.ClusterEvent;
 import io.gossip.ClusterView;
-import io.gossip.MemberStatus;
-import io.gossip.MembershipEvent;
-import io.gossip.MembershipEvent.Failed;
-import io.gossip.MembershipEvent.Isolated;
-import io.gossip.MembershipEvent.Joined;
-import io.gossip.MembershipEvent.Left;
-import io.gossip.MembershipEvent.Reconnected;
-import io.gossip.MembershipEvent.Recovered;
-import io.gossip.MembershipEvent.Suspected;
-import io.gossip.MembershipEvent.Updated;
-import io.gossip.MembershipEvent.ZoneReachable;
-import io.gossip.MembershipEvent.ZoneUnreachable;
-import io.gossip.ServiceMetadata;
+import io.gossip.Member;
+import io.gossip.MemberEvent;
+import io.gossip.MemberEvent.Failed;
+import io.gossip.MemberEvent.Joined;
+import io.gossip.MemberEvent.Left;
+import io.gossip.MemberEvent.Recovered;
+import io.gossip.MemberEvent.Suspected;
+import io.gossip.MemberEvent.Updated;
+import io.gossip.NodeEvent.Isolated;
+import io.gossip.NodeEvent.Reconnected;
+import io.gossip.NodeEvent.ZoneReachable;
+import io.gossip.NodeEvent.ZoneUnreachable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The log of membership changes, under the logger {@code io.gossip.membership}. If many
- * members join, leave, fail or recover at the same time, one line names them together. So
- * a thousand joins do not fill the log. Any thread may call the methods.
+ * members join, leave, fail or recover at the same time, one line names them together. A
+ * thousand joins therefore do not fill the log.
  */
 public final class MembershipLog {
 
@@ -40,22 +39,20 @@ public final class MembershipLog {
 
 	private final Supplier<ClusterView> view;
 
-	private final List<MembershipEvent> together = new ArrayList<>();
+	private final Supplier<Member> self;
 
-	/**
-	 * Creates a log.
-	 * @param view the view of this node
-	 */
-	public MembershipLog(Supplier<ClusterView> view) {
+	private final List<ClusterEvent> together = new ArrayList<>();
+
+	public MembershipLog(Supplier<ClusterView> view, Supplier<Member> self) {
 		this.view = view;
+		this.self = self;
 	}
 
 	/**
 	 * Adds an event. It is held back until the next {@link #flush} or an event of another
 	 * kind, so that one line can name the members of several events.
 	 */
-	synchronized void add(MembershipEvent event) {
-		warnIfUncallable(event);
+	void add(ClusterEvent event) {
 		if (!this.together.isEmpty() && this.together.get(0).getClass() != event.getClass()) {
 			flush();
 		}
@@ -63,25 +60,29 @@ public final class MembershipLog {
 	}
 
 	/** Logs the events that are held back. */
-	synchronized void flush() {
+	void flush() {
 		if (this.together.isEmpty()) {
 			return;
 		}
-		MembershipEvent first = this.together.get(0);
+		ClusterEvent first = this.together.get(0);
 		if (this.together.size() == 1) {
-			log(first, first.member().toString());
+			log(first, subjectOf(first).toString());
 		}
 		else if (first instanceof Joined || first instanceof Left || first instanceof Failed
 				|| first instanceof Recovered) {
-			log(first, names(this.together.stream().map((event) -> event.member().name()).toList()));
+			log(first, names(this.together.stream().map((event) -> subjectOf(event).name()).toList()));
 		}
 		else {
-			this.together.forEach((event) -> log(event, event.member().toString()));
+			this.together.forEach((event) -> log(event, subjectOf(event).toString()));
 		}
 		this.together.clear();
 	}
 
-	private void log(MembershipEvent event, String who) {
+	private Member subjectOf(ClusterEvent event) {
+		return (event instanceof MemberEvent change) ? change.member() : this.self.get();
+	}
+
+	private void log(ClusterEvent event, String who) {
 		if (event instanceof Joined) {
 			LOGGER.info("{} joined. {}", who, members(this.view.get()));
 		}
@@ -128,7 +129,7 @@ public final class MembershipLog {
 	 * the same view hash have the same members.
 	 */
 	public static String members(ClusterView view) {
-		List<String> names = view.members().stream().map(MemberStatus::member).map((member) -> member.name()).toList();
+		List<String> names = view.members().stream().map(Member::name).toList();
 		return ((names.size() == 1) ? "1 member: " : names.size() + " members: ") + names(names) + " (view hash "
 				+ view.hashText() + ")";
 	}
@@ -138,16 +139,6 @@ public final class MembershipLog {
 		List<String> shown = all.stream().sorted().limit(NAMES_MAX).toList();
 		String text = String.join(", ", shown);
 		return (all.size() > shown.size()) ? text + " and " + (all.size() - shown.size()) + " more" : text;
-	}
-
-	private static void warnIfUncallable(MembershipEvent event) {
-		Optional<String> problem = ServiceMetadata.findProblem(event.member().metadata());
-		boolean isNew = event instanceof Joined || (event instanceof Updated updated
-				&& !problem.equals(ServiceMetadata.findProblem(updated.previous().metadata())));
-		if (isNew && problem.isPresent()) {
-			LOGGER.warn("{} gets no calls, because its metadata {}. Correct gossip.node.metadata there.",
-					event.member(), problem.get());
-		}
 	}
 
 }

@@ -1,6 +1,6 @@
 /**
- * Hands events, messages and changes of cluster values to the listeners of the
- * application, and logs membership changes. Uses {@code io.gossip} and SLF4J.
+ * Calls the application's listeners: ordering, bounded queues, error handling and
+ * shutdown. It also logs membership changes. Not part of the API.
  */
 @NullMarked
 package io.gossip.internal.events;

@@ -95,6 +95,12 @@ public final class SettledOwners {
 		return isOwner(view, self, key, peers) && wasOwner(nowNanos, self, key, peers);
 	}
 
+	/** Returns when {@link #owns} may change without a new view, or -1 for never. */
+	synchronized long nanosUntilChange(long nowNanos) {
+		forget(nowNanos);
+		return this.replaced.isEmpty() ? -1 : this.replaced.getFirst().untilNanos + SETTLING_NANOS - nowNanos;
+	}
+
 	private synchronized boolean wasOwner(long nowNanos, Member self, String key, Predicate<Member> peers) {
 		forget(nowNanos);
 		return this.replaced.stream().allMatch((before) -> isOwner(before.view, self, key, peers));

@@ -1,7 +1,6 @@
 /**
- * Divides work among members by keys: which member owns a key, and when it may begin.
- * {@link io.gossip.internal.ownership.Owners} is the class to begin with. Uses only
- * {@code io.gossip}.
+ * Key ownership: when this node may act as the owner of a key, and the events that tell
+ * it. Not part of the API.
  */
 @NullMarked
 package io.gossip.internal.ownership;

@@ -1,192 +1,212 @@
 package io.gossip.internal.protocol;
 
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 
 import io.gossip.Address;
-import io.gossip.GossipMessage;
 import io.gossip.Member;
+import io.gossip.Subscription;
 import io.gossip.Zone;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.ProbeOutcome;
 import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.diagnostics.TrafficClass;
 import io.gossip.diagnostics.UpdateSource;
+import org.jspecify.annotations.Nullable;
 
-/** Passes each call to two observers. */
+/** Passes each call to a list of observers. One thread at a time calls it. */
 public final class CompositeObserver implements ProtocolObserver {
 
-	private final ProtocolObserver first;
+	private volatile ProtocolObserver[] observers;
 
-	private final ProtocolObserver second;
+	private @Nullable Consumer<Throwable> onFailure;
 
-	private CompositeObserver(ProtocolObserver first, ProtocolObserver second) {
-		this.first = first;
-		this.second = second;
+	/** Combines observers of the library, whose exceptions are internal errors. */
+	public CompositeObserver(ProtocolObserver... observers) {
+		this.observers = observers.clone();
 	}
 
-	/**
-	 * Combines observers into one, which passes each call to them in the given order.
-	 * @param observers the observers; {@link ProtocolObserver#NONE} is left out
-	 * @return the combined observer, or {@code NONE} if no observer is left
-	 */
-	public static ProtocolObserver of(ProtocolObserver... observers) {
-		ProtocolObserver all = NONE;
-		for (ProtocolObserver observer : observers) {
-			if (observer != NONE) {
-				all = (all != NONE) ? new CompositeObserver(all, observer) : observer;
+	/** Returns an empty list whose observers cannot harm the node or each other. */
+	public static CompositeObserver guarded(Consumer<Throwable> onFailure) {
+		CompositeObserver composite = new CompositeObserver();
+		composite.onFailure = onFailure;
+		return composite;
+	}
+
+	/** Adds an observer. Any thread may call this method. */
+	public synchronized Subscription add(ProtocolObserver observer) {
+		ProtocolObserver[] more = Arrays.copyOf(this.observers, this.observers.length + 1);
+		more[more.length - 1] = observer;
+		this.observers = more;
+		return new Registration(observer);
+	}
+
+	private synchronized void remove(Registration registration) {
+		if (!registration.isClosed) {
+			registration.isClosed = true;
+			List<ProtocolObserver> rest = new ArrayList<>(Arrays.asList(this.observers));
+			rest.remove(registration.observer);
+			this.observers = rest.toArray(ProtocolObserver[]::new);
+		}
+	}
+
+	private void each(Consumer<ProtocolObserver> call) {
+		for (ProtocolObserver observer : this.observers) {
+			try {
+				call.accept(observer);
+			}
+			catch (Throwable ex) {
+				if (this.onFailure == null) {
+					throw ex;
+				}
+				this.onFailure.accept(ex);
 			}
 		}
-		return all;
 	}
 
 	@Override
-	public void onMessageSent(GossipMessage.Kind kind, int bytes) {
-		this.first.onMessageSent(kind, bytes);
-		this.second.onMessageSent(kind, bytes);
+	public void onMessageSent(int bytes) {
+		each((observer) -> observer.onMessageSent(bytes));
 	}
 
 	@Override
-	public void onMessageReceived(GossipMessage.Kind kind, int bytes) {
-		this.first.onMessageReceived(kind, bytes);
-		this.second.onMessageReceived(kind, bytes);
+	public void onMessageReceived(int bytes) {
+		each((observer) -> observer.onMessageReceived(bytes));
 	}
 
 	@Override
 	public void onMessageDuplicate() {
-		this.first.onMessageDuplicate();
-		this.second.onMessageDuplicate();
+		each(ProtocolObserver::onMessageDuplicate);
 	}
 
 	@Override
 	public void onDatagramSent(TrafficClass trafficClass, int bytes) {
-		this.first.onDatagramSent(trafficClass, bytes);
-		this.second.onDatagramSent(trafficClass, bytes);
+		each((observer) -> observer.onDatagramSent(trafficClass, bytes));
 	}
 
 	@Override
 	public void onFrameSent(TrafficClass trafficClass, int bytes) {
-		this.first.onFrameSent(trafficClass, bytes);
-		this.second.onFrameSent(trafficClass, bytes);
+		each((observer) -> observer.onFrameSent(trafficClass, bytes));
 	}
 
 	@Override
 	public void onDatagramReceived(int bytes) {
-		this.first.onDatagramReceived(bytes);
-		this.second.onDatagramReceived(bytes);
+		each((observer) -> observer.onDatagramReceived(bytes));
 	}
 
 	@Override
 	public void onFrameReceived(int bytes) {
-		this.first.onFrameReceived(bytes);
-		this.second.onFrameReceived(bytes);
+		each((observer) -> observer.onFrameReceived(bytes));
 	}
 
 	@Override
 	public void onDropped(DropReason reason) {
-		this.first.onDropped(reason);
-		this.second.onDropped(reason);
+		each((observer) -> observer.onDropped(reason));
 	}
 
 	@Override
 	public void onProbe(ProbeOutcome outcome, long roundTripNanos) {
-		this.first.onProbe(outcome, roundTripNanos);
-		this.second.onProbe(outcome, roundTripNanos);
+		each((observer) -> observer.onProbe(outcome, roundTripNanos));
 	}
 
 	@Override
 	public void onSuspicionStarted(Member subject) {
-		this.first.onSuspicionStarted(subject);
-		this.second.onSuspicionStarted(subject);
+		each((observer) -> observer.onSuspicionStarted(subject));
 	}
 
 	@Override
 	public void onSuspicionRefuted(Member subject) {
-		this.first.onSuspicionRefuted(subject);
-		this.second.onSuspicionRefuted(subject);
+		each((observer) -> observer.onSuspicionRefuted(subject));
 	}
 
 	@Override
 	public void onFailure(Member subject) {
-		this.first.onFailure(subject);
-		this.second.onFailure(subject);
+		each((observer) -> observer.onFailure(subject));
 	}
 
 	@Override
 	public void onFailureRefuted(Member subject) {
-		this.first.onFailureRefuted(subject);
-		this.second.onFailureRefuted(subject);
+		each((observer) -> observer.onFailureRefuted(subject));
 	}
 
 	@Override
 	public void onSelfRefuted(int incarnation) {
-		this.first.onSelfRefuted(incarnation);
-		this.second.onSelfRefuted(incarnation);
+		each((observer) -> observer.onSelfRefuted(incarnation));
 	}
 
 	@Override
 	public void onLocalHealth(int score) {
-		this.first.onLocalHealth(score);
-		this.second.onLocalHealth(score);
+		each((observer) -> observer.onLocalHealth(score));
 	}
 
 	@Override
 	public void onUpdateHeard(UpdateSource way, long ageNanos) {
-		this.first.onUpdateHeard(way, ageNanos);
-		this.second.onUpdateHeard(way, ageNanos);
+		each((observer) -> observer.onUpdateHeard(way, ageNanos));
 	}
 
 	@Override
 	public void onRumorDuplicate() {
-		this.first.onRumorDuplicate();
-		this.second.onRumorDuplicate();
+		each(ProtocolObserver::onRumorDuplicate);
 	}
 
 	@Override
 	public void onViewHashCompared(long sender, long viewHash, boolean divergent) {
-		this.first.onViewHashCompared(sender, viewHash, divergent);
-		this.second.onViewHashCompared(sender, viewHash, divergent);
+		each((observer) -> observer.onViewHashCompared(sender, viewHash, divergent));
 	}
 
 	@Override
 	public void onJoinAttempt(int attempt, long retryDelayNanos) {
-		this.first.onJoinAttempt(attempt, retryDelayNanos);
-		this.second.onJoinAttempt(attempt, retryDelayNanos);
+		each((observer) -> observer.onJoinAttempt(attempt, retryDelayNanos));
 	}
 
 	@Override
-	public void onIdentityConflict(Member self, Address rival) {
-		this.first.onIdentityConflict(self, rival);
-		this.second.onIdentityConflict(self, rival);
+	public void onIdentityConflict(Member self, Address duplicate) {
+		each((observer) -> observer.onIdentityConflict(self, duplicate));
 	}
 
 	@Override
 	public void onUnsteadyMembers(List<Member> members) {
-		this.first.onUnsteadyMembers(members);
-		this.second.onUnsteadyMembers(members);
+		each((observer) -> observer.onUnsteadyMembers(members));
 	}
 
 	@Override
 	public void onStall(long stallNanos) {
-		this.first.onStall(stallNanos);
-		this.second.onStall(stallNanos);
+		each((observer) -> observer.onStall(stallNanos));
 	}
 
 	@Override
 	public void onSyncStarted() {
-		this.first.onSyncStarted();
-		this.second.onSyncStarted();
+		each(ProtocolObserver::onSyncStarted);
 	}
 
 	@Override
 	public void onZoneUnreachable(Zone zone) {
-		this.first.onZoneUnreachable(zone);
-		this.second.onZoneUnreachable(zone);
+		each((observer) -> observer.onZoneUnreachable(zone));
 	}
 
 	@Override
 	public void onZoneReachable(Zone zone) {
-		this.first.onZoneReachable(zone);
-		this.second.onZoneReachable(zone);
+		each((observer) -> observer.onZoneReachable(zone));
+	}
+
+	/** Removes its observer only once, because the same one may be added again. */
+	private final class Registration implements Subscription {
+
+		private final ProtocolObserver observer;
+
+		private boolean isClosed;
+
+		private Registration(ProtocolObserver observer) {
+			this.observer = observer;
+		}
+
+		@Override
+		public void close() {
+			remove(this);
+		}
+
 	}
 
 }

@@ -1,9 +1,8 @@
 package io.gossip.internal.protocol;
 
 import io.gossip.Address;
+import io.gossip.ClusterEvent;
 import io.gossip.ClusterValueChanged;
-import io.gossip.GossipMessage;
-import io.gossip.MembershipEvent;
 import io.gossip.diagnostics.TrafficClass;
 
 /**
@@ -39,7 +38,7 @@ public interface Effects {
 	/**
 	 * Publishes an event. Listeners receive it after the engine has handled the input.
 	 */
-	void emit(MembershipEvent event);
+	void emit(ClusterEvent event);
 
 	/**
 	 * Delivers an application message. Listeners receive it after the engine has handled

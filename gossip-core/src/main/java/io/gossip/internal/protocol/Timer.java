@@ -61,7 +61,7 @@ public final class Timer {
 		 * Checks whether another process uses this node's identity: pings it again, or
 		 * stops waiting for its answer.
 		 */
-		RIVAL(false),
+		DUPLICATE(false),
 
 		/**
 		 * Tells other members again that this node leaves, or stops waiting for their

@@ -1,6 +1,6 @@
 /**
  * The contract between the engine, which does no I/O itself, and the drivers that run it
- * in real or simulated time. Uses {@code io.gossip} and the JDK only.
+ * in real or simulated time.
  *
  * <p>
  * These rules hold in this package and in its subpackages:

@@ -5,31 +5,39 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 import io.gossip.Address;
 import io.gossip.ClusterView;
-import io.gossip.config.GossipConfig;
-import io.gossip.GossipException;
 import io.gossip.Member;
-import io.gossip.internal.events.MembershipLog;
-import io.gossip.internal.seeds.SeedResolver;
+import io.gossip.MemberEvent;
+import io.gossip.NodeId;
+import io.gossip.ServiceMetadata;
+import io.gossip.config.GossipConfig;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.internal.crypto.ClusterKey;
+import io.gossip.internal.events.MembershipLog;
+import io.gossip.internal.security.NodeKeys;
+import io.gossip.internal.security.RejectedPeers;
+import io.gossip.internal.seeds.SeedResolver;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Logs the start, the joining and the problems of this node. Problems that people must
- * solve also become warnings in health checks. Only the event loop may call the methods
+ * solve also become warnings in health checks. Only the node thread may call the methods
  * that change fields, unless noted.
  */
-final class NodeLog implements ProtocolObserver {
+public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 
-	private static final Logger LOGGER = LoggerFactory.getLogger(NettyGossipCluster.class);
+	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.node.GossipNode");
 
 	private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
 
@@ -41,7 +49,7 @@ final class NodeLog implements ProtocolObserver {
 
 	private static final long REFUTATIONS_NANOS = TimeUnit.MINUTES.toNanos(2);
 
-	private static final long RIVAL_MILLIS = TimeUnit.MINUTES.toMillis(2);
+	private static final long PEER_MILLIS = TimeUnit.MINUTES.toMillis(2);
 
 	/**
 	 * How long health checks show the warning about members that stop answering again and
@@ -69,7 +77,14 @@ final class NodeLog implements ProtocolObserver {
 
 	private final ArrayDeque<Long> refutationNanos = new ArrayDeque<>();
 
-	private volatile String seeds = "[]";
+	private final LongSupplier clockNanos;
+
+	/** Why each member with an invalid HTTP address gets no calls. */
+	private final SortedMap<NodeId, String> uncallable = new TreeMap<>();
+
+	private @Nullable String mismatch;
+
+	private String seeds = "[]";
 
 	private boolean isOtherClusterHeard;
 
@@ -79,13 +94,14 @@ final class NodeLog implements ProtocolObserver {
 
 	private @Nullable String conflict;
 
-	private @Nullable Address rivalLogged;
+	private @Nullable Address duplicateLogged;
 
 	private boolean isStateLogged;
 
 	private int certificateWarnings;
 
-	NodeLog(String node, String cluster, Address advertised, NodeWarnings warnings) {
+	NodeLog(String node, String cluster, Address advertised, NodeWarnings warnings, LongSupplier clockNanos) {
+		this.clockNanos = clockNanos;
 		this.node = node;
 		this.cluster = cluster;
 		this.advertised = advertised;
@@ -98,7 +114,7 @@ final class NodeLog implements ProtocolObserver {
 	 * @param bound the address that the node listens on
 	 * @param config the settings of the node
 	 */
-	void started(Address bound, GossipConfig config) {
+	public void listening(Address bound, GossipConfig config) {
 		String reached = this.advertised.equals(bound) ? "" : ", and other members reach it at " + this.advertised;
 		LOGGER.info("Gossip node '{}' of cluster '{}' listens on {} (UDP and TCP){}", this.node, this.cluster, bound,
 				reached);
@@ -112,11 +128,11 @@ final class NodeLog implements ProtocolObserver {
 							+ " gossip.transport.advertise-address to an address that all members can reach.",
 					this.node, this.advertised);
 		}
-		List<ClusterKey> keys = config.security().keys(this.cluster);
+		List<ClusterKey> keys = NodeKeys.of(config).all();
 		if (!keys.isEmpty()) {
-			seals(keys);
+			encrypts(keys);
 		}
-		else if (!config.security().isSealed() && !bound.isLoopback()) {
+		else if (!config.isEncrypted() && !bound.isLoopback()) {
 			LOGGER.info(
 					"Gossip has no authentication: any process that can reach {} can join or disturb cluster '{}'. Set"
 							+ " gossip.security.key, or keep the port within a trusted network.",
@@ -124,27 +140,25 @@ final class NodeLog implements ProtocolObserver {
 		}
 	}
 
-	/** Logs the ids of the one or two keys that seal the packets of this node. */
-	void seals(List<ClusterKey> keys) {
-		LOGGER.info("Gossip node '{}' seals its packets with {}", this.node,
+	/** Logs the ids of the one or two keys that encrypt the packets of this node. */
+	public void encrypts(List<ClusterKey> keys) {
+		LOGGER.info("Gossip node '{}' encrypts its packets with {}", this.node,
 				(keys.size() == 1) ? "key " + keys.get(0) : "keys " + keys.get(0) + " and " + keys.get(1));
 	}
 
 	/** Logs that this node uses a new certificate. Any thread may call this method. */
-	void certificateReplaced(Instant end) {
+	public void certificateReplaced(Instant end) {
 		this.warnings.clear(NodeWarnings.Kind.CERTIFICATE);
 		this.warnings.clear(NodeWarnings.Kind.CERTIFICATE_REFUSED);
-		LOGGER.info("Gossip node '{}' uses a new certificate, which ends on {}", this.node, end);
+		LOGGER.info("Gossip node '{}' uses a new certificate, which expires on {}", this.node, end);
 	}
 
-	/**
-	 * Logs that this node keeps its certificate, because the new one is not valid. Any
-	 * thread may call this method.
-	 */
-	void certificateRefused(GossipException.InvalidSetting reason) {
+	/** Logs that the new certificate is rejected. Any thread may call this method. */
+	public void certificateRefused(RuntimeException reason) {
 		String problem = "The new certificate cannot be used, so the old one stays. " + reason.getMessage() + ".";
-		this.warnings.set(NodeWarnings.Kind.CERTIFICATE_REFUSED, problem);
-		LOGGER.warn("Gossip node '{}': {}", this.node, problem);
+		if (this.warnings.set(NodeWarnings.Kind.CERTIFICATE_REFUSED, problem, Long.MAX_VALUE)) {
+			LOGGER.warn("Gossip node '{}': {}", this.node, problem);
+		}
 	}
 
 	/**
@@ -153,11 +167,11 @@ final class NodeLog implements ProtocolObserver {
 	 * @param end when the certificate expires
 	 * @param isSoon whether to warn
 	 */
-	void certificateEnds(Instant end, boolean isSoon) {
+	public void certificateEnds(Instant end, boolean isSoon) {
 		if (!isSoon) {
 			return;
 		}
-		String problem = "The certificate of this node ends on " + end
+		String problem = "The certificate of this node expires on " + end
 				+ ". Renew it in the bundle of gossip.security.ssl.bundle. Without a valid one, this node cannot join"
 				+ " again.";
 		this.warnings.set(NodeWarnings.Kind.CERTIFICATE, problem, CERTIFICATE_MILLIS);
@@ -168,8 +182,7 @@ final class NodeLog implements ProtocolObserver {
 
 	/**
 	 * Records the configured seeds and the problems of their last lookup, so that later
-	 * log messages can name them. The thread of the {@link SeedResolver} calls this
-	 * method.
+	 * log messages can name them.
 	 */
 	void resolved(SeedResolver.Seeds found) {
 		String problems = found.problems().isEmpty() ? "" : " (" + String.join("; ", found.problems()) + ")";
@@ -188,16 +201,47 @@ final class NodeLog implements ProtocolObserver {
 		}
 	}
 
-	/**
-	 * Logs a peer whose packets this node refuses, because their keys or certificates do
-	 * not match. If this node has contacted the peer, health checks warn as well.
-	 * @param sentence the description of the peer
-	 * @param isAsked whether this node has contacted the peer, for example as a seed
-	 */
-	void refusedPeer(String sentence, boolean isAsked) {
+	@Override
+	public void onRefused(String sentence, boolean isAsked) {
 		LOGGER.warn("Gossip node '{}': {}", this.node, sentence);
 		if (isAsked) {
-			this.warnings.set(NodeWarnings.Kind.OTHER_KEY, sentence, RIVAL_MILLIS);
+			this.warnings.set(NodeWarnings.Kind.OTHER_KEY, sentence, PEER_MILLIS);
+		}
+	}
+
+	@Override
+	public void onMismatch(String sentence) {
+		this.mismatch = sentence;
+	}
+
+	/** Returns and forgets why a contacted peer did not trust this node, or null. */
+	@Nullable String takeMismatch() {
+		String sentence = this.mismatch;
+		this.mismatch = null;
+		return sentence;
+	}
+
+	/** Warns once about a member whose metadata keeps it from getting calls. */
+	void checkMetadata(MemberEvent event) {
+		Member member = event.member();
+		boolean isGone = event instanceof MemberEvent.Failed || event instanceof MemberEvent.Left;
+		String problem = ServiceMetadata.findProblem(member.metadata())
+			.filter((found) -> !isGone)
+			.map((found) -> member + " gets no calls, because its metadata " + found
+					+ ". Correct gossip.node.metadata there.")
+			.orElse(null);
+		if (Objects.equals(problem, this.uncallable.get(member.id()))) {
+			return;
+		}
+		this.uncallable.compute(member.id(), (id, old) -> problem);
+		if (problem != null) {
+			LOGGER.warn("Gossip node '{}': {}", this.node, problem);
+		}
+		if (this.uncallable.isEmpty()) {
+			this.warnings.clear(NodeWarnings.Kind.INVALID_METADATA);
+		}
+		else {
+			this.warnings.set(NodeWarnings.Kind.INVALID_METADATA, this.uncallable.values().iterator().next());
 		}
 	}
 
@@ -206,10 +250,6 @@ final class NodeLog implements ProtocolObserver {
 				"Gossip node '" + this.node + "' of cluster '" + this.cluster
 						+ "' stopped because of an internal error (please report it). Restart the application.",
 				failure);
-	}
-
-	void late(String what) {
-		LOGGER.debug("{} after gossip node '{}' had stopped", what, this.node);
 	}
 
 	void stateUnusable(Path file, @Nullable String problem) {
@@ -224,23 +264,22 @@ final class NodeLog implements ProtocolObserver {
 	void stateNotWritten(Path file, Exception failure) {
 		if (!this.isStateLogged) {
 			this.isStateLogged = true;
-			LOGGER.warn(
-					"Gossip node '{}' cannot write its state file {}: {}. Check the free space and the permissions of"
-							+ " gossip.node.state-directory. The node runs on, but after a restart it may have to learn"
-							+ " its version numbers from the other members. Further failures are only counted.",
-					this.node, file, failure.toString());
+			LOGGER.warn("Gossip node '{}' cannot write its state file {}: {}. Check the free space and the permissions"
+					+ " of gossip.node.state-directory. The node keeps running, but after a restart it may"
+					+ " have to learn its version numbers from the other members. Further failures are only"
+					+ " counted.", this.node, file, failure.toString());
 		}
 	}
 
 	void stuck() {
-		LOGGER.error("The event loop of gossip node '{}' does not stop: something blocks it", this.node);
+		LOGGER.error("The thread of gossip node '{}' is blocked and does not stop", this.node);
 	}
 
 	/**
 	 * Warns that an attempt to join failed, because no seed answered. The first attempt
 	 * is ignored, because the seeds may start at the same time as this node. Later, only
-	 * attempts 2, 4, 8 and so on are logged, and one attempt per hour. So a node that is
-	 * meant to be alone does not fill the log.
+	 * attempts 2, 4, 8 and so on are logged, and one attempt per hour. A node that is
+	 * meant to be alone therefore does not fill the log.
 	 */
 	@Override
 	public void onJoinAttempt(int attempt, long retryDelayNanos) {
@@ -255,7 +294,7 @@ final class NodeLog implements ProtocolObserver {
 		this.isOtherClusterHeard = false;
 		this.warnings.set(NodeWarnings.Kind.NO_SEED, problem,
 				2 * TimeUnit.NANOSECONDS.toMillis(retryDelayNanos) + TimeUnit.MINUTES.toMillis(1));
-		long nowNanos = System.nanoTime();
+		long nowNanos = this.clockNanos.getAsLong();
 		if (Integer.bitCount(attempt) == 1 || nowNanos - this.seedLoggedNanos >= HOUR_NANOS) {
 			this.seedLoggedNanos = nowNanos;
 			LOGGER.warn("Gossip node '{}' is alone after {} attempts to join. {} It keeps trying.", this.node, attempt,
@@ -270,7 +309,7 @@ final class NodeLog implements ProtocolObserver {
 	 */
 	@Override
 	public void onSelfRefuted(int incarnation) {
-		long nowNanos = System.nanoTime();
+		long nowNanos = this.clockNanos.getAsLong();
 		this.refutationNanos.addLast(nowNanos);
 		if (this.refutationNanos.size() < REFUTATIONS) {
 			return;
@@ -279,10 +318,9 @@ final class NodeLog implements ProtocolObserver {
 		if (nowNanos - firstNanos > REFUTATIONS_NANOS) {
 			return;
 		}
-		String problem = "Other members suspect this node again and again, though it runs. Perhaps they do not reach it"
-				+ " at " + this.advertised
-				+ ": then set gossip.transport.advertise-address, and let UDP and TCP pass. Or"
-				+ " this process pauses for longer than gossip.failure-detection.tolerated-pause.";
+		String problem = "Other members keep suspecting this node although it is running. If they cannot reach it at "
+				+ this.advertised + ", set gossip.transport.advertise-address and let UDP and TCP pass. If the process"
+				+ " pauses, raise gossip.failure-detection.tolerated-pause.";
 		this.warnings.set(NodeWarnings.Kind.ADDRESS_UNREACHABLE, problem, TimeUnit.MINUTES.toMillis(1));
 		if (!this.isAddressLogged) {
 			this.isAddressLogged = true;
@@ -297,8 +335,8 @@ final class NodeLog implements ProtocolObserver {
 	@Override
 	public void onUnsteadyMembers(List<Member> members) {
 		String names = MembershipLog.names(members.stream().map(Member::name).toList());
-		String problem = "Again and again, " + names + " did not answer for a while: packets get lost, or the process"
-				+ " pauses. Check the network, the CPU load and the garbage collection there.";
+		String problem = names + " repeatedly stopped answering for a while, which points to packet loss or pauses."
+				+ " Check the network, the CPU load and the garbage collection there.";
 		boolean isFirst = this.warnings.set(NodeWarnings.Kind.UNSTEADY_MEMBERS, problem, UNSTEADY_MILLIS);
 		if (isFirst) {
 			LOGGER.warn("Gossip node '{}': {}", this.node, problem);
@@ -306,13 +344,13 @@ final class NodeLog implements ProtocolObserver {
 	}
 
 	@Override
-	public void onIdentityConflict(Member self, Address rival) {
+	public void onIdentityConflict(Member self, Address duplicate) {
 		this.conflict = "The name '" + self.name() + "' is taken in cluster '" + this.cluster
-				+ "': another live node has it at " + rival
-				+ ". Set a gossip.node.name of its own on each node, or stop the other one.";
-		this.warnings.set(NodeWarnings.Kind.NAME_TAKEN, this.conflict, RIVAL_MILLIS);
-		if (this.rivalLogged == null || !this.rivalLogged.equals(rival)) {
-			this.rivalLogged = rival;
+				+ "': another live node has it at " + duplicate
+				+ ". Give each node its own gossip.node.name, or stop the other one.";
+		this.warnings.set(NodeWarnings.Kind.NAME_TAKEN, this.conflict, PEER_MILLIS);
+		if (this.duplicateLogged == null || !this.duplicateLogged.equals(duplicate)) {
+			this.duplicateLogged = duplicate;
 			LOGGER.warn("Gossip node at {}: {}", self.address(), this.conflict);
 		}
 	}
@@ -321,7 +359,7 @@ final class NodeLog implements ProtocolObserver {
 	 * Returns why this node cannot join: another live node has the same name. The text
 	 * also says what to do. Health checks show it, too.
 	 */
-	String refused() {
+	String nameTaken() {
 		String reason = (this.conflict != null) ? this.conflict
 				: "The name '" + this.node + "' is taken in cluster '" + this.cluster + "' by another live node.";
 		this.warnings.set(NodeWarnings.Kind.NAME_TAKEN, reason);
@@ -337,8 +375,8 @@ final class NodeLog implements ProtocolObserver {
 			return;
 		}
 		if (reason == DropReason.MESSAGE_RATE_LIMIT) {
-			LOGGER.warn("Gossip node '{}' did not send a broadcast or change a value: there were more than"
-					+ " gossip.limits.max-broadcasts-per-second. Do it less often, or raise the limit. Further"
+			LOGGER.warn("Gossip node '{}' rejected a message or a write, because it reached"
+					+ " gossip.advanced.limits.max-broadcasts-per-second. Slow down, or raise the limit. Further"
 					+ " drops are only counted.", this.node);
 		}
 		else if (reason == DropReason.TOO_BUSY) {

@@ -1,231 +1,157 @@
 package io.gossip.internal.runtime;
 
-import java.net.InetAddress;
-import java.security.SecureRandom;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
 
 import io.gossip.Address;
-import io.gossip.NodePhase;
+import io.gossip.ClusterEvent;
+import io.gossip.ClusterValueChanged;
+import io.gossip.ClusterView;
 import io.gossip.GossipException;
-import io.gossip.GossipMessage;
-import io.gossip.Member;
-import io.gossip.NodeId;
+import io.gossip.MemberEvent;
+import io.gossip.NodeEvent;
+import io.gossip.NodePhase;
+import io.gossip.ServiceMetadata;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
-import io.gossip.config.LeaveSettings;
-import io.gossip.config.NodeSettings;
-import io.gossip.config.TransportSettings;
-import io.gossip.diagnostics.Observations;
+import io.gossip.config.Settings;
+import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.ProtocolObserver;
-import io.gossip.diagnostics.SecurityStatus;
-import io.gossip.diagnostics.ViewComparison;
 import io.gossip.internal.protocol.CompositeObserver;
+import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.internal.runtime.StateFile.Versions;
-import io.gossip.internal.security.CertificateSource;
 import io.gossip.internal.seeds.OwnAddresses;
 import io.gossip.internal.seeds.SeedResolver;
-import io.gossip.internal.support.DaemonThreads;
-import io.gossip.internal.support.SocketAddresses;
-import io.gossip.internal.transport.BoundPort;
-import io.gossip.internal.transport.LoopLocal;
-import io.gossip.internal.transport.MessageResult;
-import io.netty.channel.EventLoop;
-import io.netty.channel.SingleThreadIoEventLoop;
-import io.netty.channel.nio.NioIoHandler;
+import io.gossip.internal.support.NodeCalls;
+import io.gossip.internal.support.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a node, from its start to its stop. Each run has a new instance number, new
- * sockets and a new engine. It also has a new event loop, unless the application provides
- * shared ones.
+ * One run of a node, from its start to its stop, with its own endpoint, engine and
+ * instance number. It passes what the engine reports to the features of the
+ * {@link NodeRuntime}. Only the node thread calls the methods, unless noted.
  */
-final class NodeRun implements EventLoopDriver.Watcher, SeedSearch.Node {
+final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, ProtocolObserver {
 
-	private static final long WAIT_SECONDS = 20;
-
+	/** The engine ends a leave itself at its timeout. This is only a safety net. */
 	private static final Duration LEAVE_SLACK = Duration.ofSeconds(1);
 
-	private final RunPlan plan;
+	private final NodeRuntime node;
+
+	private final Transport.Endpoint endpoint;
 
 	private final String name;
 
-	private final BoundPort port;
+	private final Instant started;
 
-	private final Address advertised;
-
-	private final EventLoop loop;
-
-	private final Milestones milestones;
-
-	private final NodeWarnings warnings = new NodeWarnings(System::nanoTime);
+	private final NodeWarnings warnings;
 
 	private final NodeLog log;
 
-	private final ProtocolCounters counters = new ProtocolCounters();
-
-	private final EventLoopDriver driver;
-
 	private final ProtocolObserver observer;
 
-	private final SeedTrust trust;
-
-	private final @Nullable CertificateSource certificate;
-
-	private final ViewExchange exchange;
+	private final EngineDriver driver;
 
 	private final SeedSearch search;
 
+	private final ViewExchange exchange;
+
 	private final @Nullable StateKeeper keeper;
 
-	private final AtomicBoolean stopped = new AtomicBoolean();
+	private final CompletableFuture<Void> joined;
 
-	private final CountDownLatch released = new CountDownLatch(1);
+	private final CompletableFuture<Void> left = new CompletableFuture<>();
 
-	private volatile @Nullable NodeSecurity security;
+	private final CompletableFuture<Future<?>> released = new CompletableFuture<>();
 
-	private volatile @Nullable PublishedState published;
+	private volatile @Nullable PublishedState state;
 
-	private @Nullable ScheduledFuture<?> leaveTimeout;
+	private boolean isEnded;
 
-	private @Nullable SortedMap<String, String> newMetadata;
-
-	private NodeRun(RunPlan plan, @Nullable StateFile file, @Nullable CertificateSource certificate, BoundPort port,
-			OwnAddresses own, EventLoop loop, Milestones milestones) {
-		this.plan = plan;
-		this.certificate = certificate;
-		NodeSettings node = plan.config().node();
-		this.port = port;
-		this.advertised = own.advertised();
-		this.name = (node.name() != null) ? node.name() : NodeLabel.of(node) + "@" + this.advertised;
-		this.loop = loop;
-		this.milestones = milestones;
-		this.log = new NodeLog(this.name, node.cluster(), this.advertised, this.warnings);
-		SeedResolver resolver = (plan.seeds() != null) ? SeedResolver.ofHost(plan.seeds(), own, this.name) : null;
-		this.search = new SeedSearch(resolver, loop, this, this.log, plan.config().healing().interval().toNanos());
-		this.trust = new SeedTrust(this.log, milestones);
-		this.observer = CompositeObserver.of(this.counters, this.log, this.search, this.trust, plan.observer());
-		this.driver = new EventLoopDriver(loop, this.observer, plan.application(), this);
-		this.exchange = new ViewExchange(() -> state().view(), this::sendToNode,
-				plan.config().transport().maxFrameSize() - WireLimits.DIRECT_OVERHEAD_BYTES - 32, ViewExchange.TIMEOUT,
-				this.observer);
-		this.keeper = (file != null) ? new StateKeeper(file, loop, this.log, this.observer, this.name) : null;
+	NodeRun(NodeRuntime node, Transport.Endpoint endpoint, @Nullable StateFile file, CompletableFuture<Void> joined) {
+		GossipConfig config = node.config;
+		OwnAddresses own = endpoint.addresses();
+		this.node = node;
+		this.endpoint = endpoint;
+		this.joined = joined;
+		this.name = config.find(Settings.NODE_NAME).orElse(NodeRuntime.label(config) + "@" + own.advertised());
+		this.started = node.scheduler.now();
+		this.warnings = new NodeWarnings(node.scheduler::nanoTime);
+		this.log = new NodeLog(this.name, config.get(Settings.CLUSTER), own.advertised(), this.warnings,
+				node.scheduler::nanoTime);
+		this.observer = new CompositeObserver(node.diagnostics.observer(), this.log, this);
+		this.driver = new EngineDriver(node.scheduler, endpoint, this.observer, this);
+		this.search = new SeedSearch((node.seeds != null) ? SeedResolver.ofHost(node.seeds, own)::resolve : null,
+				node.scheduler, this, this.log, config.get(AdvancedSettings.HEALING_INTERVAL).toNanos());
+		this.exchange = new ViewExchange(node.scheduler, node.callbacks.newLane(), () -> state().view(),
+				(to, body, written) -> this.driver.send("ask for a view", to, body, written),
+				config.get(AdvancedSettings.MAX_FRAME_SIZE) - WireLimits.DIRECT_OVERHEAD_BYTES - 32, this.observer);
+		this.keeper = (file != null) ? new StateKeeper(file, node.scheduler, this.log, this.observer) : null;
 	}
 
 	/**
-	 * Binds the sockets and starts a node on them. Blocks until that is done.
-	 * @param onOpen receives the node before it joins, because it may join at once
-	 * @throws GossipException if the node cannot be started; in this case, the sockets
-	 * are closed again
+	 * Opens the endpoint and begins to join. Any thread may call this method, which
+	 * blocks, and releases the endpoint if it fails.
+	 * @param onOpen receives this run before it can join or publish an event
 	 */
-	static void start(RunPlan plan, Milestones milestones, Consumer<NodeRun> onOpen) {
-		TransportSettings transport = plan.config().transport();
-		StateFile file = StateFile.open(plan.config().node());
-		CertificateSource certificate = NodeSecurity.certificate(plan.config());
-		InetAddress host = HostAddresses.toBind(transport);
-		BoundPort port = BoundPort.bind(host, transport);
-		NodeRun run = null;
+	void start(Consumer<NodeRun> onOpen) {
 		try {
-			Address advertised = HostAddresses.toAdvertise(transport, host, port.port());
-			OwnAddresses own = new OwnAddresses(host, port.port(), advertised);
-			run = new NodeRun(plan, file, certificate, port, own, loop(plan), milestones);
-			run.open();
-			run.log.started(SocketAddresses.of(host, port.port()), plan.config());
-			onOpen.accept(run);
-			run.loop.execute(run.search::start);
+			Versions kept = (this.keeper != null) ? this.keeper.resumeFrom() : Versions.NONE;
+			if (this.node.scheduler.isNodeThread()) {
+				open(kept, onOpen);
+			}
+			else {
+				this.node.calls.<Void>call((result) -> {
+					open(kept, onOpen);
+					result.complete(null);
+				});
+			}
 		}
 		catch (RuntimeException | Error ex) {
-			if (run != null) {
-				run.stopped.set(true);
-				run.release();
-				run.awaitReleased();
-			}
-			port.close();
+			halt();
 			throw ex;
 		}
 	}
 
-	private static EventLoop loop(RunPlan plan) {
-		if (plan.group() == null) {
-			return new SingleThreadIoEventLoop(null, new DaemonThreads("gossip-" + NodeLabel.of(plan.config().node())),
-					NioIoHandler.newFactory());
+	private void open(Versions kept, Consumer<NodeRun> onOpen) {
+		GossipConfig config = this.node.metadata.withStartTime(this.started);
+		RandomGenerator random = this.node.scheduler.random();
+		GossipEngine engine = this.node.engines.apply(new EngineSetup(config, this.node.id, random.nextInt(), this.name,
+				this.endpoint.addresses().advertised(), new SplittableRandom(random.nextLong()),
+				this.endpoint.interner(), this.driver, this.observer,
+				this.endpoint.scratch(config.get(AdvancedSettings.MAX_FRAME_SIZE)))
+			.watchingConfiguredSentinels());
+		if (!kept.equals(Versions.NONE) && engine.phase() == NodePhase.STOPPED) {
+			engine.resumeFrom(kept.incarnation(), kept.contentVersion());
 		}
-		if (plan.group().isShuttingDown()) {
-			throw new GossipException("The shared event loop group is shut down: a node needs one that runs");
-		}
-		return plan.group().next();
-	}
-
-	private void open() {
-		Versions kept = (this.keeper != null) ? this.keeper.resumeFrom() : Versions.NONE;
-		if (this.loop.inEventLoop()) {
-			openOnLoop(kept);
-			return;
-		}
-		try {
-			this.loop.submit(() -> openOnLoop(kept)).get(WAIT_SECONDS, TimeUnit.SECONDS);
-		}
-		catch (ExecutionException ex) {
-			if (ex.getCause() instanceof GossipException cause) {
-				throw cause;
-			}
-			throw new GossipException("The node '" + this.name + "' cannot be started: " + ex.getCause(),
-					ex.getCause());
-		}
-		catch (TimeoutException | RejectedExecutionException ex) {
-			throw new GossipException("The event loop of node '" + this.name + "' does not run tasks: something"
-					+ " blocks it or has shut it down", ex);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			throw new GossipException("The start of node '" + this.name + "' was interrupted", ex);
-		}
-	}
-
-	private void openOnLoop(Versions kept) {
-		GossipConfig config = this.plan.config();
-		LoopLocal local = LoopLocal.current();
-		SecureRandom secure = new SecureRandom();
-		NodeSecurity keys = new NodeSecurity(config, this.certificate, secure, this.driver, () -> state().view(),
-				this.plan.id(), this.log, this.trust);
-		DriverEffects effects = keys.open(this.port, this.loop);
-		List<NodeId> sentinels = this.plan.sentinels()
-			.stream()
-			.map((sentinel) -> NodeId.ofName(config.node().cluster(), sentinel))
-			.toList();
-		GossipEngine engine = new GossipEngine(new EngineSetup(config, this.plan.id(), secure.nextInt(), this.name,
-				this.advertised, new SplittableRandom(secure.nextLong()), local.interner(), effects, this.observer,
-				local.packetScratch(config.transport().maxFrameSize()), sentinels));
-		engine.resumeFrom(kept.incarnation(), kept.contentVersion());
-		PublishedState state = new PublishedState(engine, this.counters, config.failureDetection().maxLocalHealth(),
-				this.warnings);
-		this.security = keys;
-		this.published = state;
-		this.driver.open(engine, effects, state);
+		this.state = new PublishedState(engine);
+		this.endpoint.open(new Transport.Host(this.node.id, this.driver, () -> state().view(), this.log));
+		this.driver.open(engine);
+		this.node.values.started(engine.values().all());
+		onOpen.accept(this);
+		this.node.gauges.started();
+		afterStep(engine, List.of(), List.of(), List.of());
+		this.search.start();
 	}
 
 	@Override
 	public void join(List<Address> seeds) {
 		this.driver.input((engine, nowNanos) -> engine.join(nowNanos, seeds));
-		if (this.newMetadata != null) {
-			updateMetadataOnLoop(this.newMetadata);
-			this.newMetadata = null;
-		}
+		publishMetadata();
 	}
 
 	@Override
@@ -233,248 +159,239 @@ final class NodeRun implements EventLoopDriver.Watcher, SeedSearch.Node {
 		return state().view().size() <= 1;
 	}
 
+	/**
+	 * Passes the application's metadata to the engine, if it has changed. Once the run
+	 * has ended, any thread may call this method, which then only updates the local
+	 * member.
+	 */
+	void publishMetadata() {
+		this.driver.input((engine, nowNanos) -> {
+			SortedMap<String, String> metadata = metadata();
+			Map<String, String> published = engine.self().metadata();
+			if (engine.phase() == NodePhase.STOPPED || engine.phase() == NodePhase.LEFT
+					|| engine.phase() == NodePhase.CONFLICT) {
+				state().announceLater(this::metadata);
+			}
+			else if (!metadata.equals(published) && !withoutStartTime(metadata).equals(published)) {
+				engine.updateMetadata(nowNanos, metadata);
+			}
+		});
+		if (!this.driver.isOpen()) {
+			state().announceLater(this::metadata);
+		}
+	}
+
+	private SortedMap<String, String> metadata() {
+		return new TreeMap<>(this.node.metadata.withStartTime(this.started).get(Settings.METADATA));
+	}
+
+	/** An engine that the simulator started by itself has published no start time. */
+	private static Map<String, String> withoutStartTime(Map<String, String> metadata) {
+		Map<String, String> rest = new TreeMap<>(metadata);
+		rest.remove(ServiceMetadata.STARTED);
+		return rest;
+	}
+
+	/**
+	 * Publishes the new state before any event, so that a listener finds the change in
+	 * the view.
+	 */
 	@Override
-	public void onPhase(NodePhase phase) {
+	@SuppressWarnings("ReferenceEquality") // an unchanged view is the same object
+	public void afterStep(GossipEngine engine, List<ClusterEvent> events, List<ClusterValueChanged> changes,
+			List<GossipMessage> messages) {
+		PublishedState published = state();
+		ClusterView view = published.view();
+		published.publish(engine);
+		if (published.view() != view) {
+			this.node.ownership.onView(published.view(), published.self());
+		}
+		// The engine is stopped until the first lookup of the seeds has finished.
+		NodePhase idle = this.left.isDone() ? NodePhase.LEFT : NodePhase.JOINING;
+		NodePhase phase = (engine.phase() != NodePhase.STOPPED) ? engine.phase() : idle;
+		// This runs for every packet, so it allocates nothing unless something happened.
+		for (int i = 0; i < changes.size(); i++) {
+			this.node.values.onChange(changes.get(i));
+		}
+		NodePhase previous = enter(phase);
+		for (int i = 0; i < events.size(); i++) {
+			publish(events.get(i));
+		}
+		if (phase != previous) {
+			announce(previous, phase);
+		}
+		for (int i = 0; i < messages.size(); i++) {
+			deliver(messages.get(i));
+		}
+		if (this.keeper != null) {
+			this.keeper.keep(engine.incarnation(), engine.self().contentVersion());
+		}
+	}
+
+	@Override
+	public NodePhase phase() {
+		return state().phase();
+	}
+
+	/** Makes a phase visible to other threads, and returns the previous one. */
+	private NodePhase enter(NodePhase phase) {
+		PublishedState published = state();
+		NodePhase previous = published.phase();
+		if (phase != previous) {
+			if (phase == NodePhase.JOINED) {
+				boolean mustSettle = previous == NodePhase.JOINING && published.view().size() > 1;
+				this.node.ownership.joined(published.view(), published.self(), mustSettle);
+			}
+			else {
+				this.node.ownership.left();
+			}
+			published.phase(phase);
+		}
+		return previous;
+	}
+
+	private void announce(NodePhase previous, NodePhase phase) {
+		publish(new NodeEvent.PhaseChanged(previous, phase));
 		switch (phase) {
 			case JOINED -> {
+				this.node.values.joined();
 				this.log.joined(state().view());
-				this.milestones.reachJoined();
+				this.joined.complete(null);
 			}
-			case CONFLICT -> this.milestones.refuse(new GossipException.NameConflict(this.log.refused()));
-			case LEFT -> this.milestones.reachLeft();
+			case CONFLICT -> this.joined.completeExceptionally(new GossipException.NameConflict(this.log.nameTaken()));
+			case LEFT -> {
+				this.joined.completeExceptionally(new GossipException("The node left before it had joined"));
+				this.left.complete(null);
+			}
 			default -> {
-				// No caller waits for any other phase.
+				// Nobody waits for the other phases.
 			}
 		}
 	}
 
-	@Override
-	public void onVersions(int incarnation, int contentVersion) {
-		if (this.keeper != null) {
-			this.keeper.keep(incarnation, contentVersion);
+	private void publish(ClusterEvent event) {
+		if (event instanceof MemberEvent change) {
+			this.log.checkMetadata(change);
+		}
+		this.node.topics.onEvent(event);
+		this.node.events.publish(event);
+	}
+
+	private void deliver(GossipMessage message) {
+		if (MessageBody.isReserved(message.topic())) {
+			this.exchange.onMessage(message);
+		}
+		else if (!this.node.topics.onMessage(message)) {
+			this.observer.onDropped(DropReason.MESSAGE_QUEUE_FULL);
 		}
 	}
 
 	@Override
-	public void onMessage(GossipMessage message) {
-		this.exchange.onMessage(message);
+	public void onJoinAttempt(int attempt, long retryDelayNanos) {
+		this.search.onJoinAttempt(retryDelayNanos);
+		String mismatch = this.log.takeMismatch();
+		if (mismatch != null) {
+			this.joined.completeExceptionally(new GossipException.NotTrusted(mismatch));
+		}
+	}
+
+	@Override
+	public void onStall(long stallNanos) {
+		this.node.topics.onStall(stallNanos);
+	}
+
+	/** Begins to leave. Any thread may call this method. */
+	CompletableFuture<Void> leave() {
+		boolean isAccepted = this.node.scheduler.execute(() -> {
+			this.driver.input(GossipEngine::leave);
+			if (state().phase() == NodePhase.LEAVING) {
+				this.node.scheduler.schedule(this.node.config.get(Settings.LEAVE_TIMEOUT).plus(LEAVE_SLACK).toNanos(),
+						() -> this.left.complete(null));
+				return;
+			}
+			// A node that is still looking up its seeds must not join when it finds them.
+			this.search.end();
+			if (state().phase() == NodePhase.JOINING) {
+				announce(enter(NodePhase.LEFT), NodePhase.LEFT);
+			}
+			this.left.complete(null);
+		});
+		return isAccepted ? this.left : CompletableFuture.completedFuture(null);
 	}
 
 	@Override
 	public void onFailure(Throwable failure) {
-		this.search.end();
-		closeKeeper();
 		this.log.failed(failure);
-		this.milestones.fail(failure);
-		releaseLoop();
-	}
-
-	int boundPort() {
-		return this.port.port();
-	}
-
-	void leave() {
-		LeaveSettings leave = this.plan.config().leave();
-		submit(() -> {
-			this.driver.input(GossipEngine::leave);
-			if (state().phase() == NodePhase.LEAVING) {
-				this.leaveTimeout = this.loop.schedule(this.milestones::reachLeft,
-						leave.timeout().plus(LEAVE_SLACK).toNanos(), TimeUnit.NANOSECONDS);
-			}
-			else {
-				// The node may still look for its seeds. It must not join when it
-				// finds them.
-				this.search.end();
-				this.milestones.reachLeft();
-			}
-		});
-	}
-
-	void updateMetadata(SortedMap<String, String> metadata) {
-		submit(() -> {
-			if (this.search.isBegun()) {
-				updateMetadataOnLoop(metadata);
-			}
-			else {
-				this.newMetadata = metadata;
-			}
-		});
-	}
-
-	private void updateMetadataOnLoop(SortedMap<String, String> metadata) {
-		this.driver.input((engine, nowNanos) -> engine.updateMetadata(nowNanos, this.plan.start().addTo(metadata)));
-	}
-
-	CompletionStage<Void> announcePause(Duration pause) {
-		CompletableFuture<Void> told = new CompletableFuture<>();
-		submit(() -> {
-			this.driver.input((engine, nowNanos) -> engine.announcePause(nowNanos, pause.toNanos()));
-			// Complete on another thread. What the caller does next, such as a heap dump,
-			// must not run on the event loop.
-			told.completeAsync(() -> null);
-		});
-		return told.minimalCompletionStage();
-	}
-
-	/** Passes an input of the application to the driver, on the event loop. */
-	void tell(Consumer<EventLoopDriver> input) {
-		submit(() -> input.accept(this.driver));
-	}
-
-	CompletionStage<Void> broadcast(String topic, byte[] body) {
-		MessageResult result = new MessageResult("The broadcast of topic '" + topic + "'");
-		submit(() -> this.driver.broadcast(body, result));
-		return result.stage();
-	}
-
-	CompletionStage<Void> send(NodeId target, String topic, byte[] body) {
-		MessageResult result = new MessageResult("The message of topic '" + topic + "' to " + target);
-		submit(() -> this.driver.send(target, body, result));
-		return result.stage();
-	}
-
-	private CompletionStage<Void> sendToNode(NodeId target, byte[] body) {
-		return send(target, "view", body);
-	}
-
-	/** Asks a member for its view, and compares it with that of this node. */
-	CompletionStage<ViewComparison> compareWith(Member member) {
-		return this.exchange.ask(member);
-	}
-
-	private void submit(Runnable task) {
-		try {
-			this.loop.execute(task);
-		}
-		catch (RejectedExecutionException ex) {
-			throw new GossipException("The node '" + this.name + "' does not run: its event loop is shut down", ex);
-		}
-	}
-
-	/** Returns false if the node was stopped, or if an internal error has stopped it. */
-	boolean isActive() {
-		return !this.stopped.get() && state().phase() != NodePhase.BROKEN;
+		state().failure(failure);
+		this.joined.completeExceptionally(new GossipException(
+				"The node stopped because of an internal error (please report it): " + failure, failure));
+		end(NodePhase.BROKEN);
 	}
 
 	/**
-	 * Stops the node and releases its sockets and threads. This method waits until that
-	 * is done, unless the event loop calls it.
+	 * Stops the run. Any thread may call this method, which waits until the port is free
+	 * unless it is called on the node thread.
 	 */
-	void stop() {
-		if (this.stopped.compareAndSet(false, true)) {
-			this.plan.application().close();
-			release();
-			awaitReleased();
-			state().stop();
-			this.milestones.stop();
-		}
-		else {
-			awaitReleased();
-		}
-	}
-
-	private void release() {
-		this.search.interrupt();
-		try {
-			if (this.loop.inEventLoop()) {
-				releaseOnLoop();
-			}
-			else {
-				this.loop.execute(this::releaseOnLoop);
-			}
-		}
-		catch (RejectedExecutionException ex) {
-			this.port.close();
-			if (this.keeper != null) {
-				this.keeper.abandon();
-			}
-			releaseLoop();
-		}
-	}
-
-	private void closeKeeper() {
-		if (this.keeper != null) {
-			this.keeper.close();
-		}
-	}
-
-	private void releaseOnLoop() {
-		this.search.end();
-		this.driver.close();
-		closeKeeper();
-		if (this.leaveTimeout != null) {
-			this.leaveTimeout.cancel(false);
-		}
-		releaseLoop();
-	}
-
-	/**
-	 * Ends the node's use of the event loop. A closed port becomes free only when the
-	 * selector of the event loop has run once more. If the node has its own event loop,
-	 * shutting it down also closes the selector. A shared event loop continues, so its
-	 * selector gets a millisecond to run.
-	 */
-	private void releaseLoop() {
-		if (this.plan.group() == null) {
-			Future<?> unused = this.loop.shutdownGracefully(0, WAIT_SECONDS, TimeUnit.SECONDS);
-		}
-		else if (this.loop.isShuttingDown()) {
-			this.released.countDown();
-		}
-		else {
-			Future<?> unused = this.loop.schedule(this.released::countDown, 1, TimeUnit.MILLISECONDS);
-		}
-	}
-
-	private void awaitReleased() {
-		if (this.loop.inEventLoop()) {
+	void halt() {
+		Scheduler scheduler = this.node.scheduler;
+		this.driver.refuseInput();
+		if (scheduler.isNodeThread()) {
+			end(NodePhase.STOPPED);
 			return;
 		}
-		try {
-			boolean inTime = (this.plan.group() == null) ? this.loop.awaitTermination(WAIT_SECONDS, TimeUnit.SECONDS)
-					: this.released.await(WAIT_SECONDS, TimeUnit.SECONDS);
-			if (!inTime) {
-				this.log.stuck();
-				this.port.close();
-			}
+		CompletableFuture<Void> ended = this.node.calls.submit((result) -> {
+			end(NodePhase.STOPPED);
+			result.complete(null);
+		});
+		if (!scheduler.awaitQuietly(ended, NodeCalls.TIMEOUT)) {
+			this.log.stuck();
+		}
+		// This does something only if the node thread is stuck or has been shut down.
+		end(NodePhase.STOPPED);
+		scheduler.awaitQuietly(this.released.join(), NodeCalls.TIMEOUT);
+		if (this.keeper != null) {
+			this.keeper.awaitClosed();
+		}
+	}
+
+	private synchronized void end(NodePhase phase) {
+		if (!this.isEnded) {
+			this.isEnded = true;
+			this.driver.close();
+			this.search.end();
+			this.exchange.close();
 			if (this.keeper != null) {
-				this.keeper.awaitClosed();
+				this.keeper.close();
 			}
+			this.released.complete(this.endpoint.close());
 		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
+		PublishedState published = this.state;
+		if (published != null && published.phase() != phase) {
+			announce(enter(phase), phase);
+			this.joined.completeExceptionally(new GossipException("The node was stopped before it had joined"));
 		}
+		this.left.complete(null);
 	}
 
-	/** Returns the published state of the node, which any thread may read. */
+	/** Returns the copy of the engine's state, which any thread may read. */
 	PublishedState state() {
-		PublishedState state = this.published;
-		if (state == null) {
-			throw new IllegalStateException("a run is published after it was opened");
-		}
-		return state;
+		return Objects.requireNonNull(this.state, "a run is published only after it has been opened");
 	}
 
-	/** Returns how this node protects its packets. Any thread may call this method. */
-	SecurityStatus security() {
-		NodeSecurity keys = this.security;
-		return (keys != null) ? keys.status(state().view(), this.plan.id())
-				: NodeSecurity.statusBeforeStart(this.plan.config());
+	EngineDriver driver() {
+		return this.driver;
 	}
 
-	Milestones milestones() {
-		return this.milestones;
+	Transport.Endpoint endpoint() {
+		return this.endpoint;
 	}
 
-	/** Returns the sentinels: the members whose view this node compares with its own. */
-	List<SentinelStatus> sentinels() {
-		return SentinelStatus.of(this.plan.sentinels(), state().sentinels(), System.nanoTime());
+	ViewExchange exchange() {
+		return this.exchange;
 	}
 
-	CompletionStage<Observations> observations() {
-		CompletableFuture<Observations> result = new CompletableFuture<>();
-		submit(() -> this.driver.input((engine, nowNanos) -> result.complete(engine.observations(nowNanos))));
-		return result.minimalCompletionStage();
+	List<String> warnings() {
+		return this.warnings.sentences();
 	}
 
 }

@@ -49,7 +49,10 @@ final class NodeWarnings {
 		ADDRESS_UNREACHABLE,
 
 		/** Some members stop answering and come back again and again. */
-		UNSTEADY_MEMBERS
+		UNSTEADY_MEMBERS,
+
+		/** A member publishes an invalid HTTP host or port. */
+		INVALID_METADATA
 
 	}
 

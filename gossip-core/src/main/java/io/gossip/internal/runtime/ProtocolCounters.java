@@ -5,14 +5,15 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.LongSupplier;
 
 import io.gossip.Member;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.ProtocolObserver;
 
 /**
- * Counts suspicions, failures and dropped packets during one run of a node, for
- * {@code NodeStatus}. Only the event loop writes the counters. Any thread may read them.
+ * Counts suspicions, failures and dropped packets during the life of a node, for
+ * {@code NodeStatus}. Only the node thread writes the counters. Any thread may read them.
  */
 final class ProtocolCounters implements ProtocolObserver {
 
@@ -28,7 +29,11 @@ final class ProtocolCounters implements ProtocolObserver {
 
 	private final AtomicLong failuresRefuted = new AtomicLong();
 
-	private final SuspicionRate rate = new SuspicionRate(System::nanoTime);
+	private final SuspicionRate rate;
+
+	ProtocolCounters(LongSupplier clockNanos) {
+		this.rate = new SuspicionRate(clockNanos);
+	}
 
 	@Override
 	public void onDropped(DropReason reason) {

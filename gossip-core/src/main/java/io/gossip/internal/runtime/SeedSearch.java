@@ -1,84 +1,65 @@
 package io.gossip.internal.runtime;
 
 import java.util.List;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 import io.gossip.Address;
+import io.gossip.Subscription;
 import io.gossip.internal.seeds.SeedResolver;
-import io.gossip.diagnostics.ProtocolObserver;
-import io.netty.channel.EventLoop;
+import io.gossip.internal.support.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when to look up the addresses of the seeds: at the start, before each new
- * attempt to join, and then at regular intervals, which are shorter while the node sees
- * no other member. Only the event loop may call the methods, unless noted.
+ * attempt to join, and then regularly, more often while the node is alone. A lookup may
+ * block, so it runs in the background. Only the node thread calls the methods.
  *
  * <p>
- * A node without seeds forms a cluster of its own at once. If a node has seeds but none
- * of them has an address yet, it keeps looking for the addresses.
+ * A node without seeds forms a cluster of its own at once. If it has seeds but none of
+ * them resolves yet, it keeps looking.
  */
-final class SeedSearch implements ProtocolObserver {
+final class SeedSearch {
 
-	/**
-	 * The number of pauses between two lookups of the seeds while the node sees other
-	 * members. While it sees none, it looks up the seeds after each pause.
-	 */
+	/** A node that sees other members looks up its seeds only after this many pauses. */
 	private static final int PAUSES_IN_COMPANY = 6;
 
-	/**
-	 * The maximum time that the first lookup may delay the start of the node. After that,
-	 * the node starts without seed addresses and uses them once they are found.
-	 */
-	private static final long PATIENCE_SECONDS = 3;
+	/** After this time, the node starts to join although its first lookup still runs. */
+	private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-	/**
-	 * The addresses to pass to the node if it has seeds, but none of them has an address
-	 * yet. An empty list would mean that the node has no seeds.
-	 */
-	private static final List<Address> NOWHERE = List.of(DriverEffects.NOWHERE);
+	/** Seeds without addresses. An empty list would mean that there are no seeds. */
+	private static final List<Address> NOWHERE = List.of(EngineDriver.NOWHERE);
 
-	private final EventLoop loop;
+	private final @Nullable Supplier<SeedResolver.Seeds> resolver;
+
+	private final Scheduler scheduler;
 
 	private final Node node;
 
 	private final NodeLog log;
 
-	private final long alonePauseNanos;
+	private final long pauseNanos;
 
 	private int pausesInCompany;
 
-	private final @Nullable SeedResolver resolver;
+	private @Nullable Future<?> lookup;
 
-	private @Nullable ScheduledFuture<?> nextLookup;
+	private Subscription nextLookup = () -> {
+	};
 
-	private @Nullable ScheduledFuture<?> impatience;
+	private boolean isBegun;
 
-	private boolean begun;
+	private boolean isEnded;
 
-	private boolean ended;
-
-	SeedSearch(@Nullable SeedResolver resolver, EventLoop loop, Node node, NodeLog log, long alonePauseNanos) {
+	SeedSearch(@Nullable Supplier<SeedResolver.Seeds> resolver, Scheduler scheduler, Node node, NodeLog log,
+			long pauseNanos) {
 		this.resolver = resolver;
-		this.loop = loop;
+		this.scheduler = scheduler;
 		this.node = node;
 		this.log = log;
-		this.alonePauseNanos = alonePauseNanos;
-	}
-
-	/** The node that joins through the seeds. */
-	interface Node {
-
-		/**
-		 * Sets the addresses of the seeds. The first call makes the node begin to join.
-		 */
-		void join(List<Address> seeds);
-
-		/** Returns whether the node sees no other member. */
-		boolean isAlone();
-
+		this.pauseNanos = pauseNanos;
 	}
 
 	void start() {
@@ -87,108 +68,88 @@ final class SeedSearch implements ProtocolObserver {
 		}
 		else {
 			lookUp();
-			this.impatience = this.loop.schedule(() -> begin(NOWHERE), PATIENCE_SECONDS, TimeUnit.SECONDS);
+			this.scheduler.schedule(PATIENCE_NANOS, () -> begin(NOWHERE));
 		}
 	}
 
-	/**
-	 * Interrupts a running lookup and prevents further ones. Any thread may call this
-	 * method.
-	 */
-	void interrupt() {
-		if (this.resolver != null) {
-			this.resolver.close();
-		}
-	}
-
+	/** Interrupts a running lookup and prevents further ones. */
 	void end() {
-		this.ended = true;
-		interrupt();
-		cancel(this.nextLookup);
-		cancel(this.impatience);
+		this.isEnded = true;
+		this.nextLookup.close();
+		if (this.lookup != null) {
+			this.lookup.cancel(true);
+		}
 	}
 
-	/** Returns whether the node has begun to join. */
-	boolean isBegun() {
-		return this.begun;
+	/** Plans a lookup before the next attempt to join. */
+	void onJoinAttempt(long retryDelayNanos) {
+		after(retryDelayNanos / 2, this::lookUp);
 	}
 
 	private void begin(List<Address> seeds) {
-		if (!this.ended && !this.begun) {
-			this.begun = true;
-			cancel(this.impatience);
+		if (!this.isEnded && !this.isBegun) {
+			this.isBegun = true;
 			this.node.join(seeds);
 		}
 	}
 
 	private void lookUp() {
-		if (this.resolver != null) {
-			this.resolver.request((found) -> {
-				this.log.resolved(found);
-				try {
-					this.loop.execute(() -> found(found));
-				}
-				catch (RejectedExecutionException ex) {
-					this.log.late("Seeds were found");
-				}
+		Supplier<SeedResolver.Seeds> source = this.resolver;
+		if (source != null && this.lookup == null && !this.isEnded) {
+			FutureTask<Boolean> task = new FutureTask<>(() -> {
+				SeedResolver.Seeds found = source.get();
+				return this.scheduler.execute(() -> onFound(found));
 			});
+			this.lookup = task;
+			this.scheduler.executeInBackground(task);
 		}
 	}
 
-	/**
-	 * Passes the seed addresses to the node. If there are seeds but no address was found,
-	 * a node that has begun to join keeps the addresses of the last lookup.
-	 */
-	private void found(SeedResolver.Seeds found) {
-		if (this.ended) {
+	/** If no seed resolves, a node that has begun to join keeps the last addresses. */
+	private void onFound(SeedResolver.Seeds found) {
+		this.lookup = null;
+		if (this.isEnded) {
 			return;
 		}
+		this.log.resolved(found);
+		after(this.pauseNanos, this::lookUpAgain);
 		boolean isUsable = found.isNone() || !found.addresses().isEmpty();
-		if (!this.begun) {
+		if (!this.isBegun) {
 			begin(isUsable ? found.addresses() : NOWHERE);
 		}
 		else if (isUsable) {
-			// Pass an empty list as well: if all seeds were removed, the node must stop
-			// contacting them.
+			// This may be an empty list: the node must stop contacting removed seeds.
 			this.node.join(found.addresses());
 		}
-		lookUpAfter(this.alonePauseNanos, this::lookUpAgain);
 	}
 
-	/** Looks up the seeds again before the next attempt to join. */
-	@Override
-	public void onJoinAttempt(int attempt, long retryDelayNanos) {
-		if (this.resolver != null && !this.ended) {
-			lookUpAfter(retryDelayNanos / 2, this::lookUp);
-		}
-	}
-
-	private void lookUpAfter(long pauseNanos, Runnable lookup) {
-		cancel(this.nextLookup);
-		this.nextLookup = this.loop.schedule(lookup, pauseNanos, TimeUnit.NANOSECONDS);
-	}
-
-	/**
-	 * Looks up the seeds again: often while the node sees no other member, otherwise
-	 * seldom. Seeds may get new addresses, and after a partition the node may need them.
-	 */
+	/** Seeds may get new addresses, which the node needs after a partition. */
 	private void lookUpAgain() {
-		if (this.ended) {
-			return;
-		}
 		if (this.node.isAlone() || ++this.pausesInCompany >= PAUSES_IN_COMPANY) {
 			this.pausesInCompany = 0;
 			lookUp();
 		}
 		else {
-			lookUpAfter(this.alonePauseNanos, this::lookUpAgain);
+			after(this.pauseNanos, this::lookUpAgain);
 		}
 	}
 
-	private static void cancel(@Nullable ScheduledFuture<?> scheduled) {
-		if (scheduled != null) {
-			scheduled.cancel(false);
+	private void after(long delayNanos, Runnable action) {
+		this.nextLookup.close();
+		if (this.resolver != null && !this.isEnded) {
+			this.nextLookup = this.scheduler.schedule(delayNanos, action);
 		}
+	}
+
+	/** The node that joins through the seeds. */
+	interface Node {
+
+		/** Sets the addresses of the seeds. The first call begins the join. */
+		void join(List<Address> seeds);
+
+		/** Returns whether the node sees no other member. */
+		boolean isAlone();
+
 	}
 
 }

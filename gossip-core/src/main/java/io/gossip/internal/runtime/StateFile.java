@@ -1,22 +1,17 @@
 package io.gossip.internal.runtime;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.Objects;
-import java.util.zip.CRC32;
 
-import io.gossip.GossipException.InvalidSetting;
 import io.gossip.NodeId;
-import io.gossip.config.NodeSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.config.Settings;
+import io.gossip.internal.support.ChecksummedFile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,24 +38,18 @@ final class StateFile {
 
 	private static final String TITLE = "gossip node state 1";
 
-	private static final String CHECKSUM = "crc32=";
-
 	private static final int READABLE_CHARS_MAX = 40;
 
 	private final String cluster;
 
 	private final String name;
 
-	private final Path path;
-
-	private final Path temporary;
+	private final ChecksummedFile file;
 
 	private StateFile(Path directory, String cluster, String name) {
 		this.cluster = cluster;
 		this.name = name;
-		String fileName = fileName(cluster, name);
-		this.path = directory.resolve(fileName);
-		this.temporary = directory.resolve(fileName + ".tmp");
+		this.file = new ChecksummedFile(directory.resolve(fileName(cluster, name)), BYTES_MAX);
 	}
 
 	/**
@@ -76,29 +65,18 @@ final class StateFile {
 
 	}
 
-	/** Reports that the file exists but cannot be used. */
-	static final class Unusable extends Exception {
-
-		private static final long serialVersionUID = 1L;
-
-		Unusable(String problem, @Nullable Throwable cause) {
-			super(problem, cause);
-		}
-
-	}
-
 	/**
 	 * Returns the state file of a node and checks that its directory can be written to.
 	 * @return the file, null if the node has no state directory
-	 * @throws InvalidSetting if the directory cannot be created or written to
+	 * @throws InvalidSettingException if the directory cannot be created or written to
 	 */
-	static @Nullable StateFile open(NodeSettings node) {
-		Path directory = node.stateDirectory();
+	static @Nullable StateFile open(GossipConfig node) {
+		Path directory = node.find(Settings.STATE_DIRECTORY).orElse(null);
 		if (directory == null) {
 			return null;
 		}
-		StateFile file = new StateFile(directory.toAbsolutePath(), node.cluster(),
-				Objects.requireNonNull(node.name(), "the rules ask for a name"));
+		StateFile file = new StateFile(directory.toAbsolutePath(), node.get(Settings.CLUSTER),
+				Objects.requireNonNull(node.find(Settings.NODE_NAME).orElse(null), "the rules ask for a name"));
 		try {
 			if (!Files.isDirectory(directory)) {
 				// Check first, because createDirectories() fails if the path is a link to
@@ -109,7 +87,7 @@ final class StateFile {
 			// read-only.
 			Path probe = Files.createTempFile(directory, "gossip-", ".probe");
 			try {
-				force(probe, TITLE.getBytes(StandardCharsets.UTF_8));
+				Files.writeString(probe, TITLE, StandardOpenOption.SYNC);
 			}
 			finally {
 				// Delete the test file even if writing it failed. Otherwise, every start
@@ -118,7 +96,7 @@ final class StateFile {
 			}
 		}
 		catch (IOException | SecurityException ex) {
-			throw new InvalidSetting(SETTING, "'" + directory + "'",
+			throw new InvalidSettingException(SETTING, "'" + directory + "'",
 					"must be a directory that this process can create and write to; the attempt failed with " + ex);
 		}
 		return file;
@@ -136,57 +114,37 @@ final class StateFile {
 	}
 
 	Path path() {
-		return this.path;
+		return this.file.path();
 	}
 
 	/**
 	 * Reads the versions that were written last.
 	 * @return {@link Versions#NONE} if there is no file
-	 * @throws Unusable if the file cannot be read or was not written by this node
+	 * @throws IOException if the file cannot be read or was not written by this node
 	 */
-	Versions read() throws Unusable {
-		byte[] bytes;
-		try (InputStream in = Files.newInputStream(this.path)) {
-			bytes = in.readNBytes(BYTES_MAX + 1);
-		}
-		catch (NoSuchFileException ex) {
+	Versions read() throws IOException {
+		String text = this.file.read();
+		if (text == null) {
 			return Versions.NONE;
 		}
-		catch (IOException | SecurityException ex) {
-			throw new Unusable("it cannot be read: " + ex, ex);
-		}
-		if (bytes.length > BYTES_MAX) {
-			throw new Unusable("it is longer than " + BYTES_MAX + " bytes", null);
-		}
-		return parse(new String(bytes, StandardCharsets.UTF_8));
-	}
-
-	private Versions parse(String text) throws Unusable {
-		int end = text.lastIndexOf(CHECKSUM);
-		if (!text.startsWith(TITLE + "\n") || end < 0) {
-			throw new Unusable("it is not the state of a node", null);
-		}
-		if (!text.substring(end).equals(checksum(text.substring(0, end)))) {
-			throw new Unusable("its checksum is wrong", null);
-		}
-		String[] lines = text.substring(0, end).split("\n", -1);
-		if (lines.length != 6) {
-			throw new Unusable("it is not the state of a node", null);
+		String[] lines = text.split("\n", -1);
+		if (lines.length != 6 || !lines[0].equals(TITLE)) {
+			throw new IOException("it is not the state of a node");
 		}
 		if (!lines[1].equals("cluster=" + this.cluster) || !lines[2].equals("name=" + this.name)) {
-			throw new Unusable("it belongs to another node (" + lines[1] + ", " + lines[2] + ")", null);
+			throw new IOException("it belongs to another node (" + lines[1] + ", " + lines[2] + ")");
 		}
 		return new Versions(version("incarnation=", lines[3]), version("content-version=", lines[4]));
 	}
 
-	private static int version(String key, String line) throws Unusable {
+	private static int version(String key, String line) throws IOException {
 		if (line.matches(key + "[1-9][0-9]{0,9}")) {
 			long version = Long.parseLong(line.substring(key.length()));
 			if (version <= VERSION_MAX) {
 				return (int) version;
 			}
 		}
-		throw new Unusable("it has '" + line + "' instead of " + key + "1 to " + VERSION_MAX, null);
+		throw new IOException("it has '" + line + "' instead of " + key + "1 to " + VERSION_MAX);
 	}
 
 	/**
@@ -196,25 +154,7 @@ final class StateFile {
 	void write(Versions versions) throws IOException {
 		String text = TITLE + "\ncluster=" + this.cluster + "\nname=" + this.name + "\nincarnation="
 				+ versions.incarnation() + "\ncontent-version=" + versions.contentVersion() + "\n";
-		force(this.temporary, (text + checksum(text)).getBytes(StandardCharsets.UTF_8));
-		Files.move(this.temporary, this.path, StandardCopyOption.ATOMIC_MOVE);
-	}
-
-	private static void force(Path path, byte[] bytes) throws IOException {
-		try (FileChannel channel = FileChannel.open(path, StandardOpenOption.CREATE,
-				StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE)) {
-			ByteBuffer buffer = ByteBuffer.wrap(bytes);
-			while (buffer.hasRemaining()) {
-				channel.write(buffer);
-			}
-			channel.force(true);
-		}
-	}
-
-	private static String checksum(String text) {
-		CRC32 crc = new CRC32();
-		crc.update(text.getBytes(StandardCharsets.UTF_8));
-		return CHECKSUM + HexFormat.of().toHexDigits((int) crc.getValue()) + "\n";
+		this.file.write(text);
 	}
 
 }

@@ -1,53 +1,46 @@
 package io.gossip.internal.runtime;
 
 import java.io.IOException;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.ThreadPoolExecutor;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-import io.gossip.internal.runtime.StateFile.Versions;
-import io.gossip.internal.support.DaemonThreads;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.ProtocolObserver;
-import io.netty.channel.EventLoop;
+import io.gossip.internal.runtime.StateFile.Versions;
+import io.gossip.internal.support.LimitedExecutor;
+import io.gossip.internal.support.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the two version numbers of a node to its state file whenever one of them has
- * grown: the incarnation, and the version of its address, zone and metadata. After a
- * restart, the node begins with higher numbers, so that the other members accept its
- * updates. A separate thread writes the file. Only the event loop may call the methods,
- * unless noted.
- *
- * <p>
- * Only one write runs at a time. If a version grows during a write, it is written a
- * moment later. A restarted node begins well above the versions in the file, so it does
- * no harm if the file lacks the last few changes.
+ * Writes the node's incarnation and content version to its state file whenever one of
+ * them grows. After a restart, the node begins well above them, so that the others accept
+ * its updates at once, even if the last few writes are missing. Only the node thread
+ * calls the methods, unless noted, and the writes run in the background.
  */
 final class StateKeeper {
 
-	/**
-	 * The number that a restarted node adds to each version in the file, because the last
-	 * few changes may be missing there.
-	 */
+	/** What a restarted node adds to each version in the file. */
 	static final int SKIP = 64;
 
-	private static final long PAUSE_MILLIS = 100;
+	private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-	private static final long PAUSE_AFTER_FAILURE_MILLIS = 10_000;
+	private static final long PAUSE_AFTER_FAILURE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-	private static final long LAST_WRITE_SECONDS = 2;
+	private static final Duration LAST_WRITE_TIMEOUT = Duration.ofSeconds(2);
 
 	private final StateFile file;
 
-	private final EventLoop loop;
+	private final Scheduler scheduler;
 
 	private final NodeLog log;
 
 	private final ProtocolObserver observer;
 
-	private final ThreadPoolExecutor executor;
+	private final Executor writer;
+
+	private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
 	private Versions newest = Versions.NONE;
 
@@ -58,78 +51,60 @@ final class StateKeeper {
 
 	private boolean isClosed;
 
-	private @Nullable ScheduledFuture<?> pause;
-
-	StateKeeper(StateFile file, EventLoop loop, NodeLog log, ProtocolObserver observer, String name) {
+	StateKeeper(StateFile file, Scheduler scheduler, NodeLog log, ProtocolObserver observer) {
 		this.file = file;
-		this.loop = loop;
+		this.scheduler = scheduler;
 		this.log = log;
 		this.observer = observer;
-		// Leave room for waiting tasks: when the node stops, its last write may have to
-		// wait for another write.
-		this.executor = DaemonThreads.oneAtATime(2, new DaemonThreads("gossip-state-" + name));
+		this.writer = new LimitedExecutor(scheduler, 1);
 	}
 
-	/**
-	 * Reads the state file and returns the versions with which this run begins. This
-	 * method blocks, and any thread may call it.
-	 */
+	/** Reads the versions with which this run begins. It blocks the starting thread. */
 	Versions resumeFrom() {
 		try {
 			Versions kept = this.file.read();
 			return kept.equals(Versions.NONE) ? kept
 					: new Versions(kept.incarnation() + SKIP, kept.contentVersion() + SKIP);
 		}
-		catch (StateFile.Unusable ex) {
+		catch (IOException ex) {
 			this.log.stateUnusable(this.file.path(), ex.getMessage());
 			return Versions.NONE;
 		}
 	}
 
-	/**
-	 * Writes new versions to the file: at once or, if a write is running, a moment after
-	 * it.
-	 */
+	/** Writes the versions if they have changed, at once or after the current write. */
 	void keep(int incarnation, int contentVersion) {
-		this.newest = new Versions(incarnation, contentVersion);
-		if (!this.isBusy) {
-			writeNext();
+		if (incarnation != this.newest.incarnation() || contentVersion != this.newest.contentVersion()) {
+			this.newest = new Versions(incarnation, contentVersion);
+			if (!this.isBusy) {
+				writeNext();
+			}
 		}
 	}
 
 	private void writeNext() {
-		this.isBusy = false;
-		if (this.isClosed || this.newest.equals(this.handedOver)) {
-			return;
+		this.isBusy = !this.isClosed && !this.newest.equals(this.handedOver);
+		if (this.isBusy) {
+			Versions versions = this.newest;
+			this.handedOver = versions;
+			this.writer.execute(() -> {
+				Exception failure = write(versions);
+				this.scheduler.execute(() -> onWritten(failure));
+			});
 		}
-		this.isBusy = true;
-		Versions versions = this.newest;
-		this.handedOver = versions;
-		this.executor.execute(() -> {
-			IOException failure = write(versions);
-			try {
-				this.loop.execute(() -> onWritten(failure));
-			}
-			catch (RejectedExecutionException ex) {
-				this.log.late("The state was written");
-			}
-		});
 	}
 
-	private @Nullable IOException write(Versions versions) {
+	private @Nullable Exception write(Versions versions) {
 		try {
 			this.file.write(versions);
 			return null;
 		}
-		catch (IOException ex) {
+		catch (IOException | RuntimeException ex) {
 			return ex;
-		}
-		catch (RuntimeException ex) {
-			return new IOException(ex);
 		}
 	}
 
-	private void onWritten(@Nullable IOException failure) {
+	private void onWritten(@Nullable Exception failure) {
 		if (this.isClosed) {
 			return;
 		}
@@ -138,38 +113,19 @@ final class StateKeeper {
 			this.log.stateNotWritten(this.file.path(), failure);
 			this.observer.onDropped(DropReason.STATE_WRITE_FAILED);
 		}
-		this.pause = this.loop.schedule(this::writeNext, (failure != null) ? PAUSE_AFTER_FAILURE_MILLIS : PAUSE_MILLIS,
-				TimeUnit.MILLISECONDS);
+		this.scheduler.schedule((failure != null) ? PAUSE_AFTER_FAILURE_NANOS : PAUSE_NANOS, this::writeNext);
 	}
 
-	/**
-	 * Starts the last write, and ignores later versions. This method does not wait for
-	 * the write.
-	 */
+	/** Starts the last write, and ignores later versions. */
 	void close() {
-		if (!this.isClosed) {
-			if (this.pause != null) {
-				this.pause.cancel(false);
-			}
-			writeNext();
-			this.isClosed = true;
-			abandon();
-		}
+		writeNext();
+		this.isClosed = true;
+		this.writer.execute(() -> this.closed.complete(null));
 	}
 
-	/**
-	 * Accepts no further writes. Those that are already queued are still done. Any thread
-	 * may call this method.
-	 */
-	void abandon() {
-		this.executor.shutdown();
-	}
-
-	/** Waits for the last write, at most two seconds. The event loop must not call it. */
-	void awaitClosed() throws InterruptedException {
-		if (!this.executor.awaitTermination(LAST_WRITE_SECONDS, TimeUnit.SECONDS)) {
-			this.log.late("The state is still being written");
-		}
+	/** Waits for the last write. Any thread but the node thread may call this method. */
+	void awaitClosed() {
+		this.scheduler.awaitQuietly(this.closed, LAST_WRITE_TIMEOUT);
 	}
 
 }

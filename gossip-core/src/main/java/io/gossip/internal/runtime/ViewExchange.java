@@ -4,112 +4,90 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ForkJoinPool;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiFunction;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.gossip.ClusterView;
 import io.gossip.GossipException;
-import io.gossip.GossipMessage;
 import io.gossip.Member;
 import io.gossip.NodeId;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.diagnostics.ViewComparison;
+import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.send.TokenBucket;
 import io.gossip.internal.protocol.wire.MessageBody;
+import io.gossip.internal.support.Scheduler;
 
 /**
- * Asks members which members they see, and answers such questions from other nodes.
- * Questions and answers are direct messages. They only read the views of both nodes, and
- * change nothing.
+ * Asks members which members they see, and answers such questions. Both are direct
+ * messages, which only read the two views. Only the node thread calls the methods.
+ * Comparing large views takes milliseconds, so that runs in the background.
  */
 final class ViewExchange {
 
-	/**
-	 * The maximum number of questions of this node that wait for an answer. Further
-	 * questions fail at once.
-	 */
+	/** The maximum number of this node's questions that wait for an answer. */
 	static final int QUESTIONS_MAX = 16;
 
-	/**
-	 * The maximum number of questions that this node answers per second. It ignores
-	 * further ones.
-	 */
 	static final int ANSWERS_PER_SECOND = 10;
+
+	static final Duration TIMEOUT = Duration.ofSeconds(3);
 
 	private static final String QUESTION = "view-question";
 
 	private static final String ANSWER = "view-answer";
 
-	static final Duration TIMEOUT = Duration.ofSeconds(3);
+	private final Scheduler scheduler;
+
+	private final Executor background;
 
 	private final Supplier<ClusterView> view;
 
-	private final BiFunction<NodeId, byte[], CompletionStage<Void>> sender;
+	private final Sender sender;
 
 	private final int answerBytesMax;
 
-	private final Duration timeout;
-
 	private final ProtocolObserver observer;
 
-	private final Map<Integer, Question> questions = new ConcurrentHashMap<>();
-
-	private final AtomicInteger numbers = new AtomicInteger();
+	private final Map<Integer, Question> questions = new TreeMap<>();
 
 	private final TokenBucket answers = new TokenBucket(ANSWERS_PER_SECOND, ANSWERS_PER_SECOND);
 
-	/** A question that waits for its answer. */
-	private record Question(Member member, CompletableFuture<ViewComparison> result) {
-	}
+	private int lastNumber;
 
-	/**
-	 * Creates an exchange.
-	 * @param view returns the current view of this node
-	 * @param sender sends a direct message to a member
-	 * @param answerBytesMax the maximum length of an answer in bytes
-	 * @param timeout how long this node waits for an answer
-	 * @param observer counts the questions and answers that this node drops
-	 */
-	ViewExchange(Supplier<ClusterView> view, BiFunction<NodeId, byte[], CompletionStage<Void>> sender,
-			int answerBytesMax, Duration timeout, ProtocolObserver observer) {
+	ViewExchange(Scheduler scheduler, Executor background, Supplier<ClusterView> view, Sender sender,
+			int answerBytesMax, ProtocolObserver observer) {
+		this.scheduler = scheduler;
+		this.background = background;
 		this.view = view;
 		this.sender = sender;
 		this.answerBytesMax = answerBytesMax;
-		this.timeout = timeout;
 		this.observer = observer;
 	}
 
-	/** Asks a member for its view. Any thread may call this method. */
-	CompletionStage<ViewComparison> ask(Member member) {
+	/** Asks a member for its view, and completes the result with the differences. */
+	void ask(Member member, CompletableFuture<ViewComparison> result) {
+		this.questions.values().removeIf((question) -> question.result.isDone());
 		if (this.questions.size() >= QUESTIONS_MAX) {
-			return CompletableFuture.failedStage(new GossipException.LimitReached("comparisons",
-					QUESTIONS_MAX + " comparisons of views wait for their answers already; try again later"));
+			throw new GossipException.LimitReached("comparisons",
+					QUESTIONS_MAX + " comparisons of views are already waiting for an answer. Try again later");
 		}
-		int number = this.numbers.incrementAndGet();
-		CompletableFuture<ViewComparison> result = new CompletableFuture<>();
+		int number = ++this.lastNumber;
 		this.questions.put(number, new Question(member, result));
-		ByteBuffer payload = ByteBuffer.allocate(Integer.BYTES + ViewLeaves.HASHES_BYTES).putInt(number);
-		ViewLeaves.putHashes(this.view.get(), payload);
-		this.sender.apply(member.id(), MessageBody.encodeReserved(QUESTION, payload.array()))
-			.whenComplete((sent, failure) -> {
-				if (failure != null) {
-					result.completeExceptionally(failure);
-				}
-			});
-		CompletableFuture.delayedExecutor(this.timeout.toMillis(), TimeUnit.MILLISECONDS)
-			.execute(() -> result.completeExceptionally(new GossipException(member + " did not answer within "
-					+ this.timeout.toMillis() + " ms. Check that it runs, and that TCP passes in both directions.")));
-		return result.whenComplete((comparison, failure) -> this.questions.remove(number));
+		this.scheduler.schedule(TIMEOUT.toNanos(),
+				() -> result.completeExceptionally(new GossipException(member + " did not answer within "
+						+ TIMEOUT.toMillis() + " ms. Check that it runs, and that TCP passes both ways.")));
+		this.background.execute(() -> {
+			ByteBuffer payload = ByteBuffer.allocate(Integer.BYTES + ViewLeaves.HASHES_BYTES).putInt(number);
+			ViewLeaves.putHashes(this.view.get(), payload);
+			send(member.id(), QUESTION, payload.array(), result::completeExceptionally);
+		});
 	}
 
-	/** Handles a question or an answer. Only the event loop calls this method. */
+	/** Handles a question or an answer. */
 	void onMessage(GossipMessage message) {
 		ByteBuffer payload = ByteBuffer.wrap(message.payload());
 		boolean isQuestion = message.topic().endsWith(QUESTION)
@@ -120,21 +98,25 @@ final class ViewExchange {
 		}
 		else if (isAnswer) {
 			Question question = this.questions.get(payload.getInt());
-			if (question == null || !question.member.id().equals(message.origin().id())) {
+			if (question == null || question.result.isDone() || !question.member.equals(message.origin())) {
 				this.observer.onDropped(DropReason.UNMATCHED_REPLY);
 			}
 			else {
-				question.result.defaultExecutor().execute(() -> complete(question, payload));
+				this.background.execute(() -> complete(question, payload));
 			}
 		}
-		else if (!this.answers.tryTake(System.nanoTime(), 1)) {
-			this.observer.onDropped(DropReason.RATE_LIMIT);
+		else if (this.answers.tryTake(this.scheduler.nanoTime(), 1)) {
+			this.background.execute(() -> answer(message.origin().id(), payload));
 		}
 		else {
-			// Do not block the event loop. Comparing a large view takes milliseconds,
-			// which would delay probes.
-			ForkJoinPool.commonPool().execute(() -> answer(message.origin().id(), payload));
+			this.observer.onDropped(DropReason.RATE_LIMIT);
 		}
+	}
+
+	/** Fails the open questions. */
+	void close() {
+		this.questions.values()
+			.forEach((question) -> question.result.completeExceptionally(new GossipException("The node has stopped")));
 	}
 
 	private void complete(Question question, ByteBuffer answer) {
@@ -150,8 +132,38 @@ final class ViewExchange {
 	private void answer(NodeId asker, ByteBuffer question) {
 		int number = question.getInt();
 		byte[] members = ViewLeaves.differing(this.view.get(), question, this.answerBytesMax - Integer.BYTES);
-		ByteBuffer payload = ByteBuffer.allocate(Integer.BYTES + members.length).putInt(number).put(members);
-		CompletionStage<Void> unused = this.sender.apply(asker, MessageBody.encodeReserved(ANSWER, payload.array()));
+		send(asker, ANSWER, ByteBuffer.allocate(Integer.BYTES + members.length).putInt(number).put(members).array(),
+				(failure) -> {
+					// The asker reports its timeout.
+				});
+	}
+
+	private void send(NodeId receiver, String topic, byte[] payload, Consumer<Throwable> onFailure) {
+		CompletableFuture<Void> written = new CompletableFuture<>();
+		var unused = written.whenComplete((nothing, failure) -> {
+			if (failure != null) {
+				onFailure.accept(failure);
+			}
+		});
+		this.scheduler.execute(() -> {
+			try {
+				this.sender.send(receiver, MessageBody.encodeReserved(topic, payload), written);
+			}
+			catch (GossipException | IllegalStateException ex) {
+				written.completeExceptionally(ex);
+			}
+		});
+	}
+
+	/** Sends a direct message on the node thread, and throws if it is rejected. */
+	@FunctionalInterface
+	interface Sender {
+
+		void send(NodeId receiver, byte[] body, CompletableFuture<Void> written);
+
+	}
+
+	private record Question(Member member, CompletableFuture<ViewComparison> result) {
 	}
 
 }

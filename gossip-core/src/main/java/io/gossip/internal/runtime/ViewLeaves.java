@@ -48,7 +48,7 @@ final class ViewLeaves {
 	/** Writes one hash for each leaf (group of members) of a view. */
 	static void putHashes(ClusterView view, ByteBuffer to) {
 		int[] hashes = new int[LEAVES];
-		for (MemberStatus status : view.members()) {
+		for (MemberStatus status : view.all().stream().filter((each) -> each.state().isIn()).toList()) {
 			long id = status.member().id().value();
 			long part = ViewHash.part(id, status.member().instance(), status.member().contentVersion());
 			hashes[leafOf(id)] ^= ViewHash.fold(ViewHash.digestPart(part, status.state().ordinal()));

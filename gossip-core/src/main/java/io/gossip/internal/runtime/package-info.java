@@ -1,16 +1,12 @@
 /**
- * Runs the protocol engine on real sockets and in real time. Uses Netty,
- * {@code io.gossip}, {@code io.gossip.internal.crypto} and
- * {@code io.gossip.internal.protocol} with its subpackages, and the JDK's JNDI for SRV
- * records. Logs through SLF4J.
+ * The one implementation of a node. It drives the protocol engine and reaches the outside
+ * world through two ports: {@link io.gossip.internal.support.Scheduler} for time and
+ * threads, and {@link io.gossip.internal.runtime.Transport} for packets. Production, the
+ * simulator and a standalone node differ only in those. Not part of the API.
  *
  * <p>
- * One event loop owns a node: only its thread uses the engine, the streams and the fields
- * of the {@code EventLoopDriver}. Other threads read copies of the state in volatile
- * fields. Work that may block never runs on the event loop. The {@code EventDispatcher},
- * the {@code MessageDispatcher} and the {@code ValueDispatcher} call listeners, the
- * {@code SeedResolver} looks up names, and the {@code StateKeeper} writes to the state
- * directory. Each of them has a thread of its own.
+ * Only the node thread touches the engine. Other threads read the copies in
+ * {@code PublishedState}, and hand their calls to the node thread.
  */
 @NullMarked
 package io.gossip.internal.runtime;

@@ -1,12 +1,12 @@
 package io.gossip.internal.security;
 
-import java.time.Clock;
+import java.time.Instant;
 import java.util.function.Supplier;
 
 import javax.net.ssl.SSLContext;
 
-import io.gossip.GossipException;
-import io.gossip.config.NodeSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.InvalidSettingException;
 
 /**
  * The current certificate of a node. The application may replace it while the node runs.
@@ -17,9 +17,9 @@ public final class CertificateSource implements Supplier<NodeCertificate> {
 
 	private final Supplier<SSLContext> contexts;
 
-	private final NodeSettings node;
+	private final GossipConfig node;
 
-	private final Clock clock;
+	private final Supplier<Instant> clock;
 
 	private volatile NodeCertificate current;
 
@@ -34,15 +34,14 @@ public final class CertificateSource implements Supplier<NodeCertificate> {
 	 * @param contexts returns the certificate with its key and the trusted authorities
 	 * @param node the settings of the node, which contain its name
 	 * @param clock returns the current time
-	 * @throws GossipException.InvalidSetting if other members would refuse the
-	 * certificate
+	 * @throws InvalidSettingException if other members would refuse the certificate
 	 */
-	public CertificateSource(Supplier<SSLContext> contexts, NodeSettings node, Clock clock) {
+	public CertificateSource(Supplier<SSLContext> contexts, GossipConfig node, Supplier<Instant> clock) {
 		this.contexts = contexts;
 		this.node = node;
 		this.clock = clock;
 		this.checked = contexts.get();
-		this.current = NodeCertificate.of(this.checked, node, clock.instant());
+		this.current = NodeCertificate.of(this.checked, node, clock.get());
 	}
 
 	@Override
@@ -54,17 +53,23 @@ public final class CertificateSource implements Supplier<NodeCertificate> {
 	 * Returns whether the application has replaced the certificate since the last check.
 	 */
 	public boolean isReplaced() {
-		return !this.checked.equals(this.contexts.get());
+		try {
+			return !this.checked.equals(this.contexts.get());
+		}
+		catch (RuntimeException ex) {
+			// The refresh meets the same exception, and reports it.
+			return true;
+		}
 	}
 
 	/**
 	 * Checks the new certificate, and uses it from now on.
-	 * @throws GossipException.InvalidSetting if other members would refuse it. This node
-	 * then keeps the old one.
+	 * @throws InvalidSettingException if other members would refuse it. This node then
+	 * keeps the old one.
 	 */
 	public void refresh() {
 		this.checked = this.contexts.get();
-		this.current = NodeCertificate.of(this.checked, this.node, this.clock.instant());
+		this.current = NodeCertificate.of(this.checked, this.node, this.clock.get());
 	}
 
 }

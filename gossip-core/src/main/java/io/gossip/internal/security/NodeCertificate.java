@@ -11,8 +11,9 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
-import io.gossip.GossipException.InvalidSetting;
-import io.gossip.config.NodeSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.config.Settings;
 
 /**
  * The certificate with which a node opens and accepts streams.
@@ -33,9 +34,9 @@ public record NodeCertificate(SSLContext context, X509Certificate certificate) {
 	 * @param context creates the TLS engines
 	 * @param node the settings of the node, which contain its name
 	 * @param now the current time
-	 * @throws InvalidSetting if other members would refuse the certificate
+	 * @throws InvalidSettingException if other members would refuse the certificate
 	 */
-	public static NodeCertificate of(SSLContext context, NodeSettings node, Instant now) {
+	public static NodeCertificate of(SSLContext context, GossipConfig node, Instant now) {
 		X509Certificate certificate = ownCertificate(context);
 		try {
 			certificate.checkValidity(Date.from(now));
@@ -43,12 +44,12 @@ public record NodeCertificate(SSLContext context, X509Certificate certificate) {
 		catch (CertificateExpiredException | CertificateNotYetValidException ex) {
 			throw notValidNow(ex);
 		}
-		PeerIdentity identity = PeerIdentity.of(certificate, node.cluster());
-		if (!identity.names().contains(node.name())) {
-			throw new InvalidSetting(SETTING,
+		PeerIdentity identity = PeerIdentity.of(certificate, node.get(Settings.CLUSTER));
+		if (!identity.names().contains(node.find(Settings.NODE_NAME).orElse(null))) {
+			throw new InvalidSettingException(SETTING,
 					"a bundle with a certificate for "
 							+ (identity.names().isEmpty() ? "no name" : String.join(", ", identity.names())),
-					"must have one for gossip.node.name, which is '" + node.name()
+					"must have one for gossip.node.name, which is '" + node.find(Settings.NODE_NAME).orElse(null)
 							+ "': as a subject alternative name of type DNS or URI, without a wildcard");
 		}
 		return new NodeCertificate(context, certificate);
@@ -70,14 +71,15 @@ public record NodeCertificate(SSLContext context, X509Certificate certificate) {
 					throw notValidNow(cause);
 				}
 			}
-			throw new InvalidSetting(SETTING, "a bundle that does not trust its own certificate (" + rootOf(ex) + ")",
+			throw new InvalidSettingException(SETTING,
+					"a bundle that does not trust its own certificate (" + rootOf(ex) + ")",
 					"must have a keystore with the certificate of this node and its private key, and a truststore"
 							+ " with the authority that has issued the certificates of all members");
 		}
 	}
 
-	private static InvalidSetting notValidNow(Throwable reason) {
-		return new InvalidSetting(SETTING,
+	private static InvalidSettingException notValidNow(Throwable reason) {
+		return new InvalidSettingException(SETTING,
 				((reason instanceof CertificateExpiredException) ? "a bundle with an expired certificate"
 						: "a bundle with a certificate of the future") + " (" + reason.getMessage() + ")",
 				"must have a certificate that is valid now: renew it, or correct the clock of this host");

@@ -1,9 +1,13 @@
 package io.gossip.internal.security;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
+import io.gossip.diagnostics.SecurityStatus;
 import io.gossip.internal.crypto.ClusterKey;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keys in the settings of a node: first {@code security.key}, then
@@ -33,12 +37,25 @@ public record NodeKeys(List<ClusterKey> all, boolean acceptsPlaintext) {
 
 	/** Returns the keys in the settings of a node that starts. */
 	public static NodeKeys of(GossipConfig config) {
-		if (config.security().ssl() != null) {
+		if (config.sslContext().isPresent()) {
 			return OF_RING;
 		}
-		return config.security().isSealed()
-				? new NodeKeys(config.security().keys(config.node().cluster()), config.security().acceptPlaintext())
-				: NONE;
+		List<ClusterKey> keys = Stream.of(Settings.KEY, Settings.PREVIOUS_KEY)
+			.flatMap((setting) -> config.find(setting).stream())
+			.map((key) -> ClusterKey.parse(key, config.get(Settings.CLUSTER)))
+			.toList();
+		return keys.isEmpty() ? NONE : new NodeKeys(keys, config.get(Settings.ACCEPT_PLAINTEXT));
+	}
+
+	/**
+	 * Describes the keys by their ids. Any thread may call this method.
+	 * @param ofRing the current key of a node with a certificate, or null
+	 */
+	public SecurityStatus status(@Nullable ClusterKey ofRing, List<String> lacking, int sessions) {
+		List<ClusterKey> keys = (ofRing != null) ? List.of(ofRing) : this.all;
+		return new SecurityStatus(isSealed() || areOfRing(), keys.isEmpty() ? null : keys.get(0).toString(),
+				(keys.size() < 2) ? null : keys.get(1).toString(), isSealed() && this.acceptsPlaintext, lacking,
+				sessions);
 	}
 
 	/** Returns whether the node seals its packets with a key from its settings. */

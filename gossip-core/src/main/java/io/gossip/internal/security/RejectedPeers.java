@@ -136,11 +136,11 @@ public final class RejectedPeers {
 
 	/** Describes a peer whose keys this node does not have. */
 	public void unknownKey(Address peer, List<Integer> keyIds, boolean isAsked) {
-		String whose = peer + " speaks with key " + ids(keyIds);
-		String sentence = this.own.isEmpty() ? whose + ", but this node has no key. Set gossip.security.key."
-				: whose + ", which this node does not have (it has " + this.own
-						+ "). Set the same gossip.security.key and gossip.cluster on both, or"
-						+ " gossip.security.previous-key while the key changes.";
+		String problem = "Cannot decrypt packets from " + peer + ": it uses key " + ids(keyIds)
+				+ ", but this node has ";
+		String sentence = this.own.isEmpty() ? problem + "no key. Set gossip.security.key."
+				: problem + "key " + this.own + ". Set the same gossip.security.key and gossip.cluster on both, or"
+						+ " gossip.security.previous-key during a key rotation.";
 		write(DropReason.UNKNOWN_KEY, isAsked, sentence);
 		if (isAsked) {
 			this.sink.onMismatch(sentence);
@@ -149,7 +149,7 @@ public final class RejectedPeers {
 
 	/** Describes a peer that sends packets without a seal (not encrypted). */
 	public void notSealed(Address peer) {
-		write(DropReason.NOT_ENCRYPTED, false, peer + " speaks without a key, but this node has " + (this.hasCertificate
+		write(DropReason.NOT_ENCRYPTED, false, peer + " sends plaintext, but this node has " + (this.hasCertificate
 				? "a certificate. Set " + SSL_BUNDLE + " there." : "key " + this.own + remedy()));
 	}
 
@@ -161,13 +161,13 @@ public final class RejectedPeers {
 	 */
 	public void hungUp(Address peer) {
 		if (!this.isUnderstood) {
-			write(DropReason.NOT_ENCRYPTED, true, peer + " does not answer this node, which speaks with key " + this.own
+			write(DropReason.NOT_ENCRYPTED, true, peer + " does not answer this node, which uses key " + this.own
 					+ ", and may have no key" + remedy());
 		}
 	}
 
 	private static String remedy() {
-		return ". Set gossip.security.key there. While an open cluster is being sealed, set"
+		return ". Set gossip.security.key there. While a running cluster gets its first key, set"
 				+ " gossip.security.accept-plaintext here.";
 	}
 
@@ -176,9 +176,10 @@ public final class RejectedPeers {
 	 * with it.
 	 */
 	public void forged(Address peer) {
-		write(DropReason.FORGED, false, peer + " sent a packet that names a key of this node"
-				+ (this.own.isEmpty() ? "" : " (" + this.own + ")")
-				+ ", but is not sealed with it. It was damaged on its way, or somebody without the key has made it.");
+		write(DropReason.FORGED, false,
+				peer + " sent a packet that names a key of this node"
+						+ (this.own.isEmpty() ? "" : " (" + this.own + ")")
+						+ ", but fails authentication. It was corrupted in transit, or forged.");
 	}
 
 	/** Describes a peer with which the TLS handshake has failed. */
@@ -188,7 +189,7 @@ public final class RejectedPeers {
 					+ NodeCertificate.rootOf(cause) + "). " + sameAuthority();
 			case NOT_TRUSTED_THERE -> " does not trust the certificate of this node (" + NodeCertificate.rootOf(cause)
 					+ "). " + sameAuthority();
-			case NO_CERTIFICATE -> " speaks without a certificate. Set " + SSL_BUNDLE + " there.";
+			case NO_CERTIFICATE -> " does not use TLS. Set " + SSL_BUNDLE + " there.";
 			case NO_HANDSHAKE -> " does not answer when this node shows its certificate, and may have none. Set "
 					+ SSL_BUNDLE + " there.";
 		};
@@ -211,7 +212,7 @@ public final class RejectedPeers {
 		write(DropReason.NOT_TRUSTED, false,
 				peer + " has a certificate for "
 						+ (identity.names().isEmpty() ? "nobody" : String.join(", ", identity.names()))
-						+ ", but speaks for another node. It needs a certificate for its gossip.node.name.");
+						+ ", but sends packets as another node. It needs a certificate for its gossip.node.name.");
 	}
 
 	private void write(DropReason reason, boolean isAsked, String sentence) {

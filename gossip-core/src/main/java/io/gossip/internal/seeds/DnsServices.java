@@ -14,7 +14,7 @@ import javax.naming.NamingException;
 import javax.naming.directory.Attribute;
 import javax.naming.directory.InitialDirContext;
 
-import io.gossip.GossipException.InvalidSetting;
+import io.gossip.config.InvalidSettingException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,7 +118,7 @@ public final class DnsServices implements SeedResolver.ServiceLookup {
 						SeedAddress.parse(host + ":" + fields.group(3))));
 			}
 		}
-		catch (InvalidSetting ex) {
+		catch (InvalidSettingException ex) {
 			// Ignore this record, because its host or port is not valid.
 			return;
 		}

@@ -1,6 +1,6 @@
 package io.gossip.internal.seeds;
 
-import io.gossip.GossipException.InvalidSetting;
+import io.gossip.config.InvalidSettingException;
 
 /**
  * A seed as people write it: {@code host}, {@code host:port}, {@code [ipv6]},
@@ -56,8 +56,8 @@ record SeedAddress(String host, int port) {
 		return port;
 	}
 
-	private static InvalidSetting invalid(String text) {
-		return new InvalidSetting("seeds", "'" + text + "'", RULE);
+	private static InvalidSettingException invalid(String text) {
+		return new InvalidSettingException("seeds", "'" + text + "'", RULE);
 	}
 
 	/** Returns host and port in the form that {@link #parse} reads. */

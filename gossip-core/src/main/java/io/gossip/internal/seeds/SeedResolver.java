@@ -4,15 +4,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.gossip.Address;
-import io.gossip.GossipException.InvalidSetting;
+import io.gossip.config.InvalidSettingException;
 import io.gossip.config.SeedProvider;
-import io.gossip.internal.support.DaemonThreads;
 import io.gossip.internal.support.SocketAddresses;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -20,9 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds the addresses of the seeds. It calls the {@link SeedProvider}, reads seed files
- * and asks name servers. This may block, so it happens on a separate thread, which ends
- * when it is idle. If one request runs and another one waits, further requests are
- * dropped.
+ * and asks name servers.
  *
  * <p>
  * If the provider fails or a file, service or host cannot be looked up, the result of the
@@ -43,8 +37,6 @@ public final class SeedResolver {
 
 	private final OwnAddresses own;
 
-	private final ThreadPoolExecutor executor;
-
 	private List<String> lastTexts = List.of();
 
 	private final LastFound<String> lines = new LastFound<>();
@@ -53,19 +45,16 @@ public final class SeedResolver {
 
 	private final LastFound<InetAddress> addresses = new LastFound<>();
 
-	public SeedResolver(SeedProvider provider, Lookup lookup, ServiceLookup services, OwnAddresses own,
-			ThreadFactory threadFactory) {
+	public SeedResolver(SeedProvider provider, Lookup lookup, ServiceLookup services, OwnAddresses own) {
 		this.provider = provider;
 		this.lookup = lookup;
 		this.services = services;
 		this.own = own;
-		this.executor = DaemonThreads.oneAtATime(1, threadFactory);
 	}
 
 	/** Returns a resolver that uses the name servers of this host. */
-	public static SeedResolver ofHost(SeedProvider provider, OwnAddresses own, String node) {
-		return new SeedResolver(provider, InetAddress::getAllByName, new DnsServices(DnsServices.HOST_SERVERS), own,
-				new DaemonThreads("gossip-seeds-" + node));
+	public static SeedResolver ofHost(SeedProvider provider, OwnAddresses own) {
+		return new SeedResolver(provider, InetAddress::getAllByName, new DnsServices(DnsServices.HOST_SERVERS), own);
 	}
 
 	/** Looks up host names. */
@@ -113,14 +102,8 @@ public final class SeedResolver {
 	public record Seeds(List<String> texts, List<Address> addresses, List<String> problems, boolean isNone) {
 	}
 
-	/**
-	 * Starts a search. The receiver is called with the result on the resolver's thread.
-	 */
-	public void request(Consumer<Seeds> receiver) {
-		this.executor.execute(() -> receiver.accept(resolve()));
-	}
-
-	Seeds resolve() {
+	/** Looks up the seeds. This may block, and one thread at a time may call it. */
+	public Seeds resolve() {
 		SeedAnswer answer = new SeedAnswer();
 		this.lines.next();
 		this.hosts.next();
@@ -159,7 +142,7 @@ public final class SeedResolver {
 				answer.problem(text, "is in a seed file, but a seed file cannot name another one");
 			}
 		}
-		catch (InvalidSetting ex) {
+		catch (InvalidSettingException ex) {
 			answer.problem(text, "is not a seed: it " + ex.rule());
 		}
 	}
@@ -231,11 +214,6 @@ public final class SeedResolver {
 			answer.problem(text, "cannot be resolved: " + ex);
 			return this.addresses.notFound(host);
 		}
-	}
-
-	/** Interrupts the running search and drops the waiting one. */
-	public void close() {
-		this.executor.shutdownNow();
 	}
 
 }

@@ -3,7 +3,7 @@ package io.gossip.internal.seeds;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 
-import io.gossip.GossipException.InvalidSetting;
+import io.gossip.config.InvalidSettingException;
 
 /**
  * The kinds of seeds: a host, a service whose hosts are in the DNS, or a file of seeds.
@@ -24,7 +24,7 @@ public sealed interface SeedSource {
 
 	/**
 	 * Parses a seed.
-	 * @throws InvalidSetting if the text is not a seed
+	 * @throws InvalidSettingException if the text is not a seed
 	 */
 	static SeedSource parse(String text) {
 		String seed = text.strip();
@@ -46,7 +46,7 @@ public sealed interface SeedSource {
 	private static String domainName(String text, String name) {
 		String full = name.endsWith(".") ? name.substring(0, name.length() - 1) : name;
 		if (full.length() > 253 || !full.matches("[A-Za-z0-9_-]{1,63}(\\.[A-Za-z0-9_-]{1,63})+")) {
-			throw new InvalidSetting("seeds", "'" + text + "'",
+			throw new InvalidSettingException("seeds", "'" + text + "'",
 					"must be srv: and a full domain name, such as srv:_gossip._udp.example.org");
 		}
 		return full;
@@ -57,7 +57,8 @@ public sealed interface SeedSource {
 			return Path.of(path);
 		}
 		catch (InvalidPathException ex) {
-			throw new InvalidSetting("seeds", "'" + text + "'", "must be file: and a valid path: " + ex.getMessage());
+			throw new InvalidSettingException("seeds", "'" + text + "'",
+					"must be file: and a valid path: " + ex.getMessage());
 		}
 	}
 

@@ -60,4 +60,9 @@ final class LeftMembers {
 		}
 	}
 
+	/** Returns when the next member has stopped, or {@code Long.MAX_VALUE} for none. */
+	long nanosUntilDue(long nowNanos) {
+		return this.waiting.isEmpty() ? Long.MAX_VALUE : this.waiting.getFirst().doneNanos() - nowNanos;
+	}
+
 }

@@ -1,19 +1,21 @@
 package io.gossip.internal.topics;
 
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
-import io.gossip.GossipMessage;
+import io.gossip.ClusterEvent;
+import io.gossip.GossipException;
 import io.gossip.Member;
-import io.gossip.MembershipEvent;
+import io.gossip.MemberEvent;
 import io.gossip.MessagesMissed;
 import io.gossip.MessagesMissed.Cause;
+import io.gossip.NodeEvent;
 import io.gossip.NodeId;
+import io.gossip.internal.protocol.GossipMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>
  * This class has no thread and no clock. The caller passes the time, and calls
- * {@link #onTimer} several times per second.
+ * {@link #onTimer} when {@link #nanosUntilDue} says so.
  */
-public final class NumberedTopic {
+final class NumberedTopic {
 
 	/**
 	 * The maximum number of members whose numbers this node remembers. If there are more,
@@ -35,9 +37,7 @@ public final class NumberedTopic {
 	static final int ORIGINS_MAX = 10_000;
 
 	/** The number of bytes that this class adds to a payload. */
-	public static final int HEADER_BYTES = 9;
-
-	private static final String PREFIX = "gossip.topic.";
+	static final int HEADER_BYTES = 9;
 
 	private static final byte CONTENT = 0;
 
@@ -62,8 +62,8 @@ public final class NumberedTopic {
 	private static final int REMINDERS_PER_AGE = 5;
 
 	/**
-	 * The minimum time between two calls of {@link #onTimer} after which this node counts
-	 * as paused. It may then have missed messages and their first reminders.
+	 * After a pause of this length, the node may have missed messages together with their
+	 * first reminders.
 	 */
 	private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(20);
 
@@ -91,11 +91,11 @@ public final class NumberedTopic {
 
 	private final int epoch;
 
-	private final Sender sender;
+	private final Consumer<byte[]> sender;
 
 	private final Map<NodeId, Origin> origins = new TreeMap<>();
 
-	private final List<MessagesMissed> missed = new ArrayList<>();
+	private final Consumer<MessagesMissed> missed;
 
 	/** Members that have left, until they have probably handled their requests. */
 	private final LeftMembers left = new LeftMembers(DRAIN_NANOS);
@@ -109,27 +109,14 @@ public final class NumberedTopic {
 
 	private long contentNanos;
 
-	/** When {@link #onTimer} was last called. */
-	private long timerNanos;
+	private boolean hasGap;
 
-	/**
-	 * Whether a late next call of {@link #onTimer} means a pause. If the last call has
-	 * reported missed messages, the caller may just need long to read the data again.
-	 */
-	private boolean isTimerPunctual;
+	/** No message has been missing since before this time. Valid if there is a gap. */
+	private long gapNanos;
 
 	private boolean isJoined;
 
 	private long joinedNanos;
-
-	/** Broadcasts the numbered messages. */
-	@FunctionalInterface
-	public interface Sender {
-
-		/** Sends a message to all other members, like {@code GossipCluster.broadcast}. */
-		void broadcast(String topic, byte[] payload);
-
-	}
 
 	/** The messages that one member has sent. */
 	private static final class Origin {
@@ -199,38 +186,46 @@ public final class NumberedTopic {
 	 * Creates a topic on which nothing was sent yet.
 	 * @param name the name of the topic
 	 * @param epoch a random number, by which others notice a restart of this process
-	 * @param sender broadcasts the messages
+	 * @param sender broadcasts a message, and throws if the node rejects it
+	 * @param missed receives the reports of missed messages
 	 */
-	public NumberedTopic(String name, int epoch, Sender sender) {
+	NumberedTopic(String name, int epoch, Consumer<byte[]> sender, Consumer<MessagesMissed> missed) {
 		this.name = name;
 		this.epoch = epoch;
 		this.sender = sender;
+		this.missed = missed;
 	}
 
-	/** Sends a message to all other members. */
-	public synchronized void broadcast(long nowNanos, byte[] payload) {
+	/**
+	 * Sends a message to all other members. A rejected message uses up its number, too,
+	 * so that the subscribers report it as missed.
+	 */
+	void broadcast(long nowNanos, byte[] payload) {
 		this.contentNanos = nowNanos;
-		send(nowNanos, CONTENT, payload);
-		this.next++;
+		try {
+			send(nowNanos, CONTENT, payload);
+		}
+		finally {
+			this.next++;
+		}
 	}
 
 	private void send(long nowNanos, byte kind, byte[] payload) {
 		this.sentNanos = nowNanos;
-		this.sender.broadcast(PREFIX + this.name,
-				ByteBuffer.allocate(HEADER_BYTES + payload.length)
-					.put(kind)
-					.putInt(this.epoch)
-					.putInt(this.next)
-					.put(payload)
-					.array());
+		this.sender.accept(ByteBuffer.allocate(HEADER_BYTES + payload.length)
+			.put(kind)
+			.putInt(this.epoch)
+			.putInt(this.next)
+			.put(payload)
+			.array());
 	}
 
 	/**
 	 * Handles a message that this node has received.
-	 * @return the payload, null if the message is not of this topic or has none
+	 * @return the payload, or null if the message is only a reminder
 	 */
-	public synchronized byte @Nullable [] receive(long nowNanos, GossipMessage message) {
-		if (!message.topic().equals(PREFIX + this.name) || message.size() < HEADER_BYTES) {
+	byte @Nullable [] receive(long nowNanos, GossipMessage message) {
+		if (message.size() < HEADER_BYTES) {
 			return null;
 		}
 		ByteBuffer in = ByteBuffer.wrap(message.payload());
@@ -238,6 +233,7 @@ public final class NumberedTopic {
 		Origin origin = origin(message.origin().id(), true);
 		origin.member = message.origin();
 		origin.hear(nowNanos, in.getInt(), in.getInt(), isContent);
+		noteGap(origin);
 		if (!isContent) {
 			return null;
 		}
@@ -254,7 +250,7 @@ public final class NumberedTopic {
 	private Origin origin(NodeId id, boolean isNew) {
 		if (this.origins.size() >= ORIGINS_MAX && !this.origins.containsKey(id)) {
 			this.origins.clear();
-			this.missed.add(new MessagesMissed(this.name, Cause.LOST, null));
+			this.missed.accept(new MessagesMissed(this.name, Cause.LOST, null));
 		}
 		return this.origins.computeIfAbsent(id, (absent) -> new Origin(isNew));
 	}
@@ -263,73 +259,103 @@ public final class NumberedTopic {
 	 * Records that this node has joined the cluster, and so has missed all earlier
 	 * messages.
 	 */
-	public synchronized void joined(long nowNanos) {
+	void joined(long nowNanos) {
 		this.isJoined = true;
 		this.joinedNanos = nowNanos;
 		this.origins.clear();
-		this.missed.add(new MessagesMissed(this.name, Cause.JOINED, null));
+		this.missed.accept(new MessagesMissed(this.name, Cause.JOINED, null));
 	}
 
 	/** Handles a change of the membership. */
-	public synchronized void onEvent(long nowNanos, MembershipEvent event) {
+	void onEvent(long nowNanos, ClusterEvent event) {
+		if (event instanceof MemberEvent change) {
+			onChange(nowNanos, change);
+		}
+		else if (event instanceof NodeEvent.Reconnected || event instanceof NodeEvent.ZoneReachable) {
+			this.missed.accept(new MessagesMissed(this.name, Cause.PARTITION, null));
+		}
+	}
+
+	private void onChange(long nowNanos, MemberEvent event) {
 		NodeId id = event.member().id();
-		if (event instanceof MembershipEvent.Joined) {
+		if (event instanceof MemberEvent.Joined) {
 			Origin known = this.origins.get(id);
 			if (known != null && known.isFailed) {
 				known.isFailed = false;
 				known.isNew = true;
-				this.missed.add(new MessagesMissed(this.name, Cause.PARTITION, event.member()));
+				this.missed.accept(new MessagesMissed(this.name, Cause.PARTITION, event.member()));
 			}
 			else if (this.isJoined && nowNanos - this.joinedNanos >= ARRIVAL_NANOS) {
 				origin(id, false);
 			}
 		}
-		else if (event instanceof MembershipEvent.Failed) {
+		else if (event instanceof MemberEvent.Failed) {
 			// The member may have failed before it could send its last messages.
 			origin(id, true).isFailed = true;
-			this.missed.add(new MessagesMissed(this.name, Cause.GONE, event.member()));
+			this.missed.accept(new MessagesMissed(this.name, Cause.GONE, event.member()));
 		}
-		else if (event instanceof MembershipEvent.Updated updated && updated.isRestart()) {
-			this.missed.add(new MessagesMissed(this.name, Cause.GONE, event.member()));
+		else if (event instanceof MemberEvent.Updated updated && updated.isRestart()) {
+			this.missed.accept(new MessagesMissed(this.name, Cause.GONE, event.member()));
 		}
-		else if (event instanceof MembershipEvent.Left) {
+		else if (event instanceof MemberEvent.Left) {
 			this.origins.remove(id);
 			this.left.add(nowNanos, event.member());
 			this.longLeft.add(nowNanos, event.member());
 		}
-		else if (event instanceof MembershipEvent.Reconnected || event instanceof MembershipEvent.ZoneReachable) {
-			this.missed.add(new MessagesMissed(this.name, Cause.PARTITION, null));
-		}
 	}
 
 	private void gone(@Nullable Member member) {
-		this.missed.add(new MessagesMissed(this.name, Cause.GONE, member));
+		this.missed.accept(new MessagesMissed(this.name, Cause.GONE, member));
 	}
 
-	/**
-	 * Sends a reminder if it is time, and returns what was missed since the last call.
-	 */
-	public synchronized List<MessagesMissed> onTimer(long nowNanos) {
-		long apartNanos = Math.max(REMINDER_NANOS, (nowNanos - this.contentNanos) / REMINDERS_PER_AGE);
-		if (this.next > 0 && nowNanos - this.sentNanos >= apartNanos) {
-			send(nowNanos, REMINDER, new byte[0]);
+	/** Handles a pause of this process. */
+	void onStall(long stallNanos) {
+		if (stallNanos >= PAUSE_NANOS) {
+			this.missed.accept(new MessagesMissed(this.name, Cause.PARTITION, null));
 		}
-		if (this.isTimerPunctual && nowNanos - this.timerNanos >= PAUSE_NANOS) {
-			this.missed.add(new MessagesMissed(this.name, Cause.PARTITION, null));
+	}
+
+	/** Returns when {@link #onTimer} has work, or {@code Long.MAX_VALUE} for never. */
+	long nanosUntilDue(long nowNanos) {
+		long nanos = Math.min(this.left.nanosUntilDue(nowNanos), this.longLeft.nanosUntilDue(nowNanos));
+		if (this.hasGap) {
+			nanos = Math.min(nanos, this.gapNanos + GRACE_NANOS - nowNanos);
+		}
+		return Math.max(0, Math.min(nanos, nanosUntilReminder(nowNanos)));
+	}
+
+	private long nanosUntilReminder(long nowNanos) {
+		long apartNanos = Math.max(REMINDER_NANOS, (this.sentNanos - this.contentNanos) / (REMINDERS_PER_AGE - 1));
+		return (this.next > 0) ? this.sentNanos + apartNanos - nowNanos : Long.MAX_VALUE;
+	}
+
+	/** Sends a reminder if it is due, and reports the messages that have not arrived. */
+	void onTimer(long nowNanos) {
+		if (nanosUntilReminder(nowNanos) <= 0) {
+			try {
+				send(nowNanos, REMINDER, new byte[0]);
+			}
+			catch (GossipException | IllegalStateException ex) {
+				// The next reminder carries the same number.
+			}
 		}
 		this.left.removeStopped(nowNanos, this::gone);
 		this.longLeft.removeStopped(nowNanos, this::gone);
+		this.hasGap = false;
 		for (Origin origin : this.origins.values()) {
 			if (origin.isMissing(nowNanos)) {
 				origin.giveUp();
-				this.missed.add(new MessagesMissed(this.name, Cause.LOST, origin.member));
+				this.missed.accept(new MessagesMissed(this.name, Cause.LOST, origin.member));
 			}
+			noteGap(origin);
 		}
-		List<MessagesMissed> result = List.copyOf(this.missed);
-		this.missed.clear();
-		this.timerNanos = nowNanos;
-		this.isTimerPunctual = result.isEmpty();
-		return result;
+	}
+
+	private void noteGap(Origin origin) {
+		if (origin.next < origin.sent && (!this.hasGap || origin.missingNanos - this.gapNanos < 0)) {
+			this.hasGap = true;
+			this.gapNanos = origin.missingNanos;
+		}
 	}
 
 }

@@ -1,7 +1,6 @@
 /**
- * Broadcasts whose receivers notice when they have missed some.
- * {@link io.gossip.internal.topics.Topic} is the class to begin with. Uses only
- * {@code io.gossip}.
+ * Topics: typed messages whose subscribers learn when they have missed some. Not part of
+ * the API.
  */
 @NullMarked
 package io.gossip.internal.topics;

@@ -8,7 +8,8 @@ import java.nio.channels.DatagramChannel;
 import java.nio.channels.ServerSocketChannel;
 
 import io.gossip.GossipException;
-import io.gossip.config.TransportSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -37,11 +38,11 @@ public record BoundPort(ServerSocketChannel streams, DatagramChannel datagrams, 
 	 * @return the sockets
 	 * @throws GossipException.PortInUse if no port can be bound
 	 */
-	public static BoundPort bind(InetAddress host, TransportSettings transport) {
-		int tries = (transport.port() == 0) ? FREE_PORT_TRIES : transport.portRange();
+	public static BoundPort bind(InetAddress host, GossipConfig transport) {
+		int tries = (transport.get(Settings.PORT) == 0) ? FREE_PORT_TRIES : transport.get(Settings.PORT_RANGE);
 		IOException last = null;
 		for (int i = 0; i < tries; i++) {
-			int port = (transport.port() == 0) ? 0 : transport.port() + i;
+			int port = (transport.get(Settings.PORT) == 0) ? 0 : transport.get(Settings.PORT) + i;
 			try {
 				return bind(host, port);
 			}
@@ -54,7 +55,7 @@ public record BoundPort(ServerSocketChannel streams, DatagramChannel datagrams, 
 						+ " the network of this host", ex);
 			}
 		}
-		throw new GossipException.PortInUse(transport.port(), message(host, transport, last), last);
+		throw new GossipException.PortInUse(transport.get(Settings.PORT), message(host, transport, last), last);
 	}
 
 	private static BoundPort bind(InetAddress host, int port) throws IOException {
@@ -74,19 +75,20 @@ public record BoundPort(ServerSocketChannel streams, DatagramChannel datagrams, 
 		}
 	}
 
-	private static String message(InetAddress host, TransportSettings transport, @Nullable IOException last) {
+	private static String message(InetAddress host, GossipConfig transport, @Nullable IOException last) {
 		String reason = (last != null) ? " (" + last.getMessage() + ")" : "";
-		if (transport.port() == 0) {
+		if (transport.get(Settings.PORT) == 0) {
 			return "No port on " + host.getHostAddress() + " is free for both UDP and TCP" + reason
 					+ ": stop programs that use many ports, or set transport.port";
 		}
-		if (transport.portRange() == 1) {
-			return "Port " + transport.port() + " on " + host.getHostAddress() + " cannot be bound for both UDP and TCP"
-					+ reason + ": end the process that uses it,"
+		if (transport.get(Settings.PORT_RANGE) == 1) {
+			return "Port " + transport.get(Settings.PORT) + " on " + host.getHostAddress()
+					+ " cannot be bound for both UDP and TCP" + reason + ": end the process that uses it,"
 					+ " or set transport.port to another port (0 takes any that is free)";
 		}
-		return "None of the ports " + transport.port() + " to " + (transport.port() + transport.portRange() - 1)
-				+ " on " + host.getHostAddress() + " can be bound for both UDP and TCP" + reason
+		return "None of the ports " + transport.get(Settings.PORT) + " to "
+				+ (transport.get(Settings.PORT) + transport.get(Settings.PORT_RANGE) - 1) + " on "
+				+ host.getHostAddress() + " can be bound for both UDP and TCP" + reason
 				+ ": end the processes that use them, or raise transport.port-range, or set transport.port";
 	}
 

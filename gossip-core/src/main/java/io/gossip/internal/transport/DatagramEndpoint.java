@@ -5,6 +5,7 @@ import java.net.InetSocketAddress;
 import io.gossip.Address;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.runtime.Inbound;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,12 +1,14 @@
 package io.gossip.internal.transport;
 
 import java.util.ArrayDeque;
+import java.util.concurrent.CompletableFuture;
 
 import io.gossip.Address;
+import io.gossip.internal.crypto.StreamSeal;
+import io.gossip.internal.runtime.Failures;
 import io.gossip.internal.security.PeerIdentity;
 import io.gossip.internal.security.RejectedPeers;
 import io.gossip.internal.transport.StreamHandshake.Progress;
-import io.gossip.internal.crypto.StreamSeal;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -62,7 +64,7 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 	 * A frame to send. If it carries a direct message, the result is completed when the
 	 * frame is sent.
 	 */
-	private record Frame(ByteBuf bytes, @Nullable MessageResult result) {
+	private record Frame(ByteBuf bytes, @Nullable CompletableFuture<Void> result) {
 
 		void lose() {
 			this.bytes.release();
@@ -70,9 +72,7 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 		}
 
 		void loseResult() {
-			if (this.result != null) {
-				this.result.lose("the receiver cannot be reached, or the stream to it broke");
-			}
+			Failures.lose(this.result, "the receiver cannot be reached, or the connection to it broke");
 		}
 
 	}
@@ -138,7 +138,7 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 	 * Sends a frame, which begins with its length. The buffer is released when the frame
 	 * is sent or lost.
 	 */
-	void send(ByteBuf bytes, @Nullable MessageResult result) {
+	void send(ByteBuf bytes, @Nullable CompletableFuture<Void> result) {
 		Frame frame = new Frame(bytes, result);
 		this.unsentBytes += bytes.readableBytes();
 		if (this.connected) {
@@ -232,7 +232,7 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 				frame.loseResult();
 			}
 			else if (frame.result != null) {
-				frame.result.accept();
+				frame.result.complete(null);
 			}
 			if (future.isSuccess() && !this.closed) {
 				this.unsentBytes -= bytes;

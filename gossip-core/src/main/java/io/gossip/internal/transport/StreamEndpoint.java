@@ -7,16 +7,21 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
 import io.gossip.Address;
-import io.gossip.config.TransportSettings;
+import io.gossip.GossipException;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.UnreachableReason;
+import io.gossip.internal.runtime.Failures;
+import io.gossip.internal.runtime.Inbound;
 import io.gossip.internal.security.PeerIdentity;
 import io.gossip.internal.security.RejectedPeers;
 import io.gossip.internal.transport.StreamHandshake.Progress;
-import io.gossip.diagnostics.DropReason;
-import io.gossip.internal.protocol.UnreachableReason;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
@@ -80,7 +85,7 @@ public final class StreamEndpoint {
 
 	private final LoopLocal local;
 
-	private final TransportSettings transport;
+	private final GossipConfig transport;
 
 	private final Inbound inbound;
 
@@ -103,7 +108,7 @@ public final class StreamEndpoint {
 
 	private boolean closed;
 
-	private StreamEndpoint(EventLoop loop, LoopLocal local, TransportSettings transport, Inbound inbound,
+	private StreamEndpoint(EventLoop loop, LoopLocal local, GossipConfig transport, Inbound inbound,
 			StreamHandshakes handshakes, ChannelFactory<? extends SocketChannel> sockets) {
 		this.loop = loop;
 		this.local = local;
@@ -114,11 +119,12 @@ public final class StreamEndpoint {
 			.channelFactory(sockets)
 			.disableResolver()
 			.option(ChannelOption.TCP_NODELAY, true)
-			.option(ChannelOption.CONNECT_TIMEOUT_MILLIS, Math.toIntExact(transport.connectTimeout().toMillis()));
+			.option(ChannelOption.CONNECT_TIMEOUT_MILLIS,
+					Math.toIntExact(transport.get(AdvancedSettings.CONNECT_TIMEOUT).toMillis()));
 	}
 
 	/** Creates an endpoint for a bound socket, which {@link #close} closes as well. */
-	public static StreamEndpoint open(BoundPort port, EventLoop loop, LoopLocal local, TransportSettings transport,
+	public static StreamEndpoint open(BoundPort port, EventLoop loop, LoopLocal local, GossipConfig transport,
 			Inbound inbound, StreamHandshakes handshakes) {
 		return open(port, loop, local, transport, inbound, handshakes, NioSocketChannel::new);
 	}
@@ -127,7 +133,7 @@ public final class StreamEndpoint {
 	 * Creates an endpoint whose outgoing sockets come from the given factory. Tests use a
 	 * factory that fails.
 	 */
-	public static StreamEndpoint open(BoundPort port, EventLoop loop, LoopLocal local, TransportSettings transport,
+	public static StreamEndpoint open(BoundPort port, EventLoop loop, LoopLocal local, GossipConfig transport,
 			Inbound inbound, StreamHandshakes handshakes, ChannelFactory<? extends SocketChannel> sockets) {
 		StreamEndpoint endpoint = new StreamEndpoint(loop, local, transport, inbound, handshakes, sockets);
 		ChannelFuture registered = new ServerBootstrap().group(loop, loop)
@@ -191,9 +197,9 @@ public final class StreamEndpoint {
 	 * @param result the result of the direct message in the frame, null for a frame of
 	 * the protocol
 	 */
-	public void send(Address to, byte[] buffer, int offset, int length, @Nullable MessageResult result) {
+	public void send(Address to, byte[] buffer, int offset, int length, @Nullable CompletableFuture<Void> result) {
 		if (this.closed) {
-			lose(result, "the node has stopped");
+			Failures.lose(result, "the node has stopped");
 			return;
 		}
 		StreamConnection connection = this.connections.get(to);
@@ -201,7 +207,7 @@ public final class StreamEndpoint {
 			if (!makeRoom()) {
 				this.inbound.onDropped(DropReason.CONNECTIONS_LIMIT);
 				this.inbound.onUnreachable(to, UnreachableReason.OVERLOAD);
-				lose(result, "transport.max-connections streams are open");
+				Failures.lose(result, "advanced.transport.max-connections connections are open");
 				return;
 			}
 			connection = connect(to, this.handshakes.begin(true));
@@ -209,18 +215,20 @@ public final class StreamEndpoint {
 		int bytes = FrameAssembler.LENGTH_BYTES + length;
 		if (result != null && connection.unsentBytes() > UNSENT_MESSAGE_BYTES_MAX) {
 			this.inbound.onDropped(DropReason.SEND_QUEUE_FULL);
-			result.refuse(DropReason.SEND_QUEUE_FULL);
+			result.completeExceptionally(
+					new GossipException.LimitReached("send queue", "The message was not sent, because too"
+							+ " much data waits for its receiver. Wait for earlier messages before you send more"));
 			return;
 		}
 		if (connection.unsentBytes() + bytes > UNSENT_BYTES_PER_STREAM_MAX
 				|| this.unsentBytes + bytes > UNSENT_BYTES_MAX) {
 			this.inbound.onDropped(DropReason.SEND_QUEUE_FULL);
 			this.inbound.onUnreachable(to, UnreachableReason.OVERLOAD);
-			lose(result, "too many bytes wait on the streams of this node");
+			Failures.lose(result, "too many bytes wait on the connections of this node");
 			return;
 		}
 		if (connection.isClosed()) {
-			lose(result, "the stream to the receiver is closed");
+			Failures.lose(result, "the connection to the receiver is closed");
 			return;
 		}
 		// A frame is sealed after the handshake, within its array. So it needs a heap
@@ -233,12 +241,6 @@ public final class StreamEndpoint {
 		this.unsentBytes += bytes;
 		connection.send(frame, result);
 		this.unflushed.add(connection);
-	}
-
-	private static void lose(@Nullable MessageResult result, String why) {
-		if (result != null) {
-			result.lose(why);
-		}
 	}
 
 	private StreamConnection connect(Address to, StreamHandshake handshake) {
@@ -310,7 +312,7 @@ public final class StreamEndpoint {
 	}
 
 	private boolean makeRoom() {
-		if (this.connections.size() < this.transport.maxConnections()) {
+		if (this.connections.size() < this.transport.get(AdvancedSettings.MAX_CONNECTIONS)) {
 			return true;
 		}
 		long now = nowNanos();
@@ -328,7 +330,7 @@ public final class StreamEndpoint {
 		else if (!this.strangers.isEmpty()) {
 			dismissStranger();
 		}
-		return this.connections.size() < this.transport.maxConnections();
+		return this.connections.size() < this.transport.get(AdvancedSettings.MAX_CONNECTIONS);
 	}
 
 	private int remove(StreamConnection connection) {
@@ -357,7 +359,7 @@ public final class StreamEndpoint {
 		// Otherwise, the peer has stopped or made room for others, and may not have read
 		// the last frame. Tell the engine, because it may have to repeat a request.
 		boolean isIgnored = !connection.isInbound() && !connection.isAnswered()
-				&& connection.idleNanos(nowNanos()) < this.transport.idleTimeout().toNanos() / 2;
+				&& connection.idleNanos(nowNanos()) < this.transport.get(AdvancedSettings.IDLE_TIMEOUT).toNanos() / 2;
 		if (broken || lost > 0 || isIgnored) {
 			this.inbound.onUnreachable(connection.remote(), UnreachableReason.BROKEN);
 		}
@@ -439,7 +441,7 @@ public final class StreamEndpoint {
 	}
 
 	private int frameBytesMax() {
-		return this.transport.maxFrameSize() + this.handshakes.overheadBytes();
+		return this.transport.get(AdvancedSettings.MAX_FRAME_SIZE) + this.handshakes.overheadBytes();
 	}
 
 	long nowNanos() {
@@ -455,7 +457,8 @@ public final class StreamEndpoint {
 	}
 
 	private void scheduleSweep() {
-		long pause = Math.max(TimeUnit.MILLISECONDS.toNanos(20), this.transport.idleTimeout().toNanos() / 4);
+		long pause = Math.max(TimeUnit.MILLISECONDS.toNanos(20),
+				this.transport.get(AdvancedSettings.IDLE_TIMEOUT).toNanos() / 4);
 		this.nextSweep = this.loop.schedule(this::sweep, pause, TimeUnit.NANOSECONDS);
 	}
 
@@ -463,7 +466,7 @@ public final class StreamEndpoint {
 		long now = nowNanos();
 		List<StreamConnection> idle = new ArrayList<>();
 		for (StreamConnection connection : this.connections.values()) {
-			if (connection.idleNanos(now) > this.transport.idleTimeout().toNanos()) {
+			if (connection.idleNanos(now) > this.transport.get(AdvancedSettings.IDLE_TIMEOUT).toNanos()) {
 				idle.add(connection);
 			}
 		}

@@ -1,7 +1,6 @@
 /**
- * The sockets of a node: a UDP socket for datagrams, and TCP connections (streams) for
- * frames. Uses the protocol, {@code io.gossip.internal.security} and
- * {@code io.gossip.internal.crypto} for the seal of streams, Netty and SLF4J.
+ * The production side of the two ports: UDP, TCP and TLS on Netty, and the threads of a
+ * node. It is the only package that uses Netty or creates threads. Not part of the API.
  */
 @NullMarked
 package io.gossip.internal.transport;

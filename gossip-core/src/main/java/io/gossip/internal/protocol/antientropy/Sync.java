@@ -1,6 +1,7 @@
 package io.gossip.internal.protocol.antientropy;
 
 import io.gossip.Address;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MemberFacts;
@@ -114,8 +115,9 @@ public final class Sync implements SyncActions {
 		this.digest = digest;
 		this.budgets = budgets;
 		this.outbox = outbox;
-		this.antiEntropy = new AntiEntropy(this.table, digest, node.config().antiEntropy().mode(), node.random(), this);
-		this.takes = node.config().antiEntropy().mode().takes();
+		this.antiEntropy = new AntiEntropy(this.table, digest, node.config().get(AdvancedSettings.ANTI_ENTROPY_MODE),
+				node.random(), this);
+		this.takes = node.config().get(AdvancedSettings.ANTI_ENTROPY_MODE).takes();
 		this.peer = own;
 	}
 

@@ -3,6 +3,7 @@ package io.gossip.internal.protocol.antientropy;
 import java.util.function.LongConsumer;
 
 import io.gossip.Address;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.membership.Divergence;
@@ -97,7 +98,7 @@ public final class SyncSchedule {
 
 	/** Arms the timer of the periodic sync. */
 	public void begin(long nowNanos) {
-		long interval = this.node.config().antiEntropy().interval().toNanos();
+		long interval = this.node.config().get(AdvancedSettings.ANTI_ENTROPY_INTERVAL).toNanos();
 		if (interval > 0) {
 			this.dueNanos = nowNanos + this.node.jitter(interval);
 			this.timer.arm(this.dueNanos);
@@ -174,7 +175,7 @@ public final class SyncSchedule {
 
 	/** Returns for how long view hashes must differ before a sync starts. */
 	private long delayNanos(long nowNanos) {
-		long delayNanos = this.node.config().antiEntropy().divergenceDelay().toNanos()
+		long delayNanos = this.node.config().get(AdvancedSettings.DIVERGENCE_DELAY).toNanos()
 				/ (isWithoutRumors() ? SOONER_WITHOUT_RUMORS : 1);
 		return looksCloser(nowNanos) ? Math.min(delayNanos, CLOSER_DELAY_NANOS) : delayNanos;
 	}
@@ -184,7 +185,7 @@ public final class SyncSchedule {
 	}
 
 	private boolean isWithoutRumors() {
-		return this.node.config().dissemination().maxSends() == 0;
+		return this.node.config().get(AdvancedSettings.MAX_SENDS) == 0;
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.broadcast;
 
+import io.gossip.config.AdvancedSettings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.rumor.MessageQueue;
@@ -32,8 +33,8 @@ public final class Broadcasts extends MessagePiggyback {
 	 * @param budgets the byte budgets
 	 */
 	public Broadcasts(NodeContext node, Outbox outbox, ByteBudgets budgets) {
-		super(new MessageQueue(node.config().limits().maxQueuedBroadcasts(), node.config().dissemination().maxSends()),
-				budgets, outbox.encoder());
+		super(new MessageQueue(node.config().get(AdvancedSettings.MAX_QUEUED_BROADCASTS),
+				node.config().get(AdvancedSettings.MAX_SENDS)), budgets, outbox.encoder());
 		this.node = node;
 		this.outbox = outbox;
 	}

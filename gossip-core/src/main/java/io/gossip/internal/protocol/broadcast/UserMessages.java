@@ -1,11 +1,12 @@
 package io.gossip.internal.protocol.broadcast;
 
-import io.gossip.NodePhase;
-import io.gossip.GossipMessage;
+import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.Member;
+import io.gossip.NodePhase;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.diagnostics.DropReason;
-import io.gossip.internal.protocol.NodeContext;
 import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.send.TokenBucket;
@@ -52,8 +53,9 @@ public final class UserMessages {
 		this.broadcasts = broadcasts;
 		this.outbox = outbox;
 		// Room for the current instance of each member, and for the one before a restart.
-		this.heard = new HeardMessages(2 * node.config().limits().maxMembers(), 2 * Broadcasts.LIFETIME_NANOS);
-		int perSecond = node.config().limits().maxBroadcastsPerSecond();
+		this.heard = new HeardMessages(2 * node.config().get(AdvancedSettings.MAX_MEMBERS),
+				2 * Broadcasts.LIFETIME_NANOS);
+		int perSecond = node.config().get(AdvancedSettings.MAX_BROADCASTS_PER_SECOND);
 		this.allowance = new TokenBucket(perSecond, perSecond);
 		this.listener = listener;
 	}
@@ -66,7 +68,7 @@ public final class UserMessages {
 		if (this.node.phase() != NodePhase.JOINED) {
 			return dropped(DropReason.NOT_READY);
 		}
-		if (this.node.config().dissemination().maxSends() == 0) {
+		if (this.node.config().get(AdvancedSettings.MAX_SENDS) == 0) {
 			return dropped(DropReason.BROADCASTS_OFF);
 		}
 		if (this.sequence == WireLimits.VERSION_MAX || !this.allowance.tryTake(nowNanos, 1)) {
@@ -76,7 +78,7 @@ public final class UserMessages {
 			return DropReason.MESSAGES_LIMIT;
 		}
 		this.sequence++;
-		this.node.observer().onMessageSent(GossipMessage.Kind.BROADCAST, body.length);
+		this.node.observer().onMessageSent(body.length);
 		return null;
 	}
 
@@ -85,7 +87,7 @@ public final class UserMessages {
 	 * node with whose view other members compare their own.
 	 */
 	public void tellViewHash(long nowNanos, long hash) {
-		boolean isSent = this.node.phase() == NodePhase.JOINED && this.node.config().dissemination().maxSends() > 0
+		boolean isSent = this.node.phase() == NodePhase.JOINED && this.node.config().get(AdvancedSettings.MAX_SENDS) > 0
 				&& this.sequence < WireLimits.VERSION_MAX && this.broadcasts.offer(this.node.selfId(),
 						this.node.selfInstance(), this.sequence, nowNanos, MessageBody.ofViewHash(hash));
 		this.sequence += isSent ? 1 : 0;
@@ -108,7 +110,7 @@ public final class UserMessages {
 		}
 		this.outbox.sendFrame(this.table.member(slot).address(), TrafficClass.RUMOR);
 		if (!MessageBody.isReserved(body)) {
-			this.node.observer().onMessageSent(GossipMessage.Kind.DIRECT, body.length);
+			this.node.observer().onMessageSent(body.length);
 		}
 		return null;
 	}
@@ -149,7 +151,7 @@ public final class UserMessages {
 				else if (!MessageBody.isReserved(bytes)) {
 					deliver(this.table.member(slot), bytes, GossipMessage.Kind.BROADCAST);
 				}
-				if (this.node.config().dissemination().maxSends() > 0) {
+				if (this.node.config().get(AdvancedSettings.MAX_SENDS) > 0) {
 					this.broadcasts.offer(origin, instance, number, bornNanos, bytes);
 				}
 			}
@@ -189,7 +191,7 @@ public final class UserMessages {
 
 	private void deliver(Member origin, byte[] body, GossipMessage.Kind kind) {
 		if (!MessageBody.isReserved(body)) {
-			this.node.observer().onMessageReceived(kind, body.length);
+			this.node.observer().onMessageReceived(body.length);
 		}
 		this.node.effects()
 			.deliver(new GossipMessage(origin, MessageBody.topic(body), MessageBody.payload(body), kind));

@@ -1,11 +1,12 @@
 package io.gossip.internal.protocol.claim;
 
 import io.gossip.Address;
+import io.gossip.NodeEvent;
 import io.gossip.NodePhase;
-import io.gossip.MembershipEvent;
+import io.gossip.config.Settings;
+import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
-import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.send.Outbox;
 import org.jspecify.annotations.Nullable;
 
@@ -78,7 +79,7 @@ public final class DuplicateNode {
 		this.node = node;
 		this.self = self;
 		this.outbox = outbox;
-		this.timer = node.timer(Timer.Kind.RIVAL, this::onTimer);
+		this.timer = node.timer(Timer.Kind.DUPLICATE, this::onTimer);
 	}
 
 	/**
@@ -146,7 +147,7 @@ public final class DuplicateNode {
 	 * @return whether the same process also sent a packet 1 to 30 probe intervals ago
 	 */
 	public boolean isHeardAgain(long nowNanos, int claimedInstance) {
-		long intervalNanos = this.node.config().failureDetection().probeInterval().toNanos();
+		long intervalNanos = this.node.config().get(Settings.PROBE_INTERVAL).toNanos();
 		long agoNanos = nowNanos - this.heardNanos;
 		boolean isSame = this.isHeard && claimedInstance == this.heardInstance
 				&& agoNanos < HEARD_INTERVALS_MAX * intervalNanos;
@@ -178,7 +179,7 @@ public final class DuplicateNode {
 			this.node.lifecycle().refused();
 		}
 		else if (!isReported) {
-			this.node.effects().emit(new MembershipEvent.Conflicted(this.self.member(), this.self.incarnation(), at));
+			this.node.effects().emit(new NodeEvent.NameConflict(at));
 		}
 		this.node.observer().onIdentityConflict(this.self.member(), at);
 	}
@@ -219,7 +220,7 @@ public final class DuplicateNode {
 			this.pings++;
 			this.outbox.begin(this.node.selfId(), this.instance).ping(this.sequence);
 			this.outbox.send(to, TrafficClass.BULK);
-			this.timer.arm(nowNanos + this.node.config().failureDetection().probeInterval().toNanos() / PINGS_MAX);
+			this.timer.arm(nowNanos + this.node.config().get(Settings.PROBE_INTERVAL).toNanos() / PINGS_MAX);
 		}
 	}
 

@@ -1,6 +1,7 @@
 package io.gossip.internal.protocol.claim;
 
 import io.gossip.MemberState;
+import io.gossip.config.Settings;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MemberFacts;
 import io.gossip.internal.protocol.membership.MemberTimes;
@@ -50,7 +51,7 @@ public final class HeldMembers {
 		this.times = facts.times();
 		this.zones = facts.zones();
 		this.states = states;
-		this.timeoutNanos = node.config().failureDetection().zoneUnreachableTimeout().toNanos();
+		this.timeoutNanos = node.config().get(Settings.ZONE_UNREACHABLE_TIMEOUT).toNanos();
 	}
 
 	/**

@@ -64,7 +64,7 @@ public final class InboundPacket {
 	public boolean isAnswer;
 
 	/** Whether another process with this node's identity sent the packet. */
-	public boolean isRival;
+	public boolean isDuplicate;
 
 	private final RecentAges ages = new RecentAges();
 
@@ -97,15 +97,15 @@ public final class InboundPacket {
 		this.isReferral = false;
 		this.isVoid = false;
 		this.isAnswer = false;
-		this.isRival = header.sender() == this.node.selfId();
+		this.isDuplicate = header.sender() == this.node.selfId();
 	}
 
 	/**
 	 * Returns whether to ignore updates and application messages in the rest of the
-	 * packet. See {@link #isVoid} and {@link #isRival} for the reasons.
+	 * packet. See {@link #isVoid} and {@link #isDuplicate} for the reasons.
 	 */
 	public boolean isIgnored() {
-		return this.isRival || this.isVoid;
+		return this.isDuplicate || this.isVoid;
 	}
 
 	/**

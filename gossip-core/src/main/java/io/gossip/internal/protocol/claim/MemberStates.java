@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.List;
 
 import io.gossip.Member;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
 import io.gossip.NodeId;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
@@ -97,7 +97,7 @@ public final class MemberStates {
 	/** Sets the state of a member, emits the event, and starts or ends its suspicion. */
 	void apply(long nowNanos, int slot, MemberState after, int incarnation, int instance, long accuser) {
 		MemberState before = this.table.state(slot);
-		MembershipEvent.@Nullable Failed failed = (before.isIn() && after == MemberState.FAILED)
+		MemberEvent.@Nullable Failed failed = (before.isIn() && after == MemberState.FAILED)
 				? failure(nowNanos, slot, incarnation, accuser) : null;
 		if (before == MemberState.FAILED && after.isIn() && instance == this.table.instance(slot)) {
 			this.node.observer().onFailureRefuted(this.table.member(slot));
@@ -121,7 +121,7 @@ public final class MemberStates {
 			this.node.effects().emit(failed);
 		}
 		else if (before.isIn()) {
-			this.node.effects().emit(new MembershipEvent.Left(member, incarnation));
+			this.node.effects().emit(new MemberEvent.Left(member, incarnation));
 		}
 	}
 
@@ -137,7 +137,7 @@ public final class MemberStates {
 		else if (before == MemberState.SUSPECT) {
 			this.rings.onIn(slot);
 			this.node.observer().onSuspicionRefuted(member);
-			this.node.effects().emit(new MembershipEvent.Recovered(member, incarnation));
+			this.node.effects().emit(new MemberEvent.Recovered(member, incarnation));
 		}
 	}
 
@@ -145,7 +145,7 @@ public final class MemberStates {
 	void enter(int slot) {
 		this.randomMembers.add(slot);
 		this.rings.onIn(slot);
-		this.node.effects().emit(new MembershipEvent.Joined(this.table.member(slot), this.table.incarnation(slot)));
+		this.node.effects().emit(new MemberEvent.Joined(this.table.member(slot), this.table.incarnation(slot)));
 	}
 
 	private void suspect(long nowNanos, int slot, MemberState before, long accuser) {
@@ -155,16 +155,16 @@ public final class MemberStates {
 			Member member = this.table.member(slot);
 			this.node.observer().onSuspicionStarted(member);
 			NodeId who = new NodeId((accuser != 0) ? accuser : this.node.selfId());
-			this.node.effects().emit(new MembershipEvent.Suspected(member, this.table.incarnation(slot), who));
+			this.node.effects().emit(new MemberEvent.Suspected(member, this.table.incarnation(slot), who));
 		}
 	}
 
-	private MembershipEvent.Failed failure(long nowNanos, int slot, int incarnation, long accuser) {
+	private MemberEvent.Failed failure(long nowNanos, int slot, int incarnation, long accuser) {
 		boolean suspected = this.suspicions.isRunning(slot);
 		long first = suspected ? this.suspicions.accuser(slot) : accuser;
 		Duration suspectedFor = suspected ? Duration.ofNanos(nowNanos - this.suspicions.startNanos(slot))
 				: Duration.ZERO;
-		return new MembershipEvent.Failed(this.table.member(slot), incarnation, (first != 0) ? new NodeId(first) : null,
+		return new MemberEvent.Failed(this.table.member(slot), incarnation, (first != 0) ? new NodeId(first) : null,
 				suspected ? this.suspicions.confirmations(slot) : 0, suspectedFor);
 	}
 

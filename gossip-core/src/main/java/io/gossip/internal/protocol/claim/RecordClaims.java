@@ -1,8 +1,9 @@
 package io.gossip.internal.protocol.claim;
 
 import io.gossip.Member;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MemberFacts;
@@ -91,7 +92,7 @@ public final class RecordClaims {
 		if (content > 0 && this.table.isUsed(slot)) {
 			if (wasIn && this.table.isIn(slot)) {
 				this.node.effects()
-					.emit(new MembershipEvent.Updated(this.table.member(slot), this.table.incarnation(slot), previous));
+					.emit(new MemberEvent.Updated(this.table.member(slot), this.table.incarnation(slot), previous));
 			}
 			// If this node already held the member as failed, do not spread the record.
 			// It also contains the state, so it would tell others that the member has
@@ -115,7 +116,7 @@ public final class RecordClaims {
 	}
 
 	private boolean addUnknown(long nowNanos, RecordCursor record, long bornNanos, long contentNanos, boolean isNews) {
-		boolean isFull = this.table.size() >= this.node.config().limits().maxMembers();
+		boolean isFull = this.table.size() >= this.node.config().get(AdvancedSettings.MAX_MEMBERS);
 		if (isFull && !(record.state().isIn() && this.retention.makeRoom(nowNanos))) {
 			this.node.drop(DropReason.MEMBERS_LIMIT);
 			return false;

@@ -3,6 +3,7 @@ package io.gossip.internal.protocol.claim;
 import java.util.BitSet;
 
 import io.gossip.MemberState;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.ForgottenMembers;
@@ -89,12 +90,12 @@ public final class Retention {
 		this.times = facts.times();
 		this.zones = facts.zones();
 		this.tombstones = tombstones;
-		this.forgotten = new ForgottenMembers(node.config().limits().maxMembers());
+		this.forgotten = new ForgottenMembers(node.config().get(AdvancedSettings.MAX_MEMBERS));
 		this.deadlines = deadlines;
 		this.course = course;
 		this.updates = updates;
 		this.peers = peers;
-		this.retentionNanos = node.config().healing().retention().toNanos();
+		this.retentionNanos = node.config().get(AdvancedSettings.RETENTION).toNanos();
 	}
 
 	/**
@@ -106,7 +107,7 @@ public final class Retention {
 				&& this.node.random().nextInt(Math.max(this.table.sizeIn(), 1)) < ASKERS;
 		this.toAsk.set(slot, asks);
 		this.deadlines.set(slot, nowNanos + (asks ? ASKED_AFTER_NANOS : Math.max(this.retentionNanos - ageNanos, 0)));
-		if (this.tombstones.size() > this.node.config().limits().maxTombstones()) {
+		if (this.tombstones.size() > this.node.config().get(AdvancedSettings.MAX_TOMBSTONES)) {
 			forgetOne(nowNanos, 0);
 		}
 	}
@@ -156,7 +157,7 @@ public final class Retention {
 
 	/** Returns whether a received tombstone is young enough to add it to the table. */
 	boolean isAdoptable(RecordCursor record) {
-		return record.ageMillis() < this.node.config().healing().retention().toMillis() * ADOPTABLE_SHARE;
+		return record.ageMillis() < this.node.config().get(AdvancedSettings.RETENTION).toMillis() * ADOPTABLE_SHARE;
 	}
 
 	/**

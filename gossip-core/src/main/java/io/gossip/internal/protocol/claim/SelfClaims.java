@@ -27,7 +27,7 @@ public final class SelfClaims {
 
 	private final SelfRecord self;
 
-	private final DuplicateNode rival;
+	private final DuplicateNode duplicate;
 
 	private final PeerExchange peers;
 
@@ -39,18 +39,18 @@ public final class SelfClaims {
 	 * @param table the members
 	 * @param packet the packet that is being handled
 	 * @param self the record of this node
-	 * @param rival checks whether another process has this node's identity
+	 * @param duplicate checks whether another process has this node's identity
 	 * @param peers asks peers for records
 	 * @param syncs brings the updates that this node missed while other members believed
 	 * that it had left
 	 */
 	public SelfClaims(NodeContext node, MembershipTable table, InboundPacket packet, SelfRecord self,
-			DuplicateNode rival, PeerExchange peers, SyncSchedule syncs) {
+			DuplicateNode duplicate, PeerExchange peers, SyncSchedule syncs) {
 		this.node = node;
 		this.table = table;
 		this.packet = packet;
 		this.self = self;
-		this.rival = rival;
+		this.duplicate = duplicate;
 		this.peers = peers;
 		this.syncs = syncs;
 	}
@@ -91,7 +91,7 @@ public final class SelfClaims {
 			return;
 		}
 		boolean isAhead = this.self.isAheadOf(incarnation, contentVersion);
-		if (isAhead && this.rival.isGone(instance)) {
+		if (isAhead && this.duplicate.isGone(instance)) {
 			return;
 		}
 		if (address == null) {
@@ -108,7 +108,7 @@ public final class SelfClaims {
 			}
 		}
 		else {
-			this.rival.check(this.packet.nowNanos, address, instance, incarnation, contentVersion);
+			this.duplicate.check(this.packet.nowNanos, address, instance, incarnation, contentVersion);
 		}
 	}
 

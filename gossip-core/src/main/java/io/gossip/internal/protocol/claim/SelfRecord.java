@@ -1,13 +1,18 @@
 package io.gossip.internal.protocol.claim;
 
+import java.util.Collections;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 import io.gossip.Address;
-import io.gossip.NodePhase;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
+import io.gossip.NodePhase;
+import io.gossip.Zone;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.LocalIncarnation;
 import io.gossip.internal.protocol.membership.MemberFacts;
@@ -103,9 +108,10 @@ public class SelfRecord {
 		this.updates = updates;
 		this.health = health;
 		this.backlog = backlog;
-		this.member = new Member(new NodeId(node.selfId()), node.selfInstance(), name, address,
-				node.config().node().zone(), node.config().node().metadata(), this.versions.contentVersion(),
-				WireLimits.PROTOCOL_VERSION_MIN, WireLimits.PROTOCOL_VERSION);
+		this.member = new MemberRecord(new NodeId(node.selfId()), node.selfInstance(), name, address,
+				new Zone(node.config().get(Settings.ZONE)),
+				Collections.unmodifiableSortedMap(new TreeMap<>(node.config().get(Settings.METADATA))),
+				this.versions.contentVersion(), WireLimits.PROTOCOL_VERSION_MIN, WireLimits.PROTOCOL_VERSION);
 	}
 
 	/** Returns this node as other members see it. */
@@ -281,7 +287,7 @@ public class SelfRecord {
 	 * example with a wrong address.
 	 */
 	private void renewIfAccusedAgainAndAgain(long nowNanos) {
-		long intervalNanos = this.node.config().failureDetection().probeInterval().toNanos();
+		long intervalNanos = this.node.config().get(Settings.PROBE_INTERVAL).toNanos();
 		if (nowNanos - this.lastRefutedNanos > SUCCESSION_INTERVALS * intervalNanos) {
 			this.refutations = 0;
 		}
@@ -319,9 +325,9 @@ public class SelfRecord {
 	}
 
 	private Member withContent(SortedMap<String, String> metadata) {
-		return new Member(this.member.id(), this.member.instance(), this.member.name(), this.member.address(),
-				this.member.zone(), metadata, this.versions.contentVersion(), this.member.protocolMin(),
-				this.member.protocolMax());
+		return new MemberRecord(this.member.id(), this.member.instance(), this.member.name(), this.member.address(),
+				this.member.zone(), metadata, this.versions.contentVersion(), WireLimits.PROTOCOL_VERSION_MIN,
+				WireLimits.PROTOCOL_VERSION);
 	}
 
 }

@@ -2,27 +2,29 @@ package io.gossip.internal.protocol.engine;
 
 import java.util.random.RandomGenerator;
 
-import io.gossip.config.GossipConfig;
 import io.gossip.MemberState;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
+import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.DeadlineHeap;
 import io.gossip.internal.protocol.Lifecycle;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.Timers;
-import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.antientropy.DigestTree;
 import io.gossip.internal.protocol.antientropy.Sync;
 import io.gossip.internal.protocol.antientropy.SyncSchedule;
 import io.gossip.internal.protocol.broadcast.Broadcasts;
 import io.gossip.internal.protocol.broadcast.UserMessages;
 import io.gossip.internal.protocol.claim.Credibility;
+import io.gossip.internal.protocol.claim.DuplicateNode;
 import io.gossip.internal.protocol.claim.HeldMembers;
 import io.gossip.internal.protocol.claim.InboundClaims;
 import io.gossip.internal.protocol.claim.InboundPacket;
 import io.gossip.internal.protocol.claim.MemberStates;
 import io.gossip.internal.protocol.claim.RecordClaims;
 import io.gossip.internal.protocol.claim.Retention;
-import io.gossip.internal.protocol.claim.DuplicateNode;
 import io.gossip.internal.protocol.claim.SelfClaims;
 import io.gossip.internal.protocol.claim.SelfRecord;
 import io.gossip.internal.protocol.claim.StateClaims;
@@ -45,9 +47,9 @@ import io.gossip.internal.protocol.peer.RingNeighbours;
 import io.gossip.internal.protocol.probe.Backlog;
 import io.gossip.internal.protocol.probe.FailureDetector;
 import io.gossip.internal.protocol.probe.LocalHealth;
-import io.gossip.internal.protocol.probe.ProberPhases;
 import io.gossip.internal.protocol.probe.ProbeActions;
 import io.gossip.internal.protocol.probe.ProbeHelper;
+import io.gossip.internal.protocol.probe.ProberPhases;
 import io.gossip.internal.protocol.probe.RoundTripTimes;
 import io.gossip.internal.protocol.send.ByteBudgets;
 import io.gossip.internal.protocol.send.Dissemination;
@@ -116,7 +118,7 @@ class EngineParts implements ProbeActions {
 
 	final SelfRecord self;
 
-	final DuplicateNode rival;
+	final DuplicateNode duplicate;
 
 	final InboundPacket packet;
 
@@ -175,7 +177,7 @@ class EngineParts implements ProbeActions {
 		this.suspicions = facts.suspicions();
 		RandomMembers randomMembers = new RandomMembers(this.table, this::isWorthTelling, random);
 		RingNeighbours rings = new RingNeighbours(this.table, this::isWorthTelling, this.node.selfId(),
-				config.dissemination().eagerFanout(), FailureDetector.OBSERVER_RINGS);
+				config.get(AdvancedSettings.EAGER_FANOUT), FailureDetector.OBSERVER_RINGS);
 		this.budgets = new ByteBudgets(config, setup.observer(), this.node.lifecycle());
 		PacketEncoder encoder = new PacketEncoder(setup.scratch(), this.node.clusterId());
 		MemberMessages members = new MemberMessages(facts, encoder);
@@ -183,14 +185,14 @@ class EngineParts implements ProbeActions {
 		this.outbox = outbox(encoder, members);
 		this.broadcasts = new Broadcasts(this.node, this.outbox, this.budgets);
 		this.peers = new PeerExchange(this.node, facts, randomMembers, this.budgets, this.outbox, refutationSequence);
-		this.backlog = new Backlog(config.failureDetection());
-		this.health = new LocalHealth(config.failureDetection().maxLocalHealth(), setup.observer());
-		this.roundTrips = new RoundTripTimes(config.failureDetection().probeTimeout().toNanos());
-		this.detector = new FailureDetector(config.failureDetection(), this.table, randomMembers, rings, this.health,
-				this.roundTrips, probeSequence, this, setup.observer());
+		this.backlog = new Backlog(config);
+		this.health = new LocalHealth(config.get(AdvancedSettings.MAX_LOCAL_HEALTH), setup.observer());
+		this.roundTrips = new RoundTripTimes(config.get(AdvancedSettings.PROBE_TIMEOUT).toNanos());
+		this.detector = new FailureDetector(config, this.table, randomMembers, rings, this.health, this.roundTrips,
+				probeSequence, this, setup.observer());
 		this.dissemination = new Dissemination(this.node, this.table, randomMembers, rings, this.updates, this.outbox,
 				this.detector::isSlow);
-		this.phases = new ProberPhases(config.failureDetection().probeInterval().toNanos());
+		this.phases = new ProberPhases(config.get(Settings.PROBE_INTERVAL).toNanos());
 		this.helper = new ProbeHelper(this.node, this.table, this.detector, this.peers, this.outbox);
 		this.sync = new Sync(this.node, facts, digest, this.budgets, this.outbox, setup.address());
 		this.syncs = syncs(randomMembers);
@@ -200,7 +202,7 @@ class EngineParts implements ProbeActions {
 		this.valueSync = new ValueSync(this.node, this.table, this.values, this.outbox);
 		this.readings = new SharedReadings(this.node, this.table, this.outbox);
 		this.self = self(facts, setup);
-		this.rival = new DuplicateNode(this.node, this.self, this.outbox);
+		this.duplicate = new DuplicateNode(this.node, this.self, this.outbox);
 		this.pauses = new AnnouncedPauses(this.node, this.table, this.budgets, this.outbox);
 		this.packet = new InboundPacket(this.node, facts, this.roundTrips, setup.address());
 		DeadlineHeap heap = new DeadlineHeap(1);
@@ -211,7 +213,7 @@ class EngineParts implements ProbeActions {
 				retention);
 		this.stateClaims = stateClaims(facts, this.damping, deadlines, course, retention, rings);
 		HeldMembers held = new HeldMembers(this.node, facts, this.states);
-		this.selfClaims = new SelfClaims(this.node, this.table, this.packet, this.self, this.rival, this.peers,
+		this.selfClaims = new SelfClaims(this.node, this.table, this.packet, this.self, this.duplicate, this.peers,
 				this.syncs);
 		this.claims = claims(facts, setup.interner(), held, retention);
 		ZoneGuard guard = new ZoneGuard(this.unreachableZones);
@@ -224,7 +226,7 @@ class EngineParts implements ProbeActions {
 				this.valueSync::tellJoiner);
 		this.leave = new LeaveProtocol(this.node, this.table, randomMembers, this.self, this.outbox);
 		this.healing = new Healing(this.node, this.table, this.join, this.peers);
-		this.isolation = new Isolation(this.node, facts, this.states, this.peers, this.detector, this.join, this.self);
+		this.isolation = new Isolation(this.node, facts, this.states, this.peers, this.detector, this.join);
 	}
 
 	private SyncSchedule syncs(RandomMembers randomMembers) {
@@ -264,14 +266,14 @@ class EngineParts implements ProbeActions {
 	private static NodeContext node(EngineSetup setup) {
 		Timers timers = new Timers();
 		return new NodeContext(setup.config(), setup.id().value(), setup.instance(),
-				PacketHeader.clusterIdOf(setup.config().node().cluster()), setup.random(), setup.effects(),
+				PacketHeader.clusterIdOf(setup.config().get(Settings.CLUSTER)), setup.random(), setup.effects(),
 				setup.observer(), timers, new Lifecycle(timers));
 	}
 
 	private static MemberFacts facts(EngineSetup setup, DigestTree digest) {
 		MembershipTable table = new MembershipTable(16, digest);
 		return new MemberFacts(table, new MemberTimes(table), new UnreachableZones(table),
-				new Suspicions(setup.config().limits().maxSuspicions()));
+				new Suspicions(setup.config().get(AdvancedSettings.MAX_SUSPICIONS)));
 	}
 
 	/**

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 
 import io.gossip.Address;
-import io.gossip.config.GossipConfig;
 import io.gossip.NodeId;
-import io.gossip.config.SecuritySettings;
-import io.gossip.internal.protocol.Effects;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketScratch;
 
@@ -27,7 +27,7 @@ import io.gossip.internal.protocol.wire.PacketScratch;
  * @param effects sends packets and emits events for the engine
  * @param observer receives what metrics and traces need
  * @param scratch writes and reads packets, up to the size of the largest frame ({@code
- * transport.max-frame-size}). All nodes of a thread may share it.
+ * advanced.transport.max-frame-size}). All nodes of a thread may share it.
  * @param sentinels the identities of the members whose view this node compares with its
  * own
  */
@@ -48,11 +48,17 @@ public record EngineSetup(GossipConfig config, NodeId id, int instance, String n
 				this.effects, this.observer, this.scratch, List.copyOf(others));
 	}
 
-	/** Returns this setup with other security settings, for example other keys. */
-	public EngineSetup with(SecuritySettings security) {
-		return new EngineSetup(this.config.toBuilder().security((old) -> security).build(), this.id, this.instance,
-				this.name, this.address, this.random, this.interner, this.effects, this.observer, this.scratch,
-				this.sentinels);
+	/** Returns this setup with the sentinels that its settings name. */
+	public EngineSetup watchingConfiguredSentinels() {
+		return watching(sentinelNames(this.config).stream()
+			.map((sentinel) -> NodeId.ofName(this.config.get(Settings.CLUSTER), sentinel))
+			.toList());
+	}
+
+	/** Returns the sentinels without the node itself, so that all can share one list. */
+	public static List<String> sentinelNames(GossipConfig config) {
+		String own = config.find(Settings.NODE_NAME).orElse(null);
+		return config.get(Settings.SENTINELS).stream().filter((sentinel) -> !sentinel.equals(own)).toList();
 	}
 
 }

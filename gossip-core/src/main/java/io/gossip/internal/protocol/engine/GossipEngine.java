@@ -1,18 +1,19 @@
 package io.gossip.internal.protocol.engine;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 import io.gossip.Address;
-import io.gossip.NodePhase;
 import io.gossip.ClusterView;
-import io.gossip.GossipException;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
-import io.gossip.config.GossipConfig;
-import io.gossip.config.NodeSettings;
+import io.gossip.NodePhase;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.Observations;
 import io.gossip.internal.protocol.NodeContext;
@@ -57,9 +58,7 @@ public final class GossipEngine {
 
 	private final InboundRouter router;
 
-	private final RequestedProbes doubts;
-
-	private final JoinCompletion joinCompletion;
+	private final RequestedProbes requestedProbes;
 
 	private final ViewBuilder views;
 
@@ -90,11 +89,10 @@ public final class GossipEngine {
 		this.node = parts.node;
 		this.table = parts.table;
 		this.router = new InboundRouter(parts, setup);
-		this.doubts = new RequestedProbes(this.node, this.table, parts.detector);
-		this.joinCompletion = new JoinCompletion(parts);
+		this.requestedProbes = new RequestedProbes(this.node, this.table, parts.detector);
 		this.views = new ViewBuilder(this.table, parts.unreachableZones);
 		this.pauseGuard = new PauseGuard(
-				Math.max(setup.config().failureDetection().probeInterval().toNanos() / 2, STALL_NANOS_MIN));
+				Math.max(setup.config().get(Settings.PROBE_INTERVAL).toNanos() / 2, STALL_NANOS_MIN));
 		this.probeTimer = this.node.timer(Timer.Kind.PROBE_TICK,
 				(nowNanos) -> parts.detector.onTick(nowNanos, this.node.random()));
 		this.roundsTimer = this.node.timer(Timer.Kind.PROBE_ROUNDS, parts.detector::onRoundsTimer);
@@ -220,7 +218,7 @@ public final class GossipEngine {
 			this.parts.join.onUnreachable(nowNanos, to, why);
 			this.parts.detector.onStreamFailed(nowNanos, to, why);
 			if (why == UnreachableReason.REFUSED) {
-				this.parts.rival.onRefused(nowNanos, to);
+				this.parts.duplicate.onRefused(nowNanos, to);
 			}
 		}
 	}
@@ -268,15 +266,15 @@ public final class GossipEngine {
 	 * Replaces the metadata of this node.
 	 * @param nowNanos the current time
 	 * @param metadata the new keys and values
-	 * @throws GossipException.InvalidSetting if the metadata breaks the rules of
-	 * {@link NodeSettings#metadata()}
+	 * @throws InvalidSettingException if the metadata breaks the rules of
+	 * {@link Settings#METADATA}
 	 */
 	public void updateMetadata(long nowNanos, SortedMap<String, String> metadata) {
 		// Check the metadata now, because other members drop an invalid record.
-		GossipConfig updated = this.node.config().toBuilder().node((node) -> node.withMetadata(metadata)).build();
+		this.node.config().toBuilder().set(Settings.METADATA, metadata).build();
 		try (Step unused = enter(nowNanos)) {
 			if (this.node.lifecycle().isActive()) {
-				this.parts.self.updateMetadata(nowNanos, updated.node().metadata());
+				this.parts.self.updateMetadata(nowNanos, Collections.unmodifiableSortedMap(new TreeMap<>(metadata)));
 			}
 		}
 	}
@@ -284,7 +282,7 @@ public final class GossipEngine {
 	/** Probes a member at once, because the application got no answer from it. */
 	public void probe(long nowNanos, NodeId member) {
 		try (Step unused = enter(nowNanos)) {
-			this.doubts.probe(nowNanos, member.value());
+			this.requestedProbes.probe(nowNanos, member.value());
 		}
 	}
 
@@ -392,13 +390,13 @@ public final class GossipEngine {
 	 * Returns the address at which another process with this node's identity has been
 	 * noticed, null if there was none.
 	 */
-	public @Nullable Address rival() {
-		return this.parts.rival.conflict();
+	public @Nullable Address duplicate() {
+		return this.parts.duplicate.conflict();
 	}
 
-	/** Returns when this node last noticed the process at {@link #rival()}. */
-	public long rivalNanos() {
-		return this.parts.rival.conflictNanos();
+	/** Returns when this node last noticed the process at {@link #duplicate()}. */
+	public long duplicateNanos() {
+		return this.parts.duplicate.conflictNanos();
 	}
 
 	/** Returns the number of updates that wait to be sent. */
@@ -473,7 +471,11 @@ public final class GossipEngine {
 		// Once this node has joined and knows other members, skip what only a join needs.
 		boolean isSettled = this.node.phase() == NodePhase.JOINED && this.table.sizeIn() > 1;
 		if (!isSettled && this.node.lifecycle().isActive()) {
-			this.joinCompletion.update(nowNanos);
+			if (this.parts.join.completeIfSettled(nowNanos, this.parts.duplicate.isChecking())) {
+				this.parts.healing.onJoined(nowNanos);
+				this.parts.syncs.lookCloser(nowNanos);
+			}
+			this.parts.join.resumeIfNeeded(nowNanos);
 		}
 		boolean isTakingPart = this.node.lifecycle().isTakingPart();
 		if (isTakingPart) {

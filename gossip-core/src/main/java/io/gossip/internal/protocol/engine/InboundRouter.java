@@ -88,11 +88,11 @@ final class InboundRouter implements MessageHandler {
 		else {
 			this.packet.begin(now, source, overStream, header);
 			this.parts.outbox.onHeard(header.sender(), header.instance());
-			if (this.packet.isRival) {
+			if (this.packet.isDuplicate) {
 				this.node.drop(DropReason.IDENTITY_CONFLICT);
 				if (!overStream && this.node.phase() == NodePhase.JOINED
-						&& this.parts.rival.isHeardAgain(now, header.instance())) {
-					this.parts.rival.onAlive(now, source);
+						&& this.parts.duplicate.isHeardAgain(now, header.instance())) {
+					this.parts.duplicate.onAlive(now, source);
 				}
 			}
 			this.parts.sync.onPacket(now);
@@ -196,7 +196,7 @@ final class InboundRouter implements MessageHandler {
 			return;
 		}
 		Outbox packets = this.parts.outbox;
-		boolean isStranger = this.packet.isRival || isUnknown(header);
+		boolean isStranger = this.packet.isDuplicate || isUnknown(header);
 		if (isStranger && !this.packet.isFrame) {
 			// The source address may be forged. An answer that is longer than the ping
 			// would help an attacker to flood the owner of that address.
@@ -223,9 +223,9 @@ final class InboundRouter implements MessageHandler {
 
 	@Override
 	public void onAck(PacketHeader header, int sequence) {
-		if (this.packet.isRival) {
-			if (this.parts.rival.isAnswer(sequence)) {
-				this.parts.rival.onAlive(this.packet.nowNanos, this.packet.from);
+		if (this.packet.isDuplicate) {
+			if (this.parts.duplicate.isAnswer(sequence)) {
+				this.parts.duplicate.onAlive(this.packet.nowNanos, this.packet.from);
 			}
 			return;
 		}
@@ -248,7 +248,7 @@ final class InboundRouter implements MessageHandler {
 
 	@Override
 	public void onPingRequest(PacketHeader header, int sequence, long target, int budgetMillis) {
-		if (this.packet.isRival || !this.packet.takes(MessageType.PING_REQUEST)) {
+		if (this.packet.isDuplicate || !this.packet.takes(MessageType.PING_REQUEST)) {
 			return;
 		}
 		this.parts.helper.onRequest(this.packet.nowNanos, this.packet.from, header.sender(), sequence, target,
@@ -257,14 +257,14 @@ final class InboundRouter implements MessageHandler {
 
 	@Override
 	public void onNack(PacketHeader header, int sequence, long target) {
-		if (!this.packet.isRival && !this.parts.detector.onNack(sequence, header.sender(), target)) {
+		if (!this.packet.isDuplicate && !this.parts.detector.onNack(sequence, header.sender(), target)) {
 			this.node.drop(DropReason.UNMATCHED_REPLY);
 		}
 	}
 
 	@Override
 	public void onRelayedAck(PacketHeader header, int sequence, long target) {
-		if (!this.packet.isRival
+		if (!this.packet.isDuplicate
 				&& !this.parts.detector.onRelayedAck(this.packet.nowNanos, sequence, header.sender(), target)) {
 			this.node.drop(DropReason.UNMATCHED_REPLY);
 		}
@@ -317,9 +317,9 @@ final class InboundRouter implements MessageHandler {
 		int slot = this.table.slotOf(subject);
 		// While this node joins, another process may turn out to have its identity. Do
 		// not spread the record of this node before that is clear.
-		boolean isInDoubt = slot == MembershipTable.SELF && this.parts.rival.isChecking()
+		boolean isInDoubt = slot == MembershipTable.SELF && this.parts.duplicate.isChecking()
 				&& this.node.phase() == NodePhase.JOINING;
-		if (this.packet.isRival || isInDoubt || slot == MembershipTable.NO_SLOT) {
+		if (this.packet.isDuplicate || isInDoubt || slot == MembershipTable.NO_SLOT) {
 			return;
 		}
 		if (isUnknown(header) && !this.packet.isFrame && slot != MembershipTable.SELF) {
@@ -334,7 +334,7 @@ final class InboundRouter implements MessageHandler {
 	@Override
 	public void onWitnessRequest(PacketHeader header, long subject) {
 		int slot = this.table.slotOf(subject);
-		if (this.packet.isRival || this.packet.isFrame || !this.packet.takes(MessageType.WITNESS_REQUEST)) {
+		if (this.packet.isDuplicate || this.packet.isFrame || !this.packet.takes(MessageType.WITNESS_REQUEST)) {
 			return;
 		}
 		if (slot != MembershipTable.NO_SLOT) {
@@ -345,7 +345,7 @@ final class InboundRouter implements MessageHandler {
 	@Override
 	public void onWitness(PacketHeader header, long subject, int heardAgoMillis) {
 		int slot = this.table.slotOf(subject);
-		if (!this.packet.isRival && slot != MembershipTable.NO_SLOT) {
+		if (!this.packet.isDuplicate && slot != MembershipTable.NO_SLOT) {
 			this.packet.isAnswer = true;
 			this.parts.stateClaims.onWitness(this.packet.nowNanos, slot, heardAgoMillis * 1_000_000L);
 		}
@@ -353,14 +353,14 @@ final class InboundRouter implements MessageHandler {
 
 	@Override
 	public void onZoneUnreachableClaim(PacketHeader header, long zoneHash) {
-		if (!this.packet.isRival) {
+		if (!this.packet.isDuplicate) {
 			this.parts.zones.onClaim(this.packet.nowNanos, zoneHash);
 		}
 	}
 
 	@Override
 	public void onNotice(PacketHeader header, long subject, int contentInstance, int contentVersion) {
-		if (this.packet.isRival || subject == this.node.selfId()) {
+		if (this.packet.isDuplicate || subject == this.node.selfId()) {
 			return;
 		}
 		int slot = this.table.slotOf(subject);
@@ -374,7 +374,7 @@ final class InboundRouter implements MessageHandler {
 	@Override
 	public void onCorrection(PacketHeader header, MemberState claimed, int incarnation, int instance,
 			int contentVersion) {
-		if (!this.packet.isRival) {
+		if (!this.packet.isDuplicate) {
 			this.parts.selfClaims.onClaim(header, claimed, incarnation, instance, contentVersion);
 		}
 	}
@@ -398,10 +398,10 @@ final class InboundRouter implements MessageHandler {
 
 	@Override
 	public void onSnapshot(PacketHeader header, int sequence, boolean last, SnapshotShare share) {
-		if (this.packet.isRival) {
+		if (this.packet.isDuplicate) {
 			// The peer that answers has this node's identity, so another process uses it.
 			if (this.parts.join.isAnswer(sequence)) {
-				this.parts.rival.onAlive(this.packet.nowNanos, this.packet.from);
+				this.parts.duplicate.onAlive(this.packet.nowNanos, this.packet.from);
 			}
 			return;
 		}
@@ -417,7 +417,7 @@ final class InboundRouter implements MessageHandler {
 
 	@Override
 	public void onBusy(PacketHeader header, int sequence) {
-		this.packet.isReferral = !this.packet.isRival && this.parts.join.isAnswer(sequence);
+		this.packet.isReferral = !this.packet.isDuplicate && this.parts.join.isAnswer(sequence);
 		if (this.packet.isReferral) {
 			this.parts.join.onBusy(this.packet.nowNanos, this.packet.from);
 		}
@@ -470,7 +470,7 @@ final class InboundRouter implements MessageHandler {
 	 * and the answer may be longer than the packet.
 	 */
 	private boolean isComparable(PacketHeader header) {
-		return !this.packet.isRival && !this.packet.isFrame && !isUnknown(header);
+		return !this.packet.isDuplicate && !this.packet.isFrame && !isUnknown(header);
 	}
 
 	private boolean isUnknown(PacketHeader header) {

@@ -1,8 +1,6 @@
 /**
  * Shared gauges: each member measures values such as the length of a queue. Other members
- * keep its last readings for up to a minute. Uses {@code io.gossip},
- * {@code io.gossip.internal.protocol} and its packages {@code wire}, {@code membership}
- * and {@code send}.
+ * keep its last readings for up to a minute.
  */
 @NullMarked
 package io.gossip.internal.protocol.gauges;

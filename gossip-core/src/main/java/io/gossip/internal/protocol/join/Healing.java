@@ -1,8 +1,9 @@
 package io.gossip.internal.protocol.join;
 
 import io.gossip.Address;
-import io.gossip.NodePhase;
 import io.gossip.MemberState;
+import io.gossip.NodePhase;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.membership.MembershipTable;
@@ -46,7 +47,7 @@ public final class Healing {
 		this.join = join;
 		this.peers = peers;
 		this.timer = node.timer(Timer.Kind.HEAL, this::onTimer);
-		this.intervalNanos = node.config().healing().interval().toNanos();
+		this.intervalNanos = node.config().get(AdvancedSettings.HEALING_INTERVAL).toNanos();
 	}
 
 	/** Schedules the next pings. */

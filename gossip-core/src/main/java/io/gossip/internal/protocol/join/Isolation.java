@@ -3,13 +3,13 @@ package io.gossip.internal.protocol.join;
 import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 
+import io.gossip.NodeEvent.Isolated;
+import io.gossip.NodeEvent.Reconnected;
 import io.gossip.NodePhase;
-import io.gossip.MembershipEvent.Isolated;
-import io.gossip.MembershipEvent.Reconnected;
+import io.gossip.config.Settings;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.claim.MemberStates;
-import io.gossip.internal.protocol.claim.SelfRecord;
 import io.gossip.internal.protocol.membership.MemberFacts;
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipTable;
@@ -63,8 +63,6 @@ public final class Isolation {
 
 	private final JoinProtocol join;
 
-	private final SelfRecord self;
-
 	private final RollCall rollCall;
 
 	private final Timer timer;
@@ -95,10 +93,9 @@ public final class Isolation {
 	 * @param peers pings members
 	 * @param detector knows whether most probes had no answer
 	 * @param join the join protocol, which knows whether there are seeds
-	 * @param self the record of this node
 	 */
 	public Isolation(NodeContext node, MemberFacts facts, MemberStates states, PeerExchange peers,
-			FailureDetector detector, JoinProtocol join, SelfRecord self) {
+			FailureDetector detector, JoinProtocol join) {
 		this.node = node;
 		this.table = facts.table();
 		this.times = facts.times();
@@ -107,10 +104,9 @@ public final class Isolation {
 		this.peers = peers;
 		this.detector = detector;
 		this.join = join;
-		this.self = self;
 		this.rollCall = new RollCall(facts, peers);
 		this.timer = node.timer(Timer.Kind.ISOLATION, this::onTimer);
-		this.intervalNanos = node.config().failureDetection().probeInterval().toNanos();
+		this.intervalNanos = node.config().get(Settings.PROBE_INTERVAL).toNanos();
 	}
 
 	/** Returns whether this node hears no other member, although there should be some. */
@@ -127,7 +123,7 @@ public final class Isolation {
 					&& (this.table.sizeIn() > 1 || this.times.hasHeardSince(this.sinceNanos))) {
 				this.isTold = false;
 				this.isCutOff = false;
-				this.node.effects().emit(new Reconnected(this.self.member(), this.self.incarnation()));
+				this.node.effects().emit(new Reconnected());
 			}
 		}
 		else if (this.search == Search.NONE && seemsCutOff(nowNanos)) {
@@ -241,7 +237,7 @@ public final class Isolation {
 	private void tell(long nowNanos) {
 		this.isTold = true;
 		this.sinceNanos = nowNanos;
-		this.node.effects().emit(new Isolated(this.self.member(), this.self.incarnation()));
+		this.node.effects().emit(new Isolated());
 	}
 
 	private void forEach(IntPredicate isWanted, IntConsumer action) {

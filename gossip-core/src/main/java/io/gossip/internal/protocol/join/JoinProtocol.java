@@ -5,9 +5,10 @@ import java.util.List;
 
 import io.gossip.Address;
 import io.gossip.NodePhase;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
-import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.claim.SelfRecord;
 import io.gossip.internal.protocol.membership.MembershipTable;
@@ -200,7 +201,7 @@ public final class JoinProtocol {
 	}
 
 	private long timeoutNanos() {
-		return this.node.config().join().attemptTimeout().toNanos();
+		return this.node.config().get(AdvancedSettings.JOIN_ATTEMPT_TIMEOUT).toNanos();
 	}
 
 	/**
@@ -393,8 +394,8 @@ public final class JoinProtocol {
 	}
 
 	private long retryDelayNanos() {
-		long initial = this.node.config().join().initialRetryInterval().toNanos();
-		long max = this.node.config().join().maxRetryInterval().toNanos();
+		long initial = this.node.config().get(AdvancedSettings.JOIN_INITIAL_RETRY_INTERVAL).toNanos();
+		long max = this.node.config().get(AdvancedSettings.JOIN_MAX_RETRY_INTERVAL).toNanos();
 		int doublings = Math.min(this.attempts - 1, 30);
 		long delay = (initial > (max >> doublings)) ? max : initial << doublings;
 		return this.node.jitter(delay);
@@ -416,12 +417,12 @@ public final class JoinProtocol {
 	}
 
 	/**
-	 * Makes this node a member if it has received a whole snapshot and no rival is being
-	 * checked. A rival is another process with the same identity.
+	 * Makes this node a member if it has received a whole snapshot and no duplicate is
+	 * being checked. A duplicate is another process with the same identity.
 	 * @return whether this node has just become a member
 	 */
-	public boolean completeIfSettled(long nowNanos, boolean isRivalInDoubt) {
-		if (this.node.phase() != NodePhase.JOINING || !this.answered || isRivalInDoubt) {
+	public boolean completeIfSettled(long nowNanos, boolean isCheckingDuplicate) {
+		if (this.node.phase() != NodePhase.JOINING || !this.answered || isCheckingDuplicate) {
 			return false;
 		}
 		this.node.lifecycle().joined(nowNanos);

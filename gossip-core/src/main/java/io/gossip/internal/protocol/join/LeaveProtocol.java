@@ -1,9 +1,11 @@
 package io.gossip.internal.protocol.join;
 
 import io.gossip.NodePhase;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.Settings;
+import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
-import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.claim.SelfRecord;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.peer.RandomMembers;
@@ -68,7 +70,7 @@ public final class LeaveProtocol {
 	public void begin(long nowNanos) {
 		this.node.lifecycle().leaving();
 		this.sequence = this.node.random().nextInt();
-		this.endNanos = nowNanos + this.node.config().leave().timeout().toNanos();
+		this.endNanos = nowNanos + this.node.config().get(Settings.LEAVE_TIMEOUT).toNanos();
 		this.self.leave(nowNanos);
 		tellSome(nowNanos);
 	}
@@ -101,7 +103,7 @@ public final class LeaveProtocol {
 			this.outbox.encoder().ping(this.sequence);
 			this.outbox.send(this.table.member(slot).address(), TrafficClass.PROBE);
 		}
-		long again = nowNanos + this.node.config().dissemination().gossipInterval().toNanos();
+		long again = nowNanos + this.node.config().get(AdvancedSettings.GOSSIP_INTERVAL).toNanos();
 		this.timer.arm((again - this.endNanos < 0) ? again : this.endNanos);
 	}
 

@@ -5,10 +5,11 @@ import java.util.List;
 
 import io.gossip.Address;
 import io.gossip.NodePhase;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.diagnostics.DropReason;
+import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
-import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.antientropy.SyncSchedule;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.peer.RandomMembers;
@@ -139,7 +140,7 @@ public final class SnapshotServer {
 		this.outbox = outbox;
 		this.syncs = syncs;
 		this.preface = preface;
-		this.bytesPerSecond = node.config().join().maxSnapshotTrafficPerSecond();
+		this.bytesPerSecond = node.config().get(AdvancedSettings.MAX_SNAPSHOT_TRAFFIC);
 		this.asSeed = new SnapshotQueue(this.bytesPerSecond);
 		this.asHelper = new SnapshotQueue(this.bytesPerSecond / HELPER_PART);
 		this.referrals = new TokenBucket(REFERRALS_SHARE * this.bytesPerSecond, this.bytesPerSecond);

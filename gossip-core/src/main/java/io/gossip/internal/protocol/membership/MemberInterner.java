@@ -1,6 +1,7 @@
 package io.gossip.internal.protocol.membership;
 
 import io.gossip.Member;
+import io.gossip.internal.protocol.MemberRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,7 +39,7 @@ public final class MemberInterner {
 	public Member intern(Member member) {
 		int place = place(member.id().value());
 		Member found = this.cache[place];
-		if (found != null && found.equals(member)) {
+		if (found != null && MemberRecord.isIdentical(found, member)) {
 			return found;
 		}
 		this.cache[place] = member;

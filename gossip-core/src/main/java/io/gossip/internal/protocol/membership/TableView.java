@@ -11,6 +11,7 @@ import java.util.TreeSet;
 
 import io.gossip.Address;
 import io.gossip.ClusterView;
+import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.NodeId;
@@ -68,11 +69,11 @@ final class TableView implements ClusterView {
 	}
 
 	@Override
-	public List<MemberStatus> members() {
-		List<MemberStatus> members = new ArrayList<>(size());
+	public List<Member> members() {
+		List<Member> members = new ArrayList<>(size());
 		for (MemberStatus status : sorted()) {
 			if (status.state().isIn()) {
-				members.add(status);
+				members.add(status.member());
 			}
 		}
 		return Collections.unmodifiableList(members);

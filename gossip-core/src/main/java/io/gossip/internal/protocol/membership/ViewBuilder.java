@@ -3,6 +3,7 @@ package io.gossip.internal.protocol.membership;
 import io.gossip.ClusterView;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
+import io.gossip.internal.protocol.MemberRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +60,7 @@ public final class ViewBuilder {
 	}
 
 	private MemberStatus status(int slot, @Nullable MemberStatus before) {
-		boolean same = before != null && before.member().equals(this.table.member(slot))
+		boolean same = before != null && MemberRecord.isIdentical(before.member(), this.table.member(slot))
 				&& before.state() == this.table.state(slot) && before.incarnation() == this.table.incarnation(slot);
 		return (before != null && same) ? before
 				: new MemberStatus(this.table.member(slot), this.table.state(slot), this.table.incarnation(slot));

@@ -1,7 +1,6 @@
 /**
  * What this node knows about all members: the member table, the rules for which version
- * is newer, this node's own versions, and the view hash. Uses {@code io.gossip}, {@code
- * io.gossip.internal.protocol} and its package {@code wire}.
+ * is newer, this node's own versions, and the view hash.
  */
 @NullMarked
 package io.gossip.internal.protocol.membership;

@@ -1,6 +1,7 @@
 package io.gossip.internal.protocol.probe;
 
-import io.gossip.config.FailureDetectionSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 
 /**
  * Tells whether this process is too busy to take part: it handles packets so late that
@@ -40,8 +41,9 @@ public final class Backlog {
 	 * Creates the object for a process that is not busy. A timer may be overdue for as
 	 * long as others tolerate silence.
 	 */
-	public Backlog(FailureDetectionSettings settings) {
-		this.limitNanos = Math.max(settings.toleratedPause().toNanos(), 2 * settings.probeInterval().toNanos());
+	public Backlog(GossipConfig settings) {
+		this.limitNanos = Math.max(settings.get(Settings.TOLERATED_PAUSE).toNanos(),
+				2 * settings.get(Settings.PROBE_INTERVAL).toNanos());
 	}
 
 	/**

@@ -3,7 +3,9 @@ package io.gossip.internal.protocol.probe;
 import java.util.random.RandomGenerator;
 
 import io.gossip.Address;
-import io.gossip.config.FailureDetectionSettings;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.ProbeOutcome;
 import io.gossip.diagnostics.ProtocolObserver;
@@ -74,19 +76,19 @@ public final class FailureDetector {
 	 * @param actions sends pings and makes accusations
 	 * @param observer is told the results of probes
 	 */
-	public FailureDetector(FailureDetectionSettings config, MembershipTable table, RandomMembers randomMembers,
+	public FailureDetector(GossipConfig config, MembershipTable table, RandomMembers randomMembers,
 			RingNeighbours rings, LocalHealth health, RoundTripTimes roundTrips, int firstSequence,
 			ProbeActions actions, ProtocolObserver observer) {
 		this.table = table;
 		this.randomMembers = randomMembers;
 		this.rings = rings;
-		this.plan = new ProbePlan(config.probeInterval().toNanos());
+		this.plan = new ProbePlan(config.get(Settings.PROBE_INTERVAL).toNanos());
 		this.health = health;
 		this.roundTrips = roundTrips;
 		this.actions = actions;
 		this.observer = observer;
-		this.intervalNanos = config.probeInterval().toNanos();
-		this.helpersWanted = Math.min(config.indirectProbes(), ProbeRound.HELPERS_MAX);
+		this.intervalNanos = config.get(Settings.PROBE_INTERVAL).toNanos();
+		this.helpersWanted = Math.min(config.get(AdvancedSettings.INDIRECT_PROBES), ProbeRound.HELPERS_MAX);
 		this.nextSequence = firstSequence;
 		for (int i = 0; i < ROUNDS; i++) {
 			this.rounds[i] = new ProbeRound();

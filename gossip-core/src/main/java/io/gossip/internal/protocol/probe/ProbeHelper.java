@@ -1,10 +1,12 @@
 package io.gossip.internal.protocol.probe;
 
 import io.gossip.Address;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
+import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
-import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.peer.RingNeighbours;
 import io.gossip.internal.protocol.send.Outbox;
@@ -54,8 +56,8 @@ public final class ProbeHelper {
 		this.detector = detector;
 		this.peers = peers;
 		this.outbox = outbox;
-		this.budgetNanosMax = node.config().failureDetection().probeInterval().toNanos()
-				* (node.config().failureDetection().maxLocalHealth() + 1);
+		this.budgetNanosMax = node.config().get(Settings.PROBE_INTERVAL).toNanos()
+				* (node.config().get(AdvancedSettings.MAX_LOCAL_HEALTH) + 1);
 		this.timer = node.timer(Timer.Kind.HELP, this::onTimer);
 	}
 

@@ -1,9 +1,11 @@
 package io.gossip.internal.protocol.send;
 
+import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.diagnostics.DropReason;
-import io.gossip.internal.protocol.Lifecycle;
 import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.crypto.DatagramSealer;
+import io.gossip.internal.protocol.Lifecycle;
 
 /**
  * Limits how many bytes this node sends per second for each purpose. Probes are never
@@ -84,17 +86,18 @@ public final class ByteBudgets {
 	public ByteBudgets(GossipConfig config, ProtocolObserver observer, Lifecycle lifecycle) {
 		this.observer = observer;
 		this.formation = new StartupBoost(lifecycle);
-		this.overheadBytes = HEADER_BYTES + config.security().datagramOverheadBytes();
-		this.rumorBytesPerSecond = config.dissemination().maxTrafficPerSecond();
-		this.bulkBytesPerSecond = config.antiEntropy().maxTrafficPerSecond();
-		this.burstBytesMin = Math.max(BURST_BYTES_MIN, BURST_DATAGRAMS_MIN * config.transport().maxDatagramSize());
+		this.overheadBytes = HEADER_BYTES + (config.isEncrypted() ? DatagramSealer.OVERHEAD_BYTES : 0);
+		this.rumorBytesPerSecond = config.get(AdvancedSettings.MAX_RUMOR_TRAFFIC);
+		this.bulkBytesPerSecond = config.get(AdvancedSettings.MAX_SYNC_TRAFFIC);
+		this.burstBytesMin = Math.max(BURST_BYTES_MIN,
+				BURST_DATAGRAMS_MIN * config.get(AdvancedSettings.MAX_DATAGRAM_SIZE));
 		double messageRate = MESSAGES_FACTOR * this.rumorBytesPerSecond;
 		this.rumors = new TokenBucket(this.rumorBytesPerSecond, burstBytes(this.rumorBytesPerSecond));
 		double lentRate = LENT_SHARE * this.rumorBytesPerSecond;
 		this.lent = new TokenBucket(lentRate, lentRate * BURST_SECONDS);
 		this.messages = new TokenBucket(messageRate, burstBytes(messageRate));
 		this.bulk = new TokenBucket(this.bulkBytesPerSecond, burstBytes(this.bulkBytesPerSecond));
-		this.patienceNanos = config.dissemination().gossipInterval().toNanos();
+		this.patienceNanos = config.get(AdvancedSettings.GOSSIP_INTERVAL).toNanos();
 	}
 
 	private double burstBytes(double bytesPerSecond) {

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.IntPredicate;
 
 import io.gossip.NodePhase;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.membership.MembershipTable;
@@ -78,12 +79,13 @@ public final class Dissemination {
 		if (isIdle() || this.node.phase() == NodePhase.CONFLICT) {
 			return;
 		}
-		if (hasMoreToPush() && this.node.config().dissemination().eagerFanout() > 0 && !this.eagerTimer.isArmed()) {
-			this.eagerTimer.arm(nowNanos + this.node.config().dissemination().eagerDelay().toNanos());
+		if (hasMoreToPush() && this.node.config().get(AdvancedSettings.EAGER_FANOUT) > 0
+				&& !this.eagerTimer.isArmed()) {
+			this.eagerTimer.arm(nowNanos + this.node.config().get(AdvancedSettings.EAGER_DELAY).toNanos());
 		}
 		if (!this.gossipTimer.isArmed()) {
 			this.gossipTimer
-				.arm(nowNanos + this.node.jitter(this.node.config().dissemination().gossipInterval().toNanos()));
+				.arm(nowNanos + this.node.jitter(this.node.config().get(AdvancedSettings.GOSSIP_INTERVAL).toNanos()));
 		}
 	}
 
@@ -175,7 +177,7 @@ public final class Dissemination {
 			// next tick tries again.
 			return;
 		}
-		int count = this.randomMembers.sampleNear(this.peers, this.node.config().dissemination().gossipFanout(),
+		int count = this.randomMembers.sampleNear(this.peers, this.node.config().get(AdvancedSettings.GOSSIP_FANOUT),
 				this.zoneChoice);
 		int written = 0;
 		for (int i = 0; i < count; i++) {

@@ -5,12 +5,14 @@ import java.util.List;
 
 import io.gossip.Address;
 import io.gossip.Member;
-import io.gossip.internal.protocol.NodeContext;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.crypto.DatagramSealer;
+import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MembershipTable;
-import io.gossip.internal.protocol.wire.ProbePiggyback;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.Piggyback;
+import io.gossip.internal.protocol.wire.ProbePiggyback;
 
 /**
  * Writes and sends the packets of this node. The caller begins a packet, adds messages
@@ -101,8 +103,8 @@ public class Outbox {
 		this.budgets = budgets;
 		this.encoder = encoder;
 		this.members = members;
-		this.sealBytes = node.config().security().datagramOverheadBytes();
-		this.datagramBytes = node.config().transport().maxDatagramSize() - this.sealBytes;
+		this.sealBytes = (node.config().isEncrypted() ? DatagramSealer.OVERHEAD_BYTES : 0);
+		this.datagramBytes = node.config().get(AdvancedSettings.MAX_DATAGRAM_SIZE) - this.sealBytes;
 		members.roomBytes(this.datagramBytes - HEADER_BYTES_MAX);
 		add(updates);
 	}
@@ -227,7 +229,7 @@ public class Outbox {
 
 	/** Begins a packet for a stream (a frame), which may be larger than a datagram. */
 	public PacketEncoder beginFrame(long destination) {
-		int bytes = Math.min(this.node.config().transport().maxFrameSize(), this.encoder.buffer().length);
+		int bytes = Math.min(this.node.config().get(AdvancedSettings.MAX_FRAME_SIZE), this.encoder.buffer().length);
 		return start(bytes, destination);
 	}
 

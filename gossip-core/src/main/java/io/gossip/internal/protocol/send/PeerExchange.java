@@ -2,9 +2,10 @@ package io.gossip.internal.protocol.send;
 
 import io.gossip.Address;
 import io.gossip.MemberState;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.diagnostics.DropReason;
-import io.gossip.internal.protocol.NodeContext;
 import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MemberFacts;
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipTable;
@@ -84,7 +85,7 @@ public final class PeerExchange {
 	 */
 	public PeerExchange(NodeContext node, MemberFacts facts, RandomMembers randomMembers, ByteBudgets budgets,
 			Outbox outbox, int refutationSequence) {
-		int perSecond = node.config().limits().maxCorrectionsPerSecond();
+		int perSecond = node.config().get(AdvancedSettings.MAX_CORRECTIONS_PER_SECOND);
 		this.node = node;
 		this.table = facts.table();
 		this.times = facts.times();

@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.send;
 
+import io.gossip.config.AdvancedSettings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MembershipTable;
@@ -59,7 +60,8 @@ public final class Updates implements Piggyback, RumorSink {
 		this.table = table;
 		this.messages = messages;
 		this.budgets = budgets;
-		this.queue = new RumorQueue(node.config().limits().maxRumors(), node.config().dissemination().maxSends());
+		this.queue = new RumorQueue(node.config().get(AdvancedSettings.MAX_RUMORS),
+				node.config().get(AdvancedSettings.MAX_SENDS));
 	}
 
 	/**
@@ -171,8 +173,8 @@ public final class Updates implements Piggyback, RumorSink {
 		// miss one get it from a snapshot or a sync.
 		boolean isCrowded = this.queue.size() > CROWD && this.budgets.wasForming();
 		int tickSends = isCrowded ? TICK_SENDS_CROWDED : TICK_SENDS;
-		int enough = this.node.config().dissemination().eagerFanout() + tickSends;
-		return Math.min(this.node.config().dissemination().maxSends(), enough);
+		int enough = this.node.config().get(AdvancedSettings.EAGER_FANOUT) + tickSends;
+		return Math.min(this.node.config().get(AdvancedSettings.MAX_SENDS), enough);
 	}
 
 }

@@ -2,6 +2,7 @@ package io.gossip.internal.protocol.send;
 
 import java.util.function.BooleanSupplier;
 
+import io.gossip.config.AdvancedSettings;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.ZoneIndex;
@@ -38,7 +39,7 @@ final class ZoneChoice implements BooleanSupplier {
 	 */
 	boolean isOpen() {
 		int zone = this.table.zone(MembershipTable.SELF);
-		return this.node.config().dissemination().crossZoneShare() == 1 || zone == ZoneIndex.NONE
+		return this.node.config().get(AdvancedSettings.CROSS_ZONE_SHARE) == 1 || zone == ZoneIndex.NONE
 				|| this.table.sizeIn(zone) == this.table.sizeIn();
 	}
 
@@ -53,7 +54,8 @@ final class ZoneChoice implements BooleanSupplier {
 		// The probability that a packet to a random member leaves the zone.
 		double leaving = (double) (members - near) / members;
 		double enough = CROSSINGS_MIN / (near * this.updates.sendsLimit() * leaving);
-		return this.node.random().nextDouble() >= Math.max(this.node.config().dissemination().crossZoneShare(), enough);
+		return this.node.random().nextDouble() >= Math.max(this.node.config().get(AdvancedSettings.CROSS_ZONE_SHARE),
+				enough);
 	}
 
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 
 import io.gossip.MemberState;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MembershipTable;
@@ -76,7 +77,7 @@ public final class AnnouncedPauses implements Piggyback {
 	public void onAnnounced(long nowNanos, boolean isOwn, long subject, int incarnation, int instance, int number,
 			int leftMillis) {
 		int slot = this.table.slotOf(subject);
-		long maxNanos = this.node.config().failureDetection().maxAnnouncedPause().toNanos();
+		long maxNanos = this.node.config().get(AdvancedSettings.MAX_ANNOUNCED_PAUSE).toNanos();
 		if (slot == MembershipTable.NO_SLOT || slot == MembershipTable.SELF || maxNanos == 0 || leftMillis == 0
 				|| this.table.incarnation(slot) != incarnation || this.table.instance(slot) != instance) {
 			return;

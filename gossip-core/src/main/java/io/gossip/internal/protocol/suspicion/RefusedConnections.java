@@ -3,6 +3,7 @@ package io.gossip.internal.protocol.suspicion;
 import java.util.Arrays;
 
 import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.Suspicions;
 
@@ -82,7 +83,7 @@ final class RefusedConnections {
 			// The cluster has only this node and the suspect, so no other member can
 			// confirm. A second refusal is then enough, if it comes at least half a probe
 			// interval after the suspicion began.
-			long interval = this.config.failureDetection().probeInterval().toNanos();
+			long interval = this.config.get(Settings.PROBE_INTERVAL).toNanos();
 			isEnough = nowNanos - this.suspicions.startNanos(slot) >= interval / 2;
 			isNews = isEnough;
 		}

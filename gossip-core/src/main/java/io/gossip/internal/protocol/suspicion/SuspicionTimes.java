@@ -1,6 +1,8 @@
 package io.gossip.internal.protocol.suspicion;
 
+import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 
 /** How long the steps of a suspicion take in a cluster of a given size. */
 public final class SuspicionTimes {
@@ -24,7 +26,7 @@ public final class SuspicionTimes {
 	 * has fewer members that could confirm.
 	 */
 	public int confirmations(int members) {
-		return Math.max(Math.min(this.config.failureDetection().suspicionConfirmations(), members - 3), 0);
+		return Math.max(Math.min(this.config.get(AdvancedSettings.SUSPICION_CONFIRMATIONS), members - 3), 0);
 	}
 
 	/**
@@ -34,13 +36,13 @@ public final class SuspicionTimes {
 	 * refute.
 	 */
 	public long minNanos(int members) {
-		return Math.max(this.config.failureDetection().toleratedPause().toNanos() - waitedNanos(), 0)
-				+ spreadNanos(members) + witnessNanos();
+		return Math.max(this.config.get(Settings.TOLERATED_PAUSE).toNanos() - waitedNanos(), 0) + spreadNanos(members)
+				+ witnessNanos();
 	}
 
 	/** Returns how long an accuser waits for an answer before it accuses a member. */
 	long waitedNanos() {
-		return 2 * this.config.failureDetection().probeInterval().toNanos();
+		return 2 * this.config.get(Settings.PROBE_INTERVAL).toNanos();
 	}
 
 	/**
@@ -50,12 +52,12 @@ public final class SuspicionTimes {
 	 * @param uniform a random number, 0 to less than 1
 	 */
 	long turnNanos(int members, double uniform) {
-		return AskingDelay.nanos(members, 4 * this.config.failureDetection().probeTimeout().toNanos(), uniform);
+		return AskingDelay.nanos(members, 4 * this.config.get(AdvancedSettings.PROBE_TIMEOUT).toNanos(), uniform);
 	}
 
 	/** Returns the suspicion timeout if no other member confirms. */
 	public long maxNanos(int members) {
-		return minNanos(members) * this.config.failureDetection().maxSuspicionFactor();
+		return minNanos(members) * this.config.get(AdvancedSettings.MAX_SUSPICION_FACTOR);
 	}
 
 	/**
@@ -63,7 +65,7 @@ public final class SuspicionTimes {
 	 * still hear from a suspect.
 	 */
 	public long witnessNanos() {
-		return this.config.failureDetection().probeTimeout().toNanos() / 2;
+		return this.config.get(AdvancedSettings.PROBE_TIMEOUT).toNanos() / 2;
 	}
 
 	/**
@@ -72,7 +74,7 @@ public final class SuspicionTimes {
 	 */
 	public long spreadNanos(int members) {
 		int rounds = Math.min(32 - Integer.numberOfLeadingZeros(members), ROUNDS_MAX);
-		return this.config.dissemination().gossipInterval().toNanos() * rounds / 4;
+		return this.config.get(AdvancedSettings.GOSSIP_INTERVAL).toNanos() * rounds / 4;
 	}
 
 }

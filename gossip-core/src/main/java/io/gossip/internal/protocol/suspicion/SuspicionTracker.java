@@ -1,6 +1,7 @@
 package io.gossip.internal.protocol.suspicion;
 
 import io.gossip.MemberState;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MemberFacts;
@@ -202,7 +203,7 @@ public final class SuspicionTracker {
 			// The suspect's zone is unreachable, so the suspicion waits until the zone
 			// has been unreachable for too long. This deadline came earlier, for example
 			// because a sign of life had restarted the suspicion.
-			long timeoutNanos = this.node.config().failureDetection().zoneUnreachableTimeout().toNanos();
+			long timeoutNanos = this.node.config().get(Settings.ZONE_UNREACHABLE_TIMEOUT).toNanos();
 			this.deadlines.set(slot, nowNanos + timeoutNanos + REST_MARGIN_NANOS);
 			return Verdict.WAITS;
 		}

@@ -3,10 +3,13 @@ package io.gossip.internal.protocol.values;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 import io.gossip.ClusterValueChanged;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.rumor.MessageQueue;
@@ -70,12 +73,12 @@ public final class Values extends MessagePiggyback {
 	 * @param outbox writes changes to packets once there are any
 	 */
 	public Values(NodeContext node, ByteBudgets budgets, Outbox outbox) {
-		super(new MessageQueue(QUEUED_MAX, node.config().dissemination().maxSends()), budgets, outbox.encoder());
+		super(new MessageQueue(QUEUED_MAX, node.config().get(AdvancedSettings.MAX_SENDS)), budgets, outbox.encoder());
 		this.node = node;
 		this.outbox = outbox;
-		int perSecond = node.config().limits().maxBroadcastsPerSecond();
+		int perSecond = node.config().get(AdvancedSettings.MAX_BROADCASTS_PER_SECOND);
 		this.allowance = new TokenBucket(perSecond, BURST_SECONDS * perSecond);
-		this.retentionNanos = node.config().healing().retention().toNanos();
+		this.retentionNanos = node.config().get(AdvancedSettings.RETENTION).toNanos();
 	}
 
 	/**
@@ -108,6 +111,13 @@ public final class Values extends MessagePiggyback {
 	private DropReason dropped(DropReason reason) {
 		this.node.drop(reason);
 		return reason;
+	}
+
+	/** Returns a copy of all values. */
+	public SortedMap<String, String> all() {
+		SortedMap<String, String> all = new TreeMap<>();
+		this.table.entries().forEach((entry) -> all.compute(entry.key, (key, absent) -> entry.value()));
+		return all;
 	}
 
 	/** Returns a value, null if there is none. */

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.SortedMap;
 
 import io.gossip.Member;
+import io.gossip.internal.protocol.MemberRecord;
 
 /**
  * Encodes the part of a record that a member publishes about itself: address, name, zone
@@ -40,7 +41,8 @@ final class MemberContent {
 	 */
 	static void write(WireWriter writer, Member member, int contentAgeMillis, int ageMillis) {
 		writer.writeInt(member.instance()).writeVarint(member.contentVersion());
-		writer.writeByte(member.protocolMin()).writeByte(member.protocolMax());
+		MemberRecord record = (MemberRecord) member;
+		writer.writeByte(record.protocolMin()).writeByte(record.protocolMax());
 		writeAddress(writer, member);
 		writer.writeText(member.name(), 1).writeText(member.zone().name(), 1);
 		writeMetadata(writer, member.metadata());

@@ -3,8 +3,6 @@ package io.gossip.internal.protocol.wire;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-import io.gossip.GossipException;
-
 /**
  * Encodes and decodes the body of an application message: its topic, followed by its
  * payload.
@@ -21,31 +19,11 @@ public final class MessageBody {
 	}
 
 	/**
-	 * Encodes a message body.
-	 * @param topic the topic
-	 * @param payload the payload
-	 * @param bytesMax the maximum number of bytes of topic and payload together
-	 * @param remedy the advice to add to the error if the message is too large
-	 * @return a length byte, the topic in UTF-8 and the payload
-	 * @throws GossipException if the topic is reserved, or if the topic or the payload
-	 * has an invalid length
+	 * Encodes a message body: a length byte, the topic in UTF-8 and the payload. The
+	 * caller has checked both against the {@link WireLimits}.
 	 */
-	public static byte[] encode(String topic, byte[] payload, int bytesMax, String remedy) {
-		byte[] text = topic.getBytes(StandardCharsets.UTF_8);
-		if (text.length == 0 || text.length > WireLimits.TOPIC_BYTES_MAX) {
-			throw new GossipException("The topic has " + text.length + " bytes of UTF-8: it must have 1 to "
-					+ WireLimits.TOPIC_BYTES_MAX + "; choose a shorter name and put the rest into the payload");
-		}
-		if (isReserved(topic)) {
-			throw new GossipException("The topic begins with the character U+0000, which is reserved for this library;"
-					+ " choose another name");
-		}
-		// Subtract instead of adding, because the sum could overflow.
-		if (payload.length > bytesMax - text.length) {
-			throw new GossipException("The message of topic '" + topic + "' has a payload of " + payload.length
-					+ " bytes: topic and payload together must not exceed " + bytesMax + "; " + remedy);
-		}
-		return join(text, payload);
+	public static byte[] encode(String topic, byte[] payload) {
+		return join(topic.getBytes(StandardCharsets.UTF_8), payload);
 	}
 
 	/**

@@ -9,6 +9,7 @@ import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.Zone;
+import io.gossip.internal.protocol.MemberRecord;
 
 /**
  * Reads a member's record directly from a packet. The state and the version numbers are
@@ -132,7 +133,7 @@ public final class RecordCursor {
 		Address address = decodeAddress(reader);
 		String name = reader.readText();
 		String zone = reader.readText();
-		return new Member(new NodeId(this.subject), this.contentInstance, name, address,
+		return new MemberRecord(new NodeId(this.subject), this.contentInstance, name, address,
 				zone.isEmpty() ? Zone.NONE : new Zone(zone), decodeMetadata(reader), this.contentVersion, protocolMin,
 				protocolMax);
 	}

@@ -2,6 +2,7 @@ package io.gossip.internal.protocol.zone;
 
 import java.util.Arrays;
 
+import io.gossip.config.Settings;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.claim.MemberStates;
@@ -64,8 +65,8 @@ public final class ExpiredZones {
 		this.states = states;
 		this.peers = peers;
 		this.timer = timer;
-		this.timeoutNanos = node.config().failureDetection().zoneUnreachableTimeout().toNanos();
-		this.pingNanos = node.config().failureDetection().probeInterval().toNanos();
+		this.timeoutNanos = node.config().get(Settings.ZONE_UNREACHABLE_TIMEOUT).toNanos();
+		this.pingNanos = node.config().get(Settings.PROBE_INTERVAL).toNanos();
 	}
 
 	/**

@@ -3,6 +3,7 @@ package io.gossip.internal.protocol.zone;
 import java.util.function.IntPredicate;
 
 import io.gossip.MemberState;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.membership.MemberFacts;
@@ -80,7 +81,7 @@ public final class ZoneProbes {
 		this.peers = peers;
 		this.timer = timer;
 		this.sequence = sequence;
-		this.patienceNanos = node.config().failureDetection().probeTimeout().toNanos();
+		this.patienceNanos = node.config().get(AdvancedSettings.PROBE_TIMEOUT).toNanos();
 	}
 
 	/**

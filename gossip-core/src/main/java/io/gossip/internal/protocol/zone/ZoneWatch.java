@@ -1,9 +1,9 @@
 package io.gossip.internal.protocol.zone;
 
-import io.gossip.Member;
-import io.gossip.MembershipEvent.ZoneReachable;
-import io.gossip.MembershipEvent.ZoneUnreachable;
+import io.gossip.NodeEvent.ZoneReachable;
+import io.gossip.NodeEvent.ZoneUnreachable;
 import io.gossip.Zone;
+import io.gossip.config.Settings;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.antientropy.SyncSchedule;
@@ -73,7 +73,7 @@ public final class ZoneWatch {
 		this.detector = detector;
 		this.syncs = syncs;
 		this.timer = timer;
-		this.timeoutNanos = node.config().failureDetection().zoneUnreachableTimeout().toNanos();
+		this.timeoutNanos = node.config().get(Settings.ZONE_UNREACHABLE_TIMEOUT).toNanos();
 	}
 
 	/**
@@ -131,8 +131,7 @@ public final class ZoneWatch {
 		this.expired.onUnreachable(zone);
 		Zone unreachable = this.table.zones().zone(zone);
 		this.node.observer().onZoneUnreachable(unreachable);
-		this.node.effects()
-			.emit(new ZoneUnreachable(self(), this.table.incarnation(MembershipTable.SELF), unreachable));
+		this.node.effects().emit(new ZoneUnreachable(unreachable));
 		this.rings.onManyChanged();
 		this.held.holdZone(nowNanos, zone);
 		this.timer.armBy(nowNanos + this.timeoutNanos);
@@ -142,7 +141,7 @@ public final class ZoneWatch {
 		this.zones.remove(zone);
 		Zone reachable = this.table.zones().zone(zone);
 		this.node.observer().onZoneReachable(reachable);
-		this.node.effects().emit(new ZoneReachable(self(), this.table.incarnation(MembershipTable.SELF), reachable));
+		this.node.effects().emit(new ZoneReachable(reachable));
 		this.rings.onManyChanged();
 		// Cancel all running probes. Their targets may be silent only because the zone
 		// was unreachable.
@@ -150,10 +149,6 @@ public final class ZoneWatch {
 		this.held.releaseZone(nowNanos, zone);
 		this.syncs.lookCloser(nowNanos);
 		this.expired.onReachable(nowNanos, zone);
-	}
-
-	private Member self() {
-		return this.table.member(MembershipTable.SELF);
 	}
 
 	/**

@@ -1,6 +1,5 @@
 /**
- * Draws a run as an SVG image. Uses {@code io.gossip.simulator.internal.report} and the
- * JDK only.
+ * Draws a run as an SVG image.
  */
 @NullMarked
 package io.gossip.simulator.internal.picture;

@@ -1,0 +1,12 @@
+package io.gossip;
+
+/**
+ * Something that a node has observed: a {@link MemberEvent} about another member, or a
+ * {@link NodeEvent} about itself. Two nodes may observe the same change at different
+ * times.
+ *
+ * @see GossipCluster#subscribe(java.util.function.Consumer)
+ */
+public sealed interface ClusterEvent permits MemberEvent, NodeEvent {
+
+}

@@ -1,0 +1,302 @@
+package io.gossip.config;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.gossip.Gauges;
+
+/**
+ * Tuning knobs of the protocol. Few applications need them, and unlike {@link Settings}
+ * they may change in any minor release. Sizes are in bytes.
+ */
+public final class AdvancedSettings {
+
+	static final List<Setting<?>> ALL = new ArrayList<>();
+
+	/**
+	 * Maximum UDP payload to send. The default fits every IPv6 network.
+	 */
+	public static final Setting<Integer> MAX_DATAGRAM_SIZE = add(
+			Setting.size("advanced.transport.max-datagram-size", 1232, 576, 8192));
+
+	/**
+	 * Maximum size of one message on a TCP connection, which also limits direct messages.
+	 */
+	public static final Setting<Integer> MAX_FRAME_SIZE = add(
+			Setting.size("advanced.transport.max-frame-size", 64 * 1024, 24 * 1024, 1 << 20));
+
+	/**
+	 * Maximum number of open TCP connections, incoming and outgoing together.
+	 */
+	public static final Setting<Integer> MAX_CONNECTIONS = add(
+			Setting.number("advanced.transport.max-connections", 256, 2, 65536));
+
+	/**
+	 * How long opening a TCP connection may take.
+	 */
+	public static final Setting<Duration> CONNECT_TIMEOUT = add(Setting.duration("advanced.transport.connect-timeout",
+			Duration.ofSeconds(2), Duration.ofMillis(10), Duration.ofMinutes(5)));
+
+	/**
+	 * How long an unused TCP connection stays open.
+	 */
+	public static final Setting<Duration> IDLE_TIMEOUT = add(Setting.duration("advanced.transport.idle-timeout",
+			Duration.ofSeconds(15), Duration.ofMillis(100), Duration.ofDays(1)));
+
+	/**
+	 * Backoff after the first attempt to join that no seed answers. It grows with each
+	 * further attempt.
+	 */
+	public static final Setting<Duration> JOIN_INITIAL_RETRY_INTERVAL = add(Setting.duration(
+			"advanced.join.initial-retry-interval", Duration.ofMillis(500), Duration.ofMillis(10), Duration.ofDays(1)));
+
+	/**
+	 * Longest backoff between two attempts to join. The node never stops trying.
+	 */
+	public static final Setting<Duration> JOIN_MAX_RETRY_INTERVAL = add(Setting.duration(
+			"advanced.join.max-retry-interval", Duration.ofSeconds(30), Duration.ofMillis(10), Duration.ofDays(1)));
+
+	/**
+	 * How long one attempt to join waits for an answer.
+	 */
+	public static final Setting<Duration> JOIN_ATTEMPT_TIMEOUT = add(Setting.duration("advanced.join.attempt-timeout",
+			Duration.ofSeconds(3), Duration.ofMillis(10), Duration.ofDays(1)));
+
+	/**
+	 * Maximum bytes per second that this node sends to joining nodes. If the member table
+	 * is larger, the limit rises to its size.
+	 */
+	public static final Setting<Integer> MAX_SNAPSHOT_TRAFFIC = add(
+			Setting.size("advanced.join.max-snapshot-traffic-per-second", 512 * 1024, 64 * 1024, 1 << 30));
+
+	/**
+	 * Longest wait for an answer before the node also probes over TCP. Must be at most
+	 * half of the probe interval. By default half of the probe interval, but no more than
+	 * 500ms unless the preset is wan.
+	 */
+	public static final Setting<Duration> PROBE_TIMEOUT = add(
+			Setting.duration("advanced.failure-detection.probe-timeout", null, Duration.ofMillis(1), Duration.ofDays(1))
+				.derived(AdvancedSettings::defaultProbeTimeout));
+
+	/**
+	 * Number of other members that this node asks to probe a member that does not answer.
+	 */
+	public static final Setting<Integer> INDIRECT_PROBES = add(
+			Setting.number("advanced.failure-detection.indirect-probes", 3, 0, 16));
+
+	/**
+	 * How many times longer than its minimum a suspicion lasts if no other member
+	 * confirms it.
+	 */
+	public static final Setting<Integer> MAX_SUSPICION_FACTOR = add(
+			Setting.number("advanced.failure-detection.max-suspicion-factor", 6, 1, 100));
+
+	/**
+	 * Number of confirmations that shorten a suspicion to its minimum. With 0, a single
+	 * accuser is enough, as in plain SWIM.
+	 */
+	public static final Setting<Integer> SUSPICION_CONFIRMATIONS = add(
+			Setting.number("advanced.failure-detection.suspicion-confirmations", 3, 0, 8));
+
+	/**
+	 * Maximum of Lifeguard's local health score, which rises while this node is slow or
+	 * misses packets and makes it probe less often. 0 switches it off.
+	 */
+	public static final Setting<Integer> MAX_LOCAL_HEALTH = add(
+			Setting.number("advanced.failure-detection.max-local-health", 8, 0, 32));
+
+	/**
+	 * Maximum time that this node waits for a member that has announced a pause. 0
+	 * ignores announcements.
+	 */
+	public static final Setting<Duration> MAX_ANNOUNCED_PAUSE = add(
+			Setting.duration("advanced.failure-detection.max-announced-pause", Duration.ofMinutes(1), Duration.ZERO,
+					Duration.ofHours(1)));
+
+	/**
+	 * Time between two gossip rounds, in which the node sends pending updates to a few
+	 * random members.
+	 */
+	public static final Setting<Duration> GOSSIP_INTERVAL = add(
+			Setting.duration("advanced.dissemination.gossip-interval", Duration.ofMillis(200), Duration.ofMillis(10),
+					Duration.ofMinutes(1)));
+
+	/**
+	 * Number of random members that receive the pending updates in each gossip round.
+	 */
+	public static final Setting<Integer> GOSSIP_FANOUT = add(
+			Setting.number("advanced.dissemination.gossip-fanout", 2, 1, 16));
+
+	/**
+	 * Number of members to which the node pushes a new update without waiting for the
+	 * next gossip round.
+	 */
+	public static final Setting<Integer> EAGER_FANOUT = add(
+			Setting.number("advanced.dissemination.eager-fanout", 3, 0, 16));
+
+	/**
+	 * How long a new update waits for further updates that can share its packet. Must not
+	 * exceed the gossip interval.
+	 */
+	public static final Setting<Duration> EAGER_DELAY = add(Setting.duration("advanced.dissemination.eager-delay",
+			Duration.ofMillis(5), Duration.ZERO, Duration.ofMinutes(1)));
+
+	/**
+	 * How many times a node sends one update. 0 switches off rumors and broadcasts, so
+	 * that updates spread by anti-entropy alone.
+	 */
+	public static final Setting<Integer> MAX_SENDS = add(Setting.number("advanced.dissemination.max-sends", 8, 0, 64));
+
+	/**
+	 * Maximum bytes of membership updates sent per second, including those piggybacked on
+	 * probes. The limit is up to seven times higher while many members start at once.
+	 * Broadcasts have their own limit of four times this value.
+	 */
+	public static final Setting<Integer> MAX_RUMOR_TRAFFIC = add(
+			Setting.size("advanced.dissemination.max-traffic-per-second", 20 * 1024, 1 << 10, 1 << 30));
+
+	/**
+	 * Share of the update packets that go to other zones. A small zone sends a larger
+	 * share, so that its updates get out. With 1, zones do not matter.
+	 */
+	public static final Setting<Double> CROSS_ZONE_SHARE = add(
+			Setting.share("advanced.dissemination.cross-zone-share", 0.25, 0.01, 1));
+
+	/**
+	 * Time between two syncs of the member table with a random member. 0 switches these
+	 * syncs off.
+	 */
+	public static final Setting<Duration> ANTI_ENTROPY_INTERVAL = add(Setting.duration("advanced.anti-entropy.interval",
+			Duration.ofSeconds(30), Duration.ZERO, Duration.ofDays(1)));
+
+	/**
+	 * How long the view hashes of peers must differ from this node's before it starts a
+	 * sync without waiting for the interval.
+	 */
+	public static final Setting<Duration> DIVERGENCE_DELAY = add(
+			Setting.duration("advanced.anti-entropy.divergence-delay", Duration.ofMillis(1750), Duration.ofMillis(100),
+					Duration.ofDays(1)));
+
+	/**
+	 * Whether a sync that this node starts sends its records to the peer (push), fetches
+	 * the peer's records (pull), or does both (push-pull).
+	 */
+	public static final Setting<AntiEntropyMode> ANTI_ENTROPY_MODE = add(
+			Setting.of("advanced.anti-entropy.mode", AntiEntropyMode.class, AntiEntropyMode.PUSH_PULL));
+
+	/**
+	 * Maximum bytes of sync traffic sent per second. The limit is up to seven times
+	 * higher while many members start at once.
+	 */
+	public static final Setting<Integer> MAX_SYNC_TRAFFIC = add(
+			Setting.size("advanced.anti-entropy.max-traffic-per-second", 8 * 1024, 1 << 10, 1 << 30));
+
+	/**
+	 * Time between two attempts to heal a partition. Each attempt pings one failed
+	 * member, and one seed that is not a live member.
+	 */
+	public static final Setting<Duration> HEALING_INTERVAL = add(Setting.duration("advanced.healing.interval",
+			Duration.ofSeconds(10), Duration.ofMillis(100), Duration.ofDays(1)));
+
+	/**
+	 * How long this node remembers failed and left members.
+	 */
+	public static final Setting<Duration> RETENTION = add(Setting.duration("advanced.healing.retention",
+			Duration.ofHours(24), Duration.ofMinutes(1), Duration.ofDays(20)));
+
+	/**
+	 * Age at which nodes with certificates rotate the key that encrypts their datagrams.
+	 */
+	public static final Setting<Duration> KEY_LIFETIME = add(Setting.duration("advanced.security.key-lifetime",
+			Duration.ofHours(24), Duration.ofSeconds(1), Duration.ofDays(20)));
+
+	/**
+	 * Maximum age of the readings of shared gauges, unless the caller asks for another
+	 * one.
+	 */
+	public static final Setting<Duration> MAX_READING_AGE = add(Setting.duration("advanced.gauges.max-age",
+			Duration.ofSeconds(30), Duration.ofMillis(1), Gauges.LONGEST_MAX_AGE));
+
+	/**
+	 * Maximum number of members in the table, including failed and left ones. A full
+	 * table forgets those first, and then ignores new members.
+	 */
+	public static final Setting<Integer> MAX_MEMBERS = add(
+			Setting.number("advanced.limits.max-members", 20_000, 2, 1_000_000));
+
+	/**
+	 * Maximum number of membership updates that wait to be sent. Beyond it, updates of
+	 * low priority are dropped.
+	 */
+	public static final Setting<Integer> MAX_RUMORS = add(
+			Setting.number("advanced.limits.max-rumors", 4096, 16, 1_000_000));
+
+	/**
+	 * Maximum number of failed and left members that are remembered.
+	 */
+	public static final Setting<Integer> MAX_TOMBSTONES = add(
+			Setting.number("advanced.limits.max-tombstones", 10_000, 1, 1_000_000));
+
+	/**
+	 * Maximum encoded size of this node's metadata. It always accepts up to 6KB from
+	 * other members.
+	 */
+	public static final Setting<Integer> MAX_METADATA_SIZE = add(
+			Setting.size("advanced.limits.max-metadata-size", 4096, 0, 6144));
+
+	/**
+	 * Maximum number of suspects for which this node runs a timer. It declares further
+	 * suspects failed later.
+	 */
+	public static final Setting<Integer> MAX_SUSPICIONS = add(
+			Setting.number("advanced.limits.max-suspicions", 4096, 1, 1_000_000));
+
+	/**
+	 * Maximum number of corrections sent per second. A correction tells a member that
+	 * this node sees it as suspected, failed or left, so that it can refute this.
+	 */
+	public static final Setting<Integer> MAX_CORRECTIONS_PER_SECOND = add(
+			Setting.number("advanced.limits.max-corrections-per-second", 100, 1, 100_000));
+
+	/**
+	 * Number of events that may wait for slow listeners before events about the same
+	 * member are merged.
+	 */
+	public static final Setting<Integer> MAX_QUEUED_EVENTS = add(
+			Setting.number("advanced.limits.max-queued-events", 10_000, 16, 10_000_000));
+
+	/**
+	 * Maximum number of messages that this node publishes per second, over all topics.
+	 */
+	public static final Setting<Integer> MAX_BROADCASTS_PER_SECOND = add(
+			Setting.number("advanced.limits.max-broadcasts-per-second", 20, 1, 10_000));
+
+	/**
+	 * Maximum number of published messages that wait to be passed on to other members.
+	 */
+	public static final Setting<Integer> MAX_QUEUED_BROADCASTS = add(
+			Setting.number("advanced.limits.max-queued-broadcasts", 256, 4, 4096));
+
+	/**
+	 * Maximum number of messages of one topic that wait for slow listeners. Further ones
+	 * are dropped and reported as missed.
+	 */
+	public static final Setting<Integer> MAX_QUEUED_MESSAGES = add(
+			Setting.number("advanced.limits.max-queued-messages", 1000, 16, 1_000_000));
+
+	private AdvancedSettings() {
+	}
+
+	private static <T> Setting<T> add(Setting<T> setting) {
+		ALL.add(setting);
+		return setting;
+	}
+
+	private static Duration defaultProbeTimeout(GossipConfig config) {
+		Duration half = config.get(Settings.PROBE_INTERVAL).dividedBy(2);
+		Duration longest = Duration.ofMillis(500);
+		return (half.compareTo(longest) < 0 || config.get(Settings.PRESET) == Preset.WAN) ? half : longest;
+	}
+
+}

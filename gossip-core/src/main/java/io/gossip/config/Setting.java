@@ -1,0 +1,153 @@
+package io.gossip.config;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The definition of one setting: its name, type, default and valid range. The instances
+ * are the constants of {@link Settings} and {@link AdvancedSettings}.
+ *
+ * @param <T> the type of the value
+ */
+public final class Setting<T> {
+
+	private final String name;
+
+	private final Class<?> type;
+
+	private final boolean isSize;
+
+	private final Function<GossipConfig, @Nullable T> defaults;
+
+	/** Validates a value and returns it, or an immutable copy of it. */
+	private final UnaryOperator<T> rule;
+
+	private Setting(String name, Class<?> type, boolean isSize, Function<GossipConfig, @Nullable T> defaults,
+			UnaryOperator<T> rule) {
+		this.name = name;
+		this.type = type;
+		this.isSize = isSize;
+		this.defaults = defaults;
+		this.rule = rule;
+	}
+
+	/** Returns all settings, the common ones first. */
+	public static List<Setting<?>> all() {
+		return Stream.concat(Settings.ALL.stream(), AdvancedSettings.ALL.stream()).toList();
+	}
+
+	/**
+	 * Returns the name, such as {@code transport.port}. With the prefix {@code gossip.},
+	 * it is the name of the Spring Boot property.
+	 */
+	public String name() {
+		return this.name;
+	}
+
+	/** Returns the class of the value. A list or a map contains strings. */
+	public Class<?> type() {
+		return this.type;
+	}
+
+	/** Returns whether the value is a number of bytes. */
+	public boolean isSize() {
+		return this.isSize;
+	}
+
+	@Override
+	public String toString() {
+		return this.name;
+	}
+
+	@Nullable T defaultIn(GossipConfig config) {
+		return this.defaults.apply(config);
+	}
+
+	T check(T value) {
+		return this.rule.apply(value);
+	}
+
+	/** Returns this setting with a default that depends on other settings. */
+	Setting<T> derived(Function<GossipConfig, @Nullable T> newDefaults) {
+		return new Setting<>(this.name, this.type, this.isSize, newDefaults, this.rule);
+	}
+
+	static <T> Setting<T> of(String name, Class<T> type, @Nullable T defaultValue) {
+		return new Setting<>(name, type, false, (config) -> defaultValue, UnaryOperator.identity());
+	}
+
+	static Setting<String> text(String name, @Nullable String defaultValue, int bytesMin, int bytesMax) {
+		return new Setting<>(name, String.class, false, (config) -> defaultValue,
+				(value) -> checkText(name, value, bytesMin, bytesMax));
+	}
+
+	static Setting<List<String>> list(String name) {
+		return new Setting<List<String>>(name, List.class, false, (config) -> List.of(), List::copyOf);
+	}
+
+	static Setting<Map<String, String>> map(String name) {
+		return new Setting<Map<String, String>>(name, Map.class, false, (config) -> Collections.emptySortedMap(),
+				(value) -> Collections.unmodifiableSortedMap(new TreeMap<>(value)));
+	}
+
+	static Setting<Integer> number(String name, @Nullable Integer defaultValue, int min, int max) {
+		return range(name, Integer.class, false, defaultValue, min, max);
+	}
+
+	static Setting<Integer> size(String name, int defaultValue, int min, int max) {
+		return range(name, Integer.class, true, defaultValue, min, max);
+	}
+
+	static Setting<Double> share(String name, double defaultValue, double min, double max) {
+		return range(name, Double.class, false, defaultValue, min, max);
+	}
+
+	static Setting<Duration> duration(String name, @Nullable Duration defaultValue, Duration min, Duration max) {
+		return range(name, Duration.class, false, defaultValue, min, max);
+	}
+
+	private static <T extends Comparable<T>> Setting<T> range(String name, Class<T> type, boolean isSize,
+			@Nullable T defaultValue, T min, T max) {
+		return new Setting<>(name, type, isSize, (config) -> defaultValue, (value) -> {
+			if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
+				throw new InvalidSettingException(name, format(value),
+						"must be within " + format(min) + " to " + format(max));
+			}
+			return value;
+		});
+	}
+
+	static String checkText(String name, String value, int bytesMin, int bytesMax) {
+		int bytes = value.getBytes(StandardCharsets.UTF_8).length;
+		if (bytes < bytesMin || bytes > bytesMax || value.chars().anyMatch(Character::isISOControl)) {
+			throw new InvalidSettingException(name, "'" + value + "'",
+					"must have " + bytesMin + " to " + bytesMax + " bytes of UTF-8 and no control characters");
+		}
+		return value;
+	}
+
+	/** Formats a value as people write it, such as {@code 500ms} for a duration. */
+	static String format(Object value) {
+		if (!(value instanceof Duration duration) || duration.abs().toDays() > 100_000) {
+			return value.toString();
+		}
+		long nanos = duration.toNanos();
+		if (nanos % 3_600_000_000_000L == 0 && nanos != 0) {
+			return duration.toHours() + "h";
+		}
+		if (nanos % 1_000_000_000L == 0) {
+			return duration.toSeconds() + "s";
+		}
+		return (nanos % 1_000_000L == 0) ? duration.toMillis() + "ms" : nanos + "ns";
+	}
+
+}

@@ -1,0 +1,164 @@
+package io.gossip.config;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * The settings that applications commonly change. None is required. Tuning knobs are in
+ * {@link AdvancedSettings}, and {@code GossipConfig.defaults()} has the default values.
+ *
+ * <p>
+ * Each constant links to its definition, which shows its {@linkplain Setting#name()
+ * name}, default and range. The Spring Boot property is {@code gossip.} plus that name:
+ * for example, {@link #PORT} is {@code gossip.transport.port}, {@link #NODE_NAME} is
+ * {@code gossip.node.name} and {@link #KEY} is {@code gossip.security.key}.
+ */
+public final class Settings {
+
+	static final List<Setting<?>> ALL = new ArrayList<>();
+
+	/**
+	 * Set of defaults that suits the network: lan, wan or local. Any other setting
+	 * overrides the preset.
+	 */
+	public static final Setting<Preset> PRESET = add(Setting.of("preset", Preset.class, Preset.LAN));
+
+	/**
+	 * Name of the cluster. Nodes ignore the packets of other clusters.
+	 */
+	public static final Setting<String> CLUSTER = add(Setting.text("cluster", "default", 1, 128));
+
+	/**
+	 * Name of the node, unique in the cluster and stable across restarts. Without a name,
+	 * every new process is a new member.
+	 */
+	public static final Setting<String> NODE_NAME = add(Setting.text("node.name", null, 1, 128));
+
+	/**
+	 * Failure domain of the node, such as its availability zone.
+	 */
+	public static final Setting<String> ZONE = add(Setting.text("node.zone", "", 0, 64));
+
+	/**
+	 * Keys and values that the node publishes to all other members.
+	 */
+	public static final Setting<Map<String, String>> METADATA = add(Setting.map("node.metadata"));
+
+	/**
+	 * Directory in which a named node keeps its version numbers and the revocation list
+	 * across restarts. Without it, the node learns them again from the other members and
+	 * the revocation store.
+	 */
+	public static final Setting<Path> STATE_DIRECTORY = add(Setting.of("node.state-directory", Path.class, null));
+
+	/**
+	 * IP address or name of this host to listen on.
+	 */
+	public static final Setting<String> BIND_ADDRESS = add(Setting.text("transport.bind-address", "0.0.0.0", 1, 255));
+
+	/**
+	 * UDP and TCP port to listen on, or 0 for any free port.
+	 */
+	public static final Setting<Integer> PORT = add(Setting.number("transport.port", 7946, 0, 65535));
+
+	/**
+	 * Number of consecutive ports to try, starting at the port. By default 1 if the port
+	 * is set, and otherwise 10.
+	 */
+	public static final Setting<Integer> PORT_RANGE = add(
+			Setting.number("transport.port-range", null, 1, 1000).derived((config) -> config.isSet(PORT) ? 1 : 10));
+
+	/**
+	 * Address at which other members reach this node. Detected by default.
+	 */
+	public static final Setting<String> ADVERTISE_ADDRESS = add(
+			Setting.of("transport.advertise-address", String.class, null));
+
+	/**
+	 * Port at which other members reach this node, or 0 for the port that it listens on.
+	 */
+	public static final Setting<Integer> ADVERTISE_PORT = add(Setting.number("transport.advertise-port", 0, 0, 65535));
+
+	/**
+	 * Time between two probes. A shorter interval detects failures sooner and sends more
+	 * packets.
+	 */
+	public static final Setting<Duration> PROBE_INTERVAL = add(Setting.duration("failure-detection.probe-interval",
+			Duration.ofSeconds(1), Duration.ofMillis(10), Duration.ofMinutes(10)));
+
+	/**
+	 * How long a member may pause, for example for a garbage collection, without being
+	 * declared failed. Two probe intervals are always tolerated.
+	 */
+	public static final Setting<Duration> TOLERATED_PAUSE = add(Setting.duration("failure-detection.tolerated-pause",
+			Duration.ofSeconds(2), Duration.ZERO, Duration.ofMinutes(10)));
+
+	/**
+	 * How long a whole zone must be unreachable before its members are declared failed.
+	 * With 0, they are treated like any other member.
+	 */
+	public static final Setting<Duration> ZONE_UNREACHABLE_TIMEOUT = add(Setting.duration(
+			"failure-detection.zone-unreachable-timeout", Duration.ofMinutes(6), Duration.ZERO, Duration.ofDays(1)));
+
+	/**
+	 * How long a leaving node waits for other members to acknowledge that it leaves.
+	 */
+	public static final Setting<Duration> LEAVE_TIMEOUT = add(
+			Setting.duration("leave.timeout", Duration.ofSeconds(5), Duration.ZERO, Duration.ofMinutes(10)));
+
+	/**
+	 * Key that all members share to encrypt and authenticate their packets: 32 random
+	 * bytes in Base64. Without a key, anybody who reaches the port can join.
+	 */
+	public static final Setting<String> KEY = add(Setting.of("security.key", String.class, null));
+
+	/**
+	 * Old key that this node also uses during a key rotation.
+	 */
+	public static final Setting<String> PREVIOUS_KEY = add(Setting.of("security.previous-key", String.class, null));
+
+	/**
+	 * Whether this node also sends and accepts plaintext packets. Needed only while a
+	 * running cluster gets its first key.
+	 */
+	public static final Setting<Boolean> ACCEPT_PLAINTEXT = add(
+			Setting.of("security.accept-plaintext", Boolean.class, false));
+
+	/**
+	 * Names of important members, such as load balancers, whose view this node compares
+	 * with its own. Differences show in the endpoint and the metrics.
+	 */
+	public static final Setting<List<String>> SENTINELS = add(Setting.list("sentinels"));
+
+	/**
+	 * Time between two reads of the revocation store.
+	 */
+	public static final Setting<Duration> REVOCATION_INTERVAL = add(Setting.duration("revocation.interval",
+			Duration.ofSeconds(10), Duration.ofMillis(100), Duration.ofDays(365)));
+
+	/**
+	 * Age at which the revocation list counts as unconfirmed. Must be longer than the
+	 * interval.
+	 */
+	public static final Setting<Duration> REVOCATION_MAX_AGE = add(Setting.duration("revocation.max-age",
+			Duration.ofMinutes(1), Duration.ofMillis(100), Duration.ofDays(365)));
+
+	/**
+	 * Whether this instance serves or refuses requests while its revocation list is
+	 * unconfirmed.
+	 */
+	public static final Setting<WhenUnconfirmed> WHEN_UNCONFIRMED = add(
+			Setting.of("revocation.when-unconfirmed", WhenUnconfirmed.class, WhenUnconfirmed.SERVE));
+
+	private Settings() {
+	}
+
+	private static <T> Setting<T> add(Setting<T> setting) {
+		ALL.add(setting);
+		return setting;
+	}
+
+}

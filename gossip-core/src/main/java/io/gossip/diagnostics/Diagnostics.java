@@ -1,0 +1,49 @@
+package io.gossip.diagnostics;
+
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+import io.gossip.GossipException;
+import io.gossip.Member;
+import io.gossip.Subscription;
+
+/**
+ * What a node reports about itself, for health checks, metrics and troubleshooting. All
+ * methods are thread-safe and return without blocking. The records of this package may
+ * gain components in later releases, so do not rely on their constructors.
+ */
+public interface Diagnostics {
+
+	/** Returns a snapshot of the node's state. */
+	NodeStatus status();
+
+	/** Returns how the node encrypts its packets. */
+	SecurityStatus security();
+
+	/** Returns the state of each configured sentinel, or none before the first start. */
+	List<SentinelStatus> sentinels();
+
+	/**
+	 * Returns the port that the node has bound, which may differ from the advertised one.
+	 * @throws IllegalStateException if the node has never been started
+	 */
+	int boundPort();
+
+	/**
+	 * Collects what the node knows beyond its view, such as who suspects whom. The result
+	 * is {@link Observations#NONE} if the node is not running.
+	 */
+	CompletionStage<Observations> observations();
+
+	/**
+	 * Asks a member for its view and compares it with this node's, including suspicions.
+	 * @return the differences; the stage fails with an {@link IllegalStateException} if
+	 * this node has not joined, and with a {@link GossipException} if the member does not
+	 * answer within three seconds
+	 */
+	CompletionStage<ViewComparison> compareWith(Member member);
+
+	/** Adds an observer of the protocol, for example to collect metrics. */
+	Subscription observe(ProtocolObserver observer);
+
+}

@@ -1,0 +1,98 @@
+package io.gossip.diagnostics;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.SortedMap;
+
+import io.gossip.Address;
+import io.gossip.NodePhase;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * An immutable snapshot of the state of a node. The counters start when the node is
+ * built, and continue across its restarts.
+ */
+public interface NodeStatus {
+
+	/** Returns the phase of the node's lifecycle. */
+	NodePhase phase();
+
+	/**
+	 * Returns whether the node sees no other member, although it has seeds or has lost
+	 * several members at once.
+	 */
+	boolean isolated();
+
+	/** Returns the number of attempts to join since the node last saw another member. */
+	int joinAttempts();
+
+	/**
+	 * Returns Lifeguard's local health score. It is 0 for a healthy node, and rises while
+	 * the node is slow or misses packets.
+	 */
+	int localHealth();
+
+	/**
+	 * Returns the share, from 0 to 1, of recently received view hashes that differ from
+	 * this node's. Suspicions do not change a view hash.
+	 */
+	double divergence();
+
+	/** Returns how many members sent the view hashes that differ. */
+	int divergentPeers();
+
+	/** Returns the number of membership updates that wait to be sent. */
+	int rumorsQueued();
+
+	/**
+	 * Returns the age of the oldest waiting update, or zero. If it stays above a few
+	 * seconds, a traffic limit is delaying updates.
+	 */
+	Duration oldestRumorAge();
+
+	/** Returns the number of published messages that wait to be passed on. */
+	int messagesQueued();
+
+	/** Returns the number of cluster events that wait for the application's listeners. */
+	int eventsQueued();
+
+	/** Returns how many events were merged because listeners were too slow. */
+	long eventsCoalesced();
+
+	/** Returns how many exceptions listeners and other callbacks have thrown. */
+	long listenerErrors();
+
+	/** Returns how many suspicions began within the last minute. */
+	int suspicionsPerMinute();
+
+	/** Returns how many times a member became suspected in this node's view. */
+	long suspicions();
+
+	/** Returns how many of those suspicions were refuted. */
+	long suspicionsRefuted();
+
+	/** Returns how many times a member was declared failed in this node's view. */
+	long failures();
+
+	/**
+	 * Returns how many failed members came back without a restart, which indicates false
+	 * positives or a network partition.
+	 */
+	long failuresRefuted();
+
+	/**
+	 * Returns how often the node dropped a packet or skipped work, by
+	 * {@link DropReason#label()}. Reasons that never occurred are absent.
+	 */
+	SortedMap<String, Long> drops();
+
+	/** Returns the address of another live process with this node's name, or null. */
+	@Nullable Address duplicate();
+
+	/** Returns the problems that an operator should solve, each with what to do. */
+	List<String> warnings();
+
+	/** Returns the internal error that stopped the node, or null. */
+	@Nullable Throwable failure();
+
+}

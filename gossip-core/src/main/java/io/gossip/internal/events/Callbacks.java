@@ -1,0 +1,153 @@
+package io.gossip.internal.events;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+
+import io.gossip.Subscription;
+import io.gossip.internal.support.LimitedExecutor;
+import io.gossip.internal.support.Scheduler;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the background work of one node, including all code of the application, in
+ * {@linkplain Lane lanes}. An exception from that code is logged and counted, and has no
+ * other effect.
+ */
+public final class Callbacks {
+
+	private final Scheduler scheduler;
+
+	private final ListenerErrorLog errors;
+
+	/** The lanes that have unfinished tasks. It is also the lock for their counts. */
+	private final Set<Lane> busy = new HashSet<>();
+
+	@SuppressWarnings("ThreadLocalUsage") // each node has lanes of its own
+	private final ThreadLocal<Lane> current = new ThreadLocal<>();
+
+	private final CompletableFuture<@Nullable Void> drained = new CompletableFuture<>();
+
+	private boolean isDraining;
+
+	private volatile boolean isClosed;
+
+	public Callbacks(Scheduler scheduler) {
+		this.scheduler = scheduler;
+		this.errors = new ListenerErrorLog(scheduler::nanoTime);
+	}
+
+	public Lane newLane() {
+		return new Lane();
+	}
+
+	/** Calls a listener on the current thread, unless the node is closed. */
+	public <E> void invoke(Consumer<? super E> listener, E event) {
+		try {
+			if (!this.isClosed) {
+				listener.accept(event);
+			}
+		}
+		catch (Throwable ex) {
+			failed(event, ex);
+		}
+		// An interrupt flag that a listener leaves set must not reach the next one.
+		Thread.interrupted();
+	}
+
+	/** Logs and counts an exception that the application threw on an event. */
+	public void failed(Object event, Throwable failure) {
+		try {
+			this.errors.log(event, failure);
+		}
+		catch (Throwable ex) {
+			// Logging calls the application's getMessage() and toString().
+			LoggerFactory.getLogger(Callbacks.class)
+				.error("A gossip callback threw a {}, which cannot be logged", failure.getClass().getName());
+		}
+	}
+
+	/** Returns whether the caller is a task of a lane, such as a listener. */
+	public boolean isInLane() {
+		return this.current.get() != null;
+	}
+
+	public long errorCount() {
+		return this.errors.count();
+	}
+
+	long nanoTime() {
+		return this.scheduler.nanoTime();
+	}
+
+	/**
+	 * Waits until all lanes but the caller's own are idle, and then drops all further
+	 * work.
+	 */
+	public void close(Duration timeout) {
+		Lane own = this.current.get();
+		synchronized (this.busy) {
+			this.isDraining = true;
+			this.busy.remove(own);
+			checkDrained();
+		}
+		this.scheduler.awaitQuietly(this.drained, timeout);
+		this.isClosed = true;
+	}
+
+	private void checkDrained() {
+		if (this.isDraining && this.busy.isEmpty()) {
+			this.drained.complete(null);
+		}
+	}
+
+	/** Runs tasks in order, one at a time, and holds a thread only while it has some. */
+	public final class Lane implements Executor {
+
+		private final Executor executor = new LimitedExecutor(Callbacks.this.scheduler, 1);
+
+		private int unfinished;
+
+		private Lane() {
+		}
+
+		@Override
+		public void execute(Runnable task) {
+			if (Callbacks.this.isClosed) {
+				return;
+			}
+			synchronized (Callbacks.this.busy) {
+				if (this.unfinished++ == 0) {
+					Callbacks.this.busy.add(this);
+				}
+			}
+			this.executor.execute(() -> run(task));
+		}
+
+		/** Adds a task after a delay, unless the subscription is closed before. */
+		public Subscription schedule(long delayNanos, Runnable task) {
+			return Callbacks.this.scheduler.schedule(delayNanos, () -> execute(task));
+		}
+
+		private void run(Runnable task) {
+			// In the simulator, a task that waits runs the tasks of other lanes
+			// meanwhile.
+			Lane outer = Callbacks.this.current.get();
+			Callbacks.this.current.set(this);
+			invoke((what) -> task.run(), "a background task");
+			Callbacks.this.current.set(outer);
+			synchronized (Callbacks.this.busy) {
+				if (--this.unfinished == 0) {
+					Callbacks.this.busy.remove(this);
+					checkDrained();
+				}
+			}
+		}
+
+	}
+
+}

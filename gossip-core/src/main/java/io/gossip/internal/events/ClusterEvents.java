@@ -1,0 +1,62 @@
+package io.gossip.internal.events;
+
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+
+import io.gossip.ClusterEvent;
+import io.gossip.Subscription;
+
+/**
+ * Distributes the events of a node. The application's listeners share one queue, and each
+ * listener of the library has its own, so that the application cannot delay it.
+ */
+public final class ClusterEvents {
+
+	private final Callbacks callbacks;
+
+	private final int queueMax;
+
+	private final EventQueue application;
+
+	private final List<EventQueue> queues = new CopyOnWriteArrayList<>();
+
+	public ClusterEvents(Callbacks callbacks, int queueMax, MembershipLog log) {
+		this.callbacks = callbacks;
+		this.queueMax = queueMax;
+		EventQueue logged = newQueue();
+		logged.subscribe((event) -> {
+			log.add(event);
+			if (logged.queued() == 0) {
+				log.flush();
+			}
+		});
+		this.application = newQueue();
+	}
+
+	private EventQueue newQueue() {
+		EventQueue queue = new EventQueue(this.callbacks, this.queueMax);
+		this.queues.add(queue);
+		return queue;
+	}
+
+	/** Returns the queue of the application's listeners. */
+	public EventQueue application() {
+		return this.application;
+	}
+
+	/** Adds a listener with a queue of its own. */
+	public Subscription subscribeSeparately(Consumer<? super ClusterEvent> listener) {
+		EventQueue queue = newQueue();
+		Subscription subscription = queue.subscribe(listener);
+		return () -> {
+			subscription.close();
+			this.queues.remove(queue);
+		};
+	}
+
+	public void publish(ClusterEvent event) {
+		this.queues.forEach((queue) -> queue.publish(event));
+	}
+
+}

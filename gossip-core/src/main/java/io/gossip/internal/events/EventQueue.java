@@ -1,0 +1,56 @@
+package io.gossip.internal.events;
+
+import java.util.ArrayDeque;
+
+import io.gossip.ClusterEvent;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A queue of cluster events. When it is full, {@link EventCoalescer} merges them, so that
+ * slow listeners may skip intermediate states of a member but never its latest one.
+ */
+public final class EventQueue extends ListenerQueue<ClusterEvent> {
+
+	private static final Logger LOGGER = LoggerFactory.getLogger(EventQueue.class);
+
+	private final int queueMax;
+
+	/**
+	 * The length at which events are merged next. It grows if many remain after a merge,
+	 * because each new event would otherwise merge the whole queue again.
+	 */
+	private int coalesceAt;
+
+	private long coalesced;
+
+	public EventQueue(Callbacks callbacks, int queueMax) {
+		super(callbacks, "cluster events");
+		this.queueMax = queueMax;
+	}
+
+	@Override
+	protected boolean add(ArrayDeque<ClusterEvent> waiting, ClusterEvent event) {
+		if (waiting.isEmpty()) {
+			this.coalesceAt = this.queueMax;
+		}
+		else if (waiting.size() >= this.coalesceAt) {
+			int merged = EventCoalescer.coalesce(waiting);
+			if (this.coalesced == 0 && merged > 0) {
+				LOGGER.warn(
+						"{} cluster events wait for slow listeners, so events about the same member are being merged."
+								+ " Make the listeners faster, or raise gossip.advanced.limits.max-queued-events.",
+						this.queueMax);
+			}
+			this.coalesced += merged;
+			this.coalesceAt = Math.max(this.queueMax, 2 * waiting.size());
+		}
+		return waiting.add(event);
+	}
+
+	/** Returns how many events were merged into others. */
+	public synchronized long coalesced() {
+		return this.coalesced;
+	}
+
+}

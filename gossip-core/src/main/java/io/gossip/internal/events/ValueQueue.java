@@ -1,0 +1,40 @@
+package io.gossip.internal.events;
+
+import java.util.ArrayDeque;
+import java.util.Iterator;
+import java.util.Objects;
+
+import io.gossip.ClusterValueChanged;
+
+/**
+ * A queue of changed cluster values. When it is long, changes of the same key are merged,
+ * so that slow listeners may skip intermediate values but never the last one.
+ */
+public final class ValueQueue extends ListenerQueue<ClusterValueChanged> {
+
+	/** The number of waiting changes from which on they are merged. */
+	static final int QUEUED_MAX = 1000;
+
+	public ValueQueue(Callbacks callbacks) {
+		super(callbacks, "cluster values");
+	}
+
+	@Override
+	protected boolean add(ArrayDeque<ClusterValueChanged> waiting, ClusterValueChanged change) {
+		String oldValue = change.oldValue();
+		if (waiting.size() >= QUEUED_MAX) {
+			boolean isMerged = false;
+			for (Iterator<ClusterValueChanged> all = waiting.iterator(); all.hasNext();) {
+				ClusterValueChanged earlier = all.next();
+				if (earlier.key().equals(change.key())) {
+					all.remove();
+					oldValue = isMerged ? oldValue : earlier.oldValue();
+					isMerged = true;
+				}
+			}
+		}
+		return Objects.equals(oldValue, change.newValue()) || waiting
+			.add(new ClusterValueChanged(change.key(), oldValue, change.newValue(), change.writer(), change.age()));
+	}
+
+}

@@ -1,0 +1,54 @@
+package io.gossip.internal.protocol;
+
+import java.util.SortedMap;
+
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import io.gossip.Address;
+import io.gossip.Member;
+import io.gossip.NodeId;
+import io.gossip.Zone;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A member as it travels on the wire. Every {@link Member} in the engine is of this type.
+ *
+ * @param id the identity
+ * @param instance a random number that is new at each start of the node
+ * @param name the name, at most 128 bytes of UTF-8
+ * @param address the UDP and TCP address
+ * @param zone the failure domain
+ * @param metadata the unmodifiable keys and values
+ * @param contentVersion the version of address, zone and metadata, 1 or more
+ * @param protocolMin the lowest protocol version that the member understands
+ * @param protocolMax the highest protocol version that the member understands
+ */
+@JsonIgnoreProperties({ "protocolMin", "protocolMax" })
+public record MemberRecord(NodeId id, int instance, String name, Address address, Zone zone,
+		SortedMap<String, String> metadata, int contentVersion, int protocolMin, int protocolMax) implements Member {
+
+	/** Compares all fields of two members, whereas {@code equals} compares only ids. */
+	public static boolean isIdentical(Member one, Member other) {
+		return one instanceof MemberRecord first && other instanceof MemberRecord second && first.equals(second)
+				&& first.instance == second.instance && first.contentVersion == second.contentVersion
+				&& first.protocolMin == second.protocolMin && first.protocolMax == second.protocolMax
+				&& first.name.equals(second.name) && first.address.equals(second.address)
+				&& first.zone.equals(second.zone) && first.metadata.equals(second.metadata);
+	}
+
+	@Override
+	public boolean equals(@Nullable Object other) {
+		return other instanceof Member member && this.id.equals(member.id());
+	}
+
+	@Override
+	public int hashCode() {
+		return this.id.hashCode();
+	}
+
+	@Override
+	public String toString() {
+		String text = this.address.toString();
+		return this.name.endsWith(text) ? this.name : this.name + " (" + text + ")";
+	}
+
+}

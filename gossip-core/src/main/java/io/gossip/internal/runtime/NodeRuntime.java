@@ -1,0 +1,349 @@
+package io.gossip.internal.runtime;
+
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.function.ObjLongConsumer;
+
+import io.gossip.GossipCluster;
+import io.gossip.GossipException;
+import io.gossip.Member;
+import io.gossip.NodeId;
+import io.gossip.NodePhase;
+import io.gossip.ServiceMetadata;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.SeedProvider;
+import io.gossip.config.Settings;
+import io.gossip.diagnostics.Diagnostics;
+import io.gossip.internal.events.Callbacks;
+import io.gossip.internal.events.ClusterEvents;
+import io.gossip.internal.events.MembershipLog;
+import io.gossip.internal.ownership.NodeOwnership;
+import io.gossip.internal.protocol.engine.EngineSetup;
+import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.internal.protocol.wire.MessageBody;
+import io.gossip.internal.support.NodeCalls;
+import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.topics.Messenger;
+import io.gossip.internal.topics.NodeTopics;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node, from the moment it is built until it is closed. It owns what outlives a
+ * restart, such as listeners, topics, metadata and counters, and starts one
+ * {@link NodeRun} at a time. {@code GossipNode} documents the lifecycle methods.
+ */
+public final class NodeRuntime {
+
+	/** Unnamed nodes are called {@code label@address}, and names have 128 bytes. */
+	private static final int LABEL_CHARS_MAX = 24;
+
+	/** How long {@link #close()} waits for listeners. */
+	private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
+
+	final Scheduler scheduler;
+
+	final GossipConfig config;
+
+	final NodeId id;
+
+	final @Nullable SeedProvider seeds;
+
+	final Function<EngineSetup, GossipEngine> engines;
+
+	final Callbacks callbacks;
+
+	final NodeCalls calls;
+
+	final NodeDiagnostics diagnostics;
+
+	final NodeMetadata metadata;
+
+	final ClusterEvents events;
+
+	final NodeTopics topics;
+
+	final NodeValues values;
+
+	final NodeGauges gauges;
+
+	final NodeOwnership ownership;
+
+	private final Transport transport;
+
+	private final GossipCluster cluster = new RuntimeCluster(this);
+
+	private final ReentrantLock starting = new ReentrantLock();
+
+	private final AtomicBoolean isClosed = new AtomicBoolean();
+
+	private final CompletableFuture<Void> terminated = new CompletableFuture<>();
+
+	private volatile CompletableFuture<Void> joined = new CompletableFuture<>();
+
+	private volatile @Nullable NodeRun run;
+
+	/**
+	 * Creates a node that is not started.
+	 * @param seeds the source of seeds, or null if there are none
+	 * @param engines creates the engine of each run. The simulator may return one that is
+	 * already running, which the runtime then takes over.
+	 */
+	public NodeRuntime(GossipConfig config, @Nullable SeedProvider seeds, Scheduler scheduler, Transport transport,
+			Function<EngineSetup, GossipEngine> engines) {
+		this.config = config;
+		this.seeds = seeds;
+		this.scheduler = scheduler;
+		this.transport = transport;
+		this.engines = engines;
+		this.id = config.find(Settings.NODE_NAME)
+			.map((name) -> NodeId.ofName(config.get(Settings.CLUSTER), name))
+			.orElseGet(() -> NodeId.random(scheduler.random()));
+		this.callbacks = new Callbacks(scheduler);
+		this.calls = new NodeCalls(scheduler);
+		this.diagnostics = new NodeDiagnostics(this);
+		this.metadata = new NodeMetadata(config);
+		this.events = new ClusterEvents(this.callbacks, config.get(AdvancedSettings.MAX_QUEUED_EVENTS),
+				new MembershipLog(this.cluster::view, this.cluster::localMember));
+		this.topics = new NodeTopics(scheduler, this.calls, this.callbacks, new EngineMessenger(), config, this.id);
+		this.values = new NodeValues(this);
+		this.gauges = new NodeGauges(this);
+		this.ownership = new NodeOwnership(scheduler, this.callbacks);
+	}
+
+	/**
+	 * Returns what threads and logs call a node before it has an address: its name, or
+	 * else its service or cluster.
+	 */
+	public static String label(GossipConfig config) {
+		String service = config.get(Settings.METADATA)
+			.getOrDefault(ServiceMetadata.SERVICE, config.get(Settings.CLUSTER));
+		return config.find(Settings.NODE_NAME)
+			.orElse(service.substring(0, Math.min(service.length(), LABEL_CHARS_MAX)));
+	}
+
+	public GossipCluster cluster() {
+		return this.cluster;
+	}
+
+	public GossipConfig config() {
+		return this.config;
+	}
+
+	public Diagnostics diagnostics() {
+		return this.diagnostics;
+	}
+
+	public Scheduler scheduler() {
+		return this.scheduler;
+	}
+
+	public Callbacks callbacks() {
+		return this.callbacks;
+	}
+
+	public ClusterEvents events() {
+		return this.events;
+	}
+
+	public NodeTopics topics() {
+		return this.topics;
+	}
+
+	/** Returns the metadata that the application has set. */
+	public Map<String, String> metadata() {
+		return this.metadata.current();
+	}
+
+	public NodePhase phase() {
+		NodeRun current = this.run;
+		return (current != null) ? current.state().phase() : NodePhase.STOPPED;
+	}
+
+	public void start() {
+		this.starting.lock();
+		try {
+			checkOpen();
+			NodeRun previous = this.run;
+			if (previous != null) {
+				if (phase() == NodePhase.JOINING || phase() == NodePhase.JOINED) {
+					return;
+				}
+				previous.halt();
+				if (this.joined.isDone()) {
+					this.joined = new CompletableFuture<>();
+				}
+			}
+			StateFile file = StateFile.open(this.config);
+			new NodeRun(this, this.transport.bind(this.config), file, this.joined).start((opened) -> {
+				checkOpen();
+				this.run = opened;
+			});
+		}
+		finally {
+			this.starting.unlock();
+		}
+	}
+
+	private void checkOpen() {
+		if (this.isClosed.get()) {
+			throw new IllegalStateException("The node is closed and cannot be started again: build a new one");
+		}
+	}
+
+	public CompletionStage<Void> joined() {
+		return NodeCalls.completedBy(this.scheduler::executeInBackground, this.joined);
+	}
+
+	public boolean awaitJoined(Duration timeout) {
+		try {
+			this.calls.await(this.joined, timeout);
+			return true;
+		}
+		catch (TimeoutException ex) {
+			return false;
+		}
+	}
+
+	public void announcePause(Duration pause) {
+		if (pause.isNegative() || pause.isZero()) {
+			throw new IllegalArgumentException("The pause must be longer than zero, not " + pause);
+		}
+		long pauseNanos = TimeUnit.NANOSECONDS.convert(pause);
+		this.calls.<Void>call((result) -> {
+			running("announce a pause").driver()
+				.input((engine, nowNanos) -> engine.announcePause(nowNanos, pauseNanos));
+			result.complete(null);
+		});
+	}
+
+	public void leave() {
+		this.calls.checkMayBlock();
+		this.scheduler.awaitQuietly(beginToLeave(), this.config.get(Settings.LEAVE_TIMEOUT).plus(NodeCalls.TIMEOUT));
+	}
+
+	public CompletionStage<Void> leaveAsync() {
+		return NodeCalls.completedBy(this.scheduler::executeInBackground, beginToLeave());
+	}
+
+	private CompletableFuture<Void> beginToLeave() {
+		NodeRun current = activeRun();
+		return (current != null) ? current.leave() : CompletableFuture.completedFuture(null);
+	}
+
+	public void halt() {
+		NodeRun current = this.run;
+		if (current != null) {
+			current.halt();
+		}
+	}
+
+	public void close() {
+		if (!this.isClosed.compareAndSet(false, true)) {
+			// The thread that closes the node waits for its listeners, not vice versa.
+			if (!this.scheduler.isNodeThread() && !this.callbacks.isInLane()) {
+				this.scheduler.awaitQuietly(this.terminated,
+						this.config.get(Settings.LEAVE_TIMEOUT).plus(NodeCalls.TIMEOUT));
+			}
+			return;
+		}
+		if (this.scheduler.isNodeThread()) {
+			this.scheduler.executeInBackground(this::shutDown);
+		}
+		else {
+			shutDown();
+		}
+	}
+
+	private void shutDown() {
+		// Wait for a start that is in progress. Later ones find the node closed.
+		CompletableFuture<Void> lastJoin;
+		this.starting.lock();
+		try {
+			lastJoin = this.joined;
+		}
+		finally {
+			this.starting.unlock();
+		}
+		leave();
+		halt();
+		lastJoin.completeExceptionally(new GossipException("The node was closed before it had joined"));
+		this.callbacks.close(DRAIN_TIMEOUT);
+		this.scheduler.close();
+		this.terminated.complete(null);
+	}
+
+	/** Passes an input to the engine on the node thread, if the node is running. */
+	public void tell(ObjLongConsumer<GossipEngine> input) {
+		NodeRun current = activeRun();
+		if (current != null) {
+			this.scheduler.execute(() -> current.driver().input(input));
+		}
+	}
+
+	/** Returns the current or last run, or null if the node has never been started. */
+	@Nullable NodeRun lastRun() {
+		return this.run;
+	}
+
+	/** Like {@link #lastRun()}, but throws an {@link IllegalStateException} for null. */
+	NodeRun startedRun() {
+		NodeRun current = this.run;
+		if (current == null) {
+			throw new IllegalStateException("The node has no address yet, because it has never been started");
+		}
+		return current;
+	}
+
+	/** Returns the current run, or null if the node is stopped or broken. */
+	@Nullable NodeRun activeRun() {
+		NodeRun current = this.run;
+		return (current != null && current.driver().isOpen()) ? current : null;
+	}
+
+	/**
+	 * Like {@link #activeRun()}, but throws an {@link IllegalStateException} for null.
+	 */
+	NodeRun running(String action) {
+		NodeRun current = activeRun();
+		if (current == null) {
+			throw Failures.notJoined(action, (phase() == NodePhase.BROKEN) ? NodePhase.BROKEN : NodePhase.STOPPED);
+		}
+		return current;
+	}
+
+	@Override
+	public String toString() {
+		NodeRun current = this.run;
+		return ((current != null) ? current.state().self() : label(this.config)) + " of cluster '"
+				+ this.config.get(Settings.CLUSTER) + "': " + phase().name().toLowerCase(Locale.ROOT) + ", "
+				+ this.cluster.view().size() + " members";
+	}
+
+	/** Passes the messages of topics to the engine of the current run. */
+	private final class EngineMessenger implements Messenger {
+
+		@Override
+		public void broadcast(String topic, byte[] payload) {
+			String action = "publish on topic '" + topic + "'";
+			byte[] body = MessageBody.encode(topic, payload);
+			running(action).driver().request(action, (engine, nowNanos) -> engine.broadcast(nowNanos, body));
+		}
+
+		@Override
+		public void send(Member receiver, String topic, byte[] payload, CompletableFuture<Void> written) {
+			String action = "send on topic '" + topic + "' to " + receiver;
+			running(action).driver().send(action, receiver.id(), MessageBody.encode(topic, payload), written);
+		}
+
+	}
+
+}

@@ -1,0 +1,94 @@
+package io.gossip.internal.runtime;
+
+import java.util.Map;
+import java.util.function.Consumer;
+
+import io.gossip.ClusterEvent;
+import io.gossip.ClusterValues;
+import io.gossip.ClusterView;
+import io.gossip.Codec;
+import io.gossip.Gauges;
+import io.gossip.GossipCluster;
+import io.gossip.Member;
+import io.gossip.NodeId;
+import io.gossip.Ownership;
+import io.gossip.Subscription;
+import io.gossip.Topic;
+import io.gossip.internal.support.NodeCalls;
+
+/** The one implementation of {@link GossipCluster}. */
+final class RuntimeCluster implements GossipCluster {
+
+	private final NodeRuntime node;
+
+	RuntimeCluster(NodeRuntime node) {
+		this.node = node;
+	}
+
+	@Override
+	public Member localMember() {
+		return this.node.startedRun().state().self();
+	}
+
+	@Override
+	public ClusterView view() {
+		NodeRun run = this.node.lastRun();
+		return (run != null) ? run.state().view() : ClusterView.of();
+	}
+
+	@Override
+	public Subscription subscribe(Consumer<? super ClusterEvent> listener) {
+		return this.node.events.application().subscribe(listener);
+	}
+
+	@Override
+	public void updateMetadata(Consumer<Map<String, String>> change) {
+		this.node.metadata.update(change);
+		// A run that is just being opened picks the change up when it begins to join.
+		NodeRun run = this.node.lastRun();
+		if (run == null) {
+			return;
+		}
+		if (this.node.scheduler.isNodeThread() || !run.driver().isOpen()) {
+			run.publishMetadata();
+		}
+		else {
+			this.node.scheduler.awaitQuietly(this.node.calls.<Void>submit((result) -> {
+				run.publishMetadata();
+				result.complete(null);
+			}), NodeCalls.TIMEOUT);
+		}
+	}
+
+	@Override
+	public void probe(Member member) {
+		NodeId id = member.id();
+		this.node.tell((engine, nowNanos) -> engine.probe(nowNanos, id));
+	}
+
+	@Override
+	public <T> Topic<T> topic(String name, Codec<T> codec) {
+		return this.node.topics.topic(name, codec);
+	}
+
+	@Override
+	public ClusterValues values() {
+		return this.node.values;
+	}
+
+	@Override
+	public Gauges gauges() {
+		return this.node.gauges;
+	}
+
+	@Override
+	public Ownership ownership() {
+		return this.node.ownership;
+	}
+
+	@Override
+	public String toString() {
+		return this.node.toString();
+	}
+
+}

@@ -1,0 +1,93 @@
+package io.gossip.internal.runtime;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+
+import io.gossip.Address;
+import io.gossip.ClusterView;
+import io.gossip.GossipException;
+import io.gossip.NodeId;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.diagnostics.SecurityStatus;
+import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.membership.MemberInterner;
+import io.gossip.internal.protocol.wire.PacketScratch;
+import io.gossip.internal.seeds.OwnAddresses;
+import org.jspecify.annotations.Nullable;
+
+/** The port through which the runtime sends and receives packets. */
+@FunctionalInterface
+public interface Transport {
+
+	/**
+	 * Acquires the addresses for one run of a node. This may block, and runs on the
+	 * thread that starts the node.
+	 * @throws GossipException if the port is in use
+	 * @throws InvalidSettingException if an address or the certificate cannot be used
+	 */
+	Endpoint bind(GossipConfig config);
+
+	/** The bound transport of one run. The node thread calls it, unless noted. */
+	interface Endpoint {
+
+		/** Returns the bound and the advertised address. Any thread may call this. */
+		OwnAddresses addresses();
+
+		/** Begins to pass received packets to the host. */
+		void open(Host host);
+
+		/** Sends a datagram, copying the bytes. */
+		void sendDatagram(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length);
+
+		/**
+		 * Sends a frame on a connection, copying the bytes.
+		 * @param written if not null, completes when the frame has been written, or fails
+		 * with a {@link GossipException}
+		 */
+		void sendFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length,
+				@Nullable CompletableFuture<Void> written);
+
+		/** Writes out what was sent since the last flush. */
+		default void flush() {
+		}
+
+		/**
+		 * Releases the addresses. Another thread calls this if the node thread is gone.
+		 * @return completes when they can be bound again
+		 */
+		Future<?> close();
+
+		/**
+		 * Returns the state of encryption, or null if the settings tell all there is. Any
+		 * thread may call this.
+		 */
+		default @Nullable SecurityStatus security(ClusterView view) {
+			return null;
+		}
+
+		/** Returns the cache of members that nodes on the same thread share. */
+		default MemberInterner interner() {
+			return new MemberInterner(16);
+		}
+
+		/** Returns the packet buffers that nodes on the same thread share. */
+		default PacketScratch scratch(int frameBytesMax) {
+			return new PacketScratch(frameBytesMax);
+		}
+
+	}
+
+	/**
+	 * The node that an endpoint serves.
+	 *
+	 * @param id the identity of the node
+	 * @param inbound receives the packets
+	 * @param view returns the current view
+	 * @param log reports rejected peers, keys and certificates
+	 */
+	record Host(NodeId id, Inbound inbound, Supplier<ClusterView> view, NodeLog log) {
+	}
+
+}

@@ -1,0 +1,122 @@
+package io.gossip.internal.support;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
+
+import io.gossip.GossipException;
+
+/**
+ * Carries calls of the application to the node thread, and their results back. It is the
+ * one place that implements the rules for plain methods and their {@code Async} twins.
+ */
+public final class NodeCalls {
+
+	/** Only a blocked node thread or a stalled connection takes this long. */
+	public static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+	/** A few, so that one continuation that blocks does not delay all others. */
+	private static final int COMPLETION_THREADS = 4;
+
+	private final Scheduler scheduler;
+
+	private final Executor completions;
+
+	public NodeCalls(Scheduler scheduler) {
+		this.scheduler = scheduler;
+		this.completions = LimitedExecutor.elastic(scheduler, COMPLETION_THREADS);
+	}
+
+	/** Runs a call and waits for its result. */
+	public <T> T call(Call<T> call) {
+		return call(call, TIMEOUT);
+	}
+
+	/** Runs a call and waits for its result, or throws a {@link GossipException}. */
+	public <T> T call(Call<T> call, Duration timeout) {
+		checkMayBlock();
+		try {
+			return await(submit(call), timeout);
+		}
+		catch (TimeoutException ex) {
+			throw new GossipException("The node did not finish the call within " + timeout.toMillis()
+					+ " ms, so it may or may not take effect", ex);
+		}
+	}
+
+	/** Runs a call, and completes the returned stage in the background. */
+	public <T> CompletionStage<T> callAsync(Call<T> call) {
+		return completedBy(this.completions, submit(call));
+	}
+
+	/** Waits for a future, and rethrows its exception on the calling thread. */
+	public <T> T await(Future<T> future, Duration timeout) throws TimeoutException {
+		checkMayBlock();
+		try {
+			return this.scheduler.await(future, timeout);
+		}
+		catch (ExecutionException ex) {
+			if (!(ex.getCause() instanceof RuntimeException cause)) {
+				throw new GossipException("The node failed: " + ex.getCause(), ex.getCause());
+			}
+			if (cause instanceof GossipException || cause instanceof IllegalStateException) {
+				// The stack trace of the node thread would not show who made the call.
+				cause.fillInStackTrace();
+			}
+			throw cause;
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new GossipException("Interrupted while waiting for the node; the call may still take effect", ex);
+		}
+	}
+
+	/** Throws an {@link IllegalStateException} on the node thread. */
+	public void checkMayBlock() {
+		if (this.scheduler.isNodeThread()) {
+			throw new IllegalStateException("This method blocks, so it must not be called from a protocol observer or"
+					+ " on the node's event loop: use its Async twin, or call it from another thread");
+		}
+	}
+
+	/**
+	 * Runs a call. The future completes on the node thread, so it must not be handed to
+	 * the application.
+	 */
+	public <T> CompletableFuture<T> submit(Call<T> call) {
+		CompletableFuture<T> result = new CompletableFuture<>();
+		boolean isAccepted = this.scheduler.execute(() -> {
+			try {
+				call.run(result);
+			}
+			catch (RuntimeException | Error ex) {
+				result.completeExceptionally(ex);
+			}
+		});
+		if (!isAccepted) {
+			result
+				.completeExceptionally(new IllegalStateException("The node is closed, or its event loop is shut down"));
+		}
+		return result;
+	}
+
+	/** Returns a read-only stage whose continuations run on the given executor. */
+	public static <T> CompletionStage<T> completedBy(Executor executor, CompletableFuture<T> source) {
+		return (source.isDone() ? source : source.whenCompleteAsync((result, failure) -> {
+		}, executor)).minimalCompletionStage();
+	}
+
+	/** Work for the node thread, which completes the result at once or later. */
+	@FunctionalInterface
+	public interface Call<T> {
+
+		/** Does the work. An exception fails the result. */
+		void run(CompletableFuture<T> result);
+
+	}
+
+}

@@ -1,0 +1,126 @@
+package io.gossip.internal.transport;
+
+import java.security.SecureRandom;
+import java.time.Clock;
+import java.util.List;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+
+import io.gossip.Address;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
+import io.gossip.internal.crypto.ClusterKey;
+import io.gossip.internal.crypto.KeyRing;
+import io.gossip.internal.runtime.NodeLog;
+import io.gossip.internal.runtime.Transport;
+import io.gossip.internal.security.CertificateSource;
+import io.gossip.internal.security.DatagramCipher;
+import io.gossip.internal.security.RingExchange;
+import io.gossip.internal.support.LimitedExecutor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a node with a certificate needs beyond its sockets: TLS for connections, the ring
+ * of keys that encrypts its datagrams, and a timer that rotates those keys and watches
+ * the certificate.
+ */
+final class CertificateKeys implements RingExchange.Wire {
+
+	/** The longest time that a new key gets to reach all members before it is used. */
+	private static final long SPREAD_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
+
+	/** How often this node exchanges keys with a random member in that time. */
+	private static final int EXCHANGES = 30;
+
+	/** Beyond this many waiting handshake steps, further handshakes time out. */
+	private static final int HANDSHAKES_MAX = 1024;
+
+	private final KeyRing ring;
+
+	private final RingExchange exchange;
+
+	private final TlsStreams tls;
+
+	private final DatagramCipher cipher;
+
+	private final BiConsumer<Address, byte[]> sender;
+
+	private final NodeLog log;
+
+	private final Future<?> timer;
+
+	private volatile @Nullable ClusterKey current;
+
+	CertificateKeys(GossipConfig config, CertificateSource certificate, EventLoopScheduler scheduler,
+			Transport.Host host, DatagramCipher cipher, BiConsumer<Address, byte[]> sender) {
+		String cluster = config.get(Settings.CLUSTER);
+		long lifetimeNanos = config.get(AdvancedSettings.KEY_LIFETIME).toNanos();
+		long spreadNanos = Math.min(SPREAD_NANOS_MAX, lifetimeNanos / 4);
+		SecureRandom random = new SecureRandom();
+		Executor background = bounded(new LimitedExecutor(scheduler, 1));
+		this.cipher = cipher;
+		this.sender = sender;
+		this.log = host.log();
+		this.ring = new KeyRing(cluster, random, lifetimeNanos, spreadNanos);
+		this.exchange = new RingExchange(this.ring, spreadNanos, cluster, host.id(), host.view(), random,
+				System.nanoTime(), this);
+		this.tls = new TlsStreams(certificate, cluster, background);
+		CertificateWatch watch = new CertificateWatch(certificate, background, Clock.systemUTC(), this.log);
+		this.timer = scheduler.loop().scheduleWithFixedDelay(() -> {
+			long nowNanos = System.nanoTime();
+			this.exchange.onTimer(nowNanos);
+			onKeys(nowNanos);
+			watch.onTimer(nowNanos);
+		}, 0, spreadNanos / EXCHANGES, TimeUnit.NANOSECONDS);
+	}
+
+	private static Executor bounded(Executor executor) {
+		Semaphore room = new Semaphore(HANDSHAKES_MAX);
+		return (task) -> {
+			if (room.tryAcquire()) {
+				executor.execute(() -> {
+					room.release();
+					task.run();
+				});
+			}
+		};
+	}
+
+	RingExchange exchange() {
+		return this.exchange;
+	}
+
+	TlsStreams tls() {
+		return this.tls;
+	}
+
+	/** Returns the key that encrypts datagrams, or null. Any thread may call this. */
+	@Nullable ClusterKey current() {
+		return this.current;
+	}
+
+	@Override
+	public void send(Address to, byte[] frame) {
+		this.sender.accept(to, frame);
+	}
+
+	@Override
+	public void onKeys(long nowNanos) {
+		this.cipher.opener().use(this.ring.keys());
+		ClusterKey key = this.ring.sealing(nowNanos);
+		if (key != null && !key.equals(this.current)) {
+			this.current = key;
+			this.cipher.encryptWith(key);
+			this.log.encrypts(List.of(key));
+		}
+	}
+
+	void close() {
+		this.timer.cancel(false);
+	}
+
+}

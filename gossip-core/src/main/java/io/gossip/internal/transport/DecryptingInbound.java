@@ -1,0 +1,116 @@
+package io.gossip.internal.transport;
+
+import java.util.List;
+
+import io.gossip.Address;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.crypto.DatagramOpener;
+import io.gossip.internal.crypto.Opening;
+import io.gossip.internal.protocol.UnreachableReason;
+import io.gossip.internal.runtime.Inbound;
+import io.gossip.internal.security.DatagramCipher;
+import io.gossip.internal.security.KeyChange;
+import io.gossip.internal.security.RejectedPeers;
+import io.gossip.internal.security.RingExchange;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decrypts received datagrams and passes on the packets. It drops and reports those that
+ * fail a check. Frames arrive already decrypted and pass unchanged, except that frames
+ * about keys go to the {@link RingExchange}.
+ */
+final class DecryptingInbound implements Inbound {
+
+	private final Inbound next;
+
+	private final LoopLocal local;
+
+	private final DatagramCipher cipher;
+
+	private final RejectedPeers log;
+
+	private final KeyChange change;
+
+	private final @Nullable RingExchange ring;
+
+	private volatile int sessions;
+
+	DecryptingInbound(Inbound next, LoopLocal local, DatagramCipher cipher, RejectedPeers log, KeyChange change,
+			@Nullable RingExchange ring) {
+		this.next = next;
+		this.local = local;
+		this.cipher = cipher;
+		this.log = log;
+		this.change = change;
+		this.ring = ring;
+	}
+
+	@Override
+	public void onDatagram(Address from, byte[] buffer, int offset, int length) {
+		byte[] target = this.local.openScratch(length);
+		Opening opening = this.cipher.decrypt(System.nanoTime(), from, buffer, offset, length, target);
+		if (opening == Opening.OPENED) {
+			DatagramOpener opener = this.cipher.opener();
+			this.log.understood(from);
+			if (this.sessions != opener.sessions()) {
+				this.sessions = opener.sessions();
+			}
+			this.change.onHeard(target, opener.length(), opener.isUnderFirstKey());
+			this.next.onDatagram(from, target, 0, opener.length());
+		}
+		else if (opening == Opening.PLAINTEXT) {
+			this.log.understood(from);
+			this.next.onDatagram(from, buffer, offset, length);
+		}
+		else if (opening != Opening.SECOND_COPY) {
+			this.next.onDropped(DropReason.valueOf(opening.name()));
+			report(opening, from, buffer, offset);
+		}
+	}
+
+	private void report(Opening opening, Address from, byte[] buffer, int offset) {
+		if (opening == Opening.UNKNOWN_KEY && this.ring != null) {
+			this.ring.onUnknownKey(System.nanoTime(), from);
+		}
+		else if (opening == Opening.UNKNOWN_KEY && this.log.isStranger(from)) {
+			this.log.unknownKey(from, List.of(DatagramOpener.keyId(buffer, offset)), false);
+		}
+		else if (opening == Opening.NOT_ENCRYPTED && this.log.isStranger(from)) {
+			this.log.notSealed(from);
+		}
+		else if (opening == Opening.FORGED) {
+			this.log.forged(from);
+		}
+	}
+
+	/** Returns how many sessions the replay protection remembers, on any thread. */
+	int sessions() {
+		return this.sessions;
+	}
+
+	@Override
+	public void onFrame(Address from, byte[] buffer, int offset, int length) {
+		if (this.ring == null || !RingExchange.isAboutKeys(buffer, offset)) {
+			this.next.onFrame(from, buffer, offset, length);
+		}
+		else if (!this.ring.onFrame(System.nanoTime(), from, buffer, offset, length)) {
+			this.next.onDropped(DropReason.MALFORMED);
+		}
+	}
+
+	@Override
+	public void onUnreachable(Address to, UnreachableReason why) {
+		this.next.onUnreachable(to, why);
+	}
+
+	@Override
+	public void onWritable(boolean writable) {
+		this.next.onWritable(writable);
+	}
+
+	@Override
+	public void onDropped(DropReason reason) {
+		this.next.onDropped(reason);
+	}
+
+}

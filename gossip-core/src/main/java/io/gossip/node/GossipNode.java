@@ -1,0 +1,326 @@
+package io.gossip.node;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ThreadFactory;
+import java.util.function.Consumer;
+
+import io.gossip.GossipCluster;
+import io.gossip.GossipException;
+import io.gossip.MemberEvent;
+import io.gossip.NodePhase;
+import io.gossip.ServiceMetadata;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.config.SeedProvider;
+import io.gossip.config.Setting;
+import io.gossip.config.Settings;
+import io.gossip.diagnostics.Diagnostics;
+import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.internal.runtime.NodeRuntime;
+import io.gossip.internal.runtime.StandaloneTransport;
+import io.gossip.internal.runtime.Transport;
+import io.gossip.internal.seeds.SeedSource;
+import io.gossip.internal.transport.EventLoopScheduler;
+import io.gossip.internal.transport.NettyTransport;
+import io.netty.channel.EventLoopGroup;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A node: the lifecycle of this process's membership in a cluster. Application code uses
+ * {@link #cluster()}. With Spring Boot, the node is a bean that starts and stops with the
+ * application context.
+ *
+ * <pre>
+ * try (GossipNode node = GossipNode.builder().cluster("orders").seeds("host-a").start()) {
+ *     GossipCluster cluster = node.cluster();
+ *     cluster.subscribe(MemberEvent.Failed.class, (event) -&gt; alert(event.member()));
+ *     ...
+ * }   // leaves gracefully
+ * </pre>
+ *
+ * <p>
+ * All methods are thread-safe, and follow the {@linkplain io.gossip rules for errors and
+ * threads}. A node can be started again after {@link #leave()} or {@link #halt()}, and
+ * keeps its identity, metadata and subscriptions. Its threads are daemon threads, which
+ * end when it is closed.
+ */
+public final class GossipNode implements AutoCloseable {
+
+	private final NodeRuntime runtime;
+
+	private GossipNode(NodeRuntime runtime) {
+		this.runtime = runtime;
+	}
+
+	/** Returns a builder with the default settings and no seeds. */
+	public static Builder builder() {
+		return new Builder();
+	}
+
+	/**
+	 * Wraps the runtime of a simulated node. This method is not part of the API.
+	 * @hidden
+	 */
+	@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+	public static GossipNode of(NodeRuntime runtime) {
+		return new GossipNode(runtime);
+	}
+
+	/** Returns the API for applications, which is the same object for the node's life. */
+	public GossipCluster cluster() {
+		return this.runtime.cluster();
+	}
+
+	/** Returns the configuration with which the node was built. */
+	public GossipConfig config() {
+		return this.runtime.config();
+	}
+
+	/** Returns what the node reports for health checks and metrics. */
+	public Diagnostics diagnostics() {
+		return this.runtime.diagnostics();
+	}
+
+	/**
+	 * Returns the services for framework integrations, which applications rarely need.
+	 */
+	public NodeServices services() {
+		return new NodeServices(this.runtime);
+	}
+
+	/** Returns the current phase of the lifecycle. */
+	public NodePhase phase() {
+		return this.runtime.phase();
+	}
+
+	/**
+	 * Binds the sockets and begins to join, without waiting for a seed to answer. A node
+	 * without seeds has joined when this method returns. If the node is already joining
+	 * or has joined, this method does nothing.
+	 * @throws IllegalStateException if the node is closed
+	 * @throws InvalidSettingException if an address, the state directory or the
+	 * certificate cannot be used
+	 * @throws GossipException.PortInUse if the port is in use
+	 */
+	public void start() {
+		this.runtime.start();
+	}
+
+	/**
+	 * Returns a stage that completes when the node has joined, after its current start
+	 * or, if it has never been started, its first one. The node keeps trying for as long
+	 * as no seed answers.
+	 * @return a stage that fails with {@link GossipException.NameConflict} if another
+	 * live process has this node's name, with {@link GossipException.NotTrusted} if a
+	 * seed has another key or rejects the certificate (the node still keeps trying), and
+	 * with a {@link GossipException} if the node stops first
+	 */
+	public CompletionStage<Void> joined() {
+		return this.runtime.joined();
+	}
+
+	/**
+	 * Waits until the node has joined.
+	 * @return whether it joined within the timeout
+	 * @throws GossipException for the reasons that {@link #joined()} lists
+	 */
+	public boolean awaitJoined(Duration timeout) {
+		return this.runtime.awaitJoined(timeout);
+	}
+
+	/**
+	 * Tells the other members that this process is about to pause, for example for a heap
+	 * dump, so that they do not declare it failed meanwhile. They wait no longer than
+	 * their {@link AdvancedSettings#MAX_ANNOUNCED_PAUSE}. The pause may begin when this
+	 * method returns.
+	 * @param pause the longest time that the pause may take
+	 * @throws IllegalArgumentException if the pause is not positive
+	 * @throws IllegalStateException if the node is not running
+	 */
+	public void announcePause(Duration pause) {
+		this.runtime.announcePause(pause);
+	}
+
+	/**
+	 * Leaves the cluster gracefully, so that the others report {@link MemberEvent.Left}.
+	 * This method returns when they have acknowledged it, or after
+	 * {@link Settings#LEAVE_TIMEOUT}. The sockets stay open until the node is halted or
+	 * closed. If the node is not running, this method does nothing.
+	 */
+	public void leave() {
+		this.runtime.leave();
+	}
+
+	/** Like {@link #leave()}, but without blocking. */
+	public CompletionStage<Void> leaveAsync() {
+		return this.runtime.leaveAsync();
+	}
+
+	/**
+	 * Closes the sockets without telling anybody. Unless the node has left before, this
+	 * looks like a crash to the others, who report {@link MemberEvent.Failed}. If the
+	 * node is not running, this method does nothing.
+	 */
+	public void halt() {
+		this.runtime.halt();
+	}
+
+	/**
+	 * {@linkplain #leave() Leaves} gracefully, stops for good and ends the node's
+	 * threads. Listeners get up to two seconds to handle the remaining events, and are
+	 * interrupted after that. No further listener is called once this method has
+	 * returned. Further calls only wait for the first one.
+	 */
+	@Override
+	public void close() {
+		this.runtime.close();
+	}
+
+	@Override
+	public String toString() {
+		return this.runtime.toString();
+	}
+
+	/** A builder of nodes. It is not thread-safe. */
+	public static final class Builder {
+
+		private final List<Consumer<GossipConfig.Builder>> overrides = new ArrayList<>();
+
+		private GossipConfig config = GossipConfig.defaults();
+
+		private @Nullable SeedProvider seeds;
+
+		private @Nullable EventLoopGroup group;
+
+		private @Nullable ThreadFactory threadFactory;
+
+		private boolean isStandalone;
+
+		private Builder() {
+		}
+
+		/** Sets the configuration, which the other methods of this builder override. */
+		public Builder config(GossipConfig base) {
+			this.config = Objects.requireNonNull(base, "config");
+			return this;
+		}
+
+		/** Sets one of the {@link Settings} or {@link AdvancedSettings}. */
+		public <T> Builder set(Setting<T> setting, @Nullable T value) {
+			this.overrides.add((builder) -> builder.set(setting, value));
+			return this;
+		}
+
+		/** Sets {@link Settings#CLUSTER}, the name of the cluster. */
+		public Builder cluster(String name) {
+			return set(Settings.CLUSTER, name);
+		}
+
+		/** Sets {@link Settings#NODE_NAME}, the unique name of this node. */
+		public Builder name(String name) {
+			return set(Settings.NODE_NAME, name);
+		}
+
+		/** Adds an entry to the metadata, such as {@link ServiceMetadata#SERVICE}. */
+		public Builder metadata(String key, String value) {
+			this.overrides.add((builder) -> builder.metadata(key, value));
+			return this;
+		}
+
+		/**
+		 * Sets the members through which this node joins. Without seeds, it forms a
+		 * cluster of its own, which others can join.
+		 * @param addresses the seeds, such as {@code host-a} or {@code 10.0.0.7:7946};
+		 * {@link SeedProvider} lists all forms
+		 * @throws InvalidSettingException if a seed is malformed
+		 */
+		public Builder seeds(String... addresses) {
+			List<String> list = List.of(addresses);
+			list.forEach(SeedSource::parse);
+			this.seeds = list.isEmpty() ? null : () -> list;
+			return this;
+		}
+
+		/** Sets a source of seeds that may change, instead of a fixed list. */
+		public Builder seedProvider(SeedProvider provider) {
+			this.seeds = Objects.requireNonNull(provider, "provider");
+			return this;
+		}
+
+		/**
+		 * Makes the node a cluster of one that opens no sockets and ignores its seeds and
+		 * its state directory. Everything else, including limits and exceptions, is as in
+		 * a real cluster.
+		 */
+		public Builder standalone() {
+			this.isStandalone = true;
+			return this;
+		}
+
+		/**
+		 * Runs the protocol on a loop of a shared NIO group instead of a thread of its
+		 * own. The node does not shut the group down. Code that runs on that loop must
+		 * use the {@code Async} methods.
+		 */
+		public Builder eventLoopGroup(EventLoopGroup shared) {
+			this.group = Objects.requireNonNull(shared, "shared");
+			return this;
+		}
+
+		/**
+		 * Sets the factory of the background threads, which call listeners and do
+		 * blocking work, for example to use virtual threads.
+		 */
+		public Builder threadFactory(ThreadFactory factory) {
+			this.threadFactory = Objects.requireNonNull(factory, "factory");
+			return this;
+		}
+
+		/**
+		 * Builds a node without starting it, so that listeners can subscribe first.
+		 * @throws InvalidSettingException if the settings are not valid
+		 */
+		public GossipNode build() {
+			GossipConfig.Builder settings = this.config.toBuilder();
+			this.overrides.forEach((override) -> override.accept(settings));
+			if (this.isStandalone) {
+				settings.set(Settings.STATE_DIRECTORY, null);
+			}
+			GossipConfig built = settings.build();
+			EventLoopScheduler scheduler = new EventLoopScheduler("gossip-" + NodeRuntime.label(built), this.group,
+					!this.isStandalone, this.threadFactory);
+			Transport transport = this.isStandalone ? new StandaloneTransport() : new NettyTransport(scheduler);
+			return new GossipNode(new NodeRuntime(built, this.isStandalone ? null : this.seeds, scheduler, transport,
+					GossipEngine::new));
+		}
+
+		/**
+		 * Builds and starts a node, and waits for it to join for up to
+		 * {@link AdvancedSettings#JOIN_ATTEMPT_TIMEOUT}. If no seed has answered by then,
+		 * the node is returned anyway, and keeps trying. Listeners that subscribe
+		 * afterwards miss the first events; use {@link #build()} if they need those.
+		 * @throws InvalidSettingException if the settings are not valid
+		 * @throws GossipException if the node cannot start or is rejected, see
+		 * {@link GossipNode#start()} and {@link GossipNode#joined()}
+		 */
+		public GossipNode start() {
+			GossipNode node = build();
+			try {
+				node.start();
+				node.awaitJoined(node.config().get(AdvancedSettings.JOIN_ATTEMPT_TIMEOUT));
+				return node;
+			}
+			catch (RuntimeException | Error ex) {
+				node.close();
+				throw ex;
+			}
+		}
+
+	}
+
+}

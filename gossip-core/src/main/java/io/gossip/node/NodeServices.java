@@ -1,0 +1,111 @@
+package io.gossip.node;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+
+import io.gossip.ClusterEvent;
+import io.gossip.Codec;
+import io.gossip.GossipCluster;
+import io.gossip.Subscription;
+import io.gossip.Topic;
+import io.gossip.internal.events.Callbacks;
+import io.gossip.internal.runtime.NodeRuntime;
+
+/**
+ * The SPI for integrations, such as the Spring Boot starter and revocations. Code that
+ * takes its time, randomness and threads from here needs none of its own, stops with the
+ * node, and runs in virtual time on a simulated node. The services work from the moment
+ * the node is built until it is closed, whether it is running or not.
+ */
+public final class NodeServices {
+
+	private final NodeRuntime runtime;
+
+	NodeServices(NodeRuntime runtime) {
+		this.runtime = runtime;
+	}
+
+	/** Returns the node's monotonic time, like {@link System#nanoTime()}. */
+	public long nanoTime() {
+		return this.runtime.scheduler().nanoTime();
+	}
+
+	/** Returns the node's wall-clock time. */
+	public Instant now() {
+		return this.runtime.scheduler().now();
+	}
+
+	/** Returns a source of randomness that any thread may use. */
+	public RandomGenerator random() {
+		return this.runtime.scheduler().random();
+	}
+
+	/** Creates a queue of background tasks. It holds a thread only while it is busy. */
+	public TaskQueue newTaskQueue() {
+		Callbacks.Lane lane = this.runtime.callbacks().newLane();
+		return new TaskQueue() {
+
+			@Override
+			public void execute(Runnable task) {
+				lane.execute(Objects.requireNonNull(task, "task"));
+			}
+
+			@Override
+			public Subscription schedule(Duration delay, Runnable task) {
+				return lane.schedule(delay.toNanos(), Objects.requireNonNull(task, "task"));
+			}
+
+		};
+	}
+
+	/** Waits for a future like {@link Future#get}, but by the node's clock. */
+	public <T> T await(Future<T> future, Duration timeout)
+			throws InterruptedException, ExecutionException, TimeoutException {
+		return this.runtime.scheduler().await(future, timeout);
+	}
+
+	/**
+	 * Adds a listener for cluster events with a queue of its own, so that it never waits
+	 * for the listeners of the application.
+	 */
+	public Subscription subscribe(Consumer<? super ClusterEvent> listener) {
+		return this.runtime.events().subscribeSeparately(Objects.requireNonNull(listener, "listener"));
+	}
+
+	/**
+	 * Returns a topic that applications cannot reach through {@link GossipCluster#topic}.
+	 * @param name the name, to which this method adds the prefix {@code gossip.}
+	 */
+	public <T> Topic<T> reservedTopic(String name, Codec<T> codec) {
+		return this.runtime.topics().reserved(name, codec);
+	}
+
+	/**
+	 * Logs and counts an exception of an application's listener, as the node does for its
+	 * own listeners.
+	 * @param event what the listener was handling
+	 */
+	public void reportFailure(Object event, Throwable failure) {
+		this.runtime.callbacks().failed(event, failure);
+	}
+
+	/**
+	 * Runs tasks in order, one at a time, on the node's background threads. A task may
+	 * block, and its exceptions are logged. Once the node is closed, a running task is
+	 * interrupted and further tasks are dropped.
+	 */
+	public interface TaskQueue extends Executor {
+
+		/** Adds a task to the queue after a delay, unless it is cancelled before. */
+		Subscription schedule(Duration delay, Runnable task);
+
+	}
+
+}
