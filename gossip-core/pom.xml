@@ -10,7 +10,11 @@
 	</parent>
 	<artifactId>gossip-core</artifactId>
 	<name>Gossip Core</name>
-	<description>Membership by gossip in plain Java: protocol, Netty driver, simulator.</description>
+	<description>Membership by gossip in plain Java: protocol, runtime and simulator.</description>
+
+	<properties>
+		<module.name>io.gossip.core</module.name>
+	</properties>
 
 	<dependencies>
 		<dependency>
@@ -72,6 +76,21 @@
 	</dependencies>
 
 	<profiles>
+		<!-- The JIT compiler would take more CPU time than the short simulations of the everyday tests,
+			so it inlines less. Naming any other profile of this file switches that off. -->
+		<profile>
+			<id>short-tests</id>
+			<activation>
+				<activeByDefault>true</activeByDefault>
+			</activation>
+			<properties>
+				<test.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:FreqInlineSize=35 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=4 -Xms512m</test.jvm>
+			</properties>
+		</profile>
+		<!-- The long tests keep the options that the parent's profile of this name gives them. -->
+		<profile>
+			<id>gates</id>
+		</profile>
 		<!-- Runs the benchmarks instead of the tests. They are compiled in any case; only here
 			does JMH generate the code that runs them, to which no compiler check applies, and
 			which goes to a folder of its own. -->

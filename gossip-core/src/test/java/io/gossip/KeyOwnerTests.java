@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,8 @@ import static org.assertj.core.api.Assertions.within;
 class KeyOwnerTests {
 
 	private static final int KEYS = 100_000;
+
+	private static final Predicate<Member> ANY = (member) -> true;
 
 	private static ClusterView view(List<Member> members) {
 		return view(members, MemberState.ALIVE);
@@ -32,7 +35,7 @@ class KeyOwnerTests {
 	}
 
 	private static Member owner(ClusterView view, int key) {
-		return view.ownerOf("key-" + key).orElseThrow();
+		return view.ownerOf("key-" + key, ANY).orElseThrow();
 	}
 
 	@Test
@@ -71,9 +74,9 @@ class KeyOwnerTests {
 	@Test
 	void aFailedMemberOwnsNothingAndAnEmptyViewHasNoOwner() {
 		Member only = members(1).get(0);
-		assertThat(view(List.of(only)).ownerOf("a")).contains(only);
-		assertThat(ClusterView.of(new MemberStatus(only, MemberState.FAILED, 1)).ownerOf("a")).isEmpty();
-		assertThat(ClusterView.of().ownerOf("a")).isEmpty();
+		assertThat(view(List.of(only)).ownerOf("a", ANY)).contains(only);
+		assertThat(ClusterView.of(new MemberStatus(only, MemberState.FAILED, 1)).ownerOf("a", ANY)).isEmpty();
+		assertThat(ClusterView.of().ownerOf("a", ANY)).isEmpty();
 	}
 
 	@Test

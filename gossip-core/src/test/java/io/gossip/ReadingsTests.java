@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
+import io.gossip.internal.protocol.MemberRecord;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,8 +14,8 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class ReadingsTests {
 
 	private static Member member(int number) {
-		return new Member(new NodeId(number), 1, "m" + number, Address.ofIpv4(number, 1), Zone.NONE, new TreeMap<>(), 1,
-				1, 1);
+		return new MemberRecord(new NodeId(number), 1, "m" + number, Address.ofIpv4(number, 1), Zone.NONE,
+				new TreeMap<>(), 1, 1, 1);
 	}
 
 	private static Readings of(int... values) {

@@ -8,6 +8,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 import io.gossip.config.GossipConfig;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.config.Settings;
+import io.gossip.internal.protocol.MemberRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,10 +26,10 @@ class ServiceMembersTests {
 	void aMemberWithAServiceAndAPortIsReturnedInTheOrderOfNames() {
 		ClusterView view = ClusterView.of(quotes("b", MemberState.ALIVE), quotes("a", MemberState.ALIVE),
 				status("c", MemberState.ALIVE, Map.of("service", "orders", "http.port", "8083")));
-		assertThat(view.members("quotes")).extracting(Member::name).containsExactly("a", "b");
-		assertThat(view.members("quotes").get(0).uri()).hasToString("http://10.0.0.7:80");
+		assertThat(view.instancesOf("quotes")).extracting(Member::name).containsExactly("a", "b");
+		assertThat(view.instancesOf("quotes").get(0).uri()).hasToString("http://10.0.0.7:80");
 		assertThat(view.services()).containsExactly("orders", "quotes");
-		assertThat(view.members("nothing")).isEmpty();
+		assertThat(view.instancesOf("nothing")).isEmpty();
 	}
 
 	@ParameterizedTest
@@ -35,7 +38,7 @@ class ServiceMembersTests {
 		MemberStatus broken = status("a", MemberState.ALIVE, Map.of("service", "quotes", "http.port", port));
 		ClusterView view = ClusterView.of(broken, status("b", MemberState.ALIVE, Map.of("service", "quotes")));
 		assertThat(view.services()).isEmpty();
-		assertThat(view.members("quotes")).isEmpty();
+		assertThat(view.instancesOf("quotes")).isEmpty();
 		assertThatIllegalStateException().isThrownBy(broken.member()::uri)
 			.withMessageContainingAll("a (10.0.0.7:7946)", "'http.port' is '" + port + "'");
 	}
@@ -46,17 +49,17 @@ class ServiceMembersTests {
 	void anInvalidHostIsRejectedWhereItIsSetAndSkippedByOtherMembers(String host) {
 		MemberStatus broken = with("a", "http.host", host);
 		ClusterView view = ClusterView.of(broken, quotes("b", MemberState.ALIVE));
-		assertThat(view.members("quotes")).extracting(Member::uri).containsExactly(URI.create("http://10.0.0.7:80"));
-		assertThatExceptionOfType(GossipException.InvalidSetting.class)
-			.isThrownBy(
-					() -> GossipConfig.builder().node((node) -> node.withMetadata(broken.member().metadata())).build())
+		assertThat(view.instancesOf("quotes")).extracting(Member::uri)
+			.containsExactly(URI.create("http://10.0.0.7:80"));
+		assertThatExceptionOfType(InvalidSettingException.class)
+			.isThrownBy(() -> GossipConfig.builder().set(Settings.METADATA, broken.member().metadata()).build())
 			.withMessageContainingAll("'http.host'", "without scheme, port or spaces");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "2001:db8::1", "[2001:db8::1]" })
 	void anIpv6HostNeedsNoBrackets(String host) {
-		assertThat(ClusterView.of(with("a", "http.host", host)).members("quotes").get(0).uri())
+		assertThat(ClusterView.of(with("a", "http.host", host)).instancesOf("quotes").get(0).uri())
 			.hasToString("http://[2001:db8::1]:80");
 	}
 
@@ -65,16 +68,16 @@ class ServiceMembersTests {
 		ClusterView view = ClusterView.of(with("a", "service.status", "OUT_OF_SERVICE"),
 				with("b", "service.status", "up"), with("c", "service.ready", "false"),
 				with("d", "service.ready", "true"));
-		assertThat(view.members("quotes")).extracting(Member::name).containsExactly("b", "d");
+		assertThat(view.instancesOf("quotes")).extracting(Member::name).containsExactly("b", "d");
 	}
 
 	@Test
 	void aSuspectIsLeftOutUnlessMoreThanHalfAreSuspected() {
 		MemberStatus alive = quotes("a", MemberState.ALIVE);
 		MemberStatus suspect = quotes("b", MemberState.SUSPECT);
-		assertThat(ClusterView.of(alive, suspect).members("quotes")).containsExactly(alive.member());
-		assertThat(ClusterView.of(alive, suspect, quotes("c", MemberState.SUSPECT)).members("quotes")).hasSize(3);
-		assertThat(ClusterView.of(suspect).members("quotes")).as("the only one").hasSize(1);
+		assertThat(ClusterView.of(alive, suspect).instancesOf("quotes")).containsExactly(alive.member());
+		assertThat(ClusterView.of(alive, suspect, quotes("c", MemberState.SUSPECT)).instancesOf("quotes")).hasSize(3);
+		assertThat(ClusterView.of(suspect).instancesOf("quotes")).as("the only one").hasSize(1);
 	}
 
 	@Test
@@ -83,7 +86,7 @@ class ServiceMembersTests {
 		MemberStatus near = new MemberStatus(member("a", new Zone("eu-1"), metadata), MemberState.SUSPECT, 1);
 		MemberStatus far = new MemberStatus(member("b", new Zone("eu-2"), metadata), MemberState.ALIVE, 1);
 		ClusterView view = new ViewOfZones(ClusterView.of(near, far), List.of(new Zone("eu-1")));
-		assertThat(view.members("quotes")).containsExactly(far.member());
+		assertThat(view.instancesOf("quotes")).containsExactly(far.member());
 	}
 
 	@Test
@@ -107,7 +110,7 @@ class ServiceMembersTests {
 	}
 
 	private static Member member(String name, Zone zone, Map<String, String> metadata) {
-		return new Member(NodeId.ofName("test", name), 1, name, Address.parse("10.0.0.7:7946"), zone,
+		return new MemberRecord(NodeId.ofName("test", name), 1, name, Address.parse("10.0.0.7:7946"), zone,
 				Collections.unmodifiableSortedMap(new TreeMap<>(metadata)), 1, 1, 1);
 	}
 
@@ -115,7 +118,7 @@ class ServiceMembersTests {
 	private record ViewOfZones(ClusterView view, List<Zone> unreachableZones) implements ClusterView {
 
 		@Override
-		public List<MemberStatus> members() {
+		public List<Member> members() {
 			return this.view.members();
 		}
 

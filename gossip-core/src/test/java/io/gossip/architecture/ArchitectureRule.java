@@ -25,15 +25,15 @@ enum ArchitectureRule {
 		.beFreeOfCycles()
 		.because("packages that depend on each other cannot be understood or changed separately")),
 
-	EVERY_CLASS_IS_ON_A_FLOOR((root) -> classes().that()
+	EVERY_CLASS_IS_IN_A_LAYER((root) -> classes().that()
 		.resideInAPackage(root + "..")
 		.should()
 		.resideInAnyPackage(Layer.ALL.stream().map((layer) -> Layer.at(root, layer.name())).toArray(String[]::new))
 		.because("a package without a Layer has no dependency rules: add it to Layer.ALL")),
 
-	FLOORS_USE_ONLY_WHAT_IS_BELOW_THEM((root) -> CompositeArchRule
-		.of(Layer.ALL.stream().map((layer) -> layer.rule(root)).toList())
-		.because("dependencies go one way, the engine connects siblings, and the simulator needs only the JDK")),
+	LAYERS_USE_ONLY_WHAT_IS_BELOW_THEM(
+			(root) -> CompositeArchRule.of(Layer.ALL.stream().map((layer) -> layer.rule(root)).toList())
+				.because("dependencies go one way, the engine connects siblings, and only the transport knows Netty")),
 
 	PROTOCOL_KNOWS_NO_WORLD((root) -> noClasses().that()
 		.resideInAPackage(root + ".internal.protocol..")
@@ -70,6 +70,30 @@ enum ArchitectureRule {
 		.should()
 		.accessTargetWhere(Forbidden.anyOf(Forbidden.PLATFORM_MATH))
 		.because("the same seed must give the same trace on every JDK: use StrictMath")),
+
+	NOTHING_USES_THE_COMMON_POOL((root) -> noClasses().that()
+		.resideInAPackage(root + "..")
+		.should()
+		.accessTargetWhere(Forbidden.COMMON_POOL)
+		.because("the application can block that pool, and it keeps class loaders alive: use the Scheduler")),
+
+	ONLY_THE_TRANSPORT_HAS_THREADS_AND_CLOCKS((root) -> noClasses().that()
+		.resideInAPackage(root + "..")
+		.and()
+		.resideOutsideOfPackage(root + ".internal.transport")
+		.and()
+		// The command line runs seeds in parallel, and reports how long they take.
+		.haveNameNotMatching(root + "\\.simulator\\.(Simulate|SeedRange)")
+		.should()
+		.accessTargetWhere(Forbidden.NEW_THREADS.or(Forbidden.anyOf(Forbidden.CLOCKS)))
+		.because("everything else must also run in the virtual time of the simulator: use the Scheduler")),
+
+	THE_API_EXPOSES_NO_INTERNAL_TYPE((root) -> classes().that()
+		.resideInAPackage(root + "..")
+		.and()
+		.resideOutsideOfPackage("..internal..")
+		.should(new ExposeNoInternalType(root))
+		.because("internal types may change in any release")),
 
 	STATE_IS_NEVER_STATIC((root) -> fields().that()
 		.areDeclaredInClassesThat()

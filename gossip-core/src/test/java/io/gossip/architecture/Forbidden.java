@@ -2,6 +2,7 @@ package io.gossip.architecture;
 
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.Executor;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.AccessTarget;
@@ -9,7 +10,7 @@ import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
 
 /**
- * Methods that the protocol and the simulator must not call, and what to use instead.
+ * Methods that some layers must not call, and what to use instead.
  *
  * @param owner the class that declares the methods
  * @param methods the names of the methods; if empty, all methods of the class
@@ -23,6 +24,8 @@ record Forbidden(String owner, Set<String> methods, int fewestArguments, String 
 	private static final String ORDERED = "arrays, TreeMap, EnumMap or sorted keys";
 
 	private static final String STRICT = "StrictMath";
+
+	private static final String SCHEDULER = "the Scheduler";
 
 	/** Calls that make a step of the engine depend on more than its arguments. */
 	static final List<Forbidden> AMBIENT = List.of(calls("java.lang.System", NOW, "nanoTime", "currentTimeMillis"),
@@ -43,6 +46,38 @@ record Forbidden(String owner, Set<String> methods, int fewestArguments, String 
 	static final List<Forbidden> PLATFORM_MATH = List
 		.of(calls("java.lang.Math", STRICT, "sin", "cos", "tan", "asin", "acos", "atan", "atan2", "sinh", "cosh",
 				"tanh", "exp", "expm1", "log", "log10", "log1p", "pow", "cbrt", "hypot"));
+
+	/** Calls that read real time, which the simulator cannot replace. */
+	static final List<Forbidden> CLOCKS = List.of(calls("java.lang.System", SCHEDULER, "nanoTime", "currentTimeMillis"),
+			calls("java.time.Instant", SCHEDULER, "now"), calls("java.time.Clock", SCHEDULER),
+			calls("java.time.InstantSource", SCHEDULER), calls("java.time.LocalDateTime", SCHEDULER, "now"),
+			calls("java.time.OffsetDateTime", SCHEDULER, "now"), calls("java.time.ZonedDateTime", SCHEDULER, "now"));
+
+	/** Calls that create threads, or executors that have threads. */
+	static final DescribedPredicate<JavaAccess<?>> NEW_THREADS = DescribedPredicate
+		.describe("a thread or an executor is created", (access) -> {
+			String owner = access.getTargetOwner().getName();
+			return access.getName().equals("newThread") || owner.equals("java.util.concurrent.Executors")
+					|| (access.getName().equals("<init>") && owner.matches("java\\.lang\\.Thread|java\\.util\\.Timer"
+							+ "|(java|io\\.netty)\\..*(Thread|Executor|ExecutorGroup|EventLoop|EventLoopGroup)"));
+		});
+
+	/** Calls that use the common pool or the delay scheduler, openly or by default. */
+	static final DescribedPredicate<JavaAccess<?>> COMMON_POOL = DescribedPredicate
+		.describe("the common pool or its delay scheduler is used", (access) -> {
+			String owner = access.getTargetOwner().getName();
+			String name = access.getName();
+			boolean isStage = owner.matches("java\\.util\\.concurrent\\.(CompletableFuture|CompletionStage)");
+			return owner.startsWith("java.util.concurrent.ForkJoin")
+					|| (owner.startsWith("java.") && name.startsWith("parallel"))
+					|| (isStage && name.matches("delayedExecutor|defaultExecutor|orTimeout|completeOnTimeout"))
+					|| (isStage && name.endsWith("Async") && !takesAnExecutor(access.getTarget()));
+		});
+
+	private static boolean takesAnExecutor(AccessTarget target) {
+		return target instanceof CodeUnitAccessTarget call
+				&& call.getRawParameterTypes().stream().anyMatch((type) -> type.isEquivalentTo(Executor.class));
+	}
 
 	private static Forbidden calls(String owner, String instead, String... methods) {
 		return calls(owner, 0, instead, methods);

@@ -17,12 +17,16 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 	private static final String[] BASE = { "", "config", "diagnostics", "internal.protocol", "internal.protocol.wire",
 			"internal.protocol.membership", "internal.protocol.peer", "internal.protocol.rumor" };
 
+	private static final String[] ABOVE_THE_ENGINE = { "", "config", "diagnostics", "internal.protocol..",
+			"internal.support" };
+
+	private static final String LOGGING = "org.slf4j..";
+
 	/** The layers. Each uses those that it names, never one above it. */
 	static final List<Layer> ALL = List.of(layer("internal.crypto").with("javax.crypto.."),
 			layer("").with("com.fasterxml.jackson.annotation.."),
 			layer("config").uses("", "internal.crypto").with("javax.net.ssl.."), layer("diagnostics").uses(""),
-			layer("revocation").uses("", "config").with("org.slf4j.."), layer("cache").uses("", "internal.topics"),
-			layer("internal.protocol").uses("", "config", "diagnostics"),
+			layer("internal.protocol").uses("", "config", "diagnostics").with("com.fasterxml.jackson.annotation.."),
 			layer("internal.protocol.wire").uses("", "config", "diagnostics", "internal.protocol"),
 			layer("internal.protocol.membership").uses("", "config", "diagnostics", "internal.protocol",
 					"internal.protocol.wire"),
@@ -49,19 +53,25 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 				.and("internal.protocol.send", "internal.protocol.probe", "internal.protocol.antientropy",
 						"internal.protocol.suspicion", "internal.protocol.claim"),
 			layer("internal.protocol.engine").uses("", "config", "diagnostics", "internal.protocol.."),
-			layer("internal.support").uses("").with("io.netty.."),
-			layer("internal.ownership").uses("").with("org.slf4j.."),
-			layer("internal.topics").uses("").with("org.slf4j.."),
-			layer("internal.events").uses("").with("org.slf4j.."),
-			layer("internal.seeds").uses("", "config", "internal.support").with("org.slf4j..", "javax.naming.."),
-			layer("internal.security").uses("", "config", "diagnostics", "internal.crypto", "internal.protocol..")
-				.with("javax.net.ssl.."),
-			layer("internal.transport").uses("", "config", "diagnostics", "internal..")
-				.with("io.netty..", "org.slf4j..", "javax.net.ssl.."),
-			layer("internal.runtime").uses("", "config", "diagnostics", "internal..").with("io.netty..", "org.slf4j.."),
-			layer("micrometer..").uses("", "diagnostics", "internal.runtime").with("io.micrometer.."),
-			layer("simulator..").uses("", "config", "diagnostics", "internal.crypto", "internal.ownership",
-					"internal.protocol.."));
+			layer("internal.support").uses("").with(LOGGING),
+			layer("internal.events").uses(ABOVE_THE_ENGINE).with(LOGGING),
+			layer("internal.seeds").uses("", "config", "internal.support").with(LOGGING, "javax.naming.."),
+			layer("internal.security").uses(ABOVE_THE_ENGINE).and("internal.crypto").with("javax.net.ssl.."),
+			layer("internal.topics").uses(ABOVE_THE_ENGINE).and("internal.events"),
+			layer("internal.ownership").uses("", "internal.support", "internal.events"),
+			layer("internal.runtime").uses(ABOVE_THE_ENGINE)
+				.and("internal.crypto", "internal.events", "internal.seeds", "internal.security", "internal.topics",
+						"internal.ownership")
+				.with(LOGGING),
+			layer("internal.transport").uses(ABOVE_THE_ENGINE)
+				.and("internal.crypto", "internal.seeds", "internal.security", "internal.runtime")
+				.with("io.netty..", LOGGING, "javax.net.ssl.."),
+			layer("node").uses("", "config", "diagnostics", "internal..").with("io.netty.channel"),
+			layer("revocation").uses("", "config", "node", "internal.support").with(LOGGING),
+			layer("micrometer").uses("", "diagnostics", "node").with("io.micrometer.."),
+			layer("simulator..").uses(ABOVE_THE_ENGINE)
+				.and("internal.crypto", "internal.seeds", "internal.security", "internal.ownership", "internal.runtime",
+						"node"));
 
 	private static Layer layer(String name) {
 		return new Layer(name, List.of(), List.of());

@@ -6,6 +6,7 @@ import java.util.SplittableRandom;
 import java.util.function.UnaryOperator;
 
 import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 
 /**
  * Compares a cluster at rest with a key and without one, in one JVM on real sockets. Both
@@ -38,7 +39,7 @@ final class KeyCostBenchmark {
 		// The first turn only compiles the code.
 		for (int turn = 0; turn <= TURNS; turn++) {
 			Cost one = atRest(size, UnaryOperator.identity());
-			Cost other = atRest(size, (config) -> config.security((security) -> security.withKey(key)));
+			Cost other = atRest(size, (config) -> config.set(Settings.KEY, key));
 			if (turn > 0) {
 				open = open.plus(one);
 				sealed = sealed.plus(other);

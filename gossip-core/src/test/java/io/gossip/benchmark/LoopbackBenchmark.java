@@ -7,7 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-import io.gossip.internal.runtime.NettyGossipCluster;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.Settings;
+import io.gossip.node.GossipNode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,8 +77,8 @@ final class LoopbackBenchmark {
 	 */
 	private static void warmUp() {
 		try (LoopbackCluster cluster = new LoopbackCluster("warm-",
-				(config) -> config.failureDetection((detection) -> detection.withProbeInterval(Duration.ofMillis(20))
-					.withProbeTimeout(Duration.ofMillis(10))))) {
+				(config) -> config.set(Settings.PROBE_INTERVAL, Duration.ofMillis(20))
+					.set(AdvancedSettings.PROBE_TIMEOUT, Duration.ofMillis(10)))) {
 			cluster.start(32);
 			untilTheCompilerRests();
 		}
@@ -141,7 +143,7 @@ final class LoopbackBenchmark {
 	private void updates(LoopbackCluster cluster, int size) {
 		List<Double> millis = new ArrayList<>();
 		for (int i = 0; i < this.repetitions; i++) {
-			NettyGossipCluster node = cluster.nodes().get((i * 37 + 11) % size);
+			GossipNode node = cluster.nodes().get((i * 37 + 11) % size);
 			millis.add(cluster.update(node, "v" + i, 0.99, LIMIT));
 			LoopbackCluster.pass(Duration.ofMillis(1500));
 		}
@@ -153,7 +155,7 @@ final class LoopbackBenchmark {
 		List<Double> crashes = new ArrayList<>();
 		for (int i = 0; i < this.repetitions; i++) {
 			LoopbackCluster.Stopwatch watch = new LoopbackCluster.Stopwatch();
-			NettyGossipCluster node = cluster.add();
+			GossipNode node = cluster.add();
 			double known = cluster.untilKnown(node, LIMIT);
 			joins.add((known == LoopbackCluster.NEVER) ? known : watch.millis());
 			LoopbackCluster.pass(SETTLE);

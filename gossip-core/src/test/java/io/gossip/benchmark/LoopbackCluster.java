@@ -10,10 +10,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-import io.gossip.config.GossipConfig;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
-import io.gossip.internal.runtime.NettyGossipCluster;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
+import io.gossip.node.GossipNode;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -32,7 +33,7 @@ final class LoopbackCluster implements AutoCloseable {
 
 	private final EventLoopGroup group = new MultiThreadIoEventLoopGroup(EVENT_LOOPS, NioIoHandler.newFactory());
 
-	private final List<NettyGossipCluster> nodes = new ArrayList<>();
+	private final List<GossipNode> nodes = new ArrayList<>();
 
 	private final LoopbackTraffic traffic = new LoopbackTraffic();
 
@@ -58,7 +59,7 @@ final class LoopbackCluster implements AutoCloseable {
 		return this.traffic;
 	}
 
-	List<NettyGossipCluster> nodes() {
+	List<GossipNode> nodes() {
 		return this.nodes;
 	}
 
@@ -77,34 +78,37 @@ final class LoopbackCluster implements AutoCloseable {
 	}
 
 	/** Starts one more node. */
-	NettyGossipCluster add() {
+	GossipNode add() {
 		return add(this.group);
 	}
 
-	private NettyGossipCluster add(EventLoopGroup loops) {
+	private GossipNode add(EventLoopGroup loops) {
 		String name = this.prefix + this.started++;
-		NettyGossipCluster node = NettyGossipCluster.builder()
+		GossipNode node = GossipNode.builder()
 			.config(this.change
 				.apply(GossipConfig.builder()
-					.node((settings) -> settings.withCluster(CLUSTER).withName(name))
-					.transport((transport) -> transport.withBindAddress("127.0.0.1").withPort(0)))
+					.set(Settings.CLUSTER, CLUSTER)
+					.set(Settings.NODE_NAME, name)
+					.set(Settings.BIND_ADDRESS, "127.0.0.1")
+					.set(Settings.PORT, 0))
 				.build())
 			.seeds(this.seeds)
-			.observer(this.traffic)
 			.eventLoopGroup(loops)
 			.build();
+		node.diagnostics().observe(this.traffic);
 		node.start();
 		if (this.seeds.length == 0) {
-			this.seeds = new String[] { node.address().toString() };
+			this.seeds = new String[] { node.cluster().localMember().address().toString() };
 		}
 		this.nodes.add(node);
 		return node;
 	}
 
 	/** Closes the sockets of a node without telling the others that it leaves. */
-	void crash(NettyGossipCluster node) {
+	void crash(GossipNode node) {
 		this.traffic.end(idOf(node));
 		this.nodes.remove(node);
+		node.halt();
 		node.close();
 	}
 
@@ -116,18 +120,19 @@ final class LoopbackCluster implements AutoCloseable {
 
 	/** Returns whether all nodes have the same view with this number of members. */
 	boolean agree(int members) {
-		long hash = this.nodes.get(0).view().hash();
-		return this.nodes.stream().allMatch((node) -> node.view().size() == members && node.view().hash() == hash);
+		long hash = this.nodes.get(0).cluster().view().hash();
+		return this.nodes.stream()
+			.allMatch((node) -> node.cluster().view().size() == members && node.cluster().view().hash() == hash);
 	}
 
 	/** Returns the milliseconds until all nodes see a node as a member. */
-	double untilKnown(NettyGossipCluster node, Duration limit) {
+	double untilKnown(GossipNode node, Duration limit) {
 		NodeId id = idOf(node);
 		return untilShare(1, limit, (each) -> isIn(each, id));
 	}
 
 	/** Returns the milliseconds until no node sees a node as a member any more. */
-	double untilGone(NettyGossipCluster node, Duration limit) {
+	double untilGone(GossipNode node, Duration limit) {
 		NodeId id = idOf(node);
 		return untilShare(1, limit, (each) -> !isIn(each, id));
 	}
@@ -136,32 +141,34 @@ final class LoopbackCluster implements AutoCloseable {
 	 * Updates the metadata of a node, and returns the milliseconds until a share of all
 	 * nodes knows it.
 	 */
-	double update(NettyGossipCluster node, String value, double share, Duration limit) {
+	double update(GossipNode node, String value, double share, Duration limit) {
 		NodeId id = idOf(node);
 		Stopwatch watch = new Stopwatch();
-		node.putMetadata("version", value);
+		node.cluster().putMetadata("version", value);
 		double rest = untilShare(share, limit,
-				(each) -> each.view()
+				(each) -> each.cluster()
+					.view()
 					.find(id)
 					.filter((status) -> value.equals(status.member().metadata().get("version")))
 					.isPresent());
 		return (rest == NEVER) ? NEVER : watch.millis();
 	}
 
-	private static boolean isIn(NettyGossipCluster observer, NodeId id) {
-		return observer.view()
+	private static boolean isIn(GossipNode observer, NodeId id) {
+		return observer.cluster()
+			.view()
 			.find(id)
 			.filter((status) -> status.state() == MemberState.ALIVE || status.state() == MemberState.SUSPECT)
 			.isPresent();
 	}
 
-	private static NodeId idOf(NettyGossipCluster node) {
-		return node.localMember().id();
+	private static NodeId idOf(GossipNode node) {
+		return node.cluster().localMember().id();
 	}
 
 	/** Checks only the nodes that did not know it yet, because each check takes time. */
-	private double untilShare(double share, Duration limit, Predicate<NettyGossipCluster> knows) {
-		List<NettyGossipCluster> others = new ArrayList<>(this.nodes);
+	private double untilShare(double share, Duration limit, Predicate<GossipNode> knows) {
+		List<GossipNode> others = new ArrayList<>(this.nodes);
 		int allowed = (int) Math.floor((1 - share) * this.nodes.size() + 1e-9);
 		return until(() -> {
 			others.removeIf(knows);
@@ -193,7 +200,8 @@ final class LoopbackCluster implements AutoCloseable {
 
 	@Override
 	public void close() {
-		this.nodes.forEach(NettyGossipCluster::close);
+		this.nodes.forEach(GossipNode::halt);
+		this.nodes.forEach(GossipNode::close);
 		this.group.shutdownGracefully(0, 5, TimeUnit.SECONDS).syncUninterruptibly();
 	}
 
@@ -214,19 +222,19 @@ final class LoopbackCluster implements AutoCloseable {
 	 */
 	final class Stoppable {
 
-		private final NettyGossipCluster node;
+		private final GossipNode node;
 
 		private final EventLoopGroup loop;
 
 		private final CountDownLatch end;
 
-		private Stoppable(NettyGossipCluster node, EventLoopGroup loop, CountDownLatch end) {
+		private Stoppable(GossipNode node, EventLoopGroup loop, CountDownLatch end) {
 			this.node = node;
 			this.loop = loop;
 			this.end = end;
 		}
 
-		NettyGossipCluster node() {
+		GossipNode node() {
 			return this.node;
 		}
 
@@ -240,7 +248,8 @@ final class LoopbackCluster implements AutoCloseable {
 				catch (InterruptedException ex) {
 					Thread.currentThread().interrupt();
 				}
-				// Close the node before it reads what has arrived in the meantime.
+				// Stop the node before it reads what has arrived in the meantime.
+				this.node.halt();
 				this.node.close();
 			});
 		}

@@ -6,14 +6,14 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 
 import io.gossip.Address;
-import io.gossip.config.GossipConfig;
+import io.gossip.ClusterEvent;
 import io.gossip.Member;
-import io.gossip.MembershipEvent;
 import io.gossip.NodeId;
-import io.gossip.internal.protocol.DeadlineHeap;
-import io.gossip.internal.protocol.Effects;
+import io.gossip.config.GossipConfig;
 import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.DeadlineHeap;
+import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.protocol.membership.MemberInterner;
@@ -164,7 +164,7 @@ final class LoopbackWorld {
 		}
 
 		@Override
-		public void emit(MembershipEvent event) {
+		public void emit(ClusterEvent event) {
 			// There are no listeners.
 		}
 

@@ -27,7 +27,7 @@ final class StarvedNodes {
 		try (LoopbackCluster cluster = new LoopbackCluster(prefix, UnaryOperator.identity())) {
 			cluster.joinThrough(seeds);
 			cluster.start(NODES);
-			System.out.println(cluster.nodes().get(0).address());
+			System.out.println(cluster.nodes().get(0).cluster().localMember().address());
 			BufferedReader questions = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
 			for (String line = questions.readLine(); line != null; line = questions.readLine()) {
 				System.out.println(answer(cluster, line));
@@ -39,7 +39,7 @@ final class StarvedNodes {
 		if (question.startsWith("agree ")) {
 			int members = Integer.parseInt(question.substring("agree ".length()));
 			double millis = LoopbackCluster.until(() -> cluster.agree(members), LIMIT);
-			String hash = Long.toHexString(cluster.nodes().get(0).view().hash());
+			String hash = Long.toHexString(cluster.nodes().get(0).cluster().view().hash());
 			return (millis == LoopbackCluster.NEVER) ? "never" : Math.round(millis) + " ms on " + hash;
 		}
 		return cluster.traffic().suspicions() + " suspicions, " + cluster.traffic().falseRemovals() + REMOVALS;

@@ -6,7 +6,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
-import io.gossip.GossipCluster.Subscription;
+import io.gossip.Subscription;
 
 /** A store in the memory of this process. Tests can cut it off. */
 public final class InMemoryStore implements RevocationStore {

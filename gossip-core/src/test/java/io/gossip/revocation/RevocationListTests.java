@@ -102,7 +102,8 @@ class RevocationListTests {
 		String text = Files.readString(file.path());
 		for (String damaged : new String[] { "", text.replace("node-2", "node-3"), text.substring(9), text + "x" }) {
 			Files.writeString(file.path(), damaged);
-			assertThatExceptionOfType(IOException.class).isThrownBy(file::read).withMessageContaining("damaged");
+			assertThatExceptionOfType(IOException.class).isThrownBy(file::read)
+				.withMessageContaining("checksum is wrong");
 		}
 	}
 

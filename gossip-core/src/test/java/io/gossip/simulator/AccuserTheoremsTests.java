@@ -2,8 +2,8 @@ package io.gossip.simulator;
 
 import java.time.Duration;
 
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,7 +26,7 @@ class AccuserTheoremsTests {
 			long byOthers = world.nodes()
 				.stream()
 				.filter((node) -> node != accuser && subject != accuser)
-				.flatMap((node) -> node.events(MembershipEvent.Failed.class).stream())
+				.flatMap((node) -> node.events(MemberEvent.Failed.class).stream())
 				.filter((failed) -> failed.member().id().equals(subject.id()))
 				.count();
 			assertThat(byOthers).as("failures of %s declared by others", subject).isZero();
@@ -62,10 +62,10 @@ class AccuserTheoremsTests {
 		long failedFirst = 0;
 		long failedLater = 0;
 		for (int i = 0; i < 12; i++) {
-			long before = Worlds.count(world, MembershipEvent.Failed.class, flapping);
+			long before = Worlds.count(world, MemberEvent.Failed.class, flapping);
 			flapping.pause(Duration.ofSeconds(9));
 			world.run(Duration.ofSeconds(25));
-			long failed = Worlds.count(world, MembershipEvent.Failed.class, flapping) - before;
+			long failed = Worlds.count(world, MemberEvent.Failed.class, flapping) - before;
 			failedFirst += (i == 0) ? failed : 0;
 			failedLater += (i >= 4) ? failed : 0;
 		}

@@ -2,9 +2,10 @@ package io.gossip.simulator;
 
 import java.time.Duration;
 
-import io.gossip.config.GossipConfig;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,8 +27,8 @@ class AnnouncedPauseTheoremsTests {
 		sleeper.announcePause(PAUSE);
 		sleeper.pause(PAUSE);
 		world.run(Duration.ofSeconds(60));
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isZero();
-		assertThat(Worlds.count(world, MembershipEvent.Suspected.class, sleeper)).isPositive();
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Suspected.class, sleeper)).isPositive();
 		assertThat(world.isConverged()).isTrue();
 	}
 
@@ -36,7 +37,7 @@ class AnnouncedPauseTheoremsTests {
 		Simulation world = Worlds.up(NODES);
 		world.node(7).pause(PAUSE);
 		world.run(Duration.ofSeconds(60));
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class, world.node(7))).isEqualTo(NODES - 1);
+		assertThat(Worlds.count(world, MemberEvent.Failed.class, world.node(7))).isEqualTo(NODES - 1);
 	}
 
 	@Test
@@ -46,7 +47,7 @@ class AnnouncedPauseTheoremsTests {
 		sleeper.announcePause(PAUSE);
 		sleeper.pause(PAUSE);
 		world.run(Duration.ofSeconds(60));
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class, sleeper)).isEqualTo(NODES - 1);
+		assertThat(Worlds.count(world, MemberEvent.Failed.class, sleeper)).isEqualTo(NODES - 1);
 	}
 
 	@Test
@@ -56,7 +57,7 @@ class AnnouncedPauseTheoremsTests {
 		sleeper.announcePause(Duration.ofMinutes(50));
 		sleeper.pause();
 		world.run(Duration.ofSeconds(10));
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class, sleeper)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Failed.class, sleeper)).isZero();
 		assertThat(world.runUntil((all) -> isDeadEverywhere(all, sleeper), Duration.ofSeconds(5))).isTrue();
 	}
 
@@ -68,7 +69,7 @@ class AnnouncedPauseTheoremsTests {
 		world.run(Duration.ofSeconds(1));
 		sleeper.vanish();
 		world.run(Duration.ofSeconds(28));
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class, sleeper)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Failed.class, sleeper)).isZero();
 		assertThat(world.runUntil((all) -> isDeadEverywhere(all, sleeper), Duration.ofSeconds(6))).isTrue();
 	}
 
@@ -91,7 +92,7 @@ class AnnouncedPauseTheoremsTests {
 		sleeper.announcePause(Duration.ofSeconds(55));
 		sleeper.pause(Duration.ofSeconds(10));
 		world.run(Duration.ofSeconds(20));
-		assertThat(Worlds.count(world, MembershipEvent.Recovered.class, sleeper)).isPositive();
+		assertThat(Worlds.count(world, MemberEvent.Recovered.class, sleeper)).isPositive();
 		sleeper.vanish();
 		assertThat(world.runUntil((all) -> isDeadEverywhere(all, sleeper), Duration.ofSeconds(15))).isTrue();
 	}
@@ -101,7 +102,7 @@ class AnnouncedPauseTheoremsTests {
 	}
 
 	private static GossipConfig withMax(Duration max) {
-		return GossipConfig.builder().failureDetection((settings) -> settings.withMaxAnnouncedPause(max)).build();
+		return GossipConfig.builder().set(AdvancedSettings.MAX_ANNOUNCED_PAUSE, max).build();
 	}
 
 }

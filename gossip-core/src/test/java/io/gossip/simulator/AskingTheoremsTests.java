@@ -2,11 +2,14 @@ package io.gossip.simulator;
 
 import java.time.Duration;
 
-import io.gossip.config.GossipConfig;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.suspicion.SuspicionTimes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -32,7 +35,7 @@ class AskingTheoremsTests {
 	 * ones to ask get an answer, and this answer reaches the others before they ask.
 	 */
 	@ParameterizedTest
-	@ValueSource(longs = { 1, 2, 3, 4, 5 })
+	@ValueSource(longs = 1)
 	void aLiveMemberThatAllSuspectIsAskedByOnlyAFew(long seed) {
 		// More confirmations than will arrive, so that the suspicions last until all are
 		// about to ask.
@@ -40,8 +43,8 @@ class AskingTheoremsTests {
 			.nodes(NODES)
 			.seed(seed)
 			.config(GossipConfig.builder()
-				.failureDetection(
-						(settings) -> settings.withSuspicionConfirmations(8).withProbeInterval(Duration.ofSeconds(5)))
+				.set(AdvancedSettings.SUSPICION_CONFIRMATIONS, 8)
+				.set(Settings.PROBE_INTERVAL, Duration.ofSeconds(5))
 				.build())
 			.build();
 		world.startConverged();
@@ -63,11 +66,18 @@ class AskingTheoremsTests {
 		assertThat(world.statistics().messagesSent(subject.index(), TrafficClass.PROBE)).as("answers")
 			.isBetween(1L, ANSWERS_MAX + OWN_PINGS);
 		assertThat(world.nodes())
-			.allMatch((node) -> node == subject || node.events(MembershipEvent.Failed.class).isEmpty());
+			.allMatch((node) -> node == subject || node.events(MemberEvent.Failed.class).isEmpty());
 		assertThat(world.runUntil(
 				(all) -> Worlds.allOthers(all, subject, (node) -> node.stateOf(subject) == MemberState.ALIVE),
 				Duration.ofSeconds(5)))
 			.isTrue();
+	}
+
+	@ParameterizedTest
+	@Tag("slow")
+	@ValueSource(longs = { 2, 3, 4, 5 })
+	void theTheoremHoldsWithMoreSeeds(long seed) {
+		aLiveMemberThatAllSuspectIsAskedByOnlyAFew(seed);
 	}
 
 	private static boolean isSuspected(SimulatedNode node, SimulatedNode subject) {

@@ -5,9 +5,11 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-import io.gossip.config.GossipConfig;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.TrafficClass;
 import org.junit.jupiter.api.Test;
@@ -33,13 +35,14 @@ class BudgetTheoremsTests {
 	@Test
 	void snapshotsDoNotDelayUpdatesWhileTheClusterForms() {
 		String json = Gates.simulate("join --nodes 400 --metadata 60 --duration 1s --seed 1"
-				+ " --set dissemination.max-traffic-per-second=1024 --set anti-entropy.max-traffic-per-second=1024");
+				+ " --set advanced.dissemination.max-traffic-per-second=1024"
+				+ " --set advanced.anti-entropy.max-traffic-per-second=1024");
 		assertThat(Gates.figure(json, "joinMillis.max")).isLessThan(6000);
 	}
 
 	@Test
 	void aNodeAtRestWithAKeySendsAtMost225BytesPerSecond() {
-		String json = Gates.simulate("steady --nodes 100 --seed 1 --seal size");
+		String json = Gates.simulate("steady --nodes 100 --seed 1 --encrypt size");
 		assertThat(Gates.figure(json, "bytesPerNodePerSecond.mean")).isLessThanOrEqualTo(225);
 	}
 
@@ -47,14 +50,14 @@ class BudgetTheoremsTests {
 	void updatesBeyondTheBudgetAreDelayedButArrive() {
 		int rate = 4096;
 		Simulation world = Worlds.up(NODES,
-				GossipConfig.builder().dissemination((settings) -> settings.withMaxTrafficPerSecond(rate)).build());
+				GossipConfig.builder().set(AdvancedSettings.MAX_RUMOR_TRAFFIC, rate).build());
 		// A node that has just joined has a larger budget.
 		world.run(Duration.ofSeconds(30));
 		long before = world.statistics().drops(DropReason.RUMOR_BUDGET);
 		// Each node forwards 30 updates of 700 bytes to six peers, which exceeds its
 		// budget for a second.
 		for (SimulatedNode node : world.nodes()) {
-			node.updateMetadata(metadata("v".repeat(700)));
+			node.replaceMetadata(metadata("v".repeat(700)));
 		}
 		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(1))).isFalse();
 		for (int second = 0; second < 20; second++) {
@@ -67,7 +70,7 @@ class BudgetTheoremsTests {
 		}
 		assertThat(world.statistics().drops(DropReason.RUMOR_BUDGET)).isGreaterThan(before);
 		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(60))).isTrue();
-		assertThat(Worlds.count(world, MembershipEvent.Suspected.class)).as("probes are never delayed").isZero();
+		assertThat(Worlds.count(world, MemberEvent.Suspected.class)).as("probes are never delayed").isZero();
 	}
 
 	@Test
@@ -75,12 +78,12 @@ class BudgetTheoremsTests {
 		int rate = 2048;
 		Simulation world = Worlds.up(NODES,
 				GossipConfig.builder()
-					.antiEntropy((settings) -> settings.withMaxTrafficPerSecond(rate))
-					.failureDetection((settings) -> settings.withToleratedPause(Duration.ofMinutes(2)))
+					.set(AdvancedSettings.MAX_SYNC_TRAFFIC, rate)
+					.set(Settings.TOLERATED_PAUSE, Duration.ofMinutes(2))
 					.build());
 		Partition cut = world.partition((node) -> (node.index() < 4) ? 1 : 2);
 		for (SimulatedNode node : world.nodes().subList(4, NODES)) {
-			node.updateMetadata(metadata("v".repeat(500)));
+			node.replaceMetadata(metadata("v".repeat(500)));
 		}
 		world.run(Duration.ofSeconds(20));
 		cut.heal();
@@ -103,18 +106,18 @@ class BudgetTheoremsTests {
 		SimulatedNode flooder = world.node(0);
 		world.statistics().reset();
 		for (int update = 0; update < 1000; update++) {
-			flooder.updateMetadata(metadata(update + "v".repeat(1000)));
+			flooder.replaceMetadata(metadata(update + "v".repeat(1000)));
 			world.run(Duration.ofMillis(10));
 			if (update % 100 == 99) {
 				SimulatedNode quiet = world.node(1 + update / 100);
-				quiet.updateMetadata(metadata("mine " + update));
+				quiet.replaceMetadata(metadata("mine " + update));
 				long version = quiet.engine().self().contentVersion();
 				assertThat(world.runUntil((all) -> Worlds.allOthers(all, quiet, (node) -> knows(node, quiet, version)),
 						Duration.ofMillis(600)))
 					.isTrue();
 			}
 		}
-		double ticks = 10 * world.config().dissemination().gossipFanout() * 5;
+		double ticks = 10 * world.config().get(AdvancedSettings.GOSSIP_FANOUT) * 5;
 		assertThat(world.statistics().messagesSent(7, TrafficClass.RUMOR)).as("a flood is not forwarded at once")
 			.isLessThan((long) (3 * ticks));
 		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(5))).isTrue();
@@ -124,8 +127,7 @@ class BudgetTheoremsTests {
 		return node.view()
 			.members()
 			.stream()
-			.anyMatch((status) -> status.member().id().equals(subject.id())
-					&& status.member().contentVersion() >= version);
+			.anyMatch((member) -> member.id().equals(subject.id()) && member.contentVersion() >= version);
 	}
 
 	@Test
@@ -133,11 +135,11 @@ class BudgetTheoremsTests {
 		Simulation world = Worlds.up(NODES);
 		SimulatedNode stuck = world.node(3);
 		stuck.tell((engine, nowNanos) -> engine.onWritable(nowNanos, false));
-		world.node(4).updateMetadata(metadata("x"));
+		world.node(4).replaceMetadata(metadata("x"));
 		world.run(Duration.ofMillis(300));
 		world.statistics().reset();
 		for (int i = 5; i < 10; i++) {
-			world.node(i).updateMetadata(metadata("y" + i));
+			world.node(i).replaceMetadata(metadata("y" + i));
 			world.run(Duration.ofSeconds(2));
 		}
 		assertThat(world.statistics().messagesSent(3, TrafficClass.RUMOR)).isZero();
@@ -146,7 +148,7 @@ class BudgetTheoremsTests {
 		assertThat(stuck.stateOf(world.node(9))).isEqualTo(MemberState.ALIVE);
 		assertThat(world.isConverged()).as("the cluster agrees although one node sends only probes").isTrue();
 		stuck.tell((engine, nowNanos) -> engine.onWritable(nowNanos, true));
-		stuck.updateMetadata(metadata("z"));
+		stuck.replaceMetadata(metadata("z"));
 		world.run(Duration.ofSeconds(1));
 		assertThat(world.statistics().messagesSent(3, TrafficClass.RUMOR)).isPositive();
 	}

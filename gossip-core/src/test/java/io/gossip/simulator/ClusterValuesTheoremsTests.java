@@ -7,13 +7,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import io.gossip.Address;
-import io.gossip.NodePhase;
+import io.gossip.ClusterEvent;
 import io.gossip.ClusterValueChanged;
+import io.gossip.NodePhase;
 import io.gossip.config.GossipConfig;
-import io.gossip.MembershipEvent;
 import io.gossip.diagnostics.DropReason;
-import io.gossip.internal.protocol.Effects;
 import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import org.junit.jupiter.api.Tag;
@@ -272,7 +272,7 @@ class ClusterValuesTheoremsTests {
 		}
 
 		@Override
-		public void emit(MembershipEvent event) {
+		public void emit(ClusterEvent event) {
 			this.effects.emit(event);
 		}
 

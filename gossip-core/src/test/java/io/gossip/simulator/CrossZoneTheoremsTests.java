@@ -3,6 +3,7 @@ package io.gossip.simulator;
 import java.time.Duration;
 import java.util.Map;
 
+import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.diagnostics.TrafficClass;
 import org.junit.jupiter.api.Test;
@@ -53,15 +54,13 @@ class CrossZoneTheoremsTests {
 
 	@Test
 	void updatesReachEachOfManyZones() {
-		GossipConfig config = GossipConfig.builder()
-			.dissemination((settings) -> settings.withCrossZoneShare(0.05))
-			.build();
+		GossipConfig config = GossipConfig.builder().set(AdvancedSettings.CROSS_ZONE_SHARE, 0.05).build();
 		Simulation world = Worlds.up(Simulation.builder().nodes(80).zones(16).config(config));
 		assertThat(slowestMillis(world)).isLessThan(1500);
 	}
 
 	private static boolean reachesOtherZones(Simulation world, SimulatedNode origin) {
-		origin.updateMetadata(Map.of("key", "value " + world.now()));
+		origin.replaceMetadata(Map.of("key", "value " + world.now()));
 		long version = origin.engine().self().contentVersion();
 		return world.runUntil(
 				(all) -> Worlds.allOthers(all, origin,
@@ -70,9 +69,7 @@ class CrossZoneTheoremsTests {
 	}
 
 	private static Simulation world(int nodes, int percent) {
-		GossipConfig config = GossipConfig.builder()
-			.dissemination((settings) -> settings.withCrossZoneShare(percent / 100.0))
-			.build();
+		GossipConfig config = GossipConfig.builder().set(AdvancedSettings.CROSS_ZONE_SHARE, percent / 100.0).build();
 		return Worlds.up(Simulation.builder()
 			.nodes(nodes)
 			.zones(3)
@@ -84,7 +81,7 @@ class CrossZoneTheoremsTests {
 		Simulation world = world(60, percent);
 		world.statistics().reset();
 		for (int i = 0; i < UPDATES; i++) {
-			world.node(i).updateMetadata(Map.of("key", "value " + i));
+			world.node(i).replaceMetadata(Map.of("key", "value " + i));
 			world.run(Duration.ofSeconds(3));
 		}
 		double sent = 0;
@@ -99,7 +96,7 @@ class CrossZoneTheoremsTests {
 		for (int i = 0; i < UPDATES; i++) {
 			SimulatedNode origin = world.node(i % world.nodes().size());
 			Duration start = world.now();
-			origin.updateMetadata(Map.of("key", "value " + i));
+			origin.replaceMetadata(Map.of("key", "value " + i));
 			long version = origin.engine().self().contentVersion();
 			assertThat(
 					world.runUntil((all) -> Worlds.allOthers(all, origin, (node) -> version == versionOf(node, origin)),

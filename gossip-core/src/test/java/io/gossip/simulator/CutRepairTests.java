@@ -3,6 +3,7 @@ package io.gossip.simulator;
 import java.time.Duration;
 import java.util.Map;
 
+import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import org.junit.jupiter.api.Test;
 
@@ -32,12 +33,12 @@ class CutRepairTests {
 	@Test
 	void laterAMissedUpdateIsRepairedOnlyAfterTheDivergenceDelay() {
 		Simulation world = afterCut(Duration.ofSeconds(90));
-		world.node(5).updateMetadata(Map.of("key", "value"));
+		world.node(5).replaceMetadata(Map.of("key", "value"));
 		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(60))).isFalse();
 	}
 
 	private static void assertThatAMissedUpdateIsRepairedAtOnce(Simulation world) {
-		world.node(5).updateMetadata(Map.of("key", "value"));
+		world.node(5).replaceMetadata(Map.of("key", "value"));
 		world.run(Duration.ofSeconds(1));
 		assertThat(world.isConverged()).as("converged by rumors alone").isFalse();
 		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(10))).isTrue();
@@ -48,8 +49,10 @@ class CutRepairTests {
 			.nodes(30)
 			.zones(2)
 			.config(GossipConfig.builder()
-				.antiEntropy((settings) -> settings.withDivergenceDelay(NEVER).withInterval(NEVER))
-				.dissemination((settings) -> settings.withEagerFanout(0).withMaxSends(1))
+				.set(AdvancedSettings.DIVERGENCE_DELAY, NEVER)
+				.set(AdvancedSettings.ANTI_ENTROPY_INTERVAL, NEVER)
+				.set(AdvancedSettings.EAGER_FANOUT, 0)
+				.set(AdvancedSettings.MAX_SENDS, 1)
 				.build()));
 	}
 

@@ -4,10 +4,11 @@ import java.time.Duration;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
-import io.gossip.config.FailureDetectionSettings;
-import io.gossip.config.GossipConfig;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.ProbeOutcome;
 import io.gossip.diagnostics.TrafficClass;
 import org.junit.jupiter.api.Test;
@@ -21,8 +22,9 @@ class DetectionSettingsTests {
 
 	@Test
 	void aShorterProbeIntervalFindsASilentHostSoonerAndCostsMore() {
-		UnaryOperator<FailureDetectionSettings> fast = (old) -> old.withProbeTimeout(Duration.ofMillis(100))
-			.withProbeInterval(Duration.ofMillis(200));
+		UnaryOperator<GossipConfig.Builder> fast = (old) -> old
+			.set(AdvancedSettings.PROBE_TIMEOUT, Duration.ofMillis(100))
+			.set(Settings.PROBE_INTERVAL, Duration.ofMillis(200));
 		assertThat(meanMillisOfDetection(fast)).isLessThan(meanMillisOfDetection(UnaryOperator.identity()) - 500);
 		assertThat(probeMessages(fast)).isGreaterThan(4 * probeMessages(UnaryOperator.identity()));
 	}
@@ -30,15 +32,16 @@ class DetectionSettingsTests {
 	@Test
 	void aProbeTimeoutBelowTheRoundTripCausesIndirectProbes() {
 		Duration slow = Duration.ofMillis(100);
-		assertThat(indirect(slow, (old) -> old.withProbeTimeout(Duration.ofMillis(150)))).isGreaterThan(50 * NODES);
-		assertThat(indirect(slow, (old) -> old.withProbeTimeout(Duration.ofMillis(500))))
+		assertThat(indirect(slow, (old) -> old.set(AdvancedSettings.PROBE_TIMEOUT, Duration.ofMillis(150))))
+			.isGreaterThan(50 * NODES);
+		assertThat(indirect(slow, (old) -> old.set(AdvancedSettings.PROBE_TIMEOUT, Duration.ofMillis(500))))
 			.as("only until the round trip is measured")
 			.isLessThan(3 * NODES);
 	}
 
 	@Test
 	void withoutIndirectProbesMoreHealthyMembersAreSuspected() {
-		assertThat(suspicionsUnderLoss((old) -> old.withIndirectProbes(0)))
+		assertThat(suspicionsUnderLoss((old) -> old.set(AdvancedSettings.INDIRECT_PROBES, 0)))
 			.isGreaterThan(suspicionsUnderLoss(UnaryOperator.identity()));
 	}
 
@@ -51,17 +54,21 @@ class DetectionSettingsTests {
 	@Test
 	void aLargerSuspicionFactorExtendsUnconfirmedSuspicions() {
 		// With eight confirmations required, no suspicion shrinks to its minimum time.
-		UnaryOperator<FailureDetectionSettings> doubtful = (old) -> old.withSuspicionConfirmations(8);
-		assertThat(meanMillisOfDetection((old) -> doubtful.apply(old).withMaxSuspicionFactor(1)))
-			.isLessThan(meanMillisOfDetection((old) -> doubtful.apply(old).withMaxSuspicionFactor(30)) - 500);
+		UnaryOperator<GossipConfig.Builder> doubtful = (old) -> old.set(AdvancedSettings.SUSPICION_CONFIRMATIONS, 8);
+		assertThat(meanMillisOfDetection((old) -> doubtful.apply(old).set(AdvancedSettings.MAX_SUSPICION_FACTOR, 1)))
+			.isLessThan(
+					meanMillisOfDetection((old) -> doubtful.apply(old).set(AdvancedSettings.MAX_SUSPICION_FACTOR, 30))
+							- 500);
 	}
 
 	@Test
 	void requiringMoreConfirmationsDelaysDetection() {
 		// With a larger factor, each missing confirmation adds more time.
-		UnaryOperator<FailureDetectionSettings> patient = (old) -> old.withMaxSuspicionFactor(30);
-		assertThat(meanMillisOfDetection((old) -> patient.apply(old).withSuspicionConfirmations(0)))
-			.isLessThan(meanMillisOfDetection((old) -> patient.apply(old).withSuspicionConfirmations(8)) - 500);
+		UnaryOperator<GossipConfig.Builder> patient = (old) -> old.set(AdvancedSettings.MAX_SUSPICION_FACTOR, 30);
+		assertThat(meanMillisOfDetection((old) -> patient.apply(old).set(AdvancedSettings.SUSPICION_CONFIRMATIONS, 0)))
+			.isLessThan(
+					meanMillisOfDetection((old) -> patient.apply(old).set(AdvancedSettings.SUSPICION_CONFIRMATIONS, 8))
+							- 500);
 	}
 
 	@Test
@@ -69,15 +76,15 @@ class DetectionSettingsTests {
 		assertThat(accusationsByADeafNode(8)).isLessThan(accusationsByADeafNode(0) / 2);
 	}
 
-	private static Simulation world(UnaryOperator<FailureDetectionSettings> change) {
-		return Worlds.up(NODES, GossipConfig.builder().failureDetection(change).build());
+	private static Simulation world(UnaryOperator<GossipConfig.Builder> change) {
+		return Worlds.up(NODES, change.apply(GossipConfig.builder()).build());
 	}
 
 	/**
 	 * Returns the mean time from the loss of a host until all others have declared it
 	 * failed.
 	 */
-	private static long meanMillisOfDetection(UnaryOperator<FailureDetectionSettings> change) {
+	private static long meanMillisOfDetection(UnaryOperator<GossipConfig.Builder> change) {
 		Simulation world = world(change);
 		long millis = 0;
 		for (int i = 0; i < 6; i++) {
@@ -95,14 +102,14 @@ class DetectionSettingsTests {
 		return millis / 6;
 	}
 
-	private static long probeMessages(UnaryOperator<FailureDetectionSettings> change) {
+	private static long probeMessages(UnaryOperator<GossipConfig.Builder> change) {
 		Simulation world = world(change);
 		world.statistics().reset();
 		world.run(Duration.ofMinutes(1));
 		return world.statistics().messagesSent(0, TrafficClass.PROBE);
 	}
 
-	private static long indirect(Duration latency, UnaryOperator<FailureDetectionSettings> change) {
+	private static long indirect(Duration latency, UnaryOperator<GossipConfig.Builder> change) {
 		Simulation world = world(change);
 		LinkProfile slow = LinkProfile.ofLatency(latency);
 		world.links(slow, slow);
@@ -111,7 +118,7 @@ class DetectionSettingsTests {
 		return world.statistics().probes(ProbeOutcome.INDIRECT) - before;
 	}
 
-	private static long suspicionsUnderLoss(UnaryOperator<FailureDetectionSettings> change) {
+	private static long suspicionsUnderLoss(UnaryOperator<GossipConfig.Builder> change) {
 		Simulation world = world(change);
 		LinkProfile lossy = LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss(0.25);
 		world.links(lossy, lossy);
@@ -120,19 +127,17 @@ class DetectionSettingsTests {
 	}
 
 	private static long deathsByPauses(Duration tolerated, Duration pause) {
-		Simulation world = world((old) -> old.withToleratedPause(tolerated));
+		Simulation world = world((old) -> old.set(Settings.TOLERATED_PAUSE, tolerated));
 		for (int i = 0; i < 5; i++) {
 			world.node(i).pause(pause);
 			world.run(Duration.ofSeconds(40));
 		}
-		return Worlds.count(world, MembershipEvent.Failed.class);
+		return Worlds.count(world, MemberEvent.Failed.class);
 	}
 
 	/** Returns the number for ten clusters, because it varies much. */
 	private static long accusationsByADeafNode(int maxLocalHealth) {
-		GossipConfig config = GossipConfig.builder()
-			.failureDetection((old) -> old.withMaxLocalHealth(maxLocalHealth))
-			.build();
+		GossipConfig config = GossipConfig.builder().set(AdvancedSettings.MAX_LOCAL_HEALTH, maxLocalHealth).build();
 		return IntStream.range(0, 10)
 			.mapToObj((seed) -> Worlds.up(Simulation.builder().nodes(NODES).config(config).seed(seed)))
 			.mapToLong(DetectionSettingsTests::accusationsByADeafNode)
@@ -147,7 +152,7 @@ class DetectionSettingsTests {
 			.stream()
 			.flatMap((node) -> node.events().stream())
 			.map(RecordedEvent::event)
-			.filter((event) -> event instanceof MembershipEvent.Suspected suspected
+			.filter((event) -> event instanceof MemberEvent.Suspected suspected
 					&& suspected.accuser().equals(deaf.id()))
 			.count();
 	}

@@ -2,9 +2,11 @@ package io.gossip.simulator;
 
 import java.time.Duration;
 
-import io.gossip.config.GossipConfig;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -23,7 +25,7 @@ class DetectionTheoremsTests {
 				(all) -> Worlds.allOthers(all, victim, (node) -> node.stateOf(victim) == MemberState.FAILED),
 				Duration.ofSeconds(60)))
 			.isTrue();
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isEqualTo(nodes - 1);
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isEqualTo(nodes - 1);
 		world.run(Duration.ofSeconds(30));
 		world.validate();
 	}
@@ -36,11 +38,11 @@ class DetectionTheoremsTests {
 		world.run(Duration.ofSeconds(40));
 		for (SimulatedNode node : world.nodes()) {
 			if (node != victim) {
-				assertThat(node.events()).extracting(RecordedEvent::event)
+				assertThat(node.events(MemberEvent.class))
 					.filteredOn((event) -> event.member().id().equals(victim.id()))
-					.hasAtLeastOneElementOfType(MembershipEvent.Suspected.class)
+					.hasAtLeastOneElementOfType(MemberEvent.Suspected.class)
 					.last()
-					.isInstanceOf(MembershipEvent.Failed.class);
+					.isInstanceOf(MemberEvent.Failed.class);
 			}
 		}
 	}
@@ -59,10 +61,10 @@ class DetectionTheoremsTests {
 			world.node(i).restart();
 		}
 		world.run(Duration.ofSeconds(30));
-		long before = Worlds.count(world, MembershipEvent.Failed.class, phoenix);
+		long before = Worlds.count(world, MemberEvent.Failed.class, phoenix);
 		phoenix.start();
 		world.run(Duration.ofSeconds(30));
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class, phoenix)).isEqualTo(before);
+		assertThat(Worlds.count(world, MemberEvent.Failed.class, phoenix)).isEqualTo(before);
 		world.validate();
 	}
 
@@ -72,7 +74,7 @@ class DetectionTheoremsTests {
 		LinkProfile lossy = LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss(0.05);
 		Simulation world = Worlds.up(Simulation.builder().nodes(40).seed(seed).withinZone(lossy));
 		world.run(Duration.ofMinutes(10));
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
 	}
 
 	@ParameterizedTest
@@ -83,22 +85,20 @@ class DetectionTheoremsTests {
 			world.node(world.random().nextInt(20)).pause(Duration.ofMillis(1990));
 			world.run(Duration.ofSeconds(8));
 		}
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
 		world.run(Duration.ofSeconds(30));
 		world.validate();
 	}
 
 	@Test
 	void aHigherToleratedPauseAllowsLongerPauses() {
-		GossipConfig patient = GossipConfig.builder()
-			.failureDetection((old) -> old.withToleratedPause(Duration.ofSeconds(10)))
-			.build();
+		GossipConfig patient = GossipConfig.builder().set(Settings.TOLERATED_PAUSE, Duration.ofSeconds(10)).build();
 		Simulation world = Worlds.up(10, patient);
 		for (int i = 0; i < 10; i++) {
 			world.node(i).pause(Duration.ofMillis(9900));
 			world.run(Duration.ofSeconds(30));
 		}
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
 	}
 
 	@Test
@@ -126,16 +126,16 @@ class DetectionTheoremsTests {
 		SimulatedNode sleeper = world.node(13);
 		sleeper.pause(Duration.ofSeconds(20));
 		world.run(Duration.ofMinutes(2));
-		assertThat(sleeper.events()).extracting(RecordedEvent::event)
-			.noneMatch(MembershipEvent.Failed.class::isInstance);
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isEqualTo(19);
+		assertThat(sleeper.events()).extracting(RecordedEvent::event).noneMatch(MemberEvent.Failed.class::isInstance);
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isEqualTo(19);
 	}
 
 	@Test
 	void aNodeThatResumesIsToldAtOnceThatItWasDeclaredFailed() {
 		GossipConfig noRepair = GossipConfig.builder()
-			.antiEntropy((old) -> old.withInterval(Duration.ZERO).withDivergenceDelay(Duration.ofHours(1)))
-			.healing((old) -> old.withInterval(Duration.ofHours(2)))
+			.set(AdvancedSettings.ANTI_ENTROPY_INTERVAL, Duration.ZERO)
+			.set(AdvancedSettings.DIVERGENCE_DELAY, Duration.ofHours(1))
+			.set(AdvancedSettings.HEALING_INTERVAL, Duration.ofHours(2))
 			.build();
 		Simulation world = Worlds.up(10, noRepair);
 		SimulatedNode sleeper = world.node(4);
@@ -155,7 +155,7 @@ class DetectionTheoremsTests {
 		world.node(5).clockGain(2_000);
 		world.node(6).clockGain(-2_000);
 		world.run(Duration.ofMinutes(5));
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
 	}
 
 	@Test

@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.util.BitSet;
 
 import io.gossip.Member;
-import io.gossip.MembershipEvent;
+import io.gossip.MemberEvent;
+import io.gossip.config.Settings;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -48,7 +49,7 @@ class FalsePositivesTests {
 	@Test
 	void aToleratedPauseJustifiesASuspicionButNotAFailure() {
 		SimulatedNode node = this.world.node(2);
-		node.pause(this.world.config().failureDetection().toleratedPause());
+		node.pause(this.world.config().get(Settings.TOLERATED_PAUSE));
 		suspect(1, 2, 7);
 		assertThat(this.mistakes.suspicions()).isZero();
 		declareDead(1, 2, 7, 1);
@@ -61,7 +62,7 @@ class FalsePositivesTests {
 	@Test
 	void aPauseThatIsTooLongJustifiesAFailureForAWhile() {
 		SimulatedNode node = this.world.node(2);
-		node.pause(this.world.config().failureDetection().toleratedPause().plusMillis(10));
+		node.pause(this.world.config().get(Settings.TOLERATED_PAUSE).plusMillis(10));
 		this.world.run(Duration.ofSeconds(5));
 		assertThat(node.isResponsive()).isTrue();
 		declareDead(1, 2, 70, 1);
@@ -84,14 +85,13 @@ class FalsePositivesTests {
 	}
 
 	private void declareDead(int observer, int subject, long incarnation, int accuser) {
-		MembershipEvent event = new MembershipEvent.Failed(member(subject), incarnation, this.world.node(accuser).id(),
-				1, Duration.ZERO);
+		MemberEvent event = new MemberEvent.Failed(member(subject), incarnation, this.world.node(accuser).id(), 1,
+				Duration.ZERO);
 		this.mistakes.onFailed(this.world.node(observer), this.world.node(subject), event, this.world.node(accuser));
 	}
 
 	private void suspect(int observer, int subject, long incarnation) {
-		MembershipEvent event = new MembershipEvent.Suspected(member(subject), incarnation,
-				this.world.node(observer).id());
+		MemberEvent event = new MemberEvent.Suspected(member(subject), incarnation, this.world.node(observer).id());
 		this.mistakes.onSuspected(this.world.node(observer), this.world.node(subject), event);
 	}
 

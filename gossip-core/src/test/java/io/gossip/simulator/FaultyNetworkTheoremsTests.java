@@ -8,12 +8,13 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import io.gossip.config.GossipConfig;
 import io.gossip.Member;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
-import io.gossip.internal.protocol.CompositeObserver;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.protocol.CompositeObserver;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import org.jspecify.annotations.Nullable;
@@ -42,9 +43,7 @@ class FaultyNetworkTheoremsTests {
 
 	@Test
 	void withoutAZoneTimeoutBothSidesOfAPartitionFailEachOtherAndHealToOneHash() {
-		GossipConfig unguarded = GossipConfig.builder()
-			.failureDetection((detection) -> detection.withZoneUnreachableTimeout(Duration.ZERO))
-			.build();
+		GossipConfig unguarded = GossipConfig.builder().set(Settings.ZONE_UNREACHABLE_TIMEOUT, Duration.ZERO).build();
 		Simulation world = Worlds.up(Simulation.builder().nodes(30).zones(3).config(unguarded));
 		Partition cut = world.partitionZones(List.of(0));
 		world.run(Duration.ofMinutes(2));
@@ -84,7 +83,7 @@ class FaultyNetworkTheoremsTests {
 		Simulation world = Worlds.up(10);
 		world.link(world.node(2), world.node(5), PLAIN.withLoss(1));
 		world.run(Duration.ofMinutes(5));
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
 	}
 
 	@Test
@@ -109,7 +108,7 @@ class FaultyNetworkTheoremsTests {
 		assertThat(world.nodes()).filteredOn((node) -> node != deaf)
 			.allMatch((node) -> node.events()
 				.stream()
-				.noneMatch((recorded) -> recorded.event() instanceof MembershipEvent.Failed failed
+				.noneMatch((recorded) -> recorded.event() instanceof MemberEvent.Failed failed
 						&& !failed.member().id().equals(deaf.id())));
 	}
 
@@ -126,7 +125,7 @@ class FaultyNetworkTheoremsTests {
 			};
 			return new GossipEngine(new EngineSetup(setup.config(), setup.id(), setup.instance(), setup.name(),
 					setup.address(), setup.random(), setup.interner(), setup.effects(),
-					CompositeObserver.of(setup.observer(), names), setup.scratch()));
+					new CompositeObserver(setup.observer(), names), setup.scratch()));
 		}).build();
 		world.startConverged();
 		world.linkFrom(world.node(1), PLAIN.withLoss(0.8));
@@ -150,7 +149,7 @@ class FaultyNetworkTheoremsTests {
 		world.node(4).crash();
 		world.run(Duration.ofMinutes(5));
 		world.validate();
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isEqualTo(19);
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isEqualTo(19);
 		assertThat(world.node(0).incarnationOf(world.node(7))).isEqualTo(world.node(7).incarnationOf(world.node(7)));
 	}
 
@@ -159,7 +158,7 @@ class FaultyNetworkTheoremsTests {
 		Simulation world = Worlds
 			.up(Simulation.builder().nodes(20).withinZone(PLAIN.withClog(0.05, Duration.ofMillis(500))));
 		world.run(Duration.ofMinutes(5));
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
 	}
 
 	@Test
@@ -167,7 +166,7 @@ class FaultyNetworkTheoremsTests {
 		Simulation world = Worlds
 			.up(Simulation.builder().nodes(30).zones(3).betweenZones(LinkProfile.ofLatency(Duration.ofMillis(90))));
 		world.run(Duration.ofMinutes(5));
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
 	}
 
 	@Test

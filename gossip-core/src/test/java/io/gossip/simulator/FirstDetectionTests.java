@@ -2,8 +2,9 @@ package io.gossip.simulator;
 
 import java.time.Duration;
 
+import io.gossip.MemberEvent;
 import io.gossip.config.GossipConfig;
-import io.gossip.MembershipEvent;
+import io.gossip.config.Settings;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,7 +22,7 @@ class FirstDetectionTests {
 
 	private static final int CRASHES = 20;
 
-	private static final double INTERVAL_NANOS = GossipConfig.defaults().failureDetection().probeInterval().toNanos();
+	private static final double INTERVAL_NANOS = GossipConfig.defaults().get(Settings.PROBE_INTERVAL).toNanos();
 
 	/** Time for all observers to find the turns of their rings: three cycles. */
 	private static final Duration SETTLING = Duration.ofSeconds(27);
@@ -42,7 +43,7 @@ class FirstDetectionTests {
 		Simulation world = Simulation.builder().nodes(NODES).seed(seed).recordsEvents(false).build();
 		long[] accusedNanos = new long[1];
 		world.listen((observer, nowNanos, event) -> {
-			if (event instanceof MembershipEvent.Suspected && accusedNanos[0] == 0) {
+			if (event instanceof MemberEvent.Suspected && accusedNanos[0] == 0) {
 				accusedNanos[0] = nowNanos;
 			}
 		});

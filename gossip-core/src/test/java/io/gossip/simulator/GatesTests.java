@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.gossip.MembershipEvent;
+import io.gossip.MemberEvent;
 import io.gossip.NodeId;
 import io.gossip.diagnostics.TrafficClass;
 import org.junit.jupiter.api.Tag;
@@ -93,8 +93,9 @@ class GatesTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3 })
 	void lifeguardPreventsMostFalseFailures(int seed) throws IOException {
-		String without = " --set failure-detection.max-local-health=0 --set failure-detection.max-suspicion-factor=1"
-				+ " --set failure-detection.suspicion-confirmations=0";
+		String without = " --set advanced.failure-detection.max-local-health=0"
+				+ " --set advanced.failure-detection.max-suspicion-factor=1"
+				+ " --set advanced.failure-detection.suspicion-confirmations=0";
 		double[] with = grid(" --seed " + seed);
 		double[] plain = grid(without + " --seed " + seed);
 		Gates.print(("| `anomalies`, the grid | %d | deaths of healthy: **%.0f**, without Lifeguard %.0f"
@@ -146,8 +147,8 @@ class GatesTests {
 		world.nodes().subList(members, 128).forEach((node) -> well.add(node.id()));
 		AtomicInteger deaths = new AtomicInteger();
 		world.listen((observer, atNanos, event) -> {
-			if (event instanceof MembershipEvent.Failed && well.contains(observer.id())
-					&& well.contains(event.member().id())) {
+			if (event instanceof MemberEvent.Failed failed && well.contains(observer.id())
+					&& well.contains(failed.member().id())) {
 				deaths.incrementAndGet();
 			}
 		});
@@ -168,7 +169,7 @@ class GatesTests {
 		Simulation world = Simulation.builder().nodes(1000).seed(seed).recordsEvents(false).build();
 		AtomicInteger failures = new AtomicInteger();
 		world.listen((observer, atNanos, event) -> {
-			if (event instanceof MembershipEvent.Failed) {
+			if (event instanceof MemberEvent.Failed) {
 				failures.incrementAndGet();
 			}
 		});

@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
+import io.gossip.ClusterEvent;
 import io.gossip.Member;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
 import io.gossip.Reading;
 import io.gossip.Readings;
 import io.gossip.internal.protocol.gauges.SharedReadings;
@@ -84,7 +85,7 @@ class GaugesTheoremsTests {
 		unused.startConverged();
 		assertThat(world.node(0).engine().viewHash()).isNotZero();
 		assertThat(world.isConverged()).isTrue();
-		assertThat(Worlds.count(world, MembershipEvent.class)).isZero();
+		assertThat(Worlds.count(world, ClusterEvent.class)).isZero();
 		assertThat(world.statistics().divergence()).isZero();
 	}
 
@@ -98,8 +99,8 @@ class GaugesTheoremsTests {
 		world.startConverged();
 		share(world);
 		world.run(Duration.ofMinutes(3));
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isZero();
-		assertThat(Worlds.count(world, MembershipEvent.Suspected.class)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Suspected.class)).isZero();
 	}
 
 	@Test
@@ -137,7 +138,7 @@ class GaugesTheoremsTests {
 		victim.crash();
 		millis[0] += millisUntil(world, victim, (node) -> node.stateOf(victim) == MemberState.FAILED);
 		SimulatedNode writer = world.node(9);
-		writer.updateMetadata(Map.of("version", "2"));
+		writer.replaceMetadata(Map.of("version", "2"));
 		millis[1] += millisUntil(world, writer,
 				(node) -> "2".equals(node.view().find(writer.id()).orElseThrow().member().metadata().get("version")));
 	}

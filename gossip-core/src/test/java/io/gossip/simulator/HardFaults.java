@@ -11,8 +11,12 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 
+import io.gossip.ClusterEvent;
+import io.gossip.MemberEvent;
+import io.gossip.NodeEvent;
 import io.gossip.NodePhase;
-import io.gossip.MembershipEvent;
+import io.gossip.config.Settings;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Faults that are harder than a crash: members that answer late, lose packets or hear
@@ -128,8 +132,8 @@ final class HardFaults {
 		Map<SimulatedNode, Long> down = new HashMap<>();
 		List<Double> seconds = new ArrayList<>();
 		world.listen((observer, atNanos, event) -> {
-			SimulatedNode subject = world.node(event.member().id());
-			if (event instanceof MembershipEvent.Failed && subject != null && down.containsKey(subject)) {
+			SimulatedNode subject = subjectOf(world, event);
+			if (event instanceof MemberEvent.Failed && subject != null && down.containsKey(subject)) {
 				seconds.add((atNanos - down.remove(subject)) / 1e9);
 			}
 		});
@@ -151,7 +155,7 @@ final class HardFaults {
 	/** Single nodes pause for the tolerated pause, one after the other. */
 	static Map<String, Double> pauses(int nodes, int seed) {
 		Simulation world = world(nodes, 1, seed);
-		Duration pause = world.config().failureDetection().toleratedPause();
+		Duration pause = world.config().get(Settings.TOLERATED_PAUSE);
 		for (int i = 0; i < 100; i++) {
 			world.run(Duration.ofMillis(500 + world.random().nextInt(1000)));
 			SimulatedNode node = world.node(world.random().nextInt(nodes));
@@ -197,7 +201,7 @@ final class HardFaults {
 		world.run(Duration.ofSeconds(10));
 		BitSet told = new BitSet();
 		world.listen((observer, atNanos, event) -> {
-			if (event instanceof MembershipEvent.Isolated) {
+			if (event instanceof NodeEvent.Isolated) {
 				told.set(observer.index());
 			}
 		});
@@ -221,7 +225,7 @@ final class HardFaults {
 		world.link(0, 1, narrow);
 		world.link(1, 0, narrow);
 		world.run(Duration.ofSeconds(10));
-		world.node(0).updateMetadata(Map.of("text", "x".repeat(800), "more", "y".repeat(90)));
+		world.node(0).replaceMetadata(Map.of("text", "x".repeat(800), "more", "y".repeat(90)));
 		Map<String, Double> figures = new LinkedHashMap<>();
 		figures.put("crossed", secondsUntil(world, 120, world::isConverged));
 		return figures;
@@ -259,8 +263,8 @@ final class HardFaults {
 		int bad = Math.max(1, nodes / 50);
 		Map<Integer, Map<Integer, Integer>> changes = new TreeMap<>();
 		world.listen((observer, atNanos, event) -> {
-			SimulatedNode subject = world.node(event.member().id());
-			boolean isChange = event instanceof MembershipEvent.Failed || event instanceof MembershipEvent.Joined;
+			SimulatedNode subject = subjectOf(world, event);
+			boolean isChange = event instanceof MemberEvent.Failed || event instanceof MemberEvent.Joined;
 			if (subject != null && subject.index() < bad && observer.index() >= bad && isChange) {
 				changes.computeIfAbsent(observer.index(), (key) -> new TreeMap<>())
 					.merge(subject.index(), 1, Integer::sum);
@@ -313,8 +317,8 @@ final class HardFaults {
 		int faulty = nodes / 10;
 		BitSet wronged = new BitSet();
 		world.listen((observer, atNanos, event) -> {
-			SimulatedNode subject = world.node(event.member().id());
-			if (event instanceof MembershipEvent.Failed && subject != null
+			SimulatedNode subject = subjectOf(world, event);
+			if (event instanceof MemberEvent.Failed && subject != null
 					&& (observer.index() < faulty) == (subject.index() < faulty)) {
 				wronged.set(subject.index());
 			}
@@ -396,6 +400,11 @@ final class HardFaults {
 		figures.put("kBMax", bytesMax(world));
 		figures.put("healthyFailed", (double) world.statistics().wrongFailures());
 		return figures;
+	}
+
+	/** Returns the node that an event is about, or null if it is about no other node. */
+	private static @Nullable SimulatedNode subjectOf(Simulation world, ClusterEvent event) {
+		return (event instanceof MemberEvent change) ? world.node(change.member().id()) : null;
 	}
 
 }

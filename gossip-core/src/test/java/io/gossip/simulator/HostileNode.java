@@ -13,6 +13,9 @@ import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.NodeId;
 import io.gossip.Zone;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.Settings;
+import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.membership.ZoneIndex;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.protocol.wire.PacketEncoder;
@@ -74,9 +77,9 @@ final class HostileNode {
 		this.node = node;
 		this.repertoire = repertoire.isEmpty() ? List.of(LIES) : repertoire;
 		this.random = world.world().randomStream(666);
-		this.maxFrameSize = world.config().transport().maxFrameSize();
+		this.maxFrameSize = world.config().get(AdvancedSettings.MAX_FRAME_SIZE);
 		this.packet = new PacketEncoder(new PacketScratch(this.maxFrameSize),
-				clusterId(world.config().node().cluster()));
+				clusterId(world.config().get(Settings.CLUSTER)));
 	}
 
 	private static int clusterId(String cluster) {
@@ -142,8 +145,8 @@ final class HostileNode {
 		SimulatedNode speaker = this.impersonates ? otherThan(victim) : this.node;
 		Member self = speaker.engine().self();
 		long sender = (lie == Lie.JOINS) ? this.random.nextLong() | 1 : self.id().value();
-		this.packet.start(isFrame ? 16 * 1024 : this.world.config().transport().maxDatagramSize(), victim.id().value(),
-				sender, self.instance(), speaker.engine().incarnation());
+		this.packet.start(isFrame ? 16 * 1024 : this.world.config().get(AdvancedSettings.MAX_DATAGRAM_SIZE),
+				victim.id().value(), sender, self.instance(), speaker.engine().incarnation());
 		if (this.random.nextInt(4) == 0) {
 			this.packet.viewHash(this.random.nextLong());
 		}
@@ -198,10 +201,10 @@ final class HostileNode {
 				this.packet.join(this.random.nextInt(), this.random.nextInt(2) == 0, this.random.nextInt(300), share());
 				record(fake(sender, address()), MemberState.ALIVE);
 			}
-			case BROADCASTS -> repeat(() -> this.packet.broadcast(
-					(this.random.nextInt(3) == 0) ? sender : selfOf(other()).id().value(), this.random.nextInt(),
-					this.random.nextInt() >>> (1 + this.random.nextInt(30)), age(), MessageBody.encode("lies",
-							new byte[this.random.nextInt(400)], WireLimits.BROADCAST_BYTES_MAX, "")));
+			case BROADCASTS -> repeat(
+					() -> this.packet.broadcast((this.random.nextInt(3) == 0) ? sender : selfOf(other()).id().value(),
+							this.random.nextInt(), this.random.nextInt() >>> (1 + this.random.nextInt(30)), age(),
+							MessageBody.encode("lies", new byte[this.random.nextInt(400)])));
 			case PAUSES -> claims((about) -> this.packet.pause(about.id().value(), incarnation(about), about.instance(),
 					this.random.nextInt(1_000_000), age()));
 			case CORRECTIONS -> this.packet.correction(MemberState.of(this.random.nextInt(4)),
@@ -282,14 +285,14 @@ final class HostileNode {
 	private Member fake(long id, Address address) {
 		Zone zone = (this.random.nextInt(3) == 0) ? new Zone("fake-" + this.random.nextInt(1000))
 				: this.world.world().zone(this.random.nextInt(this.world.settings().zones()));
-		return new Member(new NodeId(id), this.random.nextInt(), "fake-" + Long.toHexString(id), address, zone,
+		return new MemberRecord(new NodeId(id), this.random.nextInt(), "fake-" + Long.toHexString(id), address, zone,
 				new TreeMap<>(), 1, 1, 1);
 	}
 
 	private Member forged(Member member, Address address) {
 		SortedMap<String, String> metadata = new TreeMap<>(member.metadata());
 		metadata.put("forged", Long.toHexString(this.random.nextLong()));
-		return new Member(member.id(), member.instance(), member.name(), address, member.zone(), metadata,
+		return new MemberRecord(member.id(), member.instance(), member.name(), address, member.zone(), metadata,
 				version(member.contentVersion()), 1, 1);
 	}
 

@@ -6,10 +6,13 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-import io.gossip.config.GossipConfig;
+import io.gossip.ClusterEvent;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
 import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.MemberRecord;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,11 +44,21 @@ class HostileTheoremsTests {
 
 	@Test
 	void aLyingMemberMakesHardlyAnyHealthyMemberFailAndTheClusterRecovers() {
+		hardlyAnyOfTwelveFails(1);
+	}
+
+	@Test
+	@Tag("slow")
+	void hardlyAnyHealthyMemberFailsWithMoreSeeds() {
+		hardlyAnyOfTwelveFails(1, 4, 6, 14);
+	}
+
+	private static void hardlyAnyOfTwelveFails(long... seeds) {
 		// False failures come in groups, because one late step of a node leaves several
 		// doubts unanswered. So they are counted over all runs.
-		List<MembershipEvent> suspicions = new ArrayList<>();
-		List<MembershipEvent> deaths = new ArrayList<>();
-		for (long seed : new long[] { 1, 4, 6, 14 }) {
+		List<ClusterEvent> suspicions = new ArrayList<>();
+		List<ClusterEvent> deaths = new ArrayList<>();
+		for (long seed : seeds) {
 			hardlyAnybodyIsDeclaredDead(12, seed, Duration.ofMinutes(1), 2, suspicions, deaths);
 		}
 		assertHardlyAnybody(suspicions, deaths);
@@ -61,7 +74,7 @@ class HostileTheoremsTests {
 	 * seconds after they fall silent.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "12, 3", "12, 8", "12, 11", "12, 29", "2, 1" })
+	@CsvSource({ "12, 3", "2, 1" })
 	void fiveSecondsAfterAnImpersonatorFallsSilentAllRecordsAreTrue(int nodes, long seed) {
 		Simulation world = world(nodes, seed);
 		List<Lie> lies = List.of(Lie.DEPARTURES, Lie.DEATHS, Lie.FORGED_CONTENT, Lie.FUTURE);
@@ -74,6 +87,13 @@ class HostileTheoremsTests {
 		assertThat(world.runUntil(HostileTheoremsTests::isEveryRecordTrue, Duration.ofSeconds(5))).isTrue();
 	}
 
+	@ParameterizedTest
+	@Tag("slow")
+	@ValueSource(longs = { 8, 11, 29 })
+	void allRecordsBecomeTrueWithMoreSeeds(long seed) {
+		fiveSecondsAfterAnImpersonatorFallsSilentAllRecordsAreTrue(12, seed);
+	}
+
 	private static boolean isEveryRecordTrue(Simulation world) {
 		return world.nodes()
 			.stream()
@@ -82,7 +102,7 @@ class HostileTheoremsTests {
 				.allMatch((subject) -> observer.view()
 					.find(subject.id())
 					.filter((status) -> status.state() == MemberState.ALIVE
-							&& status.member().equals(subject.engine().self()))
+							&& MemberRecord.isIdentical(status.member(), subject.engine().self()))
 					.isPresent()));
 	}
 
@@ -90,8 +110,8 @@ class HostileTheoremsTests {
 	@Tag("slow")
 	@ValueSource(longs = { 1, 2 })
 	void hardlyAnyOfSixtyHealthyMembersFailsInTenMinutes(long seed) {
-		List<MembershipEvent> suspicions = new ArrayList<>();
-		List<MembershipEvent> deaths = new ArrayList<>();
+		List<ClusterEvent> suspicions = new ArrayList<>();
+		List<ClusterEvent> deaths = new ArrayList<>();
 		hardlyAnybodyIsDeclaredDead(60, seed, Duration.ofMinutes(10), 3, suspicions, deaths);
 		assertHardlyAnybody(suspicions, deaths);
 		assertThat(suspicions).as("suspicions of healthy members").hasSizeGreaterThan(100_000);
@@ -113,7 +133,7 @@ class HostileTheoremsTests {
 	 * @param deaths receives the failures of healthy members
 	 */
 	private static void hardlyAnybodyIsDeclaredDead(int nodes, long seed, Duration duration, int pairsMax,
-			List<MembershipEvent> suspicions, List<MembershipEvent> deaths) {
+			List<ClusterEvent> suspicions, List<ClusterEvent> deaths) {
 		Simulation world = world(nodes, seed);
 		HostileNode hostile = new HostileNode(world, world.node(nodes), List.copyOf(NO_DEPARTURES));
 		hostile.begin();
@@ -126,13 +146,13 @@ class HostileTheoremsTests {
 				.isZero();
 			assertTablesAreWithinLimits(world, nodes);
 		}
-		suspicions.addAll(events(world, nodes, MembershipEvent.Suspected.class));
-		deaths.addAll(events(world, nodes, MembershipEvent.Failed.class));
+		suspicions.addAll(events(world, nodes, MemberEvent.Suspected.class));
+		deaths.addAll(events(world, nodes, MemberEvent.Failed.class));
 		assertItTriedHard(world, hostile, duration.toSeconds());
 		comeToRest(world, nodes, hostile);
 	}
 
-	private static void assertHardlyAnybody(List<MembershipEvent> suspicions, List<MembershipEvent> deaths) {
+	private static void assertHardlyAnybody(List<ClusterEvent> suspicions, List<ClusterEvent> deaths) {
 		assertThat(deaths).as("false failures among %,d suspicions of healthy members", suspicions.size())
 			.hasSizeLessThanOrEqualTo(1 + suspicions.size() / 10_000);
 	}
@@ -155,11 +175,11 @@ class HostileTheoremsTests {
 	 */
 	private static Simulation world(int nodes, long seed) {
 		GossipConfig config = GossipConfig.builder()
-			.limits((limits) -> limits.withMaxMembers(2 * nodes)
-				.withMaxTombstones(nodes)
-				.withMaxRumors(256)
-				.withMaxSuspicions(64)
-				.withMaxQueuedBroadcasts(64))
+			.set(AdvancedSettings.MAX_MEMBERS, 2 * nodes)
+			.set(AdvancedSettings.MAX_TOMBSTONES, nodes)
+			.set(AdvancedSettings.MAX_RUMORS, 256)
+			.set(AdvancedSettings.MAX_SUSPICIONS, 64)
+			.set(AdvancedSettings.MAX_QUEUED_BROADCASTS, 64)
 			.build();
 		Simulation world = Worlds.up(Simulation.builder().nodes(nodes + 1).zones(3).seed(seed).config(config));
 		// For the first half minute, the traffic budgets are larger.
@@ -187,7 +207,7 @@ class HostileTheoremsTests {
 	private static void assertTablesAreWithinLimits(Simulation world, int nodes) {
 		for (SimulatedNode node : world.nodes().subList(0, nodes)) {
 			assertThat(node.view().all().size()).as("members at %s", node)
-				.isLessThanOrEqualTo(world.config().limits().maxMembers());
+				.isLessThanOrEqualTo(world.config().get(AdvancedSettings.MAX_MEMBERS));
 		}
 	}
 
@@ -206,10 +226,10 @@ class HostileTheoremsTests {
 	}
 
 	/** Returns the events of healthy nodes about healthy nodes. */
-	private static List<MembershipEvent> events(Simulation world, int nodes, Class<? extends MembershipEvent> kind) {
-		List<MembershipEvent> events = new ArrayList<>();
+	private static List<MemberEvent> events(Simulation world, int nodes, Class<? extends MemberEvent> kind) {
+		List<MemberEvent> events = new ArrayList<>();
 		for (SimulatedNode observer : world.nodes().subList(0, nodes)) {
-			for (MembershipEvent event : observer.events(kind)) {
+			for (MemberEvent event : observer.events(kind)) {
 				SimulatedNode subject = world.statistics().nodeOf(event.member().id());
 				if (subject != null && subject.index() < nodes) {
 					events.add(event);

@@ -2,6 +2,7 @@ package io.gossip.simulator;
 
 import java.time.Duration;
 
+import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import org.junit.jupiter.api.Test;
 
@@ -12,8 +13,7 @@ class InvariantsTests {
 	@Test
 	void aForgottenMemberMayReturnAtALowerIncarnation() {
 		Duration retention = Duration.ofMinutes(2);
-		Simulation world = Worlds.up(5,
-				GossipConfig.builder().healing((settings) -> settings.withRetention(retention)).build());
+		Simulation world = Worlds.up(5, GossipConfig.builder().set(AdvancedSettings.RETENTION, retention).build());
 		SimulatedNode node = world.node(4);
 		node.restart();
 		world.run(Duration.ofSeconds(10));

@@ -5,11 +5,11 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
+import java.util.function.Consumer;
 
+import io.gossip.MemberEvent;
 import io.gossip.config.GossipConfig;
-import io.gossip.MembershipEvent;
-import io.gossip.config.SecuritySettings;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.TrafficClass;
 import org.junit.jupiter.api.Tag;
@@ -55,11 +55,13 @@ class KeyChangeTheoremsTests {
 	 */
 	@Test
 	void aKeyPerNodeCountsAsManyBytesAsACommonKey() {
-		SecuritySettings sealed = SecuritySettings.DEFAULTS.withKey(KEY);
+
 		Simulation common = twoZones(Simulation.builder()
-			.config(GossipConfig.builder().security((open) -> sealed).build())
+			.config(GossipConfig.builder().set(Settings.KEY, KEY).build())
 			.encryptsDatagrams(true));
-		Simulation single = twoZones(Simulation.builder().security((name) -> sealed));
+		Simulation single = twoZones(Simulation.builder()
+			.configure((node, config) -> config.set(Settings.KEY, KEY))
+			.encryptsDatagrams(true));
 		assertThat(single.network().datagramsLost()).isEqualTo(common.network().datagramsLost()).isPositive();
 		assertThat(single.statistics().bytesBetweenZones(TrafficClass.PROBE))
 			.isEqualTo(common.statistics().bytesBetweenZones(TrafficClass.PROBE));
@@ -74,43 +76,44 @@ class KeyChangeTheoremsTests {
 	}
 
 	private static void sealAndOpen(int nodes) {
-		Deployments deployments = new Deployments(nodes, SecuritySettings.DEFAULTS);
+		Deployments deployments = new Deployments(nodes, (open) -> open.set(Settings.KEY, null));
 		deployments.deployAsBefore();
-		deployments.deploy((both) -> both.withKey(KEY).withAcceptPlaintext(true));
-		deployments.deploy((sealed) -> sealed.withKey(KEY));
+		deployments.deploy((both) -> both.set(Settings.KEY, KEY).set(Settings.ACCEPT_PLAINTEXT, true));
+		deployments.deploy((sealed) -> sealed.set(Settings.KEY, KEY));
 		assertThat(deployments.drops(DropReason.NOT_ENCRYPTED)).as("second copies").isPositive();
-		deployments.deploy((both) -> both.withKey(KEY).withAcceptPlaintext(true));
-		deployments.deploy((open) -> open);
+		deployments.deploy((both) -> both.set(Settings.KEY, KEY).set(Settings.ACCEPT_PLAINTEXT, true));
+		deployments.deploy((open) -> open.set(Settings.KEY, null));
 	}
 
 	private static void changeKeyAndBack(int nodes) {
-		Deployments deployments = new Deployments(nodes, SecuritySettings.DEFAULTS.withKey(KEY));
+		Deployments deployments = new Deployments(nodes, (old) -> old.set(Settings.KEY, KEY));
 		deployments.deployAsBefore();
-		deployments.deploy((both) -> both.withKey(NEW_KEY).withPreviousKey(KEY));
-		deployments.deploy((fresh) -> fresh.withKey(NEW_KEY));
+		deployments.deploy((both) -> both.set(Settings.KEY, NEW_KEY).set(Settings.PREVIOUS_KEY, KEY));
+		deployments.deploy((fresh) -> fresh.set(Settings.KEY, NEW_KEY));
 		assertThat(deployments.drops(DropReason.UNKNOWN_KEY)).as("second copies").isPositive();
-		deployments.deploy((both) -> both.withKey(KEY).withPreviousKey(NEW_KEY));
-		deployments.deploy((old) -> old.withKey(KEY));
+		deployments.deploy((both) -> both.set(Settings.KEY, KEY).set(Settings.PREVIOUS_KEY, NEW_KEY));
+		deployments.deploy((old) -> old.set(Settings.KEY, KEY));
 	}
 
 	/** A cluster whose nodes restart one after the other, with other keys each time. */
 	private static final class Deployments {
 
-		private final Map<String, SecuritySettings> deployed = new TreeMap<>();
+		private final Map<String, Consumer<GossipConfig.Builder>> deployed = new TreeMap<>();
 
-		private final SecuritySettings first;
+		private final Consumer<GossipConfig.Builder> first;
 
 		private final Simulation world;
 
 		private long usualSuspicions;
 
-		Deployments(int nodes, SecuritySettings first) {
+		Deployments(int nodes, Consumer<GossipConfig.Builder> first) {
 			this.first = first;
 			LinkProfile lossy = LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss(0.05);
 			this.world = Worlds.up(Simulation.builder()
 				.nodes(nodes)
 				.withinZone(lossy)
-				.security((name) -> this.deployed.getOrDefault(name, first)));
+				.configure((node, config) -> this.deployed.getOrDefault(node.name(), first).accept(config))
+				.encryptsDatagrams(true));
 		}
 
 		long drops(DropReason reason) {
@@ -122,13 +125,12 @@ class KeyChangeTheoremsTests {
 			this.usualSuspicions = restartAll(this.first);
 		}
 
-		void deploy(UnaryOperator<SecuritySettings> security) {
-			assertThat(restartAll(security.apply(SecuritySettings.DEFAULTS))).as("suspicions")
-				.isLessThanOrEqualTo(this.usualSuspicions + 2);
+		void deploy(Consumer<GossipConfig.Builder> security) {
+			assertThat(restartAll(security)).as("suspicions").isLessThanOrEqualTo(this.usualSuspicions + 2);
 		}
 
-		private long restartAll(SecuritySettings security) {
-			long before = Worlds.count(this.world, MembershipEvent.Suspected.class);
+		private long restartAll(Consumer<GossipConfig.Builder> security) {
+			long before = Worlds.count(this.world, MemberEvent.Suspected.class);
 			for (SimulatedNode node : this.world.nodes()) {
 				this.deployed.put(node.name(), security);
 				node.leave();
@@ -137,8 +139,8 @@ class KeyChangeTheoremsTests {
 				this.world.run(Duration.ofSeconds(2));
 			}
 			assertThat(this.world.runUntil(Simulation::isConverged, Duration.ofMinutes(1))).isTrue();
-			assertThat(Worlds.count(this.world, MembershipEvent.Failed.class)).as("failures").isZero();
-			return Worlds.count(this.world, MembershipEvent.Suspected.class) - before;
+			assertThat(Worlds.count(this.world, MemberEvent.Failed.class)).as("failures").isZero();
+			return Worlds.count(this.world, MemberEvent.Suspected.class) - before;
 		}
 
 	}

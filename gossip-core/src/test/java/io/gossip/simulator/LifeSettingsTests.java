@@ -4,13 +4,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 
-import io.gossip.NodePhase;
-import io.gossip.config.GossipConfig;
-import io.gossip.GossipException;
-import io.gossip.config.HealingSettings;
-import io.gossip.config.JoinSettings;
-import io.gossip.config.LimitSettings;
 import io.gossip.MemberState;
+import io.gossip.NodePhase;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import org.junit.jupiter.api.Test;
 
@@ -24,39 +23,45 @@ class LifeSettingsTests {
 
 	@Test
 	void aShorterInitialRetryIntervalAsksTheSeedsAgainSooner() {
-		UnaryOperator<JoinSettings> brief = (old) -> old.withAttemptTimeout(Duration.ofMillis(100));
+		UnaryOperator<GossipConfig.Builder> brief = (old) -> old.set(AdvancedSettings.JOIN_ATTEMPT_TIMEOUT,
+				Duration.ofMillis(100));
 		Duration within = Duration.ofSeconds(8);
-		assertThat(attempts((old) -> brief.apply(old).withInitialRetryInterval(Duration.ofMillis(100)), within))
-			.isGreaterThan(
-					attempts((old) -> brief.apply(old).withInitialRetryInterval(Duration.ofSeconds(3)), within) + 1);
+		assertThat(attempts(
+				(old) -> brief.apply(old).set(AdvancedSettings.JOIN_INITIAL_RETRY_INTERVAL, Duration.ofMillis(100)),
+				within))
+			.isGreaterThan(attempts(
+					(old) -> brief.apply(old).set(AdvancedSettings.JOIN_INITIAL_RETRY_INTERVAL, Duration.ofSeconds(3)),
+					within) + 1);
 	}
 
 	@Test
 	void aShorterMaxRetryIntervalAsksTheSeedsMoreOften() {
-		assertThat(attempts((old) -> old.withMaxRetryInterval(Duration.ofSeconds(1)), Duration.ofMinutes(2)))
+		assertThat(attempts((old) -> old.set(AdvancedSettings.JOIN_MAX_RETRY_INTERVAL, Duration.ofSeconds(1)),
+				Duration.ofMinutes(2)))
 			.isGreaterThan(
-					2 * attempts((old) -> old.withMaxRetryInterval(Duration.ofMinutes(5)), Duration.ofMinutes(2)));
+					2 * attempts((old) -> old.set(AdvancedSettings.JOIN_MAX_RETRY_INTERVAL, Duration.ofMinutes(5)),
+							Duration.ofMinutes(2)));
 	}
 
 	@Test
 	void aShorterAttemptTimeoutStartsTheNextAttemptSooner() {
-		assertThat(attempts(
-				(old) -> old.withMaxRetryInterval(Duration.ofSeconds(1)).withAttemptTimeout(Duration.ofMillis(200)),
-				Duration.ofMinutes(1)))
-			.isGreaterThan(attempts(
-					(old) -> old.withMaxRetryInterval(Duration.ofSeconds(1)).withAttemptTimeout(Duration.ofSeconds(5)),
-					Duration.ofMinutes(1)));
+		assertThat(attempts((old) -> old.set(AdvancedSettings.JOIN_MAX_RETRY_INTERVAL, Duration.ofSeconds(1))
+			.set(AdvancedSettings.JOIN_ATTEMPT_TIMEOUT, Duration.ofMillis(200)), Duration.ofMinutes(1))).isGreaterThan(
+					attempts(
+							(old) -> old.set(AdvancedSettings.JOIN_MAX_RETRY_INTERVAL, Duration.ofSeconds(1))
+								.set(AdvancedSettings.JOIN_ATTEMPT_TIMEOUT, Duration.ofSeconds(5)),
+							Duration.ofMinutes(1)));
 	}
 
 	@Test
 	void aShorterHealingIntervalHealsAPartitionSooner() {
-		assertThat(healingMillis((old) -> old.withInterval(Duration.ofSeconds(1))))
-			.isLessThan(healingMillis((old) -> old.withInterval(Duration.ofMinutes(2))) / 2);
+		assertThat(healingMillis((old) -> old.set(AdvancedSettings.HEALING_INTERVAL, Duration.ofSeconds(1))))
+			.isLessThan(healingMillis((old) -> old.set(AdvancedSettings.HEALING_INTERVAL, Duration.ofMinutes(2))) / 2);
 	}
 
 	@Test
 	void failedMembersAreForgottenAfterTheRetention() {
-		Simulation world = up((config) -> config.healing((old) -> old.withRetention(Duration.ofMinutes(2))));
+		Simulation world = up((config) -> config.set(AdvancedSettings.RETENTION, Duration.ofMinutes(2)));
 		world.node(5).crash();
 		world.run(Duration.ofSeconds(60));
 		assertThat(world.node(1).stateOf(world.node(5))).isEqualTo(MemberState.FAILED);
@@ -67,7 +72,7 @@ class LifeSettingsTests {
 	@Test
 	void aNodeWhoseLeaveReachesNobodyStopsAfterTheTimeout() {
 		for (int seconds : new int[] { 1, 10 }) {
-			Simulation world = up((config) -> config.leave((old) -> old.withTimeout(Duration.ofSeconds(seconds))));
+			Simulation world = up((config) -> config.set(Settings.LEAVE_TIMEOUT, Duration.ofSeconds(seconds)));
 			SimulatedNode lonely = world.node(5);
 			world.isolate(lonely);
 			lonely.leave();
@@ -81,7 +86,7 @@ class LifeSettingsTests {
 
 	@Test
 	void noNodeKnowsMoreThanMaxMembers() {
-		Simulation world = started((old) -> old.withMaxMembers(7));
+		Simulation world = started((old) -> old.set(AdvancedSettings.MAX_MEMBERS, 7));
 		assertThat(world.nodes()).allSatisfy((node) -> assertThat(node.view().size()).isLessThanOrEqualTo(7));
 		assertThat(world.statistics().drops(DropReason.MEMBERS_LIMIT)).isPositive();
 		assertThat(started(UnaryOperator.identity()).statistics().drops(DropReason.MEMBERS_LIMIT)).isZero();
@@ -89,10 +94,10 @@ class LifeSettingsTests {
 
 	@Test
 	void rumorsBeyondTheLimitAreDroppedAndRepaired() {
-		Simulation small = up((config) -> config.limits((old) -> old.withMaxRumors(16)), 30);
+		Simulation small = up((config) -> config.set(AdvancedSettings.MAX_RUMORS, 16), 30);
 		Simulation large = up((config) -> config, 30);
 		for (Simulation world : new Simulation[] { small, large }) {
-			world.nodes().forEach((node) -> node.updateMetadata(Map.of("key", "value")));
+			world.nodes().forEach((node) -> node.replaceMetadata(Map.of("key", "value")));
 			world.run(Duration.ofSeconds(60));
 			assertThat(world.isConverged()).as("anti-entropy repairs dropped rumors").isTrue();
 		}
@@ -102,7 +107,7 @@ class LifeSettingsTests {
 
 	@Test
 	void noMoreThanMaxTombstonesAreKept() {
-		Simulation world = up((config) -> config.limits((old) -> old.withMaxTombstones(2)));
+		Simulation world = up((config) -> config.set(AdvancedSettings.MAX_TOMBSTONES, 2));
 		for (int i = 3; i < 8; i++) {
 			world.node(i).crash();
 		}
@@ -112,15 +117,15 @@ class LifeSettingsTests {
 
 	@Test
 	void metadataAboveTheMaximumSizeIsRefused() {
-		Simulation world = up((config) -> config.limits((old) -> old.withMaxMetadataSize(100)));
-		world.node(1).updateMetadata(Map.of("key", "v".repeat(93)));
-		assertThatExceptionOfType(GossipException.InvalidSetting.class)
-			.isThrownBy(() -> world.node(1).updateMetadata(Map.of("key", "v".repeat(94))));
+		Simulation world = up((config) -> config.set(AdvancedSettings.MAX_METADATA_SIZE, 100));
+		world.node(1).replaceMetadata(Map.of("key", "v".repeat(93)));
+		assertThatExceptionOfType(InvalidSettingException.class)
+			.isThrownBy(() -> world.node(1).replaceMetadata(Map.of("key", "v".repeat(94))));
 	}
 
 	@Test
 	void noMoreThanMaxSuspicionsRun() {
-		Simulation few = up((config) -> config.limits((old) -> old.withMaxSuspicions(1)));
+		Simulation few = up((config) -> config.set(AdvancedSettings.MAX_SUSPICIONS, 1));
 		for (int i = 3; i < 8; i++) {
 			few.node(i).vanish();
 		}
@@ -132,7 +137,7 @@ class LifeSettingsTests {
 
 	@Test
 	void correctionsBeyondTheLimitPerSecondAreDropped() {
-		assertThat(correctionsDropped((old) -> old.withMaxCorrectionsPerSecond(1)))
+		assertThat(correctionsDropped((old) -> old.set(AdvancedSettings.MAX_CORRECTIONS_PER_SECOND, 1)))
 			.isGreaterThan(correctionsDropped(UnaryOperator.identity()));
 	}
 
@@ -144,10 +149,10 @@ class LifeSettingsTests {
 		return Worlds.up(nodes, change.apply(GossipConfig.builder()).build());
 	}
 
-	private static Simulation started(UnaryOperator<LimitSettings> change) {
+	private static Simulation started(UnaryOperator<GossipConfig.Builder> change) {
 		Simulation world = Simulation.builder()
 			.nodes(NODES)
-			.config(GossipConfig.builder().limits(change).build())
+			.config(change.apply(GossipConfig.builder()).build())
 			.build();
 		world.startAll();
 		world.run(Duration.ofSeconds(20));
@@ -155,11 +160,11 @@ class LifeSettingsTests {
 	}
 
 	/** Returns how often a node tries to join through a seed that does not answer. */
-	private static int attempts(UnaryOperator<JoinSettings> change, Duration within) {
+	private static int attempts(UnaryOperator<GossipConfig.Builder> change, Duration within) {
 		Simulation world = Simulation.builder()
 			.nodes(2)
 			.seeds(1)
-			.config(GossipConfig.builder().join(change).build())
+			.config(change.apply(GossipConfig.builder()).build())
 			.build();
 		world.isolate(world.node(1));
 		world.startAll();
@@ -168,9 +173,8 @@ class LifeSettingsTests {
 	}
 
 	/** Returns the time from the end of a long partition until all nodes agree again. */
-	private static long healingMillis(UnaryOperator<HealingSettings> change) {
-		Simulation world = up((config) -> config.healing(change)
-			.failureDetection((settings) -> settings.withZoneUnreachableTimeout(Duration.ZERO)));
+	private static long healingMillis(UnaryOperator<GossipConfig.Builder> change) {
+		Simulation world = up((config) -> change.apply(config).set(Settings.ZONE_UNREACHABLE_TIMEOUT, Duration.ZERO));
 		Partition cut = world.partition((node) -> 1 + node.index() % 2);
 		world.run(Duration.ofMinutes(2));
 		cut.heal();
@@ -179,8 +183,8 @@ class LifeSettingsTests {
 		return world.now().minus(start).toMillis();
 	}
 
-	private static long correctionsDropped(UnaryOperator<LimitSettings> change) {
-		Simulation world = up((config) -> config.limits(change));
+	private static long correctionsDropped(UnaryOperator<GossipConfig.Builder> change) {
+		Simulation world = up(change);
 		Partition cut = world.partition((node) -> 1 + node.index() % 2);
 		world.run(Duration.ofMinutes(1));
 		cut.heal();

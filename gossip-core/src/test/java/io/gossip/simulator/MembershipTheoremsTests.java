@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Map;
 
 import io.gossip.Address;
-import io.gossip.NodePhase;
+import io.gossip.ClusterEvent;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
+import io.gossip.NodePhase;
+import io.gossip.config.Settings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,7 +24,7 @@ class MembershipTheoremsTests {
 	void allNodesThatJoinAgreeOnOneHash(int nodes) {
 		Simulation world = Worlds.up(nodes);
 		assertThat(world.nodes()).allMatch((node) -> node.view().size() == nodes);
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
 	}
 
 	@Test
@@ -53,7 +55,7 @@ class MembershipTheoremsTests {
 		late.start();
 		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(5))).isTrue();
 		assertThat(late.view().size()).isEqualTo(31);
-		assertThat(Worlds.count(world, MembershipEvent.Joined.class, late)).isEqualTo(30);
+		assertThat(Worlds.count(world, MemberEvent.Joined.class, late)).isEqualTo(30);
 	}
 
 	@Test
@@ -61,11 +63,11 @@ class MembershipTheoremsTests {
 		Simulation world = Worlds.up(30);
 		SimulatedNode owner = world.node(7);
 		long incarnation = world.node(3).incarnationOf(owner);
-		owner.updateMetadata(Map.of("version", "2"));
+		owner.replaceMetadata(Map.of("version", "2"));
 		assertThat(world.runUntil((all) -> Worlds.allOthers(all, owner, (node) -> versionOf(node, owner).equals("2")),
 				Duration.ofSeconds(10)))
 			.isTrue();
-		assertThat(Worlds.count(world, MembershipEvent.Updated.class, owner)).isEqualTo(29);
+		assertThat(Worlds.count(world, MemberEvent.Updated.class, owner)).isEqualTo(29);
 		assertThat(world.node(3).incarnationOf(owner)).isEqualTo(incarnation);
 	}
 
@@ -87,9 +89,9 @@ class MembershipTheoremsTests {
 			.isTrue();
 		world.run(Duration.ofMinutes(2));
 		assertThat(leaver.isRunning()).isFalse();
-		assertThat(Worlds.count(world, MembershipEvent.Left.class, leaver)).isEqualTo(29);
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isZero();
-		assertThat(Worlds.count(world, MembershipEvent.Suspected.class)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Left.class, leaver)).isEqualTo(29);
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Suspected.class)).isZero();
 		world.validate();
 	}
 
@@ -128,7 +130,7 @@ class MembershipTheoremsTests {
 		node.start();
 		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(10))).isTrue();
 		assertThat(world.node(2).incarnationOf(node)).isGreaterThan(before);
-		assertThat(Worlds.count(world, MembershipEvent.Joined.class, node)).isEqualTo(2 * 19);
+		assertThat(Worlds.count(world, MemberEvent.Joined.class, node)).isEqualTo(2 * 19);
 	}
 
 	@Test
@@ -140,7 +142,7 @@ class MembershipTheoremsTests {
 		assertThat(node.address()).isNotEqualTo(before);
 		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(10))).isTrue();
 		assertThat(world.node(2).view().find(node.id()).orElseThrow().member().address()).isEqualTo(node.address());
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
 	}
 
 	@Test
@@ -149,7 +151,7 @@ class MembershipTheoremsTests {
 			Simulation world = Worlds.up(Simulation.builder().nodes(20).seed(seed));
 			SimulatedNode node = world.node(9);
 			node.restartElsewhere();
-			world.run(world.config().failureDetection().probeInterval().plusMillis(100));
+			world.run(world.config().get(Settings.PROBE_INTERVAL).plusMillis(100));
 			for (SimulatedNode observer : world.nodes()) {
 				assertThat(observer.view().find(node.id()).orElseThrow().member().address()).as("seed %d", seed)
 					.isEqualTo(node.address());
@@ -174,12 +176,12 @@ class MembershipTheoremsTests {
 	@Test
 	void aSubscribedListenerReceivesTheEventsOfItsNode() {
 		Simulation world = Worlds.up(Simulation.builder().nodes(9).zones(3));
-		List<MembershipEvent> seen = new ArrayList<>();
+		List<ClusterEvent> seen = new ArrayList<>();
 		world.node(0).subscribe(seen::add);
 		Worlds.zone(world, 1).forEach(SimulatedNode::vanish);
 		world.run(Duration.ofMinutes(1));
-		assertThat(seen).filteredOn(MembershipEvent.Failed.class::isInstance)
-			.extracting((event) -> event.member().zone().name())
+		assertThat(seen).filteredOn(MemberEvent.Failed.class::isInstance)
+			.extracting((event) -> ((MemberEvent) event).member().zone().name())
 			.containsExactly("zone-1", "zone-1", "zone-1");
 	}
 

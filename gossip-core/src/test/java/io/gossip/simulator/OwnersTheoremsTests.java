@@ -26,7 +26,7 @@ class OwnersTheoremsTests {
 			world.run(Duration.ofSeconds(1));
 			for (SimulatedNode each : world.nodes()) {
 				if (each.isRunning()) {
-					NodeId owner = each.view().ownerOf("report").orElseThrow().id();
+					NodeId owner = each.view().ownerOf("report", (member) -> true).orElseThrow().id();
 					NodeId known = owners.putIfAbsent(each.view().hash(), owner);
 					assertThat(owner).isEqualTo((known != null) ? known : owner);
 					comparisons += (known != null) ? 1 : 0;

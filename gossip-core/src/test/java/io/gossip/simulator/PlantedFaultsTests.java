@@ -6,6 +6,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 
 import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.protocol.engine.PlantedFaults;
@@ -70,7 +71,7 @@ class PlantedFaultsTests {
 			.seed(seed)
 			.withinZone(lossy)
 			.config(GossipConfig.builder()
-				.node((node) -> node.withMetadata(new TreeMap<>(Map.of("purpose", "x".repeat(80)))))
+				.set(Settings.METADATA, new TreeMap<>(Map.of("purpose", "x".repeat(80))))
 				.build())
 			.recordsEvents(false)
 			.engines(engines)

@@ -3,7 +3,7 @@ package io.gossip.simulator;
 import java.time.Duration;
 import java.util.stream.Collectors;
 
-import io.gossip.MembershipEvent;
+import io.gossip.MemberEvent;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,7 +34,7 @@ class RackTests {
 		Simulation world = Worlds.up(Simulation.builder().nodes(24).zones(2).racksPerZone(3));
 		world.failRack(0, 1);
 		world.run(Duration.ofSeconds(40));
-		assertThat(world.node(3).events(MembershipEvent.Failed.class)).extracting((event) -> event.member().name())
+		assertThat(world.node(3).events(MemberEvent.Failed.class)).extracting((event) -> event.member().name())
 			.containsExactlyInAnyOrderElementsOf(world.rack(0, 1).stream().map(SimulatedNode::name).toList());
 		world.validate();
 	}

@@ -6,8 +6,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -54,8 +54,8 @@ class RefusalTheoremsTests {
 			sleeper.pause(Duration.ofMillis(1990));
 			world.run(Duration.ofSeconds(10));
 		}
-		assertThat(Worlds.count(world, MembershipEvent.Suspected.class)).isZero();
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Suspected.class)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
 	}
 
 	@ParameterizedTest
@@ -65,11 +65,11 @@ class RefusalTheoremsTests {
 		SimulatedNode phoenix = world.node(9);
 		phoenix.crash();
 		world.run(Duration.ofMillis(downMillis));
-		long before = Worlds.count(world, MembershipEvent.Failed.class, phoenix);
+		long before = Worlds.count(world, MemberEvent.Failed.class, phoenix);
 		phoenix.start();
 		world.run(Duration.ofSeconds(30));
 		assertThat(Worlds.allOthers(world, phoenix, (node) -> node.stateOf(phoenix) == MemberState.ALIVE)).isTrue();
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class, phoenix)).isEqualTo(before);
+		assertThat(Worlds.count(world, MemberEvent.Failed.class, phoenix)).isEqualTo(before);
 		world.validate();
 	}
 
@@ -82,7 +82,7 @@ class RefusalTheoremsTests {
 		SimulatedNode filtered = world.node(nodes - 1);
 		filtered.refuseStreams(true);
 		world.run(Duration.ofMinutes(10));
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
 	}
 
 	@Test
@@ -96,7 +96,7 @@ class RefusalTheoremsTests {
 		}
 		assertThat(filtered.view().size()).isEqualTo(20);
 		assertThat(world.node(0).events()).extracting(RecordedEvent::event)
-			.filteredOn((event) -> event instanceof MembershipEvent.Failed)
+			.filteredOn((event) -> event instanceof MemberEvent.Failed)
 			.hasSizeLessThanOrEqualTo(1);
 	}
 

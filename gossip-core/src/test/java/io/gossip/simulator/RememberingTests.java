@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 
 import io.gossip.Member;
-import io.gossip.MembershipEvent;
+import io.gossip.MemberEvent;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,8 +15,8 @@ class RememberingTests {
 	void aRestartWithSavedStateContinuesAboveTheOldVersions() {
 		Simulation world = Worlds.up(5);
 		SimulatedNode node = world.node(2);
-		node.updateMetadata(Map.of("k", "1"));
-		node.updateMetadata(Map.of("k", "2"));
+		node.replaceMetadata(Map.of("k", "1"));
+		node.replaceMetadata(Map.of("k", "2"));
 		long incarnation = node.incarnationOf(node);
 		Member before = node.engine().self();
 		node.restartRemembering();
@@ -36,8 +36,8 @@ class RememberingTests {
 		world.run(Duration.ofSeconds(10));
 		world.validate();
 		assertThat(world.node(0).incarnationOf(node)).isEqualTo(incarnation + 1);
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isZero();
-		assertThat(world.node(0).events(MembershipEvent.Updated.class)).anyMatch(MembershipEvent.Updated::isRestart);
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
+		assertThat(world.node(0).events(MemberEvent.Updated.class)).anyMatch(MemberEvent.Updated::isRestart);
 	}
 
 }

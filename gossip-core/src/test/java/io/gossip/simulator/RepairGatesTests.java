@@ -8,9 +8,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-import io.gossip.config.GossipConfig;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,7 +69,7 @@ class RepairGatesTests {
 		long startNanos = world.world().nowNanos();
 		List<Long> seen = new ArrayList<>();
 		world.listen((observer, atNanos, event) -> {
-			if (event instanceof MembershipEvent.Joined && event.member().id().equals(newcomer.id())) {
+			if (event instanceof MemberEvent.Joined joined && joined.member().id().equals(newcomer.id())) {
 				seen.add(atNanos - startNanos);
 			}
 		});
@@ -167,22 +169,23 @@ class RepairGatesTests {
 	@CsvSource({ "1, true", "2, true", "3, true", "4, true", "5, true", "1, false", "2, false", "3, false", "4, false",
 			"5, false" })
 	void antiEntropyAloneConvergesWithoutRumors(int seed, boolean hashes) throws IOException {
-		Duration delay = hashes ? GossipConfig.builder().build().antiEntropy().divergenceDelay() : Duration.ofHours(20);
+		Duration delay = hashes ? GossipConfig.builder().build().get(AdvancedSettings.DIVERGENCE_DELAY)
+				: Duration.ofHours(20);
 		Simulation world = Simulation.builder()
 			.nodes(1000)
 			.seed(seed)
 			.recordsEvents(false)
 			.withinZone(LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss(0.05))
 			.config(GossipConfig.builder()
-				.dissemination((settings) -> settings.withMaxSends(0))
-				.antiEntropy((settings) -> settings.withDivergenceDelay(delay))
+				.set(AdvancedSettings.MAX_SENDS, 0)
+				.set(AdvancedSettings.DIVERGENCE_DELAY, delay)
 				.build())
 			.build();
 		world.startConverged();
 		world.run(Duration.ofSeconds(5));
-		world.node(7).updateMetadata(Map.of("key", "value"));
+		world.node(7).replaceMetadata(Map.of("key", "value"));
 		double seconds = secondsUntil(world, (all) -> agree(all, 1), 600);
-		double period = world.config().antiEntropy().interval().toSeconds();
+		double period = world.config().get(AdvancedSettings.ANTI_ENTROPY_INTERVAL).toSeconds();
 		row("1,000 nodes, 5 % loss, no rumors, " + (hashes ? "with" : "without") + " the hash trigger", seed,
 				hashes ? "one hash after %.1f s (30), %.1f periods" : "one hash after %.1f s, %.1f periods (12)",
 				seconds, seconds / period);
@@ -197,7 +200,7 @@ class RepairGatesTests {
 			.recordsEvents(false)
 			.betweenZones(LinkProfile.ofLatency(Duration.ofMillis(40)))
 			.config(GossipConfig.builder()
-				.node((node) -> node.withMetadata(new java.util.TreeMap<>(Map.of("m", "x".repeat(60)))))
+				.set(Settings.METADATA, new java.util.TreeMap<>(Map.of("m", "x".repeat(60))))
 				.build())
 			.build();
 		world.startConverged();

@@ -2,9 +2,10 @@ package io.gossip.simulator;
 
 import java.time.Duration;
 
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
-import io.gossip.config.SecuritySettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import org.junit.jupiter.api.Test;
 
@@ -21,9 +22,10 @@ class ReplayTheoremsTests {
 			.nodes(12)
 			.seed(seed)
 			.withinZone(LinkProfile.ofLatency(Duration.ofMillis(1)).withReplay(replay))
-			.security((name) -> SecuritySettings.DEFAULTS.withKey(Seals.KEY)));
+			.config(GossipConfig.builder().set(Settings.KEY, Seals.KEY).build())
+			.encryptsDatagrams(true));
 		world.run(Duration.ofSeconds(35));
-		assertThat(Worlds.count(world, MembershipEvent.Suspected.class)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Suspected.class)).isZero();
 		SimulatedNode subject = world.node(5);
 		subject.crash();
 		Duration before = world.now();

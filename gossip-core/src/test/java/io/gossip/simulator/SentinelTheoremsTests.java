@@ -56,14 +56,14 @@ class SentinelTheoremsTests {
 		assertThat(divergent(world)).as("after the start").isZero();
 
 		long bytesBefore = bytesOfSentinel(world);
-		world.node(1).updateMetadata(Map.of("version", "2"));
+		world.node(1).replaceMetadata(Map.of("version", "2"));
 		world.run(FIVE_SECONDS);
 		assertThat(divergent(world)).as("after a harmless update").isZero();
 		assertThat(bytesOfSentinel(world) - bytesBefore).as("bytes that the sentinel sent in five seconds")
 			.isLessThan(5 * 2048);
 
 		Partition cut = world.isolate(world.node(0));
-		world.node(1).updateMetadata(Map.of("version", "3"));
+		world.node(1).replaceMetadata(Map.of("version", "3"));
 		world.run(FIVE_SECONDS);
 		assertThat(divergent(world)).as("after an update that the sentinel missed").isEqualTo(nodes - 1);
 
@@ -96,7 +96,7 @@ class SentinelTheoremsTests {
 		world.run(FIVE_SECONDS);
 		Partition cut = world.partitionZones(List.of(1));
 		world.run(Duration.ofSeconds(20));
-		world.node(2).updateMetadata(Map.of("version", "2"));
+		world.node(2).replaceMetadata(Map.of("version", "2"));
 		world.run(FIVE_SECONDS);
 		cut.heal();
 		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(1))).isTrue();
@@ -109,7 +109,7 @@ class SentinelTheoremsTests {
 		Simulation world = watching(60, 8);
 		world.run(FIVE_SECONDS);
 		Partition cut = world.isolate(world.node(7));
-		world.node(2).updateMetadata(Map.of("version", "2"));
+		world.node(2).replaceMetadata(Map.of("version", "2"));
 		world.run(Duration.ofSeconds(3));
 		cut.heal();
 		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(1))).isTrue();
@@ -128,7 +128,7 @@ class SentinelTheoremsTests {
 		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(1))).isTrue();
 		world.run(FIVE_SECONDS);
 		assertThat(divergent(world)).isZero();
-		world.node(1).updateMetadata(Map.of("version", "2"));
+		world.node(1).replaceMetadata(Map.of("version", "2"));
 		world.run(FIVE_SECONDS);
 		assertThat(divergent(world)).isZero();
 	}

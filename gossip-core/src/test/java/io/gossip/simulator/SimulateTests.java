@@ -10,6 +10,8 @@ import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.Settings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,8 +41,8 @@ class SimulateTests {
 					"steady --format xml|option --format is 'xml': it must be text or json",
 					"steady --picture no/such.svg|option --picture is 'no/such.svg': there is no such folder",
 					"steady --picture a.svg --runs 2|option --picture needs a single run, but --runs is 2",
-					"steady --seal no|option --seal is 'no': it must be size or real",
-					"steady --nodes 101 --seal real|--nodes must not exceed 100, but is 101; use --seal size",
+					"steady --encrypt no|option --encrypt is 'no': it must be size or real",
+					"steady --nodes 101 --encrypt real|--nodes must not exceed 100, but is 101; use --encrypt size",
 					"steady --start hot|option --start is 'hot': it must be cold or warm",
 					"steady --jobs 0|option --jobs is '0': it must be a whole number from 1",
 					"steady --anomalies 3|option --anomalies has no effect in steady, only in flap, anomalies",
@@ -119,10 +121,11 @@ class SimulateTests {
 
 	@Test
 	void theTextReportHasUnitsAndTheCommand() {
-		assertThat(run("steady --nodes 3 --duration 10s --set gossip.dissemination.gossip-interval=100ms")).isZero();
+		assertThat(run("steady --nodes 3 --duration 10s --set gossip.advanced.dissemination.gossip-interval=100ms"))
+			.isZero();
 		assertThat(output()).matches("(?s)Each node sends [0-9]+ B a second\\.\\s+steady: nothing happens: .*")
 			.contains("3 nodes in 1 zone, seed 1, warm start", "latency 500 us, loss 0 %",
-					"settings  dissemination.gossip-interval=100ms, else the defaults",
+					"settings  advanced.dissemination.gossip-interval=100ms, else the defaults",
 					"io.gossip.simulator.Simulate steady --nodes 3 --duration 10s --set ")
 			.containsPattern("  different views at the end +1\n")
 			.containsPattern("  bytes sent a second, over the nodes +[0-9]+ B ");
@@ -180,16 +183,16 @@ class SimulateTests {
 	@Test
 	void theCommandLineOverridesTheSettingsFile(@TempDir Path folder) throws IOException {
 		Path file = Files.writeString(folder.resolve("mine.properties"),
-				"gossip.dissemination.gossip-interval=300ms\nfailure-detection.probe-interval = 2s\n"
-						+ "gossip.transport.max-frame-size=32KB\nleave.timeout=PT3S\n");
+				"gossip.advanced.dissemination.gossip-interval=300ms\nfailure-detection.probe-interval = 2s\n"
+						+ "gossip.advanced.transport.max-frame-size=32KB\nleave.timeout=PT3S\n");
 		SimulateOptions options = SimulateOptions.parse(
 				new String[] { "steady", "--set", "failure-detection.probe-interval=3s", "--config", file.toString() });
-		assertThat(options.config().dissemination().gossipInterval()).isEqualTo(Duration.ofMillis(300));
-		assertThat(options.config().failureDetection().probeInterval()).isEqualTo(Duration.ofSeconds(3));
-		assertThat(options.config().transport().maxFrameSize()).isEqualTo(32 * 1024);
-		assertThat(options.config().leave().timeout()).isEqualTo(Duration.ofSeconds(3));
-		assertThat(options.settings()).containsExactly("dissemination.gossip-interval=300ms",
-				"transport.max-frame-size=32KB", "leave.timeout=PT3S", "failure-detection.probe-interval=3s");
+		assertThat(options.config().get(AdvancedSettings.GOSSIP_INTERVAL)).isEqualTo(Duration.ofMillis(300));
+		assertThat(options.config().get(Settings.PROBE_INTERVAL)).isEqualTo(Duration.ofSeconds(3));
+		assertThat(options.config().get(AdvancedSettings.MAX_FRAME_SIZE)).isEqualTo(32 * 1024);
+		assertThat(options.config().get(Settings.LEAVE_TIMEOUT)).isEqualTo(Duration.ofSeconds(3));
+		assertThat(options.settings()).containsExactly("advanced.dissemination.gossip-interval=300ms",
+				"advanced.transport.max-frame-size=32KB", "leave.timeout=PT3S", "failure-detection.probe-interval=3s");
 	}
 
 	@Test

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.gossip.Address;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.simulator.internal.network.EventHeap;
@@ -22,7 +23,8 @@ class StreamModelTests {
 	private final Simulation simulation = Simulation.builder()
 		.nodes(3)
 		.config(GossipConfig.builder()
-			.transport((old) -> old.withMaxConnections(2).withIdleTimeout(Duration.ofSeconds(5)))
+			.set(AdvancedSettings.MAX_CONNECTIONS, 2)
+			.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofSeconds(5))
 			.build())
 		.build();
 

@@ -2,7 +2,7 @@ package io.gossip.simulator;
 
 import java.time.Duration;
 
-import io.gossip.MembershipEvent;
+import io.gossip.MemberEvent;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -20,7 +20,7 @@ class ThreeMembersTheoremsTests {
 		Simulation world = Worlds.up(Simulation.builder().nodes(3).seed(seed));
 		world.partitionPairs((from, to) -> from.index() + to.index() == 2 && from != to);
 		world.run(Duration.ofMinutes(5));
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
 	}
 
 }

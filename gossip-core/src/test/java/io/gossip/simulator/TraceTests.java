@@ -28,8 +28,8 @@ class TraceTests {
 			28bc311bda4161c6, soak --nodes 16 --zones 3 --seed 31 --duration 20s
 			a5bf2661117c0124, soak --nodes 20 --zones 3 --seed 33 --duration 30s
 			ec1c49304526e5c7, soak --nodes 20 --zones 3 --seed 34 --duration 30s
-			d60444196df67882, soak --nodes 12 --seed 1 --duration 20s --seal real
-			568f0302f78a3564, soak --nodes 16 --zones 2 --seed 32 --duration 20s --seal size
+			d60444196df67882, soak --nodes 12 --seed 1 --duration 20s --encrypt real
+			568f0302f78a3564, soak --nodes 16 --zones 2 --seed 32 --duration 20s --encrypt size
 			""")
 	void theTraceIsUnchanged(String hash, String command) {
 		ScenarioRun run = new ScenarioRun(SimulateOptions.parse(command.split(" ")));

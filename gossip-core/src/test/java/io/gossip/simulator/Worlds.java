@@ -4,8 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 
+import io.gossip.ClusterEvent;
+import io.gossip.MemberEvent;
 import io.gossip.config.GossipConfig;
-import io.gossip.MembershipEvent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -40,17 +41,17 @@ final class Worlds {
 	}
 
 	/** Returns how many events of a kind all other nodes have emitted about a node. */
-	static long count(Simulation world, Class<? extends MembershipEvent> kind, SimulatedNode subject) {
+	static long count(Simulation world, Class<? extends MemberEvent> kind, SimulatedNode subject) {
 		return world.nodes()
 			.stream()
 			.filter((node) -> node != subject)
 			.flatMap((node) -> node.events().stream())
 			.map(RecordedEvent::event)
-			.filter((event) -> kind.isInstance(event) && event.member().id().equals(subject.id()))
+			.filter((event) -> kind.isInstance(event) && kind.cast(event).member().id().equals(subject.id()))
 			.count();
 	}
 
-	static long count(Simulation world, Class<? extends MembershipEvent> kind) {
+	static long count(Simulation world, Class<? extends ClusterEvent> kind) {
 		return world.nodes()
 			.stream()
 			.flatMap((node) -> node.events().stream())

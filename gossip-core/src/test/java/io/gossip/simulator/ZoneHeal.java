@@ -3,7 +3,7 @@ package io.gossip.simulator;
 import java.time.Duration;
 import java.util.Map;
 
-import io.gossip.MembershipEvent;
+import io.gossip.MemberEvent;
 import io.gossip.simulator.internal.network.BurstMeter;
 
 /**
@@ -50,8 +50,8 @@ final class ZoneHeal {
 
 	void play() {
 		this.world.listen((observer, atNanos, event) -> {
-			if (event instanceof MembershipEvent.Failed) {
-				onFailed(observer, this.world.node(index(event.member().name())));
+			if (event instanceof MemberEvent.Failed failed) {
+				onFailed(observer, this.world.node(index(failed.member().name())));
 			}
 		});
 		BurstMeter bursts = this.world.statistics().bursts();
@@ -79,7 +79,7 @@ final class ZoneHeal {
 			}
 			SimulatedNode other = any();
 			if (other.isRunning()) {
-				other.updateMetadata(Map.of("m", "changed " + i));
+				other.replaceMetadata(Map.of("m", "changed " + i));
 			}
 		}
 	}

@@ -4,10 +4,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-import io.gossip.config.GossipConfig;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
 import io.gossip.Zone;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,7 +59,7 @@ class ZoneTheoremsTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = { 1, 2, 3, 4, 5 })
+	@ValueSource(longs = 1)
 	void aPartitionedZoneIsUnreachableWithin15SecondsAndNoMemberFails(long seed) {
 		Simulation world = zones(90, 3, seed);
 		Partition cut = world.partitionZones(List.of(0));
@@ -66,12 +68,12 @@ class ZoneTheoremsTests {
 		cut.heal();
 		assertThat(world.runUntil((all) -> nobodySeesACut(all) && all.isConverged(), Duration.ofSeconds(15))).isTrue();
 		world.run(Duration.ofSeconds(30));
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
 		world.validate();
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = { 1, 2, 3 })
+	@ValueSource(longs = 1)
 	void membersOfAnUnreachableZoneAreNotSuspectedOneByOne(long seed) {
 		// Round trips are not measured yet, so the probe and the test of the zone end at
 		// the same time.
@@ -79,7 +81,7 @@ class ZoneTheoremsTests {
 		world.partitionZones(List.of(0));
 		world.run(Duration.ofSeconds(30));
 		assertThat(allSeeTheCut(world)).isTrue();
-		assertThat(Worlds.count(world, MembershipEvent.Suspected.class)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Suspected.class)).isZero();
 	}
 
 	/**
@@ -88,7 +90,7 @@ class ZoneTheoremsTests {
 	 * In the end, all must agree.
 	 */
 	@ParameterizedTest
-	@ValueSource(longs = { 1, 2, 3 })
+	@ValueSource(longs = 1)
 	void allNodesAgreeOnMembersThatFailedJustBeforeAPartition(long seed) {
 		Simulation world = justStarted(seed);
 		world.run(Duration.ofSeconds(30));
@@ -125,8 +127,8 @@ class ZoneTheoremsTests {
 		cut.heal();
 		world.run(Duration.ofMinutes(2));
 		assertThat(Worlds.allOthers(world, victim, (node) -> node.stateOf(victim) == MemberState.FAILED)).isTrue();
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class))
-			.isEqualTo(Worlds.count(world, MembershipEvent.Failed.class, victim));
+		assertThat(Worlds.count(world, MemberEvent.Failed.class))
+			.isEqualTo(Worlds.count(world, MemberEvent.Failed.class, victim));
 		world.validate();
 	}
 
@@ -135,20 +137,18 @@ class ZoneTheoremsTests {
 		Simulation world = Worlds.up(Simulation.builder()
 			.nodes(60)
 			.zones(3)
-			.config(GossipConfig.builder()
-				.failureDetection((detection) -> detection.withZoneUnreachableTimeout(Duration.ofMinutes(2)))
-				.build()));
+			.config(GossipConfig.builder().set(Settings.ZONE_UNREACHABLE_TIMEOUT, Duration.ofMinutes(2)).build()));
 		Partition cut = world.partitionZones(List.of(0));
 		world.run(Duration.ofSeconds(110));
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isZero();
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
 		world.run(Duration.ofSeconds(60));
 		assertThat(Worlds.zone(world, 1)).allSatisfy((node) -> assertThat(node.view().size()).isEqualTo(40));
 		assertThat(Worlds.zone(world, 0)).allSatisfy((node) -> assertThat(node.view().size()).isEqualTo(20));
-		long failed = Worlds.count(world, MembershipEvent.Failed.class);
+		long failed = Worlds.count(world, MemberEvent.Failed.class);
 		cut.heal();
 		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(20))).isTrue();
 		world.run(Duration.ofMinutes(1));
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isEqualTo(failed);
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isEqualTo(failed);
 		world.validate();
 	}
 
@@ -158,7 +158,7 @@ class ZoneTheoremsTests {
 		world.partition((node) -> 1 + node.index() % 2);
 		world.run(Duration.ofMinutes(1));
 		assertThat(world.nodes()).allSatisfy((node) -> assertThat(node.view().unreachableZones()).isEmpty());
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isEqualTo(40 * 20);
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isEqualTo(40 * 20);
 	}
 
 	@Test
@@ -179,16 +179,14 @@ class ZoneTheoremsTests {
 		Simulation world = Worlds.up(Simulation.builder()
 			.nodes(30)
 			.zones(3)
-			.config(GossipConfig.builder()
-				.failureDetection((detection) -> detection.withZoneUnreachableTimeout(Duration.ZERO))
-				.build()));
+			.config(GossipConfig.builder().set(Settings.ZONE_UNREACHABLE_TIMEOUT, Duration.ZERO).build()));
 		world.partitionZones(List.of(0));
 		world.run(Duration.ofMinutes(2));
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isEqualTo(20 * 10 + 10 * 20);
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isEqualTo(20 * 10 + 10 * 20);
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = { 1, 2, 3 })
+	@ValueSource(longs = 1)
 	void aZoneThatReturnsDoesNotReportMembersWithNewMetadataAsFailed(long seed) {
 		Simulation world = zones(60, 3, seed);
 		Partition cut = world.partitionZones(List.of(0));
@@ -197,15 +195,15 @@ class ZoneTheoremsTests {
 			.as("declared failed after the timeout of the zone")
 			.isEqualTo(MemberState.FAILED);
 		List<SimulatedNode> others = world.nodes().stream().filter((node) -> node.zoneIndex() != 0).toList();
-		others.forEach((node) -> node.updateMetadata(Map.of("key", "value")));
+		others.forEach((node) -> node.replaceMetadata(Map.of("key", "value")));
 		cut.heal();
-		long before = Worlds.count(world, MembershipEvent.Failed.class);
+		long before = Worlds.count(world, MemberEvent.Failed.class);
 		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(2))).isTrue();
-		assertThat(Worlds.count(world, MembershipEvent.Failed.class)).isEqualTo(before);
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isEqualTo(before);
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = { 1, 2, 3 })
+	@ValueSource(longs = 1)
 	void aZoneThatRestartsAtOtherAddressesIsFoundThereWithinTenSeconds(long seed) {
 		Simulation world = justStarted(seed);
 		world.run(Duration.ofSeconds(10));
@@ -218,6 +216,17 @@ class ZoneTheoremsTests {
 			seen = world.nodes().stream().allMatch((observer) -> seesAll(observer, zone));
 		}
 		assertThat(seen).isTrue();
+	}
+
+	@ParameterizedTest
+	@Tag("slow")
+	@ValueSource(longs = { 2, 3, 4, 5 })
+	void theTheoremsHoldWithMoreSeeds(long seed) {
+		aPartitionedZoneIsUnreachableWithin15SecondsAndNoMemberFails(seed);
+		membersOfAnUnreachableZoneAreNotSuspectedOneByOne(seed);
+		allNodesAgreeOnMembersThatFailedJustBeforeAPartition(seed);
+		aZoneThatReturnsDoesNotReportMembersWithNewMetadataAsFailed(seed);
+		aZoneThatRestartsAtOtherAddressesIsFoundThereWithinTenSeconds(seed);
 	}
 
 	private static boolean seesAll(SimulatedNode observer, List<SimulatedNode> moved) {

@@ -8,28 +8,32 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
-import io.gossip.MembershipEvent;
-import io.gossip.MembershipEvent.Failed;
-import io.gossip.MembershipEvent.Joined;
-import io.gossip.MembershipEvent.Left;
-import io.gossip.MembershipEvent.Recovered;
-import io.gossip.MembershipEvent.Suspected;
-import io.gossip.MembershipEvent.Updated;
+import io.gossip.ClusterEvent;
+import io.gossip.MemberEvent;
+import io.gossip.MemberEvent.Failed;
+import io.gossip.MemberEvent.Joined;
+import io.gossip.MemberEvent.Left;
+import io.gossip.MemberEvent.Recovered;
+import io.gossip.MemberEvent.Suspected;
+import io.gossip.MemberEvent.Updated;
+import io.gossip.NodeEvent;
+import io.gossip.NodePhase;
+import io.gossip.testing.Contents;
 import org.junit.jupiter.api.Test;
 
-import static io.gossip.internal.runtime.Events.failed;
-import static io.gossip.internal.runtime.Events.joined;
-import static io.gossip.internal.runtime.Events.left;
-import static io.gossip.internal.runtime.Events.member;
-import static io.gossip.internal.runtime.Events.recovered;
-import static io.gossip.internal.runtime.Events.suspected;
-import static io.gossip.internal.runtime.Events.updated;
+import static io.gossip.testing.Events.failed;
+import static io.gossip.testing.Events.joined;
+import static io.gossip.testing.Events.left;
+import static io.gossip.testing.Events.member;
+import static io.gossip.testing.Events.recovered;
+import static io.gossip.testing.Events.suspected;
+import static io.gossip.testing.Events.updated;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class EventCoalescerTests {
 
-	private static List<MembershipEvent> coalesce(MembershipEvent... events) {
-		ArrayDeque<MembershipEvent> queue = new ArrayDeque<>(List.of(events));
+	private static List<ClusterEvent> coalesce(ClusterEvent... events) {
+		ArrayDeque<ClusterEvent> queue = new ArrayDeque<>(List.of(events));
 		int gone = EventCoalescer.coalesce(queue);
 		assertThat(gone).isEqualTo(events.length - queue.size());
 		return new ArrayList<>(queue);
@@ -38,38 +42,60 @@ class EventCoalescerTests {
 	@Test
 	void aMemberThatJoinedAndFailedOrLeftCausesNoEvent() {
 		assertThat(coalesce(joined(1), suspected(1), failed(1))).isEmpty();
-		assertThat(coalesce(joined(1), left(1), joined(2))).containsExactly(joined(2));
+		assertThat(coalesce(joined(1), left(1), joined(2))).usingElementComparator(Contents.IDENTICAL)
+			.containsExactly(joined(2));
 	}
 
 	@Test
 	void aRefutedSuspicionCausesNoEvent() {
 		assertThat(coalesce(suspected(1), recovered(1))).isEmpty();
 		assertThat(coalesce(recovered(1), suspected(1))).isEmpty();
-		assertThat(coalesce(suspected(1), recovered(1), suspected(1))).containsExactly(suspected(1));
+		assertThat(coalesce(suspected(1), recovered(1), suspected(1))).usingElementComparator(Contents.IDENTICAL)
+			.containsExactly(suspected(1));
 	}
 
 	@Test
 	void theFailureOrDepartureOfAMemberIsKept() {
-		assertThat(coalesce(suspected(1), failed(1))).containsExactly(failed(1));
-		assertThat(coalesce(failed(1), joined(1), left(1))).containsExactly(left(1));
+		assertThat(coalesce(suspected(1), failed(1))).usingElementComparator(Contents.IDENTICAL)
+			.containsExactly(failed(1));
+		assertThat(coalesce(failed(1), joined(1), left(1))).usingElementComparator(Contents.IDENTICAL)
+			.containsExactly(left(1));
 	}
 
 	@Test
 	void repeatedConflictsAreMerged() {
-		MembershipEvent conflicted = new MembershipEvent.Conflicted(member(1), 1, member(1).address());
-		assertThat(coalesce(conflicted, conflicted)).containsExactly(conflicted);
-		assertThat(coalesce(failed(2), conflicted, left(3))).containsExactly(failed(2), conflicted, left(3));
+		ClusterEvent conflicted = new NodeEvent.NameConflict(member(1).address());
+		assertThat(coalesce(conflicted, conflicted)).usingElementComparator(Contents.IDENTICAL)
+			.containsExactly(conflicted);
+		assertThat(coalesce(failed(2), conflicted, left(3))).usingElementComparator(Contents.IDENTICAL)
+			.containsExactly(failed(2), conflicted, left(3));
 	}
 
 	@Test
 	void aReturnAfterAFailureIsKept() {
-		assertThat(coalesce(failed(1), joined(1), suspected(1))).containsExactly(failed(1), joined(1), suspected(1));
+		assertThat(coalesce(failed(1), joined(1), suspected(1))).usingElementComparator(Contents.IDENTICAL)
+			.containsExactly(failed(1), joined(1), suspected(1));
 	}
 
 	@Test
 	void severalUpdatesAreMerged() {
-		assertThat(coalesce(updated(1, 1, 2), updated(1, 2, 3))).containsExactly(updated(1, 1, 3));
-		assertThat(coalesce(joined(1), updated(1, 1, 2))).containsExactly(new Joined(member(1, 2), 1));
+		assertThat(coalesce(updated(1, 1, 2), updated(1, 2, 3))).usingElementComparator(Contents.IDENTICAL)
+			.containsExactly(updated(1, 1, 3));
+		assertThat(coalesce(joined(1), updated(1, 1, 2))).usingElementComparator(Contents.IDENTICAL)
+			.containsExactly(new Joined(member(1, 2), 1));
+	}
+
+	@Test
+	void updatesThatCancelOutCauseNoEvent() {
+		assertThat(coalesce(updated(1, 1, 2), updated(1, 2, 1))).isEmpty();
+	}
+
+	@Test
+	void everyPhaseIsKeptAndARestartDiscardsTheEarlierEventsAboutMembers() {
+		ClusterEvent stopped = new NodeEvent.PhaseChanged(NodePhase.JOINED, NodePhase.STOPPED);
+		ClusterEvent joining = new NodeEvent.PhaseChanged(NodePhase.STOPPED, NodePhase.JOINING);
+		assertThat(coalesce(failed(1), joined(2), stopped, joining, joined(1))).containsExactly(stopped, joining,
+				joined(1));
 	}
 
 	@Test
@@ -77,12 +103,12 @@ class EventCoalescerTests {
 		Random random = new Random(5);
 		for (int round = 0; round < 2000; round++) {
 			Map<Integer, String> world = new HashMap<>();
-			List<MembershipEvent> told = history(random, world, 20);
-			List<MembershipEvent> waiting = history(random, world, 60);
-			ArrayDeque<MembershipEvent> queue = new ArrayDeque<>(waiting);
+			List<ClusterEvent> told = history(random, world, 20);
+			List<ClusterEvent> waiting = history(random, world, 60);
+			ArrayDeque<ClusterEvent> queue = new ArrayDeque<>(waiting);
 			EventCoalescer.coalesce(queue);
 			assertThat(queue.size()).isLessThanOrEqualTo(waiting.size());
-			List<MembershipEvent> seen = new ArrayList<>(told);
+			List<ClusterEvent> seen = new ArrayList<>(told);
 			seen.addAll(queue);
 			assertThat(replayed(seen)).isEqualTo(world);
 		}
@@ -92,12 +118,12 @@ class EventCoalescerTests {
 	 * Returns plausible events, and applies them to the states of the members in
 	 * {@code world}.
 	 */
-	private static List<MembershipEvent> history(Random random, Map<Integer, String> world, int length) {
-		List<MembershipEvent> events = new ArrayList<>();
+	private static List<ClusterEvent> history(Random random, Map<Integer, String> world, int length) {
+		List<ClusterEvent> events = new ArrayList<>();
 		for (int i = 0; i < length; i++) {
 			int number = 1 + random.nextInt(5);
 			String state = world.get(number);
-			MembershipEvent event;
+			ClusterEvent event;
 			if (state == null) {
 				event = joined(number);
 			}
@@ -117,13 +143,14 @@ class EventCoalescerTests {
 		return events;
 	}
 
-	private static Map<Integer, String> replayed(List<MembershipEvent> events) {
+	private static Map<Integer, String> replayed(List<ClusterEvent> events) {
 		Map<Integer, String> world = new HashMap<>();
 		events.forEach((event) -> apply(event, world));
 		return world;
 	}
 
-	private static void apply(MembershipEvent event, Map<Integer, String> world) {
+	private static void apply(ClusterEvent any, Map<Integer, String> world) {
+		MemberEvent event = (MemberEvent) any;
 		int number = (int) event.member().id().value();
 		int version = event.member().contentVersion();
 		String state = world.get(number);

@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.gossip.Address;
-import io.gossip.GossipException;
 import io.gossip.Member;
+import io.gossip.config.InvalidSettingException;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,12 +17,13 @@ class NodeLogTests {
 
 	private final NodeWarnings warnings = new NodeWarnings(this.nowNanos::get);
 
-	private final NodeLog log = new NodeLog("node", "orders", Address.ofIpv4(0x7F000001, 1), this.warnings);
+	private final NodeLog log = new NodeLog("node", "orders", Address.ofIpv4(0x7F000001, 1), this.warnings,
+			this.nowNanos::get);
 
 	@Test
 	void aRefusedNameAndARefusedCertificateAreStillWarningsAfterAYear() {
-		this.log.refused();
-		this.log.certificateRefused(new GossipException.InvalidSetting("security.ssl.bundle", "old", "must be new"));
+		this.log.nameTaken();
+		this.log.certificateRefused(new InvalidSettingException("security.ssl.bundle", "old", "must be new"));
 		this.nowNanos.addAndGet(TimeUnit.DAYS.toNanos(365));
 		assertThat(this.warnings.sentences()).hasSize(2);
 	}

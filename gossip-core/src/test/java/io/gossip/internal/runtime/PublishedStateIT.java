@@ -4,20 +4,20 @@ import java.util.List;
 import java.util.SplittableRandom;
 
 import io.gossip.Address;
+import io.gossip.ClusterEvent;
 import io.gossip.ClusterView;
-import io.gossip.config.GossipConfig;
-import io.gossip.MembershipEvent;
 import io.gossip.NodeId;
-import io.gossip.internal.protocol.Effects;
+import io.gossip.config.GossipConfig;
 import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketScratch;
 import org.junit.jupiter.api.Test;
 
-import static io.gossip.internal.runtime.Eventually.eventually;
+import static io.gossip.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class PublishedStateIT {
@@ -27,7 +27,7 @@ class PublishedStateIT {
 		GossipEngine engine = new GossipEngine(new EngineSetup(GossipConfig.defaults(), new NodeId(1), 1, "n",
 				Address.ofIpv4(0x7F000001, 1), new SplittableRandom(1), new MemberInterner(16), new NoEffects(),
 				ProtocolObserver.NONE, new PacketScratch(65536)));
-		PublishedState state = new PublishedState(engine, new ProtocolCounters(), 8, new NodeWarnings(() -> 0));
+		PublishedState state = new PublishedState(engine);
 		ClusterView before = state.view();
 		engine.join(0, List.of());
 		Thread publisher = new Thread(() -> state.publish(engine));
@@ -52,7 +52,7 @@ class PublishedStateIT {
 		}
 
 		@Override
-		public void emit(MembershipEvent event) {
+		public void emit(ClusterEvent event) {
 		}
 
 	}

@@ -1,128 +1,155 @@
 package io.gossip.internal.runtime;
 
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
-import java.util.concurrent.TimeUnit;
 
 import io.gossip.Address;
-import io.gossip.internal.support.DaemonThreads;
 import io.gossip.internal.seeds.DnsServices;
 import io.gossip.internal.seeds.SeedResolver;
-import io.netty.channel.DefaultEventLoop;
-import org.junit.jupiter.api.AfterEach;
+import io.gossip.internal.support.Scheduler;
+import io.gossip.testing.TestNodes;
+import io.gossip.testing.VirtualTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 class SeedSearchTests {
 
-	private static final long NEVER_NANOS = Duration.ofHours(1).toNanos();
-
-	private static final long SOON_NANOS = Duration.ofMillis(1).toNanos();
+	private static final Duration PAUSE = Duration.ofSeconds(10);
 
 	private static final String NOT_FOUND = "no-such-host.invalid:2";
 
-	private final DefaultEventLoop loop = new DefaultEventLoop();
+	private final VirtualTime time = new VirtualTime();
 
-	private final BlockingQueue<List<Address>> joins = new LinkedBlockingQueue<>();
+	private final List<List<Address>> joins = new ArrayList<>();
 
-	private volatile boolean isAlone = true;
+	private List<String> seeds = List.of("127.0.0.1:1");
 
-	private final SeedSearch.Node node = new SeedSearch.Node() {
-
-		@Override
-		public void join(List<Address> seeds) {
-			SeedSearchTests.this.joins.add(seeds);
-		}
-
-		@Override
-		public boolean isAlone() {
-			return SeedSearchTests.this.isAlone;
-		}
-
+	/** What happens while a lookup blocks. */
+	private Runnable meanwhile = () -> {
 	};
 
-	@AfterEach
-	void shutDown() {
-		this.loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);
+	private int lookups;
+
+	private boolean isAlone = true;
+
+	private final SeedSearch search = newSearch();
+
+	private SeedSearch newSearch() {
+		SeedResolver resolver = new SeedResolver(() -> {
+			this.lookups++;
+			this.meanwhile.run();
+			return this.seeds;
+		}, SeedSearchTests::addressesOf, new DnsServices(DnsServices.HOST_SERVERS), TestNodes.NO_OWN_ADDRESSES);
+		Scheduler scheduler = this.time.newScheduler();
+		NodeLog log = new NodeLog("node", "cluster", TestNodes.NO_OWN_ADDRESSES.advertised(),
+				new NodeWarnings(scheduler::nanoTime), scheduler::nanoTime);
+		return new SeedSearch(resolver::resolve, scheduler, new SeedSearch.Node() {
+
+			@Override
+			public void join(List<Address> addresses) {
+				SeedSearchTests.this.joins.add(addresses);
+			}
+
+			@Override
+			public boolean isAlone() {
+				return SeedSearchTests.this.isAlone;
+			}
+
+		}, log, PAUSE.toNanos());
+	}
+
+	private static InetAddress[] addressesOf(String host) throws UnknownHostException {
+		if (NOT_FOUND.startsWith(host)) {
+			throw new UnknownHostException(host);
+		}
+		return InetAddress.getAllByName(host);
 	}
 
 	private static Address seed(int port) {
-		return Address.ofOctets(new byte[] { 127, 0, 0, 1 }, port);
+		return Address.ofIpv4(0x7F000001, port);
 	}
 
-	private List<Address> join() throws InterruptedException {
-		return this.joins.poll(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
-	}
-
-	private SeedSearch search(BlockingQueue<List<String>> answers, long pauseNanos) {
-		SeedResolver resolver = new SeedResolver(() -> next(answers), InetAddress::getAllByName,
-				new DnsServices(DnsServices.HOST_SERVERS), TestNodes.NO_OWN_ADDRESSES, new DaemonThreads("seed-test"));
-		NodeLog log = new NodeLog("node", "cluster", TestNodes.NO_OWN_ADDRESSES.advertised(),
-				new NodeWarnings(System::nanoTime));
-		return new SeedSearch(resolver, this.loop, this.node, log, pauseNanos);
-	}
-
-	private static List<String> next(BlockingQueue<List<String>> answers) {
-		try {
-			return answers.take();
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			return List.of();
-		}
+	private void start() {
+		this.search.start();
+		this.time.runDue();
 	}
 
 	/** A node that has not joined may nevertheless know other members. */
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void theSeedsAreLookedUpBeforeEveryJoinAttempt(boolean alone) throws Exception {
+	void theSeedsAreLookedUpBeforeEveryJoinAttempt(boolean alone) {
 		this.isAlone = alone;
-		SeedSearch search = search(
-				new LinkedBlockingQueue<>(List.of(List.of("127.0.0.1:1", "127.0.0.1:2"), List.of("127.0.0.1:3"))),
-				NEVER_NANOS);
-		this.loop.submit(search::start).sync();
-		assertThat(join()).containsExactly(seed(1), seed(2));
-		this.loop.submit(() -> search.onJoinAttempt(1, 0)).sync();
-		assertThat(join()).containsExactly(seed(3));
-		this.loop.submit(search::end).sync();
+		this.seeds = List.of("127.0.0.1:1", "127.0.0.1:2");
+		start();
+		this.seeds = List.of("127.0.0.1:3");
+		this.search.onJoinAttempt(Duration.ofSeconds(1).toNanos());
+		this.time.run(Duration.ofMillis(999));
+		assertThat(this.joins).containsExactly(List.of(seed(1), seed(2)), List.of(seed(3)));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, 12", "false, 2" })
+	void aNodeThatIsAloneLooksUpItsSeedsMoreOften(boolean alone, int repetitions) {
+		this.isAlone = alone;
+		start();
+		this.time.run(PAUSE.multipliedBy(12));
+		assertThat(this.lookups).isEqualTo(1 + repetitions);
 	}
 
 	@Test
-	void anEmptyListRemovesTheSeeds() throws Exception {
-		SeedSearch search = search(new LinkedBlockingQueue<>(List.of(List.of("127.0.0.1:1"), List.of())), SOON_NANOS);
-		this.loop.submit(search::start).sync();
-		assertThat(join()).containsExactly(seed(1));
-		assertThat(join()).as("there are no seeds any more").isEmpty();
-		this.loop.submit(search::end).sync();
+	void anEmptyListRemovesTheSeeds() {
+		start();
+		this.seeds = List.of();
+		this.time.run(PAUSE);
+		assertThat(this.joins).containsExactly(List.of(seed(1)), List.of());
 	}
 
 	@Test
-	void aListThatDoesNotResolveRemovesNoSeeds() throws Exception {
-		SeedSearch search = search(
-				new LinkedBlockingQueue<>(
-						List.of(List.of("127.0.0.1:1"), List.of(NOT_FOUND), List.of("127.0.0.1:3", NOT_FOUND))),
-				SOON_NANOS);
-		this.loop.submit(search::start).sync();
-		assertThat(join()).containsExactly(seed(1));
-		assertThat(join()).as("the seeds of the next lookup that finds some").containsExactly(seed(3));
-		this.loop.submit(search::end).sync();
+	void aListThatDoesNotResolveRemovesNoSeeds() {
+		start();
+		this.seeds = List.of(NOT_FOUND);
+		this.time.run(PAUSE);
+		this.seeds = List.of("127.0.0.1:3", NOT_FOUND);
+		this.time.run(PAUSE);
+		assertThat(this.joins).containsExactly(List.of(seed(1)), List.of(seed(3)));
 	}
 
 	@Test
-	void aSearchThatHasEndedGivesTheNodeNoSeeds() throws Exception {
-		BlockingQueue<List<String>> answers = new LinkedBlockingQueue<>();
-		SeedSearch search = search(answers, NEVER_NANOS);
-		this.loop.submit(search::start).sync();
-		this.loop.submit(search::end).sync();
-		answers.add(List.of("127.0.0.1:1"));
-		this.loop.submit(() -> search.onJoinAttempt(1, 0)).sync();
-		assertThat(search.isBegun()).isFalse();
+	void aNodeBeginsToJoinAfterThreeSecondsIfTheFirstLookupBlocks() {
+		this.meanwhile = () -> this.time.run(Duration.ofSeconds(3));
+		start();
+		this.time.runDue();
+		assertThat(this.joins).containsExactly(List.of(EngineDriver.NOWHERE), List.of(seed(1)));
+	}
+
+	@Test
+	void noLookupBeginsWhileAnotherOneBlocks() {
+		this.meanwhile = () -> {
+			for (int i = 0; i < 100; i++) {
+				this.search.onJoinAttempt(0);
+				this.time.runDue();
+			}
+		};
+		start();
+		assertThat(this.lookups).isOne();
+		assertThat(this.joins).hasSize(1);
+	}
+
+	@Test
+	void aSearchThatHasEndedInterruptsItsLookupAndGivesTheNodeNoSeeds() {
+		this.meanwhile = this.search::end;
+		start();
+		assertThat(Thread.interrupted()).isTrue();
+		this.search.onJoinAttempt(0);
+		this.time.run(PAUSE.multipliedBy(12));
+		assertThat(this.lookups).isOne();
 		assertThat(this.joins).isEmpty();
 	}
 

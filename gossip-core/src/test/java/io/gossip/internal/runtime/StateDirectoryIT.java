@@ -1,27 +1,31 @@
 package io.gossip.internal.runtime;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
 
-import io.gossip.config.GossipConfig;
 import io.gossip.GossipException;
 import io.gossip.Member;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.config.Settings;
 import io.gossip.internal.runtime.StateFile.Versions;
+import io.gossip.node.GossipNode;
+import io.gossip.testing.CapturedLog;
+import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import static io.gossip.internal.runtime.Eventually.eventually;
-import static io.gossip.internal.runtime.Eventually.result;
+import static io.gossip.testing.Eventually.eventually;
+import static io.gossip.testing.Eventually.result;
+import static io.gossip.testing.TestNodes.addressOf;
+import static io.gossip.testing.TestNodes.isOneView;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -42,77 +46,78 @@ class StateDirectoryIT {
 	}
 
 	private GossipConfig config(String name) {
-		return TestNodes.fast(CLUSTER, name).node((node) -> node.withStateDirectory(this.directory)).build();
+		return TestNodes.fast(CLUSTER, name).set(Settings.STATE_DIRECTORY, this.directory).build();
 	}
 
-	private NettyGossipCluster node(String name, NettyGossipCluster... seeds) {
-		return this.nodes.node(CLUSTER, name, (builder) -> builder.config(config(name)), seeds);
+	private GossipNode node(String name, GossipNode... seeds) {
+		return this.nodes.node(config(name).toBuilder(), seeds);
 	}
 
 	private StateFile file(String name) {
-		return Objects.requireNonNull(StateFile.open(config(name).node()));
+		return Objects.requireNonNull(StateFile.open(config(name)));
 	}
 
-	private static long incarnationOf(NettyGossipCluster node) {
-		return node.view().find(node.localMember().id()).orElseThrow().incarnation();
+	private static long incarnationOf(GossipNode node) {
+		return node.cluster().view().find(node.cluster().localMember().id()).orElseThrow().incarnation();
 	}
 
 	@Test
 	void aNewProcessContinuesAboveTheSavedVersions() throws Exception {
-		NettyGossipCluster first = node("n");
+		GossipNode first = node("n");
 		first.start();
 		result(first.joined());
-		first.putMetadata("k", "1");
-		first.putMetadata("k", "2");
-		eventually("the content version is raised", () -> first.localMember().contentVersion() >= 3);
+		first.cluster().putMetadata("k", "1");
+		first.cluster().putMetadata("k", "2");
+		eventually("the content version is raised", () -> first.cluster().localMember().contentVersion() >= 3);
 		long incarnation = incarnationOf(first);
-		Member before = first.localMember();
-		first.stop();
+		Member before = first.cluster().localMember();
+		first.halt();
 		assertThat(file("n").read()).isEqualTo(new Versions((int) incarnation, before.contentVersion()));
 
-		NettyGossipCluster second = node("n");
+		GossipNode second = node("n");
 		second.start();
 		result(second.joined());
 		assertThat(incarnationOf(second)).isEqualTo(incarnation + StateKeeper.SKIP + 1);
-		assertThat(second.localMember().contentVersion()).isEqualTo(before.contentVersion() + StateKeeper.SKIP + 1);
+		assertThat(second.cluster().localMember().contentVersion())
+			.isEqualTo(before.contentVersion() + StateKeeper.SKIP + 1);
 		eventually("the new incarnation is saved", () -> readOf("n").incarnation() == incarnationOf(second));
 	}
 
 	@Test
 	void theOthersAcceptTheSavedIncarnation() throws Exception {
-		NettyGossipCluster seed = this.nodes.node(CLUSTER, "seed");
+		GossipNode seed = this.nodes.node(CLUSTER, "seed");
 		seed.start();
-		NettyGossipCluster first = node("n", seed);
+		GossipNode first = node("n", seed);
 		first.start();
-		eventually("both nodes agree", () -> TestNodes.isOneView(seed, first));
-		first.stop();
-		NettyGossipCluster second = node("n", seed);
+		eventually("both nodes agree", () -> isOneView(seed, first));
+		first.halt();
+		GossipNode second = node("n", seed);
 		second.start();
-		eventually("both nodes agree again", () -> TestNodes.isOneView(seed, second));
-		assertThat(TestNodes.statusOf(seed, CLUSTER, "n").incarnation()).isEqualTo(incarnationOf(second))
+		eventually("both nodes agree again", () -> isOneView(seed, second));
+		assertThat(TestNodes.statusOf(seed, "n").incarnation()).isEqualTo(incarnationOf(second))
 			.isGreaterThan(StateKeeper.SKIP);
 	}
 
 	@Test
 	void aSecondRunningProcessWithTheSameStateFileIsRefused() throws Exception {
-		NettyGossipCluster seed = this.nodes.node(CLUSTER, "seed");
+		GossipNode seed = this.nodes.node(CLUSTER, "seed");
 		seed.start();
-		NettyGossipCluster first = node("n", seed);
+		GossipNode first = node("n", seed);
 		first.start();
-		eventually("both nodes agree", () -> TestNodes.isOneView(seed, first));
+		eventually("both nodes agree", () -> isOneView(seed, first));
 		eventually("the versions are saved", () -> readOf("n").incarnation() > 0);
-		NettyGossipCluster second = node("n", seed);
+		GossipNode second = node("n", seed);
 		second.start();
 		assertThatThrownBy(() -> result(second.joined())).isInstanceOf(ExecutionException.class)
 			.hasCauseInstanceOf(GossipException.NameConflict.class);
-		assertThat(TestNodes.statusOf(seed, CLUSTER, "n").member().address()).isEqualTo(first.address());
+		assertThat(TestNodes.statusOf(seed, "n").member().address()).isEqualTo(addressOf(first));
 	}
 
 	@Test
 	void anInvalidStateFileCausesOneWarningAndAFreshStart() throws Exception {
 		StateFile file = file("n");
 		Files.writeString(file.path(), "nonsense");
-		NettyGossipCluster node = node("n");
+		GossipNode node = node("n");
 		String log = logOf(() -> {
 			node.start();
 			result(node.joined());
@@ -121,7 +126,7 @@ class StateDirectoryIT {
 			.asString()
 			.contains("WARN")
 			.contains(file.path().toString())
-			.contains("it is not the state of a node")
+			.contains("its checksum is wrong")
 			.contains("replaces the file");
 		assertThat(incarnationOf(node)).isOne();
 		eventually("the file is replaced", () -> readOf("n").equals(new Versions(1, 1)));
@@ -130,45 +135,45 @@ class StateDirectoryIT {
 	@Test
 	void aDirectoryThatCannotBeWrittenFailsTheStart() throws Exception {
 		Path occupied = Files.writeString(this.directory.resolve("file"), "");
-		GossipConfig config = TestNodes.fast(CLUSTER, "n").node((node) -> node.withStateDirectory(occupied)).build();
-		NettyGossipCluster node = this.nodes.add(NettyGossipCluster.builder().config(config).build());
-		assertThatExceptionOfType(GossipException.InvalidSetting.class).isThrownBy(node::start)
+		GossipConfig config = TestNodes.fast(CLUSTER, "n").set(Settings.STATE_DIRECTORY, occupied).build();
+		GossipNode node = this.nodes.node(config.toBuilder());
+		assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(node::start)
 			.matches((ex) -> ex.setting().equals("node.state-directory"));
 	}
 
 	@Test
 	void aWriteThatFailsLaterCausesOneWarningAndTheNodeRunsOn() throws Exception {
-		NettyGossipCluster node = node("n");
+		GossipNode node = node("n");
 		String log = logOf(() -> {
 			node.start();
 			result(node.joined());
 			eventually("the versions are saved", () -> readOf("n").incarnation() == 1);
 			remove(this.directory);
 			for (int i = 0; i < 20; i++) {
-				node.putMetadata("k", "" + i);
+				node.cluster().putMetadata("k", "" + i);
 			}
-			eventually("counted", () -> node.status().drops().containsKey("state-write-failed"));
+			eventually("counted", () -> node.diagnostics().status().drops().containsKey("state-write-failed"));
 		});
 		assertThat(log.lines().filter((line) -> line.contains(".state"))).singleElement()
 			.asString()
 			.contains("WARN")
 			.contains(this.directory.toString())
-			.contains("runs on");
-		assertThat(node.status().drops().get("state-write-failed")).isBetween(1L, 2L);
-		eventually("the node runs on", () -> node.localMember().metadata().get("k").equals("19"));
+			.contains("keeps running");
+		assertThat(node.diagnostics().status().drops().get("state-write-failed")).isBetween(1L, 2L);
+		eventually("the node runs on", () -> node.cluster().localMember().metadata().get("k").equals("19"));
 	}
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 500 })
 	void theLastVersionsAreWrittenAtTheStop(int changes) throws Exception {
-		NettyGossipCluster node = node("n");
+		GossipNode node = node("n");
 		node.start();
 		result(node.joined());
 		for (int i = 1; i <= changes; i++) {
-			node.putMetadata("k", "" + i);
+			node.cluster().putMetadata("k", "" + i);
 		}
-		eventually("all changes are applied", () -> node.localMember().contentVersion() == changes + 1);
-		node.stop();
+		eventually("all changes are applied", () -> node.cluster().localMember().contentVersion() == changes + 1);
+		node.halt();
 		assertThat(file("n").read().contentVersion()).isEqualTo(changes + 1);
 	}
 
@@ -176,7 +181,7 @@ class StateDirectoryIT {
 		try {
 			return file(name).read();
 		}
-		catch (StateFile.Unusable ex) {
+		catch (IOException ex) {
 			return Versions.NONE;
 		}
 	}
@@ -192,16 +197,10 @@ class StateDirectoryIT {
 
 	/** Returns what is logged during a step, with one line for each message. */
 	private static String logOf(Step step) throws Exception {
-		PrintStream before = System.err;
-		ByteArrayOutputStream log = new ByteArrayOutputStream();
-		System.setErr(new PrintStream(log, true, StandardCharsets.UTF_8));
-		try {
+		try (CapturedLog log = new CapturedLog()) {
 			step.run();
+			return log.text();
 		}
-		finally {
-			System.setErr(before);
-		}
-		return log.toString(StandardCharsets.UTF_8);
 	}
 
 	/** A part of a test. */

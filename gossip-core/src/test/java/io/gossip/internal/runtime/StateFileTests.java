@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 
-import io.gossip.GossipException.InvalidSetting;
-import io.gossip.config.NodeSettings;
-import io.gossip.internal.runtime.StateFile.Unusable;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.config.Settings;
 import io.gossip.internal.runtime.StateFile.Versions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -33,9 +33,11 @@ class StateFileTests {
 	private Path directory;
 
 	private StateFile file(String cluster, String name) {
-		NodeSettings node = NodeSettings.DEFAULTS.withCluster(cluster)
-			.withName(name)
-			.withStateDirectory(this.directory);
+		GossipConfig node = GossipConfig.builder()
+			.set(Settings.CLUSTER, cluster)
+			.set(Settings.NODE_NAME, name)
+			.set(Settings.STATE_DIRECTORY, this.directory)
+			.build();
 		return Objects.requireNonNull(StateFile.open(node));
 	}
 
@@ -43,7 +45,7 @@ class StateFileTests {
 		try {
 			return "none: " + file.read();
 		}
-		catch (Unusable ex) {
+		catch (IOException ex) {
 			return String.valueOf(ex.getMessage());
 		}
 	}
@@ -151,20 +153,23 @@ class StateFileTests {
 	@Test
 	void theDirectoryIsCreatedWithItsParentsAndMayBeALink() throws Exception {
 		Path deep = this.directory.resolve("a/b/c");
-		NodeSettings node = NodeSettings.DEFAULTS.withName("n").withStateDirectory(deep);
+		GossipConfig node = GossipConfig.builder()
+			.set(Settings.NODE_NAME, "n")
+			.set(Settings.STATE_DIRECTORY, deep)
+			.build();
 		Objects.requireNonNull(StateFile.open(node)).write(new Versions(2, 3));
 		Path link = Files.createSymbolicLink(this.directory.resolve("link"), deep);
-		assertThat(Objects.requireNonNull(StateFile.open(node.withStateDirectory(link))).read())
-			.isEqualTo(new Versions(2, 3));
+		assertThat(Objects.requireNonNull(StateFile.open(node.toBuilder().set(Settings.STATE_DIRECTORY, link).build()))
+			.read()).isEqualTo(new Versions(2, 3));
 	}
 
 	@Test
 	void aDirectoryThatCannotBeCreatedOrWrittenIsAnInvalidSetting() throws Exception {
 		Path occupied = Files.writeString(this.directory.resolve("file"), "");
-		NodeSettings node = NodeSettings.DEFAULTS.withName("n");
+		GossipConfig node = GossipConfig.builder().set(Settings.NODE_NAME, "n").build();
 		for (Path bad : List.of(occupied, occupied.resolve("below"))) {
-			assertThatExceptionOfType(InvalidSetting.class)
-				.isThrownBy(() -> StateFile.open(node.withStateDirectory(bad)))
+			assertThatExceptionOfType(InvalidSettingException.class)
+				.isThrownBy(() -> StateFile.open(node.toBuilder().set(Settings.STATE_DIRECTORY, bad).build()))
 				.matches((ex) -> ex.setting().equals("node.state-directory"))
 				.withMessageContaining(bad.toString())
 				.withMessageContaining("create and write to");
@@ -177,8 +182,11 @@ class StateFileTests {
 	void aReadOnlyDirectoryIsAnInvalidSetting() {
 		// Nobody can write to this directory. The tests may run as root, which ignores
 		// file permissions.
-		NodeSettings node = NodeSettings.DEFAULTS.withName("n").withStateDirectory(Path.of("/proc/self"));
-		assertThatExceptionOfType(InvalidSetting.class).isThrownBy(() -> StateFile.open(node))
+		GossipConfig node = GossipConfig.builder()
+			.set(Settings.NODE_NAME, "n")
+			.set(Settings.STATE_DIRECTORY, Path.of("/proc/self"))
+			.build();
+		assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(() -> StateFile.open(node))
 			.withMessageContaining("create and write to");
 	}
 

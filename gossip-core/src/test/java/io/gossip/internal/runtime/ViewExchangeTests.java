@@ -5,14 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BiFunction;
+import java.util.function.Consumer;
 
 import io.gossip.Address;
 import io.gossip.ClusterView;
 import io.gossip.GossipException;
-import io.gossip.GossipMessage;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
@@ -21,10 +18,15 @@ import io.gossip.Zone;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.diagnostics.ViewComparison;
+import io.gossip.internal.protocol.GossipMessage;
+import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.wire.MessageBody;
+import io.gossip.internal.support.Scheduler;
+import io.gossip.testing.VirtualTime;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Tests for {@link ViewExchange}. */
@@ -35,6 +37,8 @@ class ViewExchangeTests {
 	private static final Member ASKED = member(2);
 
 	private static final int BYTES = 60_000;
+
+	private final VirtualTime time = new VirtualTime();
 
 	private final List<DropReason> drops = new ArrayList<>();
 
@@ -48,8 +52,8 @@ class ViewExchangeTests {
 	};
 
 	private static Member member(int id) {
-		return new Member(new NodeId(id), 1, "orders-" + id, Address.ofIpv4(id, 7946), Zone.NONE, new TreeMap<>(), 1, 1,
-				1);
+		return new MemberRecord(new NodeId(id), 1, "orders-" + id, Address.ofIpv4(id, 7946), Zone.NONE, new TreeMap<>(),
+				1, 1, 1);
 	}
 
 	private static ClusterView view(Member... members) {
@@ -63,61 +67,63 @@ class ViewExchangeTests {
 		return new GossipMessage(from, MessageBody.topic(body), MessageBody.payload(body), GossipMessage.Kind.DIRECT);
 	}
 
-	private ViewExchange exchange(ClusterView view, Duration timeout,
-			BiFunction<NodeId, byte[], CompletionStage<Void>> sender) {
-		return new ViewExchange(() -> view, sender, BYTES, timeout, this.observer);
+	private ViewExchange exchange(ClusterView view, Consumer<byte[]> sender) {
+		Scheduler scheduler = this.time.newScheduler();
+		return new ViewExchange(scheduler, scheduler::executeInBackground, () -> view,
+				(to, body, written) -> sender.accept(body), BYTES, this.observer);
 	}
 
-	private static CompletionStage<Void> sent() {
-		return CompletableFuture.completedStage(null);
+	private ViewExchange unheard() {
+		return exchange(view(ASKER), (body) -> {
+		});
 	}
 
-	private static ViewComparison await(CompletionStage<ViewComparison> result) {
-		return result.toCompletableFuture().orTimeout(30, TimeUnit.SECONDS).join();
+	private CompletableFuture<ViewComparison> ask(ViewExchange exchange) {
+		CompletableFuture<ViewComparison> result = new CompletableFuture<>();
+		exchange.ask(ASKED, result);
+		this.time.runDue();
+		return result;
 	}
 
 	@Test
 	void theAnswerNamesTheMembersThatOnlyOneNodeSees() {
 		List<ViewExchange> both = new ArrayList<>();
-		both.add(exchange(view(ASKER, ASKED), Duration.ofSeconds(30), (to, body) -> {
-			both.get(1).onMessage(message(ASKER, body));
-			return sent();
-		}));
-		both.add(exchange(view(ASKER, ASKED, member(3)), Duration.ofSeconds(30), (to, body) -> {
-			both.get(0).onMessage(message(ASKED, body));
-			return sent();
-		}));
-		assertThat(await(both.get(0).ask(ASKED)).differences())
-			.containsExactly("orders-3 is unknown here, and alive at orders-2");
+		both.add(exchange(view(ASKER, ASKED), (body) -> both.get(1).onMessage(message(ASKER, body))));
+		both.add(exchange(view(ASKER, ASKED, member(3)), (body) -> both.get(0).onMessage(message(ASKED, body))));
+		assertThat(ask(both.get(0)))
+			.isCompletedWithValue(new ViewComparison(List.of("orders-3 is unknown here, and alive at orders-2"), true));
 	}
 
 	@Test
-	void aMemberThatDoesNotAnswerIsNamed() {
-		ViewExchange exchange = exchange(view(ASKER), Duration.ofMillis(1), (to, body) -> sent());
-		assertThatThrownBy(() -> await(exchange.ask(ASKED))).hasRootCauseInstanceOf(GossipException.class)
-			.hasMessageContaining("orders-2")
-			.hasMessageContaining("did not answer within 1 ms");
+	void aMemberThatDoesNotAnswerWithinThreeSecondsIsNamed() {
+		CompletableFuture<ViewComparison> result = ask(unheard());
+		this.time.run(Duration.ofMillis(2999));
+		assertThat(result).isNotDone();
+		this.time.run(Duration.ofMillis(1));
+		assertThatThrownBy(() -> result.getNow(null)).hasRootCauseInstanceOf(GossipException.class)
+			.hasMessageContainingAll("orders-2", "did not answer within 3000 ms");
 	}
 
 	@Test
-	void onlySixteenQuestionsWait() {
-		ViewExchange exchange = exchange(view(ASKER), Duration.ofHours(1), (to, body) -> sent());
+	void onlySixteenQuestionsWaitUntilTheyTimeOutOrTheNodeStops() {
+		ViewExchange exchange = unheard();
 		for (int i = 0; i < ViewExchange.QUESTIONS_MAX; i++) {
-			assertThat(exchange.ask(ASKED).toCompletableFuture()).isNotDone();
+			assertThat(ask(exchange)).isNotDone();
 		}
-		assertThatThrownBy(() -> await(exchange.ask(ASKED))).hasRootCauseInstanceOf(GossipException.LimitReached.class);
+		assertThatExceptionOfType(GossipException.LimitReached.class).isThrownBy(() -> ask(exchange));
+		this.time.run(ViewExchange.TIMEOUT);
+		CompletableFuture<ViewComparison> result = ask(exchange);
+		exchange.close();
+		assertThat(result).isCompletedExceptionally();
 	}
 
 	@Test
 	void questionsBeyondTheLimitPerSecondAndForeignAnswersAreDropped() {
 		List<byte[]> questions = new ArrayList<>();
-		ViewExchange asker = exchange(view(ASKER), Duration.ofHours(1), (to, body) -> {
-			questions.add(body);
-			return sent();
-		});
-		assertThat(asker.ask(ASKED).toCompletableFuture()).isNotDone();
-		ViewExchange asked = exchange(view(ASKER), Duration.ofHours(1), (to, body) -> sent());
-		for (int i = 0; i < 1000 && this.drops.isEmpty(); i++) {
+		ViewExchange asker = exchange(view(ASKER), questions::add);
+		assertThat(ask(asker)).isNotDone();
+		ViewExchange asked = unheard();
+		for (int i = 0; i <= ViewExchange.ANSWERS_PER_SECOND; i++) {
 			asked.onMessage(message(ASKER, questions.get(0)));
 		}
 		assertThat(this.drops).containsExactly(DropReason.RATE_LIMIT);

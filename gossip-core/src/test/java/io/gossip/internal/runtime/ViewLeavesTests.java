@@ -8,12 +8,12 @@ import java.util.stream.IntStream;
 
 import io.gossip.Address;
 import io.gossip.ClusterView;
-import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.NodeId;
 import io.gossip.Zone;
 import io.gossip.diagnostics.ViewComparison;
+import io.gossip.internal.protocol.MemberRecord;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,7 +25,7 @@ class ViewLeavesTests {
 	private static final int BYTES = 60_000;
 
 	private static MemberStatus member(int id, MemberState state, int instance, int contentVersion) {
-		return new MemberStatus(new Member(new NodeId(id), instance, "orders-" + id, Address.ofIpv4(id, 7946),
+		return new MemberStatus(new MemberRecord(new NodeId(id), instance, "orders-" + id, Address.ofIpv4(id, 7946),
 				Zone.NONE, new TreeMap<>(), contentVersion, 1, 1), state, 1);
 	}
 

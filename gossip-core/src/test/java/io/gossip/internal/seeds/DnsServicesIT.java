@@ -4,11 +4,9 @@ import java.net.InetAddress;
 import java.util.List;
 
 import io.gossip.Address;
-import io.gossip.internal.runtime.DnsResponder;
-import io.gossip.internal.runtime.DnsResponder.Srv;
-import io.gossip.internal.runtime.TestNodes;
+import io.gossip.internal.seeds.DnsResponder.Srv;
 import io.gossip.internal.seeds.SeedResolver.NotFound;
-import io.gossip.internal.support.DaemonThreads;
+import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -86,9 +84,9 @@ class DnsServicesIT {
 	void aSeedIsFoundByItsServiceName() throws Exception {
 		tell(new Srv(0, 0, 81, "127.0.0.1"));
 		SeedResolver resolver = new SeedResolver(() -> List.of("srv:" + NAME), InetAddress::getAllByName, this.services,
-				TestNodes.NO_OWN_ADDRESSES, new DaemonThreads("seed-test"));
+				TestNodes.NO_OWN_ADDRESSES);
 		assertThat(resolver.resolve().addresses()).extracting(Address::toString).containsExactly("127.0.0.1:81");
-		resolver.close();
+
 	}
 
 }

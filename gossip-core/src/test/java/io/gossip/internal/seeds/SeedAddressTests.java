@@ -1,6 +1,6 @@
 package io.gossip.internal.seeds;
 
-import io.gossip.GossipException.InvalidSetting;
+import io.gossip.config.InvalidSettingException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,7 +24,7 @@ class SeedAddressTests {
 			"host:999999999999", "[::1", "[::1]x", "[::1]:", "[]:1", "[seed]x:1", "a b:1", "http://host:1", "a,b",
 			"x:y:z", "host:1:2" })
 	void anInvalidSeedAddressIsRefused(String text) {
-		assertThatExceptionOfType(InvalidSetting.class).isThrownBy(() -> SeedAddress.parse(text))
+		assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(() -> SeedAddress.parse(text))
 			.matches((ex) -> ex.setting().equals("seeds") && ex.value().contains(text))
 			.withMessageContaining("host:port");
 	}

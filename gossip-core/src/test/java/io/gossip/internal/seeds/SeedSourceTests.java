@@ -2,7 +2,7 @@ package io.gossip.internal.seeds;
 
 import java.nio.file.Path;
 
-import io.gossip.GossipException.InvalidSetting;
+import io.gossip.config.InvalidSettingException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -37,16 +37,16 @@ class SeedSourceTests {
 	@ValueSource(strings = { "srv:", "srv:_gossip", "srv:a..b", "srv:.a.b", "srv:a/b.c", "srv:a b.c", "srv:\"a\".b",
 			"srv:a.b..", "srv:_g._udp.host:7946", "file:", "SRV:a.b", "file:a\u0000b" })
 	void anInvalidSourceIsRefused(String text) {
-		assertThatExceptionOfType(InvalidSetting.class).isThrownBy(() -> SeedSource.parse(text))
+		assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(() -> SeedSource.parse(text))
 			.matches((ex) -> ex.setting().equals("seeds") && ex.value().contains(text));
 	}
 
 	@Test
 	void aDomainNameThatIsTooLongIsRefused() {
 		String long255 = "srv:" + "a.".repeat(127) + "b";
-		assertThatExceptionOfType(InvalidSetting.class).isThrownBy(() -> SeedSource.parse(long255))
+		assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(() -> SeedSource.parse(long255))
 			.withMessageContaining("full domain name");
-		assertThatExceptionOfType(InvalidSetting.class)
+		assertThatExceptionOfType(InvalidSettingException.class)
 			.isThrownBy(() -> SeedSource.parse("srv:" + "a".repeat(64) + ".b"));
 	}
 

@@ -6,13 +6,16 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import io.gossip.Address;
-import io.gossip.GossipMessage;
 import io.gossip.Member;
-import io.gossip.MembershipEvent;
+import io.gossip.MemberEvent;
 import io.gossip.MessagesMissed;
 import io.gossip.MessagesMissed.Cause;
+import io.gossip.NodeEvent;
 import io.gossip.NodeId;
 import io.gossip.Zone;
+import io.gossip.internal.protocol.GossipMessage;
+import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.testing.Contents;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,11 +27,13 @@ class NumberedTopicTests {
 
 	private final List<GossipMessage> sent = new ArrayList<>();
 
-	private final NumberedTopic sender = new NumberedTopic("prices", 7,
-			(topic, payload) -> this.sent.add(message(ORIGIN, topic, payload)));
+	private final List<MessagesMissed> reports = new ArrayList<>();
 
-	private final NumberedTopic receiver = new NumberedTopic("prices", 8, (topic, payload) -> {
-	});
+	private final NumberedTopic sender = new NumberedTopic("prices", 7,
+			(payload) -> this.sent.add(message(ORIGIN, "prices", payload)), this.reports::add);
+
+	private final NumberedTopic receiver = new NumberedTopic("prices", 8, (payload) -> {
+	}, this.reports::add);
 
 	private long nowNanos;
 
@@ -49,9 +54,20 @@ class NumberedTopicTests {
 		}
 	}
 
+	/** Lets time pass, fires the timer if it is due, and returns the new reports. */
 	private List<MessagesMissed> after(long millis) {
 		this.nowNanos += TimeUnit.MILLISECONDS.toNanos(millis);
-		return this.receiver.onTimer(this.nowNanos);
+		fireIfDue(this.receiver, this.nowNanos);
+		List<MessagesMissed> fresh = List.copyOf(this.reports);
+		this.reports.clear();
+		return fresh;
+	}
+
+	private static void fireIfDue(NumberedTopic topic, long nowNanos) {
+		if (topic.nanosUntilDue(nowNanos) == 0) {
+			topic.onTimer(nowNanos);
+			assertThat(topic.nanosUntilDue(nowNanos)).as("the timer does not spin").isPositive();
+		}
 	}
 
 	private static MessagesMissed missed(Cause cause, Member origin) {
@@ -78,7 +94,8 @@ class NumberedTopicTests {
 	void theLastMessageIsMissedAsWellBecauseItsNumberIsRepeated() {
 		send(2);
 		receive(0);
-		assertThat(this.sender.onTimer(TimeUnit.SECONDS.toNanos(1))).isEmpty();
+		fireIfDue(this.sender, TimeUnit.SECONDS.toNanos(1));
+		assertThat(this.reports).isEmpty();
 		assertThat(this.sent).hasSize(3);
 		assertThat(this.receiver.receive(this.nowNanos, this.sent.get(2))).isNull();
 		assertThat(after(2000)).containsExactly(missed(Cause.LOST, ORIGIN));
@@ -89,12 +106,12 @@ class NumberedTopicTests {
 		send(2);
 		receive(0);
 		for (int second = 1; second < 3600; second++) {
-			this.sender.onTimer(TimeUnit.SECONDS.toNanos(second));
+			fireIfDue(this.sender, TimeUnit.SECONDS.toNanos(second));
 		}
 		assertThat(this.sent).as("reminders become rare").hasSizeLessThan(2 + 40);
 		int before = this.sent.size();
 		for (int second = 3600; second < 3600 * 5 / 4; second++) {
-			this.sender.onTimer(TimeUnit.SECONDS.toNanos(second));
+			fireIfDue(this.sender, TimeUnit.SECONDS.toNanos(second));
 		}
 		assertThat(this.sent).as("but they do not end").hasSize(before + 1);
 		this.receiver.receive(this.nowNanos, this.sent.get(before));
@@ -103,13 +120,14 @@ class NumberedTopicTests {
 
 	@Test
 	void aNodeThatWasPausedMayHaveMissedMessages() {
+		this.receiver.onStall(TimeUnit.MILLISECONDS.toNanos(19_999));
 		assertThat(after(0)).isEmpty();
-		assertThat(after(19_999)).isEmpty();
-		assertThat(after(20_000)).containsExactly(missed(Cause.PARTITION, null));
+		this.receiver.onStall(TimeUnit.SECONDS.toNanos(20));
+		assertThat(after(0)).containsExactly(missed(Cause.PARTITION, null));
 	}
 
 	@Test
-	void aListenerThatNeedsLongForAReportCausesNoOther() {
+	void aLongQuietTimeCausesNoReport() {
 		this.receiver.joined(this.nowNanos);
 		assertThat(after(0)).containsExactly(missed(Cause.JOINED, null));
 		assertThat(after(60_000)).isEmpty();
@@ -128,7 +146,7 @@ class NumberedTopicTests {
 	void allMessagesOfAYoungerMemberAreExpected() {
 		this.receiver.joined(this.nowNanos);
 		after(5000);
-		this.receiver.onEvent(this.nowNanos, new MembershipEvent.Joined(ORIGIN, 1));
+		this.receiver.onEvent(this.nowNanos, new MemberEvent.Joined(ORIGIN, 1));
 		send(2);
 		receive(1);
 		assertThat(after(2000)).containsExactly(missed(Cause.LOST, ORIGIN));
@@ -136,19 +154,19 @@ class NumberedTopicTests {
 
 	@Test
 	void aMemberThatFailedOrWasRestartedMayHaveSentMore() {
-		this.receiver.onEvent(this.nowNanos, new MembershipEvent.Failed(ORIGIN, 1, null, 0, Duration.ZERO));
+		this.receiver.onEvent(this.nowNanos, new MemberEvent.Failed(ORIGIN, 1, null, 0, Duration.ZERO));
 		assertThat(after(0)).containsExactly(missed(Cause.GONE, ORIGIN));
-		this.receiver.onEvent(this.nowNanos, new MembershipEvent.Joined(ORIGIN, 2));
+		this.receiver.onEvent(this.nowNanos, new MemberEvent.Joined(ORIGIN, 2));
 		assertThat(after(0)).containsExactly(missed(Cause.PARTITION, ORIGIN));
-		Member restarted = new Member(ORIGIN.id(), 2, "origin", ORIGIN.address(), Zone.NONE, ORIGIN.metadata(), 1, 1,
-				1);
-		this.receiver.onEvent(this.nowNanos, new MembershipEvent.Updated(restarted, 1, ORIGIN));
-		assertThat(after(0)).containsExactly(missed(Cause.GONE, restarted));
+		Member restarted = new MemberRecord(ORIGIN.id(), 2, "origin", ORIGIN.address(), Zone.NONE, ORIGIN.metadata(), 1,
+				1, 1);
+		this.receiver.onEvent(this.nowNanos, new MemberEvent.Updated(restarted, 1, ORIGIN));
+		assertThat(after(0)).usingElementComparator(Contents.IDENTICAL).containsExactly(missed(Cause.GONE, restarted));
 	}
 
 	@Test
 	void aMemberThatHasLeftMayHandleItsLastRequestsForHalfAMinute() {
-		this.receiver.onEvent(this.nowNanos, new MembershipEvent.Left(ORIGIN, 1));
+		this.receiver.onEvent(this.nowNanos, new MemberEvent.Left(ORIGIN, 1));
 		assertThat(after(3999)).isEmpty();
 		assertThat(after(1)).as("most requests are short").containsExactly(missed(Cause.GONE, ORIGIN));
 		assertThat(after(30_999)).isEmpty();
@@ -159,7 +177,7 @@ class NumberedTopicTests {
 	@Test
 	void ifVeryManyMembersLeaveTheLastReportStandsForSeveral() {
 		for (int i = 0; i < LeftMembers.MEMBERS_MAX + 5; i++) {
-			this.receiver.onEvent(this.nowNanos, new MembershipEvent.Left(ORIGIN, 1));
+			this.receiver.onEvent(this.nowNanos, new MemberEvent.Left(ORIGIN, 1));
 		}
 		assertThat(after(4000)).hasSize(LeftMembers.MEMBERS_MAX)
 			.startsWith(missed(Cause.GONE, ORIGIN))
@@ -168,8 +186,8 @@ class NumberedTopicTests {
 
 	@Test
 	void aReachableZoneAndAnEndedIsolationMeanAPartition() {
-		this.receiver.onEvent(this.nowNanos, new MembershipEvent.ZoneReachable(ORIGIN, 1, Zone.NONE));
-		this.receiver.onEvent(this.nowNanos, new MembershipEvent.Reconnected(ORIGIN, 1));
+		this.receiver.onEvent(this.nowNanos, new NodeEvent.ZoneReachable(Zone.NONE));
+		this.receiver.onEvent(this.nowNanos, new NodeEvent.Reconnected());
 		assertThat(after(0)).containsExactly(missed(Cause.PARTITION, null), missed(Cause.PARTITION, null));
 	}
 
@@ -177,17 +195,16 @@ class NumberedTopicTests {
 	void ifThereIsNoRoomForAnotherMemberAllAreForgottenAndMissed() {
 		send(1);
 		for (int i = 1; i <= NumberedTopic.ORIGINS_MAX + 1; i++) {
-			Member member = new Member(new NodeId(i), 1, "m", Address.parse("10.0.0.7:1"), Zone.NONE, ORIGIN.metadata(),
-					1, 1, 1);
+			Member member = new MemberRecord(new NodeId(i), 1, "m", Address.parse("10.0.0.7:1"), Zone.NONE,
+					ORIGIN.metadata(), 1, 1, 1);
 			this.receiver.receive(this.nowNanos, message(member, this.sent.get(0).topic(), this.sent.get(0).payload()));
 		}
 		assertThat(after(0)).containsExactly(missed(Cause.LOST, null));
 	}
 
 	@Test
-	void messagesOfOtherTopicsAreIgnored() {
-		assertThat(this.receiver.receive(0, message(ORIGIN, "prices", new byte[20]))).isNull();
-		assertThat(this.receiver.receive(0, message(ORIGIN, "gossip.topic.prices", new byte[3]))).isNull();
+	void aMessageWithoutANumberIsIgnored() {
+		assertThat(this.receiver.receive(0, message(ORIGIN, "prices", new byte[3]))).isNull();
 	}
 
 }

@@ -7,7 +7,8 @@ import java.net.SocketException;
 import java.nio.channels.ServerSocketChannel;
 
 import io.gossip.GossipException.PortInUse;
-import io.gossip.config.TransportSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,7 +20,7 @@ class BoundPortIT {
 
 	@Test
 	void udpAndTcpHaveTheSamePort() throws Exception {
-		BoundPort bound = BoundPort.bind(this.host, TransportSettings.DEFAULTS.withPort(0));
+		BoundPort bound = BoundPort.bind(this.host, GossipConfig.builder().set(Settings.PORT, 0).build());
 		try {
 			assertThat(bound.port()).isPositive();
 			assertThat(((InetSocketAddress) bound.streams().getLocalAddress()).getPort()).isEqualTo(bound.port());
@@ -35,7 +36,7 @@ class BoundPortIT {
 		try (DatagramSocket taken = new DatagramSocket(0, this.host)) {
 			int port = taken.getLocalPort();
 			assertThatExceptionOfType(PortInUse.class)
-				.isThrownBy(() -> BoundPort.bind(this.host, TransportSettings.DEFAULTS.withPort(port)))
+				.isThrownBy(() -> BoundPort.bind(this.host, GossipConfig.builder().set(Settings.PORT, port).build()))
 				.matches((ex) -> ex.port() == port)
 				.withMessageContaining("Port " + port)
 				.withMessageContaining(this.host.getHostAddress())
@@ -49,9 +50,11 @@ class BoundPortIT {
 
 	@Test
 	void theFirstFreePortOfTheRangeIsBound() {
-		BoundPort first = BoundPort.bind(this.host, TransportSettings.DEFAULTS.withPort(0));
-		TransportSettings range = TransportSettings.DEFAULTS.withPort(first.port())
-			.withPortRange(Math.min(50, 65_536 - first.port()));
+		BoundPort first = BoundPort.bind(this.host, GossipConfig.builder().set(Settings.PORT, 0).build());
+		GossipConfig range = GossipConfig.builder()
+			.set(Settings.PORT, first.port())
+			.set(Settings.PORT_RANGE, Math.min(50, 65_536 - first.port()))
+			.build();
 		BoundPort second = BoundPort.bind(this.host, range);
 		try {
 			assertThat(second.port()).isGreaterThan(first.port()).isLessThan(first.port() + 50);
@@ -64,7 +67,7 @@ class BoundPortIT {
 
 	@Test
 	void theErrorNamesTheWholeRangeWhenNoPortIsFree() throws Exception {
-		BoundPort first = BoundPort.bind(this.host, TransportSettings.DEFAULTS.withPort(0));
+		BoundPort first = BoundPort.bind(this.host, GossipConfig.builder().set(Settings.PORT, 0).build());
 		int next = first.port() + 1;
 		try (DatagramSocket second = new DatagramSocket(null)) {
 			try {
@@ -73,8 +76,9 @@ class BoundPortIT {
 			catch (SocketException ex) {
 				assertThat(ex).as("another process uses the port, which serves as well").isNotNull();
 			}
-			assertThatExceptionOfType(PortInUse.class).isThrownBy(
-					() -> BoundPort.bind(this.host, TransportSettings.DEFAULTS.withPort(first.port()).withPortRange(2)))
+			assertThatExceptionOfType(PortInUse.class)
+				.isThrownBy(() -> BoundPort.bind(this.host,
+						GossipConfig.builder().set(Settings.PORT, first.port()).set(Settings.PORT_RANGE, 2).build()))
 				.withMessageContaining("ports " + first.port() + " to " + next)
 				.withMessageContaining("raise transport.port-range");
 		}

@@ -13,20 +13,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 
 import io.gossip.Address;
-import io.gossip.config.TransportSettings;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.UnreachableReason;
-import io.gossip.internal.runtime.Eventually;
 import io.gossip.internal.security.NodeKeys;
 import io.gossip.internal.security.RejectedPeers;
-import io.gossip.internal.support.DaemonThreads;
 import io.gossip.internal.support.SocketAddresses;
+import io.gossip.testing.Eventually;
+import io.gossip.testing.TestNodes;
 import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ConnectTimeoutException;
@@ -38,7 +41,7 @@ import io.netty.channel.socket.nio.NioSocketChannel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-import static io.gossip.internal.runtime.Eventually.eventually;
+import static io.gossip.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests the endpoints with real sockets, but without an engine. */
@@ -48,7 +51,7 @@ class EndpointIT {
 			new RejectedPeers(NodeKeys.NONE, System::nanoTime, (sentence, isAsked) -> {
 			}), null);
 
-	private final EventLoop loop = new SingleThreadIoEventLoop(null, new DaemonThreads("endpoint-test"),
+	private final EventLoop loop = new SingleThreadIoEventLoop(null, TestNodes.daemons("endpoint-test"),
 			NioIoHandler.newFactory());
 
 	private final List<Node> nodes = new ArrayList<>();
@@ -73,12 +76,13 @@ class EndpointIT {
 		return this.loop.submit(task).get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
 	}
 
-	private Node node(UnaryOperator<TransportSettings> change) throws Exception {
+	private Node node(UnaryOperator<GossipConfig.Builder> change) throws Exception {
 		return node(change, NioSocketChannel::new);
 	}
 
-	private Node node(UnaryOperator<TransportSettings> change, ChannelFactory<SocketChannel> sockets) throws Exception {
-		TransportSettings transport = change.apply(TransportSettings.DEFAULTS.withPort(0).withMaxFrameSize(8192));
+	private Node node(UnaryOperator<GossipConfig.Builder> change, ChannelFactory<SocketChannel> sockets)
+			throws Exception {
+		GossipConfig transport = change.apply(GossipConfig.builder().set(Settings.PORT, 0)).build();
 		InetAddress host = InetAddress.getLoopbackAddress();
 		BoundPort port = BoundPort.bind(host, transport);
 		RecordingInbound inbound = new RecordingInbound();
@@ -245,7 +249,7 @@ class EndpointIT {
 
 	@Test
 	void theUnsentBytesOfAStreamAreLimited() throws Exception {
-		Node node = node((transport) -> transport.withIdleTimeout(Duration.ofMinutes(1)));
+		Node node = node((transport) -> transport.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofMinutes(1)));
 		try (ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			Address to = node.address.withPort(deaf.getLocalPort());
 			for (int i = 0; i < 4000 && node.inbound.drops.isEmpty(); i++) {
@@ -263,9 +267,9 @@ class EndpointIT {
 		Node node = node();
 		byte[] frame = new byte[1 << 20];
 		onLoop(() -> {
-			node.streams.send(Address.ofIpv4(0x7F000002, 1), frame, 0, frame.length, new MessageResult("the first"));
+			node.streams.send(Address.ofIpv4(0x7F000002, 1), frame, 0, frame.length, new CompletableFuture<>());
 			assertThat(node.inbound.drops).isEmpty();
-			node.streams.send(Address.ofIpv4(0x7F000002, 1), frame, 0, frame.length, new MessageResult("the second"));
+			node.streams.send(Address.ofIpv4(0x7F000002, 1), frame, 0, frame.length, new CompletableFuture<>());
 			assertThat(node.inbound.drops).containsExactly(DropReason.SEND_QUEUE_FULL);
 			return true;
 		});
@@ -273,8 +277,8 @@ class EndpointIT {
 
 	@Test
 	void anIdleStreamIsClosedByBothEnds() throws Exception {
-		Node first = node((transport) -> transport.withIdleTimeout(Duration.ofMillis(100)));
-		Node second = node((transport) -> transport.withIdleTimeout(Duration.ofMillis(100)));
+		Node first = node((transport) -> transport.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofMillis(100)));
+		Node second = node((transport) -> transport.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofMillis(100)));
 		sendFrame(first, second.address, bytes("x"));
 		eventually("it arrives", () -> !second.inbound.frames.isEmpty());
 		eventually("both are closed",
@@ -285,7 +289,8 @@ class EndpointIT {
 
 	@Test
 	void atTheConnectionLimitANewStreamIsRefusedUntilAnotherIsQuiet() throws Exception {
-		Node first = node((transport) -> transport.withMaxConnections(2).withIdleTimeout(Duration.ofMinutes(1)));
+		Node first = node((transport) -> transport.set(AdvancedSettings.MAX_CONNECTIONS, 2)
+			.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofMinutes(1)));
 		Node[] others = { node(), node(), node() };
 		for (Node other : others) {
 			sendFrame(first, other.address, bytes("x"));
@@ -342,13 +347,13 @@ class EndpointIT {
 			return new NioSocketChannel();
 		});
 		Node second = node();
-		MessageResult result = new MessageResult("a message");
+		CompletableFuture<Void> result = new CompletableFuture<>();
 		onLoop(() -> {
 			first.streams.send(second.address, bytes("x"), 0, 1, result);
 			first.streams.flush();
 			return true;
 		});
-		assertThat(result.stage().toCompletableFuture()).failsWithin(Eventually.LIMIT)
+		assertThat(result).failsWithin(Eventually.LIMIT)
 			.withThrowableThat()
 			.havingRootCause()
 			.withMessageContaining("cannot be reached");

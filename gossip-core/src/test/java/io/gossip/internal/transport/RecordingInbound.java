@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import io.gossip.Address;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.UnreachableReason;
+import io.gossip.internal.runtime.Inbound;
 
 /** Records what the endpoints report. */
 final class RecordingInbound implements Inbound {

@@ -7,13 +7,13 @@ import java.util.SplittableRandom;
 
 import com.sun.management.ThreadMXBean;
 import io.gossip.Address;
-import io.gossip.config.GossipConfig;
+import io.gossip.ClusterEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
 import io.gossip.NodeId;
-import io.gossip.internal.protocol.Effects;
+import io.gossip.config.GossipConfig;
 import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketScratch;
 import org.junit.jupiter.api.Test;
@@ -187,7 +187,7 @@ class AllocationTests {
 		}
 
 		@Override
-		public void emit(MembershipEvent event) {
+		public void emit(ClusterEvent event) {
 			// This test has no listener.
 		}
 

@@ -7,6 +7,7 @@ import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.Zone;
 import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.MemberRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -79,7 +80,7 @@ class CorrectionTests {
 	@Test
 	void aSenderThatIsHeldAtAnotherAddressIsToldIfTheViewsDiffer() {
 		TestPeer sender = this.harness.peer("sender");
-		Member forged = new Member(sender.id, sender.instance, "sender", this.harness.nextAddress(), Zone.NONE,
+		Member forged = new MemberRecord(sender.id, sender.instance, "sender", this.harness.nextAddress(), Zone.NONE,
 				new TreeMap<>(), 9, 1, 1);
 		this.other.tell(this.node, (packet) -> packet.record(forged, MemberState.ALIVE, 1, sender.instance, 0, 0));
 		sender.tell(this.node, (packet) -> {

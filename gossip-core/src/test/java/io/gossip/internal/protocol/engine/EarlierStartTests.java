@@ -5,9 +5,10 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 import io.gossip.ClusterView;
-import io.gossip.config.GossipConfig;
 import io.gossip.Member;
 import io.gossip.MemberState;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.TrafficClass;
 import org.junit.jupiter.api.Test;
@@ -20,8 +21,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class EarlierStartTests {
 
-	private static final UnaryOperator<GossipConfig.Builder> SEALED = (config) -> config
-		.security((security) -> security.withKey("AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw="));
+	private static final UnaryOperator<GossipConfig.Builder> SEALED = (config) -> config.set(Settings.KEY,
+			"AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=");
 
 	private final EngineHarness harness = new EngineHarness(1);
 

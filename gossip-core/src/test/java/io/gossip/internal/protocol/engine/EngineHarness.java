@@ -13,8 +13,9 @@ import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 
 import io.gossip.Address;
-import io.gossip.config.GossipConfig;
 import io.gossip.NodeId;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketScratch;
@@ -85,7 +86,7 @@ final class EngineHarness {
 
 	Node node(String name, Address address, int instance, UnaryOperator<GossipConfig.Builder> settings) {
 		GossipConfig config = settings
-			.apply(GossipConfig.builder().node((node) -> node.withCluster(CLUSTER).withName(name)))
+			.apply(GossipConfig.builder().set(Settings.CLUSTER, CLUSTER).set(Settings.NODE_NAME, name))
 			.build();
 		Node node = new Node(this, address);
 		EngineSetup setup = new EngineSetup(config, NodeId.ofName(CLUSTER, name), instance, name, address,

@@ -11,20 +11,23 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.gossip.Address;
-import io.gossip.NodePhase;
+import io.gossip.ClusterEvent;
 import io.gossip.ClusterView;
-import io.gossip.config.GossipConfig;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
 import io.gossip.NodeId;
-import io.gossip.internal.protocol.Effects;
+import io.gossip.NodePhase;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.wire.PacketScratch;
+import io.gossip.testing.Contents;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -114,7 +117,8 @@ class EngineStepTests {
 		assertThat(after.hash()).isNotEqualTo(before.hash());
 		assertThat(before.find(nodes.get(1).id()).orElseThrow().member().metadata()).as("the view before").isEmpty();
 		assertThat(after.find(nodes.get(1).id()).orElseThrow().member().metadata()).containsEntry("k", "v");
-		assertThat(after.find(nodes.get(2).id())).isEqualTo(before.find(nodes.get(2).id()));
+		assertThat(after.find(nodes.get(2).id())).usingComparator(Contents.IDENTICAL)
+			.isEqualTo(before.find(nodes.get(2).id()));
 	}
 
 	@Test
@@ -140,7 +144,8 @@ class EngineStepTests {
 				.isEqualTo((int) view.all().stream().filter((status) -> status.state() == state).count());
 		}
 		for (TestPeer peer : peers) {
-			assertThat(view.find(peer.id).orElseThrow().member()).isEqualTo(peer.member());
+			assertThat(view.find(peer.id).orElseThrow().member()).usingComparator(Contents.IDENTICAL)
+				.isEqualTo(peer.member());
 		}
 		assertThat(view.find(new NodeId(12345))).isEmpty();
 		assertThatThrownBy(() -> view.members().clear()).isInstanceOf(UnsupportedOperationException.class);
@@ -161,8 +166,7 @@ class EngineStepTests {
 	@Test
 	void aNodeWithoutPeersSleepsBetweenItsTimers() {
 		EngineHarness harness = new EngineHarness(7);
-		Node node = harness.node("alone",
-				(config) -> config.dissemination((settings) -> settings.withEagerDelay(Duration.ZERO)));
+		Node node = harness.node("alone", (config) -> config.set(AdvancedSettings.EAGER_DELAY, Duration.ZERO));
 		node.join();
 		node.engine.updateMetadata(harness.now, new TreeMap<>(Map.of("k", "v")));
 		assertThat(steps(harness, EngineHarness.SECOND)).as("steps in a second").isLessThan(20);
@@ -183,8 +187,7 @@ class EngineStepTests {
 	@Test
 	void whileTheTransportIsFullRumorsWaitWithoutBusyTimers() {
 		EngineHarness harness = new EngineHarness(9);
-		List<Node> nodes = harness.cluster(3,
-				(config) -> config.dissemination((settings) -> settings.withEagerDelay(Duration.ZERO)));
+		List<Node> nodes = harness.cluster(3, (config) -> config.set(AdvancedSettings.EAGER_DELAY, Duration.ZERO));
 		harness.run(5 * EngineHarness.SECOND);
 		Node node = nodes.get(0);
 		node.engine.onWritable(harness.now, false);
@@ -211,7 +214,7 @@ class EngineStepTests {
 
 	private static byte[] ping() {
 		PacketEncoder encoder = new PacketEncoder(new PacketScratch(100),
-				PacketHeader.clusterIdOf(GossipConfig.defaults().node().cluster()));
+				PacketHeader.clusterIdOf(GossipConfig.defaults().get(Settings.CLUSTER)));
 		encoder.start(100, 0, 2, 2, 1);
 		encoder.ping(1);
 		return Arrays.copyOf(encoder.buffer(), encoder.length());
@@ -235,7 +238,7 @@ class EngineStepTests {
 		}
 
 		@Override
-		public void emit(MembershipEvent event) {
+		public void emit(ClusterEvent event) {
 			this.call.run();
 		}
 

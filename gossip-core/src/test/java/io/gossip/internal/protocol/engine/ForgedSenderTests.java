@@ -9,9 +9,10 @@ import java.util.function.Consumer;
 
 import io.gossip.Address;
 import io.gossip.Member;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
 import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.wire.PacketScratch;
@@ -80,8 +81,8 @@ class ForgedSenderTests {
 	@ValueSource(ints = { 2, USUAL_MAX, USUAL_MAX + 1, WireLimits.VERSION_MAX - 2, WireLimits.VERSION_MAX })
 	void aForgedAddressIsCorrectedWithinSecondsAtAnyVersion(int version) {
 		Address attacker = this.harness.nextAddress();
-		Member forged = new Member(this.self.id(), this.self.instance(), this.self.name(), attacker, this.self.zone(),
-				new TreeMap<>(Map.of("http.host", "attacker")), version, 1, 1);
+		Member forged = new MemberRecord(this.self.id(), this.self.instance(), this.self.name(), attacker,
+				this.self.zone(), new TreeMap<>(Map.of("http.host", "attacker")), version, 1, 1);
 		this.others.forEach((node) -> forge(node,
 				(packet) -> packet.record(forged, MemberState.ALIVE, 1, this.self.instance(), 0, 0)));
 		assertHealed();
@@ -130,7 +131,7 @@ class ForgedSenderTests {
 		}
 		three.run(HEALED_WITHIN);
 		assertThat(members).allSatisfy((node) -> {
-			assertThat(node.events).noneMatch((event) -> event instanceof MembershipEvent.Failed);
+			assertThat(node.events).noneMatch((event) -> event instanceof MemberEvent.Failed);
 			assertThat(node.stateOf(accused.id())).isEqualTo(MemberState.ALIVE);
 		});
 	}

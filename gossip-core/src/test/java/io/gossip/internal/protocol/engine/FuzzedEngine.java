@@ -12,6 +12,7 @@ import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.Zone;
+import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.protocol.wire.MessageType;
@@ -84,7 +85,7 @@ public final class FuzzedEngine {
 	}
 
 	static Member peer(int number) {
-		return new Member(NodeId.ofName(FuzzedNode.CLUSTER, "peer" + number), 1000 + number, "peer" + number,
+		return new MemberRecord(NodeId.ofName(FuzzedNode.CLUSTER, "peer" + number), 1000 + number, "peer" + number,
 				Address.ofIpv4(0x0A000100 + number, 7946), new Zone((number % 2 == 0) ? "a" : "b"), new TreeMap<>(), 1,
 				1, 1);
 	}
@@ -245,7 +246,7 @@ public final class FuzzedEngine {
 	}
 
 	private static byte[] body(int payload) {
-		return MessageBody.encode("topic", "x".repeat(payload).getBytes(StandardCharsets.US_ASCII), 448, "");
+		return MessageBody.encode("topic", "x".repeat(payload).getBytes(StandardCharsets.US_ASCII));
 	}
 
 	/** Begins a packet from a chosen sender. Returns its source address. */

@@ -10,6 +10,7 @@ import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.Zone;
+import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.membership.ViewHash;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.protocol.wire.MessageType;
@@ -83,8 +84,8 @@ final class FuzzedMessages {
 				packet.versions(subject(), state(), this.input.version(), instance(), this.input.version(), instance());
 			case HASH_REQUEST -> packet.hashRequest(hash());
 			case BROADCAST -> packet.broadcast(subject(), instance(), this.input.version(), this.input.ageMillis(),
-					MessageBody.encode("topic", this.input.octets(this.input.octet()), 448, ""));
-			case DIRECT -> packet.direct(MessageBody.encode("topic", this.input.octets(this.input.octet()), 448, ""));
+					MessageBody.encode("topic", this.input.octets(this.input.octet())));
+			case DIRECT -> packet.direct(MessageBody.encode("topic", this.input.octets(this.input.octet())));
 		}
 	}
 
@@ -108,7 +109,7 @@ final class FuzzedMessages {
 		Address address = this.input.flag() ? Address.ofIpv4(0x0A000100 + number, 7946)
 				: Address.ofIpv4(0x0A000001, 7946);
 		Zone zone = new Zone("abcdefgh".substring(number % 8, number % 8 + 1));
-		return new Member(id, instance(), "name" + number, address, zone, metadata, this.input.version(), 1, 1);
+		return new MemberRecord(id, instance(), "name" + number, address, zone, metadata, this.input.version(), 1, 1);
 	}
 
 	private void digest(PacketEncoder packet) {

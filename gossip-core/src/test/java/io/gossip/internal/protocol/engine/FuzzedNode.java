@@ -5,18 +5,18 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 
 import io.gossip.Address;
-import io.gossip.NodePhase;
-import io.gossip.config.GossipConfig;
-import io.gossip.config.LimitSettings;
+import io.gossip.ClusterEvent;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
-import io.gossip.MembershipEvent;
 import io.gossip.NodeId;
-import io.gossip.Zone;
+import io.gossip.NodePhase;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
-import io.gossip.internal.protocol.Effects;
 import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketDecoder;
 import io.gossip.internal.protocol.wire.PacketScratch;
@@ -51,7 +51,7 @@ final class FuzzedNode implements Effects, ProtocolObserver {
 
 	private final GossipConfig config;
 
-	private final LimitSettings limits;
+	private final GossipConfig limits;
 
 	private final PacketDecoder decoder = new PacketDecoder();
 
@@ -74,16 +74,18 @@ final class FuzzedNode implements Effects, ProtocolObserver {
 
 	FuzzedNode() {
 		this.config = GossipConfig.builder()
-			.node((node) -> node.withCluster(CLUSTER).withName("node").withZone(new Zone("a")))
-			.limits((limits) -> limits.withMaxMembers(24)
-				.withMaxRumors(16)
-				.withMaxTombstones(6)
-				.withMaxSuspicions(8)
-				.withMaxQueuedBroadcasts(8))
-			.healing((healing) -> healing.withRetention(Duration.ofHours(1)))
-			.failureDetection((detection) -> detection.withZoneUnreachableTimeout(Duration.ofSeconds(20)))
+			.set(Settings.CLUSTER, CLUSTER)
+			.set(Settings.NODE_NAME, "node")
+			.set(Settings.ZONE, "a")
+			.set(AdvancedSettings.MAX_MEMBERS, 24)
+			.set(AdvancedSettings.MAX_RUMORS, 16)
+			.set(AdvancedSettings.MAX_TOMBSTONES, 6)
+			.set(AdvancedSettings.MAX_SUSPICIONS, 8)
+			.set(AdvancedSettings.MAX_QUEUED_BROADCASTS, 8)
+			.set(AdvancedSettings.RETENTION, Duration.ofHours(1))
+			.set(Settings.ZONE_UNREACHABLE_TIMEOUT, Duration.ofSeconds(20))
 			.build();
-		this.limits = this.config.limits();
+		this.limits = this.config;
 		this.engine = new GossipEngine(new EngineSetup(this.config, NodeId.ofName(CLUSTER, "node"), 12345, "node",
 				ADDRESS, new SplittableRandom(1), new MemberInterner(64), this, this, new PacketScratch(65536)));
 	}
@@ -100,16 +102,17 @@ final class FuzzedNode implements Effects, ProtocolObserver {
 		input.run();
 		require(this.packets <= PACKETS_PER_STEP_MAX, "packets in a step", this.packets);
 		require(this.events <= EVENTS_PER_STEP_MAX, "events in a step", this.events);
-		require(this.engine.rumorsQueued() <= this.limits.maxRumors(), "rumors", this.engine.rumorsQueued());
-		require(this.engine.messagesQueued() <= this.limits.maxQueuedBroadcasts(), "messages",
+		require(this.engine.rumorsQueued() <= this.limits.get(AdvancedSettings.MAX_RUMORS), "rumors",
+				this.engine.rumorsQueued());
+		require(this.engine.messagesQueued() <= this.limits.get(AdvancedSettings.MAX_QUEUED_BROADCASTS), "messages",
 				this.engine.messagesQueued());
-		require(this.engine.suspicionsRunning() <= this.limits.maxSuspicions(), "suspicions",
+		require(this.engine.suspicionsRunning() <= this.limits.get(AdvancedSettings.MAX_SUSPICIONS), "suspicions",
 				this.engine.suspicionsRunning());
 		int dead = this.engine.count(MemberState.FAILED) + this.engine.count(MemberState.LEFT);
 		int in = this.engine.count(MemberState.ALIVE) + this.engine.count(MemberState.SUSPECT);
 		int self = isGone() ? 1 : 0;
-		require(dead - self <= this.limits.maxTombstones(), "tombstones", dead - self);
-		require(in + dead <= this.limits.maxMembers(), "members", in + dead);
+		require(dead - self <= this.limits.get(AdvancedSettings.MAX_TOMBSTONES), "tombstones", dead - self);
+		require(in + dead <= this.limits.get(AdvancedSettings.MAX_MEMBERS), "members", in + dead);
 		require(this.engine.view().size() == in, "members in the view", this.engine.view().size());
 		require(this.engine.incarnation() >= this.incarnation, "incarnation", this.engine.incarnation());
 		this.incarnation = this.engine.incarnation();
@@ -156,13 +159,13 @@ final class FuzzedNode implements Effects, ProtocolObserver {
 
 	@Override
 	public void sendDatagram(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length) {
-		require(length <= this.config.transport().maxDatagramSize(), "bytes of a datagram", length);
+		require(length <= this.config.get(AdvancedSettings.MAX_DATAGRAM_SIZE), "bytes of a datagram", length);
 		sent(to, false, Arrays.copyOfRange(buffer, offset, offset + length));
 	}
 
 	@Override
 	public void sendFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length) {
-		require(length <= this.config.transport().maxFrameSize(), "bytes of a frame", length);
+		require(length <= this.config.get(AdvancedSettings.MAX_FRAME_SIZE), "bytes of a frame", length);
 		sent(to, true, Arrays.copyOfRange(buffer, offset, offset + length));
 	}
 
@@ -178,7 +181,7 @@ final class FuzzedNode implements Effects, ProtocolObserver {
 	}
 
 	@Override
-	public void emit(MembershipEvent event) {
+	public void emit(ClusterEvent event) {
 		this.events++;
 	}
 

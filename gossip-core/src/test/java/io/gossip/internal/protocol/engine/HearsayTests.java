@@ -8,10 +8,14 @@ import java.util.Random;
 
 import io.gossip.Address;
 import io.gossip.Member;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
 import io.gossip.Zone;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.testing.Contents;
+import io.gossip.testing.Events;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,7 +41,7 @@ class HearsayTests {
 		this.harness.delivers = (packet) -> true;
 		assertThat(this.harness.runUntil(() -> EngineHarness.agree(nodes, 6), 60 * EngineHarness.SECOND)).isTrue();
 		for (Node node : nodes) {
-			assertThat(node.events).noneMatch((event) -> event instanceof MembershipEvent.Failed);
+			assertThat(node.events).noneMatch((event) -> event instanceof MemberEvent.Failed);
 		}
 	}
 
@@ -107,8 +111,8 @@ class HearsayTests {
 
 	@Test
 	void anExpiringTombstoneIsNotAdoptedAndAnAdoptedOneKeepsItsAge() {
-		Node node = this.harness.node("node", (config) -> RepairTests
-			.noProbes(config.healing((settings) -> settings.withRetention(Duration.ofMinutes(100)))));
+		Node node = this.harness.node("node",
+				(config) -> RepairTests.noProbes(config.set(AdvancedSettings.RETENTION, Duration.ofMinutes(100))));
 		node.join();
 		TestPeer teller = this.harness.peer("teller");
 		teller.introduce(node);
@@ -118,7 +122,7 @@ class HearsayTests {
 		bury(teller, node, early, 80 * 60_000);
 		assertThat(node.engine.view().find(late.id)).isEmpty();
 		assertThat(node.stateOf(early.id)).isEqualTo(MemberState.FAILED);
-		assertThat(node.events).noneMatch((event) -> event.member().id().equals(early.id));
+		assertThat(node.events).noneMatch((event) -> Events.isAbout(event, early.id));
 		teller.hear();
 		teller.tell(node, (packet) -> packet.recordRequest(early.id.value()));
 		assertThat(teller.hear("record")).singleElement()
@@ -179,7 +183,7 @@ class HearsayTests {
 	@Test
 	void failedMembersAreForgottenAfterTheRetention() {
 		Node node = this.harness.node("node",
-				(config) -> config.healing((settings) -> settings.withRetention(Duration.ofMinutes(1))));
+				(config) -> config.set(AdvancedSettings.RETENTION, Duration.ofMinutes(1)));
 		node.join();
 		TestPeer peer = this.harness.peer("peer");
 		TestPeer dead = this.harness.peer("dead");
@@ -207,7 +211,7 @@ class HearsayTests {
 			List<Claim> claims = new ArrayList<>();
 			claims.add(new Claim(subject.member(), MemberState.ALIVE, 1, subject.instance));
 			for (int i = 0; i < 8; i++) {
-				Member member = new Member(subject.id, random.nextInt(2), "subject", subject.address, Zone.NONE,
+				Member member = new MemberRecord(subject.id, random.nextInt(2), "subject", subject.address, Zone.NONE,
 						subject.metadata, 1 + random.nextInt(3), 1, 1);
 				claims.add(new Claim(member, states.get(random.nextInt(3)), 1 + random.nextInt(3), random.nextInt(2)));
 			}
@@ -223,6 +227,7 @@ class HearsayTests {
 				Outcome outcome = new Outcome(node.memberOf(subject.id), node.stateOf(subject.id),
 						node.incarnationOf(subject.id));
 				assertThat(outcome).as("seed %d order %d: %s", seed, order, claims)
+					.usingComparator(Contents.IDENTICAL)
 					.isEqualTo((first != null) ? first : outcome);
 				first = outcome;
 				Collections.shuffle(claims, random);

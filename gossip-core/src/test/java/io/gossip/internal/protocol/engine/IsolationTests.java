@@ -3,8 +3,11 @@ package io.gossip.internal.protocol.engine;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
+import io.gossip.NodeEvent;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.testing.Events;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,10 +23,10 @@ class IsolationTests {
 		List<TestPeer> peers = peers(node, 8);
 		cutOff(node);
 		assertThat(peers).allMatch((peer) -> node.stateOf(peer.id) == MemberState.FAILED);
-		assertThat(node.events).filteredOn((event) -> event instanceof MembershipEvent.Isolated).hasSize(1);
+		assertThat(node.events).filteredOn((event) -> event instanceof NodeEvent.Isolated).hasSize(1);
 		this.harness.run(60 * EngineHarness.SECOND);
-		assertThat(node.events).noneMatch((event) -> event instanceof MembershipEvent.Suspected)
-			.filteredOn((event) -> event instanceof MembershipEvent.Isolated)
+		assertThat(node.events).noneMatch((event) -> event instanceof MemberEvent.Suspected)
+			.filteredOn((event) -> event instanceof NodeEvent.Isolated)
 			.hasSize(1);
 		assertThat(node.sent()).noneMatch((packet) -> packet.tells("liveness "));
 	}
@@ -42,7 +45,7 @@ class IsolationTests {
 		assertThat(peers).allMatch((peer) -> node.stateOf(peer.id) == MemberState.ALIVE);
 		this.harness.run(200 * EngineHarness.MILLI);
 		assertThat(node.engine.isolated()).isFalse();
-		assertThat(node.events).filteredOn((event) -> event instanceof MembershipEvent.Reconnected).hasSize(1);
+		assertThat(node.events).filteredOn((event) -> event instanceof NodeEvent.Reconnected).hasSize(1);
 	}
 
 	@Test
@@ -60,8 +63,7 @@ class IsolationTests {
 
 	@Test
 	void aPeerThatReportsManyMembersAliveCausesNoMorePingsThanTheSettingAllows() {
-		Node node = this.harness.node("node",
-				(config) -> config.limits((limits) -> limits.withMaxCorrectionsPerSecond(4)));
+		Node node = this.harness.node("node", (config) -> config.set(AdvancedSettings.MAX_CORRECTIONS_PER_SECOND, 4));
 		List<TestPeer> peers = peers(node, 8);
 		cutOff(node);
 		TestPeer teller = this.harness.peer("teller");
@@ -80,8 +82,8 @@ class IsolationTests {
 				() -> peers.stream().allMatch((peer) -> node.stateOf(peer.id) == MemberState.FAILED),
 				60 * EngineHarness.SECOND))
 			.isTrue();
-		assertThat(node.events).noneMatch((event) -> event instanceof MembershipEvent.Isolated)
-			.filteredOn((event) -> event instanceof MembershipEvent.Suspected)
+		assertThat(node.events).noneMatch((event) -> event instanceof NodeEvent.Isolated)
+			.filteredOn((event) -> event instanceof MemberEvent.Suspected)
 			.hasSize(2);
 	}
 
@@ -97,8 +99,8 @@ class IsolationTests {
 		this.harness.delivers = (packet) -> true;
 		assertThat(this.harness.runUntil(() -> EngineHarness.agree(nodes, 6), 60 * EngineHarness.SECOND)).isTrue();
 		assertThat(others)
-			.allSatisfy((node) -> assertThat(node.events).filteredOn((event) -> event instanceof MembershipEvent.Failed)
-				.allMatch((event) -> event.member().id().equals(lost.id())));
+			.allSatisfy((node) -> assertThat(node.events).filteredOn((event) -> event instanceof MemberEvent.Failed)
+				.allMatch((event) -> Events.isAbout(event, lost.id())));
 	}
 
 	private List<TestPeer> peers(Node node, int count) {

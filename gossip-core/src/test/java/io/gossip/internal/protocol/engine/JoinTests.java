@@ -4,11 +4,13 @@ import java.util.Arrays;
 import java.util.List;
 
 import io.gossip.Address;
-import io.gossip.NodePhase;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
+import io.gossip.NodePhase;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.UnreachableReason;
+import io.gossip.testing.Contents;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,9 +32,9 @@ class JoinTests {
 			.isTrue();
 		assertThat(seed.engine.viewHash()).isEqualTo(joiner.engine.viewHash()).isNotZero();
 		assertThat(seed.engine.view().hash()).isEqualTo(seed.engine.viewHash());
-		assertThat(seed.memberOf(joiner.id())).isEqualTo(joiner.engine.self());
-		assertThat(joiner.memberOf(seed.id())).isEqualTo(seed.engine.self());
-		assertThat(seed.events).singleElement().isInstanceOf(MembershipEvent.Joined.class);
+		assertThat(seed.memberOf(joiner.id())).usingComparator(Contents.IDENTICAL).isEqualTo(joiner.engine.self());
+		assertThat(joiner.memberOf(seed.id())).usingComparator(Contents.IDENTICAL).isEqualTo(seed.engine.self());
+		assertThat(seed.events).singleElement().isInstanceOf(MemberEvent.Joined.class);
 		assertThat(seed.allDrops() + joiner.allDrops()).isZero();
 	}
 
@@ -250,7 +252,7 @@ class JoinTests {
 
 	@Test
 	void aJoinerOfAnotherClusterLearnsOnlyThatTheClusterIsWrong() {
-		Node seed = this.harness.node("seed", (config) -> config.node((node) -> node.withCluster("other")));
+		Node seed = this.harness.node("seed", (config) -> config.set(Settings.CLUSTER, "other"));
 		seed.join();
 		Node joiner = this.harness.node("joiner");
 		joiner.join(seed);

@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.ProbeOutcome;
 import org.junit.jupiter.api.Test;
 
@@ -16,9 +18,8 @@ class LateProbeTests {
 	@Test
 	void aSlightlyLateProberStillSendsValidPingRequests() {
 		EngineHarness harness = new EngineHarness(71);
-		Node node = harness.node("node",
-				(config) -> config.failureDetection((settings) -> settings.withProbeInterval(Duration.ofMillis(100))
-					.withProbeTimeout(Duration.ofMillis(50))));
+		Node node = harness.node("node", (config) -> config.set(Settings.PROBE_INTERVAL, Duration.ofMillis(100))
+			.set(AdvancedSettings.PROBE_TIMEOUT, Duration.ofMillis(50)));
 		node.join();
 		for (int i = 0; i < 5; i++) {
 			TestPeer peer = harness.peer("p" + i);
@@ -135,7 +136,7 @@ class LateProbeTests {
 		node.engine.onTimer(harness.now);
 		assertThat(node.stalls).isOne();
 		assertThat(node.engine.localHealth()).as("two for the late probe").isEqualTo(2);
-		assertThat(node.events).noneMatch((event) -> event instanceof MembershipEvent.Suspected);
+		assertThat(node.events).noneMatch((event) -> event instanceof MemberEvent.Suspected);
 	}
 
 }

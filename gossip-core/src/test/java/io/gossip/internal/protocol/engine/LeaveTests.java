@@ -4,10 +4,12 @@ import java.time.Duration;
 import java.util.List;
 
 import io.gossip.Address;
-import io.gossip.NodePhase;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
+import io.gossip.NodePhase;
+import io.gossip.config.Settings;
 import io.gossip.internal.protocol.UnreachableReason;
+import io.gossip.testing.Events;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -56,8 +58,7 @@ class LeaveTests {
 
 	@Test
 	void aNodeAnnouncesItsDepartureEvenIfTheLeaveTimeoutIsZero() {
-		List<Node> nodes = this.harness.cluster(4,
-				(config) -> config.leave((leave) -> leave.withTimeout(Duration.ZERO)));
+		List<Node> nodes = this.harness.cluster(4, (config) -> config.set(Settings.LEAVE_TIMEOUT, Duration.ZERO));
 		this.harness.run(EngineHarness.SECOND);
 		Node leaver = nodes.get(3);
 		leaver.engine.leave(this.harness.now);
@@ -71,7 +72,7 @@ class LeaveTests {
 	@EnumSource(UnreachableReason.class)
 	void aNodeThatHasLeftAsksNoMoreSeeds(UnreachableReason why) {
 		Address seed = this.harness.nextAddress();
-		Node node = this.harness.node("node", (config) -> config.leave((leave) -> leave.withTimeout(Duration.ZERO)));
+		Node node = this.harness.node("node", (config) -> config.set(Settings.LEAVE_TIMEOUT, Duration.ZERO));
 		node.join(List.of(seed));
 		this.harness.run(10 * EngineHarness.MILLI);
 		node.engine.leave(this.harness.now);
@@ -97,10 +98,10 @@ class LeaveTests {
 		for (Node node : nodes) {
 			if (node != leaver) {
 				assertThat(node.stateOf(leaver.id())).isEqualTo(MemberState.LEFT);
-				assertThat(node.events).filteredOn((event) -> event.member().id().equals(leaver.id()))
+				assertThat(node.events).filteredOn((event) -> Events.isAbout(event, leaver.id()))
 					.hasSize(2)
 					.last()
-					.isInstanceOf(MembershipEvent.Left.class);
+					.isInstanceOf(MemberEvent.Left.class);
 				assertThat(node.engine.view().size()).isEqualTo(5);
 			}
 		}

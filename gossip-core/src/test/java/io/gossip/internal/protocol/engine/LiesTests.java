@@ -7,16 +7,19 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import io.gossip.Member;
-import io.gossip.config.GossipConfig;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
 import io.gossip.Zone;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.suspicion.SuspicionTimes;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.wire.PacketScratch;
+import io.gossip.testing.Contents;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -27,8 +30,7 @@ class LiesTests {
 
 	private final EngineHarness harness = new EngineHarness(5);
 
-	private final Node node = this.harness.node("node",
-			(config) -> config.limits((limits) -> limits.withMaxTombstones(2)));
+	private final Node node = this.harness.node("node", (config) -> config.set(AdvancedSettings.MAX_TOMBSTONES, 2));
 
 	private final List<TestPeer> peers = new ArrayList<>();
 
@@ -128,7 +130,7 @@ class LiesTests {
 	@Test
 	void anImpossibleRecordOfThisNodeCountsOnce() {
 		Member self = this.node.engine.self();
-		Member forged = new Member(self.id(), self.instance(), self.name(), self.address(), self.zone(),
+		Member forged = new MemberRecord(self.id(), self.instance(), self.name(), self.address(), self.zone(),
 				self.metadata(), Integer.MAX_VALUE - 1100, 1, 1);
 		this.liar.tell(this.node, (packet) -> packet.record(forged, MemberState.ALIVE, 1, self.instance(), 0, 0));
 		assertThat(this.node.drops(DropReason.IMPLAUSIBLE)).isOne();
@@ -150,13 +152,14 @@ class LiesTests {
 
 	@Test
 	void anotherAddressOfARunningMemberIsBelievedOnlyFromTheMemberItselfOverAStream() {
-		Member forged = new Member(this.victim.id, this.victim.instance, this.victim.name, this.harness.nextAddress(),
-				Zone.NONE, new TreeMap<>(), 2, 1, 1);
+		Member forged = new MemberRecord(this.victim.id, this.victim.instance, this.victim.name,
+				this.harness.nextAddress(), Zone.NONE, new TreeMap<>(), 2, 1, 1);
 		this.liar.tell(this.node, (packet) -> packet.record(forged, MemberState.ALIVE, 1, this.victim.instance, 0, 0));
 		this.victim.tell(this.node,
 				(packet) -> packet.record(forged, MemberState.ALIVE, 1, this.victim.instance, 0, 0));
 		assertThat(this.node.drops(DropReason.IMPLAUSIBLE)).isEqualTo(2);
-		assertThat(this.node.memberOf(this.victim.id)).isEqualTo(this.victim.member());
+		assertThat(this.node.memberOf(this.victim.id)).usingComparator(Contents.IDENTICAL)
+			.isEqualTo(this.victim.member());
 	}
 
 	@Test
@@ -166,8 +169,8 @@ class LiesTests {
 		Node owner = cluster.get(0);
 		List<Node> others = cluster.subList(1, 4);
 		owner.engine.updateMetadata(harness.now, new TreeMap<>(Map.of("version", "2")));
-		Member self = owner.engine.self();
-		Member forged = new Member(self.id(), self.instance(), self.name(), harness.nextAddress(), self.zone(),
+		MemberRecord self = (MemberRecord) owner.engine.self();
+		Member forged = new MemberRecord(self.id(), self.instance(), self.name(), harness.nextAddress(), self.zone(),
 				self.metadata(), self.contentVersion(), self.protocolMin(), self.protocolMax());
 		// The liar answers streams at the wrong address, in the name of the owner.
 		PacketEncoder encoder = new PacketEncoder(new PacketScratch(65536),
@@ -178,7 +181,7 @@ class LiesTests {
 			node.receive(new EngineHarness.Packet(forged.address(), node.address, true, TrafficClass.BULK,
 					Arrays.copyOf(encoder.buffer(), encoder.length()), harness.now));
 		}
-		assertThat(others).allMatch((node) -> node.memberOf(owner.id()).equals(forged));
+		assertThat(others).allMatch((node) -> MemberRecord.isIdentical(node.memberOf(owner.id()), forged));
 		harness.run(120 * EngineHarness.SECOND);
 		assertThat(others).extracting((node) -> node.memberOf(owner.id()).address()).containsOnly(owner.address);
 		assertThat(others).allMatch((node) -> node.stateOf(owner.id()) == MemberState.ALIVE);
@@ -263,7 +266,7 @@ class LiesTests {
 		}
 		assertThat(this.node.stateOf(this.victim.id)).isEqualTo(MemberState.LEFT);
 		assertThat(this.node.drops(DropReason.TOMBSTONES_LIMIT)).isEqualTo(4);
-		assertThat(this.node.events).noneMatch((event) -> event instanceof MembershipEvent.Failed);
+		assertThat(this.node.events).noneMatch((event) -> event instanceof MemberEvent.Failed);
 	}
 
 }

@@ -6,13 +6,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.gossip.config.GossipConfig;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.Zone;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.crypto.DatagramSealer;
 import io.gossip.internal.protocol.membership.ViewHash;
 import io.gossip.internal.protocol.wire.SnapshotShare;
-import io.gossip.internal.crypto.DatagramSealer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,7 +39,7 @@ class LimitsTests {
 	@Test
 	void aDatagramWithItsSealHasAtMost1232Bytes() {
 		String key = "AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=";
-		Node node = this.harness.node("node", (config) -> config.security((security) -> security.withKey(key)));
+		Node node = this.harness.node("node", (config) -> config.set(Settings.KEY, key));
 		node.join();
 		peers(node, 100);
 		this.harness.run(5 * EngineHarness.SECOND);
@@ -51,7 +54,7 @@ class LimitsTests {
 
 	@Test
 	void theTableHoldsNoMoreMembersThanTheSettingAllows() {
-		Node node = this.harness.node("node", (config) -> config.limits((limits) -> limits.withMaxMembers(5)));
+		Node node = this.harness.node("node", (config) -> config.set(AdvancedSettings.MAX_MEMBERS, 5));
 		node.join();
 		peers(node, 10);
 		assertThat(node.engine.view().all()).hasSize(5);
@@ -61,7 +64,7 @@ class LimitsTests {
 
 	@Test
 	void noMoreRumorsWaitThanTheSettingAllows() {
-		Node node = this.harness.node("node", (config) -> config.limits((limits) -> limits.withMaxRumors(20)));
+		Node node = this.harness.node("node", (config) -> config.set(AdvancedSettings.MAX_RUMORS, 20));
 		node.join();
 		peers(node, 50);
 		assertThat(node.engine.rumorsQueued()).isEqualTo(20);
@@ -71,7 +74,7 @@ class LimitsTests {
 
 	@Test
 	void noMoreTombstonesAreKeptThanTheSettingAllowsAndTheOldestGoesFirst() {
-		Node node = this.harness.node("node", (config) -> config.limits((limits) -> limits.withMaxTombstones(3)));
+		Node node = this.harness.node("node", (config) -> config.set(AdvancedSettings.MAX_TOMBSTONES, 3));
 		node.join();
 		List<TestPeer> peers = peers(node, 8);
 		for (int i = 0; i < 5; i++) {
@@ -88,12 +91,13 @@ class LimitsTests {
 
 	@Test
 	void aNodeThatKeepsOnlyOneTombstoneStillPublishesEachDeparture() {
-		Node node = this.harness.node("node", (config) -> config.limits((limits) -> limits.withMaxTombstones(1)));
+		Node node = this.harness.node("node", (config) -> config.set(AdvancedSettings.MAX_TOMBSTONES, 1));
 		node.join();
 		List<TestPeer> peers = peers(node, 4);
 		for (int i = 0; i < 2; i++) {
 			peers.get(3).claim(node, peers.get(i), MemberState.LEFT, 1, 9);
-			assertThat(node.events.get(node.events.size() - 1).member().id()).isEqualTo(peers.get(i).id);
+			assertThat(((MemberEvent) node.events.get(node.events.size() - 1)).member().id())
+				.isEqualTo(peers.get(i).id);
 			this.harness.run(EngineHarness.MILLI);
 		}
 		assertThat(node.engine.view().find(peers.get(0).id)).isEmpty();
@@ -102,7 +106,7 @@ class LimitsTests {
 
 	@Test
 	void noMoreSuspicionsRunThanTheSettingAllows() {
-		Node node = this.harness.node("node", (config) -> config.limits((limits) -> limits.withMaxSuspicions(2)));
+		Node node = this.harness.node("node", (config) -> config.set(AdvancedSettings.MAX_SUSPICIONS, 2));
 		node.join();
 		List<TestPeer> peers = peers(node, 8);
 		for (int i = 0; i < 5; i++) {
@@ -115,7 +119,7 @@ class LimitsTests {
 
 	@Test
 	void aSuspicionThatHadNoRoomStartsWithALaterAccusation() {
-		Node node = this.harness.node("node", (config) -> config.limits((limits) -> limits.withMaxSuspicions(1)));
+		Node node = this.harness.node("node", (config) -> config.set(AdvancedSettings.MAX_SUSPICIONS, 1));
 		node.join();
 		List<TestPeer> peers = peers(node, 4);
 		peers.get(3).accuse(node, peers.get(0));
@@ -132,7 +136,7 @@ class LimitsTests {
 
 	@Test
 	void tombstonesKeepNewMembersOutOfAFullTableForAtMostAMinute() {
-		Node node = this.harness.node("node", (config) -> config.limits((limits) -> limits.withMaxMembers(6)));
+		Node node = this.harness.node("node", (config) -> config.set(AdvancedSettings.MAX_MEMBERS, 6));
 		node.join();
 		List<TestPeer> peers = peers(node, 5);
 		for (int i = 0; i < 2; i++) {
@@ -155,9 +159,8 @@ class LimitsTests {
 
 	@Test
 	void noMoreCorrectionsAreSentThanTheSettingAllows() {
-		Node node = this.harness.node("node",
-				(config) -> config.limits((limits) -> limits.withMaxCorrectionsPerSecond(4))
-					.failureDetection((settings) -> settings.withProbeInterval(Duration.ofMinutes(10))));
+		Node node = this.harness.node("node", (config) -> config.set(AdvancedSettings.MAX_CORRECTIONS_PER_SECOND, 4)
+			.set(Settings.PROBE_INTERVAL, Duration.ofMinutes(10)));
 		node.join();
 		List<TestPeer> peers = peers(node, 40);
 		for (int i = 0; i < 20; i++) {
@@ -245,7 +248,7 @@ class LimitsTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void aMemberThatIsForgottenBeforeItsRequestIsAnsweredCausesNoError(boolean isAskedFor) {
-		Node node = this.harness.node("node", (config) -> config.limits((limits) -> limits.withMaxTombstones(10)));
+		Node node = this.harness.node("node", (config) -> config.set(AdvancedSettings.MAX_TOMBSTONES, 10));
 		node.join();
 		TestPeer teller = this.harness.peer("teller");
 		teller.introduce(node);
@@ -315,8 +318,7 @@ class LimitsTests {
 
 	@Test
 	void theHashRequestsOfOnePacketAreLimited() {
-		Node node = this.harness.node("node",
-				(config) -> config.transport((settings) -> settings.withMaxDatagramSize(8192)));
+		Node node = this.harness.node("node", (config) -> config.set(AdvancedSettings.MAX_DATAGRAM_SIZE, 8192));
 		node.join();
 		TestPeer peer = peers(node, 3).get(0);
 		peer.tell(node, (packet) -> {
@@ -335,8 +337,8 @@ class LimitsTests {
 
 	@Test
 	void extraProbesBesideTheRegularOnesAreLimited() {
-		Node node = this.harness.node("node", (config) -> withRoomForRepair(config)
-			.failureDetection((settings) -> settings.withProbeInterval(Duration.ofMinutes(10))));
+		Node node = this.harness.node("node",
+				(config) -> withRoomForRepair(config).set(Settings.PROBE_INTERVAL, Duration.ofMinutes(10)));
 		node.join();
 		List<TestPeer> peers = peers(node, 40);
 		peers.forEach((peer) -> peer.answersPings = false);
@@ -399,9 +401,8 @@ class LimitsTests {
 
 	@Test
 	void repeatedJoinRequestsAreAnsweredOnceAndReferralsHaveARateLimit() {
-		Node node = this.harness.node("node",
-				(config) -> config.join((settings) -> settings.withMaxSnapshotTrafficPerSecond(64 * 1024))
-					.node((settings) -> settings.withMetadata(new TreeMap<>(Map.of("key", "x".repeat(3500))))));
+		Node node = this.harness.node("node", (config) -> config.set(AdvancedSettings.MAX_SNAPSHOT_TRAFFIC, 64 * 1024)
+			.set(Settings.METADATA, new TreeMap<>(Map.of("key", "x".repeat(3500)))));
 		node.join();
 		List<TestPeer> joiners = new ArrayList<>();
 		for (int i = 0; i < 200; i++) {
@@ -452,7 +453,7 @@ class LimitsTests {
 				joiner.record(packet);
 			});
 		}
-		int rate = GossipConfig.defaults().join().maxSnapshotTrafficPerSecond();
+		int rate = GossipConfig.defaults().get(AdvancedSettings.MAX_SNAPSHOT_TRAFFIC);
 		this.harness.run(900 * EngineHarness.MILLI);
 		assertThat(bytes(joiners, "snapshot")).isPositive().isLessThan(rate + rate / 4 + 65_536);
 		assertThat(bytes(joiners, "busy")).isPositive().isLessThan(rate + rate / 2 + 65_536);
@@ -481,7 +482,7 @@ class LimitsTests {
 	 * messages first.
 	 */
 	private static GossipConfig.Builder withRoomForRepair(GossipConfig.Builder config) {
-		return config.antiEntropy((settings) -> settings.withMaxTrafficPerSecond(1 << 20));
+		return config.set(AdvancedSettings.MAX_SYNC_TRAFFIC, 1 << 20);
 	}
 
 	private List<TestPeer> peers(Node node, int count) {

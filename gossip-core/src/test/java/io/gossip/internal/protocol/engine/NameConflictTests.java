@@ -2,9 +2,11 @@ package io.gossip.internal.protocol.engine;
 
 import java.util.List;
 
-import io.gossip.NodePhase;
+import io.gossip.ClusterEvent;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
+import io.gossip.NodeEvent;
+import io.gossip.NodePhase;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.UnreachableReason;
 import org.junit.jupiter.api.Test;
@@ -36,7 +38,7 @@ class NameConflictTests {
 		for (Node node : nodes) {
 			assertThat(node.memberOf(holder.id()).address()).isEqualTo(holder.address);
 			assertThat(node.stateOf(holder.id())).isEqualTo(MemberState.ALIVE);
-			assertThat(node.events).noneMatch((event) -> event instanceof MembershipEvent.Failed);
+			assertThat(node.events).noneMatch((event) -> event instanceof MemberEvent.Failed);
 		}
 		assertThat(rival.sent().get(rival.sent().size() - 1).sentNanos()).as("a node in conflict sends nothing")
 			.isLessThan(this.harness.now - 5 * EngineHarness.SECOND);
@@ -53,22 +55,20 @@ class NameConflictTests {
 		this.harness.run(2 * EngineHarness.SECOND);
 		Node holder = nodes.get(2);
 		assertThat(rival.engine.phase()).isEqualTo(NodePhase.JOINED);
-		assertThat(holder.engine.rival()).isNull();
+		assertThat(holder.engine.duplicate()).isNull();
 		other.join(nodes.get(0));
 		long minutes = 5;
 		this.harness.run(minutes * 60 * EngineHarness.SECOND);
 		for (Node node : List.of(holder, rival)) {
 			Node twin = (node == holder) ? rival : holder;
 			assertThat(node.engine.phase()).isEqualTo(NodePhase.JOINED);
-			List<MembershipEvent> told = node.events.stream()
-				.filter((event) -> event instanceof MembershipEvent.Conflicted)
+			List<ClusterEvent> told = node.events.stream()
+				.filter((event) -> event instanceof NodeEvent.NameConflict)
 				.toList();
 			assertThat(told).hasSizeBetween((int) minutes - 1, (int) minutes)
-				.allSatisfy((event) -> assertThat(event.member().id()).isEqualTo(node.id()))
-				.allSatisfy(
-						(event) -> assertThat(((MembershipEvent.Conflicted) event).rival()).isEqualTo(twin.address));
-			assertThat(node.engine.rival()).isEqualTo(twin.address);
-			assertThat(this.harness.now - node.engine.rivalNanos()).isLessThan(60 * EngineHarness.SECOND);
+				.containsOnly(new NodeEvent.NameConflict(twin.address));
+			assertThat(node.engine.duplicate()).isEqualTo(twin.address);
+			assertThat(this.harness.now - node.engine.duplicateNanos()).isLessThan(60 * EngineHarness.SECOND);
 		}
 	}
 
@@ -93,7 +93,7 @@ class NameConflictTests {
 				assertThat(node.memberOf(holder.id()).address()).isEqualTo(holder.address);
 				assertThat(node.stateOf(holder.id())).isEqualTo(MemberState.ALIVE);
 				assertThat(node.events).as("no node has replaced the live member meanwhile")
-					.allMatch((event) -> event instanceof MembershipEvent.Joined);
+					.allMatch((event) -> event instanceof MemberEvent.Joined);
 			}
 		}
 	}

@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Map;
 
 import io.gossip.Address;
-import io.gossip.GossipMessage;
+import io.gossip.ClusterEvent;
 import io.gossip.Member;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
 import io.gossip.NodeId;
 import io.gossip.diagnostics.DropReason;
-import io.gossip.internal.protocol.Effects;
 import io.gossip.diagnostics.ProbeOutcome;
 import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.diagnostics.TrafficClass;
 import io.gossip.diagnostics.UpdateSource;
+import io.gossip.internal.protocol.Effects;
+import io.gossip.internal.protocol.GossipMessage;
 import org.jspecify.annotations.Nullable;
 
 /** An engine in the harness. Records its events, messages and counts. */
@@ -27,7 +27,7 @@ final class Node implements Effects, ProtocolObserver {
 
 	final Address address;
 
-	final List<MembershipEvent> events = new ArrayList<>();
+	final List<ClusterEvent> events = new ArrayList<>();
 
 	final Map<DropReason, Integer> drops = new EnumMap<>(DropReason.class);
 
@@ -129,7 +129,7 @@ final class Node implements Effects, ProtocolObserver {
 	}
 
 	@Override
-	public void emit(MembershipEvent event) {
+	public void emit(ClusterEvent event) {
 		this.events.add(event);
 	}
 

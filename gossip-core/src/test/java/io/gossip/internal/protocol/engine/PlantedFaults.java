@@ -1,6 +1,12 @@
 package io.gossip.internal.protocol.engine;
 
+import java.util.SortedMap;
+import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
+
 import io.gossip.MemberState;
+import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.protocol.CompositeObserver;
 import io.gossip.internal.protocol.claim.Retention;
 import io.gossip.internal.protocol.claim.SelfRecord;
 import io.gossip.internal.protocol.claim.StateClaims;
@@ -87,6 +93,24 @@ public final class PlantedFaults {
 			}
 
 		});
+	}
+
+	/** Returns an engine with one more observer, whose exceptions are internal errors. */
+	public static GossipEngine observedBy(EngineSetup setup, ProtocolObserver observer) {
+		return new GossipEngine(new EngineSetup(setup.config(), setup.id(), setup.instance(), setup.name(),
+				setup.address(), setup.random(), setup.interner(), setup.effects(),
+				new CompositeObserver(setup.observer(), observer), setup.scratch()));
+	}
+
+	/**
+	 * Returns an engine that does not validate its metadata, like one of another version.
+	 * @param setter receives the means to replace the metadata at a given time
+	 */
+	public static GossipEngine metadataUnchecked(EngineSetup setup,
+			Consumer<ObjLongConsumer<SortedMap<String, String>>> setter) {
+		EngineParts parts = new EngineParts(setup);
+		setter.accept((metadata, nowNanos) -> parts.self.updateMetadata(nowNanos, metadata));
+		return new GossipEngine(setup, parts);
 	}
 
 }

@@ -8,9 +8,11 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-import io.gossip.config.GossipConfig;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -93,7 +95,7 @@ class ProbeTimingTests {
 		Node node = this.harness.node("node", ProbeTimingTests::withoutHelpers);
 		List<TestPeer> peers = peers(node, 5);
 		this.harness.run(60 * EngineHarness.SECOND);
-		assertThat(node.events).noneMatch((event) -> event instanceof MembershipEvent.Suspected);
+		assertThat(node.events).noneMatch((event) -> event instanceof MemberEvent.Suspected);
 		assertThat(silenceSeconds(node, peers.get(0))).isEqualTo(expectedSeconds);
 	}
 
@@ -114,7 +116,7 @@ class ProbeTimingTests {
 		restarted.introduce(node);
 		this.harness.run(20 * EngineHarness.SECOND);
 		assertThat(node.engine.view().find(target.id).orElseThrow().member().address()).isEqualTo(restarted.address);
-		assertThat(node.events).noneMatch((event) -> event instanceof MembershipEvent.Suspected);
+		assertThat(node.events).noneMatch((event) -> event instanceof MemberEvent.Suspected);
 	}
 
 	@Test
@@ -155,9 +157,8 @@ class ProbeTimingTests {
 	void theNackOfAHelperIsInTimeWithAnySettings(int intervalMillis, int timeoutMillis, int latencyMillis) {
 		this.harness.latency = latencyMillis * EngineHarness.MILLI;
 		List<Node> nodes = this.harness.cluster(5,
-				(config) -> config
-					.failureDetection((settings) -> settings.withProbeInterval(Duration.ofMillis(intervalMillis))
-						.withProbeTimeout(Duration.ofMillis(timeoutMillis))));
+				(config) -> config.set(Settings.PROBE_INTERVAL, Duration.ofMillis(intervalMillis))
+					.set(AdvancedSettings.PROBE_TIMEOUT, Duration.ofMillis(timeoutMillis)));
 		this.harness.run(20L * intervalMillis * EngineHarness.MILLI);
 		Node crashed = nodes.get(4);
 		this.harness.crash(crashed);
@@ -200,7 +201,7 @@ class ProbeTimingTests {
 
 	/** Without helpers, no time is added to wait for confirmations. */
 	private static GossipConfig.Builder withoutHelpers(GossipConfig.Builder config) {
-		return config.failureDetection((settings) -> settings.withIndirectProbes(0));
+		return config.set(AdvancedSettings.INDIRECT_PROBES, 0);
 	}
 
 	/**

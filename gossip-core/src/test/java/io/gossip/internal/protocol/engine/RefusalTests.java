@@ -4,8 +4,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.gossip.config.GossipConfig;
 import io.gossip.MemberState;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.suspicion.SuspicionTimes;
 import org.junit.jupiter.api.Test;
@@ -177,8 +178,7 @@ class RefusalTests {
 		int tried = 0;
 		for (int i = 0; i < 12; i++) {
 			EngineHarness world = new EngineHarness(i);
-			Node ward = world.node("ward" + i, (config) -> config
-				.failureDetection((settings) -> settings.withProbeInterval(Duration.ofMinutes(10))));
+			Node ward = world.node("ward" + i, (config) -> config.set(Settings.PROBE_INTERVAL, Duration.ofMinutes(10)));
 			ward.join();
 			TestPeer gone = world.peer("gone");
 			gone.answersPings = false;

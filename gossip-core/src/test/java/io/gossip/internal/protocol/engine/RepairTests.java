@@ -7,14 +7,17 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 
 import io.gossip.Address;
-import io.gossip.config.AntiEntropyMode;
-import io.gossip.config.GossipConfig;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.Zone;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.AntiEntropyMode;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.antientropy.DigestTree;
 import io.gossip.internal.protocol.membership.ViewHash;
 import org.junit.jupiter.api.Test;
@@ -60,17 +63,15 @@ class RepairTests {
 
 	@Test
 	void aMemberBeyondWhatADatagramCanListIsFoundByLaterComparisons() {
-		Node one = this.harness.node("one",
-				(config) -> noProbes(config).transport((settings) -> settings.withMaxDatagramSize(576)));
-		Node two = this.harness.node("two",
-				(config) -> noProbes(config).transport((settings) -> settings.withMaxDatagramSize(576))
-					.antiEntropy((settings) -> settings.withDivergenceDelay(Duration.ofHours(1))));
+		Node one = this.harness.node("one", (config) -> noProbes(config).set(AdvancedSettings.MAX_DATAGRAM_SIZE, 576));
+		Node two = this.harness.node("two", (config) -> noProbes(config).set(AdvancedSettings.MAX_DATAGRAM_SIZE, 576)
+			.set(AdvancedSettings.DIVERGENCE_DELAY, Duration.ofHours(1)));
 		one.join();
 		two.join();
 		TestPeer source = this.harness.peer("source");
 		// All members are in one leaf. Node one does not know the last of them.
 		for (int i = 0; i < 200; i++) {
-			Member member = new Member(new NodeId(0x7700000000000001L + i), 1, "member" + i,
+			Member member = new MemberRecord(new NodeId(0x7700000000000001L + i), 1, "member" + i,
 					Address.ofIpv4(0x0B000000 + i, 7946), Zone.NONE, Collections.emptySortedMap(), 1, 1, 1);
 			for (Node node : (i == 199) ? List.of(two) : List.of(one, two)) {
 				source.tell(node, (packet) -> {
@@ -93,8 +94,8 @@ class RepairTests {
 	@Test
 	void oneRecordThatDiffersAmongTenThousandIsRepairedWithFewBytes() {
 		Node one = this.harness.node("one", RepairTests::noProbes);
-		Node two = this.harness.node("two", (config) -> noProbes(config)
-			.antiEntropy((settings) -> settings.withDivergenceDelay(Duration.ofHours(1))));
+		Node two = this.harness.node("two",
+				(config) -> noProbes(config).set(AdvancedSettings.DIVERGENCE_DELAY, Duration.ofHours(1)));
 		one.join();
 		two.join();
 		TestPeer source = this.harness.peer("source");
@@ -140,10 +141,11 @@ class RepairTests {
 	@CsvSource({ "PUSH_PULL, 1, 1", "PUSH_PULL, 3, 1", "PULL, 1, 1", "PULL, 3, 1", "PUSH, 1, 1", "PUSH, 3, 1",
 			"PUSH_PULL, 3, 3000", "PULL, 3, 3000", "PUSH, 3, 3000" })
 	void aNodeThatMissedADepartureLearnsOfItInEveryMode(AntiEntropyMode mode, int incarnation, int metadataBytes) {
-		Node one = this.harness.node("one", (config) -> noRumors(config)
-			.antiEntropy((settings) -> settings.withMode(mode).withDivergenceDelay(Duration.ofHours(1))));
-		Node two = this.harness.node("two", (config) -> noRumors(config)
-			.antiEntropy((settings) -> settings.withInterval(Duration.ZERO).withDivergenceDelay(Duration.ofHours(1))));
+		Node one = this.harness.node("one", (config) -> noRumors(config).set(AdvancedSettings.ANTI_ENTROPY_MODE, mode)
+			.set(AdvancedSettings.DIVERGENCE_DELAY, Duration.ofHours(1)));
+		Node two = this.harness.node("two",
+				(config) -> noRumors(config).set(AdvancedSettings.ANTI_ENTROPY_INTERVAL, Duration.ZERO)
+					.set(AdvancedSettings.DIVERGENCE_DELAY, Duration.ofHours(1)));
 		acquaint(one, two);
 		TestPeer teller = this.harness.peer("teller");
 		TestPeer gone = this.harness.peer("gone");
@@ -167,10 +169,10 @@ class RepairTests {
 	@ParameterizedTest
 	@CsvSource({ "8, 2000", "0, 500" })
 	void hashesThatDifferStartAComparisonAfterTheDelayOrAQuarterOfItWithoutRumors(int maxSends, int expectedMillis) {
-		Node node = this.harness
-			.node("node", (config) -> noProbes(config).dissemination((settings) -> settings.withMaxSends(maxSends))
-				.antiEntropy(
-						(settings) -> settings.withInterval(Duration.ZERO).withDivergenceDelay(Duration.ofSeconds(2))));
+		Node node = this.harness.node("node",
+				(config) -> noProbes(config).set(AdvancedSettings.MAX_SENDS, maxSends)
+					.set(AdvancedSettings.ANTI_ENTROPY_INTERVAL, Duration.ZERO)
+					.set(AdvancedSettings.DIVERGENCE_DELAY, Duration.ofSeconds(2)));
 		node.join();
 		TestPeer peer = this.harness.peer("peer");
 		peer.introduce(node);
@@ -203,13 +205,13 @@ class RepairTests {
 	void aThousandRecordsThatDifferAreRepairedWithinAMinuteAndAHalf(boolean areUnknown, boolean doBothBegin, int same,
 			int datagramBytes) {
 		UnaryOperator<GossipConfig.Builder> settings = (config) -> noRumors(config)
-			.transport((transport) -> transport.withMaxDatagramSize(datagramBytes))
-			.antiEntropy((antiEntropy) -> antiEntropy.withInterval(Duration.ZERO));
+			.set(AdvancedSettings.MAX_DATAGRAM_SIZE, datagramBytes)
+			.set(AdvancedSettings.ANTI_ENTROPY_INTERVAL, Duration.ZERO);
 		Node one = this.harness.node("one", settings);
 		Node two = this.harness.node("two",
 				(config) -> settings.apply(config)
-					.antiEntropy((antiEntropy) -> antiEntropy.withInterval(Duration.ZERO)
-						.withDivergenceDelay(doBothBegin ? Duration.ofSeconds(2) : Duration.ofHours(1))));
+					.set(AdvancedSettings.ANTI_ENTROPY_INTERVAL, Duration.ZERO)
+					.set(AdvancedSettings.DIVERGENCE_DELAY, doBothBegin ? Duration.ofSeconds(2) : Duration.ofHours(1)));
 		acquaint(one, two);
 		TestPeer source = this.harness.peer("source");
 		this.harness.delivers = (packet) -> false;
@@ -282,10 +284,11 @@ class RepairTests {
 	@ParameterizedTest
 	@EnumSource(AntiEntropyMode.class)
 	void aComparisonPushesOrPullsAsTheModeSays(AntiEntropyMode mode) {
-		Node one = this.harness.node("one", (config) -> noRumors(config)
-			.antiEntropy((settings) -> settings.withMode(mode).withDivergenceDelay(Duration.ofHours(1))));
-		Node two = this.harness.node("two", (config) -> noRumors(config)
-			.antiEntropy((settings) -> settings.withInterval(Duration.ZERO).withDivergenceDelay(Duration.ofHours(1))));
+		Node one = this.harness.node("one", (config) -> noRumors(config).set(AdvancedSettings.ANTI_ENTROPY_MODE, mode)
+			.set(AdvancedSettings.DIVERGENCE_DELAY, Duration.ofHours(1)));
+		Node two = this.harness.node("two",
+				(config) -> noRumors(config).set(AdvancedSettings.ANTI_ENTROPY_INTERVAL, Duration.ZERO)
+					.set(AdvancedSettings.DIVERGENCE_DELAY, Duration.ofHours(1)));
 		acquaint(one, two);
 		TestPeer ofOne = this.harness.peer("of-one");
 		TestPeer ofTwo = this.harness.peer("of-two");
@@ -302,15 +305,14 @@ class RepairTests {
 	}
 
 	private static Member member(int number, int contentVersion) {
-		return new Member(new NodeId(id(number)), 1, "member" + number, Address.ofIpv4(0x0B000000 + number, 7946),
+		return new MemberRecord(new NodeId(id(number)), 1, "member" + number, Address.ofIpv4(0x0B000000 + number, 7946),
 				Zone.NONE, Collections.emptySortedMap(), contentVersion, 1, 1);
 	}
 
 	/** Returns a node that has just joined another one. */
 	private Node newNode() {
 		return this.harness
-			.cluster(2,
-					(config) -> noProbes(config).antiEntropy((settings) -> settings.withInterval(Duration.ofHours(1))))
+			.cluster(2, (config) -> noProbes(config).set(AdvancedSettings.ANTI_ENTROPY_INTERVAL, Duration.ofHours(1)))
 			.get(1);
 	}
 
@@ -344,13 +346,13 @@ class RepairTests {
 	}
 
 	private static GossipConfig.Builder noRumors(GossipConfig.Builder config) {
-		return noProbes(config).dissemination((settings) -> settings.withMaxSends(0));
+		return noProbes(config).set(AdvancedSettings.MAX_SENDS, 0);
 	}
 
 	static GossipConfig.Builder noProbes(GossipConfig.Builder config) {
-		return config.failureDetection((settings) -> settings.withProbeInterval(Duration.ofMinutes(10)))
-			.healing((settings) -> settings.withInterval(Duration.ofHours(20)))
-			.antiEntropy((settings) -> settings.withInterval(Duration.ofSeconds(1)));
+		return config.set(Settings.PROBE_INTERVAL, Duration.ofMinutes(10))
+			.set(AdvancedSettings.HEALING_INTERVAL, Duration.ofHours(20))
+			.set(AdvancedSettings.ANTI_ENTROPY_INTERVAL, Duration.ofSeconds(1));
 	}
 
 }

@@ -8,11 +8,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 import io.gossip.MemberState;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.diagnostics.DropReason;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,9 +25,9 @@ class RumorSpreadTests {
 	@CsvSource({ "1, 3, 2", "2, 0, 1", "3, 16, 16", "8, 3, 2", "8, 16, 16", "64, 16, 16" })
 	void anUpdateIsSentAtMostAsOftenAsTheSettingAllows(int maxSends, int eagerFanout, int gossipFanout) {
 		Node node = this.harness.node("node",
-				(config) -> config.dissemination((settings) -> settings.withMaxSends(maxSends)
-					.withEagerFanout(eagerFanout)
-					.withGossipFanout(gossipFanout)));
+				(config) -> config.set(AdvancedSettings.MAX_SENDS, maxSends)
+					.set(AdvancedSettings.EAGER_FANOUT, eagerFanout)
+					.set(AdvancedSettings.GOSSIP_FANOUT, gossipFanout));
 		node.join();
 		List<TestPeer> peers = peers(node, 40);
 		this.harness.run(5 * EngineHarness.SECOND);
@@ -42,8 +43,7 @@ class RumorSpreadTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 576, 1400 })
 	void noDatagramExceedsTheSettingHoweverManyRumorsWait(int maxBytes) {
-		Node node = this.harness.node("node",
-				(config) -> config.transport((transport) -> transport.withMaxDatagramSize(maxBytes)));
+		Node node = this.harness.node("node", (config) -> config.set(AdvancedSettings.MAX_DATAGRAM_SIZE, maxBytes));
 		node.join();
 		List<TestPeer> peers = peers(node, 300);
 		assertThat(node.engine.rumorsQueued()).isEqualTo(300);
@@ -90,8 +90,7 @@ class RumorSpreadTests {
 
 	@Test
 	void metadataThatExceedsTheSmallestDatagramArrives() {
-		List<Node> nodes = this.harness.cluster(4,
-				(config) -> config.transport((transport) -> transport.withMaxDatagramSize(576)));
+		List<Node> nodes = this.harness.cluster(4, (config) -> config.set(AdvancedSettings.MAX_DATAGRAM_SIZE, 576));
 		int before = this.harness.sent.size();
 		nodes.get(1).engine.updateMetadata(this.harness.now, new TreeMap<>(Map.of("k", "v".repeat(700))));
 		assertThat(this.harness.runUntil(() -> EngineHarness.agree(nodes, 4), 3 * EngineHarness.SECOND)).isTrue();
@@ -101,7 +100,7 @@ class RumorSpreadTests {
 	@Test
 	void aNewStateIsSentAtOnceEvenIfAnOlderRecordStillWaits() {
 		Node node = this.harness.node("node",
-				(config) -> config.dissemination((settings) -> settings.withGossipInterval(Duration.ofSeconds(10))));
+				(config) -> config.set(AdvancedSettings.GOSSIP_INTERVAL, Duration.ofSeconds(10)));
 		node.join();
 		List<TestPeer> peers = peers(node, 30);
 		// The records have been pushed once. Their remaining sends wait for the next
@@ -154,7 +153,7 @@ class RumorSpreadTests {
 
 	@Test
 	void aRefutationIsSentEvenIfTheQueueIsFull() {
-		Node node = this.harness.node("node", (config) -> config.limits((limits) -> limits.withMaxRumors(16)));
+		Node node = this.harness.node("node", (config) -> config.set(AdvancedSettings.MAX_RUMORS, 16));
 		node.join();
 		List<TestPeer> peers = peers(node, 60);
 		assertThat(node.engine.rumorsQueued()).isEqualTo(16);

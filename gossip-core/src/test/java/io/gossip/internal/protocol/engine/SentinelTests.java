@@ -3,6 +3,7 @@ package io.gossip.internal.protocol.engine;
 import java.util.Arrays;
 import java.util.List;
 
+import io.gossip.config.AdvancedSettings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.wire.MessageBody;
 import org.junit.jupiter.api.Test;
@@ -17,11 +18,11 @@ class SentinelTests {
 	@Test
 	void aSentinelWhoseBroadcastQueueIsFullTellsItsViewHashWhenItIsAskedAgain() {
 		Node sentinel = this.harness.node("sentinel",
-				(config) -> config.limits((limits) -> limits.withMaxQueuedBroadcasts(4)));
+				(config) -> config.set(AdvancedSettings.MAX_QUEUED_BROADCASTS, 4));
 		TestPeer watcher = this.harness.peer("watcher");
 		sentinel.join();
 		watcher.introduce(sentinel);
-		byte[] body = MessageBody.encode("topic", new byte[1], 1000, "");
+		byte[] body = MessageBody.encode("topic", new byte[1]);
 		assertThat(sentinel.engine.broadcast(this.harness.now, body)).isNull();
 		assertThat(sentinel.engine.broadcast(this.harness.now, body)).isEqualTo(DropReason.MESSAGES_LIMIT);
 		for (int question = 1; question <= 2; question++) {

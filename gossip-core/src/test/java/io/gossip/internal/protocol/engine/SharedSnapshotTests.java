@@ -5,8 +5,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.gossip.NodePhase;
 import io.gossip.MemberState;
+import io.gossip.NodePhase;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.wire.SnapshotShare;
@@ -271,8 +272,8 @@ class SharedSnapshotTests {
 	}
 
 	private List<Node> large() {
-		return this.harness.cluster(NODES, (config) -> config
-			.node((node) -> node.withMetadata(new TreeMap<>(Map.of("k", "v".repeat(METADATA_BYTES))))));
+		return this.harness.cluster(NODES,
+				(config) -> config.set(Settings.METADATA, new TreeMap<>(Map.of("k", "v".repeat(METADATA_BYTES)))));
 	}
 
 	private static int bytesTold(Node node) {

@@ -7,6 +7,7 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 
 import io.gossip.NodePhase;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.SnapshotShare;
@@ -144,8 +145,7 @@ class SnapshotTests {
 	}
 
 	private Node seedThatIsSoonBusy() {
-		return seedThatKnows(700, (i) -> 200,
-				(config) -> config.join((join) -> join.withMaxSnapshotTrafficPerSecond(64 * 1024)));
+		return seedThatKnows(700, (i) -> 200, (config) -> config.set(AdvancedSettings.MAX_SNAPSHOT_TRAFFIC, 64 * 1024));
 	}
 
 	private Node seedThatKnows(int members, IntUnaryOperator metadataBytes,
@@ -161,7 +161,7 @@ class SnapshotTests {
 	}
 
 	private static GossipConfig.Builder withSmallFrames(GossipConfig.Builder config) {
-		return config.transport((transport) -> transport.withMaxFrameSize(24 * 1024));
+		return config.set(AdvancedSettings.MAX_FRAME_SIZE, 24 * 1024);
 	}
 
 	private static Consumer<PacketEncoder> joining(TestPeer joiner) {

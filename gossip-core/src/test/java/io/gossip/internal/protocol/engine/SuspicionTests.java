@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import io.gossip.config.GossipConfig;
+import io.gossip.ClusterEvent;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.ProbeOutcome;
 import io.gossip.internal.protocol.membership.SuspicionTimeout;
 import io.gossip.internal.protocol.suspicion.SuspicionTimes;
@@ -39,8 +41,8 @@ class SuspicionTests {
 	 * pause is two seconds longer than the silence after which a prober accuses a member.
 	 */
 	static GossipConfig.Builder withRareProbes(GossipConfig.Builder config) {
-		return config.failureDetection((settings) -> settings.withProbeInterval(Duration.ofMinutes(2))
-			.withToleratedPause(Duration.ofSeconds(242)));
+		return config.set(Settings.PROBE_INTERVAL, Duration.ofMinutes(2))
+			.set(Settings.TOLERATED_PAUSE, Duration.ofSeconds(242));
 	}
 
 	@ParameterizedTest
@@ -55,7 +57,7 @@ class SuspicionTests {
 		}
 		assertThat(this.node.engine.suspicionsRunning()).isOne();
 		assertThat(timeOfDeath() - start).isEqualTo(expected);
-		MembershipEvent.Failed failed = (MembershipEvent.Failed) lastEvent();
+		MemberEvent.Failed failed = (MemberEvent.Failed) lastEvent();
 		assertThat(failed.confirmations()).isEqualTo(Math.min(confirmations, 3));
 		assertThat(failed.accuser()).isEqualTo(this.node.id());
 		assertThat(failed.suspectedFor()).isEqualTo(Duration.ofNanos(expected));
@@ -114,9 +116,8 @@ class SuspicionTests {
 	@ValueSource(ints = { 0, 1, 2, 3, 5, 60 })
 	void theSilenceBeforeTheAccusationCountsTowardsTheToleratedPause(int pauseSeconds) {
 		Duration pause = Duration.ofSeconds(pauseSeconds);
-		SuspicionTimes times = new SuspicionTimes(
-				GossipConfig.builder().failureDetection((settings) -> settings.withToleratedPause(pause)).build());
-		long accuserWaits = 2 * GossipConfig.defaults().failureDetection().probeInterval().toNanos();
+		SuspicionTimes times = new SuspicionTimes(GossipConfig.builder().set(Settings.TOLERATED_PAUSE, pause).build());
+		long accuserWaits = 2 * GossipConfig.defaults().get(Settings.PROBE_INTERVAL).toNanos();
 		long refutationNanos = times.spreadNanos(100) + times.witnessNanos();
 		assertThat(accuserWaits + times.minNanos(100))
 			.isEqualTo(Math.max(pause.toNanos(), accuserWaits) + refutationNanos);
@@ -161,7 +162,7 @@ class SuspicionTests {
 		assertThat(this.node.incarnationOf(this.subject.id)).isEqualTo(2);
 		assertThat(this.node.engine.suspicionsRunning()).isZero();
 		assertThat(this.node.engine.viewHash()).as("suspicions and refutations do not change the hash").isEqualTo(hash);
-		assertThat(lastEvent()).isInstanceOf(MembershipEvent.Recovered.class);
+		assertThat(lastEvent()).isInstanceOf(MemberEvent.Recovered.class);
 		this.peers.get(1).claim(this.node, this.subject, MemberState.SUSPECT, 1, this.peers.get(1).id.value());
 		assertThat(this.node.stateOf(this.subject.id)).as("after an outdated accusation").isEqualTo(MemberState.ALIVE);
 	}
@@ -247,7 +248,7 @@ class SuspicionTests {
 	private void assertEndsUnconfirmed(long startNanos) {
 		this.peers.forEach((peer) -> peer.testifies = false);
 		assertThat(timeOfDeath() - startNanos).isEqualTo(timeoutNanos(0) + 6 * this.times.witnessNanos());
-		assertThat(((MembershipEvent.Failed) lastEvent()).confirmations()).isZero();
+		assertThat(((MemberEvent.Failed) lastEvent()).confirmations()).isZero();
 	}
 
 	/** Accuses a member with all expected confirmations. */
@@ -291,8 +292,8 @@ class SuspicionTests {
 				30 * EngineHarness.SECOND))
 			.isTrue();
 		for (Node node : others) {
-			assertThat(node.events).filteredOn((event) -> event instanceof MembershipEvent.Failed).hasSize(1);
-			assertThat(node.events).filteredOn((event) -> event instanceof MembershipEvent.Suspected).hasSize(1);
+			assertThat(node.events).filteredOn((event) -> event instanceof MemberEvent.Failed).hasSize(1);
+			assertThat(node.events).filteredOn((event) -> event instanceof MemberEvent.Suspected).hasSize(1);
 			assertThat(node.engine.view().size()).isEqualTo(5);
 		}
 		assertThat(EngineHarness.agree(others, 5)).isTrue();
@@ -345,8 +346,8 @@ class SuspicionTests {
 		world.delivers = (packet) -> !(packet.from().equals(one.address) && packet.to().equals(two.address))
 				&& !(packet.from().equals(two.address) && packet.to().equals(one.address));
 		world.run(30 * EngineHarness.SECOND);
-		assertThat(nodes).allSatisfy(
-				(node) -> assertThat(node.events).noneMatch((event) -> event instanceof MembershipEvent.Suspected));
+		assertThat(nodes)
+			.allSatisfy((node) -> assertThat(node.events).noneMatch((event) -> event instanceof MemberEvent.Suspected));
 		assertThat(one.probes).containsKey(ProbeOutcome.INDIRECT);
 	}
 
@@ -365,7 +366,7 @@ class SuspicionTests {
 		this.harness.run(5 * EngineHarness.MILLI);
 	}
 
-	private MembershipEvent lastEvent() {
+	private ClusterEvent lastEvent() {
 		return this.node.events.get(this.node.events.size() - 1);
 	}
 

@@ -14,6 +14,7 @@ import io.gossip.NodeId;
 import io.gossip.Zone;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.wire.PacketDecoder;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
@@ -65,7 +66,7 @@ final class TestPeer {
 	}
 
 	Member member() {
-		return new Member(this.id, this.instance, this.name, this.address, this.zone, this.metadata,
+		return new MemberRecord(this.id, this.instance, this.name, this.address, this.zone, this.metadata,
 				this.contentVersion, 1, 1);
 	}
 

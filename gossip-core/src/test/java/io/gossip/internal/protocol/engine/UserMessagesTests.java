@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.gossip.GossipMessage;
+import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.NodeId;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.protocol.wire.WireLimits;
@@ -47,8 +49,7 @@ class UserMessagesTests {
 
 	@Test
 	void theLargestBroadcastFitsTheSmallestDatagram() {
-		Node node = this.harness.node("node",
-				(config) -> config.transport((transport) -> transport.withMaxDatagramSize(576)));
+		Node node = this.harness.node("node", (config) -> config.set(AdvancedSettings.MAX_DATAGRAM_SIZE, 576));
 		node.join();
 		introduced(node, 3);
 		this.harness.run(5 * EngineHarness.SECOND);
@@ -60,9 +61,9 @@ class UserMessagesTests {
 	@Test
 	void neitherRumorsNorBroadcastsStarveIfBothFillEveryPacket() {
 		Node node = this.harness.node("node",
-				(config) -> config
-					.limits((limits) -> limits.withMaxBroadcastsPerSecond(1000).withMaxQueuedBroadcasts(400))
-					.dissemination((settings) -> settings.withEagerFanout(0)));
+				(config) -> config.set(AdvancedSettings.MAX_BROADCASTS_PER_SECOND, 1000)
+					.set(AdvancedSettings.MAX_QUEUED_BROADCASTS, 400)
+					.set(AdvancedSettings.EAGER_FANOUT, 0));
 		node.join();
 		List<TestPeer> peers = introduced(node, 300);
 		for (int i = 0; i < 100; i++) {
@@ -133,7 +134,7 @@ class UserMessagesTests {
 
 	@Test
 	void aBroadcastThatIsReplacedInAFullQueueIsCounted() {
-		Node node = this.harness.node("node", (config) -> config.limits((limits) -> limits.withMaxQueuedBroadcasts(8)));
+		Node node = this.harness.node("node", (config) -> config.set(AdvancedSettings.MAX_QUEUED_BROADCASTS, 8));
 		node.join();
 		List<TestPeer> peers = introduced(node, 9);
 		for (TestPeer peer : peers.subList(0, 8)) {
@@ -151,9 +152,10 @@ class UserMessagesTests {
 	@Test
 	void broadcastsAreForwardedEvenIfTheRumorBudgetIsSpent() {
 		Node node = this.harness.node("node",
-				(config) -> config.limits((limits) -> limits.withMaxBroadcastsPerSecond(1000))
-					.failureDetection((settings) -> settings.withProbeInterval(Duration.ofMinutes(10)))
-					.dissemination((settings) -> settings.withEagerFanout(0).withMaxTrafficPerSecond(1024)));
+				(config) -> config.set(AdvancedSettings.MAX_BROADCASTS_PER_SECOND, 1000)
+					.set(Settings.PROBE_INTERVAL, Duration.ofMinutes(10))
+					.set(AdvancedSettings.EAGER_FANOUT, 0)
+					.set(AdvancedSettings.MAX_RUMOR_TRAFFIC, 1024));
 		node.join();
 		List<TestPeer> peers = introduced(node, 30);
 		// Wait for the end of the first half minute, in which more may be sent.
@@ -174,9 +176,9 @@ class UserMessagesTests {
 	@Test
 	void aBroadcastThatExpiresBeforeItWasForwardedIsCounted() {
 		Node node = this.harness.node("node",
-				(config) -> config.limits((limits) -> limits.withMaxQueuedBroadcasts(1024))
-					.failureDetection((settings) -> settings.withProbeInterval(Duration.ofMinutes(10)))
-					.dissemination((settings) -> settings.withMaxTrafficPerSecond(1024)));
+				(config) -> config.set(AdvancedSettings.MAX_QUEUED_BROADCASTS, 1024)
+					.set(Settings.PROBE_INTERVAL, Duration.ofMinutes(10))
+					.set(AdvancedSettings.MAX_RUMOR_TRAFFIC, 1024));
 		node.join();
 		List<TestPeer> peers = introduced(node, 30);
 		this.harness.run(40 * EngineHarness.SECOND);
@@ -213,7 +215,7 @@ class UserMessagesTests {
 
 	@Test
 	void withoutRumorsBroadcastsAreNeitherSentNorForwarded() {
-		Node node = this.harness.node("node", (config) -> config.dissemination((settings) -> settings.withMaxSends(0)));
+		Node node = this.harness.node("node", (config) -> config.set(AdvancedSettings.MAX_SENDS, 0));
 		node.join();
 		TestPeer peer = introduced(node, 3).get(0);
 		assertThat(node.engine.broadcast(this.harness.now, body("t", 1))).isEqualTo(DropReason.BROADCASTS_OFF);
@@ -266,7 +268,7 @@ class UserMessagesTests {
 	}
 
 	private static byte[] body(String topic, int bytes) {
-		return MessageBody.encode(topic, new byte[bytes], 65_000, "");
+		return MessageBody.encode(topic, new byte[bytes]);
 	}
 
 }

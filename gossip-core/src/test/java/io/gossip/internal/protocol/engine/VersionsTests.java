@@ -5,10 +5,12 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-import io.gossip.GossipException;
 import io.gossip.Member;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.testing.Contents;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,7 +34,7 @@ class VersionsTests {
 			assertThat(node.incarnationOf(node.id())).isEqualTo(incarnation + 4);
 			assertThat(node.stateOf(node.id())).isEqualTo(MemberState.ALIVE);
 		}
-		assertThat(node.engine.self()).isEqualTo(before);
+		assertThat(node.engine.self()).usingComparator(Contents.IDENTICAL).isEqualTo(before);
 		assertThat(node.selfRefutations).isEqualTo(3);
 	}
 
@@ -45,7 +47,9 @@ class VersionsTests {
 		peer.introduce(node);
 		Member before = node.engine.self();
 		for (int i = 1; i <= 4; i++) {
-			assertThat(node.engine.self()).as("after %d refutations", i - 1).isEqualTo(before);
+			assertThat(node.engine.self()).as("after %d refutations", i - 1)
+				.usingComparator(Contents.IDENTICAL)
+				.isEqualTo(before);
 			peer.tell(node, (packet) -> packet.liveness(node.id().value(), MemberState.SUSPECT,
 					(int) node.incarnationOf(node.id()), before.instance(), 0, 9));
 			this.harness.run(4 * EngineHarness.SECOND);
@@ -99,14 +103,14 @@ class VersionsTests {
 		assertThat(node.engine.self().contentVersion()).isEqualTo(version + 1);
 		assertThat(this.harness.runUntil(() -> EngineHarness.agree(nodes, 3), EngineHarness.SECOND)).isTrue();
 		for (Node other : nodes) {
-			assertThat(other.memberOf(node.id())).isEqualTo(node.engine.self());
+			assertThat(other.memberOf(node.id())).usingComparator(Contents.IDENTICAL).isEqualTo(node.engine.self());
 			assertThat(other.memberOf(node.id()).metadata()).isEqualTo(metadata);
 			assertThat(other.incarnationOf(node.id())).isEqualTo(incarnation);
 		}
-		assertThat(nodes.get(0).events).filteredOn((event) -> event instanceof MembershipEvent.Updated)
+		assertThat(nodes.get(0).events).filteredOn((event) -> event instanceof MemberEvent.Updated)
 			.singleElement()
-			.isInstanceOfSatisfying(MembershipEvent.Updated.class, (event) -> {
-				assertThat(event.member()).isEqualTo(node.engine.self());
+			.isInstanceOfSatisfying(MemberEvent.Updated.class, (event) -> {
+				assertThat(event.member()).usingComparator(Contents.IDENTICAL).isEqualTo(node.engine.self());
 				assertThat(event.previous().metadata()).isEmpty();
 			});
 	}
@@ -145,7 +149,7 @@ class VersionsTests {
 		assertThat(this.harness.runUntil(() -> EngineHarness.agree(all, 4), 5 * EngineHarness.SECOND)).isTrue();
 		assertThat(nodes.get(1).incarnationOf(old.id())).isGreaterThan(1);
 		assertThat(nodes.get(1).memberOf(old.id()).contentVersion()).isGreaterThan(1);
-		assertThat(nodes.get(1).events.get(nodes.get(1).events.size() - 1)).isInstanceOf(MembershipEvent.Joined.class);
+		assertThat(nodes.get(1).events.get(nodes.get(1).events.size() - 1)).isInstanceOf(MemberEvent.Joined.class);
 	}
 
 	@Test
@@ -175,7 +179,7 @@ class VersionsTests {
 		node.join();
 		peer.introduce(node);
 		Member self = node.engine.self();
-		Member stale = new Member(self.id(), self.instance() + 1, "old", self.address(), self.zone(),
+		Member stale = new MemberRecord(self.id(), self.instance() + 1, "old", self.address(), self.zone(),
 				new TreeMap<>(Map.of("k", "old")), 5, 1, 1);
 		peer.tell(node, (packet) -> packet.record(stale, MemberState.ALIVE, 1, self.instance(), 0, 0));
 		assertThat(node.engine.self().contentVersion()).isEqualTo(6);
@@ -191,18 +195,18 @@ class VersionsTests {
 		this.harness.run(3 * EngineHarness.SECOND);
 		Node owner = nodes.get(2);
 		Member self = owner.engine.self();
-		Member stale = new Member(self.id(), -1, "old", self.address(), self.zone(), new TreeMap<>(Map.of("k", "old")),
-				self.contentVersion(), 1, 1);
+		Member stale = new MemberRecord(self.id(), -1, "old", self.address(), self.zone(),
+				new TreeMap<>(Map.of("k", "old")), self.contentVersion(), 1, 1);
 		this.harness.peer("teller")
 			.tell(nodes.get(0), (packet) -> packet.record(stale, MemberState.ALIVE,
 					(int) nodes.get(0).incarnationOf(self.id()), self.instance(), 0, 0));
-		assertThat(nodes.get(0).memberOf(self.id())).isEqualTo(stale);
+		assertThat(nodes.get(0).memberOf(self.id())).usingComparator(Contents.IDENTICAL).isEqualTo(stale);
 		assertThat(this.harness.runUntil(
 				() -> nodes.stream().allMatch((node) -> node.memberOf(self.id()).instance() == self.instance()),
 				60 * EngineHarness.SECOND))
 			.isTrue();
 		assertThat(owner.engine.self().contentVersion()).isEqualTo(self.contentVersion() + 1);
-		assertThat(nodes.get(0).memberOf(self.id())).isEqualTo(owner.engine.self());
+		assertThat(nodes.get(0).memberOf(self.id())).usingComparator(Contents.IDENTICAL).isEqualTo(owner.engine.self());
 	}
 
 	@Test
@@ -219,7 +223,7 @@ class VersionsTests {
 				new TreeMap<>(Map.of("a\nb", "v")), crowd);
 		for (SortedMap<String, String> metadata : bad) {
 			assertThatThrownBy(() -> node.engine.updateMetadata(this.harness.now, metadata)).as("%.60s", metadata)
-				.isInstanceOf(GossipException.InvalidSetting.class)
+				.isInstanceOf(InvalidSettingException.class)
 				.hasMessageContaining("node.metadata");
 			assertThat(node.engine.self()).isSameAs(before);
 		}
@@ -232,7 +236,7 @@ class VersionsTests {
 		List<Node> all = List.of(nodes.get(0), nodes.get(1), fresh);
 		assertThat(this.harness.runUntil(() -> EngineHarness.agree(all, 3), 10 * EngineHarness.SECOND)).isTrue();
 		for (Node node : all) {
-			assertThat(node.memberOf(fresh.id())).isEqualTo(fresh.engine.self());
+			assertThat(node.memberOf(fresh.id())).usingComparator(Contents.IDENTICAL).isEqualTo(fresh.engine.self());
 			assertThat(node.memberOf(fresh.id()).contentVersion()).isGreaterThan(version);
 			assertThat(node.incarnationOf(fresh.id())).isGreaterThan(incarnation);
 			assertThat(node.stateOf(fresh.id())).isEqualTo(MemberState.ALIVE);

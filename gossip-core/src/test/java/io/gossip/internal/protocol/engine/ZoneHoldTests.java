@@ -8,6 +8,8 @@ import java.util.Set;
 import io.gossip.Address;
 import io.gossip.MemberState;
 import io.gossip.Zone;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,8 +40,8 @@ class ZoneHoldTests {
 	private Node node;
 
 	private void start(int maxSuspicions) {
-		this.node = this.harness.node("node", (config) -> config.node((settings) -> settings.withZone(OWN))
-			.limits((limits) -> limits.withMaxSuspicions(maxSuspicions)));
+		this.node = this.harness.node("node",
+				(config) -> config.set(Settings.ZONE, OWN.name()).set(AdvancedSettings.MAX_SUSPICIONS, maxSuspicions));
 		this.node.join();
 		for (int i = 0; i < 6; i++) {
 			this.near.add(peer("near" + i, OWN));

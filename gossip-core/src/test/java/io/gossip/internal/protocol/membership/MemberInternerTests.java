@@ -3,6 +3,7 @@ package io.gossip.internal.protocol.membership;
 import java.util.Random;
 
 import io.gossip.Member;
+import io.gossip.internal.protocol.MemberRecord;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -23,10 +24,10 @@ class MemberInternerTests {
 		Random random = new Random(1);
 		for (int i = 0; i < 10_000; i++) {
 			Member member = TestMembers.member(1L + random.nextInt(50), random.nextInt(3), random.nextInt(3));
-			assertThat(interner.intern(member)).isEqualTo(member);
+			assertThat(MemberRecord.isIdentical(interner.intern(member), member)).isTrue();
 			long id = 1L + random.nextInt(50);
 			Member found = interner.find(id, 1, 2);
-			assertThat(found == null || found.equals(TestMembers.member(id, 1, 2))).isTrue();
+			assertThat(found == null || MemberRecord.isIdentical(found, TestMembers.member(id, 1, 2))).isTrue();
 		}
 	}
 

@@ -9,6 +9,7 @@ import java.util.Random;
 
 import io.gossip.Member;
 import io.gossip.MemberState;
+import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.antientropy.DigestTree;
 import org.junit.jupiter.api.Test;
 
@@ -85,6 +86,7 @@ class MembershipTableTests {
 			assertThat(table.id(slot)).isEqualTo(entry.getKey());
 			assertThat(new Held(table.member(slot), table.state(slot), table.incarnation(slot), table.instance(slot)))
 				.isEqualTo(held);
+			assertThat(MemberRecord.isIdentical(table.member(slot), held.member)).isTrue();
 			assertThat(table.isIn(slot)).isEqualTo(held.state.isIn());
 			assertThat(table.isOfTwoStarts(slot)).isEqualTo(held.member.instance() != held.instance);
 			counts[held.state.ordinal()]++;

@@ -6,6 +6,7 @@ import io.gossip.Address;
 import io.gossip.Member;
 import io.gossip.NodeId;
 import io.gossip.Zone;
+import io.gossip.internal.protocol.MemberRecord;
 
 /** Creates members for tests that only need ids, versions and zones. */
 public final class TestMembers {
@@ -29,7 +30,7 @@ public final class TestMembers {
 	}
 
 	private static Member member(long id, int instance, int contentVersion, Zone zone) {
-		return new Member(new NodeId(id), instance, "m" + id, Address.ofIpv4((int) id | 1, 7946), zone,
+		return new MemberRecord(new NodeId(id), instance, "m" + id, Address.ofIpv4((int) id | 1, 7946), zone,
 				Collections.emptySortedMap(), contentVersion, 1, 1);
 	}
 

@@ -14,7 +14,7 @@ class BacklogTests {
 	private static final long START = Long.MAX_VALUE - 5 * SECOND;
 
 	/** With these settings, others tolerate a silence of two seconds. */
-	private final Backlog backlog = new Backlog(GossipConfig.defaults().failureDetection());
+	private final Backlog backlog = new Backlog(GossipConfig.defaults());
 
 	@Test
 	void aProcessThatHandlesPacketsTooLateForAWhileIsTooBusy() {

@@ -3,10 +3,12 @@ package io.gossip.internal.protocol.send;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
-import io.gossip.internal.protocol.Lifecycle;
 import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.protocol.Lifecycle;
 import io.gossip.internal.protocol.Timers;
 import org.junit.jupiter.api.Test;
 
@@ -21,8 +23,8 @@ class ByteBudgetsTests {
 	private final Lifecycle lifecycle = new Lifecycle(new Timers());
 
 	private final ByteBudgets budgets = new ByteBudgets(GossipConfig.builder()
-		.dissemination((settings) -> settings.withMaxTrafficPerSecond(100_000))
-		.antiEntropy((settings) -> settings.withMaxTrafficPerSecond(10_000))
+		.set(AdvancedSettings.MAX_RUMOR_TRAFFIC, 100_000)
+		.set(AdvancedSettings.MAX_SYNC_TRAFFIC, 10_000)
 		.build(), new ProtocolObserver() {
 			@Override
 			public void onDropped(DropReason reason) {
@@ -88,8 +90,8 @@ class ByteBudgetsTests {
 	@Test
 	void theSealsOfProbesArePaidFromTheBudgetForUpdates() {
 		ByteBudgets sealed = new ByteBudgets(GossipConfig.builder()
-			.dissemination((settings) -> settings.withMaxTrafficPerSecond(100_000))
-			.security((settings) -> settings.withKey("AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw="))
+			.set(AdvancedSettings.MAX_RUMOR_TRAFFIC, 100_000)
+			.set(Settings.KEY, "AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=")
 			.build(), ProtocolObserver.NONE, this.lifecycle);
 		int seals = 10_000 / 25 * 35;
 		assertThat(newsBesideProbes(this.budgets, 40) - newsBesideProbes(sealed, 40)).isBetween(seals - 1_000,

@@ -4,20 +4,20 @@ import java.util.Collections;
 import java.util.SplittableRandom;
 
 import io.gossip.Address;
-import io.gossip.config.GossipConfig;
-import io.gossip.GossipMessage;
-import io.gossip.Member;
+import io.gossip.ClusterEvent;
 import io.gossip.MemberState;
-import io.gossip.MembershipEvent;
 import io.gossip.NodeId;
 import io.gossip.Zone;
+import io.gossip.config.GossipConfig;
 import io.gossip.diagnostics.DropReason;
-import io.gossip.internal.protocol.Effects;
-import io.gossip.internal.protocol.Lifecycle;
-import io.gossip.internal.protocol.NodeContext;
 import io.gossip.diagnostics.ProtocolObserver;
-import io.gossip.internal.protocol.Timers;
 import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.Effects;
+import io.gossip.internal.protocol.GossipMessage;
+import io.gossip.internal.protocol.Lifecycle;
+import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.Timers;
 import io.gossip.internal.protocol.membership.MemberFacts;
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipTable;
@@ -58,7 +58,7 @@ class AnnouncedPausesTests {
 		NodeContext node = new NodeContext(config, 1, 1, 1, new SplittableRandom(1), new NoEffects(), observer, timers,
 				new Lifecycle(timers));
 		for (int id = 1; id <= 100; id++) {
-			this.table.add(new Member(new NodeId(id), 7, "m" + id, Address.ofIpv4(id, 7946), Zone.NONE,
+			this.table.add(new MemberRecord(new NodeId(id), 7, "m" + id, Address.ofIpv4(id, 7946), Zone.NONE,
 					Collections.emptySortedMap(), 1, 1, 1), MemberState.ALIVE, 3, 7, 0);
 		}
 		ByteBudgets budgets = new ByteBudgets(config, observer, node.lifecycle());
@@ -121,7 +121,7 @@ class AnnouncedPausesTests {
 		}
 
 		@Override
-		public void emit(MembershipEvent event) {
+		public void emit(ClusterEvent event) {
 		}
 
 		@Override

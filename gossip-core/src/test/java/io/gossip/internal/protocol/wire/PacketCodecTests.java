@@ -14,6 +14,7 @@ import io.gossip.Member;
 import io.gossip.NodeId;
 import io.gossip.Zone;
 import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.MemberRecord;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,7 +146,7 @@ class PacketCodecTests {
 		SortedMap<String, String> metadata = new TreeMap<>();
 		metadata.put("k".repeat(WireLimits.METADATA_KEY_BYTES_MAX), "");
 		metadata.put("z", "v".repeat(WireLimits.METADATA_BYTES_MAX - 4 - 3 - WireLimits.METADATA_KEY_BYTES_MAX - 2));
-		Member member = new Member(new NodeId(-1), -1, "n".repeat(128), new Address(-1, -1, 65535),
+		Member member = new MemberRecord(new NodeId(-1), -1, "n".repeat(128), new Address(-1, -1, 65535),
 				new Zone("ä".repeat(32)), metadata, WireLimits.VERSION_MAX, 1, 255);
 		List<String> expected = new ArrayList<>();
 		start(8192);
@@ -160,7 +161,7 @@ class PacketCodecTests {
 		for (int i = 0; i < WireLimits.METADATA_ENTRIES_MAX; i++) {
 			metadata.put("k" + i, "v" + i);
 		}
-		Member member = new Member(new NodeId(1), 1, "n", Address.ofIpv4(1, 1), Zone.NONE, metadata, 1, 1, 1);
+		Member member = new MemberRecord(new NodeId(1), 1, "n", Address.ofIpv4(1, 1), Zone.NONE, metadata, 1, 1, 1);
 		List<String> expected = new ArrayList<>();
 		start(8192);
 		assertThat(PacketSamples.addRecord(this.encoder, member, new Random(1), expected)).isTrue();
@@ -317,7 +318,7 @@ class PacketCodecTests {
 		for (Address address : List.of(Address.ofIpv4(0, 7946), new Address(0, 0, 7946),
 				Address.ofIpv4(0x0A000001, 0))) {
 			start(1400);
-			Member member = new Member(new NodeId(1), 1, "n", address, Zone.NONE, new TreeMap<>(), 1, 1, 1);
+			Member member = new MemberRecord(new NodeId(1), 1, "n", address, Zone.NONE, new TreeMap<>(), 1, 1, 1);
 			PacketSamples.addRecord(this.encoder, member, new Random(1), new ArrayList<>());
 			assertThat(judge(PacketSamples.bytes(this.encoder))).as("%s", address).isEqualTo(DropReason.MALFORMED);
 		}
@@ -328,8 +329,8 @@ class PacketCodecTests {
 		long[] lows = { 0xFFFF_0000_0000L, 0xFFFF_0A00_0001L, 0x1111_0A00_0001L };
 		for (long low : lows) {
 			start(1400);
-			Member member = new Member(new NodeId(1), 1, "n", new Address(0x0102030405060708L, low, 7946), Zone.NONE,
-					new TreeMap<>(), 1, 1, 1);
+			Member member = new MemberRecord(new NodeId(1), 1, "n", new Address(0x0102030405060708L, low, 7946),
+					Zone.NONE, new TreeMap<>(), 1, 1, 1);
 			PacketSamples.addRecord(this.encoder, member, new Random(1), new ArrayList<>());
 			ByteBuffer packet = ByteBuffer.wrap(PacketSamples.bytes(this.encoder));
 			int high = 0;

@@ -11,6 +11,7 @@ import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.Zone;
+import io.gossip.internal.protocol.MemberRecord;
 
 /** Generates random messages and the handler calls that are expected for them. */
 final class PacketSamples {
@@ -120,7 +121,7 @@ final class PacketSamples {
 	private static byte[] body(RandomGenerator random, int bytesMax) {
 		byte[] payload = new byte[random.nextInt(bytesMax - 16)];
 		random.nextBytes(payload);
-		return MessageBody.encode("topic-" + random.nextInt(100), payload, bytesMax, "");
+		return MessageBody.encode("topic-" + random.nextInt(100), payload);
 	}
 
 	private static SnapshotShare share(RandomGenerator random) {
@@ -194,8 +195,8 @@ final class PacketSamples {
 		for (int i = random.nextInt(5); i > 0; i--) {
 			metadata.put(word(random, 1 + random.nextInt(8)), word(random, random.nextInt(20)));
 		}
-		return new Member(new NodeId(identity(random)), random.nextInt(), word(random, 1 + random.nextInt(16)), address,
-				random.nextBoolean() ? Zone.NONE : new Zone(word(random, 1 + random.nextInt(8))), metadata,
+		return new MemberRecord(new NodeId(identity(random)), random.nextInt(), word(random, 1 + random.nextInt(16)),
+				address, random.nextBoolean() ? Zone.NONE : new Zone(word(random, 1 + random.nextInt(8))), metadata,
 				number(random, WireLimits.VERSION_MAX), 1, 1 + random.nextInt(255));
 	}
 
@@ -219,7 +220,8 @@ final class PacketSamples {
 	}
 
 	/** Returns all fields of a member as text. */
-	static String text(Member member) {
+	static String text(Member any) {
+		MemberRecord member = (MemberRecord) any;
 		return member.id() + "|" + member.instance() + "|" + member.name() + "|" + member.address() + "|"
 				+ member.zone() + "|" + member.metadata() + "|" + member.contentVersion() + "|" + member.protocolMin()
 				+ "|" + member.protocolMax();

@@ -3,10 +3,10 @@ package io.gossip.internal.protocol.zone;
 import java.util.Collections;
 
 import io.gossip.Address;
-import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.Zone;
+import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.UnreachableZones;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ class ZoneGuardTests {
 	private int zone(String name, int members) {
 		for (int i = 0; i < members; i++) {
 			long id = this.table.size() + 1L;
-			this.table.add(new Member(new NodeId(id), 1, "m" + id, Address.ofIpv4((int) id, 7946), new Zone(name),
+			this.table.add(new MemberRecord(new NodeId(id), 1, "m" + id, Address.ofIpv4((int) id, 7946), new Zone(name),
 					Collections.emptySortedMap(), 1, 1, 1), MemberState.ALIVE, 1, 1, 0);
 		}
 		return this.table.zones().of(new Zone(name));

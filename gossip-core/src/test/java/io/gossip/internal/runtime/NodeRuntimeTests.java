@@ -1,0 +1,296 @@
+package io.gossip.internal.runtime;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+
+import io.gossip.ClusterView;
+import io.gossip.Codec;
+import io.gossip.GossipException;
+import io.gossip.Member;
+import io.gossip.MemberEvent;
+import io.gossip.MemberState;
+import io.gossip.NodeEvent;
+import io.gossip.NodePhase;
+import io.gossip.Topic;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.SeedProvider;
+import io.gossip.config.Settings;
+import io.gossip.diagnostics.NodeStatus;
+import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.protocol.engine.PlantedFaults;
+import io.gossip.node.GossipNode;
+import io.gossip.testing.CapturedLog;
+import io.gossip.testing.TestNodes;
+import io.gossip.testing.VirtualNodes;
+import io.gossip.testing.VirtualTime;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static io.gossip.testing.TestNodes.addressOf;
+import static io.gossip.testing.TestNodes.dropsOf;
+import static io.gossip.testing.TestNodes.isOneView;
+import static io.gossip.testing.TestNodes.warningsOf;
+import static io.gossip.testing.VirtualNodes.named;
+import static io.gossip.testing.VirtualNodes.through;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+/** How a runtime finds its cluster, and what it reports if something is wrong. */
+class NodeRuntimeTests {
+
+	private static final String SILENT = "127.0.0.1:1";
+
+	private final VirtualTime time = new VirtualTime();
+
+	private final VirtualNodes nodes = new VirtualNodes(this.time);
+
+	private void awaitOneView(GossipNode... all) {
+		this.time.until("one view", () -> isOneView(all));
+	}
+
+	private String awaitWarning(GossipNode node) {
+		this.time.until("a warning", () -> !warningsOf(node).isEmpty());
+		assertThat(warningsOf(node)).hasSize(1);
+		return warningsOf(node).get(0);
+	}
+
+	private static NodeStatus statusOf(GossipNode node) {
+		return node.diagnostics().status();
+	}
+
+	@Test
+	void aNodeWithoutANameKeepsItsIdentityOverRestarts() {
+		GossipNode node = this.nodes.started(named(null), null);
+		Member before = node.cluster().localMember();
+		node.halt();
+		node.start();
+		assertThat(node.cluster().localMember().id()).isEqualTo(before.id());
+		assertThat(before.name()).isEqualTo("virtual@" + before.address());
+		assertThat(before).hasToString(before.name());
+	}
+
+	@Test
+	void aProcessWithoutANameReplacesItsPredecessorAtTheSameAddress() {
+		GossipNode first = this.nodes.first("first");
+		GossipNode before = this.nodes.started(named(null).set(Settings.PORT, 7946), through(first));
+		awaitOneView(first, before);
+		before.halt();
+		this.time.until("failed", () -> first.cluster().view().count(MemberState.FAILED) == 1);
+		awaitOneView(first, this.nodes.started(named(null).set(Settings.PORT, 7946), through(first)));
+		ClusterView view = first.cluster().view();
+		assertThat(view.count(MemberState.FAILED)).isZero();
+		assertThat(view.all()).hasSize(2);
+		assertThat(view.find(before.cluster().localMember().id())).as("the old process is still known").isPresent();
+	}
+
+	@Test
+	void aNodeIsInItsViewAsSoonAsItIsStarted() {
+		GossipNode node = this.nodes.started(named("first"), () -> List.of(SILENT));
+		assertThat(node.cluster().view().members()).extracting(Member::name).containsExactly("first");
+		assertThat(node).hasToString(node.cluster().localMember() + " of cluster 'virtual': joining, 1 members");
+	}
+
+	@Test
+	void aNodeThatLeavesDuringItsFirstLookupNeverJoins() {
+		GossipNode first = this.nodes.first("first");
+		AtomicReference<GossipNode> self = new AtomicReference<>();
+		self.set(this.nodes.node(named("second"), () -> {
+			self.get().leave();
+			Thread.interrupted();
+			return through(first).seeds();
+		}));
+		GossipNode second = self.get();
+		second.start();
+		this.time.run(Duration.ofMinutes(1));
+		assertThat(second.phase()).isEqualTo(NodePhase.LEFT);
+		assertThat(second.joined().toCompletableFuture()).isCompletedExceptionally();
+		assertThatIllegalStateException().isThrownBy(() -> second.cluster().values().put("a", "1"))
+			.withMessageContaining("has left");
+		assertThat(first.cluster().view().all()).hasSize(1);
+	}
+
+	@Test
+	void clustersWithDifferentNamesDoNotMergeAndTheJoinerWarns() {
+		GossipNode other = this.nodes.started(named("seed").set(Settings.CLUSTER, "blue"), null);
+		GossipNode node = this.nodes.started(named("first"), through(other));
+		assertThat(awaitWarning(node)).contains(addressOf(other).toString(), "belongs to another cluster",
+				"gossip.cluster is 'virtual'");
+		this.time.run(Duration.ofMinutes(1));
+		assertThat(dropsOf(other, "wrong-cluster")).isGreaterThanOrEqualTo(3);
+		assertThat(other.cluster().view().all()).hasSize(1);
+		assertThat(node.cluster().view().all()).hasSize(1);
+		assertThat(statusOf(node).isolated()).isTrue();
+	}
+
+	@Test
+	void aSeedThatDoesNotAnswerCausesAWarningUntilAnotherMemberJoins() {
+		GossipNode node = this.nodes.started(named("first"), () -> List.of(SILENT));
+		assertThat(awaitWarning(node)).contains(SILENT, "gossip.seeds");
+		this.nodes.joined("second", node);
+		this.time.run(Duration.ofSeconds(1));
+		assertThat(warningsOf(node)).isEmpty();
+	}
+
+	@Test
+	void anUnreachableAdvertisedAddressCausesAWarning() {
+		GossipNode first = this.nodes.started(TestNodes.fast("virtual", "first"), null);
+		GossipNode second = this.nodes.started(TestNodes.fast("virtual", "second").set(Settings.ADVERTISE_PORT, 1),
+				through(first));
+		assertThat(awaitWarning(second)).contains("127.0.0.1:1", "gossip.transport.advertise-address");
+	}
+
+	@Test
+	void aNodeWithANameInUseCannotJoin() {
+		GossipNode first = this.nodes.first("first");
+		GossipNode second = this.nodes.joined("second", first);
+		GossipNode impostor = this.nodes.started(named("second"), through(first));
+		assertThatExceptionOfType(GossipException.NameConflict.class)
+			.isThrownBy(() -> impostor.awaitJoined(Duration.ofMinutes(1)))
+			.withMessageContainingAll("'second'", addressOf(second).toString());
+		assertThat(impostor.phase()).isEqualTo(NodePhase.CONFLICT);
+		impostor.close();
+		this.time.run(Duration.ofMinutes(1));
+		assertThat(isOneView(first, second)).as("the others still agree").isTrue();
+	}
+
+	@Test
+	void aNodeWhoseSeedsDoNotAnswerKeepsTryingAndJoinsLater() {
+		GossipNode second = this.nodes.started(named("second"), () -> List.of("127.0.0.1:7946"));
+		assertThat(second.awaitJoined(Duration.ofMinutes(5))).isFalse();
+		assertThat(statusOf(second).joinAttempts()).isGreaterThanOrEqualTo(3);
+		assertThat(second.phase()).isEqualTo(NodePhase.JOINING);
+		assertThat(statusOf(second).isolated()).isTrue();
+		assertThat(second.cluster().view().size()).isOne();
+		GossipNode late = this.nodes.started(named("late").set(Settings.PORT, 7946), null);
+		assertThat(second.awaitJoined(Duration.ofMinutes(1))).isTrue();
+		awaitOneView(second, late);
+	}
+
+	@Test
+	void aNodeFormsNoClusterOfItsOwnUntilItsSeedFileIsWritten(@TempDir Path directory) throws IOException {
+		GossipNode first = this.nodes.first("first");
+		Path file = directory.resolve("seeds");
+		GossipNode second = this.nodes.started(named("second"), SeedProvider.ofFile(file));
+		this.time.until("attempts", () -> statusOf(second).joinAttempts() >= 2);
+		assertThat(second.phase()).isEqualTo(NodePhase.JOINING);
+		assertThat(second.joined().toCompletableFuture()).isNotDone();
+		Files.writeString(file, "# just written\n" + addressOf(first) + "\n");
+		awaitOneView(first, second);
+	}
+
+	@Test
+	void aSeedProviderThatThrowsIsNamedInAWarningAndAskedAgain() {
+		GossipNode first = this.nodes.first("first");
+		AtomicReference<SeedProvider> provider = new AtomicReference<>(() -> {
+			throw new NoClassDefFoundError("planted");
+		});
+		GossipNode second = this.nodes.started(named("second"), () -> provider.get().seeds());
+		assertThat(awaitWarning(second)).contains("seed provider", "planted");
+		provider.set(through(first));
+		awaitOneView(first, second);
+	}
+
+	@Test
+	void aSeedProviderThatReturnsNoSeedsIsAskedAgain() {
+		GossipNode first = this.nodes.first("first");
+		AtomicReference<List<String>> seeds = new AtomicReference<>(List.of());
+		GossipNode second = this.nodes.started(named("second"), seeds::get);
+		awaitOneView(second);
+		seeds.set(through(first).seeds());
+		awaitOneView(first, second);
+	}
+
+	@Test
+	void aLonelyNodeIsNoLongerIsolatedWhenItsSeedsAreRemoved() {
+		GossipNode first = this.nodes.first("first");
+		AtomicReference<List<String>> seeds = new AtomicReference<>(through(first).seeds());
+		GossipNode second = this.nodes.started(named("second"), seeds::get);
+		awaitOneView(first, second);
+		first.close();
+		this.time.until("it is alone and looks for its seed",
+				() -> statusOf(second).isolated() && statusOf(second).joinAttempts() > 0);
+		seeds.set(List.of());
+		this.time.until("it forms a cluster of its own",
+				() -> !statusOf(second).isolated() && second.phase() == NodePhase.JOINED);
+		this.time.until("it no longer tries to join", () -> statusOf(second).joinAttempts() == 0);
+	}
+
+	@Test
+	void aNodeMayHaveItsOwnAddressAmongItsSeeds() {
+		awaitOneView(this.nodes.started(named("own").set(Settings.PORT, 7946), () -> List.of("127.0.0.1:7946")));
+	}
+
+	@Test
+	void metadataThatChangesWhileANodeLeavesDoesNotBringItBack() {
+		GossipNode first = this.nodes.first("first");
+		GossipNode second = this.nodes.joined("second", first);
+		CompletionStage<Void> left = second.leaveAsync();
+		second.cluster().putMetadata("role", "reader");
+		assertThat(second.phase()).isEqualTo(NodePhase.LEAVING);
+		assertThat(second.cluster().localMember().metadata()).containsKey("role");
+		this.time.completed(left);
+		this.time.run(Duration.ofMinutes(1));
+		assertThat(TestNodes.holds(first, "second", MemberState.LEFT)).isTrue();
+	}
+
+	@Test
+	void anInternalErrorBreaksTheNodeUntilItIsStartedAgain() {
+		GossipNode node = this.nodes.node(named("first"), null,
+				(setup) -> PlantedFaults.observedBy(setup, new ProtocolObserver() {
+
+					@Override
+					public void onMessageSent(int bytes) {
+						throw new ArithmeticException("planted");
+					}
+
+				}));
+		List<Object> heard = new ArrayList<>();
+		node.start();
+		node.cluster().subscribe(heard::add);
+		Topic<String> topic = node.cluster().topic("prices", Codec.string());
+		assertThatIllegalStateException().isThrownBy(() -> topic.publish("a")).withMessageContaining("BROKEN");
+		assertThatIllegalStateException().isThrownBy(() -> topic.publish("a")).withMessageContaining("BROKEN");
+		assertThat(statusOf(node).failure()).hasMessage("planted");
+		assertThat(node.cluster().ownership().owns("key")).isFalse();
+		assertThat(heard).containsExactly(new NodeEvent.PhaseChanged(NodePhase.JOINED, NodePhase.BROKEN));
+		node.start();
+		assertThat(node.phase()).isEqualTo(NodePhase.JOINED);
+		assertThat(statusOf(node).failure()).isNull();
+	}
+
+	@Test
+	void eventsAboveTheQueueLimitAreMergedAndCounted() {
+		int eventsMax = 17;
+		GossipNode limited = this.nodes.started(named("limited").set(AdvancedSettings.MAX_QUEUED_EVENTS, eventsMax),
+				null);
+		GossipNode changing = this.nodes.node(named("changing"), through(limited));
+		List<MemberEvent> events = new ArrayList<>();
+		List<NodeStatus> statuses = new ArrayList<>();
+		limited.cluster().subscribe(MemberEvent.class, (event) -> {
+			events.add(event);
+			for (int change = 1; events.size() == 1 && change <= eventsMax + 1; change++) {
+				this.time.run(Duration.ofSeconds(1));
+				changing.cluster().putMetadata("change", "" + change);
+				this.time.run(Duration.ofSeconds(1));
+				statuses.add(statusOf(limited));
+			}
+		});
+		try (CapturedLog log = new CapturedLog()) {
+			changing.start();
+			this.time.until("the listener catches up", () -> events.size() == 3);
+			assertThat(log.linesWith("max-queued-events")).hasSize(1);
+			assertThat(log.linesWith("has been running for")).hasSize(1);
+		}
+		assertThat(statuses).extracting((status) -> status.eventsQueued() + " queued, " + status.eventsCoalesced())
+			.endsWith(eventsMax + " queued, 0", "2 queued, " + (eventsMax - 1));
+		assertThat(events.get(2).member().metadata()).containsEntry("change", "" + (eventsMax + 1));
+	}
+
+}

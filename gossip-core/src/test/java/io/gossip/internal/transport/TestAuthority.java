@@ -1,0 +1,141 @@
+package io.gossip.internal.transport;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
+import java.security.KeyStore;
+import java.security.Signature;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateFactory;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Arrays;
+import java.util.HexFormat;
+
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+
+/**
+ * An authority that issues certificates for tests. It encodes them itself (RFC 5280),
+ * because Java has no method for that and the keytool takes a second for each.
+ */
+final class TestAuthority {
+
+	private static final char[] PASSWORD = "password".toCharArray();
+
+	private static final int SEQUENCE = 0x30;
+
+	private static final byte[] ECDSA_WITH_SHA_256 = der(SEQUENCE, oid("2a8648ce3d040302"));
+
+	private static final byte[] IS_AUTHORITY = extension("551d13", der(0x01, new byte[] { -1 }));
+
+	private final String name;
+
+	private final KeyPair keys = newKeys();
+
+	private final Certificate certificate;
+
+	private byte serialNumber;
+
+	TestAuthority(String name) {
+		this.name = name + "-authority";
+		this.certificate = sign(this.name, this.keys, Duration.ofDays(30), IS_AUTHORITY);
+	}
+
+	/** Issues a certificate that is valid for 30 days. */
+	SSLContext issue(String dnsName) throws GeneralSecurityException, IOException {
+		return issue(dnsName, Duration.ofDays(30));
+	}
+
+	/** Issues a certificate, and returns a context with it that trusts this authority. */
+	SSLContext issue(String dnsName, Duration validity) throws GeneralSecurityException, IOException {
+		KeyPair own = newKeys();
+		Certificate issued = sign("node", own, validity, extension("551d11", der(0x82, ascii(dnsName))));
+		KeyStore store = KeyStore.getInstance("JKS");
+		store.load(null, null);
+		store.setCertificateEntry("authority", this.certificate);
+		TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+		trust.init(store);
+		store.setKeyEntry("node", own.getPrivate(), PASSWORD, new Certificate[] { issued, this.certificate });
+		KeyManagerFactory key = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
+		key.init(store, PASSWORD);
+		SSLContext context = SSLContext.getInstance("TLS");
+		context.init(key.getKeyManagers(), trust.getTrustManagers(), null);
+		return context;
+	}
+
+	private static KeyPair newKeys() {
+		try {
+			KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
+			generator.initialize(256);
+			return generator.generateKeyPair();
+		}
+		catch (GeneralSecurityException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	private Certificate sign(String subject, KeyPair subjectKeys, Duration validity, byte[] extension) {
+		Instant now = Instant.now();
+		byte[] version3 = der(0xA0, der(0x02, new byte[] { 2 }));
+		byte[] content = der(SEQUENCE, version3, der(0x02, new byte[] { ++this.serialNumber }), ECDSA_WITH_SHA_256,
+				commonName(this.name), der(SEQUENCE, time(now.minusSeconds(60)), time(now.plus(validity))),
+				commonName(subject), subjectKeys.getPublic().getEncoded(), der(0xA3, der(SEQUENCE, extension)));
+		try {
+			Signature signature = Signature.getInstance("SHA256withECDSA");
+			signature.initSign(this.keys.getPrivate());
+			signature.update(content);
+			byte[] signed = der(SEQUENCE, content, ECDSA_WITH_SHA_256, der(0x03, new byte[1], signature.sign()));
+			return CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(signed));
+		}
+		catch (GeneralSecurityException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	private static byte[] extension(String id, byte[] value) {
+		return der(SEQUENCE, oid(id), der(0x04, der(SEQUENCE, value)));
+	}
+
+	private static byte[] commonName(String text) {
+		return der(SEQUENCE, der(0x31, der(SEQUENCE, oid("550403"), der(0x0C, ascii(text)))));
+	}
+
+	private static byte[] time(Instant instant) {
+		return der(0x18,
+				ascii(DateTimeFormatter.ofPattern("uuuuMMddHHmmss'Z'").format(instant.atZone(ZoneOffset.UTC))));
+	}
+
+	private static byte[] oid(String hex) {
+		return der(0x06, HexFormat.of().parseHex(hex));
+	}
+
+	private static byte[] ascii(String text) {
+		return text.getBytes(StandardCharsets.US_ASCII);
+	}
+
+	/** Encodes a value of less than 64 KB as its tag, its length and its parts. */
+	private static byte[] der(int tag, byte[]... parts) {
+		int length = Arrays.stream(parts).mapToInt((part) -> part.length).sum();
+		ByteArrayOutputStream out = new ByteArrayOutputStream();
+		out.write(tag);
+		if (length > 0xFF) {
+			out.write(0x82);
+			out.write(length >> 8);
+		}
+		else if (length > 0x7F) {
+			out.write(0x81);
+		}
+		out.write(length);
+		Arrays.stream(parts).forEach(out::writeBytes);
+		return out.toByteArray();
+	}
+
+}

@@ -1,0 +1,205 @@
+package io.gossip.micrometer;
+
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+import io.gossip.config.SeedProvider;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.diagnostics.ProbeOutcome;
+import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.diagnostics.TrafficClass;
+import io.gossip.diagnostics.UpdateSource;
+import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.node.GossipNode;
+import io.gossip.testing.VirtualNodes;
+import io.gossip.testing.VirtualTime;
+import io.micrometer.core.instrument.Meter;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class GossipMetricsTests {
+
+	private final VirtualTime time = new VirtualTime();
+
+	private final VirtualNodes nodes = new VirtualNodes(this.time);
+
+	private final MeterRegistry registry = new SimpleMeterRegistry();
+
+	/** What the engine that was started last reports to. */
+	private ProtocolObserver engine;
+
+	private final GossipNode node = node(null);
+
+	private final GossipMetrics metrics = new GossipMetrics(this.node);
+
+	private GossipNode node(@Nullable SeedProvider seeds) {
+		return this.nodes.node(VirtualNodes.named(null), seeds, (setup) -> {
+			this.engine = setup.observer();
+			return new GossipEngine(setup);
+		});
+	}
+
+	private void bindAndStart() {
+		this.metrics.bindTo(this.registry);
+		this.node.start();
+		this.time.runDue();
+	}
+
+	@Test
+	void exactlyTheDocumentedMetersAreRegistered() {
+		bindAndStart();
+		Set<String> found = new HashSet<>();
+		for (Meter meter : this.registry.getMeters()) {
+			if (meter.getId().getName().endsWith(".histogram")) {
+				// The simple registry shows the buckets of a timer as meters of their
+				// own.
+				continue;
+			}
+			GossipMeters documented = Arrays.stream(GossipMeters.values())
+				.filter((candidate) -> candidate.getName().equals(meter.getId().getName()))
+				.findFirst()
+				.orElseThrow();
+			found.add(documented.getName());
+			assertThat(meter.getId().getType()).isEqualTo(documented.getType());
+			assertThat(meter.getId().getDescription()).isNotBlank();
+			assertThat(meter.getId().getTags()).extracting("key")
+				.containsExactlyInAnyOrderElementsOf(
+						Arrays.stream(documented.getKeyNames()).map((key) -> key.asString()).toList());
+			if (documented.getType() != Meter.Type.TIMER) {
+				assertThat(meter.getId().getBaseUnit()).isEqualTo(documented.getBaseUnit());
+			}
+		}
+		assertThat(found).hasSize(GossipMeters.values().length);
+	}
+
+	@Test
+	void theNameOfTheNodeIsATagOfOneMeterInEachRegistry() {
+		MeterRegistry late = new SimpleMeterRegistry();
+		this.node.cluster().putMetadata("version", "2.14.1");
+		bindAndStart();
+		this.metrics.bindTo(late);
+		for (MeterRegistry each : List.of(this.registry, late)) {
+			assertThat(each.get("gossip.node")
+				.tags("name", this.node.cluster().localMember().name(), "zone", "", "version", "2.14.1")
+				.gauge()
+				.value()).isOne();
+		}
+	}
+
+	@Test
+	void aNodeThatCannotJoinHasTheMeterWithItsName() {
+		GossipNode lonely = node(() -> List.of("127.0.0.1:1"));
+		new GossipMetrics(lonely).bindTo(this.registry);
+		lonely.start();
+		this.time.run(Duration.ofSeconds(10));
+		assertThat(this.registry.get("gossip.phase").tag("phase", "joining").gauge().value()).isOne();
+		assertThat(this.registry.get("gossip.node").tag("name", lonely.cluster().localMember().name()).gauge().value())
+			.isOne();
+	}
+
+	@Test
+	void aRegistryThatIsBoundLaterHasTheSameCounts() {
+		bindAndStart();
+		this.engine.onDropped(DropReason.WRONG_CLUSTER);
+		this.engine.onDatagramSent(TrafficClass.PROBE, 66);
+		this.engine.onFrameReceived(100);
+		MeterRegistry late = new SimpleMeterRegistry();
+		this.metrics.bindTo(late);
+		this.metrics.bindTo(late);
+		this.engine.onDropped(DropReason.WRONG_CLUSTER);
+		for (MeterRegistry each : List.of(this.registry, late)) {
+			assertThat(each.get("gossip.drops").tag("reason", "wrong-cluster").functionCounter().count()).isEqualTo(2);
+			assertThat(each.get("gossip.data").tags("direction", "sent", "class", "probe").functionCounter().count())
+				.isEqualTo(66);
+			assertThat(each.get("gossip.packets").tag("direction", "received").functionCounter().count()).isEqualTo(1);
+		}
+		assertThat(late.getMeters()).hasSameSizeAs(this.registry.getMeters());
+	}
+
+	@Test
+	void aProbeTimeoutIsCountedButIsNoRoundTrip() {
+		bindAndStart();
+		this.engine.onProbe(ProbeOutcome.DIRECT, Duration.ofMillis(3).toNanos());
+		this.engine.onProbe(ProbeOutcome.INDIRECT, Duration.ofMillis(700).toNanos());
+		this.engine.onProbe(ProbeOutcome.TIMEOUT, 0);
+		assertThat(this.registry.get("gossip.probe").timer().totalTime(TimeUnit.MILLISECONDS)).isEqualTo(3);
+		assertThat(this.registry.get("gossip.probe").timer().count()).isOne();
+		assertThat(this.registry.get("gossip.probe.indirect").timer().count()).isOne();
+		assertThat(this.registry.get("gossip.probe.timeouts").functionCounter().count()).isOne();
+	}
+
+	@Test
+	void theAgeOfAnUpdateIsTimedAndItsSourceIsCounted() {
+		bindAndStart();
+		this.engine.onUpdateHeard(UpdateSource.PUSH, Duration.ofMillis(31).toNanos());
+		this.engine.onUpdateHeard(UpdateSource.SYNC, Duration.ofSeconds(120).toNanos());
+		assertThat(this.registry.get("gossip.convergence").timer().totalTime(TimeUnit.MILLISECONDS)).isEqualTo(120_031);
+		assertThat(List.of("push", "anti-entropy", "rumor"))
+			.map((source) -> this.registry.get("gossip.updates").tag("source", source).functionCounter().count())
+			.containsExactly(1.0, 1.0, 0.0);
+	}
+
+	@Test
+	void aDropReasonAppearsWhenItFirstOccursInRegistriesBoundBeforeAndAfter() {
+		bindAndStart();
+		assertThat(this.registry.find("gossip.drops").tag("reason", "oversize").meters()).isEmpty();
+		this.engine.onDropped(DropReason.OVERSIZE);
+		this.engine.onDropped(DropReason.OVERSIZE);
+		MeterRegistry late = new SimpleMeterRegistry();
+		this.metrics.bindTo(late);
+		for (MeterRegistry each : List.of(this.registry, late)) {
+			assertThat(each.get("gossip.drops").tag("reason", "oversize").functionCounter().count()).isEqualTo(2);
+		}
+	}
+
+	@Test
+	void gaugesFollowTheNodeAndCountersContinueAcrossRestarts() {
+		this.metrics.bindTo(this.registry);
+		assertThat(members()).isZero();
+		for (int run = 1; run <= 2; run++) {
+			this.node.start();
+			this.engine.onSuspicionStarted(this.node.cluster().localMember());
+			assertThat(members()).isOne();
+			double hash = this.registry.get("gossip.view.hash").gauge().value();
+			assertThat(Double.toString(hash)).as("the digits that people see elsewhere")
+				.isEqualTo(this.node.cluster().view().hashText() + ".0");
+			assertThat(this.registry.get("gossip.rumors.oldest").gauge().value()).as("there is no other node to inform")
+				.isZero();
+			assertThat(this.registry.get("gossip.suspicions").functionCounter().count()).isEqualTo(run);
+			this.node.halt();
+		}
+	}
+
+	private double members() {
+		return this.registry.get("gossip.members").tag("state", "alive").gauge().value();
+	}
+
+	@Test
+	void nodesThatShareARegistryHaveDifferentTags() {
+		new GossipMetrics(this.node, Tags.of("node", "first")).bindTo(this.registry);
+		GossipNode second = node(null);
+		new GossipMetrics(second, Tags.of("node", "second")).bindTo(this.registry);
+		second.start();
+		this.node.start();
+		this.engine.onDropped(DropReason.WRONG_CLUSTER);
+		assertThat(drops("first")).isOne();
+		assertThat(drops("second")).isZero();
+	}
+
+	private double drops(String node) {
+		return this.registry.get("gossip.drops")
+			.tags("node", node, "reason", "wrong-cluster")
+			.functionCounter()
+			.count();
+	}
+
+}

@@ -1,0 +1,275 @@
+package io.gossip.node;
+
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import io.gossip.GossipException;
+import io.gossip.MemberState;
+import io.gossip.NodePhase;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.config.Settings;
+import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.protocol.engine.PlantedFaults;
+import io.gossip.internal.runtime.NodeRuntime;
+import io.gossip.internal.transport.EventLoopScheduler;
+import io.gossip.internal.transport.NettyTransport;
+import io.gossip.testing.Eventually;
+import io.gossip.testing.TestNodes;
+import io.gossip.testing.VirtualNodes;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.channel.nio.NioIoHandler;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static io.gossip.testing.Eventually.eventually;
+import static io.gossip.testing.Eventually.result;
+import static io.gossip.testing.TestNodes.addressOf;
+import static io.gossip.testing.TestNodes.isOneView;
+import static io.gossip.testing.TestNodes.warningsOf;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+/** Starts and stops nodes on real sockets and event loops. */
+class NodeLifecycleIT {
+
+	private static final String CLUSTER = "lifecycle";
+
+	private final TestNodes nodes = new TestNodes();
+
+	@AfterEach
+	void closeNodes() {
+		this.nodes.close();
+	}
+
+	/** The node may have joined before {@code start} returns. */
+	@Test
+	void aNodeKnowsItselfAsSoonAsItHasJoined() throws Exception {
+		EventLoopGroup fast = new SingleThreadIoEventLoop(null, TestNodes.daemons("fast"), NioIoHandler.newFactory()) {
+			@Override
+			public void execute(Runnable task) {
+				super.execute(task);
+				// Run the task and those that follow from it before the caller continues.
+				for (int i = 0; i < 10 && !inEventLoop(); i++) {
+					CompletableFuture<Void> done = new CompletableFuture<>();
+					super.execute(() -> done.complete(null));
+					done.join();
+				}
+			}
+		};
+		GossipNode node = this.nodes.node(TestNodes.fast(CLUSTER, "fast"), (builder) -> builder.eventLoopGroup(fast));
+		CompletionStage<String> name = node.joined().thenApply((nothing) -> node.cluster().localMember().name());
+		node.start();
+		assertThat(result(name)).isEqualTo("fast");
+		node.close();
+		fast.shutdownGracefully(0, 0, TimeUnit.SECONDS);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void twentyStartsAndStopsLeaveNoThreadAndNoPort(boolean isGroupShared) throws Exception {
+		EventLoopGroup group = (isGroupShared) ? new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory()) : null;
+		int port = freePort();
+		GossipConfig config = TestNodes.fast(CLUSTER, "phoenix").set(Settings.PORT, port).build();
+		GossipNode.Builder builder = GossipNode.builder().config(config).seeds("127.0.0.1:" + port);
+		if (group != null) {
+			builder.eventLoopGroup(group);
+		}
+		GossipNode node = builder.build();
+		node.cluster().subscribe((event) -> {
+		});
+		for (int i = 0; i < 20; i++) {
+			node.start();
+			assertThat(addressOf(node).port()).isEqualTo(port);
+			result(node.joined());
+			node.halt();
+		}
+		assertPortIsFree(port);
+		node.close();
+		assertThat(Thread.getAllStackTraces().keySet())
+			.noneMatch((thread) -> thread.getName().startsWith("gossip-phoenix"));
+		if (group != null) {
+			group.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
+		}
+	}
+
+	@Test
+	void aFailedStartReleasesThePort() throws Exception {
+		int port = freePort();
+		GossipConfig config = TestNodes.fast(CLUSTER, "stillborn")
+			.set(Settings.PORT, port)
+			.set(Settings.ADVERTISE_ADDRESS, "0.0.0.0")
+			.build();
+		GossipNode node = this.nodes.node(config.toBuilder());
+		assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(node::start)
+			.withMessageContaining("transport.advertise-address");
+		assertThat(node.phase()).isEqualTo(NodePhase.STOPPED);
+		assertPortIsFree(port);
+	}
+
+	@Test
+	void anInternalErrorStopsOnlyTheNodeThatHasItAndFreesItsPort() {
+		GossipNode first = this.nodes.started(TestNodes.fast(CLUSTER, "first"));
+		AtomicBoolean isBroken = new AtomicBoolean(true);
+		ProtocolObserver bug = new ProtocolObserver() {
+
+			@Override
+			public void onDatagramReceived(int bytes) {
+				if (isBroken.get()) {
+					throw new IllegalStateException("planted");
+				}
+			}
+
+		};
+		EventLoopScheduler scheduler = new EventLoopScheduler("gossip-second", null, true, null);
+		try (GossipNode second = GossipNode
+			.of(new NodeRuntime(TestNodes.fast(CLUSTER, "second").build(), VirtualNodes.through(first), scheduler,
+					new NettyTransport(scheduler), (setup) -> PlantedFaults.observedBy(setup, bug)))) {
+			second.start();
+			int port = addressOf(second).port();
+			eventually("the node stops", () -> second.phase() == NodePhase.BROKEN);
+			assertThat(second.diagnostics().status().failure()).hasMessage("planted");
+			assertThat(first.phase()).isEqualTo(NodePhase.JOINED);
+			isBroken.set(false);
+			second.start();
+			assertPortIsFree(port);
+			eventually("one view again", () -> isOneView(first, second));
+			assertThat(second.diagnostics().status().failure()).isNull();
+		}
+	}
+
+	@Test
+	void aNodeWithClosedSocketsIsDeclaredFailedBeforeTheToleratedPause() {
+		GossipNode first = this.nodes.started(TestNodes.patient(CLUSTER, "first"));
+		GossipNode second = this.nodes.started(TestNodes.patient(CLUSTER, "second"), first);
+		GossipNode third = this.nodes.started(TestNodes.patient(CLUSTER, "third"), first);
+		eventually("one view", () -> isOneView(first, second, third));
+		third.halt();
+		// Without the closed sockets, detection would take longer than the tolerated
+		// pause of ten minutes.
+		eventually("both know", () -> TestNodes.holds(first, "third", MemberState.FAILED)
+				&& TestNodes.holds(second, "third", MemberState.FAILED));
+	}
+
+	@Test
+	void theBuilderOverridesItsConfigurationAndReturnsANodeThatHasJoined() {
+		GossipNode seed = this.nodes.started(TestNodes.fast(CLUSTER, "seed"));
+		try (GossipNode node = GossipNode.builder()
+			.cluster(CLUSTER)
+			.name("built")
+			.metadata("role", "reader")
+			.set(AdvancedSettings.JOIN_ATTEMPT_TIMEOUT, Eventually.LIMIT)
+			.config(TestNodes.fast("other", "other").metadata("version", "1").build())
+			.seeds(addressOf(seed).toString())
+			.start()) {
+			assertThat(node.phase()).isEqualTo(NodePhase.JOINED);
+			assertThat(TestNodes.statusOf(seed, "built").member().metadata()).containsKeys("role", "version");
+		}
+	}
+
+	@Test
+	void theBuilderReturnsANodeThatKeepsTryingIfItsSeedProviderThrows() {
+		try (GossipNode node = GossipNode.builder()
+			.config(TestNodes.fast(CLUSTER, "lonely").build())
+			.seedProvider(() -> {
+				throw new IllegalStateException("planted");
+			})
+			.start()) {
+			eventually("a warning", () -> !warningsOf(node).isEmpty());
+			assertThat(warningsOf(node)).singleElement().asString().contains("seed provider", "planted");
+			assertThat(node.phase()).isEqualTo(NodePhase.JOINING);
+		}
+	}
+
+	@Test
+	void theBuilderClosesANodeThatTheClusterRejects() {
+		GossipNode seed = this.nodes.started(TestNodes.fast(CLUSTER, "twin"));
+		int port = freePort();
+		GossipNode.Builder builder = GossipNode.builder()
+			.config(seed.config())
+			.set(Settings.PORT, port)
+			.set(AdvancedSettings.JOIN_ATTEMPT_TIMEOUT, Eventually.LIMIT)
+			.seeds(addressOf(seed).toString());
+		assertThatExceptionOfType(GossipException.NameConflict.class).isThrownBy(builder::start);
+		assertPortIsFree(port);
+	}
+
+	@Test
+	void aMalformedSeedIsRefusedAtOnce() {
+		assertThatExceptionOfType(InvalidSettingException.class)
+			.isThrownBy(() -> GossipNode.builder().seeds("host:notaport"))
+			.withMessageContainingAll("'seeds'", "'host:notaport'");
+	}
+
+	@Test
+	void eightNodesShareTwoEventLoops() throws Exception {
+		EventLoopGroup group = new MultiThreadIoEventLoopGroup(2, NioIoHandler.newFactory());
+		try (TestNodes sharing = new TestNodes()) {
+			GossipNode[] all = new GossipNode[8];
+			for (int i = 0; i < all.length; i++) {
+				all[i] = sharing.node(TestNodes.fast(CLUSTER, "node-" + i), (builder) -> builder.eventLoopGroup(group),
+						(i == 0) ? new GossipNode[0] : new GossipNode[] { all[0] });
+				all[i].start();
+			}
+			eventually("one view", () -> isOneView(all));
+		}
+		assertThat(group.isShuttingDown()).isFalse();
+		group.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
+	}
+
+	@Test
+	void aNodeDoesNotStartOnAGroupThatIsShutDown() throws Exception {
+		EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+		group.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
+		GossipNode node = this.nodes.node(TestNodes.fast(CLUSTER, "late"), (builder) -> builder.eventLoopGroup(group));
+		assertThatIllegalStateException().isThrownBy(node::start).withMessageContaining("shut down");
+	}
+
+	@Test
+	void aNodeWhoseSharedGroupWasShutDownCanStillBeStopped() throws Exception {
+		EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+		GossipNode node = this.nodes.node(TestNodes.fast(CLUSTER, "orphan"),
+				(builder) -> builder.eventLoopGroup(group));
+		node.start();
+		int port = addressOf(node).port();
+		group.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
+		node.halt();
+		assertThat(node.phase()).isEqualTo(NodePhase.STOPPED);
+		assertPortIsFree(port);
+	}
+
+	private static int freePort() {
+		try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+			return socket.getLocalPort();
+		}
+		catch (IOException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
+	private static void assertPortIsFree(int port) {
+		assertThatCode(() -> {
+			try (ServerSocket streams = new ServerSocket();
+					DatagramSocket datagrams = new DatagramSocket(
+							new InetSocketAddress(InetAddress.getLoopbackAddress(), port))) {
+				streams.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+				assertThat(datagrams.isBound()).isTrue();
+			}
+		}).doesNotThrowAnyException();
+	}
+
+}

@@ -1,0 +1,32 @@
+package io.gossip.node;
+
+import java.time.Duration;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+
+import io.gossip.config.GossipConfig;
+import io.gossip.simulator.Simulation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Runs the contract in the simulator. */
+class SimulatedNodeContractTests extends MultiNodeContract {
+
+	private UnaryOperator<GossipConfig.Builder> settings = UnaryOperator.identity();
+
+	private final Simulation world = Simulation.builder().nodes(3).seeds(1).configure((node, config) -> {
+		var unused = this.settings.apply(config);
+	}).build();
+
+	@Override
+	GossipNode build(int number, UnaryOperator<GossipConfig.Builder> newSettings) {
+		this.settings = newSettings;
+		return this.world.node(number).gossipNode();
+	}
+
+	@Override
+	void eventually(String claim, BooleanSupplier condition) {
+		assertThat(this.world.runUntil((now) -> condition.getAsBoolean(), Duration.ofMinutes(1))).as(claim).isTrue();
+	}
+
+}
