@@ -13,6 +13,7 @@
 	<description>Auto-configuration of a gossip node for Spring Boot.</description>
 
 	<properties>
+		<module.name>io.gossip.boot</module.name>
 		<!-- Spring contexts live for seconds, so the second compiler of the JVM would cost more than it gains. -->
 		<test.jvm>-XX:TieredStopAtLevel=1</test.jvm>
 	</properties>
@@ -72,7 +73,7 @@
 			<artifactId>spring-cloud-loadbalancer</artifactId>
 			<optional>true</optional>
 		</dependency>
-		<!-- for revocations: the authority is a database or ZooKeeper, and web filters enforce them -->
+		<!-- for revocations: the store is a database or ZooKeeper, and web filters enforce them -->
 		<dependency>
 			<groupId>com.zaxxer</groupId>
 			<artifactId>HikariCP</artifactId>
@@ -110,10 +111,10 @@
 			<artifactId>spring-test</artifactId>
 			<optional>true</optional>
 		</dependency>
-		<!-- Spring Boot's health classes have annotations of this library. javac warns if it is missing. -->
+		<!-- for JsonCodec -->
 		<dependency>
-			<groupId>com.fasterxml.jackson.core</groupId>
-			<artifactId>jackson-annotations</artifactId>
+			<groupId>tools.jackson.core</groupId>
+			<artifactId>jackson-databind</artifactId>
 			<optional>true</optional>
 		</dependency>
 		<dependency>
@@ -241,7 +242,7 @@
 	</build>
 
 	<profiles>
-		<!-- Generates the table of all settings in the documents. -->
+		<!-- Generates the configuration metadata of the core's settings, and the tables in settings.md. -->
 		<profile>
 			<id>settings</id>
 			<build>
@@ -263,7 +264,6 @@
 										<argument>-classpath</argument>
 										<classpath/>
 										<argument>io.gossip.boot.autoconfigure.PropertyTable</argument>
-										<argument>${project.basedir}/../gossip-spring-boot-starter/docs/settings.md</argument>
 									</arguments>
 								</configuration>
 							</execution>

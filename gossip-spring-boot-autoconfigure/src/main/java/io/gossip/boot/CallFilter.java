@@ -1,27 +1,35 @@
 package io.gossip.boot;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+
 import io.gossip.Member;
 
 /**
- * Decides which members this application may call. If there are beans of this type,
- * discovery and the load balancer call only members that all of them allow. They leave
- * out the other members before any other rule applies. If the application uses
- * revocations, one of these beans leaves out the revoked members. These are members that
- * must not serve, because a database or ZooKeeper says so.
+ * Decides which members this application may call. Discovery and the load balancer use
+ * only the members that all beans of this type allow, and apply them before any other
+ * rule. With revocations, the library adds a filter that excludes revoked members.
  */
 public interface CallFilter {
 
 	/**
-	 * Returns whether this application may call a member. Every call through the load
-	 * balancer asks, so the answer must be quick.
-	 * @param member the member
+	 * Returns whether this application may call a member. Every load-balanced call asks,
+	 * on the caller's thread, so the method must be thread-safe and must not block.
 	 */
 	boolean mayCall(Member member);
 
 	/**
-	 * Adds a listener.
-	 * @param listener is called at once when the answer for a member has changed
+	 * Adds a listener, which the filter must call as soon as its answer for any member
+	 * has changed, so that the load balancer can invalidate its cache.
 	 */
 	void onChange(Runnable listener);
+
+	/** Returns a predicate that accepts the members which all of the filters allow. */
+	static Predicate<Member> allOf(Iterable<? extends CallFilter> filters) {
+		List<CallFilter> all = new ArrayList<>();
+		filters.forEach(all::add);
+		return (member) -> all.stream().allMatch((filter) -> filter.mayCall(member));
+	}
 
 }

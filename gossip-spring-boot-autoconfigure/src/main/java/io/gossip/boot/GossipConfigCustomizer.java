@@ -3,18 +3,14 @@ package io.gossip.boot;
 import io.gossip.config.GossipConfig;
 
 /**
- * A customizer for the settings of the node. Beans of this type are called in the order
- * that {@code @Order} sets. The library's own customizer, which applies the
- * {@code gossip.*} properties, has order 0. So beans with a higher order, or without one,
- * can override the properties.
+ * Customizes the settings of the node. Beans of this type are called in {@code @Order}.
+ * The {@code gossip.*} properties are applied at order 0, so a bean with a higher order,
+ * or without one, overrides them.
  */
 @FunctionalInterface
 public interface GossipConfigCustomizer {
 
-	/**
-	 * Changes the settings.
-	 * @param builder the settings so far, which this method changes
-	 */
+	/** Changes the settings that earlier customizers have made. */
 	void customize(GossipConfig.Builder builder);
 
 }

@@ -7,18 +7,16 @@ import io.gossip.config.SeedProvider;
 import org.springframework.boot.autoconfigure.service.connection.ConnectionDetails;
 
 /**
- * Provides the seeds through which the node joins the cluster. A bean of this type
- * replaces the {@code gossip.seeds} and {@code gossip.seeds-file} properties. Tests
- * ignore the bean by default, so that they never join a real cluster. With
- * {@code gossip.test.seed-beans=true}, they use it.
+ * Provides the seeds through which the node joins. A bean of this type replaces the
+ * {@code gossip.seeds} and {@code gossip.seeds-file} properties. So that tests never join
+ * a real cluster, they ignore it unless {@code gossip.test.seed-beans} is true.
  */
 @FunctionalInterface
 public interface GossipConnectionDetails extends ConnectionDetails {
 
 	/**
 	 * Returns the current seeds. The node calls this method before each attempt to join,
-	 * and regularly afterwards. The method may block, because it is not called on the
-	 * event loop.
+	 * and regularly afterwards. It runs on a background thread and may block.
 	 * @return the seeds in one of the forms that {@link SeedProvider} lists; empty if
 	 * there are none
 	 */

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 
-import io.gossip.NodeStatus;
+import io.gossip.diagnostics.NodeStatus;
 
 /**
  * Thrown if {@code gossip.join.required} is true, but no seed answers within
@@ -20,12 +20,12 @@ public class GossipJoinFailedException extends RuntimeException {
 
 	private final int attempts;
 
-	private final long packetsOfOthers;
+	private final long foreignPackets;
 
 	private final ArrayList<String> warnings;
 
 	/**
-	 * Creates the exception.
+	 * Creates an exception that describes the attempts to join.
 	 * @param timeout how long the node waited
 	 * @param status the status of the node at the end of this time
 	 */
@@ -38,7 +38,7 @@ public class GossipJoinFailedException extends RuntimeException {
 		super("No seed has answered within " + timeout.toMillis() + " ms (attempts: " + attempts + ", dropped: " + drops
 				+ ")");
 		this.attempts = attempts;
-		this.packetsOfOthers = ((Map<String, Long>) drops).getOrDefault(WRONG_CLUSTER, 0L);
+		this.foreignPackets = ((Map<String, Long>) drops).getOrDefault(WRONG_CLUSTER, 0L);
 		this.warnings = new ArrayList<>(warnings);
 	}
 
@@ -50,13 +50,13 @@ public class GossipJoinFailedException extends RuntimeException {
 	/**
 	 * Returns how many packets of other clusters arrived while the node tried to join.
 	 */
-	public long packetsOfOthers() {
-		return this.packetsOfOthers;
+	public long foreignPackets() {
+		return this.foreignPackets;
 	}
 
 	/**
 	 * Returns the problems that the node found while it tried to join, such as a seed
-	 * that has another key. Each is one sentence.
+	 * that has another key.
 	 */
 	public List<String> warnings() {
 		return List.copyOf(this.warnings);

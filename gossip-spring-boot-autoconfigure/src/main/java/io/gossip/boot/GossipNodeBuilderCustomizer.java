@@ -1,20 +1,16 @@
 package io.gossip.boot;
 
-import io.gossip.internal.runtime.NettyGossipCluster;
+import io.gossip.node.GossipNode;
 
 /**
- * A customizer for the node that the auto-configuration builds. Beans of this type can
- * set what no property can set, such as an event loop that the application shares with
- * the node. They are called after the auto-configuration has applied the properties, in
- * the order that {@code @Order} sets.
+ * Customizes the auto-configured node in ways that no property can, for example to share
+ * an event loop with it. Beans of this type are called in {@code @Order}, after the
+ * properties have been applied.
  */
 @FunctionalInterface
 public interface GossipNodeBuilderCustomizer {
 
-	/**
-	 * Customizes the node.
-	 * @param builder the builder of the node
-	 */
-	void customize(NettyGossipCluster.Builder builder);
+	/** Customizes the builder of the node. */
+	void customize(GossipNode.Builder builder);
 
 }

@@ -2,18 +2,19 @@ package io.gossip.boot;
 
 import java.util.Map;
 
+import io.gossip.GossipCluster;
+
 /**
- * A source of metadata, which are the keys and values that the node publishes to all
- * members. Use it for metadata that is only known when the application runs, such as the
- * port of its web server. Before every start of the node, all beans of this type are
- * called, in the order that {@code @Order} sets.
+ * Adds metadata that is known only at run time to what the node publishes to all members.
+ * Beans of this type are called in {@code @Order} before every start of the node, and an
+ * exception fails that start. Use {@link GossipCluster#updateMetadata} for changes while
+ * it runs.
  */
 @FunctionalInterface
 public interface MemberMetadataContributor {
 
 	/**
-	 * Adds entries to the metadata.
-	 * @param metadata the metadata so far, to which this method adds entries
+	 * Adds entries to the given metadata, which has those of the earlier contributors.
 	 */
 	void contribute(Map<String, String> metadata);
 

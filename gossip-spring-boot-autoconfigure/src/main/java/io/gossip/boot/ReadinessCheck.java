@@ -9,8 +9,8 @@ package io.gossip.boot;
 public interface ReadinessCheck {
 
 	/**
-	 * Returns whether the instance can serve requests. An exception, or no result within
-	 * five seconds, counts as false.
+	 * Returns whether the instance can serve requests. An exception, which is logged, or
+	 * no result within five seconds counts as false.
 	 */
 	boolean isReady();
 

@@ -1,53 +1,54 @@
 package io.gossip.boot.autoconfigure;
 
+import io.gossip.ClusterValues;
+import io.gossip.Gauges;
 import io.gossip.GossipCluster;
-import io.gossip.config.GossipConfig;
-import io.gossip.internal.runtime.LocalGossipCluster;
-import io.gossip.config.SeedProvider;
-import io.gossip.boot.GossipNodeBuilderCustomizer;
+import io.gossip.Ownership;
+import io.gossip.SharedGauge;
 import io.gossip.boot.GossipConfigCustomizer;
 import io.gossip.boot.GossipConnectionDetails;
-import io.gossip.boot.GossipLifecycle;
-import io.gossip.boot.LocalMetadata;
+import io.gossip.boot.GossipNodeBuilderCustomizer;
 import io.gossip.boot.MemberMetadataContributor;
-import io.gossip.boot.GossipEventPublisher;
-import io.gossip.boot.Readiness;
 import io.gossip.boot.ReadinessCheck;
-import io.gossip.internal.runtime.NettyGossipCluster;
-import io.gossip.internal.protocol.CompositeObserver;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.SeedProvider;
 import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.node.GossipNode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.ApplicationArguments;
-import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.thread.Threading;
-import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 
 /**
- * Auto-configuration of a gossip node. If {@code gossip.enabled} is false, the
- * application gets a cluster whose only member is the application itself, and no socket
- * is opened.
+ * {@link EnableAutoConfiguration Auto-configuration} for a {@link GossipNode} and the
+ * beans through which an application uses its cluster. If {@code gossip.enabled} is
+ * false, the node is a cluster of one that opens no sockets.
  *
  * <p>
- * This class must not define a bean of type {@code Executor}. If there is one, Spring
- * Boot does not create its own task executor, which the application may need.
+ * The library's own beans depend on the node alone, so a test that replaces
+ * {@link GossipCluster} or one of its features affects only the application.
  */
 @AutoConfiguration
-@ConditionalOnClass(GossipCluster.class)
+@ConditionalOnClass(GossipNode.class)
 @EnableConfigurationProperties(GossipProperties.class)
 public final class GossipAutoConfiguration {
 
@@ -65,10 +66,8 @@ public final class GossipAutoConfiguration {
 	@Bean
 	PropertiesGossipConfigCustomizer gossipPropertiesConfigCustomizer(GossipProperties properties,
 			UnknownProperties unknown, Environment environment, ObjectProvider<SslBundles> bundles) {
-		unknown.sentences().forEach(LOGGER::warn);
-		String service = environment.getProperty("spring.application.name", "");
-		return new PropertiesGossipConfigCustomizer(properties, service.isBlank() ? "application" : service,
-				bundles.getIfAvailable());
+		unknown.warnings().forEach(LOGGER::warn);
+		return new PropertiesGossipConfigCustomizer(environment, properties, bundles.getIfAvailable());
 	}
 
 	@Bean
@@ -81,63 +80,79 @@ public final class GossipAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	@ConditionalOnSingleCandidate(GossipCluster.class)
-	GossipLifecycle gossipLifecycle(GossipCluster cluster, ObjectProvider<LocalMetadata> metadata, GossipConfig config,
-			GossipProperties properties, ApplicationContext context) {
-		GossipProperties.Join join = properties.join();
-		GossipLifecycle.Limits limits = new GossipLifecycle.Limits((join.required()) ? join.timeout() : null,
-				config.leave().timeout(), properties.leave().drainDelay());
-		return new GossipLifecycle(cluster, metadata.getIfAvailable(), limits, context);
+	@ConditionalOnSingleCandidate(GossipNode.class)
+	GossipCluster gossipCluster(GossipNode node) {
+		return node.cluster();
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
-	@ConditionalOnSingleCandidate(GossipCluster.class)
-	GossipEventPublisher gossipMembershipEventPublisher(GossipCluster cluster, ApplicationContext context) {
-		return new GossipEventPublisher(cluster, context);
+	@ConditionalOnSingleCandidate(GossipNode.class)
+	ClusterValues gossipClusterValues(GossipNode node) {
+		return node.cluster().values();
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
-	@ConditionalOnSingleCandidate(GossipCluster.class)
+	@ConditionalOnSingleCandidate(GossipNode.class)
+	Gauges gossipGauges(GossipNode node) {
+		return node.cluster().gauges();
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	@ConditionalOnSingleCandidate(GossipNode.class)
+	Ownership gossipOwnership(GossipNode node) {
+		return node.cluster().ownership();
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	@ConditionalOnSingleCandidate(GossipNode.class)
+	GossipLifecycle gossipLifecycle(GossipNode node, ObjectProvider<MemberMetadataContributor> contributors,
+			GossipProperties properties, ApplicationEventPublisher publisher) {
+		return new GossipLifecycle(node, contributors.orderedStream().toList(), properties, publisher);
+	}
+
+	/** Registers these beans late, so that they can depend on the cluster themselves. */
+	@Bean
+	@ConditionalOnMissingBean(name = "gossipCallbackRegistrar")
+	@ConditionalOnSingleCandidate(GossipNode.class)
+	SmartInitializingSingleton gossipCallbackRegistrar(GossipNode node, ObjectProvider<ProtocolObserver> observers,
+			ObjectProvider<SharedGauge> gauges) {
+		return () -> {
+			observers.orderedStream().forEach(node.diagnostics()::observe);
+			gauges.orderedStream().forEach(node.cluster().gauges()::share);
+		};
+	}
+
+	@Bean
+	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+	@ConditionalOnSingleCandidate(GossipNode.class)
+	GossipEventPublisher gossipEventPublisher(GossipNode node, ConfigurableApplicationContext context) {
+		return new GossipEventPublisher(node, context);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	@ConditionalOnSingleCandidate(GossipNode.class)
 	@ConditionalOnBooleanProperty(name = "gossip.discovery.readiness", matchIfMissing = true)
-	Readiness gossipReadiness(ObjectProvider<GossipCluster> cluster, ObjectProvider<ReadinessCheck> check,
-			ObjectProvider<ApplicationArguments> application) {
-		// A SpringApplication defines its arguments as a bean. If there is no such bean,
-		// nothing will publish that the application is ready.
-		boolean isReadyFromStart = application.getIfAvailable() == null;
-		return new Readiness(cluster, check, isReadyFromStart);
+	Readiness gossipReadiness(GossipNode node, ObjectProvider<ReadinessCheck> check,
+			ObjectProvider<ApplicationArguments> arguments) {
+		// Without a SpringApplication, which registers its arguments as a bean, nothing
+		// will ever publish that the application is ready.
+		return new Readiness(node, check, arguments.getIfAvailable() == null);
 	}
 
 	@Bean
-	OwnClusterBeans gossipOwnClusterBeans(ListableBeanFactory beans) {
-		return new OwnClusterBeans(beans);
+	CustomNodeNotice gossipCustomNodeNotice(ListableBeanFactory beans) {
+		return new CustomNodeNotice(beans, beans.getBeanNamesForType(NodeConfiguration.class).length > 0);
 	}
 
-	@Bean
-	static LazyInitializationExcludeFilter gossipLazyInitializationExcludeFilter() {
-		return LazyInitializationExcludeFilter.forBeanTypes(GossipLifecycle.class, GossipEventPublisher.class,
-				OwnClusterBeans.class);
-	}
-
-	/**
-	 * Defines the node and its seeds, unless the application defines a
-	 * {@link GossipCluster} bean itself.
-	 */
+	/** Defines the node and its seeds, unless the application has a node of its own. */
 	@Configuration(proxyBeanMethods = false)
-	@ConditionalOnMissingBean(GossipCluster.class)
-	static class ClusterConfiguration {
-
-		@Bean
-		LocalMetadata gossipLocalMetadata(ObjectProvider<MemberMetadataContributor> contributors) {
-			return new LocalMetadata(contributors.orderedStream().toList());
-		}
-
-		@Bean(name = "gossipCluster", destroyMethod = "close")
-		@ConditionalOnBooleanProperty(name = "gossip.enabled", havingValue = false)
-		LocalGossipCluster gossipLocalCluster(GossipConfig config) {
-			return new LocalGossipCluster(config);
-		}
+	@ConditionalOnMissingBean(GossipNode.class)
+	static class NodeConfiguration {
 
 		@Bean
 		@ConditionalOnBooleanProperty(name = "gossip.enabled", matchIfMissing = true)
@@ -153,19 +168,19 @@ public final class GossipAutoConfiguration {
 			return new IsolatedSeeds.OfDetails(connectionDetails);
 		}
 
-		@Bean(destroyMethod = "close")
-		@ConditionalOnBooleanProperty(name = "gossip.enabled", matchIfMissing = true)
-		NettyGossipCluster gossipCluster(GossipConfig config, SeedProvider seedProvider,
-				ObjectProvider<ProtocolObserver> observers, ObjectProvider<GossipNodeBuilderCustomizer> customizers,
-				GossipProperties properties, Environment environment) {
-			NettyGossipCluster.Builder builder = NettyGossipCluster.builder()
-				.config(config)
-				.sentinels(properties.sentinels())
-				.seedProvider(IsolatedSeeds.of(seedProvider, properties, environment))
-				.observer(CompositeObserver.of(observers.orderedStream().toArray(ProtocolObserver[]::new)));
+		@Bean
+		GossipNode gossipNode(GossipConfig config, ObjectProvider<SeedProvider> seeds,
+				ObjectProvider<GossipNodeBuilderCustomizer> customizers, GossipProperties properties,
+				Environment environment) {
+			GossipNode.Builder builder = GossipNode.builder().config(config);
+			if (properties.enabled()) {
+				builder.seedProvider(IsolatedSeeds.of(seeds.getObject(), properties, environment));
+			}
+			else {
+				builder.standalone();
+			}
 			if (Threading.VIRTUAL.isActive(environment)) {
-				builder
-					.dispatcherThreadFactory(new VirtualThreadTaskExecutor("gossip-events-").getVirtualThreadFactory());
+				builder.threadFactory(new VirtualThreadTaskExecutor("gossip-").getVirtualThreadFactory());
 			}
 			customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
 			return builder.build();

@@ -1,56 +1,52 @@
 package io.gossip.boot.autoconfigure;
 
-import java.time.Duration;
-import java.util.Collections;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 
-import io.gossip.config.AntiEntropySettings;
-import io.gossip.config.DisseminationSettings;
-import io.gossip.config.FailureDetectionSettings;
-import io.gossip.config.GossipConfig;
-import io.gossip.GossipException;
-import io.gossip.config.HealingSettings;
-import io.gossip.config.JoinSettings;
-import io.gossip.config.LeaveSettings;
-import io.gossip.config.LimitSettings;
-import io.gossip.config.NodeSettings;
 import io.gossip.ServiceMetadata;
-import io.gossip.config.SslSettings;
-import io.gossip.config.TransportSettings;
-import io.gossip.Zone;
 import io.gossip.boot.GossipConfigCustomizer;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.config.Setting;
+import io.gossip.config.Settings;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 import org.springframework.util.unit.DataSize;
 
 /**
- * Applies the {@code gossip.*} properties to the settings of the node. Its order is 0, so
- * customizers with a higher order can override the properties.
+ * Binds each {@link Setting} to the {@code gossip.*} property of the same name. Only
+ * properties that are set are passed on, so the defaults stay with the core.
  */
 final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, Ordered {
 
-	static final int PORT_RANGE_IF_UNSET = 10;
+	/**
+	 * These are often placeholders such as {@code ${HOSTNAME:}}, so blank means unset. A
+	 * blank key, in contrast, must stay an error, or a missing secret would silently turn
+	 * encryption off.
+	 */
+	private static final Set<Setting<?>> UNSET_IF_BLANK = Set.of(Settings.NODE_NAME, Settings.ADVERTISE_ADDRESS);
 
-	private final GossipProperties properties;
+	private final Binder binder;
 
-	private final String serviceName;
+	private final String applicationName;
+
+	private final @Nullable String sslBundle;
 
 	private final @Nullable SslBundles bundles;
 
-	/**
-	 * Creates a customizer.
-	 * @param properties the properties
-	 * @param serviceName the name of the service that this application provides, unless
-	 * the metadata of the node names another one
-	 * @param bundles the SSL bundles, null if the application has none
-	 */
-	PropertiesGossipConfigCustomizer(GossipProperties properties, String serviceName, @Nullable SslBundles bundles) {
-		this.properties = properties;
-		this.serviceName = serviceName;
+	PropertiesGossipConfigCustomizer(Environment environment, GossipProperties properties,
+			@Nullable SslBundles bundles) {
+		this.binder = Binder.get(environment);
+		this.applicationName = environment.getProperty("spring.application.name", "");
+		this.sslBundle = properties.security().ssl().bundle();
 		this.bundles = bundles;
 	}
 
@@ -61,87 +57,52 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 
 	@Override
 	public void customize(GossipConfig.Builder builder) {
-		GossipProperties.Join join = this.properties.join();
-		GossipProperties.Healing healing = this.properties.healing();
-		builder.node((defaults) -> node())
-			.transport(this::transport)
-			.join((defaults) -> new JoinSettings(join.initialRetryInterval(), join.maxRetryInterval(),
-					join.attemptTimeout(),
-					bytes("join.max-snapshot-traffic-per-second", join.maxSnapshotTrafficPerSecond())))
-			.failureDetection((defaults) -> failureDetection())
-			.dissemination((defaults) -> dissemination())
-			.antiEntropy((defaults) -> antiEntropy())
-			.healing((defaults) -> new HealingSettings(healing.interval(), healing.retention()))
-			.leave((defaults) -> new LeaveSettings(this.properties.leave().timeout()))
-			.limits((defaults) -> limits())
-			.security((defaults) -> this.properties.security().settings(certificates()));
+		builder.metadata(ServiceMetadata.SERVICE,
+				this.applicationName.isBlank() ? "application" : this.applicationName);
+		for (Setting<?> setting : Setting.all()) {
+			if (setting.equals(Settings.METADATA)) {
+				bind(setting, Bindable.mapOf(String.class, String.class))
+					.ifPresent((metadata) -> metadata.forEach(builder::metadata));
+			}
+			else {
+				apply(setting, builder);
+			}
+		}
+		if (StringUtils.hasText(this.sslBundle)) {
+			builder.sslContext(SslBundleContext.of(this.sslBundle, this.bundles));
+		}
 	}
 
-	private @Nullable SslSettings certificates() {
-		String bundle = this.properties.security().ssl().bundle();
-		return StringUtils.hasText(bundle) ? SslSettings.of(SslBundleContext.of(bundle, this.bundles)) : null;
+	@SuppressWarnings("unchecked") // read() converts to the type of the setting
+	private <T> void apply(Setting<T> setting, GossipConfig.Builder builder) {
+		read(setting).ifPresent((value) -> builder.set(setting, (T) value));
 	}
 
-	private NodeSettings node() {
-		GossipProperties.Node node = this.properties.node();
-		SortedMap<String, String> metadata = new TreeMap<>(node.metadata());
-		metadata.putIfAbsent(ServiceMetadata.SERVICE, this.serviceName);
-		// An empty name means that none is configured. It may come from a placeholder
-		// such as ${HOSTNAME:} whose variable is not set.
-		String name = (StringUtils.hasText(node.name())) ? node.name() : null;
-		return new NodeSettings(this.properties.cluster(), name, new Zone(node.zone()),
-				Collections.unmodifiableSortedMap(metadata),
-				PathSetting.parse("node.state-directory", node.stateDirectory(), "a directory"));
+	private Optional<?> read(Setting<?> setting) {
+		if (setting.isSize()) {
+			return bind(setting, Bindable.of(DataSize.class)).map((size) -> bytes(setting, size));
+		}
+		if (setting.type() == List.class) {
+			return bind(setting, Bindable.listOf(String.class));
+		}
+		if (setting.type() == Path.class) {
+			return bind(setting, Bindable.of(String.class))
+				.map((path) -> PathSetting.parse(setting.name(), path, "a directory"));
+		}
+		if (UNSET_IF_BLANK.contains(setting)) {
+			return bind(setting, Bindable.of(String.class)).filter(StringUtils::hasText);
+		}
+		return bind(setting, Bindable.of(setting.type()));
 	}
 
-	private TransportSettings transport(TransportSettings defaults) {
-		GossipProperties.Transport transport = this.properties.transport();
-		int port = (transport.port() != null) ? transport.port() : defaults.port();
-		int portRangeIfUnset = (transport.port() != null) ? 1 : PORT_RANGE_IF_UNSET;
-		int portRange = (transport.portRange() != null) ? transport.portRange() : portRangeIfUnset;
-		String advertiseAddress = (StringUtils.hasText(transport.advertiseAddress())) ? transport.advertiseAddress()
-				: null;
-		return new TransportSettings(transport.bindAddress(), port, portRange, advertiseAddress,
-				transport.advertisePort(), bytes("transport.max-datagram-size", transport.maxDatagramSize()),
-				bytes("transport.max-frame-size", transport.maxFrameSize()), transport.maxConnections(),
-				transport.connectTimeout(), transport.idleTimeout());
+	private <T> Optional<T> bind(Setting<?> setting, Bindable<T> target) {
+		return Optional.ofNullable(this.binder.bind("gossip." + setting.name(), target).orElse(null));
 	}
 
-	private FailureDetectionSettings failureDetection() {
-		GossipProperties.FailureDetection detection = this.properties.failureDetection();
-		Duration probeTimeout = (detection.probeTimeout() != null) ? detection.probeTimeout()
-				: FailureDetectionSettings.defaultProbeTimeout(detection.probeInterval());
-		return new FailureDetectionSettings(detection.probeInterval(), probeTimeout, detection.indirectProbes(),
-				detection.toleratedPause(), detection.maxSuspicionFactor(), detection.suspicionConfirmations(),
-				detection.maxLocalHealth(), detection.zoneUnreachableTimeout(), detection.maxAnnouncedPause());
-	}
-
-	private DisseminationSettings dissemination() {
-		GossipProperties.Dissemination dissemination = this.properties.dissemination();
-		return new DisseminationSettings(dissemination.gossipInterval(), dissemination.gossipFanout(),
-				dissemination.eagerFanout(), dissemination.eagerDelay(), dissemination.maxSends(),
-				bytes("dissemination.max-traffic-per-second", dissemination.maxTrafficPerSecond()),
-				dissemination.crossZoneShare());
-	}
-
-	private AntiEntropySettings antiEntropy() {
-		GossipProperties.AntiEntropy antiEntropy = this.properties.antiEntropy();
-		return new AntiEntropySettings(antiEntropy.interval(), antiEntropy.divergenceDelay(), antiEntropy.mode(),
-				bytes("anti-entropy.max-traffic-per-second", antiEntropy.maxTrafficPerSecond()));
-	}
-
-	private LimitSettings limits() {
-		GossipProperties.Limits limits = this.properties.limits();
-		return new LimitSettings(limits.maxMembers(), limits.maxRumors(), limits.maxTombstones(),
-				bytes("limits.max-metadata-size", limits.maxMetadataSize()), limits.maxSuspicions(),
-				limits.maxCorrectionsPerSecond(), limits.maxQueuedEvents(), limits.maxBroadcastsPerSecond(),
-				limits.maxQueuedBroadcasts(), limits.maxQueuedMessages());
-	}
-
-	private static int bytes(String setting, DataSize size) {
+	private static int bytes(Setting<?> setting, DataSize size) {
 		long bytes = size.toBytes();
 		if (bytes != (int) bytes) {
-			throw new GossipException.InvalidSetting(setting, bytes, "must be less than 2 GB");
+			throw new InvalidSettingException(setting.name(), bytes, "must be less than 2 GB");
 		}
 		return (int) bytes;
 	}

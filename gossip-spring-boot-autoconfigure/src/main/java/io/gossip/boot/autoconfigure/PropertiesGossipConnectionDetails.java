@@ -4,9 +4,9 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.gossip.config.SeedProvider;
 import io.gossip.boot.GossipConnectionDetails;
-import io.gossip.internal.runtime.NettyGossipCluster;
+import io.gossip.config.SeedProvider;
+import io.gossip.node.GossipNode;
 
 /**
  * Provides the seeds that the {@code gossip.seeds} and {@code gossip.seeds-file}
@@ -21,7 +21,7 @@ final class PropertiesGossipConnectionDetails implements GossipConnectionDetails
 		List<String> all = new ArrayList<>(properties.seeds());
 		// This builder only checks the seeds. Without it, a malformed seed would be found
 		// only when the node joins.
-		NettyGossipCluster.builder().seeds(all.toArray(String[]::new));
+		GossipNode.builder().seeds(all.toArray(String[]::new));
 		Path file = PathSetting.parse("seeds-file", properties.seedsFile(), "a file");
 		if (file != null) {
 			// This adds only the path of the file, as one seed. The node reads the file

@@ -5,7 +5,7 @@ import java.util.function.Supplier;
 
 import javax.net.ssl.SSLContext;
 
-import io.gossip.GossipException.InvalidSetting;
+import io.gossip.config.InvalidSettingException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.ssl.SslBundle;
@@ -27,12 +27,12 @@ final class SslBundleContext implements Supplier<SSLContext> {
 	 * Returns the context of a bundle.
 	 * @param name the name of the bundle
 	 * @param bundles all bundles, null if the application has none
-	 * @throws InvalidSetting if there is no such bundle
+	 * @throws InvalidSettingException if there is no such bundle
 	 */
 	static SslBundleContext of(String name, @Nullable SslBundles bundles) {
 		List<String> names = (bundles != null) ? bundles.getBundleNames().stream().sorted().toList() : List.of();
 		if (bundles == null || !names.contains(name)) {
-			throw new InvalidSetting("security.ssl.bundle", "'" + name + "'",
+			throw new InvalidSettingException("security.ssl.bundle", "'" + name + "'",
 					"must be the name of an SSL bundle, which spring.ssl.bundle.pem or spring.ssl.bundle.jks defines; "
 							+ (names.isEmpty() ? "there is none" : "there is " + String.join(", ", names)));
 		}

@@ -1,13 +1,14 @@
 package io.gossip.boot.autoconfigure;
 
-import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+
+import io.gossip.config.Setting;
 
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -19,15 +20,15 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * Finds properties below {@code gossip} that do not exist, such as {@code gossip.seed}.
- * Spring Boot ignores such properties silently. This class describes each of them in a
- * sentence, which suggests the property that was probably meant.
+ * Finds properties below {@code gossip} that do not exist, such as {@code gossip.seed},
+ * which Spring Boot would ignore silently. Each warning suggests the property that was
+ * probably meant.
  */
 public final class UnknownProperties {
 
 	private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("gossip");
 
-	/** The valid properties that {@link GossipProperties} does not contain. */
+	/** The valid properties that are neither settings nor {@link GossipProperties}. */
 	private static final List<String> OTHERS = List.of("gossip.test.isolated", "gossip.test.seed-beans");
 
 	/**
@@ -36,13 +37,9 @@ public final class UnknownProperties {
 	 */
 	private static final int DISTANCE_MAX = 4;
 
-	private final List<String> sentences;
+	private final List<String> warnings;
 
-	/**
-	 * Searches for unknown properties.
-	 * @param environment the environment of the application
-	 */
-	public UnknownProperties(Environment environment) {
+	UnknownProperties(Environment environment) {
 		Map<String, String> found = new TreeMap<>();
 		List<Known> known = known();
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
@@ -53,25 +50,26 @@ public final class UnknownProperties {
 				iterable.stream()
 					.filter(ROOT::isAncestorOf)
 					.filter((name) -> known.stream().noneMatch((each) -> each.accepts(name)))
-					.forEach((name) -> found.putIfAbsent(name.toString(), sentence(name, source, known)));
+					.forEach((name) -> found.putIfAbsent(name.toString(), warning(name, source, known)));
 			}
 		}
-		this.sentences = List.copyOf(found.values());
+		this.warnings = List.copyOf(found.values());
 	}
 
-	/** Returns a sentence for each unknown property. */
-	public List<String> sentences() {
-		return this.sentences;
+	/** Returns a warning for each unknown property. */
+	public List<String> warnings() {
+		return this.warnings;
 	}
 
-	private static String sentence(ConfigurationPropertyName name, ConfigurationPropertySource source,
+	private static String warning(ConfigurationPropertyName name, ConfigurationPropertySource source,
 			List<Known> known) {
 		Origin origin = Origin.from(source.getConfigurationProperty(name));
 		String text = "The property '" + name + "'" + ((origin != null) ? " (" + origin + ")" : "")
 				+ " does not exist and has no effect.";
 		return known.stream()
-			.map((each) -> each.name().toString())
-			.min(Comparator.comparingInt((candidate) -> distance(name.toString(), candidate)))
+			.map((each) -> each.suggestionFor(name.toString()))
+			.min(Comparator.<String>comparingInt((candidate) -> distance(name.toString(), candidate))
+				.thenComparingInt((candidate) -> edits(name.toString(), candidate)))
 			.filter((nearest) -> distance(name.toString(), nearest) <= DISTANCE_MAX)
 			.map((nearest) -> text + " Did you mean '" + nearest + "'?")
 			.orElse(text);
@@ -80,11 +78,13 @@ public final class UnknownProperties {
 	/**
 	 * Returns how many letters must be changed to turn one name into the other. If the
 	 * names differ only before their last dot, as in {@code gossip.port} and
-	 * {@code gossip.transport.port}, this counts as one letter.
+	 * {@code gossip.transport.port}, this counts as one letter, and a missing or
+	 * superfluous {@code advanced} counts as none.
 	 */
 	private static int distance(String name, String candidate) {
 		int grouped = 1 + edits(lastPart(name), lastPart(candidate));
-		return Math.min(edits(name, candidate), grouped);
+		int moved = edits(name.replace(".advanced.", "."), candidate.replace(".advanced.", "."));
+		return Math.min(edits(name, candidate), Math.min(moved, grouped));
 	}
 
 	private static String lastPart(String name) {
@@ -110,10 +110,10 @@ public final class UnknownProperties {
 	}
 
 	private static List<Known> known() {
-		return Stream
-			.concat(known(ROOT, GossipProperties.class),
-					OTHERS.stream().map((name) -> new Known(ConfigurationPropertyName.of(name), false)))
-			.toList();
+		List<Known> known = new ArrayList<>(known(ROOT, GossipProperties.class).toList());
+		Setting.all().forEach((setting) -> known.add(new Known(ROOT.append(setting.name()), setting.type())));
+		OTHERS.forEach((name) -> known.add(new Known(ConfigurationPropertyName.of(name), Boolean.class)));
+		return known;
 	}
 
 	private static Stream<Known> known(ConfigurationPropertyName prefix, Class<?> group) {
@@ -125,23 +125,26 @@ public final class UnknownProperties {
 		if (component.getType().isRecord()) {
 			return known(name, component.getType());
 		}
-		boolean hasElements = component.getGenericType() instanceof ParameterizedType
-				&& (Map.class.isAssignableFrom(component.getType())
-						|| Collection.class.isAssignableFrom(component.getType()));
-		return Stream.of(new Known(name, hasElements));
+		return Stream.of(new Known(name, component.getType()));
 	}
 
-	/**
-	 * A property that the library knows.
-	 *
-	 * @param name its name
-	 * @param hasElements whether the property is a map or a list, so that properties
-	 * below its name are valid as well
-	 */
-	private record Known(ConfigurationPropertyName name, boolean hasElements) {
+	/** A property that exists. The names below a map or a list are valid as well. */
+	private record Known(ConfigurationPropertyName name, Class<?> type) {
+
+		/**
+		 * Returns this name, followed by the key if the other name is an entry of this
+		 * map.
+		 */
+		String suggestionFor(String other) {
+			String own = this.name.toString();
+			String marker = "." + lastPart(own) + ".";
+			int at = (this.type == Map.class) ? other.indexOf(marker) : -1;
+			return (at >= 0) ? own + "." + other.substring(at + marker.length()) : own;
+		}
 
 		boolean accepts(ConfigurationPropertyName other) {
-			return this.name.equals(other) || (this.hasElements && this.name.isAncestorOf(other));
+			boolean hasElements = this.type == Map.class || this.type == List.class;
+			return this.name.equals(other) || (hasElements && this.name.isAncestorOf(other));
 		}
 
 	}

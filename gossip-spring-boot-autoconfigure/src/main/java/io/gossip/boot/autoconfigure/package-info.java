@@ -1,8 +1,7 @@
 /**
- * The auto-configuration of a gossip node: the settings from {@code gossip.*}, the node
- * itself, and the customizers of both. Uses {@code io.gossip},
- * {@code io.gossip.internal.runtime}, the observer of {@code io.gossip.internal.protocol}
- * and {@code io.gossip.boot}.
+ * Auto-configuration of the node: its properties, its lifecycle and its application
+ * events. The public classes here are shared with the other auto-configurations, and
+ * applications do not need them.
  */
 @NullMarked
 package io.gossip.boot.autoconfigure;

@@ -3,15 +3,15 @@ package io.gossip.boot.cache;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
-import io.gossip.GossipCluster;
-import io.gossip.GossipException;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.node.GossipNode;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
-import org.springframework.boot.LazyInitializationExcludeFilter;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -24,13 +24,14 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.util.ClassUtils;
 
 /**
- * Shares the caches that {@code gossip.cache.names} lists: what one instance evicts from
- * such a cache, all instances evict.
+ * {@link EnableAutoConfiguration Auto-configuration} for cache invalidation across
+ * instances: what one instance evicts from a cache in {@code gossip.cache.names}, all
+ * instances evict.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
-@ConditionalOnClass(GossipCluster.class)
+@ConditionalOnClass(GossipNode.class)
 @Conditional(GossipCacheAutoConfiguration.OnCacheNames.class)
-@ConditionalOnSingleCandidate(GossipCluster.class)
+@ConditionalOnSingleCandidate(GossipNode.class)
 @ConditionalOnBean(GossipProperties.class)
 public final class GossipCacheAutoConfiguration {
 
@@ -47,19 +48,19 @@ public final class GossipCacheAutoConfiguration {
 	}
 
 	@Bean
-	@ConditionalOnMissingBean(name = "gossipSharedCaches")
-	SharedCaches gossipSharedCaches(GossipCluster cluster, GossipProperties properties) {
+	@ConditionalOnMissingBean
+	SharedCaches gossipSharedCaches(GossipNode node, GossipProperties properties) {
 		if (!ClassUtils.isPresent(DECORATOR, getClass().getClassLoader())) {
-			throw new GossipException.InvalidSetting("cache.names", properties.cache().names(),
+			throw new InvalidSettingException("cache.names", properties.cache().names(),
 					"needs the library org.springframework:spring-context-support. Add spring-boot-starter-cache");
 		}
 		for (String name : properties.cache().names()) {
 			if (name.isBlank() || name.getBytes(StandardCharsets.UTF_8).length > NAME_BYTES_MAX) {
-				throw new GossipException.InvalidSetting("cache.names", "'" + name + "'",
+				throw new InvalidSettingException("cache.names", "'" + name + "'",
 						"must contain only names of 1 to " + NAME_BYTES_MAX + " bytes");
 			}
 		}
-		return new SharedCaches(cluster, Set.copyOf(properties.cache().names()));
+		return new SharedCaches(node, Set.copyOf(properties.cache().names()));
 	}
 
 	@Bean
@@ -73,11 +74,6 @@ public final class GossipCacheAutoConfiguration {
 			}
 
 		};
-	}
-
-	@Bean
-	static LazyInitializationExcludeFilter gossipCacheLazyInitializationExcludeFilter() {
-		return LazyInitializationExcludeFilter.forBeanTypes(SharedCaches.class);
 	}
 
 	/** Matches if the application lists caches. */

@@ -5,23 +5,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
-import io.gossip.cache.SharedEvictions;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
 import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 
 /**
- * A cache that tells the other instances what it evicts, clears or replaces.
+ * A cache that tells the other instances what it evicts, clears or replaces. A put that
+ * follows a miss on the same thread is treated as a load, as {@code @Cacheable} does it,
+ * and is not broadcast.
  *
  * <p>
- * If {@code @Cacheable} finds no value, it loads one and puts it into the cache. The
- * other instances need not know this. So if a thread looks for a key, finds nothing and
- * then puts a value, this class sends nothing.
- *
- * <p>
- * Spring Boot knows the superclass, and so it finds the metrics of the cache behind this
- * one. This class overrides all methods of the superclass that depend on transactions.
+ * It extends {@link TransactionAwareCacheDecorator} only because Spring Boot unwraps that
+ * class to find a cache's metrics, and overrides everything that depends on transactions.
  */
 final class SharedCache extends TransactionAwareCacheDecorator {
 
@@ -55,7 +51,7 @@ final class SharedCache extends TransactionAwareCacheDecorator {
 	private final Map<Load, Long> loads = new ConcurrentHashMap<>();
 
 	/**
-	 * A value that was not in the cache, and that a thread probably loads now.
+	 * A cache miss, after which a thread is probably loading the value.
 	 *
 	 * @param thread the identity of the thread
 	 * @param key the key of the value
@@ -124,7 +120,7 @@ final class SharedCache extends TransactionAwareCacheDecorator {
 		if (this.loads.size() >= LOADS_MAX) {
 			this.loads.clear();
 		}
-		this.loads.put(new Load(thread, key), System.nanoTime());
+		this.loads.put(new Load(thread, key), this.evictions.nanoTime());
 	}
 
 	private boolean isLoaded(Object key) {
@@ -132,7 +128,7 @@ final class SharedCache extends TransactionAwareCacheDecorator {
 		if (since == null) {
 			since = this.loads.remove(new Load(ANY_THREAD, key));
 		}
-		return since != null && System.nanoTime() - since < LOADING_NANOS;
+		return since != null && this.evictions.nanoTime() - since < LOADING_NANOS;
 	}
 
 	@Override
@@ -140,7 +136,7 @@ final class SharedCache extends TransactionAwareCacheDecorator {
 		boolean isLoaded = isLoaded(key);
 		getTargetCache().put(key, value);
 		if (!isLoaded) {
-			AfterCommit.run(() -> this.evictions.replaced(System.nanoTime(), getName(), key));
+			AfterCommit.run(() -> this.evictions.replaced(getName(), key));
 		}
 	}
 
@@ -162,7 +158,7 @@ final class SharedCache extends TransactionAwareCacheDecorator {
 			// Evict the key again, because another thread may have loaded the old value
 			// before the commit.
 			getTargetCache().evict(key);
-			this.evictions.evicted(System.nanoTime(), getName(), key);
+			this.evictions.evicted(getName(), key);
 		});
 	}
 
@@ -182,7 +178,7 @@ final class SharedCache extends TransactionAwareCacheDecorator {
 	private void cleared() {
 		share(() -> {
 			getTargetCache().clear();
-			this.evictions.cleared(System.nanoTime(), getName());
+			this.evictions.cleared(getName());
 		});
 	}
 

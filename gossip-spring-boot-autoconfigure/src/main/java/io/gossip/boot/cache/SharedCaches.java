@@ -5,16 +5,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
-import io.gossip.GossipCluster;
-import io.gossip.cache.SharedEvictions;
-import io.gossip.internal.topics.TopicRunner;
+import io.gossip.node.GossipNode;
 import org.aopalliance.intercept.MethodInterceptor;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.cache.Cache;
@@ -28,16 +22,12 @@ import org.springframework.context.SmartLifecycle;
  */
 final class SharedCaches implements SharedEvictions.Caches, SmartLifecycle {
 
-	private static final Logger LOGGER = LoggerFactory.getLogger(SharedCaches.class);
-
 	/**
 	 * The lifecycle phase of the shared caches. Spring stops beans with a high phase
 	 * first. This phase is higher than that of the node, so the last evictions are sent
 	 * before the node leaves.
 	 */
 	private static final int PHASE = Integer.MAX_VALUE - 256;
-
-	private final GossipCluster cluster;
 
 	private final Set<String> names;
 
@@ -46,17 +36,11 @@ final class SharedCaches implements SharedEvictions.Caches, SmartLifecycle {
 	/** The shared caches of each cache manager, by name. */
 	private final List<Map<String, SharedCache>> managers = new CopyOnWriteArrayList<>();
 
-	private volatile @Nullable TopicRunner runner;
+	private volatile boolean isRunning;
 
-	SharedCaches(GossipCluster cluster, Set<String> names) {
-		this.cluster = cluster;
+	SharedCaches(GossipNode node, Set<String> names) {
 		this.names = names;
-		this.evictions = new SharedEvictions(System.nanoTime(), this, ThreadLocalRandom.current().nextInt(),
-				this::broadcast);
-	}
-
-	private void broadcast(String topic, byte[] payload) {
-		TopicRunner.broadcast(this.cluster, topic, payload, this.evictions::refused);
+		this.evictions = new SharedEvictions(node.services(), this);
 	}
 
 	/**
@@ -120,23 +104,18 @@ final class SharedCaches implements SharedEvictions.Caches, SmartLifecycle {
 
 	@Override
 	public void start() {
-		this.runner = new TopicRunner(this.cluster, SharedEvictions.TOPIC, this.evictions,
-				(missed) -> LOGGER.debug("Cleared the caches {}: {}", this.names, missed));
+		this.isRunning = true;
 	}
 
 	@Override
 	public void stop() {
-		TopicRunner running = this.runner;
-		if (running != null) {
-			this.runner = null;
-			this.evictions.flush();
-			running.close();
-		}
+		this.isRunning = false;
+		this.evictions.flush();
 	}
 
 	@Override
 	public boolean isRunning() {
-		return this.runner != null;
+		return this.isRunning;
 	}
 
 }

@@ -1,7 +1,4 @@
-/**
- * Spring caches that several instances share: what one evicts, all evict. Uses {@code
- * io.gossip.cache} and the auto-configuration.
- */
+/** Invalidation of Spring caches across instances. */
 @NullMarked
 package io.gossip.boot.cache;
 

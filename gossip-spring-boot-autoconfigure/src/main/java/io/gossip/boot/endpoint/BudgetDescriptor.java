@@ -2,9 +2,10 @@ package io.gossip.boot.endpoint;
 
 import java.util.List;
 
-import io.gossip.NodeStatus;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.diagnostics.DropReason;
+import io.gossip.diagnostics.NodeStatus;
 
 /**
  * The limit of one kind of traffic, and how often the node has reached it. Probes have no
@@ -17,20 +18,20 @@ import io.gossip.diagnostics.DropReason;
  * @param postponed how often the node sent something later because of the limit, or
  * referred a joiner to other members
  */
-public record BudgetDescriptor(String traffic, long bytesPerSecond, long postponed) {
+record BudgetDescriptor(String traffic, long bytesPerSecond, long postponed) {
 
 	/** How many times more bytes broadcasts may use than membership updates. */
 	private static final long MESSAGES_FACTOR = 4;
 
 	static List<BudgetDescriptor> of(NodeStatus status, GossipConfig config) {
 		return List.of(
-				new BudgetDescriptor("rumor", config.dissemination().maxTrafficPerSecond(),
+				new BudgetDescriptor("rumor", config.get(AdvancedSettings.MAX_RUMOR_TRAFFIC),
 						drops(status, DropReason.RUMOR_BUDGET)),
-				new BudgetDescriptor("message", MESSAGES_FACTOR * config.dissemination().maxTrafficPerSecond(),
+				new BudgetDescriptor("message", MESSAGES_FACTOR * config.get(AdvancedSettings.MAX_RUMOR_TRAFFIC),
 						drops(status, DropReason.MESSAGE_BUDGET)),
-				new BudgetDescriptor("bulk", config.antiEntropy().maxTrafficPerSecond(),
+				new BudgetDescriptor("bulk", config.get(AdvancedSettings.MAX_SYNC_TRAFFIC),
 						drops(status, DropReason.BULK_BUDGET)),
-				new BudgetDescriptor("snapshot", config.join().maxSnapshotTrafficPerSecond(),
+				new BudgetDescriptor("snapshot", config.get(AdvancedSettings.MAX_SNAPSHOT_TRAFFIC),
 						drops(status, DropReason.SNAPSHOTS_LIMIT)));
 	}
 

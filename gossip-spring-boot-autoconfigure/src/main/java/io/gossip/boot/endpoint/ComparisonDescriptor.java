@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param summary the result in words, or the reason why the views could not be compared
  * @param differences one sentence for each difference
  */
-public record ComparisonDescriptor(@Nullable Boolean equal, String summary, List<String> differences) {
+record ComparisonDescriptor(@Nullable Boolean equal, String summary, List<String> differences) {
 
 	static ComparisonDescriptor of(ViewComparison comparison, String peer) {
 		int count = comparison.differences().size();

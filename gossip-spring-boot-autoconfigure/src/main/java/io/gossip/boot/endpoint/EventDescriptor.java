@@ -2,8 +2,12 @@ package io.gossip.boot.endpoint;
 
 import java.time.Instant;
 
+import io.gossip.ClusterEvent;
 import io.gossip.ClusterView;
-import io.gossip.MembershipEvent;
+import io.gossip.Member;
+import io.gossip.MemberEvent;
+import io.gossip.MemberStatus;
+import io.gossip.NodeEvent;
 import io.gossip.NodeId;
 import org.jspecify.annotations.Nullable;
 
@@ -26,38 +30,42 @@ import org.jspecify.annotations.Nullable;
  * other events
  * @param viewHash the view hash of this node when it handled the event
  */
-public record EventDescriptor(Instant time, String kind, String member, String id, long incarnation,
-		@Nullable String accuser, @Nullable Integer confirmations, @Nullable Long suspectedMillis,
-		@Nullable String change, String viewHash) {
+record EventDescriptor(Instant time, String kind, String member, String id, long incarnation, @Nullable String accuser,
+		@Nullable Integer confirmations, @Nullable Long suspectedMillis, @Nullable String change, String viewHash) {
 
-	static EventDescriptor of(MembershipEvent event, Instant time, ClusterView view) {
+	static EventDescriptor of(ClusterEvent event, Instant time, ClusterView view, Member self) {
 		String accuser = null;
 		Integer confirmations = null;
 		Long suspectedMillis = null;
 		String change = null;
-		if (event instanceof MembershipEvent.Suspected suspected) {
+		if (event instanceof MemberEvent.Suspected suspected) {
 			accuser = name(suspected.accuser(), view);
 		}
-		else if (event instanceof MembershipEvent.Failed failed) {
+		else if (event instanceof MemberEvent.Failed failed) {
 			accuser = (failed.accuser() != null) ? name(failed.accuser(), view) : null;
 			confirmations = failed.confirmations();
 			suspectedMillis = failed.suspectedFor().toMillis();
 		}
-		else if (event instanceof MembershipEvent.Updated updated) {
+		else if (event instanceof MemberEvent.Updated updated) {
 			change = updated.isRestart() ? "restart" : "content";
 		}
-		else if (event instanceof MembershipEvent.Conflicted conflicted) {
-			change = "rival at " + conflicted.rival();
+		else if (event instanceof NodeEvent.NameConflict conflict) {
+			change = "duplicate at " + conflict.duplicate();
 		}
-		else if (event instanceof MembershipEvent.ZoneUnreachable unreachable) {
+		else if (event instanceof NodeEvent.ZoneUnreachable unreachable) {
 			change = unreachable.zone().name();
 		}
-		else if (event instanceof MembershipEvent.ZoneReachable reachable) {
+		else if (event instanceof NodeEvent.ZoneReachable reachable) {
 			change = reachable.zone().name();
 		}
-		return new EventDescriptor(time, event.getClass().getSimpleName(), event.member().name(),
-				event.member().id().toString(), event.incarnation(), accuser, confirmations, suspectedMillis, change,
-				view.hashText());
+		Member subject = self;
+		long incarnation = view.find(self.id()).map(MemberStatus::incarnation).orElse(0L);
+		if (event instanceof MemberEvent other) {
+			subject = other.member();
+			incarnation = other.incarnation();
+		}
+		return new EventDescriptor(time, event.getClass().getSimpleName(), subject.name(), subject.id().toString(),
+				incarnation, accuser, confirmations, suspectedMillis, change, view.hashText());
 	}
 
 	/** Returns the name of a member, or its identity if it is unknown. */

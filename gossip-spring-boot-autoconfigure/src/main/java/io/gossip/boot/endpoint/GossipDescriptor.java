@@ -24,17 +24,16 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param status the state of the protocol
  * @param queues how many updates, broadcasts and events wait
  * @param budgets the traffic limits
- * @param security how the node protects its packets, with the ids of its keys; null if
- * the node sends no packets
+ * @param security how the node encrypts its packets, with the ids of its keys
  * @param sentinels the members whose view this node compares with its own
  * @param spread how long updates took to reach this node, null if there were none
  * @param views which members hold which view, the view of this node first
  * @param revoked the names of the members that this application must not call
  * @param events recent events, newest first; null if the client already has this version
  */
-public record GossipDescriptor(Instant time, String version, NodeDescriptor node, String cluster, String viewHash,
+record GossipDescriptor(Instant time, String version, NodeDescriptor node, String cluster, String viewHash,
 		@Nullable List<MemberDescriptor> members, List<ZoneDescriptor> zones, StatusDescriptor status,
-		QueuesDescriptor queues, List<BudgetDescriptor> budgets, @Nullable SecurityStatus security,
+		QueuesDescriptor queues, List<BudgetDescriptor> budgets, SecurityStatus security,
 		List<SentinelDescriptor> sentinels, @Nullable SpreadDescriptor spread, List<ViewDescriptor> views,
 		List<String> revoked, @Nullable List<EventDescriptor> events) implements OperationResponseBody {
 }

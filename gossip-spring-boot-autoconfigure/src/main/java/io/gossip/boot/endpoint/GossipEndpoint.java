@@ -1,30 +1,28 @@
 package io.gossip.boot.endpoint;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.concurrent.CompletionException;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Predicate;
 
-import io.gossip.NodePhase;
-import io.gossip.NodeStatus;
 import io.gossip.ClusterView;
-import io.gossip.GossipCluster;
-import io.gossip.config.GossipConfig;
-import io.gossip.GossipException;
 import io.gossip.Member;
 import io.gossip.MemberStatus;
-import io.gossip.boot.CallFilter;
-import io.gossip.boot.GossipLifecycle;
-import io.gossip.internal.runtime.EventStatistics;
-import io.gossip.internal.runtime.NettyGossipCluster;
-import io.gossip.internal.runtime.SentinelStatus;
+import io.gossip.NodePhase;
+import io.gossip.boot.autoconfigure.GossipLifecycle;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
+import io.gossip.diagnostics.Diagnostics;
+import io.gossip.diagnostics.NodeStatus;
 import io.gossip.diagnostics.Observations;
+import io.gossip.node.GossipNode;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;
@@ -36,87 +34,61 @@ import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 /**
  * An {@link Endpoint @Endpoint} that shows the cluster as this node knows it, including
  * addresses and metadata. If {@code management.endpoint.gossip.access} is
- * {@code unrestricted}, requests to the endpoint can also make the node leave and rejoin.
+ * {@code unrestricted}, it can also make the node leave and rejoin.
  */
 @Endpoint(id = "gossip", defaultAccess = Access.READ_ONLY)
-public class GossipEndpoint {
+class GossipEndpoint {
 
-	/**
-	 * The order in which members are shown: first those that have neither failed nor
-	 * left, then by name and identity.
-	 */
+	/** Current members come before those that have failed or left. */
 	private static final Comparator<MemberStatus> ORDER = Comparator
 		.<MemberStatus, Boolean>comparing((status) -> !status.state().isIn())
 		.thenComparing((status) -> status.member().name())
 		.thenComparing((status) -> status.member().id());
 
-	/**
-	 * The maximum time that a request waits for the observations of the node, such as who
-	 * suspects whom. Without them, the answer contains less.
-	 */
-	private static final long OBSERVATIONS_MILLIS = 1000;
+	private static final Duration OBSERVATIONS_TIMEOUT = Duration.ofSeconds(1);
 
-	private final GossipCluster cluster;
+	/** Longer than the node's own timeout, whose message says more. */
+	private static final Duration COMPARISON_TIMEOUT = Duration.ofSeconds(5);
 
-	private final GossipConfig config;
+	private final GossipNode node;
 
 	private final RecentEvents events;
 
 	private final GossipLifecycle lifecycle;
 
-	private final CallFilter filter;
+	private final Predicate<Member> mayCall;
 
-	/**
-	 * Creates an endpoint.
-	 * @param cluster the node
-	 * @param config the settings of the node
-	 * @param events the recent events
-	 * @param lifecycle the lifecycle of the node
-	 * @param filter decides which members this application may call
-	 */
-	public GossipEndpoint(GossipCluster cluster, GossipConfig config, RecentEvents events, GossipLifecycle lifecycle,
-			CallFilter filter) {
-		this.cluster = cluster;
-		this.config = config;
+	GossipEndpoint(GossipNode node, RecentEvents events, GossipLifecycle lifecycle, Predicate<Member> mayCall) {
+		this.node = node;
 		this.events = events;
 		this.lifecycle = lifecycle;
-		this.filter = filter;
+		this.mayCall = mayCall;
 	}
 
 	/**
-	 * Returns the whole cluster, including remembered members that failed or left.
-	 * @param known the {@code version} of an earlier answer. If it is still the same, the
-	 * members and events are left out, so that the answer is small
+	 * Returns the whole cluster, including remembered members that have failed or left.
+	 * @param known the {@code version} of an earlier answer. If it is still current, the
+	 * members and events are omitted to keep the answer small.
 	 */
 	@ReadOperation
 	public GossipDescriptor gossip(@Nullable String known) {
-		long events = this.events.count();
-		ClusterView view = this.cluster.view();
+		long eventCount = this.events.count();
+		ClusterView view = this.node.cluster().view();
 		Observations observations = observations();
-		Instant now = this.events.now();
-		String version = version(view, events, observations);
+		Instant now = this.node.services().now();
+		String version = version(view, eventCount, observations);
 		boolean isKnown = version.equals(known);
-		NodeStatus status = this.cluster.status();
-		NettyGossipCluster netty = (this.cluster instanceof NettyGossipCluster ours) ? ours : null;
-		EventStatistics statistics = (netty != null) ? netty.eventStatistics() : new EventStatistics(0, 0, 0);
-		List<SentinelStatus> sentinels = (netty != null) ? netty.sentinels() : List.of();
-		return new GossipDescriptor(now, version, node(view), this.config.node().cluster(), view.hashText(),
+		Diagnostics diagnostics = this.node.diagnostics();
+		NodeStatus status = diagnostics.status();
+		GossipConfig config = this.node.config();
+		return new GossipDescriptor(now, version, describeNode(view), config.get(Settings.CLUSTER), view.hashText(),
 				isKnown ? null : members(view, observations, now), ZoneDescriptor.of(view, observations),
-				StatusDescriptor.of(status), QueuesDescriptor.of(status, statistics, this.config),
-				BudgetDescriptor.of(status, this.config), (netty != null) ? netty.security() : null,
-				sentinels.stream().map((sentinel) -> SentinelDescriptor.of(sentinel, view.hash())).toList(),
-				SpreadDescriptor.of(observations), ViewDescriptor.of(view, observations), revoked(view),
+				StatusDescriptor.of(status, config), QueuesDescriptor.of(status, config),
+				BudgetDescriptor.of(status, config), diagnostics.security(),
+				diagnostics.sentinels().stream().map((each) -> SentinelDescriptor.of(each, view.hash())).toList(),
+				SpreadDescriptor.of(observations), ViewDescriptor.of(view, observations),
+				view.members().stream().filter(this.mayCall.negate()).map(Member::name).sorted().toList(),
 				isKnown ? null : this.events.newestFirst());
-	}
-
-	private List<String> revoked(ClusterView view) {
-		return view.members()
-			.stream()
-			.map(MemberStatus::member)
-			.filter((member) -> !this.filter.mayCall(member))
-			.map(Member::name)
-			.sorted()
-			.toList();
 	}
 
 	private static List<MemberDescriptor> members(ClusterView view, Observations observations, Instant now) {
@@ -128,124 +100,102 @@ public class GossipEndpoint {
 	}
 
 	/**
-	 * Returns a text that changes whenever members or events change. The version of the
-	 * view counts its changes. At each start of the node, the count begins again, so the
-	 * text also contains the instance, a number that is new at each start.
+	 * Returns a token that changes whenever members or events do. It includes the
+	 * instance because the version of the view starts over at each start of the node.
 	 */
-	private String version(ClusterView view, long events, Observations observations) {
-		boolean isStarted = this.cluster.status().phase() != NodePhase.STOPPED;
-		int instance = isStarted ? this.cluster.localMember().instance() : 0;
+	private String version(ClusterView view, long eventCount, Observations observations) {
+		int instance = (this.node.phase() != NodePhase.STOPPED) ? this.node.cluster().localMember().instance() : 0;
 		int accusers = observations.accusers().values().stream().mapToInt(List::size).sum();
-		return HexFormat.of().toHexDigits(instance) + "-" + view.version() + "-" + events + "-" + accusers;
+		return HexFormat.of().toHexDigits(instance) + "-" + view.version() + "-" + eventCount + "-" + accusers;
 	}
 
-	/**
-	 * Returns what the node has observed of other members beyond its view, such as who
-	 * suspects whom. If the event loop of the node does not answer, returns no
-	 * observations, so that the endpoint can still show everything else.
-	 */
+	/** Returns none if the node's thread is stuck, so that the rest can be shown. */
 	private Observations observations() {
-		if (!(this.cluster instanceof NettyGossipCluster netty)) {
+		try {
+			return await(this.node.diagnostics().observations(), OBSERVATIONS_TIMEOUT);
+		}
+		catch (ExecutionException | TimeoutException ex) {
 			return Observations.NONE;
 		}
+	}
+
+	private <T> T await(CompletionStage<T> stage, Duration timeout) throws ExecutionException, TimeoutException {
 		try {
-			return netty.observations().toCompletableFuture().get(OBSERVATIONS_MILLIS, TimeUnit.MILLISECONDS);
+			return this.node.services().await(stage.toCompletableFuture(), timeout);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			return Observations.NONE;
-		}
-		catch (ExecutionException | TimeoutException | GossipException ex) {
-			return Observations.NONE;
+			throw new ExecutionException(ex);
 		}
 	}
 
-	/**
-	 * Lets the node leave the cluster while the application runs on, or restarts the
-	 * node.
-	 * @param action {@code leave} or {@code rejoin}
-	 * @return the node afterwards
-	 */
+	/** Makes the node leave or rejoin while the application keeps running. */
 	@WriteOperation
 	public NodeDescriptor change(Action action) {
 		switch (action) {
-			case LEAVE -> this.lifecycle.leaveOnly();
+			case LEAVE -> this.lifecycle.leave();
 			case REJOIN -> this.lifecycle.rejoin();
 		}
-		return node(this.cluster.view());
-	}
-
-	/** An action of the endpoint. */
-	public enum Action {
-
-		/** Leave the cluster. */
-		LEAVE,
-
-		/** Restart the node, so that it joins again. */
-		REJOIN
-
+		return describeNode(this.node.cluster().view());
 	}
 
 	/**
-	 * Returns one member.
-	 * @param member the identity or the name of the member
-	 * @param compare whether to ask the member for its view, and to compare it with the
-	 * view of this node
-	 * @return the member, or null (status 404) if there is none
+	 * Returns one member, or null (status 404) if there is none.
+	 * @param member the id or the name of the member
+	 * @param compare whether to ask the member for its view and compare it with ours
 	 */
 	@ReadOperation
 	public @Nullable MemberDescriptor member(@Selector String member, @Nullable Boolean compare) {
-		ClusterView view = this.cluster.view();
+		ClusterView view = this.node.cluster().view();
 		return view.all()
 			.stream()
 			.filter((status) -> isNamed(status.member(), member))
 			.min(ORDER)
-			.map((status) -> MemberDescriptor.of(status, view, observations(), this.events.now(),
+			.map((status) -> MemberDescriptor.of(status, view, observations(), this.node.services().now(),
 					Boolean.TRUE.equals(compare) ? compareWith(status) : null))
 			.orElse(null);
 	}
 
 	private ComparisonDescriptor compareWith(MemberStatus status) {
-		if (!(this.cluster instanceof NettyGossipCluster netty)) {
-			return ComparisonDescriptor.failed("This node takes no part in gossip, so it cannot ask other members.");
-		}
-		if (status.member().id().equals(netty.localMember().id())) {
+		Member member = status.member();
+		if (member.equals(this.node.cluster().localMember())) {
 			return ComparisonDescriptor.failed("This is the node itself. Compare it with another member.");
 		}
 		if (!status.state().isIn()) {
-			return ComparisonDescriptor.failed(status.member().name() + " cannot be asked: this node sees it as "
+			return ComparisonDescriptor.failed(member.name() + " cannot be asked: this node sees it as "
 					+ status.state().name().toLowerCase(Locale.ROOT) + ".");
 		}
 		try {
-			return netty.compareWith(status.member())
-				.thenApply((comparison) -> ComparisonDescriptor.of(comparison, status.member().name()))
-				.exceptionally((failure) -> ComparisonDescriptor.failed(reason(failure)))
-				.toCompletableFuture()
-				.join();
+			return ComparisonDescriptor.of(await(this.node.diagnostics().compareWith(member), COMPARISON_TIMEOUT),
+					member.name());
 		}
-		catch (GossipException ex) {
-			return ComparisonDescriptor.failed(reason(ex));
+		catch (ExecutionException ex) {
+			return ComparisonDescriptor
+				.failed(String.valueOf(Objects.requireNonNullElse(ex.getCause(), ex).getMessage()));
 		}
-	}
-
-	private static String reason(Throwable failure) {
-		Throwable cause = (failure instanceof CompletionException) ? failure.getCause() : failure;
-		return (cause != null) ? String.valueOf(cause.getMessage()) : failure.toString();
+		catch (TimeoutException ex) {
+			return ComparisonDescriptor.failed("This node is too busy to ask " + member.name() + ".");
+		}
 	}
 
 	private static boolean isNamed(Member member, String idOrName) {
 		return member.id().toString().equalsIgnoreCase(idOrName) || member.name().equals(idOrName);
 	}
 
-	private NodeDescriptor node(ClusterView view) {
-		NodePhase phase = this.cluster.status().phase();
+	private NodeDescriptor describeNode(ClusterView view) {
+		NodePhase phase = this.node.phase();
 		if (phase == NodePhase.STOPPED) {
-			// A node that was never started has no identity yet.
 			return NodeDescriptor.stopped();
 		}
-		Member self = this.cluster.localMember();
-		Optional<MemberStatus> status = view.find(self.id());
-		return NodeDescriptor.of(self, status.map(MemberStatus::incarnation).orElse(null), phase);
+		Member self = this.node.cluster().localMember();
+		return NodeDescriptor.of(self, view.find(self.id()).map(MemberStatus::incarnation).orElse(null), phase);
+	}
+
+	/** What a write operation can do. */
+	enum Action {
+
+		LEAVE, REJOIN
+
 	}
 
 }

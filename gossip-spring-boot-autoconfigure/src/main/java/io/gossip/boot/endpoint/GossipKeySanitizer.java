@@ -1,11 +1,11 @@
 package io.gossip.boot.endpoint;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 
 import org.springframework.boot.actuate.endpoint.SanitizableData;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
@@ -16,7 +16,7 @@ import org.springframework.boot.actuate.endpoint.SanitizingFunction;
  * {@code configprops}. This function hides the keys even if
  * {@code management.endpoint.env.show-values} is {@code always}.
  */
-public class GossipKeySanitizer implements SanitizingFunction {
+class GossipKeySanitizer implements SanitizingFunction {
 
 	/** The names of the settings that contain keys, also as environment variables. */
 	private static final Pattern NAME = Pattern.compile("gossip[._]security[._](previous[-_]?)?key",
@@ -24,13 +24,9 @@ public class GossipKeySanitizer implements SanitizingFunction {
 
 	private final List<String> keys;
 
-	/**
-	 * Creates a function.
-	 * @param config the settings that contain the keys
-	 */
-	public GossipKeySanitizer(GossipConfig config) {
-		this.keys = Stream.of(config.security().key(), config.security().previousKey())
-			.filter(Objects::nonNull)
+	GossipKeySanitizer(GossipConfig config) {
+		this.keys = Stream.of(Settings.KEY, Settings.PREVIOUS_KEY)
+			.flatMap((key) -> config.find(key).stream())
 			.map(String::strip)
 			.toList();
 	}

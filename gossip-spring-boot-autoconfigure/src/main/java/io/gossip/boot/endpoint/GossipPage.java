@@ -23,7 +23,7 @@ import org.springframework.util.MimeType;
  * {@link GossipEndpoint} from the same address.
  */
 @EndpointWebExtension(endpoint = GossipEndpoint.class)
-public class GossipPage {
+class GossipPage {
 
 	/** The folder of the page's files, on the class path and below the endpoint. */
 	static final String FOLDER = "page";
@@ -40,7 +40,7 @@ public class GossipPage {
 	 * @param path the last segment of the endpoint's path, with which the links to the
 	 * files of the page begin. The links are relative, so they also work behind a proxy
 	 */
-	public GossipPage(String path) {
+	GossipPage(String path) {
 		try (InputStream file = new ClassPathResource(FOLDER + "/cluster.html", GossipPage.class).getInputStream()) {
 			this.html = new String(file.readAllBytes(), StandardCharsets.UTF_8).replace("gossip/" + FOLDER + "/",
 					path + "/" + FOLDER + "/");

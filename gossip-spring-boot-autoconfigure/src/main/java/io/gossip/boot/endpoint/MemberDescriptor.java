@@ -35,8 +35,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param comparison how the view of the member differs from the view of this node, null
  * if the client did not ask for a comparison
  */
-public record MemberDescriptor(String id, String name, String address, String zone, MemberState state,
-		@Nullable Instant since, @Nullable List<String> accusers, long incarnation, String instance, int contentVersion,
+record MemberDescriptor(String id, String name, String address, String zone, MemberState state, @Nullable Instant since,
+		@Nullable List<String> accusers, long incarnation, String instance, int contentVersion,
 		Map<String, String> metadata, @Nullable ComparisonDescriptor comparison) implements OperationResponseBody {
 
 	/**

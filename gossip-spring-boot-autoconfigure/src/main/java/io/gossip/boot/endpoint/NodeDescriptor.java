@@ -20,7 +20,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param instance a random number that is new at each start of the node
  * @param incarnation the incarnation, null if the node is not in its own view yet
  */
-public record NodeDescriptor(NodePhase phase, @Nullable String id, @Nullable String name, @Nullable String address,
+record NodeDescriptor(NodePhase phase, @Nullable String id, @Nullable String name, @Nullable String address,
 		@Nullable String zone, @Nullable String instance, @Nullable Long incarnation) implements OperationResponseBody {
 
 	static NodeDescriptor stopped() {

@@ -1,8 +1,8 @@
 package io.gossip.boot.endpoint;
 
-import io.gossip.NodeStatus;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
-import io.gossip.internal.runtime.EventStatistics;
+import io.gossip.diagnostics.NodeStatus;
 
 /**
  * The lengths of the queues and their limits.
@@ -19,13 +19,14 @@ import io.gossip.internal.runtime.EventStatistics;
  * @param eventsCoalesced how many events were merged because listeners were too slow
  * @param listenerErrors how many exceptions listeners threw
  */
-public record QueuesDescriptor(int rumors, int maxRumors, long oldestRumorMillis, int broadcasts, int maxBroadcasts,
+record QueuesDescriptor(int rumors, int maxRumors, long oldestRumorMillis, int broadcasts, int maxBroadcasts,
 		int events, int maxEvents, long eventsCoalesced, long listenerErrors) {
 
-	static QueuesDescriptor of(NodeStatus status, EventStatistics events, GossipConfig config) {
-		return new QueuesDescriptor(status.rumorsQueued(), config.limits().maxRumors(),
-				status.oldestRumorAge().toMillis(), status.messagesQueued(), config.limits().maxQueuedBroadcasts(),
-				events.queued(), config.limits().maxQueuedEvents(), events.coalesced(), events.listenerErrors());
+	static QueuesDescriptor of(NodeStatus status, GossipConfig config) {
+		return new QueuesDescriptor(status.rumorsQueued(), config.get(AdvancedSettings.MAX_RUMORS),
+				status.oldestRumorAge().toMillis(), status.messagesQueued(),
+				config.get(AdvancedSettings.MAX_QUEUED_BROADCASTS), status.eventsQueued(),
+				config.get(AdvancedSettings.MAX_QUEUED_EVENTS), status.eventsCoalesced(), status.listenerErrors());
 	}
 
 }

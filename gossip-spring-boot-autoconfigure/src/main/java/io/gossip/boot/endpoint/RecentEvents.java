@@ -1,7 +1,5 @@
 package io.gossip.boot.endpoint;
 
-import java.time.Clock;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,62 +8,42 @@ import java.util.Iterator;
 import java.util.List;
 
 import io.gossip.GossipCluster;
-import io.gossip.MembershipEvent;
-import io.gossip.MembershipListener;
-
-import org.springframework.beans.factory.DisposableBean;
-import org.springframework.beans.factory.InitializingBean;
+import io.gossip.MemberEvent;
+import io.gossip.NodeEvent;
+import io.gossip.node.GossipNode;
 
 /**
- * Keeps recent events with their times, so that people can find out later why a member
- * was declared failed. It subscribes to the node itself, not to application events, so it
- * misses no event while the context starts or closes.
+ * Keeps recent events with their times, so that an operator can find out later why a
+ * member was declared failed. It has a subscription of its own, so that the times are
+ * accurate behind a slow listener and nothing is missed while the context starts or
+ * closes.
  */
-public final class RecentEvents implements MembershipListener, InitializingBean, DisposableBean {
-
-	private final GossipCluster cluster;
+final class RecentEvents {
 
 	private final int sizeMax;
-
-	private final Clock clock;
 
 	private final Deque<EventDescriptor> events = new ArrayDeque<>();
 
 	private long count;
 
-	private GossipCluster.Subscription subscription = () -> {
-	};
-
-	/**
-	 * Creates an empty history.
-	 * @param cluster the node
-	 * @param sizeMax how many events are kept, 0 to keep none
-	 * @param clock the clock from which the events get their times
-	 */
-	public RecentEvents(GossipCluster cluster, int sizeMax, Clock clock) {
-		this.cluster = cluster;
+	RecentEvents(int sizeMax) {
 		this.sizeMax = sizeMax;
-		this.clock = clock;
 	}
 
-	@Override
-	public void afterPropertiesSet() {
-		if (this.sizeMax > 0) {
-			this.subscription = this.cluster.subscribe(this);
-		}
+	/** Returns the history of a node's events, which stays empty if the size is 0. */
+	static RecentEvents of(GossipNode node, int sizeMax) {
+		RecentEvents history = new RecentEvents(sizeMax);
+		GossipCluster cluster = node.cluster();
+		node.services().subscribe((event) -> {
+			// The endpoint shows the current phase, and its changes would only add noise.
+			if (sizeMax > 0 && !(event instanceof NodeEvent.PhaseChanged)) {
+				history.add(EventDescriptor.of(event, node.services().now(), cluster.view(), cluster.localMember()));
+			}
+		});
+		return history;
 	}
 
-	@Override
-	public void destroy() {
-		if (this.subscription != null) {
-			// The subscription is null if the cluster is a mock in a test.
-			this.subscription.cancel();
-		}
-	}
-
-	@Override
-	public void onEvent(MembershipEvent event) {
-		EventDescriptor descriptor = EventDescriptor.of(event, this.clock.instant(), this.cluster.view());
+	void add(EventDescriptor descriptor) {
 		synchronized (this.events) {
 			if (this.events.size() >= this.sizeMax) {
 				forgetOne();
@@ -95,7 +73,7 @@ public final class RecentEvents implements MembershipListener, InitializingBean,
 	}
 
 	private static boolean isFailure(EventDescriptor event) {
-		return event.kind().equals(MembershipEvent.Failed.class.getSimpleName());
+		return event.kind().equals(MemberEvent.Failed.class.getSimpleName());
 	}
 
 	/** Returns how many events there were, including forgotten ones. */
@@ -103,11 +81,6 @@ public final class RecentEvents implements MembershipListener, InitializingBean,
 		synchronized (this.events) {
 			return this.count;
 		}
-	}
-
-	/** Returns the current time, by the same clock as the times of the events. */
-	Instant now() {
-		return this.clock.instant();
 	}
 
 	/** Returns the events, newest first. */

@@ -1,7 +1,7 @@
 package io.gossip.boot.endpoint;
 
 import io.gossip.ClusterView;
-import io.gossip.internal.runtime.SentinelStatus;
+import io.gossip.diagnostics.SentinelStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param matchedMillisAgo the time since the sentinel and this node last had the same
  * view hash, 0 if they have it now, null if they never had
  */
-public record SentinelDescriptor(String name, @Nullable String viewHash, boolean equal, boolean divergent,
+record SentinelDescriptor(String name, @Nullable String viewHash, boolean equal, boolean divergent,
 		@Nullable Long heardMillisAgo, @Nullable Long matchedMillisAgo) {
 
 	static SentinelDescriptor of(SentinelStatus status, long ownHash) {

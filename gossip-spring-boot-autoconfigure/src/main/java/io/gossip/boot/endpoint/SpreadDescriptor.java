@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param medianMillis the median: half of the last updates took less time
  * @param slowMillis the time of slow updates: 99 % of the last updates took less
  */
-public record SpreadDescriptor(long medianMillis, long slowMillis) {
+record SpreadDescriptor(long medianMillis, long slowMillis) {
 
 	static @Nullable SpreadDescriptor of(Observations observations) {
 		Observations.UpdateAges ages = observations.updateAges();

@@ -3,7 +3,9 @@ package io.gossip.boot.endpoint;
 import java.util.List;
 import java.util.Map;
 
-import io.gossip.NodeStatus;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.diagnostics.NodeStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,21 +28,22 @@ import org.jspecify.annotations.Nullable;
  * @param failuresRefuted how many of these members came back without a restart. They had
  * not crashed
  * @param drops how often this node dropped a packet or skipped some work, by reason
- * @param rival the address of another live process with the name of this node, null if
- * there is none
+ * @param duplicate the address of another live process with the name of this node, null
+ * if there is none
  * @param warnings the problems that an operator should solve, one sentence each
  * @param failure the internal error that stopped the node, null if there is none
  */
-public record StatusDescriptor(boolean isolated, int joinAttempts, int localHealth, int maxLocalHealth,
-		double divergence, int divergentPeers, int suspicionsPerMinute, long suspicions, long suspicionsRefuted,
-		long failures, long failuresRefuted, Map<String, Long> drops, @Nullable String rival, List<String> warnings,
+record StatusDescriptor(boolean isolated, int joinAttempts, int localHealth, int maxLocalHealth, double divergence,
+		int divergentPeers, int suspicionsPerMinute, long suspicions, long suspicionsRefuted, long failures,
+		long failuresRefuted, Map<String, Long> drops, @Nullable String duplicate, List<String> warnings,
 		@Nullable String failure) {
 
-	static StatusDescriptor of(NodeStatus status) {
+	static StatusDescriptor of(NodeStatus status, GossipConfig config) {
 		return new StatusDescriptor(status.isolated(), status.joinAttempts(), status.localHealth(),
-				status.maxLocalHealth(), status.divergence(), status.divergentPeers(), status.suspicionsPerMinute(),
-				status.suspicions(), status.suspicionsRefuted(), status.failures(), status.failuresRefuted(),
-				status.drops(), (status.rival() != null) ? status.rival().toString() : null, status.warnings(),
+				config.get(AdvancedSettings.MAX_LOCAL_HEALTH), status.divergence(), status.divergentPeers(),
+				status.suspicionsPerMinute(), status.suspicions(), status.suspicionsRefuted(), status.failures(),
+				status.failuresRefuted(), status.drops(),
+				(status.duplicate() != null) ? status.duplicate().toString() : null, status.warnings(),
 				(status.failure() != null) ? status.failure().toString() : null);
 	}
 

@@ -15,7 +15,7 @@ import io.gossip.diagnostics.Observations;
  * @param heardMillisAgo the names of the other members that sent this view hash lately,
  * and how many milliseconds ago they sent it
  */
-public record ViewDescriptor(String viewHash, Map<String, Long> heardMillisAgo) {
+record ViewDescriptor(String viewHash, Map<String, Long> heardMillisAgo) {
 
 	/**
 	 * Returns the view of this node, then all others. If the view hash of a member has

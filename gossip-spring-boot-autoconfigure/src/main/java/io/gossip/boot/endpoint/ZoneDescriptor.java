@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param roundTripMillis the mean round trip to the members of the zone, null if none was
  * measured
  */
-public record ZoneDescriptor(String name, boolean reachable, Map<MemberState, Integer> members,
+record ZoneDescriptor(String name, boolean reachable, Map<MemberState, Integer> members,
 		@Nullable Double roundTripMillis) {
 
 	/** Returns the zones of a view, sorted by name. */

@@ -1,8 +1,6 @@
 /**
- * The {@code /actuator/gossip} and {@code /actuator/gossipvalues} endpoints. Uses
- * {@code io.gossip}, {@code io.gossip.internal.runtime}, the observations of
- * {@code io.gossip.internal.protocol}, {@code io.gossip.boot} and Spring Boot's actuator,
- * which is optional.
+ * The {@code /actuator/gossip} endpoint with its web page, and
+ * {@code /actuator/gossipvalues}.
  */
 @NullMarked
 package io.gossip.boot.endpoint;

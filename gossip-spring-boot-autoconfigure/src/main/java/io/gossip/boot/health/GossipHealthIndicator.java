@@ -1,6 +1,5 @@
 package io.gossip.boot.health;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -8,15 +7,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.gossip.NodePhase;
-import io.gossip.NodeStatus;
 import io.gossip.ClusterView;
-import io.gossip.GossipCluster;
-import io.gossip.config.GossipConfig;
 import io.gossip.MemberState;
+import io.gossip.NodePhase;
 import io.gossip.Zone;
-import io.gossip.internal.runtime.NettyGossipCluster;
+import io.gossip.boot.autoconfigure.GossipProperties;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.Settings;
+import io.gossip.diagnostics.NodeStatus;
 import io.gossip.diagnostics.SecurityStatus;
+import io.gossip.node.GossipNode;
 
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
@@ -29,10 +29,10 @@ import org.springframework.boot.health.contributor.Status;
  * OUT_OF_SERVICE during the first attempt to join, and from the moment when it begins to
  * leave. If the node sees no other member, or its view differs from that of most members,
  * it is still UP, because a network partition must not take every instance out of
- * service. The details show the problem, and {@link Conditions} can set another status
- * for it.
+ * service. The details show the problem, and {@code gossip.health.*} can set another
+ * status for it.
  */
-public class GossipHealthIndicator extends AbstractHealthIndicator {
+class GossipHealthIndicator extends AbstractHealthIndicator {
 
 	/**
 	 * The maximum number of member names in one health detail. The endpoint shows all
@@ -40,60 +40,30 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
 	 */
 	static final int NAMES_MAX = 20;
 
-	private final GossipCluster cluster;
+	private final GossipNode node;
 
-	private final String clusterName;
-
-	private final Conditions conditions;
+	private final GossipProperties.Health properties;
 
 	private final List<String> configurationWarnings;
 
 	private final LastingDivergence divergence;
 
-	/**
-	 * The status of a node that has joined but is isolated or diverged.
-	 *
-	 * @param isolatedStatus status of a node that sees no other member, although there
-	 * should be some
-	 * @param divergedStatus status of a node whose view differs from that of most others
-	 * @param divergenceThreshold the share of received view hashes, 0 to 1, that must
-	 * differ from that of the node before it counts as diverged
-	 * @param divergenceDelay how long the share must be above the threshold before the
-	 * node counts as diverged
-	 */
-	public record Conditions(String isolatedStatus, String divergedStatus, double divergenceThreshold,
-			Duration divergenceDelay) {
-	}
-
-	/**
-	 * Creates an indicator.
-	 * @param cluster the node
-	 * @param config the settings of the node
-	 * @param conditions the statuses of an isolated and of a diverged node
-	 * @param configurationWarnings the problems of the configuration, one sentence each
-	 */
-	public GossipHealthIndicator(GossipCluster cluster, GossipConfig config, Conditions conditions,
-			List<String> configurationWarnings) {
+	GossipHealthIndicator(GossipNode node, GossipProperties.Health properties, List<String> configurationWarnings) {
 		super("Gossip health check failed");
-		this.cluster = cluster;
-		this.clusterName = config.node().cluster();
-		this.conditions = conditions;
-		this.configurationWarnings = List.copyOf(configurationWarnings);
-		this.divergence = new LastingDivergence(conditions.divergenceThreshold(), conditions.divergenceDelay(),
-				System::nanoTime);
+		this.node = node;
+		this.properties = properties;
+		this.configurationWarnings = configurationWarnings;
+		this.divergence = new LastingDivergence(properties.divergenceThreshold(), properties.divergenceDelay(),
+				node.services()::nanoTime);
 	}
 
 	@Override
 	protected void doHealthCheck(Health.Builder builder) {
-		NodeStatus status = this.cluster.status();
-		if (status == null) {
-			// The cluster is a mock in a test.
-			builder.unknown();
-			return;
-		}
+		NodeStatus status = this.node.diagnostics().status();
 		boolean isDiverged = this.divergence.isLasting(status.divergence());
 		decide(builder, status, isDiverged);
-		builder.withDetail("cluster", this.clusterName).withDetail("phase", lowerCase(status.phase()));
+		builder.withDetail("cluster", this.node.config().get(Settings.CLUSTER))
+			.withDetail("phase", lowerCase(status.phase()));
 		describeWarnings(builder, status);
 		switch (status.phase()) {
 			case STOPPED -> {
@@ -101,7 +71,7 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
 			case BROKEN, CONFLICT -> describeNode(builder);
 			default -> {
 				describeNode(builder);
-				describeMembers(builder, this.cluster.view());
+				describeMembers(builder, this.node.cluster().view());
 				describeCondition(builder, status);
 				describeSecurity(builder);
 				builder.withDetail("diverged", isDiverged);
@@ -135,9 +105,9 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
 			return Status.OUT_OF_SERVICE;
 		}
 		if (status.isolated()) {
-			return new Status(this.conditions.isolatedStatus());
+			return new Status(this.properties.isolatedStatus());
 		}
-		return (isDiverged) ? new Status(this.conditions.divergedStatus()) : Status.UP;
+		return (isDiverged) ? new Status(this.properties.divergedStatus()) : Status.UP;
 	}
 
 	private void describeWarnings(Health.Builder builder, NodeStatus status) {
@@ -149,7 +119,7 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
 	}
 
 	private void describeNode(Health.Builder builder) {
-		builder.withDetail("node", this.cluster.localMember().toString());
+		builder.withDetail("node", this.node.cluster().localMember().toString());
 	}
 
 	private static void describeMembers(Health.Builder builder, ClusterView view) {
@@ -190,7 +160,9 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
 		if (status.joinAttempts() > 0) {
 			builder.withDetail("joinAttempts", status.joinAttempts());
 		}
-		builder.withDetail("localHealth", status.localHealth() + " of " + status.maxLocalHealth())
+		builder
+			.withDetail("localHealth",
+					status.localHealth() + " of " + this.node.config().get(AdvancedSettings.MAX_LOCAL_HEALTH))
 			.withDetail("suspicionsPerMinute", status.suspicionsPerMinute())
 			.withDetail("failuresRefuted", status.failuresRefuted())
 			.withDetail("divergence", status.divergence())
@@ -203,10 +175,7 @@ public class GossipHealthIndicator extends AbstractHealthIndicator {
 	 * do not use the new key yet.
 	 */
 	private void describeSecurity(Health.Builder builder) {
-		if (!(this.cluster instanceof NettyGossipCluster netty)) {
-			return;
-		}
-		SecurityStatus security = netty.security();
+		SecurityStatus security = this.node.diagnostics().security();
 		Map<String, Object> details = new LinkedHashMap<>();
 		details.put("encrypted", security.encrypted());
 		if (security.key() != null) {

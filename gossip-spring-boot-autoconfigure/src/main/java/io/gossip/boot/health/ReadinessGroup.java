@@ -15,7 +15,7 @@ import org.springframework.boot.health.contributor.Status;
  * component {@code readinessState} of this group is ignored, because the node learns of
  * this state sooner, by events.
  */
-public class ReadinessGroup implements ReadinessCheck {
+class ReadinessGroup implements ReadinessCheck {
 
 	private static final String GROUP = "readiness";
 
@@ -25,11 +25,7 @@ public class ReadinessGroup implements ReadinessCheck {
 
 	private final HealthEndpoint endpoint;
 
-	/**
-	 * Creates the check.
-	 * @param endpoint the endpoint that has the group
-	 */
-	public ReadinessGroup(HealthEndpoint endpoint) {
+	ReadinessGroup(HealthEndpoint endpoint) {
 		this.endpoint = endpoint;
 	}
 

@@ -1,7 +1,4 @@
-/**
- * The health of a node. Uses {@code io.gossip}, {@code io.gossip.internal.runtime},
- * {@code io.gossip.boot} and Spring Boot's health module, which is optional.
- */
+/** The node's health indicator, and the check of the {@code readiness} health group. */
 @NullMarked
 package io.gossip.boot.health;
 

@@ -1,36 +1,43 @@
 package io.gossip.boot.revocation;
 
-import io.gossip.GossipCluster;
-import io.gossip.config.GossipConfig;
-import io.gossip.boot.GossipEventPublisher;
-import io.gossip.boot.Readiness;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
-import io.gossip.boot.autoconfigure.GossipProperties;
+import io.gossip.boot.autoconfigure.GossipEventPublisher;
+import io.gossip.boot.autoconfigure.Readiness;
+import io.gossip.node.GossipNode;
 import io.gossip.revocation.RevocationStore;
-import io.gossip.revocation.RevocationSettings;
 import io.gossip.revocation.Revocations;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import jakarta.servlet.Filter;
 
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.boot.LazyInitializationExcludeFilter;
+import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.availability.ApplicationAvailabilityAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+import org.springframework.web.server.WebFilter;
 
 /**
- * Enforces revocations: a revoked instance refuses requests, and the other members do not
- * call it. An {@link RevocationStore}, such as a database, decides which nodes are
- * revoked. Without such a bean, which {@code gossip.revocation.store} or the application
- * defines, there are no revocations.
+ * {@link EnableAutoConfiguration Auto-configuration} that enforces revocations: a revoked
+ * instance refuses requests, and the other members do not call it. It applies if there is
+ * a {@link RevocationStore} bean, which {@code gossip.revocation.store} or the
+ * application defines.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class, before = ApplicationAvailabilityAutoConfiguration.class)
-@ConditionalOnClass(GossipCluster.class)
-@ConditionalOnSingleCandidate(GossipCluster.class)
-@ConditionalOnBean({ RevocationStore.class, GossipConfig.class, GossipProperties.class })
+@ConditionalOnClass(GossipNode.class)
+@ConditionalOnSingleCandidate(GossipNode.class)
+@ConditionalOnBean({ RevocationStore.class, GossipEventPublisher.class })
 public final class GossipRevocationAutoConfiguration {
 
 	GossipRevocationAutoConfiguration() {
@@ -38,19 +45,15 @@ public final class GossipRevocationAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	Revocations gossipRevocations(GossipCluster cluster, GossipConfig config, RevocationStore store,
-			GossipProperties properties, ObjectProvider<GossipEventPublisher> publisher) {
-		GossipProperties.Revocation revocation = properties.revocation();
-		RevocationSettings settings = new RevocationSettings(revocation.interval(), revocation.maxAge(),
-				revocation.whenUnconfirmed());
-		Revocations revocations = new Revocations(cluster, config.node(), store, settings);
-		revocations.subscribe((event) -> publisher.ifAvailable((each) -> each.publish(event)));
-		return revocations;
+	Revocations gossipRevocations(GossipNode node, RevocationStore store) {
+		return new Revocations(node, store);
 	}
 
 	@Bean
-	@ConditionalOnMissingBean(name = "gossipRevocationLifecycle")
-	RevocationLifecycle gossipRevocationLifecycle(Revocations revocations, ObjectProvider<Readiness> readiness) {
+	@ConditionalOnMissingBean
+	RevocationLifecycle gossipRevocationLifecycle(Revocations revocations, GossipEventPublisher publisher,
+			ObjectProvider<Readiness> readiness) {
+		revocations.subscribe(publisher::publish);
 		readiness.ifAvailable((each) -> {
 			each.refuseWhile(revocations::isRefusing);
 			revocations.observe(each::publish);
@@ -59,7 +62,7 @@ public final class GossipRevocationAutoConfiguration {
 	}
 
 	@Bean
-	@ConditionalOnMissingBean(name = "gossipRevocationCallFilter")
+	@ConditionalOnMissingBean
 	RevocationCallFilter gossipRevocationCallFilter(Revocations revocations) {
 		return new RevocationCallFilter(revocations);
 	}
@@ -70,9 +73,74 @@ public final class GossipRevocationAutoConfiguration {
 		return new RevocableAvailability(revocations);
 	}
 
-	@Bean
-	static LazyInitializationExcludeFilter gossipRevocationLazyInitializationExcludeFilter() {
-		return LazyInitializationExcludeFilter.forBeanTypes(RevocationLifecycle.class);
+	private static OpenPaths openPaths(String servletPath, Environment environment) {
+		return new OpenPaths(servletPath, environment.getProperty("management.endpoints.web.base-path", "/actuator"));
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(Filter.class)
+	@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.SERVLET)
+	static class ServletConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean(name = "gossipRevocationFilter")
+		RevocationFilter gossipRevocationFilter(Revocations revocations, Environment environment) {
+			return new RevocationFilter(revocations,
+					openPaths(environment.getProperty("spring.mvc.servlet.path", ""), environment));
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(WebFilter.class)
+	@ConditionalOnWebApplication(type = ConditionalOnWebApplication.Type.REACTIVE)
+	static class ReactiveConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean(name = "gossipRevocationWebFilter")
+		RevocationWebFilter gossipRevocationWebFilter(Revocations revocations, Environment environment) {
+			return new RevocationWebFilter(revocations, openPaths("", environment));
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(ConditionalOnEnabledHealthIndicator.class)
+	@ConditionalOnEnabledHealthIndicator("gossip")
+	static class HealthConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean(name = { "gossipRevocationHealthIndicator", "gossipRevocationHealthContributor" })
+		RevocationHealthIndicator gossipRevocationHealthContributor(Revocations revocations) {
+			return new RevocationHealthIndicator(revocations);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(MeterBinder.class)
+	static class MetricsConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean
+		RevocationMeters gossipRevocationMeters(Revocations revocations) {
+			return new RevocationMeters(revocations::status);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass({ Endpoint.class, ConditionalOnAvailableEndpoint.class })
+	@ConditionalOnAvailableEndpoint(RevocationsEndpoint.class)
+	static class EndpointConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean
+		RevocationsEndpoint gossipRevocationsEndpoint(Revocations revocations, GossipNode node,
+				ApplicationEventPublisher publisher) {
+			return new RevocationsEndpoint(revocations, node.cluster(), publisher);
+		}
+
 	}
 
 }

@@ -1,7 +1,7 @@
 package io.gossip.boot.revocation;
 
-import io.gossip.GossipCluster.Subscription;
 import io.gossip.Member;
+import io.gossip.Subscription;
 import io.gossip.boot.CallFilter;
 import io.gossip.revocation.Revocations;
 

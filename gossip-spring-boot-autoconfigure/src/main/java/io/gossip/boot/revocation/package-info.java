@@ -1,6 +1,6 @@
 /**
- * Revocations in an application: their lifecycle, their events, and the readiness of a
- * revoked instance. Uses {@code io.gossip.revocation} and {@code io.gossip.boot}.
+ * Enforces revocations in an application, and reports them in health, metrics and the
+ * {@code /actuator/revocations} endpoint.
  */
 @NullMarked
 package io.gossip.boot.revocation;

@@ -2,11 +2,12 @@ package io.gossip.boot.revocation.jdbc;
 
 import javax.sql.DataSource;
 
-import io.gossip.config.GossipConfig;
-import io.gossip.GossipException;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.boot.revocation.GossipRevocationAutoConfiguration;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.config.Settings;
+import io.gossip.node.GossipNode;
 import io.gossip.revocation.RevocationStore;
 import org.jspecify.annotations.Nullable;
 
@@ -14,20 +15,23 @@ import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ImportRuntimeHints;
 
 /**
- * Makes the application's database the store if {@code gossip.revocation.store} is
- * {@code jdbc}.
+ * {@link EnableAutoConfiguration Auto-configuration} that keeps the revocation list in
+ * the application's database if {@code gossip.revocation.store} is {@code jdbc}.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class, before = GossipRevocationAutoConfiguration.class,
 		afterName = "org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration")
+@ConditionalOnClass(GossipNode.class)
 @ConditionalOnProperty(name = "gossip.revocation.store", havingValue = "jdbc")
-@ConditionalOnBean({ GossipConfig.class, GossipProperties.class })
+@ConditionalOnBean({ GossipNode.class, GossipProperties.class })
 @ImportRuntimeHints(GossipJdbcRevocationAutoConfiguration.SchemaHints.class)
 public final class GossipJdbcRevocationAutoConfiguration {
 
@@ -36,15 +40,15 @@ public final class GossipJdbcRevocationAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(RevocationStore.class)
-	JdbcRevocationStore gossipJdbcStore(ObjectProvider<DataSource> dataSource, GossipConfig config,
+	JdbcRevocationStore gossipJdbcStore(ObjectProvider<DataSource> dataSource, GossipNode node,
 			GossipProperties properties) {
 		DataSource unique = dataSource.getIfUnique();
 		if (unique == null) {
-			throw new GossipException.InvalidSetting("revocation.store", "'jdbc'",
+			throw new InvalidSettingException("revocation.store", "'jdbc'",
 					"needs exactly one DataSource bean. Add a database to the application. If it has several, mark one"
 							+ " as @Primary, or define a JdbcRevocationStore bean");
 		}
-		return new JdbcRevocationStore(unique, config.node().cluster(),
+		return new JdbcRevocationStore(unique, node.config().get(Settings.CLUSTER),
 				properties.revocation().jdbc().initializeSchema());
 	}
 

@@ -20,13 +20,13 @@ import io.gossip.revocation.RevocationList;
 import org.springframework.util.ClassUtils;
 
 /**
- * Keeps the names of the revoked members in a table of a database, with one row for each
- * cluster. The {@link DataSource} must lead to the server that accepts writes, because a
- * replica may lag behind.
+ * A {@link RevocationStore} that keeps the revocation list in the table
+ * {@code gossip_revocations}, with one row per cluster. The {@link DataSource} must lead
+ * to the primary, because a replica may lag behind.
  *
  * <p>
- * Each statement is a transaction of its own. So a revocation is committed when
- * {@link #replace} returns, even if the application then rolls back its transaction.
+ * Each statement commits on its own, so a revocation holds once {@link #replace} has
+ * returned, even if the application then rolls back its transaction.
  */
 public final class JdbcRevocationStore implements RevocationStore, AutoCloseable {
 
@@ -120,9 +120,9 @@ public final class JdbcRevocationStore implements RevocationStore, AutoCloseable
 		}
 	}
 
-	private void set(PreparedStatement statement, RevocationList decisions) throws SQLException {
-		statement.setLong(1, decisions.version());
-		statement.setString(2, decisions.text());
+	private void set(PreparedStatement statement, RevocationList list) throws SQLException {
+		statement.setLong(1, list.version());
+		statement.setString(2, list.text());
 		statement.setString(3, this.cluster);
 	}
 

@@ -1,6 +1,4 @@
-/**
- * A database as the store of the revocations. Uses {@code io.gossip.revocation} and JDBC.
- */
+/** A revocation store in a relational database. */
 @NullMarked
 package io.gossip.boot.revocation.jdbc;
 

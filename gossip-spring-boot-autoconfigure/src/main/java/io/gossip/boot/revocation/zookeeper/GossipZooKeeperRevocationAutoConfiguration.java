@@ -1,14 +1,16 @@
 package io.gossip.boot.revocation.zookeeper;
 
-import io.gossip.config.GossipConfig;
-import io.gossip.GossipException;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.boot.revocation.GossipRevocationAutoConfiguration;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.config.Settings;
+import io.gossip.node.GossipNode;
 import io.gossip.revocation.RevocationStore;
 import org.apache.curator.framework.CuratorFramework;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -18,12 +20,14 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Makes ZooKeeper the store if {@code gossip.revocation.store} is {@code zookeeper}.
+ * {@link EnableAutoConfiguration Auto-configuration} that keeps the revocation list in
+ * ZooKeeper if {@code gossip.revocation.store} is {@code zookeeper}.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class, before = GossipRevocationAutoConfiguration.class,
 		afterName = "org.springframework.cloud.zookeeper.ZookeeperAutoConfiguration")
+@ConditionalOnClass(GossipNode.class)
 @ConditionalOnProperty(name = "gossip.revocation.store", havingValue = "zookeeper")
-@ConditionalOnBean({ GossipConfig.class, GossipProperties.class })
+@ConditionalOnBean({ GossipNode.class, GossipProperties.class })
 public final class GossipZooKeeperRevocationAutoConfiguration {
 
 	GossipZooKeeperRevocationAutoConfiguration() {
@@ -42,8 +46,8 @@ public final class GossipZooKeeperRevocationAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean(RevocationStore.class)
-		ZooKeeperRevocationStore gossipZooKeeperStore(CuratorFramework client, GossipConfig config) {
-			return new ZooKeeperRevocationStore(client, config.node().cluster());
+		ZooKeeperRevocationStore gossipZooKeeperStore(CuratorFramework client, GossipNode node) {
+			return new ZooKeeperRevocationStore(client, node.config().get(Settings.CLUSTER));
 		}
 
 	}
@@ -59,7 +63,7 @@ public final class GossipZooKeeperRevocationAutoConfiguration {
 		@Bean
 		@ConditionalOnMissingBean
 		RevocationStore gossipMissingStore() {
-			throw new GossipException.InvalidSetting("revocation.store", "'zookeeper'",
+			throw new InvalidSettingException("revocation.store", "'zookeeper'",
 					"needs the library org.apache.curator:curator-framework. Add it to the application");
 		}
 

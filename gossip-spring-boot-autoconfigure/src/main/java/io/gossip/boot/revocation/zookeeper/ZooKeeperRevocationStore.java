@@ -5,9 +5,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import io.gossip.GossipCluster.Subscription;
-import io.gossip.revocation.RevocationStore;
+import io.gossip.Subscription;
 import io.gossip.revocation.RevocationList;
+import io.gossip.revocation.RevocationStore;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.framework.state.ConnectionStateListener;
@@ -17,9 +17,9 @@ import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.data.Stat;
 
 /**
- * A ZooKeeper ensemble as the store. The list of revocations of each cluster is one znode
- * below {@code /gossip/revocations}. ZooKeeper counts the versions of a znode from 0.
- * This class counts them from 1, because its version 0 means that there is no list yet.
+ * A {@link RevocationStore} that keeps each cluster's revocation list in one znode below
+ * {@code /gossip/revocations}. The version of the list is that of the znode plus one,
+ * because version 0 means that there is no list yet.
  */
 public final class ZooKeeperRevocationStore implements RevocationStore {
 
@@ -90,7 +90,7 @@ public final class ZooKeeperRevocationStore implements RevocationStore {
 
 	/**
 	 * Waits until the server of this client knows all that the leader knows. Otherwise,
-	 * the next read could miss a recent decision.
+	 * the next read could miss a recent change.
 	 */
 	private void sync() throws Exception {
 		CompletableFuture<Integer> synced = new CompletableFuture<>();

@@ -1,7 +1,4 @@
-/**
- * ZooKeeper as the store of the revocations. Uses {@code io.gossip.revocation} and Apache
- * Curator, which is optional.
- */
+/** A revocation store in ZooKeeper, which needs Apache Curator. */
 @NullMarked
 package io.gossip.boot.revocation.zookeeper;
 

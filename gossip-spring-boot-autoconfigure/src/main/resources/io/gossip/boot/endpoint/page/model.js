@@ -100,9 +100,9 @@ function* ownFacts({ node, status, members, revoked }) {
 		yield { symbol: 'failed', title: 'This node stopped because of an internal error',
 			text: `${status.failure}. Restart the application, and please report the error.` };
 	}
-	else if (status.rival || node.phase === 'CONFLICT') {
+	else if (status.duplicate || node.phase === 'CONFLICT') {
 		yield { symbol: 'failed', title: `The name ${node.name} is taken`,
-			text: text ?? `Another live process has it at ${status.rival}.` };
+			text: text ?? `Another live process has it at ${status.duplicate}.` };
 	}
 	else if (status.isolated) {
 		yield { symbol: 'zone', title: `${node.name} sees no other member`, text: text ?? 'It keeps trying to join.' };

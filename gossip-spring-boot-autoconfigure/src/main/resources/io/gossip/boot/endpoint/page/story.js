@@ -23,7 +23,7 @@ const KINDS = {
 	Reconnected: ['joined', 'sees other members again'],
 	ZoneUnreachable: ['zone', 'is unreachable', 'are unreachable'],
 	ZoneReachable: ['joined', 'is reachable again', 'are reachable again'],
-	Conflicted: ['failed', 'has a rival']
+	NameConflict: ['failed', 'has a duplicate']
 };
 
 /** Returns what happened to each member, newest first. What led to an event is part of it. */
@@ -78,4 +78,4 @@ export function story(cluster, events) {
 
 const why = (kind, event) => ({ Suspected: `${event.accuser} got no answer`, Failed: cause(event),
 	Recovered: 'It had paused, or packets were lost', ZoneUnreachable: 'None of its members answers',
-	Conflicted: event.change }[kind]);
+	NameConflict: event.change }[kind]);

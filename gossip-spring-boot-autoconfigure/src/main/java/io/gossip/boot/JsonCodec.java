@@ -1,0 +1,57 @@
+package io.gossip.boot;
+
+import io.gossip.Codec;
+import io.gossip.TopicMessage;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.util.Assert;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Creates {@link Codec codecs} that encode the payloads of a topic as JSON. They need
+ * Jackson 3, which {@code spring-boot-starter-jackson} and the web starters bring.
+ *
+ * <pre>
+ * &#64;Bean
+ * Topic&lt;Price&gt; prices(GossipCluster cluster) {
+ *     return cluster.topic("prices", JsonCodec.of(Price.class));
+ * }
+ *
+ * &#64;EventListener
+ * void on(TopicMessage&lt;Price&gt; message) {
+ *     update(message.payload());
+ * }
+ * </pre>
+ *
+ * <p>
+ * Only topics that are beans become events. A listener gets the messages of all of them
+ * that have its payload type, and {@link TopicMessage#topic()} tells them apart.
+ */
+public final class JsonCodec {
+
+	private JsonCodec() {
+	}
+
+	/**
+	 * Returns a codec that suits rolling deployments: it ignores unknown properties, and
+	 * leaves missing ones null, zero or false. The application's {@code spring.jackson.*}
+	 * properties do not apply, so that different services understand each other.
+	 * @throws IllegalStateException if Jackson 3 is not on the class path
+	 */
+	public static <T> Codec<T> of(Class<T> type) {
+		Assert.state(ClassUtils.isPresent("tools.jackson.databind.json.JsonMapper", JsonCodec.class.getClassLoader()),
+				"JsonCodec needs Jackson 3: add org.springframework.boot:spring-boot-starter-jackson");
+		return of(type,
+				JsonMapper.builder()
+					.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+							DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+					.build());
+	}
+
+	/** Returns a codec that uses the given mapper, such as the application's own. */
+	public static <T> Codec<T> of(Class<T> type, JsonMapper mapper) {
+		return Codec.of(mapper.writerFor(type)::writeValueAsBytes, mapper.readerFor(type)::readValue);
+	}
+
+}

@@ -1,0 +1,179 @@
+package io.gossip.boot.autoconfigure;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+
+import io.gossip.GossipCluster;
+import io.gossip.Subscription;
+import io.gossip.Topic;
+import io.gossip.TopicMessage;
+import io.gossip.node.GossipNode;
+
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.event.ApplicationContextEvent;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.core.Ordered;
+import org.springframework.core.ResolvableType;
+
+/**
+ * Publishes what the node observes as application events, with the guarantees that
+ * {@link io.gossip.boot} describes. Each event is published on the queue of the node that
+ * delivers it. Events from before the refresh of the context wait there until it is
+ * complete.
+ */
+public final class GossipEventPublisher
+		implements SmartInitializingSingleton, ApplicationListener<ApplicationContextEvent>, Ordered, DisposableBean {
+
+	/** How long a closing context waits for listeners that are still running. */
+	private static final long LISTENERS_SECONDS = 2;
+
+	private final GossipNode node;
+
+	private final ConfigurableApplicationContext context;
+
+	/** The listeners of the context, then those of its parents. */
+	private final List<ContextListeners> listeners = new CopyOnWriteArrayList<>();
+
+	/** The subscriptions to the node of a parent, which outlives this context. */
+	private final List<Subscription> onParentNode = new CopyOnWriteArrayList<>();
+
+	private final CountDownLatch refreshed = new CountDownLatch(1);
+
+	/** Publishing threads hold the read lock, so that {@link #close()} can await them. */
+	private final ReentrantReadWriteLock publishing = new ReentrantReadWriteLock();
+
+	private volatile boolean closed;
+
+	GossipEventPublisher(GossipNode node, ConfigurableApplicationContext context) {
+		this.node = node;
+		this.context = context;
+	}
+
+	/** Comes first, so that events end before other listeners react to the close. */
+	@Override
+	public int getOrder() {
+		return HIGHEST_PRECEDENCE;
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		// A parent context publishes the events of its node itself.
+		if (definesNode()) {
+			GossipCluster cluster = this.node.cluster();
+			cluster.subscribe(this::publish);
+			cluster.values().subscribe(this::publish);
+			cluster.ownership().subscribe(this::publish);
+		}
+		this.context.getBeansOfType(Topic.class).forEach(this::publishMessages);
+	}
+
+	private boolean definesNode() {
+		return this.context.getBeansOfType(GossipNode.class).containsValue(this.node);
+	}
+
+	private void publishMessages(String beanName, Topic<?> topic) {
+		ConfigurableListableBeanFactory beans = this.context.getBeanFactory();
+		ResolvableType declared = beans.containsBeanDefinition(beanName)
+				? beans.getMergedBeanDefinition(beanName).getResolvableType().as(Topic.class).getGeneric()
+				: ResolvableType.NONE;
+		Subscription messages = topic.subscribe((message) -> {
+			ResolvableType payload = (declared.resolve() != null) ? declared
+					: ResolvableType.forInstance(message.payload());
+			publish(message, new PayloadApplicationEvent<>(this.context, message,
+					ResolvableType.forClassWithGenerics(TopicMessage.class, payload)));
+		});
+		Subscription missed = topic.onMissed(this::publish);
+		if (!definesNode()) {
+			Collections.addAll(this.onParentNode, messages, missed);
+		}
+	}
+
+	@Override
+	public void onApplicationEvent(ApplicationContextEvent event) {
+		if (!this.context.equals(event.getApplicationContext())) {
+			// from a child, such as the management context
+			return;
+		}
+		if (event instanceof ContextRefreshedEvent) {
+			for (ApplicationContext each = this.context; each != null; each = each.getParent()) {
+				this.listeners.add(new ContextListeners(each));
+			}
+			this.refreshed.countDown();
+		}
+		else if (event instanceof ContextClosedEvent) {
+			close();
+		}
+	}
+
+	/**
+	 * Publishes an event on the calling thread, as soon as the context is refreshed.
+	 * Unlike {@link ApplicationContext#publishEvent(Object)}, this method logs the
+	 * exception of a listener and continues with the next one.
+	 */
+	public void publish(Object event) {
+		publish(event,
+				(event instanceof ApplicationEvent ready) ? ready : new PayloadApplicationEvent<>(this.context, event));
+	}
+
+	private void publish(Object subject, ApplicationEvent event) {
+		try {
+			this.refreshed.await();
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			return;
+		}
+		this.publishing.readLock().lock();
+		try {
+			if (!this.closed) {
+				for (ContextListeners each : this.listeners) {
+					each.publish(event).forEach((failure) -> this.node.services().reportFailure(subject, failure));
+				}
+			}
+		}
+		finally {
+			this.publishing.readLock().unlock();
+		}
+	}
+
+	@Override
+	public void destroy() {
+		close();
+		this.onParentNode.forEach(Subscription::close);
+	}
+
+	/**
+	 * Stops publishing and waits for running listeners, because Spring is about to
+	 * destroy the beans that they use.
+	 */
+	private void close() {
+		boolean wasClosed = this.closed;
+		this.closed = true;
+		this.refreshed.countDown();
+		// A listener that closes the context must not wait for itself.
+		if (wasClosed || this.publishing.getReadHoldCount() > 0) {
+			return;
+		}
+		try {
+			if (this.publishing.writeLock().tryLock(LISTENERS_SECONDS, TimeUnit.SECONDS)) {
+				this.publishing.writeLock().unlock();
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
+}

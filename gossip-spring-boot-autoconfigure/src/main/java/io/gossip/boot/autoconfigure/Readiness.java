@@ -1,0 +1,141 @@
+package io.gossip.boot.autoconfigure;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+
+import io.gossip.ServiceMetadata;
+import io.gossip.boot.MemberMetadataContributor;
+import io.gossip.boot.ReadinessCheck;
+import io.gossip.node.GossipNode;
+import io.gossip.node.NodeServices;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.ReadinessState;
+import org.springframework.context.ApplicationListener;
+
+/**
+ * Tells the other members whether this instance is ready for requests, which it is while
+ * its {@link ReadinessState} accepts traffic and the {@link ReadinessCheck} passes. The
+ * node joins before the application is ready, so it starts out as not ready.
+ */
+public final class Readiness
+		implements MemberMetadataContributor, ApplicationListener<AvailabilityChangeEvent<?>>, DisposableBean {
+
+	private static final Logger LOGGER = LoggerFactory.getLogger(Readiness.class);
+
+	/** The time between two checks, and therefore the timeout of each. */
+	private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
+
+	private final GossipNode node;
+
+	private final ObjectProvider<ReadinessCheck> check;
+
+	private final NodeServices.TaskQueue timer;
+
+	/** Runs the check, which may block. */
+	private final NodeServices.TaskQueue checker;
+
+	private final AtomicBoolean hasBegun = new AtomicBoolean();
+
+	private final AtomicBoolean isChecking = new AtomicBoolean();
+
+	private volatile BooleanSupplier refusing = () -> false;
+
+	private volatile boolean isAccepting;
+
+	private volatile boolean isCheckPassed;
+
+	private volatile boolean isClosed;
+
+	Readiness(GossipNode node, ObjectProvider<ReadinessCheck> check, boolean isReadyFromStart) {
+		this.node = node;
+		this.check = check;
+		this.timer = node.services().newTaskQueue();
+		this.checker = node.services().newTaskQueue();
+		this.isAccepting = isReadyFromStart;
+		this.isCheckPassed = isReadyFromStart;
+	}
+
+	@Override
+	public void onApplicationEvent(AvailabilityChangeEvent<?> event) {
+		if (event.getState() instanceof ReadinessState state) {
+			this.isAccepting = state == ReadinessState.ACCEPTING_TRAFFIC;
+			if (this.isAccepting && this.hasBegun.compareAndSet(false, true)) {
+				ReadinessCheck readinessCheck = this.check.getIfAvailable();
+				if (readinessCheck != null) {
+					tick(readinessCheck);
+				}
+				else {
+					this.isCheckPassed = true;
+				}
+			}
+			publish();
+		}
+	}
+
+	private void tick(ReadinessCheck readinessCheck) {
+		if (this.isClosed) {
+			return;
+		}
+		this.timer.schedule(CHECK_INTERVAL, () -> tick(readinessCheck));
+		if (this.isChecking.compareAndSet(false, true)) {
+			this.checker.execute(() -> run(readinessCheck));
+		}
+		else if (this.isCheckPassed) {
+			LOGGER.warn("The readiness check has not returned within {} ms. Other members will not call this instance"
+					+ " until it passes.", CHECK_INTERVAL.toMillis());
+			this.isCheckPassed = false;
+			publish();
+		}
+	}
+
+	private void run(ReadinessCheck readinessCheck) {
+		boolean isPassed = false;
+		try {
+			isPassed = readinessCheck.isReady();
+		}
+		catch (RuntimeException | Error ex) {
+			this.node.services().reportFailure("a readiness check", ex);
+		}
+		this.isCheckPassed = isPassed;
+		this.isChecking.set(false);
+		publish();
+	}
+
+	/**
+	 * Sets a condition under which the instance must get no calls even if it is ready.
+	 * Call {@link #publish()} whenever the condition changes.
+	 */
+	public void refuseWhile(BooleanSupplier condition) {
+		this.refusing = condition;
+	}
+
+	/** Updates the node's metadata, which sends nothing if the readiness is unchanged. */
+	public void publish() {
+		if (!this.isClosed) {
+			this.node.cluster().updateMetadata(this::contribute);
+		}
+	}
+
+	@Override
+	public void contribute(Map<String, String> metadata) {
+		if (this.isAccepting && this.isCheckPassed && !this.refusing.getAsBoolean()) {
+			metadata.remove(ServiceMetadata.READY);
+		}
+		else {
+			metadata.put(ServiceMetadata.READY, "false");
+		}
+	}
+
+	@Override
+	public void destroy() {
+		this.isClosed = true;
+	}
+
+}

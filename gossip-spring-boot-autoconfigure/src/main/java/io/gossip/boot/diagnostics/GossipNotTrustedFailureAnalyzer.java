@@ -1,0 +1,22 @@
+package io.gossip.boot.diagnostics;
+
+import io.gossip.GossipException;
+
+import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
+import org.springframework.boot.diagnostics.FailureAnalysis;
+
+/**
+ * Explains a failed start: the node is required to join, but none of its seeds has
+ * answered, and its keys or certificates do not match those of at least one seed.
+ */
+final class GossipNotTrustedFailureAnalyzer extends AbstractFailureAnalyzer<GossipException.NotTrusted> {
+
+	@Override
+	protected FailureAnalysis analyze(Throwable rootFailure, GossipException.NotTrusted cause) {
+		String description = "The gossip node could not join, because its seeds do not trust it. " + cause.getMessage();
+		String action = "Use the same 'gossip.security' settings and 'gossip.cluster' as the seeds, or set"
+				+ " 'gossip.join.required' to false to start without them.";
+		return new FailureAnalysis(description, action, cause);
+	}
+
+}

@@ -1,0 +1,93 @@
+package io.gossip.boot.discovery;
+
+import io.gossip.boot.CallFilter;
+import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
+import io.gossip.boot.autoconfigure.GossipEventPublisher;
+import io.gossip.boot.autoconfigure.GossipProperties;
+import io.gossip.node.GossipNode;
+import reactor.core.publisher.Flux;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.cloud.client.CommonsClientAutoConfiguration;
+import org.springframework.cloud.client.ConditionalOnBlockingDiscoveryEnabled;
+import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
+import org.springframework.cloud.client.ConditionalOnReactiveDiscoveryEnabled;
+import org.springframework.cloud.client.ReactiveCommonsClientAutoConfiguration;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClientAutoConfiguration;
+import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClientAutoConfiguration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} for a {@link DiscoveryClient} and a
+ * {@link ReactiveDiscoveryClient} that return the members as service instances.
+ */
+@AutoConfiguration(after = { GossipAutoConfiguration.class, ReactiveCompositeDiscoveryClientAutoConfiguration.class },
+		before = { SimpleDiscoveryClientAutoConfiguration.class, CommonsClientAutoConfiguration.class,
+				ReactiveCommonsClientAutoConfiguration.class })
+@ConditionalOnClass({ GossipNode.class, DiscoveryClient.class })
+@ConditionalOnSingleCandidate(GossipNode.class)
+@ConditionalOnDiscoveryEnabled
+@ConditionalOnBooleanProperty(name = { "gossip.enabled", "gossip.discovery.enabled" }, matchIfMissing = true)
+public final class GossipDiscoveryAutoConfiguration {
+
+	GossipDiscoveryAutoConfiguration() {
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	OutlierDetector gossipOutlierDetector(GossipNode node) {
+		return new OutlierDetector(node.cluster()::probe, node.services());
+	}
+
+	@Bean
+	@Lazy(false)
+	@ConditionalOnMissingBean
+	ServiceInstances gossipServiceInstances(GossipNode node, OutlierDetector outliers,
+			ObjectProvider<CallFilter> filters) {
+		return new ServiceInstances(LastKnownView.of(node), outliers, CallFilter.allOf(filters));
+	}
+
+	@Bean
+	@Lazy(false)
+	@ConditionalOnMissingBean
+	HeartbeatPublisher gossipHeartbeatPublisher(GossipNode node, GossipEventPublisher publisher) {
+		return HeartbeatPublisher.of(node, publisher::publish);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnBlockingDiscoveryEnabled
+	static class BlockingConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean
+		GossipDiscoveryClient gossipDiscoveryClient(ServiceInstances instances, GossipProperties properties) {
+			return new GossipDiscoveryClient(instances, properties.discovery().order());
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(Flux.class)
+	@ConditionalOnReactiveDiscoveryEnabled
+	static class ReactiveConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean
+		GossipReactiveDiscoveryClient gossipReactiveDiscoveryClient(ServiceInstances instances,
+				GossipProperties properties) {
+			return new GossipReactiveDiscoveryClient(instances, properties.discovery().order());
+		}
+
+	}
+
+}

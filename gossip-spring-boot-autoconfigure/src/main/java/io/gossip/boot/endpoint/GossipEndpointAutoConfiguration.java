@@ -1,0 +1,99 @@
+package io.gossip.boot.endpoint;
+
+import io.gossip.boot.CallFilter;
+import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
+import io.gossip.boot.autoconfigure.GossipLifecycle;
+import io.gossip.boot.autoconfigure.GossipProperties;
+import io.gossip.config.GossipConfig;
+import io.gossip.node.GossipNode;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
+import org.springframework.boot.actuate.endpoint.EndpointId;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.actuate.endpoint.web.PathMapper;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.context.annotation.Lazy;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} for the {@code gossip} and
+ * {@code gossipvalues} endpoints. It also hides the cluster's keys in all other
+ * endpoints.
+ */
+@AutoConfiguration(after = GossipAutoConfiguration.class)
+@ConditionalOnClass({ GossipNode.class, Endpoint.class, ConditionalOnAvailableEndpoint.class })
+@ConditionalOnBean(GossipConfig.class)
+public final class GossipEndpointAutoConfiguration {
+
+	GossipEndpointAutoConfiguration() {
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	GossipKeySanitizer gossipKeySanitizer(GossipConfig config) {
+		return new GossipKeySanitizer(config);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	@ConditionalOnSingleCandidate(GossipNode.class)
+	@ConditionalOnAvailableEndpoint
+	ClusterValuesEndpoint gossipClusterValuesEndpoint(GossipNode node) {
+		return new ClusterValuesEndpoint(node.cluster().values());
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnBean(GossipLifecycle.class)
+	@ConditionalOnAvailableEndpoint(GossipEndpoint.class)
+	@ImportRuntimeHints(PageHints.class)
+	static class GossipEndpointConfiguration {
+
+		@Bean
+		@ConditionalOnMissingBean
+		GossipEndpoint gossipEndpoint(GossipNode node, RecentEvents events, GossipLifecycle lifecycle,
+				ObjectProvider<CallFilter> filters) {
+			return new GossipEndpoint(node, events, lifecycle, CallFilter.allOf(filters));
+		}
+
+		@Bean
+		@Lazy(false)
+		@ConditionalOnMissingBean
+		RecentEvents gossipRecentEvents(GossipNode node, GossipProperties properties) {
+			return RecentEvents.of(node, properties.endpoint().maxEvents());
+		}
+
+		@Bean
+		@ConditionalOnMissingBean
+		@ConditionalOnBooleanProperty(name = "gossip.endpoint.page", matchIfMissing = true)
+		@ConditionalOnAvailableEndpoint(endpoint = GossipEndpoint.class, exposure = EndpointExposure.WEB)
+		GossipPage gossipPage(ObjectProvider<PathMapper> paths) {
+			String path = PathMapper.getRootPath(paths.orderedStream().toList(), EndpointId.of("gossip"));
+			return new GossipPage(path.substring(path.lastIndexOf('/') + 1));
+		}
+
+	}
+
+	/** Adds the files of the page to native images. */
+	static class PageHints implements RuntimeHintsRegistrar {
+
+		@Override
+		public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+			hints.resources().registerPattern("io/gossip/boot/endpoint/page/*");
+		}
+
+	}
+
+}

@@ -1,0 +1,56 @@
+package io.gossip.boot.health;
+
+import io.gossip.boot.ReadinessCheck;
+import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
+import io.gossip.boot.autoconfigure.GossipProperties;
+import io.gossip.boot.autoconfigure.UnknownProperties;
+import io.gossip.node.GossipNode;
+
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
+import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndpointAutoConfiguration;
+import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
+import org.springframework.context.annotation.Bean;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} for the {@code gossip} health
+ * indicator, and for letting the {@code readiness} health group decide whether other
+ * members call this instance.
+ *
+ * <p>
+ * The indicator affects neither readiness nor liveness by default. Add it to the
+ * readiness group if an instance whose node has left must get no requests. Never add it
+ * to the liveness group, or Kubernetes will restart an instance for having left.
+ */
+@AutoConfiguration(after = { GossipAutoConfiguration.class, HealthEndpointAutoConfiguration.class })
+@ConditionalOnClass({ GossipNode.class, HealthEndpoint.class })
+@ConditionalOnSingleCandidate(GossipNode.class)
+@ConditionalOnBean(UnknownProperties.class)
+public final class GossipHealthAutoConfiguration {
+
+	GossipHealthAutoConfiguration() {
+	}
+
+	@Bean
+	@ConditionalOnEnabledHealthIndicator("gossip")
+	@ConditionalOnMissingBean(name = { "gossipHealthIndicator", "gossipHealthContributor" })
+	GossipHealthIndicator gossipHealthContributor(GossipNode node, GossipProperties properties,
+			UnknownProperties unknown) {
+		return new GossipHealthIndicator(node, properties.health(), unknown.warnings());
+	}
+
+	@Bean
+	@ConditionalOnBean(HealthEndpoint.class)
+	@ConditionalOnMissingBean(ReadinessCheck.class)
+	@ConditionalOnBooleanProperty(name = "gossip.discovery.readiness", matchIfMissing = true)
+	ReadinessGroup gossipReadinessGroup(HealthEndpoint endpoint) {
+		return new ReadinessGroup(endpoint);
+	}
+
+}

@@ -1,0 +1,104 @@
+package io.gossip.boot.loadbalancer;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.util.concurrent.TimeoutException;
+
+import io.gossip.Member;
+import io.gossip.boot.discovery.MemberInstance;
+import io.gossip.boot.discovery.OutlierDetector.Failure;
+import io.gossip.boot.discovery.OutlierDetector;
+import io.netty.channel.ChannelException;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.CompletionContext;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.Response;
+
+/**
+ * Finds out which members do not answer the calls of this application. Spring Cloud
+ * notifies this class at the start and the end of each call through its load balancer,
+ * whether by {@code RestClient}, {@code WebClient} or Feign. Every HTTP response counts
+ * as an answer, even if it is an error.
+ */
+final class CallFeedback implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
+
+	/**
+	 * The maximum number of causes of an exception that are examined. Without a limit,
+	 * the search would never end if an exception is among its own causes.
+	 */
+	private static final int CAUSES_MAX = 16;
+
+	private final OutlierDetector outliers;
+
+	CallFeedback(OutlierDetector outliers) {
+		this.outliers = outliers;
+	}
+
+	@Override
+	public void onStart(Request<Object> request) {
+		// Nothing to do yet: the load balancer has not chosen an instance.
+	}
+
+	@Override
+	public void onStartRequest(Request<Object> request, Response<ServiceInstance> response) {
+		Member member = member(response);
+		if (member != null) {
+			this.outliers.onStart(member);
+		}
+	}
+
+	@Override
+	public void onComplete(CompletionContext<Object, ServiceInstance, Object> context) {
+		Member member = member(context.getLoadBalancerResponse());
+		if (member == null) {
+			return;
+		}
+		if (context.status() == CompletionContext.Status.SUCCESS) {
+			this.outliers.onAnswer(member);
+		}
+		else if (context.status() == CompletionContext.Status.FAILED) {
+			Failure failure = failure(context.getThrowable());
+			if (failure != null) {
+				this.outliers.onFailure(member, failure);
+			}
+		}
+	}
+
+	/**
+	 * Returns the member that the load balancer has chosen. Returns null if it has chosen
+	 * none, or an instance from another registry.
+	 */
+	private static @Nullable Member member(@Nullable Response<ServiceInstance> response) {
+		return (response != null && response.getServer() instanceof MemberInstance instance) ? instance.getMember()
+				: null;
+	}
+
+	/**
+	 * Returns how the called member failed, judged by the exception that the call threw.
+	 * Returns null if the exception does not show that the member is the cause.
+	 */
+	static @Nullable Failure failure(@Nullable Throwable thrown) {
+		Failure failure = null;
+		Throwable cause = thrown;
+		for (int i = 0; i < CAUSES_MAX && cause != null; i++) {
+			if (cause instanceof InterruptedException) {
+				return null;
+			}
+			// Some clients also throw a ConnectException if the connection attempt times
+			// out. Then the host has not refused it, and the member may only be slow.
+			if (cause instanceof ConnectException && !String.valueOf(cause.getMessage()).contains("timed out")) {
+				return Failure.REFUSED;
+			}
+			if (cause instanceof IOException || cause instanceof TimeoutException
+					|| cause instanceof ChannelException) {
+				failure = Failure.SILENT;
+			}
+			cause = cause.getCause();
+		}
+		return failure;
+	}
+
+}

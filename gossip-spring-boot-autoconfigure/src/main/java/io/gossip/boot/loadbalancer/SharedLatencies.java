@@ -1,0 +1,73 @@
+package io.gossip.boot.loadbalancer;
+
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+import io.gossip.Member;
+import io.gossip.Reading;
+import io.gossip.Readings;
+import io.gossip.ServiceMetadata;
+import io.gossip.boot.discovery.MemberInstance;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cloud.client.ServiceInstance;
+
+/**
+ * The latencies that the instances of a service measure themselves and share with all
+ * members. So this application knows that an instance is slow even if it has not called
+ * the instance for a while.
+ */
+final class SharedLatencies {
+
+	/**
+	 * The name of the meter that the instances must share, so that their latencies are
+	 * known.
+	 */
+	static final String METER = "http.server.requests";
+
+	/**
+	 * Used if {@code gossip.gauges.meters} does not list {@link #METER}: no instance
+	 * counts as slower than others.
+	 */
+	static final SharedLatencies NONE = new SharedLatencies(null);
+
+	private final @Nullable Supplier<Readings> source;
+
+	private @Nullable Readings readings;
+
+	private Map<String, Double> medians = Map.of();
+
+	SharedLatencies(@Nullable Supplier<Readings> source) {
+		this.source = source;
+	}
+
+	/**
+	 * Returns how many times slower an instance is than the median of its service, at
+	 * least 1. No instance counts as quicker than the median. Otherwise, an instance
+	 * whose requests fail at once would measure short times and attract calls.
+	 */
+	synchronized double slowness(ServiceInstance instance) {
+		if (this.source == null || !(instance instanceof MemberInstance known)) {
+			return 1;
+		}
+		Readings current = this.source.get();
+		if (current != this.readings) {
+			this.readings = current;
+			this.medians = current.all()
+				.stream()
+				.collect(Collectors.groupingBy((reading) -> service(reading.member()),
+						Collectors.collectingAndThen(Collectors.toList(),
+								// The readings are sorted, the highest first.
+								(all) -> all.get(all.size() / 2).value())));
+		}
+		double median = this.medians.getOrDefault(service(known.getMember()), 0.0);
+		double own = current.of(known.getMember()).map(Reading::value).orElse(0.0);
+		return (median > 0) ? Math.max(1, own / median) : 1;
+	}
+
+	private static String service(Member member) {
+		return member.metadata().getOrDefault(ServiceMetadata.SERVICE, "");
+	}
+
+}

@@ -1,0 +1,54 @@
+package io.gossip.boot.metrics;
+
+import io.gossip.SharedGauge;
+import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
+import io.gossip.boot.autoconfigure.GossipProperties;
+import io.gossip.micrometer.GossipMetrics;
+import io.gossip.node.GossipNode;
+import io.micrometer.core.instrument.MeterRegistry;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} for {@link GossipMetrics}, and for
+ * sharing the meters that {@code gossip.gauges.meters} lists with the other members.
+ */
+@AutoConfiguration(after = GossipAutoConfiguration.class,
+		afterName = "org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration")
+@ConditionalOnClass({ GossipNode.class, MeterRegistry.class })
+@ConditionalOnSingleCandidate(GossipNode.class)
+@ConditionalOnBean({ MeterRegistry.class, GossipProperties.class })
+public final class GossipMetricsAutoConfiguration {
+
+	GossipMetricsAutoConfiguration() {
+	}
+
+	@Bean
+	@Lazy(false)
+	@ConditionalOnMissingBean
+	GossipMetrics gossipMetrics(GossipNode node) {
+		return new GossipMetrics(node);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean(name = "gossipSharedMeters")
+	SmartInitializingSingleton gossipSharedMeters(GossipNode node, GossipProperties properties,
+			ObjectProvider<MeterRegistry> registry) {
+		return () -> {
+			for (String name : properties.gauges().meters()) {
+				MeterReading reading = new MeterReading(registry.getObject(), name, node.services()::nanoTime);
+				node.cluster().gauges().share(SharedGauge.of(name, reading));
+			}
+		};
+	}
+
+}

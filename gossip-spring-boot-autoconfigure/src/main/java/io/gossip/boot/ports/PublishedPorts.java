@@ -1,0 +1,51 @@
+package io.gossip.boot.ports;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.gossip.GossipCluster;
+import io.gossip.node.GossipNode;
+
+import org.springframework.beans.factory.DisposableBean;
+
+/**
+ * Publishes what other members need to call a server of this application, whether it
+ * starts before or after the node. An entry that the application has set itself is kept.
+ */
+abstract class PublishedPorts implements DisposableBean {
+
+	private final GossipCluster cluster;
+
+	/** The entries that this object has added. */
+	private final Map<String, String> published = new ConcurrentHashMap<>();
+
+	PublishedPorts(GossipNode node) {
+		this.cluster = node.cluster();
+	}
+
+	/** Publishes a port, unless the server reports none because it is stopped. */
+	final void publish(String key, int port) {
+		if (port > 0) {
+			publish(key, Integer.toString(port));
+		}
+	}
+
+	final void publish(String key, String value) {
+		this.cluster.updateMetadata((metadata) -> {
+			// A restarted server may have another port than the one published before.
+			String previous = this.published.remove(key);
+			if (previous != null) {
+				metadata.remove(key, previous);
+			}
+			if (metadata.putIfAbsent(key, value) == null) {
+				this.published.put(key, value);
+			}
+		});
+	}
+
+	@Override
+	public void destroy() {
+		this.cluster.updateMetadata((metadata) -> this.published.forEach(metadata::remove));
+	}
+
+}

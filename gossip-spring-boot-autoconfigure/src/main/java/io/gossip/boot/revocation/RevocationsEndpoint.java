@@ -1,0 +1,110 @@
+package io.gossip.boot.revocation;
+
+import java.security.Principal;
+import java.util.Map;
+
+import io.gossip.ClusterView;
+import io.gossip.GossipCluster;
+import io.gossip.GossipException;
+import io.gossip.revocation.RevocationStatus;
+import io.gossip.revocation.Revocations;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
+import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
+import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.boot.actuate.endpoint.annotation.Selector;
+import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.context.ApplicationEventPublisher;
+
+/**
+ * An {@link Endpoint @Endpoint} that shows the revocations as this node knows them. If
+ * {@code management.endpoint.revocations.access} is {@code unrestricted}, requests to it
+ * can also revoke and reinstate nodes. Each such decision is an audit event.
+ */
+@Endpoint(id = "revocations", defaultAccess = Access.READ_ONLY)
+class RevocationsEndpoint {
+
+	private final Revocations revocations;
+
+	private final GossipCluster cluster;
+
+	private final ApplicationEventPublisher publisher;
+
+	RevocationsEndpoint(Revocations revocations, GossipCluster cluster, ApplicationEventPublisher publisher) {
+		this.revocations = revocations;
+		this.cluster = cluster;
+		this.publisher = publisher;
+	}
+
+	/** Returns the revocations that this node knows, and when it last read them. */
+	@ReadOperation
+	public RevocationsDescriptor revocations() {
+		RevocationStatus status = this.revocations.status();
+		return RevocationsDescriptor.of(status, this::isMember);
+	}
+
+	/**
+	 * Revokes a node.
+	 * @param context tells who asks
+	 * @param node the name of the node
+	 * @param reason why, for the people who ask later
+	 * @return the decision; with status 400 if the name is invalid, and with status 503
+	 * if the store did not confirm the decision
+	 */
+	@WriteOperation
+	public WebEndpointResponse<DecisionDescriptor> revoke(SecurityContext context, String node,
+			@Nullable String reason) {
+		String why = (reason != null) ? reason : "";
+		return decide(node, () -> this.revocations.revoke(node, why, nameOf(context)),
+				new AuditApplicationEvent(nameOf(context), "GOSSIP_NODE_REVOKED", Map.of("node", node, "reason", why)));
+	}
+
+	/**
+	 * Reinstates a node.
+	 * @param context tells who asks
+	 * @param node the name of the node
+	 * @return the decision; with status 503 if the store did not confirm it
+	 */
+	@DeleteOperation
+	public WebEndpointResponse<DecisionDescriptor> reinstate(SecurityContext context, @Selector String node) {
+		return decide(node, () -> this.revocations.reinstate(node),
+				new AuditApplicationEvent(nameOf(context), "GOSSIP_NODE_REINSTATED", Map.of("node", node)));
+	}
+
+	private WebEndpointResponse<DecisionDescriptor> decide(String node, Runnable decision,
+			AuditApplicationEvent audited) {
+		int status = WebEndpointResponse.STATUS_OK;
+		String problem = null;
+		try {
+			decision.run();
+			this.publisher.publishEvent(audited);
+		}
+		catch (IllegalArgumentException ex) {
+			status = WebEndpointResponse.STATUS_BAD_REQUEST;
+			problem = ex.getMessage();
+		}
+		catch (GossipException | IllegalStateException ex) {
+			status = WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE;
+			problem = ex.getMessage();
+		}
+		return new WebEndpointResponse<>(
+				new DecisionDescriptor(node, this.revocations.isRevoked(node), isMember(node), problem), status);
+	}
+
+	/** Returns who asks, or the name of this node if the application has no users. */
+	private String nameOf(SecurityContext context) {
+		Principal principal = context.getPrincipal();
+		return (principal != null) ? principal.getName() : this.cluster.localMember().name();
+	}
+
+	private boolean isMember(String node) {
+		ClusterView view = this.cluster.view();
+		return view.members().stream().anyMatch((member) -> member.name().equals(node));
+	}
+
+}

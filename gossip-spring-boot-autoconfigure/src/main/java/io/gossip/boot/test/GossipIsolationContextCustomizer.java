@@ -1,0 +1,66 @@
+package io.gossip.boot.test;
+
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.MutablePropertySources;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.test.context.ContextCustomizer;
+import org.springframework.test.context.MergedContextConfiguration;
+
+/**
+ * Adds the properties that isolate the node of a test from real clusters. They override
+ * the configuration files, environment variables and system properties of the
+ * application. Properties that the test itself sets, for example with
+ * {@code @TestPropertySource}, override the isolation.
+ */
+final class GossipIsolationContextCustomizer implements ContextCustomizer {
+
+	private static final String ISOLATED_PROPERTY = "gossip.test.isolated";
+
+	/**
+	 * The name of the property source that this class adds. The auto-configuration
+	 * detects an isolated test by this name.
+	 */
+	private static final String SOURCE_NAME = "gossipTestIsolation";
+
+	private static final Map<String, Object> ISOLATION = Map.of("gossip.transport.port", "0",
+			"gossip.transport.bind-address", "127.0.0.1", "gossip.seeds", "", "gossip.seeds-file", "",
+			"gossip.node.state-directory", "");
+
+	@Override
+	public void customizeContext(ConfigurableApplicationContext context,
+			MergedContextConfiguration mergedContextConfiguration) {
+		ConfigurableEnvironment environment = context.getEnvironment();
+		if (!environment.getProperty(ISOLATED_PROPERTY, Boolean.class, true)) {
+			return;
+		}
+		MutablePropertySources sources = environment.getPropertySources();
+		MapPropertySource isolation = new MapPropertySource(SOURCE_NAME, ISOLATION);
+		if (sources.contains(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME)) {
+			// The properties that the test itself sets come before the system properties.
+			// So they still override the isolation.
+			sources.addBefore(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME, isolation);
+		}
+		else {
+			sources.addLast(isolation);
+		}
+	}
+
+	// All instances are equal. Otherwise, Spring would create a new application context
+	// for each test class.
+	@Override
+	public boolean equals(@Nullable Object other) {
+		return other instanceof GossipIsolationContextCustomizer;
+	}
+
+	@Override
+	public int hashCode() {
+		return GossipIsolationContextCustomizer.class.hashCode();
+	}
+
+}
