@@ -2,16 +2,18 @@ package io.gossip.boot;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Key;
 import java.security.KeyStore;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 import io.gossip.boot.autoconfigure.TestNode;
-import io.gossip.internal.runtime.NettyGossipCluster;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,14 +39,17 @@ class CertificateIT {
 	private static final String AUTHORITY = "authority";
 
 	@TempDir
-	private Path directory;
+	private static Path directory;
+
+	/** The arguments that {@link #certificate} has returned, because keytool is slow. */
+	private static final Map<List<Object>, String[]> ISSUED = new HashMap<>();
 
 	/** Creates a key pair with the keytool of the running JDK. */
 	private void keytool(String file, String alias, String... options) throws IOException, InterruptedException {
 		String keytool = Path.of(System.getProperty("java.home"), "bin", "keytool").toString();
 		List<String> command = new ArrayList<>();
 		command.addAll(List.of(keytool, "-J-XX:TieredStopAtLevel=1", "-genkeypair", "-alias", alias));
-		command.addAll(List.of("-keystore", this.directory.resolve(file).toString(), "-storetype", "PKCS12"));
+		command.addAll(List.of("-keystore", directory.resolve(file).toString(), "-storetype", "PKCS12"));
 		command.addAll(List.of("-storepass", PASSWORD, "-dname", "CN=" + alias));
 		command.addAll(List.of("-keyalg", "EC", "-groupname", "secp256r1"));
 		command.addAll(Arrays.asList(options));
@@ -60,13 +65,21 @@ class CertificateIT {
 	 * @param options further options of keytool for the certificate
 	 */
 	private String[] certificate(String authority, String name, String... options) throws Exception {
-		Path file = this.directory.resolve(authority);
-		if (!file.toFile().exists()) {
+		List<Object> request = List.of(authority, name, List.of(options));
+		if (!ISSUED.containsKey(request)) {
+			ISSUED.put(request, issue(authority, name, options));
+		}
+		return ISSUED.get(request);
+	}
+
+	private String[] issue(String authority, String name, String... options) throws Exception {
+		if (!Files.exists(directory.resolve(authority))) {
 			keytool(authority, AUTHORITY, "-ext", "bc:c");
 		}
 		List<String> all = new ArrayList<>(List.of("-signer", AUTHORITY, "-ext", "san=dns:" + name));
 		all.addAll(Arrays.asList(options));
-		keytool(authority, name, all.toArray(String[]::new));
+		Path file = Files.copy(directory.resolve(authority), directory.resolve("store-" + ISSUED.size()));
+		keytool(file.toString(), name, all.toArray(String[]::new));
 		KeyStore store = KeyStore.getInstance(file.toFile(), PASSWORD.toCharArray());
 		Key key = store.getKey(name, PASSWORD.toCharArray());
 		String prefix = "--spring.ssl.bundle.pem.gossip.";
@@ -105,7 +118,7 @@ class CertificateIT {
 						with(certificate("ca", "two"), TestNode.seed(one), "--gossip.join.required=true"))) {
 			TestNode.awaitAlive(one, 2);
 			TestNode.awaitAlive(two, 2);
-			assertThat(one.getBean(NettyGossipCluster.class).security().encrypted()).isTrue();
+			assertThat(TestNode.node(one).diagnostics().security().encrypted()).isTrue();
 			one.getBean(SslBundleRegistry.class)
 				.updateBundle("gossip", one.getBean(SslBundles.class).getBundle("gossip"));
 			TestNode.await("the new certificate", () -> output.getAll().contains("'one' uses a new certificate"));
@@ -117,12 +130,11 @@ class CertificateIT {
 		try (ConfigurableApplicationContext one = TestNode.run(WithBundles.class,
 				certificate("ca", "one", "-validity", "13"))) {
 			TestNode.await("the warning",
-					() -> TestNode.cluster(one)
-						.status()
+					() -> TestNode.status(one)
 						.warnings()
 						.stream()
-						.anyMatch((warning) -> warning.startsWith("The certificate of this node ends on ")));
-			assertThat(output).contains("WARN").contains("The certificate of this node ends on ");
+						.anyMatch((warning) -> warning.startsWith("The certificate of this node expires on ")));
+			assertThat(output).contains("WARN").contains("The certificate of this node expires on ");
 		}
 	}
 

@@ -1,15 +1,14 @@
 package io.gossip.boot;
 
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
 
 import io.gossip.ClusterValueChanged;
 import io.gossip.ClusterValues;
+import io.gossip.NodePhase;
 import io.gossip.boot.autoconfigure.TestNode;
 import org.junit.jupiter.api.Test;
 
@@ -31,17 +30,14 @@ class ClusterValuesIT {
 	/** A setting that once turned values into properties. It must have no effect. */
 	private static final String PREFIX = "--gossip.values.property-prefixes=checkout";
 
-	private static void put(ConfigurableApplicationContext context, String key, String value) throws Exception {
-		context.getBean(ClusterValues.class).put(key, value).toCompletableFuture().get(30, TimeUnit.SECONDS);
-	}
-
 	@Test
 	void aValueIsAnEventInTheOtherApplicationAndIsNeverEvaluated() throws Exception {
 		String expression = "#{T(java.lang.System).setProperty('gossip-test.evaluated','true')}";
 		try (ConfigurableApplicationContext one = TestNode.run(Flags.class, KEY);
 				ConfigurableApplicationContext two = TestNode.run(Flags.class, KEY, PREFIX, "--checkout.flow=old",
 						TestNode.seed(one), "--gossip.join.required=true")) {
-			put(one, "checkout.flow", expression);
+			TestNode.awaitPhase(one, NodePhase.JOINED);
+			one.getBean(ClusterValues.class).put("checkout.flow", expression);
 			Flags flags = two.getBean(Flags.class);
 			TestNode.await("the event", () -> !flags.changes.isEmpty());
 			assertThat(flags.changes).extracting(ClusterValueChanged::newValue).containsExactly(expression);
@@ -79,7 +75,7 @@ class ClusterValuesIT {
 			.header("Content-Type", "application/json")
 			.method(method, HttpRequest.BodyPublishers.ofString(body))
 			.build();
-		return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+		return TestNode.HTTP.send(request, HttpResponse.BodyHandlers.ofString());
 	}
 
 	@Configuration(proxyBeanMethods = false)

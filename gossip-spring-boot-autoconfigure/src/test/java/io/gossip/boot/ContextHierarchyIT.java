@@ -5,20 +5,36 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-import io.gossip.NodePhase;
+import javax.sql.DataSource;
+
+import io.gossip.ClusterValues;
+import io.gossip.Codec;
 import io.gossip.GossipCluster;
-import io.gossip.MembershipEvent;
+import io.gossip.MemberEvent;
+import io.gossip.NodePhase;
+import io.gossip.Ownership;
+import io.gossip.Topic;
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.revocation.Revocations;
+import org.awaitility.Awaitility;
+import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
@@ -29,6 +45,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests nodes in applications with several contexts, and several applications in one JVM.
  */
 class ContextHierarchyIT {
+
+	/** The threads of Reactor and of the HTTP client, which all tests share. */
+	private static final String SHARED_THREADS = "(parallel|boundedElastic|HttpClient)-.*";
 
 	@Test
 	void theContextOfTheManagementPortHasNoNodeOfItsOwn() {
@@ -49,13 +68,13 @@ class ContextHierarchyIT {
 	@Test
 	void aNodeInAParentContextOutlivesItsChildrenAndTellsItsOwnListeners() {
 		try (ConfigurableApplicationContext parent = TestNode.run(WithRecorder.class, "--gossip.node.name=parent")) {
-			TestNode.await("JOINED", () -> TestNode.cluster(parent).status().phase() == NodePhase.JOINED);
+			TestNode.awaitPhase(parent, NodePhase.JOINED);
 			ConfigurableApplicationContext child = new SpringApplicationBuilder(WithRecorder.class).parent(parent)
 				.web(WebApplicationType.NONE)
 				.run();
 			assertThat(child.getBean(GossipCluster.class)).isSameAs(parent.getBean(GossipCluster.class));
 			child.close();
-			assertThat(TestNode.cluster(parent).status().phase()).isEqualTo(NodePhase.JOINED);
+			assertThat(TestNode.node(parent).phase()).isEqualTo(NodePhase.JOINED);
 			try (ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(parent),
 					"--gossip.node.name=two")) {
 				TestNode.await("Joined", () -> parent.getBean(Recorder.class).seen.contains("Joined two"));
@@ -93,6 +112,7 @@ class ContextHierarchyIT {
 						"--gossip.node.name=restarted", "--gossip.transport.port=" + port)) {
 					assertThat(TestNode.cluster(context).localMember().address().port()).isEqualTo(port);
 					instances.add(TestNode.cluster(context).localMember().instance());
+					assertThat(threadsOf("restarted")).isNotEmpty();
 				}
 			}
 			finally {
@@ -101,6 +121,30 @@ class ContextHierarchyIT {
 			TestNode.await("the end of all threads", () -> threadsOf("restarted").isEmpty());
 		}
 		assertThat(instances).doesNotHaveDuplicates();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void noThreadIsLeftAfterAnApplicationThatUsesEveryFeatureHasClosed(boolean isEnabled) {
+		Set<Thread> before = Thread.getAllStackTraces().keySet();
+		try (ConfigurableApplicationContext context = TestNode.run(Everything.class, "--gossip.enabled=" + isEnabled,
+				"--gossip.node.name=everything", "--gossip.cache.names=prices",
+				"--gossip.gauges.meters=jvm.threads.live", "--gossip.revocation.store=jdbc",
+				"--gossip.revocation.jdbc.initialize-schema=true", "--management.endpoints.web.exposure.include=*")) {
+			TestNode.awaitPhase(context, NodePhase.JOINED);
+			context.getBean(Ownership.class).watch("report");
+			context.getBean(ClusterValues.class).put("flow", "new");
+			context.getBean(CacheManager.class).getCache("prices").evict("tea");
+			context.getBean(Revocations.class).revoke("other", "a test");
+			assertThat(threadsOf("everything")).isNotEmpty();
+		}
+		Awaitility.await()
+			.pollInSameThread()
+			.atMost(Duration.ofSeconds(8)) // idle threads would end by themselves after
+											// ten
+			.untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
+				.filteredOn((thread) -> !before.contains(thread) && !thread.getName().matches(SHARED_THREADS))
+				.isEmpty());
 	}
 
 	private static List<String> threadsOf(String node) {
@@ -136,13 +180,36 @@ class ContextHierarchyIT {
 
 	}
 
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Everything {
+
+		@Bean
+		ConcurrentMapCacheManager cacheManager() {
+			return new ConcurrentMapCacheManager();
+		}
+
+		@Bean
+		DataSource dataSource() {
+			JdbcDataSource source = new JdbcDataSource();
+			source.setURL("jdbc:h2:mem:everything;DB_CLOSE_DELAY=-1");
+			return source;
+		}
+
+		@Bean
+		Topic<String> news(GossipCluster cluster) {
+			return cluster.topic("news", Codec.string());
+		}
+
+	}
+
 	/** Records the events of a context in their order. */
 	static class Recorder {
 
 		private final List<String> seen = new CopyOnWriteArrayList<>();
 
 		@EventListener
-		void on(MembershipEvent event) {
+		void on(MemberEvent event) {
 			this.seen.add(event.getClass().getSimpleName() + " " + event.member().name());
 		}
 

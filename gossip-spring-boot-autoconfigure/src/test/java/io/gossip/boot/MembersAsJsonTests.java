@@ -33,9 +33,15 @@ class MembersAsJsonTests {
 		ClusterView view = ClusterView.of(new MemberStatus(this.member, MemberState.ALIVE, 1));
 		JsonNode json = JsonMapper.shared().valueToTree(view);
 		assertThat(json.get("viewHash").asString()).isEqualTo(view.hashText());
-		assertThat(json.get("members").get(0).get("member").get("name").asString()).isEqualTo("node-3");
-		assertThat(json.get("members").get(0).get("state").asString()).isEqualTo("ALIVE");
+		assertThat(json.get("members").get(0).get("name").asString()).isEqualTo("node-3");
 		assertThat(json.size()).isEqualTo(2);
+	}
+
+	@Test
+	void aStatusHasItsMemberAndItsState() {
+		JsonNode json = JsonMapper.shared().valueToTree(new MemberStatus(this.member, MemberState.ALIVE, 1));
+		assertThat(json.get("member").get("name").asString()).isEqualTo("node-3");
+		assertThat(json.get("state").asString()).isEqualTo("ALIVE");
 	}
 
 }

@@ -74,7 +74,7 @@ class SharedKeyIT {
 				ConfigurableApplicationContext stranger = TestNode.run(Nothing.class, TestNode.seed(one),
 						"--gossip.cluster=other", "--gossip.security.key=" + KEY)) {
 			TestNode.awaitAlive(one, 2);
-			TestNode.await("the refusal of the stranger", () -> output.getAll().contains("speaks with key"));
+			TestNode.await("the rejection of the stranger", () -> output.getAll().contains("Cannot decrypt packets"));
 			List<String> read = new ArrayList<>();
 			for (String path : paths(one)) {
 				String answer = TestNode.get(one, path).body();

@@ -1,24 +1,34 @@
 package io.gossip.boot.architecture;
 
+import java.util.List;
 import java.util.Locale;
-import java.util.Map;
+import java.util.Timer;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinTask;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
+import com.tngtech.archunit.core.domain.JavaAccess;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaConstructor;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import reactor.core.scheduler.Schedulers;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.task.VirtualThreadTaskExecutor;
+import org.springframework.scheduling.TaskScheduler;
 
-import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.base.DescribedPredicate.describe;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.core.domain.properties.HasModifiers.Predicates.modifier;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.fields;
@@ -66,33 +76,43 @@ enum AutoConfigurationRule {
 		.notHaveRawReturnType(assignableTo(Executor.class))
 		.because("an Executor bean makes Spring Boot drop the application's own task executor")),
 
-	ONLY_THE_FLOORS_FOR_USERS_ARE_TOUCHED((root) -> noClasses().that()
-		.resideInAPackage(root + "..")
-		.should()
-		.dependOnClassesThat(resideInAPackage("io.gossip..").and(not(resideInAnyPackage("io.gossip", "io.gossip.config",
-				"io.gossip.diagnostics", "io.gossip.internal.runtime", "io.gossip.cache", "io.gossip.micrometer",
-				"io.gossip.internal.ownership", "io.gossip.internal.protocol", "io.gossip.revocation",
-				"io.gossip.internal.topics", root + ".."))))
-		.because("the Spring module may use only the public packages of gossip-core")),
+	ONLY_THE_PUBLIC_API_OF_THE_CORE_IS_USED((root) -> noClasses().should()
+		.dependOnClassesThat()
+		.resideInAnyPackage("io.gossip.internal..", "io.gossip.simulator..")
+		.because("internals may change in any release, and the simulator is not on an application's class path")),
 
-	OPTIONAL_TECHNOLOGY_HAS_A_PACKAGE_OF_ITS_OWN((root) -> CompositeArchRule
-		.of(Map
-			.of("endpoint", "org.springframework.boot.actuate..", "health", "org.springframework.boot.health..",
-					"metrics", "io.micrometer..", "web", "org.springframework.boot.web.server..", "test",
-					"org.springframework.test..", "cloud", "org.springframework.cloud..", "grpc",
-					"org.springframework.grpc..", "rsocket", "org.springframework.boot.rsocket..", "zookeeper",
-					"org.apache.curator..")
-			.entrySet()
-			.stream()
-			.map((owner) -> noClasses().that()
-				.resideInAPackage(root + "..")
-				.and()
-				.resideOutsideOfPackage(root + ".." + owner.getKey() + "..")
-				.should()
-				.dependOnClassesThat()
-				.resideInAPackage(owner.getValue())
-				.as("only " + owner.getKey() + " uses " + owner.getValue()))
-			.toList())
+	THE_COMMON_POOL_IS_NEVER_USED((root) -> noClasses().should()
+		.accessTargetWhere(
+				describe("it uses the common pool or the JDK's delay scheduler", AutoConfigurationRule::usesCommonPool))
+		.because("the application can block that pool, and its threads outlive the context")),
+
+	THREADS_AND_TIME_COME_FROM_THE_NODE((root) -> noClasses().should()
+		.accessTargetWhere(describe("it creates a thread, sleeps or reads the system clock",
+				AutoConfigurationRule::usesOwnThreadOrClock))
+		.because("only what uses NodeServices stops with the node and runs in virtual time")),
+
+	OPTIONAL_LIBRARIES_STAY_IN_THEIR_FEATURES((root) -> CompositeArchRule
+		.of(List.of(only("org.springframework.boot.actuate..", root, "endpoint", "revocation"),
+				only("org.springframework.boot.health..", root, "health", "revocation"),
+				only("io.micrometer..", root, "metrics", "revocation"),
+				only("org.springframework.boot.web.server..", root, "ports"),
+				only("org.springframework.boot.rsocket..", root, "ports"),
+				only("org.springframework.grpc..", root, "ports"), only("org.springframework.test..", root, "test"),
+				only("org.springframework.cloud..", root, "discovery", "loadbalancer"),
+				only("org.springframework.cloud.loadbalancer..", root, "loadbalancer"),
+				only("reactor..", root, "discovery", "loadbalancer", "revocation"),
+				only("org.springframework.http..", root, "loadbalancer", "revocation"),
+				only("org.springframework.web..", root, "revocation"), only("jakarta.servlet..", root, "revocation"),
+				only("org.springframework.transaction..", root, "cache"),
+				only("org.springframework.cache.transaction..", root, "cache"),
+				only("com.zaxxer.hikari..", root, "revocation.jdbc"),
+				only("org.apache.curator..", root, "revocation.zookeeper"),
+				only("org.apache.zookeeper..", root, "revocation.zookeeper"),
+				noClasses().that()
+					.doNotHaveSimpleName("JsonCodec")
+					.should()
+					.dependOnClassesThat()
+					.resideInAPackage("tools.jackson..")))
 		.because("the starter must start a node without the optional libraries, so no other package may load them")),
 
 	PACKAGES_HAVE_NO_CYCLES((root) -> SlicesRuleDefinition.slices()
@@ -123,6 +143,40 @@ enum AutoConfigurationRule {
 	/** Returns the package below {@code fixture} that breaks this rule on purpose. */
 	String fixture() {
 		return name().toLowerCase(Locale.ROOT).replace("_", "");
+	}
+
+	private static ArchRule only(String library, String root, String... features) {
+		return noClasses().that()
+			.resideOutsideOfPackages(Stream.of(features).map((feature) -> root + "." + feature).toArray(String[]::new))
+			.should()
+			.dependOnClassesThat()
+			.resideInAPackage(library);
+	}
+
+	private static boolean usesCommonPool(JavaAccess<?> access) {
+		JavaClass owner = access.getTargetOwner();
+		String name = access.getName();
+		if (owner.isAssignableTo(CompletionStage.class)) {
+			boolean hasExecutor = access.getTarget().getFullName().endsWith(Executor.class.getName() + ")");
+			return (name.endsWith("Async") && !hasExecutor)
+					|| name.matches("delayedExecutor|orTimeout|completeOnTimeout|defaultExecutor");
+		}
+		return owner.isAssignableTo(ForkJoinPool.class) || owner.isAssignableTo(ForkJoinTask.class)
+				|| (owner.getPackageName().startsWith("java.") && name.startsWith("parallel"));
+	}
+
+	private static boolean usesOwnThreadOrClock(JavaAccess<?> access) {
+		JavaClass owner = access.getTargetOwner();
+		String name = access.getName();
+		if (name.equals(JavaConstructor.CONSTRUCTOR_NAME)) {
+			// Of Spring's executor for virtual threads, the node gets only the thread
+			// factory.
+			return Stream.of(Thread.class, Timer.class, Executor.class, TaskScheduler.class)
+				.anyMatch(owner::isAssignableTo) && !owner.isEquivalentTo(VirtualThreadTaskExecutor.class);
+		}
+		return owner.isEquivalentTo(Executors.class) || owner.isEquivalentTo(Schedulers.class) || name.equals("sleep")
+				|| (owner.isEquivalentTo(System.class) && name.matches("nanoTime|currentTimeMillis"))
+				|| (owner.getPackageName().equals("java.time") && name.matches("now|systemUTC|systemDefaultZone"));
 	}
 
 }

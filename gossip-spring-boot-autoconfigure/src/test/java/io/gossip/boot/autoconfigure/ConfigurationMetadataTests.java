@@ -2,32 +2,38 @@ package io.gossip.boot.autoconfigure;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 
 import io.gossip.config.GossipConfig;
-import io.gossip.config.SslSettings;
-import io.gossip.Zone;
+import io.gossip.config.Setting;
 import org.junit.jupiter.api.Test;
 
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.mock.env.MockEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 class ConfigurationMetadataTests {
 
+	private static final String GENERATE = "Run: mvn -q process-test-classes -Psettings"
+			+ " -pl gossip-spring-boot-autoconfigure -am";
+
+	private static final List<String> SETTINGS = Setting.all()
+		.stream()
+		.map((setting) -> "gossip." + setting.name())
+		.toList();
+
 	@Test
 	void everyPropertyHasADescriptionInTheStyleOfSpringBoot() {
-		assertThat(PropertyTable.properties()).isNotEmpty().allSatisfy((property) -> {
-			assertThat(property.description()).as(property.name()).isNotBlank();
-			assertThat(property.description()).as(property.name()).matches("(?s)[A-Z'].*\\.");
-			assertThat(property.description()).as(property.name()).doesNotStartWith("The ").doesNotStartWith("A ");
-		});
+		assertThat(PropertyTable.properties()).isNotEmpty()
+			.allSatisfy((property) -> assertThat(property.description()).as(property.name())
+				.matches("[A-Z'].*\\.")
+				.doesNotStartWith("The ")
+				.doesNotStartWith("A ")
+				.doesNotContain("{@", "<p>"));
 	}
 
 	@Test
@@ -40,74 +46,65 @@ class ConfigurationMetadataTests {
 	@Test
 	void everySettingOfTheCoreIsAPropertyOfTheSameName() {
 		assertThat(PropertyTable.properties()).extracting(PropertyTable.Property::name)
-			.containsAll(settings("gossip", GossipConfig.class));
+			.containsAll(SETTINGS)
+			.doesNotHaveDuplicates();
+		assertThat(PropertyTable.processed().map((entry) -> entry.get("name").asString())).as("in the jar")
+			.containsAll(SETTINGS);
 	}
 
 	@Test
-	void everyPropertyIsASettingOfTheCoreOrOneOfTheModule() {
-		List<String> ours = PropertyMappingTests.propertiesOfTheModule();
-		List<String> settings = settings("gossip", GossipConfig.class);
-		assertThat(PropertyTable.properties()).extracting(PropertyTable.Property::name)
-			.filteredOn((name) -> name.startsWith("gossip."))
-			.allSatisfy((name) -> assertThat(settings.contains(name) || ours.contains(name)).as(name).isTrue());
+	void noPropertyOfTheMetadataIsReportedAsUnknown() {
+		MockEnvironment environment = new MockEnvironment().withProperty("gossip.seed", "");
+		PropertyTable.properties().forEach((property) -> environment.setProperty(property.name(), ""));
+		ConfigurationPropertySources.attach(environment);
+		assertThat(new UnknownProperties(environment).warnings()).singleElement().asString().contains("'gossip.seed'");
 	}
 
 	@Test
 	void theDefaultsAreThoseOfTheCore() {
-		GossipConfig unset = config(Map.of());
-		GossipConfig core = GossipConfig.defaults();
-		assertThat(unset.toBuilder()
-			.node((node) -> node.withMetadata(core.node().metadata()))
-			.transport((transport) -> transport.withPortRange(core.transport().portRange()))
-			.build()).isEqualTo(core);
-		assertThat(unset.node().metadata()).containsExactly(Map.entry("service", "a-service"));
-		assertThat(unset.node().zone()).isEqualTo(Zone.NONE);
+		Map<String, String> documented = new TreeMap<>();
+		PropertyTable.properties()
+			.stream()
+			.filter((property) -> !property.defaultValue().isEmpty())
+			.forEach((property) -> documented.put(property.name(), property.defaultValue()));
+		assertThat(documented).containsEntry("gossip.advanced.join.initial-retry-interval", "500ms")
+			.containsEntry("gossip.advanced.transport.max-frame-size", "64KB")
+			.containsEntry("gossip.advanced.anti-entropy.mode", "push-pull")
+			.doesNotContainKeys("gossip.transport.port-range", "gossip.advanced.failure-detection.probe-timeout");
+		// Setting the port, even to its default, shortens the port range.
+		assertThat(documented.remove("gossip.transport.port")).isEqualTo("7946");
+		GossipConfig core = GossipConfig.builder().metadata("service", "a-service").build();
+		assertThat(PropertyMappingTests.differences(core, PropertyMappingTests.config(Map.of()))).isEmpty();
+		assertThat(PropertyMappingTests.differences(core, PropertyMappingTests.config(documented))).isEmpty();
+	}
+
+	@Test
+	void theMetadataOfTheSettingsIsTheGeneratedOne() throws IOException {
+		String metadata = Files.readString(PropertyTable.METADATA);
+		assertThat(metadata).as(GENERATE).isEqualTo(PropertyTable.metadata(metadata));
 	}
 
 	@Test
 	void theTableInTheDocumentsIsTheGeneratedOne() throws IOException {
-		String document = Files.readString(Path.of("..", "gossip-spring-boot-starter", "docs", "settings.md"));
-		assertThat(document)
-			.as("mvn -q process-test-classes -Psettings -pl gossip-spring-boot-autoconfigure -am generates the table")
-			.isEqualTo(PropertyTable.replaced(document, PropertyTable.markdown()));
+		String document = Files.readString(PropertyTable.DOCUMENT);
+		assertThat(document).as(GENERATE).isEqualTo(PropertyTable.document(document));
+	}
+
+	@Test
+	void generatingKeepsHandWrittenMetadataAndDropsRemovedSettings() {
+		assertThat(PropertyTable.metadata("""
+				{"properties": [{"name": "by-hand"}, {"name": "removed", "sourceType": "io.gossip.config.Settings"}],
+				 "hints": [{"name": "a-hint"}]}
+				""")).contains("\"by-hand\"", "\"a-hint\"", "\"gossip.cluster\"").doesNotContain("\"removed\"");
 	}
 
 	@Test
 	void onlyWhatIsBetweenTheMarksIsReplaced() {
 		String text = "before\n<!-- settings: generated by PropertyTable -->\n%s<!-- /settings -->\nafter\n";
-		assertThat(PropertyTable.replaced(text.formatted("old\n"), "new\n")).isEqualTo(text.formatted("\nnew\n\n"));
-		assertThatIllegalArgumentException().isThrownBy(() -> PropertyTable.replaced("no marks", "new\n"))
+		assertThat(PropertyTable.replaced(text.formatted("old\n"), "settings", "new\n"))
+			.isEqualTo(text.formatted("\nnew\n\n"));
+		assertThatIllegalArgumentException().isThrownBy(() -> PropertyTable.replaced("no marks", "settings", "new\n"))
 			.withMessageContaining("<!-- /settings -->");
-	}
-
-	static GossipConfig config(Map<String, String> properties) {
-		GossipProperties bound = new Binder(new MapConfigurationPropertySource(properties)).bindOrCreate("gossip",
-				GossipProperties.class);
-		GossipConfig.Builder builder = GossipConfig.builder();
-		new PropertiesGossipConfigCustomizer(bound, "a-service", null).customize(builder);
-		return builder.build();
-	}
-
-	/**
-	 * Returns the property names of all settings in a record and its nested records. The
-	 * cluster name is not below "gossip.node". Certificates come from an SSL bundle.
-	 */
-	private static List<String> settings(String prefix, Class<?> type) {
-		List<String> names = new ArrayList<>();
-		for (var component : type.getRecordComponents()) {
-			String name = prefix + "." + component.getName().replaceAll("([A-Z])", "-$1").toLowerCase(Locale.ROOT);
-			boolean group = component.getType().getSimpleName().endsWith("Settings");
-			if (component.getType() == SslSettings.class) {
-				names.add(name + ".bundle");
-			}
-			else if (group) {
-				names.addAll(settings(name, component.getType()));
-			}
-			else {
-				names.add(name.equals("gossip.node.cluster") ? "gossip.cluster" : name);
-			}
-		}
-		return names;
 	}
 
 }

@@ -3,11 +3,12 @@ package io.gossip.boot.autoconfigure;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-import io.gossip.GossipCluster;
-import io.gossip.MembershipEvent;
+import io.gossip.ClusterEvent;
+import io.gossip.Codec;
+import io.gossip.MemberEvent;
+import io.gossip.Topic;
 import io.gossip.boot.GossipNodeBuilderCustomizer;
-import io.gossip.internal.runtime.NettyGossipCluster;
-import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.node.GossipNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -68,7 +69,7 @@ class FirstHourIT {
 			TestNode.await("the join", () -> output.getAll().contains(") joined. 2 members: node-1, node-2"));
 			TestNode.await("the joiner's own line",
 					() -> output.getAll().contains("joined cluster 'default'. 2 members: node-1, node-2"));
-			TestNode.cluster(two).stop();
+			TestNode.node(two).halt();
 			TestNode.await("the failure", () -> output.getAll()
 				.matches("(?s).*WARN .*node-2 [^ ]+ failed: it .*did not answer. 1 member: node-1.*"));
 		}
@@ -76,7 +77,10 @@ class FirstHourIT {
 
 	@ParameterizedTest
 	@CsvSource({ "gossip.seed, gossip.seeds", "gossip.port, gossip.transport.port", "gossip.name, gossip.node.name",
-			"gossip.transport.max-frame-sise, gossip.transport.max-frame-size" })
+			"gossip.transport.max-frame-sise, gossip.advanced.transport.max-frame-size",
+			"gossip.anti-entropy.interval, gossip.advanced.anti-entropy.interval",
+			"gossip.advanced.leave.timeout, gossip.leave.timeout", "gossip.metadata.v, gossip.node.metadata.v",
+			"gossip.advancd.healing.interval, gossip.advanced.healing.interval" })
 	void anUnknownPropertyIsNamedWithTheOneThatWasMeant(String wrong, String right, CapturedOutput output) {
 		this.runner.withPropertyValues(wrong + "=1").run((context) -> assertThat(context).hasNotFailed());
 		assertThat(output).containsOnlyOnce("The property '" + wrong + "'")
@@ -87,7 +91,7 @@ class FirstHourIT {
 	void propertiesThatExistAreNoReasonToWarn(CapturedOutput output) {
 		this.runner
 			.withPropertyValues("gossip.seeds[0]=localhost", "gossip.node.metadata.role=reader",
-					"gossip.test.isolated=false", "gossip.antiEntropy.interval=20s", "gossiping.seed=1")
+					"gossip.test.isolated=false", "gossip.advanced.antiEntropy.interval=20s", "gossiping.seed=1")
 			.run((context) -> assertThat(context).hasNotFailed());
 		assertThat(output).doesNotContain("does not exist");
 	}
@@ -96,7 +100,7 @@ class FirstHourIT {
 	void aShorterProbeIntervalAloneIsEnough() {
 		this.runner
 			.withPropertyValues("gossip.failure-detection.probe-interval=500ms",
-					"gossip.failure-detection.probe-timeout=")
+					"gossip.advanced.failure-detection.probe-timeout=")
 			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
@@ -108,43 +112,43 @@ class FirstHourIT {
 			TestNode.awaitAlive(two, 2);
 			TestNode.await("both errors", () -> output.getAll().contains("planted by the second"));
 		}
-		String listener = "The gossip listener " + Broken.class.getName();
+		String listener = "The gossip callback " + Broken.class.getName();
 		assertThat(output).contains(listener + ".first failed on Joined[", "planted by the first")
 			.contains(listener + ".second failed on Joined[", "planted by the second")
-			.contains("All other listeners got this event", "\tat " + Broken.class.getName() + ".first(");
+			.contains("Other listeners are not affected", "\tat " + Broken.class.getName() + ".first(");
 	}
 
 	@Test
 	void broadcastsBeyondTheLimitAreAWarningEvenIfNobodyLooksAtTheirResults(CapturedOutput output) {
 		try (ConfigurableApplicationContext one = TestNode.run(Nothing.class)) {
 			TestNode.awaitAlive(one, 1);
+			Topic<String> topic = TestNode.cluster(one).topic("prices", Codec.string());
 			for (int i = 0; i < 100; i++) {
-				TestNode.cluster(one).broadcast("cache.clear", new byte[] { 42 });
+				topic.publishAsync("tea");
 			}
-			TestNode.await("the warning", () -> output.getAll().contains("did not send a broadcast"));
+			TestNode.await("the warning", () -> output.getAll().contains("rejected a message"));
 		}
-		assertThat(output).containsOnlyOnce("there were more than gossip.limits.max-broadcasts-per-second");
+		assertThat(output).containsOnlyOnce("because it reached gossip.advanced.limits.max-broadcasts-per-second");
 	}
 
 	@Test
-	void severalClusterBeansAreNamedWithWhatToDo(CapturedOutput output) {
+	void severalNodeBeansAreNamedWithWhatToDo(CapturedOutput output) {
 		this.runner.withUserConfiguration(TwoNodes.class).run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).contains("There are 2 GossipCluster beans: blue, green.",
+		assertThat(output).contains("There are 2 GossipNode beans: blue, green.",
 				"Mark the one that the application should use as @Primary");
 	}
 
 	@Test
-	void anOwnClusterBeanIsToldOfTheCustomizer(CapturedOutput output) {
+	void anOwnNodeBeanIsToldOfTheCustomizer(CapturedOutput output) {
 		this.runner.withUserConfiguration(OneNode.class).run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).contains("The GossipCluster bean 'mine' is the application's own",
+		assertThat(output).contains("The GossipNode bean 'mine' is the application's own",
 				"define a GossipNodeBuilderCustomizer");
 	}
 
 	@Test
 	void aCustomizerReachesTheBuilderOfTheNode() {
 		this.runner.withUserConfiguration(Customizing.class)
-			.run((context) -> assertThat(context.getBean(GossipCluster.class).status().phase()).isNotNull());
-		assertThat(Customizing.CUSTOMIZED).isNotEmpty();
+			.run((context) -> assertThat(TestNode.cluster(context).localMember().name()).isEqualTo("customized"));
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -155,23 +159,23 @@ class FirstHourIT {
 	@Configuration(proxyBeanMethods = false)
 	static class Broken {
 
-		private final List<MembershipEvent> seen = new CopyOnWriteArrayList<>();
+		private final List<ClusterEvent> seen = new CopyOnWriteArrayList<>();
 
 		@EventListener
 		@Order(1)
-		void first(MembershipEvent.Joined event) {
+		void first(MemberEvent.Joined event) {
 			throw new IllegalStateException("planted by the first");
 		}
 
 		@EventListener
 		@Order(2)
-		void second(MembershipEvent.Joined event) {
+		void second(MemberEvent.Joined event) {
 			throw new IllegalStateException("planted by the second");
 		}
 
 		@EventListener
 		@Order(3)
-		void third(MembershipEvent.Joined event) {
+		void third(MemberEvent.Joined event) {
 			this.seen.add(event);
 		}
 
@@ -181,13 +185,13 @@ class FirstHourIT {
 	static class TwoNodes {
 
 		@Bean
-		NettyGossipCluster blue() {
-			return NettyGossipCluster.builder().build();
+		GossipNode blue() {
+			return GossipNode.builder().build();
 		}
 
 		@Bean
-		NettyGossipCluster green() {
-			return NettyGossipCluster.builder().build();
+		GossipNode green() {
+			return GossipNode.builder().build();
 		}
 
 	}
@@ -196,8 +200,8 @@ class FirstHourIT {
 	static class OneNode {
 
 		@Bean
-		NettyGossipCluster mine() {
-			return NettyGossipCluster.builder().build();
+		GossipNode mine() {
+			return GossipNode.builder().standalone().build();
 		}
 
 	}
@@ -205,14 +209,9 @@ class FirstHourIT {
 	@Configuration(proxyBeanMethods = false)
 	static class Customizing {
 
-		private static final List<Object> CUSTOMIZED = new CopyOnWriteArrayList<>();
-
 		@Bean
-		GossipNodeBuilderCustomizer observing() {
-			return (builder) -> {
-				CUSTOMIZED.add(builder);
-				builder.observer(ProtocolObserver.NONE);
-			};
+		GossipNodeBuilderCustomizer naming() {
+			return (builder) -> builder.name("customized");
 		}
 
 	}

@@ -1,25 +1,32 @@
 package io.gossip.boot.autoconfigure;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Executor;
+import java.util.stream.IntStream;
 
-import io.gossip.NodePhase;
+import io.gossip.ClusterValues;
+import io.gossip.Codec;
+import io.gossip.Gauges;
 import io.gossip.GossipCluster;
-import io.gossip.config.GossipConfig;
-import io.gossip.internal.runtime.LocalGossipCluster;
-import io.gossip.config.NodeSettings;
-import io.gossip.config.SeedProvider;
-import io.gossip.Zone;
+import io.gossip.GossipException;
+import io.gossip.NodePhase;
+import io.gossip.Ownership;
+import io.gossip.SharedGauge;
+import io.gossip.Topic;
 import io.gossip.boot.GossipConfigCustomizer;
 import io.gossip.boot.GossipConnectionDetails;
-import io.gossip.boot.GossipLifecycle;
-import io.gossip.boot.GossipEventPublisher;
-import io.gossip.boot.autoconfigure.endpoint.GossipEndpointAutoConfiguration;
-import io.gossip.boot.autoconfigure.health.GossipHealthContributorAutoConfiguration;
-import io.gossip.boot.endpoint.GossipEndpoint;
-import io.gossip.internal.runtime.NettyGossipCluster;
+import io.gossip.boot.endpoint.GossipEndpointAutoConfiguration;
+import io.gossip.boot.health.GossipHealthAutoConfiguration;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.SeedProvider;
+import io.gossip.config.Settings;
+import io.gossip.diagnostics.ProbeOutcome;
+import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.node.GossipNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,12 +37,15 @@ import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguratio
 import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 class GossipAutoConfigurationIT {
 
@@ -47,25 +57,25 @@ class GossipAutoConfigurationIT {
 	@ValueSource(strings = { "gossip.enabled=false", "gossip.enabled=true" })
 	void nodesOfTheApplicationAreNoReasonToFailTheStart(String property) {
 		this.runner.withUserConfiguration(TwoNodes.class)
-			.withConfiguration(AutoConfigurations.of(GossipHealthContributorAutoConfiguration.class,
-					GossipEndpointAutoConfiguration.class))
+			.withConfiguration(
+					AutoConfigurations.of(GossipHealthAutoConfiguration.class, GossipEndpointAutoConfiguration.class))
 			.withPropertyValues(property, "management.endpoints.web.exposure.include=*")
 			.run((context) -> assertThat(context).hasNotFailed()
-				.doesNotHaveBean(GossipEndpoint.class)
+				.doesNotHaveBean("gossipEndpoint")
 				.doesNotHaveBean("gossipHealthContributor"));
 	}
 
 	@Configuration(proxyBeanMethods = false)
 	static class TwoNodes {
 
-		@Bean(destroyMethod = "close")
-		NettyGossipCluster one() {
-			return NettyGossipCluster.builder().build();
+		@Bean
+		GossipNode one() {
+			return GossipNode.builder().build();
 		}
 
-		@Bean(destroyMethod = "close")
-		NettyGossipCluster two() {
-			return NettyGossipCluster.builder().build();
+		@Bean
+		GossipNode two() {
+			return GossipNode.builder().build();
 		}
 
 	}
@@ -74,14 +84,17 @@ class GossipAutoConfigurationIT {
 	void aNodeRunsAloneByDefault() {
 		this.runner.run((context) -> {
 			assertThat(context).hasSingleBean(GossipCluster.class)
-				.hasSingleBean(NettyGossipCluster.class)
+				.hasSingleBean(GossipNode.class)
 				.hasSingleBean(GossipConfig.class)
 				.hasSingleBean(SeedProvider.class)
 				.hasSingleBean(GossipConnectionDetails.class)
 				.hasSingleBean(GossipLifecycle.class)
-				.hasSingleBean(GossipEventPublisher.class);
+				.hasSingleBean(GossipEventPublisher.class)
+				.hasSingleBean(ClusterValues.class)
+				.hasSingleBean(Gauges.class)
+				.hasSingleBean(Ownership.class);
 			GossipCluster cluster = context.getBean(GossipCluster.class);
-			TestNode.await("JOINED", () -> cluster.status().phase() == NodePhase.JOINED);
+			TestNode.awaitPhase(context, NodePhase.JOINED);
 			assertThat(cluster.view().size()).isOne();
 			assertThat(cluster.localMember().address().isLoopback()).isTrue();
 		});
@@ -90,28 +103,69 @@ class GossipAutoConfigurationIT {
 	@Test
 	void closingTheContextStopsTheNodeForGood() {
 		this.runner.run((context) -> {
-			GossipCluster cluster = context.getBean(GossipCluster.class);
+			GossipNode node = TestNode.node(context);
 			context.close();
-			assertThat(cluster.status().phase()).isEqualTo(NodePhase.STOPPED);
-			// Futures complete on another thread, shortly after the stop.
-			assertThat(cluster.terminated().toCompletableFuture()).succeedsWithin(Duration.ofSeconds(30));
+			assertThat(node.phase()).isEqualTo(NodePhase.STOPPED);
+			assertThatIllegalStateException().isThrownBy(node::start).withMessageContaining("closed");
 		});
 	}
 
 	@Test
-	void aNodeThatIsSwitchedOffIsAClusterOfOneWithoutSockets() {
-		this.runner.withPropertyValues("gossip.enabled=false").run((context) -> {
-			assertThat(context).hasNotFailed().hasSingleBean(GossipCluster.class).doesNotHaveBean(SeedProvider.class);
+	void aNodeThatIsSwitchedOffIsAClusterOfOneWithoutSockets() throws IOException {
+		try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+			this.runner
+				.withPropertyValues("gossip.enabled=false", "gossip.transport.port=" + taken.getLocalPort(),
+						"gossip.seeds=127.0.0.1:1")
+				.run((context) -> {
+					assertThat(context).hasNotFailed()
+						.hasSingleBean(GossipCluster.class)
+						.doesNotHaveBean(SeedProvider.class);
+					assertThat(TestNode.node(context).phase()).isEqualTo(NodePhase.JOINED);
+					assertThat(context.getBean(GossipCluster.class).view().size()).isOne();
+				});
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "gossip.enabled=false", "gossip.enabled=true" })
+	void theLimitsAreTheSameWhetherTheNodeIsSwitchedOnOrOff(String property) {
+		this.runner
+			.withPropertyValues(property, "gossip.advanced.limits.max-metadata-size=100",
+					"gossip.advanced.limits.max-broadcasts-per-second=1")
+			.run((context) -> {
+				TestNode.awaitPhase(context, NodePhase.JOINED);
+				GossipCluster cluster = context.getBean(GossipCluster.class);
+				Topic<byte[]> topic = cluster.topic("prices", Codec.bytes());
+				int bytesMax = 439 - "prices".length();
+				topic.publish(new byte[bytesMax]);
+				assertThatIllegalArgumentException().isThrownBy(() -> topic.publish(new byte[bytesMax + 1]));
+				assertThatExceptionOfType(GossipException.LimitReached.class)
+					.isThrownBy(() -> IntStream.range(0, 1000).forEach((i) -> topic.publish(new byte[1])));
+				assertThatIllegalArgumentException().isThrownBy(() -> cluster.topic("x".repeat(65), Codec.bytes()));
+				assertThatIllegalArgumentException().isThrownBy(() -> cluster.topic("gossip.cache", Codec.bytes()));
+				assertThatIllegalArgumentException().isThrownBy(() -> cluster.putMetadata("text", "x".repeat(100)));
+				assertThatIllegalArgumentException().isThrownBy(() -> cluster.values().put("text", "x".repeat(500)));
+				context.stop();
+				assertThatIllegalStateException().isThrownBy(() -> topic.publish(new byte[1]));
+				assertThatIllegalStateException().isThrownBy(() -> cluster.values().put("flow", "new"));
+			});
+	}
+
+	@Test
+	void observersAndSharedGaugesMayInjectTheCluster() {
+		this.runner.withUserConfiguration(UsingTheCluster.class).run((context) -> {
 			GossipCluster cluster = context.getBean(GossipCluster.class);
-			assertThat(cluster).isInstanceOf(LocalGossipCluster.class);
-			assertThat(cluster.status().phase()).isEqualTo(NodePhase.JOINED);
-			assertThat(cluster.view().size()).isOne();
+			try (ConfigurableApplicationContext two = TestNode.run(Object.class, TestNode.seed(context))) {
+				TestNode.awaitAlive(two, 2);
+				TestNode.await("a probe", () -> context.getBean(UsingTheCluster.class).sizeAtProbe == 2);
+				TestNode.await("a reading", () -> !cluster.gauges().readings("members").all().isEmpty());
+			}
 		});
 	}
 
 	@Test
 	void nothingIsThereWithoutTheCore() {
-		this.runner.withClassLoader(new FilteredClassLoader(GossipCluster.class))
+		this.runner.withClassLoader(new FilteredClassLoader(GossipNode.class))
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(GossipProperties.class));
 	}
 
@@ -130,7 +184,7 @@ class GossipAutoConfigurationIT {
 		this.runner.withPropertyValues("spring.application.name=quotes")
 			.run((context) -> assertThat(context.getBean(GossipCluster.class).localMember().metadata())
 				.containsEntry("service", "quotes"));
-		this.runner.run((context) -> assertThat(context.getBean(GossipConfig.class).node().metadata())
+		this.runner.run((context) -> assertThat(context.getBean(GossipConfig.class).get(Settings.METADATA))
 			.containsEntry("service", "application"));
 	}
 
@@ -143,16 +197,17 @@ class GossipAutoConfigurationIT {
 	}
 
 	@Test
-	void anOwnClusterReplacesOursAndIsStartedAndStopped() {
-		this.runner.withUserConfiguration(OwnCluster.class).run((context) -> {
-			assertThat(context).hasSingleBean(GossipCluster.class)
-				.hasBean("ownCluster")
+	void anOwnNodeReplacesOursAndIsStartedAndStopped() {
+		this.runner.withUserConfiguration(OwnNode.class).run((context) -> {
+			assertThat(context).hasSingleBean(GossipNode.class)
+				.hasBean("ownNode")
 				.doesNotHaveBean(GossipConnectionDetails.class);
-			GossipCluster cluster = context.getBean(GossipCluster.class);
-			assertThat(cluster.localMember().name()).isEqualTo("own");
-			assertThat(cluster.localMember().metadata()).containsOnlyKeys("started");
+			GossipNode node = TestNode.node(context);
+			assertThat(context.getBean(GossipCluster.class)).isSameAs(node.cluster());
+			assertThat(node.cluster().localMember().name()).isEqualTo("own");
+			assertThat(node.cluster().localMember().metadata()).containsOnlyKeys("started");
 			context.close();
-			assertThat(cluster.status().phase()).isEqualTo(NodePhase.STOPPED);
+			assertThat(node.phase()).isEqualTo(NodePhase.STOPPED);
 		});
 	}
 
@@ -189,22 +244,13 @@ class GossipAutoConfigurationIT {
 	}
 
 	@Test
-	void ownLifecycleAndPublisherReplaceOurs() {
-		this.runner.withUserConfiguration(OwnLifecycle.class)
-			.run((context) -> assertThat(context).hasSingleBean(GossipLifecycle.class)
-				.hasBean("ownLifecycle")
-				.hasSingleBean(GossipEventPublisher.class)
-				.hasBean("ownPublisher"));
-	}
-
-	@Test
 	void customizersRunInTheirOrderAroundTheProperties() {
 		this.runner.withUserConfiguration(Customizers.class)
 			.withPropertyValues("gossip.node.name=property", "gossip.node.zone=property")
 			.run((context) -> {
-				NodeSettings node = context.getBean(GossipConfig.class).node();
-				assertThat(node.name()).isEqualTo("property");
-				assertThat(node.zone().name()).isEqualTo("late over property");
+				GossipConfig node = context.getBean(GossipConfig.class);
+				assertThat(node.find(Settings.NODE_NAME).orElse(null)).isEqualTo("property");
+				assertThat(node.get(Settings.ZONE)).isEqualTo("late over property");
 			});
 	}
 
@@ -225,7 +271,7 @@ class GossipAutoConfigurationIT {
 			.run((context) -> {
 				assertThat(context.getSourceApplicationContext()
 					.getBeanFactory()
-					.containsSingleton("gossipMembershipEventPublisher")).isTrue();
+					.containsSingleton("gossipEventPublisher")).isTrue();
 				assertThat(context.getBean(GossipLifecycle.class).isRunning()).isTrue();
 			});
 	}
@@ -236,19 +282,20 @@ class GossipAutoConfigurationIT {
 		@Bean
 		GossipConfig ownConfig() {
 			return GossipConfig.builder()
-				.node((node) -> node.withName("own"))
-				.transport((transport) -> transport.withBindAddress("127.0.0.1").withPort(0))
+				.set(Settings.NODE_NAME, "own")
+				.set(Settings.BIND_ADDRESS, "127.0.0.1")
+				.set(Settings.PORT, 0)
 				.build();
 		}
 
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	static class OwnCluster {
+	static class OwnNode {
 
 		@Bean
-		GossipCluster ownCluster() {
-			return NettyGossipCluster.builder().config(new OwnConfig().ownConfig()).build();
+		GossipNode ownNode() {
+			return GossipNode.builder().config(new OwnConfig().ownConfig()).build();
 		}
 
 	}
@@ -274,17 +321,25 @@ class GossipAutoConfigurationIT {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	static class OwnLifecycle {
+	static class UsingTheCluster {
+
+		private volatile int sizeAtProbe;
 
 		@Bean
-		GossipLifecycle ownLifecycle(GossipCluster cluster, GossipConfig config, ApplicationContext context) {
-			return new GossipLifecycle(cluster, null,
-					new GossipLifecycle.Limits(null, config.leave().timeout(), Duration.ZERO), context);
+		ProtocolObserver probes(GossipCluster cluster) {
+			return new ProtocolObserver() {
+
+				@Override
+				public void onProbe(ProbeOutcome outcome, long roundTripNanos) {
+					UsingTheCluster.this.sizeAtProbe = cluster.view().size();
+				}
+
+			};
 		}
 
 		@Bean
-		GossipEventPublisher ownPublisher(GossipCluster cluster, ApplicationContext context) {
-			return new GossipEventPublisher(cluster, context);
+		SharedGauge members(GossipCluster cluster) {
+			return SharedGauge.of("members", () -> cluster.view().size());
 		}
 
 	}
@@ -295,13 +350,13 @@ class GossipAutoConfigurationIT {
 		@Bean
 		@Order(-1)
 		GossipConfigCustomizer early() {
-			return (builder) -> builder.node((node) -> node.withName("early"));
+			return (builder) -> builder.set(Settings.NODE_NAME, "early");
 		}
 
 		@Bean
 		@Order(1)
 		GossipConfigCustomizer late() {
-			return (builder) -> builder.node((node) -> node.withZone(new Zone("late over " + node.zone().name())));
+			return (builder) -> builder.set(Settings.ZONE, "late over " + builder.build().get(Settings.ZONE));
 		}
 
 	}

@@ -11,11 +11,15 @@ import java.util.concurrent.Callable;
 
 import io.gossip.GossipCluster;
 import io.gossip.MemberState;
+import io.gossip.NodePhase;
+import io.gossip.diagnostics.NodeStatus;
+import io.gossip.node.GossipNode;
 import org.awaitility.Awaitility;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
@@ -25,12 +29,15 @@ import org.springframework.context.annotation.Configuration;
  */
 public final class TestNode {
 
+	/** A client for all tests, because each new one takes time and keeps threads. */
+	public static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
 	private static final Duration DEADLINE = Duration.ofSeconds(30);
 
 	private static final String[] FAST = { "gossip.transport.bind-address=127.0.0.1", "gossip.transport.port=0",
-			"gossip.failure-detection.probe-interval=100ms", "gossip.failure-detection.probe-timeout=50ms",
-			"gossip.failure-detection.tolerated-pause=200ms", "gossip.dissemination.gossip-interval=20ms",
-			"gossip.join.initial-retry-interval=50ms", "gossip.join.max-retry-interval=200ms",
+			"gossip.failure-detection.probe-interval=100ms", "gossip.advanced.failure-detection.probe-timeout=50ms",
+			"gossip.failure-detection.tolerated-pause=200ms", "gossip.advanced.dissemination.gossip-interval=20ms",
+			"gossip.advanced.join.initial-retry-interval=50ms", "gossip.advanced.join.max-retry-interval=200ms",
 			"gossip.leave.timeout=2s", "spring.main.banner-mode=off", "spring.main.log-startup-info=false",
 			"spring.jmx.enabled=false" };
 
@@ -56,7 +63,7 @@ public final class TestNode {
 			throws IOException, InterruptedException {
 		String port = context.getEnvironment().getRequiredProperty("local.server.port");
 		HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path)).build();
-		return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
+		return HTTP.send(request, HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
 	}
 
 	/** Returns an application that does not run yet. */
@@ -70,13 +77,28 @@ public final class TestNode {
 	}
 
 	/** Returns the argument with which another node joins through this one. */
-	public static String seed(ConfigurableApplicationContext context) {
+	public static String seed(ApplicationContext context) {
 		return "--gossip.seeds=" + cluster(context).localMember().address();
 	}
 
 	/** Returns the node of an application. */
-	public static GossipCluster cluster(ConfigurableApplicationContext context) {
-		return context.getBean(GossipCluster.class);
+	public static GossipNode node(ApplicationContext context) {
+		return context.getBean(GossipNode.class);
+	}
+
+	/** Returns the cluster as the node of an application sees it. */
+	public static GossipCluster cluster(ApplicationContext context) {
+		return node(context).cluster();
+	}
+
+	/** Returns the status of the node of an application. */
+	public static NodeStatus status(ApplicationContext context) {
+		return node(context).diagnostics().status();
+	}
+
+	/** Waits until the node of an application is in a phase. */
+	public static void awaitPhase(ApplicationContext context, NodePhase phase) {
+		await(phase.name(), () -> node(context).phase() == phase);
 	}
 
 	/** Waits until a node sees this number of living members. */
@@ -90,7 +112,11 @@ public final class TestNode {
 	 * condition.
 	 */
 	public static void await(String what, Callable<Boolean> condition) {
-		Awaitility.await(what).atMost(DEADLINE).pollInterval(Duration.ofMillis(10)).until(condition);
+		Awaitility.await(what)
+			.atMost(DEADLINE)
+			.pollDelay(Duration.ZERO)
+			.pollInterval(Duration.ofMillis(10))
+			.until(condition);
 	}
 
 	/** An application that has only a node. */

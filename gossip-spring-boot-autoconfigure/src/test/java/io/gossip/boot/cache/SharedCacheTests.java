@@ -1,11 +1,14 @@
 package io.gossip.boot.cache;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-import io.gossip.cache.SharedEvictions;
+import io.gossip.Codec;
+import io.gossip.simulator.Simulation;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.cache.Cache;
@@ -20,14 +23,26 @@ class SharedCacheTests implements SharedEvictions.Caches {
 
 	private final List<byte[]> sent = new ArrayList<>();
 
-	private final SharedEvictions evictions = new SharedEvictions(System.nanoTime(), this, 1,
-			(topic, payload) -> this.sent.add(payload));
+	private final Simulation world = Simulation.builder().nodes(2).build();
+
+	private final SharedEvictions evictions = new SharedEvictions(this.world.node(0).gossipNode().services(), this);
 
 	private final SharedCache cache = new SharedCache(new ConcurrentMapCache("prices"), this.evictions);
 
+	@BeforeEach
+	void listenOnAnotherNode() {
+		this.world.node(1)
+			.gossipNode()
+			.services()
+			.reservedTopic("cache", Codec.bytes())
+			.subscribe((message) -> this.sent.add(message.payload()));
+		this.world.startAll();
+		this.world.run(Duration.ofSeconds(5));
+	}
+
 	/** Returns whether the calls since the last time told the others. */
 	private boolean isSent() {
-		this.evictions.flush();
+		this.world.run(Duration.ofSeconds(3));
 		boolean isAny = !this.sent.isEmpty();
 		this.sent.clear();
 		return isAny;
@@ -62,6 +77,24 @@ class SharedCacheTests implements SharedEvictions.Caches {
 	}
 
 	@Test
+	void anEvictionWhileTheNodeIsNoMemberClearsTheCachesOfTheOthersOnceItIs() {
+		this.world.node(0).crash();
+		this.cache.evict("tea");
+		assertThat(isSent()).isFalse();
+		this.world.node(0).start();
+		this.world.run(Duration.ofSeconds(30));
+		assertThat(this.sent).extracting(Eviction::decode).containsExactly(Eviction.ALL);
+	}
+
+	@Test
+	void aValueWhoseLoadTookTenSecondsIsSent() {
+		assertThat(this.cache.get("tea")).isNull();
+		this.world.run(Duration.ofSeconds(11));
+		this.cache.put("tea", 1);
+		assertThat(isSent()).isTrue();
+	}
+
+	@Test
 	void aValueThatAnotherThreadLoadsIsSentUnlessTheLoadIsAsynchronous() throws Exception {
 		assertThat(this.cache.get("tea")).isNull();
 		CompletableFuture.runAsync(() -> this.cache.put("tea", 1)).get(30, TimeUnit.SECONDS);
@@ -74,7 +107,7 @@ class SharedCacheTests implements SharedEvictions.Caches {
 	@Test
 	void anEvictionThatAnotherDecoratorDelaysUntilTheCommitIsSent() {
 		Cache delayed = new TransactionAwareCacheDecorator(this.cache);
-		TransactionTemplate transaction = new TransactionTemplate(new SharedCachesIT.NoTransactions());
+		TransactionTemplate transaction = new TransactionTemplate(new SharedCachesTests.NoTransactions());
 		transaction.executeWithoutResult((status) -> {
 			delayed.evict("tea");
 			assertThat(isSent()).isFalse();

@@ -2,22 +2,16 @@ package io.gossip.boot.endpoint;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.util.List;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 
-import io.gossip.NodePhase;
 import io.gossip.GossipCluster;
-import io.gossip.config.GossipConfig;
 import io.gossip.MemberState;
-import io.gossip.boot.CallFilters;
-import io.gossip.boot.GossipLifecycle;
+import io.gossip.NodePhase;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.TestNode;
-import io.gossip.boot.autoconfigure.endpoint.GossipEndpointAutoConfiguration;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -28,7 +22,6 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -64,16 +57,9 @@ class GossipEndpointIT {
 	}
 
 	@Test
-	void anOwnEndpointReplacesIt() {
-		this.runner.withPropertyValues("management.endpoints.web.exposure.include=gossip")
-			.withUserConfiguration(OwnEndpoint.class)
-			.run((context) -> assertThat(context).hasSingleBean(GossipEndpoint.class).hasBean("ownEndpoint"));
-	}
-
-	@Test
 	void aNodeThatIsStoppedShowsItsPhaseOnly() {
 		this.runner.withPropertyValues("management.endpoints.web.exposure.include=gossip").run((context) -> {
-			context.getBean(GossipCluster.class).stop();
+			TestNode.node(context).halt();
 			NodeDescriptor node = context.getBean(GossipEndpoint.class).gossip(null).node();
 			assertThat(node).isEqualTo(NodeDescriptor.stopped());
 		});
@@ -134,7 +120,7 @@ class GossipEndpointIT {
 				ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one),
 						"--gossip.node.name=two")) {
 			TestNode.awaitAlive(one, 2);
-			TestNode.cluster(two).stop();
+			TestNode.node(two).halt();
 			TestNode.await("FAILED", () -> TestNode.cluster(one).view().count(MemberState.FAILED) == 1);
 			JsonNode member = JsonMapper.shared().readTree(TestNode.get(one, "/actuator/gossip/two").body());
 			assertThat(member.get("state").asString()).isEqualTo("FAILED");
@@ -152,7 +138,7 @@ class GossipEndpointIT {
 				ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one),
 						"--gossip.node.name=two")) {
 			TestNode.awaitAlive(one, 2);
-			TestNode.cluster(two).stop();
+			TestNode.node(two).halt();
 			TestNode.await("the death", () -> json(one).get("events").get(0).get("kind").asString().equals("Failed"));
 			JsonNode json = json(one);
 			JsonNode failed = json.get("events").get(0);
@@ -221,7 +207,7 @@ class GossipEndpointIT {
 			TestNode.await("the view of two", () -> json(one).get("views").get(0).get("heardMillisAgo").has("two"));
 			assertThat(json(one).get("views").get(0).get("viewHash")).isEqualTo(json(one).get("viewHash"));
 			assertThat(json(one).get("members").get(0).has("accusers")).isFalse();
-			TestNode.cluster(two).stop();
+			TestNode.node(two).halt();
 			TestNode.await("the accuser",
 					() -> json(one).get("members").get(1).path("accusers").path(0).asString("").equals("one"));
 		}
@@ -251,7 +237,7 @@ class GossipEndpointIT {
 	void nothingCanBeChangedUnlessAccessIsUnrestricted() throws Exception {
 		try (ConfigurableApplicationContext one = TestNode.web(Web.class)) {
 			assertThat(post(one, "leave").statusCode()).isEqualTo(405);
-			assertThat(TestNode.cluster(one).status().phase()).isEqualTo(NodePhase.JOINED);
+			assertThat(TestNode.node(one).phase()).isEqualTo(NodePhase.JOINED);
 		}
 	}
 
@@ -283,7 +269,7 @@ class GossipEndpointIT {
 			.header("Content-Type", "application/json")
 			.POST(HttpRequest.BodyPublishers.ofString("{\"action\":\"" + action + "\"}"))
 			.build();
-		return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
+		return TestNode.HTTP.send(request, HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
 	}
 
 	@Test
@@ -313,7 +299,7 @@ class GossipEndpointIT {
 			assertThat(comparison(one, "one").has("equal")).as("null values are left out").isFalse();
 			JsonNode plain = JsonMapper.shared().readTree(TestNode.get(one, "/actuator/gossip/two").body());
 			assertThat(plain.has("comparison")).isFalse();
-			TestNode.cluster(two).leave().toCompletableFuture().join();
+			TestNode.node(two).leave();
 			TestNode.await("LEFT", () -> TestNode.cluster(one).view().count(MemberState.LEFT) == 1);
 			assertThat(comparison(one, "two").get("summary").asString())
 				.isEqualTo("two cannot be asked: this node sees it as left.");
@@ -342,17 +328,6 @@ class GossipEndpointIT {
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	static class Web {
-
-	}
-
-	@Configuration(proxyBeanMethods = false)
-	static class OwnEndpoint {
-
-		@Bean
-		GossipEndpoint ownEndpoint(GossipCluster cluster, GossipConfig config, RecentEvents events,
-				GossipLifecycle lifecycle) {
-			return new GossipEndpoint(cluster, config, events, lifecycle, new CallFilters(List.of()));
-		}
 
 	}
 

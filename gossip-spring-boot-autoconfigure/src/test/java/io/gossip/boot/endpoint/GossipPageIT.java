@@ -2,7 +2,6 @@ package io.gossip.boot.endpoint;
 
 import java.io.IOException;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
@@ -43,7 +42,7 @@ class GossipPageIT {
 
 	private static HttpResponse<String> get(String url, String accept) throws IOException, InterruptedException {
 		HttpRequest request = HttpRequest.newBuilder(URI.create(url)).header("Accept", accept).build();
-		return HttpClient.newHttpClient().send(request, HttpResponse.BodyHandlers.ofString());
+		return TestNode.HTTP.send(request, HttpResponse.BodyHandlers.ofString());
 	}
 
 	private static String url(ConfigurableApplicationContext context, String server, String path) {

@@ -69,7 +69,7 @@ class GossipPageInBrowserIT {
 							window.noticedAt ??= Date.now();
 						}
 					}).observe(document.body, { subtree: true, childList: true, characterData: true })""");
-			TestNode.cluster(three).stop();
+			TestNode.node(three).halt();
 			TestNode.await("the failure", () -> TestNode.cluster(one).view().count(MemberState.FAILED) == 1);
 			browser.await("#headline", "three failed");
 			assertThat(browser.text("#headline")).containsPattern("suspected by (one|two)");
@@ -112,7 +112,7 @@ class GossipPageInBrowserIT {
 			assertThatNothingHasRun();
 			browser.evaluate("document.querySelector('[data-view=table]').click()");
 			browser.await("#table", image);
-			TestNode.cluster(two).stop();
+			TestNode.node(two).halt();
 			browser.await("#headline", image + " failed");
 			assertThatNothingHasRun();
 		}

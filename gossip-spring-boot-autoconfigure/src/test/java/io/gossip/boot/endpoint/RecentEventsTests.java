@@ -1,30 +1,34 @@
 package io.gossip.boot.endpoint;
 
-import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 
+import io.gossip.ClusterView;
 import io.gossip.Member;
-import io.gossip.MembershipEvent;
-import io.gossip.internal.runtime.NettyGossipCluster;
+import io.gossip.MemberEvent;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 class RecentEventsTests {
 
-	private final RecentEvents events = new RecentEvents(NettyGossipCluster.builder().build(), 10, Clock.systemUTC());
+	private final RecentEvents events = new RecentEvents(10);
 
 	private static Member member(String name) {
 		return Member.of(name, "127.0.0.1:7946");
 	}
 
+	private void add(MemberEvent event) {
+		this.events.add(EventDescriptor.of(event, Instant.EPOCH, ClusterView.of(), member("self")));
+	}
+
 	private void join(String name) {
-		this.events.onEvent(new MembershipEvent.Joined(member(name), 1));
+		add(new MemberEvent.Joined(member(name), 1));
 	}
 
 	private void fail(String name) {
-		this.events.onEvent(new MembershipEvent.Failed(member(name), 1, null, 0, Duration.ZERO));
+		add(new MemberEvent.Failed(member(name), 1, null, 0, Duration.ZERO));
 	}
 
 	private List<String> names() {

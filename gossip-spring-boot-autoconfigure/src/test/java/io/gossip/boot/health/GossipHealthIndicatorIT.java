@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -13,24 +12,26 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-import io.gossip.NodePhase;
 import io.gossip.GossipCluster;
-import io.gossip.config.GossipConfig;
 import io.gossip.MemberState;
+import io.gossip.NodePhase;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
+import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.boot.autoconfigure.UnknownProperties;
-import io.gossip.boot.autoconfigure.health.GossipHealthContributorAutoConfiguration;
-import io.gossip.internal.runtime.NettyGossipCluster;
-import io.gossip.diagnostics.ProbeOutcome;
-import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.config.GossipConfig;
+import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.internal.runtime.NodeRuntime;
+import io.gossip.internal.runtime.StandaloneTransport;
+import io.gossip.internal.transport.EventLoopScheduler;
+import io.gossip.node.GossipNode;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
+import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.health.autoconfigure.contributor.HealthContributorAutoConfiguration;
 import org.springframework.boot.health.autoconfigure.registry.HealthContributorRegistryAutoConfiguration;
 import org.springframework.boot.health.contributor.Health;
@@ -48,20 +49,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class GossipHealthIndicatorIT {
 
-	private static final GossipHealthIndicator.Conditions CONDITIONS = new GossipHealthIndicator.Conditions("UP", "UP",
-			0.5, Duration.ofMinutes(1));
+	private static final GossipProperties.Health PROPERTIES = new GossipProperties.Health("UP", "UP", 0.5,
+			Duration.ofMinutes(1));
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
-		.withConfiguration(
-				AutoConfigurations.of(GossipAutoConfiguration.class, GossipHealthContributorAutoConfiguration.class,
-						HealthContributorAutoConfiguration.class, HealthContributorRegistryAutoConfiguration.class))
+		.withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class, GossipHealthAutoConfiguration.class,
+				HealthContributorAutoConfiguration.class, HealthContributorRegistryAutoConfiguration.class))
 		.withPropertyValues(TestNode.fastProperties());
 
 	@Test
 	void aNodeThatHasJoinedIsUp() {
 		this.runner.withPropertyValues("gossip.node.name=one").run((context) -> {
 			assertThat(context.getBean(HealthContributorRegistry.class).getContributor("gossip")).isNotNull();
-			awaitPhase(context, NodePhase.JOINED);
+			TestNode.awaitPhase(context, NodePhase.JOINED);
 			Health health = health(context);
 			assertThat(health.getStatus()).isEqualTo(Status.UP);
 			assertThat(health.getDetails()).containsEntry("cluster", "default")
@@ -81,8 +81,7 @@ class GossipHealthIndicatorIT {
 	@Test
 	void aNodeThatNoSeedAnswersIsUpAndSaysThatItIsIsolated() {
 		this.runner.withPropertyValues("gossip.seeds=127.0.0.1:1").run((context) -> {
-			GossipCluster cluster = context.getBean(GossipCluster.class);
-			TestNode.await("some attempts", () -> cluster.status().joinAttempts() > 1);
+			TestNode.await("some attempts", () -> TestNode.status(context).joinAttempts() > 1);
 			Health health = health(context);
 			assertThat(health.getStatus()).isEqualTo(Status.UP);
 			assertThat(health.getDetails()).containsEntry("phase", "joining")
@@ -96,10 +95,10 @@ class GossipHealthIndicatorIT {
 		// This server accepts connections but never answers.
 		try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
 			this.runner
-				.withPropertyValues("gossip.seeds=127.0.0.1:" + silent.getLocalPort(), "gossip.join.attempt-timeout=1h")
+				.withPropertyValues("gossip.seeds=127.0.0.1:" + silent.getLocalPort(),
+						"gossip.advanced.join.attempt-timeout=1h")
 				.run((context) -> {
-					GossipCluster cluster = context.getBean(GossipCluster.class);
-					TestNode.await("the first attempt", () -> cluster.status().joinAttempts() == 1);
+					TestNode.await("the first attempt", () -> TestNode.status(context).joinAttempts() == 1);
 					assertThat(health(context).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
 				});
 		}
@@ -109,8 +108,7 @@ class GossipHealthIndicatorIT {
 	void isolationIsTheStatusThatTheSettingsSay() {
 		this.runner.withPropertyValues("gossip.seeds=127.0.0.1:1", "gossip.health.isolated-status=OUT_OF_SERVICE")
 			.run((context) -> {
-				GossipCluster cluster = context.getBean(GossipCluster.class);
-				TestNode.await("some attempts", () -> cluster.status().joinAttempts() > 1);
+				TestNode.await("some attempts", () -> TestNode.status(context).joinAttempts() > 1);
 				assertThat(health(context).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
 			});
 	}
@@ -134,13 +132,13 @@ class GossipHealthIndicatorIT {
 			.withPropertyValues("gossip.health.diverged-status=OUT_OF_SERVICE", "gossip.health.divergence-threshold=-1",
 					"gossip.health.divergence-delay=0")
 			.run((context) -> {
-				awaitPhase(context, NodePhase.JOINED);
+				TestNode.awaitPhase(context, NodePhase.JOINED);
 				assertThat(health(context).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
 				assertThat(health(context).getDetails()).containsEntry("diverged", true);
 			});
 		this.runner.withPropertyValues("gossip.health.divergence-threshold=-1", "gossip.health.divergence-delay=0")
 			.run((context) -> {
-				awaitPhase(context, NodePhase.JOINED);
+				TestNode.awaitPhase(context, NodePhase.JOINED);
 				assertThat(health(context).getStatus()).isEqualTo(Status.UP);
 			});
 	}
@@ -152,9 +150,9 @@ class GossipHealthIndicatorIT {
 		try (ConfigurableApplicationContext context = TestNode.application(Web.class)
 			.web(WebApplicationType.SERVLET)
 			.run(properties)) {
-			awaitPhase(context, NodePhase.JOINED);
+			TestNode.awaitPhase(context, NodePhase.JOINED);
 			assertThat(statusCode(context, "readiness")).isEqualTo(200);
-			TestNode.cluster(context).stop();
+			TestNode.node(context).halt();
 			assertThat(statusCode(context, "readiness")).isEqualTo(503);
 			assertThat(statusCode(context, "liveness")).isEqualTo(200);
 		}
@@ -163,8 +161,7 @@ class GossipHealthIndicatorIT {
 	private static int statusCode(ConfigurableApplicationContext context, String group) throws Exception {
 		String port = context.getEnvironment().getRequiredProperty("local.server.port");
 		URI uri = URI.create("http://127.0.0.1:" + port + "/actuator/health/" + group);
-		return HttpClient.newHttpClient()
-			.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.discarding())
+		return TestNode.HTTP.send(HttpRequest.newBuilder(uri).build(), HttpResponse.BodyHandlers.discarding())
 			.statusCode();
 	}
 
@@ -175,7 +172,7 @@ class GossipHealthIndicatorIT {
 			try (ConfigurableApplicationContext two = TestNode.run(Nothing.class, seed, "--gossip.node.name=two")) {
 				GossipCluster cluster = context.getBean(GossipCluster.class);
 				TestNode.await("two members", () -> cluster.view().count(MemberState.ALIVE) == 2);
-				TestNode.cluster(two).stop();
+				TestNode.node(two).halt();
 				TestNode.await("a failed member", () -> cluster.view().count(MemberState.FAILED) == 1);
 				Health health = health(context);
 				assertThat(health.getStatus()).isEqualTo(Status.UP);
@@ -188,12 +185,11 @@ class GossipHealthIndicatorIT {
 	@Test
 	void aNodeThatHasLeftOrIsStoppedIsOutOfService() {
 		this.runner.run((context) -> {
-			GossipCluster cluster = context.getBean(GossipCluster.class);
-			awaitPhase(context, NodePhase.JOINED);
-			cluster.leave().toCompletableFuture().join();
-			awaitPhase(context, NodePhase.LEFT);
+			TestNode.awaitPhase(context, NodePhase.JOINED);
+			TestNode.node(context).leave();
+			TestNode.awaitPhase(context, NodePhase.LEFT);
 			assertThat(health(context).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
-			cluster.stop();
+			TestNode.node(context).halt();
 			assertThat(health(context).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
 			assertThat(health(context).getDetails()).containsEntry("phase", "stopped");
 		});
@@ -201,25 +197,24 @@ class GossipHealthIndicatorIT {
 
 	@Test
 	void aNodeThatWasNeverStartedIsOutOfService() {
-		this.runner.run((context) -> {
-			try (GossipCluster never = NettyGossipCluster.builder().build()) {
-				Health health = new GossipHealthIndicator(never, GossipConfig.defaults(), CONDITIONS, List.of())
-					.health();
-				assertThat(health).isNotNull();
-				assertThat(health.getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
-			}
-		});
+		try (GossipNode never = GossipNode.builder().build()) {
+			Health health = new GossipHealthIndicator(never, PROPERTIES, List.of()).health();
+			assertThat(health.getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
+		}
 	}
 
 	@Test
 	void aNodeWhoseEngineBrokeIsDownAndSaysWhy() {
-		this.runner.withUserConfiguration(BrokenObserver.class).run((context) -> {
-			GossipCluster cluster = context.getBean(GossipCluster.class);
-			String seed = "--gossip.seeds=" + cluster.localMember().address();
-			try (ConfigurableApplicationContext two = TestNode.run(Nothing.class, seed)) {
-				awaitPhase(context, NodePhase.BROKEN);
-				assertThat(two.isRunning()).isTrue();
-			}
+		// No callback of an application can break the engine, so this needs the
+		// internals.
+		NodeRuntime runtime = new NodeRuntime(GossipConfig.defaults(), null,
+				new EventLoopScheduler("gossip-broken", null, false, null), new StandaloneTransport(),
+				GossipEngine::new);
+		this.runner.withBean(GossipNode.class, () -> GossipNode.of(runtime)).run((context) -> {
+			runtime.tell((engine, nowNanos) -> {
+				throw new IllegalStateException("planted failure of the engine");
+			});
+			TestNode.awaitPhase(context, NodePhase.BROKEN);
 			Health health = health(context);
 			assertThat(health.getStatus()).isEqualTo(Status.DOWN);
 			assertThat(health.getDetails().get("reason")).asString().contains("planted failure of the engine");
@@ -233,12 +228,10 @@ class GossipHealthIndicatorIT {
 						"--gossip.node.name=same")) {
 			TestNode.awaitAlive(first, 2);
 			TestNode.awaitAlive(one, 2);
-			try (ConfigurableApplicationContext rival = TestNode.run(Nothing.class, TestNode.seed(one),
+			try (ConfigurableApplicationContext duplicate = TestNode.run(Nothing.class, TestNode.seed(one),
 					"--gossip.node.name=same")) {
-				awaitPhase(rival, NodePhase.CONFLICT);
-				Health health = new GossipHealthIndicator(TestNode.cluster(rival), rival.getBean(GossipConfig.class),
-						CONDITIONS, List.of())
-					.health();
+				TestNode.awaitPhase(duplicate, NodePhase.CONFLICT);
+				Health health = new GossipHealthIndicator(TestNode.node(duplicate), PROPERTIES, List.of()).health();
 				assertThat(health).isNotNull();
 				assertThat(health.getStatus()).isEqualTo(Status.DOWN);
 				assertThat(health.getDetails().get("warnings")).asString().contains("'same'", "gossip.node.name");
@@ -267,7 +260,7 @@ class GossipHealthIndicatorIT {
 			UnknownProperties unknown = context.getBean(UnknownProperties.class);
 			assertThat(health(context).getDetails().get("warnings")).asInstanceOf(InstanceOfAssertFactories.LIST)
 				.singleElement()
-				.isSameAs(unknown.sentences().get(0));
+				.isSameAs(unknown.warnings().get(0));
 		});
 	}
 
@@ -280,7 +273,7 @@ class GossipHealthIndicatorIT {
 
 	@Test
 	void itIsAbsentWithoutTheHealthModule() {
-		this.runner.withClassLoader(new FilteredClassLoader(ConditionalOnEnabledHealthIndicator.class))
+		this.runner.withClassLoader(new FilteredClassLoader(HealthEndpoint.class))
 			.run((context) -> assertThat(context).hasNotFailed()
 				.hasSingleBean(GossipCluster.class)
 				.doesNotHaveBean(GossipHealthIndicator.class));
@@ -297,11 +290,6 @@ class GossipHealthIndicatorIT {
 		Health health = context.getBean(GossipHealthIndicator.class).health();
 		assertThat(health).isNotNull();
 		return health;
-	}
-
-	private static void awaitPhase(ApplicationContext context, NodePhase phase) {
-		GossipCluster cluster = context.getBean(GossipCluster.class);
-		TestNode.await(phase.name(), () -> cluster.status().phase() == phase);
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -321,23 +309,6 @@ class GossipHealthIndicatorIT {
 		@Bean
 		HealthIndicator gossipHealthIndicator() {
 			return () -> Health.up().build();
-		}
-
-	}
-
-	@Configuration(proxyBeanMethods = false)
-	static class BrokenObserver {
-
-		@Bean
-		ProtocolObserver brokenObserver() {
-			return new ProtocolObserver() {
-
-				@Override
-				public void onProbe(ProbeOutcome outcome, long roundTripNanos) {
-					throw new IllegalStateException("planted failure of the engine");
-				}
-
-			};
 		}
 
 	}

@@ -10,14 +10,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-import io.gossip.GossipCluster.Subscription;
-import io.gossip.config.GossipConfig;
+import io.gossip.Subscription;
 import io.gossip.boot.autoconfigure.TestNode;
-import io.gossip.internal.runtime.NettyGossipCluster;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
+import io.gossip.config.WhenUnconfirmed;
+import io.gossip.node.GossipNode;
 import io.gossip.revocation.RevocationStore;
-import io.gossip.revocation.RevocationSettings;
 import io.gossip.revocation.Revocations;
-import io.gossip.revocation.WhenUnconfirmed;
 import org.jspecify.annotations.Nullable;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Many real nodes in this process that share a store. */
 final class RevocationFleet implements AutoCloseable {
 
-	private final List<NettyGossipCluster> clusters = new ArrayList<>();
+	private final List<GossipNode> gossipNodes = new ArrayList<>();
 
 	private final List<Revocations> nodes = new ArrayList<>();
 
@@ -53,9 +53,11 @@ final class RevocationFleet implements AutoCloseable {
 	/** Starts nodes and waits until they see each other. */
 	void startTogether(int count) {
 		for (int i = 0; i < count; i++) {
-			start(WhenUnconfirmed.SERVE, (i > 0) ? this.clusters.get(0).address().toString() : null);
+			start(WhenUnconfirmed.SERVE,
+					(i > 0) ? this.gossipNodes.get(0).cluster().localMember().address().toString() : null);
 		}
-		TestNode.await("one view", () -> this.clusters.stream().allMatch((cluster) -> cluster.view().size() == count));
+		TestNode.await("one view",
+				() -> this.gossipNodes.stream().allMatch((node) -> node.cluster().view().size() == count));
 	}
 
 	/** Starts nodes that hear nobody. */
@@ -67,19 +69,22 @@ final class RevocationFleet implements AutoCloseable {
 
 	private void start(WhenUnconfirmed whenUnconfirmed, @Nullable String seed) {
 		GossipConfig config = GossipConfig.builder()
-			.node((node) -> node.withCluster("fleet")
-				.withName("node-" + this.nodes.size())
-				.withStateDirectory(this.folder))
-			.transport((transport) -> transport.withBindAddress("127.0.0.1").withPort(0))
+			.set(Settings.CLUSTER, "fleet")
+			.set(Settings.NODE_NAME, "node-" + this.nodes.size())
+			.set(Settings.STATE_DIRECTORY, this.folder)
+			.set(Settings.BIND_ADDRESS, "127.0.0.1")
+			.set(Settings.PORT, 0)
+			.set(Settings.REVOCATION_INTERVAL, this.interval)
+			.set(Settings.REVOCATION_MAX_AGE, this.maxAge)
+			.set(Settings.WHEN_UNCONFIRMED, whenUnconfirmed)
 			.build();
-		NettyGossipCluster cluster = NettyGossipCluster.builder()
+		GossipNode node = GossipNode.builder()
 			.config(config)
 			.seeds((seed != null) ? new String[] { seed } : new String[0])
 			.build();
-		this.clusters.add(cluster);
-		cluster.start();
-		Revocations revocations = new Revocations(cluster, config.node(), this.stores.get(),
-				new RevocationSettings(this.interval, this.maxAge, whenUnconfirmed));
+		this.gossipNodes.add(node);
+		node.start();
+		Revocations revocations = new Revocations(node, this.stores.get());
 		this.nodes.add(revocations);
 		revocations.start();
 	}
@@ -88,19 +93,14 @@ final class RevocationFleet implements AutoCloseable {
 		return this.nodes.get(index);
 	}
 
-	NettyGossipCluster cluster(int index) {
-		return this.clusters.get(index);
+	GossipNode gossipNode(int index) {
+		return this.gossipNodes.get(index);
 	}
 
-	/** Replaces a node by a new one with the same name, as a restart does. */
+	/** Replaces the revocations of a node by new ones, as a restart does. */
 	Revocations restart(int index) {
 		this.nodes.get(index).close();
-		NettyGossipCluster cluster = this.clusters.get(index);
-		GossipConfig config = GossipConfig.builder()
-			.node((node) -> node.withCluster("fleet").withName("node-" + index).withStateDirectory(this.folder))
-			.build();
-		Revocations restarted = new Revocations(cluster, config.node(), this.stores.get(),
-				new RevocationSettings(this.interval, this.maxAge, WhenUnconfirmed.SERVE));
+		Revocations restarted = new Revocations(this.gossipNodes.get(index), this.stores.get());
 		this.nodes.set(index, restarted);
 		restarted.start();
 		return restarted;
@@ -129,7 +129,7 @@ final class RevocationFleet implements AutoCloseable {
 		decision.run();
 		assertThat(latch.await(60, TimeUnit.SECONDS)).as("all nodes enforce the decision").isTrue();
 		double millis = (System.nanoTime() - startNanos) / 1e6;
-		subscriptions.forEach(Subscription::cancel);
+		subscriptions.forEach(Subscription::close);
 		return millis;
 	}
 
@@ -147,7 +147,7 @@ final class RevocationFleet implements AutoCloseable {
 	@Override
 	public void close() {
 		this.nodes.forEach(Revocations::close);
-		this.clusters.forEach(NettyGossipCluster::close);
+		this.gossipNodes.forEach(GossipNode::close);
 	}
 
 }

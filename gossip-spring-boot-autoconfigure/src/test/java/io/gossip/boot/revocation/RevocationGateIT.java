@@ -12,12 +12,15 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.gossip.Codec;
+import io.gossip.Member;
+import io.gossip.Topic;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.boot.revocation.jdbc.JdbcRevocationStore;
-import io.gossip.revocation.RevocationStore;
+import io.gossip.config.WhenUnconfirmed;
 import io.gossip.revocation.RevocationList;
+import io.gossip.revocation.RevocationStore;
 import io.gossip.revocation.Revocations;
-import io.gossip.revocation.WhenUnconfirmed;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -163,11 +166,12 @@ class RevocationGateIT {
 			fleet.millisUntilAll(() -> fleet.node(1).revoke("victim", ""), (node) -> node.isRevoked("victim"));
 			RevocationList before = fleet.node(0).status().list();
 			long readsBefore = fleet.node(0).status().reads();
+			Topic<byte[]> forged = fleet.gossipNode(2).services().reservedTopic("revocations", Codec.bytes());
+			Member receiver = fleet.gossipNode(0).cluster().localMember();
 			long startNanos = System.nanoTime();
 			int hints = 10_000 * seconds;
 			for (int i = 0; i < hints; i++) {
-				fleet.cluster(2)
-					.send(fleet.cluster(0).localMember(), Revocations.TOPIC, RevocationFleet.hint(1_000_000 + i));
+				forged.sendAsync(receiver, RevocationFleet.hint(1_000_000 + i));
 				long aheadNanos = startNanos + i * TimeUnit.SECONDS.toNanos(1) / 10_000 - System.nanoTime();
 				if (aheadNanos > 0) {
 					LockSupport.parkNanos(aheadNanos);

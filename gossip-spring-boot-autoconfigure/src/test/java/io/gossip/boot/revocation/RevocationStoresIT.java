@@ -5,11 +5,11 @@ import java.util.concurrent.TimeUnit;
 
 import javax.sql.DataSource;
 
-import io.gossip.GossipCluster.Subscription;
+import io.gossip.Subscription;
 import io.gossip.boot.revocation.jdbc.JdbcRevocationStore;
 import io.gossip.boot.revocation.zookeeper.ZooKeeperRevocationStore;
-import io.gossip.revocation.RevocationStore;
 import io.gossip.revocation.RevocationList;
+import io.gossip.revocation.RevocationStore;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.test.TestingServer;
 import org.h2.jdbcx.JdbcConnectionPool;
@@ -72,7 +72,7 @@ class RevocationStoresIT {
 			RevocationStore other = new ZooKeeperRevocationStore(client, "a/b");
 			assertThatContractIsKept(other, one);
 			assertThat(reported.await(30, TimeUnit.SECONDS)).isTrue();
-			subscription.cancel();
+			subscription.close();
 		}
 	}
 

@@ -24,15 +24,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RevocationsOffIT {
 
 	@Test
-	void withoutAnStoreThereIsNoThreadAndNoClassOfCurator() throws Exception {
+	void withoutAStoreNoClassOfRevocationsOrOfCuratorIsLoaded() throws Exception {
 		String output = run();
-		assertThat(output).contains("io.gossip.internal.runtime.NettyGossipCluster ", "thread gossip-");
+		assertThat(output).contains("io.gossip.internal.runtime.NodeRuntime ", "thread gossip-");
 		assertThat(output.lines()).noneMatch((line) -> line.contains("org.apache.curator."))
 			.noneMatch((line) -> line.contains("org.apache.zookeeper."))
 			.noneMatch((line) -> line.contains("com.zaxxer.hikari."))
-			.noneMatch((line) -> line.startsWith("thread gossip-revo"));
+			.noneMatch((line) -> line.contains("io.gossip.revocation.Revocations "));
 		assertThat(run("--gossip.revocation.store=zookeeper", "--gossip.node.name=one")).contains("org.apache.curator.",
-				"thread gossip-revo");
+				"io.gossip.revocation.Revocations ");
 	}
 
 	private static String run(String... arguments) throws Exception {

@@ -1,7 +1,6 @@
 package io.gossip.boot.revocation;
 
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
@@ -11,8 +10,8 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 
 import javax.sql.DataSource;
 
-import io.gossip.GossipException;
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.config.InvalidSettingException;
 import io.gossip.revocation.RevocationEvent;
 import io.gossip.revocation.Revocations;
 import org.h2.jdbcx.JdbcDataSource;
@@ -77,11 +76,10 @@ class RevokedApplicationIT {
 	private static HttpResponse<String> send(ConfigurableApplicationContext context, String method, String path,
 			String body) throws Exception {
 		String port = context.getEnvironment().getRequiredProperty("local.server.port");
-		return HttpClient.newHttpClient()
-			.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
-				.header("Content-Type", "application/json")
-				.method(method, HttpRequest.BodyPublishers.ofString(body))
-				.build(), HttpResponse.BodyHandlers.ofString());
+		return TestNode.HTTP.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + path))
+			.header("Content-Type", "application/json")
+			.method(method, HttpRequest.BodyPublishers.ofString(body))
+			.build(), HttpResponse.BodyHandlers.ofString());
 	}
 
 	private static int status(ConfigurableApplicationContext context, String path) throws Exception {
@@ -128,7 +126,7 @@ class RevokedApplicationIT {
 		TestNode.await("it says that it is not ready",
 				() -> TestNode.cluster(one)
 					.view()
-					.members("shop")
+					.instancesOf("shop")
 					.stream()
 					.noneMatch((member) -> member.name().equals("two")));
 		one.getBean(Revocations.class).reinstate("two");
@@ -158,7 +156,7 @@ class RevokedApplicationIT {
 				"GOSSIP_REVOCATIONS");
 		HttpResponse<String> response = send(shop, "POST", "/actuator/revocations", "{\"node\":\"two\"}");
 		assertThat(response.statusCode()).isEqualTo(503);
-		assertThat(response.body()).contains("Nothing was decided", "\"member\":false");
+		assertThat(response.body()).contains("Nothing was changed", "\"member\":false");
 	}
 
 	@Test
@@ -166,7 +164,7 @@ class RevokedApplicationIT {
 		assertThatException()
 			.isThrownBy(() -> TestNode.run(Empty.class, "--gossip.node.name=one", "--gossip.revocation.store=jdbc"))
 			.havingRootCause()
-			.isInstanceOf(GossipException.InvalidSetting.class)
+			.isInstanceOf(InvalidSettingException.class)
 			.withMessageContainingAll("revocation.store", "DataSource");
 	}
 
@@ -175,7 +173,7 @@ class RevokedApplicationIT {
 		assertThatException()
 			.isThrownBy(() -> TestNode.run(Shop.class, "--test.database=none", "--gossip.revocation.store=jdbc"))
 			.havingRootCause()
-			.isInstanceOf(GossipException.InvalidSetting.class)
+			.isInstanceOf(InvalidSettingException.class)
 			.withMessageContaining("node.name");
 	}
 

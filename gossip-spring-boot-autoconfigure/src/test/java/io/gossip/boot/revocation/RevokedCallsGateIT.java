@@ -10,10 +10,11 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import javax.sql.DataSource;
 
-import io.gossip.config.GossipConfig;
 import io.gossip.MemberState;
 import io.gossip.boot.autoconfigure.TestNode;
-import io.gossip.internal.runtime.NettyGossipCluster;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
+import io.gossip.node.GossipNode;
 import io.gossip.revocation.RevocationEvent;
 import io.gossip.revocation.Revocations;
 import io.netty.channel.EventLoopGroup;
@@ -47,7 +48,7 @@ class RevokedCallsGateIT {
 
 	private static final String VICTIM = "quotes-0";
 
-	private final List<NettyGossipCluster> instances = new ArrayList<>();
+	private final List<GossipNode> instances = new ArrayList<>();
 
 	private final List<EventLoopGroup> groups = new ArrayList<>();
 
@@ -60,7 +61,7 @@ class RevokedCallsGateIT {
 	@AfterEach
 	void closeAll() {
 		this.resumed.countDown();
-		this.instances.forEach(NettyGossipCluster::close);
+		this.instances.forEach(GossipNode::close);
 		this.groups.forEach(EventLoopGroup::shutdownGracefully);
 	}
 
@@ -68,18 +69,15 @@ class RevokedCallsGateIT {
 		EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
 		this.groups.add(group);
 		GossipConfig config = GossipConfig.builder()
-			.node((node) -> node.withName("quotes-" + number))
-			.transport((transport) -> transport.withBindAddress("127.0.0.1").withPort(0))
-			.failureDetection((detection) -> detection.withToleratedPause(LONG_PAUSE))
+			.set(Settings.NODE_NAME, "quotes-" + number)
+			.set(Settings.BIND_ADDRESS, "127.0.0.1")
+			.set(Settings.PORT, 0)
+			.set(Settings.TOLERATED_PAUSE, LONG_PAUSE)
 			.build();
-		NettyGossipCluster instance = NettyGossipCluster.builder()
-			.config(config)
-			.eventLoopGroup(group)
-			.seeds(seed)
-			.build();
+		GossipNode instance = GossipNode.builder().config(config).eventLoopGroup(group).seeds(seed).build();
 		this.instances.add(instance);
-		instance.putMetadata("service", "quotes");
-		instance.putMetadata("http.port", Integer.toString(1000 + number));
+		instance.cluster().putMetadata("service", "quotes");
+		instance.cluster().putMetadata("http.port", Integer.toString(1000 + number));
 		instance.start();
 	}
 

@@ -1,0 +1,80 @@
+package io.gossip.boot;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import io.gossip.GossipCluster;
+import io.gossip.Member;
+import io.gossip.OwnerChanged;
+import io.gossip.Ownership;
+import io.gossip.ServiceMetadata;
+import io.gossip.boot.autoconfigure.SimulatedApplications;
+import io.gossip.boot.autoconfigure.TestNode;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+class OwnershipEventsTests {
+
+	@AutoClose
+	private final SimulatedApplications applications = new SimulatedApplications();
+
+	@Test
+	void aKeyMovesToTheOtherApplicationWhenItsOwnerStops() {
+		ConfigurableApplicationContext one = this.applications.start(Jobs.class);
+		Ownership first = one.getBean(Ownership.class);
+		assertThat(first.owns("report")).isTrue();
+		ConfigurableApplicationContext two = this.applications.start(Jobs.class);
+		Ownership second = two.getBean(Ownership.class);
+		Member owner = TestNode.cluster(two).localMember();
+		String key = keyOf(TestNode.cluster(one), owner);
+		assertThat(first.owns(key)).isFalse();
+		assertThat(second.owns(key)).isTrue();
+		assertThat(TestNode.cluster(one).view().byAge()).isEqualTo(TestNode.cluster(two).view().byAge());
+
+		first.watch(key);
+		second.watch(key);
+		this.applications.run(1);
+		assertThat(two.getBean(Jobs.class).changes).containsExactly(new OwnerChanged(key, null, owner, true));
+		assertThat(one.getBean(Jobs.class).changes).containsExactly(new OwnerChanged(key, null, owner, false));
+
+		two.close();
+		this.applications.run(10);
+		assertThat(first.owns(key)).isTrue();
+		assertThat(one.getBean(Jobs.class).changes).extracting(OwnerChanged::owner, OwnerChanged::isLocal)
+			.containsExactly(tuple(owner, false), tuple(null, false), tuple(TestNode.cluster(one).localMember(), true));
+	}
+
+	private static String keyOf(GossipCluster cluster, Member owner) {
+		int number = 0;
+		while (!cluster.view().ownerOf("key-" + number, "application").orElseThrow().equals(owner)) {
+			number++;
+		}
+		return "key-" + number;
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class Jobs {
+
+		private final List<OwnerChanged> changes = new ArrayList<>();
+
+		@Bean
+		MemberMetadataContributor service() {
+			return (metadata) -> metadata.put(ServiceMetadata.SERVICE, "application");
+		}
+
+		@EventListener
+		void changed(OwnerChanged change) {
+			this.changes.add(change);
+		}
+
+	}
+
+}

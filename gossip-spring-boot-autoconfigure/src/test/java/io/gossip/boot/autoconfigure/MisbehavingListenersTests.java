@@ -1,0 +1,102 @@
+package io.gossip.boot.autoconfigure;
+
+import java.io.IOException;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.gossip.ClusterValueChanged;
+import io.gossip.ClusterValues;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
+import org.springframework.core.annotation.Order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+@ExtendWith(OutputCaptureExtension.class)
+class MisbehavingListenersTests {
+
+	private final SimulatedApplications applications = new SimulatedApplications();
+
+	@AfterEach
+	void close() {
+		this.applications.close();
+	}
+
+	@Test
+	void eachCheckedExceptionIsLoggedUnderItsListener(CapturedOutput output) {
+		put(this.applications.start(Listeners.class), "a");
+		assertThat(output).contains("Listeners.reads failed", "Listeners.queries failed");
+	}
+
+	@Test
+	void theInterruptFlagOfOneListenerDoesNotReachTheNext() {
+		ConfigurableApplicationContext context = this.applications.start(Listeners.class);
+		put(context, "a");
+		assertThat(context.getBean(Listeners.class).interrupts).containsExactly(false);
+	}
+
+	@Test
+	void aListenerThatReplacesAnotherGetsTheEventsInstead() {
+		ConfigurableApplicationContext context = this.applications.start(Listeners.class);
+		List<String> seen = new ArrayList<>();
+		ApplicationListener<?> first = recorder("first", seen);
+		context.addApplicationListener(first);
+		put(context, "a");
+		context.removeApplicationListener(first);
+		context.addApplicationListener(recorder("second", seen));
+		put(context, "b");
+		assertThat(seen).containsExactly("first a", "second b");
+	}
+
+	private static ApplicationListener<ApplicationEvent> recorder(String name, List<String> seen) {
+		return (event) -> {
+			if (event instanceof PayloadApplicationEvent<?> ours
+					&& ours.getPayload() instanceof ClusterValueChanged change) {
+				seen.add(name + " " + change.key());
+			}
+		};
+	}
+
+	private void put(ConfigurableApplicationContext context, String key) {
+		context.getBean(ClusterValues.class).put(key, "1");
+		this.applications.run(1);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class Listeners {
+
+		final List<Boolean> interrupts = new ArrayList<>();
+
+		@EventListener
+		@Order(1)
+		void reads(ClusterValueChanged change) throws IOException {
+			throw new IOException("no file");
+		}
+
+		@EventListener
+		@Order(2)
+		void queries(ClusterValueChanged change) throws SQLException {
+			Thread.currentThread().interrupt();
+			throw new SQLException("no table");
+		}
+
+		@EventListener
+		@Order(3)
+		void records(ClusterValueChanged change) {
+			this.interrupts.add(Thread.currentThread().isInterrupted());
+		}
+
+	}
+
+}

@@ -1,0 +1,143 @@
+package io.gossip.boot.autoconfigure;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+
+import io.gossip.GossipCluster;
+import io.gossip.Member;
+import io.gossip.ServiceMetadata;
+import io.gossip.boot.MemberMetadataContributor;
+import io.gossip.boot.ReadinessCheck;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.health.contributor.Health;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/** Tests how the result of a {@link ReadinessCheck} reaches the other members. */
+@ExtendWith(OutputCaptureExtension.class)
+class ReadinessCheckTests {
+
+	private static final int INTERVAL_AND_A_SECOND = 6;
+
+	@AutoClose
+	private final SimulatedApplications applications = new SimulatedApplications();
+
+	private final GossipCluster other = TestNode.cluster(this.applications.start(Object.class));
+
+	private boolean isReady() {
+		Member checked = this.other.view().find(this.applications.world().node(1).id()).orElseThrow().member();
+		return !checked.metadata().containsKey(ServiceMetadata.READY);
+	}
+
+	private boolean isReadyWith(Checked application, ReadinessCheck check) {
+		application.check = check;
+		this.applications.run(INTERVAL_AND_A_SECOND);
+		return isReady();
+	}
+
+	@Test
+	void aCheckThatFailsMakesTheInstanceUnreadyUntilItPasses() {
+		Checked application = this.applications.start(Checked.class).getBean(Checked.class);
+		assertThat(isReady()).as("before the first check has passed").isFalse();
+		assertThat(isReadyWith(application, () -> true)).isTrue();
+		assertThat(isReadyWith(application, () -> false)).isFalse();
+		assertThat(isReadyWith(application, () -> true)).isTrue();
+	}
+
+	@Test
+	void aCheckThatThrowsIsLoggedAndMakesTheInstanceUnreadyUntilItPasses(CapturedOutput output) {
+		Checked application = this.applications.start(Checked.class).getBean(Checked.class);
+		assertThat(isReadyWith(application, () -> true)).isTrue();
+		assertThat(isReadyWith(application, () -> {
+			throw new IllegalStateException("no database");
+		})).isFalse();
+		assertThat(output).contains("ERROR", "failed on a readiness check", "IllegalStateException: no database");
+		assertThat(isReadyWith(application, () -> true)).isTrue();
+	}
+
+	@Test
+	void aCheckThatHangsMakesTheInstanceUnreadyUntilItReturns(CapturedOutput output) {
+		ConfigurableApplicationContext context = this.applications.start(Checked.class);
+		Checked application = context.getBean(Checked.class);
+		assertThat(isReadyWith(application, () -> true)).isTrue();
+		List<Boolean> whileHanging = new ArrayList<>();
+		application.check = () -> {
+			application.check = () -> {
+				whileHanging.add(null);
+				return true;
+			};
+			// Waiting by the node's clock lets the simulation go on meanwhile.
+			assertThatExceptionOfType(TimeoutException.class).isThrownBy(
+					() -> TestNode.node(context).services().await(new CompletableFuture<>(), Duration.ofSeconds(22)));
+			whileHanging.add(isReady());
+			application.check = () -> true;
+			return true;
+		};
+		this.applications.run(60);
+		assertThat(whileHanging).as("no second check ran, and the instance was not ready").containsExactly(false);
+		assertThat(output).containsOnlyOnce("The readiness check has not returned within 5000 ms");
+		assertThat(isReady()).isTrue();
+	}
+
+	@Test
+	void anInstanceWhoseReadinessGroupIsDownIsNotCalled() {
+		Database database = this.applications
+			.start(Database.class, "--management.endpoint.health.group.readiness.include=readinessState,database")
+			.getBean(Database.class);
+		assertThat(this.other.view().instancesOf("shop")).hasSize(1);
+		database.isDown = true;
+		this.applications.run(INTERVAL_AND_A_SECOND);
+		assertThat(this.other.view().instancesOf("shop")).isEmpty();
+		database.isDown = false;
+		this.applications.run(INTERVAL_AND_A_SECOND);
+		assertThat(this.other.view().instancesOf("shop")).hasSize(1);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class Checked {
+
+		private ReadinessCheck check = () -> false;
+
+		@Bean
+		ReadinessCheck check() {
+			return () -> this.check.isReady();
+		}
+
+	}
+
+	/** An application that needs a database. */
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Database {
+
+		private boolean isDown;
+
+		@Bean
+		MemberMetadataContributor shop() {
+			return (metadata) -> metadata
+				.putAll(Map.of(ServiceMetadata.SERVICE, "shop", ServiceMetadata.HTTP_PORT, "80"));
+		}
+
+		@Bean
+		HealthIndicator databaseHealthIndicator() {
+			return () -> this.isDown ? Health.down().build() : Health.up().build();
+		}
+
+	}
+
+}

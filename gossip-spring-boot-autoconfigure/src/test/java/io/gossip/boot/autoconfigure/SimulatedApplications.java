@@ -1,0 +1,80 @@
+package io.gossip.boot.autoconfigure;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.gossip.config.GossipConfig;
+import io.gossip.node.GossipNode;
+import io.gossip.simulator.Simulation;
+
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.context.support.GenericApplicationContext;
+
+/**
+ * Runs Spring applications on the nodes of a simulated cluster. Their listeners are
+ * called on the test's thread, and only while virtual time passes.
+ */
+public final class SimulatedApplications implements AutoCloseable {
+
+	private final Simulation world;
+
+	private final List<ConfigurableApplicationContext> contexts = new ArrayList<>();
+
+	public SimulatedApplications() {
+		this(GossipConfig.defaults());
+	}
+
+	/**
+	 * Creates a cluster whose nodes, which no property configures, have these settings.
+	 */
+	public SimulatedApplications(GossipConfig config) {
+		this.world = Simulation.builder().nodes(4).seeds(1).config(config).build();
+	}
+
+	/**
+	 * Starts an application on the next node, beginning with {@code node-0}, and lets ten
+	 * seconds pass.
+	 */
+	public ConfigurableApplicationContext start(Class<?> source, String... arguments) {
+		return start(TestNode.application(source), arguments);
+	}
+
+	/**
+	 * Like {@link #start(Class, String...)}, for an application with further settings.
+	 */
+	public ConfigurableApplicationContext start(SpringApplicationBuilder application, String... arguments) {
+		GossipNode node = this.world.node(this.contexts.size()).gossipNode();
+		ConfigurableApplicationContext context = application.web(WebApplicationType.NONE)
+			.initializers((GenericApplicationContext starting) -> starting.registerBean(GossipNode.class, () -> node))
+			.run(arguments);
+		// Spring would stop the node in the background and wait, while no virtual time
+		// passes.
+		context.addApplicationListener((event) -> {
+			if (event instanceof ContextClosedEvent && event.getSource() == context) {
+				context.getBean(GossipLifecycle.class).stop();
+			}
+		});
+		this.contexts.add(context);
+		run(10);
+		return context;
+	}
+
+	/** Lets virtual time pass. */
+	public void run(double seconds) {
+		this.world.run(Duration.ofMillis(Math.round(1000 * seconds)));
+	}
+
+	public Simulation world() {
+		return this.world;
+	}
+
+	@Override
+	public void close() {
+		this.contexts.forEach(ConfigurableApplicationContext::close);
+	}
+
+}

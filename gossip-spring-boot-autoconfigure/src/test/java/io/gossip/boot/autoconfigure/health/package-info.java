@@ -1,5 +1,0 @@
-/** Tests of the {@code health} package. */
-@NullMarked
-package io.gossip.boot.autoconfigure.health;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tests of the {@code test} package. */
-@NullMarked
-package io.gossip.boot.autoconfigure.test;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,218 @@
+package io.gossip.boot.cache;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.gossip.boot.autoconfigure.GossipLifecycle;
+import io.gossip.boot.autoconfigure.SimulatedApplications;
+import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.config.InvalidSettingException;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.CachePut;
+import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.DefaultTransactionStatus;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/** Tests three applications that cache the prices of one database. */
+class SharedCachesTests {
+
+	private static final String NAMES = "--gossip.cache.names=prices";
+
+	private static final Map<String, Integer> DATABASE = new ConcurrentHashMap<>();
+
+	@AutoClose
+	private final SimulatedApplications applications = new SimulatedApplications();
+
+	private final ConfigurableApplicationContext one = this.applications.start(Shop.class, NAMES);
+
+	private final ConfigurableApplicationContext two = this.applications.start(Shop.class, NAMES,
+			"--spring.main.lazy-initialization=true");
+
+	private final ConfigurableApplicationContext three = this.applications.start(Shop.class, NAMES);
+
+	@BeforeEach
+	void fillTheCaches() {
+		DATABASE.putAll(Map.of("tea", 1, "coffee", 1));
+		List.of(this.one, this.two, this.three).forEach((each) -> List.of("tea", "coffee").forEach(prices(each)::get));
+		this.applications.run(10);
+	}
+
+	private static Prices prices(ConfigurableApplicationContext context) {
+		return context.getBean(Prices.class);
+	}
+
+	@Test
+	void aChangeReachesAllCachesAndLeavesTheOtherKeys() {
+		prices(this.one).change("tea", 2);
+		this.applications.run(2);
+		assertThat(List.of(this.two, this.three)).allMatch((each) -> prices(each).get("tea") == 2);
+		assertThat(prices(this.one).get("tea")).isEqualTo(2);
+		prices(this.two).replace("tea", 3);
+		this.applications.run(2);
+		assertThat(List.of(this.one, this.three)).allMatch((each) -> prices(each).get("tea") == 3);
+		assertThat(List.of(this.one, this.two, this.three)).allMatch((each) -> cache(each).get("coffee") != null);
+		assertThat(cache(this.two).get("tea", Integer.class)).as("the new value").isEqualTo(3);
+	}
+
+	@Test
+	void anEvictionIsRepeatedForLoadsThatWereUnderWay() {
+		prices(this.one).change("tea", 2);
+		this.applications.run(0.5);
+		for (ConfigurableApplicationContext each : List.of(this.one, this.two)) {
+			assertThat(cache(each).get("tea", () -> -1)).isEqualTo(-1);
+		}
+		this.applications.run(1);
+		assertThat(List.of(this.one, this.two)).allMatch((each) -> prices(each).get("tea") == 2);
+	}
+
+	@Test
+	void waitingEvictionsAreSentAtOnceWhenTheCachesStopBeforeTheNode() {
+		prices(this.one).change("coffee", 2);
+		prices(this.one).change("tea", 2);
+		this.applications.run(0.05);
+		assertThat(prices(this.two).get("tea")).as("while further changes are collected").isEqualTo(1);
+		SharedCaches caches = this.one.getBean(SharedCaches.class);
+		assertThat(caches.getPhase()).isGreaterThan(GossipLifecycle.PHASE);
+		caches.stop();
+		this.applications.run(0.05);
+		assertThat(prices(this.two).get("tea")).isEqualTo(2);
+	}
+
+	@Test
+	void anEvictionThatALeavingInstanceCannotSendIsMadeUpForWithinFiveSeconds() {
+		prices(this.one).change("tea", 2);
+		this.one.close();
+		this.applications.run(5);
+		assertThat(prices(this.two).get("tea")).isEqualTo(2);
+	}
+
+	@Test
+	void theOthersHearOfAChangeAfterTheCommitAndNothingAfterARollback() {
+		TransactionTemplate transaction = new TransactionTemplate(new NoTransactions());
+		transaction.executeWithoutResult((status) -> {
+			prices(this.one).change("coffee", 5);
+			status.setRollbackOnly();
+		});
+		transaction.executeWithoutResult((status) -> {
+			prices(this.one).change("tea", 2);
+			this.applications.run(2);
+			assertThat(prices(this.two).get("tea")).isEqualTo(1);
+		});
+		this.applications.run(2);
+		assertThat(prices(this.two).get("tea")).isEqualTo(2);
+		assertThat(prices(this.two).get("coffee")).isEqualTo(1);
+	}
+
+	@Test
+	void aKeyThatCannotBeSentClearsTheCacheOfTheOthers() {
+		DATABASE.put("tea", 2);
+		cache(this.one).evict(List.of("a", "b"));
+		this.applications.run(2);
+		assertThat(prices(this.two).get("tea")).isEqualTo(2);
+	}
+
+	@Test
+	void theCacheManagerKeepsItsClassAndOtherCachesStayAsTheyAre() {
+		ConcurrentMapCacheManager manager = this.one.getBean(ConcurrentMapCacheManager.class);
+		assertThat(manager.getCache("prices")).isInstanceOf(SharedCache.class).isSameAs(cache(this.one));
+		assertThat(manager.getCache("other")).isNotInstanceOf(SharedCache.class);
+		assertThat(((SharedCache) cache(this.one)).getTargetCache()).as("the cache that Spring Boot measures")
+			.isInstanceOf(ConcurrentMapCache.class);
+	}
+
+	@Test
+	void anEmptyNameIsNotAllowed() {
+		assertThatExceptionOfType(Exception.class)
+			.isThrownBy(() -> TestNode.run(Shop.class, "--gossip.cache.names[0]= ", "--gossip.enabled=false"))
+			.havingRootCause()
+			.isInstanceOf(InvalidSettingException.class)
+			.withMessageContaining("must contain only names of 1 to 100 bytes");
+	}
+
+	private static Cache cache(ConfigurableApplicationContext context) {
+		Cache cache = context.getBean(CacheManager.class).getCache("prices");
+		assertThat(cache).isNotNull();
+		return cache;
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ImportAutoConfiguration(GossipCacheAutoConfiguration.class)
+	@EnableCaching
+	static class Shop {
+
+		@Bean
+		ConcurrentMapCacheManager cacheManager() {
+			return new ConcurrentMapCacheManager();
+		}
+
+		@Bean
+		Prices prices() {
+			return new Prices();
+		}
+
+	}
+
+	static class Prices {
+
+		@Cacheable("prices")
+		public int get(String item) {
+			return DATABASE.getOrDefault(item, 0);
+		}
+
+		@CacheEvict(cacheNames = "prices", key = "#p0")
+		public void change(String item, int price) {
+			DATABASE.put(item, price);
+		}
+
+		@CachePut(cacheNames = "prices", key = "#p0")
+		public int replace(String item, int price) {
+			DATABASE.put(item, price);
+			return price;
+		}
+
+	}
+
+	/** Begins and ends transactions that change nothing. */
+	static class NoTransactions extends AbstractPlatformTransactionManager {
+
+		private static final long serialVersionUID = 1L;
+
+		@Override
+		protected Object doGetTransaction() {
+			return this;
+		}
+
+		@Override
+		protected void doBegin(Object transaction, TransactionDefinition definition) {
+		}
+
+		@Override
+		protected void doCommit(DefaultTransactionStatus status) {
+		}
+
+		@Override
+		protected void doRollback(DefaultTransactionStatus status) {
+		}
+
+	}
+
+}

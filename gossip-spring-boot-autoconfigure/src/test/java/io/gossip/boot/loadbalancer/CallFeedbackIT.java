@@ -1,0 +1,245 @@
+package io.gossip.boot.loadbalancer;
+
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.ServerSocket;
+import java.net.SocketException;
+import java.net.SocketTimeoutException;
+import java.net.URI;
+import java.net.http.HttpConnectTimeoutException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+
+import io.gossip.Member;
+import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.boot.discovery.EndlessEjections;
+import io.gossip.boot.discovery.MemberInstance;
+import io.gossip.boot.discovery.OutlierDetector;
+import io.gossip.boot.discovery.OutlierDetector.Failure;
+import io.netty.channel.ConnectTimeoutException;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.loadbalancer.CompletionContext;
+import org.springframework.cloud.client.loadbalancer.DefaultRequest;
+import org.springframework.cloud.client.loadbalancer.DefaultResponse;
+import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerLifecycle;
+import org.springframework.cloud.client.loadbalancer.Request;
+import org.springframework.cloud.client.loadbalancer.RequestData;
+import org.springframework.cloud.client.loadbalancer.Response;
+import org.springframework.cloud.client.loadbalancer.ResponseData;
+import org.springframework.cloud.openfeign.EnableFeignClients;
+import org.springframework.cloud.openfeign.FeignClient;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpMethod;
+import org.springframework.http.HttpStatus;
+import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.client.ResourceAccessException;
+import org.springframework.web.client.RestClient;
+import org.springframework.web.reactive.function.client.WebClient;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests what an application learns from the calls that it makes with each client. */
+class CallFeedbackIT {
+
+	/** A client that calls {@code http://shop/price} and returns the answer. */
+	enum Client {
+
+		REST_CLIENT((context) -> context.getBean(RestClient.Builder.class)
+			.build()
+			.get()
+			.uri("http://shop/price")
+			.retrieve()
+			.body(String.class)),
+
+		WEB_CLIENT((context) -> context.getBean(WebClient.Builder.class)
+			.build()
+			.get()
+			.uri("http://shop/price")
+			.retrieve()
+			.bodyToMono(String.class)
+			.block(Duration.ofSeconds(30))),
+
+		FEIGN((context) -> context.getBean(ShopClient.class).price());
+
+		@SuppressWarnings("ImmutableEnumChecker") // a function without state
+		private final Function<ConfigurableApplicationContext, String> call;
+
+		Client(Function<ConfigurableApplicationContext, String> call) {
+			this.call = call;
+		}
+
+		boolean isAnswered(ConfigurableApplicationContext context) {
+			try {
+				return "5".equals(this.call.apply(context));
+			}
+			catch (RuntimeException ex) {
+				return false;
+			}
+		}
+
+	}
+
+	@Test
+	void anInstanceThatRefusesThreeCallsGetsNoOthersThoughItsNodeIsAlive() throws IOException {
+		try (ConfigurableApplicationContext shop = TestNode.web(Shop.class, "--spring.application.name=shop",
+				"--gossip.node.name=open");
+				ConfigurableApplicationContext caller = TestNode.run(Caller.class, TestNode.seed(shop))) {
+			for (Client client : Client.values()) {
+				String name = "closed-" + client;
+				try (ConfigurableApplicationContext closed = TestNode.run(Nothing.class, TestNode.seed(shop),
+						"--spring.application.name=shop", "--gossip.node.name=" + name,
+						"--gossip.node.metadata.http.port=" + closedPort())) {
+					TestNode.await("two instances", () -> instances(caller).equals(List.of(name, "open")));
+					int failed = 0;
+					for (int i = 0; i < 20; i++) {
+						failed += client.isAnswered(caller) ? 0 : 1;
+					}
+					assertThat(failed).as(name).isEqualTo(3);
+					assertThat(instances(caller)).containsExactly("open");
+					assertThat(TestNode.cluster(closed).view().instancesOf("shop")).as("others may still call it")
+						.hasSize(2);
+				}
+				TestNode.await("one instance", () -> TestNode.cluster(caller).view().instancesOf("shop").size() == 1);
+			}
+		}
+	}
+
+	@Test
+	void anErrorIsAnAnswerButAnInstanceThatSendsErrorsIsNotQuick() {
+		try (ConfigurableApplicationContext caller = TestNode.run(Caller.class)) {
+			List<Member> ejected = new ArrayList<>();
+			caller.getBean(OutlierDetector.class).onChange(ejected::add);
+			CallLatencies latencies = new CallLatencies(() -> 0);
+			List<LoadBalancerLifecycle<Object, Object, ServiceInstance>> lifecycles = List
+				.of(caller.getBean(CallFeedback.class), new LatencyFeedback(latencies));
+			MemberInstance instance = new MemberInstance("shop",
+					Member.of("one", "10.0.0.7:7946", Map.of("http.port", "80")));
+			Request<Object> request = new DefaultRequest<>();
+			Response<ServiceInstance> response = new DefaultResponse(instance);
+			ResponseData error = new ResponseData(HttpStatus.SERVICE_UNAVAILABLE, new HttpHeaders(),
+					new LinkedMultiValueMap<>(),
+					new RequestData(HttpMethod.GET, URI.create("/"), null, new LinkedMultiValueMap<>(), Map.of()));
+			for (int i = 0; i < 5; i++) {
+				lifecycles.forEach((lifecycle) -> lifecycle.onStartRequest(request, response));
+				assertThat(latencies.open(instance)).isOne();
+				lifecycles.forEach((lifecycle) -> lifecycle
+					.onComplete(new CompletionContext<>(CompletionContext.Status.SUCCESS, request, response, error)));
+			}
+			assertThat(ejected).isEmpty();
+			assertThat(latencies.open(instance)).isZero();
+			assertThat(latencies.medianNanos(List.of(instance))).isEqualTo(CallLatencies.FAILED_NANOS_MIN);
+		}
+	}
+
+	@Test
+	void aRefusalIsToldFromSilenceAndFromErrorsOfTheCaller() {
+		assertThat(CallFeedback.failure(new ResourceAccessException("", new ConnectException())))
+			.isEqualTo(Failure.REFUSED);
+		assertThat(CallFeedback.failure(new ConnectException("Connection refused"))).isEqualTo(Failure.REFUSED);
+		for (Exception silent : List.of(new ConnectException("Connection timed out"),
+				new ConnectTimeoutException("connection timed out after 1000 ms"),
+				new HttpConnectTimeoutException("HTTP connect timed out"), new SocketTimeoutException(),
+				new SocketException("Connection reset"), new TimeoutException())) {
+			assertThat(CallFeedback.failure(new IllegalStateException(silent))).isEqualTo(Failure.SILENT);
+		}
+		assertThat(CallFeedback.failure(new IllegalStateException())).isNull();
+		assertThat(CallFeedback.failure(new IOException(new InterruptedException()))).isNull();
+		assertThat(CallFeedback.failure(null)).isNull();
+	}
+
+	@Test
+	void callsStayInTheZoneOfTheNode() {
+		try (ConfigurableApplicationContext near = TestNode.run(Nothing.class, "--gossip.node.name=near",
+				"--gossip.node.zone=eu-1", "--spring.application.name=shop", "--gossip.node.metadata.http.port=80");
+				ConfigurableApplicationContext far = TestNode.run(Nothing.class, TestNode.seed(near),
+						"--gossip.node.name=far", "--gossip.node.zone=eu-2", "--spring.application.name=shop",
+						"--gossip.node.metadata.http.port=80");
+				ConfigurableApplicationContext caller = TestNode.run(Caller.class, TestNode.seed(near),
+						"--gossip.node.zone=eu-1", "--spring.cloud.loadbalancer.configurations=zone-preference")) {
+			TestNode.await("two instances", () -> instances(caller).size() == 2);
+			LoadBalancerClient client = caller.getBean(LoadBalancerClient.class);
+			for (int i = 0; i < 10; i++) {
+				assertThat(client.choose("shop").getInstanceId()).isEqualTo("near");
+			}
+			near.stop();
+			TestNode.await("another zone is better than none",
+					() -> client.choose("shop") != null && "far".equals(client.choose("shop").getInstanceId()));
+			assertThat(far.isActive()).isTrue();
+		}
+	}
+
+	private static List<String> instances(ConfigurableApplicationContext caller) {
+		return caller.getBean(DiscoveryClient.class)
+			.getInstances("shop")
+			.stream()
+			.map(ServiceInstance::getInstanceId)
+			.toList();
+	}
+
+	private static int closedPort() throws IOException {
+		try (ServerSocket socket = new ServerSocket(0)) {
+			return socket.getLocalPort();
+		}
+	}
+
+	@FeignClient("shop")
+	interface ShopClient {
+
+		@GetMapping("/price")
+		String price();
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class Nothing {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	@EnableFeignClients(clients = ShopClient.class)
+	@Import(EndlessEjections.class)
+	static class Caller {
+
+		@Bean
+		@LoadBalanced
+		RestClient.Builder loadBalancedRestClient() {
+			return RestClient.builder();
+		}
+
+		@Bean
+		@LoadBalanced
+		WebClient.Builder loadBalancedWebClient() {
+			return WebClient.builder();
+		}
+
+	}
+
+	@RestController
+	@EnableAutoConfiguration
+	static class Shop {
+
+		@GetMapping("/price")
+		String price() {
+			return "5";
+		}
+
+	}
+
+}

@@ -1,0 +1,50 @@
+package io.gossip.boot.ports;
+
+import java.time.Duration;
+import java.util.List;
+
+import io.gossip.boot.autoconfigure.TestNode;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.grpc.server.DefaultGrpcServerFactory;
+import org.springframework.grpc.server.lifecycle.GrpcServerLifecycle;
+
+class GrpcServerPortIT {
+
+	@Test
+	void theOthersLearnThePortOfTheGrpcServer() {
+		try (ConfigurableApplicationContext one = TestNode.run(Grpc.class);
+				ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one))) {
+			String port = Integer.toString(one.getBean(GrpcServerLifecycle.class).getPort());
+			TestNode.await("the port",
+					() -> TestNode.cluster(two)
+						.view()
+						.members()
+						.stream()
+						.anyMatch((member) -> port.equals(member.metadata().get("grpc.port"))));
+		}
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class Nothing {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ImportAutoConfiguration(GossipPortsAutoConfiguration.class)
+	static class Grpc {
+
+		@Bean
+		GrpcServerLifecycle grpcServer(ApplicationEventPublisher publisher) {
+			return new GrpcServerLifecycle(new DefaultGrpcServerFactory<>("127.0.0.1:0", List.of()), Duration.ZERO,
+					publisher);
+		}
+
+	}
+
+}

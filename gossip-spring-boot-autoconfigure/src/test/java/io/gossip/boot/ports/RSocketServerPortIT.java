@@ -1,0 +1,38 @@
+package io.gossip.boot.ports;
+
+import io.gossip.boot.autoconfigure.TestNode;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+
+class RSocketServerPortIT {
+
+	@Test
+	void theOthersLearnThePortOfTheRSocketServer() {
+		try (ConfigurableApplicationContext one = TestNode.run(RSocket.class, "--spring.rsocket.server.port=0",
+				"--spring.rsocket.server.address=127.0.0.1");
+				ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one))) {
+			String port = one.getEnvironment().getRequiredProperty("local.rsocket.server.port");
+			TestNode.await("the port",
+					() -> TestNode.cluster(two)
+						.view()
+						.members()
+						.stream()
+						.anyMatch((member) -> port.equals(member.metadata().get("rsocket.port"))));
+		}
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class Nothing {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class RSocket {
+
+	}
+
+}

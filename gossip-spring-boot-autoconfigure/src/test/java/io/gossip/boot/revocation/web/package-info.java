@@ -1,5 +1,0 @@
-/** Tests of revocations in applications. */
-@NullMarked
-package io.gossip.boot.revocation.web;
-
-import org.jspecify.annotations.NullMarked;
