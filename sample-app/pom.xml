@@ -13,6 +13,7 @@
 	<description>An ordinary application that is a gossip node, and the demo of three of them.</description>
 
 	<properties>
+		<module.name>io.gossip.sample</module.name>
 		<!-- Spring contexts live for seconds, so the second compiler of the JVM would cost more than it gains. -->
 		<test.jvm>-XX:TieredStopAtLevel=1</test.jvm>
 		<maven.deploy.skip>true</maven.deploy.skip>

@@ -254,7 +254,7 @@ tests:
             exp_annotations:
               summary: "The nodes of shop have 2 different views"
               description: "For two minutes, not all nodes saw the same members. Open /actuator/gossip of one of them in a browser, or ask for /actuator/gossip/{member}?compare=true, which also names suspicions. The cluster may be partitioned."
-  - name: the authority is dead for three minutes, and comes back with an old backup
+  - name: the revocation store is dead for three minutes, and comes back with an old backup
     interval: 15s
     input_series:
       - series: 'gossip_revocation_unconfirmed{job="shop", instance="a"}'
@@ -274,7 +274,7 @@ tests:
           - exp_labels: { job: shop, severity: critical }
             exp_annotations:
               summary: "2 instances of shop cannot read the revocations"
-              description: "The authority does not answer them. If gossip.revocation.when-unconfirmed is refuse, they answer 503. The library's page about revocations says what to do."
+              description: "The revocation store does not answer them. If gossip.revocation.when-unconfirmed is refuse, they answer 503. The library's page about revocations says what to do."
       - eval_time: 6m
         alertname: GossipRevocationsUnconfirmed
       - eval_time: 4m
@@ -284,5 +284,5 @@ tests:
         exp_alerts:
           - exp_labels: { job: shop, severity: critical }
             exp_annotations:
-              summary: "The authority of shop has forgotten 1 revocations"
+              summary: "The revocation store of shop has forgotten 1 revocations"
               description: "Perhaps an old backup was restored. The log and /actuator/revocations name the nodes. They serve again until somebody revokes them again."

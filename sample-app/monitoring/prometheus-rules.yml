@@ -122,7 +122,7 @@ groups:
           severity: warning
         annotations:
           summary: "Membership updates wait for more than a minute in {{ $labels.job }}"
-          description: "There are more updates than gossip.dissemination.max-traffic-per-second allows. Look for members that change their metadata all the time."
+          description: "There are more updates than gossip.advanced.dissemination.max-traffic-per-second allows. Look for members that change their metadata all the time."
 
       - alert: GossipNoSeedAnswers
         expr: increase(gossip_join_attempts_total[10m]) > 3 and on (job, instance) gossip_members{state="alive"} <= 1
@@ -155,7 +155,7 @@ groups:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} loses broadcasts or direct messages"
-          description: "Its listeners are too slow, it sends more than gossip.limits.max-broadcasts-per-second, or broadcasts arrive too late."
+          description: "Its listeners are too slow, it sends more than gossip.advanced.limits.max-broadcasts-per-second, or broadcasts arrive too late."
 
       - alert: GossipLimitReached
         expr: sum by (instance, job, reason) (increase(gossip_drops_total{reason=~"members-limit|tombstones-limit|suspicions-limit|zones-limit"}[10m])) > 0
@@ -183,13 +183,13 @@ groups:
           description: "It paused for more than ten seconds within ten minutes. Check garbage collection, CPU limits and VM migrations."
 
       - alert: GossipUpdatesSlow
-        expr: max by (job, way) (gossip_convergence_seconds_max{way!="snapshot"}) > 10
+        expr: max by (job) (gossip_convergence_seconds_max) > 10
         for: 5m
         labels:
           severity: warning
         annotations:
           summary: "Membership updates take more than ten seconds in {{ $labels.job }}"
-          description: "They came by {{ $labels.way }}. Packets are lost, the network was partitioned, or the traffic limits are too low for the rate of changes."
+          description: "Packets are lost, the network was partitioned, or the traffic limits are too low for the rate of changes."
 
       - alert: GossipRevocationsUnconfirmed
         expr: sum by (job) (gossip_revocation_unconfirmed) > 0
@@ -198,12 +198,12 @@ groups:
           severity: critical
         annotations:
           summary: "{{ $value }} instances of {{ $labels.job }} cannot read the revocations"
-          description: "The authority does not answer them. If gossip.revocation.when-unconfirmed is refuse, they answer 503. The library's page about revocations says what to do."
+          description: "The revocation store does not answer them. If gossip.revocation.when-unconfirmed is refuse, they answer 503. The library's page about revocations says what to do."
 
       - alert: GossipRevocationsLost
         expr: max by (job) (gossip_revocation_lost) > 0
         labels:
           severity: critical
         annotations:
-          summary: "The authority of {{ $labels.job }} has forgotten {{ $value }} revocations"
+          summary: "The revocation store of {{ $labels.job }} has forgotten {{ $value }} revocations"
           description: "Perhaps an old backup was restored. The log and /actuator/revocations name the nodes. They serve again until somebody revokes them again."

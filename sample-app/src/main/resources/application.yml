@@ -27,8 +27,6 @@ gossip:
   failure-detection:
     probe-interval: 1s            # a shorter interval detects crashes sooner and sends more packets
     tolerated-pause: 2s           # a member may pause this long (garbage collection, VM migration)
-  anti-entropy:
-    interval: 30s                 # time between two syncs with a random member
   leave:
     timeout: 5s                   # how long a shutdown waits until other members have answered
     drain-delay: 2s               # how long the web server keeps serving after that

@@ -4,7 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 
-import io.gossip.MembershipEvent;
+import io.gossip.MemberEvent;
 
 import org.springframework.context.event.EventListener;
 
@@ -13,14 +13,14 @@ class DemoEvents {
 
 	private static final int SEEN_MAX = 256;
 
-	private final Deque<Seen<MembershipEvent>> seen = new ArrayDeque<>();
+	private final Deque<Seen<MemberEvent>> seen = new ArrayDeque<>();
 
 	/**
 	 * Records an event.
 	 * @param event what has changed
 	 */
 	@EventListener
-	synchronized void onEvent(MembershipEvent event) {
+	synchronized void onEvent(MemberEvent event) {
 		if (this.seen.size() == SEEN_MAX) {
 			this.seen.removeFirst();
 		}
@@ -35,7 +35,7 @@ class DemoEvents {
 	 * @param sinceNanos the {@link System#nanoTime()} before which events are ignored
 	 * @return the event, empty if there is none (yet)
 	 */
-	synchronized <E extends MembershipEvent> Optional<Seen<E>> first(Class<E> kind, String name, long sinceNanos) {
+	synchronized <E extends MemberEvent> Optional<Seen<E>> first(Class<E> kind, String name, long sinceNanos) {
 		return this.seen.stream()
 			.filter((seen) -> seen.atNanos() - sinceNanos >= 0)
 			.filter((seen) -> kind.isInstance(seen.event()) && seen.event().member().name().equals(name))
@@ -50,7 +50,7 @@ class DemoEvents {
 	 * @param event the event
 	 * @param atNanos the arrival, by {@link System#nanoTime()}
 	 */
-	record Seen<E extends MembershipEvent>(E event, long atNanos) {
+	record Seen<E extends MemberEvent>(E event, long atNanos) {
 	}
 
 }

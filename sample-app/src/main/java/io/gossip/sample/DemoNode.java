@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 import io.gossip.Address;
 import io.gossip.ClusterValues;
 import io.gossip.ClusterView;
-import io.gossip.GossipCluster;
 import io.gossip.MemberStatus;
+import io.gossip.node.GossipNode;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -85,7 +85,7 @@ final class DemoNode {
 				.stream()
 				.map((entry) -> "--" + entry.getKey() + "=" + entry.getValue())
 				.toArray(String[]::new));
-		this.running = new Running(context, context.getBean(GossipCluster.class), context.getBean(DemoEvents.class));
+		this.running = new Running(context, context.getBean(GossipNode.class), context.getBean(DemoEvents.class));
 	}
 
 	/**
@@ -93,7 +93,7 @@ final class DemoNode {
 	 * nodes get no message. Then closes the rest of the application.
 	 */
 	void crash() {
-		running().cluster().stop();
+		running().node().halt();
 		close();
 	}
 
@@ -128,7 +128,7 @@ final class DemoNode {
 
 	/** Returns the members as this node knows them. */
 	ClusterView view() {
-		return running().cluster().view();
+		return running().node().cluster().view();
 	}
 
 	/**
@@ -147,7 +147,7 @@ final class DemoNode {
 
 	/** Returns the values that all nodes share, as this node knows them. */
 	ClusterValues values() {
-		return running().cluster().values();
+		return running().node().cluster().values();
 	}
 
 	/** Returns the client with which the application calls the quote service. */
@@ -157,7 +157,7 @@ final class DemoNode {
 
 	/** Returns the gossip address. */
 	Address gossipAddress() {
-		return running().cluster().localMember().address();
+		return running().node().cluster().localMember().address();
 	}
 
 	/** Returns the name of the cluster. */
@@ -166,11 +166,10 @@ final class DemoNode {
 	}
 
 	/**
-	 * Returns how many packets the node has ignored because they were not sealed with a
-	 * key.
+	 * Returns how many packets the node has ignored because they were not encrypted.
 	 */
 	long ignoredPackets() {
-		return running().cluster().status().drops().getOrDefault("not-encrypted", 0L);
+		return running().node().diagnostics().status().drops().getOrDefault("not-encrypted", 0L);
 	}
 
 	/** Returns the address of the page that shows the cluster. */
@@ -191,7 +190,7 @@ final class DemoNode {
 	}
 
 	/** A started application, and the two beans that the demo reads. */
-	private record Running(ConfigurableApplicationContext context, GossipCluster cluster, DemoEvents events) {
+	private record Running(ConfigurableApplicationContext context, GossipNode node, DemoEvents events) {
 	}
 
 }

@@ -8,9 +8,9 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.gossip.Address;
+import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
-import io.gossip.MembershipEvent;
 import io.gossip.NodeId;
 
 import org.springframework.boot.availability.ReadinessState;
@@ -84,7 +84,7 @@ final class DemoStory {
 		new DemoStranger(witness.cluster()).remove(witness.statusOf(this.victim).orElseThrow(), this.survivors);
 		for (DemoNode survivor : this.survivors) {
 			await(survivor.name() + " ignores the packets of a stranger", () -> {
-				if (survivor.events().first(MembershipEvent.Left.class, name, startNanos).isPresent()) {
+				if (survivor.events().first(MemberEvent.Left.class, name, startNanos).isPresent()) {
 					throw new DemoFailure(survivor.name() + " believes a stranger that " + name + " has left");
 				}
 				return (survivor.ignoredPackets() >= DemoStranger.PACKETS) ? Optional.of(true) : Optional.empty();
@@ -115,7 +115,7 @@ final class DemoStory {
 			leaver.close();
 			for (DemoNode observer : others) {
 				await(observer.name() + " sees " + leaver.name() + " leave",
-						() -> observer.events().first(MembershipEvent.Left.class, leaver.name(), leaveNanos));
+						() -> observer.events().first(MemberEvent.Left.class, leaver.name(), leaveNanos));
 			}
 			this.console.event(names(others) + " saw " + leaver.name() + " leave");
 		}
@@ -132,7 +132,7 @@ final class DemoStory {
 		for (DemoNode observer : this.nodes) {
 			for (DemoNode other : others(observer)) {
 				await(observer.name() + " sees " + other.name() + " join",
-						() -> observer.events().first(MembershipEvent.Joined.class, other.name(), 0));
+						() -> observer.events().first(MemberEvent.Joined.class, other.name(), 0));
 			}
 			this.console.event(observer.name() + " saw " + names(others(observer)) + " join");
 		}
@@ -165,8 +165,8 @@ final class DemoStory {
 		this.console.event(name + " crashes: its sockets close, and it tells nobody");
 		awaitSuspicion(name, crashNanos);
 		for (DemoNode survivor : this.survivors) {
-			DemoEvents.Seen<MembershipEvent.Failed> failed = await(survivor.name() + " declares " + name + " failed",
-					() -> survivor.events().first(MembershipEvent.Failed.class, name, crashNanos));
+			DemoEvents.Seen<MemberEvent.Failed> failed = await(survivor.name() + " declares " + name + " failed",
+					() -> survivor.events().first(MemberEvent.Failed.class, name, crashNanos));
 			await(survivor.name() + " shows " + name + " as failed",
 					() -> survivor.statusOf(this.victim).filter((status) -> status.state() == MemberState.FAILED));
 			this.console.event(survivor.name() + " declared " + name + " failed, "
@@ -242,16 +242,16 @@ final class DemoStory {
 					.findFirst());
 		for (DemoNode survivor : this.survivors) {
 			await(survivor.name() + " hears that " + name + " does not answer",
-					() -> survivor.events().first(MembershipEvent.class, name, crashNanos));
+					() -> survivor.events().first(MemberEvent.class, name, crashNanos));
 			suspicion(survivor, name, crashNanos).ifPresent((seen) -> this.console
 				.event(survivor.name() + " suspects " + name + ", " + millis(seen.atNanos() - crashNanos)
 						+ " ms after the crash (accused by " + nameOf(seen.event().accuser()) + ")"));
 		}
 	}
 
-	private static Optional<DemoEvents.Seen<MembershipEvent.Suspected>> suspicion(DemoNode survivor, String name,
+	private static Optional<DemoEvents.Seen<MemberEvent.Suspected>> suspicion(DemoNode survivor, String name,
 			long sinceNanos) {
-		return survivor.events().first(MembershipEvent.Suspected.class, name, sinceNanos);
+		return survivor.events().first(MemberEvent.Suspected.class, name, sinceNanos);
 	}
 
 	private void restart(DemoLoad load) {
@@ -270,7 +270,7 @@ final class DemoStory {
 		for (DemoNode survivor : this.survivors) {
 			await(survivor.name() + " sees " + name + " join with an incarnation above " + failedIncarnation,
 					() -> survivor.events()
-						.first(MembershipEvent.Joined.class, name, restartNanos)
+						.first(MemberEvent.Joined.class, name, restartNanos)
 						.filter((seen) -> seen.event().incarnation() > failedIncarnation));
 		}
 		this.console.event(names(this.survivors) + " saw " + name + " join again");

@@ -166,7 +166,7 @@ class CallsGateIT {
 	}
 
 	private static List<Member> members(ConfigurableApplicationContext application) {
-		return application.getBean(GossipCluster.class).view().members("quotes");
+		return application.getBean(GossipCluster.class).view().instancesOf("quotes");
 	}
 
 	private List<Integer> ports() {
@@ -183,7 +183,6 @@ class CallsGateIT {
 			.view()
 			.members()
 			.stream()
-			.map((status) -> status.member())
 			.filter((member) -> member.name().equals(name))
 			.map((member) -> member.uri().resolve("/probe/" + command))
 			.findFirst()

@@ -10,8 +10,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.StreamSupport;
 
-import io.gossip.config.LeaveSettings;
 import io.gossip.boot.autoconfigure.GossipProperties;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
@@ -51,19 +52,17 @@ class KubernetesTests {
 			Object value = variable.get("value");
 			environment.put(name, (value != null) ? value : "given-by-" + source(at(variable, "valueFrom")));
 		}
-		GossipProperties properties = new Binder(ConfigurationPropertySources
-			.from(new SystemEnvironmentPropertySource("systemEnvironment", environment)))
-			.bind("gossip", GossipProperties.class)
-			.get();
-		assertThat(environment).hasSize(8);
-		assertThat(properties.cluster()).isEqualTo("quotes");
-		assertThat(properties.seeds()).containsExactly(at(this.documents.get(0), "metadata").get("name") + ":7946");
-		assertThat(properties.transport().port()).isEqualTo(7946);
-		assertThat(properties.security().key()).isEqualTo("given-by-quotes-gossip/key");
-		assertThat(properties.security().previousKey()).isEqualTo("given-by-quotes-gossip/previous-key");
-		assertThat(properties.node().name()).isEqualTo("given-by-metadata.name");
-		assertThat(properties.transport().advertiseAddress()).isEqualTo("given-by-status.podIP");
-		assertThat(properties.node().zone()).isEqualTo("given-by-metadata.labels['topology.kubernetes.io/zone']");
+		Binder binder = new Binder(ConfigurationPropertySources
+			.from(new SystemEnvironmentPropertySource("systemEnvironment", environment)));
+		Map<String, String> expected = Map.of("seeds", at(this.documents.get(0), "metadata").get("name") + ":7946",
+				Settings.CLUSTER.name(), "quotes", Settings.PORT.name(), "7946", Settings.KEY.name(),
+				"given-by-quotes-gossip/key", Settings.PREVIOUS_KEY.name(), "given-by-quotes-gossip/previous-key",
+				Settings.NODE_NAME.name(), "given-by-metadata.name", Settings.ADVERTISE_ADDRESS.name(),
+				"given-by-status.podIP", Settings.ZONE.name(),
+				"given-by-metadata.labels['topology.kubernetes.io/zone']");
+		assertThat(environment).hasSameSizeAs(expected);
+		expected
+			.forEach((name, value) -> assertThat(binder.bind("gossip." + name, String.class).get()).isEqualTo(value));
 	}
 
 	@Test
@@ -86,8 +85,8 @@ class KubernetesTests {
 			.bindOrCreate("gossip", GossipProperties.class)
 			.leave()
 			.drainDelay();
-		assertThat((Integer) seconds)
-			.isGreaterThan((int) LeaveSettings.DEFAULTS.timeout().plus(drain).plusSeconds(30).toSeconds());
+		assertThat((Integer) seconds).isGreaterThan(
+				(int) GossipConfig.defaults().get(Settings.LEAVE_TIMEOUT).plus(drain).plusSeconds(30).toSeconds());
 	}
 
 	/** Returns the field of the pod or the entry of the secret that gives a variable. */

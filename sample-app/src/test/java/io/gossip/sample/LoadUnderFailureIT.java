@@ -7,7 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 
 import io.gossip.GossipCluster;
-import io.gossip.MembershipEvent;
+import io.gossip.MemberEvent;
+import io.gossip.node.GossipNode;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +30,7 @@ class LoadUnderFailureIT {
 	private static final long LATE_NANOS = Duration.ofMillis(500).toNanos();
 
 	private static final String[] FAST = { "--gossip.failure-detection.probe-interval=400ms",
-			"--gossip.failure-detection.probe-timeout=200ms", "--gossip.failure-detection.tolerated-pause=1s",
+			"--gossip.advanced.failure-detection.probe-timeout=200ms", "--gossip.failure-detection.tolerated-pause=1s",
 			"--spring.cloud.loadbalancer.cache.ttl=1h", "--spring.cloud.loadbalancer.retry.enabled=false" };
 
 	@TempDir
@@ -45,7 +46,7 @@ class LoadUnderFailureIT {
 			GossipCluster cluster = caller.getBean(GossipCluster.class);
 			instances.start("victim");
 			instances.start("leaver");
-			await(instances, "three instances", () -> cluster.view().members("quotes").size() == 3);
+			await(instances, "three instances", () -> cluster.view().instancesOf("quotes").size() == 3);
 			int victimPort = port(cluster, "victim");
 			int leaverPort = port(cluster, "leaver");
 			try (SteadyCalls calls = new SteadyCalls(caller)) {
@@ -67,7 +68,9 @@ class LoadUnderFailureIT {
 				awaitCallsAfter(instances, calls, System.nanoTime() + LATE_NANOS);
 				List<SteadyCalls.Call> sinceStop = calls.since(stopNanos);
 				assertThat(sinceStop).hasSizeGreaterThan(20).allMatch(SteadyCalls.Call::isAnswered);
-				assertThat(cluster.status().failures()).as("only the killed instance failed").isOne();
+				assertThat(caller.getBean(GossipNode.class).diagnostics().status().failures())
+					.as("only the killed instance failed")
+					.isOne();
 			}
 		}
 	}
@@ -76,13 +79,13 @@ class LoadUnderFailureIT {
 		await(instances, "calls", () -> !calls.since(nanos).isEmpty());
 	}
 
-	private static Optional<DemoEvents.Seen<MembershipEvent.Failed>> failed(DemoEvents events, long sinceNanos) {
-		return events.first(MembershipEvent.Failed.class, "victim", sinceNanos);
+	private static Optional<DemoEvents.Seen<MemberEvent.Failed>> failed(DemoEvents events, long sinceNanos) {
+		return events.first(MemberEvent.Failed.class, "victim", sinceNanos);
 	}
 
 	private static int port(GossipCluster cluster, String name) {
 		return cluster.view()
-			.members("quotes")
+			.instancesOf("quotes")
 			.stream()
 			.filter((member) -> member.name().equals(name))
 			.mapToInt((member) -> member.uri().getPort())

@@ -15,13 +15,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.gossip.config.GossipConfig;
-import io.gossip.boot.revocation.metrics.RevocationMeters;
-import io.gossip.micrometer.GossipMetrics;
-import io.gossip.internal.runtime.NettyGossipCluster;
 import io.gossip.revocation.RevocationList;
-import io.gossip.revocation.RevocationStatus;
-import io.micrometer.prometheusmetrics.PrometheusConfig;
+import io.gossip.revocation.RevocationStore;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
@@ -32,6 +27,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -53,13 +51,20 @@ class MonitoringIT {
 	@ValueSource(strings = { "monitoring/prometheus-rules.yml", "monitoring/grafana-dashboard.json" })
 	void everySeriesAndTagValueExists(String file) throws IOException {
 		String text = Files.readString(Path.of(file));
-		String scraped = scrape();
+		String scraped = scrape(EmptyStore.class);
 		Set<String> used = SERIES.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
 		Set<String> known = SERIES.matcher(scraped).results().map(MatchResult::group).collect(Collectors.toSet());
 		assertThat(used).hasSizeGreaterThan(5).isSubsetOf(known);
 		TAG_VALUE.matcher(text)
 			.results()
 			.forEach((tag) -> assertThat(scraped).contains(tag.group(1) + "=\"" + tag.group(2) + "\""));
+	}
+
+	@Test
+	void aSmallApplicationExportsAboutAHundredSeries() {
+		long series = scrape().lines().filter((line) -> line.startsWith("gossip_")).count();
+		System.out.println("Prometheus series: " + series);
+		assertThat(series).isBetween(50L, 110L);
 	}
 
 	@Test
@@ -159,28 +164,31 @@ class MonitoringIT {
 			.anyMatch((folder) -> Files.isExecutable(Path.of(folder, "promtool")));
 	}
 
-	private static String scrape() {
-		PrometheusMeterRegistry registry = new PrometheusMeterRegistry(PrometheusConfig.DEFAULT);
-		GossipMetrics metrics = new GossipMetrics();
-		metrics.bindTo(registry);
-		RevocationMeters revocations = new RevocationMeters(
-				() -> new RevocationStatus(RevocationList.NONE, true, null, false, List.of(), 0, 0, null));
-		revocations.bindTo(registry);
-		String scraped = nodeMeters(registry, metrics);
-		assertThat(List.of(metrics, revocations)).as("kept until here, because gauges hold it weakly").isNotNull();
-		return scraped;
-	}
-
-	private static String nodeMeters(PrometheusMeterRegistry registry, GossipMetrics metrics) {
-		GossipConfig config = GossipConfig.builder()
-			.transport((transport) -> transport.withBindAddress("127.0.0.1").withPort(0))
-			.build();
-		try (NettyGossipCluster node = NettyGossipCluster.builder().config(config).observer(metrics).build()) {
-			metrics.watch(node);
-			node.start();
+	/** Returns the Prometheus export of a small application with these further beans. */
+	private static String scrape(Class<?>... sources) {
+		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(SampleApplication.class)
+			.sources(sources)
+			.run("--server.port=0", "--server.address=127.0.0.1", "--gossip.node.name=one", "--gossip.transport.port=0",
+					"--gossip.transport.bind-address=127.0.0.1")) {
+			PrometheusMeterRegistry registry = context.getBean(PrometheusMeterRegistry.class);
 			Awaitility.await("the name").until(() -> registry.find("gossip.node").gauge() != null);
 			return registry.scrape();
 		}
+	}
+
+	/** Switches revocations on, which have meters of their own. */
+	static class EmptyStore implements RevocationStore {
+
+		@Override
+		public RevocationList read() {
+			return RevocationList.NONE;
+		}
+
+		@Override
+		public boolean replace(RevocationList expected, RevocationList next) {
+			return false;
+		}
+
 	}
 
 }

@@ -44,7 +44,7 @@ class ReadmeTests {
 	void everySettingOfTheShortListExists() throws IOException {
 		Set<String> known = knownSettings();
 		List<MatchResult> rows = matches(ROOT.resolve("README.md"), "(?m)^\\| `(gossip\\.[^`]+)` \\| [^|]+ \\|$");
-		assertThat(rows).hasSize(11);
+		assertThat(rows).hasSize(12);
 		for (MatchResult row : rows) {
 			String name = row.group(1);
 			name = name.endsWith(MAP) ? name.substring(0, name.length() - MAP.length()) : name;
