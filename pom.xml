@@ -187,6 +187,13 @@
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-jar-plugin</artifactId>
 					<version>3.5.1</version>
+					<configuration>
+						<archive>
+							<manifestEntries>
+								<Automatic-Module-Name>${module.name}</Automatic-Module-Name>
+							</manifestEntries>
+						</archive>
+					</configuration>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
@@ -212,6 +219,8 @@
 						<doclint>all,-missing</doclint>
 						<failOnWarnings>true</failOnWarnings>
 						<quiet>true</quiet>
+						<linksource>true</linksource>
+						<excludePackageNames>*.internal:*.internal.*</excludePackageNames>
 					</configuration>
 				</plugin>
 				<plugin>

@@ -12,6 +12,10 @@
 	<name>Gossip Spring Boot Starter</name>
 	<description>The only dependency that an application needs. It has no code.</description>
 
+	<properties>
+		<module.name>io.gossip.boot.starter</module.name>
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
@@ -85,7 +89,7 @@
 							<goals>
 								<goal>verify</goal>
 							</goals>
-							<streamLogs>true</streamLogs>
+							<streamLogsOnFailures>true</streamLogsOnFailures>
 							<scriptVariables>
 								<root>${project.basedir}/..</root>
 							</scriptVariables>
