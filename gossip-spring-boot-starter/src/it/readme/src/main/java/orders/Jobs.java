@@ -2,9 +2,8 @@ package orders;
 
 import java.util.concurrent.locks.Lock;
 
-import io.gossip.GossipCluster;
 import io.gossip.OwnerChanged;
-import io.gossip.internal.ownership.Owners;
+import io.gossip.Ownership;
 
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.Lifecycle;
@@ -19,9 +18,7 @@ import org.springframework.scheduling.annotation.Scheduled;
  */
 class Jobs {
 
-	private final GossipCluster cluster;
-
-	private final Owners owners;
+	private final Ownership ownership;
 
 	private final Lifecycle importer;
 
@@ -29,9 +26,8 @@ class Jobs {
 
 	private final LockRegistry<?> registry;
 
-	Jobs(GossipCluster cluster, Owners owners, Lifecycle importer, Billing billing, LockRegistry<?> registry) {
-		this.cluster = cluster;
-		this.owners = owners;
+	Jobs(Ownership ownership, Lifecycle importer, Billing billing, LockRegistry<?> registry) {
+		this.ownership = ownership;
 		this.importer = importer;
 		this.billing = billing;
 		this.registry = registry;
@@ -39,7 +35,7 @@ class Jobs {
 
 	// docs: void cleanUp()
 
-	// docs: this.owners.watch(
+	// docs: this.ownership.watch(
 
 	// docs: void bill()
 

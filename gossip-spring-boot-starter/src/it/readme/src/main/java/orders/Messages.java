@@ -1,42 +1,48 @@
 package orders;
 
 import io.gossip.GossipCluster;
-import io.gossip.GossipMessage;
 import io.gossip.Member;
-import io.gossip.MemberStatus;
+import io.gossip.MessagesMissed;
+import io.gossip.Topic;
+import io.gossip.TopicMessage;
+import io.gossip.boot.JsonCodec;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
-import org.springframework.stereotype.Component;
-
-import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * Code blocks of the documents about members, broadcasts and direct messages. The build
- * puts each block in place of the {@code // docs:} comment that has its words.
+ * Code blocks of the documents about members and topics. The build puts each block in
+ * place of the {@code // docs:} comment that has its words.
  */
-@Component
+@Configuration(proxyBeanMethods = false)
 class Messages {
 
 	private final Logger logger = LoggerFactory.getLogger(Messages.class);
 
-	void tell(GossipCluster cluster, String key, Member member, byte[] bytes) {
-		// docs: cluster.send(
+	void tell(Topic<Price> prices, Member member) {
+		// docs: prices.send(
 	}
 
 	void changeMetadata(GossipCluster cluster) {
 		// docs: cluster.updateMetadata(
 	}
 
-	void tellAll(GossipCluster cluster, String name) {
+	void use(GossipCluster cluster) {
 		// docs: cluster.view().members();
 	}
 
 	void logMembers(GossipCluster cluster) {
-		// docs: MemberStatus status
+		// docs: for (Member member
 	}
 
-	// docs: message.origin().name()
+	// docs: TopicMessage<Price> message
+
+	// docs: MessagesMissed event
+
+	record Price(String item, int cents) {
+	}
 
 }

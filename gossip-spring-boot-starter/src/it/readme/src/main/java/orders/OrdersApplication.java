@@ -1,9 +1,9 @@
 package orders;
 
-import io.gossip.MembershipEvent;
-import io.gossip.Zone;
+import io.gossip.MemberEvent;
 import io.gossip.boot.GossipConfigCustomizer;
 import io.gossip.boot.MemberMetadataContributor;
+import io.gossip.config.Settings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,7 +25,7 @@ public class OrdersApplication {
 		SpringApplication.run(OrdersApplication.class, args);
 	}
 
-	// docs: MembershipEvent.Failed event
+	// docs: MemberEvent.Failed event
 
 	// docs: GossipConfigCustomizer
 

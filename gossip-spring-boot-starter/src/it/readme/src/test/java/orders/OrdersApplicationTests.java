@@ -4,7 +4,7 @@ import java.time.Duration;
 
 import io.gossip.GossipCluster;
 import io.gossip.Member;
-import io.gossip.MembershipEvent;
+import io.gossip.MemberEvent;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -31,7 +31,7 @@ class OrdersApplicationTests {
 		assertThat(cluster.view().size()).isOne();
 	}
 
-	// docs: MembershipEvent.Failed(member
+	// docs: MemberEvent.Failed(member
 
 	@Nested
 	@SpringBootTest(properties = "gossip.enabled=false")

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import io.gossip.GossipCluster;
 import io.gossip.Member;
 import io.gossip.MemberState;
-import io.gossip.MemberStatus;
-import io.gossip.internal.topics.Topic;
+import io.gossip.Topic;
+import io.gossip.node.GossipNode;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,7 +27,6 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -77,23 +76,17 @@ class TwoInstancesTests {
 	@Test
 	void aMemberCanBeCalledWithoutSpringCloud() {
 		GossipCluster cluster = orders.getBean(GossipCluster.class);
-		await(() -> !cluster.view().members("quotes").isEmpty());
+		await(() -> !cluster.view().instancesOf("quotes").isEmpty());
 		assertThat(orders.getBean(QuoteClient.class).quoteWithoutSpringCloud(cluster)).extracting(Quote::by)
 			.isEqualTo("quotes");
 	}
 
 	@Test
-	void aBroadcastAndADirectMessageArriveAsEvents(CapturedOutput output) {
-		GossipCluster cluster = orders.getBean(GossipCluster.class);
-		orders.getBean(Messages.class).tell(cluster, "order-1", member("quotes"), "from orders".getBytes(UTF_8));
-		await(() -> output.getOut().contains("cache.evict from orders")
-				&& output.getOut().contains("hello from orders"));
-	}
-
-	@Test
-	void aMessageOfATopicArrivesAsAnEvent(CapturedOutput output) {
-		orders.getBean(Caching.class).tell(orders.getBean(Topic.class), "apple");
-		await(() -> output.getOut().contains("prices from orders"));
+	@SuppressWarnings("unchecked")
+	void aPublishedAndADirectMessageArriveAsTypedEvents(CapturedOutput output) {
+		orders.getBean(Messages.class).tell(orders.getBean(Topic.class), member("quotes"));
+		await(() -> output.getOut().contains("Price[item=tea, cents=350] from orders")
+				&& output.getOut().contains("Price[item=rice, cents=120] from orders"));
 	}
 
 	@Test
@@ -120,7 +113,7 @@ class TwoInstancesTests {
 	void theListenerIsToldOfAnInstanceThatDies(CapturedOutput output) {
 		try (ConfigurableApplicationContext third = run("third", address(orders))) {
 			await(() -> isIn("third"));
-			third.getBean(GossipCluster.class).stop();
+			third.getBean(GossipNode.class).halt();
 			await(() -> output.getOut().contains("is gone"));
 			assertThat(output).containsPattern("third \\(127\\.0\\.0\\.1:\\d+\\) is gone");
 		}
@@ -157,7 +150,7 @@ class TwoInstancesTests {
 
 	/** Returns the current members as the first instance sees them. */
 	private static Stream<Member> members() {
-		return orders.getBean(GossipCluster.class).view().members().stream().map(MemberStatus::member);
+		return orders.getBean(GossipCluster.class).view().members().stream();
 	}
 
 	private static void await(Callable<Boolean> condition) {

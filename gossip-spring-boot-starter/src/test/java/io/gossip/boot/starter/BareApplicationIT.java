@@ -1,15 +1,14 @@
 package io.gossip.boot.starter;
 
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-import io.gossip.NodePhase;
-import io.gossip.GossipCluster;
+import io.gossip.boot.JsonCodec;
 import io.gossip.config.GossipConfig;
-import io.gossip.GossipException;
-import io.gossip.config.SslSettings;
-import io.gossip.internal.runtime.NettyGossipCluster;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.config.Settings;
+import io.gossip.node.GossipNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +21,7 @@ import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 class BareApplicationIT {
 
@@ -39,26 +39,20 @@ class BareApplicationIT {
 	}
 
 	@Test
-	void theStarterAloneRunsANode() throws Exception {
+	void theStarterAloneRunsANode() {
 		try (ConfigurableApplicationContext context = run()) {
-			GossipCluster cluster = context.getBean(GossipCluster.class);
-			cluster.joined().toCompletableFuture().get(30, TimeUnit.SECONDS);
-			assertThat(cluster.status().phase()).isEqualTo(NodePhase.JOINED);
+			assertThat(context.getBean(GossipNode.class).awaitJoined(Duration.ofSeconds(30))).isTrue();
 			assertThat(context.getEnvironment().getProperty("local.gossip.port", Integer.class)).isPositive();
 		}
 	}
 
 	@Test
 	void aNodeWithACertificateNeedsNettyHandlerAndSaysSo() {
-		SslSettings certificate = SslSettings.of(() -> {
+		GossipConfig config = GossipConfig.builder().set(Settings.NODE_NAME, "one").sslContext(() -> {
 			throw new IllegalStateException("nobody can use it");
-		});
-		GossipConfig config = GossipConfig.builder()
-			.node((node) -> node.withName("one"))
-			.security((security) -> security.withSsl(certificate))
-			.build();
-		try (NettyGossipCluster node = NettyGossipCluster.builder().config(config).build()) {
-			assertThatExceptionOfType(GossipException.InvalidSetting.class).isThrownBy(node::start)
+		}).build();
+		try (GossipNode node = GossipNode.builder().config(config).build()) {
+			assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(node::start)
 				.withMessageContaining("needs the library io.netty:netty-handler");
 		}
 	}
@@ -67,8 +61,14 @@ class BareApplicationIT {
 	void sharedCachesNeedSpringsCacheSupportAndSaySo() {
 		assertThatExceptionOfType(Exception.class).isThrownBy(() -> run("--gossip.cache.names=prices"))
 			.havingRootCause()
-			.isInstanceOf(GossipException.InvalidSetting.class)
+			.isInstanceOf(InvalidSettingException.class)
 			.withMessageContaining("Add spring-boot-starter-cache");
+	}
+
+	@Test
+	void theJsonCodecNeedsJacksonAndSaysSo() {
+		assertThatIllegalStateException().isThrownBy(() -> JsonCodec.of(String.class))
+			.withMessageContaining("spring-boot-starter-jackson");
 	}
 
 	@Test
@@ -79,10 +79,10 @@ class BareApplicationIT {
 				.filter((name) -> !name.contains("."))
 				.toList();
 			assertThat(names).containsExactlyInAnyOrder("gossipPropertiesConfigCustomizer", "gossipConfig",
-					"gossipConnectionDetails", "gossipSeedProvider", "gossipLocalMetadata", "gossipCluster",
-					"gossipLifecycle", "gossipMembershipEventPublisher", "gossipOwnClusterBeans",
-					"gossipUnknownProperties", "gossipReadiness", "gossipClusterValues", "gossipGauges", "gossipOwners",
-					"gossipGaugesLazyInitializationExcludeFilter", "gossipLazyInitializationExcludeFilter");
+					"gossipConnectionDetails", "gossipSeedProvider", "gossipNode", "gossipCluster", "gossipLifecycle",
+					"gossipEventPublisher", "gossipCustomNodeNotice", "gossipCallbackRegistrar",
+					"gossipUnknownProperties", "gossipReadiness", "gossipClusterValues", "gossipGauges",
+					"gossipOwnership");
 		}
 	}
 
