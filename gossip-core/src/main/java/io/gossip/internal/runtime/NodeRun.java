@@ -203,7 +203,8 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, ProtocolO
 		PublishedState published = state();
 		ClusterView view = published.view();
 		published.publish(engine);
-		if (published.view() != view) {
+		// A node that stops being a member must not announce the owners of its last view.
+		if (published.view() != view && engine.phase() == NodePhase.JOINED) {
 			this.node.ownership.onView(published.view(), published.self());
 		}
 		// The engine is stopped until the first lookup of the seeds has finished.
