@@ -91,6 +91,7 @@ class ContextHierarchyIT {
 			ConfigurableApplicationContext three = TestNode.run(WithRecorder.class, TestNode.seed(one),
 					"--gossip.node.name=three");
 			TestNode.awaitAlive(two, 3);
+			TestNode.awaitPhase(three, NodePhase.JOINED);
 			three.close();
 			TestNode.await("Left", () -> two.getBean(Recorder.class).seen.contains("Left three"));
 			TestNode.await("Left", () -> one.getBean(Recorder.class).seen.contains("Left three"));

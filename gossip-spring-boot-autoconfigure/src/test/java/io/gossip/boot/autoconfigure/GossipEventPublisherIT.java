@@ -11,6 +11,7 @@ import io.gossip.GossipCluster;
 import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
+import io.gossip.NodePhase;
 import io.gossip.node.GossipNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledForJreRange;
@@ -102,6 +103,7 @@ class GossipEventPublisherIT {
 						"--gossip.node.name=two")) {
 			Recorder recorder = one.getBean(Recorder.class);
 			TestNode.await("Joined", () -> recorder.forms.contains("record Joined two"));
+			TestNode.awaitPhase(two, NodePhase.JOINED);
 			two.stop();
 			TestNode.await("Left", () -> TestNode.cluster(one).view().count(MemberState.LEFT) == 1);
 			recorder.forms.clear();
@@ -119,6 +121,7 @@ class GossipEventPublisherIT {
 						"--gossip.node.name=two")) {
 			Throwing throwing = one.getBean(Throwing.class);
 			TestNode.await("Joined", () -> throwing.seen.contains("Joined"));
+			TestNode.awaitPhase(two, NodePhase.JOINED);
 			two.stop();
 			TestNode.await("Left", () -> throwing.seen.contains("Left"));
 			TestNode.awaitAlive(one, 1);
@@ -141,6 +144,7 @@ class GossipEventPublisherIT {
 		try (ConfigurableApplicationContext two = TestNode.run(Empty.class, TestNode.seed(one))) {
 			TestNode.awaitAlive(one, 2);
 			Closing closing = one.getBean(Closing.class);
+			TestNode.awaitPhase(two, NodePhase.JOINED);
 			closing.others.add(two);
 			one.close();
 			assertThat(closing.leftSeenByTheNode).isTrue();

@@ -57,6 +57,7 @@ class GossipLifecycleIT {
 				ConfigurableApplicationContext two = TestNode.run(Empty.class, TestNode.seed(one),
 						"--gossip.node.name=two", "--gossip.transport.port=0")) {
 			TestNode.awaitAlive(one, 2);
+			TestNode.awaitPhase(two, NodePhase.JOINED);
 			two.stop();
 			TestNode.await("LEFT", () -> TestNode.cluster(one).view().count(MemberState.LEFT) == 1);
 			two.start();
@@ -71,6 +72,7 @@ class GossipLifecycleIT {
 			ConfigurableApplicationContext two = TestNode.run(Empty.class, TestNode.seed(one));
 			TestNode.awaitAlive(one, 2);
 			TestNode.awaitAlive(two, 2);
+			TestNode.awaitPhase(two, NodePhase.JOINED);
 			two.close();
 			TestNode.await("LEFT", () -> TestNode.cluster(one).view().count(MemberState.LEFT) == 1);
 			assertThat(TestNode.status(one).failures()).isZero();

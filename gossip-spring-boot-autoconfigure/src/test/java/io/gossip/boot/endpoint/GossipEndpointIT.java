@@ -247,6 +247,7 @@ class GossipEndpointIT {
 				ConfigurableApplicationContext two = TestNode.web(Web.class, TestNode.seed(one),
 						"--management.endpoint.gossip.access=unrestricted", "--gossip.node.name=two")) {
 			TestNode.awaitAlive(one, 2);
+			TestNode.awaitPhase(two, NodePhase.JOINED);
 			HttpResponse<String> left = post(two, "leave");
 			assertThat(left.statusCode()).as(left.body()).isEqualTo(200);
 			assertThat(JsonMapper.shared().readTree(left.body()).get("phase").asString()).isEqualTo("LEFT");
