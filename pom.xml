@@ -63,6 +63,7 @@
 
 		<!-- Surefire: tests tagged `gate` or `slow` run with -Pgates only. -->
 		<test.tags.excluded>gate,slow</test.tags.excluded>
+		<maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 		<test.heap>768m</test.heap>
 		<test.jvm/>
 		<test.arguments>-Xmx${test.heap} ${test.jvm} -XX:+UseSerialGC -Xshare:off -XX:+EnableDynamicAgentLoading -Dfile.encoding=UTF-8</test.arguments>
@@ -289,7 +290,6 @@
 					<forkCount>2</forkCount>
 					<argLine>${test.arguments}</argLine>
 					<excludedGroups>${test.tags.excluded}</excludedGroups>
-					<redirectTestOutputToFile>true</redirectTestOutputToFile>
 					<trimStackTrace>false</trimStackTrace>
 				</configuration>
 			</plugin>
@@ -302,7 +302,6 @@
 					<forkCount>2</forkCount>
 					<argLine>${test.arguments}</argLine>
 					<excludedGroups>${test.tags.excluded}</excludedGroups>
-					<redirectTestOutputToFile>true</redirectTestOutputToFile>
 					<trimStackTrace>false</trimStackTrace>
 					<!-- The jar of the sample is repackaged, and cannot be put on a class path. -->
 					<classesDirectory>${project.build.outputDirectory}</classesDirectory>
@@ -419,6 +418,8 @@
 			<id>gates</id>
 			<properties>
 				<test.tags.excluded/>
+				<!-- These tests print what they measure. -->
+				<maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
 				<test.heap>6g</test.heap>
 				<!-- Worlds of gigabytes are played a third faster so; a JVM that lacks an option goes without it. -->
 				<test.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UseCompactObjectHeaders</test.jvm>
