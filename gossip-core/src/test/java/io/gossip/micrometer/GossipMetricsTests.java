@@ -55,6 +55,14 @@ class GossipMetricsTests {
 	}
 
 	@Test
+	void theSnapshotOfAJoinerIsCountedButDoesNotAffectConvergence() {
+		bindAndStart();
+		this.engine.onUpdateHeard(UpdateSource.SNAPSHOT, TimeUnit.MINUTES.toNanos(1));
+		assertThat(this.registry.get("gossip.updates").tag("source", "snapshot").functionCounter().count()).isOne();
+		assertThat(this.registry.get("gossip.convergence").timer().count()).isZero();
+	}
+
+	@Test
 	void exactlyTheDocumentedMetersAreRegistered() {
 		bindAndStart();
 		Set<String> found = new HashSet<>();

@@ -25,6 +25,7 @@ import io.gossip.MemberState;
 import io.gossip.MessagesMissed;
 import io.gossip.NodeEvent;
 import io.gossip.NodePhase;
+import io.gossip.OwnerChanged;
 import io.gossip.SharedGauge;
 import io.gossip.Topic;
 import io.gossip.config.AdvancedSettings;
@@ -361,6 +362,43 @@ class SimulatedApplicationTests {
 		this.world.isolate(first);
 		this.world.run(Duration.ofMinutes(2));
 		assertThat(owners).hasSize(2);
+	}
+
+	@Test
+	void aRollingDeploymentOfOneServiceGivesNoKeyTwoOwnersAndLeavesTheOtherServiceAlone() {
+		this.world = Simulation.builder()
+			.nodes(6)
+			.configure((each, config) -> config.metadata("service", (each.index() < 3) ? "billing" : "orders"))
+			.build();
+		this.world.startConverged();
+		List<SimulatedNode> orders = this.world.nodes().subList(3, 6);
+		List<OwnerChanged> atBilling = new ArrayList<>();
+		Set<SimulatedNode> owners = new HashSet<>();
+		this.world.nodes().subList(0, 3).forEach((each) -> each.cluster().ownership().watch("job", atBilling::add));
+		orders.forEach((each) -> each.cluster().ownership().watch("job", (change) -> {
+			if (change.isLocal() ? owners.add(each) : owners.remove(each)) {
+				this.heard.add(owners.size());
+			}
+		}));
+		this.world.run(SECOND);
+		for (SimulatedNode each : orders) {
+			each.leave();
+			this.world.run(Duration.ofSeconds(10));
+			each.restartElsewhere();
+			this.world.run(Duration.ofSeconds(10));
+		}
+		assertThat(this.heard).containsOnly(0, 1).endsWith(1);
+		assertThat(atBilling).as("only the first event of each watch").hasSize(3);
+		assertThat(this.world.statistics().failures()).isZero();
+	}
+
+	@Test
+	void theStageOfAnAsyncMethodCompletesOnlyWhileTheSimulationRuns() {
+		this.world.startConverged();
+		CompletionStage<Void> put = this.node.cluster().values().putAsync("flag", "on");
+		assertThat(put.toCompletableFuture()).isNotDone();
+		this.world.run(SECOND);
+		assertThat(put.toCompletableFuture()).isCompleted();
 	}
 
 	@Test

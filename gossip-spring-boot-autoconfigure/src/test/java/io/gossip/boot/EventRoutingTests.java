@@ -1,8 +1,11 @@
 package io.gossip.boot;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
+import io.gossip.GossipCluster;
 import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.NodeEvent;
@@ -13,6 +16,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.autoconfigure.task.TaskExecutionAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -20,6 +25,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -81,6 +88,47 @@ class EventRoutingTests {
 				.hasSize(1);
 			assertThat(child.getBean(Recorder.class).members).isEmpty();
 		}
+	}
+
+	@Test
+	void aChildContextGetsTheEventsBySubscribing() {
+		ConfigurableApplicationContext parent = this.applications.start(Object.class);
+		try (ConfigurableApplicationContext child = TestNode.application(Object.class)
+			.parent(parent)
+			.web(WebApplicationType.NONE)
+			.run()) {
+			List<MemberEvent> joined = new ArrayList<>();
+			child.getBean(GossipCluster.class).subscribe(MemberEvent.Joined.class, joined::add);
+			this.applications.start(Object.class);
+			assertThat(joined).hasSize(1);
+		}
+	}
+
+	@Test
+	void anAsyncListenerRunsOnTheExecutorOfTheApplication() {
+		ConfigurableApplicationContext one = this.applications.start(AsyncListener.class);
+		this.applications.start(Object.class);
+		assertThat(one.getBean(AsyncListener.class).thread()).succeedsWithin(Duration.ofSeconds(30))
+			.asString()
+			.startsWith("task-");
+	}
+
+	@EnableAsync
+	@ImportAutoConfiguration(TaskExecutionAutoConfiguration.class)
+	static class AsyncListener {
+
+		private final CompletableFuture<String> thread = new CompletableFuture<>();
+
+		CompletableFuture<String> thread() {
+			return this.thread;
+		}
+
+		@Async
+		@EventListener
+		void on(MemberEvent.Joined event) {
+			this.thread.complete(Thread.currentThread().getName());
+		}
+
 	}
 
 	static class Recorder {

@@ -52,6 +52,19 @@ class OwnershipEventsTests {
 			.containsExactly(tuple(owner, false), tuple(null, false), tuple(TestNode.cluster(one).localMember(), true));
 	}
 
+	@Test
+	void atShutdownOnlyAListenerOfItsOwnLearnsThatTheKeyIsGone() {
+		ConfigurableApplicationContext context = this.applications.start(Jobs.class);
+		List<OwnerChanged> events = context.getBean(Jobs.class).changes;
+		List<OwnerChanged> direct = new ArrayList<>();
+		context.getBean(Ownership.class).watch("importer");
+		context.getBean(Ownership.class).watch("importer", direct::add);
+		this.applications.run(1);
+		context.close();
+		assertThat(events).extracting(OwnerChanged::isLocal).containsExactly(true);
+		assertThat(direct).extracting(OwnerChanged::isLocal).containsExactly(true, false);
+	}
+
 	private static String keyOf(GossipCluster cluster, Member owner) {
 		int number = 0;
 		while (!cluster.view().ownerOf("key-" + number, "application").orElseThrow().equals(owner)) {

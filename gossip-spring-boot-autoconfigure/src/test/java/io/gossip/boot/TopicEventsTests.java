@@ -5,6 +5,7 @@ import java.util.List;
 
 import io.gossip.Codec;
 import io.gossip.GossipCluster;
+import io.gossip.Member;
 import io.gossip.MessagesMissed;
 import io.gossip.Topic;
 import io.gossip.TopicMessage;
@@ -143,6 +144,14 @@ class TopicEventsTests {
 		two.close();
 		assertThat(arrived).hasSize(1);
 		assertThat(recorder.all).isEmpty();
+	}
+
+	@Test
+	void aMessageThatTheApplicationPublishesItselfReachesNoTypedListener() {
+		ConfigurableApplicationContext context = this.applications.start(Shop.class);
+		context.publishEvent(new TopicMessage<>("prices", Member.of("other", "10.0.0.7:7946"), TEA, false));
+		assertThat(context.getBean(Recorder.class).all).hasSize(1);
+		assertThat(context.getBean(Recorder.class).prices).isEmpty();
 	}
 
 	record Price(String item, int cents) {

@@ -4,12 +4,17 @@ import java.io.IOException;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 import io.gossip.ClusterValueChanged;
 import io.gossip.ClusterValues;
+import io.gossip.boot.GossipStartedEvent;
+import io.gossip.boot.MemberMetadataContributor;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -22,6 +27,7 @@ import org.springframework.context.event.EventListener;
 import org.springframework.core.annotation.Order;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 @ExtendWith(OutputCaptureExtension.class)
 class MisbehavingListenersTests {
@@ -57,6 +63,12 @@ class MisbehavingListenersTests {
 		context.addApplicationListener(recorder("second", seen));
 		put(context, "b");
 		assertThat(seen).containsExactly("first a", "second b");
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { ThrowingContributor.class, ThrowingStartListener.class })
+	void anExceptionFromAContributorOrAListenerOfTheStartFailsTheStart(Class<?> source) {
+		assertThat(catchThrowable(() -> this.applications.start(source))).hasRootCauseMessage("planted");
 	}
 
 	private static ApplicationListener<ApplicationEvent> recorder(String name, List<String> seen) {
@@ -95,6 +107,24 @@ class MisbehavingListenersTests {
 		@Order(3)
 		void records(ClusterValueChanged change) {
 			this.interrupts.add(Thread.currentThread().isInterrupted());
+		}
+
+	}
+
+	static class ThrowingContributor implements MemberMetadataContributor {
+
+		@Override
+		public void contribute(Map<String, String> metadata) {
+			throw new IllegalStateException("planted");
+		}
+
+	}
+
+	static class ThrowingStartListener {
+
+		@EventListener(GossipStartedEvent.class)
+		void on() {
+			throw new IllegalStateException("planted");
 		}
 
 	}

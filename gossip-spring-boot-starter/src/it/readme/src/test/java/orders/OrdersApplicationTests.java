@@ -1,10 +1,13 @@
 package orders;
 
+import java.lang.module.ModuleFinder;
+import java.nio.file.Path;
 import java.time.Duration;
 
 import io.gossip.GossipCluster;
 import io.gossip.Member;
 import io.gossip.MemberEvent;
+import io.gossip.boot.JsonCodec;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -29,6 +32,17 @@ class OrdersApplicationTests {
 	void theNodeOfATestListensOnLoopbackAndMeetsNobody(@Autowired GossipCluster cluster) {
 		assertThat(cluster.localMember().address().isLoopback()).isTrue();
 		assertThat(cluster.view().size()).isOne();
+	}
+
+	@Test
+	void theJarsHaveStableModuleNames() throws Exception {
+		assertThat(moduleOf(GossipCluster.class)).isEqualTo("io.gossip.core");
+		assertThat(moduleOf(JsonCodec.class)).isEqualTo("io.gossip.boot");
+	}
+
+	private static String moduleOf(Class<?> type) throws Exception {
+		Path jar = Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI());
+		return ModuleFinder.of(jar).findAll().iterator().next().descriptor().name();
 	}
 
 	// docs: MemberEvent.Failed(member
