@@ -115,10 +115,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, ProtocolO
 				open(kept, onOpen);
 			}
 			else {
-				this.node.calls.<Void>call((result) -> {
-					open(kept, onOpen);
-					result.complete(null);
-				});
+				this.node.calls.call(NodeCalls.Call.of(() -> open(kept, onOpen)));
 			}
 		}
 		catch (RuntimeException | Error ex) {
@@ -340,10 +337,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, ProtocolO
 			end(NodePhase.STOPPED);
 			return;
 		}
-		CompletableFuture<Void> ended = this.node.calls.submit((result) -> {
-			end(NodePhase.STOPPED);
-			result.complete(null);
-		});
+		CompletableFuture<Void> ended = this.node.calls.submit(NodeCalls.Call.of(() -> end(NodePhase.STOPPED)));
 		if (!scheduler.awaitQuietly(ended, NodeCalls.TIMEOUT)) {
 			this.log.stuck();
 		}

@@ -218,11 +218,8 @@ public final class NodeRuntime {
 			throw new IllegalArgumentException("The pause must be longer than zero, not " + pause);
 		}
 		long pauseNanos = TimeUnit.NANOSECONDS.convert(pause);
-		this.calls.<Void>call((result) -> {
-			running("announce a pause").driver()
-				.input((engine, nowNanos) -> engine.announcePause(nowNanos, pauseNanos));
-			result.complete(null);
-		});
+		this.calls.call(NodeCalls.Call.of(() -> running("announce a pause").driver()
+			.input((engine, nowNanos) -> engine.announcePause(nowNanos, pauseNanos))));
 	}
 
 	public void leave() {

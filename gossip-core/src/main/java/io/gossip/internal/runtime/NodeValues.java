@@ -99,12 +99,9 @@ final class NodeValues implements ClusterValues {
 					+ ". Store a reference instead");
 		}
 		String action = "change the value '" + key + "'";
-		return (result) -> {
-			this.node.running(action)
-				.driver()
-				.request(action, (engine, nowNanos) -> engine.putValue(nowNanos, key, value));
-			result.complete(null);
-		};
+		return NodeCalls.Call.of(() -> this.node.running(action)
+			.driver()
+			.request(action, (engine, nowNanos) -> engine.putValue(nowNanos, key, value)));
 	}
 
 	@Override

@@ -53,10 +53,8 @@ final class RuntimeCluster implements GossipCluster {
 			run.publishMetadata();
 		}
 		else {
-			this.node.scheduler.awaitQuietly(this.node.calls.<Void>submit((result) -> {
-				run.publishMetadata();
-				result.complete(null);
-			}), NodeCalls.TIMEOUT);
+			this.node.scheduler.awaitQuietly(this.node.calls.submit(NodeCalls.Call.of(run::publishMetadata)),
+					NodeCalls.TIMEOUT);
 		}
 	}
 

@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
-import java.util.Objects;
 
 import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
@@ -76,7 +75,7 @@ final class StateFile {
 			return null;
 		}
 		StateFile file = new StateFile(directory.toAbsolutePath(), node.get(Settings.CLUSTER),
-				Objects.requireNonNull(node.find(Settings.NODE_NAME).orElse(null), "the rules ask for a name"));
+				node.get(Settings.NODE_NAME));
 		try {
 			if (!Files.isDirectory(directory)) {
 				// Check first, because createDirectories() fails if the path is a link to

@@ -31,19 +31,14 @@ public final class NodeCalls {
 		this.completions = LimitedExecutor.elastic(scheduler, COMPLETION_THREADS);
 	}
 
-	/** Runs a call and waits for its result. */
-	public <T> T call(Call<T> call) {
-		return call(call, TIMEOUT);
-	}
-
 	/** Runs a call and waits for its result, or throws a {@link GossipException}. */
-	public <T> T call(Call<T> call, Duration timeout) {
+	public <T> T call(Call<T> call) {
 		checkMayBlock();
 		try {
-			return await(submit(call), timeout);
+			return await(submit(call), TIMEOUT);
 		}
 		catch (TimeoutException ex) {
-			throw new GossipException("The node did not finish the call within " + timeout.toMillis()
+			throw new GossipException("The node did not finish the call within " + TIMEOUT.toMillis()
 					+ " ms, so it may or may not take effect", ex);
 		}
 	}
@@ -116,6 +111,14 @@ public final class NodeCalls {
 
 		/** Does the work. An exception fails the result. */
 		void run(CompletableFuture<T> result);
+
+		/** Returns a call that is complete when the work returns. */
+		static Call<Void> of(Runnable work) {
+			return (result) -> {
+				work.run();
+				result.complete(null);
+			};
+		}
 
 	}
 

@@ -153,10 +153,7 @@ public final class NodeTopics {
 		private NodeCalls.Call<Void> publication(T payload) {
 			byte[] bytes = encode(payload, WireLimits.BROADCAST_BYTES_MAX - NumberedTopic.HEADER_BYTES,
 					"publish a reference to the content, or use send()");
-			return (result) -> {
-				this.channel.broadcast(bytes);
-				result.complete(null);
-			};
+			return NodeCalls.Call.of(() -> this.channel.broadcast(bytes));
 		}
 
 		@Override

@@ -5,16 +5,18 @@ import java.util.Collection;
 import java.util.ConcurrentModificationException;
 import java.util.List;
 
+import io.gossip.node.NodeServices;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.context.support.AbstractApplicationContext;
 
 /**
- * Multicasts events to the listeners of one application context and collects their
+ * Multicasts events to the listeners of one application context and reports their
  * exceptions, so that one failing listener does not hide an event from the others. The
  * multicaster caches which listeners accept which events, so it is kept until the
  * listeners change.
@@ -25,30 +27,22 @@ final class ContextListeners {
 
 	private final String[] beanNames;
 
-	/**
-	 * The exceptions that listeners threw at the last event that the current thread
-	 * published.
-	 */
-	private final ThreadLocal<List<Throwable>> errors = ThreadLocal.withInitial(ArrayList::new);
+	private final NodeServices services;
 
 	private @Nullable SimpleApplicationEventMulticaster multicaster;
 
 	/** The registered listeners from which the multicaster was created. */
 	private List<ApplicationListener<?>> known = List.of();
 
-	ContextListeners(ApplicationContext context) {
+	ContextListeners(ApplicationContext context, NodeServices services) {
+		this.services = services;
 		this.context = context;
 		this.beanNames = context.getBeanNamesForType(ApplicationListener.class, true, false);
 	}
 
-	/**
-	 * Passes an event to all listeners that accept its type.
-	 * @return the exceptions that listeners threw, empty if there were none
-	 */
-	List<Throwable> publish(ApplicationEvent event) {
-		this.errors.remove();
+	/** Passes an event to all listeners that accept its type. */
+	void publish(ApplicationEvent event) {
 		multicaster().multicastEvent(event);
-		return this.errors.get();
 	}
 
 	private synchronized SimpleApplicationEventMulticaster multicaster() {
@@ -56,17 +50,7 @@ final class ContextListeners {
 				? listening.getApplicationListeners() : List.of();
 		SimpleApplicationEventMulticaster current = this.multicaster;
 		if (current == null || this.known.size() != registered.size() || !registered.containsAll(this.known)) {
-			current = new SimpleApplicationEventMulticaster(this.context.getAutowireCapableBeanFactory()) {
-
-				@Override
-				protected void invokeListener(ApplicationListener<?> listener, ApplicationEvent event) {
-					super.invokeListener(listener, event);
-					// An interrupt flag that one listener leaves must not reach the next.
-					Thread.interrupted();
-				}
-
-			};
-			current.setErrorHandler((error) -> this.errors.get().add(error));
+			current = new IsolatingMulticaster();
 			this.known = copyOf(registered);
 			this.known.forEach(current::addApplicationListener);
 			for (String name : this.beanNames) {
@@ -91,6 +75,27 @@ final class ContextListeners {
 				Thread.onSpinWait();
 			}
 		}
+	}
+
+	private final class IsolatingMulticaster extends SimpleApplicationEventMulticaster {
+
+		IsolatingMulticaster() {
+			super(ContextListeners.this.context.getAutowireCapableBeanFactory());
+		}
+
+		@Override
+		protected void invokeListener(ApplicationListener<?> listener, ApplicationEvent event) {
+			try {
+				super.invokeListener(listener, event);
+			}
+			catch (Throwable ex) {
+				Object subject = (event instanceof PayloadApplicationEvent<?> wrapper) ? wrapper.getPayload() : event;
+				ContextListeners.this.services.reportFailure(subject, ex);
+			}
+			// An interrupt flag that one listener leaves must not reach the next.
+			Thread.interrupted();
+		}
+
 	}
 
 }

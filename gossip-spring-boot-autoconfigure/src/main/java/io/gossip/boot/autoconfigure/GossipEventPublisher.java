@@ -69,21 +69,18 @@ public final class GossipEventPublisher
 
 	@Override
 	public void afterSingletonsInstantiated() {
+		boolean definesNode = this.context.getBeansOfType(GossipNode.class).containsValue(this.node);
 		// A parent context publishes the events of its node itself.
-		if (definesNode()) {
+		if (definesNode) {
 			GossipCluster cluster = this.node.cluster();
 			cluster.subscribe(this::publish);
 			cluster.values().subscribe(this::publish);
 			cluster.ownership().subscribe(this::publish);
 		}
-		this.context.getBeansOfType(Topic.class).forEach(this::publishMessages);
+		this.context.getBeansOfType(Topic.class).forEach((name, topic) -> publishMessages(name, topic, definesNode));
 	}
 
-	private boolean definesNode() {
-		return this.context.getBeansOfType(GossipNode.class).containsValue(this.node);
-	}
-
-	private void publishMessages(String beanName, Topic<?> topic) {
+	private void publishMessages(String beanName, Topic<?> topic, boolean definesNode) {
 		ConfigurableListableBeanFactory beans = this.context.getBeanFactory();
 		ResolvableType declared = beans.containsBeanDefinition(beanName)
 				? beans.getMergedBeanDefinition(beanName).getResolvableType().as(Topic.class).getGeneric()
@@ -91,11 +88,11 @@ public final class GossipEventPublisher
 		Subscription messages = topic.subscribe((message) -> {
 			ResolvableType payload = (declared.resolve() != null) ? declared
 					: ResolvableType.forInstance(message.payload());
-			publish(message, new PayloadApplicationEvent<>(this.context, message,
+			publish(new PayloadApplicationEvent<>(this.context, message,
 					ResolvableType.forClassWithGenerics(TopicMessage.class, payload)));
 		});
 		Subscription missed = topic.onMissed(this::publish);
-		if (!definesNode()) {
+		if (!definesNode) {
 			Collections.addAll(this.onParentNode, messages, missed);
 		}
 	}
@@ -108,7 +105,7 @@ public final class GossipEventPublisher
 		}
 		if (event instanceof ContextRefreshedEvent) {
 			for (ApplicationContext each = this.context; each != null; each = each.getParent()) {
-				this.listeners.add(new ContextListeners(each));
+				this.listeners.add(new ContextListeners(each, this.node.services()));
 			}
 			this.refreshed.countDown();
 		}
@@ -123,11 +120,8 @@ public final class GossipEventPublisher
 	 * exception of a listener and continues with the next one.
 	 */
 	public void publish(Object event) {
-		publish(event,
-				(event instanceof ApplicationEvent ready) ? ready : new PayloadApplicationEvent<>(this.context, event));
-	}
-
-	private void publish(Object subject, ApplicationEvent event) {
+		ApplicationEvent wrapped = (event instanceof ApplicationEvent ready) ? ready
+				: new PayloadApplicationEvent<>(this.context, event);
 		try {
 			this.refreshed.await();
 		}
@@ -138,9 +132,7 @@ public final class GossipEventPublisher
 		this.publishing.readLock().lock();
 		try {
 			if (!this.closed) {
-				for (ContextListeners each : this.listeners) {
-					each.publish(event).forEach((failure) -> this.node.services().reportFailure(subject, failure));
-				}
+				this.listeners.forEach((each) -> each.publish(wrapped));
 			}
 		}
 		finally {

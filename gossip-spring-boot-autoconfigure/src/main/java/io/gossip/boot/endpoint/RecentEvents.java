@@ -33,10 +33,13 @@ final class RecentEvents {
 	/** Returns the history of a node's events, which stays empty if the size is 0. */
 	static RecentEvents of(GossipNode node, int sizeMax) {
 		RecentEvents history = new RecentEvents(sizeMax);
+		if (sizeMax <= 0) {
+			return history;
+		}
 		GossipCluster cluster = node.cluster();
 		node.services().subscribe((event) -> {
 			// The endpoint shows the current phase, and its changes would only add noise.
-			if (sizeMax > 0 && !(event instanceof NodeEvent.PhaseChanged)) {
+			if (!(event instanceof NodeEvent.PhaseChanged)) {
 				history.add(EventDescriptor.of(event, node.services().now(), cluster.view(), cluster.localMember()));
 			}
 		});
