@@ -38,39 +38,39 @@ final class MissionScenario extends Scenario {
 		run.bringUp();
 		Simulation simulation = run.simulation();
 		HealWatch heal = new HealWatch(simulation);
-		BackgroundChurn unrest = new BackgroundChurn(run);
+		BackgroundChurn churn = new BackgroundChurn(run);
 		Duration duration = run.options().duration();
 		Duration before = duration.dividedBy(5);
 		Duration cutFor = duration.dividedBy(2);
 		cutFor = (cutFor.compareTo(CUT_MAX) > 0) ? CUT_MAX : cutFor;
-		unrest.begin();
+		churn.begin();
 		simulation.run(before);
 		Partition cut = (run.options().zones() > 1) ? simulation.cutZone(run.options().zones() - 1)
 				: simulation.partitionHalves();
 		run.spreads().excuseCutOff();
 		simulation.run(cutFor);
-		unrest.suspend();
+		churn.suspend();
 		cut.heal();
 		heal.begin();
 		if (!heal.await(HEAL_MAX)) {
 			simulation.validate();
 		}
-		unrest.begin();
+		churn.begin();
 		simulation.run(duration.minus(before).minus(cutFor));
-		unrest.end();
+		churn.end();
 		run.measureLoad();
 		int bytesMax = simulation.statistics().bursts().max();
 		run.rest();
-		measure(run, unrest, heal);
-		setGoals(run, unrest, heal, cutFor, bytesMax);
+		measure(run, churn, heal);
+		setGoals(run, churn, heal, cutFor, bytesMax);
 	}
 
-	private static void measure(ScenarioRun run, BackgroundChurn unrest, HealWatch heal) {
+	private static void measure(ScenarioRun run, BackgroundChurn churn, HealWatch heal) {
 		Report figures = run.figures();
-		figures.number("updates", unrest.updates());
+		figures.number("updates", churn.updates());
 		figures.number("updatesUnfinished", run.spreads().active());
-		figures.number("pauses", unrest.pauses());
-		figures.number("churn", unrest.churn());
+		figures.number("pauses", churn.pauses());
+		figures.number("churn", churn.churn());
 		figures.millis("spread99Millis", run.spreads().ninetyNine());
 		figures.millis("spreadMillis", run.spreads().all());
 		figures.millis("healMillis", heal.each());
@@ -79,7 +79,7 @@ final class MissionScenario extends Scenario {
 	}
 
 	/** Adds the four goals to the report, and whether the measurements reach them. */
-	private static void setGoals(ScenarioRun run, BackgroundChurn unrest, HealWatch heal, Duration cutFor,
+	private static void setGoals(ScenarioRun run, BackgroundChurn churn, HealWatch heal, Duration cutFor,
 			int bytesMax) {
 		Report figures = run.figures();
 		Samples updates = run.spreads().ninetyNine();
@@ -95,7 +95,7 @@ final class MissionScenario extends Scenario {
 						+ Durations.words(HEAL_GOAL),
 				Plot.time(heal.each().max()), heal.each().max() <= HEAL_GOAL.toNanos());
 		figures.goal("no member fails because it pauses for " + Durations.words(BackgroundChurn.PAUSE),
-				unrest.pausesTooLong() + " of " + unrest.pauses(), unrest.pausesTooLong() == 0);
+				churn.pausesTooLong() + " of " + churn.pauses(), churn.pausesTooLong() == 0);
 		figures.goal(
 				String.format(Locale.ROOT, "no node sends more than %,d B in a second",
 						LoadFigures.BYTES_IN_ONE_SECOND_MAX),

@@ -263,10 +263,10 @@ public final class Statistics implements ProtocolObserver {
 	}
 
 	@Override
-	public void onUpdateHeard(UpdateSource way, long ageNanos) {
-		if (way != UpdateSource.SNAPSHOT) {
+	public void onUpdateHeard(UpdateSource source, long ageNanos) {
+		if (source != UpdateSource.SNAPSHOT) {
 			this.updateAges.add(ageNanos);
-			this.rumorsHeard += (way != UpdateSource.SYNC) ? 1 : 0;
+			this.rumorsHeard += (source != UpdateSource.SYNC) ? 1 : 0;
 		}
 	}
 

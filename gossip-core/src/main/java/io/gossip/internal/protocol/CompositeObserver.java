@@ -142,8 +142,8 @@ public final class CompositeObserver implements ProtocolObserver {
 	}
 
 	@Override
-	public void onUpdateHeard(UpdateSource way, long ageNanos) {
-		each((observer) -> observer.onUpdateHeard(way, ageNanos));
+	public void onUpdateHeard(UpdateSource source, long ageNanos) {
+		each((observer) -> observer.onUpdateHeard(source, ageNanos));
 	}
 
 	@Override

@@ -65,8 +65,8 @@ public record NodeKeys(List<ClusterKey> all, boolean acceptsPlaintext) {
 
 	/**
 	 * Returns whether the cluster introduces or changes its key. The node then sends each
-	 * datagram twice: with the new key, and as before the change. So nodes with the old
-	 * settings can read one of the two.
+	 * datagram twice: with the new key, and as before the change, so that nodes with the
+	 * old settings can read one of the two.
 	 */
 	public boolean isChanging() {
 		return this.all.size() > 1 || (isSealed() && this.acceptsPlaintext);

@@ -231,8 +231,8 @@ public final class StreamEndpoint {
 			Failures.lose(result, "the connection to the receiver is closed");
 			return;
 		}
-		// A frame is sealed after the handshake, within its array. So it needs a heap
-		// buffer with some room.
+		// A frame is encrypted in place after the handshake, so it needs a heap buffer
+		// with room for the overhead.
 		ByteBuf frame = this.handshakes.isSealed()
 				? ByteBufAllocator.DEFAULT.heapBuffer(bytes + this.handshakes.overheadBytes())
 				: ByteBufAllocator.DEFAULT.directBuffer(bytes);

@@ -14,7 +14,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 /**
  * Code blocks of the documents about owners. The build puts each block in place of the
  * {@code // docs:} comment that has its words. This class is not a bean, because the
- * tests have no database for the locks. So the build only compiles it.
+ * tests have no database for the locks, so the build only compiles it.
  */
 class Jobs {
 

@@ -9,7 +9,7 @@ import org.springframework.context.event.EventListener;
 /**
  * Code blocks of the documents about revocations. The build puts each block in place of
  * the {@code // docs:} comment that has its words. This class is not a bean, because the
- * tests have no store that could revoke a node. So the build only compiles it.
+ * tests have no store that could revoke a node, so the build only compiles it.
  */
 class Revoked {
 

@@ -124,7 +124,7 @@ public final class InboundPacket {
 	}
 
 	/** Returns how the updates in this packet have reached this node. */
-	private UpdateSource way(PacketHeader header) {
+	private UpdateSource source(PacketHeader header) {
 		if (this.isSnapshot || this.isReferral) {
 			return UpdateSource.SNAPSHOT;
 		}
@@ -145,9 +145,9 @@ public final class InboundPacket {
 	 */
 	void reportNew(PacketHeader header, long madeNanos) {
 		long ageNanos = Math.min(this.nowNanos - madeNanos, this.times.runningNanos(this.nowNanos));
-		UpdateSource way = way(header);
-		this.node.observer().onUpdateHeard(way, ageNanos);
-		if (way != UpdateSource.SNAPSHOT) {
+		UpdateSource source = source(header);
+		this.node.observer().onUpdateHeard(source, ageNanos);
+		if (source != UpdateSource.SNAPSHOT) {
 			this.ages.add(ageNanos);
 		}
 	}

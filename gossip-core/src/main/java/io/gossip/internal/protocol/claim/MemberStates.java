@@ -47,7 +47,7 @@ public final class MemberStates {
 
 	private final MemberDeadlines deadlines;
 
-	private final SuspicionTracker course;
+	private final SuspicionTracker tracker;
 
 	private final Retention retention;
 
@@ -59,11 +59,11 @@ public final class MemberStates {
 	 * @param rings the members to which this node sends new updates at once
 	 * @param updates the queue of updates to send
 	 * @param deadlines knows when suspicions end
-	 * @param course starts and ends suspicions
+	 * @param tracker starts and ends suspicions
 	 * @param retention decides how long failed and left members stay in the table
 	 */
 	public MemberStates(NodeContext node, MemberFacts facts, RandomMembers randomMembers, RingNeighbours rings,
-			Updates updates, MemberDeadlines deadlines, SuspicionTracker course, Retention retention) {
+			Updates updates, MemberDeadlines deadlines, SuspicionTracker tracker, Retention retention) {
 		this.node = node;
 		this.table = facts.table();
 		this.times = facts.times();
@@ -73,7 +73,7 @@ public final class MemberStates {
 		this.rings = rings;
 		this.updates = updates;
 		this.deadlines = deadlines;
-		this.course = course;
+		this.tracker = tracker;
 		this.retention = retention;
 	}
 
@@ -102,7 +102,7 @@ public final class MemberStates {
 		if (before == MemberState.FAILED && after.isIn() && instance == this.table.instance(slot)) {
 			this.node.observer().onFailureRefuted(this.table.member(slot));
 		}
-		this.course.end(slot, instance);
+		this.tracker.end(slot, instance);
 		this.table.setLiveness(slot, after, incarnation, instance, this.times.millis(nowNanos));
 		this.zones.settle(slot);
 		this.updates.retractState(slot);
@@ -149,7 +149,7 @@ public final class MemberStates {
 	}
 
 	private void suspect(long nowNanos, int slot, MemberState before, long accuser) {
-		this.course.begin(nowNanos, slot, accuser);
+		this.tracker.begin(nowNanos, slot, accuser);
 		if (before != MemberState.SUSPECT) {
 			this.rings.onOut(slot);
 			Member member = this.table.member(slot);

@@ -62,7 +62,7 @@ public final class Retention {
 
 	private final MemberDeadlines deadlines;
 
-	private final SuspicionTracker course;
+	private final SuspicionTracker tracker;
 
 	private final Updates updates;
 
@@ -79,12 +79,12 @@ public final class Retention {
 	 * @param facts the member table, suspicions and unreachable zones
 	 * @param tombstones chooses which tombstone to delete first
 	 * @param deadlines knows when tombstones expire
-	 * @param course ends the suspicions of removed members
+	 * @param tracker ends the suspicions of removed members
 	 * @param updates the queue of updates to send
 	 * @param peers asks members whether they have really left
 	 */
 	public Retention(NodeContext node, MemberFacts facts, Tombstones tombstones, MemberDeadlines deadlines,
-			SuspicionTracker course, Updates updates, PeerExchange peers) {
+			SuspicionTracker tracker, Updates updates, PeerExchange peers) {
 		this.node = node;
 		this.table = facts.table();
 		this.times = facts.times();
@@ -92,7 +92,7 @@ public final class Retention {
 		this.tombstones = tombstones;
 		this.forgotten = new ForgottenMembers(node.config().get(AdvancedSettings.MAX_MEMBERS));
 		this.deadlines = deadlines;
-		this.course = course;
+		this.tracker = tracker;
 		this.updates = updates;
 		this.peers = peers;
 		this.retentionNanos = node.config().get(AdvancedSettings.RETENTION).toNanos();
@@ -149,7 +149,7 @@ public final class Retention {
 	/** Removes a member from the table. */
 	void forget(int slot) {
 		this.deadlines.cancel(slot);
-		this.course.forget(slot);
+		this.tracker.forget(slot);
 		this.updates.retract(slot);
 		this.zones.settle(slot);
 		this.table.remove(slot);

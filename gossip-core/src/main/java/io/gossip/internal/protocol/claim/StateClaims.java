@@ -40,7 +40,7 @@ public class StateClaims {
 
 	private final MemberDeadlines deadlines;
 
-	private final SuspicionTracker course;
+	private final SuspicionTracker tracker;
 
 	private final Retention retention;
 
@@ -60,7 +60,7 @@ public class StateClaims {
 	 * @param facts the member table, suspicions and unreachable zones
 	 * @param damping counts how often members fail and return
 	 * @param deadlines knows when suspicions end and tombstones expire
-	 * @param course decides how long suspicions last
+	 * @param tracker decides how long suspicions last
 	 * @param retention decides how long failed and left members stay in the table
 	 * @param states sets the states of members
 	 * @param updates the queue of updates to send
@@ -69,7 +69,7 @@ public class StateClaims {
 	 */
 	@SuppressWarnings("checkstyle:ParameterNumber")
 	public StateClaims(NodeContext node, MemberFacts facts, FlapDamping damping, MemberDeadlines deadlines,
-			SuspicionTracker course, Retention retention, MemberStates states, Updates updates, RingNeighbours rings,
+			SuspicionTracker tracker, Retention retention, MemberStates states, Updates updates, RingNeighbours rings,
 			FailureDetector detector) {
 		this.node = node;
 		this.table = facts.table();
@@ -77,7 +77,7 @@ public class StateClaims {
 		this.zones = facts.zones();
 		this.damping = damping;
 		this.deadlines = deadlines;
-		this.course = course;
+		this.tracker = tracker;
 		this.retention = retention;
 		this.states = states;
 		this.updates = updates;
@@ -103,12 +103,12 @@ public class StateClaims {
 			return 0;
 		}
 		if (order > 0 && claimed == MemberState.FAILED && incarnation == this.table.incarnation(slot)
-				&& this.course.isExcused(nowNanos, slot)) {
+				&& this.tracker.isExcused(nowNanos, slot)) {
 			// The member has announced a pause. The peer that reports the failure has not
 			// heard of the pause, so ignore the report.
 			return 0;
 		}
-		if (order == 0 && claimed == MemberState.SUSPECT && this.course.confirm(nowNanos, slot, accuser)) {
+		if (order == 0 && claimed == MemberState.SUSPECT && this.tracker.confirm(nowNanos, slot, accuser)) {
 			this.updates.tellState(slot, accuser, bornNanos);
 			return 1;
 		}
@@ -119,12 +119,12 @@ public class StateClaims {
 			}
 			boolean returns = claimed == MemberState.ALIVE && this.table.state(slot) != MemberState.ALIVE
 					&& this.table.state(slot) != MemberState.LEFT && instance == this.table.instance(slot);
-			if (returns && this.course.accuser(slot) == this.node.selfId()) {
+			if (returns && this.tracker.accuser(slot) == this.node.selfId()) {
 				this.detector.onRefuted();
 			}
 			int nowMillis = this.times.millis(nowNanos);
 			// If no helper has confirmed the accusation, the accuser may be the cause.
-			boolean wasSilent = returns && !this.course.isUnconfirmed(slot);
+			boolean wasSilent = returns && !this.tracker.isUnconfirmed(slot);
 			if (wasSilent && !this.damping.onReturn(nowMillis, this.table.id(slot), instance)) {
 				this.node.drop(DropReason.RETURNS_LIMIT);
 			}
@@ -190,7 +190,8 @@ public class StateClaims {
 	 */
 	int mergeRefusal(long nowNanos, int slot, int incarnation, int instance, long accuser, long bornNanos) {
 		int order = merge(nowNanos, slot, MemberState.SUSPECT, incarnation, instance, accuser, bornNanos, true);
-		if (order < 0 || this.zones.defers(slot, MemberState.SUSPECT) || !this.course.refuse(nowNanos, slot, accuser)) {
+		if (order < 0 || this.zones.defers(slot, MemberState.SUSPECT)
+				|| !this.tracker.refuse(nowNanos, slot, accuser)) {
 			return order;
 		}
 		this.updates.tellState(slot, accuser, bornNanos);
@@ -206,7 +207,7 @@ public class StateClaims {
 	 * alive.
 	 */
 	public boolean trustsRefusals(int slot) {
-		return this.course.trustsRefusals(slot);
+		return this.tracker.trustsRefusals(slot);
 	}
 
 	/** Accuses a member whose host refused a stream from this node. */
@@ -230,7 +231,7 @@ public class StateClaims {
 	 * @param heardAgoNanos how long ago the witness heard from the suspect
 	 */
 	public void onWitness(long nowNanos, int slot, long heardAgoNanos) {
-		this.course.onWitness(nowNanos, slot, heardAgoNanos);
+		this.tracker.onWitness(nowNanos, slot, heardAgoNanos);
 	}
 
 	/**
@@ -240,7 +241,7 @@ public class StateClaims {
 	 */
 	void onFailedElsewhere(long nowNanos, int slot, long teller) {
 		accuse(nowNanos, slot, teller);
-		this.course.onFailedElsewhere(nowNanos, slot, teller);
+		this.tracker.onFailedElsewhere(nowNanos, slot, teller);
 	}
 
 	/**
@@ -248,7 +249,7 @@ public class StateClaims {
 	 * enough time to refute.
 	 */
 	boolean isFailureDue(long nowNanos, int slot) {
-		return this.course.isDue(nowNanos, slot);
+		return this.tracker.isDue(nowNanos, slot);
 	}
 
 	/**
@@ -263,7 +264,7 @@ public class StateClaims {
 
 	/** Extends every suspicion, because this process was paused. */
 	public void extendSuspicions(long stallNanos) {
-		this.course.extendAll(stallNanos);
+		this.tracker.extendAll(stallNanos);
 	}
 
 	/** Ends suspicions and deletes tombstones whose time is over. */
@@ -284,8 +285,8 @@ public class StateClaims {
 	}
 
 	private void onSuspicionEnds(long nowNanos, int slot) {
-		long accuser = this.course.accuser(slot);
-		switch (this.course.verdict(nowNanos, slot)) {
+		long accuser = this.tracker.accuser(slot);
+		switch (this.tracker.verdict(nowNanos, slot)) {
 			case FAILED -> merge(nowNanos, slot, MemberState.FAILED, this.table.incarnation(slot),
 					this.table.instance(slot), accuser, nowNanos, true);
 			case FAILED_HERE -> this.states.failHere(nowNanos, slot);

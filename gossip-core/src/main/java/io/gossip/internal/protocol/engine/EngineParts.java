@@ -207,11 +207,11 @@ class EngineParts implements ProbeActions {
 		this.packet = new InboundPacket(this.node, facts, this.roundTrips, setup.address());
 		DeadlineHeap heap = new DeadlineHeap(1);
 		MemberDeadlines deadlines = deadlines(heap);
-		SuspicionTracker course = course(facts, deadlines);
-		Retention retention = retention(facts, heap, deadlines, course);
-		this.states = new MemberStates(this.node, facts, randomMembers, rings, this.updates, deadlines, course,
+		SuspicionTracker tracker = tracker(facts, deadlines);
+		Retention retention = retention(facts, heap, deadlines, tracker);
+		this.states = new MemberStates(this.node, facts, randomMembers, rings, this.updates, deadlines, tracker,
 				retention);
-		this.stateClaims = stateClaims(facts, this.damping, deadlines, course, retention, rings);
+		this.stateClaims = stateClaims(facts, this.damping, deadlines, tracker, retention, rings);
 		HeldMembers held = new HeldMembers(this.node, facts, this.states);
 		this.selfClaims = new SelfClaims(this.node, this.table, this.packet, this.self, this.duplicate, this.peers,
 				this.syncs);
@@ -238,13 +238,13 @@ class EngineParts implements ProbeActions {
 		return new MemberDeadlines(heap, this.node.timer(Timer.Kind.MEMBERS, this::onMembersTimer));
 	}
 
-	private SuspicionTracker course(MemberFacts facts, MemberDeadlines deadlines) {
+	private SuspicionTracker tracker(MemberFacts facts, MemberDeadlines deadlines) {
 		return new SuspicionTracker(this.node, facts, this.pauses, deadlines, this.detector, this.peers);
 	}
 
 	private Retention retention(MemberFacts facts, DeadlineHeap heap, MemberDeadlines deadlines,
-			SuspicionTracker course) {
-		return new Retention(this.node, facts, new Tombstones(this.table, heap), deadlines, course, this.updates,
+			SuspicionTracker tracker) {
+		return new Retention(this.node, facts, new Tombstones(this.table, heap), deadlines, tracker, this.updates,
 				this.peers);
 	}
 
@@ -293,9 +293,9 @@ class EngineParts implements ProbeActions {
 	 * Creates the part that handles claims about the states of members. Tests override
 	 * this method to plant a bug.
 	 */
-	StateClaims stateClaims(MemberFacts facts, FlapDamping damping, MemberDeadlines deadlines, SuspicionTracker course,
+	StateClaims stateClaims(MemberFacts facts, FlapDamping damping, MemberDeadlines deadlines, SuspicionTracker tracker,
 			Retention retention, RingNeighbours rings) {
-		return new StateClaims(this.node, facts, damping, deadlines, course, retention, this.states, this.updates,
+		return new StateClaims(this.node, facts, damping, deadlines, tracker, retention, this.states, this.updates,
 				rings, this.detector);
 	}
 

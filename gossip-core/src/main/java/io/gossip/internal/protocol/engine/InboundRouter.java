@@ -58,7 +58,7 @@ final class InboundRouter implements MessageHandler {
 			.stream()
 			.filter((piggyback) -> piggyback.code() != Piggyback.TYPED)
 			.forEach(this.decoder::add);
-		parts.outbox.attachments().forEach(this.decoder::add);
+		parts.outbox.probePiggybacks().forEach(this.decoder::add);
 		this.decoder.add(parts.values);
 	}
 

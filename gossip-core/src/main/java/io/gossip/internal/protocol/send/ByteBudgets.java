@@ -67,7 +67,7 @@ public final class ByteBudgets {
 
 	private final int bulkBytesPerSecond;
 
-	private final StartupBoost formation;
+	private final StartupBoost boost;
 
 	/** The number by which the budgets are multiplied while many members start. */
 	private double factor = 1;
@@ -85,7 +85,7 @@ public final class ByteBudgets {
 
 	public ByteBudgets(GossipConfig config, ProtocolObserver observer, Lifecycle lifecycle) {
 		this.observer = observer;
-		this.formation = new StartupBoost(lifecycle);
+		this.boost = new StartupBoost(lifecycle);
 		this.overheadBytes = HEADER_BYTES + (config.isEncrypted() ? DatagramSealer.OVERHEAD_BYTES : 0);
 		this.rumorBytesPerSecond = config.get(AdvancedSettings.MAX_RUMOR_TRAFFIC);
 		this.bulkBytesPerSecond = config.get(AdvancedSettings.MAX_SYNC_TRAFFIC);
@@ -121,18 +121,18 @@ public final class ByteBudgets {
 	 * a member in a snapshot
 	 */
 	public void onMember(long nowNanos, long startedNanos, int members, boolean isNews) {
-		this.formation.onMember(nowNanos, startedNanos, members, isNews);
+		this.boost.onMember(nowNanos, startedNanos, members, isNews);
 		updateFactor(nowNanos);
 	}
 
 	/** Returns whether all members have just started, as far as this node knows. */
 	public boolean isColdStart(long nowNanos) {
-		return this.formation.isColdStart(nowNanos);
+		return this.boost.isColdStart(nowNanos);
 	}
 
 	/** Returns whether the cluster is forming: most members have just started. */
 	public boolean isForming(long nowNanos) {
-		return this.formation.isForming(nowNanos);
+		return this.boost.isForming(nowNanos);
 	}
 
 	/** Returns whether the cluster was forming when a budget was last used. */
@@ -141,7 +141,7 @@ public final class ByteBudgets {
 	}
 
 	private void updateFactor(long nowNanos) {
-		double now = this.formation.factor(nowNanos);
+		double now = this.boost.factor(nowNanos);
 		if (now != this.factor) {
 			this.factor = now;
 			retune(nowNanos);

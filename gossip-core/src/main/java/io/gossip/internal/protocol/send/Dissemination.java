@@ -48,7 +48,7 @@ public final class Dissemination {
 	 * for example because the byte budget was used up. No push is planned only for them.
 	 * They wait for the gossip timer.
 	 */
-	private final int[] unpushed = new int[Outbox.RIDERS_MAX];
+	private final int[] unpushed = new int[Outbox.PIGGYBACKS_MAX];
 
 	/**
 	 * Creates the dissemination of a node.
@@ -90,9 +90,8 @@ public final class Dissemination {
 	}
 
 	private boolean isIdle() {
-		// Most piggybacks add themselves with their first message. So there is often no
-		// other
-		// piggyback than the updates.
+		// Most piggybacks add themselves with their first message, so the updates are
+		// often the only one.
 		List<Piggyback> piggybacks = this.outbox.piggybacks();
 		if (this.updates.size() > 0) {
 			return false;

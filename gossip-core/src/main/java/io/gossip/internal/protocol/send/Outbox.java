@@ -25,7 +25,7 @@ public class Outbox {
 	 * The maximum number of {@link Piggyback piggybacks}, which are kinds of messages.
 	 * Bit masks have one bit for each piggyback.
 	 */
-	static final int RIDERS_MAX = 16;
+	static final int PIGGYBACKS_MAX = 16;
 
 	/**
 	 * The maximum length of a packet header, rounded up. With a view hash and the
@@ -54,12 +54,12 @@ public class Outbox {
 
 	private final List<Piggyback> piggybacks = new ArrayList<>();
 
-	private final List<ProbePiggyback> attachments = new ArrayList<>();
+	private final List<ProbePiggyback> probePiggybacks = new ArrayList<>();
 
 	/**
 	 * For each piggyback: the number of bytes that it has added to the current packet.
 	 */
-	private final int[] written = new int[RIDERS_MAX];
+	private final int[] written = new int[PIGGYBACKS_MAX];
 
 	/**
 	 * The position of the piggyback that may fill a packet first. If several piggybacks
@@ -118,20 +118,20 @@ public class Outbox {
 		if (this.piggybacks.contains(piggyback)) {
 			return;
 		}
-		if (this.piggybacks.size() == RIDERS_MAX) {
-			throw new IllegalStateException("there are " + RIDERS_MAX + " piggybacks already");
+		if (this.piggybacks.size() == PIGGYBACKS_MAX) {
+			throw new IllegalStateException("there are " + PIGGYBACKS_MAX + " piggybacks already");
 		}
 		this.piggybacks.add(piggyback);
 	}
 
 	/** Adds a kind of message to the pings and acks of this node. */
-	public final void add(ProbePiggyback attachment) {
-		this.attachments.add(attachment);
+	public final void add(ProbePiggyback piggyback) {
+		this.probePiggybacks.add(piggyback);
 	}
 
-	/** Returns the attachments in the order in which they were added. */
-	public List<ProbePiggyback> attachments() {
-		return this.attachments;
+	/** Returns the probe piggybacks in the order in which they were added. */
+	public List<ProbePiggyback> probePiggybacks() {
+		return this.probePiggybacks;
 	}
 
 	/** Returns the piggybacks in the order in which they were added. */
@@ -281,15 +281,15 @@ public class Outbox {
 
 	/**
 	 * Fills up the datagram of a probe with waiting updates and broadcasts, then with
-	 * attachments, and sends it. The bytes of updates and broadcasts are charged to their
-	 * own budgets, so the next gossip ticks can send less.
+	 * probe piggybacks, and sends it. The bytes of updates and broadcasts are charged to
+	 * their own budgets, so the next gossip ticks can send less.
 	 */
 	public void sendProbe(long nowNanos, Address to, long destination) {
 		int bytes = this.encoder.length();
 		int granted = granted(nowNanos);
 		fill(nowNanos, destination, granted);
-		for (int i = 0; i < this.attachments.size(); i++) {
-			this.attachments.get(i).attach(nowNanos, this.encoder);
+		for (int i = 0; i < this.probePiggybacks.size(); i++) {
+			this.probePiggybacks.get(i).attach(nowNanos, this.encoder);
 		}
 		send(to, TrafficClass.PROBE);
 		this.budgets.spendProbe(nowNanos, bytes);

@@ -31,8 +31,8 @@ public final class PlantedFaults {
 
 			@Override
 			StateClaims stateClaims(MemberFacts facts, FlapDamping damping, MemberDeadlines deadlines,
-					SuspicionTracker course, Retention retention, RingNeighbours rings) {
-				return new StateClaims(this.node, facts, damping, deadlines, course, retention, this.states,
+					SuspicionTracker tracker, Retention retention, RingNeighbours rings) {
+				return new StateClaims(this.node, facts, damping, deadlines, tracker, retention, this.states,
 						this.updates, rings, this.detector) {
 
 					@Override
