@@ -78,17 +78,18 @@ public final class Suspicions {
 	}
 
 	/**
-	 * Counts another accuser of a suspect.
+	 * Counts another accuser of a suspect. The first confirmation counts even if none was
+	 * expected, because the cluster may have grown since, as it does for a joiner.
 	 * @return whether the accuser is new and further confirmations were expected
 	 */
 	public boolean confirm(int slot, long accuser) {
 		Suspicion suspicion = find(slot);
-		if (suspicion == null || accuser == 0 || suspicion.accuserCount > suspicion.expected
+		if (suspicion == null || accuser == 0 || suspicion.accuserCount > Math.max(suspicion.expected, 1)
 				|| suspicion.indexOf(accuser) >= 0) {
 			return false;
 		}
 		suspicion.accusers[suspicion.accuserCount++] = accuser;
-		return true;
+		return suspicion.expected > 0;
 	}
 
 	/**
