@@ -2,11 +2,13 @@ package io.gossip;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable snapshot of the members that this node knows. After a change,
@@ -46,10 +48,19 @@ public interface ClusterView {
 	}
 
 	/**
+	 * Returns whether a member can take work, be it requests or keys: it is ready, in
+	 * service, not revoked, not shutting down and not in an unreachable zone.
+	 * @param member one of the {@link #members()} of this view
+	 */
+	default boolean isAvailable(Member member) {
+		return ServiceMembers.isAvailable(this, member);
+	}
+
+	/**
 	 * Returns the instances of a service that can take requests, ordered by name. They
-	 * publish a valid HTTP address, are ready, are not suspected and are not in an
-	 * unreachable zone. If more than half of them are suspected, this node's own network
-	 * is the likelier culprit, so the suspects are returned as well.
+	 * are {@linkplain #isAvailable available}, publish a valid HTTP address and are not
+	 * suspected. If more than half of them are suspected, this node's own network is the
+	 * likelier culprit, so the suspects are returned as well.
 	 * @param service the {@link ServiceMetadata#SERVICE} of the instances
 	 */
 	default List<Member> instancesOf(String service) {
@@ -73,13 +84,16 @@ public interface ClusterView {
 
 	/**
 	 * Returns the instance of a service to which a key is assigned, for example to route
-	 * a request to it. To decide whether this node may act as the owner, use
-	 * {@link Ownership#owns(String)}, which also waits for the previous owner.
-	 * @param service the {@link ServiceMetadata#SERVICE} of the candidates
-	 * @return the owner, or empty if the service has no member
+	 * a request to it. The candidates are the {@linkplain #isAvailable available}
+	 * instances that take part in ownership. To decide whether this node may act as the
+	 * owner, use {@link Ownership#owns(String)}, which also waits for the previous owner.
+	 * @param service the {@link ServiceMetadata#SERVICE} of the candidates, or null for
+	 * the members that have none
+	 * @return the owner, or empty if there is no candidate
 	 */
-	default Optional<Member> ownerOf(String key, String service) {
-		return ownerOf(key, (member) -> service.equals(member.metadata().get(ServiceMetadata.SERVICE)));
+	default Optional<Member> ownerOf(String key, @Nullable String service) {
+		return ownerOf(key, (member) -> Objects.equals(service, member.metadata().get(ServiceMetadata.SERVICE))
+				&& isAvailable(member) && !member.metadata().containsKey(ServiceMetadata.OWNERSHIP));
 	}
 
 	/**

@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param key the key
  * @param previous the previous owner, or null if there was none
- * @param owner the new owner, or null while this node is not a member or waits out the
- * settling time before it takes over
+ * @param owner the new owner, or null if no instance can own the key, or while this node
+ * is not a member, lacks its quorum or waits for the previous owner to stop
  * @param isLocal whether this node is the new owner; if not, it must stop the owner's
  * work
  * @see Ownership

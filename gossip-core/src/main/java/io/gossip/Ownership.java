@@ -5,34 +5,55 @@ import java.util.function.Consumer;
 /**
  * Assigns each key to one instance of this node's service, for singleton jobs and
  * sharding. A key is any string, such as the name of a job or the number of a partition.
- * The candidates are the members with the same {@link ServiceMetadata#SERVICE} as this
- * node, or without one if this node has none. A suspected member keeps its keys until it
- * has failed.
+ * The candidates are the {@linkplain ClusterView#isAvailable available} members with the
+ * same {@link ServiceMetadata#SERVICE} as this node, or without one if this node has
+ * none, unless they decline ownership. A suspected member keeps its keys until it has
+ * failed.
  *
  * <p>
- * <b>Ownership is not a lock.</b> During a network partition each side has an owner of
- * its own, and a paused owner may resume after another instance has taken over. Where two
- * owners would do harm, take a lock as well.
+ * An instance that shuts down or stops being ready gives up its keys, waits for its
+ * listeners and jobs, and confirms that it has stopped, so that its successors can start
+ * at once. In all other moves, the new owner waits for the settling time
+ * ({@code ownership.settling-time}, five seconds by default), during which the key has no
+ * owner.
  *
  * <p>
- * An instance takes over a key only after a settling time of five to six seconds, so that
- * the previous owner can notice and stop. This also applies after it has joined a running
- * cluster. Meanwhile, the key has no active owner.
+ * <b>Ownership is not a lock.</b> Two instances can work on a key during a network
+ * partition, after a stall, after a start that did not reach the running cluster, and if
+ * a listener or job needs longer than the settling time to stop. A quorum
+ * ({@code ownership.quorum}) protects against partitions that split the cluster in two.
+ * Where two owners would do harm, take a lock as well.
+ *
+ * <p>
+ * All methods are thread-safe.
  *
  * @see ClusterView#ownerOf(String, String)
  */
 public interface Ownership {
 
 	/**
-	 * Returns whether this node may now act as the owner of a key. This method does not
-	 * block, and returns false unless the node is in the phase {@link NodePhase#JOINED}.
+	 * Returns whether this node may now act as the owner of a key, without blocking.
+	 * After a stall of the process that was longer than the tolerated pause, it returns
+	 * false until the settling time has passed again. A shutdown does not wait for work
+	 * that is guarded only by this method, so prefer {@link #runIfOwner} for jobs.
 	 */
 	boolean owns(String key);
 
 	/**
-	 * Watches a key. The first event tells who owns it, as soon as there is an owner.
-	 * When this node leaves or stops, it is told that it no longer owns its keys. A slow
-	 * listener may skip intermediate owners, but always learns the current one.
+	 * Runs a job on the calling thread if this node {@linkplain #owns owns} its key, and
+	 * passes its exceptions on. When this node gives up its keys, the successor waits for
+	 * the job to return, but no longer than the settling time. The job is never
+	 * interrupted.
+	 * @return whether the job was run
+	 */
+	boolean runIfOwner(String key, Runnable job);
+
+	/**
+	 * Watches a key. The first event tells who owns it, as soon as there is an owner. A
+	 * listener that learns of the loss of a key should return only when the work has
+	 * stopped, because that confirms the release. The listeners of all keys are called
+	 * one at a time, those of lost keys first. A slow listener may skip intermediate
+	 * owners, but always learns the current one.
 	 * @param listener receives the changes of this key
 	 * @throws GossipException.LimitReached if there already are 1,000 watches
 	 */
@@ -40,9 +61,8 @@ public interface Ownership {
 
 	/**
 	 * Watches a key on behalf of the listeners that {@link #subscribe} has added. With
-	 * Spring Boot, its changes become application events. Those end when the context
-	 * begins to close, before the node gives up its keys, so the work must also stop with
-	 * its bean. Watching the same key again returns the same subscription.
+	 * Spring Boot, its changes become application events, including the loss of the key
+	 * at shutdown. Watching the same key again returns the same subscription.
 	 * @throws GossipException.LimitReached if there already are 1,000 watches
 	 */
 	Subscription watch(String key);

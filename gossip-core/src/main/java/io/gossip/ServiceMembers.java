@@ -41,20 +41,22 @@ final class ServiceMembers {
 	}
 
 	private static Stream<MemberStatus> serving(ClusterView view) {
-		List<Zone> unreachable = view.unreachableZones();
 		return view.all()
 			.stream()
 			.filter((status) -> status.state().isIn())
-			.filter((status) -> isServing(status.member()))
-			.filter((status) -> !unreachable.contains(status.member().zone()));
+			.filter((status) -> isAvailable(view, status.member()) && isCallable(status.member().metadata()));
 	}
 
-	private static boolean isServing(Member member) {
+	static boolean isAvailable(ClusterView view, Member member) {
 		Map<String, String> metadata = member.metadata();
+		return !"false".equalsIgnoreCase(metadata.get(ServiceMetadata.READY))
+				&& metadata.getOrDefault(ServiceMetadata.STATUS, UP).equalsIgnoreCase(UP)
+				&& !metadata.containsKey(ServiceMetadata.REVOKED) && !view.unreachableZones().contains(member.zone());
+	}
+
+	private static boolean isCallable(Map<String, String> metadata) {
 		return metadata.containsKey(ServiceMetadata.SERVICE) && metadata.containsKey(ServiceMetadata.HTTP_PORT)
-				&& ServiceMetadata.findProblem(metadata).isEmpty()
-				&& !"false".equalsIgnoreCase(metadata.get(ServiceMetadata.READY))
-				&& metadata.getOrDefault(ServiceMetadata.STATUS, UP).equalsIgnoreCase(UP);
+				&& ServiceMetadata.findProblem(metadata).isEmpty();
 	}
 
 }

@@ -51,6 +51,19 @@ public final class ServiceMetadata {
 	public static final String STATUS = "service.status";
 
 	/**
+	 * {@code true} while the instance refuses requests because it is revoked, or because
+	 * it cannot confirm that it is not. Otherwise absent.
+	 */
+	public static final String REVOKED = "service.revoked";
+
+	/**
+	 * Present if the instance takes no keys: {@code declined} if it does not take part in
+	 * {@link Ownership}, or {@code released} if it cannot at the moment and has stopped
+	 * working on the keys that it had.
+	 */
+	public static final String OWNERSHIP = "ownership";
+
+	/**
 	 * When the node was started, such as {@code 2026-05-01T12:00:00Z}. Every node
 	 * publishes it, unless the metadata has no room for it. {@link ClusterView#byAge()}
 	 * sorts the members by it.

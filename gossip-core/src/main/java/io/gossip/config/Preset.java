@@ -30,10 +30,11 @@ public enum Preset {
 	Map<Setting<?>, Object> defaults() {
 		return switch (this) {
 			case LAN -> Map.of();
-			case WAN -> Map.of(Settings.PROBE_INTERVAL, Duration.ofSeconds(3), Settings.TOLERATED_PAUSE,
-					Duration.ofSeconds(15), Settings.LEAVE_TIMEOUT, Duration.ofSeconds(10),
-					AdvancedSettings.CONNECT_TIMEOUT, Duration.ofSeconds(10), AdvancedSettings.JOIN_ATTEMPT_TIMEOUT,
-					Duration.ofSeconds(15), AdvancedSettings.DIVERGENCE_DELAY, Duration.ofSeconds(5));
+			case WAN ->
+				Map.of(Settings.PROBE_INTERVAL, Duration.ofSeconds(3), Settings.TOLERATED_PAUSE, Duration.ofSeconds(15),
+						Settings.JOIN_TIMEOUT, Duration.ofSeconds(60), Settings.LEAVE_TIMEOUT, Duration.ofSeconds(10),
+						AdvancedSettings.CONNECT_TIMEOUT, Duration.ofSeconds(10), AdvancedSettings.JOIN_ATTEMPT_TIMEOUT,
+						Duration.ofSeconds(15), AdvancedSettings.DIVERGENCE_DELAY, Duration.ofSeconds(5));
 			case LOCAL -> Map.of(Settings.BIND_ADDRESS, "127.0.0.1", Settings.TOLERATED_PAUSE, Duration.ofMinutes(10),
 					AdvancedSettings.JOIN_MAX_RETRY_INTERVAL, Duration.ofSeconds(2), AdvancedSettings.HEALING_INTERVAL,
 					Duration.ofSeconds(1));

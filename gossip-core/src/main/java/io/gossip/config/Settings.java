@@ -104,10 +104,43 @@ public final class Settings {
 			"failure-detection.zone-unreachable-timeout", Duration.ofMinutes(6), Duration.ZERO, Duration.ofDays(1)));
 
 	/**
+	 * Whether the node must reach a seed. If it cannot within the join timeout, the start
+	 * fails.
+	 */
+	public static final Setting<Boolean> JOIN_REQUIRED = add(Setting.of("join.required", Boolean.class, false));
+
+	/**
+	 * How long the node tries to join before it works as a cluster of one, which keeps
+	 * looking for its seeds. A required join or a quorum forbids working alone.
+	 */
+	public static final Setting<Duration> JOIN_TIMEOUT = add(
+			Setting.duration("join.timeout", Duration.ofSeconds(20), Duration.ZERO, Duration.ofDays(1)));
+
+	/**
 	 * How long a leaving node waits for other members to acknowledge that it leaves.
 	 */
 	public static final Setting<Duration> LEAVE_TIMEOUT = add(
 			Setting.duration("leave.timeout", Duration.ofSeconds(5), Duration.ZERO, Duration.ofMinutes(10)));
+
+	/**
+	 * Whether this instance can own keys. Set it to false for a one-off job that has the
+	 * name of a service.
+	 */
+	public static final Setting<Boolean> OWNERSHIP_ENABLED = add(Setting.of("ownership.enabled", Boolean.class, true));
+
+	/**
+	 * How long an owner has to stop working on a key. Its successor waits this long
+	 * unless the owner confirms earlier that it has stopped, and so does a shutdown.
+	 */
+	public static final Setting<Duration> SETTLING_TIME = add(
+			Setting.duration("ownership.settling-time", Duration.ofSeconds(5), Duration.ZERO, Duration.ofHours(1)));
+
+	/**
+	 * Number of instances of its service, itself included, that an instance must reach to
+	 * own keys. To prevent split brain, set it to more than half of the instances that
+	 * ever run at once.
+	 */
+	public static final Setting<Integer> QUORUM = add(Setting.number("ownership.quorum", 1, 1, 1000));
 
 	/**
 	 * Key that all members share to encrypt and authenticate their packets: 32 random

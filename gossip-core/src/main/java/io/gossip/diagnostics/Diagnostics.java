@@ -17,6 +17,9 @@ public interface Diagnostics {
 	/** Returns a snapshot of the node's state. */
 	NodeStatus status();
 
+	/** Returns the owners of the keys that the application uses. */
+	OwnershipStatus ownership();
+
 	/** Returns how the node encrypts its packets. */
 	SecurityStatus security();
 

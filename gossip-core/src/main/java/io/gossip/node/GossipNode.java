@@ -12,6 +12,7 @@ import io.gossip.GossipCluster;
 import io.gossip.GossipException;
 import io.gossip.MemberEvent;
 import io.gossip.NodePhase;
+import io.gossip.Ownership;
 import io.gossip.ServiceMetadata;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
@@ -113,8 +114,9 @@ public final class GossipNode implements AutoCloseable {
 
 	/**
 	 * Returns a stage that completes when the node has joined, after its current start
-	 * or, if it has never been started, its first one. The node keeps trying for as long
-	 * as no seed answers.
+	 * or, if it has never been started, its first one. If no seed answers, it joins a
+	 * cluster of its own after {@link Settings#JOIN_TIMEOUT}, unless
+	 * {@link Settings#JOIN_REQUIRED} or a {@link Settings#QUORUM} forbids that.
 	 * @return a stage that fails with {@link GossipException.NameConflict} if another
 	 * live process has this node's name, with {@link GossipException.NotTrusted} if a
 	 * seed has another key or rejects the certificate (the node still keeps trying), and
@@ -134,6 +136,19 @@ public final class GossipNode implements AutoCloseable {
 	}
 
 	/**
+	 * Waits until the node has joined or its first attempt has failed, but no longer than
+	 * {@link Settings#JOIN_TIMEOUT}. The attempt fails at once if no seed has an address
+	 * or all refuse the connection, and after
+	 * {@link AdvancedSettings#JOIN_ATTEMPT_TIMEOUT} if they are silent.
+	 * @return whether the node has joined, in which case it knows the members and values
+	 * @throws IllegalStateException if the node has never been started
+	 * @throws GossipException for the reasons that {@link #joined()} lists
+	 */
+	public boolean awaitJoinAttempt() {
+		return this.runtime.awaitJoinAttempt();
+	}
+
+	/**
 	 * Tells the other members that this process is about to pause, for example for a heap
 	 * dump, so that they do not declare it failed meanwhile. They wait no longer than
 	 * their {@link AdvancedSettings#MAX_ANNOUNCED_PAUSE}. The pause may begin when this
@@ -147,8 +162,27 @@ public final class GossipNode implements AutoCloseable {
 	}
 
 	/**
+	 * Begins a graceful shutdown: tells the other members to stop calling this instance,
+	 * gives up its keys, and waits up to {@link Settings#SETTLING_TIME} for the listeners
+	 * and jobs of {@link Ownership}. In all other respects the node remains a working
+	 * member, so that the application can finish its requests before it calls
+	 * {@link #leave()}. Only a restart puts the node back into service. If it is not
+	 * running, this method does nothing.
+	 */
+	public void drain() {
+		this.runtime.drain();
+	}
+
+	/** Like {@link #drain()}, but without blocking. */
+	public CompletionStage<Void> drainAsync() {
+		return this.runtime.drainAsync();
+	}
+
+	/**
 	 * Leaves the cluster gracefully, so that the others report {@link MemberEvent.Left}.
-	 * This method returns when they have acknowledged it, or after
+	 * Before that, the node gives up its keys like {@link #drain()}, and lets its last
+	 * messages and values spread for up to three gossip intervals. This method returns
+	 * when the others have acknowledged the leave, or after
 	 * {@link Settings#LEAVE_TIMEOUT}. The sockets stay open until the node is halted or
 	 * closed. If the node is not running, this method does nothing.
 	 */
@@ -253,9 +287,9 @@ public final class GossipNode implements AutoCloseable {
 		}
 
 		/**
-		 * Makes the node a cluster of one that opens no sockets and ignores its seeds and
-		 * its state directory. Everything else, including limits and exceptions, is as in
-		 * a real cluster.
+		 * Makes the node a cluster of one that opens no sockets and ignores its seeds,
+		 * its quorum and its state directory. Everything else, including limits and
+		 * exceptions, is as in a real cluster.
 		 */
 		public Builder standalone() {
 			this.isStandalone = true;
@@ -289,7 +323,7 @@ public final class GossipNode implements AutoCloseable {
 			GossipConfig.Builder settings = this.config.toBuilder();
 			this.overrides.forEach((override) -> override.accept(settings));
 			if (this.isStandalone) {
-				settings.set(Settings.STATE_DIRECTORY, null);
+				settings.set(Settings.STATE_DIRECTORY, null).set(Settings.QUORUM, null);
 			}
 			GossipConfig built = settings.build();
 			EventLoopScheduler scheduler = new EventLoopScheduler("gossip-" + NodeRuntime.label(built), this.group,
@@ -300,10 +334,13 @@ public final class GossipNode implements AutoCloseable {
 		}
 
 		/**
-		 * Builds and starts a node, and waits for it to join for up to
-		 * {@link AdvancedSettings#JOIN_ATTEMPT_TIMEOUT}. If no seed has answered by then,
-		 * the node is returned anyway, and keeps trying. Listeners that subscribe
-		 * afterwards miss the first events; use {@link #build()} if they need those.
+		 * Builds and starts a node, and waits for its
+		 * {@linkplain GossipNode#awaitJoinAttempt() first attempt to join}. If that
+		 * fails, the node is returned anyway, and keeps trying. With
+		 * {@link Settings#JOIN_REQUIRED}, this method waits for up to
+		 * {@link Settings#JOIN_TIMEOUT} instead, and then throws. Listeners that
+		 * subscribe afterwards miss the first events; use {@link #build()} if they need
+		 * those.
 		 * @throws InvalidSettingException if the settings are not valid
 		 * @throws GossipException if the node cannot start or is rejected, see
 		 * {@link GossipNode#start()} and {@link GossipNode#joined()}
@@ -312,7 +349,14 @@ public final class GossipNode implements AutoCloseable {
 			GossipNode node = build();
 			try {
 				node.start();
-				node.awaitJoined(node.config().get(AdvancedSettings.JOIN_ATTEMPT_TIMEOUT));
+				Duration timeout = node.config().get(Settings.JOIN_TIMEOUT);
+				if (!node.config().get(Settings.JOIN_REQUIRED)) {
+					node.awaitJoinAttempt();
+				}
+				else if (!node.awaitJoined(timeout)) {
+					throw new GossipException("The node must join, but no seed has answered within "
+							+ timeout.toMillis() + " ms. " + String.join(" ", node.diagnostics().status().warnings()));
+				}
 				return node;
 			}
 			catch (RuntimeException | Error ex) {

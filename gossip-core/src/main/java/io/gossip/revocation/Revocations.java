@@ -22,6 +22,7 @@ import io.gossip.GossipException;
 import io.gossip.Member;
 import io.gossip.MessagesMissed;
 import io.gossip.NodeId;
+import io.gossip.ServiceMetadata;
 import io.gossip.Subscription;
 import io.gossip.Topic;
 import io.gossip.TopicMessage;
@@ -37,9 +38,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The revocations as this node knows them, and the way to change them. A revoked node
- * gets no calls and must not serve, but it stays a member, so that it learns of its
- * reinstatement. Revocation relies on that node running unmodified code, so it does not
- * contain a compromised one.
+ * gets no calls, owns no keys and must not serve, but it stays a member, so that it
+ * learns of its reinstatement. Revocation relies on that node running unmodified code, so
+ * it does not contain a compromised one.
  *
  * <p>
  * The node reads the list from the store at every {@link Settings#REVOCATION_INTERVAL},
@@ -153,6 +154,7 @@ public final class Revocations implements AutoCloseable {
 				return;
 			}
 			restore();
+			publishRefusal();
 			this.failure = null;
 			this.schedule = new ReadSchedule(this.interval, this.services.nanoTime());
 			this.reader.execute(() -> {
@@ -432,6 +434,7 @@ public final class Revocations implements AutoCloseable {
 	}
 
 	private void changed() {
+		publishRefusal();
 		for (Runnable observer : this.observers) {
 			try {
 				observer.run();
@@ -442,6 +445,17 @@ public final class Revocations implements AutoCloseable {
 		}
 		if (this.schedule != null) {
 			this.announcer.execute(() -> this.announcements.announce(this.known.list(), isConfirmed()));
+		}
+	}
+
+	/** Takes this instance out of discovery and ownership while it must not serve. */
+	private void publishRefusal() {
+		try {
+			this.cluster.updateMetadata((metadata) -> metadata.compute(ServiceMetadata.REVOKED,
+					(key, old) -> isRefusing() ? "true" : null));
+		}
+		catch (InvalidSettingException ex) {
+			this.services.reportFailure("a change of the revocations", ex);
 		}
 	}
 

@@ -24,8 +24,8 @@ import io.gossip.simulator.internal.report.Durations;
 final class SettingsParser {
 
 	/** The settings that the simulation assigns itself, or that the engine ignores. */
-	private static final Pattern IGNORED = Pattern
-		.compile("cluster|sentinels|(node|transport|security|revocation|advanced\\.(security|gauges))\\..*");
+	private static final Pattern IGNORED = Pattern.compile("cluster|sentinels|"
+			+ "(node|transport|join|ownership|security|revocation|advanced\\.(security|gauges))\\..*");
 
 	private static final SortedMap<String, Setting<?>> SETTINGS = new TreeMap<>();
 

@@ -58,7 +58,7 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 			layer("internal.seeds").uses("", "config", "internal.support").with(LOGGING, "javax.naming.."),
 			layer("internal.security").uses(ABOVE_THE_ENGINE).and("internal.crypto").with("javax.net.ssl.."),
 			layer("internal.topics").uses(ABOVE_THE_ENGINE).and("internal.events"),
-			layer("internal.ownership").uses("", "internal.support", "internal.events"),
+			layer("internal.ownership").uses("", "config", "diagnostics", "internal.support", "internal.events"),
 			layer("internal.runtime").uses(ABOVE_THE_ENGINE)
 				.and("internal.crypto", "internal.events", "internal.seeds", "internal.security", "internal.topics",
 						"internal.ownership")
@@ -70,8 +70,7 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 			layer("revocation").uses("", "config", "node", "internal.support").with(LOGGING),
 			layer("micrometer").uses("", "diagnostics", "node").with("io.micrometer.."),
 			layer("simulator..").uses(ABOVE_THE_ENGINE)
-				.and("internal.crypto", "internal.seeds", "internal.security", "internal.ownership", "internal.runtime",
-						"node"));
+				.and("internal.crypto", "internal.seeds", "internal.security", "internal.runtime", "node"));
 
 	private static Layer layer(String name) {
 		return new Layer(name, List.of(), List.of());

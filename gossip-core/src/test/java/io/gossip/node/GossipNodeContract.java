@@ -613,9 +613,9 @@ abstract class GossipNodeContract {
 		Queue<OwnerChanged> changes = new ConcurrentLinkedQueue<>();
 		ownership.watch("job", changes::add);
 		node.start();
+		eventually("the listener learns the owner", () -> !changes.isEmpty());
 		assertThat(ownership.owns("job")).isTrue();
 		assertThat(ownership.owns("any other")).isTrue();
-		eventually("the listener learns the owner", () -> !changes.isEmpty());
 		absence.of(node);
 		assertThat(ownership.owns("job")).isFalse();
 		eventually("the listener is told to stop", () -> changes.size() == 2);

@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 import io.gossip.Codec;
 import io.gossip.GossipException;
 import io.gossip.Member;
+import io.gossip.Ownership;
 import io.gossip.Subscription;
 import io.gossip.Topic;
 import io.gossip.config.GossipConfig;
@@ -90,6 +92,25 @@ class RevocationsTests {
 		one.reinstate("two");
 		assertThat(one.isRevoked("two")).isFalse();
 		assertThat(this.store.list().version()).isEqualTo(2);
+	}
+
+	@Test
+	void aRevokedNodeHandsOverItsKeysAndGetsThemBackWhenItIsReinstated() {
+		Revocations one = first(RARELY);
+		started(1);
+		Ownership revoked = this.world.node(1).cluster().ownership();
+		String key = IntStream.range(0, 100)
+			.mapToObj((i) -> "key-" + i)
+			.filter(revoked::owns)
+			.findFirst()
+			.orElseThrow();
+		one.revoke("node-1", "");
+		pass(1);
+		assertThat(revoked.owns(key)).isFalse();
+		assertThat(this.world.node(0).cluster().ownership().owns(key)).isTrue();
+		one.reinstate("node-1");
+		pass(6);
+		assertThat(revoked.owns(key)).isTrue();
 	}
 
 	@Test

@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class SettingsParserTests {
 
 	private static final List<String> OF_THE_WORLD = List.of("cluster", "node.", "transport.", "security.", "sentinels",
-			"revocation.", "advanced.security.", "advanced.gauges.");
+			"join.", "ownership.", "revocation.", "advanced.security.", "advanced.gauges.");
 
 	static List<Setting<?>> settings() {
 		return Setting.all()

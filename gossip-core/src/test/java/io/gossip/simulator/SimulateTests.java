@@ -62,7 +62,7 @@ class SimulateTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "steady", "crash", "update", "join", "leave", "partition", "pause", "loss", "restart",
-			"flap", "anomalies", "owners", "mission", "soak" })
+			"flap", "anomalies", "mission", "soak" })
 	void everyScenarioRunsAndReportsAsJson(String scenario) {
 		assertThat(run(scenario + " --nodes 6 --zones 2 --duration 40s --format json")).as(errors()).isZero();
 		String json = output();
@@ -76,7 +76,7 @@ class SimulateTests {
 	void everyScenarioIsListedOnce() {
 		assertThat(Scenarios.names()).isEqualTo(
 				"steady, crash, update, broadcast, join, leave, partition, pause, loss, restart, flap, anomalies, "
-						+ "owners, mission, soak");
+						+ "mission, soak");
 	}
 
 	@ParameterizedTest

@@ -351,10 +351,8 @@ class SimulatedApplicationTests {
 		this.world.run(SECOND);
 		SimulatedNode first = owners.iterator().next();
 		first.leave();
-		this.world.run(Duration.ofSeconds(5));
-		assertThat(owners).isEmpty();
-		this.world.run(Duration.ofSeconds(2));
-		assertThat(owners).hasSize(1);
+		this.world.run(SECOND);
+		assertThat(owners).hasSize(1).doesNotContain(first);
 		first.start();
 		this.world.run(MINUTE);
 		assertThat(owners).containsExactly(first);

@@ -1,32 +1,44 @@
 package io.gossip.internal.ownership;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
-import io.gossip.ClusterView;
 import io.gossip.GossipException;
 import io.gossip.Member;
 import io.gossip.OwnerChanged;
 import io.gossip.Ownership;
 import io.gossip.Subscription;
+import io.gossip.diagnostics.OwnershipStatus;
 import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.events.Listeners;
 import io.gossip.internal.support.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The ownership of one node. The node thread reports changes of the view, and a lane
- * compares the owners of the watched keys with those that the listeners know. Nothing is
- * queued, so a slow listener skips intermediate owners instead of falling behind.
+ * The application's side of ownership. The node thread passes in each new
+ * {@link Assignment}, and a lane compares the owners of the watched keys with those that
+ * the listeners know. Nothing is queued, so a slow listener skips intermediate owners
+ * instead of falling behind.
  */
 public final class NodeOwnership implements Ownership {
 
 	static final int WATCHES_MAX = 1000;
+
+	/** Jobs may have any number of keys, but the status shows only the first ones. */
+	private static final int JOB_KEYS_MAX = 100;
 
 	private final Scheduler scheduler;
 
@@ -40,9 +52,15 @@ public final class NodeOwnership implements Ownership {
 
 	private final Map<String, Subscription> sharedWatches = new TreeMap<>();
 
+	private final Set<Job> runningJobs = ConcurrentHashMap.newKeySet();
+
+	private final Set<String> jobKeys = ConcurrentHashMap.newKeySet();
+
 	private final AtomicBoolean isAnnouncementDue = new AtomicBoolean();
 
-	private volatile @Nullable Membership membership;
+	private volatile @Nullable Assignment assignment;
+
+	private volatile boolean isAsked;
 
 	private @Nullable Subscription settlingTimer;
 
@@ -53,42 +71,59 @@ public final class NodeOwnership implements Ownership {
 		this.subscribers = new Listeners<>(callbacks);
 	}
 
+	/** Replaces the assignment, with null if this node is not a member. */
+	void assign(@Nullable Assignment next) {
+		this.assignment = next;
+	}
+
+	/** Returns whether the application uses ownership at all. */
+	boolean isUsed() {
+		return this.isAsked || !this.watches.isEmpty();
+	}
+
 	/**
-	 * Records that this node has become a member.
-	 * @param mustSettle whether other members may have owned its keys until now
+	 * Returns a future that completes when the listeners have handled the loss of their
+	 * keys, and the jobs that are running now have returned.
 	 */
-	public void joined(ClusterView view, Member self, boolean mustSettle) {
-		SettledOwners settled = new SettledOwners();
-		if (mustSettle) {
-			settled.joined(this.scheduler.nanoTime());
+	CompletableFuture<Void> whenStopped() {
+		List<CompletableFuture<Void>> work = new ArrayList<>();
+		this.runningJobs.forEach((job) -> work.add(job.returned));
+		if (!this.watches.isEmpty()) {
+			work.add(CompletableFuture.runAsync(this::announceLosses, this.lane));
 		}
-		change(new Membership(view, self, settled));
-	}
-
-	/** Records a new view. It has no effect unless this node is a member. */
-	public void onView(ClusterView view, Member self) {
-		Membership before = this.membership;
-		if (before != null) {
-			before.settled.replaced(this.scheduler.nanoTime(), before.view);
-			change(new Membership(view, self, before.settled));
-		}
-	}
-
-	/** Records that this node is no longer a member. */
-	public void left() {
-		change(null);
-	}
-
-	private void change(@Nullable Membership next) {
-		this.membership = next;
-		announceSoon();
+		return CompletableFuture.allOf(work.toArray(CompletableFuture[]::new));
 	}
 
 	@Override
 	public boolean owns(String key) {
 		Objects.requireNonNull(key, "key");
-		Membership current = this.membership;
+		if (!this.isAsked) {
+			this.isAsked = true;
+		}
+		Assignment current = this.assignment;
 		return current != null && current.owns(this.scheduler.nanoTime(), key);
+	}
+
+	@Override
+	public boolean runIfOwner(String key, Runnable job) {
+		Objects.requireNonNull(job, "job");
+		if (this.jobKeys.size() < JOB_KEYS_MAX) {
+			this.jobKeys.add(Objects.requireNonNull(key, "key"));
+		}
+		// The job is registered first, so that a release either finds it or prevents it.
+		Job running = new Job();
+		this.runningJobs.add(running);
+		try {
+			boolean isOwner = owns(key);
+			if (isOwner) {
+				job.run();
+			}
+			return isOwner;
+		}
+		finally {
+			this.runningJobs.remove(running);
+			running.returned.complete(null);
+		}
 	}
 
 	@Override
@@ -123,36 +158,57 @@ public final class NodeOwnership implements Ownership {
 		this.sharedWatches.remove(watch.key, watch);
 	}
 
-	private void announceSoon() {
+	public OwnershipStatus status() {
+		Assignment current = this.assignment;
+		long nowNanos = this.scheduler.nanoTime();
+		Obstacle obstacle = (current != null) ? current.obstacleAt(nowNanos) : Obstacle.NOT_JOINED;
+		SortedMap<String, Optional<Member>> owners = new TreeMap<>();
+		Stream.concat(this.watches.stream().map((watch) -> watch.key), this.jobKeys.stream())
+			.forEach((key) -> owners.put(key, Optional.ofNullable(current).map((each) -> each.ownerOf(nowNanos, key))));
+		return new OwnershipStatus((obstacle != null) ? obstacle.description() : null, owners);
+	}
+
+	/** Tells the listeners about the owners that have changed. */
+	void announceSoon() {
 		if (!this.watches.isEmpty() && this.isAnnouncementDue.compareAndSet(false, true)) {
 			this.lane.execute(this::announce);
 		}
 	}
 
+	/**
+	 * Announces the lost keys before all others, and again whenever there is news,
+	 * because other instances are waiting for that work to stop.
+	 */
 	private void announce() {
+		planNextRound();
+		announceLosses();
+		for (Watch watch : this.watches) {
+			if (watch.announce(false) && this.isAnnouncementDue.get()) {
+				// The next round is already queued.
+				return;
+			}
+		}
+	}
+
+	private void announceLosses() {
+		this.watches.forEach((watch) -> watch.announce(true));
+	}
+
+	/** Comes first, because a key may settle while the listeners run. */
+	private void planNextRound() {
 		this.isAnnouncementDue.set(false);
 		if (this.settlingTimer != null) {
 			this.settlingTimer.close();
 		}
-		// Plan the next round first. A key may settle while the listeners run.
-		Membership current = this.membership;
-		long settlingNanos = (current != null) ? current.settled.nanosUntilChange(this.scheduler.nanoTime()) : -1;
-		this.settlingTimer = (settlingNanos >= 0) ? this.scheduler.schedule(settlingNanos, this::announceSoon) : null;
-		this.watches.forEach(Watch::announce);
+		Assignment current = this.assignment;
+		OptionalLong delay = (current != null) ? current.nanosUntilChange(this.scheduler.nanoTime())
+				: OptionalLong.empty();
+		this.settlingTimer = delay.isPresent() ? this.scheduler.schedule(delay.getAsLong(), this::announceSoon) : null;
 	}
 
-	/** This node as a member of a view. */
-	private record Membership(ClusterView view, Member self, SettledOwners settled) {
+	private static final class Job {
 
-		boolean owns(long nowNanos, String key) {
-			return this.settled.owns(nowNanos, this.view, this.self, key);
-		}
-
-		/** Returns the owner, or null while this node waits to take over. */
-		@Nullable Member ownerOf(long nowNanos, String key) {
-			Member owner = this.view.ownerOf(key, SettledOwners.peersOf(this.self)).orElse(null);
-			return (this.self.equals(owner) && !owns(nowNanos, key)) ? null : owner;
-		}
+		private final CompletableFuture<Void> returned = new CompletableFuture<>();
 
 	}
 
@@ -164,6 +220,8 @@ public final class NodeOwnership implements Ownership {
 
 		private @Nullable Member announced;
 
+		private boolean isLocal;
+
 		private volatile boolean isClosed;
 
 		private Watch(String key, Consumer<? super OwnerChanged> listener) {
@@ -171,16 +229,22 @@ public final class NodeOwnership implements Ownership {
 			this.listener = listener;
 		}
 
-		private void announce() {
-			Membership current = NodeOwnership.this.membership;
+		/** Calls the listener if the owner has changed, and returns whether it has. */
+		private boolean announce(boolean onlyIfLost) {
+			if (this.isClosed || (onlyIfLost && !this.isLocal)) {
+				return false;
+			}
+			Assignment current = NodeOwnership.this.assignment;
 			Member owner = (current != null) ? current.ownerOf(NodeOwnership.this.scheduler.nanoTime(), this.key)
 					: null;
-			if (!this.isClosed && !Objects.equals(owner, this.announced)) {
-				OwnerChanged change = new OwnerChanged(this.key, this.announced, owner,
-						current != null && current.self.equals(owner));
-				this.announced = owner;
-				NodeOwnership.this.callbacks.invoke(this.listener, change);
+			if (Objects.equals(owner, this.announced)) {
+				return false;
 			}
+			this.isLocal = current != null && current.self().equals(owner);
+			OwnerChanged change = new OwnerChanged(this.key, this.announced, owner, this.isLocal);
+			this.announced = owner;
+			NodeOwnership.this.callbacks.invoke(this.listener, change);
+			return true;
 		}
 
 		@Override

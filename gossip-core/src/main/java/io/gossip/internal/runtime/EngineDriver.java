@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 
 import io.gossip.Address;
@@ -97,6 +98,12 @@ final class EngineDriver implements Inbound, Effects {
 		if (this.wakeUp != null) {
 			this.wakeUp.close();
 		}
+	}
+
+	/** Reads the state of the engine, or returns null if it takes no more input. */
+	<T> @Nullable T read(Function<GossipEngine, @Nullable T> reader) {
+		GossipEngine running = this.engine;
+		return (running != null) ? reader.apply(running) : null;
 	}
 
 	/** Lets the engine handle an input that is not a packet. */

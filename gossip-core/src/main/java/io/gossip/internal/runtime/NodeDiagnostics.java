@@ -15,6 +15,7 @@ import io.gossip.Subscription;
 import io.gossip.diagnostics.Diagnostics;
 import io.gossip.diagnostics.NodeStatus;
 import io.gossip.diagnostics.Observations;
+import io.gossip.diagnostics.OwnershipStatus;
 import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.diagnostics.SecurityStatus;
 import io.gossip.diagnostics.SentinelStatus;
@@ -70,6 +71,11 @@ final class NodeDiagnostics implements Diagnostics {
 				this.counters.suspicionsRefuted(), this.counters.failures(), this.counters.failuresRefuted(),
 				this.counters.drops(), figures.duplicate(), (run != null) ? run.warnings() : List.of(),
 				(state != null) ? state.failure() : null);
+	}
+
+	@Override
+	public OwnershipStatus ownership() {
+		return this.node.ownership.status();
 	}
 
 	@Override

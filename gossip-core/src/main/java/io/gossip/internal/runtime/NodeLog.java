@@ -1,6 +1,7 @@
 package io.gossip.internal.runtime;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.EnumSet;
@@ -18,6 +19,7 @@ import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.NodeId;
 import io.gossip.ServiceMetadata;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.ProtocolObserver;
@@ -88,6 +90,8 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 
 	private boolean isOtherClusterHeard;
 
+	private boolean isProceedingAlone;
+
 	private long seedLoggedNanos;
 
 	private boolean isAddressLogged;
@@ -156,9 +160,7 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 	/** Logs that the new certificate is rejected. Any thread may call this method. */
 	public void certificateRefused(RuntimeException reason) {
 		String problem = "The new certificate cannot be used, so the old one stays. " + reason.getMessage() + ".";
-		if (this.warnings.set(NodeWarnings.Kind.CERTIFICATE_REFUSED, problem, Long.MAX_VALUE)) {
-			LOGGER.warn("Gossip node '{}': {}", this.node, problem);
-		}
+		warnOnce(NodeWarnings.Kind.CERTIFICATE_REFUSED, problem, Long.MAX_VALUE);
 	}
 
 	/**
@@ -190,14 +192,71 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 	}
 
 	void joined(ClusterView view) {
-		this.warnings.clear(NodeWarnings.Kind.NO_SEED);
-		this.warnings.clear(NodeWarnings.Kind.OTHER_KEY);
-		if (view.size() <= 1) {
-			LOGGER.info("Gossip node '{}' is the first member of cluster '{}'", this.node, this.cluster);
-		}
-		else {
+		if (view.size() > 1) {
+			reconnected();
 			LOGGER.info("Gossip node '{}' joined cluster '{}'. {}", this.node, this.cluster,
 					MembershipLog.members(view));
+		}
+		else if (!this.isProceedingAlone) {
+			reconnected();
+			LOGGER.info("Gossip node '{}' is the first member of cluster '{}'", this.node, this.cluster);
+		}
+	}
+
+	/** Clears the warnings about seeds, because this node sees other members. */
+	void reconnected() {
+		this.warnings.clear(NodeWarnings.Kind.NO_SEED);
+		this.warnings.clear(NodeWarnings.Kind.OTHER_KEY);
+	}
+
+	void proceedsAlone(Duration timeout) {
+		this.isProceedingAlone = true;
+		LOGGER.warn(
+				"Gossip node '{}' could not join through {} within {} ms (gossip.join.timeout). It now works as a"
+						+ " cluster of one, in which it owns all keys, and keeps looking for its seeds.",
+				this.node, this.seeds, timeout.toMillis());
+	}
+
+	void lacksQuorumToProceed(int quorum) {
+		LOGGER.warn("Gossip node '{}' could not join through {}, and does not work as a cluster of one, because"
+				+ " gossip.ownership.quorum is {}. It keeps trying.", this.node, this.seeds, quorum);
+	}
+
+	/** Sets the problem that keeps this node from owning keys, or clears it. */
+	void ownsNothing(@Nullable String problem) {
+		if (problem == null) {
+			this.warnings.clear(NodeWarnings.Kind.OWNS_NOTHING);
+		}
+		else {
+			warnOnce(NodeWarnings.Kind.OWNS_NOTHING, problem, Long.MAX_VALUE);
+		}
+	}
+
+	void stalledAsOwner(Duration stall) {
+		LOGGER.warn("Gossip node '{}' was stalled for about {} ms, which is longer than"
+				+ " gossip.failure-detection.tolerated-pause. It gives up its keys for the settling time, because other"
+				+ " instances may have taken them.", this.node, stall.toMillis());
+	}
+
+	void overranSettlingTime(Duration settlingTime) {
+		LOGGER.warn("Gossip node '{}' has waited {} ms for its ownership listeners and jobs, but they are still running"
+				+ " while other instances take over their keys. Let them stop sooner, or raise"
+				+ " gossip.ownership.settling-time on all instances.", this.node, settlingTime.toMillis());
+	}
+
+	/** Any thread may call this method. */
+	void metadataFull() {
+		warnOnce(NodeWarnings.Kind.METADATA_FULL,
+				"The metadata has no room to tell other members that this instance"
+						+ " takes no keys or is shutting down. Remove some of gossip.node.metadata, or raise gossip."
+						+ AdvancedSettings.MAX_METADATA_SIZE + " on all nodes.",
+				PEER_MILLIS);
+	}
+
+	/** Sets a warning, and logs it unless there already is one of its kind. */
+	private void warnOnce(NodeWarnings.Kind kind, String problem, long validMillis) {
+		if (this.warnings.set(kind, problem, validMillis)) {
+			LOGGER.warn("Gossip node '{}': {}", this.node, problem);
 		}
 	}
 
@@ -337,10 +396,7 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 		String names = MembershipLog.names(members.stream().map(Member::name).toList());
 		String problem = names + " repeatedly stopped answering for a while, which points to packet loss or pauses."
 				+ " Check the network, the CPU load and the garbage collection there.";
-		boolean isFirst = this.warnings.set(NodeWarnings.Kind.UNSTEADY_MEMBERS, problem, UNSTEADY_MILLIS);
-		if (isFirst) {
-			LOGGER.warn("Gossip node '{}': {}", this.node, problem);
-		}
+		warnOnce(NodeWarnings.Kind.UNSTEADY_MEMBERS, problem, UNSTEADY_MILLIS);
 	}
 
 	@Override

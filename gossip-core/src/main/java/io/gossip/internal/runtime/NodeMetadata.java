@@ -2,6 +2,7 @@ package io.gossip.internal.runtime;
 
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -44,19 +45,27 @@ final class NodeMetadata {
 	}
 
 	/**
-	 * Returns the settings for the engine, whose metadata also has the start time if
-	 * there is room for it.
+	 * Returns the settings for the engine, whose metadata also has the entries of the
+	 * runtime. If there is no room for all, the start time is omitted first.
+	 * @param additions adds the entries other than the start time
+	 * @param onFull called if there is no room for those either
 	 */
-	GossipConfig withStartTime(Instant started) {
+	GossipConfig published(Instant started, Consumer<Map<String, String>> additions, Runnable onFull) {
 		GossipConfig current = this.config;
-		Map<String, String> all = new TreeMap<>(current.get(Settings.METADATA));
+		Map<String, String> needed = new TreeMap<>(current.get(Settings.METADATA));
+		additions.accept(needed);
+		Map<String, String> all = new TreeMap<>(needed);
 		all.putIfAbsent(ServiceMetadata.STARTED, started.truncatedTo(ChronoUnit.SECONDS).toString());
-		try {
-			return current.toBuilder().set(Settings.METADATA, all).build();
+		for (Map<String, String> metadata : List.of(all, needed)) {
+			try {
+				return current.toBuilder().set(Settings.METADATA, metadata).build();
+			}
+			catch (InvalidSettingException ex) {
+				// Try with fewer entries.
+			}
 		}
-		catch (InvalidSettingException ex) {
-			return current;
-		}
+		onFull.run();
+		return current;
 	}
 
 }

@@ -18,6 +18,7 @@ import io.gossip.ClusterEvent;
 import io.gossip.ClusterValueChanged;
 import io.gossip.ClusterView;
 import io.gossip.GossipException;
+import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.NodeEvent;
 import io.gossip.NodePhase;
@@ -27,6 +28,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.ownership.Candidacy;
 import io.gossip.internal.protocol.CompositeObserver;
 import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.engine.EngineSetup;
@@ -45,10 +47,13 @@ import org.jspecify.annotations.Nullable;
  * instance number. It passes what the engine reports to the features of the
  * {@link NodeRuntime}. Only the node thread calls the methods, unless noted.
  */
-final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, ProtocolObserver {
+final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy.Node, ProtocolObserver {
 
 	/** The engine ends a leave itself at its timeout. This is only a safety net. */
 	private static final Duration LEAVE_SLACK = Duration.ofSeconds(1);
+
+	/** A message or value is passed on for this many gossip intervals before a leave. */
+	private static final int LINGER_INTERVALS = 3;
 
 	private final NodeRuntime node;
 
@@ -68,17 +73,27 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, ProtocolO
 
 	private final SeedSearch search;
 
+	private final Candidacy candidacy;
+
 	private final ViewExchange exchange;
 
 	private final @Nullable StateKeeper keeper;
 
 	private final CompletableFuture<Void> joined;
 
+	/** Completes when the node has joined, or its first attempt to join has failed. */
+	private final CompletableFuture<Void> attempted = new CompletableFuture<>();
+
+	private final CompletableFuture<Void> drained = new CompletableFuture<>();
+
 	private final CompletableFuture<Void> left = new CompletableFuture<>();
 
 	private final CompletableFuture<Future<?>> released = new CompletableFuture<>();
 
 	private volatile @Nullable PublishedState state;
+
+	/** When the last message or value of this node has had the time to spread. */
+	private long spreadNanos;
 
 	private boolean isEnded;
 
@@ -97,6 +112,10 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, ProtocolO
 		this.driver = new EngineDriver(node.scheduler, endpoint, this.observer, this);
 		this.search = new SeedSearch((node.seeds != null) ? SeedResolver.ofHost(node.seeds, own)::resolve : null,
 				node.scheduler, this, this.log, config.get(AdvancedSettings.HEALING_INTERVAL).toNanos());
+		boolean hasFixedPort = config.get(Settings.PORT) != 0 || config.get(Settings.ADVERTISE_PORT) != 0;
+		this.candidacy = new Candidacy(node.scheduler, node.ownership, this, config,
+				hasFixedPort && endpoint.hasPeers());
+		this.spreadNanos = node.scheduler.nanoTime();
 		this.exchange = new ViewExchange(node.scheduler, node.callbacks.newLane(), () -> state().view(),
 				(to, body, written) -> this.driver.send("ask for a view", to, body, written),
 				config.get(AdvancedSettings.MAX_FRAME_SIZE) - WireLimits.DIRECT_OVERHEAD_BYTES - 32, this.observer);
@@ -125,7 +144,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, ProtocolO
 	}
 
 	private void open(Versions kept, Consumer<NodeRun> onOpen) {
-		GossipConfig config = this.node.metadata.withStartTime(this.started);
+		GossipConfig config = publishedConfig();
 		RandomGenerator random = this.node.scheduler.random();
 		GossipEngine engine = this.node.engines.apply(new EngineSetup(config, this.node.id, random.nextInt(), this.name,
 				this.endpoint.addresses().advertised(), new SplittableRandom(random.nextLong()),
@@ -143,6 +162,29 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, ProtocolO
 		this.node.gauges.started();
 		afterStep(engine, List.of(), List.of(), List.of());
 		this.search.start();
+		this.node.scheduler.schedule(config.get(Settings.JOIN_TIMEOUT).toNanos(), () -> {
+			var unused = this.attempted.thenRun(this::onJoinTimeout);
+		});
+	}
+
+	private void onJoinTimeout() {
+		GossipConfig config = this.node.config;
+		if (config.get(Settings.JOIN_REQUIRED)) {
+			return;
+		}
+		this.driver.input((engine, nowNanos) -> {
+			if (engine.phase() != NodePhase.JOINING) {
+				return;
+			}
+			if (config.get(Settings.QUORUM) > 1) {
+				this.log.lacksQuorumToProceed(config.get(Settings.QUORUM));
+				return;
+			}
+			engine.proceedAlone(nowNanos);
+			if (engine.phase() == NodePhase.JOINED && engine.view().size() <= 1) {
+				this.log.proceedsAlone(config.get(Settings.JOIN_TIMEOUT));
+			}
+		});
 	}
 
 	@Override
@@ -152,8 +194,60 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, ProtocolO
 	}
 
 	@Override
-	public boolean isAlone() {
-		return state().view().size() <= 1;
+	public void onNoAddress() {
+		this.attempted.complete(null);
+	}
+
+	@Override
+	public void ping(Address seed) {
+		this.driver.input((engine, nowNanos) -> engine.pingSeed(nowNanos, seed));
+	}
+
+	@Override
+	public ClusterView view() {
+		return state().view();
+	}
+
+	@Override
+	public Member self() {
+		return state().self();
+	}
+
+	@Override
+	public void sendRecord(List<Member> receivers) {
+		this.driver.input((engine, nowNanos) -> engine.sendRecord(nowNanos, receivers));
+	}
+
+	@Override
+	public void sendHeartbeats(List<Member> members) {
+		this.driver.input((engine, nowNanos) -> engine.sendHeartbeats(nowNanos, members));
+	}
+
+	@Override
+	public @Nullable Long reachedNanos(Member member) {
+		return this.driver.read((engine) -> engine.reachedNanos(member));
+	}
+
+	@Override
+	public void warn(@Nullable String problem) {
+		this.log.ownsNothing(problem);
+	}
+
+	@Override
+	public void onStalled(Duration stall) {
+		this.log.stalledAsOwner(stall);
+	}
+
+	@Override
+	public void onOverrun(Duration settlingTime) {
+		this.log.overranSettlingTime(settlingTime);
+	}
+
+	/** Passes a message or a value to the engine, which spreads it to all members. */
+	void spread(String action, EngineDriver.Request request) {
+		this.driver.request(action, request);
+		this.spreadNanos = this.node.scheduler.nanoTime()
+				+ LINGER_INTERVALS * this.node.config.get(AdvancedSettings.GOSSIP_INTERVAL).toNanos();
 	}
 
 	/**
@@ -161,7 +255,8 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, ProtocolO
 	 * has ended, any thread may call this method, which then only updates the local
 	 * member.
 	 */
-	void publishMetadata() {
+	@Override
+	public void publishMetadata() {
 		this.driver.input((engine, nowNanos) -> {
 			SortedMap<String, String> metadata = metadata();
 			Map<String, String> published = engine.self().metadata();
@@ -179,7 +274,11 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, ProtocolO
 	}
 
 	private SortedMap<String, String> metadata() {
-		return new TreeMap<>(this.node.metadata.withStartTime(this.started).get(Settings.METADATA));
+		return new TreeMap<>(publishedConfig().get(Settings.METADATA));
+	}
+
+	private GossipConfig publishedConfig() {
+		return this.node.metadata.published(this.started, this.candidacy::describe, this.log::metadataFull);
 	}
 
 	/** An engine that the simulator started by itself has published no start time. */
@@ -202,7 +301,10 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, ProtocolO
 		published.publish(engine);
 		// A node that stops being a member must not announce the owners of its last view.
 		if (published.view() != view && engine.phase() == NodePhase.JOINED) {
-			this.node.ownership.onView(published.view(), published.self());
+			this.candidacy.onView(events);
+			if (view.size() <= 1 && published.view().size() > 1) {
+				this.driver.input(GossipEngine::catchUp);
+			}
 		}
 		// The engine is stopped until the first lookup of the seeds has finished.
 		NodePhase idle = this.left.isDone() ? NodePhase.LEFT : NodePhase.JOINING;
@@ -237,11 +339,10 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, ProtocolO
 		NodePhase previous = published.phase();
 		if (phase != previous) {
 			if (phase == NodePhase.JOINED) {
-				boolean mustSettle = previous == NodePhase.JOINING && published.view().size() > 1;
-				this.node.ownership.joined(published.view(), published.self(), mustSettle);
+				this.candidacy.joined(previous == NodePhase.STOPPED);
 			}
 			else {
-				this.node.ownership.left();
+				this.candidacy.left();
 			}
 			published.phase(phase);
 		}
@@ -265,11 +366,21 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, ProtocolO
 				// Nobody waits for the other phases.
 			}
 		}
+		if (phase != NodePhase.JOINING) {
+			this.attempted.complete(null);
+		}
 	}
 
 	private void publish(ClusterEvent event) {
 		if (event instanceof MemberEvent change) {
 			this.log.checkMetadata(change);
+		}
+		if (event instanceof MemberEvent.Suspected || event instanceof MemberEvent.Failed
+				|| event instanceof MemberEvent.Left) {
+			this.search.onMemberLost();
+		}
+		else if (event instanceof NodeEvent.Reconnected) {
+			this.log.reconnected();
 		}
 		this.node.topics.onEvent(event);
 		this.node.events.publish(event);
@@ -291,6 +402,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, ProtocolO
 		if (mismatch != null) {
 			this.joined.completeExceptionally(new GossipException.NotTrusted(mismatch));
 		}
+		this.attempted.complete(null);
 	}
 
 	@Override
@@ -298,23 +410,46 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, ProtocolO
 		this.node.topics.onStall(stallNanos);
 	}
 
-	/** Begins to leave. Any thread may call this method. */
+	/** Begins to take the node out of service. Any thread may call this method. */
+	CompletableFuture<Void> drain() {
+		boolean isAccepted = this.node.scheduler.execute(() -> {
+			var unused = this.candidacy.drain().thenRun(() -> this.drained.complete(null));
+		});
+		return isAccepted ? this.drained : CompletableFuture.completedFuture(null);
+	}
+
+	/**
+	 * Begins to leave, after the work on keys has stopped and the last messages have been
+	 * sent. Any thread may call this method.
+	 */
 	CompletableFuture<Void> leave() {
 		boolean isAccepted = this.node.scheduler.execute(() -> {
-			this.driver.input(GossipEngine::leave);
-			if (state().phase() == NodePhase.LEAVING) {
-				this.node.scheduler.schedule(this.node.config.get(Settings.LEAVE_TIMEOUT).plus(LEAVE_SLACK).toNanos(),
-						() -> this.left.complete(null));
-				return;
-			}
-			// A node that is still looking up its seeds must not join when it finds them.
-			this.search.end();
-			if (state().phase() == NodePhase.JOINING) {
-				announce(enter(NodePhase.LEFT), NodePhase.LEFT);
-			}
-			this.left.complete(null);
+			var unused = this.candidacy.withdraw().thenRun(() -> {
+				long lingerNanos = this.spreadNanos - this.node.scheduler.nanoTime();
+				if (lingerNanos > 0 && view().size() > 1) {
+					this.node.scheduler.schedule(lingerNanos, this::sayGoodbye);
+				}
+				else {
+					sayGoodbye();
+				}
+			});
 		});
 		return isAccepted ? this.left : CompletableFuture.completedFuture(null);
+	}
+
+	private void sayGoodbye() {
+		this.driver.input(GossipEngine::leave);
+		if (state().phase() == NodePhase.LEAVING) {
+			this.node.scheduler.schedule(this.node.config.get(Settings.LEAVE_TIMEOUT).plus(LEAVE_SLACK).toNanos(),
+					() -> this.left.complete(null));
+			return;
+		}
+		// A node that is still looking up its seeds must not join when it finds them.
+		this.search.end();
+		if (state().phase() == NodePhase.JOINING) {
+			announce(enter(NodePhase.LEFT), NodePhase.LEFT);
+		}
+		this.left.complete(null);
 	}
 
 	@Override
@@ -365,7 +500,12 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, ProtocolO
 			announce(enter(phase), phase);
 			this.joined.completeExceptionally(new GossipException("The node was stopped before it had joined"));
 		}
+		this.drained.complete(null);
 		this.left.complete(null);
+	}
+
+	CompletableFuture<Void> attempted() {
+		return this.attempted;
 	}
 
 	/** Returns the copy of the engine's state, which any thread may read. */

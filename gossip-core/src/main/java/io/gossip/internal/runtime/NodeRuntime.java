@@ -213,6 +213,16 @@ public final class NodeRuntime {
 		}
 	}
 
+	public boolean awaitJoinAttempt() {
+		try {
+			this.calls.await(startedRun().attempted(), this.config.get(Settings.JOIN_TIMEOUT));
+		}
+		catch (TimeoutException ex) {
+			return false;
+		}
+		return awaitJoined(Duration.ZERO);
+	}
+
 	public void announcePause(Duration pause) {
 		if (pause.isNegative() || pause.isZero()) {
 			throw new IllegalArgumentException("The pause must be longer than zero, not " + pause);
@@ -222,18 +232,34 @@ public final class NodeRuntime {
 			.input((engine, nowNanos) -> engine.announcePause(nowNanos, pauseNanos))));
 	}
 
+	public void drain() {
+		this.calls.checkMayBlock();
+		this.scheduler.awaitQuietly(begin(NodeRun::drain), shutdownTimeout());
+	}
+
+	public CompletionStage<Void> drainAsync() {
+		return NodeCalls.completedBy(this.scheduler::executeInBackground, begin(NodeRun::drain));
+	}
+
 	public void leave() {
 		this.calls.checkMayBlock();
-		this.scheduler.awaitQuietly(beginToLeave(), this.config.get(Settings.LEAVE_TIMEOUT).plus(NodeCalls.TIMEOUT));
+		this.scheduler.awaitQuietly(begin(NodeRun::leave), shutdownTimeout());
+	}
+
+	/** The steps of a shutdown end by themselves, unless the node thread is stuck. */
+	private Duration shutdownTimeout() {
+		return this.config.get(Settings.SETTLING_TIME)
+			.plus(this.config.get(Settings.LEAVE_TIMEOUT))
+			.plus(NodeCalls.TIMEOUT);
 	}
 
 	public CompletionStage<Void> leaveAsync() {
-		return NodeCalls.completedBy(this.scheduler::executeInBackground, beginToLeave());
+		return NodeCalls.completedBy(this.scheduler::executeInBackground, begin(NodeRun::leave));
 	}
 
-	private CompletableFuture<Void> beginToLeave() {
+	private CompletableFuture<Void> begin(Function<NodeRun, CompletableFuture<Void>> step) {
 		NodeRun current = activeRun();
-		return (current != null) ? current.leave() : CompletableFuture.completedFuture(null);
+		return (current != null) ? step.apply(current) : CompletableFuture.completedFuture(null);
 	}
 
 	public void halt() {
@@ -247,8 +273,7 @@ public final class NodeRuntime {
 		if (!this.isClosed.compareAndSet(false, true)) {
 			// The thread that closes the node waits for its listeners, not vice versa.
 			if (!this.scheduler.isNodeThread() && !this.callbacks.isInLane()) {
-				this.scheduler.awaitQuietly(this.terminated,
-						this.config.get(Settings.LEAVE_TIMEOUT).plus(NodeCalls.TIMEOUT));
+				this.scheduler.awaitQuietly(this.terminated, shutdownTimeout());
 			}
 			return;
 		}
@@ -332,7 +357,7 @@ public final class NodeRuntime {
 		public void broadcast(String topic, byte[] payload) {
 			String action = "publish on topic '" + topic + "'";
 			byte[] body = MessageBody.encode(topic, payload);
-			running(action).driver().request(action, (engine, nowNanos) -> engine.broadcast(nowNanos, body));
+			running(action).spread(action, (engine, nowNanos) -> engine.broadcast(nowNanos, body));
 		}
 
 		@Override

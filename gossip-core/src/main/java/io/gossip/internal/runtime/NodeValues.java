@@ -100,8 +100,7 @@ final class NodeValues implements ClusterValues {
 		}
 		String action = "change the value '" + key + "'";
 		return NodeCalls.Call.of(() -> this.node.running(action)
-			.driver()
-			.request(action, (engine, nowNanos) -> engine.putValue(nowNanos, key, value)));
+			.spread(action, (engine, nowNanos) -> engine.putValue(nowNanos, key, value)));
 	}
 
 	@Override

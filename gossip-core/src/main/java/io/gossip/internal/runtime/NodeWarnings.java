@@ -52,7 +52,13 @@ final class NodeWarnings {
 		UNSTEADY_MEMBERS,
 
 		/** A member publishes an invalid HTTP host or port. */
-		INVALID_METADATA
+		INVALID_METADATA,
+
+		/** The metadata of this node has no room for the entries of the library. */
+		METADATA_FULL,
+
+		/** This node owns no keys, for a reason that nobody has chosen. */
+		OWNS_NOTHING
 
 	}
 

@@ -7,6 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.gossip.Address;
+import io.gossip.ClusterView;
+import io.gossip.MemberState;
 import io.gossip.Subscription;
 import io.gossip.internal.seeds.SeedResolver;
 import io.gossip.internal.support.Scheduler;
@@ -20,6 +22,13 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * A node without seeds forms a cluster of its own at once. If it has seeds but none of
  * them resolves yet, it keeps looking.
+ *
+ * <p>
+ * A seed that restarts while no other seed runs cannot find the cluster, so the cluster
+ * must find it. For a minute after the loss of any member, a node that sees none of its
+ * seeds therefore pings them twice a second. It cannot tell whether the lost member was
+ * the seed, because a seed such as {@code localhost} is not the address that it
+ * advertises.
  */
 final class SeedSearch {
 
@@ -31,6 +40,15 @@ final class SeedSearch {
 
 	/** Seeds without addresses. An empty list would mean that there are no seeds. */
 	private static final List<Address> NOWHERE = List.of(EngineDriver.NOWHERE);
+
+	private static final long HURRY_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+	private static final long PING_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(500);
+
+	/** In larger clusters, all members together ping a seed ten times per second. */
+	private static final long PING_NANOS_PER_MEMBER = TimeUnit.MILLISECONDS.toNanos(100);
+
+	private static final int PINGED_SEEDS_MAX = 8;
 
 	private final @Nullable Supplier<SeedResolver.Seeds> resolver;
 
@@ -48,6 +66,12 @@ final class SeedSearch {
 
 	private Subscription nextLookup = () -> {
 	};
+
+	private List<Address> seeds = List.of();
+
+	private boolean isHurrying;
+
+	private long hurryEndNanos;
 
 	private boolean isBegun;
 
@@ -86,11 +110,51 @@ final class SeedSearch {
 		after(retryDelayNanos / 2, this::lookUp);
 	}
 
-	private void begin(List<Address> seeds) {
+	private void begin(List<Address> found) {
 		if (!this.isEnded && !this.isBegun) {
 			this.isBegun = true;
-			this.node.join(seeds);
+			join(found);
+			if (found.equals(NOWHERE)) {
+				this.node.onNoAddress();
+			}
 		}
+	}
+
+	private void join(List<Address> found) {
+		this.seeds = found;
+		this.node.join(found);
+	}
+
+	/** Handles a member that is suspected, has failed or has left. */
+	void onMemberLost() {
+		this.hurryEndNanos = this.scheduler.nanoTime() + HURRY_NANOS;
+		if (!this.isHurrying && this.resolver != null) {
+			this.isHurrying = true;
+			this.scheduler.execute(() -> hurry(0));
+		}
+	}
+
+	private void hurry(int round) {
+		ClusterView view = this.node.view();
+		long delayNanos = Math.max(PING_NANOS_MIN, view.size() * PING_NANOS_PER_MEMBER);
+		// The engine itself pings a seed after each pause.
+		this.isHurrying = !this.isEnded && this.scheduler.nanoTime() - this.hurryEndNanos < 0
+				&& delayNanos < this.pauseNanos;
+		if (!this.isHurrying) {
+			return;
+		}
+		boolean seesSeed = view.all()
+			.stream()
+			.anyMatch(
+					(status) -> status.state() == MemberState.ALIVE && this.seeds.contains(status.member().address()));
+		if (!seesSeed && !this.seeds.isEmpty()) {
+			this.seeds.stream().limit(PINGED_SEEDS_MAX).forEach(this.node::ping);
+			if (round % 2 == 1) {
+				// A restarted container may have another address.
+				lookUp();
+			}
+		}
+		this.scheduler.schedule(delayNanos, () -> hurry(round + 1));
 	}
 
 	private void lookUp() {
@@ -119,13 +183,13 @@ final class SeedSearch {
 		}
 		else if (isUsable) {
 			// This may be an empty list: the node must stop contacting removed seeds.
-			this.node.join(found.addresses());
+			join(found.addresses());
 		}
 	}
 
 	/** Seeds may get new addresses, which the node needs after a partition. */
 	private void lookUpAgain() {
-		if (this.node.isAlone() || ++this.pausesInCompany >= PAUSES_IN_COMPANY) {
+		if (this.node.view().size() <= 1 || ++this.pausesInCompany >= PAUSES_IN_COMPANY) {
 			this.pausesInCompany = 0;
 			lookUp();
 		}
@@ -147,8 +211,12 @@ final class SeedSearch {
 		/** Sets the addresses of the seeds. The first call begins the join. */
 		void join(List<Address> seeds);
 
-		/** Returns whether the node sees no other member. */
-		boolean isAlone();
+		/** Reports that the join begins without the address of any seed. */
+		void onNoAddress();
+
+		void ping(Address seed);
+
+		ClusterView view();
 
 	}
 

@@ -27,6 +27,11 @@ public final class StandaloneTransport implements Transport {
 			}
 
 			@Override
+			public boolean hasPeers() {
+				return false;
+			}
+
+			@Override
 			public void open(Host host) {
 			}
 

@@ -35,6 +35,11 @@ public interface Transport {
 		/** Returns the bound and the advertised address. Any thread may call this. */
 		OwnAddresses addresses();
 
+		/** Returns whether any other node can reach this endpoint. */
+		default boolean hasPeers() {
+			return true;
+		}
+
 		/** Begins to pass received packets to the host. */
 		void open(Host host);
 

@@ -2,177 +2,428 @@ package io.gossip.internal.ownership;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
 
-import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.MemberState;
-import io.gossip.MemberStatus;
 import io.gossip.OwnerChanged;
+import io.gossip.Ownership;
 import io.gossip.Subscription;
-import io.gossip.internal.events.Callbacks;
-import io.gossip.internal.support.Scheduler;
-import io.gossip.testing.VirtualTime;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
+import io.gossip.diagnostics.OwnershipStatus;
+import io.gossip.simulator.SimulatedNode;
+import io.gossip.simulator.Simulation;
+import io.gossip.simulator.SimulationBuilder;
+import io.gossip.testing.CapturedLog;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import static io.gossip.testing.TestNodes.warningsOf;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.fail;
 
-/** Tests when a new owner may begin, and which events tell of it. */
+/** When instances start and stop working on keys, in simulated clusters. */
 class OwnershipTests {
 
-	private static final Member SELF = member("self", "orders");
+	private static final List<String> KEYS = IntStream.range(0, 300).mapToObj((i) -> "key-" + i).toList();
 
-	private static final Member OTHER = member("other", "orders");
+	private static final Duration MOMENT = Duration.ofMillis(100);
 
-	private static final ClusterView BOTH = view(SELF, OTHER);
+	private static final Duration MINUTE = Duration.ofMinutes(1);
 
-	private static final ClusterView ALONE = view(SELF);
+	private final List<OwnerChanged> events = new ArrayList<>();
 
-	/** A key that the other member owns while it is there. */
-	private static final String THEIRS = keyOf(OTHER);
+	private final GossipConfig.Builder config = GossipConfig.builder().metadata("service", "orders");
 
-	private static final String OURS = keyOf(SELF);
+	private SimulationBuilder builder = Simulation.builder();
 
-	private final SettledOwners settled = new SettledOwners();
+	private Simulation world;
 
-	private final VirtualTime time = new VirtualTime();
-
-	private final Scheduler scheduler = this.time.newScheduler();
-
-	private final NodeOwnership ownership = new NodeOwnership(this.scheduler, new Callbacks(this.scheduler));
-
-	private ClusterView view = BOTH;
-
-	private long nowNanos;
-
-	private static Member member(String name, String service) {
-		return Member.of(name, "10.0.0.7:7946", Map.of("service", service));
+	private void start(int nodes) {
+		this.world = this.builder.nodes(nodes).config(this.config.build()).build();
+		this.world.nodes().forEach(SimulatedNode::cluster);
+		this.world.startAll();
+		this.world.run(Duration.ofSeconds(20));
 	}
 
-	private static ClusterView view(Member... members) {
-		return ClusterView.of(Arrays.stream(members)
-			.map((member) -> new MemberStatus(member, MemberState.ALIVE, 1))
-			.toArray(MemberStatus[]::new));
+	private SimulatedNode node(int index) {
+		return this.world.node(index);
 	}
 
-	private static String keyOf(Member owner) {
-		int number = 0;
-		while (!BOTH.ownerOf("key-" + number, "orders").orElseThrow().equals(owner)) {
-			number++;
-		}
-		return "key-" + number;
+	private void run(double seconds) {
+		this.world.run(Duration.ofMillis(Math.round(1000 * seconds)));
 	}
 
-	private void see(ClusterView next) {
-		this.settled.replaced(this.nowNanos, this.view);
-		this.view = next;
+	private static Ownership ownership(SimulatedNode node) {
+		return node.cluster().ownership();
 	}
 
-	private void passMillis(long millis) {
-		this.nowNanos += TimeUnit.MILLISECONDS.toNanos(millis);
+	private static List<String> keysOf(SimulatedNode node) {
+		return KEYS.stream().filter(ownership(node)::owns).toList();
 	}
 
-	private boolean owns(String key) {
-		return this.settled.owns(this.nowNanos, this.view, SELF, key);
+	/** Returns the owned keys, once for each of their owners. */
+	private List<String> ownedKeys() {
+		return this.world.nodes().stream().flatMap((node) -> keysOf(node).stream()).toList();
 	}
 
-	@Test
-	void aNewOwnerWaitsFiveSecondsAndKeepsItsOtherKeys() {
-		assertThat(owns(OURS)).isTrue();
-		assertThat(owns(THEIRS)).isFalse();
-		see(ALONE);
-		passMillis(4999);
-		assertThat(owns(OURS)).isTrue();
-		assertThat(owns(THEIRS)).isFalse();
-		passMillis(1);
-		assertThat(owns(THEIRS)).isTrue();
-		see(BOTH);
-		assertThat(owns(THEIRS)).as("at once, if the other is back").isFalse();
+	private void assertThatEachKeyHasOneOwner() {
+		assertThat(ownedKeys()).hasSameSizeAs(KEYS).doesNotHaveDuplicates();
 	}
 
-	@Test
-	void aNewOwnerWaitsFiveSecondsAlsoIfTheViewHasChangedShortlyBefore() {
-		see(view(SELF, OTHER, member("visitor", "quotes")));
-		passMillis(900);
-		see(ALONE);
-		passMillis(4999);
-		assertThat(owns(THEIRS)).isFalse();
-		passMillis(1);
-		assertThat(owns(THEIRS)).isTrue();
+	private static void block(SimulatedNode node, int seconds) {
+		assertThatExceptionOfType(TimeoutException.class).isThrownBy(
+				() -> node.gossipNode().services().await(new CompletableFuture<>(), Duration.ofSeconds(seconds)));
+	}
+
+	private void runUntilSeenAs(MemberState state, SimulatedNode member, SimulatedNode observer) {
+		assertThat(this.world.runUntil((now) -> observer.stateOf(member) == state, MINUTE)).isTrue();
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 5, 12 })
+	void afterACrashTheSuccessorWaitsForTheSettlingTimeAndKeepsItsOtherKeys(int settlingSeconds) {
+		this.config.set(Settings.SETTLING_TIME, Duration.ofSeconds(settlingSeconds));
+		start(2);
+		List<String> own = keysOf(node(0));
+		node(1).crash();
+		runUntilSeenAs(MemberState.FAILED, node(1), node(0));
+		run(settlingSeconds - 0.02);
+		assertThat(keysOf(node(0))).isNotEmpty().isEqualTo(own);
+		run(0.02);
+		assertThat(keysOf(node(0))).isEqualTo(KEYS);
 	}
 
 	@Test
-	void aPreviousOwnerCountsAlsoIfTheViewChangesAllTheTime() {
-		for (int i = 0; i < 100; i++) {
-			see(view(SELF, OTHER, member("visitor-" + i, "quotes")));
-			passMillis(100);
-		}
-		see(ALONE);
-		for (int i = 0; i < 49; i++) {
-			passMillis(100);
-			assertThat(owns(THEIRS)).isFalse();
-			see(view(SELF, member("visitor-" + i, "quotes")));
-		}
-		passMillis(1100);
-		assertThat(owns(THEIRS)).isTrue();
-		assertThat(this.settled.size()).isLessThanOrEqualTo(6);
+	void aNewInstanceWaitsForTheSettlingTimeWhileItsPredecessorStopsAtOnce() {
+		start(2);
+		SimulatedNode fresh = this.world.addNode();
+		fresh.cluster();
+		fresh.start();
+		run(4.9);
+		assertThat(keysOf(fresh)).isEmpty();
+		assertThat(ownedKeys()).hasSizeBetween(150, 250);
+		run(0.2);
+		assertThatEachKeyHasOneOwner();
 	}
 
 	@Test
-	void aNodeThatHasJoinedOthersOwnsNothingForFiveSeconds() {
-		this.settled.joined(this.nowNanos);
-		assertThat(owns(OURS)).isFalse();
-		passMillis(5000);
-		assertThat(owns(OURS)).isTrue();
-	}
-
-	@Test
-	void membersOfOtherServicesOwnNoneOfOurKeys() {
-		this.view = view(SELF, member("a", "quotes"), member("b", "quotes"), member("c", "quotes"));
-		for (int key = 0; key < 20; key++) {
-			assertThat(owns("key-" + key)).isTrue();
-		}
-	}
-
-	@Test
-	void eachMoveIsAnEventAndAWaitingNodeIsNoOwner() {
-		List<OwnerChanged> events = new ArrayList<>();
-		this.ownership.subscribe((event) -> {
+	void eachMoveIsAnEventAndAnExceptionOfOneListenerHidesNone() {
+		start(2);
+		String key = keysOf(node(1)).get(0);
+		Member self = node(0).cluster().localMember();
+		Member other = node(1).cluster().localMember();
+		ownership(node(0)).subscribe((event) -> {
 			throw new IllegalStateException("thrown by the test");
 		});
-		this.ownership.subscribe(events::add);
-		this.ownership.watch(THEIRS);
-		Subscription watch = this.ownership.watch(THEIRS);
-		this.ownership.joined(BOTH, SELF, false);
-		this.time.runDue();
-		this.ownership.onView(view(SELF, OTHER), SELF);
-		this.time.runDue();
-		this.ownership.onView(ALONE, SELF);
-		this.time.run(Duration.ofMillis(4999));
-		assertThat(events).hasSize(2);
-		this.time.run(Duration.ofMillis(1));
-		this.ownership.onView(BOTH, SELF);
-		this.time.runDue();
+		ownership(node(0)).subscribe(this.events::add);
+		ownership(node(0)).watch(key);
+		Subscription watch = ownership(node(0)).watch(key);
+		node(1).crash();
+		run(20);
+		node(1).start();
+		run(20);
 		watch.close();
-		this.ownership.onView(ALONE, SELF);
-		this.time.run(Duration.ofMinutes(1));
-		assertThat(events).containsExactly(new OwnerChanged(THEIRS, null, OTHER, false),
-				new OwnerChanged(THEIRS, OTHER, null, false), new OwnerChanged(THEIRS, null, SELF, true),
-				new OwnerChanged(THEIRS, SELF, OTHER, false));
+		node(1).crash();
+		run(20);
+		assertThat(this.events).containsExactly(new OwnerChanged(key, null, other, false),
+				new OwnerChanged(key, other, null, false), new OwnerChanged(key, null, self, true),
+				new OwnerChanged(key, self, other, false));
 	}
 
 	@Test
 	void aSlowListenerSkipsIntermediateOwners() {
-		List<OwnerChanged> events = new ArrayList<>();
-		this.ownership.watch(THEIRS, events::add);
-		this.ownership.joined(ALONE, SELF, false);
-		this.ownership.onView(BOTH, SELF);
-		this.time.run(Duration.ofMinutes(1));
-		assertThat(events).containsExactly(new OwnerChanged(THEIRS, null, OTHER, false));
-		assertThat(this.time.pending()).as("nothing polls").isZero();
+		start(2);
+		String key = keysOf(node(1)).get(0);
+		ownership(node(0)).watch(key, (change) -> {
+			if (this.events.add(change) && this.events.size() == 1) {
+				node(1).crash();
+				block(node(0), 30);
+			}
+		});
+		run(60);
+		assertThat(this.events).extracting(OwnerChanged::owner)
+			.containsExactly(node(1).cluster().localMember(), node(0).cluster().localMember());
+	}
+
+	@Test
+	void listenersHearOfLostKeysBeforeAllOtherChanges() {
+		start(3);
+		List<String> lost = keysOf(node(0)).subList(0, 5);
+		keysOf(node(1)).forEach((key) -> ownership(node(0)).watch(key, this.events::add));
+		lost.forEach((key) -> ownership(node(0)).watch(key, this.events::add));
+		run(1);
+		this.events.clear();
+		node(0).crash();
+		run(1);
+		assertThat(this.events).extracting(OwnerChanged::key).startsWith(lost.toArray(String[]::new));
+	}
+
+	@Test
+	void theKeysOfADarkZoneMoveWithinTheSettlingTimeOfZoneUnreachable() {
+		this.builder = this.builder.zones(3);
+		start(15);
+		assertThatEachKeyHasOneOwner();
+		this.world.failZone(2);
+		assertThat(this.world.runUntil((now) -> now.nodes()
+			.stream()
+			.filter(SimulatedNode::isRunning)
+			.noneMatch((node) -> node.view().unreachableZones().isEmpty()), Duration.ofSeconds(10))).isTrue();
+		run(5);
+		assertThatEachKeyHasOneOwner();
+		List<String> keys = keysOf(node(0));
+		assertThat(this.world.runUntil((now) -> !keysOf(node(0)).equals(keys) || now.now().toMinutes() >= 8,
+				Duration.ofMinutes(10)))
+			.isTrue();
+		assertThat(this.world.now()).as("the later failure of its members moves no key").hasMinutes(8);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "service.ready,false", "service.status,OUT_OF_SERVICE", "service.revoked,true" })
+	void anInstanceThatGetsNoCallsHandsOverItsKeysAtOnceAndGetsThemBackLater(String entry, String value) {
+		this.config.metadata("http.port", "80");
+		start(3);
+		List<String> keys = keysOf(node(1));
+		Member member = node(1).cluster().localMember();
+		node(1).cluster().putMetadata(entry, value);
+		assertThat(keysOf(node(1))).isEmpty();
+		this.world.run(MOMENT);
+		assertThatEachKeyHasOneOwner();
+		assertThat(node(0).view().instancesOf("orders")).hasSize(2).doesNotContain(member);
+		assertThat(KEYS).noneMatch((key) -> node(0).view().ownerOf(key, "orders").orElseThrow().equals(member));
+		node(1).cluster().updateMetadata((metadata) -> metadata.remove(entry));
+		run(5.1);
+		assertThat(keysOf(node(1))).isEqualTo(keys);
+		assertThatEachKeyHasOneOwner();
+	}
+
+	@Test
+	void anInstanceThatDeclinesOwnershipMovesNoKeyWhenItComesAndGoes() {
+		this.builder.configure((node, settings) -> settings.set(Settings.OWNERSHIP_ENABLED, node.index() < 2));
+		start(2);
+		KEYS.forEach((key) -> ownership(node(0)).watch(key, this.events::add));
+		run(1);
+		this.events.clear();
+		SimulatedNode job = this.world.addNode();
+		job.cluster();
+		job.start();
+		run(20);
+		assertThat(keysOf(job)).isEmpty();
+		assertThat(job.gossipNode().diagnostics().ownership().obstacle()).contains("declines");
+		job.crash();
+		run(20);
+		assertThat(this.events).isEmpty();
+	}
+
+	@Test
+	void anInstanceThatNeverBecomesReadySaysOnceWhyItOwnsNothing() {
+		this.config.metadata("service.ready", "false");
+		try (CapturedLog log = new CapturedLog()) {
+			start(2);
+			assertThat(keysOf(node(0))).isEmpty();
+			run(300);
+			assertThat(log.linesWith("has not become ready")).singleElement().asString().contains("node-0");
+		}
+		assertThat(warningsOf(node(0).gossipNode())).singleElement().asString().contains("runners");
+		node(0).cluster().updateMetadata((metadata) -> metadata.remove("service.ready"));
+		run(1);
+		assertThat(warningsOf(node(0).gossipNode())).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(doubles = { 2.01, 20 })
+	void afterAStallTheNextAnswerIsNoAndTheListenersAreTold(double seconds) {
+		start(3);
+		String key = keysOf(node(1)).get(0);
+		ownership(node(1)).watch(key, this.events::add);
+		run(1);
+		node(1).pause();
+		run(seconds);
+		assertThat(ownership(node(1)).owns(key)).as("before the node thread has run").isFalse();
+		node(1).resume();
+		for (int i = 0; i < 100; i++) {
+			run(0.1);
+			assertThat(ownedKeys()).doesNotHaveDuplicates();
+		}
+		assertThat(this.events).extracting(OwnerChanged::isLocal).containsExactly(true, false, true);
+	}
+
+	@Test
+	void aToleratedPauseMovesNoKey() {
+		this.config.set(Settings.TOLERATED_PAUSE, Duration.ofSeconds(30));
+		start(3);
+		ownership(node(1)).watch(keysOf(node(1)).get(0), this.events::add);
+		run(1);
+		node(1).pause(Duration.ofSeconds(29));
+		run(29);
+		assertThatEachKeyHasOneOwner();
+		run(60);
+		assertThat(this.events).hasSize(1);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void theSuccessorStartsAsSoonAsTheListenerHasStopped(boolean staysAMember) {
+		start(2);
+		String key = keysOf(node(1)).get(0);
+		List<Duration> times = new ArrayList<>();
+		ownership(node(1)).watch(key, (change) -> {
+			if (node(1).cluster().localMember().equals(change.previous())) {
+				block(node(1), 2);
+				times.add(this.world.now());
+			}
+		});
+		ownership(node(0)).watch(key, (change) -> {
+			if (change.isLocal()) {
+				times.add(this.world.now());
+			}
+		});
+		run(1);
+		Duration stopped = this.world.now().plusSeconds(2);
+		if (staysAMember) {
+			node(1).gossipNode().drain();
+		}
+		else {
+			node(1).gossipNode().close();
+		}
+		run(10);
+		assertThat(times).hasSize(2).first().isEqualTo(stopped);
+		assertThat(times.get(1)).isBetween(stopped, stopped.plus(MOMENT));
+	}
+
+	@Test
+	void theSuccessorWaitsForARunningJobAndOnlyTheOwnerRunsIt() {
+		start(2);
+		String key = keysOf(node(1)).get(0);
+		assertThat(ownership(node(0)).runIfOwner(key, () -> fail("not the owner"))).isFalse();
+		assertThat(ownership(node(1)).runIfOwner(key, () -> {
+			node(1).leave();
+			run(4);
+			assertThat(ownedKeys()).doesNotContain(key);
+		})).isTrue();
+		this.world.run(MOMENT);
+		assertThat(keysOf(node(0))).isEqualTo(KEYS);
+		assertThat(node(0).stateOf(node(1))).isEqualTo(MemberState.LEFT);
+	}
+
+	@Test
+	void aJobThatThrowsPassesTheExceptionOnAndDelaysNoShutdown() {
+		start(1);
+		assertThatIllegalStateException().isThrownBy(() -> ownership(node(0)).runIfOwner("job", () -> {
+			throw new IllegalStateException();
+		}));
+		Duration before = this.world.now();
+		node(0).gossipNode().drain();
+		assertThat(this.world.now()).isEqualTo(before);
+	}
+
+	@Test
+	void aShutdownWaitsNoLongerThanTheSettlingTimeAndSaysSo() {
+		start(2);
+		try (CapturedLog log = new CapturedLog()) {
+			ownership(node(1)).runIfOwner(keysOf(node(1)).get(0), () -> {
+				Duration before = this.world.now();
+				node(1).gossipNode().drain();
+				assertThat(this.world.now().minus(before)).hasSeconds(5);
+				this.world.run(MOMENT);
+				assertThat(keysOf(node(0))).isEqualTo(KEYS);
+			});
+			assertThat(log.linesWith("still running")).singleElement().asString().contains("settling-time");
+		}
+	}
+
+	@Test
+	void aDrainedNodeGetsNoCallsButStillSendsAndReceives() {
+		this.config.metadata("http.port", "80");
+		start(2);
+		node(1).gossipNode().drain();
+		node(1).cluster().values().put("from", "one");
+		node(0).cluster().values().put("to", "one");
+		run(1);
+		assertThat(node(0).view().instancesOf("orders")).containsExactly(node(0).cluster().localMember());
+		assertThat(this.world.nodes()).allMatch((node) -> node.cluster().values().all().size() == 2);
+		node(1).restart();
+		run(6);
+		assertThat(keysOf(node(1))).as("a restart puts it back into service").isNotEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 2, 30 })
+	void aMinorityGivesUpItsKeysASettlingTimeBeforeTheMajorityTakesThem(int toleratedSeconds) {
+		this.config.set(Settings.QUORUM, 3).set(Settings.TOLERATED_PAUSE, Duration.ofSeconds(toleratedSeconds));
+		start(5);
+		assertThatEachKeyHasOneOwner();
+		int kept = KEYS.size() - keysOf(node(0)).size() - keysOf(node(1)).size();
+		ownership(node(0)).watch(keysOf(node(0)).get(0), this.events::add);
+		this.world.partition((node) -> (node.index() < 2) ? 1 : 2);
+		run(3.25);
+		assertThat(ownedKeys()).hasSize(kept);
+		assertThat(this.events).extracting(OwnerChanged::isLocal).containsExactly(true, false);
+		assertThat(warningsOf(node(0).gossipNode())).anyMatch((warning) -> warning.contains("ownership.quorum"));
+		run(5);
+		assertThat(ownedKeys()).hasSize(kept);
+		run(300);
+		assertThat(keysOf(node(0))).isEmpty();
+		assertThatEachKeyHasOneOwner();
+		this.world.healAll();
+		for (int i = 0; i < 100; i++) {
+			run(0.1);
+			assertThat(ownedKeys()).doesNotHaveDuplicates();
+		}
+		assertThat(keysOf(node(0))).isNotEmpty();
+		assertThat(warningsOf(node(0).gossipNode())).noneMatch((warning) -> warning.contains("ownership.quorum"));
+	}
+
+	@Test
+	void neitherOtherServicesNorOneOffJobsCountTowardsTheQuorumButInstancesThatAreNotReadyDo() {
+		this.config.set(Settings.QUORUM, 2);
+		this.builder.configure((node, settings) -> {
+			switch (node.index()) {
+				case 1 -> settings.metadata("service", "quotes");
+				case 2 -> settings.set(Settings.OWNERSHIP_ENABLED, false);
+				case 3 -> settings.metadata("service.ready", "false");
+				default -> settings.metadata("version", "1");
+			}
+		});
+		start(4);
+		assertThat(keysOf(node(0))).isEqualTo(KEYS);
+		node(3).leave();
+		this.world.run(MOMENT);
+		assertThat(ownedKeys()).isEmpty();
+	}
+
+	@Test
+	void membersOfOtherServicesOwnNoneOfOurKeys() {
+		this.builder.configure((node, settings) -> settings.metadata("service", "service-" + node.index()));
+		start(3);
+		node(2).crash();
+		for (int i = 0; i < 20; i++) {
+			assertThat(keysOf(node(0))).isEqualTo(KEYS);
+			run(1);
+		}
+	}
+
+	@Test
+	void theStatusHasTheWatchedKeysAndThoseOfJobs() {
+		start(2);
+		String ours = keysOf(node(0)).get(0);
+		String theirs = keysOf(node(1)).get(0);
+		ownership(node(0)).watch(ours);
+		ownership(node(0)).runIfOwner(theirs, () -> fail("not the owner"));
+		OwnershipStatus status = node(0).gossipNode().diagnostics().ownership();
+		assertThat(status.obstacle()).isNull();
+		assertThat(status.owners()).isEqualTo(Map.of(ours, Optional.of(node(0).cluster().localMember()), theirs,
+				Optional.of(node(1).cluster().localMember())));
 	}
 
 }

@@ -161,8 +161,9 @@ class NodeRuntimeTests {
 	}
 
 	@Test
-	void aNodeWhoseSeedsDoNotAnswerKeepsTryingAndJoinsLater() {
-		GossipNode second = this.nodes.started(named("second"), () -> List.of("127.0.0.1:7946"));
+	void aNodeThatMustJoinKeepsTryingAndJoinsLater() {
+		GossipNode second = this.nodes.started(named("second").set(Settings.JOIN_REQUIRED, true),
+				() -> List.of("127.0.0.1:7946"));
 		assertThat(second.awaitJoined(Duration.ofMinutes(5))).isFalse();
 		assertThat(statusOf(second).joinAttempts()).isGreaterThanOrEqualTo(3);
 		assertThat(second.phase()).isEqualTo(NodePhase.JOINING);

@@ -5,8 +5,13 @@ import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import io.gossip.Address;
+import io.gossip.ClusterView;
+import io.gossip.Member;
+import io.gossip.MemberState;
+import io.gossip.MemberStatus;
 import io.gossip.internal.seeds.DnsServices;
 import io.gossip.internal.seeds.SeedResolver;
 import io.gossip.internal.support.Scheduler;
@@ -58,8 +63,18 @@ class SeedSearchTests {
 			}
 
 			@Override
-			public boolean isAlone() {
-				return SeedSearchTests.this.isAlone;
+			public void onNoAddress() {
+			}
+
+			@Override
+			public void ping(Address seed) {
+			}
+
+			@Override
+			public ClusterView view() {
+				return ClusterView.of(IntStream.range(0, SeedSearchTests.this.isAlone ? 1 : 2)
+					.mapToObj((i) -> new MemberStatus(Member.of("node-" + i, "10.0.0.7:7946"), MemberState.ALIVE, 1))
+					.toArray(MemberStatus[]::new));
 			}
 
 		}, log, PAUSE.toNanos());

@@ -46,6 +46,7 @@ import io.gossip.internal.protocol.peer.RandomMembers;
 import io.gossip.internal.protocol.peer.RingNeighbours;
 import io.gossip.internal.protocol.probe.Backlog;
 import io.gossip.internal.protocol.probe.FailureDetector;
+import io.gossip.internal.protocol.probe.Heartbeats;
 import io.gossip.internal.protocol.probe.LocalHealth;
 import io.gossip.internal.protocol.probe.ProbeActions;
 import io.gossip.internal.protocol.probe.ProbeHelper;
@@ -111,6 +112,8 @@ class EngineParts implements ProbeActions {
 	final ProberPhases phases;
 
 	final ProbeHelper helper;
+
+	final Heartbeats heartbeats;
 
 	final Sync sync;
 
@@ -194,6 +197,7 @@ class EngineParts implements ProbeActions {
 				this.detector::isSlow);
 		this.phases = new ProberPhases(config.get(Settings.PROBE_INTERVAL).toNanos());
 		this.helper = new ProbeHelper(this.node, this.table, this.detector, this.peers, this.outbox);
+		this.heartbeats = new Heartbeats(this.table, this.peers, ~refutationSequence);
 		this.sync = new Sync(this.node, facts, digest, this.budgets, this.outbox, setup.address());
 		this.syncs = syncs(randomMembers);
 		this.messages = new UserMessages(this.node, this.table, this.broadcasts, this.outbox, this::onViewHash);

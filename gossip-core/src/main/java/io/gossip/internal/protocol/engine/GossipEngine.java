@@ -279,6 +279,59 @@ public final class GossipEngine {
 		}
 	}
 
+	/**
+	 * Makes a node that is still joining a member, although no seed has answered. It
+	 * keeps trying to reach them.
+	 */
+	public void proceedAlone(long nowNanos) {
+		try (Step unused = enter(nowNanos)) {
+			this.parts.join.proceedAlone(nowNanos);
+		}
+	}
+
+	/**
+	 * Asks a member for all members and values, unless this node has got them from a
+	 * seed. A founder needs them if it was restarted while the others kept running.
+	 */
+	public void catchUp(long nowNanos) {
+		try (Step unused = enter(nowNanos)) {
+			this.parts.join.catchUp(nowNanos);
+		}
+	}
+
+	/** Sends this node's record straight to some members, in addition to gossiping it. */
+	public void sendRecord(long nowNanos, List<Member> receivers) {
+		try (Step unused = enter(nowNanos)) {
+			if (this.node.phase() == NodePhase.JOINED) {
+				receivers.forEach((receiver) -> this.parts.outbox.sendRecord(nowNanos, receiver.address(),
+						receiver.id().value(), MembershipTable.SELF, false));
+			}
+		}
+	}
+
+	/** Pings the address of a seed, at which a restarted member may be waiting alone. */
+	public void pingSeed(long nowNanos, Address seed) {
+		try (Step unused = enter(nowNanos)) {
+			if (this.node.phase() == NodePhase.JOINED) {
+				this.parts.peers.pingSeed(seed);
+			}
+		}
+	}
+
+	/** Pings members, whose answers {@link #reachedNanos} then reports. */
+	public void sendHeartbeats(long nowNanos, List<Member> members) {
+		try (Step unused = enter(nowNanos)) {
+			if (this.node.phase() == NodePhase.JOINED) {
+				this.parts.heartbeats.send(nowNanos, members);
+			}
+		}
+	}
+
+	/** Returns when the last heartbeat that a member has answered was sent, or null. */
+	public @Nullable Long reachedNanos(Member member) {
+		return this.parts.heartbeats.reachedNanos(member);
+	}
+
 	/** Probes a member at once, because the application got no answer from it. */
 	public void probe(long nowNanos, NodeId member) {
 		try (Step unused = enter(nowNanos)) {

@@ -147,7 +147,11 @@ final class InboundRouter implements MessageHandler {
 				this.table.incarnation(slot), held, this.table.instance(slot));
 		boolean saysGoodbye = held == MemberState.LEFT && header.instance() == this.table.instance(slot)
 				&& header.incarnation() == this.table.incarnation(slot);
-		if (order < 0 && !saysGoodbye && !header.isCorrection() && !this.parts.unreachableZones.isDeduced(slot)) {
+		// A deduced failure ends when that instance is heard, but a restarted member must
+		// learn which versions to exceed.
+		boolean returnsUntold = this.parts.unreachableZones.isDeduced(slot)
+				&& header.instance() == this.table.instance(slot);
+		if (order < 0 && !saysGoodbye && !header.isCorrection() && !returnsUntold) {
 			this.parts.peers.correct(this.packet.nowNanos, this.packet.from, this.packet.isFrame, slot);
 		}
 		else if (!this.packet.isJoin && (order > 0 || (order == 0 && this.table.isOfTwoStarts(slot)))) {
@@ -237,7 +241,7 @@ final class InboundRouter implements MessageHandler {
 		FailureDetector detector = this.parts.detector;
 		if (detector.onAck(this.packet.nowNanos, sequence, header.sender(), this.packet.isFrame, header.shift())
 				|| this.parts.leave.onAck(sequence, header.sender()) || isRefutation
-				|| this.parts.zoneProbes.isAnswer(sequence)) {
+				|| this.parts.zoneProbes.isAnswer(sequence) || this.parts.heartbeats.onAck(sequence, header.sender())) {
 			this.packet.isAnswer = true;
 			return;
 		}

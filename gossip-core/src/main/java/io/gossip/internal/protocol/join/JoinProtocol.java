@@ -26,7 +26,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class JoinProtocol {
 
-	/** The maximum number of seeds to ask in an attempt. A busy peer resets the count. */
+	/**
+	 * An attempt has the time to ask this many seeds that stay silent. Seeds that refuse
+	 * the connection take no time, so it may ask more of those.
+	 */
 	private static final int SEEDS_PER_ATTEMPT = 3;
 
 	/** An attempt ends after this many attempt timeouts, even if peers keep answering. */
@@ -135,6 +138,7 @@ public final class JoinProtocol {
 	 */
 	public void skip(List<Address> fresh) {
 		seeds(fresh);
+		this.answered = true;
 		this.node.lifecycle().start(false);
 	}
 
@@ -214,7 +218,7 @@ public final class JoinProtocol {
 			ask(nowNanos, this.referrals.remove(this.node.random().nextInt(this.referrals.size())), true, wanted());
 			nextNanos = nowNanos + SharesWanted.PATIENCE_NANOS;
 		}
-		else if (this.seedsAsked < Math.min(SEEDS_PER_ATTEMPT, this.seeds.size())) {
+		else if (this.seedsAsked < this.seeds.size()) {
 			ask(nowNanos, this.seeds.next(), false, wanted());
 			this.seedsAsked++;
 			nextNanos = nowNanos + timeoutNanos() / SEEDS_PER_ATTEMPT;
@@ -272,7 +276,7 @@ public final class JoinProtocol {
 			// The peer seems to run, but it or this node has too many open streams.
 			onBusy(nowNanos, to);
 		}
-		else if (this.referrals.isEmpty() && this.seedsAsked >= Math.min(SEEDS_PER_ATTEMPT, this.seeds.size())) {
+		else if (this.referrals.isEmpty() && this.seedsAsked >= this.seeds.size()) {
 			giveUp(nowNanos);
 		}
 		else {
@@ -431,6 +435,24 @@ public final class JoinProtocol {
 		this.timer.disarm();
 		this.self.announce(nowNanos);
 		return true;
+	}
+
+	/** Makes this node a member without an answer. The attempts to join continue. */
+	public void proceedAlone(long nowNanos) {
+		if (this.node.phase() == NodePhase.JOINING && !this.answered) {
+			this.node.lifecycle().joined(nowNanos);
+		}
+	}
+
+	/** Asks a random member for a snapshot, if this member has never received one. */
+	public void catchUp(long nowNanos) {
+		boolean isNeeded = this.node.phase() == NodePhase.JOINED && !this.answered;
+		int slot = isNeeded ? this.randomMembers.random() : MembershipTable.NO_SLOT;
+		if (slot != MembershipTable.NO_SLOT) {
+			expectAnswers(nowNanos);
+			ask(nowNanos, this.table.member(slot).address(), false, SnapshotShare.ANY);
+			this.timer.arm(this.deadlineNanos);
+		}
 	}
 
 	/** Joins at once if a member has contacted this node, or if all members are lost. */

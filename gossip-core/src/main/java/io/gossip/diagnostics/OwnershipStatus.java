@@ -1,0 +1,29 @@
+package io.gossip.diagnostics;
+
+import java.util.Collections;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+import io.gossip.Member;
+import io.gossip.OwnerChanged;
+import io.gossip.Ownership;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Who owns the keys that the application uses, as this node sees it.
+ *
+ * @param obstacle why this node owns no key at all at the moment, such as "it is shutting
+ * down", or null if it can own keys. The text is meant for people and may change.
+ * @param owners the owner of each watched key, and of the first 100 keys passed to
+ * {@link Ownership#runIfOwner}. It is empty if there is none or this node does not know
+ * it, as in {@link OwnerChanged#owner()}.
+ */
+public record OwnershipStatus(@Nullable String obstacle, SortedMap<String, Optional<Member>> owners) {
+
+	/** Copies the owners. */
+	public OwnershipStatus {
+		owners = Collections.unmodifiableSortedMap(new TreeMap<>(owners));
+	}
+
+}

@@ -1,0 +1,84 @@
+package io.gossip.internal.ownership;
+
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+
+import io.gossip.ClusterView;
+import io.gossip.Member;
+import io.gossip.ServiceMetadata;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What this node knows about the owners of keys at one moment. It is immutable, and
+ * expires by itself, so that a thread which wakes up from a stall before the node thread
+ * does not act on it.
+ *
+ * @param view the view of this node
+ * @param self this node
+ * @param obstacle why this node can own no key, or null
+ * @param settledNanos when the other instances have had the time to make way for this
+ * node
+ * @param expiryNanos when this knowledge is too old to act on
+ * @param predecessors the instances that may still hold keys which are now this node's
+ */
+record Assignment(ClusterView view, Member self, @Nullable Obstacle obstacle, long settledNanos, long expiryNanos,
+		Predecessors.Snapshot predecessors) {
+
+	/** How soon to look again whether an expired assignment has been renewed. */
+	private static final long RENEWAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+	static @Nullable String serviceOf(Member member) {
+		return member.metadata().get(ServiceMetadata.SERVICE);
+	}
+
+	/** Returns whether a member is another instance of this node's service. */
+	static boolean isPeer(Member self, Member member) {
+		return !self.equals(member) && Objects.equals(serviceOf(self), serviceOf(member));
+	}
+
+	/**
+	 * Returns the owner of a key, or null if there is no candidate, if this node waits to
+	 * take over, or if it lacks the quorum and therefore cannot know.
+	 */
+	@Nullable Member ownerOf(long nowNanos, String key) {
+		if (this.obstacle == Obstacle.NO_QUORUM) {
+			return null;
+		}
+		Member owner = this.view.ownerOf(key, serviceOf(this.self)).orElse(null);
+		boolean mustWait = this.self.equals(owner)
+				&& (obstacleAt(nowNanos) != null || this.predecessors.mayHold(nowNanos, key));
+		return mustWait ? null : owner;
+	}
+
+	boolean owns(long nowNanos, String key) {
+		return this.self.equals(ownerOf(nowNanos, key));
+	}
+
+	@Nullable Obstacle obstacleAt(long nowNanos) {
+		if (this.obstacle != null) {
+			return this.obstacle;
+		}
+		return (nowNanos - this.settledNanos < 0 || isExpired(nowNanos)) ? Obstacle.SETTLING : null;
+	}
+
+	private boolean isExpired(long nowNanos) {
+		return nowNanos - this.expiryNanos > 0;
+	}
+
+	/** Returns how long it takes until this node may gain keys without any news. */
+	OptionalLong nanosUntilChange(long nowNanos) {
+		if (this.obstacle != null) {
+			return OptionalLong.empty();
+		}
+		if (isExpired(nowNanos)) {
+			return OptionalLong.of(RENEWAL_NANOS);
+		}
+		return LongStream.concat(LongStream.of(this.settledNanos), this.predecessors.settledNanos())
+			.map((dueNanos) -> dueNanos - nowNanos)
+			.filter((nanos) -> nanos > 0)
+			.min();
+	}
+
+}

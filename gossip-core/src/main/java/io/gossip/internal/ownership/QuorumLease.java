@@ -1,0 +1,89 @@
+package io.gossip.internal.ownership;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+
+import io.gossip.ClusterView;
+import io.gossip.Member;
+import io.gossip.MemberState;
+import io.gossip.MemberStatus;
+
+/**
+ * Split-brain protection: a lease that lasts while enough instances of the service answer
+ * heartbeats, like the lease of a Raft leader (Ongaro, 2014, section 6.4.1). Counting the
+ * view is not enough, because the minority may take longer to notice a partition than the
+ * majority. A lease ends after a known time, which the majority can wait out.
+ */
+final class QuorumLease {
+
+	/** The duration of the lease, in probe intervals. It spans six heartbeats. */
+	static final int INTERVALS = 3;
+
+	/** The number of failed instances that one round of heartbeats includes. */
+	private static final int FAILED_MAX = 16;
+
+	private final int quorum;
+
+	private final long intervalNanos;
+
+	private final Candidacy.Node node;
+
+	private long dueNanos;
+
+	private int failedOffset;
+
+	QuorumLease(long nowNanos, int quorum, long probeIntervalNanos, Candidacy.Node node) {
+		this.quorum = quorum;
+		this.intervalNanos = probeIntervalNanos;
+		this.node = node;
+		this.dueNanos = nowNanos;
+	}
+
+	/**
+	 * Sends heartbeats if they are due.
+	 * @param isSearching whether to include failed instances, so that after a partition
+	 * this node knows all of them again before it takes any key
+	 */
+	void renew(long nowNanos, ClusterView view, Member self, boolean isSearching) {
+		if (nowNanos - this.dueNanos < 0) {
+			return;
+		}
+		this.dueNanos = nowNanos + this.intervalNanos / 2;
+		List<Member> receivers = new ArrayList<>(voters(view, self, MemberState::isIn));
+		if (isSearching) {
+			List<Member> failed = voters(view, self, (state) -> state == MemberState.FAILED);
+			for (int i = 0; i < Math.min(failed.size(), FAILED_MAX); i++) {
+				this.failedOffset = (this.failedOffset + 1) % failed.size();
+				receivers.add(failed.get(this.failedOffset));
+			}
+		}
+		this.node.sendHeartbeats(receivers);
+	}
+
+	/** Returns how long the lease still lasts, which is not positive if it has ended. */
+	long remainingNanos(long nowNanos, ClusterView view, Member self) {
+		long[] ages = voters(view, self, MemberState::isIn).stream()
+			.map(this.node::reachedNanos)
+			.filter(Objects::nonNull)
+			.mapToLong((reachedNanos) -> nowNanos - reachedNanos)
+			.sorted()
+			.toArray();
+		int others = this.quorum - 1;
+		return (ages.length >= others) ? INTERVALS * this.intervalNanos - ages[others - 1] : 0;
+	}
+
+	/**
+	 * One-off jobs decline ownership, and nobody plans for them when setting a quorum.
+	 */
+	private static List<Member> voters(ClusterView view, Member self, Predicate<MemberState> states) {
+		return view.all()
+			.stream()
+			.filter((status) -> states.test(status.state()))
+			.map(MemberStatus::member)
+			.filter((member) -> Assignment.isPeer(self, member) && !Candidacy.declines(member))
+			.toList();
+	}
+
+}

@@ -1,0 +1,253 @@
+package io.gossip.internal.runtime;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+
+import io.gossip.Codec;
+import io.gossip.NodePhase;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.SeedProvider;
+import io.gossip.config.Settings;
+import io.gossip.internal.support.Scheduler;
+import io.gossip.node.GossipNode;
+import io.gossip.simulator.SimulatedNode;
+import io.gossip.simulator.Simulation;
+import io.gossip.testing.CapturedLog;
+import io.gossip.testing.VirtualNodes;
+import io.gossip.testing.VirtualTime;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static io.gossip.testing.TestNodes.addressOf;
+import static io.gossip.testing.TestNodes.warningsOf;
+import static io.gossip.testing.VirtualNodes.named;
+import static io.gossip.testing.VirtualNodes.through;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** What a node knows when it starts, and what the others learn before it stops. */
+class StartAndStopTests {
+
+	private static final int SEED_PORT = 7946;
+
+	private static final SeedProvider SEED = () -> List.of("127.0.0.1:" + SEED_PORT);
+
+	private final VirtualTime time = new VirtualTime();
+
+	private final VirtualNodes nodes = new VirtualNodes(this.time);
+
+	private final Scheduler clock = this.time.newScheduler();
+
+	private Duration timeOf(Runnable action) {
+		long startNanos = this.clock.nanoTime();
+		action.run();
+		return Duration.ofNanos(this.clock.nanoTime() - startNanos);
+	}
+
+	/** Like {@code seeds: localhost}, where the seed finds only itself in the list. */
+	private GossipNode startTheOnlySeed(@Nullable String name) {
+		return this.nodes.started(named(name).set(Settings.PORT, SEED_PORT), SEED);
+	}
+
+	private static boolean ownsAnyKey(GossipNode node) {
+		return IntStream.range(0, 50).anyMatch((key) -> node.cluster().ownership().owns("key-" + key));
+	}
+
+	@Test
+	void afterItsFirstAttemptANodeKnowsTheMembersAndTheValues() {
+		GossipNode seed = this.nodes.first("seed");
+		this.nodes.joined("other", seed).cluster().values().put("flag", "on");
+		this.time.run(Duration.ofSeconds(1));
+		GossipNode node = this.nodes.started(named("node"), through(seed));
+		assertThat(node.awaitJoinAttempt()).isTrue();
+		assertThat(node.cluster().view().size()).isEqualTo(3);
+		assertThat(node.cluster().values().get("flag")).contains("on");
+	}
+
+	@Test
+	void theFirstAttemptFindsTheOneSeedAmongManyThatRefuse() {
+		startTheOnlySeed("seed").awaitJoinAttempt();
+		List<String> seeds = IntStream.range(0, 12).mapToObj((i) -> "127.0.0.1:" + (SEED_PORT + i)).toList();
+		for (int i = 0; i < 10; i++) {
+			assertThat(this.nodes.started(named("node-" + i), () -> seeds).awaitJoinAttempt()).isTrue();
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "127.0.0.1:7946,true", "127.0.0.1:1,false", "0.0.0.0:1,false" })
+	void aFirstInstanceDoesNotWaitForSeedsThatAreItselfOrRefuseOrHaveNoAddress(String seed, boolean joins) {
+		GossipNode node = this.nodes.started(named("node").set(Settings.PORT, SEED_PORT), () -> List.of(seed));
+		assertThat(timeOf(() -> assertThat(node.awaitJoinAttempt()).isEqualTo(joins)))
+			.isLessThan(Duration.ofMillis(10));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "20000,3000", "500,500" })
+	void silentSeedsDelayTheStartByOneAttemptOrTheJoinTimeout(long timeoutMillis, long waitMillis) {
+		Simulation world = Simulation.builder()
+			.seeds(1)
+			.config(GossipConfig.builder().set(Settings.JOIN_TIMEOUT, Duration.ofMillis(timeoutMillis)).build())
+			.build();
+		world.node(0).start();
+		world.node(0).pause();
+		world.node(1).gossipNode().start();
+		assertThat(world.node(1).gossipNode().awaitJoinAttempt()).isFalse();
+		assertThat(world.now()).hasMillis(waitMillis);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "seed,0,true,1", "seed,40,true,3", "seed,55,false,1", ",10,true,1", ",50,false,3" })
+	void theOnlySeedKnowsItsClusterAboutASecondAfterItsRestart(@Nullable String name, int downSeconds,
+			boolean isGraceful, int survivors) {
+		GossipNode seed = startTheOnlySeed(name);
+		List<GossipNode> others = IntStream.range(0, survivors)
+			.mapToObj((i) -> this.nodes.started(named("other-" + i), SEED))
+			.toList();
+		this.time.run(Duration.ofSeconds(30));
+		others.get(0).cluster().values().put("flag", "on");
+		this.time.run(Duration.ofSeconds(30));
+		if (isGraceful) {
+			seed.leave();
+		}
+		seed.halt();
+		this.time.run(Duration.ofSeconds(downSeconds));
+		GossipNode restarted = startTheOnlySeed(name);
+		this.time.run(Duration.ofSeconds(1));
+		assertThat(restarted.cluster().view().size()).isEqualTo(survivors + 1);
+		assertThat(restarted.cluster().values().get("flag")).contains("on");
+		assertThat(others).allSatisfy(
+				(other) -> assertThat(other.cluster().view().members()).contains(restarted.cluster().localMember()));
+		assertThat(ownsAnyKey(restarted)).isFalse();
+		this.time.run(Duration.ofSeconds(11));
+		assertThat(ownsAnyKey(restarted)).isTrue();
+	}
+
+	@Test
+	void theOnlySeedIsFoundAtANewAddress() {
+		AtomicInteger port = new AtomicInteger(SEED_PORT);
+		GossipNode seed = startTheOnlySeed(null);
+		for (int i = 0; i < 2; i++) {
+			this.nodes.started(named(null), () -> List.of("127.0.0.1:" + port));
+		}
+		this.time.run(Duration.ofSeconds(65));
+		seed.close();
+		this.time.run(Duration.ofSeconds(10));
+		GossipNode moved = this.nodes.started(named(null).set(Settings.PORT, port.incrementAndGet()), null);
+		this.time.run(Duration.ofSeconds(2));
+		assertThat(moved.cluster().view().size()).isEqualTo(3);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 70, 73, 76, 79, 600 })
+	void aSeedThatWasDownForLongerOwnsNothingUntilTheOthersHaveMadeWay(int downSeconds) {
+		GossipNode seed = startTheOnlySeed(null);
+		GossipNode other = this.nodes.started(named("other"), SEED);
+		this.nodes.started(named("third").set(Settings.OWNERSHIP_ENABLED, false), SEED);
+		this.time.run(Duration.ofSeconds(30));
+		seed.close();
+		this.time.run(Duration.ofSeconds(downSeconds));
+		GossipNode restarted = startTheOnlySeed(null);
+		this.time.until("found", () -> ownsAnyKey(restarted) || other.cluster().view().size() == 3);
+		assertThat(timeOf(() -> this.time.until("it owns keys", () -> ownsAnyKey(restarted))))
+			.isGreaterThan(Duration.ofMillis(4900));
+	}
+
+	@Test
+	void aFirstInstanceOwnsKeysOnceARunningClusterWouldHaveFoundItOrAtOnceOnARandomPort() {
+		GossipNode seed = startTheOnlySeed("seed");
+		assertThat(ownsAnyKey(this.nodes.first("test"))).isTrue();
+		this.time.run(Duration.ofMillis(10_999));
+		assertThat(ownsAnyKey(seed)).isFalse();
+		this.time.run(Duration.ofMillis(1));
+		assertThat(ownsAnyKey(seed)).isTrue();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "127.0.0.1:7946,20", "0.0.0.0:1,20", "127.0.0.1:7946,45" })
+	void aNodeWhoseSeedsAreDownWorksAloneAfterTheTimeoutAndKeepsLooking(String firstSeed, int timeoutSeconds) {
+		AtomicReference<String> seed = new AtomicReference<>(firstSeed);
+		GossipNode node = this.nodes.started(
+				named("node").set(Settings.PORT, 7000)
+					.set(Settings.JOIN_TIMEOUT, (timeoutSeconds != 20) ? Duration.ofSeconds(timeoutSeconds) : null),
+				() -> List.of(seed.get()));
+		try (CapturedLog log = new CapturedLog()) {
+			assertThat(timeOf(() -> node.awaitJoined(Duration.ofMinutes(5)))).hasSeconds(timeoutSeconds);
+			assertThat(ownsAnyKey(node)).isTrue();
+			node.cluster().values().put("flag", "on");
+			this.time.run(Duration.ofMinutes(5));
+			assertThat(log.linesWith("cluster of one")).singleElement().asString().contains("WARN", firstSeed);
+		}
+		assertThat(warningsOf(node)).singleElement().asString().contains("No seed");
+		assertThat(node.diagnostics().status().isolated()).isTrue();
+		GossipNode late = startTheOnlySeed("seed");
+		seed.set(addressOf(late).toString());
+		this.time.run(Duration.ofSeconds(45));
+		assertThat(late.cluster().values().get("flag")).contains("on");
+		assertThat(node.cluster().view().size()).isEqualTo(2);
+		assertThat(warningsOf(node)).isEmpty();
+	}
+
+	@Test
+	void aRequiredJoinOrAQuorumForbidsWorkingAlone() {
+		try (CapturedLog log = new CapturedLog()) {
+			List<GossipNode> waiting = List.of(this.nodes.started(named("a").set(Settings.JOIN_REQUIRED, true), SEED),
+					this.nodes.started(named("b").set(Settings.QUORUM, 2), SEED));
+			this.time.run(Duration.ofMinutes(5));
+			assertThat(waiting).allMatch((node) -> node.phase() == NodePhase.JOINING && !ownsAnyKey(node));
+			assertThat(log.linesWith("gossip.ownership.quorum is 2")).hasSize(1);
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 2, 12 })
+	void whatANodeWritesJustBeforeItClosesReachesEverybody(int size) {
+		Simulation world = Simulation.builder().nodes(size).build();
+		world.startConverged();
+		List<String> received = new ArrayList<>();
+		world.nodes()
+			.forEach((node) -> node.cluster()
+				.topic("news", Codec.string())
+				.subscribe((message) -> received.add(message.payload())));
+		GossipNode leaver = world.node(0).gossipNode();
+		leaver.cluster().values().put("flag", "on");
+		leaver.cluster().topic("news", Codec.string()).publish("last");
+		leaver.close();
+		world.run(Duration.ofSeconds(1));
+		assertThat(received).hasSize(size - 1);
+		assertThat(world.nodes()).allMatch((node) -> node.cluster().values().get("flag").isPresent());
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 2, 3, 4, 5, 6, 7, 8 })
+	void aSuspicionThatAJoinerInheritsComesToAnEnd(long seed) {
+		Simulation world = Simulation.builder()
+			.nodes(6)
+			.seed(seed)
+			.config(GossipConfig.builder().set(Settings.TOLERATED_PAUSE, Duration.ofSeconds(9)).build())
+			.build();
+		world.startConverged();
+		world.node(0).vanish();
+		world.run(Duration.ofSeconds(7));
+		world.node(5).restart();
+		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(30))).isTrue();
+	}
+
+	@Test
+	void aSurvivorThatHeldEverybodyAsFailedLearnsOfTheirRestartsThroughAnyOfThem() {
+		Simulation world = Simulation.builder().nodes(8).seeds(1).build();
+		world.startConverged();
+		List<SimulatedNode> others = world.nodes().subList(0, 7);
+		others.forEach(SimulatedNode::vanish);
+		world.run(Duration.ofMinutes(1));
+		world.node(0).start();
+		others.subList(1, 7).forEach(SimulatedNode::restartElsewhere);
+		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(1))).isTrue();
+	}
+
+}
