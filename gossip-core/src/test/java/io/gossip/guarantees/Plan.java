@@ -1,0 +1,117 @@
+package io.gossip.guarantees;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Setting;
+import io.gossip.config.Settings;
+
+/**
+ * The cluster of one experiment, drawn from its seed.
+ *
+ * @param seed the seed
+ * @param sizes the number of instances of each service
+ * @param zones the number of zones
+ * @param seeds the number of seed nodes
+ * @param loss the share of packets that the network loses
+ * @param hasQuorum whether the services that are large enough have a quorum
+ * @param incidents the kinds of incident that happen. Leaving some out finds more bugs
+ * than mixing all of them in every run (Groce et al., "Swarm Testing", 2012).
+ * @param config the settings of all nodes
+ */
+record Plan(long seed, SortedMap<String, Integer> sizes, int zones, int seeds, double loss, boolean hasQuorum,
+		List<Incident> incidents, GossipConfig config) {
+
+	static Plan draw(long seed) {
+		RandomGenerator random = new SplittableRandom(seed);
+		int nodes = random.nextInt(2, 13);
+		int orders = random.nextInt((nodes + 1) / 2, nodes);
+		boolean hasQuorum = random.nextInt(5) < 2;
+		List<Incident> incidents = Stream.of(Incident.values())
+			.filter((incident) -> incident == Incident.DEPLOYMENT || (hasQuorum && incident == Incident.PARTITION)
+					|| random.nextInt(5) < 2)
+			.toList();
+		GossipConfig.Builder config = GossipConfig.builder()
+			.set(Settings.CLUSTER, "cluster-" + Integer.toHexString(random.nextInt()));
+		sometimes(random, config, Settings.PROBE_INTERVAL, 500, 2000);
+		sometimes(random, config, Settings.TOLERATED_PAUSE, 0, 15_000);
+		sometimes(random, config, Settings.ZONE_UNREACHABLE_TIMEOUT, 0, 60_000);
+		sometimes(random, config, Settings.JOIN_TIMEOUT, 2000, 40_000);
+		sometimes(random, config, Settings.LEAVE_TIMEOUT, 1000, 10_000);
+		sometimes(random, config, Settings.SETTLING_TIME, 3000, 12_000);
+		sometimes(random, config, AdvancedSettings.GOSSIP_INTERVAL, 100, 400);
+		sometimes(random, config, AdvancedSettings.HEALING_INTERVAL, 2000, 15_000);
+		return new Plan(seed, new TreeMap<>(Map.of("orders", orders, "quotes", nodes - orders)), random.nextInt(1, 4),
+				random.nextInt(1, Math.min(nodes, 3) + 1), (random.nextInt(3) == 0) ? 0.01 : 0, hasQuorum, incidents,
+				config.build());
+	}
+
+	private static void sometimes(RandomGenerator random, GossipConfig.Builder config, Setting<Duration> setting,
+			int millisMin, int millisMax) {
+		if (random.nextInt(3) == 0) {
+			config.set(setting, Duration.ofMillis(random.nextInt(millisMin, millisMax + 1)));
+		}
+	}
+
+	/** Returns more than half of the instances that run at once during a deployment. */
+	int quorum(String service) {
+		int size = this.sizes.get(service);
+		return (this.hasQuorum && size > 1) ? (size + 1) / 2 + 1 : 1;
+	}
+
+	Duration probes(int intervals) {
+		return this.config.get(Settings.PROBE_INTERVAL).multipliedBy(intervals);
+	}
+
+	Duration toleratedPause() {
+		return Collections.max(List.of(this.config.get(Settings.TOLERATED_PAUSE), probes(2)));
+	}
+
+	Duration settlingTime() {
+		return this.config.get(Settings.SETTLING_TIME);
+	}
+
+	/** Returns how long a new owner waits unless its predecessor confirms. */
+	Duration takeover(String service) {
+		return settlingTime().plus(probes((quorum(service) > 1) ? 3 : 0));
+	}
+
+	/** Returns how long it may take until every member has noticed a fault. */
+	Duration detection() {
+		return toleratedPause().multipliedBy(6).plus(probes(45));
+	}
+
+	/**
+	 * Returns how long it may take until the parts of a cluster have found each other.
+	 */
+	Duration healing() {
+		return this.config.get(AdvancedSettings.HEALING_INTERVAL).multipliedBy(6).plus(probes(30));
+	}
+
+	@Override
+	public String toString() {
+		return this.sizes + " in " + this.zones + " zones, " + this.seeds + " seeds, loss " + this.loss + ", quorums "
+				+ this.sizes.keySet().stream().map(this::quorum).toList() + ", "
+				+ Setting.all()
+					.stream()
+					.filter((setting) -> !this.config.find(setting).equals(GossipConfig.defaults().find(setting)))
+					.map((setting) -> setting + "=" + this.config.get(setting))
+					.toList();
+	}
+
+	enum Incident {
+
+		DEPLOYMENT, NOT_READY, CRASH, ZONE_OUTAGE, PAUSE, PARTITION, PARTIAL_PARTITION, OVERRUN
+
+	}
+
+}
