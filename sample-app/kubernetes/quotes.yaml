@@ -55,7 +55,7 @@ spec:
       labels:
         app: quotes
     spec:
-      # longer than leave timeout (5 s), drain delay (2 s) and graceful shutdown of the web server (30 s)
+      # longer than settling time (5 s), drain delay (2 s), graceful shutdown of the web server (30 s) and leave timeout (5 s)
       terminationGracePeriodSeconds: 45
       # the application needs no variables such as QUOTES_PORT
       enableServiceLinks: false

@@ -29,6 +29,7 @@ class OwnershipEventsTests {
 	@Test
 	void aKeyMovesToTheOtherApplicationWhenItsOwnerStops() {
 		ConfigurableApplicationContext one = this.applications.start(Jobs.class);
+		this.applications.run(1);
 		Ownership first = one.getBean(Ownership.class);
 		assertThat(first.owns("report")).isTrue();
 		ConfigurableApplicationContext two = this.applications.start(Jobs.class);
@@ -46,22 +47,22 @@ class OwnershipEventsTests {
 		assertThat(one.getBean(Jobs.class).changes).containsExactly(new OwnerChanged(key, null, owner, false));
 
 		two.close();
-		this.applications.run(10);
+		this.applications.run(0.1);
 		assertThat(first.owns(key)).isTrue();
 		assertThat(one.getBean(Jobs.class).changes).extracting(OwnerChanged::owner, OwnerChanged::isLocal)
-			.containsExactly(tuple(owner, false), tuple(null, false), tuple(TestNode.cluster(one).localMember(), true));
+			.containsExactly(tuple(owner, false), tuple(TestNode.cluster(one).localMember(), true));
 	}
 
 	@Test
-	void atShutdownOnlyAListenerOfItsOwnLearnsThatTheKeyIsGone() {
+	void atShutdownAllListenersLearnThatTheKeyIsGone() {
 		ConfigurableApplicationContext context = this.applications.start(Jobs.class);
 		List<OwnerChanged> events = context.getBean(Jobs.class).changes;
 		List<OwnerChanged> direct = new ArrayList<>();
 		context.getBean(Ownership.class).watch("importer");
 		context.getBean(Ownership.class).watch("importer", direct::add);
-		this.applications.run(1);
+		this.applications.run(2);
 		context.close();
-		assertThat(events).extracting(OwnerChanged::isLocal).containsExactly(true);
+		assertThat(events).extracting(OwnerChanged::isLocal).containsExactly(true, false);
 		assertThat(direct).extracting(OwnerChanged::isLocal).containsExactly(true, false);
 	}
 

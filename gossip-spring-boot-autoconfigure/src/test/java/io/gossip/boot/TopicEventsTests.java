@@ -131,19 +131,16 @@ class TopicEventsTests {
 	}
 
 	@Test
-	void nothingIsToldOnceTheContextHasBegunToClose() {
+	void messagesStillArriveWhileTheContextCloses() {
 		ConfigurableApplicationContext one = this.applications.start(Object.class);
 		ConfigurableApplicationContext two = this.applications.start(Shop.class);
-		List<TopicMessage<Price>> arrived = new ArrayList<>();
-		prices(two).subscribe(arrived::add);
 		Recorder recorder = two.getBean(Recorder.class);
 		recorder.onClose = () -> {
 			prices(one).publish(TEA);
 			this.applications.run(1);
 		};
 		two.close();
-		assertThat(arrived).hasSize(1);
-		assertThat(recorder.all).isEmpty();
+		assertThat(recorder.all).hasSize(1);
 	}
 
 	@Test

@@ -85,8 +85,12 @@ class KubernetesTests {
 			.bindOrCreate("gossip", GossipProperties.class)
 			.leave()
 			.drainDelay();
-		assertThat((Integer) seconds).isGreaterThan(
-				(int) GossipConfig.defaults().get(Settings.LEAVE_TIMEOUT).plus(drain).plusSeconds(30).toSeconds());
+		assertThat((Integer) seconds).isGreaterThan((int) GossipConfig.defaults()
+			.get(Settings.LEAVE_TIMEOUT)
+			.plus(GossipConfig.defaults().get(Settings.SETTLING_TIME))
+			.plus(drain)
+			.plusSeconds(30)
+			.toSeconds());
 	}
 
 	/** Returns the field of the pod or the entry of the secret that gives a variable. */

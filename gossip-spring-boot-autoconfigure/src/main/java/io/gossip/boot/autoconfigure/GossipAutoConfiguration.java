@@ -31,7 +31,7 @@ import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.thread.Threading;
-import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -110,8 +110,16 @@ public final class GossipAutoConfiguration {
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
 	GossipLifecycle gossipLifecycle(GossipNode node, ObjectProvider<MemberMetadataContributor> contributors,
-			GossipProperties properties, ApplicationEventPublisher publisher) {
-		return new GossipLifecycle(node, contributors.orderedStream().toList(), properties, publisher);
+			GossipProperties properties, ApplicationContext context) {
+		return new GossipLifecycle(node, contributors.orderedStream().toList(), properties.leave().drainDelay(),
+				context);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	@ConditionalOnSingleCandidate(GossipNode.class)
+	NodeShutdown gossipNodeShutdown(GossipNode node) {
+		return new NodeShutdown(node);
 	}
 
 	/** Registers these beans late, so that they can depend on the cluster themselves. */

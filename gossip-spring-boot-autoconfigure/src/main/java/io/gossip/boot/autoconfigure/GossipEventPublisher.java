@@ -1,6 +1,8 @@
 package io.gossip.boot.autoconfigure;
 
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -21,23 +23,26 @@ import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ApplicationContextEvent;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.event.ContextRefreshedEvent;
-import org.springframework.core.Ordered;
 import org.springframework.core.ResolvableType;
 
 /**
  * Publishes what the node observes as application events, with the guarantees that
  * {@link io.gossip.boot} describes. Each event is published on the queue of the node that
- * delivers it. Events from before the refresh of the context wait there until it is
- * complete.
+ * delivers it. Events from before the refresh of the context are held until it is
+ * complete. When the context closes, events continue until the node is about to leave.
  */
-public final class GossipEventPublisher
-		implements SmartInitializingSingleton, ApplicationListener<ApplicationContextEvent>, Ordered, DisposableBean {
+public final class GossipEventPublisher implements SmartInitializingSingleton,
+		ApplicationListener<ApplicationContextEvent>, SmartLifecycle, DisposableBean {
 
 	/** How long a closing context waits for listeners that are still running. */
 	private static final long LISTENERS_SECONDS = 2;
+
+	/** With more events than this before the refresh, the node's queues must wait. */
+	private static final int HELD_MAX = 10_000;
 
 	private final GossipNode node;
 
@@ -49,10 +54,17 @@ public final class GossipEventPublisher
 	/** The subscriptions to the node of a parent, which outlives this context. */
 	private final List<Subscription> onParentNode = new CopyOnWriteArrayList<>();
 
+	/** The events from before the refresh. It is also the lock for publishing them. */
+	private final Deque<ApplicationEvent> held = new ArrayDeque<>();
+
 	private final CountDownLatch refreshed = new CountDownLatch(1);
 
 	/** Publishing threads hold the read lock, so that {@link #close()} can await them. */
 	private final ReentrantReadWriteLock publishing = new ReentrantReadWriteLock();
+
+	private volatile boolean isRunning;
+
+	private volatile boolean isClosing;
 
 	private volatile boolean closed;
 
@@ -61,10 +73,32 @@ public final class GossipEventPublisher
 		this.context = context;
 	}
 
-	/** Comes first, so that events end before other listeners react to the close. */
 	@Override
-	public int getOrder() {
-		return HIGHEST_PRECEDENCE;
+	public int getPhase() {
+		return GossipLifecycle.LEAVE_PHASE + 1;
+	}
+
+	@Override
+	public void start() {
+		this.isRunning = true;
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.isRunning;
+	}
+
+	@Override
+	public void stop() {
+		this.isRunning = false;
+		closeIfStopped();
+	}
+
+	/** A context that is only stopped may start again, and keeps its listeners. */
+	private void closeIfStopped() {
+		if (this.isClosing && !this.isRunning) {
+			close();
+		}
 	}
 
 	@Override
@@ -108,20 +142,28 @@ public final class GossipEventPublisher
 				this.listeners.add(new ContextListeners(each, this.node.services()));
 			}
 			this.refreshed.countDown();
+			this.node.services().newTaskQueue().execute(this::publishHeld);
 		}
 		else if (event instanceof ContextClosedEvent) {
-			close();
+			this.isClosing = true;
+			closeIfStopped();
 		}
 	}
 
 	/**
-	 * Publishes an event on the calling thread, as soon as the context is refreshed.
-	 * Unlike {@link ApplicationContext#publishEvent(Object)}, this method logs the
-	 * exception of a listener and continues with the next one.
+	 * Publishes an event on the calling thread, or holds it if the context is not
+	 * refreshed yet. Unlike {@link ApplicationContext#publishEvent(Object)}, this method
+	 * logs the exception of a listener and continues with the next one.
 	 */
 	public void publish(Object event) {
 		ApplicationEvent wrapped = (event instanceof ApplicationEvent ready) ? ready
 				: new PayloadApplicationEvent<>(this.context, event);
+		synchronized (this.held) {
+			if (this.refreshed.getCount() > 0 && this.held.size() < HELD_MAX) {
+				this.held.add(wrapped);
+				return;
+			}
+		}
 		try {
 			this.refreshed.await();
 		}
@@ -129,10 +171,23 @@ public final class GossipEventPublisher
 			Thread.currentThread().interrupt();
 			return;
 		}
+		publishHeld();
+		multicast(wrapped);
+	}
+
+	private void publishHeld() {
+		synchronized (this.held) {
+			for (ApplicationEvent event = this.held.poll(); event != null; event = this.held.poll()) {
+				multicast(event);
+			}
+		}
+	}
+
+	private void multicast(ApplicationEvent event) {
 		this.publishing.readLock().lock();
 		try {
 			if (!this.closed) {
-				this.listeners.forEach((each) -> each.publish(wrapped));
+				this.listeners.forEach((each) -> each.publish(event));
 			}
 		}
 		finally {

@@ -9,30 +9,54 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
 import io.gossip.GossipCluster;
+import io.gossip.GossipException;
 import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
 import io.gossip.boot.GossipJoinFailedException;
 import io.gossip.boot.GossipStartedEvent;
 import io.gossip.boot.MemberMetadataContributor;
+import io.gossip.config.Settings;
+import io.gossip.internal.protocol.Lifecycle;
 import io.gossip.node.GossipNode;
+import io.gossip.node.NodeServices;
 
 import org.springframework.beans.factory.DisposableBean;
-import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextClosedEvent;
+import org.springframework.core.Ordered;
 
 /**
- * Starts and stops the node with its application context. The node joins once the web
- * server accepts requests, and leaves before the web server shuts down, so that other
- * instances stop calling this one in time. It can be started again after a stop, as
- * Spring's test framework does with cached contexts.
+ * Starts the node once the web server accepts requests, and takes it out of service
+ * before the web server shuts down. A shutdown has four steps:
+ * <ol>
+ * <li>The instance tells the others that it is not ready, so that they stop calling it.
+ * <li>It gives up its keys, and waits for its listeners and for the drain delay.
+ * <li>Spring drains the web server and stops the other beans, while the node is still a
+ * working member.
+ * <li>The node leaves the cluster and stops, in {@link #LEAVE_PHASE}.
+ * </ol>
+ *
+ * <p>
+ * The node can be started again after a stop, as Spring's test framework does with cached
+ * contexts.
  */
-public final class GossipLifecycle implements SmartLifecycle, DisposableBean {
+public final class GossipLifecycle
+		implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, Ordered, DisposableBean {
 
 	/**
-	 * The lifecycle phase of the node. The web server's phases are
-	 * {@code Integer.MAX_VALUE - 1024} and lower, so it starts earlier and stops later.
+	 * The lifecycle phase in which the node starts, and in which it is taken out of
+	 * service. The web server's phases are {@code Integer.MAX_VALUE - 1024} and lower, so
+	 * it starts earlier and stops later.
 	 */
 	public static final int PHASE = Integer.MAX_VALUE - 512;
+
+	/**
+	 * The lifecycle phase in which the node leaves, after web servers, task executors and
+	 * plain {@link Lifecycle} beans have stopped.
+	 */
+	public static final int LEAVE_PHASE = -1024;
 
 	private final Object transition = new Object();
 
@@ -40,21 +64,27 @@ public final class GossipLifecycle implements SmartLifecycle, DisposableBean {
 
 	private final List<MemberMetadataContributor> contributors;
 
-	private final GossipProperties properties;
+	private final Duration drainDelay;
 
-	private final ApplicationEventPublisher publisher;
+	private final ApplicationContext context;
 
 	private final CompletableFuture<Void> destroyed = new CompletableFuture<>();
 
 	/** The entries that the contributors added before the last start. */
 	private Map<String, String> contributed = Map.of();
 
-	GossipLifecycle(GossipNode node, List<MemberMetadataContributor> contributors, GossipProperties properties,
-			ApplicationEventPublisher publisher) {
+	private volatile boolean isRunning;
+
+	private volatile boolean isDrained;
+
+	private volatile boolean isClosing;
+
+	GossipLifecycle(GossipNode node, List<MemberMetadataContributor> contributors, Duration drainDelay,
+			ApplicationContext context) {
 		this.node = node;
 		this.contributors = contributors;
-		this.properties = properties;
-		this.publisher = publisher;
+		this.drainDelay = drainDelay;
+		this.context = context;
 	}
 
 	@Override
@@ -62,23 +92,43 @@ public final class GossipLifecycle implements SmartLifecycle, DisposableBean {
 		return PHASE;
 	}
 
+	/**
+	 * Starts the node, and waits until it knows its cluster or has failed to reach it.
+	 */
 	@Override
 	public void start() {
-		if (startNode() && this.properties.join().required()) {
-			awaitJoined(this.properties.join().timeout());
+		if (this.isRunning) {
+			return;
 		}
+		startNode(this.isDrained);
+		if (this.node.config().get(Settings.JOIN_REQUIRED)) {
+			awaitJoined(this.node.config().get(Settings.JOIN_TIMEOUT));
+		}
+		else if (this.node.phase() == NodePhase.JOINING) {
+			try {
+				this.node.awaitJoinAttempt();
+			}
+			catch (GossipException ex) {
+				// The node has logged why it was rejected, and health shows it.
+			}
+		}
+		this.isRunning = true;
 	}
 
-	private boolean startNode() {
+	private void startNode(boolean mustRestart) {
 		synchronized (this.transition) {
-			if (isRunning() || this.destroyed.isDone()) {
-				return false;
+			if (this.isClosing) {
+				return;
 			}
+			if (mustRestart) {
+				this.node.leave();
+				this.node.halt();
+			}
+			this.isDrained = false;
 			this.node.cluster().updateMetadata(this::contribute);
 			this.node.start();
 		}
-		this.publisher.publishEvent(new GossipStartedEvent(this.node));
-		return true;
+		this.context.publishEvent(new GossipStartedEvent(this.node));
 	}
 
 	private void contribute(Map<String, String> metadata) {
@@ -111,67 +161,67 @@ public final class GossipLifecycle implements SmartLifecycle, DisposableBean {
 
 	/**
 	 * Restarts the node without waiting for it to join. This brings back a node that has
-	 * left, was rejected, or stopped after an internal error. A member leaves first.
+	 * left, was rejected, or stopped after an internal error. A member leaves first. Once
+	 * the context has begun to close, this method does nothing.
 	 */
 	public void rejoin() {
-		synchronized (this.transition) {
-			this.node.leave();
-			this.node.halt();
-		}
-		startNode();
+		startNode(true);
 	}
 
-	/** Returns whether the node runs, which it does after leaving until it is stopped. */
+	/** Returns whether the context has started the node and not yet begun to stop it. */
 	@Override
 	public boolean isRunning() {
-		NodePhase phase = this.node.phase();
-		return phase != NodePhase.STOPPED && phase != NodePhase.BROKEN;
+		return this.isRunning;
+	}
+
+	/** Comes first, so that a slow listener does not delay the handover. */
+	@Override
+	public int getOrder() {
+		return HIGHEST_PRECEDENCE;
+	}
+
+	/**
+	 * Begins to drain before the beans of later phases stop, such as message consumers,
+	 * so that no new key starts them again.
+	 */
+	@Override
+	public void onApplicationEvent(ContextClosedEvent event) {
+		if (this.context.equals(event.getApplicationContext())) {
+			this.isClosing = true;
+			var unused = this.node.drainAsync();
+		}
 	}
 
 	/** Stops in the background, so that Spring's timeout for the phase applies. */
 	@Override
 	public void stop(Runnable callback) {
-		if (!isRunning()) {
-			callback.run();
-			return;
-		}
-		this.node.services().newTaskQueue().execute(() -> {
-			try {
-				stop();
-			}
-			finally {
-				callback.run();
-			}
-		});
+		NodeShutdown.inBackground(this.node, this::stop, callback);
 	}
 
+	/** Takes the node out of service. It remains a member until {@link #LEAVE_PHASE}. */
 	@Override
 	public void stop() {
-		synchronized (this.transition) {
-			if (!isRunning()) {
-				return;
-			}
-			boolean isCalled = isCalledByOthers();
-			this.node.leave();
-			if (isCalled) {
-				drain();
-			}
-			this.node.halt();
+		this.isRunning = false;
+		this.isDrained = true;
+		NodeServices services = this.node.services();
+		long startNanos = services.nanoTime();
+		boolean isCalled = isCalledByOthers();
+		this.node.drain();
+		if (isCalled) {
+			pause(this.drainDelay.minusNanos(services.nanoTime() - startNanos));
 		}
 	}
 
 	private boolean isCalledByOthers() {
 		GossipCluster cluster = this.node.cluster();
-		return cluster.localMember().metadata().containsKey(ServiceMetadata.HTTP_PORT) && cluster.view().size() > 1;
+		return this.node.phase() == NodePhase.JOINED && cluster.view().size() > 1
+				&& cluster.localMember().metadata().containsKey(ServiceMetadata.HTTP_PORT);
 	}
 
-	/**
-	 * Delays the shutdown of the web server, because some members may not have heard yet
-	 * that this node has left. Meanwhile, the node keeps telling them.
-	 */
-	private void drain() {
+	/** Keeps the web server open for callers that have not heard of the shutdown yet. */
+	private void pause(Duration duration) {
 		try {
-			this.node.services().await(this.destroyed, this.properties.leave().drainDelay());
+			this.node.services().await(this.destroyed, duration);
 		}
 		catch (TimeoutException | ExecutionException ex) {
 			// The delay is over.
@@ -184,6 +234,7 @@ public final class GossipLifecycle implements SmartLifecycle, DisposableBean {
 	/** Ends the drain delay. The node is closed next, as a bean of its own. */
 	@Override
 	public void destroy() {
+		this.isClosing = true;
 		this.destroyed.complete(null);
 	}
 

@@ -22,7 +22,6 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * seeds, a node waits for others to join it.
  * @param seedsFile File with further seeds, one per line. It is read at every attempt to
  * join, so it may be created later.
- * @param join Joining the cluster.
  * @param leave Graceful shutdown.
  * @param security Encryption.
  * @param discovery Integration with Spring Cloud.
@@ -34,25 +33,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 @ConfigurationProperties("gossip")
 public record GossipProperties(@DefaultValue("true") boolean enabled, @DefaultValue List<String> seeds,
-		@Nullable String seedsFile, @DefaultValue Join join, @DefaultValue Leave leave, @DefaultValue Security security,
+		@Nullable String seedsFile, @DefaultValue Leave leave, @DefaultValue Security security,
 		@DefaultValue Discovery discovery, @DefaultValue Health health, @DefaultValue Endpoint endpoint,
 		@DefaultValue Gauges gauges, @DefaultValue Cache cache, @DefaultValue Revocation revocation) {
 
 	/**
-	 * Joining the cluster.
-	 *
-	 * @param required Whether the application fails to start if the node cannot join.
-	 * @param timeout How long the start waits for the node to join, if
-	 * gossip.join.required is true.
-	 */
-	public record Join(@DefaultValue("false") boolean required, @DefaultValue("30s") Duration timeout) {
-	}
-
-	/**
 	 * Graceful shutdown.
 	 *
-	 * @param drainDelay How long the web server keeps serving after the node has left,
-	 * for callers that have not heard of it yet.
+	 * @param drainDelay How long the web server keeps accepting requests after the
+	 * shutdown has begun, for callers that have not heard of it yet.
 	 */
 	public record Leave(@DefaultValue("2s") Duration drainDelay) {
 	}
@@ -81,9 +70,9 @@ public record GossipProperties(@DefaultValue("true") boolean enabled, @DefaultVa
 	 *
 	 * @param enabled Whether Spring Cloud's discovery client, service registry and load
 	 * balancer use the members as service instances.
-	 * @param readiness Whether other members call this instance only while it is ready,
-	 * which means that its ReadinessState accepts traffic and the 'readiness' health
-	 * group is not down.
+	 * @param readiness Whether this instance gets calls and owns keys only while it is
+	 * ready, which means that its ReadinessState accepts traffic and the 'readiness'
+	 * health group is not down.
 	 * @param balancing How the load balancer chooses an instance. 'latency' prefers
 	 * instances that answer quickly and have few open calls.
 	 * @param order Order of the discovery client. If several registries know a service,

@@ -2,8 +2,10 @@ package io.gossip.boot.autoconfigure;
 
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 
 import io.gossip.ServiceMetadata;
 import io.gossip.boot.MemberMetadataContributor;
@@ -20,17 +22,19 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationListener;
 
 /**
- * Tells the other members whether this instance is ready for requests, which it is while
- * its {@link ReadinessState} accepts traffic and the {@link ReadinessCheck} passes. The
- * node joins before the application is ready, so it starts out as not ready.
+ * Tells the other members whether this instance is ready for requests and keys, which it
+ * is while its {@link ReadinessState} accepts traffic and the {@link ReadinessCheck}
+ * passes. The node joins before the application is ready, so it starts out as not ready.
  */
-public final class Readiness
+final class Readiness
 		implements MemberMetadataContributor, ApplicationListener<AvailabilityChangeEvent<?>>, DisposableBean {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger(Readiness.class);
 
 	/** The time between two checks, and therefore the timeout of each. */
 	private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
+
+	private static final Duration FIRST_CHECK_TIMEOUT = Duration.ofSeconds(1);
 
 	private final GossipNode node;
 
@@ -44,8 +48,6 @@ public final class Readiness
 	private final AtomicBoolean hasBegun = new AtomicBoolean();
 
 	private final AtomicBoolean isChecking = new AtomicBoolean();
-
-	private volatile BooleanSupplier refusing = () -> false;
 
 	private volatile boolean isAccepting;
 
@@ -70,12 +72,28 @@ public final class Readiness
 				ReadinessCheck readinessCheck = this.check.getIfAvailable();
 				if (readinessCheck != null) {
 					tick(readinessCheck);
+					awaitFirstCheck();
 				}
 				else {
 					this.isCheckPassed = true;
 				}
 			}
 			publish();
+		}
+	}
+
+	/**
+	 * Lets code that runs right after the start, such as a test, find the instance ready.
+	 */
+	private void awaitFirstCheck() {
+		try {
+			this.node.services().await(CompletableFuture.runAsync(this::publish, this.checker), FIRST_CHECK_TIMEOUT);
+		}
+		catch (TimeoutException | ExecutionException ex) {
+			// The instance becomes ready when the check passes.
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
 		}
 	}
 
@@ -108,16 +126,8 @@ public final class Readiness
 		publish();
 	}
 
-	/**
-	 * Sets a condition under which the instance must get no calls even if it is ready.
-	 * Call {@link #publish()} whenever the condition changes.
-	 */
-	public void refuseWhile(BooleanSupplier condition) {
-		this.refusing = condition;
-	}
-
 	/** Updates the node's metadata, which sends nothing if the readiness is unchanged. */
-	public void publish() {
+	private void publish() {
 		if (!this.isClosed) {
 			this.node.cluster().updateMetadata(this::contribute);
 		}
@@ -125,7 +135,7 @@ public final class Readiness
 
 	@Override
 	public void contribute(Map<String, String> metadata) {
-		if (this.isAccepting && this.isCheckPassed && !this.refusing.getAsBoolean()) {
+		if (this.isAccepting && this.isCheckPassed) {
 			metadata.remove(ServiceMetadata.READY);
 		}
 		else {

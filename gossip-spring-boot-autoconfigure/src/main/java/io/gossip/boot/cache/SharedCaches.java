@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
+import io.gossip.boot.autoconfigure.GossipLifecycle;
 import io.gossip.node.GossipNode;
 import org.aopalliance.intercept.MethodInterceptor;
 
@@ -22,12 +23,8 @@ import org.springframework.context.SmartLifecycle;
  */
 final class SharedCaches implements SharedEvictions.Caches, SmartLifecycle {
 
-	/**
-	 * The lifecycle phase of the shared caches. Spring stops beans with a high phase
-	 * first. This phase is higher than that of the node, so the last evictions are sent
-	 * before the node leaves.
-	 */
-	private static final int PHASE = Integer.MAX_VALUE - 256;
+	/** The last evictions are sent just before the node leaves. */
+	private static final int PHASE = GossipLifecycle.LEAVE_PHASE + 1;
 
 	private final Set<String> names;
 

@@ -2,14 +2,12 @@ package io.gossip.boot.revocation;
 
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipEventPublisher;
-import io.gossip.boot.autoconfigure.Readiness;
 import io.gossip.node.GossipNode;
 import io.gossip.revocation.RevocationStore;
 import io.gossip.revocation.Revocations;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import jakarta.servlet.Filter;
 
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -51,13 +49,8 @@ public final class GossipRevocationAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	RevocationLifecycle gossipRevocationLifecycle(Revocations revocations, GossipEventPublisher publisher,
-			ObjectProvider<Readiness> readiness) {
+	RevocationLifecycle gossipRevocationLifecycle(Revocations revocations, GossipEventPublisher publisher) {
 		revocations.subscribe(publisher::publish);
-		readiness.ifAvailable((each) -> {
-			each.refuseWhile(revocations::isRefusing);
-			revocations.observe(each::publish);
-		});
 		return new RevocationLifecycle(revocations);
 	}
 

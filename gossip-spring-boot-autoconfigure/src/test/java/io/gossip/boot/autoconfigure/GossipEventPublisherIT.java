@@ -1,12 +1,12 @@
 package io.gossip.boot.autoconfigure;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.gossip.ClusterEvent;
+import io.gossip.ClusterValueChanged;
 import io.gossip.GossipCluster;
 import io.gossip.Member;
 import io.gossip.MemberEvent;
@@ -133,22 +133,20 @@ class GossipEventPublisherIT {
 		try (ConfigurableApplicationContext one = TestNode.run(Empty.class, "--gossip.node.name=one");
 				ConfigurableApplicationContext two = TestNode.run(Early.class, TestNode.seed(one))) {
 			Early early = two.getBean(Early.class);
-			TestNode.await("Joined", () -> early.order.contains("Joined"));
-			assertThat(early.order).containsExactly("refreshing", "Joined");
+			TestNode.await("both events", () -> early.order.containsAll(List.of("Joined", "ClusterValueChanged")));
+			assertThat(early.order).startsWith("refreshing");
 		}
 	}
 
 	@Test
-	void nothingIsToldOnceTheContextHasBegunToClose() {
+	void eventsContinueWhileTheContextClosesAndEndBeforeTheNodeLeaves() {
 		ConfigurableApplicationContext one = TestNode.run(Closing.class);
 		try (ConfigurableApplicationContext two = TestNode.run(Empty.class, TestNode.seed(one))) {
 			TestNode.awaitAlive(one, 2);
 			Closing closing = one.getBean(Closing.class);
-			TestNode.awaitPhase(two, NodePhase.JOINED);
 			closing.others.add(two);
 			one.close();
-			assertThat(closing.leftSeenByTheNode).isTrue();
-			assertThat(closing.afterClose).isEmpty();
+			assertThat(closing.afterClose).last().isInstanceOf(MemberEvent.Left.class);
 		}
 	}
 
@@ -325,15 +323,6 @@ class GossipEventPublisherIT {
 
 		private final List<String> order = new CopyOnWriteArrayList<>();
 
-		private static boolean isAnEventHeld() {
-			return Thread.getAllStackTraces()
-				.values()
-				.stream()
-				.flatMap(Arrays::stream)
-				.anyMatch((frame) -> frame.getClassName().equals(GossipEventPublisher.class.getName())
-						&& frame.getMethodName().equals("publish"));
-		}
-
 		@Bean
 		SmartLifecycle slowConsumer(GossipCluster cluster) {
 			return new SmartLifecycle() {
@@ -342,8 +331,11 @@ class GossipEventPublisherIT {
 
 				@Override
 				public void start() {
-					TestNode.await("another member", () -> cluster.view().size() == 2);
-					TestNode.await("an event that is held", Early::isAnEventHeld);
+					// This listener comes after the publisher, which must not hold it up.
+					AtomicBoolean isHeld = new AtomicBoolean();
+					cluster.values().subscribe((change) -> isHeld.set(true));
+					cluster.values().put("flag", "on");
+					TestNode.await("an event that is held", isHeld::get);
 					Early.this.order.add("refreshing");
 					this.running.set(true);
 				}
@@ -361,16 +353,15 @@ class GossipEventPublisherIT {
 			};
 		}
 
-		@EventListener
-		void on(MemberEvent event) {
+		@EventListener({ MemberEvent.class, ClusterValueChanged.class })
+		void on(Object event) {
 			this.order.add(event.getClass().getSimpleName());
 		}
 
 	}
 
 	/**
-	 * Lets another node leave while this context closes, and waits until the node of this
-	 * context has seen that.
+	 * Lets another node leave while this context closes, and waits for the event.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	static class Closing {
@@ -381,20 +372,11 @@ class GossipEventPublisherIT {
 
 		private final List<ConfigurableApplicationContext> others = new CopyOnWriteArrayList<>();
 
-		private volatile boolean leftSeenByTheNode;
-
-		private final GossipCluster cluster;
-
-		Closing(GossipCluster cluster) {
-			this.cluster = cluster;
-		}
-
 		@EventListener
 		void onClosed(ContextClosedEvent event) {
 			this.closing = true;
 			this.others.forEach(ConfigurableApplicationContext::stop);
-			TestNode.await("LEFT", () -> this.cluster.view().count(MemberState.LEFT) == 1);
-			this.leftSeenByTheNode = true;
+			TestNode.await("Left", () -> this.afterClose.stream().anyMatch(MemberEvent.Left.class::isInstance));
 		}
 
 		@EventListener

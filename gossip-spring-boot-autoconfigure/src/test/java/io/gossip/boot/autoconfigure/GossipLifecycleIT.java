@@ -23,6 +23,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -30,9 +31,10 @@ import static org.assertj.core.api.Assertions.assertThatException;
 class GossipLifecycleIT {
 
 	@Test
-	void itRunsAfterTheWebServerAndStopsBeforeItsGracefulShutdown() {
+	void theNodeDrainsBeforeTheWebServerAndLeavesAfterItAndTheExecutors() {
 		int gracefulShutdown = Integer.MAX_VALUE - 1024;
 		assertThat(GossipLifecycle.PHASE).isGreaterThan(gracefulShutdown).isLessThan(SmartLifecycle.DEFAULT_PHASE);
+		assertThat(GossipLifecycle.LEAVE_PHASE).isLessThan(ExecutorConfigurationSupport.DEFAULT_PHASE).isNegative();
 	}
 
 	@Test
@@ -99,7 +101,7 @@ class GossipLifecycleIT {
 	void aStopOfWhatDoesNotRunCallsBackAtOnce() {
 		try (ConfigurableApplicationContext context = TestNode.run(Empty.class)) {
 			GossipLifecycle lifecycle = context.getBean(GossipLifecycle.class);
-			lifecycle.stop();
+			context.stop();
 			List<Thread> callbacks = new ArrayList<>();
 			lifecycle.stop(() -> callbacks.add(Thread.currentThread()));
 			assertThat(callbacks).containsExactly(Thread.currentThread());

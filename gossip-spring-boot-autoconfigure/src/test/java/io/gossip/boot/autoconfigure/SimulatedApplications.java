@@ -56,6 +56,7 @@ public final class SimulatedApplications implements AutoCloseable {
 		context.addApplicationListener((event) -> {
 			if (event instanceof ContextClosedEvent && event.getSource() == context) {
 				context.getBean(GossipLifecycle.class).stop();
+				context.getBean(NodeShutdown.class).stop();
 			}
 		});
 		this.contexts.add(context);

@@ -91,7 +91,7 @@ class SharedCachesTests {
 		this.applications.run(0.05);
 		assertThat(prices(this.two).get("tea")).as("while further changes are collected").isEqualTo(1);
 		SharedCaches caches = this.one.getBean(SharedCaches.class);
-		assertThat(caches.getPhase()).isGreaterThan(GossipLifecycle.PHASE);
+		assertThat(caches.getPhase()).isGreaterThan(GossipLifecycle.LEAVE_PHASE);
 		caches.stop();
 		this.applications.run(0.05);
 		assertThat(prices(this.two).get("tea")).isEqualTo(2);

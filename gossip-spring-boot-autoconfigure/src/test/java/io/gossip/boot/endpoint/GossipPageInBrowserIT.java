@@ -84,6 +84,20 @@ class GossipPageInBrowserIT {
 	}
 
 	@Test
+	void theWatchedKeysAreShownWithTheirOwnersOrTheReasonForHavingNone() throws Exception {
+		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.node.name=one")) {
+			TestNode.cluster(one).ownership().watch("importer");
+			TestNode.cluster(one).ownership().watch("clean-up");
+			open(one);
+			browser.await("#side", "Who owns whatclean-uponeimporterone");
+			browser.save(SCREENS.resolve("live-owners.png"), false);
+			TestNode.node(one).drain();
+			browser.await("#side", "because it is shutting down.clean-upnobody");
+			assertThat(browser.errors()).isEmpty();
+		}
+	}
+
+	@Test
 	void hostileNamesAndMetadataAreOnlyText() throws Exception {
 		String image = "\"><img src=x onerror=window.hacked=1>";
 		String script = "</text><script>window.hacked=1</script>";

@@ -11,7 +11,6 @@ import java.util.concurrent.TimeUnit;
 
 import io.gossip.GossipCluster;
 import io.gossip.MemberEvent;
-import io.gossip.MemberState;
 import io.gossip.NodePhase;
 import io.gossip.boot.MemberMetadataContributor;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
@@ -107,15 +106,14 @@ class WebServerMetadataIT {
 	}
 
 	@Test
-	void aNodeThatOthersMayCallServesOnAfterItHasLeft() throws Exception {
+	void anInstanceThatOthersMayCallServesOnForTheDrainDelay() throws Exception {
 		try (ConfigurableApplicationContext one = TestNode.run(Nothing.class);
 				ConfigurableApplicationContext two = web(TestNode.seed(one), "--gossip.leave.drain-delay=1h")) {
-			TestNode.awaitAlive(one, 2);
-			TestNode.awaitAlive(two, 2);
+			TestNode.await("an instance", () -> TestNode.cluster(one).view().instancesOf("application").size() == 1);
 			GossipLifecycle lifecycle = two.getBean(GossipLifecycle.class);
 			CountDownLatch stopped = new CountDownLatch(1);
 			lifecycle.stop(stopped::countDown);
-			TestNode.await("LEFT", () -> TestNode.cluster(one).view().count(MemberState.LEFT) == 1);
+			TestNode.await("no instance", () -> TestNode.cluster(one).view().instancesOf("application").isEmpty());
 			HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port(two) + "/")).build();
 			assertThat(TestNode.HTTP.send(request, HttpResponse.BodyHandlers.discarding()).statusCode()).isEqualTo(404);
 			assertThat(stopped.getCount()).isOne();

@@ -36,7 +36,16 @@ export const happened = (cluster) => [
 	html('h2', {}, 'What happened'),
 	lines(cluster, cluster.events),
 	html('h2', {}, 'What runs'),
-	html('ul', {}, services(cluster).slice(0, LISTED_MAX).map(running))
+	html('ul', {}, services(cluster).slice(0, LISTED_MAX).map(running)),
+	owners(cluster)
+];
+
+/** Returns the keys that this application uses, with their owners. */
+const owners = ({ ownership: { keys, obstacle }, named }) => keys.length > 0 && [
+	html('h2', {}, 'Who owns what'),
+	obstacle && html('p', { class: 'dim' }, `This node owns no keys, because ${obstacle}.`),
+	html('ul', {}, keys.map(({ key, owner }) => html('li', {}, html('div', {}, key),
+		owner ? button({ 'data-open': named.get(owner)?.id ?? '' }, owner) : html('span', { class: 'dim' }, 'nobody'))))
 ];
 
 /** Returns a service as a bar with a part for each version. The names open a search. */
