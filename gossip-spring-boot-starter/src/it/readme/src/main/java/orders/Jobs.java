@@ -35,6 +35,9 @@ class Jobs {
 
 	// docs: void cleanUp()
 
+	private void deleteExpiredOrders() {
+	}
+
 	// docs: this.ownership.watch(
 
 	// docs: void bill()
