@@ -29,7 +29,7 @@ gossip:
     tolerated-pause: 2s           # a member may pause this long (garbage collection, VM migration)
   leave:
     timeout: 5s                   # how long a shutdown waits until other members have answered
-    drain-delay: 2s               # how long the web server keeps serving after that
+    drain-delay: 2s               # how long it keeps serving once others know that it is stopping
 
 management:
   endpoints:

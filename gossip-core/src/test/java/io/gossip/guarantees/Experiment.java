@@ -183,7 +183,9 @@ final class Experiment {
 	private void onJoined(Instance instance) {
 		ClusterView view = instance.cluster.view();
 		this.history.record(History.Kind.ARRIVAL, instance);
-		if (view.size() == 1) {
+		if (this.members.stream()
+			.filter((other) -> view.members().contains(other.cluster.localMember()))
+			.allMatch((other) -> other.uptime().compareTo(this.plan.discovery().plusSeconds(1)) < 0)) {
 			this.history.record(History.Kind.FOUNDING, instance);
 		}
 		// A member that has only just joined may be unknown even to a seed that answers.

@@ -74,7 +74,7 @@ final class History {
 		/** An instance begins to shut down, or is no longer ready. */
 		RELEASE,
 
-		/** An instance has become a member of a cluster of its own. */
+		/** An instance has become a member of a cluster that has only just started. */
 		FOUNDING,
 
 		/**

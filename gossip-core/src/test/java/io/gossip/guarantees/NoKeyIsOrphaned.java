@@ -62,10 +62,7 @@ final class NoKeyIsOrphaned implements Guarantee {
 		Duration takeover = this.plan.takeover(service).plus(NEWS);
 		Duration afterFault = this.plan.detection().plus(takeover);
 		Duration afterPartition = afterFault.plus(this.plan.healing());
-		Duration afterFounding = this.plan.config()
-			.get(AdvancedSettings.HEALING_INTERVAL)
-			.plus(this.plan.probes(1))
-			.plus(takeover);
+		Duration afterFounding = this.plan.discovery().plus(takeover);
 		return this.history.isRecent(History.Kind.RELEASE, NEWS)
 				|| this.history.isRecent(History.Kind.STOPPING_WORK, NEWS)
 				|| this.history.isRecent(History.Kind.ARRIVAL, takeover)

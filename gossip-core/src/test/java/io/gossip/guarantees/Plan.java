@@ -85,6 +85,11 @@ record Plan(long seed, SortedMap<String, Integer> sizes, int zones, int seeds, d
 		return settlingTime().plus(probes((quorum(service) > 1) ? 3 : 0));
 	}
 
+	/** Returns how long a new cluster waits for an older one to find it. */
+	Duration discovery() {
+		return this.config.get(AdvancedSettings.HEALING_INTERVAL).plus(probes(1));
+	}
+
 	/** Returns how long it may take until every member has noticed a fault. */
 	Duration detection() {
 		return toleratedPause().multipliedBy(6).plus(probes(45));

@@ -1,6 +1,8 @@
 package io.gossip.internal.ownership;
 
+import java.time.DateTimeException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,7 +28,8 @@ import org.jspecify.annotations.Nullable;
  * Two rules keep owners apart. A node that becomes a candidate waits for the settling
  * time, in which the instances that it outranks hear of it and stop. A node that stops
  * being one keeps its successors waiting for the same time, unless it confirms earlier
- * that it has stopped, which it does in its metadata or by leaving.
+ * that it has stopped, which it does in its metadata or by leaving. A cluster whose
+ * members have all just started also waits until an older one would have found it.
  */
 public final class Candidacy {
 
@@ -62,10 +65,12 @@ public final class Candidacy {
 	/** Whether a running cluster may know this node's address from an earlier run. */
 	private final boolean isFindable;
 
-	/** When such a cluster has had the time to contact this node. */
-	private final long foundNanos;
+	/** The time within which such a cluster contacts a seed that is back. */
+	private final long discoveryNanos;
 
 	private final @Nullable QuorumLease lease;
+
+	private final long startedNanos;
 
 	private final Predecessors predecessors;
 
@@ -76,8 +81,6 @@ public final class Candidacy {
 	private int members;
 
 	private @Nullable String service;
-
-	private boolean isFounder;
 
 	private boolean isDraining;
 
@@ -95,6 +98,9 @@ public final class Candidacy {
 	private volatile boolean isReleased;
 
 	private long settledNanos;
+
+	/** Until then, this node's cluster is so young that an older one may yet find it. */
+	private long foundNanos;
 
 	private long tickNanos;
 
@@ -120,10 +126,12 @@ public final class Candidacy {
 		this.takeoverNanos = config.get(Settings.SETTLING_TIME).toNanos()
 				+ ((quorum > 1) ? QuorumLease.INTERVALS * this.probeNanos : 0);
 		this.isFindable = isFindable;
-		this.foundNanos = nowNanos + config.get(AdvancedSettings.HEALING_INTERVAL).toNanos() + this.probeNanos;
+		this.discoveryNanos = config.get(AdvancedSettings.HEALING_INTERVAL).toNanos() + this.probeNanos;
 		this.predecessors = new Predecessors(this.takeoverNanos);
 		this.isReleased = quorum > 1;
 		this.settledNanos = nowNanos;
+		this.startedNanos = nowNanos;
+		this.foundNanos = nowNanos;
 	}
 
 	static boolean declines(Member member) {
@@ -159,9 +167,8 @@ public final class Candidacy {
 		this.service = Assignment.serviceOf(this.node.self());
 		this.tickNanos = nowNanos;
 		this.predecessors.scan(nowNanos, this.node.view(), this.node.self());
-		this.isFounder = !isEstablished && this.isFindable && isAlone();
-		if (this.isFounder) {
-			settleUntil(this.foundNanos);
+		if (this.isFindable && !isEstablished) {
+			this.foundNanos = nowNanos + this.discoveryNanos - clusterAgeNanos(nowNanos);
 		}
 		decide(nowNanos);
 		if (isEstablished) {
@@ -181,7 +188,10 @@ public final class Candidacy {
 		ClusterView view = this.node.view();
 		Member self = this.node.self();
 		boolean isOtherService = !Objects.equals(this.service, Assignment.serviceOf(self));
-		boolean isFound = this.isFounder && nowNanos - this.foundNanos < 0 && view.size() > this.members;
+		boolean isFound = nowNanos - this.foundNanos < 0 && view.size() > this.members;
+		if (isFound && clusterAgeNanos(nowNanos) >= this.discoveryNanos) {
+			this.foundNanos = nowNanos;
+		}
 		this.members = view.size();
 		this.service = Assignment.serviceOf(self);
 		events.forEach((event) -> this.predecessors.onEvent(nowNanos, view, self, event));
@@ -239,7 +249,7 @@ public final class Candidacy {
 		Duration patience = this.config.get(Settings.SETTLING_TIME);
 		this.scheduler.schedule(patience.toNanos(), () -> {
 			if (!this.stopped.isDone()) {
-				this.node.onOverrun(patience);
+				reportOverrun();
 			}
 			this.drained.complete(null);
 		});
@@ -274,6 +284,15 @@ public final class Candidacy {
 					this.obstacle == Obstacle.NO_QUORUM || nowNanos - this.settledNanos < 0);
 		}
 		warnIfNeeded(nowNanos);
+		if (this.ownership.findOverrun(nowNanos, this.config.get(Settings.SETTLING_TIME).toNanos())) {
+			reportOverrun();
+		}
+	}
+
+	private void reportOverrun() {
+		if (!isAlone()) {
+			this.node.onOverrun(this.config.get(Settings.SETTLING_TIME));
+		}
 	}
 
 	/**
@@ -308,7 +327,8 @@ public final class Candidacy {
 			stand(nowNanos);
 		}
 		long freshNanos = isSolitary() ? Long.MAX_VALUE / 2 : this.tickNanos + this.toleratedNanos - nowNanos;
-		this.ownership.assign(new Assignment(this.node.view(), this.node.self(), this.obstacle, this.settledNanos,
+		this.ownership.assign(new Assignment(this.node.view(), this.node.self(), this.obstacle,
+				(this.foundNanos - this.settledNanos > 0) ? this.foundNanos : this.settledNanos,
 				nowNanos + Math.min(leaseNanos, freshNanos), this.predecessors.snapshot(nowNanos, this.node.self())));
 		if (this.obstacle != null && before == null) {
 			release();
@@ -352,6 +372,31 @@ public final class Candidacy {
 				this.node.publishMetadata();
 			}
 		}));
+	}
+
+	/** Returns for how long the oldest member has been running, up to a day. */
+	private long clusterAgeNanos(long nowNanos) {
+		Instant now = this.scheduler.now();
+		long ageMillis = this.node.view()
+			.members()
+			.stream()
+			.filter((member) -> !member.equals(this.node.self()))
+			.mapToLong((member) -> ageMillis(member, now))
+			.max()
+			.orElse(0);
+		return Math.max(nowNanos - this.startedNanos, TimeUnit.MILLISECONDS.toNanos(ageMillis));
+	}
+
+	private static long ageMillis(Member member, Instant now) {
+		long dayMillis = TimeUnit.DAYS.toMillis(1);
+		try {
+			// The start time is rounded down to a second.
+			Instant started = Instant.parse(member.metadata().getOrDefault(ServiceMetadata.STARTED, "")).plusSeconds(1);
+			return Math.min(Duration.between(started, now).toMillis(), dayMillis);
+		}
+		catch (DateTimeException | ArithmeticException ex) {
+			return dayMillis;
+		}
 	}
 
 	private void settleUntil(long endNanos) {

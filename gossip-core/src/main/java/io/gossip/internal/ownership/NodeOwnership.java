@@ -94,6 +94,24 @@ public final class NodeOwnership implements Ownership {
 		return CompletableFuture.allOf(work.toArray(CompletableFuture[]::new));
 	}
 
+	/** Returns whether work goes on although its key was lost a settling time ago. */
+	boolean findOverrun(long nowNanos, long settlingNanos) {
+		Assignment current = this.assignment;
+		boolean isFound = false;
+		for (Job job : this.runningJobs) {
+			if (!job.isRunning || (current != null && current.owns(nowNanos, job.key))) {
+				job.lostNanos = null;
+			}
+			else if (job.lostNanos == null) {
+				job.lostNanos = nowNanos;
+			}
+			else {
+				isFound |= nowNanos - job.lostNanos > settlingNanos;
+			}
+		}
+		return isFound;
+	}
+
 	@Override
 	public boolean owns(String key) {
 		Objects.requireNonNull(key, "key");
@@ -111,11 +129,12 @@ public final class NodeOwnership implements Ownership {
 			this.jobKeys.add(Objects.requireNonNull(key, "key"));
 		}
 		// The job is registered first, so that a release either finds it or prevents it.
-		Job running = new Job();
+		Job running = new Job(key);
 		this.runningJobs.add(running);
 		try {
 			boolean isOwner = owns(key);
 			if (isOwner) {
+				running.isRunning = true;
 				job.run();
 			}
 			return isOwner;
@@ -206,9 +225,21 @@ public final class NodeOwnership implements Ownership {
 		this.settlingTimer = delay.isPresent() ? this.scheduler.schedule(delay.getAsLong(), this::announceSoon) : null;
 	}
 
+	/** A running job, or a listener that is stopping the work on a key. */
 	private static final class Job {
 
 		private final CompletableFuture<Void> returned = new CompletableFuture<>();
+
+		private final String key;
+
+		private volatile boolean isRunning;
+
+		/** When the node thread noticed that the key is lost. */
+		private @Nullable Long lostNanos;
+
+		private Job(String key) {
+			this.key = key;
+		}
 
 	}
 
@@ -240,10 +271,15 @@ public final class NodeOwnership implements Ownership {
 			if (Objects.equals(owner, this.announced)) {
 				return false;
 			}
+			Job stopping = new Job(this.key);
+			stopping.isRunning = this.isLocal;
+			NodeOwnership.this.runningJobs.add(stopping);
 			this.isLocal = current != null && current.self().equals(owner);
 			OwnerChanged change = new OwnerChanged(this.key, this.announced, owner, this.isLocal);
 			this.announced = owner;
 			NodeOwnership.this.callbacks.invoke(this.listener, change);
+			NodeOwnership.this.runningJobs.remove(stopping);
+			stopping.returned.complete(null);
 			return true;
 		}
 

@@ -1,6 +1,7 @@
 package io.gossip.internal.runtime;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -39,6 +40,8 @@ final class EngineDriver implements Inbound, Effects {
 
 	private static final long EARLY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
+	private static final int EARLY_FRAMES_MAX = 32;
+
 	private final Scheduler scheduler;
 
 	private final Transport.Endpoint endpoint;
@@ -46,6 +49,8 @@ final class EngineDriver implements Inbound, Effects {
 	private final ProtocolObserver observer;
 
 	private final Listener listener;
+
+	private final List<Runnable> early = new ArrayList<>();
 
 	private final List<ClusterEvent> events = new ArrayList<>();
 
@@ -157,7 +162,23 @@ final class EngineDriver implements Inbound, Effects {
 
 	@Override
 	public void onFrame(Address from, byte[] buffer, int offset, int length) {
-		onPacket(true, from, buffer, offset, length);
+		GossipEngine running = this.engine;
+		if (running != null && running.phase() == NodePhase.STOPPED && this.early.size() < EARLY_FRAMES_MAX) {
+			byte[] frame = Arrays.copyOfRange(buffer, offset, offset + length);
+			this.early.add(() -> onPacket(true, from, frame, 0, length));
+		}
+		else {
+			onPacket(true, from, buffer, offset, length);
+		}
+	}
+
+	/**
+	 * Handles the frames that arrived during the first lookup of the seeds, so that a
+	 * node which started at the same time does not wait for its attempt to time out.
+	 */
+	void replayEarlyFrames() {
+		this.early.forEach(this.scheduler::execute);
+		this.early.clear();
 	}
 
 	/** Like {@link #input}, but without allocating, because it runs for every packet. */

@@ -239,9 +239,10 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 	}
 
 	void overranSettlingTime(Duration settlingTime) {
-		LOGGER.warn("Gossip node '{}' has waited {} ms for its ownership listeners and jobs, but they are still running"
-				+ " while other instances take over their keys. Let them stop sooner, or raise"
-				+ " gossip.ownership.settling-time on all instances.", this.node, settlingTime.toMillis());
+		String problem = "An ownership listener or job is still running " + settlingTime.toMillis()
+				+ " ms after this instance has lost its key, so another instance may be doing the same work."
+				+ " Let it stop sooner, or raise gossip.ownership.settling-time on all instances.";
+		warnOnce(NodeWarnings.Kind.OVERRUN, problem, PEER_MILLIS);
 	}
 
 	/** Any thread may call this method. */

@@ -190,6 +190,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 	@Override
 	public void join(List<Address> seeds) {
 		this.driver.input((engine, nowNanos) -> engine.join(nowNanos, seeds));
+		this.driver.replayEarlyFrames();
 		publishMetadata();
 	}
 

@@ -58,7 +58,10 @@ final class NodeWarnings {
 		METADATA_FULL,
 
 		/** This node owns no keys, for a reason that nobody has chosen. */
-		OWNS_NOTHING
+		OWNS_NOTHING,
+
+		/** Work on a key has gone on for longer than the settling time after its loss. */
+		OVERRUN
 
 	}
 

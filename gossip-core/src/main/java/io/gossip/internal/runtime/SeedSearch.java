@@ -25,10 +25,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>
  * A seed that restarts while no other seed runs cannot find the cluster, so the cluster
- * must find it. For a minute after the loss of any member, a node that sees none of its
- * seeds therefore pings them twice a second. It cannot tell whether the lost member was
- * the seed, because a seed such as {@code localhost} is not the address that it
- * advertises.
+ * must find it. A node that sees none of its seeds therefore pings them all after each
+ * pause, and twice a second for a minute after the loss of any member. It cannot tell
+ * whether the lost member was the seed, because a seed such as {@code localhost} is not
+ * the address that it advertises.
  */
 final class SeedSearch {
 
@@ -69,9 +69,12 @@ final class SeedSearch {
 
 	private List<Address> seeds = List.of();
 
-	private boolean isHurrying;
+	private Subscription nextPing = () -> {
+	};
 
 	private long hurryEndNanos;
+
+	private int hurriedPings;
 
 	private boolean isBegun;
 
@@ -84,6 +87,7 @@ final class SeedSearch {
 		this.node = node;
 		this.log = log;
 		this.pauseNanos = pauseNanos;
+		this.hurryEndNanos = scheduler.nanoTime();
 	}
 
 	void start() {
@@ -92,6 +96,7 @@ final class SeedSearch {
 		}
 		else {
 			lookUp();
+			pingAfter(this.pauseNanos);
 			this.scheduler.schedule(PATIENCE_NANOS, () -> begin(NOWHERE));
 		}
 	}
@@ -99,6 +104,7 @@ final class SeedSearch {
 	/** Interrupts a running lookup and prevents further ones. */
 	void end() {
 		this.isEnded = true;
+		this.nextPing.close();
 		this.nextLookup.close();
 		if (this.lookup != null) {
 			this.lookup.cancel(true);
@@ -127,34 +133,42 @@ final class SeedSearch {
 
 	/** Handles a member that is suspected, has failed or has left. */
 	void onMemberLost() {
+		boolean wasHurrying = isHurrying();
 		this.hurryEndNanos = this.scheduler.nanoTime() + HURRY_NANOS;
-		if (!this.isHurrying && this.resolver != null) {
-			this.isHurrying = true;
-			this.scheduler.execute(() -> hurry(0));
+		if (!wasHurrying) {
+			pingAfter(0);
 		}
 	}
 
-	private void hurry(int round) {
-		ClusterView view = this.node.view();
-		long delayNanos = Math.max(PING_NANOS_MIN, view.size() * PING_NANOS_PER_MEMBER);
-		// The engine itself pings a seed after each pause.
-		this.isHurrying = !this.isEnded && this.scheduler.nanoTime() - this.hurryEndNanos < 0
-				&& delayNanos < this.pauseNanos;
-		if (!this.isHurrying) {
-			return;
+	private boolean isHurrying() {
+		return this.scheduler.nanoTime() - this.hurryEndNanos < 0;
+	}
+
+	private void pingAfter(long delayNanos) {
+		this.nextPing.close();
+		if (this.resolver != null && !this.isEnded) {
+			this.nextPing = this.scheduler.schedule(delayNanos, this::pingIfNoneIsSeen);
 		}
-		boolean seesSeed = view.all()
-			.stream()
-			.anyMatch(
-					(status) -> status.state() == MemberState.ALIVE && this.seeds.contains(status.member().address()));
-		if (!seesSeed && !this.seeds.isEmpty()) {
+	}
+
+	private void pingIfNoneIsSeen() {
+		ClusterView view = this.node.view();
+		long hurriedNanos = Math.max(PING_NANOS_MIN, view.size() * PING_NANOS_PER_MEMBER);
+		// Among that many members, the engine's pings of one random seed are enough.
+		boolean isSmall = hurriedNanos < this.pauseNanos;
+		boolean isHurried = isSmall && isHurrying();
+		if (isSmall && !this.seeds.isEmpty()
+				&& view.all()
+					.stream()
+					.noneMatch((status) -> status.state() == MemberState.ALIVE
+							&& this.seeds.contains(status.member().address()))) {
 			this.seeds.stream().limit(PINGED_SEEDS_MAX).forEach(this.node::ping);
-			if (round % 2 == 1) {
+			if (isHurried && ++this.hurriedPings % 2 == 0) {
 				// A restarted container may have another address.
 				lookUp();
 			}
 		}
-		this.scheduler.schedule(delayNanos, () -> hurry(round + 1));
+		pingAfter(isHurried ? hurriedNanos : this.pauseNanos);
 	}
 
 	private void lookUp() {

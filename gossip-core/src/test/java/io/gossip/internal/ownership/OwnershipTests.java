@@ -5,18 +5,23 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
 
+import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.MemberState;
+import io.gossip.MemberStatus;
 import io.gossip.OwnerChanged;
 import io.gossip.Ownership;
 import io.gossip.Subscription;
+import io.gossip.Zone;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.OwnershipStatus;
+import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.simulator.Simulation;
 import io.gossip.simulator.SimulationBuilder;
@@ -340,6 +345,35 @@ class OwnershipTests {
 			});
 			assertThat(log.linesWith("still running")).singleElement().asString().contains("settling-time");
 		}
+	}
+
+	@Test
+	void aJobThatOverrunsAfterItsKeyHasMovedToANewInstanceIsReportedOnce() {
+		start(1);
+		SimulatedNode fresh = this.world.addNode();
+		String key = KEYS.stream()
+			.filter((each) -> ClusterView.of(alive(node(0)), alive(fresh))
+				.ownerOf(each, (member) -> true)
+				.orElseThrow()
+				.id()
+				.equals(fresh.id()))
+			.findFirst()
+			.orElseThrow();
+		try (CapturedLog log = new CapturedLog()) {
+			ownership(node(0)).runIfOwner(key, () -> {
+				run(30);
+				assertThat(log.linesWith("still running")).isEmpty();
+				fresh.start();
+				run(30);
+			});
+			assertThat(log.linesWith("still running")).hasSize(1);
+		}
+	}
+
+	private static MemberStatus alive(SimulatedNode node) {
+		return new MemberStatus(
+				new MemberRecord(node.id(), 1, node.name(), node.address(), Zone.NONE, new TreeMap<>(), 1, 1, 1),
+				MemberState.ALIVE, 1);
 	}
 
 	@Test

@@ -3,6 +3,7 @@ package io.gossip.internal.runtime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
@@ -43,6 +44,8 @@ class StartAndStopTests {
 	private final VirtualNodes nodes = new VirtualNodes(this.time);
 
 	private final Scheduler clock = this.time.newScheduler();
+
+	private final List<NodePhase> phases = new ArrayList<>();
 
 	private Duration timeOf(Runnable action) {
 		long startNanos = this.clock.nanoTime();
@@ -124,7 +127,7 @@ class StartAndStopTests {
 		assertThat(others).allSatisfy(
 				(other) -> assertThat(other.cluster().view().members()).contains(restarted.cluster().localMember()));
 		assertThat(ownsAnyKey(restarted)).isFalse();
-		this.time.run(Duration.ofSeconds(11));
+		this.time.run(Duration.ofSeconds(5));
 		assertThat(ownsAnyKey(restarted)).isTrue();
 	}
 
@@ -156,6 +159,34 @@ class StartAndStopTests {
 		this.time.until("found", () -> ownsAnyKey(restarted) || other.cluster().view().size() == 3);
 		assertThat(timeOf(() -> this.time.until("it owns keys", () -> ownsAnyKey(restarted))))
 			.isGreaterThan(Duration.ofMillis(4900));
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 70, 73, 76, 79 })
+	void anInstanceThatJoinsSuchASeedWaitsAsWell(int downSeconds) {
+		GossipNode seed = startTheOnlySeed(null);
+		GossipNode other = this.nodes.started(named("other"), SEED);
+		this.nodes.started(named("third").set(Settings.OWNERSHIP_ENABLED, false), SEED);
+		this.time.run(Duration.ofSeconds(30));
+		seed.close();
+		this.time.run(Duration.ofSeconds(downSeconds));
+		startTheOnlySeed(null);
+		GossipNode fresh = this.nodes.started(named("fresh").set(Settings.PORT, 7000), SEED);
+		this.time.until("found", () -> ownsAnyKey(fresh) || other.cluster().view().size() == 4);
+		assertThat(timeOf(() -> this.time.until("it owns keys", () -> ownsAnyKey(fresh))))
+			.isGreaterThan(Duration.ofMillis(4500));
+	}
+
+	@Test
+	void aSeedThatIsStillLookingUpItsOwnSeedsAnswersAsSoonAsItHasThem() {
+		this.nodes.started(named("seed").set(Settings.PORT, SEED_PORT), () -> {
+			GossipNode node = this.nodes.started(named("node"), SEED);
+			this.time.run(Duration.ofMillis(100));
+			this.clock.schedule(TimeUnit.MILLISECONDS.toNanos(50), () -> this.phases.add(node.phase()));
+			return List.of();
+		});
+		this.time.run(Duration.ofSeconds(1));
+		assertThat(this.phases).containsExactly(NodePhase.JOINED);
 	}
 
 	@Test

@@ -97,8 +97,8 @@ class GossipHealthIndicator extends AbstractHealthIndicator {
 
 	/**
 	 * Returns the status of a node that joins or has joined. It is OUT_OF_SERVICE until a
-	 * seed answers or the node begins its second attempt to join. From then on, the node
-	 * works alone and keeps trying to join.
+	 * seed answers or the node begins its second attempt to join. From then on, it counts
+	 * as isolated.
 	 */
 	private Status statusOfMember(NodeStatus status, boolean isDiverged) {
 		if (status.phase() == NodePhase.JOINING && status.joinAttempts() <= 1) {
