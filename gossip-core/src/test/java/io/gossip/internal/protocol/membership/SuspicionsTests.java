@@ -79,10 +79,11 @@ class SuspicionsTests {
 						}
 					}
 					case 2, 3 -> {
-						boolean counts = running != null && accuser != 0 && running.accusers.size() <= running.expected
+						boolean counts = running != null && accuser != 0
+								&& running.accusers.size() <= Math.max(running.expected, 1)
 								&& !running.accusers.contains(accuser);
 						assertThat(suspicions.confirm(slot, accuser)).as("seed %d step %d", seed, step)
-							.isEqualTo(counts);
+							.isEqualTo(counts && running.expected > 0);
 						if (running != null && counts) {
 							running.accusers.add(accuser);
 						}
