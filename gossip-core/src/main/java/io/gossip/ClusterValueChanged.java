@@ -1,6 +1,6 @@
 package io.gossip;
 
-import java.time.Duration;
+import java.time.Instant;
 
 import org.jspecify.annotations.Nullable;
 
@@ -11,10 +11,11 @@ import org.jspecify.annotations.Nullable;
  * @param key the key
  * @param oldValue the value before, null if there was none
  * @param newValue the new value, null if it was removed
- * @param writer the identity of the member that made the change. If the value was removed
- * while this node was stopped, this is the node itself
- * @param age how long ago the change was made
+ * @param writer the name of the member that made the change, cut off after 64 bytes. If
+ * the cluster no longer remembers who removed a value, this is the member that noticed.
+ * @param time when the change was made, by that member's clock
  */
-public record ClusterValueChanged(String key, @Nullable String oldValue, @Nullable String newValue, NodeId writer,
-		Duration age) {
+public record ClusterValueChanged(String key, @Nullable String oldValue, @Nullable String newValue, String writer,
+		Instant time) {
+
 }

@@ -7,13 +7,14 @@ import java.util.function.Consumer;
 
 /**
  * An eventually consistent key-value map, replicated to every member, for example for
- * feature flags. Members that join later or were partitioned catch up. The values exist
- * only in memory, so they are lost when the last member stops.
+ * feature flags. Members that join later or were partitioned catch up. Unless nodes have
+ * a {@code node.state-directory}, the values are lost when the last member stops.
  *
  * <p>
- * For a moment, members may see different values. Of concurrent writes to one key, or
- * writes on both sides of a partition, one wins everywhere. Every member can read and
- * write every value, so do not use them for secrets or locks.
+ * For a moment, members may see different values. The last writer wins: a write always
+ * beats the one that its node has seen, and of two writes that did not see each other,
+ * the later one by the wall clock. Every member can read and write every value, so do not
+ * use them for secrets or locks.
  *
  * <p>
  * Only a node that has joined can write. To set a value at startup, do it when the
@@ -28,9 +29,15 @@ public interface ClusterValues {
 	SortedMap<String, String> all();
 
 	/**
+	 * Returns all values with their writers, as an immutable snapshot. Until a value
+	 * changes, this method is cheap and usually returns the same object.
+	 */
+	SortedMap<String, ClusterValue> entries();
+
+	/**
 	 * Sets a value. When this method returns, {@link #get} on this node sees it, and the
 	 * node has begun to tell the others.
-	 * @param key 1 to 127 bytes of UTF-8
+	 * @param key 1 to 127 bytes of UTF-8, without control characters
 	 * @param value at most 448 bytes of UTF-8 together with the key
 	 * @throws IllegalArgumentException if the key is empty, or key or value are too long
 	 * @throws IllegalStateException if the node has not joined, or has left

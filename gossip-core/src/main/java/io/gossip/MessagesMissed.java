@@ -17,19 +17,21 @@ public record MessagesMissed(String topic, Cause cause, @Nullable Member sender)
 	public enum Cause {
 
 		/**
-		 * A message did not arrive within two seconds of a later one, could not be
-		 * decoded, or was dropped because the listeners were too slow.
+		 * A message is no longer in the history of its publisher, could not be fetched
+		 * for several seconds, or could not be decoded.
 		 */
 		LOST,
 
 		/**
-		 * A member failed, restarted or left, perhaps before it could send its last
-		 * messages. A member that left may still finish requests, so this is reported 4
-		 * and again 35 seconds after it left.
+		 * A member failed, restarted, or left without this node having confirmed its last
+		 * messages. In a cluster of more than 65 members, that applies to every leave.
 		 */
 		GONE,
 
-		/** A partition has healed, a failed member is back, or this node was paused. */
+		/**
+		 * A partition has healed, and a member has not come back from it or this node did
+		 * not know the other side. Or this node was stalled for 20 seconds or more.
+		 */
 		PARTITION,
 
 		/** This node has just joined, and did not receive earlier messages. */

@@ -7,10 +7,9 @@ import java.util.function.DoubleSupplier;
  * A measurement that this member shares with the others, such as the length of a queue.
  * Pass it to {@link Gauges#share}, or make it a Spring bean.
  *
- * @param name the name of the gauge, the same in all members that share it
- * @param value returns the current value, 0 or more; negative values count as 0. It is
- * called about once per second, and must not block. {@code NaN} means that there is no
- * value now
+ * @param name the name of the gauge, the same in all instances of the service
+ * @param value returns the current value. It is called about once per second, and must
+ * not block. {@code NaN} means that there is no value now
  */
 public record SharedGauge(String name, DoubleSupplier value) {
 

@@ -14,11 +14,10 @@ import java.util.function.Consumer;
  * </pre>
  *
  * <p>
- * Delivery is at most once. A lost message is not sent again; instead, the subscribers of
- * a published message get a {@link MessagesMissed} and should read the current state from
- * its source. A subscriber notices a loss by a gap in the sender's numbering, so there is
- * one exception: of a member that was there before the subscriber joined or got the
- * topic, it notices losses only after the first message that arrives.
+ * The messages that one member publishes arrive in order and at most once. A subscriber
+ * that misses some, or whose listeners fall behind, fetches them from the publisher's
+ * history, which covers five minutes and 4 MB for each topic. If that is not possible, it
+ * gets a {@link MessagesMissed}, and should read the current state from its source.
  *
  * <p>
  * Message listeners and missed listeners of one topic share one queue, so they never run
@@ -33,19 +32,18 @@ public interface Topic<T> {
 	String name();
 
 	/**
-	 * Sends a message to all other members, by gossip. <b>This node's own subscribers do
-	 * not receive it.</b> Messages may arrive in another order than they were published.
-	 * The method returns once the node has queued the message.
+	 * Sends a message to all other members. <b>This node's own subscribers do not receive
+	 * it.</b> The method returns once the message is in this node's history, and never
+	 * waits for a subscriber.
 	 *
 	 * <p>
-	 * If the node rejects the message because it has not joined or has reached a limit,
-	 * its number is skipped, so that subscribers who have received this node's earlier
-	 * messages report it as missed.
-	 * @param payload at most 439 bytes when encoded, less the length of the topic's name
+	 * With up to 64 other members, each of them gets the message over TCP. In a larger
+	 * cluster, messages of up to 427 bytes including the topic's name are gossiped, by
+	 * default 20 per second, and the subscribers fetch all others from this node.
+	 * @param payload at most {@code advanced.transport.max-frame-size} (64 KB by default)
+	 * when encoded, less 64 bytes and the length of the topic's name
 	 * @throws IllegalArgumentException if the payload is too large
 	 * @throws IllegalStateException if the node has not joined, or has left
-	 * @throws GossipException.LimitReached if the node publishes too fast (by default 20
-	 * messages per second over all topics)
 	 */
 	void publish(T payload);
 
@@ -56,17 +54,17 @@ public interface Topic<T> {
 	CompletionStage<Void> publishAsync(T payload);
 
 	/**
-	 * Sends a message to one other member, over TCP. Messages to one member arrive in
-	 * order as long as the connection lasts. The method returns once the message has been
-	 * written to the connection, which does not prove that the member has received it. A
-	 * direct message that is lost on the way is not reported as missed.
-	 * @param payload at most {@code advanced.transport.max-frame-size} (64 KB by default)
-	 * when encoded, less 64 bytes and the length of the topic's name
+	 * Sends a message to one other member over TCP, and waits up to ten seconds until
+	 * that member has queued it for its listeners. If they are slow, this method slows
+	 * down as well. Messages to one member arrive in order, and a member without a
+	 * listener discards them.
+	 * @param payload limited in size as for {@link #publish}
 	 * @throws IllegalArgumentException if the payload is too large, or the receiver is
 	 * this node
 	 * @throws IllegalStateException if the node has not joined, or has left
-	 * @throws GossipException if the receiver is no longer a member or cannot be reached;
-	 * a {@link GossipException.LimitReached} if too much data already waits for it
+	 * @throws GossipException if the receiver is no longer a member, cannot be reached or
+	 * has not accepted the message in time, in which case it may still arrive; a
+	 * {@link GossipException.LimitReached} if too much data already waits
 	 */
 	void send(Member receiver, T payload);
 
@@ -81,8 +79,8 @@ public interface Topic<T> {
 	Subscription subscribe(Consumer<? super TopicMessage<T>> listener);
 
 	/**
-	 * Adds a listener that is called when this node may have missed messages. It is also
-	 * called without any loss, for example when this node joins or another member fails.
+	 * Adds a listener that is called when this node may have missed messages. That
+	 * includes this node's join and the failure of another member, when nobody can tell.
 	 */
 	Subscription onMissed(Consumer<? super MessagesMissed> listener);
 

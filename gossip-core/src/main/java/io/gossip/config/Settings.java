@@ -48,9 +48,9 @@ public final class Settings {
 	public static final Setting<Map<String, String>> METADATA = add(Setting.map("node.metadata"));
 
 	/**
-	 * Directory in which a named node keeps its version numbers and the revocation list
-	 * across restarts. Without it, the node learns them again from the other members and
-	 * the revocation store.
+	 * Directory in which a named node keeps the cluster values, its version numbers and
+	 * the revocation list across restarts. Without it, the node learns them again from
+	 * the other members and the revocation store.
 	 */
 	public static final Setting<Path> STATE_DIRECTORY = add(Setting.of("node.state-directory", Path.class, null));
 

@@ -228,9 +228,6 @@ public enum DropReason {
 	 */
 	VALUES_LIMIT,
 
-	/** A gauge was not shared, because the cluster shares too many others. */
-	GAUGES_LIMIT,
-
 	/**
 	 * This node could not write its incarnation and its content version to its state
 	 * directory.

@@ -86,7 +86,10 @@ public interface ProtocolObserver {
 	default void onRumorDuplicate() {
 	}
 
-	/** An application message with {@code bytes} of topic and payload was sent. */
+	/**
+	 * An application message with {@code bytes} of topic and payload was gossiped, or
+	 * sent to one member.
+	 */
 	default void onMessageSent(int bytes) {
 	}
 

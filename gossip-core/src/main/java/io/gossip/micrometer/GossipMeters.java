@@ -111,10 +111,10 @@ public enum GossipMeters implements MeterDocumentation {
 			"Membership updates that this node received although it knew them already"),
 
 	MESSAGES_SENT("gossip.messages.sent", Meter.Type.COUNTER, null,
-			"Broadcasts and direct messages that this node sent"),
+			"Messages of topics that this node sent to a member, or gossiped"),
 
 	MESSAGES_RECEIVED("gossip.messages.received", Meter.Type.COUNTER, null,
-			"Broadcasts and direct messages that this node received"),
+			"Messages of topics that this node received"),
 
 	MESSAGES_DUPLICATE("gossip.messages.duplicate", Meter.Type.COUNTER, null,
 			"Broadcasts that this node received although it had received them before"),

@@ -8,15 +8,18 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 import io.gossip.ClusterEvent;
 import io.gossip.Codec;
 import io.gossip.GossipCluster;
+import io.gossip.Member;
 import io.gossip.Subscription;
 import io.gossip.Topic;
 import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.runtime.NodeRuntime;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The SPI for integrations, such as the Spring Boot starter and revocations. Code that
@@ -82,9 +85,22 @@ public final class NodeServices {
 	/**
 	 * Returns a topic that applications cannot reach through {@link GossipCluster#topic}.
 	 * @param name the name, to which this method adds the prefix {@code gossip.}
+	 * @param audience tells which members use the topic, for example by their metadata.
+	 * No other member gets its messages or causes a report of missed ones. It runs on the
+	 * node's thread, so it must neither block nor throw.
 	 */
-	public <T> Topic<T> reservedTopic(String name, Codec<T> codec) {
-		return this.runtime.topics().reserved(name, codec);
+	public <T> Topic<T> reservedTopic(String name, Codec<T> codec, Predicate<Member> audience) {
+		return this.runtime.topics().reserved(name, codec, Objects.requireNonNull(audience, "audience"));
+	}
+
+	/**
+	 * Adds a warning to the node's status, which health checks show, and logs it unless
+	 * it is already there.
+	 * @param subject identifies the warning, which replaces the one with the same subject
+	 * @param problem the problem and what to do, or null to remove the warning
+	 */
+	public void warn(String subject, @Nullable String problem) {
+		this.runtime.warn(Objects.requireNonNull(subject, "subject"), problem);
 	}
 
 	/**

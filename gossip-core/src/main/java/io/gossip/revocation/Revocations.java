@@ -65,8 +65,6 @@ public final class Revocations implements AutoCloseable {
 	/** The longest jitter after a hint, so that not all members read at once. */
 	private static final int HINT_MILLIS_MAX = 1000;
 
-	private static final int HINT_ATTEMPTS_MAX = 10;
-
 	private static final Codec<Long> VERSION = Codec.of(
 			(version) -> ByteBuffer.allocate(Long.BYTES).putLong(version).array(),
 			(bytes) -> ByteBuffer.wrap(bytes).getLong());
@@ -135,7 +133,7 @@ public final class Revocations implements AutoCloseable {
 		this.file = config.find(Settings.STATE_DIRECTORY)
 			.map((directory) -> new RevocationFile(directory, NodeId.ofName(config.get(Settings.CLUSTER), this.self)))
 			.orElse(null);
-		this.hints = this.services.reservedTopic("revocations", VERSION);
+		this.hints = this.services.reservedTopic("revocations", VERSION, (member) -> true);
 		this.reader = this.services.newTaskQueue();
 		this.expiry = this.services.newTaskQueue();
 		this.announcer = this.services.newTaskQueue();
@@ -306,21 +304,11 @@ public final class Revocations implements AutoCloseable {
 		if (!this.store.replace(current, next)) {
 			return false;
 		}
-		hint(next.version(), HINT_ATTEMPTS_MAX);
+		// A node that is not a member cannot send the hint, and the others read
+		// regularly.
+		var unused = this.hints.publishAsync(next.version());
 		readSafely();
 		return true;
-	}
-
-	/**
-	 * Tells the other members to read the list. A rejected hint is repeated, because they
-	 * cannot notice that the first message of a member is missing.
-	 */
-	private void hint(long version, int attempts) {
-		var unused = this.hints.publishAsync(version).whenComplete((nothing, rejection) -> {
-			if (rejection != null && attempts > 1) {
-				this.reader.schedule(Duration.ofSeconds(1), () -> hint(version, attempts - 1));
-			}
-		});
 	}
 
 	private void onHint(TopicMessage<Long> hint) {

@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
 
 import io.gossip.ClusterView;
 import io.gossip.NodePhase;
@@ -50,6 +51,8 @@ final class Experiment {
 
 	private @Nullable String failure;
 
+	private Duration disturbed = Duration.ZERO;
+
 	Experiment(long seed) {
 		this.plan = Plan.draw(seed);
 		this.random = new SplittableRandom(~seed);
@@ -67,7 +70,8 @@ final class Experiment {
 			.configure(this::configure)
 			.build();
 		this.history = new History(this.world);
-		this.guarantees = List.of(new OneOwner(this), new NoKeyIsOrphaned(this), new EventsGiveTheView());
+		this.guarantees = List.of(new OneOwner(this), new NoKeyIsOrphaned(this), new EventsGiveTheView(),
+				new NoWriteIsLost(this), new NoMessageIsLostSilently(this), new NothingStaysStale(this));
 		this.nemesis = new Nemesis(this, this.world.nodes().stream().map(this::install).toList());
 	}
 
@@ -130,7 +134,20 @@ final class Experiment {
 			this.split.end();
 			this.split = null;
 		}
+		if (!this.world.isConverged()
+				|| Stream.of(History.Kind.PARTITION, History.Kind.PARTIAL_PARTITION, History.Kind.PAUSE)
+					.anyMatch((fault) -> this.history.isRecent(fault, CHECK_INTERVAL))) {
+			this.disturbed = this.world.now();
+		}
 		check();
+	}
+
+	/**
+	 * Returns whether a bound has passed since a time, counting only since the last fault
+	 * has ended and the views agree.
+	 */
+	boolean isOverdue(Duration since, Duration bound) {
+		return this.world.now().minus(Collections.max(List.of(since, this.disturbed))).compareTo(bound) > 0;
 	}
 
 	/** Checks all guarantees. It does not throw, because listeners call it too. */

@@ -134,6 +134,23 @@ final class Instance {
 		});
 	}
 
+	/**
+	 * Runs an action now and then, in each process of this instance while it is a member.
+	 */
+	void repeat(double secondsMax, Runnable action) {
+		this.experiment.world.after(this.experiment.upTo(secondsMax), () -> {
+			if (isMember()) {
+				action.run();
+			}
+			repeat(secondsMax, action);
+		});
+	}
+
+	/** Returns a number that changes when the current process ends. */
+	int process() {
+		return this.process;
+	}
+
 	private void onOwner(OwnerChanged change) {
 		if (change.isLocal()) {
 			this.history.log(this, "works on " + change.key());

@@ -41,6 +41,7 @@ import io.gossip.Subscription;
 import io.gossip.Topic;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
+import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.Observations;
 import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.testing.CapturedLog;
@@ -322,7 +323,8 @@ abstract class GossipNodeContract {
 				() -> ownership.watch(null, throwing()), () -> ownership.watch("a", null),
 				() -> ownership.subscribe(null), () -> node.awaitJoined(null), () -> node.announcePause(null),
 				() -> node.diagnostics().observe(null), () -> node.diagnostics().compareWith(null),
-				() -> node.services().subscribe(null), () -> node.services().reservedTopic(null, Codec.string()),
+				() -> node.services().subscribe(null),
+				() -> node.services().reservedTopic(null, Codec.string(), (member) -> true),
 				() -> node.services().newTaskQueue().execute(null),
 				() -> node.services().newTaskQueue().schedule(Duration.ZERO, null));
 		for (int i = 0; i < calls.size(); i++) {
@@ -358,25 +360,24 @@ abstract class GossipNodeContract {
 	@Test
 	void anApplicationHasAtMost256Topics() {
 		GossipNode node = node();
-		node.services().reservedTopic("first", Codec.string());
+		node.services().reservedTopic("first", Codec.string(), (member) -> true);
 		assertThat(untilLimit("topics", (i) -> node.cluster().topic("topic-" + i, Codec.string()))).isEqualTo(256);
 		assertThat(node.cluster().topic("topic-0", Codec.bytes()).name()).isEqualTo("topic-0");
-		assertThat(node.services().reservedTopic("second", Codec.string()).name()).isEqualTo("gossip.second");
+		assertThat(node.services().reservedTopic("second", Codec.string(), (member) -> true).name())
+			.isEqualTo("gossip.second");
 	}
 
 	@Test
 	void aPayloadThatIsTooLargeIsRejectedAtOnce() {
 		Topic<String> topic = topicOf(join(node()));
-		String published = "x".repeat(439 - topic.name().length());
-		String direct = "x".repeat(64 * 1024 - 64 - topic.name().length());
-		topic.publish(published);
-		assertThatIllegalArgumentException().isThrownBy(() -> topic.publish(published + "x"))
-			.withMessageContainingAll("434 bytes", "use send()");
-		assertThatIllegalArgumentException().isThrownBy(() -> topic.publishAsync(published + "x"));
-		assertThatIllegalArgumentException().isThrownBy(() -> topic.send(STRANGER, direct + "x"))
+		String largest = "x".repeat(64 * 1024 - 64 - topic.name().length());
+		topic.publish(largest);
+		assertThatIllegalArgumentException().isThrownBy(() -> topic.publish(largest + "x"))
 			.withMessageContaining("max-frame-size");
-		assertThatIllegalArgumentException().isThrownBy(() -> topic.sendAsync(STRANGER, direct + "x"));
-		assertThat(failureOf(topic.sendAsync(STRANGER, direct))).hasMessageContaining("not a member");
+		assertThatIllegalArgumentException().isThrownBy(() -> topic.publishAsync(largest + "x"));
+		assertThatIllegalArgumentException().isThrownBy(() -> topic.send(STRANGER, largest + "x"));
+		assertThatIllegalArgumentException().isThrownBy(() -> topic.sendAsync(STRANGER, largest + "x"));
+		assertThat(failureOf(topic.sendAsync(STRANGER, largest))).hasMessageContaining("not a member");
 	}
 
 	@Test
@@ -390,26 +391,6 @@ abstract class GossipNodeContract {
 			.withMessageContainingAll("stranger", "not a member");
 		assertThat(failureOf(topic.sendAsync(STRANGER, "a"))).isInstanceOf(GossipException.class);
 		assertThat(failureOf(node.diagnostics().compareWith(STRANGER))).isInstanceOf(GossipException.class);
-	}
-
-	@Test
-	void theRateOfPublishedMessagesIsLimitedOverAllTopics() {
-		GossipNode node = join(node());
-		List<Topic<String>> topics = List.of(topicOf(node), node.cluster().topic("news", Codec.string()));
-		String limit = AdvancedSettings.MAX_BROADCASTS_PER_SECOND.name();
-		assertThat(untilLimit(limit, (i) -> topics.get(i % 2).publish("a"))).isGreaterThanOrEqualTo(20);
-		untilLimit(limit, (i) -> {
-			if (completed(topics.get(0).publishAsync("a")).handle((nothing, ex) -> ex)
-				.join() instanceof CompletionException ex) {
-				throw (RuntimeException) ex.getCause();
-			}
-		});
-	}
-
-	@Test
-	void nothingCanBePublishedIfBroadcastsAreSwitchedOff() {
-		Topic<String> topic = topicOf(join(node((config) -> config.set(AdvancedSettings.MAX_SENDS, 0))));
-		assertThatIllegalStateException().isThrownBy(() -> topic.publish("a")).withMessageContaining("max-sends");
 	}
 
 	@Test
@@ -471,7 +452,7 @@ abstract class GossipNodeContract {
 		node.close();
 		assertThat(changes).extracting((change) -> change.oldValue() + ">" + change.newValue())
 			.containsExactly("null>on", "on>", ">null");
-		assertThat(changes).extracting(ClusterValueChanged::writer).containsOnly(node.cluster().localMember().id());
+		assertThat(changes).extracting(ClusterValueChanged::writer).containsOnly(node.cluster().localMember().name());
 	}
 
 	@Test
@@ -584,12 +565,12 @@ abstract class GossipNodeContract {
 	}
 
 	@Test
-	void aNodeSharesAtMostSixteenGaugesWithDifferentNames() {
+	void aNodeSharesAtMost32GaugesWithDifferentNames() {
 		Gauges gauges = node().cluster().gauges();
 		SharedGauge gauge = SharedGauge.of("gauge", () -> 1);
 		Subscription first = gauges.share(gauge);
 		assertThat(untilLimit("shared gauges", (i) -> gauges.share(SharedGauge.of("gauge-" + i, () -> 1))))
-			.isEqualTo(15);
+			.isEqualTo(31);
 		first.close();
 		gauges.share(gauge);
 		first.close();
@@ -697,22 +678,26 @@ abstract class GossipNodeContract {
 	@Test
 	void anObserverThatThrowsIsCountedAndAffectsNeitherTheNodeNorOtherObservers() {
 		GossipNode node = join(node());
-		AtomicInteger sent = new AtomicInteger();
-		node.diagnostics().observe(onPublish(() -> Undeclared.raise(new IOException("planted"))));
-		node.diagnostics().observe(onPublish(sent::incrementAndGet));
-		topicOf(node).publish("a");
-		topicOf(node).publish("b");
-		assertThat(sent.get()).isGreaterThanOrEqualTo(2);
+		AtomicInteger drops = new AtomicInteger();
+		node.diagnostics().observe(onDrop(() -> Undeclared.raise(new IOException("planted"))));
+		node.diagnostics().observe(onDrop(drops::incrementAndGet));
+		causeADrop(node);
+		causeADrop(node);
+		assertThat(drops.get()).isGreaterThanOrEqualTo(2);
 		assertThat(errorsOf(node)).isGreaterThanOrEqualTo(2);
 		assertThat(node.phase()).isEqualTo(JOINED);
 	}
 
-	/** Returns an observer that runs on the node thread when a message is published. */
-	static ProtocolObserver onPublish(Runnable action) {
+	private void causeADrop(GossipNode node) {
+		completed(topicOf(node).sendAsync(STRANGER, "a"));
+	}
+
+	/** Returns an observer that runs on the node thread when a message is dropped. */
+	static ProtocolObserver onDrop(Runnable action) {
 		return new ProtocolObserver() {
 
 			@Override
-			public void onMessageSent(int bytes) {
+			public void onDropped(DropReason reason) {
 				action.run();
 			}
 
@@ -726,7 +711,7 @@ abstract class GossipNodeContract {
 		ClusterValues values = node.cluster().values();
 		Queue<Object> outcomes = new ConcurrentLinkedQueue<>();
 		AtomicBoolean isFirst = new AtomicBoolean(true);
-		node.diagnostics().observe(onPublish(() -> {
+		node.diagnostics().observe(onDrop(() -> {
 			if (isFirst.getAndSet(false)) {
 				List.<ThrowingCallable>of(() -> topic.publish("a"), () -> topic.send(STRANGER, "a"),
 						() -> values.put("a", "1"), () -> values.remove("a"), node::leave,
@@ -736,7 +721,7 @@ abstract class GossipNodeContract {
 				values.putAsync("async", "1");
 			}
 		}));
-		topic.publish("a");
+		causeADrop(node);
 		assertThat(outcomes).hasSize(7).hasOnlyElementsOfType(IllegalStateException.class);
 		eventually("the other calls take effect", () -> values.all().equals(Map.of("async", "1"))
 				&& node.cluster().localMember().metadata().containsKey("role"));
@@ -748,8 +733,8 @@ abstract class GossipNodeContract {
 	void aNodeMayBeStoppedOnItsOwnThread(Absence absence) {
 		GossipNode node = join(node());
 		Queue<NodePhase> phases = phasesOf(node);
-		node.diagnostics().observe(onPublish((absence == Absence.HALTED) ? node::halt : node::close));
-		completed(topicOf(node).publishAsync("a"));
+		node.diagnostics().observe(onDrop((absence == Absence.HALTED) ? node::halt : node::close));
+		causeADrop(node);
 		eventually("the node stops", () -> phases.contains(STOPPED));
 		assertThat(errorsOf(node)).isZero();
 	}
@@ -780,7 +765,7 @@ abstract class GossipNodeContract {
 		List<Subscription> closed = List.of(cluster.subscribe(listener), cluster.values().subscribe(listener),
 				topicOf(node).onMissed(listener), cluster.ownership().watch("key", listener),
 				cluster.ownership().subscribe(listener), node.services().subscribe(listener),
-				node.diagnostics().observe(onPublish(() -> heard.add("observed"))));
+				node.diagnostics().observe(onDrop(() -> heard.add("observed"))));
 		cluster.values().subscribe(listener);
 		cluster.ownership().watch("key");
 		closed.forEach(Subscription::close);

@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 import io.gossip.ClusterValues;
@@ -39,12 +42,11 @@ import org.junit.jupiter.api.Test;
 import static io.gossip.NodePhase.LEAVING;
 import static io.gossip.NodePhase.LEFT;
 import static io.gossip.NodePhase.STOPPED;
-import static io.gossip.testing.TestNodes.dropsOf;
 import static io.gossip.testing.TestNodes.isOneView;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.tuple;
 
 /** The rest of the {@link GossipNodeContract}, which takes several nodes. */
 abstract class MultiNodeContract extends GossipNodeContract {
@@ -186,9 +188,9 @@ abstract class MultiNodeContract extends GossipNodeContract {
 		Queue<TopicMessage<String>> atSecond = messagesOf(second);
 		Queue<TopicMessage<String>> atThird = messagesOf(third);
 		awaitOneView(first, second, third);
-		String largest = "x".repeat(439 - "prices".length());
+		String largest = "x".repeat(64 * 1024 - 64 - "prices".length());
 		first.cluster().topic("news", Codec.string()).publish("another topic");
-		first.services().reservedTopic("prices", Codec.string()).publish("a topic of the library");
+		first.services().reservedTopic("prices", Codec.string(), (member) -> true).publish("a topic of the library");
 		topicOf(first).publish(largest);
 		eventually("both have it", () -> !atSecond.isEmpty() && !atThird.isEmpty());
 		topicOf(first).send(memberOf(second), "direct");
@@ -240,16 +242,17 @@ abstract class MultiNodeContract extends GossipNodeContract {
 	}
 
 	@Test
-	void subscribersMissAMessageThatItsSenderRejected() {
+	void aBurstOfLargeMessagesArrivesInOrderAlthoughThePublisherLeavesAtOnce() {
 		GossipNode first = join(node());
 		Queue<TopicMessage<String>> messages = messagesOf(first);
-		Queue<MessagesMissed> missed = missedBy(first);
 		GossipNode second = beside(first);
-		topicOf(second).publish("a");
-		eventually("the first message arrives", () -> !messages.isEmpty());
-		untilLimit(AdvancedSettings.MAX_BROADCASTS_PER_SECOND.name(), (i) -> topicOf(second).publish("b"));
-		eventually("the loss is reported",
-				() -> missed.contains(new MessagesMissed("prices", Cause.LOST, memberOf(second))));
+		Queue<MessagesMissed> missed = missedBy(first);
+		List<String> burst = IntStream.range(0, 200).mapToObj((i) -> i + "x".repeat(16 * 1024)).toList();
+		burst.forEach(topicOf(second)::publish);
+		second.close();
+		eventually("all arrive", () -> messages.size() == burst.size());
+		assertThat(messages.stream().map(TopicMessage::payload).toList().equals(burst)).isTrue();
+		assertThat(missed).noneMatch((each) -> each.cause() == Cause.LOST);
 	}
 
 	@Test
@@ -290,22 +293,28 @@ abstract class MultiNodeContract extends GossipNodeContract {
 	}
 
 	@Test
-	void messagesBeyondTheQueueOfASlowListenerAreCountedAndMissed() {
+	void directMessagesBeyondTheQueueOfASlowListenerWaitAtTheSender() {
 		int queued = 23;
 		GossipNode first = join(node((config) -> config.set(AdvancedSettings.MAX_QUEUED_MESSAGES, queued)));
 		GossipNode second = beside(first);
-		Queue<Object> heard = new ConcurrentLinkedQueue<>();
-		topicOf(first).onMissed(heard::add);
+		Queue<String> heard = new ConcurrentLinkedQueue<>();
+		List<CompletableFuture<Void>> sent = new CopyOnWriteArrayList<>();
+		AtomicLong acceptedMeanwhile = new AtomicLong();
 		topicOf(first).subscribe((message) -> {
-			heard.add(message.payload());
 			if (message.payload().equals("slow")) {
-				IntStream.rangeClosed(1, queued + 3).forEach((i) -> topicOf(second).send(memberOf(first), "n" + i));
-				eventually("the last three are dropped", () -> dropsOf(first, "message-queue-full") == 3);
+				IntStream.range(0, 100)
+					.forEach(
+							(i) -> sent.add(topicOf(second).sendAsync(memberOf(first), "n" + i).toCompletableFuture()));
+				eventually("the queue is full", () -> sent.get(queued - 1).isDone());
+				acceptedMeanwhile.set(sent.stream().filter(CompletableFuture::isDone).count());
 			}
+			heard.add(message.payload());
 		});
 		topicOf(second).send(memberOf(first), "slow");
-		eventually("the listener catches up", () -> heard.size() == 1 + queued + 1);
-		assertThat(heard).endsWith("n" + queued, new MessagesMissed("prices", Cause.LOST, null));
+		eventually("the listener catches up", () -> heard.size() == 101 && sent.get(99).isDone());
+		assertThat(acceptedMeanwhile).hasValue(queued);
+		assertThat(heard).endsWith("n98", "n99");
+		assertThat(sent).noneMatch(CompletableFuture::isCompletedExceptionally);
 		assertThat(errorsOf(first)).isZero();
 	}
 
@@ -315,8 +324,8 @@ abstract class MultiNodeContract extends GossipNodeContract {
 		Queue<String> seen = new ConcurrentLinkedQueue<>();
 		first.cluster()
 			.values()
-			.subscribe((change) -> seen.add(change.key() + " " + change.oldValue() + " " + change.newValue() + " by "
-					+ first.cluster().view().find(change.writer()).orElseThrow().member().name()));
+			.subscribe((change) -> seen
+				.add(change.key() + " " + change.oldValue() + " " + change.newValue() + " by " + change.writer()));
 		first.cluster().values().put("flag", "on");
 		first.cluster().values().put("limit", "5");
 		GossipNode second = join(node());

@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import io.gossip.Codec;
 import io.gossip.GossipCluster;
 import io.gossip.GossipException;
+import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.NodeEvent;
@@ -149,10 +150,12 @@ class NodeThreadsIT {
 		GossipNode second = joined("second", first);
 		topicOf(second).send(first.cluster().localMember(), "a");
 		// The continuation is attached while the event loop is kept from completing it.
-		first.diagnostics().observe(GossipNodeContract.onPublish(this.slow::block));
-		CompletionStage<Void> published = topicOf(first).publishAsync("b").thenAccept(record);
+		first.diagnostics().observe(GossipNodeContract.onDrop(this.slow::block));
+		CompletionStage<Void> refused = topicOf(first).sendAsync(Member.of("stranger", "127.0.0.1:1"), "b")
+			.handle((nothing, failure) -> failure)
+			.thenAccept(record);
 		this.slow.release();
-		awaitSuccess(published);
+		awaitSuccess(refused);
 		first.cluster().values().put("flag", "on");
 		eventually("all have run", () -> threads.size() >= 4);
 		assertThat(threads).allMatch((thread) -> thread.isDaemon() && thread.getName().matches("gossip-first-\\d+"));
@@ -250,13 +253,15 @@ class NodeThreadsIT {
 		IntStream.range(0, 20).forEach((i) -> first.cluster().topic("t" + i, Codec.string()).onMissed(blocker));
 		Queue<Object> heard = new ConcurrentLinkedQueue<>();
 		first.services().subscribe((event) -> heard.add(event.getClass()));
-		first.services().reservedTopic("hints", Codec.string()).subscribe((message) -> heard.add(message.payload()));
+		first.services()
+			.reservedTopic("hints", Codec.string(), (member) -> true)
+			.subscribe((message) -> heard.add(message.payload()));
 		topicOf(first).subscribe((message) -> heard.add(message.payload()));
 		GossipNodeContract.join(first).cluster().values().put("flag", "on");
 		eventually("all listeners block", () -> blocked.get() == 23);
 		GossipNode second = joined("second", first);
 		GossipNode third = joined("third", first);
-		second.services().reservedTopic("hints", Codec.string()).publish("hint");
+		second.services().reservedTopic("hints", Codec.string(), (member) -> true).publish("hint");
 		topicOf(second).publish("price");
 		eventually("the others are served",
 				() -> heard.containsAll(List.of(MemberEvent.Joined.class, "hint", "price")));

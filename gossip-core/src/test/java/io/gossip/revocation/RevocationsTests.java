@@ -129,21 +129,6 @@ class RevocationsTests {
 	}
 
 	@Test
-	void aHintThatCannotBeSentIsSentASecondLater() {
-		Revocations one = first(RARELY);
-		Revocations two = started(1);
-		Topic<String> topic = this.world.node(0).cluster().topic("chatter", Codec.string());
-		for (int i = 0; i < 100; i++) {
-			topic.publishAsync("more than a node may send");
-		}
-		one.revoke("three", "");
-		this.world.run(Duration.ofMillis(999));
-		assertThat(two.isRevoked("three")).isFalse();
-		pass(1);
-		assertThat(two.isRevoked("three")).isTrue();
-	}
-
-	@Test
 	void membersAlsoReadAfterAHintThatWasLost() {
 		Revocations one = first(
 				RARELY.andThen((config) -> config.set(Settings.TOLERATED_PAUSE, Duration.ofMinutes(10))));
@@ -164,7 +149,10 @@ class RevocationsTests {
 		Revocations one = first(RARELY);
 		Revocations two = started(1);
 		int before = this.store.reads();
-		Topic<byte[]> hints = this.world.node(0).gossipNode().services().reservedTopic("revocations", Codec.bytes());
+		Topic<byte[]> hints = this.world.node(0)
+			.gossipNode()
+			.services()
+			.reservedTopic("revocations", Codec.bytes(), (member) -> true);
 		hints.publish(ByteBuffer.allocate(8).putLong(Long.MAX_VALUE).array());
 		hints.publish(new byte[] { 1 });
 		pass(1);

@@ -1,6 +1,7 @@
 package io.gossip.simulator;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -149,7 +150,7 @@ class ClusterValuesTheoremsTests {
 		assertThat(world.runUntil((all) -> joiner.phase() == NodePhase.JOINED, Duration.ofMinutes(1))).isTrue();
 		assertThat(joiner.engine().values().hash()).isEqualTo(hash(world));
 		assertThat(this.changes.get(joiner.name())).hasSize(count)
-			.allMatch((change) -> change.oldValue() == null && change.age().compareTo(FIVE_SECONDS) > 0);
+			.allMatch((change) -> change.oldValue() == null && !change.writer().equals(joiner.name()));
 	}
 
 	@Test
@@ -211,7 +212,9 @@ class ClusterValuesTheoremsTests {
 		List<DropReason> reasons = new ArrayList<>();
 		for (int i = 0; i < 300; i++) {
 			String key = "key-" + i;
-			world.node(0).tell((engine, nowNanos) -> reasons.add(engine.putValue(nowNanos, key, "v".repeat(300))));
+			world.node(0)
+				.tell((engine, nowNanos) -> reasons
+					.add(engine.putValue(nowNanos, Instant.EPOCH, key, "v".repeat(300))));
 			world.run(Duration.ofMillis(50));
 		}
 		assertThat(reasons.indexOf(DropReason.VALUES_LIMIT)).isBetween(180, 200);
@@ -219,7 +222,8 @@ class ClusterValuesTheoremsTests {
 		reasons.clear();
 		for (int i = 0; i < 300; i++) {
 			String value = "v" + i;
-			world.node(0).tell((engine, nowNanos) -> reasons.add(engine.putValue(nowNanos, "key-0", value)));
+			world.node(0)
+				.tell((engine, nowNanos) -> reasons.add(engine.putValue(nowNanos, Instant.EPOCH, "key-0", value)));
 		}
 		assertThat(reasons.indexOf(DropReason.MESSAGE_RATE_LIMIT)).isEqualTo(200);
 	}
@@ -233,7 +237,7 @@ class ClusterValuesTheoremsTests {
 	}
 
 	private static void put(SimulatedNode node, String key, String value) {
-		node.tell((engine, nowNanos) -> assertThat(engine.putValue(nowNanos, key, value)).isNull());
+		node.tell((engine, nowNanos) -> assertThat(engine.putValue(nowNanos, Instant.EPOCH, key, value)).isNull());
 	}
 
 	private Simulation world(int nodes, long seed, double loss) {

@@ -1,9 +1,12 @@
 package io.gossip.simulator;
 
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.ToDoubleFunction;
 
 import io.gossip.ClusterEvent;
 import io.gossip.Member;
@@ -26,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class GaugesTheoremsTests {
 
-	private static final int QUEUE = SharedReadings.gauge("queue");
+	private static final int QUEUE = SharedReadings.gauge(null, "queue");
 
 	private static final int BYTES_PER_SECOND_MAX = 2500;
 
@@ -66,6 +69,60 @@ class GaugesTheoremsTests {
 			assertThat(readings.coverage()).isGreaterThan(0.3);
 			assertThat(readings.mean()).isCloseTo(299.5, Percentage.withPercentage(15));
 		}
+	}
+
+	@Test
+	void hotMembersAreFoundAndTheSumIsEstimatedAmongAThousand() {
+		findHotMembers(1000);
+	}
+
+	@Test
+	@Tag("gate")
+	void hotMembersAreFoundAndTheSumIsEstimatedAmongTenThousand() {
+		findHotMembers(10_000);
+	}
+
+	/**
+	 * The readings are spread evenly from 0 to 100, until three of them rise to 5,000.
+	 */
+	private static void findHotMembers(int nodes) {
+		Simulation world = Simulation.builder().nodes(nodes).seed(1).recordsEvents(false).build();
+		world.startConverged();
+		double[] values = world.random().doubles(nodes, 0, 100).toArray();
+		share(world, (node) -> values[node.index()]);
+		world.run(Duration.ofSeconds(30));
+		checkSum(world, values, "even");
+		List<SimulatedNode> hot = List.of(world.node(7), world.node(nodes / 2), world.node(nodes - 1));
+		hot.forEach((node) -> values[node.index()] = 5000);
+		int seconds = 0;
+		for (; seconds <= 30
+				&& !world.nodes().subList(0, 200).stream().allMatch((node) -> sees(node, world, hot)); seconds++) {
+			world.run(Duration.ofSeconds(1));
+		}
+		System.out.printf("%d nodes: 200 observers have the three hot members on top after %d s%n", nodes, seconds);
+		assertThat(seconds).isLessThanOrEqualTo(30);
+		checkSum(world, values, "hot");
+	}
+
+	private static boolean sees(SimulatedNode observer, Simulation world, List<SimulatedNode> hot) {
+		return readings(observer, world).top(3)
+			.stream()
+			.allMatch((reading) -> hot.contains(world.node(reading.member().id())));
+	}
+
+	private static void checkSum(Simulation world, double[] values, String kind) {
+		double sum = Arrays.stream(values).sum();
+		List<Readings> all = world.nodes().subList(0, 200).stream().map((node) -> readings(node, world)).toList();
+		DoubleSummaryStatistics errors = all.stream()
+			.mapToDouble((readings) -> 100 * Math.abs(readings.sum() - sum) / sum)
+			.summaryStatistics();
+		long within = all.stream().filter((readings) -> Math.abs(readings.sum() - sum) <= readings.sumError()).count();
+		System.out.printf(
+				"%d nodes, %s: the sum is off by %.1f %% on average and %.1f %% at most;"
+						+ " %d of 200 are within their stated error%n",
+				values.length, kind, errors.getAverage(), errors.getMax(), within);
+		assertThat(errors.getMax()).isLessThan(10);
+		assertThat(within).isGreaterThanOrEqualTo(170);
 	}
 
 	@Test
@@ -159,25 +216,29 @@ class GaugesTheoremsTests {
 
 	/** Lets each node read its gauge every second. The value is its number. */
 	private static void share(Simulation world) {
+		share(world, SimulatedNode::index);
+	}
+
+	private static void share(Simulation world, ToDoubleFunction<SimulatedNode> gauge) {
 		for (SimulatedNode node : world.nodes()) {
-			world.after(Duration.ofMillis(world.random().nextInt(1000)), () -> read(world, node));
+			world.after(Duration.ofMillis(world.random().nextInt(1000)), () -> read(world, node, gauge));
 		}
 	}
 
-	private static void read(Simulation world, SimulatedNode node) {
+	private static void read(Simulation world, SimulatedNode node, ToDoubleFunction<SimulatedNode> gauge) {
 		if (node.isRunning()) {
 			node.engine()
 				.readings()
 				.read(node.clock().localNanos(world.now().toNanos()), new int[] { QUEUE },
-						new double[] { node.index() });
-			world.after(Duration.ofSeconds(1), () -> read(world, node));
+						new double[] { gauge.applyAsDouble(node) });
+			world.after(Duration.ofSeconds(1), () -> read(world, node, gauge));
 		}
 	}
 
 	private static Readings readings(SimulatedNode node, Simulation world) {
 		return node.engine()
 			.readings()
-			.readings(node.clock().localNanos(world.now().toNanos()), QUEUE, SharedReadings.RETENTION_NANOS);
+			.readings(node.clock().localNanos(world.now().toNanos()), null, "queue", SharedReadings.RETENTION_NANOS);
 	}
 
 	private static Samples ages(Simulation world, int observers) {

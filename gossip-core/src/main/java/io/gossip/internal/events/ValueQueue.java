@@ -34,7 +34,7 @@ public final class ValueQueue extends ListenerQueue<ClusterValueChanged> {
 			}
 		}
 		return Objects.equals(oldValue, change.newValue()) || waiting
-			.add(new ClusterValueChanged(change.key(), oldValue, change.newValue(), change.writer(), change.age()));
+			.add(new ClusterValueChanged(change.key(), oldValue, change.newValue(), change.writer(), change.time()));
 	}
 
 }

@@ -24,13 +24,9 @@ public final class Failures {
 		String cannot = "Cannot " + action + ": ";
 		return switch (reason) {
 			case NOT_READY -> notJoined(action, phase);
-			case BROADCASTS_OFF ->
-				new IllegalStateException(cannot + AdvancedSettings.MAX_SENDS + " is 0, which switches broadcasts off");
 			case UNKNOWN_MEMBER -> new GossipException(cannot + "the receiver is not a member in this node's view");
 			case MESSAGE_RATE_LIMIT ->
 				limit(AdvancedSettings.MAX_BROADCASTS_PER_SECOND, cannot + "this node has reached ");
-			case MESSAGES_LIMIT ->
-				limit(AdvancedSettings.MAX_QUEUED_BROADCASTS, cannot + "this node has used its quarter of ");
 			case VALUES_LIMIT -> new GossipException.LimitReached("cluster values", cannot
 					+ "all values together would exceed 64 KB. Remove some, or keep larger content in a database");
 			default -> new GossipException(cannot + reason.label());

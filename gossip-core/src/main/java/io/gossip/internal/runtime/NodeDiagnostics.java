@@ -2,11 +2,14 @@ package io.gossip.internal.runtime;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.gossip.Address;
 import io.gossip.Member;
@@ -26,6 +29,7 @@ import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.sentinel.SentinelView;
 import io.gossip.internal.security.NodeKeys;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** The diagnostics of a node, and the observers that feed them. */
 final class NodeDiagnostics implements Diagnostics {
@@ -38,6 +42,9 @@ final class NodeDiagnostics implements Diagnostics {
 
 	private final List<String> sentinelNames;
 
+	/** The warnings of integrations, by their subject. */
+	private final Map<String, String> warnings = new ConcurrentSkipListMap<>();
+
 	NodeDiagnostics(NodeRuntime node) {
 		this.node = node;
 		this.counters = new ProtocolCounters(node.scheduler::nanoTime);
@@ -45,6 +52,15 @@ final class NodeDiagnostics implements Diagnostics {
 			.guarded((failure) -> node.callbacks.failed("a protocol observation", failure));
 		this.observers.add(this.counters);
 		this.sentinelNames = EngineSetup.sentinelNames(node.config);
+	}
+
+	void warn(String subject, @Nullable String problem) {
+		if (problem == null) {
+			this.warnings.remove(subject);
+		}
+		else if (!problem.equals(this.warnings.put(subject, problem))) {
+			LoggerFactory.getLogger("io.gossip.node.GossipNode").warn("{}", problem);
+		}
 	}
 
 	ProtocolObserver observer() {
@@ -69,7 +85,9 @@ final class NodeDiagnostics implements Diagnostics {
 				figures.oldestRumorAge(), figures.messagesQueued(), events.queued(), events.coalesced(),
 				this.node.callbacks.errorCount(), this.counters.suspicionsPerMinute(), this.counters.suspicions(),
 				this.counters.suspicionsRefuted(), this.counters.failures(), this.counters.failuresRefuted(),
-				this.counters.drops(), figures.duplicate(), (run != null) ? run.warnings() : List.of(),
+				this.counters.drops(), figures.duplicate(),
+				Stream.concat((run != null) ? run.warnings().stream() : Stream.empty(), this.warnings.values().stream())
+					.toList(),
 				(state != null) ? state.failure() : null);
 	}
 

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import io.gossip.Gauges;
 import io.gossip.GossipException;
 import io.gossip.Readings;
+import io.gossip.ServiceMetadata;
 import io.gossip.SharedGauge;
 import io.gossip.Subscription;
 import io.gossip.config.AdvancedSettings;
@@ -18,6 +19,7 @@ import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.protocol.gauges.SharedReadings;
 import io.gossip.internal.support.Scheduler;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The shared gauges for the application. Once per second, a round samples this node's
@@ -84,7 +86,21 @@ final class NodeGauges implements Gauges {
 
 	@Override
 	public Readings readings(String name, Duration maxAge) {
-		Query query = new Query(Objects.requireNonNull(name, "name"), maxAge);
+		return readings(new Query(service(), Objects.requireNonNull(name, "name"), maxAge));
+	}
+
+	@Override
+	public Readings readingsOf(String service, String name) {
+		return readings(new Query(Objects.requireNonNull(service, "service"), Objects.requireNonNull(name, "name"),
+				this.node.config.get(AdvancedSettings.MAX_READING_AGE)));
+	}
+
+	private @Nullable String service() {
+		return this.node.metadata.current().get(ServiceMetadata.SERVICE);
+	}
+
+	private Readings readings(Query query) {
+		Duration maxAge = query.maxAge;
 		if (maxAge.isNegative() || maxAge.isZero() || maxAge.compareTo(LONGEST_MAX_AGE) > 0) {
 			throw new IllegalArgumentException("The maximum age of readings must be positive and at most "
 					+ LONGEST_MAX_AGE.toSeconds() + " s, not " + maxAge);
@@ -132,7 +148,7 @@ final class NodeGauges implements Gauges {
 
 	private void sample() {
 		List<SharedGauge> own = List.copyOf(this.shared.values());
-		int[] gauges = own.stream().mapToInt((gauge) -> SharedReadings.gauge(gauge.name())).toArray();
+		int[] gauges = own.stream().mapToInt((gauge) -> SharedReadings.gauge(service(), gauge.name())).toArray();
 		double[] values = own.stream().mapToDouble(this::read).toArray();
 		this.node.tell((engine, nowNanos) -> {
 			engine.readings().read(nowNanos, gauges, values);
@@ -152,13 +168,12 @@ final class NodeGauges implements Gauges {
 
 	private void refresh(GossipEngine engine, long nowNanos) {
 		this.results.forEach((query, result) -> {
-			result.readings = engine.readings()
-				.readings(nowNanos, SharedReadings.gauge(query.name), query.maxAge.toNanos());
+			result.readings = engine.readings().readings(nowNanos, query.service, query.name, query.maxAge.toNanos());
 			result.first.complete(null);
 		});
 	}
 
-	private record Query(String name, Duration maxAge) {
+	private record Query(@Nullable String service, String name, Duration maxAge) {
 	}
 
 	/** The last readings for a query, and when the application last asked for them. */

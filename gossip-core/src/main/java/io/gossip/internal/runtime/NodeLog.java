@@ -318,6 +318,11 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 				+ " to gossip.node.state-directory.", this.node, file, problem);
 	}
 
+	void valuesUnusable(Path file, @Nullable String problem) {
+		LOGGER.warn("Gossip node '{}' cannot restore the cluster values from {}: {}. It has only those that other"
+				+ " members know.", this.node, file, problem);
+	}
+
 	/**
 	 * Logs the first failure to write the state file. Further failures are only counted.
 	 */
@@ -326,8 +331,8 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 			this.isStateLogged = true;
 			LOGGER.warn("Gossip node '{}' cannot write its state file {}: {}. Check the free space and the permissions"
 					+ " of gossip.node.state-directory. The node keeps running, but after a restart it may"
-					+ " have to learn its version numbers from the other members. Further failures are only"
-					+ " counted.", this.node, file, failure.toString());
+					+ " have to learn its state from the other members. Further failures are only" + " counted.",
+					this.node, file, failure.toString());
 		}
 	}
 
@@ -432,7 +437,7 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 			return;
 		}
 		if (reason == DropReason.MESSAGE_RATE_LIMIT) {
-			LOGGER.warn("Gossip node '{}' rejected a message or a write, because it reached"
+			LOGGER.warn("Gossip node '{}' has postponed a message or rejected a write, because it reached"
 					+ " gossip.advanced.limits.max-broadcasts-per-second. Slow down, or raise the limit. Further"
 					+ " drops are only counted.", this.node);
 		}

@@ -10,6 +10,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -40,6 +41,7 @@ import io.gossip.internal.seeds.OwnAddresses;
 import io.gossip.internal.seeds.SeedResolver;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.topics.NodeTopics;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,6 +56,9 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 
 	/** A message or value is passed on for this many gossip intervals before a leave. */
 	private static final int LINGER_INTERVALS = 3;
+
+	/** How long a leave waits for members to confirm that they have all messages. */
+	private static final long CONFIRMATION_NANOS = TimeUnit.SECONDS.toNanos(2);
 
 	private final NodeRuntime node;
 
@@ -130,11 +135,12 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 	void start(Consumer<NodeRun> onOpen) {
 		try {
 			Versions kept = (this.keeper != null) ? this.keeper.resumeFrom() : Versions.NONE;
+			List<byte[]> values = (this.keeper != null) ? this.keeper.readValues() : List.of();
 			if (this.node.scheduler.isNodeThread()) {
-				open(kept, onOpen);
+				open(kept, values, onOpen);
 			}
 			else {
-				this.node.calls.call(NodeCalls.Call.of(() -> open(kept, onOpen)));
+				this.node.calls.call(NodeCalls.Call.of(() -> open(kept, values, onOpen)));
 			}
 		}
 		catch (RuntimeException | Error ex) {
@@ -143,7 +149,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 		}
 	}
 
-	private void open(Versions kept, Consumer<NodeRun> onOpen) {
+	private void open(Versions kept, List<byte[]> values, Consumer<NodeRun> onOpen) {
 		GossipConfig config = publishedConfig();
 		RandomGenerator random = this.node.scheduler.random();
 		GossipEngine engine = this.node.engines.apply(new EngineSetup(config, this.node.id, random.nextInt(), this.name,
@@ -161,6 +167,9 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 		onOpen.accept(this);
 		this.node.gauges.started();
 		afterStep(engine, List.of(), List.of(), List.of());
+		if (!values.isEmpty()) {
+			this.driver.input((running, nowNanos) -> running.values().restore(nowNanos, this.started, values));
+		}
 		this.search.start();
 		this.node.scheduler.schedule(config.get(Settings.JOIN_TIMEOUT).toNanos(), () -> {
 			var unused = this.attempted.thenRun(this::onJoinTimeout);
@@ -244,9 +253,8 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 		this.log.overranSettlingTime(settlingTime);
 	}
 
-	/** Passes a message or a value to the engine, which spreads it to all members. */
-	void spread(String action, EngineDriver.Request request) {
-		this.driver.request(action, request);
+	/** Delays a leave until what this node has just begun to gossip has spread. */
+	void lingerBeforeLeaving() {
 		this.spreadNanos = this.node.scheduler.nanoTime()
 				+ LINGER_INTERVALS * this.node.config.get(AdvancedSettings.GOSSIP_INTERVAL).toNanos();
 	}
@@ -325,7 +333,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 			deliver(messages.get(i));
 		}
 		if (this.keeper != null) {
-			this.keeper.keep(engine.incarnation(), engine.self().contentVersion());
+			this.keeper.keep(engine.incarnation(), engine.self().contentVersion(), engine.values());
 		}
 	}
 
@@ -388,7 +396,10 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 	}
 
 	private void deliver(GossipMessage message) {
-		if (MessageBody.isReserved(message.topic())) {
+		if (MessageBody.isReserved(message.topic()) && message.topic().endsWith(NodeTopics.CONTROL)) {
+			this.node.topics.onControl(message);
+		}
+		else if (MessageBody.isReserved(message.topic())) {
 			this.exchange.onMessage(message);
 		}
 		else if (!this.node.topics.onMessage(message)) {
@@ -425,7 +436,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 	 */
 	CompletableFuture<Void> leave() {
 		boolean isAccepted = this.node.scheduler.execute(() -> {
-			var unused = this.candidacy.withdraw().thenRun(() -> {
+			var unused = this.candidacy.withdraw().thenCompose((withdrawn) -> finishPublishing()).thenRun(() -> {
 				long lingerNanos = this.spreadNanos - this.node.scheduler.nanoTime();
 				if (lingerNanos > 0 && view().size() > 1) {
 					this.node.scheduler.schedule(lingerNanos, this::sayGoodbye);
@@ -436,6 +447,18 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 			});
 		});
 		return isAccepted ? this.left : CompletableFuture.completedFuture(null);
+	}
+
+	/** Completes in a task of its own, because confirmations arrive within a step. */
+	private CompletableFuture<Void> finishPublishing() {
+		CompletableFuture<Void> finished = new CompletableFuture<>();
+		Scheduler scheduler = this.node.scheduler;
+		long timeoutNanos = Math.min(CONFIRMATION_NANOS, this.node.config.get(Settings.LEAVE_TIMEOUT).toNanos());
+		scheduler.schedule(timeoutNanos, () -> finished.complete(null));
+		if (this.driver.isOpen()) {
+			var unused = this.node.topics.finish().thenRun(() -> scheduler.execute(() -> finished.complete(null)));
+		}
+		return finished;
 	}
 
 	private void sayGoodbye() {

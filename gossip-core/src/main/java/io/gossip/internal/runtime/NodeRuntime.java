@@ -14,7 +14,6 @@ import java.util.function.ObjLongConsumer;
 
 import io.gossip.GossipCluster;
 import io.gossip.GossipException;
-import io.gossip.Member;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
@@ -29,10 +28,8 @@ import io.gossip.internal.events.MembershipLog;
 import io.gossip.internal.ownership.NodeOwnership;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
-import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
-import io.gossip.internal.topics.Messenger;
 import io.gossip.internal.topics.NodeTopics;
 import org.jspecify.annotations.Nullable;
 
@@ -113,7 +110,7 @@ public final class NodeRuntime {
 		this.metadata = new NodeMetadata(config);
 		this.events = new ClusterEvents(this.callbacks, config.get(AdvancedSettings.MAX_QUEUED_EVENTS),
 				new MembershipLog(this.cluster::view, this.cluster::localMember));
-		this.topics = new NodeTopics(scheduler, this.calls, this.callbacks, new EngineMessenger(), config, this.id);
+		this.topics = new NodeTopics(scheduler, this.calls, this.callbacks, new EngineMessenger(this), config, this.id);
 		this.values = new NodeValues(this);
 		this.gauges = new NodeGauges(this);
 		this.ownership = new NodeOwnership(scheduler, this.callbacks);
@@ -140,6 +137,10 @@ public final class NodeRuntime {
 
 	public Diagnostics diagnostics() {
 		return this.diagnostics;
+	}
+
+	public void warn(String subject, @Nullable String problem) {
+		this.diagnostics.warn(subject, problem);
 	}
 
 	public Scheduler scheduler() {
@@ -348,24 +349,6 @@ public final class NodeRuntime {
 		return ((current != null) ? current.state().self() : label(this.config)) + " of cluster '"
 				+ this.config.get(Settings.CLUSTER) + "': " + phase().name().toLowerCase(Locale.ROOT) + ", "
 				+ this.cluster.view().size() + " members";
-	}
-
-	/** Passes the messages of topics to the engine of the current run. */
-	private final class EngineMessenger implements Messenger {
-
-		@Override
-		public void broadcast(String topic, byte[] payload) {
-			String action = "publish on topic '" + topic + "'";
-			byte[] body = MessageBody.encode(topic, payload);
-			running(action).spread(action, (engine, nowNanos) -> engine.broadcast(nowNanos, body));
-		}
-
-		@Override
-		public void send(Member receiver, String topic, byte[] payload, CompletableFuture<Void> written) {
-			String action = "send on topic '" + topic + "' to " + receiver;
-			running(action).driver().send(action, receiver.id(), MessageBody.encode(topic, payload), written);
-		}
-
 	}
 
 }

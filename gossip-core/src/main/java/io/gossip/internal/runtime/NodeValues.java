@@ -1,7 +1,8 @@
 package io.gossip.internal.runtime;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -11,59 +12,108 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 
+import io.gossip.ClusterValue;
 import io.gossip.ClusterValueChanged;
 import io.gossip.ClusterValues;
+import io.gossip.NodePhase;
 import io.gossip.Subscription;
 import io.gossip.internal.events.ValueQueue;
 import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.internal.support.NodeCalls;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The cluster values for the application: a copy of the engine's for all threads. */
 final class NodeValues implements ClusterValues {
 
+	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.values");
+
 	private final NodeRuntime node;
 
-	private final SortedMap<String, String> values = new ConcurrentSkipListMap<>();
+	private final SortedMap<String, ClusterValue> values = new ConcurrentSkipListMap<>();
 
 	/** The values of the previous run, until the node has joined again. */
-	private final SortedMap<String, String> before = new TreeMap<>();
+	private final SortedMap<String, ClusterValue> before = new TreeMap<>();
 
 	private final ValueQueue listeners;
+
+	private final ValueQueue logged;
+
+	private volatile @Nullable SortedMap<String, ClusterValue> snapshot;
 
 	NodeValues(NodeRuntime node) {
 		this.node = node;
 		this.listeners = new ValueQueue(node.callbacks);
+		this.logged = new ValueQueue(node.callbacks);
+		this.logged.subscribe(NodeValues::log);
 	}
 
 	/** Replaces the values of the previous run by those of the new engine. */
-	void started(Map<String, String> initial) {
+	void started(Map<String, ClusterValue> initial) {
 		this.before.putAll(this.values);
 		this.values.clear();
 		this.values.putAll(initial);
+		changed();
 	}
 
 	/** Reports the values that were removed while the node was stopped. */
 	void joined() {
 		this.before.keySet().removeAll(this.values.keySet());
-		this.before.forEach((key, value) -> this.listeners
-			.publish(new ClusterValueChanged(key, value, null, this.node.id, Duration.ZERO)));
+		this.before.forEach((key, value) -> this.listeners.publish(new ClusterValueChanged(key, value.value(), null,
+				this.node.cluster().localMember().name(), this.node.scheduler.now())));
 		this.before.clear();
 	}
 
 	void onChange(ClusterValueChanged change) {
-		this.values.compute(change.key(), (key, old) -> change.newValue());
+		String value = change.newValue();
+		this.values.compute(change.key(),
+				(key, old) -> (value != null) ? new ClusterValue(value, change.writer(), change.time()) : null);
+		changed();
 		this.listeners.publish(change);
+		// What a node learns while it starts is no news.
+		if (this.node.phase() == NodePhase.JOINED) {
+			this.logged.publish(change);
+		}
+	}
+
+	private static void log(ClusterValueChanged change) {
+		LOGGER.info("{}",
+				printable("'" + change.key() + "' was "
+						+ ((change.newValue() != null) ? "set to '" + change.newValue() + "'" : "removed") + " by "
+						+ change.writer() + " at " + change.time().truncatedTo(ChronoUnit.MILLIS)));
+	}
+
+	private static String printable(String text) {
+		return text.replaceAll("\\p{Cntrl}", "?");
 	}
 
 	@Override
 	public Optional<String> get(String key) {
-		return Optional.ofNullable(this.values.get(key));
+		return Optional.ofNullable(this.values.get(key)).map(ClusterValue::value);
 	}
 
 	@Override
 	public SortedMap<String, String> all() {
-		return new TreeMap<>(this.values);
+		SortedMap<String, String> all = new TreeMap<>();
+		this.values.forEach((key, value) -> all.put(key, value.value()));
+		return all;
+	}
+
+	@Override
+	public SortedMap<String, ClusterValue> entries() {
+		SortedMap<String, ClusterValue> current = this.snapshot;
+		return (current != null) ? current : takeSnapshot();
+	}
+
+	private synchronized SortedMap<String, ClusterValue> takeSnapshot() {
+		SortedMap<String, ClusterValue> current = Collections.unmodifiableSortedMap(new TreeMap<>(this.values));
+		this.snapshot = current;
+		return current;
+	}
+
+	private synchronized void changed() {
+		this.snapshot = null;
 	}
 
 	@Override
@@ -93,14 +143,22 @@ final class NodeValues implements ClusterValues {
 			throw new IllegalArgumentException("The key '" + key + "' has " + keyBytes
 					+ " bytes of UTF-8, but must have 1 to " + WireLimits.VALUE_KEY_BYTES_MAX);
 		}
+		if (key.chars().anyMatch(Character::isISOControl)) {
+			throw new IllegalArgumentException("The key '" + printable(key) + "' must have no control characters");
+		}
 		if (valueBytes > WireLimits.VALUE_BYTES_MAX - keyBytes) {
 			throw new IllegalArgumentException("The value of '" + key + "' has " + valueBytes
 					+ " bytes, but key and value" + " together must not exceed " + WireLimits.VALUE_BYTES_MAX
 					+ ". Store a reference instead");
 		}
 		String action = "change the value '" + key + "'";
-		return NodeCalls.Call.of(() -> this.node.running(action)
-			.spread(action, (engine, nowNanos) -> engine.putValue(nowNanos, key, value)));
+		return NodeCalls.Call.of(() -> {
+			NodeRun run = this.node.running(action);
+			run.driver()
+				.request(action,
+						(engine, nowNanos) -> engine.putValue(nowNanos, this.node.scheduler.now(), key, value));
+			run.lingerBeforeLeaving();
+		});
 	}
 
 	@Override

@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 
 import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
@@ -16,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The file in which a node keeps its two version numbers over restarts: the incarnation,
  * and the content version, which is that of its address, zone and metadata. The file has
- * a few lines of text and a checksum, and is always replaced as a whole. Methods that use
- * the file may block.
+ * a few lines of text and a checksum, and is always replaced as a whole. A second file
+ * next to it has the cluster values. Methods that use the files may block.
  */
 final class StateFile {
 
@@ -37,6 +39,10 @@ final class StateFile {
 
 	private static final String TITLE = "gossip node state 1";
 
+	private static final String VALUES_TITLE = "gossip cluster values 1";
+
+	private static final int VALUES_BYTES_MAX = 4 << 20;
+
 	private static final int READABLE_CHARS_MAX = 40;
 
 	private final String cluster;
@@ -45,10 +51,13 @@ final class StateFile {
 
 	private final ChecksummedFile file;
 
+	private final ChecksummedFile values;
+
 	private StateFile(Path directory, String cluster, String name) {
 		this.cluster = cluster;
 		this.name = name;
-		this.file = new ChecksummedFile(directory.resolve(fileName(cluster, name)), BYTES_MAX);
+		this.file = new ChecksummedFile(directory.resolve(fileName(cluster, name) + ".state"), BYTES_MAX);
+		this.values = new ChecksummedFile(directory.resolve(fileName(cluster, name) + ".values"), VALUES_BYTES_MAX);
 	}
 
 	/**
@@ -109,7 +118,7 @@ final class StateFile {
 	private static String fileName(String cluster, String name) {
 		String readable = name.replaceAll("[^A-Za-z0-9_-]+", "-");
 		return "gossip-" + readable.substring(0, Math.min(readable.length(), READABLE_CHARS_MAX)) + "-"
-				+ HexFormat.of().toHexDigits(NodeId.ofName(cluster, name).value()) + ".state";
+				+ HexFormat.of().toHexDigits(NodeId.ofName(cluster, name).value());
 	}
 
 	Path path() {
@@ -154,6 +163,30 @@ final class StateFile {
 		String text = TITLE + "\ncluster=" + this.cluster + "\nname=" + this.name + "\nincarnation="
 				+ versions.incarnation() + "\ncontent-version=" + versions.contentVersion() + "\n";
 		this.file.write(text);
+	}
+
+	Path valuesPath() {
+		return this.values.path();
+	}
+
+	/**
+	 * Reads the entries of the cluster values, of which there are none without a file.
+	 */
+	List<byte[]> readValues() throws IOException {
+		String text = this.values.read();
+		if (text == null) {
+			return List.of();
+		}
+		if (!text.startsWith(VALUES_TITLE + "\n")) {
+			throw new IOException("it has a format that this version does not know");
+		}
+		return text.lines().skip(1).map(Base64.getDecoder()::decode).toList();
+	}
+
+	void writeValues(List<byte[]> entries) throws IOException {
+		StringBuilder text = new StringBuilder(VALUES_TITLE + "\n");
+		entries.forEach((entry) -> text.append(Base64.getEncoder().encodeToString(entry)).append('\n'));
+		this.values.write(text.toString());
 	}
 
 }

@@ -1,7 +1,9 @@
 package io.gossip.internal.runtime;
 
+import io.gossip.internal.protocol.values.Values;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -16,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes the node's incarnation and content version to its state file whenever one of
  * them grows. After a restart, the node begins well above them, so that the others accept
- * its updates at once, even if the last few writes are missing. Only the node thread
- * calls the methods, unless noted, and the writes run in the background.
+ * its updates at once, even if the last few writes are missing. The cluster values are
+ * written in the same way. Only the node thread calls the methods, unless noted, and the
+ * writes run in the background.
  */
 final class StateKeeper {
 
@@ -46,6 +49,10 @@ final class StateKeeper {
 
 	private Versions handedOver = Versions.NONE;
 
+	private @Nullable Values values;
+
+	private int handedOverRevision;
+
 	/** Whether a write is running, or the pause that follows each write. */
 	private boolean isBusy;
 
@@ -72,31 +79,52 @@ final class StateKeeper {
 		}
 	}
 
-	/** Writes the versions if they have changed, at once or after the current write. */
-	void keep(int incarnation, int contentVersion) {
+	/** Reads the values with which this run begins. It blocks the starting thread. */
+	List<byte[]> readValues() {
+		try {
+			return this.file.readValues();
+		}
+		catch (IOException ex) {
+			this.log.valuesUnusable(this.file.valuesPath(), ex.getMessage());
+			return List.of();
+		}
+	}
+
+	/** Writes what has changed, at once or after the current write. */
+	void keep(int incarnation, int contentVersion, Values current) {
+		this.values = current;
 		if (incarnation != this.newest.incarnation() || contentVersion != this.newest.contentVersion()) {
 			this.newest = new Versions(incarnation, contentVersion);
-			if (!this.isBusy) {
-				writeNext();
-			}
+		}
+		if (!this.isBusy) {
+			writeNext();
 		}
 	}
 
 	private void writeNext() {
-		this.isBusy = !this.isClosed && !this.newest.equals(this.handedOver);
-		if (this.isBusy) {
-			Versions versions = this.newest;
-			this.handedOver = versions;
+		Values current = this.values;
+		boolean hasNewValues = current != null && current.revision() != this.handedOverRevision;
+		this.isBusy = !this.isClosed && (hasNewValues || !this.newest.equals(this.handedOver));
+		if (this.isBusy && current != null) {
+			Versions versions = this.newest.equals(this.handedOver) ? null : this.newest;
+			List<byte[]> entries = hasNewValues ? current.export() : null;
+			this.handedOver = this.newest;
+			this.handedOverRevision = current.revision();
 			this.writer.execute(() -> {
-				Exception failure = write(versions);
+				Exception failure = write(versions, entries);
 				this.scheduler.execute(() -> onWritten(failure));
 			});
 		}
 	}
 
-	private @Nullable Exception write(Versions versions) {
+	private @Nullable Exception write(@Nullable Versions versions, @Nullable List<byte[]> entries) {
 		try {
-			this.file.write(versions);
+			if (entries != null) {
+				this.file.writeValues(entries);
+			}
+			if (versions != null) {
+				this.file.write(versions);
+			}
 			return null;
 		}
 		catch (IOException | RuntimeException ex) {
@@ -110,6 +138,7 @@ final class StateKeeper {
 		}
 		if (failure != null) {
 			this.handedOver = Versions.NONE;
+			this.handedOverRevision = 0;
 			this.log.stateNotWritten(this.file.path(), failure);
 			this.observer.onDropped(DropReason.STATE_WRITE_FAILED);
 		}

@@ -2,23 +2,34 @@ package io.gossip.internal.topics;
 
 import java.util.concurrent.CompletableFuture;
 
-import io.gossip.GossipException;
+import io.gossip.ClusterView;
 import io.gossip.Member;
+import org.jspecify.annotations.Nullable;
 
-/** What topics need of the engine. Only the node thread calls the methods. */
+/**
+ * How topics reach other members. Only the node thread calls the methods, which never
+ * throw because of the network or a limit.
+ */
 public interface Messenger {
 
 	/**
-	 * Queues a broadcast.
-	 * @throws IllegalStateException if the node is not a member
-	 * @throws GossipException if a limit is reached
+	 * Throws an {@link IllegalStateException} unless this node is a member.
+	 * @param action what the caller wants, for the message
 	 */
+	void checkJoined(String action);
+
+	Member self();
+
+	ClusterView view();
+
+	/** Gossips a small message to all members, unless a limit prevents that. */
 	void broadcast(String topic, byte[] payload);
 
 	/**
-	 * Sends a direct message. It throws like {@link #broadcast}.
-	 * @param written completes when the message has been written to the connection
+	 * Sends a message over TCP.
+	 * @param topic the topic, or null for a {@link Control} message
+	 * @return completes when the message has been written, or fails
 	 */
-	void send(Member receiver, String topic, byte[] payload, CompletableFuture<Void> written);
+	CompletableFuture<Void> send(Member receiver, @Nullable String topic, byte[] payload);
 
 }

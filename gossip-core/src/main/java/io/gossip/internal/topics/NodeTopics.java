@@ -3,14 +3,18 @@ package io.gossip.internal.topics;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 import io.gossip.ClusterEvent;
 import io.gossip.Codec;
 import io.gossip.GossipException;
 import io.gossip.Member;
+import io.gossip.MemberEvent;
 import io.gossip.MessagesMissed;
 import io.gossip.NodeEvent;
 import io.gossip.NodeId;
@@ -25,6 +29,7 @@ import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The topics of one node. Any thread may create and use topics, and the node thread
@@ -33,6 +38,12 @@ import io.gossip.internal.support.Scheduler;
 public final class NodeTopics {
 
 	static final int TOPICS_MAX = 256;
+
+	/** The name of the {@link Control} messages among those of the protocol. */
+	public static final String CONTROL = "topics";
+
+	/** During a stall of this length, a member may have come and gone unnoticed. */
+	private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(20);
 
 	private static final String RESERVED = "gossip.";
 
@@ -52,7 +63,10 @@ public final class NodeTopics {
 
 	private int applicationTopics;
 
-	private volatile boolean isJoined;
+	private final DirectSender sender;
+
+	/** Null unless this node is a member. */
+	private @Nullable Membership membership;
 
 	public NodeTopics(Scheduler scheduler, NodeCalls calls, Callbacks callbacks, Messenger messenger,
 			GossipConfig config, NodeId self) {
@@ -62,6 +76,7 @@ public final class NodeTopics {
 		this.messenger = messenger;
 		this.config = config;
 		this.self = self;
+		this.sender = new DirectSender(scheduler, messenger);
 	}
 
 	/** Returns a handle on a topic of the application. */
@@ -76,17 +91,17 @@ public final class NodeTopics {
 					"The topic '" + name + "' cannot be created, because this" + " node already has " + TOPICS_MAX
 							+ ". Use fewer topics, and move the distinction into the payload");
 		}
-		Topic<T> topic = handle(name, codec);
+		Topic<T> topic = handle(name, codec, (member) -> true);
 		this.applicationTopics += isNew ? 1 : 0;
 		return topic;
 	}
 
 	/** Returns a handle on a topic of the library. */
-	public synchronized <T> Topic<T> reserved(String name, Codec<T> codec) {
-		return handle(RESERVED + Objects.requireNonNull(name, "name"), codec);
+	public synchronized <T> Topic<T> reserved(String name, Codec<T> codec, Predicate<Member> audience) {
+		return handle(RESERVED + Objects.requireNonNull(name, "name"), codec, audience);
 	}
 
-	private <T> Topic<T> handle(String name, Codec<T> codec) {
+	private <T> Topic<T> handle(String name, Codec<T> codec, Predicate<Member> audience) {
 		Objects.requireNonNull(codec, "codec");
 		int nameBytes = name.getBytes(StandardCharsets.UTF_8).length;
 		if (nameBytes == 0 || nameBytes > WireLimits.TOPIC_BYTES_MAX
@@ -95,29 +110,140 @@ public final class NodeTopics {
 					+ WireLimits.TOPIC_BYTES_MAX + " bytes of UTF-8 and no control characters");
 		}
 		TopicChannel channel = this.channels.computeIfAbsent(name, (absent) -> new TopicChannel(name, this.scheduler,
-				this.callbacks, this.messenger, this.config.get(AdvancedSettings.MAX_QUEUED_MESSAGES), this.isJoined));
+				this.callbacks, this.messenger, this.config.get(AdvancedSettings.MAX_QUEUED_MESSAGES), audience));
 		return new Handle<>(channel, codec, nameBytes);
 	}
 
+	private Membership membership(String action) {
+		this.messenger.checkJoined(action);
+		return Objects.requireNonNull(this.membership);
+	}
+
 	/**
-	 * Delivers a message, unless this node does not use its topic.
-	 * @return false if the message is lost because the listeners are too slow
+	 * Handles a message of any topic.
+	 * @return false if a direct message is rejected, because the listeners are too slow
 	 */
 	public boolean onMessage(GossipMessage message) {
+		Envelope envelope = Envelope.decode(message.payload());
+		Member origin = message.origin();
 		TopicChannel channel = this.channels.get(message.topic());
-		return channel == null || channel.onMessage(message);
-	}
-
-	public synchronized void onEvent(ClusterEvent event) {
-		if (event instanceof NodeEvent.PhaseChanged change) {
-			this.isJoined = change.phase() == NodePhase.JOINED;
+		if (envelope != null && envelope.kind() == Envelope.Kind.DIRECT) {
+			return onDirect(origin, channel, envelope);
 		}
-		this.channels.values().forEach((channel) -> channel.onEvent(event));
+		// What arrives before the join, or before the record of its instance, is fetched
+		// later.
+		if (envelope != null && channel != null && this.membership != null && envelope.instance() == origin.instance()
+				&& channel.concerns(origin)) {
+			Inbox inbox = channel.inboxOf(origin, envelope.sentNanos());
+			if (envelope.kind() == Envelope.Kind.PUBLISHED) {
+				inbox.onMessage(origin, envelope.number(), envelope.payload(),
+						message.kind() == GossipMessage.Kind.DIRECT);
+			}
+			else {
+				inbox.onPublished(envelope.number(), false);
+			}
+		}
+		return true;
 	}
 
-	/** Handles a pause of this process, during which messages may have been lost. */
+	private boolean onDirect(Member origin, @Nullable TopicChannel channel, Envelope envelope) {
+		Runnable receipt = () -> reply(origin, new Control.Receipt(envelope.instance(), envelope.number(), true));
+		if (channel == null) {
+			receipt.run();
+		}
+		else if (!channel.deliverDirect(origin, envelope.payload(), receipt)) {
+			reply(origin, new Control.Receipt(envelope.instance(), envelope.number(), false));
+			return false;
+		}
+		return true;
+	}
+
+	public void onControl(GossipMessage message) {
+		Control control = Control.decode(message.payload());
+		Member origin = message.origin();
+		Membership current = this.membership;
+		if (control instanceof Control.Receipt receipt) {
+			this.sender.onReceipt(origin, receipt);
+		}
+		else if (current == null) {
+			return;
+		}
+		else if (control instanceof Control.Summary summary && summary.instance() == origin.instance()) {
+			onSummary(current, origin, summary);
+		}
+		else if (control instanceof Control.Confirmation confirmation) {
+			current.publisher.onConfirmation(origin, confirmation);
+		}
+		else if (control instanceof Control.Fetch fetch) {
+			current.publisher.onFetch(origin, fetch);
+		}
+		else if (control instanceof Control.Replay replay && this.channels.containsKey(replay.topic())) {
+			this.channels.get(replay.topic()).onReplay(origin, replay);
+		}
+	}
+
+	private void onSummary(Membership current, Member origin, Control.Summary summary) {
+		boolean isComplete = true;
+		for (Map.Entry<String, Long> entry : summary.nextNumbers().entrySet()) {
+			TopicChannel channel = this.channels.get(entry.getKey());
+			if (channel != null && channel.concerns(origin)) {
+				Inbox inbox = channel.inboxOf(origin, summary.sentNanos());
+				inbox.onPublished(entry.getValue(), true);
+				isComplete &= inbox.isComplete(entry.getValue());
+			}
+		}
+		if (isComplete) {
+			reply(origin, new Control.Confirmation(summary.instance(), summary.version()));
+			if (summary.isLast()) {
+				current.departures.onFinished(origin);
+			}
+		}
+	}
+
+	private void reply(Member receiver, Control control) {
+		var unused = this.messenger.send(receiver, null, control.encode());
+	}
+
+	public void onEvent(ClusterEvent event) {
+		Membership current = this.membership;
+		if (event instanceof NodeEvent.PhaseChanged change && change.phase() == NodePhase.JOINED) {
+			this.membership = new Membership(new Publisher(this.scheduler, this.messenger),
+					new Departures(this.scheduler, this.channels.values(), this.messenger.view().size() == 1));
+			this.channels.values().forEach(TopicChannel::joined);
+		}
+		else if (event instanceof NodeEvent.PhaseChanged && current != null) {
+			this.membership = null;
+			current.publisher.stop();
+			this.channels.values().forEach(TopicChannel::stopped);
+			this.sender.fail(null, "this node has stopped");
+		}
+		else if (event instanceof MemberEvent change && current != null) {
+			current.publisher.onEvent(change);
+			current.departures.onEvent(change);
+			if (change instanceof MemberEvent.Failed || change instanceof MemberEvent.Left) {
+				this.sender.fail(change.member(), "the receiver is not a member any more");
+			}
+		}
+	}
+
+	/** Handles a pause of this process. */
 	public void onStall(long stallNanos) {
-		this.channels.values().forEach((channel) -> channel.onStall(stallNanos));
+		if (stallNanos >= STALL_NANOS) {
+			this.channels.values().forEach((channel) -> channel.report(MessagesMissed.Cause.PARTITION, null));
+		}
+	}
+
+	/**
+	 * Ends publishing, because this node is about to leave.
+	 * @return completes when the other members have all of its messages
+	 */
+	public CompletableFuture<Void> finish() {
+		Membership current = this.membership;
+		return (current != null) ? current.publisher.finish(this.channels.values())
+				: CompletableFuture.completedFuture(null);
+	}
+
+	private record Membership(Publisher publisher, Departures departures) {
 	}
 
 	/** A topic with a codec, which encodes on the caller's thread. */
@@ -151,9 +277,9 @@ public final class NodeTopics {
 		}
 
 		private NodeCalls.Call<Void> publication(T payload) {
-			byte[] bytes = encode(payload, WireLimits.BROADCAST_BYTES_MAX - NumberedTopic.HEADER_BYTES,
-					"publish a reference to the content, or use send()");
-			return NodeCalls.Call.of(() -> this.channel.broadcast(bytes));
+			byte[] bytes = encode(payload);
+			return NodeCalls.Call
+				.of(() -> membership("publish on topic '" + name() + "'").publisher.publish(this.channel, bytes));
 		}
 
 		@Override
@@ -170,18 +296,21 @@ public final class NodeTopics {
 			if (receiver.id().equals(NodeTopics.this.self)) {
 				throw new IllegalArgumentException("The receiver " + receiver + " is this node itself");
 			}
-			byte[] bytes = encode(payload,
-					NodeTopics.this.config.get(AdvancedSettings.MAX_FRAME_SIZE) - WireLimits.DIRECT_OVERHEAD_BYTES,
-					"send it in parts, or raise " + AdvancedSettings.MAX_FRAME_SIZE + " on all nodes");
-			return (result) -> NodeTopics.this.messenger.send(receiver, name(), bytes, result);
+			byte[] bytes = encode(payload);
+			return (result) -> {
+				NodeTopics.this.messenger.checkJoined("send on topic '" + name() + "' to " + receiver);
+				NodeTopics.this.sender.send(receiver, name(), bytes, result);
+			};
 		}
 
-		private byte[] encode(T payload, int bytesMaxWithName, String remedy) {
+		private byte[] encode(T payload) {
 			byte[] bytes = this.codec.encode(Objects.requireNonNull(payload, "payload"));
-			int bytesMax = bytesMaxWithName - this.nameBytes;
+			int bytesMax = NodeTopics.this.config.get(AdvancedSettings.MAX_FRAME_SIZE)
+					- WireLimits.DIRECT_OVERHEAD_BYTES - this.nameBytes;
 			if (bytes.length > bytesMax) {
 				throw new IllegalArgumentException("The message for topic '" + name() + "' has " + bytes.length
-						+ " bytes, but the limit is " + bytesMax + ": " + remedy);
+						+ " bytes, but the limit is " + bytesMax + ": send it in parts, or raise "
+						+ AdvancedSettings.MAX_FRAME_SIZE + " on all nodes");
 			}
 			// The caller may reuse the array before the node thread has read it.
 			return bytes.clone();
@@ -203,7 +332,7 @@ public final class NodeTopics {
 				return Objects.requireNonNull(this.codec.decode(message.payload()), "the codec returned null");
 			}
 			catch (Throwable ex) {
-				this.channel.publish(new MessagesMissed(name(), MessagesMissed.Cause.LOST, message.origin()));
+				this.channel.report(MessagesMissed.Cause.LOST, message.origin());
 				throw new GossipException("Cannot decode a message of topic '" + name() + "' from " + message.origin()
 						+ ". Check that all members use compatible codecs for this topic.", ex);
 			}

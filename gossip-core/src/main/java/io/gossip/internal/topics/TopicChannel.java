@@ -1,12 +1,14 @@
 package io.gossip.internal.topics;
 
 import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.function.Predicate;
 
-import io.gossip.ClusterEvent;
+import io.gossip.Member;
 import io.gossip.MessagesMissed;
-import io.gossip.NodeEvent;
-import io.gossip.NodePhase;
-import io.gossip.Subscription;
+import io.gossip.NodeId;
 import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.events.ListenerQueue;
 import io.gossip.internal.protocol.GossipMessage;
@@ -14,9 +16,10 @@ import io.gossip.internal.support.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One topic of a node: the timer of its {@link NumberedTopic}, and the queue in which
- * {@link GossipMessage}s and {@link MessagesMissed} wait for its listeners. Only the node
- * thread uses the numbering, so slow listeners cannot make it see gaps.
+ * The receiving side of one topic: an {@link Inbox} for each publisher, and the queue in
+ * which {@link GossipMessage}s and {@link MessagesMissed} wait for the listeners. A full
+ * queue drops nothing. Published messages wait in their publisher's history, and the
+ * senders of direct messages wait for their receipts.
  */
 final class TopicChannel extends ListenerQueue<Object> {
 
@@ -26,117 +29,144 @@ final class TopicChannel extends ListenerQueue<Object> {
 
 	private final Scheduler scheduler;
 
+	private final Messenger messenger;
+
 	private final int queueMax;
 
-	private final NumberedTopic numbered;
+	private final Predicate<Member> audience;
 
-	private final MessagesMissed overflow;
+	private final Map<Source, Inbox> inboxes = new LinkedHashMap<>();
+
+	/** Sends the receipts of the direct messages that were queued beyond the limit. */
+	private final Deque<Runnable> receipts = new ArrayDeque<>();
 
 	private long queuedBytes;
 
-	private boolean isRunning;
-
-	private @Nullable Subscription timer;
-
-	private long timerNanos;
+	/** Messages that were published before this time do not concern this node. */
+	private long sinceNanos;
 
 	TopicChannel(String name, Scheduler scheduler, Callbacks callbacks, Messenger messenger, int queueMax,
-			boolean isJoined) {
+			Predicate<Member> audience) {
 		super(callbacks, "topic '" + name + "'");
 		this.name = name;
 		this.scheduler = scheduler;
+		this.messenger = messenger;
 		this.queueMax = queueMax;
-		this.overflow = new MessagesMissed(name, MessagesMissed.Cause.LOST, null);
-		this.numbered = new NumberedTopic(name, scheduler.random().nextInt(),
-				(payload) -> messenger.broadcast(name, payload), this::publish);
-		this.isRunning = isJoined;
-		if (isJoined) {
-			this.numbered.joined(scheduler.nanoTime());
-		}
+		this.audience = audience;
+		this.sinceNanos = scheduler.nanoTime();
 	}
 
 	String name() {
 		return this.name;
 	}
 
-	void broadcast(byte[] payload) {
-		try {
-			this.numbered.broadcast(this.scheduler.nanoTime(), payload);
-		}
-		finally {
-			arm();
+	/** Returns whether a member may publish or subscribe to this topic. */
+	boolean concerns(Member member) {
+		return this.audience.test(member);
+	}
+
+	void joined() {
+		this.sinceNanos = this.scheduler.nanoTime();
+		report(MessagesMissed.Cause.JOINED, null);
+	}
+
+	void stopped() {
+		this.inboxes.values().forEach(Inbox::close);
+		this.inboxes.clear();
+	}
+
+	/**
+	 * Returns the inbox for the current instance of a member.
+	 * @param sentNanos a recent time by the member's clock
+	 */
+	Inbox inboxOf(Member publisher, long sentNanos) {
+		Inbox inbox = this.inboxes.computeIfAbsent(new Source(publisher.id(), publisher.instance()),
+				(absent) -> new Inbox(this, this.scheduler, this.messenger, publisher,
+						sentNanos - (this.scheduler.nanoTime() - this.sinceNanos)));
+		inbox.open();
+		return inbox;
+	}
+
+	void onReplay(Member publisher, Control.Replay replay) {
+		Inbox inbox = this.inboxes.get(new Source(publisher.id(), replay.instance()));
+		if (inbox != null && !inbox.isClosed()) {
+			inbox.onReplay(replay);
 		}
 	}
 
-	boolean onMessage(GossipMessage message) {
-		if (message.kind() == GossipMessage.Kind.DIRECT) {
-			return publish(message);
-		}
-		byte[] payload = this.numbered.receive(this.scheduler.nanoTime(), message);
-		arm();
-		return payload == null || publish(new GossipMessage(message.origin(), this.name, payload, message.kind()));
-	}
-
-	void onEvent(ClusterEvent event) {
-		if (event instanceof NodeEvent.PhaseChanged change) {
-			this.isRunning = change.phase() == NodePhase.JOINED;
-			if (this.isRunning) {
-				this.numbered.joined(this.scheduler.nanoTime());
-			}
-		}
-		this.numbered.onEvent(this.scheduler.nanoTime(), event);
-		arm();
-	}
-
-	void onStall(long stallNanos) {
-		this.numbered.onStall(stallNanos);
-	}
-
-	/** Makes sure that the timer fires no later than the next deadline. */
-	private void arm() {
-		long nowNanos = this.scheduler.nanoTime();
-		long delayNanos = this.numbered.nanosUntilDue(nowNanos);
-		if (!this.isRunning || delayNanos == Long.MAX_VALUE) {
-			return;
-		}
-		if (this.timer != null) {
-			if (this.timerNanos - nowNanos <= delayNanos) {
-				return;
-			}
-			this.timer.close();
-		}
-		this.timerNanos = nowNanos + delayNanos;
-		this.timer = this.scheduler.schedule(delayNanos, this::onTimer);
-	}
-
-	private void onTimer() {
-		this.timer = null;
-		if (this.isRunning) {
-			this.numbered.onTimer(this.scheduler.nanoTime());
-			arm();
+	/**
+	 * Forgets an instance that has ended. After a partition that news may be outdated, so
+	 * its position is kept for as long as its history could repeat a message.
+	 */
+	void forget(Member publisher) {
+		Source source = new Source(publisher.id(), publisher.instance());
+		Inbox inbox = this.inboxes.get(source);
+		if (inbox != null) {
+			inbox.close();
+			this.scheduler.schedule(History.AGE_NANOS_MAX, () -> {
+				if (inbox.isClosed()) {
+					this.inboxes.remove(source, inbox);
+				}
+			});
 		}
 	}
 
-	/** Replaces whatever does not fit by one report that messages were lost. */
+	synchronized boolean hasRoom() {
+		return queued() < this.queueMax && this.queuedBytes < QUEUED_BYTES_MAX;
+	}
+
+	void deliver(Member publisher, byte[] payload) {
+		publish(new GossipMessage(publisher, this.name, payload, GossipMessage.Kind.BROADCAST));
+	}
+
+	/**
+	 * Queues a direct message.
+	 * @param receipt is run once the message is within the limit of the queue
+	 * @return false if the message is rejected, because too many already wait for that
+	 */
+	synchronized boolean deliverDirect(Member sender, byte[] payload, Runnable receipt) {
+		if (this.receipts.size() >= this.queueMax || this.queuedBytes >= 2 * QUEUED_BYTES_MAX) {
+			return false;
+		}
+		if (hasRoom() && this.receipts.isEmpty()) {
+			receipt.run();
+		}
+		else {
+			this.receipts.add(receipt);
+		}
+		return publish(new GossipMessage(sender, this.name, payload, GossipMessage.Kind.DIRECT));
+	}
+
+	/** Tells the listeners of a possible loss. Any thread may call this method. */
+	void report(MessagesMissed.Cause cause, @Nullable Member sender) {
+		publish(new MessagesMissed(this.name, cause, sender));
+	}
+
+	/** Beyond the limit, consecutive reports are merged into one about any member. */
 	@Override
 	protected boolean add(ArrayDeque<Object> waiting, Object event) {
-		if (waiting.size() < this.queueMax && this.queuedBytes + bytesOf(event) <= QUEUED_BYTES_MAX) {
-			this.queuedBytes += bytesOf(event);
-			return waiting.add(event);
+		if (event instanceof MessagesMissed missed && !hasRoom() && waiting.peekLast() instanceof MessagesMissed) {
+			waiting.removeLast();
+			return waiting.add(new MessagesMissed(this.name, missed.cause(), null));
 		}
-		if (!this.overflow.equals(waiting.peekLast())) {
-			waiting.add(this.overflow);
-		}
-		return false;
+		this.queuedBytes += bytesOf(event);
+		return waiting.add(event);
 	}
 
 	@Override
 	protected void taken(Object event) {
 		this.queuedBytes -= bytesOf(event);
+		Runnable receipt = this.receipts.poll();
+		if (receipt != null) {
+			this.scheduler.execute(receipt);
+		}
 	}
 
 	private static int bytesOf(Object event) {
 		return (event instanceof GossipMessage message) ? message.size() : 0;
+	}
+
+	private record Source(NodeId member, int instance) {
 	}
 
 }

@@ -1,11 +1,10 @@
 package io.gossip.internal.events;
 
-import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 
 import io.gossip.ClusterValueChanged;
-import io.gossip.NodeId;
 import io.gossip.testing.VirtualTime;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -26,8 +25,7 @@ class ValueQueueTests {
 	}
 
 	private void change(String key, String before, String after) {
-		assertThat(this.queue.publish(new ClusterValueChanged(key, before, after, new NodeId(1), Duration.ZERO)))
-			.isTrue();
+		assertThat(this.queue.publish(new ClusterValueChanged(key, before, after, "writer", Instant.EPOCH))).isTrue();
 	}
 
 	@Test

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.gossip.ClusterView;
@@ -21,6 +20,7 @@ import io.gossip.Topic;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.SeedProvider;
 import io.gossip.config.Settings;
+import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.NodeStatus;
 import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.internal.protocol.engine.PlantedFaults;
@@ -41,6 +41,7 @@ import static io.gossip.testing.VirtualNodes.through;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 
 /** How a runtime finds its cluster, and what it reports if something is wrong. */
 class NodeRuntimeTests {
@@ -232,11 +233,16 @@ class NodeRuntimeTests {
 	void metadataThatChangesWhileANodeLeavesDoesNotBringItBack() {
 		GossipNode first = this.nodes.first("first");
 		GossipNode second = this.nodes.joined("second", first);
-		CompletionStage<Void> left = second.leaveAsync();
-		second.cluster().putMetadata("role", "reader");
-		assertThat(second.phase()).isEqualTo(NodePhase.LEAVING);
+		List<NodePhase> changedIn = new ArrayList<>();
+		second.cluster().subscribe(NodeEvent.PhaseChanged.class, (change) -> {
+			if (change.phase() == NodePhase.LEAVING) {
+				second.cluster().putMetadata("role", "reader");
+				changedIn.add(second.phase());
+			}
+		});
+		this.time.completed(second.leaveAsync());
+		assertThat(changedIn).containsExactly(NodePhase.LEAVING);
 		assertThat(second.cluster().localMember().metadata()).containsKey("role");
-		this.time.completed(left);
 		this.time.run(Duration.ofMinutes(1));
 		assertThat(TestNodes.holds(first, "second", MemberState.LEFT)).isTrue();
 	}
@@ -247,7 +253,7 @@ class NodeRuntimeTests {
 				(setup) -> PlantedFaults.observedBy(setup, new ProtocolObserver() {
 
 					@Override
-					public void onMessageSent(int bytes) {
+					public void onDropped(DropReason reason) {
 						throw new ArithmeticException("planted");
 					}
 
@@ -256,7 +262,7 @@ class NodeRuntimeTests {
 		node.start();
 		node.cluster().subscribe(heard::add);
 		Topic<String> topic = node.cluster().topic("prices", Codec.string());
-		assertThatIllegalStateException().isThrownBy(() -> topic.publish("a")).withMessageContaining("BROKEN");
+		assertThatRuntimeException().isThrownBy(() -> topic.send(Member.of("stranger", "127.0.0.1:1"), "a"));
 		assertThatIllegalStateException().isThrownBy(() -> topic.publish("a")).withMessageContaining("BROKEN");
 		assertThat(statusOf(node).failure()).hasMessage("planted");
 		assertThat(node.cluster().ownership().owns("key")).isFalse();

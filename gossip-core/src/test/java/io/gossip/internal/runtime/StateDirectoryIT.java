@@ -3,6 +3,8 @@ package io.gossip.internal.runtime;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.Stream;
@@ -81,6 +83,33 @@ class StateDirectoryIT {
 		assertThat(second.cluster().localMember().contentVersion())
 			.isEqualTo(before.contentVersion() + StateKeeper.SKIP + 1);
 		eventually("the new incarnation is saved", () -> readOf("n").incarnation() == incarnationOf(second));
+	}
+
+	@Test
+	void valuesAndRemovalsSurviveARestartOfAllNodes() throws Exception {
+		GossipNode seed = node("seed");
+		seed.start();
+		GossipNode other = node("n", seed);
+		other.start();
+		eventually("both nodes agree", () -> isOneView(seed, other));
+		seed.cluster().values().put("old", "1");
+		eventually("both have it", () -> other.cluster().values().get("old").isPresent());
+		other.close();
+		seed.cluster().values().put("checkout", "off");
+		seed.cluster().values().remove("old");
+		seed.close();
+
+		GossipNode first = node("n");
+		first.start();
+		result(first.joined());
+		assertThat(first.cluster().values().all()).isEqualTo(Map.of("old", "1"));
+		GossipNode second = node("seed", first);
+		second.start();
+		eventually("both have the last state",
+				() -> List.of(first, second)
+					.stream()
+					.allMatch((node) -> node.cluster().values().all().equals(Map.of("checkout", "off"))));
+		assertThat(first.cluster().values().entries().get("checkout").writer()).isEqualTo("seed");
 	}
 
 	@Test

@@ -202,9 +202,9 @@ class EngineParts implements ProbeActions {
 		this.syncs = syncs(randomMembers);
 		this.messages = new UserMessages(this.node, this.table, this.broadcasts, this.outbox, this::onViewHash);
 		this.sentinels = new Sentinels(this.node, this.table, setup.sentinels(), this.peers, this.messages);
-		this.values = new Values(this.node, this.budgets, this.outbox);
+		this.values = new Values(this.node, setup.name(), this.budgets, this.outbox);
 		this.valueSync = new ValueSync(this.node, this.table, this.values, this.outbox);
-		this.readings = new SharedReadings(this.node, this.table, this.outbox);
+		this.readings = new SharedReadings(this.table, this.outbox);
 		this.self = self(facts, setup);
 		this.duplicate = new DuplicateNode(this.node, this.self, this.outbox);
 		this.pauses = new AnnouncedPauses(this.node, this.table, this.budgets, this.outbox);

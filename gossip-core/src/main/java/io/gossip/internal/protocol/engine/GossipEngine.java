@@ -1,6 +1,7 @@
 package io.gossip.internal.protocol.engine;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -360,9 +361,9 @@ public final class GossipEngine {
 	}
 
 	/** Sets a cluster value (null removes it). Returns null, or why it was not set. */
-	public @Nullable DropReason putValue(long nowNanos, String key, @Nullable String value) {
+	public @Nullable DropReason putValue(long nowNanos, Instant time, String key, @Nullable String value) {
 		try (Step unused = enter(nowNanos)) {
-			return this.parts.values.put(nowNanos, key, value);
+			return this.parts.values.put(nowNanos, time, key, value);
 		}
 	}
 

@@ -1,54 +1,51 @@
 package io.gossip.internal.protocol.gauges;
 
 /**
- * The logarithmic scale that encodes a reading in one byte, to keep packets small. It has
- * twenty steps for each power of ten, the preferred numbers of the series R20 (ISO 3),
- * from 0.0001 to 450 million. So a reading is at most 8 % off.
+ * Encodes a reading in two bytes: a sign and three significant decimal digits, for
+ * magnitudes from 10^-15 to 10^21. A reading is therefore at most 0.5 % off, and whole
+ * numbers up to 1,000 are exact. A higher reading has a higher code.
  */
 public final class GaugeScale {
 
 	/** The code of a missing reading. */
-	public static final int NONE = 0;
+	public static final short NONE = Short.MIN_VALUE;
 
-	/** The code of a reading that is zero. */
-	private static final int ZERO = 1;
+	private static final int LOWEST_POWER = -15;
 
-	/** The code of the lowest reading above zero. */
-	private static final int FIRST = 2;
+	/** The digits 100 to 999. */
+	private static final int STEPS = 900;
 
-	private static final int LAST = 255;
-
-	/** The power of ten at which the scale begins. */
-	private static final int LOWEST_POWER = -4;
-
-	/** The steps from 1 to 9 in hundredths. */
-	private static final int[] HUNDREDTHS = { 100, 112, 125, 140, 160, 180, 200, 224, 250, 280, 315, 355, 400, 450, 500,
-			560, 630, 710, 800, 900 };
+	private static final int LAST = 36 * STEPS + 1;
 
 	private GaugeScale() {
 	}
 
-	/**
-	 * Returns the code of the nearest number on the scale. Negative numbers count as
-	 * zero, and {@code NaN} as a missing reading.
-	 */
-	public static int encode(double value) {
+	/** Returns the code of the nearest number on the scale, {@link #NONE} for NaN. */
+	public static short encode(double value) {
 		if (Double.isNaN(value)) {
 			return NONE;
 		}
-		double steps = HUNDREDTHS.length * (StrictMath.log10(Math.max(value, 0)) - LOWEST_POWER);
-		return (steps < -0.5) ? ZERO : FIRST + (int) Math.min(Math.round(steps), LAST - FIRST);
+		double magnitude = Math.min(Math.abs(value), 1e22);
+		if (magnitude < 1e-15) {
+			return 0;
+		}
+		int power = (int) Math.floor(StrictMath.log10(magnitude));
+		long digits = Math.round(scale(magnitude, 2 - power));
+		long code = Math.min(1 + (long) (power - LOWEST_POWER) * STEPS + digits - 100, LAST);
+		return (short) ((value < 0) ? -code : code);
 	}
 
 	/** Returns the reading that a code stands for, {@code NaN} for a missing reading. */
-	public static double decode(int code) {
-		if (code < FIRST) {
-			return (code == ZERO) ? 0 : Double.NaN;
+	public static double decode(short code) {
+		if (code == NONE || code == 0) {
+			return (code == 0) ? 0 : Double.NaN;
 		}
-		int step = code - FIRST;
-		int power = step / HUNDREDTHS.length + LOWEST_POWER - 2;
-		double number = HUNDREDTHS[step % HUNDREDTHS.length];
-		// Divide by a whole power of ten, because 0.01 has no exact double.
+		int step = Math.abs(code) - 1;
+		return Math.copySign(scale(100 + step % STEPS, step / STEPS + LOWEST_POWER - 2), code);
+	}
+
+	/** Divides for a negative power, because 0.01 has no exact double. */
+	private static double scale(double number, int power) {
 		return (power < 0) ? number / StrictMath.pow(10, -power) : number * StrictMath.pow(10, power);
 	}
 

@@ -3,14 +3,14 @@ package io.gossip.internal.protocol.gauges;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.zip.CRC32C;
 
 import io.gossip.Reading;
 import io.gossip.Readings;
-import io.gossip.diagnostics.DropReason;
-import io.gossip.internal.protocol.NodeContext;
+import io.gossip.ServiceMetadata;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.send.TokenBucket;
@@ -20,117 +20,94 @@ import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.wire.ProbePiggyback;
 import io.gossip.internal.protocol.wire.WireReader;
 import io.gossip.internal.protocol.wire.WireWriter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The gauge readings that the members share, such as the lengths of their queues. This
- * node adds readings to its pings and acks: first its own, then those that it received
- * last. In a small cluster, each node thus knows the readings of all members. In a large
- * cluster, it knows those of a random sample.
+ * node adds readings to its pings and acks: first its own, then the highest ones of each
+ * gauge, and then those that it received last. In a small cluster, each node thus knows
+ * all readings. In a large one, it knows the highest and a random sample of the rest.
  */
 public final class SharedReadings implements ProbePiggyback {
 
 	/**
-	 * How long a node keeps a reading, in nanoseconds. A packet gives the age of a
-	 * reading as milliseconds in two bytes, so the age cannot exceed 65 seconds.
+	 * How long a node keeps a reading. A packet gives the age of a reading as
+	 * milliseconds in two bytes, so this cannot exceed 65 seconds.
 	 */
 	public static final long RETENTION_NANOS = 60_000_000_000L;
 
-	/** The maximum number of different gauges that the members can share. */
-	public static final int GAUGES_MAX = GaugeColumns.MAX;
+	/** The maximum number of gauges that one member shares. */
+	public static final int GAUGES_MAX = 32;
+
+	/** Up to this size of the cluster, a node knows the readings of all members. */
+	private static final int COMPLETE_MAX = 100;
 
 	private static final long MILLI_NANOS = 1_000_000L;
 
 	/**
 	 * A reading replaces another one of the same member only if it was made this much
-	 * later. Packets contain the age of a reading, but not the time that they travel. So
+	 * later. Packets contain the age of a reading, but not the time that they travel, so
 	 * the same reading seems to be a little newer after each hop.
 	 */
 	private static final long NEWER_NANOS = 500_000_000L;
 
-	/** The maximum number of bytes per second that this node sends for readings. */
 	private static final int BYTES_PER_SECOND = 2400;
 
-	/**
-	 * The maximum size of a message with readings, even if the settings allow larger
-	 * datagrams.
-	 */
+	/** The maximum size of a message, even if the settings allow larger datagrams. */
 	private static final int BYTES_MAX = 1200;
 
-	/**
-	 * The size of a message's first fields: its code, its length and the number of
-	 * gauges.
-	 */
-	private static final int HEAD_BYTES = 4;
+	/** The size of the code and the length of a message. */
+	private static final int HEAD_BYTES = 3;
 
-	/**
-	 * The size of an entry without the readings: a member's identity and the readings'
-	 * age.
-	 */
-	private static final int ENTRY_BYTES = 10;
+	/** The size of a row without its readings: the member and their age. */
+	private static final int ROW_BYTES = 10;
 
-	private final NodeContext node;
+	/** The size of a section without its gauges: their number and that of its rows. */
+	private static final int SECTION_BYTES = 2;
 
 	private final MembershipTable members;
-
-	private final GaugeColumns columns = new GaugeColumns(RETENTION_NANOS);
 
 	private final GaugeTable table;
 
 	private final TokenBucket allowance = new TokenBucket(BYTES_PER_SECOND, BYTES_PER_SECOND);
 
-	/** By position in the message that is being read: the number of the gauge. */
-	private final int[] received = new int[GaugeColumns.MAX];
+	/** The rows of the message that is being written, grouped by their gauges. */
+	private final List<List<GaugeTable.Row>> sections = new ArrayList<>();
 
-	/**
-	 * Creates the object. At first, no readings are known.
-	 * @param node the node
-	 * @param members the members
-	 * @param outbox adds readings to pings and acks
-	 */
-	public SharedReadings(NodeContext node, MembershipTable members, Outbox outbox) {
-		this.node = node;
+	private int roomBytes;
+
+	private int packets;
+
+	private boolean isUsed;
+
+	/** Creates an empty table of readings, and adds it to the pings and acks. */
+	public SharedReadings(MembershipTable members, Outbox outbox) {
 		this.members = members;
 		this.table = new GaugeTable(members, RETENTION_NANOS);
 		outbox.add(this);
 	}
 
-	/** Returns the number by which packets identify a gauge: a hash of its name. */
-	public static int gauge(String name) {
+	/** Returns the number by which packets identify a gauge of a service. */
+	public static int gauge(@Nullable String service, String name) {
 		CRC32C crc = new CRC32C();
-		crc.update(name.getBytes(StandardCharsets.UTF_8));
+		crc.update((Objects.requireNonNullElse(service, "") + "\0" + name).getBytes(StandardCharsets.UTF_8));
 		return (int) crc.getValue();
 	}
 
 	/**
 	 * Replaces the readings of this node.
-	 * @param gauges the numbers of the gauges
+	 * @param gauges the numbers of the gauges, in the same order on all members
 	 * @param values the readings, by the same index
 	 */
 	public void read(long nowNanos, int[] gauges, double[] values) {
-		this.columns.expire(nowNanos);
-		this.table.beginOwn(nowNanos);
+		if (this.members.size() == 0) {
+			return;
+		}
+		this.isUsed = true;
+		GaugeTable.Row row = this.table.replace(MembershipTable.SELF, nowNanos, gauges, null);
 		for (int i = 0; i < gauges.length; i++) {
-			int code = GaugeScale.encode(values[i]);
-			int column = (code != GaugeScale.NONE) ? column(nowNanos, gauges[i]) : GaugeColumns.NONE;
-			if (column != GaugeColumns.NONE) {
-				this.table.code(MembershipTable.SELF, column, code);
-				this.columns.use(column, nowNanos);
-			}
+			row.codes[i] = GaugeScale.encode(values[i]);
 		}
-	}
-
-	private int column(long madeNanos, int gauge) {
-		int column = this.columns.find(gauge);
-		if (column == GaugeColumns.NONE) {
-			column = this.columns.add(madeNanos, gauge);
-			if (column == GaugeColumns.NONE) {
-				this.node.drop(DropReason.GAUGES_LIMIT);
-			}
-			else {
-				this.table.clearColumn(column);
-			}
-		}
-		return column;
 	}
 
 	@Override
@@ -140,125 +117,161 @@ public final class SharedReadings implements ProbePiggyback {
 
 	@Override
 	public void attach(long nowNanos, PacketEncoder packet) {
-		if (this.columns.count() == 0) {
+		if (!this.isUsed || this.allowance.waitNanos(nowNanos, 1) > 0) {
 			return;
 		}
-		this.columns.expire(nowNanos);
-		int gauges = this.columns.count();
-		int entryBytes = ENTRY_BYTES + gauges;
-		int roomBytes = Math.min(packet.remaining(), BYTES_MAX) - HEAD_BYTES - gauges * Integer.BYTES;
-		if (gauges == 0 || roomBytes < entryBytes || this.allowance.waitNanos(nowNanos, 1) > 0) {
-			return;
+		this.packets++;
+		this.roomBytes = Math.min(packet.remaining(), BYTES_MAX) - HEAD_BYTES;
+		GaugeTable.Row row = this.table.find(nowNanos, MembershipTable.SELF);
+		if (row != null) {
+			choose(row);
 		}
-		int startBytes = packet.length();
-		WireWriter writer = packet.beginOther(MessageType.READINGS).writeByte(gauges);
-		for (int column = 0; column < GaugeColumns.MAX; column++) {
-			if (this.columns.isUsed(column)) {
-				writer.writeInt(this.columns.gauge(column));
-			}
+		chooseHighest(nowNanos);
+		do {
+			row = this.table.next(nowNanos, (row != null && row.slot != MembershipTable.SELF) ? row : null);
 		}
-		int left = roomBytes / entryBytes;
-		if (this.table.isKnown(nowNanos, MembershipTable.SELF)) {
-			write(nowNanos, writer, MembershipTable.SELF);
-			left--;
+		while (row != null && choose(row));
+		if (!this.sections.isEmpty()) {
+			int startBytes = packet.length();
+			WireWriter writer = packet.beginOther(MessageType.READINGS);
+			this.sections.forEach((section) -> write(nowNanos, writer, section));
+			packet.endOther();
+			this.sections.clear();
+			this.allowance.take(nowNanos, packet.length() - startBytes);
 		}
-		for (int slot = this.table.first(); slot != MembershipTable.SELF && left > 0;) {
-			int next = this.table.next(slot);
-			if (this.table.isKnown(nowNanos, slot)) {
-				write(nowNanos, writer, slot);
-				left--;
-			}
-			else {
-				this.table.remove(slot);
-			}
-			slot = next;
-		}
-		packet.endOther();
-		this.allowance.take(nowNanos, packet.length() - startBytes);
 	}
 
-	private void write(long nowNanos, WireWriter writer, int slot) {
-		int ageMillis = (int) ((nowNanos - this.table.madeNanos(slot)) / MILLI_NANOS);
-		writer.writeLong(this.members.id(slot)).writeShort(ageMillis);
-		for (int column = 0; column < GaugeColumns.MAX; column++) {
-			if (this.columns.isUsed(column)) {
-				writer.writeByte(this.table.code(slot, column));
+	/** Gives up to a third of a message to the highest readings of a large cluster. */
+	private void chooseHighest(long nowNanos) {
+		int reservedBytes = this.roomBytes * 2 / 3;
+		for (int left = this.table.rankings(); left > 0 && this.roomBytes > reservedBytes; left--) {
+			GaugeTable.Ranking ranking = this.table.nextRanking(nowNanos);
+			if (ranking != null) {
+				ranking.rows.forEach(this::choose);
+			}
+		}
+	}
+
+	/** Adds a row to the message, and returns false if there is no room for it. */
+	private boolean choose(GaugeTable.Row row) {
+		if (row.packet == this.packets) {
+			return true;
+		}
+		List<GaugeTable.Row> section = null;
+		for (List<GaugeTable.Row> each : this.sections) {
+			section = Arrays.equals(each.get(0).gauges, row.gauges) ? each : section;
+		}
+		int bytes = ROW_BYTES + Short.BYTES * row.gauges.length
+				+ ((section != null) ? 0 : SECTION_BYTES + Integer.BYTES * row.gauges.length);
+		if (bytes > this.roomBytes) {
+			return false;
+		}
+		if (section == null) {
+			section = new ArrayList<>();
+			this.sections.add(section);
+		}
+		section.add(row);
+		row.packet = this.packets;
+		this.roomBytes -= bytes;
+		return true;
+	}
+
+	private static void write(long nowNanos, WireWriter writer, List<GaugeTable.Row> section) {
+		int[] gauges = section.get(0).gauges;
+		writer.writeByte(gauges.length).writeByte(section.size());
+		for (int gauge : gauges) {
+			writer.writeInt(gauge);
+		}
+		for (GaugeTable.Row row : section) {
+			writer.writeLong(row.member).writeShort((int) ((nowNanos - row.madeNanos) / MILLI_NANOS));
+			for (short code : row.codes) {
+				writer.writeShort(code);
 			}
 		}
 	}
 
 	@Override
 	public void check(WireReader body) {
-		int gauges = body.readByte();
-		if (gauges == 0 || gauges > GaugeColumns.MAX) {
-			body.fail();
+		while (body.remaining() > 0 && !body.isFailed()) {
+			int gauges = body.readByte();
+			int rows = body.readByte();
+			if (gauges > GAUGES_MAX) {
+				body.fail();
+			}
+			body.skip(gauges * Integer.BYTES + rows * (ROW_BYTES + gauges * Short.BYTES));
 		}
-		body.skip(gauges * Integer.BYTES);
-		if (body.remaining() % (ENTRY_BYTES + gauges) != 0) {
-			body.fail();
-		}
-		body.skip(body.remaining());
 	}
 
 	@Override
 	public void take(long nowNanos, PacketHeader header, boolean isFrame, WireReader body) {
-		this.columns.expire(nowNanos);
-		int gauges = body.readByte();
-		for (int i = 0; i < gauges; i++) {
-			this.received[i] = body.readInt();
-		}
-		int last = MembershipTable.SELF;
+		this.isUsed = true;
+		GaugeTable.Row last = null;
 		while (body.remaining() > 0) {
-			int slot = this.members.slotOf(body.readLong());
-			long madeNanos = nowNanos - body.readShort() * MILLI_NANOS;
-			if (slot != last && isNews(nowNanos, slot, madeNanos)) {
-				this.table.begin(slot, madeNanos, last);
-				last = slot;
-				for (int i = 0; i < gauges; i++) {
-					take(slot, this.received[i], body.readByte(), madeNanos);
+			int[] gauges = new int[body.readByte()];
+			int rows = body.readByte();
+			GaugeTable.@Nullable Ranking[] rankings = new GaugeTable.Ranking[gauges.length];
+			for (int i = 0; i < gauges.length; i++) {
+				gauges[i] = body.readInt();
+				rankings[i] = isSampled() ? this.table.ranking(gauges[i]) : null;
+			}
+			for (; rows > 0; rows--) {
+				int slot = this.members.slotOf(body.readLong());
+				long madeNanos = nowNanos - body.readShort() * MILLI_NANOS;
+				if (isNews(nowNanos, slot, madeNanos)) {
+					last = this.table.replace(slot, madeNanos, gauges, last);
+					takeCodes(nowNanos, last, rankings, body);
+				}
+				else {
+					body.skip(gauges.length * Short.BYTES);
 				}
 			}
-			else {
-				body.skip(gauges);
+		}
+	}
+
+	private static void takeCodes(long nowNanos, GaugeTable.Row row, GaugeTable.@Nullable Ranking[] rankings,
+			WireReader body) {
+		for (int i = 0; i < rankings.length; i++) {
+			row.codes[i] = (short) body.readShort();
+			GaugeTable.Ranking ranking = rankings[i];
+			if (ranking != null) {
+				ranking.offer(nowNanos, row, row.codes[i]);
 			}
 		}
 	}
 
 	private boolean isNews(long nowNanos, int slot, long madeNanos) {
-		return slot != MembershipTable.NO_SLOT && slot != MembershipTable.SELF && this.members.isIn(slot)
-				&& (!this.table.isKnown(nowNanos, slot) || madeNanos - this.table.madeNanos(slot) > NEWER_NANOS);
-	}
-
-	private void take(int slot, int gauge, int code, long madeNanos) {
-		// A gauge without readings gets no column. Otherwise, nodes would tell each other
-		// of old gauges without end.
-		int column = (code != GaugeScale.NONE) ? column(madeNanos, gauge) : GaugeColumns.NONE;
-		if (column != GaugeColumns.NONE) {
-			this.table.code(slot, column, code);
-			this.columns.use(column, madeNanos);
+		if (slot == MembershipTable.NO_SLOT || slot == MembershipTable.SELF || !this.members.isIn(slot)) {
+			return false;
 		}
+		GaugeTable.Row known = this.table.find(nowNanos, slot);
+		return known == null || madeNanos - known.madeNanos > NEWER_NANOS;
 	}
 
-	/** Returns the readings of a gauge that are younger than the maximum age. */
-	public Readings readings(long nowNanos, int gauge, long maxAgeNanos) {
+	private boolean isSampled() {
+		return this.members.sizeIn() > COMPLETE_MAX;
+	}
+
+	/** Returns the readings of a service's gauge that are younger than a maximum age. */
+	public Readings readings(long nowNanos, @Nullable String service, String name, long maxAgeNanos) {
+		int gauge = gauge(service, name);
 		List<Reading> readings = new ArrayList<>();
-		int column = this.columns.find(gauge);
-		if (column != GaugeColumns.NONE) {
-			reading(nowNanos, MembershipTable.SELF, column, maxAgeNanos).ifPresent(readings::add);
-			for (int slot = this.table.first(); slot != MembershipTable.SELF; slot = this.table.next(slot)) {
-				reading(nowNanos, slot, column, maxAgeNanos).ifPresent(readings::add);
+		int instances = 0;
+		int unknown = 0;
+		for (int slot = 0; slot < this.members.slots(); slot++) {
+			if (this.members.isIn(slot)
+					&& Objects.equals(service, this.members.member(slot).metadata().get(ServiceMetadata.SERVICE))) {
+				instances++;
+				GaugeTable.Row row = this.table.find(nowNanos, slot);
+				if (row == null || nowNanos - row.madeNanos >= maxAgeNanos) {
+					unknown++;
+				}
+				else if (row.code(gauge) != GaugeScale.NONE) {
+					readings.add(new Reading(this.members.member(slot), GaugeScale.decode(row.code(gauge)),
+							Duration.ofNanos(nowNanos - row.madeNanos)));
+				}
 			}
 		}
-		return new Readings(readings, this.members.sizeIn());
-	}
-
-	private Optional<Reading> reading(long nowNanos, int slot, int column, long maxAgeNanos) {
-		long ageNanos = this.table.isKnown(nowNanos, slot) ? nowNanos - this.table.madeNanos(slot) : Long.MAX_VALUE;
-		int code = (ageNanos < maxAgeNanos) ? this.table.code(slot, column) : GaugeScale.NONE;
-		return (code != GaugeScale.NONE)
-				? Optional
-					.of(new Reading(this.members.member(slot), GaugeScale.decode(code), Duration.ofNanos(ageNanos)))
-				: Optional.empty();
+		return new Readings(readings, instances, isSampled() ? unknown : 0);
 	}
 
 }

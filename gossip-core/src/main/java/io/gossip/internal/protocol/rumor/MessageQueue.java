@@ -141,6 +141,13 @@ public final class MessageQueue {
 		return freshBefore - this.freshLeft;
 	}
 
+	/** Removes the message with this very array, because a newer one supersedes it. */
+	public void remove(byte[] body) {
+		if (this.entries.removeIf((entry) -> entry.body == body)) {
+			countFresh();
+		}
+	}
+
 	/** Removes all broadcasts. */
 	public void clear() {
 		this.entries.clear();

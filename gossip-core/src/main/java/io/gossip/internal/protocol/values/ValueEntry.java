@@ -1,6 +1,10 @@
 package io.gossip.internal.protocol.values;
 
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Arrays;
 
 import io.gossip.internal.protocol.membership.ViewHash;
@@ -10,14 +14,22 @@ import io.gossip.internal.protocol.wire.WireWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A value of the cluster with its version, or the tombstone of a removed value. Of two
+ * A value of the cluster with its timestamp, or the tombstone of a removed value. Of two
  * entries with the same key, all nodes keep the greater one, see {@link #compareTo}.
  */
 final class ValueEntry implements Comparable<ValueEntry> {
 
+	/** The end of the year 9999 in microseconds. */
+	static final long TIMESTAMP_MAX = 253_402_300_799_000_000L;
+
+	private static final int WRITER_BYTES_MAX = 64;
+
 	private static final byte REMOVED = 0;
 
 	private static final byte SET = 1;
+
+	/** The position of the key's length, after the timestamp and the state. */
+	private static final int KEY_AT = 9;
 
 	/** The prime of the FNV-1a hash function for 64 bits. */
 	private static final long FNV_PRIME = 0x100000001B3L;
@@ -26,58 +38,69 @@ final class ValueEntry implements Comparable<ValueEntry> {
 
 	final String key;
 
-	final int version;
+	/** The hybrid logical clock of the key, in microseconds since 1970. */
+	final long timestamp;
 
 	/** The identity of the member that has made this change. */
 	final long writer;
 
-	/** When the change was made. */
+	/** When the change was made, by this node's monotonic clock. */
 	final long bornNanos;
 
-	/**
-	 * The encoded entry: the state (removed or set), the length of the key, the key and
-	 * the value.
-	 */
+	/** The timestamp, the state, the key, the name of the writer and the value. */
 	final byte[] body;
 
-	private ValueEntry(int version, long writer, long bornNanos, byte[] body) {
-		this.version = version;
+	/** Whether the entry may have been removed so long ago that no tombstone is left. */
+	boolean isStale;
+
+	private ValueEntry(long writer, long bornNanos, byte[] body) {
 		this.writer = writer;
 		this.bornNanos = bornNanos;
 		this.body = body;
-		this.key = new String(body, 2, body[1], StandardCharsets.UTF_8);
+		this.timestamp = ByteBuffer.wrap(body).getLong();
+		this.key = new String(body, KEY_AT + 1, body[KEY_AT], StandardCharsets.UTF_8);
 	}
 
 	/** Creates the entry of a value, or a tombstone if the value is null. */
-	static ValueEntry of(String key, @Nullable String value, int version, long writer, long bornNanos) {
-		byte[] name = key.getBytes(StandardCharsets.UTF_8);
+	static ValueEntry of(String key, @Nullable String value, long timestamp, long writer, String writerName,
+			long bornNanos) {
+		byte[] keyBytes = key.getBytes(StandardCharsets.UTF_8);
 		byte[] content = (value != null) ? value.getBytes(StandardCharsets.UTF_8) : new byte[0];
-		byte[] body = new byte[2 + name.length + content.length];
-		body[0] = (value != null) ? SET : REMOVED;
-		body[1] = (byte) name.length;
-		System.arraycopy(name, 0, body, 2, name.length);
-		System.arraycopy(content, 0, body, 2 + name.length, content.length);
-		return new ValueEntry(version, writer, bornNanos, body);
+		ByteBuffer name = ByteBuffer.allocate(WRITER_BYTES_MAX);
+		StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(writerName), name, true);
+		name.flip();
+		return new ValueEntry(writer, bornNanos,
+				ByteBuffer.allocate(KEY_AT + 2 + keyBytes.length + name.remaining() + content.length)
+					.putLong(timestamp)
+					.put((value != null) ? SET : REMOVED)
+					.put((byte) keyBytes.length)
+					.put(keyBytes)
+					.put((byte) name.remaining())
+					.put(name)
+					.put(content)
+					.array());
+	}
+
+	static long timestampOf(Instant time) {
+		return time.getEpochSecond() * 1_000_000 + time.getNano() / 1000;
 	}
 
 	/** Writes the body of a message that tells other nodes of an entry. */
-	static void write(WireWriter writer, long origin, int version, int ageMillis, byte[] body) {
-		writer.writeLong(origin).writeVarint(version).writeVarint(ageMillis).writeBytes(body);
+	static void write(WireWriter writer, long origin, boolean isStale, int ageMillis, byte[] body) {
+		writer.writeLong(origin).writeByte(isStale ? 1 : 0).writeVarint(ageMillis).writeBytes(body);
 	}
 
-	/**
-	 * Checks the body of a received message. If the body is malformed, the reader is
-	 * marked as failed.
-	 */
+	/** Checks the body of a received message, and fails the reader if it is malformed. */
 	static void check(WireReader reader) {
 		long writer = reader.readLong();
-		int version = reader.readVarint(WireLimits.VERSION_MAX);
+		int stale = reader.readByte();
 		reader.readVarint(WireLimits.AGE_MILLIS_MAX);
+		long timestamp = reader.readLong();
 		int state = reader.readByte();
 		int keyBytes = reader.skipText(1, WireLimits.VALUE_KEY_BYTES_MAX);
-		int valueBytesMax = (state == SET) ? WireLimits.VALUE_BYTES_MAX - keyBytes : 0;
-		reader.skipText(reader.remaining(), 0, valueBytesMax);
-		if (writer == 0 || version == 0 || state > SET) {
+		reader.skipText(0, WRITER_BYTES_MAX);
+		reader.skipText(reader.remaining(), 0, (state == SET) ? WireLimits.VALUE_BYTES_MAX - keyBytes : 0);
+		if (writer == 0 || stale > 1 || timestamp < 0 || timestamp > TIMESTAMP_MAX || state > SET) {
 			reader.fail();
 		}
 	}
@@ -85,41 +108,71 @@ final class ValueEntry implements Comparable<ValueEntry> {
 	/** Reads the body of a message that was checked. */
 	static ValueEntry read(long nowNanos, WireReader reader) {
 		long writer = reader.readLong();
-		int version = reader.readVarint(WireLimits.VERSION_MAX);
+		boolean isStale = reader.readByte() == 1;
 		int ageMillis = reader.readVarint(WireLimits.AGE_MILLIS_MAX);
-		return new ValueEntry(version, writer, nowNanos - ageMillis * MILLI_NANOS, reader.readRest());
+		ValueEntry entry = new ValueEntry(writer, nowNanos - ageMillis * MILLI_NANOS, reader.readRest());
+		entry.isStale = isStale;
+		return entry;
+	}
+
+	/** Returns the entry as it is kept in a file. */
+	byte[] toBytes() {
+		return ByteBuffer.allocate(Long.BYTES + this.body.length).putLong(this.writer).put(this.body).array();
+	}
+
+	/** Reads an entry from a file, whose age only the wall clock can tell. */
+	static ValueEntry fromBytes(long nowNanos, Instant now, byte[] bytes) {
+		ByteBuffer in = ByteBuffer.wrap(bytes);
+		long ageMillis = Math.max(0, (timestampOf(now) - in.getLong(Long.BYTES)) / 1000);
+		return new ValueEntry(in.getLong(), nowNanos - Math.min(ageMillis, WireLimits.AGE_MILLIS_MAX) * MILLI_NANOS,
+				Arrays.copyOfRange(bytes, Long.BYTES, bytes.length));
 	}
 
 	boolean isRemoved() {
-		return this.body[0] == REMOVED;
+		return this.body[KEY_AT - 1] == REMOVED;
+	}
+
+	private int nameAt() {
+		return KEY_AT + 1 + this.body[KEY_AT];
+	}
+
+	private int valueAt() {
+		return nameAt() + 1 + this.body[nameAt()];
 	}
 
 	/** Returns the value, null if it was removed. */
 	@Nullable String value() {
-		int start = 2 + this.body[1];
-		return isRemoved() ? null : new String(this.body, start, this.body.length - start, StandardCharsets.UTF_8);
+		return isRemoved() ? null
+				: new String(this.body, valueAt(), this.body.length - valueAt(), StandardCharsets.UTF_8);
 	}
 
-	/**
-	 * Returns the hash of this entry without its age, which differs a little between
-	 * nodes.
-	 */
+	/** Returns the length of the key and the value in bytes. */
+	int contentBytes() {
+		return this.body[KEY_AT] + this.body.length - valueAt();
+	}
+
+	String writerName() {
+		return new String(this.body, nameAt() + 1, this.body[nameAt()], StandardCharsets.UTF_8);
+	}
+
+	Instant time() {
+		return Instant.EPOCH.plus(this.timestamp, ChronoUnit.MICROS);
+	}
+
+	/** Returns the hash of this entry without its age, which differs between nodes. */
 	long hash() {
-		long hash = ViewHash.mix(this.writer) ^ this.version;
+		long hash = ViewHash.mix(this.writer);
 		for (byte each : this.body) {
 			hash = (hash ^ each) * FNV_PRIME;
 		}
 		return ViewHash.mix(hash);
 	}
 
-	/**
-	 * Compares the versions, then the writers. A writer may use a version twice if it has
-	 * restarted in between, so the content decides last.
-	 */
+	/** Compares the timestamps. The writer and then the content break a tie. */
 	@Override
 	public int compareTo(ValueEntry other) {
-		if (this.version != other.version) {
-			return Integer.compare(this.version, other.version);
+		if (this.timestamp != other.timestamp) {
+			return Long.compare(this.timestamp, other.timestamp);
 		}
 		return (this.writer != other.writer) ? Long.compareUnsigned(this.writer, other.writer)
 				: Arrays.compareUnsigned(this.body, other.body);
@@ -127,7 +180,7 @@ final class ValueEntry implements Comparable<ValueEntry> {
 
 	@Override
 	public boolean equals(@Nullable Object other) {
-		return other instanceof ValueEntry entry && this.key.equals(entry.key) && compareTo(entry) == 0;
+		return other instanceof ValueEntry entry && compareTo(entry) == 0;
 	}
 
 	@Override
@@ -137,7 +190,7 @@ final class ValueEntry implements Comparable<ValueEntry> {
 
 	@Override
 	public String toString() {
-		return this.key + "=" + value() + " (version " + this.version + ")";
+		return this.key + "=" + value() + " (" + time() + ")";
 	}
 
 }

@@ -55,6 +55,12 @@ public final class ValueSync implements ProbePiggyback {
 	/** The maximum pause between two questions, see {@link #PAUSE_NANOS_MIN}. */
 	private static final long PAUSE_NANOS_MAX = 60_000_000_000L;
 
+	/**
+	 * While values keep changing, no two hashes stay the same. This node then asks when
+	 * no peer has had its hash for this long.
+	 */
+	private static final long RESTLESS_NANOS = 5_000_000_000L;
+
 	private final NodeContext node;
 
 	private final MembershipTable members;
@@ -74,6 +80,11 @@ public final class ValueSync implements ProbePiggyback {
 
 	/** Since when this node has seen these two hashes. */
 	private long differsSinceNanos;
+
+	/** When a peer last had the same hash, or this node asked one for its values. */
+	private long agreedNanos;
+
+	private boolean hasAgreed;
 
 	private boolean hasAsked;
 
@@ -144,6 +155,10 @@ public final class ValueSync implements ProbePiggyback {
 
 	private void onHash(long nowNanos, int slot, int hash) {
 		int own = this.values.settledHash(nowNanos);
+		if (hash == own || !this.hasAgreed) {
+			this.hasAgreed = true;
+			this.agreedNanos = nowNanos;
+		}
 		if (hash == own) {
 			return;
 		}
@@ -152,15 +167,23 @@ public final class ValueSync implements ProbePiggyback {
 			this.ownHash = own;
 			this.differsSinceNanos = nowNanos;
 			this.pauseNanos = PAUSE_NANOS_MIN;
+			if (nowNanos - this.agreedNanos >= RESTLESS_NANOS) {
+				ask(nowNanos, slot);
+			}
 		}
 		else if (nowNanos - this.differsSinceNanos >= PATIENCE_NANOS
 				&& (!this.hasAsked || nowNanos - this.askedNanos >= this.pauseNanos)) {
-			this.hasAsked = true;
-			this.askedNanos = nowNanos;
-			this.pauseNanos = Math.min(2 * this.pauseNanos, PAUSE_NANOS_MAX);
-			write(this.outbox.beginFrame(this.members.id(slot)), QUESTION, this.values.hash());
-			this.outbox.sendFrame(this.members.member(slot).address(), TrafficClass.BULK);
+			ask(nowNanos, slot);
 		}
+	}
+
+	private void ask(long nowNanos, int slot) {
+		this.hasAsked = true;
+		this.askedNanos = nowNanos;
+		this.agreedNanos = nowNanos;
+		this.pauseNanos = Math.min(2 * this.pauseNanos, PAUSE_NANOS_MAX);
+		write(this.outbox.beginFrame(this.members.id(slot)), QUESTION, this.values.hash());
+		this.outbox.sendFrame(this.members.member(slot).address(), TrafficClass.BULK);
 	}
 
 	private void answer(long nowNanos, int slot, boolean isFirst) {
@@ -173,12 +196,12 @@ public final class ValueSync implements ProbePiggyback {
 	}
 
 	/**
-	 * Sends all values to a joiner. Its snapshot must follow on the same stream, so that
-	 * the joiner has the values when it becomes a member.
+	 * Sends all values and tombstones to a joiner. Its snapshot must follow on the same
+	 * stream, so that the joiner has the values when it becomes a member.
 	 * @return the number of bytes sent
 	 */
 	public int tellJoiner(long nowNanos, Address to, long joiner) {
-		return (this.values.hash() != 0) ? sendAll(nowNanos, to, joiner, false) : 0;
+		return (this.values.revision() != 0) ? sendAll(nowNanos, to, joiner, false) : 0;
 	}
 
 	private int sendAll(long nowNanos, Address to, long receiver, boolean isAnswer) {
@@ -201,7 +224,7 @@ public final class ValueSync implements ProbePiggyback {
 
 	private static boolean write(PacketEncoder packet, long nowNanos, ValueEntry entry) {
 		return packet.messages() < WireLimits.MESSAGES_MAX
-				&& Values.write(packet, nowNanos, entry.writer, entry.version, entry.bornNanos, entry.body);
+				&& Values.write(packet, nowNanos, entry.writer, entry.isStale, entry.bornNanos, entry.body);
 	}
 
 	private int send(Address to, PacketEncoder packet) {

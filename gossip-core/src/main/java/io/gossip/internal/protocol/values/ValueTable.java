@@ -1,7 +1,8 @@
 package io.gossip.internal.protocol.values;
 
-import java.util.Collection;
-import java.util.Collections;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -19,7 +20,13 @@ final class ValueTable {
 	 * The number of bytes that each entry counts towards the size limit, in addition to
 	 * its key and value.
 	 */
-	private static final int ENTRY_BYTES = 32;
+	private static final int ENTRY_BYTES = 34;
+
+	/**
+	 * The key of a tombstone that never expires, and whose timestamp is that of the
+	 * latest one that has. No key of an application can be equal to it.
+	 */
+	static final String HORIZON = "\0";
 
 	/** Within this time, a change should reach all nodes. */
 	private static final long SETTLING_NANOS = 2_000_000_000L;
@@ -41,14 +48,35 @@ final class ValueTable {
 
 	private int tombstones;
 
+	private @Nullable ValueEntry horizon;
+
+	private int revision;
+
 	/** Returns the entry of a key, null if there is none. */
 	@Nullable ValueEntry find(String key) {
 		return this.entries.get(key);
 	}
 
-	/** Returns all entries in the order of their keys, tombstones included. */
-	Collection<ValueEntry> entries() {
-		return Collections.unmodifiableCollection(this.entries.values());
+	/**
+	 * Returns all entries, including tombstones. The horizon comes last, so that a node
+	 * which receives them in this order does not take the values for removed ones.
+	 */
+	List<ValueEntry> entries() {
+		List<ValueEntry> all = new ArrayList<>(this.entries.values());
+		if (this.horizon != null) {
+			all.add(this.horizon);
+		}
+		return all;
+	}
+
+	/** Returns a number that changes whenever an entry is added. */
+	int revision() {
+		return this.revision;
+	}
+
+	/** Returns whether the table lacks an entry because it has forgotten its removal. */
+	boolean mayHaveForgottenRemovalOf(ValueEntry entry) {
+		return find(entry.key) == null && this.horizon != null && entry.timestamp < this.horizon.timestamp;
 	}
 
 	/**
@@ -77,7 +105,7 @@ final class ValueTable {
 
 	/** Returns whether an entry is newer than the one that it would replace. */
 	boolean isNews(ValueEntry entry) {
-		ValueEntry old = find(entry.key);
+		ValueEntry old = entry.key.equals(HORIZON) ? this.horizon : find(entry.key);
 		return old == null || entry.compareTo(old) > 0;
 	}
 
@@ -91,21 +119,30 @@ final class ValueTable {
 		return entry.isRemoved() || growth <= 0 || this.bytes - this.tombstoneBytes + growth <= bytesMax;
 	}
 
-	/**
-	 * Returns whether the table has room for an entry. An entry that is no larger than
-	 * the one that it replaces always fits.
-	 */
-	boolean hasRoom(ValueEntry entry, int bytesMax) {
-		int growth = size(entry) - size(find(entry.key));
-		return growth <= 0 || this.bytes + growth <= bytesMax;
+	/** Forgets the oldest tombstones until the table is no larger than a limit. */
+	void trim(int bytesMax) {
+		while (this.bytes > bytesMax && this.tombstones > 0) {
+			ValueEntry oldest = this.entries.values()
+				.stream()
+				.filter(ValueEntry::isRemoved)
+				.min(Comparator.naturalOrder())
+				.orElseThrow();
+			this.entries.remove(oldest.key);
+			count(oldest, -1);
+		}
 	}
 
 	private static int size(@Nullable ValueEntry entry) {
-		return (entry != null) ? ENTRY_BYTES + entry.body.length : 0;
+		return (entry != null) ? ENTRY_BYTES + entry.contentBytes() : 0;
 	}
 
 	/** Adds an entry, which replaces the one with the same key. */
 	void put(ValueEntry entry, long retentionNanos) {
+		this.revision++;
+		if (entry.key.equals(HORIZON)) {
+			this.horizon = entry;
+			return;
+		}
 		boolean isNewest = this.entries.isEmpty() || entry.bornNanos - this.lastBornNanos > 0;
 		this.lastBornNanos = isNewest ? entry.bornNanos : this.lastBornNanos;
 		ValueEntry old = this.entries.put(entry.key, entry);
@@ -140,6 +177,9 @@ final class ValueTable {
 			boolean isOver = entry.isRemoved() && expiryNanos - nowNanos <= 0;
 			if (isOver) {
 				count(entry, -1);
+				if (this.horizon == null || entry.timestamp > this.horizon.timestamp) {
+					put(ValueEntry.of(HORIZON, null, entry.timestamp, entry.writer, "", nowNanos), retentionNanos);
+				}
 			}
 			else if (entry.isRemoved() && expiryNanos - this.nextExpiryNanos < 0) {
 				this.nextExpiryNanos = expiryNanos;

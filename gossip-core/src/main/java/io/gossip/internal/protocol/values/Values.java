@@ -1,13 +1,14 @@
 package io.gossip.internal.protocol.values;
 
-import java.time.Duration;
+import java.time.Instant;
 import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
+import io.gossip.ClusterValue;
 import io.gossip.ClusterValueChanged;
-import io.gossip.NodeId;
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.diagnostics.DropReason;
@@ -28,6 +29,15 @@ import org.jspecify.annotations.Nullable;
  * The values of the cluster: a small map that all members share. This node spreads each
  * change of a value like a broadcast, and merges the changes by other members. If a
  * change gets lost, {@link ValueSync} notices and repairs the difference.
+ *
+ * <p>
+ * The last writer wins, by a hybrid logical clock for each key (Kulkarni et al., 2014): a
+ * write has the time of the wall clock, or just more than that of the entry it replaces.
+ *
+ * <p>
+ * A node that has been out of contact for longer than tombstones are kept, or that has
+ * read its values from a file, marks them as stale. A member that lacks a stale value
+ * although it has forgotten a later removal concludes that the value was removed.
  */
 public final class Values extends MessagePiggyback {
 
@@ -38,9 +48,10 @@ public final class Values extends MessagePiggyback {
 	public static final int BYTES_MAX = 64 * 1024;
 
 	/**
-	 * The maximum size of all values in bytes, received ones and tombstones included. If
-	 * a received change exceeds it, this node ignores the change. The two sides of a
-	 * partition may both have added values up to {@link #BYTES_MAX}.
+	 * The maximum size of all values in bytes, received ones and tombstones included.
+	 * Beyond it, this node forgets the oldest tombstones, and if there are none, ignores
+	 * new values. The two sides of a partition may both have added values up to
+	 * {@link #BYTES_MAX}.
 	 */
 	static final int MERGED_BYTES_MAX = 4 * BYTES_MAX;
 
@@ -56,7 +67,18 @@ public final class Values extends MessagePiggyback {
 	 */
 	private static final int BURST_SECONDS = 10;
 
+	/** Stale values that no member objects to during this much contact are current. */
+	private static final long PROBATION_NANOS = 60_000_000_000L;
+
+	/** A longer time between two packets does not count as contact. */
+	private static final long CONTACT_NANOS = 2_000_000_000L;
+
+	/** What a datagram needs besides the body of one change, even if it is encrypted. */
+	static final int PACKET_BYTES = 128;
+
 	private final NodeContext node;
+
+	private final String name;
 
 	private final Outbox outbox;
 
@@ -66,15 +88,23 @@ public final class Values extends MessagePiggyback {
 
 	private final long retentionNanos;
 
+	private boolean hasHadContact;
+
+	private long contactNanos;
+
+	private long probationNanos;
+
 	/**
 	 * Creates an empty map.
 	 * @param node the node
+	 * @param name the name of the node, which its changes carry
 	 * @param budgets the byte budgets, because changes count as broadcasts
 	 * @param outbox writes changes to packets once there are any
 	 */
-	public Values(NodeContext node, ByteBudgets budgets, Outbox outbox) {
+	public Values(NodeContext node, String name, ByteBudgets budgets, Outbox outbox) {
 		super(new MessageQueue(QUEUED_MAX, node.config().get(AdvancedSettings.MAX_SENDS)), budgets, outbox.encoder());
 		this.node = node;
+		this.name = name;
 		this.outbox = outbox;
 		int perSecond = node.config().get(AdvancedSettings.MAX_BROADCASTS_PER_SECOND);
 		this.allowance = new TokenBucket(perSecond, BURST_SECONDS * perSecond);
@@ -82,30 +112,70 @@ public final class Values extends MessagePiggyback {
 	}
 
 	/**
-	 * Sets or removes a value.
+	 * Sets or removes a value. That is a write even if it changes nothing here, because
+	 * it must beat the earlier writes that this node has not seen.
+	 * @param time the time of the wall clock
 	 * @param value the new value, null to remove it
 	 * @return why the value cannot be changed, or null if the key has the new value now
 	 */
-	public @Nullable DropReason put(long now, String key, @Nullable String value) {
+	public @Nullable DropReason put(long now, Instant time, String key, @Nullable String value) {
 		if (this.node.phase() != NodePhase.JOINED) {
 			return dropped(DropReason.NOT_READY);
 		}
 		this.table.expire(now, this.retentionNanos);
 		ValueEntry old = this.table.find(key);
-		if (Objects.equals((old != null) ? old.value() : null, value)) {
-			return null;
-		}
-		int version = (old != null) ? old.version + 1 : 1;
-		ValueEntry entry = ValueEntry.of(key, value, version, this.node.selfId(), now);
-		if (version > WireLimits.VERSION_MAX || !this.table.hasRoomForValue(entry, BYTES_MAX)
-				|| !this.table.hasRoom(entry, MERGED_BYTES_MAX)) {
+		ValueEntry entry = entry(now, key, value,
+				Math.max(ValueEntry.timestampOf(time), (old != null) ? old.timestamp + 1 : 0));
+		if (entry.timestamp > ValueEntry.TIMESTAMP_MAX || !this.table.hasRoomForValue(entry, BYTES_MAX)) {
 			return dropped(DropReason.VALUES_LIMIT);
 		}
 		if (!this.allowance.tryTake(now, 1)) {
 			return dropped(DropReason.MESSAGE_RATE_LIMIT);
 		}
-		adopt(now, entry, true);
+		adopt(entry, true);
 		return null;
+	}
+
+	private ValueEntry entry(long now, String key, @Nullable String value, long timestamp) {
+		return ValueEntry.of(key, value, timestamp, this.node.selfId(), this.name, now);
+	}
+
+	/** Returns all entries in the form that {@link #restore} takes. */
+	public List<byte[]> export() {
+		return this.table.entries().stream().map(ValueEntry::toBytes).toList();
+	}
+
+	/** Returns a number that changes whenever the result of {@link #export} grows. */
+	public int revision() {
+		return this.table.revision();
+	}
+
+	/** Adds the entries of an earlier start of this node. */
+	public void restore(long now, Instant time, List<byte[]> entries) {
+		for (byte[] bytes : entries) {
+			ValueEntry entry = ValueEntry.fromBytes(now, time, bytes);
+			entry.isStale = true;
+			if (this.table.isNews(entry)) {
+				adopt(entry, false);
+			}
+		}
+	}
+
+	/** Records that a packet of another node has arrived, before it is handled. */
+	public void onContact(long now) {
+		long silentNanos = this.hasHadContact ? now - this.contactNanos : 0;
+		if (silentNanos > this.retentionNanos) {
+			this.table.entries().forEach((entry) -> entry.isStale |= entry.bornNanos - this.contactNanos <= 0);
+			this.probationNanos = PROBATION_NANOS;
+		}
+		else if (this.probationNanos > 0) {
+			this.probationNanos -= Math.min(silentNanos, CONTACT_NANOS);
+			if (this.probationNanos <= 0) {
+				this.table.entries().forEach((entry) -> entry.isStale = false);
+			}
+		}
+		this.hasHadContact = true;
+		this.contactNanos = now;
 	}
 
 	private DropReason dropped(DropReason reason) {
@@ -114,9 +184,14 @@ public final class Values extends MessagePiggyback {
 	}
 
 	/** Returns a copy of all values. */
-	public SortedMap<String, String> all() {
-		SortedMap<String, String> all = new TreeMap<>();
-		this.table.entries().forEach((entry) -> all.compute(entry.key, (key, absent) -> entry.value()));
+	public SortedMap<String, ClusterValue> all() {
+		SortedMap<String, ClusterValue> all = new TreeMap<>();
+		for (ValueEntry entry : this.table.entries()) {
+			String value = entry.value();
+			if (value != null) {
+				all.put(entry.key, new ClusterValue(value, entry.writerName(), entry.time()));
+			}
+		}
 		return all;
 	}
 
@@ -162,40 +237,61 @@ public final class Values extends MessagePiggyback {
 	@Override
 	public void take(long now, PacketHeader header, boolean isFrame, WireReader body) {
 		ValueEntry entry = ValueEntry.read(now, body);
-		boolean isExpired = entry.isRemoved() && now - entry.bornNanos >= this.retentionNanos;
-		if (!this.node.lifecycle().isActive() || isExpired || !this.table.isNews(entry)) {
+		if (!this.node.lifecycle().isActive() || !this.table.isNews(entry)) {
 			return;
 		}
-		if (!this.table.hasRoom(entry, MERGED_BYTES_MAX)) {
+		this.table.expire(now, this.retentionNanos);
+		if (entry.key.equals(ValueTable.HORIZON)) {
+			this.table.put(entry(now, entry.key, null, entry.timestamp), this.retentionNanos);
+		}
+		else if (entry.isStale && !entry.isRemoved() && this.table.mayHaveForgottenRemovalOf(entry)) {
+			adopt(entry(now, entry.key, null, entry.timestamp + 1), true);
+		}
+		else if (!this.table.hasRoomForValue(entry, MERGED_BYTES_MAX)) {
 			this.node.drop(DropReason.VALUES_LIMIT);
-			return;
 		}
-		adopt(now, entry, !isFrame || this.node.phase() == NodePhase.JOINED);
+		else {
+			// A tombstone that this node is about to forget must not be passed on
+			// forever.
+			boolean isExpired = entry.isRemoved() && now - entry.bornNanos >= this.retentionNanos;
+			adopt(entry, !isExpired && (!isFrame || this.node.phase() == NodePhase.JOINED));
+		}
 	}
 
-	private void adopt(long now, ValueEntry entry, boolean isPassedOn) {
+	private void adopt(ValueEntry entry, boolean isPassedOn) {
 		ValueEntry old = this.table.find(entry.key);
 		this.table.put(entry, this.retentionNanos);
-		if (isPassedOn && queue().offer(entry.writer, 0, entry.version, entry.bornNanos, entry.body)) {
+		this.table.trim(MERGED_BYTES_MAX);
+		if (entry.isStale) {
+			this.probationNanos = PROBATION_NANOS;
+		}
+		// An unknown tombstone that has no room here would be news again and again.
+		boolean isKept = old != null || this.table.find(entry.key) != null;
+		boolean fits = entry.body.length + PACKET_BYTES <= this.node.config().get(AdvancedSettings.MAX_DATAGRAM_SIZE);
+		if (old != null) {
+			// Sent late, the old value could outlive the tombstone that replaces it.
+			queue().remove(old.body);
+		}
+		if (isPassedOn && isKept && fits
+				&& queue().offer(entry.writer, entry.isStale ? 1 : 0, 0, entry.bornNanos, entry.body)) {
 			this.outbox.add(this);
 		}
 		String before = (old != null) ? old.value() : null;
 		if (!Objects.equals(before, entry.value())) {
 			this.node.effects()
-				.changed(new ClusterValueChanged(entry.key, before, entry.value(), new NodeId(entry.writer),
-						Duration.ofNanos(Math.max(0, now - entry.bornNanos))));
+				.changed(new ClusterValueChanged(entry.key, before, entry.value(), entry.writerName(), entry.time()));
 		}
 	}
 
 	@Override
-	protected boolean write(PacketEncoder encoder, long now, long writer, int instance, int version, long bornNanos,
+	protected boolean write(PacketEncoder encoder, long now, long writer, int stale, int number, long bornNanos,
 			byte[] body) {
-		return write(encoder, now, writer, version, bornNanos, body);
+		return write(encoder, now, writer, stale != 0, bornNanos, body);
 	}
 
 	/** Adds an entry to a packet if it fits. */
-	static boolean write(PacketEncoder packet, long now, long writer, int version, long bornNanos, byte[] body) {
-		ValueEntry.write(packet.beginOther(MessageType.VALUES), writer, version, WireLimits.ageMillis(now, bornNanos),
+	static boolean write(PacketEncoder packet, long now, long writer, boolean isStale, long bornNanos, byte[] body) {
+		ValueEntry.write(packet.beginOther(MessageType.VALUES), writer, isStale, WireLimits.ageMillis(now, bornNanos),
 				body);
 		return packet.endOther();
 	}

@@ -60,8 +60,8 @@ public final class WireLimits {
 	public static final int VALUE_KEY_BYTES_MAX = 127;
 
 	/**
-	 * The maximum size of the key and the text of a cluster value in bytes. So each
-	 * change fits the smallest allowed datagram.
+	 * The maximum size of the key and the text of a cluster value in bytes. A change that
+	 * does not fit a datagram spreads by anti-entropy.
 	 */
 	public static final int VALUE_BYTES_MAX = 448;
 

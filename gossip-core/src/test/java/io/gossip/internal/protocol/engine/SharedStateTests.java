@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.gauges.GaugeScale;
 import io.gossip.internal.protocol.gauges.SharedReadings;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.WireWriter;
@@ -40,11 +41,13 @@ class SharedStateTests {
 		this.peer.tellByStream(this.node, (packet) -> {
 			packet.beginOther(VALUE)
 				.writeLong(7)
-				.writeVarint(1)
+				.writeByte(0)
 				.writeVarint(0)
+				.writeLong(1)
 				.writeByte(1)
 				.writeByte(name.length)
 				.writeBytes(name)
+				.writeByte(0)
 				.writeBytes(value.getBytes(StandardCharsets.UTF_8));
 			packet.endOther();
 		});
@@ -75,9 +78,9 @@ class SharedStateTests {
 		assertThat(this.node.drops(DropReason.IMPLAUSIBLE)).isOne();
 		TestPeer stranger = this.harness.peer("stranger");
 		stranger.tellByStream(this.node, SharedStateTests::question);
-		assertThat(frames()).noneMatch((packet) -> text(packet).contains("keyvalue"));
+		assertThat(frames()).noneMatch((packet) -> text(packet).contains("key\0value"));
 		this.peer.tellByStream(this.node, SharedStateTests::question);
-		assertThat(frames()).filteredOn((packet) -> text(packet).contains("keyvalue")).hasSize(1);
+		assertThat(frames()).filteredOn((packet) -> text(packet).contains("key\0value")).hasSize(1);
 	}
 
 	@Test
@@ -100,18 +103,12 @@ class SharedStateTests {
 		return new String(packet.bytes(), StandardCharsets.ISO_8859_1);
 	}
 
-	/** Sends readings of gauges that are numbered from one. */
-	private void tellReadings(int gauges, int code, long[] members, int[] agesMillis) {
+	private void tellReadings(double value, long[] members, int[] agesMillis) {
 		this.peer.tell(this.node, (packet) -> {
-			WireWriter writer = packet.beginOther(READINGS).writeByte(gauges);
-			for (int gauge = 1; gauge <= gauges; gauge++) {
-				writer.writeInt(gauge);
-			}
+			WireWriter writer = packet.beginOther(READINGS).writeByte(1).writeByte(members.length);
+			writer.writeInt(SharedReadings.gauge(null, "queue"));
 			for (int i = 0; i < members.length; i++) {
-				writer.writeLong(members[i]).writeShort(agesMillis[i]);
-				for (int gauge = 1; gauge <= gauges; gauge++) {
-					writer.writeByte(code);
-				}
+				writer.writeLong(members[i]).writeShort(agesMillis[i]).writeShort(GaugeScale.encode(value));
 			}
 			packet.endOther();
 		});
@@ -122,36 +119,19 @@ class SharedStateTests {
 		TestPeer other = this.harness.peer("other");
 		other.introduce(this.node);
 		long id = this.peer.id.value();
-		tellReadings(1, 40, new long[] { other.id.value() }, new int[] { 3000 });
-		tellReadings(1, 50, new long[] { id, id }, new int[] { 1500, 0 });
-		tellReadings(1, 60, new long[] { other.id.value() }, new int[] { 0 });
-		assertThat(this.node.engine.readings().readings(this.harness.now, 1, SharedReadings.RETENTION_NANOS).all())
-			.hasSize(2);
-	}
-
-	@Test
-	void aGaugeWithoutReadingsTakesNoRoom() {
-		tellReadings(16, 0, new long[] { this.peer.id.value() }, new int[] { 0 });
-		this.node.engine.readings().read(this.harness.now, new int[] { 17 }, new double[] { 1 });
-		assertThat(this.node.drops(DropReason.GAUGES_LIMIT)).isZero();
-	}
-
-	@Test
-	void theClusterSharesSixteenGauges() {
-		tellReadings(16, 40, new long[] { this.peer.id.value() }, new int[] { 0 });
-		assertThat(this.node.drops(DropReason.GAUGES_LIMIT)).isZero();
-		this.node.engine.readings().read(this.harness.now, new int[] { 17 }, new double[] { 1 });
-		assertThat(this.node.drops(DropReason.GAUGES_LIMIT)).isOne();
-		this.harness.run(2 * SharedReadings.RETENTION_NANOS);
-		this.node.engine.readings().read(this.harness.now, new int[] { 17 }, new double[] { 1 });
-		assertThat(this.node.drops(DropReason.GAUGES_LIMIT)).as("after a minute without readings").isOne();
+		tellReadings(40, new long[] { other.id.value() }, new int[] { 3000 });
+		tellReadings(50, new long[] { id, id }, new int[] { 1500, 0 });
+		tellReadings(60, new long[] { other.id.value() }, new int[] { 0 });
+		assertThat(this.node.engine.readings()
+			.readings(this.harness.now, null, "queue", SharedReadings.RETENTION_NANOS)
+			.all()).hasSize(2);
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 0, 17, 2 })
+	@ValueSource(ints = { 0, 33, 2 })
 	void readingsOfAWrongLengthAreMalformed(int gauges) {
 		this.peer.tell(this.node, (packet) -> {
-			packet.beginOther(READINGS).writeByte(gauges).writeInt(1).writeInt(2).writeLong(7);
+			packet.beginOther(READINGS).writeByte(gauges).writeByte(1).writeInt(1).writeInt(2).writeLong(7);
 			packet.endOther();
 		});
 		assertThat(this.node.drops(DropReason.MALFORMED)).isOne();

@@ -13,7 +13,7 @@ class GaugeScaleTests {
 
 	@Test
 	void everyNumberOfTheScaleKeepsItsCode() {
-		for (int code = 1; code <= 255; code++) {
+		for (short code = -32_401; code <= 32_401; code++) {
 			assertThat(GaugeScale.encode(GaugeScale.decode(code))).isEqualTo(code);
 		}
 		assertThat(GaugeScale.decode(GaugeScale.NONE)).isNaN();
@@ -21,17 +21,17 @@ class GaugeScaleTests {
 	}
 
 	@Test
-	void aReadingIsAtMostEightPercentOff() {
+	void aReadingIsAtMostHalfAPercentOff() {
 		SplittableRandom random = new SplittableRandom(1);
 		for (int i = 0; i < 100_000; i++) {
-			double value = StrictMath.pow(10, random.nextDouble(-4, 8.6));
-			assertThat(GaugeScale.decode(GaugeScale.encode(value))).isCloseTo(value, Percentage.withPercentage(8));
+			double value = StrictMath.pow(10, random.nextDouble(-15, 21));
+			assertThat(GaugeScale.decode(GaugeScale.encode(value))).isCloseTo(value, Percentage.withPercentage(0.5));
 		}
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "0, 0", "-5, 0", "0.00001, 0", "0.0001, 0.0001", "1, 1", "2, 2", "3, 3.15", "4, 4", "5, 5", "10, 10",
-			"97, 100", "450000000, 450000000", "1e12, 450000000", "Infinity, 450000000" })
+	@CsvSource({ "0, 0", "-5, -5", "1e-16, 0", "0.00001, 0.00001", "3, 3", "97, 97", "999, 999", "1234, 1230",
+			"2147483648, 2150000000", "1e12, 1e12", "Infinity, 1e21" })
 	void aValueIsReadAs(double value, double read) {
 		assertThat(GaugeScale.decode(GaugeScale.encode(value))).isEqualTo(read);
 	}

@@ -59,12 +59,12 @@ class ValueTableTests {
 	void removedValuesLeaveTheirRoomToNewOnes() {
 		ValueTable table = new ValueTable();
 		for (int i = 0; i < 10; i++) {
-			table.put(ValueEntry.of("key-" + i, "v".repeat(100), 1, 7, 0), DAY);
+			table.put(ValueEntry.of("key-" + i, "v".repeat(100), 1, 7, "w", 0), DAY);
 		}
-		ValueEntry next = ValueEntry.of("next", "v".repeat(100), 1, 7, 0);
+		ValueEntry next = ValueEntry.of("next", "v".repeat(100), 1, 7, "w", 0);
 		assertThat(table.hasRoomForValue(next, 1500)).isFalse();
 		for (int i = 0; i < 10; i++) {
-			table.put(ValueEntry.of("key-" + i, null, 2, 7, 0), DAY);
+			table.put(ValueEntry.of("key-" + i, null, 2, 7, "w", 0), DAY);
 		}
 		assertThat(table.hasRoomForValue(next, 1500)).isTrue();
 	}
@@ -83,7 +83,7 @@ class ValueTableTests {
 				case 1, 2, 3 -> {
 					ValueEntry old = table.find(key);
 					String value = (random.nextInt(4) == 0) ? null : "value-" + random.nextInt(100);
-					table.put(ValueEntry.of(key, value, (old != null) ? old.version + 1 : 1, 1 + node, 0), DAY);
+					table.put(ValueEntry.of(key, value, (old != null) ? old.timestamp + 1 : 1, 1 + node, "w", 0), DAY);
 				}
 				default -> {
 					ValueEntry heard = tables.get(random.nextInt(tables.size())).find(key);
@@ -106,13 +106,13 @@ class ValueTableTests {
 	void theHashIsThatOfTheValuesThatAreSet() {
 		ValueTable table = new ValueTable();
 		assertThat(table.hash()).isZero();
-		table.put(ValueEntry.of("a", "1", 1, 1, 0), DAY);
+		table.put(ValueEntry.of("a", "1", 1, 1, "w", 0), DAY);
 		int one = table.hash();
-		table.put(ValueEntry.of("b", "", 1, 1, 0), DAY);
+		table.put(ValueEntry.of("b", "", 1, 1, "w", 0), DAY);
 		assertThat(table.hash()).isNotEqualTo(one).isNotZero();
-		table.put(ValueEntry.of("b", null, 2, 1, 0), DAY);
+		table.put(ValueEntry.of("b", null, 2, 1, "w", 0), DAY);
 		assertThat(table.hash()).isEqualTo(one);
-		table.put(ValueEntry.of("a", null, 2, 1, 0), DAY);
+		table.put(ValueEntry.of("a", null, 2, 1, "w", 0), DAY);
 		assertThat(table.hash()).isZero();
 		assertThat(table.entries()).hasSize(2);
 	}
@@ -120,33 +120,33 @@ class ValueTableTests {
 	@Test
 	void tombstonesAreForgottenAfterTheRetentionAndValuesNever() {
 		ValueTable table = new ValueTable();
-		table.put(ValueEntry.of("set", "1", 1, 1, 0), DAY);
-		table.put(ValueEntry.of("early", null, 1, 1, 100), DAY);
-		table.put(ValueEntry.of("late", null, 1, 1, 200), DAY);
+		table.put(ValueEntry.of("set", "1", 1, 1, "w", 0), DAY);
+		table.put(ValueEntry.of("early", null, 1, 1, "w", 100), DAY);
+		table.put(ValueEntry.of("late", null, 1, 1, "w", 200), DAY);
 		table.expire(DAY + 99, DAY);
 		assertThat(table.entries()).hasSize(3);
 		table.expire(DAY + 100, DAY);
-		assertThat(table.entries()).extracting((entry) -> entry.key).containsExactly("late", "set");
+		assertThat(table.entries()).extracting((entry) -> entry.key).containsExactly("late", "set", ValueTable.HORIZON);
 		table.expire(DAY + 200, DAY);
-		assertThat(table.entries()).extracting((entry) -> entry.key).containsExactly("set");
+		assertThat(table.entries()).extracting((entry) -> entry.key).containsExactly("set", ValueTable.HORIZON);
 		table.expire(100 * DAY, DAY);
-		assertThat(table.entries()).hasSize(1);
+		assertThat(table.entries()).hasSize(2);
 	}
 
 	@Test
 	void anEntryThatMakesTheTableSmallerAlwaysHasRoom() {
 		ValueTable table = new ValueTable();
-		table.put(ValueEntry.of("a", "x".repeat(100), 1, 1, 0), DAY);
-		assertThat(table.hasRoom(ValueEntry.of("b", "", 1, 1, 0), 150)).isFalse();
-		assertThat(table.hasRoom(ValueEntry.of("b", "", 1, 1, 0), 170)).isTrue();
-		assertThat(table.hasRoom(ValueEntry.of("a", "x".repeat(99), 2, 1, 0), 1)).isTrue();
-		assertThat(table.hasRoom(ValueEntry.of("a", null, 2, 1, 0), 1)).isTrue();
+		table.put(ValueEntry.of("a", "x".repeat(100), 1, 1, "w", 0), DAY);
+		assertThat(table.hasRoomForValue(ValueEntry.of("b", "", 1, 1, "w", 0), 150)).isFalse();
+		assertThat(table.hasRoomForValue(ValueEntry.of("b", "", 1, 1, "w", 0), 170)).isTrue();
+		assertThat(table.hasRoomForValue(ValueEntry.of("a", "x".repeat(99), 2, 1, "w", 0), 1)).isTrue();
+		assertThat(table.hasRoomForValue(ValueEntry.of("a", null, 2, 1, "w", 0), 1)).isTrue();
 	}
 
 	@ParameterizedTest
 	@CsvSource(nullValues = "-", value = { "a, 1", "a, ''", "schlüssel, größer", "a, -" })
 	void aChangeSurvivesItsMessage(String key, String value) {
-		ValueEntry entry = ValueEntry.of(key, value, 300, -7, 5_000_000);
+		ValueEntry entry = ValueEntry.of(key, value, 300, -7, "w", 5_000_000);
 		ValueEntry read = ValueEntry.read(9_000_000, checked(body(entry, 4)));
 		assertThat(read).isEqualTo(entry).hasSameHashCodeAs(entry);
 		assertThat(read.key).isEqualTo(key);
@@ -155,20 +155,21 @@ class ValueTableTests {
 	}
 
 	@Test
-	void theLargestChangeFitsTheSmallestDatagram() {
+	void theLargestChangeFitsADatagramOfItsSizeAndThePacketOverhead() {
 		String key = "k".repeat(WireLimits.VALUE_KEY_BYTES_MAX);
 		String value = "v".repeat(WireLimits.VALUE_BYTES_MAX - key.length());
-		ValueEntry entry = ValueEntry.of(key, value, WireLimits.VERSION_MAX, -1, 0);
-		PacketEncoder packet = new PacketEncoder(new PacketScratch(512), 1);
-		packet.start(512, -1, -1, -1, WireLimits.VERSION_MAX);
-		assertThat(Values.write(packet, DAY, entry.writer, entry.version, 0, entry.body)).isTrue();
+		ValueEntry entry = ValueEntry.of(key, value, ValueEntry.TIMESTAMP_MAX, -1, "w".repeat(100), 0);
+		int unencryptedBytes = entry.body.length + Values.PACKET_BYTES - 64;
+		PacketEncoder packet = new PacketEncoder(new PacketScratch(unencryptedBytes), 1);
+		packet.start(unencryptedBytes, -1, -1, -1, WireLimits.VERSION_MAX);
+		assertThat(Values.write(packet, DAY, entry.writer, false, 0, entry.body)).isTrue();
 		checked(body(entry, 0));
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 0, 8, 10, 11, 12 })
+	@ValueSource(ints = { 0, 8, 10, 18, 19, 20, 21 })
 	void aDamagedChangeIsMalformed(int position) {
-		byte[] body = body(ValueEntry.of("a", "1", 1, 1, 0), 0);
+		byte[] body = body(ValueEntry.of("a", "1", 1, 1, "w", 0), 0);
 		if (position == 0) {
 			// The writer becomes zero.
 			body[7] = 0;
@@ -181,16 +182,16 @@ class ValueTableTests {
 
 	@Test
 	void aRemovedValueHasNoText() {
-		byte[] body = body(ValueEntry.of("a", "1", 1, 1, 0), 0);
-		body[10] = 0;
+		byte[] body = body(ValueEntry.of("a", "1", 1, 1, "w", 0), 0);
+		body[18] = 0;
 		assertThat(isMalformed(body)).isTrue();
 	}
 
 	private static byte[] body(ValueEntry entry, int ageMillis) {
-		byte[] buffer = new byte[512];
+		byte[] buffer = new byte[1024];
 		WireWriter writer = new WireWriter(buffer);
 		writer.start(buffer.length);
-		ValueEntry.write(writer, entry.writer, entry.version, ageMillis, entry.body);
+		ValueEntry.write(writer, entry.writer, false, ageMillis, entry.body);
 		return Arrays.copyOf(buffer, writer.length());
 	}
 

@@ -1,0 +1,157 @@
+package io.gossip.internal.topics;
+
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.DataInput;
+import java.io.DataInputStream;
+import java.io.DataOutput;
+import java.io.DataOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.TreeMap;
+
+import org.jspecify.annotations.Nullable;
+
+/** The messages with which the topics of two nodes acknowledge and repair. */
+sealed interface Control {
+
+	/** Returns the message as bytes, beginning with its code. */
+	default byte[] encode() {
+		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+		try {
+			write(new DataOutputStream(bytes));
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+		return bytes.toByteArray();
+	}
+
+	void write(DataOutput out) throws IOException;
+
+	/** Returns null if the message is malformed, or of a later version. */
+	static @Nullable Control decode(byte[] bytes) {
+		DataInput in = new DataInputStream(new ByteArrayInputStream(bytes));
+		try {
+			return switch (in.readByte()) {
+				case 0 -> Summary.read(in);
+				case 1 -> new Confirmation(in.readInt(), in.readLong());
+				case 2 -> new Fetch(in.readUTF(), in.readInt(), in.readLong(), in.readLong());
+				case 3 -> new Replay(in.readUTF(), in.readInt(), in.readLong(), in.readLong(), in.readBoolean());
+				case 4 -> new Receipt(in.readInt(), in.readLong(), in.readBoolean());
+				default -> null;
+			};
+		}
+		catch (IOException ex) {
+			return null;
+		}
+	}
+
+	/**
+	 * Tells a member how far this node has published.
+	 *
+	 * @param instance the instance of the publisher
+	 * @param version grows with each message that it publishes on any topic
+	 * @param sentNanos when this was sent, by the publisher's clock
+	 * @param isLast whether the publisher is about to leave
+	 * @param nextNumbers the next number of each topic that the member has not confirmed
+	 */
+	record Summary(int instance, long version, long sentNanos, boolean isLast,
+			Map<String, Long> nextNumbers) implements Control {
+
+		@Override
+		public void write(DataOutput out) throws IOException {
+			out.writeByte(0);
+			out.writeInt(this.instance);
+			out.writeLong(this.version);
+			out.writeLong(this.sentNanos);
+			out.writeBoolean(this.isLast);
+			out.writeShort(this.nextNumbers.size());
+			for (Map.Entry<String, Long> entry : this.nextNumbers.entrySet()) {
+				out.writeUTF(entry.getKey());
+				out.writeLong(entry.getValue());
+			}
+		}
+
+		private static Summary read(DataInput in) throws IOException {
+			Summary summary = new Summary(in.readInt(), in.readLong(), in.readLong(), in.readBoolean(),
+					new TreeMap<>());
+			for (int left = in.readUnsignedShort(); left > 0; left--) {
+				summary.nextNumbers.put(in.readUTF(), in.readLong());
+			}
+			return summary;
+		}
+
+	}
+
+	/** Answers a {@link Summary} once none of its messages is missing. */
+	record Confirmation(int instance, long version) implements Control {
+
+		@Override
+		public void write(DataOutput out) throws IOException {
+			out.writeByte(1);
+			out.writeInt(this.instance);
+			out.writeLong(this.version);
+		}
+
+	}
+
+	/**
+	 * Asks a publisher to repeat its messages.
+	 *
+	 * @param topic the topic
+	 * @param instance the instance of the publisher
+	 * @param from the lowest number that is wanted
+	 * @param sinceNanos when the subscriber began to listen, by the publisher's clock
+	 */
+	record Fetch(String topic, int instance, long from, long sinceNanos) implements Control {
+
+		@Override
+		public void write(DataOutput out) throws IOException {
+			out.writeByte(2);
+			out.writeUTF(this.topic);
+			out.writeInt(this.instance);
+			out.writeLong(this.from);
+			out.writeLong(this.sinceNanos);
+		}
+
+	}
+
+	/**
+	 * Answers a {@link Fetch}. The messages follow.
+	 *
+	 * @param topic the topic
+	 * @param instance the instance of the publisher
+	 * @param from the number of the first message
+	 * @param to the number after the last one
+	 * @param isLost whether wanted messages before the first are no longer available
+	 */
+	record Replay(String topic, int instance, long from, long to, boolean isLost) implements Control {
+
+		@Override
+		public void write(DataOutput out) throws IOException {
+			out.writeByte(3);
+			out.writeUTF(this.topic);
+			out.writeInt(this.instance);
+			out.writeLong(this.from);
+			out.writeLong(this.to);
+			out.writeBoolean(this.isLost);
+		}
+
+	}
+
+	/** Tells the sender of a direct message whether it waits for the listeners now. */
+	record Receipt(int instance, long number, boolean isAccepted) implements Control {
+
+		@Override
+		public void write(DataOutput out) throws IOException {
+			out.writeByte(4);
+			out.writeInt(this.instance);
+			out.writeLong(this.number);
+			out.writeBoolean(this.isAccepted);
+		}
+
+	}
+
+}

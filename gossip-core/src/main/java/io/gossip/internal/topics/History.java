@@ -1,0 +1,84 @@
+package io.gossip.internal.topics;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+/** The messages that this node has recently published on one topic. */
+final class History {
+
+	static final int BYTES_MAX = 4 << 20;
+
+	static final long AGE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
+
+	/** What keeping a message costs besides its payload. */
+	private static final int ENTRY_BYTES = 100;
+
+	private final NavigableMap<Long, Entry> entries = new TreeMap<>();
+
+	private long next;
+
+	private long bytes;
+
+	/** When the latest message that is no longer kept was published. */
+	private long droppedNanos;
+
+	/** Returns the number of the next message. */
+	long next() {
+		return this.next;
+	}
+
+	void add(long nowNanos, byte[] payload) {
+		Entry entry = new Entry(this.next++, nowNanos, payload);
+		this.entries.put(entry.number, entry);
+		this.bytes += entry.size();
+		trim(nowNanos);
+	}
+
+	private void trim(long nowNanos) {
+		while (!this.entries.isEmpty()) {
+			Entry oldest = this.entries.firstEntry().getValue();
+			if (this.bytes <= BYTES_MAX && nowNanos - oldest.publishedNanos <= AGE_NANOS_MAX) {
+				return;
+			}
+			this.entries.remove(oldest.number);
+			this.bytes -= oldest.size();
+			this.droppedNanos = oldest.publishedNanos;
+		}
+	}
+
+	/** Returns the first of the wanted messages, and at least one if there is any. */
+	List<Entry> find(long nowNanos, Control.Fetch wanted, int bytesMax) {
+		trim(nowNanos);
+		List<Entry> found = new ArrayList<>();
+		int foundBytes = 0;
+		for (Entry entry : this.entries.tailMap(wanted.from()).values()) {
+			if (foundBytes >= bytesMax) {
+				break;
+			}
+			if (entry.publishedNanos - wanted.sinceNanos() >= 0) {
+				found.add(entry);
+				foundBytes += entry.size();
+			}
+		}
+		return found;
+	}
+
+	/** Returns whether a wanted message is no longer kept. */
+	boolean hasDropped(Control.Fetch wanted) {
+		long first = this.next - this.entries.size();
+		return first > 0 && wanted.from() < first && this.droppedNanos - wanted.sinceNanos() >= 0;
+	}
+
+	@SuppressWarnings("ArrayRecordComponent") // never compared
+	record Entry(long number, long publishedNanos, byte[] payload) {
+
+		int size() {
+			return ENTRY_BYTES + this.payload.length;
+		}
+
+	}
+
+}

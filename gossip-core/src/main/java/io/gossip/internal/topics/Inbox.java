@@ -1,0 +1,187 @@
+package io.gossip.internal.topics;
+
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+import io.gossip.Member;
+import io.gossip.MessagesMissed;
+import io.gossip.internal.support.Scheduler;
+
+/**
+ * Puts the messages that one instance publishes on one topic in order, and fetches those
+ * that are missing. Only the node thread calls the methods.
+ */
+final class Inbox {
+
+	/** Gossiped messages may overtake each other by this much. */
+	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+	/** Messages that are known to exist are given up after this many vain fetches. */
+	private static final int FETCHES_MAX = 10;
+
+	private static final int EARLY_BYTES_MAX = 256 * 1024;
+
+	private final TopicChannel channel;
+
+	private final Scheduler scheduler;
+
+	private final Messenger messenger;
+
+	/** When this node began to listen, by the publisher's clock, or a little earlier. */
+	private final long sinceNanos;
+
+	private final NavigableMap<Long, byte[]> early = new TreeMap<>();
+
+	private Member publisher;
+
+	private int earlyBytes;
+
+	/** The number of the next message for the listeners. */
+	private long next;
+
+	/** All numbers below this one have been published. */
+	private long known;
+
+	/** The end of the running replay, at which the next one is due. */
+	private long replayEnd;
+
+	/** The number of fetches since the last progress. */
+	private int fetches;
+
+	private boolean isFetching;
+
+	private boolean isTimerSet;
+
+	private boolean isClosed;
+
+	Inbox(TopicChannel channel, Scheduler scheduler, Messenger messenger, Member publisher, long sinceNanos) {
+		this.channel = channel;
+		this.scheduler = scheduler;
+		this.messenger = messenger;
+		this.publisher = publisher;
+		this.sinceNanos = sinceNanos;
+	}
+
+	int instance() {
+		return this.publisher.instance();
+	}
+
+	boolean isComplete(long nextNumber) {
+		return this.next >= nextNumber;
+	}
+
+	/**
+	 * Handles a message.
+	 * @param isInOrder whether it came over TCP, so that no earlier one is on its way
+	 */
+	void onMessage(Member sender, long number, byte[] payload, boolean isInOrder) {
+		this.publisher = sender;
+		int size = Envelope.HEADER_BYTES + payload.length;
+		if ((number == this.next || (number > this.next && this.earlyBytes + size <= EARLY_BYTES_MAX))
+				&& this.early.putIfAbsent(number, payload) == null) {
+			this.earlyBytes += size;
+		}
+		this.known = Math.max(this.known, number + 1);
+		// What only gossip has announced may still be on its way over a slow connection.
+		proceed(isInOrder && (number > this.next || number + 1 == this.replayEnd));
+	}
+
+	/** Handles the news that all numbers below the given one have been published. */
+	void onPublished(long nextNumber, boolean isInOrder) {
+		this.known = Math.max(this.known, nextNumber);
+		proceed(isInOrder);
+	}
+
+	void onReplay(Control.Replay replay) {
+		this.fetches = 0;
+		this.isFetching = false;
+		this.replayEnd = Math.max(this.replayEnd, replay.to());
+		skipTo(replay.from(), replay.isLost());
+		proceed(false);
+	}
+
+	private void skipTo(long number, boolean isLost) {
+		if (number > this.next) {
+			if (isLost) {
+				this.channel.report(MessagesMissed.Cause.LOST, this.publisher);
+			}
+			this.next = number;
+			while (!this.early.isEmpty() && this.early.firstKey() < number) {
+				remove(this.early.firstKey());
+			}
+		}
+	}
+
+	private byte[] remove(long number) {
+		byte[] payload = Objects.requireNonNull(this.early.remove(number));
+		this.earlyBytes -= Envelope.HEADER_BYTES + payload.length;
+		return payload;
+	}
+
+	private void proceed(boolean mayFetchNow) {
+		while (this.early.containsKey(this.next) && this.channel.hasRoom()) {
+			this.channel.deliver(this.publisher, remove(this.next++));
+			this.fetches = 0;
+		}
+		if (this.next >= this.known) {
+			return;
+		}
+		if (mayFetchNow && !this.isFetching && this.next >= this.replayEnd && this.channel.hasRoom()) {
+			fetch();
+		}
+		if (!this.isTimerSet) {
+			this.isTimerSet = true;
+			long before = this.next;
+			// The jitter keeps the subscribers of a large cluster from fetching at once.
+			this.scheduler.schedule(RETRY_NANOS + this.scheduler.random().nextLong(RETRY_NANOS / 2),
+					() -> onTimer(before));
+		}
+	}
+
+	private void onTimer(long nextBefore) {
+		this.isTimerSet = false;
+		if (this.isClosed) {
+			return;
+		}
+		boolean wasHeldBack = this.early.containsKey(this.next);
+		if (wasHeldBack) {
+			// What a full queue has turned away does not come again by itself.
+			this.replayEnd = Math.min(this.replayEnd, this.next);
+		}
+		else if (this.next == nextBefore && this.next < this.known && this.channel.hasRoom()) {
+			if (this.fetches < FETCHES_MAX) {
+				fetch();
+			}
+			else {
+				this.fetches = 0;
+				skipTo(this.early.isEmpty() ? this.known : this.early.firstKey(), true);
+			}
+		}
+		proceed(wasHeldBack);
+	}
+
+	private void fetch() {
+		this.fetches++;
+		this.isFetching = true;
+		var unused = this.messenger.send(this.publisher, null,
+				new Control.Fetch(this.channel.name(), instance(), this.next, this.sinceNanos).encode());
+	}
+
+	/** Stops fetching. */
+	void close() {
+		this.isClosed = true;
+		this.early.clear();
+		this.earlyBytes = 0;
+	}
+
+	void open() {
+		this.isClosed = false;
+	}
+
+	boolean isClosed() {
+		return this.isClosed;
+	}
+
+}

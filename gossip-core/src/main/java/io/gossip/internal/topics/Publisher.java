@@ -1,0 +1,333 @@
+package io.gossip.internal.topics;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+import io.gossip.ClusterView;
+import io.gossip.Member;
+import io.gossip.MemberEvent;
+import io.gossip.MemberState;
+import io.gossip.NodeId;
+import io.gossip.internal.protocol.wire.WireLimits;
+import io.gossip.internal.support.Scheduler;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Publishes the messages of all topics during one run of a node, and makes sure that
+ * every subscriber learns of them. Only the node thread calls the methods.
+ *
+ * <p>
+ * A small audience gets each message over TCP, and a {@link Control.Summary} until it
+ * confirms that it has all. For a large one, messages and ever rarer reminders of the
+ * last number are gossiped, as far as size and rate allow. Either way, a subscriber
+ * fetches what it lacks from the {@link History}.
+ */
+final class Publisher {
+
+	/** The largest audience to which messages are sent directly. */
+	static final int DIRECT_MAX = 64;
+
+	private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+	private static final long LEAVING_TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+	/** After this many unanswered summaries, gossip may still find a way around. */
+	private static final int SUMMARIES_BEFORE_GOSSIP = 2;
+
+	/** The pause before a reminder is this fraction of the last message's age. */
+	private static final int REMINDERS_PER_AGE = 5;
+
+	private static final int REPLAY_BYTES_MAX = 64 * 1024;
+
+	private final Scheduler scheduler;
+
+	private final Messenger messenger;
+
+	private final int instance;
+
+	private final Map<String, Feed> feeds = new TreeMap<>();
+
+	/** The members from which a confirmation is due. */
+	private final Map<NodeId, Receiver> unconfirmed = new TreeMap<>();
+
+	private final CompletableFuture<Void> finished = new CompletableFuture<>();
+
+	private long version;
+
+	private boolean isTicking;
+
+	private boolean isLeaving;
+
+	Publisher(Scheduler scheduler, Messenger messenger) {
+		this.scheduler = scheduler;
+		this.messenger = messenger;
+		this.instance = messenger.self().instance();
+	}
+
+	void publish(TopicChannel channel, byte[] payload) {
+		if (this.isLeaving) {
+			throw new IllegalStateException(
+					"Cannot publish on topic '" + channel.name() + "': the node has left the cluster");
+		}
+		long nowNanos = this.scheduler.nanoTime();
+		Feed feed = this.feeds.computeIfAbsent(channel.name(), (name) -> new Feed(channel));
+		byte[] message = envelope(Envelope.Kind.PUBLISHED, feed.history.next(), payload);
+		feed.history.add(nowNanos, payload);
+		feed.version = ++this.version;
+		feed.publishedNanos = nowNanos;
+		feed.remindedNanos = nowNanos;
+		List<Member> audience = directAudience(channel);
+		feed.isGossiped |= audience == null;
+		if (audience != null) {
+			for (Member member : audience) {
+				expectFrom(member, this.version - 1);
+				var unused = this.messenger.send(member, channel.name(), message);
+			}
+		}
+		else if (channel.name().getBytes(StandardCharsets.UTF_8).length
+				+ message.length <= WireLimits.BROADCAST_BYTES_MAX) {
+			this.messenger.broadcast(channel.name(), message);
+		}
+		else {
+			remind(nowNanos, feed);
+		}
+		tickSoon();
+	}
+
+	/** Returns the members that a topic concerns, or null if they are too many. */
+	private @Nullable List<Member> directAudience(TopicChannel channel) {
+		Member self = this.messenger.self();
+		List<Member> audience = this.messenger.view()
+			.members()
+			.stream()
+			.filter((member) -> !member.equals(self) && channel.concerns(member))
+			.limit(DIRECT_MAX + 1)
+			.toList();
+		return (audience.size() <= DIRECT_MAX) ? audience : null;
+	}
+
+	private void expectFrom(Member member, long confirmedVersion) {
+		Receiver receiver = this.unconfirmed.computeIfAbsent(member.id(), (id) -> new Receiver());
+		receiver.confirmedVersion = Math.min(receiver.confirmedVersion, confirmedVersion);
+	}
+
+	private byte[] envelope(Envelope.Kind kind, long number, byte[] payload) {
+		return new Envelope(kind, this.instance, number, this.scheduler.nanoTime(), payload).encode();
+	}
+
+	/** A member that is new, back or changed may lack anything that was published. */
+	void onEvent(MemberEvent event) {
+		Member member = event.member();
+		if (event instanceof MemberEvent.Failed || event instanceof MemberEvent.Left) {
+			this.unconfirmed.remove(member.id());
+			finishIfConfirmed();
+		}
+		else if ((event instanceof MemberEvent.Joined || event instanceof MemberEvent.Updated)
+				&& this.feeds.values().stream().anyMatch((feed) -> !feed.isGossiped && feed.channel.concerns(member))) {
+			expectFrom(member, 0);
+			tickSoon();
+		}
+	}
+
+	void onConfirmation(Member sender, Control.Confirmation confirmation) {
+		Receiver receiver = this.unconfirmed.get(sender.id());
+		if (receiver != null && confirmation.instance() == this.instance) {
+			receiver.confirmedVersion = Math.max(receiver.confirmedVersion, confirmation.version());
+			receiver.unanswered = 0;
+			if (receiver.confirmedVersion >= this.version) {
+				this.unconfirmed.remove(sender.id());
+				finishIfConfirmed();
+			}
+		}
+	}
+
+	void onFetch(Member sender, Control.Fetch fetch) {
+		Feed feed = this.feeds.get(fetch.topic());
+		if (feed == null || fetch.instance() != this.instance
+				|| feed.isRepetition(this.scheduler.nanoTime(), sender, fetch)) {
+			return;
+		}
+		List<History.Entry> entries = feed.history.find(this.scheduler.nanoTime(), fetch, REPLAY_BYTES_MAX);
+		long from = entries.isEmpty() ? feed.history.next() : entries.get(0).number();
+		var unused = this.messenger.send(sender, null, new Control.Replay(fetch.topic(), this.instance, from,
+				from + entries.size(), feed.history.hasDropped(fetch))
+			.encode());
+		for (History.Entry entry : entries) {
+			unused = this.messenger.send(sender, fetch.topic(),
+					envelope(Envelope.Kind.PUBLISHED, entry.number(), entry.payload()));
+		}
+	}
+
+	/**
+	 * Ends publishing, and tells the members that they have seen the last message, so
+	 * that they need not report any as missed when this node leaves.
+	 * @param channels all topics of this node, whose audiences are told in a large
+	 * cluster
+	 * @return completes when they have confirmed it
+	 */
+	CompletableFuture<Void> finish(Collection<TopicChannel> channels) {
+		if (!this.isLeaving) {
+			this.isLeaving = true;
+			this.version++;
+			ClusterView view = this.messenger.view();
+			Stream<Member> receivers = (view.size() <= DIRECT_MAX + 1) ? view.members().stream()
+					: channels.stream().map(this::directAudience).filter(Objects::nonNull).flatMap(List::stream);
+			receivers.filter((member) -> !member.equals(this.messenger.self()))
+				.forEach((member) -> expectFrom(member, 0));
+			sendSummaries();
+			finishIfConfirmed();
+			this.scheduler.schedule(LEAVING_TICK_NANOS, this::repeatLastSummaries);
+		}
+		return this.finished;
+	}
+
+	private void repeatLastSummaries() {
+		if (!this.finished.isDone()) {
+			sendSummaries();
+			finishIfConfirmed();
+			this.scheduler.schedule(LEAVING_TICK_NANOS, this::repeatLastSummaries);
+		}
+	}
+
+	private void finishIfConfirmed() {
+		if (this.isLeaving && this.unconfirmed.isEmpty()) {
+			this.finished.complete(null);
+		}
+	}
+
+	void stop() {
+		this.isLeaving = true;
+		this.finished.complete(null);
+	}
+
+	private void tickSoon() {
+		if (!this.isTicking) {
+			this.isTicking = true;
+			this.scheduler.schedule(TICK_NANOS, this::tick);
+		}
+	}
+
+	private void tick() {
+		this.isTicking = false;
+		if (this.isLeaving) {
+			return;
+		}
+		long nowNanos = this.scheduler.nanoTime();
+		sendSummaries();
+		long overdueVersion = this.unconfirmed.values()
+			.stream()
+			.filter((receiver) -> receiver.unanswered > SUMMARIES_BEFORE_GOSSIP)
+			.mapToLong((receiver) -> receiver.confirmedVersion)
+			.min()
+			.orElse(Long.MAX_VALUE);
+		boolean isNeeded = !this.unconfirmed.isEmpty();
+		for (Feed feed : this.feeds.values()) {
+			isNeeded |= feed.isGossiped;
+			if ((feed.isGossiped || feed.version > overdueVersion) && feed.isReminderDue(nowNanos)) {
+				remind(nowNanos, feed);
+			}
+		}
+		if (isNeeded) {
+			tickSoon();
+		}
+	}
+
+	private void remind(long nowNanos, Feed feed) {
+		feed.remindedNanos = nowNanos;
+		feed.remindedVersion = feed.version;
+		this.messenger.broadcast(feed.channel.name(),
+				envelope(Envelope.Kind.REMINDER, feed.history.next(), new byte[0]));
+	}
+
+	private void sendSummaries() {
+		ClusterView view = this.messenger.view();
+		this.unconfirmed.forEach((id, receiver) -> view.find(id).ifPresent((status) -> {
+			Member member = status.member();
+			Map<String, Long> numbers = new TreeMap<>();
+			this.feeds.forEach((name, feed) -> {
+				if (feed.version > receiver.confirmedVersion && feed.channel.concerns(member)) {
+					numbers.put(name, feed.history.next());
+				}
+			});
+			receiver.unanswered = (status.state() == MemberState.ALIVE) ? receiver.unanswered + 1 : 0;
+			var unused = this.messenger
+				.send(member, null,
+						new Control.Summary(this.instance, this.version, this.scheduler.nanoTime(), this.isLeaving,
+								numbers)
+							.encode())
+				.exceptionally((failure) -> giveUpIfLeaving(id));
+		}));
+	}
+
+	/**
+	 * A member that cannot be reached reports the leave as a loss, so it can go ahead.
+	 */
+	private @Nullable Void giveUpIfLeaving(NodeId member) {
+		if (this.isLeaving) {
+			this.unconfirmed.remove(member);
+			finishIfConfirmed();
+		}
+		return null;
+	}
+
+	/** What this node has published on one topic. */
+	private static final class Feed {
+
+		private final TopicChannel channel;
+
+		private final History history = new History();
+
+		/** The version of the publisher at the last message. */
+		private long version;
+
+		private long publishedNanos;
+
+		private long remindedNanos;
+
+		private long remindedVersion;
+
+		/** Whether the audience has ever been too large for confirmations. */
+		private boolean isGossiped;
+
+		private List<Object> lastFetch = List.of();
+
+		private long fetchedNanos;
+
+		private Feed(TopicChannel channel) {
+			this.channel = channel;
+		}
+
+		/** The retries of a subscriber arrive together when its connection recovers. */
+		private boolean isRepetition(long nowNanos, Member sender, Control.Fetch fetch) {
+			List<Object> current = List.of(sender, fetch);
+			if (current.equals(this.lastFetch) && nowNanos - this.fetchedNanos < TICK_NANOS / 2) {
+				return true;
+			}
+			this.lastFetch = current;
+			this.fetchedNanos = nowNanos;
+			return false;
+		}
+
+		private boolean isReminderDue(long nowNanos) {
+			return this.version != this.remindedVersion || nowNanos - this.remindedNanos >= Math.max(2 * TICK_NANOS,
+					(nowNanos - this.publishedNanos) / REMINDERS_PER_AGE);
+		}
+
+	}
+
+	private static final class Receiver {
+
+		private long confirmedVersion = Long.MAX_VALUE;
+
+		private int unanswered;
+
+	}
+
+}

@@ -1,0 +1,92 @@
+package io.gossip.guarantees;
+
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+import io.gossip.Codec;
+import io.gossip.Member;
+import io.gossip.MemberEvent;
+import io.gossip.MessagesMissed;
+import io.gossip.NodeEvent;
+import io.gossip.NodePhase;
+import io.gossip.ServiceMetadata;
+import io.gossip.Topic;
+import io.gossip.config.Settings;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What shared caches rely on. An eviction reaches every instance of its service, or that
+ * instance gets a report that makes it clear its cache, whatever becomes of the
+ * publisher. The exception is a publisher that is gone before that instance has ever seen
+ * it, or behind a partition from which only new processes return. Neither another service
+ * nor a graceful deployment causes such a report.
+ */
+final class NothingStaysStale implements Guarantee {
+
+	/** The bound of {@code caches.md}, less the second over which clears are spread. */
+	private static final Duration BOUND = Duration.ofSeconds(9);
+
+	private static final Duration EVER = Duration.ofDays(1);
+
+	private final Experiment experiment;
+
+	private final Deliveries deliveries;
+
+	/** The instances that have reached no seed in time, and have begun alone. */
+	private final Set<Instance> seedless = new HashSet<>();
+
+	/** Which process of which instance has had which process in its view. */
+	private final Set<List<Object>> met = new HashSet<>();
+
+	NothingStaysStale(Experiment experiment) {
+		this.experiment = experiment;
+		this.deliveries = new Deliveries(experiment, (one, other) -> one.service.equals(other.service));
+	}
+
+	@Override
+	public void observe(Instance instance) {
+		Predicate<Member> isPeer = (member) -> instance.service.equals(member.metadata().get(ServiceMetadata.SERVICE));
+		Topic<String> topic = instance.node.gossipNode().services().reservedTopic("cache", Codec.string(), isPeer);
+		this.deliveries.observe(instance, topic, (missed, debt) -> true);
+		instance.cluster.subscribe(MemberEvent.class,
+				(event) -> this.met.add(List.of(instance, instance.process(), event.member().instance())));
+		instance.cluster.subscribe(NodeEvent.PhaseChanged.class, (change) -> {
+			if (change.phase() == NodePhase.JOINED
+					&& instance.uptime().compareTo(this.experiment.plan.config().get(Settings.JOIN_TIMEOUT)) >= 0) {
+				this.seedless.add(instance);
+			}
+		});
+		topic.onMissed((missed) -> {
+			if (missed.cause() != MessagesMissed.Cause.JOINED && !isJustified(instance, missed, isPeer)) {
+				this.experiment.fail("NothingStaysStale: " + instance + " clears its cache without need: " + missed);
+			}
+		});
+	}
+
+	private boolean isJustified(Instance instance, MessagesMissed missed, Predicate<Member> isPeer) {
+		History history = this.experiment.history;
+		Member sender = missed.sender();
+		boolean wasDivided = this.seedless.contains(instance)
+				|| Stream.of(History.Kind.PARTITION, History.Kind.PARTIAL_PARTITION, History.Kind.SPLIT)
+					.anyMatch((kind) -> history.isRecent(kind, EVER));
+		boolean hadOwnFault = Stream.of(History.Kind.CRASH, History.Kind.PAUSE)
+			.flatMap((kind) -> history.recent(kind, EVER))
+			.anyMatch((fault) -> fault.instance().service.equals(instance.service));
+		return (sender == null || isPeer.test(sender)) && (wasDivided || hadOwnFault);
+	}
+
+	@Override
+	public @Nullable String violation() {
+		return this.deliveries.findOverdue(BOUND,
+				(debt) -> debt.isPublisherGone() && (!haveMet(debt) || debt.isWholeSideGone()));
+	}
+
+	private boolean haveMet(Deliveries.Debt debt) {
+		return this.met.contains(List.of(debt.subscriber(), debt.subscriberProcess(), debt.publisherInstance()));
+	}
+
+}

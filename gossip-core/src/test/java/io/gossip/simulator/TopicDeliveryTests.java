@@ -1,0 +1,186 @@
+package io.gossip.simulator;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
+
+import io.gossip.Codec;
+import io.gossip.Member;
+import io.gossip.MessagesMissed;
+import io.gossip.Topic;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * What the subscribers of a topic receive when the network or a listener is in trouble.
+ */
+class TopicDeliveryTests {
+
+	private final List<String> heard = new ArrayList<>();
+
+	private final List<MessagesMissed> missed = new ArrayList<>();
+
+	private Simulation world;
+
+	/** Starts a cluster, in which the test listens on the first node. */
+	private void start(int nodes, double loss) {
+		this.world = Simulation.builder()
+			.nodes(nodes)
+			.withinZone(LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss(loss))
+			.recordsEvents(false)
+			.build();
+		for (int i = 0; i < nodes; i++) {
+			topic(i);
+		}
+		this.world.startAll();
+		run(20);
+		topic(0).subscribe((message) -> this.heard.add(message.payload().strip()));
+		topic(0).onMissed(this.missed::add);
+	}
+
+	private Topic<String> topic(int node) {
+		return this.world.node(node).cluster().topic("prices", Codec.string());
+	}
+
+	private Member member(int node) {
+		return this.world.node(node).cluster().localMember();
+	}
+
+	private void run(double seconds) {
+		this.world.run(Duration.ofMillis(Math.round(1000 * seconds)));
+	}
+
+	private static List<String> numbers(int count) {
+		return IntStream.range(0, count).mapToObj(Integer::toString).toList();
+	}
+
+	private void block(double seconds) {
+		assertThatExceptionOfType(TimeoutException.class).isThrownBy(() -> this.world.node(0)
+			.gossipNode()
+			.services()
+			.await(new CompletableFuture<>(), Duration.ofMillis(Math.round(1000 * seconds))));
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 3, 80 })
+	void aFirstAndOnlyMessageThatIsLostIsFetched(int nodes) {
+		start(nodes, 0);
+		Partition cut = this.world.isolate(this.world.node(0));
+		topic(1).publish("first");
+		run(1.2);
+		assertThat(this.heard).isEmpty();
+		cut.heal();
+		run(5);
+		assertThat(this.heard).containsExactly("first");
+		assertThat(this.missed).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "10, 400", "10, 16384", "80, 400", "80, 16384" })
+	void tenMembersThatPublishFifteenMessagesPerSecondLoseNone(int nodes, int bytes) {
+		start(nodes, 0.01);
+		for (int i = 0; i < 60; i++) {
+			for (int node = 0; node < 10; node++) {
+				topic(node).publish(node + ":" + i + " ".repeat(bytes));
+			}
+			run(1 / 15.0);
+		}
+		run(10);
+		assertThat(this.missed).isEmpty();
+		for (int node = 1; node < 10; node++) {
+			String prefix = node + ":";
+			assertThat(this.heard).filteredOn((each) -> each.startsWith(prefix))
+				.isEqualTo(numbers(60).stream().map(prefix::concat).toList());
+		}
+	}
+
+	@Test
+	void theMessagesOfALongPartitionArriveInOrderWhenItHeals() {
+		start(3, 0);
+		Partition cut = this.world.isolate(this.world.node(0));
+		for (String number : numbers(100)) {
+			topic(1).publish(number);
+			run(1);
+		}
+		cut.heal();
+		run(30);
+		assertThat(this.heard).isEqualTo(numbers(100));
+		assertThat(this.missed).extracting(MessagesMissed::cause).containsOnly(MessagesMissed.Cause.GONE);
+	}
+
+	@Test
+	void messagesThatHaveLeftTheHistoryAreReportedOnceAndTheRestArrives() {
+		start(3, 0);
+		Partition cut = this.world.isolate(this.world.node(0));
+		run(60);
+		this.missed.clear();
+		numbers(400).forEach((number) -> topic(1).publish(number + " ".repeat(16 * 1024)));
+		cut.heal();
+		run(30);
+		assertThat(this.missed).containsExactly(new MessagesMissed("prices", MessagesMissed.Cause.LOST, member(1)));
+		assertThat(this.heard).hasSizeBetween(250, 256).isEqualTo(numbers(400).subList(400 - this.heard.size(), 400));
+	}
+
+	@Test
+	void aJoinerGetsNothingThatWasPublishedBeforeItJoined() {
+		start(3, 0);
+		this.world.node(0).crash();
+		topic(1).publish("before");
+		run(10);
+		this.world.node(0).start();
+		run(5);
+		topic(1).publish("after");
+		run(1);
+		assertThat(this.heard).containsExactly("after");
+		assertThat(this.missed).extracting(MessagesMissed::cause).containsExactly(MessagesMissed.Cause.JOINED);
+	}
+
+	@Test
+	void aLeaveIsNoLossButACrashMayBe() {
+		start(3, 0);
+		topic(1).publish("last");
+		this.world.node(1).leave();
+		this.world.node(2).crash();
+		run(60);
+		assertThat(this.heard).containsExactly("last");
+		assertThat(this.missed).containsExactly(new MessagesMissed("prices", MessagesMissed.Cause.GONE, member(2)));
+	}
+
+	@Test
+	void aSlowListenerGetsAllPublishedMessages() {
+		start(2, 0);
+		topic(0).subscribe((message) -> block(0.005));
+		numbers(5000).forEach(topic(1)::publishAsync);
+		run(60);
+		assertThat(this.heard).isEqualTo(numbers(5000));
+		assertThat(this.missed).isEmpty();
+	}
+
+	@Test
+	void everyDirectMessageThatIsReportedAsSentReachesASlowListener() {
+		start(2, 0);
+		topic(0).subscribe((message) -> block(0.02));
+		List<CompletableFuture<Void>> results = numbers(3000).stream()
+			.map((number) -> topic(1).sendAsync(member(0), number).toCompletableFuture())
+			.toList();
+		run(120);
+		List<String> sent = numbers(3000).stream()
+			.filter((number) -> !results.get(Integer.parseInt(number)).isCompletedExceptionally())
+			.toList();
+		assertThat(results).allMatch(CompletableFuture::isDone);
+		assertThat(sent).hasSizeBetween(1000, 2999);
+		assertThat(this.heard).startsWith(sent.toArray(String[]::new));
+		assertThatException().isThrownBy(results.get(2999)::join).withMessageContaining("within 10 s");
+		assertThat(this.world.node(1).gossipNode().diagnostics().status().suspicions()).isZero();
+	}
+
+}
