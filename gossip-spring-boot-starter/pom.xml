@@ -29,6 +29,11 @@
 			<groupId>io.gossip</groupId>
 			<artifactId>gossip-spring-boot-autoconfigure</artifactId>
 		</dependency>
+		<!-- Shared caches extend a class that needs it, and spring-boot-starter-cache does not bring it. -->
+		<dependency>
+			<groupId>org.springframework</groupId>
+			<artifactId>spring-tx</artifactId>
+		</dependency>
 
 		<!-- Add no further test dependencies: the tests check an application that has only the starter. -->
 		<dependency>

@@ -4,6 +4,7 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.gossip.ClusterValueChanged;
@@ -13,6 +14,8 @@ import io.gossip.boot.autoconfigure.TestNode;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Value;
+import org.springframework.boot.actuate.audit.AuditEvent;
+import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.cloud.context.refresh.ContextRefresher;
@@ -22,6 +25,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 class ClusterValuesIT {
 
@@ -50,16 +54,20 @@ class ClusterValuesIT {
 	@Test
 	void theEndpointShowsValuesAndChangesThemIfAccessIsUnrestricted() throws Exception {
 		String exposed = "--management.endpoints.web.exposure.include=gossipvalues";
-		try (ConfigurableApplicationContext one = TestNode.web(Flags.class, exposed,
+		try (ConfigurableApplicationContext one = TestNode.web(Flags.class, exposed, "--gossip.node.name=one",
 				"--management.endpoint.gossipvalues.access=unrestricted")) {
 			TestNode.awaitAlive(one, 1);
 			assertThat(request(one, "/flow", "POST", "{\"value\": \"new\"}").statusCode()).isEqualTo(204);
-			assertThat(request(one, "", "GET", "").body()).isEqualTo("{\"flow\":\"new\"}");
+			assertThat(request(one, "", "GET", "").body())
+				.matches("\\{\"flow\":\\{\"value\":\"new\",\"writer\":\"one\",\"time\":\"20[^\"]+Z\"}}");
 			assertThat(request(one, "/flow", "GET", "").body()).isEqualTo("new");
 			HttpResponse<String> tooLong = request(one, "/flow", "POST", "{\"value\": \"" + "v".repeat(500) + "\"}");
 			assertThat(tooLong.statusCode()).isEqualTo(400);
 			assertThat(request(one, "/flow", "DELETE", "").statusCode()).isEqualTo(204);
 			assertThat(request(one, "/flow", "GET", "").statusCode()).isEqualTo(404);
+			assertThat(one.getBean(Flags.class).audited).extracting(AuditEvent::getType, AuditEvent::getData)
+				.containsExactly(tuple("GOSSIP_VALUE_SET", Map.of("key", "flow", "value", "new")),
+						tuple("GOSSIP_VALUE_REMOVED", Map.of("key", "flow")));
 		}
 		try (ConfigurableApplicationContext one = TestNode.web(Flags.class, exposed)) {
 			assertThat(request(one, "", "GET", "").body()).isEqualTo("{}");
@@ -83,6 +91,13 @@ class ClusterValuesIT {
 	static class Flags {
 
 		final List<ClusterValueChanged> changes = new CopyOnWriteArrayList<>();
+
+		final List<AuditEvent> audited = new CopyOnWriteArrayList<>();
+
+		@EventListener
+		void on(AuditApplicationEvent event) {
+			this.audited.add(event.getAuditEvent());
+		}
 
 		@Bean
 		@RefreshScope

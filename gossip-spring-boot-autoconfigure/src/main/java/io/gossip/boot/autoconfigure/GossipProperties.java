@@ -132,10 +132,15 @@ public record GossipProperties(@DefaultValue("true") boolean enabled, @DefaultVa
 	/**
 	 * Cache invalidation across instances.
 	 *
-	 * @param names Names of the Spring caches whose evictions reach all members. A member
-	 * that may have missed one clears these caches.
+	 * @param names Names of the Spring caches whose evictions reach the other instances
+	 * of this service.
+	 * @param crossService Names of the Spring caches whose evictions also reach the other
+	 * services that list them here.
+	 * @param managers Bean names of the cache managers whose caches are invalidated. By
+	 * default, one manager with local caches is chosen for each cache.
 	 */
-	public record Cache(@DefaultValue List<String> names) {
+	public record Cache(@DefaultValue List<String> names, @DefaultValue List<String> crossService,
+			@DefaultValue List<String> managers) {
 	}
 
 	/**

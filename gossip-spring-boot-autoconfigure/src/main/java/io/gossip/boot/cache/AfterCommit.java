@@ -10,7 +10,7 @@ import org.springframework.util.ClassUtils;
  */
 final class AfterCommit {
 
-	private static final boolean TRANSACTIONS = ClassUtils.isPresent(
+	static final boolean TRANSACTIONS = ClassUtils.isPresent(
 			"org.springframework.transaction.support.TransactionSynchronizationManager",
 			AfterCommit.class.getClassLoader());
 
@@ -22,19 +22,28 @@ final class AfterCommit {
 	 * there is no transaction, the action runs at once.
 	 */
 	static void run(Runnable action) {
-		if (!TRANSACTIONS || !Transactions.register(action)) {
+		if (isDeferred()) {
+			Transactions.register(action);
+		}
+		else {
 			action.run();
 		}
+	}
+
+	/** Returns whether an action would wait for a commit. */
+	static boolean isDeferred() {
+		return TRANSACTIONS && Transactions.isActive();
 	}
 
 	/** This class is loaded only if there is a library for transactions. */
 	private static final class Transactions {
 
-		static boolean register(Runnable action) {
-			if (!TransactionSynchronizationManager.isSynchronizationActive()
-					|| !TransactionSynchronizationManager.isActualTransactionActive()) {
-				return false;
-			}
+		static boolean isActive() {
+			return TransactionSynchronizationManager.isSynchronizationActive()
+					&& TransactionSynchronizationManager.isActualTransactionActive();
+		}
+
+		static void register(Runnable action) {
 			TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
 
 				// Another callback may run this class after the commit. Spring then calls
@@ -47,7 +56,6 @@ final class AfterCommit {
 				}
 
 			});
-			return true;
 		}
 
 	}

@@ -1,97 +1,98 @@
 package io.gossip.boot.cache;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
+import io.gossip.boot.MemberMetadataContributor;
 import io.gossip.boot.autoconfigure.GossipLifecycle;
+import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.node.GossipNode;
-import org.aopalliance.intercept.MethodInterceptor;
+import io.gossip.node.NodeServices;
+import org.jspecify.annotations.Nullable;
 
-import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.AbstractCacheResolver;
+import org.springframework.cache.interceptor.BasicOperation;
+import org.springframework.cache.interceptor.CacheAspectSupport;
+import org.springframework.cache.interceptor.CacheOperation;
+import org.springframework.cache.interceptor.CacheOperationSource;
+import org.springframework.cache.interceptor.CachePutOperation;
+import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.context.SmartLifecycle;
 
-/**
- * The caches that this instance shares with the others: what one instance evicts, all
- * evict. Each {@link CacheManager} returns a {@link SharedCache} in place of such a
- * cache.
- */
-final class SharedCaches implements SharedEvictions.Caches, SmartLifecycle {
+/** The caches whose invalidations this instance shares with the others. */
+final class SharedCaches implements SmartLifecycle, MemberMetadataContributor {
 
 	/** The last evictions are sent just before the node leaves. */
 	private static final int PHASE = GossipLifecycle.LEAVE_PHASE + 1;
 
-	private final Set<String> names;
+	/** Managers create caches on demand, so a problem may appear at any time. */
+	private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
-	private final SharedEvictions evictions;
+	private final NodeServices services;
 
-	/** The shared caches of each cache manager, by name. */
-	private final List<Map<String, SharedCache>> managers = new CopyOnWriteArrayList<>();
+	private final ConfigurableListableBeanFactory beans;
+
+	private final Map<String, CacheChannel> channels = new TreeMap<>();
+
+	private final CacheManagers managers;
+
+	private final NodeServices.TaskQueue checker;
+
+	/** Why caches are not shared, as far as their managers cannot tell. */
+	private final Map<String, String> bypassed = new ConcurrentHashMap<>();
+
+	private boolean isConnected;
 
 	private volatile boolean isRunning;
 
-	SharedCaches(GossipNode node, Set<String> names) {
-		this.names = names;
-		this.evictions = new SharedEvictions(node.services(), this);
+	SharedCaches(GossipNode node, GossipProperties.Cache properties, ConfigurableListableBeanFactory beans) {
+		this.services = node.services();
+		this.beans = beans;
+		this.checker = this.services.newTaskQueue();
+		Evictor evictor = new Evictor(this.services);
+		Stream.concat(properties.names().stream(), properties.crossService().stream())
+			.distinct()
+			.forEach((name) -> this.channels.put(name, new CacheChannel(node, name,
+					properties.crossService().contains(name), new KeyCodec(beans.getBeanClassLoader()), evictor)));
+		this.managers = new CacheManagers(channels(), Set.copyOf(properties.managers()));
 	}
 
-	/**
-	 * Returns a proxy of a cache manager that returns shared caches. The proxy extends
-	 * the class of the cache manager, so that beans can still inject it by this class.
-	 * Some cache managers return the caches of others. These are shared already.
-	 */
-	Object share(CacheManager manager) {
-		Map<String, SharedCache> shared = new ConcurrentHashMap<>();
-		this.managers.add(shared);
-		ProxyFactory proxy = new ProxyFactory(manager);
-		proxy.setProxyTargetClass(true);
-		proxy.addAdvice((MethodInterceptor) (call) -> {
-			Object result = call.proceed();
-			if (result instanceof Cache cache && call.getMethod().getName().equals("getCache")
-					&& this.names.contains(cache.getName()) && !SharedCache.isShared(cache)) {
-				return share(shared, cache);
-			}
-			return result;
-		});
-		return proxy.getProxy(manager.getClass().getClassLoader());
+	List<CacheChannel> channels() {
+		return List.copyOf(this.channels.values());
 	}
 
-	private SharedCache share(Map<String, SharedCache> shared, Cache cache) {
-		return shared.compute(cache.getName(), (name, known) -> (known != null && known.getTargetCache() == cache)
-				? known : new SharedCache(cache, this.evictions));
+	/** Returns what takes the place of a bean. */
+	CacheManager share(String beanName, CacheManager manager) {
+		String[] all = this.beans.getBeanNamesForType(CacheManager.class, true, false);
+		// Spring Cloud hides the manager of its load balancer from autowiring.
+		boolean isDefault = is(beanName, BeanDefinition::isPrimary)
+				|| (is(beanName, BeanDefinition::isAutowireCandidate)
+						&& Arrays.stream(all).noneMatch((other) -> is(other, BeanDefinition::isPrimary)));
+		return this.managers.addBean(beanName, manager, isDefault);
 	}
 
-	/**
-	 * Runs an action on the caches with this name. The action gets the original caches
-	 * and not the shared ones, so that it sends no messages to the other instances.
-	 */
-	private void forEach(String name, Consumer<Cache> action) {
-		for (Map<String, SharedCache> shared : this.managers) {
-			SharedCache cache = shared.get(name);
-			if (cache != null) {
-				SharedCache.apply(() -> action.accept(cache.getTargetCache()));
-			}
-		}
+	private boolean is(String beanName, Predicate<BeanDefinition> property) {
+		return this.beans.containsBeanDefinition(beanName)
+				&& property.test(this.beans.getMergedBeanDefinition(beanName));
 	}
 
 	@Override
-	public void evict(String cache, Object key) {
-		forEach(cache, (each) -> each.evict(key));
-	}
-
-	@Override
-	public void clear(String cache) {
-		forEach(cache, Cache::clear);
-	}
-
-	@Override
-	public void clearAll() {
-		this.names.forEach(this::clear);
+	public void contribute(Map<String, String> metadata) {
+		metadata.put(CacheChannel.METADATA_KEY,
+				String.join(",", channels().stream().flatMap((channel) -> channel.ids().stream()).toList()));
 	}
 
 	@Override
@@ -102,12 +103,78 @@ final class SharedCaches implements SharedEvictions.Caches, SmartLifecycle {
 	@Override
 	public void start() {
 		this.isRunning = true;
+		if (!this.isConnected) {
+			this.isConnected = true;
+			// With lazy initialization, this creates the managers.
+			this.beans.getBeansOfType(CacheManager.class, false, true);
+			this.beans.getBeansOfType(CacheAspectSupport.class).values().forEach(this::connect);
+			HibernateRegions.in(this.beans)
+				.forEach((region) -> this.bypassed.put(region, "it is a region of Hibernate, which does not use"
+						+ " Spring's caches. Use a clustered provider for the second-level cache"));
+			check();
+		}
+	}
+
+	/** Lets the shared caches know for which annotation they are used. */
+	private void connect(CacheAspectSupport aspect) {
+		CacheResolver resolver = aspect.getCacheResolver();
+		if (resolver instanceof AbstractCacheResolver simple) {
+			simple.setCacheManager(this.managers.addDefault(simple.getCacheManager()));
+		}
+		CacheOperationSource source = aspect.getCacheOperationSource();
+		if (source != null) {
+			aspect.setCacheOperationSource((method, type) -> onInvocation(source.getCacheOperations(method, type)));
+		}
+		if (resolver != null) {
+			aspect.setCacheResolver((context) -> forOperation(resolver.resolveCaches(context), context.getOperation()));
+		}
+	}
+
+	/** An annotation that names its manager or resolver bypasses the default resolver. */
+	private static @Nullable Collection<CacheOperation> onInvocation(@Nullable Collection<CacheOperation> operations) {
+		for (CacheOperation operation : (operations != null) ? operations : List.<CacheOperation>of()) {
+			if (operation instanceof CachePutOperation
+					&& !(operation.getCacheManager().isEmpty() && operation.getCacheResolver().isEmpty())) {
+				SharedCache.forgetMissesOfThread();
+			}
+		}
+		return operations;
+	}
+
+	private Collection<? extends Cache> forOperation(Collection<? extends Cache> resolved, BasicOperation operation) {
+		List<Cache> caches = new ArrayList<>(resolved.size());
+		for (Cache cache : resolved) {
+			if (cache instanceof SharedCache shared && operation instanceof CacheOperation known) {
+				caches.add(shared.forOperation(known));
+				continue;
+			}
+			caches.add(cache);
+			if (this.channels.containsKey(cache.getName()) && !this.bypassed.containsKey(cache.getName())
+					&& resolved.stream().noneMatch(SharedCache::isShared) && !this.managers.hasNames()
+					&& !SharingManager.isRemote(cache) && !this.managers.repair(cache)) {
+				this.bypassed.put(cache.getName(), "the CacheResolver returns a cache of another manager. Make that"
+						+ " manager a bean, and name it in gossip.cache.managers");
+			}
+		}
+		return caches;
+	}
+
+	private void check() {
+		this.checker.schedule(CHECK_INTERVAL, this::check);
+		if (this.isRunning) {
+			this.channels.forEach((name, channel) -> {
+				String why = this.bypassed.containsKey(name) ? this.bypassed.get(name)
+						: this.managers.findProblem(channel);
+				this.services.warn("cache " + name,
+						(why != null) ? "The cache '" + name + "' is not shared, because " + why + "." : null);
+			});
+		}
 	}
 
 	@Override
 	public void stop() {
 		this.isRunning = false;
-		this.evictions.flush();
+		this.channels.values().forEach(CacheChannel::flush);
 	}
 
 	@Override

@@ -30,12 +30,13 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param views which members hold which view, the view of this node first
  * @param revoked the names of the members that this application must not call
  * @param ownership the owners of the keys that this application uses
+ * @param values who set the cluster values that changed last, newest first
  * @param events recent events, newest first; null if the client already has this version
  */
 record GossipDescriptor(Instant time, String version, NodeDescriptor node, String cluster, String viewHash,
 		@Nullable List<MemberDescriptor> members, List<ZoneDescriptor> zones, StatusDescriptor status,
 		QueuesDescriptor queues, List<BudgetDescriptor> budgets, SecurityStatus security,
 		List<SentinelDescriptor> sentinels, @Nullable SpreadDescriptor spread, List<ViewDescriptor> views,
-		List<String> revoked, OwnershipDescriptor ownership,
+		List<String> revoked, OwnershipDescriptor ownership, List<ValueDescriptor> values,
 		@Nullable List<EventDescriptor> events) implements OperationResponseBody {
 }

@@ -88,7 +88,8 @@ class GossipEndpoint {
 				diagnostics.sentinels().stream().map((each) -> SentinelDescriptor.of(each, view.hash())).toList(),
 				SpreadDescriptor.of(observations), ViewDescriptor.of(view, observations),
 				view.members().stream().filter(this.mayCall.negate()).map(Member::name).sorted().toList(),
-				OwnershipDescriptor.of(diagnostics.ownership()), isKnown ? null : this.events.newestFirst());
+				OwnershipDescriptor.of(diagnostics.ownership()), ValueDescriptor.latestOf(this.node.cluster().values()),
+				isKnown ? null : this.events.newestFirst());
 	}
 
 	private static List<MemberDescriptor> members(ClusterView view, Observations observations, Instant now) {

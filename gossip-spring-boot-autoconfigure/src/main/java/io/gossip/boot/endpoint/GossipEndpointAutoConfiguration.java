@@ -23,6 +23,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
@@ -51,8 +52,8 @@ public final class GossipEndpointAutoConfiguration {
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
 	@ConditionalOnAvailableEndpoint
-	ClusterValuesEndpoint gossipClusterValuesEndpoint(GossipNode node) {
-		return new ClusterValuesEndpoint(node.cluster().values());
+	ClusterValuesEndpoint gossipClusterValuesEndpoint(GossipNode node, ApplicationEventPublisher publisher) {
+		return new ClusterValuesEndpoint(node.cluster().values(), publisher);
 	}
 
 	@Configuration(proxyBeanMethods = false)

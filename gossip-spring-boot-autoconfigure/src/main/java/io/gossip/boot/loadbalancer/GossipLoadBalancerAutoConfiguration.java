@@ -91,7 +91,8 @@ public final class GossipLoadBalancerAutoConfiguration {
 		@ConditionalOnMissingBean
 		CallLatencies gossipCallLatencies(GossipNode node, GossipProperties properties) {
 			SharedLatencies shared = properties.gauges().meters().contains(SharedLatencies.METER)
-					? new SharedLatencies(() -> node.cluster().gauges().readings(SharedLatencies.METER))
+					? new SharedLatencies(
+							(service) -> node.cluster().gauges().readingsOf(service, SharedLatencies.METER))
 					: SharedLatencies.NONE;
 			return new CallLatencies(node.services()::nanoTime, shared);
 		}

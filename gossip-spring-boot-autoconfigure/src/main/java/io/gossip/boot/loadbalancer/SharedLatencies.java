@@ -1,13 +1,9 @@
 package io.gossip.boot.loadbalancer;
 
-import java.util.Map;
-import java.util.function.Supplier;
-import java.util.stream.Collectors;
+import java.util.function.Function;
 
-import io.gossip.Member;
 import io.gossip.Reading;
 import io.gossip.Readings;
-import io.gossip.ServiceMetadata;
 import io.gossip.boot.discovery.MemberInstance;
 import org.jspecify.annotations.Nullable;
 
@@ -32,13 +28,9 @@ final class SharedLatencies {
 	 */
 	static final SharedLatencies NONE = new SharedLatencies(null);
 
-	private final @Nullable Supplier<Readings> source;
+	private final @Nullable Function<String, Readings> source;
 
-	private @Nullable Readings readings;
-
-	private Map<String, Double> medians = Map.of();
-
-	SharedLatencies(@Nullable Supplier<Readings> source) {
+	SharedLatencies(@Nullable Function<String, Readings> source) {
 		this.source = source;
 	}
 
@@ -47,27 +39,14 @@ final class SharedLatencies {
 	 * least 1. No instance counts as quicker than the median. Otherwise, an instance
 	 * whose requests fail at once would measure short times and attract calls.
 	 */
-	synchronized double slowness(ServiceInstance instance) {
+	double slowness(ServiceInstance instance) {
 		if (this.source == null || !(instance instanceof MemberInstance known)) {
 			return 1;
 		}
-		Readings current = this.source.get();
-		if (current != this.readings) {
-			this.readings = current;
-			this.medians = current.all()
-				.stream()
-				.collect(Collectors.groupingBy((reading) -> service(reading.member()),
-						Collectors.collectingAndThen(Collectors.toList(),
-								// The readings are sorted, the highest first.
-								(all) -> all.get(all.size() / 2).value())));
-		}
-		double median = this.medians.getOrDefault(service(known.getMember()), 0.0);
+		Readings current = this.source.apply(known.getServiceId());
+		double median = current.quantile(0.5);
 		double own = current.of(known.getMember()).map(Reading::value).orElse(0.0);
 		return (median > 0) ? Math.max(1, own / median) : 1;
-	}
-
-	private static String service(Member member) {
-		return member.metadata().getOrDefault(ServiceMetadata.SERVICE, "");
 	}
 
 }

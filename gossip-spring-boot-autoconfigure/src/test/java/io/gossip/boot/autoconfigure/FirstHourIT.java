@@ -4,9 +4,7 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.gossip.ClusterEvent;
-import io.gossip.Codec;
 import io.gossip.MemberEvent;
-import io.gossip.Topic;
 import io.gossip.boot.GossipNodeBuilderCustomizer;
 import io.gossip.node.GossipNode;
 import org.junit.jupiter.api.Test;
@@ -119,14 +117,13 @@ class FirstHourIT {
 	}
 
 	@Test
-	void broadcastsBeyondTheLimitAreAWarningEvenIfNobodyLooksAtTheirResults(CapturedOutput output) {
+	void writesBeyondTheLimitAreAWarningEvenIfNobodyLooksAtTheirResults(CapturedOutput output) {
 		try (ConfigurableApplicationContext one = TestNode.run(Nothing.class)) {
 			TestNode.awaitAlive(one, 1);
-			Topic<String> topic = TestNode.cluster(one).topic("prices", Codec.string());
-			for (int i = 0; i < 100; i++) {
-				topic.publishAsync("tea");
+			for (int i = 0; i < 1000; i++) {
+				TestNode.cluster(one).values().putAsync("flag", "on");
 			}
-			TestNode.await("the warning", () -> output.getAll().contains("rejected a message"));
+			TestNode.await("the warning", () -> output.getAll().contains("rejected a write"));
 		}
 		assertThat(output).containsOnlyOnce("because it reached gossip.advanced.limits.max-broadcasts-per-second");
 	}

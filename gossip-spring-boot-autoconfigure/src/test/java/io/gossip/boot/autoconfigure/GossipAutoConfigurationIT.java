@@ -136,11 +136,11 @@ class GossipAutoConfigurationIT {
 				TestNode.awaitPhase(context, NodePhase.JOINED);
 				GossipCluster cluster = context.getBean(GossipCluster.class);
 				Topic<byte[]> topic = cluster.topic("prices", Codec.bytes());
-				int bytesMax = 439 - "prices".length();
+				int bytesMax = 64 * 1024 - 64 - "prices".length();
 				topic.publish(new byte[bytesMax]);
 				assertThatIllegalArgumentException().isThrownBy(() -> topic.publish(new byte[bytesMax + 1]));
 				assertThatExceptionOfType(GossipException.LimitReached.class)
-					.isThrownBy(() -> IntStream.range(0, 1000).forEach((i) -> topic.publish(new byte[1])));
+					.isThrownBy(() -> IntStream.range(0, 1000).forEach((i) -> cluster.values().put("key", "v" + i)));
 				assertThatIllegalArgumentException().isThrownBy(() -> cluster.topic("x".repeat(65), Codec.bytes()));
 				assertThatIllegalArgumentException().isThrownBy(() -> cluster.topic("gossip.cache", Codec.bytes()));
 				assertThatIllegalArgumentException().isThrownBy(() -> cluster.putMetadata("text", "x".repeat(100)));

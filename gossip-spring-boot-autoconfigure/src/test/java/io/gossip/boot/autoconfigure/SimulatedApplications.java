@@ -4,9 +4,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.gossip.ServiceMetadata;
 import io.gossip.config.GossipConfig;
 import io.gossip.node.GossipNode;
 import io.gossip.simulator.Simulation;
+import io.gossip.simulator.SimulationBuilder;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -32,7 +34,18 @@ public final class SimulatedApplications implements AutoCloseable {
 	 * Creates a cluster whose nodes, which no property configures, have these settings.
 	 */
 	public SimulatedApplications(GossipConfig config) {
-		this.world = Simulation.builder().nodes(4).seeds(1).config(config).build();
+		this(Simulation.builder().config(config));
+	}
+
+	/** Creates a cluster whose nodes are instances of these services. */
+	public SimulatedApplications(String... services) {
+		this(Simulation.builder()
+			.configure((node, config) -> config.metadata(ServiceMetadata.SERVICE,
+					services[node.index() % services.length])));
+	}
+
+	private SimulatedApplications(SimulationBuilder builder) {
+		this.world = builder.nodes(4).seeds(1).build();
 	}
 
 	/**

@@ -4,15 +4,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-import io.gossip.boot.autoconfigure.GossipLifecycle;
 import io.gossip.boot.autoconfigure.SimulatedApplications;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.config.InvalidSettingException;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.CacheEvict;
@@ -21,6 +28,7 @@ import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -31,6 +39,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /** Tests three applications that cache the prices of one database. */
 class SharedCachesTests {
@@ -74,35 +83,46 @@ class SharedCachesTests {
 	}
 
 	@Test
-	void anEvictionIsRepeatedForLoadsThatWereUnderWay() {
-		prices(this.one).change("tea", 2);
-		this.applications.run(0.5);
-		for (ConfigurableApplicationContext each : List.of(this.one, this.two)) {
-			assertThat(cache(each).get("tea", () -> -1)).isEqualTo(-1);
+	void aLoadThatOverlapsAPutOnAnyInstanceIsNotKept() {
+		for (ConfigurableApplicationContext writer : List.of(this.one, this.two)) {
+			prices(writer).change("tea", 1);
+			this.applications.run(1);
+			assertThat(prices(this.two).getSlowly("tea", () -> {
+				prices(writer).replace("tea", 2);
+				this.applications.run(0.3);
+			})).isOne();
+			assertThat(prices(this.two).get("tea")).isEqualTo(2);
 		}
+	}
+
+	@Test
+	void aPutAfterAFailedLoadOnTheSameThreadIsAChange() {
+		prices(this.two).get("milk");
+		assertThatIllegalStateException().isThrownBy(() -> prices(this.one).getSlowly("milk", () -> {
+			throw new IllegalStateException("planted");
+		}));
+		prices(this.one).replace("milk", 7);
 		this.applications.run(1);
-		assertThat(List.of(this.one, this.two)).allMatch((each) -> prices(each).get("tea") == 2);
+		assertThat(prices(this.two).get("milk")).isEqualTo(7);
 	}
 
 	@Test
-	void waitingEvictionsAreSentAtOnceWhenTheCachesStopBeforeTheNode() {
-		prices(this.one).change("coffee", 2);
-		prices(this.one).change("tea", 2);
-		this.applications.run(0.05);
-		assertThat(prices(this.two).get("tea")).as("while further changes are collected").isEqualTo(1);
-		SharedCaches caches = this.one.getBean(SharedCaches.class);
-		assertThat(caches.getPhase()).isGreaterThan(GossipLifecycle.LEAVE_PHASE);
-		caches.stop();
-		this.applications.run(0.05);
-		assertThat(prices(this.two).get("tea")).isEqualTo(2);
+	void aPutThatNamesItsManagerIsAChangeAfterAMissOnTheSameThread() {
+		prices(this.two).get("milk");
+		assertThat(cache(this.one).get("milk")).isNull();
+		prices(this.one).replaceInNamedManager("milk", 8);
+		this.applications.run(1);
+		assertThat(prices(this.two).get("milk")).isEqualTo(8);
 	}
 
 	@Test
-	void anEvictionThatALeavingInstanceCannotSendIsMadeUpForWithinFiveSeconds() {
-		prices(this.one).change("tea", 2);
-		this.one.close();
-		this.applications.run(5);
-		assertThat(prices(this.two).get("tea")).isEqualTo(2);
+	void ofTwoOverlappingPutsTheOlderIsNotKept() {
+		prices(this.one).replaceSlowly("tea", 2, () -> {
+			prices(this.two).replace("tea", 3);
+			this.applications.run(0.3);
+		});
+		this.applications.run(1);
+		assertThat(List.of(this.one, this.two)).allMatch((each) -> prices(each).get("tea") == 3);
 	}
 
 	@Test
@@ -123,11 +143,27 @@ class SharedCachesTests {
 	}
 
 	@Test
-	void aKeyThatCannotBeSentClearsTheCacheOfTheOthers() {
-		DATABASE.put("tea", 2);
-		cache(this.one).evict(List.of("a", "b"));
-		this.applications.run(2);
-		assertThat(prices(this.two).get("tea")).isEqualTo(2);
+	@ExtendWith(OutputCaptureExtension.class)
+	void aClearIsLoggedAndCountedByCause(CapturedOutput output) {
+		MeterRegistry registry = new SimpleMeterRegistry();
+		this.three.getBean("gossipCacheMetrics", MeterBinder.class).bindTo(registry);
+		LoggingSystem.get(getClass().getClassLoader()).setLogLevel("io.gossip.cache", LogLevel.INFO);
+		this.one.getBean(CacheManager.class).resetCaches();
+		this.applications.run(1);
+		assertThat(cache(this.three).get("tea")).isNull();
+		assertThat(registry.get("gossip.cache.clears")
+			.tags("cache", "prices", "cause", "requested")
+			.functionCounter()
+			.count()).isOne();
+		assertThat(output).contains("Clearing the cache 'prices'", "cause=requested, count=1, member=node-0");
+	}
+
+	@Test
+	void anEvictionThatAnotherDecoratorDelaysUntilTheCommitIsSent() {
+		new TransactionTemplate(new NoTransactions())
+			.executeWithoutResult((status) -> new TransactionAwareCacheDecorator(cache(this.one)).evict("tea"));
+		this.applications.run(1);
+		assertThat(cache(this.two).get("tea")).isNull();
 	}
 
 	@Test
@@ -145,7 +181,7 @@ class SharedCachesTests {
 			.isThrownBy(() -> TestNode.run(Shop.class, "--gossip.cache.names[0]= ", "--gossip.enabled=false"))
 			.havingRootCause()
 			.isInstanceOf(InvalidSettingException.class)
-			.withMessageContaining("must contain only names of 1 to 100 bytes");
+			.withMessageContaining("no empty one");
 	}
 
 	private static Cache cache(ConfigurableApplicationContext context) {
@@ -176,6 +212,25 @@ class SharedCachesTests {
 		@Cacheable("prices")
 		public int get(String item) {
 			return DATABASE.getOrDefault(item, 0);
+		}
+
+		@Cacheable(cacheNames = "prices", key = "#p0")
+		public int getSlowly(String item, Runnable meanwhile) {
+			int price = DATABASE.getOrDefault(item, 0);
+			meanwhile.run();
+			return price;
+		}
+
+		@CachePut(cacheNames = "prices", key = "#p0")
+		public int replaceSlowly(String item, int price, Runnable meanwhile) {
+			DATABASE.put(item, price);
+			meanwhile.run();
+			return price;
+		}
+
+		@CachePut(cacheNames = "prices", key = "#p0", cacheManager = "cacheManager")
+		public int replaceInNamedManager(String item, int price) {
+			return replace(item, price);
 		}
 
 		@CacheEvict(cacheNames = "prices", key = "#p0")

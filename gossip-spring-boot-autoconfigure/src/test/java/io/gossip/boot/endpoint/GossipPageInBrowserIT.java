@@ -90,6 +90,8 @@ class GossipPageInBrowserIT {
 			TestNode.cluster(one).ownership().watch("clean-up");
 			open(one);
 			browser.await("#side", "Who owns whatclean-uponeimporterone");
+			TestNode.cluster(one).values().put("checkout.flow", "new");
+			browser.await("#side", "Who set whatcheckout.flowone, ");
 			browser.save(SCREENS.resolve("live-owners.png"), false);
 			TestNode.node(one).drain();
 			browser.await("#side", "because it is shutting down.clean-upnobody");

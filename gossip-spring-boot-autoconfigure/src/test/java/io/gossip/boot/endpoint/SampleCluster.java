@@ -174,7 +174,7 @@ final class SampleCluster {
 						node.instance(), 1L),
 				this.name, "4821093", this.members, zones(node.zone()), status, null, List.of(), null, List.of(),
 				new SpreadDescriptor(31, 118), List.of(new ViewDescriptor("4821093", heard(node))), List.of(),
-				new OwnershipDescriptor(null, List.of()), this.events);
+				new OwnershipDescriptor(null, List.of()), List.of(), this.events);
 	}
 
 	private Map<String, Long> heard(MemberDescriptor node) {

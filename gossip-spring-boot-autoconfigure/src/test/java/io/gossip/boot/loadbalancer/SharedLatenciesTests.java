@@ -26,7 +26,9 @@ class SharedLatenciesTests {
 
 	private final List<Reading> readings = new ArrayList<>();
 
-	private final SharedLatencies shared = new SharedLatencies(() -> new Readings(this.readings, 10));
+	private final SharedLatencies shared = new SharedLatencies((service) -> new Readings(
+			this.readings.stream().filter((each) -> service.equals(each.member().metadata().get("service"))).toList(),
+			10));
 
 	private ServiceInstance instance(String service, String name, double seconds) {
 		Member member = new MemberRecord(NodeId.ofName("test", name), 1, name, Address.ofIpv4(1, 1), Zone.NONE,

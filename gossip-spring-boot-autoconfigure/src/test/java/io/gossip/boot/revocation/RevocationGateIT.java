@@ -166,7 +166,9 @@ class RevocationGateIT {
 			fleet.millisUntilAll(() -> fleet.node(1).revoke("victim", ""), (node) -> node.isRevoked("victim"));
 			RevocationList before = fleet.node(0).status().list();
 			long readsBefore = fleet.node(0).status().reads();
-			Topic<byte[]> forged = fleet.gossipNode(2).services().reservedTopic("revocations", Codec.bytes());
+			Topic<byte[]> forged = fleet.gossipNode(2)
+				.services()
+				.reservedTopic("revocations", Codec.bytes(), (member) -> true);
 			Member receiver = fleet.gossipNode(0).cluster().localMember();
 			long startNanos = System.nanoTime();
 			int hints = 10_000 * seconds;

@@ -82,7 +82,7 @@ class BareApplicationIT {
 					"gossipConnectionDetails", "gossipSeedProvider", "gossipNode", "gossipCluster", "gossipLifecycle",
 					"gossipEventPublisher", "gossipCustomNodeNotice", "gossipCallbackRegistrar",
 					"gossipUnknownProperties", "gossipReadiness", "gossipClusterValues", "gossipGauges",
-					"gossipOwnership", "gossipNodeShutdown");
+					"gossipOwnership", "gossipNodeShutdown", "gossipTypedValues");
 		}
 	}
 

@@ -37,7 +37,8 @@ export const happened = (cluster) => [
 	lines(cluster, cluster.events),
 	html('h2', {}, 'What runs'),
 	html('ul', {}, services(cluster).slice(0, LISTED_MAX).map(running)),
-	owners(cluster)
+	owners(cluster),
+	values(cluster)
 ];
 
 /** Returns the keys that this application uses, with their owners. */
@@ -46,6 +47,14 @@ const owners = ({ ownership: { keys, obstacle }, named }) => keys.length > 0 && 
 	obstacle && html('p', { class: 'dim' }, `This node owns no keys, because ${obstacle}.`),
 	html('ul', {}, keys.map(({ key, owner }) => html('li', {}, html('div', {}, key),
 		owner ? button({ 'data-open': named.get(owner)?.id ?? '' }, owner) : html('span', { class: 'dim' }, 'nobody'))))
+];
+
+/** Returns who set the cluster values that changed last. */
+const values = ({ values, time }) => values.length > 0 && [
+	html('h2', {}, 'Who set what'),
+	html('ul', {}, values.slice(0, LISTED_MAX).map((value) => html('li', {}, html('div', {}, value.key),
+		html('span', { class: 'dim', title: value.time },
+			`${value.writer}, ${ago(Date.parse(time) - Date.parse(value.time))}`))))
 ];
 
 /** Returns a service as a bar with a part for each version. The names open a search. */

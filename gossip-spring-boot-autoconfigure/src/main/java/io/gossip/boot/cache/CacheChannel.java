@@ -1,0 +1,248 @@
+package io.gossip.boot.cache;
+
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Predicate;
+import org.slf4j.event.Level;
+
+import io.gossip.Member;
+import io.gossip.MessagesMissed;
+import io.gossip.NodePhase;
+import io.gossip.ServiceMetadata;
+import io.gossip.Topic;
+import io.gossip.config.Settings;
+import io.gossip.node.GossipNode;
+import io.gossip.node.NodeServices;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.cache.Cache;
+
+/**
+ * Connects the caches of one name to those of the other instances. Each cache has a topic
+ * of its own, whose audience is the members that list its id in their metadata. No other
+ * member can therefore cause a clear, and a clear affects no other cache.
+ */
+final class CacheChannel {
+
+	/** The metadata key with the comma-separated ids of the caches of a member. */
+	static final String METADATA_KEY = "caches";
+
+	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.cache");
+
+	private static final long SPREAD_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	private final GossipNode node;
+
+	private final NodeServices services;
+
+	private final String name;
+
+	private final List<String> ids = new ArrayList<>();
+
+	private final KeyCodec codec;
+
+	private final Evictor evictor;
+
+	private final InvalidationSender sender;
+
+	private final NodeServices.TaskQueue timer;
+
+	private final List<SharedCache> caches = new CopyOnWriteArrayList<>();
+
+	private final Map<ClearCause, ClearCount> clears = new EnumMap<>(ClearCause.class);
+
+	private final AtomicBoolean isClearDue = new AtomicBoolean();
+
+	private final AtomicBoolean hasWarned = new AtomicBoolean();
+
+	/** Whether the cache may have entries from a time when the node was not a member. */
+	private volatile boolean isUsedBeforeJoining;
+
+	private volatile boolean hasJoined;
+
+	CacheChannel(GossipNode node, String name, boolean isCrossService, KeyCodec codec, Evictor evictor) {
+		this.node = node;
+		this.services = node.services();
+		this.name = name;
+		this.codec = codec;
+		this.evictor = evictor;
+		this.timer = this.services.newTaskQueue();
+		for (ClearCause cause : ClearCause.values()) {
+			this.clears.put(cause, new ClearCount());
+		}
+		String service = node.config().get(Settings.METADATA).getOrDefault(ServiceMetadata.SERVICE, "");
+		String own = idOf("service " + service.toLowerCase(Locale.ROOT), name);
+		String common = idOf("cluster", name);
+		// While a deployment changes the scope, the instances of a service stay in touch.
+		this.sender = new InvalidationSender(this.services,
+				isCrossService
+						? List.of(open(common, (member) -> lists(member, common)),
+								open(own, (member) -> lists(member, own) && !lists(member, common)))
+						: List.of(open(own, (member) -> lists(member, own))));
+	}
+
+	private static String idOf(String scope, String name) {
+		UUID hash = UUID.nameUUIDFromBytes((scope + '\0' + name).getBytes(StandardCharsets.UTF_8));
+		return HexFormat.of().toHexDigits(hash.getLeastSignificantBits(), 12);
+	}
+
+	private static boolean lists(Member member, String id) {
+		return member.metadata().getOrDefault(METADATA_KEY, "").contains(id);
+	}
+
+	private Topic<Invalidation> open(String id, Predicate<Member> audience) {
+		Topic<Invalidation> topic = this.services.reservedTopic("cache." + id, Invalidation.CODEC, audience);
+		boolean isFirst = this.ids.isEmpty();
+		this.ids.add(id);
+		topic.subscribe((message) -> apply(message.payload(), message.sender()));
+		topic.onMissed((missed) -> {
+			if (missed.cause() != MessagesMissed.Cause.JOINED) {
+				clear(ClearCause.of(missed.cause()), missed.sender());
+			}
+			else if (isFirst) {
+				onJoined();
+			}
+		});
+		return topic;
+	}
+
+	String name() {
+		return this.name;
+	}
+
+	List<String> ids() {
+		return this.ids;
+	}
+
+	/** Returns how often the cache has been cleared on this instance for a cause. */
+	long clears(ClearCause cause) {
+		return Objects.requireNonNull(this.clears.get(cause)).count.get();
+	}
+
+	/** Returns a cache that shares the invalidations of the given one. */
+	SharedCache connect(Cache target) {
+		SharedCache cache = new SharedCache(target, this);
+		this.caches.add(cache);
+		return cache;
+	}
+
+	void disconnect(SharedCache cache) {
+		this.caches.remove(cache);
+	}
+
+	/** Records that a key may get into the cache. */
+	void use(Object key) {
+		this.codec.use(key);
+		if (!this.hasJoined && this.node.phase() != NodePhase.JOINED) {
+			this.isUsedBeforeJoining = true;
+		}
+	}
+
+	/** Tells the others that a key has been evicted or replaced here. */
+	void evicted(Object key) {
+		try {
+			this.sender.evict(KeyCodec.encode(key));
+		}
+		catch (IllegalArgumentException ex) {
+			if (this.hasWarned.compareAndSet(false, true)) {
+				this.services.warn("cache keys " + this.name, "An eviction from the cache '" + this.name
+						+ "' clears it on the other instances, because the key cannot be sent: " + ex.getMessage()
+						+ ". Use strings, numbers, UUIDs, enums, or records of these as keys.");
+			}
+			this.sender.clear(ClearCause.KEY);
+		}
+	}
+
+	/** Tells the others that the application has cleared the cache here. */
+	void cleared() {
+		count(ClearCause.REQUESTED, null);
+		this.sender.clear(ClearCause.REQUESTED);
+	}
+
+	void flush() {
+		this.sender.flush();
+	}
+
+	private void apply(Invalidation invalidation, Member origin) {
+		if (invalidation.clear() != null) {
+			clear(invalidation.clear(), origin);
+		}
+		try {
+			for (ByteBuffer encoded : invalidation.keys()) {
+				Object key = this.codec.decode(encoded);
+				if (key != null) {
+					this.caches.forEach((cache) -> this.evictor.invalidate(cache, key));
+				}
+			}
+		}
+		catch (IllegalArgumentException ex) {
+			LOGGER.debug("Cannot decode a key of the cache '{}'", this.name, ex);
+			clear(ClearCause.KEY, origin);
+		}
+	}
+
+	private void onJoined() {
+		if (this.hasJoined || this.isUsedBeforeJoining) {
+			clear(ClearCause.JOINED, null);
+		}
+		this.hasJoined = true;
+	}
+
+	private void clear(ClearCause cause, @Nullable Member origin) {
+		if (!cause.isSpread()) {
+			clearNow(cause, origin);
+		}
+		else if (this.isClearDue.compareAndSet(false, true)) {
+			this.timer.schedule(Duration.ofNanos(this.services.random().nextLong(SPREAD_NANOS)), () -> {
+				this.isClearDue.set(false);
+				clearNow(cause, origin);
+			});
+		}
+	}
+
+	private void clearNow(ClearCause cause, @Nullable Member origin) {
+		count(cause, origin);
+		this.caches.forEach((cache) -> this.evictor.invalidate(cache, null));
+	}
+
+	private void count(ClearCause cause, @Nullable Member origin) {
+		ClearCount clears = Objects.requireNonNull(this.clears.get(cause));
+		long count = clears.count.incrementAndGet();
+		LOGGER.atLevel(clears.isRepetition(this.services.nanoTime()) ? Level.DEBUG : Level.INFO)
+			.log("Clearing the cache '{}', because {} (cause={}, count={}{})", this.name, cause.explanation(),
+					cause.tag(), count, (origin != null) ? ", member=" + origin.name() : "");
+	}
+
+	private static final class ClearCount {
+
+		private final AtomicLong count = new AtomicLong();
+
+		private @Nullable Long loggedNanos;
+
+		/** Keeps an application that clears all the time from flooding the log. */
+		private synchronized boolean isRepetition(long nowNanos) {
+			if (this.loggedNanos != null && nowNanos - this.loggedNanos < SPREAD_NANOS) {
+				return true;
+			}
+			this.loggedNanos = nowNanos;
+			return false;
+		}
+
+	}
+
+}

@@ -1,0 +1,138 @@
+package io.gossip.boot.cache;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Remembers the loads of one cache that are under way, so that an invalidation can make
+ * their results obsolete. Any thread may call the methods, which never block for long.
+ */
+final class Loads {
+
+	/**
+	 * A load that fails or is not cached never ends, so the oldest is forgotten at this
+	 * limit.
+	 */
+	private static final int LOADS_MAX = 20_000;
+
+	/** A prime, so that all bits of a hash code count. */
+	private static final int STRIPES = 4093;
+
+	private final Map<Id, Load> loads = new LinkedHashMap<>();
+
+	private final Map<Object, Set<Load>> loadsByKey = new HashMap<>();
+
+	/** The version at the last invalidation of any key with a certain hash. */
+	private final long[] stripes = new long[STRIPES];
+
+	private volatile long version;
+
+	private volatile long clearedVersion;
+
+	/** Returns a number that grows with each invalidation. */
+	long version() {
+		return this.version;
+	}
+
+	/**
+	 * Records that a load begins.
+	 * @param loader identifies who will put the value
+	 */
+	synchronized Load begin(Object loader, Object key) {
+		Load load = new Load(new Id(loader, key));
+		forget(loader, key);
+		this.loads.put(load.id, load);
+		this.loadsByKey.computeIfAbsent(key, (absent) -> new HashSet<>()).add(load);
+		if (this.loads.size() > LOADS_MAX) {
+			abandon(this.loads.values().iterator().next());
+		}
+		return load;
+	}
+
+	synchronized @Nullable Load find(Object loader, Object key) {
+		return this.loads.get(new Id(loader, key));
+	}
+
+	/** Ends the load of a loader, if there is one. */
+	synchronized void forget(Object loader, Object key) {
+		Load load = find(loader, key);
+		if (load != null) {
+			abandon(load);
+		}
+	}
+
+	private void abandon(Load load) {
+		load.isObsolete = true;
+		end(load);
+	}
+
+	/**
+	 * Ends a load.
+	 * @return whether its value may stay in the cache
+	 */
+	synchronized boolean end(Load load) {
+		this.loads.remove(load.id, load);
+		this.loadsByKey.computeIfPresent(load.id.key, (key, ofKey) -> {
+			ofKey.remove(load);
+			return ofKey.isEmpty() ? null : ofKey;
+		});
+		return !load.isObsolete;
+	}
+
+	/**
+	 * Makes the running loads of a key obsolete.
+	 * @param key the key, or null for all
+	 * @return the new version
+	 */
+	synchronized long invalidate(@Nullable Object key) {
+		long next = this.version + 1;
+		if (key == null) {
+			this.loads.values().forEach((load) -> load.isObsolete = true);
+			this.clearedVersion = next;
+		}
+		else {
+			this.loadsByKey.getOrDefault(key, Set.of()).forEach((load) -> load.isObsolete = true);
+			this.stripes[stripeOf(key)] = next;
+		}
+		this.version = next;
+		return next;
+	}
+
+	/** Returns true if a key has been invalidated since a version, and rarely if not. */
+	synchronized boolean isInvalidatedSince(long version, Object key) {
+		return isClearedSince(version) || this.stripes[stripeOf(key)] > version;
+	}
+
+	boolean isClearedSince(long version) {
+		return this.clearedVersion > version;
+	}
+
+	private static int stripeOf(Object key) {
+		return Math.floorMod(key.hashCode(), STRIPES);
+	}
+
+	private record Id(Object loader, Object key) {
+	}
+
+	static final class Load {
+
+		private final Id id;
+
+		private volatile boolean isObsolete;
+
+		private Load(Id id) {
+			this.id = id;
+		}
+
+		boolean isObsolete() {
+			return this.isObsolete;
+		}
+
+	}
+
+}

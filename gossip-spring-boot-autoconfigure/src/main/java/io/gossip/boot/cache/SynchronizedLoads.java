@@ -1,0 +1,106 @@
+package io.gossip.boot.cache;
+
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.Cache;
+import org.springframework.cache.support.SimpleValueWrapper;
+
+/**
+ * Lets one thread load a missing value while the others wait for it, as
+ * {@code @Cacheable(sync = true)} asks for. Caches do that under a lock that evictions
+ * need as well, even those of some other keys, so the load runs outside the cache.
+ */
+final class SynchronizedLoads {
+
+	private final Loads loads;
+
+	private final Map<Object, Flight> flights = new ConcurrentHashMap<>();
+
+	private final AtomicLong landings = new AtomicLong();
+
+	SynchronizedLoads(Loads loads) {
+		this.loads = loads;
+	}
+
+	/**
+	 * Implements {@link Cache#get(Object, Callable)}.
+	 * @param lookup reads the value from the cache
+	 * @param store puts a loaded value into the cache
+	 */
+	@SuppressWarnings("unchecked")
+	<T> @Nullable T get(Object key, Callable<T> loader, Supplier<Cache.@Nullable ValueWrapper> lookup,
+			BiConsumer<Loads.Load, @Nullable Object> store) {
+		while (true) {
+			long landingsBefore = this.landings.get();
+			Cache.ValueWrapper value = lookup.get();
+			if (value != null) {
+				return (T) value.get();
+			}
+			Flight flight = this.flights.compute(key, (same, running) -> (running != null && running.mayBeJoined())
+					? running : new Flight(Thread.currentThread(), this.loads.begin(new Object(), key)));
+			// A flight that has ended since the lookup may have brought the value.
+			value = (flight.thread != Thread.currentThread()) ? flight.result.join()
+					: fly(key, flight, loader, (this.landings.get() != landingsBefore) ? lookup : () -> null, store);
+			if (value != null) {
+				return (T) value.get();
+			}
+		}
+	}
+
+	private Cache.ValueWrapper fly(Object key, Flight flight, Callable<?> loader,
+			Supplier<Cache.@Nullable ValueWrapper> lookup, BiConsumer<Loads.Load, @Nullable Object> store) {
+		Cache.ValueWrapper value = null;
+		try {
+			value = lookup.get();
+			if (value == null) {
+				value = new SimpleValueWrapper(call(key, loader));
+				store.accept(flight.load, value.get());
+			}
+			return value;
+		}
+		finally {
+			this.loads.end(flight.load);
+			this.landings.incrementAndGet();
+			this.flights.remove(key, flight);
+			flight.result.complete(value);
+		}
+	}
+
+	private static @Nullable Object call(Object key, Callable<?> loader) {
+		try {
+			return loader.call();
+		}
+		catch (Exception ex) {
+			throw new Cache.ValueRetrievalException(key, loader, ex);
+		}
+	}
+
+	/** A running load. If it fails, its result is null, and those who wait try again. */
+	private static final class Flight {
+
+		private final Thread thread;
+
+		private final Loads.Load load;
+
+		private final CompletableFuture<Cache.@Nullable ValueWrapper> result = new CompletableFuture<>();
+
+		private Flight(Thread thread, Loads.Load load) {
+			this.thread = thread;
+			this.load = load;
+		}
+
+		private boolean mayBeJoined() {
+			return !this.load.isObsolete() && this.thread != Thread.currentThread();
+		}
+
+	}
+
+}

@@ -1,0 +1,30 @@
+package io.gossip.boot.values;
+
+import io.gossip.boot.TypedValues;
+import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
+import io.gossip.node.GossipNode;
+
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.context.annotation.Bean;
+import org.springframework.core.env.ConfigurableEnvironment;
+
+/** {@link EnableAutoConfiguration Auto-configuration} for {@link TypedValues}. */
+@AutoConfiguration(after = GossipAutoConfiguration.class)
+@ConditionalOnClass(GossipNode.class)
+@ConditionalOnSingleCandidate(GossipNode.class)
+public final class GossipValuesAutoConfiguration {
+
+	GossipValuesAutoConfiguration() {
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	TypedValues gossipTypedValues(GossipNode node, ConfigurableEnvironment environment) {
+		return new ClusterTypedValues(node, environment);
+	}
+
+}

@@ -1,0 +1,189 @@
+package io.gossip.boot.values;
+
+import java.io.File;
+import java.io.InputStream;
+import java.io.Reader;
+import java.net.URL;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.bind.AbstractBindHandler;
+import org.springframework.boot.context.properties.bind.BindContext;
+import org.springframework.boot.context.properties.bind.BindException;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.bind.PlaceholdersResolver;
+import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
+import org.springframework.boot.context.properties.bind.validation.BindValidationException;
+import org.springframework.boot.context.properties.bind.validation.ValidationBindHandler;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.origin.PropertySourceOrigin;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.convert.ConversionException;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.io.Resource;
+import org.springframework.util.ClassUtils;
+import org.springframework.validation.FieldError;
+import org.springframework.validation.Validator;
+import org.springframework.validation.beanvalidation.OptionalValidatorFactoryBean;
+
+/** Creates a record from cluster values, which are only data, and the environment. */
+final class RecordBinder<T> {
+
+	private static final String SOURCE = "cluster values";
+
+	/** With these types, whoever can set a value could load code or read files. */
+	private static final List<Class<?>> FORBIDDEN = List.of(Class.class, Resource.class, File.class, Path.class,
+			URL.class, InputStream.class, Reader.class);
+
+	private static final boolean VALIDATION = ClassUtils.isPresent("jakarta.validation.Validation",
+			RecordBinder.class.getClassLoader());
+
+	private final ConfigurableEnvironment environment;
+
+	private final ConfigurationPropertyName prefix;
+
+	private final Class<T> type;
+
+	private final Validator[] validators;
+
+	RecordBinder(ConfigurableEnvironment environment, String prefix, Class<T> type) {
+		this.environment = environment;
+		this.prefix = ConfigurationPropertyName.of(prefix);
+		this.type = type;
+		this.validators = VALIDATION ? new Validator[] { BeanValidation.validator() } : new Validator[0];
+	}
+
+	/** Returns whether a key is below the prefix. */
+	boolean covers(String key) {
+		return this.prefix.isAncestorOf(ConfigurationPropertyName.adapt(key, '.'));
+	}
+
+	/** Returns the record, or throws an exception if it would not be valid. */
+	T bind(Map<String, String> values) {
+		Map<String, Object> literals = new TreeMap<>();
+		values.forEach((key, value) -> literals.put(key, new Literal(value)));
+		List<ConfigurationPropertySource> sources = new ArrayList<>();
+		ConfigurationPropertySources.from(new MapPropertySource(SOURCE, literals)).forEach(sources::add);
+		ConfigurationPropertySources.get(this.environment).forEach(sources::add);
+		PlaceholdersResolver placeholders = new PropertySourcesPlaceholdersResolver(this.environment);
+		Binder binder = new Binder(sources,
+				(value) -> (value instanceof Literal literal) ? literal.text : placeholders.resolvePlaceholders(value));
+		return binder.bindOrCreate(this.prefix, Bindable.of(this.type), new DataOnly(values.keySet()));
+	}
+
+	/** Returns the key whose value could not be converted, or else an empty string. */
+	static String keyOf(RuntimeException failure) {
+		ConfigurationProperty property = (failure instanceof BindException bind
+				&& failure.getCause() instanceof ConversionException) ? bind.getProperty() : null;
+		return (property != null && property.getOrigin() instanceof PropertySourceOrigin origin)
+				? origin.getPropertyName() : "";
+	}
+
+	static String reasonOf(RuntimeException failure) {
+		Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
+		if (cause instanceof BindValidationException invalid) {
+			return String.join(", ",
+					invalid.getValidationErrors()
+						.getAllErrors()
+						.stream()
+						.map((error) -> ((error instanceof FieldError field) ? field.getField() + " " : "")
+								+ error.getDefaultMessage())
+						.sorted()
+						.toList());
+		}
+		return (cause instanceof NumberFormatException) ? "not a valid number"
+				: Objects.requireNonNullElse(cause.getMessage(), cause.toString());
+	}
+
+	@Override
+	public String toString() {
+		return "'" + this.prefix + "' (" + this.type.getSimpleName() + ")";
+	}
+
+	/** A cluster value, which is hidden from the resolver of placeholders. */
+	private record Literal(String text) {
+	}
+
+	/** Validates, keeps cluster values from forbidden types, and freezes collections. */
+	private final class DataOnly extends AbstractBindHandler {
+
+		private final List<ConfigurationPropertyName> names;
+
+		private DataOnly(Set<String> keys) {
+			super(new ValidationBindHandler(RecordBinder.this.validators));
+			this.names = keys.stream().map((key) -> ConfigurationPropertyName.adapt(key, '.')).toList();
+		}
+
+		@Override
+		public <V> @Nullable Bindable<V> onStart(ConfigurationPropertyName name, Bindable<V> target,
+				BindContext context) {
+			if (isForbidden(target.getType(), 0)
+					&& this.names.stream().anyMatch((each) -> name.equals(each) || name.isAncestorOf(each))) {
+				throw new IllegalArgumentException("a cluster value cannot set a " + target.getType());
+			}
+			return super.onStart(name, target, context);
+		}
+
+		/** An empty text would silently turn a number or a duration into null. */
+		@Override
+		public void onFinish(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
+				@Nullable Object result) throws Exception {
+			if (result == null && this.names.contains(name)) {
+				throw new IllegalArgumentException("not a valid " + target.getType().toClass().getSimpleName());
+			}
+			super.onFinish(name, target, context, result);
+		}
+
+		private static boolean isForbidden(ResolvableType type, int depth) {
+			return FORBIDDEN.stream().anyMatch((forbidden) -> forbidden.isAssignableFrom(type.toClass()))
+					|| (type.isArray() && isForbidden(type.getComponentType(), depth)) || (depth < 4
+							&& Arrays.stream(type.getGenerics()).anyMatch((each) -> isForbidden(each, depth + 1)));
+		}
+
+		@Override
+		public @Nullable Object onSuccess(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
+				Object result) {
+			Object bound = super.onSuccess(name, target, context, result);
+			Class<?> declared = target.getType().toClass();
+			if (declared == List.class && bound instanceof List<?> list) {
+				return Collections.unmodifiableList(list);
+			}
+			if (declared == Set.class && bound instanceof Set<?> set) {
+				return Collections.unmodifiableSet(set);
+			}
+			return (declared == Map.class && bound instanceof Map<?, ?> map) ? Collections.unmodifiableMap(map) : bound;
+		}
+
+	}
+
+	/** This class is loaded only if the Bean Validation API is present. */
+	private static final class BeanValidation {
+
+		private static final OptionalValidatorFactoryBean VALIDATOR = new OptionalValidatorFactoryBean();
+
+		static {
+			VALIDATOR.afterPropertiesSet();
+		}
+
+		static Validator validator() {
+			return VALIDATOR;
+		}
+
+	}
+
+}

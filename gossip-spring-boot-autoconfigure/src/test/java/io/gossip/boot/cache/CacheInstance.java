@@ -1,0 +1,56 @@
+package io.gossip.boot.cache;
+
+import java.util.Collections;
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.gossip.boot.autoconfigure.GossipProperties;
+import io.gossip.simulator.SimulatedNode;
+
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
+
+/**
+ * The shared caches {@code prices} and {@code users} of an instance on a simulated node.
+ */
+final class CacheInstance {
+
+	final SimulatedNode node;
+
+	final Cache prices;
+
+	final Cache users;
+
+	private final SharedCaches caches;
+
+	CacheInstance(SimulatedNode node, boolean isCrossService) {
+		this.node = node;
+		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
+		beans.registerBeanDefinition("manager", new RootBeanDefinition(CaffeineCacheManager.class));
+		this.caches = new SharedCaches(node.gossipNode(), new GossipProperties.Cache(List.of("prices", "users"),
+				isCrossService ? List.of("prices") : List.of(), List.of()), beans);
+		CacheManager manager = this.caches.share("manager", new CaffeineCacheManager());
+		this.prices = manager.getCache("prices");
+		this.users = manager.getCache("users");
+		node.cluster().updateMetadata(this.caches::contribute);
+	}
+
+	/** Returns the causes for which a cache was cleared here, once for each clear. */
+	List<ClearCause> clears(Cache cache) {
+		return this.caches.channels()
+			.stream()
+			.filter((channel) -> channel.name().equals(cache.getName()))
+			.flatMap((channel) -> Stream.of(ClearCause.values())
+				.flatMap((cause) -> Collections.nCopies((int) channel.clears(cause), cause).stream()))
+			.toList();
+	}
+
+	void leave() {
+		this.caches.stop();
+		this.node.leave();
+	}
+
+}

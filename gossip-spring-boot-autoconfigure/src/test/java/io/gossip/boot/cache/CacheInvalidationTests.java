@@ -1,0 +1,281 @@
+package io.gossip.boot.cache;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+import io.gossip.ServiceMetadata;
+import io.gossip.simulator.Partition;
+import io.gossip.simulator.Simulation;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.cache.interceptor.SimpleKey;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Three instances of one service and two of another have caches of the same names. */
+class CacheInvalidationTests {
+
+	private final Simulation world = Simulation.builder()
+		.nodes(5)
+		.seeds(2)
+		.configure((node, config) -> config.metadata(ServiceMetadata.SERVICE, (node.index() < 3) ? "shop" : "other"))
+		.build();
+
+	private final List<CacheInstance> all = new ArrayList<>();
+
+	private CacheInstance one;
+
+	private CacheInstance two;
+
+	private void start(Integer... crossService) {
+		this.world.nodes()
+			.forEach((node) -> this.all.add(new CacheInstance(node, List.of(crossService).contains(node.index()))));
+		this.one = this.all.get(0);
+		this.two = this.all.get(1);
+		this.world.startAll();
+		run(40);
+		for (CacheInstance instance : this.all) {
+			List.of("tea", "coffee").forEach((key) -> instance.prices.get(key, () -> 1));
+			instance.users.get("ada", () -> 1);
+		}
+	}
+
+	private void run(double seconds) {
+		this.world.run(Duration.ofMillis(Math.round(1000 * seconds)));
+	}
+
+	private List<Boolean> whoHas(Object key) {
+		return this.all.stream().map((each) -> each.prices.get(key, Integer.class) != null).toList();
+	}
+
+	private void assertThatNothingWasCleared(CacheInstance instance) {
+		assertThat(instance.clears(instance.prices)).isEmpty();
+		assertThat(instance.clears(instance.users)).isEmpty();
+		assertThat(instance.prices.get("coffee")).isNotNull();
+	}
+
+	@Test
+	void anEvictionReachesItsOwnServiceWithinTwentyMilliseconds() {
+		start();
+		this.one.prices.evict("first");
+		this.one.prices.evict("tea");
+		run(0.02);
+		assertThat(whoHas("tea")).containsExactly(false, false, false, true, true);
+		assertThatNothingWasCleared(this.two);
+	}
+
+	@Test
+	void aCrossServiceCacheAlsoReachesTheServicesThatListIt() {
+		start(0, 1, 3);
+		this.one.prices.evict("tea");
+		run(1);
+		assertThat(whoHas("tea")).containsExactly(false, false, false, false, true);
+		this.all.get(2).prices.evict("coffee");
+		run(1);
+		assertThat(whoHas("coffee")).containsExactly(false, false, false, true, true);
+	}
+
+	@Test
+	void anotherServiceClearsNothingWhateverHappensToIt() {
+		start();
+		this.all.get(3).prices.clear();
+		this.all.get(3).leave();
+		this.world.node(4).crash();
+		run(60);
+		this.world.node(3).start();
+		this.world.node(4).restartElsewhere();
+		run(10);
+		Partition cut = this.world.isolate(this.world.node(3));
+		run(60);
+		cut.heal();
+		run(60);
+		this.all.subList(0, 3).forEach(this::assertThatNothingWasCleared);
+	}
+
+	@Test
+	void aRestartWhileAnotherServiceIsCutOffClearsNothingWhenThatReturns() {
+		start();
+		Partition cut = this.world.isolate(this.world.node(3));
+		run(60);
+		this.two.leave();
+		run(5);
+		this.two.node.start();
+		run(60);
+		cut.heal();
+		run(60);
+		assertThat(this.two.clears(this.two.prices)).containsExactly(ClearCause.JOINED);
+	}
+
+	@Test
+	void aGracefulRestartDeliversTheLastEvictionAndClearsNothing() {
+		start();
+		this.one.prices.evict("first");
+		this.one.prices.evict("tea");
+		this.one.leave();
+		run(5);
+		this.one.node.start();
+		run(60);
+		assertThat(this.two.prices.get("tea")).isNull();
+		assertThatNothingWasCleared(this.two);
+	}
+
+	@Test
+	void aCrashClearsTheCachesOfItsServiceOnce() {
+		start();
+		this.one.node.crash();
+		run(60);
+		assertThat(this.two.clears(this.two.prices)).containsExactly(ClearCause.GONE);
+		assertThat(this.two.prices.get("tea")).isNull();
+		assertThatNothingWasCleared(this.all.get(3));
+	}
+
+	@Test
+	void aThousandEvictionsPerSecondClearNothing() {
+		start();
+		for (int i = 0; i < 20_000; i++) {
+			for (CacheInstance instance : this.all.subList(0, 3)) {
+				((i % 4 == 0) ? instance.users : instance.prices).evict(new SimpleKey(i, "x".repeat(100)));
+			}
+			run(0.001);
+		}
+		this.one.prices.evict("tea");
+		run(0.05);
+		assertThat(this.two.prices.get("tea")).isNull();
+		this.all.forEach(this::assertThatNothingWasCleared);
+	}
+
+	@Test
+	void beyondTheLimitOnlyThatCacheIsClearedAndNotEverywhereAtOnce() {
+		start();
+		IntStream.range(0, 50_000).forEach(this.one.prices::evict);
+		CacheInstance three = this.all.get(2);
+		this.world.runUntil((now) -> this.two.clears(this.two.prices).size() + three.clears(three.prices).size() > 0,
+				Duration.ofSeconds(2));
+		run(0.005);
+		assertThat(whoHas("tea").subList(1, 3)).containsExactlyInAnyOrder(true, false);
+		run(2);
+		assertThat(whoHas("tea")).containsExactly(true, false, false, true, true);
+		assertThat(this.two.clears(this.two.prices)).containsExactly(ClearCause.OVERLOAD);
+		assertThat(this.two.users.get("ada")).isNotNull();
+	}
+
+	@Test
+	void anEvictionDuringAShortOutageIsFetchedWithoutAClear() {
+		start();
+		Partition cut = this.world.isolate(this.two.node);
+		this.one.prices.evict("tea");
+		run(1);
+		cut.heal();
+		run(5);
+		assertThat(this.two.prices.get("tea")).isNull();
+		assertThatNothingWasCleared(this.two);
+	}
+
+	@Test
+	void anInstanceThatHasStartedInAPartitionClearsOnceWhenItHeals() {
+		start();
+		CacheInstance late = new CacheInstance(this.world.addNode(), false);
+		Partition cut = this.world.isolate(late.node);
+		late.node.start();
+		run(60);
+		late.prices.get("tea", () -> 1);
+		cut.heal();
+		run(60);
+		assertThat(late.clears(late.prices)).containsExactly(ClearCause.PARTITION);
+	}
+
+	@Test
+	void whatHappensBeforeTheJoinIsMadeUpFor() {
+		start();
+		CacheInstance late = new CacheInstance(this.world.addNode(), false);
+		late.prices.get("tea", () -> 1);
+		late.users.evict("ada");
+		run(5);
+		late.node.start();
+		run(5);
+		assertThat(late.prices.get("tea")).isNull();
+		assertThat(late.clears(late.prices)).containsExactly(ClearCause.JOINED);
+		assertThat(late.clears(late.users)).isEmpty();
+		assertThat(this.all.get(3).users.get("ada")).isNull();
+	}
+
+	@Test
+	void onlyTheEntryOfARecordGoes() {
+		start();
+		List.of(1, 2).forEach((id) -> this.two.prices.get(new Item(id, TimeUnit.DAYS), () -> 1));
+		this.one.prices.evict(new Item(1, TimeUnit.DAYS));
+		run(1);
+		assertThat(this.two.prices.get(new Item(1, TimeUnit.DAYS))).isNull();
+		assertThat(this.two.prices.get(new Item(2, TimeUnit.DAYS))).isNotNull();
+		this.all.forEach(this::assertThatNothingWasCleared);
+	}
+
+	@Test
+	void aKeyThatCannotBeSentClearsThatCacheAndIsReported() {
+		start();
+		this.one.prices.evict(new Object());
+		run(1);
+		assertThat(this.two.clears(this.two.prices)).containsExactly(ClearCause.KEY);
+		assertThat(this.two.users.get("ada")).isNotNull();
+		assertThat(this.one.node.gossipNode().diagnostics().status().warnings())
+			.anyMatch((warning) -> warning.contains("'prices'") && warning.contains("java.lang.Object"));
+	}
+
+	@Test
+	void aLoadedValueIsNoNewsButANewOneIs() {
+		start();
+		this.two.prices.get("water", () -> 1);
+		assertThat(this.one.prices.get("water")).isNull();
+		run(600);
+		this.one.prices.put("water", 1);
+		run(1);
+		assertThat(whoHas("water")).startsWith(true, true);
+		this.one.prices.put("water", 2);
+		run(1);
+		assertThat(whoHas("water")).startsWith(true, false);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void aLoadDuringWhichItsKeyIsInvalidatedIsNotKept(boolean isClear) {
+		start();
+		Runnable change = () -> {
+			if (isClear) {
+				this.one.prices.clear();
+			}
+			else {
+				this.one.prices.put("water", 2);
+			}
+			run(600);
+		};
+		assertThat(this.two.prices.get("water")).isNull();
+		change.run();
+		this.two.prices.put("water", 1);
+		assertThat(this.two.prices.get("water", () -> {
+			change.run();
+			return 5;
+		})).isEqualTo(5);
+		assertThat(this.two.prices.get("water")).isNull();
+	}
+
+	@Test
+	void aSynchronizedLoadDelaysNoEviction() {
+		start();
+		this.two.prices.get("slow", () -> {
+			this.one.prices.evict("slow");
+			this.one.prices.evict("tea");
+			run(0.05);
+			assertThat(this.two.prices.get("tea")).isNull();
+			return 1;
+		});
+	}
+
+	private record Item(int id, TimeUnit unit) {
+	}
+
+}

@@ -1,0 +1,55 @@
+package io.gossip.boot.cache;
+
+import java.io.IOException;
+import java.util.Collections;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+
+import io.gossip.simulator.Simulation;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.cache.Cache;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+class SynchronizedLoadsTests {
+
+	private final CacheInstance instance = new CacheInstance(Simulation.builder().nodes(1).build().node(0), false);
+
+	@Test
+	void eachKeyIsLoadedOnceHoweverManyThreadsAskForIt() throws Exception {
+		AtomicInteger loads = new AtomicInteger();
+		Callable<Integer> reader = () -> IntStream.range(0, 5000).map((key) -> this.instance.prices.get(key, () -> {
+			loads.incrementAndGet();
+			Thread.yield();
+			return 1;
+		})).sum();
+		ExecutorService threads = Executors.newFixedThreadPool(8);
+		try {
+			for (Future<Integer> sum : threads.invokeAll(Collections.nCopies(8, reader))) {
+				assertThat(sum.get()).isEqualTo(5000);
+			}
+		}
+		finally {
+			threads.shutdown();
+		}
+		assertThat(loads).hasValue(5000);
+	}
+
+	@Test
+	void aFailedLoadReachesItsCallerAndIsTriedAgain() {
+		IOException failure = new IOException("planted");
+		assertThatExceptionOfType(Cache.ValueRetrievalException.class)
+			.isThrownBy(() -> this.instance.prices.get("tea", () -> {
+				throw failure;
+			}))
+			.withCause(failure);
+		assertThat(this.instance.prices.get("tea", () -> 1)).isOne();
+	}
+
+}

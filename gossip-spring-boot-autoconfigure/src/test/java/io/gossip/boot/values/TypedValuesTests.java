@@ -1,0 +1,144 @@
+package io.gossip.boot.values;
+
+import java.io.File;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Supplier;
+
+import io.gossip.ClusterValues;
+import io.gossip.boot.TypedValues;
+import io.gossip.boot.autoconfigure.SimulatedApplications;
+import io.gossip.boot.autoconfigure.TestNode;
+import jakarta.validation.constraints.Max;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.util.Assert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class TypedValuesTests {
+
+	@AutoClose
+	private final SimulatedApplications applications = new SimulatedApplications();
+
+	private final ConfigurableApplicationContext one = start();
+
+	private final ClusterValues values = this.one.getBean(ClusterValues.class);
+
+	private final Supplier<Checkout> checkout = bind(this.one);
+
+	private ConfigurableApplicationContext start() {
+		return this.applications.start(Typed.class, "--secret=hidden", "--checkout.flow=${secret}-flow",
+				"--checkout.limit=10", "--checkout.file=default.txt");
+	}
+
+	private static Supplier<Checkout> bind(ConfigurableApplicationContext context) {
+		return context.getBean(TypedValues.class).bind("checkout", Checkout.class);
+	}
+
+	private List<String> warnings(ConfigurableApplicationContext context) {
+		this.applications.run(1);
+		return TestNode.node(context).diagnostics().status().warnings();
+	}
+
+	@Test
+	void clusterValuesOverrideThePropertiesUntilTheyAreRemoved() {
+		Checkout defaults = this.checkout.get();
+		assertThat(defaults).extracting(Checkout::flow, Checkout::limit).containsExactly("hidden-flow", 10);
+		this.values.put("checkouts.limit", "1");
+		assertThat(this.checkout.get()).isSameAs(defaults);
+		this.values.put("checkout.limit", "20");
+		this.values.put("checkout.maxWait", "5s");
+		this.values.put("checkout.countries", "de, fr");
+		assertThat(this.checkout.get()).extracting(Checkout::limit, Checkout::maxWait, Checkout::countries)
+			.containsExactly(20, Duration.ofSeconds(5), List.of("de", "fr"));
+		assertThat(this.checkout.get().countries()).isUnmodifiable();
+		this.values.all().keySet().forEach(this.values::remove);
+		assertThat(this.checkout.get()).isEqualTo(defaults);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "1O0", "-1", "1001", "" })
+	void anInvalidValueKeepsTheLastGoodOneAndBlocksNeitherOtherKeysNorAStart(String invalid) {
+		this.values.put("checkout.limit", "20");
+		this.applications.run(1);
+		this.values.put("checkout.limit", invalid);
+		this.values.put("checkout.flow", "new");
+		assertThat(this.checkout.get()).extracting(Checkout::flow, Checkout::limit).containsExactly("new", 20);
+		assertThat(warnings(this.one)).singleElement()
+			.asString()
+			.contains("checkout.limit='" + invalid + "' from node-0");
+
+		ConfigurableApplicationContext two = start();
+		assertThat(bind(two).get()).extracting(Checkout::flow, Checkout::limit).containsExactly("new", 10);
+		assertThat(warnings(two)).hasSize(1);
+		this.values.put("checkout.limit", "100");
+		assertThat(warnings(two)).isEmpty();
+		assertThat(bind(two).get().limit()).isEqualTo(100);
+	}
+
+	@Test
+	void anEmptyValueDoesNotBecomeNull() {
+		this.values.put("checkout.max-wait", "5s");
+		this.applications.run(1);
+		this.values.put("checkout.max-wait", "");
+		assertThat(this.checkout.get().maxWait()).hasSeconds(5);
+		assertThat(warnings(this.one)).hasSize(1);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "one", "11" })
+	void valuesThatAreOnlyValidTogetherApplyTogetherDespiteAnInvalidOne(String step) {
+		Supplier<Range> range = this.one.getBean(TypedValues.class).bind("range", Range.class);
+		this.values.put("range.step", step);
+		this.values.put("range.from", "5");
+		assertThat(range.get()).isEqualTo(new Range(null, null, 0));
+		this.values.put("range.to", "9");
+		assertThat(range.get()).isEqualTo(new Range(5, 9, 0));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "${secret}", "#{1 + 1}", "${missing}" })
+	void aValueIsNeverEvaluated(String text) {
+		this.values.put("checkout.flow", text);
+		this.values.put("checkout.countries", text);
+		assertThat(this.checkout.get().flow()).isEqualTo(text);
+		assertThat(this.checkout.get().countries()).containsExactly(text);
+	}
+
+	@Test
+	void aValueCannotNameAFile() {
+		this.values.put("checkout.file", "other.txt");
+		assertThat(this.checkout.get().file()).hasName("default.txt");
+		assertThat(warnings(this.one)).singleElement().asString().contains("cannot set a java.io.File");
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ImportAutoConfiguration(GossipValuesAutoConfiguration.class)
+	static class Typed {
+
+	}
+
+	record Checkout(String flow, @Max(1000) int limit, Duration maxWait, List<String> countries, File file) {
+
+		Checkout {
+			Assert.isTrue(limit > 0, "the limit must be positive");
+		}
+
+	}
+
+	record Range(Integer from, Integer to, @Max(10) int step) {
+
+		Range {
+			Assert.isTrue((from == null) == (to == null), "a range needs both ends");
+		}
+
+	}
+
+}
