@@ -54,7 +54,11 @@
 			<artifactId>spring-retry</artifactId>
 			<version>2.0.13</version>
 		</dependency>
-		<!-- the cache that Spring Cloud recommends for its load balancer -->
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-cache</artifactId>
+		</dependency>
+		<!-- the cache of the sample, and the one that Spring Cloud recommends for its load balancer -->
 		<dependency>
 			<groupId>com.github.ben-manes.caffeine</groupId>
 			<artifactId>caffeine</artifactId>

@@ -4,6 +4,9 @@
 spring:
   application:
     name: quotes                  # the others call this service by this name
+  cache:
+    caffeine:
+      spec: maximumSize=10000,expireAfterWrite=1h
   http:
     clients:
       connect-timeout: 1s         # a host that is down does not refuse connections, they time out
@@ -27,15 +30,21 @@ gossip:
   failure-detection:
     probe-interval: 1s            # a shorter interval detects crashes sooner and sends more packets
     tolerated-pause: 2s           # a member may pause this long (garbage collection, VM migration)
+  cache:
+    names: greetings              # what one instance evicts from this cache, all evict
   leave:
     timeout: 5s                   # how long a shutdown waits until other members have answered
     drain-delay: 2s               # how long it keeps serving once others know that it is stopping
+
+greeting:                         # the defaults of the feature flags, which cluster values override
+  word: Hello
+  loud: false
 
 management:
   endpoints:
     web:
       exposure:
-        include: health,gossip,metrics,prometheus,serviceregistry
+        include: health,gossip,gossipvalues,metrics,prometheus,serviceregistry
   endpoint:
     health:
       show-details: always        # everybody may see the details of the sample

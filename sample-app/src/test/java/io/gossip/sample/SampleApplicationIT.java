@@ -6,11 +6,14 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Map;
 
+import io.gossip.ClusterValues;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
@@ -25,6 +28,18 @@ class SampleApplicationIT {
 
 	@LocalServerPort
 	private int port;
+
+	@Test
+	void aGreetingIsCachedUntilItIsEvictedAndFollowsTheFeatureFlag(@Autowired GreetingController greetings,
+			@Autowired ClusterValues values) {
+		Map<String, String> first = greetings.greet("Ada");
+		assertThat(first).containsEntry("text", "Hello, Ada.");
+		values.put("greeting.loud", "true");
+		assertThat(greetings.greet("Ada")).containsEntry("text", "Hello, Ada!")
+			.containsEntry("cachedAt", first.get("cachedAt"));
+		greetings.forget("Ada");
+		assertThat(greetings.greet("Ada")).doesNotContainEntry("cachedAt", first.get("cachedAt"));
+	}
 
 	@Test
 	void theGossipEndpointShowsNodeClusterHashAndMembers() throws Exception {
