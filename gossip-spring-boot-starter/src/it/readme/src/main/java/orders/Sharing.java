@@ -3,6 +3,7 @@ package orders;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.function.Supplier;
 
 import io.gossip.ClusterValueChanged;
 import io.gossip.ClusterValues;
@@ -10,6 +11,7 @@ import io.gossip.Gauges;
 import io.gossip.Reading;
 import io.gossip.Readings;
 import io.gossip.SharedGauge;
+import io.gossip.boot.TypedValues;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +33,12 @@ class Sharing {
 	}
 
 	// docs: ClusterValueChanged change
+
+	// docs: record CheckoutSettings
+
+	void bind(TypedValues typedValues) {
+		// docs: typedValues.bind(
+	}
 
 	@Bean
 	Queue<Order> orders() {

@@ -1,0 +1,1 @@
+# docs: quorum: 3
