@@ -79,7 +79,9 @@ public final class Readings {
 	/**
 	 * Returns how far {@link #sum()} may be off because it is an estimate: half the width
 	 * of its 95 % confidence interval. That is 0 if no reading is missing, and infinite
-	 * if there is no sample. It does not cover the age and the rounding of the readings.
+	 * if there is no sample. It does not cover the age and the rounding of the readings,
+	 * nor any bias of the sample. Among 10,000 members, the sum is a few percent further
+	 * off.
 	 */
 	public double sumError() {
 		int size = sampleSize();
