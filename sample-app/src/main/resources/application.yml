@@ -6,7 +6,7 @@ spring:
     name: quotes                  # the others call this service by this name
   cache:
     caffeine:
-      spec: maximumSize=10000,expireAfterWrite=1h
+      spec: maximumSize=10000,expireAfterWrite=1h,recordStats
   http:
     clients:
       connect-timeout: 1s         # a host that is down does not refuse connections, they time out
