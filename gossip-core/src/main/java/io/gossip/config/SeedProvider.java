@@ -5,8 +5,9 @@ import java.util.List;
 
 /**
  * A source of seeds, the addresses through which a node joins the cluster. The node asks
- * the provider at every attempt to join, and then regularly. The provider runs on a
- * background thread, and may block.
+ * the provider about once a second in the minute after its start and after the loss of a
+ * member, every three seconds while it is alone, and otherwise every ten seconds to a
+ * minute. The provider runs on a background thread, and may block.
  *
  * <p>
  * A seed has one of these forms:
@@ -18,15 +19,9 @@ import java.util.List;
  * <li>{@code file:/etc/gossip/seeds}: the seeds in this file, one per line. A {@code #}
  * starts a comment.</li>
  * </ul>
- * Names and files are looked up again each time. If a lookup fails, the log says so, and
- * the node uses the last known result until the lookup succeeds.
- *
- * <p>
- * The JVM looks up the hosts and caches each address for 30 seconds and each failed
- * lookup for 10 seconds, so the node may learn a host's new address up to 30 seconds
- * late. The security properties {@code networkaddress.cache.ttl} and
- * {@code networkaddress.cache.negative.ttl} change these times. SRV records are not
- * cached.
+ * Names and files are looked up again each time, and DNS answers bypass the address cache
+ * of the JVM. A name that cannot be resolved has no address for the time being. If the
+ * provider throws or a file cannot be read, the node keeps their last seeds.
  */
 @FunctionalInterface
 public interface SeedProvider {

@@ -55,7 +55,7 @@ public final class Settings {
 	public static final Setting<Path> STATE_DIRECTORY = add(Setting.of("node.state-directory", Path.class, null));
 
 	/**
-	 * IP address or name of this host to listen on.
+	 * IP address or name of this host to listen on, and to open connections from.
 	 */
 	public static final Setting<String> BIND_ADDRESS = add(Setting.text("transport.bind-address", "0.0.0.0", 1, 255));
 
@@ -72,7 +72,9 @@ public final class Settings {
 			Setting.number("transport.port-range", null, 1, 1000).derived((config) -> config.isSet(PORT) ? 1 : 10));
 
 	/**
-	 * Address at which other members reach this node. Detected by default.
+	 * Address at which other members reach this node: an IP address, a host name, a
+	 * subnet such as 10.0.0.0/8, or a network interface such as eth1. By default the
+	 * source address of the route to the seeds, or else of the default route.
 	 */
 	public static final Setting<String> ADVERTISE_ADDRESS = add(
 			Setting.of("transport.advertise-address", String.class, null));

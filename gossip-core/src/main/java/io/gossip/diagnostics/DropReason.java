@@ -178,11 +178,14 @@ public enum DropReason {
 	/** The network refused a datagram, for example because there is no route. */
 	SEND_FAILED,
 
-	/**
-	 * A stream was refused or closed, because too many are open or the process cannot
-	 * open more.
-	 */
+	/** A stream was refused or closed, because too many are open. */
 	CONNECTIONS_LIMIT,
+
+	/**
+	 * A stream could not be opened or accepted, because the process has run out of file
+	 * descriptors.
+	 */
+	NO_FILE_DESCRIPTOR,
 
 	/**
 	 * Broadcasts or changes of cluster values are delayed, because their traffic limit is

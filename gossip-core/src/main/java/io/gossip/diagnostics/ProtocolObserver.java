@@ -129,6 +129,28 @@ public interface ProtocolObserver {
 	default void onUnsteadyMembers(List<Member> members) {
 	}
 
+	/**
+	 * The live members that answer this node only over TCP have changed. Their datagrams
+	 * are sent over TCP.
+	 * @param members all such members, none if UDP passes again
+	 */
+	default void onTcpOnlyMembers(List<Member> members) {
+	}
+
+	/** A member has reached this node over TCP at its advertised address. */
+	default void onAddressReached() {
+	}
+
+	/**
+	 * A member has repeatedly failed to reach this node over TCP at its advertised
+	 * address, although this node reaches the member.
+	 * @param member the address at which this node reaches the member
+	 * @param seenAt the source address that the member sees in this node's connection
+	 * @param passesUdp whether the member's datagrams have arrived
+	 */
+	default void onAddressUnreachable(Address member, Address seenAt, boolean passesUdp) {
+	}
+
 	/** This process was paused, for example by a long garbage collection. */
 	default void onStall(long stallNanos) {
 	}

@@ -37,6 +37,9 @@ final class Network {
 
 	private final List<Partition> partitions = new ArrayList<>();
 
+	/** The partitions that let streams pass. */
+	private final List<Partition> firewalls = new ArrayList<>();
+
 	private long datagramsSent;
 
 	private long datagramsLost;
@@ -78,6 +81,15 @@ final class Network {
 		this.partitions.add(partition);
 	}
 
+	void blockDatagrams(Partition firewall) {
+		this.firewalls.add(firewall);
+	}
+
+	private boolean isFiltered(int from, int to) {
+		return !this.firewalls.isEmpty()
+				&& this.firewalls.stream().anyMatch((firewall) -> !firewall.isHealed() && firewall.blocks(from, to));
+	}
+
 	void placeInPartitions(SimulatedNode node) {
 		for (Partition partition : this.partitions) {
 			partition.place(node);
@@ -89,6 +101,7 @@ final class Network {
 			partition.heal();
 		}
 		this.partitions.clear();
+		this.firewalls.forEach(Partition::heal);
 	}
 
 	/** Returns whether a partition blocks packets from one node to another. */
@@ -110,7 +123,8 @@ final class Network {
 		this.datagramsSent++;
 		int host = this.hosts.host(to);
 		@Nullable SimulatedNode target = this.hosts.resident(host);
-		if (target == null || to.port() != Hosts.PORT || isBlocked(from.index(), target.index())) {
+		if (target == null || to.port() != Hosts.PORT || isBlocked(from.index(), target.index())
+				|| isFiltered(from.index(), target.index())) {
 			this.datagramsLost++;
 			return;
 		}

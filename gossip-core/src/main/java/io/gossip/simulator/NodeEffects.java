@@ -63,6 +63,11 @@ final class NodeEffects implements Effects {
 	}
 
 	@Override
+	public void disconnect(Address to) {
+		this.world.streams().disconnect(this.node, to);
+	}
+
+	@Override
 	public void deliver(GossipMessage message) {
 		this.world.delivered(this.node, message);
 		if (this.runtime != null) {

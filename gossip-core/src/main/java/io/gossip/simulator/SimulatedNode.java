@@ -434,6 +434,23 @@ public final class SimulatedNode {
 	}
 
 	/**
+	 * Gives the host a new address while the process keeps running, as DHCP might. The
+	 * node notices that at once.
+	 */
+	public void changeAddress() {
+		this.world.streams().closeAll(this);
+		this.world.hosts().vacate(this.host, this);
+		this.host = this.world.hosts().add(this);
+		this.world.moved(this);
+		if (this.runtime != null) {
+			this.runtime.moved();
+		}
+		else if (this.engine != null) {
+			tell((running, nowNanos) -> running.moveTo(nowNanos, address(), this.name));
+		}
+	}
+
+	/**
 	 * Restarts the process at the address of another node, whose process must have
 	 * stopped. If the other node starts again, it gets a new address.
 	 */

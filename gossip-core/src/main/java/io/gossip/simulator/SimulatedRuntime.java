@@ -47,7 +47,7 @@ final class SimulatedRuntime implements Scheduler, Transport {
 
 	private final GossipNode gossipNode;
 
-	private @Nullable Inbound inbound;
+	private @Nullable Host host;
 
 	private boolean isNodeThread;
 
@@ -74,9 +74,17 @@ final class SimulatedRuntime implements Scheduler, Transport {
 
 	/** Hands a packet or the report of an unreachable peer to the runtime. */
 	void receive(Consumer<Inbound> input) {
-		Inbound open = this.inbound;
+		Host open = this.host;
 		if (open != null) {
-			onNodeThread(() -> input.accept(open));
+			onNodeThread(() -> input.accept(open.inbound()));
+		}
+	}
+
+	/** Tells the runtime that its host has another address. */
+	void moved() {
+		Host open = this.host;
+		if (open != null) {
+			execute(() -> open.onMoved().accept(this.node.address()));
 		}
 	}
 
@@ -155,7 +163,7 @@ final class SimulatedRuntime implements Scheduler, Transport {
 	@Override
 	public Endpoint bind(GossipConfig config) {
 		this.node.boot();
-		return new SimulatedEndpoint(this.node.epoch(), this.node.address());
+		return new SimulatedEndpoint(this.node.epoch());
 	}
 
 	/** The sockets of one process. They are gone once the process has stopped. */
@@ -163,21 +171,19 @@ final class SimulatedRuntime implements Scheduler, Transport {
 
 		private final int epoch;
 
-		private final Address address;
-
-		private SimulatedEndpoint(int epoch, Address address) {
+		private SimulatedEndpoint(int epoch) {
 			this.epoch = epoch;
-			this.address = address;
 		}
 
 		@Override
 		public OwnAddresses addresses() {
-			return new OwnAddresses(SocketAddresses.of(this.address).getAddress(), this.address.port(), this.address);
+			Address address = SimulatedRuntime.this.node.address();
+			return new OwnAddresses(SocketAddresses.of(address).getAddress(), address.port(), address);
 		}
 
 		@Override
-		public void open(Host host) {
-			SimulatedRuntime.this.inbound = host.inbound();
+		public void open(Host opened) {
+			SimulatedRuntime.this.host = opened;
 		}
 
 		@Override
@@ -210,7 +216,7 @@ final class SimulatedRuntime implements Scheduler, Transport {
 
 		@Override
 		public Future<?> close() {
-			SimulatedRuntime.this.inbound = null;
+			SimulatedRuntime.this.host = null;
 			if (SimulatedRuntime.this.node.epoch() == this.epoch) {
 				SimulatedRuntime.this.node.endProcess();
 			}

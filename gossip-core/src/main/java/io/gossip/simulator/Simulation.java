@@ -255,6 +255,18 @@ public final class Simulation {
 		return cut(new Partition((from, to) -> isCut.test(node(from), node(to))));
 	}
 
+	/**
+	 * Blocks UDP, but not TCP, between chosen pairs of nodes.
+	 * @param isBlocked returns whether datagrams from the first node to the second are
+	 * dropped, as in {@link #partitionPairs}
+	 * @return the firewall, which can be healed
+	 */
+	public Partition blockUdp(BiPredicate<SimulatedNode, SimulatedNode> isBlocked) {
+		Partition firewall = new Partition((from, to) -> isBlocked.test(node(from), node(to)));
+		this.world.network().blockDatagrams(firewall);
+		return firewall;
+	}
+
 	/** Partitions a zone from all other zones. Its nodes still reach each other. */
 	public Partition cutZone(int zone) {
 		checkIndex("zone", zone, this.world.settings().zones());

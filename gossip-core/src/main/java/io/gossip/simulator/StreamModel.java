@@ -431,6 +431,16 @@ final class StreamModel {
 		forgetIfDone(stream);
 	}
 
+	/** Closes the established stream that a process has opened to an address. */
+	void disconnect(SimulatedNode client, Address to) {
+		int host = this.hosts.host(to);
+		client.streams()
+			.stream()
+			.filter((stream) -> stream.serverHost == host && stream.phase == Stream.Phase.OPEN)
+			.findFirst()
+			.ifPresent(this::close);
+	}
+
 	/** Closes all streams that a process opened. */
 	void closeAll(SimulatedNode client) {
 		List<Stream> open = client.streams();

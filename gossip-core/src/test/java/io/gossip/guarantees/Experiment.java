@@ -69,6 +69,9 @@ final class Experiment {
 			.recordsEvents(false)
 			.configure(this::configure)
 			.build();
+		if (this.plan.firewalled() > 0) {
+			this.world.blockUdp((from, to) -> to.index() % this.plan.firewalled() == 0);
+		}
 		this.history = new History(this.world);
 		this.guarantees = List.of(new OneOwner(this), new NoKeyIsOrphaned(this), new EventsGiveTheView(),
 				new NoWriteIsLost(this), new NoMessageIsLostSilently(this), new NothingStaysStale(this));

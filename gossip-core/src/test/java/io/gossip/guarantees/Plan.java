@@ -23,13 +23,14 @@ import io.gossip.config.Settings;
  * @param zones the number of zones
  * @param seeds the number of seed nodes
  * @param loss the share of packets that the network loses
+ * @param firewalled one node in this many gets no UDP, or none if it is 0
  * @param hasQuorum whether the services that are large enough have a quorum
  * @param incidents the kinds of incident that happen. Leaving some out finds more bugs
  * than mixing all of them in every run (Groce et al., "Swarm Testing", 2012).
  * @param config the settings of all nodes
  */
-record Plan(long seed, SortedMap<String, Integer> sizes, int zones, int seeds, double loss, boolean hasQuorum,
-		List<Incident> incidents, GossipConfig config) {
+record Plan(long seed, SortedMap<String, Integer> sizes, int zones, int seeds, double loss, int firewalled,
+		boolean hasQuorum, List<Incident> incidents, GossipConfig config) {
 
 	static Plan draw(long seed) {
 		RandomGenerator random = new SplittableRandom(seed);
@@ -51,8 +52,8 @@ record Plan(long seed, SortedMap<String, Integer> sizes, int zones, int seeds, d
 		sometimes(random, config, AdvancedSettings.GOSSIP_INTERVAL, 100, 400);
 		sometimes(random, config, AdvancedSettings.HEALING_INTERVAL, 2000, 15_000);
 		return new Plan(seed, new TreeMap<>(Map.of("orders", orders, "quotes", nodes - orders)), random.nextInt(1, 4),
-				random.nextInt(1, Math.min(nodes, 3) + 1), (random.nextInt(3) == 0) ? 0.01 : 0, hasQuorum, incidents,
-				config.build());
+				random.nextInt(1, Math.min(nodes, 3) + 1), (random.nextInt(3) == 0) ? 0.01 : 0,
+				Math.max(0, random.nextInt(-6, 3)), hasQuorum, incidents, config.build());
 	}
 
 	private static void sometimes(RandomGenerator random, GossipConfig.Builder config, Setting<Duration> setting,
@@ -104,7 +105,8 @@ record Plan(long seed, SortedMap<String, Integer> sizes, int zones, int seeds, d
 
 	@Override
 	public String toString() {
-		return this.sizes + " in " + this.zones + " zones, " + this.seeds + " seeds, loss " + this.loss + ", quorums "
+		return this.sizes + " in " + this.zones + " zones, " + this.seeds + " seeds, loss " + this.loss
+				+ ", no UDP at one node in " + this.firewalled + ", quorums "
 				+ this.sizes.keySet().stream().map(this::quorum).toList() + ", "
 				+ Setting.all()
 					.stream()

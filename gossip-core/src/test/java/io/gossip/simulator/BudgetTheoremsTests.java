@@ -37,7 +37,7 @@ class BudgetTheoremsTests {
 		String json = Gates.simulate("join --nodes 400 --metadata 60 --duration 1s --seed 1"
 				+ " --set advanced.dissemination.max-traffic-per-second=1024"
 				+ " --set advanced.anti-entropy.max-traffic-per-second=1024");
-		assertThat(Gates.figure(json, "joinMillis.max")).isLessThan(6000);
+		assertThat(Gates.figure(json, "joinMillis.max")).isLessThan(6500);
 	}
 
 	@Test

@@ -172,6 +172,21 @@ public final class CompositeObserver implements ProtocolObserver {
 	}
 
 	@Override
+	public void onTcpOnlyMembers(List<Member> members) {
+		each((observer) -> observer.onTcpOnlyMembers(members));
+	}
+
+	@Override
+	public void onAddressReached() {
+		each(ProtocolObserver::onAddressReached);
+	}
+
+	@Override
+	public void onAddressUnreachable(Address member, Address seenAt, boolean passesUdp) {
+		each((observer) -> observer.onAddressUnreachable(member, seenAt, passesUdp));
+	}
+
+	@Override
 	public void onStall(long stallNanos) {
 		each((observer) -> observer.onStall(stallNanos));
 	}

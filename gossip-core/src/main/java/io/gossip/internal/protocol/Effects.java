@@ -36,6 +36,13 @@ public interface Effects {
 	void sendFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length);
 
 	/**
+	 * Closes the established stream to an address, if there is one, so that the next
+	 * frame opens another. Frames that are on their way may be lost, without a report.
+	 */
+	default void disconnect(Address to) {
+	}
+
+	/**
 	 * Publishes an event. Listeners receive it after the engine has handled the input.
 	 */
 	void emit(ClusterEvent event);

@@ -57,6 +57,12 @@ public final class Timer {
 		 */
 		HELP(true),
 
+		/** Sends the next echoes to members that may answer only over TCP. */
+		PATHS(true),
+
+		/** Asks a member again to call this node at its advertised address. */
+		ADDRESS(false),
+
 		/**
 		 * Checks whether another process uses this node's identity: pings it again, or
 		 * stops waiting for its answer.

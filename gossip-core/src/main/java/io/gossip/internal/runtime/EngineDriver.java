@@ -277,6 +277,11 @@ final class EngineDriver implements Inbound, Effects {
 	}
 
 	@Override
+	public void disconnect(Address to) {
+		this.endpoint.disconnect(to);
+	}
+
+	@Override
 	public void emit(ClusterEvent event) {
 		this.events.add(event);
 	}

@@ -3,7 +3,6 @@ package io.gossip.internal.runtime;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
@@ -43,21 +42,7 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 
 	private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
 
-	/**
-	 * The number of refuted suspicions within two minutes at which this node warns that
-	 * other members probably cannot reach it. Lost packets alone cause fewer suspicions.
-	 */
-	private static final int REFUTATIONS = 3;
-
-	private static final long REFUTATIONS_NANOS = TimeUnit.MINUTES.toNanos(2);
-
 	private static final long PEER_MILLIS = TimeUnit.MINUTES.toMillis(2);
-
-	/**
-	 * How long health checks show the warning about members that stop answering again and
-	 * again, after one of them has last come back.
-	 */
-	private static final long UNSTEADY_MILLIS = TimeUnit.MINUTES.toMillis(10);
 
 	/**
 	 * How long health checks show a warning about the certificate. The hourly check of
@@ -67,17 +52,15 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 
 	private static final int HOURS_PER_DAY = 24;
 
-	private final String node;
+	private volatile String node;
 
 	private final String cluster;
 
-	private final Address advertised;
+	private Address advertised;
 
 	private final NodeWarnings warnings;
 
 	private final Set<DropReason> reasonsSeen = EnumSet.noneOf(DropReason.class);
-
-	private final ArrayDeque<Long> refutationNanos = new ArrayDeque<>();
 
 	private final LongSupplier clockNanos;
 
@@ -90,11 +73,11 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 
 	private boolean isOtherClusterHeard;
 
+	private boolean isSelfReached;
+
 	private boolean isProceedingAlone;
 
 	private long seedLoggedNanos;
-
-	private boolean isAddressLogged;
 
 	private @Nullable String conflict;
 
@@ -142,6 +125,18 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 							+ " gossip.security.key, or keep the port within a trusted network.",
 					bound, this.cluster);
 		}
+	}
+
+	/** Logs a new advertised address, which may also change the name of the node. */
+	void moved(Address address, String name) {
+		this.node = name;
+		LOGGER.info("Gossip node '{}' advertises {} instead of {}, following the addresses and routes of its host",
+				name, address, this.advertised);
+		this.advertised = address;
+	}
+
+	Address advertised() {
+		return this.advertised;
 	}
 
 	/** Logs the ids of the one or two keys that encrypt the packets of this node. */
@@ -255,10 +250,14 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 	}
 
 	/** Sets a warning, and logs it unless there already is one of its kind. */
-	private void warnOnce(NodeWarnings.Kind kind, String problem, long validMillis) {
+	void warnOnce(NodeWarnings.Kind kind, String problem, long validMillis) {
 		if (this.warnings.set(kind, problem, validMillis)) {
-			LOGGER.warn("Gossip node '{}': {}", this.node, problem);
+			warn(problem);
 		}
+	}
+
+	void warn(String problem) {
+		LOGGER.warn("Gossip node '{}': {}", this.node, problem);
 	}
 
 	@Override
@@ -351,12 +350,9 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 		if (attempt == 1) {
 			return;
 		}
-		String problem = this.isOtherClusterHeard
-				? "A seed of " + this.seeds + " belongs to another cluster: gossip.cluster is '" + this.cluster
-						+ "' here. Set the same name on all nodes."
-				: "No seed of " + this.seeds + " answers. Check gossip.seeds, that gossip.cluster is '" + this.cluster
-						+ "' and gossip.security.key the same there, and that UDP and TCP pass between the hosts.";
+		String problem = whyAlone();
 		this.isOtherClusterHeard = false;
+		this.isSelfReached = false;
 		this.warnings.set(NodeWarnings.Kind.NO_SEED, problem,
 				2 * TimeUnit.NANOSECONDS.toMillis(retryDelayNanos) + TimeUnit.MINUTES.toMillis(1));
 		long nowNanos = this.clockNanos.getAsLong();
@@ -367,42 +363,17 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 		}
 	}
 
-	/**
-	 * Handles a refuted claim that this node is suspect or failed. If there were
-	 * {@link #REFUTATIONS} within two minutes, other members probably cannot reach this
-	 * node. The log gets this warning only once.
-	 */
-	@Override
-	public void onSelfRefuted(int incarnation) {
-		long nowNanos = this.clockNanos.getAsLong();
-		this.refutationNanos.addLast(nowNanos);
-		if (this.refutationNanos.size() < REFUTATIONS) {
-			return;
+	private String whyAlone() {
+		if (this.isOtherClusterHeard) {
+			return "A seed of " + this.seeds + " belongs to another cluster: gossip.cluster is '" + this.cluster
+					+ "' here. Set the same name on all nodes.";
 		}
-		long firstNanos = this.refutationNanos.removeFirst();
-		if (nowNanos - firstNanos > REFUTATIONS_NANOS) {
-			return;
+		if (this.isSelfReached) {
+			return "A seed of " + this.seeds + " leads back to this node, and no other answers. That is normal for the"
+					+ " only instance behind a virtual address.";
 		}
-		String problem = "Other members keep suspecting this node although it is running. If they cannot reach it at "
-				+ this.advertised + ", set gossip.transport.advertise-address and let UDP and TCP pass. If the process"
-				+ " pauses, raise gossip.failure-detection.tolerated-pause.";
-		this.warnings.set(NodeWarnings.Kind.ADDRESS_UNREACHABLE, problem, TimeUnit.MINUTES.toMillis(1));
-		if (!this.isAddressLogged) {
-			this.isAddressLogged = true;
-			LOGGER.warn("Gossip node '{}': {}", this.node, problem);
-		}
-	}
-
-	/**
-	 * Warns of members that stop answering and come back again and again. The log gets
-	 * this warning when the first ones appear. In health checks, it stays up to date.
-	 */
-	@Override
-	public void onUnsteadyMembers(List<Member> members) {
-		String names = MembershipLog.names(members.stream().map(Member::name).toList());
-		String problem = names + " repeatedly stopped answering for a while, which points to packet loss or pauses."
-				+ " Check the network, the CPU load and the garbage collection there.";
-		warnOnce(NodeWarnings.Kind.UNSTEADY_MEMBERS, problem, UNSTEADY_MILLIS);
+		return "No seed of " + this.seeds + " answers. Check gossip.seeds, that gossip.cluster is '" + this.cluster
+				+ "' and gossip.security.key the same there, and that TCP passes between the hosts.";
 	}
 
 	@Override
@@ -430,9 +401,8 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 
 	@Override
 	public void onDropped(DropReason reason) {
-		if (reason == DropReason.WRONG_CLUSTER) {
-			this.isOtherClusterHeard = true;
-		}
+		this.isOtherClusterHeard |= reason == DropReason.WRONG_CLUSTER;
+		this.isSelfReached |= reason == DropReason.OWN_PACKET;
 		if (!this.reasonsSeen.add(reason)) {
 			return;
 		}

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 import io.gossip.Address;
@@ -26,6 +27,7 @@ import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
+import io.gossip.config.SeedProvider;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.ProtocolObserver;
@@ -72,6 +74,10 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 
 	private final NodeLog log;
 
+	private final SharedAddresses sharedAddresses;
+
+	private final Mergers mergers;
+
 	private final ProtocolObserver observer;
 
 	private final EngineDriver driver;
@@ -108,15 +114,19 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 		this.node = node;
 		this.endpoint = endpoint;
 		this.joined = joined;
-		this.name = config.find(Settings.NODE_NAME).orElse(NodeRuntime.label(config) + "@" + own.advertised());
+		this.name = nameAt(own.advertised());
 		this.started = node.scheduler.now();
 		this.warnings = new NodeWarnings(node.scheduler::nanoTime);
 		this.log = new NodeLog(this.name, config.get(Settings.CLUSTER), own.advertised(), this.warnings,
 				node.scheduler::nanoTime);
-		this.observer = new CompositeObserver(node.diagnostics.observer(), this.log, this);
+		NetworkLog networkLog = new NetworkLog(this.log, this.warnings, node.scheduler::nanoTime);
+		this.observer = new CompositeObserver(node.diagnostics.observer(), this.log, networkLog, this);
 		this.driver = new EngineDriver(node.scheduler, endpoint, this.observer, this);
-		this.search = new SeedSearch((node.seeds != null) ? SeedResolver.ofHost(node.seeds, own)::resolve : null,
-				node.scheduler, this, this.log, config.get(AdvancedSettings.HEALING_INTERVAL).toNanos());
+		this.sharedAddresses = new SharedAddresses(node.scheduler, this.driver, networkLog);
+		this.mergers = new Mergers(node.scheduler,
+				(strangers) -> networkLog.merged(strangers, config.get(Settings.CLUSTER)));
+		this.search = new SeedSearch((node.seeds != null) ? lookupOf(node.seeds) : null, node.scheduler, this, this.log,
+				config.get(AdvancedSettings.HEALING_INTERVAL).toNanos());
 		boolean hasFixedPort = config.get(Settings.PORT) != 0 || config.get(Settings.ADVERTISE_PORT) != 0;
 		this.candidacy = new Candidacy(node.scheduler, node.ownership, this, config,
 				hasFixedPort && endpoint.hasPeers());
@@ -125,6 +135,28 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 				(to, body, written) -> this.driver.send("ask for a view", to, body, written),
 				config.get(AdvancedSettings.MAX_FRAME_SIZE) - WireLimits.DIRECT_OVERHEAD_BYTES - 32, this.observer);
 		this.keeper = (file != null) ? new StateKeeper(file, node.scheduler, this.log, this.observer) : null;
+	}
+
+	private String nameAt(Address address) {
+		return this.node.config.find(Settings.NODE_NAME).orElse(NodeRuntime.label(this.node.config) + "@" + address);
+	}
+
+	private Supplier<SeedResolver.Seeds> lookupOf(SeedProvider provider) {
+		SeedResolver resolver = SeedResolver.ofHost(provider, this.endpoint::addresses);
+		return () -> {
+			SeedResolver.Seeds found = resolver.resolve();
+			if (!found.routes().isEmpty()) {
+				this.endpoint.routeTo(found.routes());
+			}
+			return found;
+		};
+	}
+
+	private void onMoved(Address address) {
+		this.driver.input((engine, nowNanos) -> {
+			engine.moveTo(nowNanos, address, nameAt(address));
+			this.log.moved(address, engine.self().name());
+		});
 	}
 
 	/**
@@ -161,7 +193,8 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 			engine.resumeFrom(kept.incarnation(), kept.contentVersion());
 		}
 		this.state = new PublishedState(engine);
-		this.endpoint.open(new Transport.Host(this.node.id, this.driver, () -> state().view(), this.log));
+		this.endpoint
+			.open(new Transport.Host(this.node.id, this.driver, () -> state().view(), this.log, this::onMoved));
 		this.driver.open(engine);
 		this.node.values.started(engine.values().all());
 		onOpen.accept(this);
@@ -209,8 +242,8 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 	}
 
 	@Override
-	public void ping(Address seed) {
-		this.driver.input((engine, nowNanos) -> engine.pingSeed(nowNanos, seed));
+	public void confirm(List<Address> seeds) {
+		this.driver.input((engine, nowNanos) -> engine.confirmSeeds(nowNanos, seeds));
 	}
 
 	@Override
@@ -241,6 +274,12 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 	@Override
 	public void warn(@Nullable String problem) {
 		this.log.ownsNothing(problem);
+	}
+
+	/** A firewall or a route may have changed since the address was last checked. */
+	@Override
+	public void onSelfRefuted(int incarnation) {
+		this.driver.input(GossipEngine::checkAddress);
 	}
 
 	@Override
@@ -313,6 +352,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 			this.candidacy.onView(events);
 			if (view.size() <= 1 && published.view().size() > 1) {
 				this.driver.input(GossipEngine::catchUp);
+				this.driver.input(GossipEngine::checkAddress);
 			}
 		}
 		// The engine is stopped until the first lookup of the seeds has finished.
@@ -324,6 +364,9 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 		}
 		NodePhase previous = enter(phase);
 		for (int i = 0; i < events.size(); i++) {
+			if (events.get(i) instanceof MemberEvent.Joined arrival) {
+				this.mergers.onJoined(arrival.member(), view, engine);
+			}
 			publish(events.get(i));
 		}
 		if (phase != previous) {
@@ -364,10 +407,16 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 			case JOINED -> {
 				this.node.values.joined();
 				this.log.joined(state().view());
+				this.mergers.onSelfJoined();
+				this.search.onJoined();
+				if (view().size() > 1) {
+					this.driver.input(GossipEngine::checkAddress);
+				}
 				this.joined.complete(null);
 			}
 			case CONFLICT -> this.joined.completeExceptionally(new GossipException.NameConflict(this.log.nameTaken()));
 			case LEFT -> {
+				this.search.end();
 				this.joined.completeExceptionally(new GossipException("The node left before it had joined"));
 				this.left.complete(null);
 			}
@@ -384,9 +433,12 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 		if (event instanceof MemberEvent change) {
 			this.log.checkMetadata(change);
 		}
-		if (event instanceof MemberEvent.Suspected || event instanceof MemberEvent.Failed
-				|| event instanceof MemberEvent.Left) {
-			this.search.onMemberLost();
+		if (event instanceof MemberEvent.Failed || event instanceof MemberEvent.Left) {
+			this.search.onMemberGone(((MemberEvent) event).member().address());
+		}
+		else if (event instanceof MemberEvent.Joined || (event instanceof MemberEvent.Updated update
+				&& !update.previous().address().equals(update.member().address()))) {
+			this.sharedAddresses.onNewAddress();
 		}
 		else if (event instanceof NodeEvent.Reconnected) {
 			this.log.reconnected();
@@ -409,7 +461,6 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 
 	@Override
 	public void onJoinAttempt(int attempt, long retryDelayNanos) {
-		this.search.onJoinAttempt(retryDelayNanos);
 		String mismatch = this.log.takeMismatch();
 		if (mismatch != null) {
 			this.joined.completeExceptionally(new GossipException.NotTrusted(mismatch));

@@ -42,11 +42,23 @@ final class NodeWarnings {
 		/** No seed answers, or only seeds of another cluster. */
 		NO_SEED,
 
-		/**
-		 * Other members suspect this node again and again. Probably they cannot reach its
-		 * advertised address.
-		 */
+		/** A member cannot reach the advertised address of this node. */
 		ADDRESS_UNREACHABLE,
+
+		/** Several running members advertise one address. */
+		SHARED_ADDRESS,
+
+		/** Two unrelated clusters have become one. */
+		MERGED,
+
+		/** The process cannot open sockets. */
+		NO_FILE_DESCRIPTOR,
+
+		/** Some members answer only over TCP. */
+		TCP_ONLY,
+
+		/** Other members suspect this node again and again. */
+		SUSPECTED,
 
 		/** Some members stop answering and come back again and again. */
 		UNSTEADY_MEMBERS,
@@ -81,6 +93,11 @@ final class NodeWarnings {
 	void set(Kind kind, String sentence) {
 		// The clock can count 292 years before this time is over.
 		set(kind, sentence, Long.MAX_VALUE);
+	}
+
+	synchronized boolean has(Kind kind) {
+		Warning warning = this.warnings.get(kind);
+		return warning != null && warning.endNanos - this.clockNanos.getAsLong() > 0;
 	}
 
 	synchronized void clear(Kind kind) {

@@ -1,39 +1,40 @@
 package io.gossip.internal.runtime;
 
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import io.gossip.Address;
 import io.gossip.ClusterView;
-import io.gossip.MemberState;
+import io.gossip.Member;
 import io.gossip.Subscription;
 import io.gossip.internal.seeds.SeedResolver;
 import io.gossip.internal.support.Scheduler;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when to look up the addresses of the seeds: at the start, before each new
- * attempt to join, and then regularly, more often while the node is alone. A lookup may
- * block, so it runs in the background. Only the node thread calls the methods.
+ * Decides when to look up the seeds, and which of their addresses the engine may contact.
+ * A lookup may block, so it runs in the background. Only the node thread calls the
+ * methods.
  *
  * <p>
  * A node without seeds forms a cluster of its own at once. If it has seeds but none of
  * them resolves yet, it keeps looking.
  *
  * <p>
- * A seed that restarts while no other seed runs cannot find the cluster, so the cluster
- * must find it. A node that sees none of its seeds therefore pings them all after each
- * pause, and twice a second for a minute after the loss of any member. It cannot tell
- * whether the lost member was the seed, because a seed such as {@code localhost} is not
- * the address that it advertises.
+ * After each lookup, the engine pings the seeds at which it knows no member, because they
+ * may belong to another part of the cluster, or have restarted while no other seed ran.
+ * It never pings them at any other time, since an address that a name had a while ago may
+ * have gone to another deployment.
  */
 final class SeedSearch {
-
-	/** A node that sees other members looks up its seeds only after this many pauses. */
-	private static final int PAUSES_IN_COMPANY = 6;
 
 	/** After this time, the node starts to join although its first lookup still runs. */
 	private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -41,14 +42,24 @@ final class SeedSearch {
 	/** Seeds without addresses. An empty list would mean that there are no seeds. */
 	private static final List<Address> NOWHERE = List.of(EngineDriver.NOWHERE);
 
+	/**
+	 * Seeds change most within this time after the start and after the loss of a member.
+	 */
 	private static final long HURRY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-	private static final long PING_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(500);
+	/** A restarted seed is found within a second, including the join. */
+	private static final long HURRIED_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(900);
 
-	/** In larger clusters, all members together ping a seed ten times per second. */
-	private static final long PING_NANOS_PER_MEMBER = TimeUnit.MILLISECONDS.toNanos(100);
+	/** In larger clusters, all members together look ten times per second. */
+	private static final long HURRIED_NANOS_PER_MEMBER = TimeUnit.MILLISECONDS.toNanos(100);
 
-	private static final int PINGED_SEEDS_MAX = 8;
+	private static final long LONELY_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+	/** If all seeds are members, the node looks them up only after this many pauses. */
+	private static final int PAUSES_AT_REST = 6;
+
+	/** How long DNS is assumed to keep the address of an instance that has gone. */
+	private static final long STALE_NANOS = TimeUnit.MINUTES.toNanos(2);
 
 	private final @Nullable Supplier<SeedResolver.Seeds> resolver;
 
@@ -60,21 +71,19 @@ final class SeedSearch {
 
 	private final long pauseNanos;
 
-	private int pausesInCompany;
+	/** When members have left or failed at addresses that the last lookup has found. */
+	private final Map<Address, Long> goneNanos = new LinkedHashMap<>();
+
+	private List<Address> listed = List.of();
+
+	private boolean hasSeeds = true;
 
 	private @Nullable Future<?> lookup;
 
 	private Subscription nextLookup = () -> {
 	};
 
-	private List<Address> seeds = List.of();
-
-	private Subscription nextPing = () -> {
-	};
-
 	private long hurryEndNanos;
-
-	private int hurriedPings;
 
 	private boolean isBegun;
 
@@ -87,16 +96,16 @@ final class SeedSearch {
 		this.node = node;
 		this.log = log;
 		this.pauseNanos = pauseNanos;
-		this.hurryEndNanos = scheduler.nanoTime();
+		this.hurryEndNanos = scheduler.nanoTime() + HURRY_NANOS;
 	}
 
 	void start() {
 		if (this.resolver == null) {
+			this.hasSeeds = false;
 			begin(List.of());
 		}
 		else {
 			lookUp();
-			pingAfter(this.pauseNanos);
 			this.scheduler.schedule(PATIENCE_NANOS, () -> begin(NOWHERE));
 		}
 	}
@@ -104,39 +113,43 @@ final class SeedSearch {
 	/** Interrupts a running lookup and prevents further ones. */
 	void end() {
 		this.isEnded = true;
-		this.nextPing.close();
 		this.nextLookup.close();
 		if (this.lookup != null) {
 			this.lookup.cancel(true);
 		}
 	}
 
-	/** Plans a lookup before the next attempt to join. */
-	void onJoinAttempt(long retryDelayNanos) {
-		after(retryDelayNanos / 2, this::lookUp);
-	}
-
 	private void begin(List<Address> found) {
 		if (!this.isEnded && !this.isBegun) {
 			this.isBegun = true;
-			join(found);
+			this.node.join(found);
 			if (found.equals(NOWHERE)) {
 				this.node.onNoAddress();
 			}
 		}
 	}
 
-	private void join(List<Address> found) {
-		this.seeds = found;
-		this.node.join(found);
+	/** Looks for other parts of the cluster, which seeds form if they start together. */
+	void onJoined() {
+		if (this.node.view().size() > 1) {
+			lookUp();
+		}
 	}
 
-	/** Handles a member that is suspected, has failed or has left. */
-	void onMemberLost() {
+	/** Handles a member that has failed or has left. */
+	void onMemberGone(Address address) {
 		boolean wasHurrying = isHurrying();
 		this.hurryEndNanos = this.scheduler.nanoTime() + HURRY_NANOS;
-		if (!wasHurrying) {
-			pingAfter(0);
+		if (this.listed.contains(address)) {
+			this.goneNanos.put(address, this.scheduler.nanoTime());
+		}
+		if (this.node.view().size() <= 1 && this.hasSeeds) {
+			// The engine is about to join again, which it must not do with old addresses.
+			this.node.confirm(NOWHERE);
+			lookUp();
+		}
+		else if (!wasHurrying) {
+			lookUpAfter(this.scheduler.random().nextLong(hurriedPauseNanos()));
 		}
 	}
 
@@ -144,31 +157,9 @@ final class SeedSearch {
 		return this.scheduler.nanoTime() - this.hurryEndNanos < 0;
 	}
 
-	private void pingAfter(long delayNanos) {
-		this.nextPing.close();
-		if (this.resolver != null && !this.isEnded) {
-			this.nextPing = this.scheduler.schedule(delayNanos, this::pingIfNoneIsSeen);
-		}
-	}
-
-	private void pingIfNoneIsSeen() {
-		ClusterView view = this.node.view();
-		long hurriedNanos = Math.max(PING_NANOS_MIN, view.size() * PING_NANOS_PER_MEMBER);
-		// Among that many members, the engine's pings of one random seed are enough.
-		boolean isSmall = hurriedNanos < this.pauseNanos;
-		boolean isHurried = isSmall && isHurrying();
-		if (isSmall && !this.seeds.isEmpty()
-				&& view.all()
-					.stream()
-					.noneMatch((status) -> status.state() == MemberState.ALIVE
-							&& this.seeds.contains(status.member().address()))) {
-			this.seeds.stream().limit(PINGED_SEEDS_MAX).forEach(this.node::ping);
-			if (isHurried && ++this.hurriedPings % 2 == 0) {
-				// A restarted container may have another address.
-				lookUp();
-			}
-		}
-		pingAfter(isHurried ? hurriedNanos : this.pauseNanos);
+	private long hurriedPauseNanos() {
+		return Math.min(this.pauseNanos,
+				Math.max(HURRIED_PAUSE_NANOS, this.node.view().size() * HURRIED_NANOS_PER_MEMBER));
 	}
 
 	private void lookUp() {
@@ -183,52 +174,65 @@ final class SeedSearch {
 		}
 	}
 
-	/** If no seed resolves, a node that has begun to join keeps the last addresses. */
 	private void onFound(SeedResolver.Seeds found) {
 		this.lookup = null;
 		if (this.isEnded) {
 			return;
 		}
 		this.log.resolved(found);
-		after(this.pauseNanos, this::lookUpAgain);
-		boolean isUsable = found.isNone() || !found.addresses().isEmpty();
-		if (!this.isBegun) {
-			begin(isUsable ? found.addresses() : NOWHERE);
+		this.listed = found.addresses();
+		if (found.isNone() || !this.listed.isEmpty()) {
+			this.hasSeeds = !found.isNone();
 		}
-		else if (isUsable) {
-			// This may be an empty list: the node must stop contacting removed seeds.
-			join(found.addresses());
+		ClusterView view = this.node.view();
+		Set<Address> live = view.members().stream().map(Member::address).collect(Collectors.toSet());
+		List<Address> usable = withoutStale(found, live);
+		List<Address> seeds = (usable.isEmpty() && this.hasSeeds) ? NOWHERE : usable;
+		if (this.isBegun) {
+			this.node.confirm(seeds);
 		}
+		begin(seeds);
+		boolean isAtRest = found.problems().isEmpty() && live.containsAll(this.listed);
+		lookUpAfter(isHurrying() ? hurriedPauseNanos() : (view.size() <= 1)
+				? Math.min(LONELY_PAUSE_NANOS, this.pauseNanos) : (isAtRest ? PAUSES_AT_REST : 1) * this.pauseNanos);
 	}
 
-	/** Seeds may get new addresses, which the node needs after a partition. */
-	private void lookUpAgain() {
-		if (this.node.view().size() <= 1 || ++this.pausesInCompany >= PAUSES_IN_COMPANY) {
-			this.pausesInCompany = 0;
-			lookUp();
+	/**
+	 * Drops the addresses of members that have just gone, if their name also leads to a
+	 * live member. A successor at such an address finds the cluster through that name,
+	 * whereas the only seed, once restarted, has to be found.
+	 */
+	private List<Address> withoutStale(SeedResolver.Seeds found, Set<Address> live) {
+		long nowNanos = this.scheduler.nanoTime();
+		this.goneNanos.entrySet()
+			.removeIf((gone) -> nowNanos - gone.getValue() > STALE_NANOS || live.contains(gone.getKey()));
+		List<Address> usable = new ArrayList<>(found.addresses());
+		for (List<Address> ofName : found.bySeed()) {
+			if (ofName.stream().anyMatch((address) -> live.contains(address) || found.own().contains(address))) {
+				usable.removeAll(ofName.stream().filter(this.goneNanos::containsKey).toList());
+			}
 		}
-		else {
-			after(this.pauseNanos, this::lookUpAgain);
-		}
+		return usable;
 	}
 
-	private void after(long delayNanos, Runnable action) {
+	private void lookUpAfter(long delayNanos) {
 		this.nextLookup.close();
 		if (this.resolver != null && !this.isEnded) {
-			this.nextLookup = this.scheduler.schedule(delayNanos, action);
+			this.nextLookup = this.scheduler.schedule(delayNanos, this::lookUp);
 		}
 	}
 
 	/** The node that joins through the seeds. */
 	interface Node {
 
-		/** Sets the addresses of the seeds. The first call begins the join. */
+		/** Begins to join. */
 		void join(List<Address> seeds);
 
 		/** Reports that the join begins without the address of any seed. */
 		void onNoAddress();
 
-		void ping(Address seed);
+		/** Replaces the seeds, and pings those at which no member is known. */
+		void confirm(List<Address> seeds);
 
 		ClusterView view();
 

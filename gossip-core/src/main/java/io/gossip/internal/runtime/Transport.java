@@ -1,7 +1,9 @@
 package io.gossip.internal.runtime;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.gossip.Address;
@@ -54,6 +56,17 @@ public interface Transport {
 		void sendFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length,
 				@Nullable CompletableFuture<Void> written);
 
+		/** Closes the established connection to an address, if there is one. */
+		default void disconnect(Address to) {
+		}
+
+		/**
+		 * Names the seeds, whose route may decide the advertised address. A background
+		 * thread calls this, and it may block.
+		 */
+		default void routeTo(List<Address> seeds) {
+		}
+
 		/** Writes out what was sent since the last flush. */
 		default void flush() {
 		}
@@ -91,8 +104,9 @@ public interface Transport {
 	 * @param inbound receives the packets
 	 * @param view returns the current view
 	 * @param log reports rejected peers, keys and certificates
+	 * @param onMoved receives each new advertised address, on the node thread
 	 */
-	record Host(NodeId id, Inbound inbound, Supplier<ClusterView> view, NodeLog log) {
+	record Host(NodeId id, Inbound inbound, Supplier<ClusterView> view, NodeLog log, Consumer<Address> onMoved) {
 	}
 
 }

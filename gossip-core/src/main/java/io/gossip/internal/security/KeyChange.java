@@ -35,9 +35,9 @@ public final class KeyChange {
 		this.membersMax = membersMax;
 	}
 
-	/** Records the sender of a packet, if the first key has opened the packet. */
-	public void onHeard(byte[] packet, int length, boolean isUnderFirstKey) {
-		if (this.isRunning && isUnderFirstKey && this.decoder.open(packet, 0, length) == null) {
+	/** Records the sender of a packet that has shown the first key. */
+	public void onHeard(byte[] packet, int offset, int length) {
+		if (this.isRunning && this.decoder.open(packet, offset, length) == null) {
 			long sender = this.decoder.header().sender();
 			int instance = this.decoder.header().instance();
 			Integer known = this.heard.get(sender);

@@ -47,8 +47,6 @@ public final class RejectedPeers {
 	/** By address: how many datagrams from it were refused in a row. */
 	private final Map<Address, Integer> refused = new LinkedHashMap<>();
 
-	private boolean isUnderstood;
-
 	/**
 	 * Creates a log.
 	 * @param keys the keys of this node
@@ -99,16 +97,8 @@ public final class RejectedPeers {
 		NOT_TRUSTED_THERE,
 
 		/** The peer does not use TLS. */
-		NO_CERTIFICATE,
+		NO_CERTIFICATE
 
-		/** The peer has closed the stream, or does not answer. */
-		NO_HANDSHAKE
-
-	}
-
-	/** Records that a peer and this node have agreed on a key for a stream. */
-	public void agreed() {
-		this.isUnderstood = true;
 	}
 
 	/**
@@ -116,7 +106,6 @@ public final class RejectedPeers {
 	 * address.
 	 */
 	public void understood(Address source) {
-		this.isUnderstood = true;
 		if (!this.refused.isEmpty()) {
 			this.refused.remove(source);
 		}
@@ -147,28 +136,17 @@ public final class RejectedPeers {
 		}
 	}
 
-	/** Describes a peer that sends packets without a seal (not encrypted). */
-	public void notSealed(Address peer) {
-		write(DropReason.NOT_ENCRYPTED, false, peer + " sends plaintext, but this node has " + (this.hasCertificate
-				? "a certificate. Set " + SSL_BUNDLE + " there." : "key " + this.own + remedy()));
-	}
-
 	/**
-	 * Describes a peer that has closed a stream after the hello of this node, which lists
-	 * the ids of its keys. A peer without a key does this, but a peer with too many open
-	 * streams does it as well. If this node has already understood any peer, its key is
-	 * probably right. In this case, nothing is written.
+	 * Describes a peer that does not encrypt.
+	 * @param isAsked whether the peer has declined the handshake of this node
 	 */
-	public void hungUp(Address peer) {
-		if (!this.isUnderstood) {
-			write(DropReason.NOT_ENCRYPTED, true, peer + " does not answer this node, which uses key " + this.own
-					+ ", and may have no key" + remedy());
-		}
-	}
-
-	private static String remedy() {
-		return ". Set gossip.security.key there. While a running cluster gets its first key, set"
-				+ " gossip.security.accept-plaintext here.";
+	public void notSealed(Address peer, boolean isAsked) {
+		write(DropReason.NOT_ENCRYPTED, isAsked,
+				peer + (isAsked ? " has no key" : " sends plaintext") + ", but this node has "
+						+ (this.hasCertificate ? "a certificate. Set " + SSL_BUNDLE + " there."
+								: "key " + this.own
+										+ ". Set gossip.security.key there. While a running cluster gets its first key,"
+										+ " set gossip.security.accept-plaintext here."));
 	}
 
 	/**
@@ -190,11 +168,9 @@ public final class RejectedPeers {
 			case NOT_TRUSTED_THERE -> " does not trust the certificate of this node (" + NodeCertificate.rootOf(cause)
 					+ "). " + sameAuthority();
 			case NO_CERTIFICATE -> " does not use TLS. Set " + SSL_BUNDLE + " there.";
-			case NO_HANDSHAKE -> " does not answer when this node shows its certificate, and may have none. Set "
-					+ SSL_BUNDLE + " there.";
 		};
 		write(DropReason.NOT_TRUSTED, isAsked, sentence);
-		if (isAsked && problem != Problem.NO_HANDSHAKE) {
+		if (isAsked) {
 			this.sink.onMismatch(sentence);
 		}
 	}

@@ -1,6 +1,9 @@
 package io.gossip.internal.seeds;
 
+import java.io.IOException;
+import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Hashtable;
 import java.util.List;
@@ -9,24 +12,22 @@ import java.util.regex.Pattern;
 
 import javax.naming.Context;
 import javax.naming.NameNotFoundException;
-import javax.naming.NamingEnumeration;
 import javax.naming.NamingException;
 import javax.naming.directory.Attribute;
 import javax.naming.directory.InitialDirContext;
 
 import io.gossip.config.InvalidSettingException;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up SRV records with the DNS client of the JDK, which caches nothing. A lookup may
- * block for some seconds.
+ * Looks up SRV and address records with the DNS client of the JDK, which caches nothing.
+ * A lookup may block for some seconds.
  */
 public final class DnsServices implements SeedResolver.ServiceLookup {
 
 	/** The JNDI URL that stands for the name servers of this host. */
 	public static final String HOST_SERVERS = "dns:";
 
-	/** The maximum number of SRV records that are read. Real services have far fewer. */
+	/** The maximum number of records that are read. Real services have far fewer. */
 	static final int RECORDS_MAX = 4096;
 
 	/**
@@ -53,27 +54,10 @@ public final class DnsServices implements SeedResolver.ServiceLookup {
 	private record Service(int priority, int weight, SeedAddress address) {
 	}
 
-	/**
-	 * Looks up the SRV records of a name. JNDI is safe here: {@link SeedSource} has
-	 * checked the name, so it cannot select another JNDI provider. The DNS provider
-	 * returns texts only, never objects.
-	 */
 	@Override
-	@SuppressWarnings({ "BanJNDI", "JdkObsolete" }) // JNDI requires a Hashtable
 	public List<SeedAddress> services(String name) throws SeedResolver.NotFound {
-		Hashtable<String, String> environment = new Hashtable<>();
-		environment.put(Context.INITIAL_CONTEXT_FACTORY, "com.sun.jndi.dns.DnsContextFactory");
-		environment.put(Context.PROVIDER_URL, this.servers);
-		environment.put("com.sun.jndi.dns.timeout.initial", TIMEOUT_MILLIS);
-		environment.put("com.sun.jndi.dns.timeout.retries", TRIES);
 		try {
-			InitialDirContext context = new InitialDirContext(environment);
-			try {
-				return services(context.getAttributes(name + ".", new String[] { "SRV" }).get("SRV"));
-			}
-			finally {
-				context.close();
-			}
+			return services(records(name, "SRV"));
 		}
 		catch (NameNotFoundException ex) {
 			throw new SeedResolver.NotFound("the name does not exist", ex);
@@ -84,19 +68,58 @@ public final class DnsServices implements SeedResolver.ServiceLookup {
 	}
 
 	/**
+	 * Returns the IPv4 and IPv6 addresses of a full name, none if it does not exist.
+	 * @throws IOException if no server answers
+	 */
+	List<InetAddress> addresses(String name) throws IOException {
+		List<InetAddress> found = new ArrayList<>();
+		try {
+			// One query for both types would ask for ANY, which many servers refuse.
+			for (String type : List.of("A", "AAAA")) {
+				for (String literal : records(name, type)) {
+					found.add(InetAddress.getByName(literal));
+				}
+			}
+		}
+		catch (NamingException ex) {
+			if (found.isEmpty() && !(ex instanceof NameNotFoundException)) {
+				throw new IOException(ex.getMessage(), ex);
+			}
+		}
+		return found;
+	}
+
+	/**
+	 * JNDI is safe here: the callers have checked the name, so it cannot select another
+	 * JNDI provider. The DNS provider returns texts only, never objects.
+	 */
+	@SuppressWarnings({ "BanJNDI", "JdkObsolete" }) // JNDI requires a Hashtable
+	private List<String> records(String name, String type) throws NamingException {
+		Hashtable<String, String> environment = new Hashtable<>();
+		environment.put(Context.INITIAL_CONTEXT_FACTORY, "com.sun.jndi.dns.DnsContextFactory");
+		environment.put(Context.PROVIDER_URL, this.servers);
+		environment.put("com.sun.jndi.dns.timeout.initial", TIMEOUT_MILLIS);
+		environment.put("com.sun.jndi.dns.timeout.retries", TRIES);
+		InitialDirContext context = new InitialDirContext(environment);
+		try {
+			Attribute records = context.getAttributes(name.endsWith(".") ? name : name + ".", new String[] { type })
+				.get(type);
+			return (records == null) ? List.of()
+					: Collections.list(records.getAll()).stream().limit(RECORDS_MAX).map(String::valueOf).toList();
+		}
+		finally {
+			context.close();
+		}
+	}
+
+	/**
 	 * Returns the addresses, sorted by priority and weight. If there are too many, the
 	 * caller uses only the first. Other clients choose among equal priorities at random.
 	 * This is not needed here, because the node asks its seeds in random order anyway.
 	 */
-	private static List<SeedAddress> services(@Nullable Attribute records)
-			throws NamingException, SeedResolver.NotFound {
+	private static List<SeedAddress> services(List<String> records) throws SeedResolver.NotFound {
 		List<Service> services = new ArrayList<>();
-		if (records != null) {
-			NamingEnumeration<?> all = records.getAll();
-			for (int i = 0; i < RECORDS_MAX && all.hasMore(); i++) {
-				add(String.valueOf(all.next()), services);
-			}
-		}
+		records.forEach((record) -> add(record, services));
 		if (services.isEmpty()) {
 			throw new SeedResolver.NotFound("there are no SRV records that can be used", null);
 		}

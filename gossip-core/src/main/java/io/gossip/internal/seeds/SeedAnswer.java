@@ -34,7 +34,9 @@ final class SeedAnswer {
 
 	private int lookups;
 
-	private boolean isSelfNamed;
+	private final List<Address> own = new ArrayList<>();
+
+	private final List<List<Address>> bySeed = new ArrayList<>();
 
 	/** Counts the lookup of a name, and returns whether the search may still make it. */
 	boolean takeLookup() {
@@ -46,9 +48,15 @@ final class SeedAnswer {
 				&& !Thread.currentThread().isInterrupted();
 	}
 
+	/** Begins to collect the addresses of another seed. */
+	void nextSeed() {
+		this.bySeed.add(new ArrayList<>());
+	}
+
 	void address(Address address) {
 		if (this.addresses.size() < ADDRESSES_MAX) {
 			this.addresses.add(address);
+			this.bySeed.get(this.bySeed.size() - 1).add(address);
 		}
 	}
 
@@ -56,8 +64,9 @@ final class SeedAnswer {
 	 * Records that a seed is the address of this node. The result does not contain this
 	 * seed, but this is not a problem to report.
 	 */
-	void self() {
-		this.isSelfNamed = true;
+	void self(Address address) {
+		this.own.add(address);
+		this.bySeed.get(this.bySeed.size() - 1).add(address);
 	}
 
 	void problem(String seed, String what) {
@@ -76,11 +85,13 @@ final class SeedAnswer {
 	}
 
 	SeedResolver.Seeds toSeeds(List<String> texts) {
-		boolean isNone = this.problems.isEmpty() && this.addresses.isEmpty() && (this.lookups == 0 || this.isSelfNamed);
+		boolean isNone = this.problems.isEmpty() && this.addresses.isEmpty()
+				&& (this.lookups == 0 || !this.own.isEmpty());
 		if (this.problemsUntold > 0) {
 			this.problems.add("and " + this.problemsUntold + " more");
 		}
-		return new SeedResolver.Seeds(texts, List.copyOf(this.addresses), List.copyOf(this.problems), isNone);
+		return new SeedResolver.Seeds(texts, List.copyOf(this.addresses), this.own, this.bySeed,
+				List.copyOf(this.problems), isNone);
 	}
 
 }

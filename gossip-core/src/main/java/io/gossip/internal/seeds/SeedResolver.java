@@ -3,7 +3,10 @@ package io.gossip.internal.seeds;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.gossip.Address;
@@ -19,8 +22,9 @@ import org.slf4j.LoggerFactory;
  * and asks name servers.
  *
  * <p>
- * If the provider fails or a file, service or host cannot be looked up, the result of the
- * last successful attempt is used.
+ * If the provider fails or a file cannot be read, their last seeds are used. A name that
+ * cannot be resolved has no address, because its last one may have gone to another
+ * deployment.
  */
 public final class SeedResolver {
 
@@ -35,17 +39,13 @@ public final class SeedResolver {
 
 	private final ServiceLookup services;
 
-	private final OwnAddresses own;
+	private final Supplier<OwnAddresses> own;
 
 	private List<String> lastTexts = List.of();
 
-	private final LastFound<String> lines = new LastFound<>();
+	private final Map<String, List<String>> lastLines = new HashMap<>();
 
-	private final LastFound<SeedAddress> hosts = new LastFound<>();
-
-	private final LastFound<InetAddress> addresses = new LastFound<>();
-
-	public SeedResolver(SeedProvider provider, Lookup lookup, ServiceLookup services, OwnAddresses own) {
+	public SeedResolver(SeedProvider provider, Lookup lookup, ServiceLookup services, Supplier<OwnAddresses> own) {
 		this.provider = provider;
 		this.lookup = lookup;
 		this.services = services;
@@ -53,8 +53,9 @@ public final class SeedResolver {
 	}
 
 	/** Returns a resolver that uses the name servers of this host. */
-	public static SeedResolver ofHost(SeedProvider provider, OwnAddresses own) {
-		return new SeedResolver(provider, InetAddress::getAllByName, new DnsServices(DnsServices.HOST_SERVERS), own);
+	public static SeedResolver ofHost(SeedProvider provider, Supplier<OwnAddresses> own) {
+		DnsServices dns = new DnsServices(DnsServices.HOST_SERVERS);
+		return new SeedResolver(provider, FreshHosts.ofHost(dns), dns, own);
 	}
 
 	/** Looks up host names. */
@@ -93,21 +94,31 @@ public final class SeedResolver {
 	 * The result of a search.
 	 *
 	 * @param texts the seeds as the provider returned them
-	 * @param addresses the addresses of the seeds, including last known ones, without
-	 * duplicates and without this node
+	 * @param addresses the addresses of the seeds, without duplicates and without this
+	 * node
+	 * @param own the seeds that are this node itself
+	 * @param bySeed the addresses of each name, including those of this node
 	 * @param problems what went wrong, one sentence each
 	 * @param isNone whether there are no seeds other than this node; false if there are
 	 * seeds that cannot be found
 	 */
-	public record Seeds(List<String> texts, List<Address> addresses, List<String> problems, boolean isNone) {
+	public record Seeds(List<String> texts, List<Address> addresses, List<Address> own, List<List<Address>> bySeed,
+			List<String> problems, boolean isNone) {
+
+		/**
+		 * Returns the addresses whose route tells which address to advertise. If a seed
+		 * names this node, that is how the others expect to reach it.
+		 */
+		public List<Address> routes() {
+			List<Address> named = this.own.stream().filter((address) -> !address.isLoopback()).toList();
+			return named.isEmpty() ? this.addresses : named;
+		}
+
 	}
 
 	/** Looks up the seeds. This may block, and one thread at a time may call it. */
 	public Seeds resolve() {
 		SeedAnswer answer = new SeedAnswer();
-		this.lines.next();
-		this.hosts.next();
-		this.addresses.next();
 		try {
 			this.lastTexts = List.copyOf(this.provider.seeds());
 		}
@@ -118,6 +129,7 @@ public final class SeedResolver {
 			answer.problem("the seed provider has failed: " + ex);
 			LOGGER.debug("The seed provider has failed", ex);
 		}
+		this.lastLines.keySet().retainAll(this.lastTexts);
 		for (String text : this.lastTexts) {
 			resolve(text, false, answer);
 		}
@@ -127,6 +139,7 @@ public final class SeedResolver {
 	private void resolve(String text, boolean isInFile, SeedAnswer answer) {
 		try {
 			SeedSource source = SeedSource.parse(text);
+			answer.nextSeed();
 			if (source instanceof SeedSource.Host host) {
 				resolve(text, host.address(), answer);
 			}
@@ -148,14 +161,13 @@ public final class SeedResolver {
 	}
 
 	private List<String> lines(String text, SeedSource.ListFile file, SeedAnswer answer) {
-		String path = file.path().toString();
 		try {
-			return this.lines.found(path, SeedFile.read(file.path()));
+			this.lastLines.put(text, SeedFile.read(file.path()));
 		}
 		catch (IOException ex) {
 			answer.problem(text, String.valueOf(ex.getMessage()));
-			return this.lines.notFound(path);
 		}
+		return this.lastLines.getOrDefault(text, List.of());
 	}
 
 	private void resolve(String text, SeedSource.Service service, SeedAnswer answer) {
@@ -170,17 +182,16 @@ public final class SeedResolver {
 	private List<SeedAddress> hosts(String text, String service, SeedAnswer answer) {
 		try {
 			List<SeedAddress> found = this.services.services(service);
-			return this.hosts.found(service, found.stream().limit(SERVICE_HOSTS_MAX).toList());
+			return found.stream().limit(SERVICE_HOSTS_MAX).toList();
 		}
 		catch (NotFound ex) {
 			answer.problem(text, "cannot be resolved: " + ex.getMessage());
-			return this.hosts.notFound(service);
+			return List.of();
 		}
 		catch (RuntimeException | LinkageError ex) {
-			// Name services that are plugged into the JVM may throw this. Continue the
-			// search with the last known hosts.
+			// Name services that are plugged into the JVM may throw this.
 			answer.problem(text, "cannot be resolved: " + ex);
-			return this.hosts.notFound(service);
+			return List.of();
 		}
 	}
 
@@ -192,8 +203,8 @@ public final class SeedResolver {
 			if (host.isAnyLocalAddress()) {
 				answer.problem(text, "is a wildcard address, at which no node can be reached");
 			}
-			else if (this.own.contains(host, seed.port())) {
-				answer.self();
+			else if (this.own.get().contains(host, seed.port())) {
+				answer.self(SocketAddresses.of(host, seed.port()));
 			}
 			else {
 				answer.address(SocketAddresses.of(host, seed.port()));
@@ -204,15 +215,15 @@ public final class SeedResolver {
 	private List<InetAddress> addresses(String text, String host, SeedAnswer answer) {
 		try {
 			InetAddress[] found = this.lookup.addresses(host);
-			return this.addresses.found(host, Stream.of(found).limit(SeedAnswer.ADDRESSES_MAX).toList());
+			return Stream.of(found).limit(SeedAnswer.ADDRESSES_MAX).toList();
 		}
 		catch (UnknownHostException ex) {
 			answer.problem(text, "cannot be resolved" + (text.contains(host) ? "" : ": no host " + host));
-			return this.addresses.notFound(host);
+			return List.of();
 		}
 		catch (RuntimeException | LinkageError ex) {
 			answer.problem(text, "cannot be resolved: " + ex);
-			return this.addresses.notFound(host);
+			return List.of();
 		}
 	}
 

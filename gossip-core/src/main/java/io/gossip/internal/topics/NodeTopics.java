@@ -151,7 +151,7 @@ public final class NodeTopics {
 		if (channel == null) {
 			receipt.run();
 		}
-		else if (!channel.deliverDirect(origin, envelope.payload(), receipt)) {
+		else if (channel.isInOrder(origin, envelope) && !channel.deliverDirect(origin, envelope.payload(), receipt)) {
 			reply(origin, new Control.Receipt(envelope.instance(), envelope.number(), false));
 			return false;
 		}

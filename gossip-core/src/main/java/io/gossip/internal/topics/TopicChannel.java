@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 import io.gossip.Member;
@@ -39,6 +40,9 @@ final class TopicChannel extends ListenerQueue<Object> {
 
 	/** Sends the receipts of the direct messages that were queued beyond the limit. */
 	private final Deque<Runnable> receipts = new ArrayDeque<>();
+
+	/** The last direct message of each sender. */
+	private final Map<NodeId, Direct> lastDirect = new TreeMap<>();
 
 	private long queuedBytes;
 
@@ -99,6 +103,7 @@ final class TopicChannel extends ListenerQueue<Object> {
 	 * its position is kept for as long as its history could repeat a message.
 	 */
 	void forget(Member publisher) {
+		this.lastDirect.remove(publisher.id());
 		Source source = new Source(publisher.id(), publisher.instance());
 		Inbox inbox = this.inboxes.get(source);
 		if (inbox != null) {
@@ -117,6 +122,21 @@ final class TopicChannel extends ListenerQueue<Object> {
 
 	void deliver(Member publisher, byte[] payload) {
 		publish(new GossipMessage(publisher, this.name, payload, GossipMessage.Kind.BROADCAST));
+	}
+
+	/**
+	 * Returns whether a direct message may be delivered. A connection that was given up
+	 * may still bring one after its successor has brought later ones.
+	 */
+	boolean isInOrder(Member sender, Envelope message) {
+		long nowNanos = this.scheduler.nanoTime();
+		Direct last = this.lastDirect.get(sender.id());
+		if (last != null && last.instance == message.instance() && last.number > message.number()
+				&& nowNanos - last.arrivedNanos < History.AGE_NANOS_MAX) {
+			return false;
+		}
+		this.lastDirect.put(sender.id(), new Direct(message.instance(), message.number(), nowNanos));
+		return true;
 	}
 
 	/**
@@ -164,6 +184,9 @@ final class TopicChannel extends ListenerQueue<Object> {
 
 	private static int bytesOf(Object event) {
 		return (event instanceof GossipMessage message) ? message.size() : 0;
+	}
+
+	private record Direct(int instance, long number, long arrivedNanos) {
 	}
 
 	private record Source(NodeId member, int instance) {

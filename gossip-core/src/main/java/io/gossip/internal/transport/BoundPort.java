@@ -18,9 +18,10 @@ import org.slf4j.LoggerFactory;
  *
  * @param streams the TCP socket
  * @param datagrams the UDP socket
+ * @param host the bound address, which may be a wildcard
  * @param port the port number
  */
-public record BoundPort(ServerSocketChannel streams, DatagramChannel datagrams, int port) {
+public record BoundPort(ServerSocketChannel streams, DatagramChannel datagrams, InetAddress host, int port) {
 
 	/**
 	 * The maximum number of free TCP ports to try if the settings allow any port. The
@@ -66,7 +67,7 @@ public record BoundPort(ServerSocketChannel streams, DatagramChannel datagrams, 
 			int bound = ((InetSocketAddress) streams.getLocalAddress()).getPort();
 			datagrams = DatagramChannel.open();
 			datagrams.bind(new InetSocketAddress(host, bound));
-			return new BoundPort(streams, datagrams, bound);
+			return new BoundPort(streams, datagrams, host, bound);
 		}
 		catch (IOException | RuntimeException ex) {
 			closeQuietly(streams);

@@ -55,7 +55,9 @@ final class DecryptingInbound implements Inbound {
 			if (this.sessions != opener.sessions()) {
 				this.sessions = opener.sessions();
 			}
-			this.change.onHeard(target, opener.length(), opener.isUnderFirstKey());
+			if (opener.isUnderFirstKey()) {
+				this.change.onHeard(target, 0, opener.length());
+			}
 			this.next.onDatagram(from, target, 0, opener.length());
 		}
 		else if (opening == Opening.PLAINTEXT) {
@@ -76,7 +78,7 @@ final class DecryptingInbound implements Inbound {
 			this.log.unknownKey(from, List.of(DatagramOpener.keyId(buffer, offset)), false);
 		}
 		else if (opening == Opening.NOT_ENCRYPTED && this.log.isStranger(from)) {
-			this.log.notSealed(from);
+			this.log.notSealed(from, false);
 		}
 		else if (opening == Opening.FORGED) {
 			this.log.forged(from);

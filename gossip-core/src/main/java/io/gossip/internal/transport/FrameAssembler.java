@@ -7,8 +7,9 @@ import io.netty.buffer.ByteBuf;
 /**
  * Assembles the frames of one stream from the pieces in which they arrive. Each frame
  * begins with its length, a big-endian number of four bytes. A length over the limit is
- * rejected. Memory is reserved only for bytes that have arrived, so a peer cannot exhaust
- * it by announcing long frames.
+ * rejected, and an empty frame, which is an acknowledgement, is skipped. Memory is
+ * reserved only for bytes that have arrived, so a peer cannot exhaust it by announcing
+ * long frames.
  */
 final class FrameAssembler {
 
@@ -57,8 +58,11 @@ final class FrameAssembler {
 			if (this.headerBytes < LENGTH_BYTES) {
 				this.header = (this.header << 8) | in.readUnsignedByte();
 				this.headerBytes++;
-				if (this.headerBytes == LENGTH_BYTES && (this.header <= 0 || this.header > this.maxFrameSize)) {
+				if (this.headerBytes == LENGTH_BYTES && (this.header < 0 || this.header > this.maxFrameSize)) {
 					return false;
+				}
+				if (this.headerBytes == LENGTH_BYTES && this.header == 0) {
+					next();
 				}
 			}
 			else if (!payload(in, whole, sink)) {

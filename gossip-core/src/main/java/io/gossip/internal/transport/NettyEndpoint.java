@@ -1,6 +1,7 @@
 package io.gossip.internal.transport;
 
 import java.security.SecureRandom;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -43,7 +44,7 @@ final class NettyEndpoint implements Transport.Endpoint {
 
 	private final BoundPort port;
 
-	private final OwnAddresses addresses;
+	private final AddressWatch addresses;
 
 	private final @Nullable CertificateSource certificate;
 
@@ -53,7 +54,7 @@ final class NettyEndpoint implements Transport.Endpoint {
 
 	private volatile @Nullable Sockets sockets;
 
-	NettyEndpoint(GossipConfig config, EventLoopScheduler scheduler, BoundPort port, OwnAddresses addresses,
+	NettyEndpoint(GossipConfig config, EventLoopScheduler scheduler, BoundPort port, AddressWatch addresses,
 			@Nullable CertificateSource certificate) {
 		this.config = config;
 		this.scheduler = scheduler;
@@ -66,7 +67,12 @@ final class NettyEndpoint implements Transport.Endpoint {
 
 	@Override
 	public OwnAddresses addresses() {
-		return this.addresses;
+		return this.addresses.addresses();
+	}
+
+	@Override
+	public void routeTo(List<Address> seeds) {
+		this.addresses.routeTo(seeds);
 	}
 
 	@Override
@@ -83,9 +89,10 @@ final class NettyEndpoint implements Transport.Endpoint {
 		EventLoop loop = this.scheduler.loop();
 		this.sockets = new Sockets(host.id(), local, cipher, inbound, ring,
 				DatagramEndpoint.open(this.port, loop, local, inbound),
-				StreamEndpoint.open(this.port, loop, local, this.config, inbound,
-						new StreamHandshakes(this.keys, random, rejected, (ring != null) ? ring.tls() : null)));
-		host.log().listening(SocketAddresses.of(this.addresses.bound(), this.port.port()), this.config);
+				StreamEndpoint.open(this.port, loop, local, this.config, inbound, new StreamHandshakes(this.keys,
+						random, rejected, this.change, (ring != null) ? ring.tls() : null)));
+		host.log().listening(SocketAddresses.of(this.port.host(), this.port.port()), this.config);
+		this.addresses.start(host.onMoved());
 	}
 
 	private Sockets sockets() {
@@ -118,6 +125,11 @@ final class NettyEndpoint implements Transport.Endpoint {
 	}
 
 	@Override
+	public void disconnect(Address to) {
+		sockets().streams.disconnect(to);
+	}
+
+	@Override
 	public void flush() {
 		sockets().datagrams.flush();
 		sockets().streams.flush();
@@ -126,6 +138,7 @@ final class NettyEndpoint implements Transport.Endpoint {
 	@Override
 	public Future<?> close() {
 		Sockets open = this.sockets;
+		this.addresses.stop();
 		CompletableFuture<Void> free = new CompletableFuture<>();
 		if (open != null && open.ring != null) {
 			open.ring.close();

@@ -1,6 +1,5 @@
 package io.gossip.internal.transport;
 
-import java.net.InetAddress;
 import java.util.function.Supplier;
 
 import javax.net.ssl.SSLContext;
@@ -9,7 +8,6 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.internal.runtime.Transport;
 import io.gossip.internal.security.CertificateSource;
-import io.gossip.internal.seeds.OwnAddresses;
 
 /** The production {@link Transport}: UDP and TCP on one port number. */
 public final class NettyTransport implements Transport {
@@ -26,12 +24,10 @@ public final class NettyTransport implements Transport {
 			throw new IllegalStateException("The node cannot start, because its event loop group is shut down");
 		}
 		CertificateSource certificate = config.sslContext().map((source) -> certificate(source, config)).orElse(null);
-		InetAddress host = HostAddresses.toBind(config);
-		BoundPort port = BoundPort.bind(host, config);
+		BoundPort port = BoundPort.bind(HostAddresses.toBind(config), config);
 		try {
-			OwnAddresses own = new OwnAddresses(host, port.port(),
-					HostAddresses.toAdvertise(config, host, port.port()));
-			return new NettyEndpoint(config, this.scheduler, port, own, certificate);
+			return new NettyEndpoint(config, this.scheduler, port, new AddressWatch(config, this.scheduler, port),
+					certificate);
 		}
 		catch (RuntimeException | Error ex) {
 			port.close();

@@ -22,6 +22,11 @@ import org.jspecify.annotations.Nullable;
  * cluster with a shared key, both sides first agree on a key (the handshake). Nodes with
  * certificates begin with a TLS handshake instead. Until the stream can be used, frames
  * wait in the order in which they were sent.
+ *
+ * <p>
+ * A write succeeds even if a middlebox has forgotten the stream, so only received bytes
+ * prove that it is alive. A side that has received frames and has nothing to send
+ * therefore acknowledges them with an empty frame.
  */
 final class StreamConnection extends ChannelInboundHandlerAdapter {
 
@@ -44,6 +49,11 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 	private int unsentBytes;
 
 	private long lastUsedNanos;
+
+	/** The number of sweeps since the first frame that nothing has followed, or -1. */
+	private int unacknowledgedSweeps = -1;
+
+	private boolean owesAcknowledgement;
 
 	/** Whether the peer opened the stream. */
 	private final boolean isInbound;
@@ -126,6 +136,40 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 		return this.isInbound;
 	}
 
+	/** Returns whether the handshake has ended, so that frames are sent at once. */
+	boolean isEstablished() {
+		return this.connected;
+	}
+
+	/**
+	 * Acknowledges what has arrived since the last sweep.
+	 * @return for how many sweeps the peer has owed an acknowledgement. Unlike a
+	 * duration, that does not grow while this process is paused.
+	 */
+	int sweep() {
+		if (this.owesAcknowledgement) {
+			this.owesAcknowledgement = false;
+			writeEmptyFrames(1);
+		}
+		return (this.unacknowledgedSweeps < 0) ? 0 : ++this.unacknowledgedSweeps;
+	}
+
+	/**
+	 * Shows a peer whose handshake this node cannot read that there is a node here. A
+	 * proxy with nothing behind it just hangs up. Two frames are sent, because a TLS
+	 * client waits for five bytes.
+	 */
+	void decline() {
+		writeEmptyFrames(2);
+	}
+
+	private void writeEmptyFrames(int count) {
+		if (this.channel != null) {
+			ChannelFuture unused = this.channel
+				.writeAndFlush(Unpooled.wrappedBuffer(new byte[count * FrameAssembler.LENGTH_BYTES]));
+		}
+	}
+
 	boolean isClosed() {
 		return this.closed;
 	}
@@ -159,13 +203,17 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 
 	/** Ends the stream because its TLS handshake has failed. */
 	void refused(RejectedPeers.Problem problem, Throwable cause) {
-		// Anybody can open a stream and then not continue, so this is not logged.
-		if (problem == RejectedPeers.Problem.NO_HANDSHAKE && this.isInbound) {
-			this.endpoint.ended(this, false);
-		}
-		else if (!this.closed) {
+		if (!this.closed) {
 			this.endpoint.refused(this, problem, cause);
 		}
+	}
+
+	/**
+	 * Ends the stream because the peer has abandoned the TLS handshake. That says nothing
+	 * about its certificate: a proxy does the same if nothing runs behind it.
+	 */
+	void hungUp() {
+		this.endpoint.ended(this, !this.isInbound);
 	}
 
 	/**
@@ -187,14 +235,6 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 		if (this.channel != null && hello != null) {
 			ChannelFuture unused = this.channel.writeAndFlush(Unpooled.wrappedBuffer(hello));
 		}
-	}
-
-	/**
-	 * Returns whether this node opened the stream and has sent its hello, but the peer
-	 * has sent nothing yet.
-	 */
-	boolean isUnanswered() {
-		return !this.isInbound && !this.connected && this.handshake.own() != null && this.handshake.isUnheard();
 	}
 
 	/** Moves the waiting frames to another stream, and closes this one. */
@@ -222,6 +262,8 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 			frame.lose();
 			return;
 		}
+		this.owesAcknowledgement = false;
+		this.unacknowledgedSweeps = Math.max(this.unacknowledgedSweeps, 0);
 		int bytes = frame.bytes.readableBytes();
 		StreamSeal seal = this.handshake.seal();
 		if (seal != null) {
@@ -277,6 +319,7 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 	@Override
 	public void channelRead(ChannelHandlerContext context, Object message) {
 		ByteBuf bytes = (ByteBuf) message;
+		this.unacknowledgedSweeps = -1;
 		try {
 			if (!this.closed && (this.connected || isGreeted(bytes))
 					&& !this.assembler.feed(bytes, this.endpoint.receiveScratch(), this::onFrame)) {
@@ -297,10 +340,7 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 			sayHello();
 		}
 		switch (progress) {
-			case AGREED, OPEN -> {
-				this.endpoint.agreed(this.handshake);
-				greeted();
-			}
+			case AGREED, OPEN -> greeted();
 			case NOT_ENCRYPTED, UNKNOWN_KEY -> this.endpoint.refused(this, this.handshake, progress);
 			default -> {
 				// The rest of the hello is still on its way.
@@ -333,8 +373,9 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 			this.endpoint.introduced(this);
 		}
 		this.isLastOutbound = false;
+		this.owesAcknowledgement = true;
 		this.lastUsedNanos = this.endpoint.nowNanos();
-		this.endpoint.received(this, buffer, offset, length);
+		this.endpoint.received(this, this.handshake, buffer, offset, length);
 		return !this.closed;
 	}
 

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 
@@ -15,6 +16,7 @@ import io.gossip.Address;
 import io.gossip.GossipException;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.runtime.Failures;
@@ -27,9 +29,12 @@ import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelConfig;
 import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.ConnectTimeoutException;
@@ -80,6 +85,9 @@ public final class StreamEndpoint {
 	 * connecting fails later, the kernel of this host gave up waiting for an answer.
 	 */
 	private static final long REFUSAL_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
+	/** The longest time between two sweeps, and thus until a frame is acknowledged. */
+	private static final long SWEEP_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
 
 	private final EventLoop loop;
 
@@ -136,7 +144,13 @@ public final class StreamEndpoint {
 	public static StreamEndpoint open(BoundPort port, EventLoop loop, LoopLocal local, GossipConfig transport,
 			Inbound inbound, StreamHandshakes handshakes, ChannelFactory<? extends SocketChannel> sockets) {
 		StreamEndpoint endpoint = new StreamEndpoint(loop, local, transport, inbound, handshakes, sockets);
+		if (!port.host().isAnyLocalAddress()) {
+			// Firewalls admit the address that the node was told to use, not others of
+			// its host.
+			endpoint.connector.localAddress(port.host(), 0);
+		}
 		ChannelFuture registered = new ServerBootstrap().group(loop, loop)
+			.handler(endpoint.new AcceptFailures())
 			.channelFactory(() -> new NioServerSocketChannel(port.streams()))
 			.childOption(ChannelOption.TCP_NODELAY, true)
 			.childHandler(new ChannelInitializer<SocketChannel>() {
@@ -243,6 +257,15 @@ public final class StreamEndpoint {
 		this.unflushed.add(connection);
 	}
 
+	/** Closes the established stream to an address, after sending what it can. */
+	void disconnect(Address to) {
+		StreamConnection connection = this.connections.get(to);
+		if (connection != null && connection.isEstablished()) {
+			connection.flush();
+			remove(connection);
+		}
+	}
+
 	private StreamConnection connect(Address to, StreamHandshake handshake) {
 		StreamConnection connection = add(to, false, handshake);
 		long startedNanos = nowNanos();
@@ -280,7 +303,7 @@ public final class StreamEndpoint {
 			remove(connection);
 			UnreachableReason reason = reason(connecting.cause(), nowNanos() - startedNanos);
 			if (reason == UnreachableReason.OVERLOAD) {
-				this.inbound.onDropped(DropReason.CONNECTIONS_LIMIT);
+				this.inbound.onDropped(DropReason.NO_FILE_DESCRIPTOR);
 			}
 			this.inbound.onUnreachable(connection.remote(), reason);
 		}
@@ -348,12 +371,6 @@ public final class StreamEndpoint {
 		if (connection.isClosed()) {
 			return;
 		}
-		// The peer may have no key yet. Open the stream again, without a hello.
-		if (connection.isUnanswered() && this.handshakes.retriesOpen(connection.remote())) {
-			this.connections.remove(connection.remote(), connection);
-			connection.replaceBy(connect(connection.remote(), this.handshakes.beginOpen()));
-			return;
-		}
 		int lost = remove(connection);
 		// If the stream was idle for long, the peer has closed it because nobody uses it.
 		// Otherwise, the peer has stopped or made room for others, and may not have read
@@ -367,14 +384,9 @@ public final class StreamEndpoint {
 
 	/** Closes a stream on which the peer sent invalid data instead of frames. */
 	void unintelligible(StreamConnection connection) {
+		connection.decline();
 		remove(connection);
 		this.inbound.onDropped(DropReason.OVERSIZE);
-	}
-
-	void agreed(StreamHandshake handshake) {
-		if (handshake.seal() != null) {
-			this.handshakes.agreed();
-		}
 	}
 
 	/**
@@ -382,6 +394,15 @@ public final class StreamEndpoint {
 	 * fail as well, so frames to this peer count as undeliverable.
 	 */
 	void refused(StreamConnection connection, StreamHandshake handshake, Progress progress) {
+		if (progress == Progress.NOT_ENCRYPTED && connection.isInbound()) {
+			connection.decline();
+		}
+		else if (progress == Progress.NOT_ENCRYPTED && this.handshakes.acceptsPlaintext()) {
+			// The peer has no key yet. Open the stream again, without a hello.
+			this.connections.remove(connection.remote(), connection);
+			connection.replaceBy(connect(connection.remote(), this.handshakes.beginOpen()));
+			return;
+		}
 		remove(connection);
 		this.inbound
 			.onDropped(this.handshakes.refuse(connection.remote(), handshake, progress, !connection.isInbound()));
@@ -396,10 +417,7 @@ public final class StreamEndpoint {
 		this.inbound.onDropped(DropReason.NOT_TRUSTED);
 		this.handshakes.refuse(connection.remote(), problem, cause, !connection.isInbound());
 		if (!connection.isInbound()) {
-			// A peer that only closes the stream may have too many of them. BROKEN tells
-			// the engine that another try can succeed.
-			this.inbound.onUnreachable(connection.remote(), (problem == RejectedPeers.Problem.NO_HANDSHAKE)
-					? UnreachableReason.BROKEN : UnreachableReason.TIMEOUT);
+			this.inbound.onUnreachable(connection.remote(), UnreachableReason.TIMEOUT);
 		}
 	}
 
@@ -420,7 +438,8 @@ public final class StreamEndpoint {
 		this.handshakes.forged(connection.remote());
 	}
 
-	void received(StreamConnection connection, byte[] buffer, int offset, int length) {
+	void received(StreamConnection connection, StreamHandshake handshake, byte[] buffer, int offset, int length) {
+		this.handshakes.received(handshake, buffer, offset, length);
 		this.inbound.onFrame(connection.remote(), buffer, offset, length);
 	}
 
@@ -457,21 +476,28 @@ public final class StreamEndpoint {
 	}
 
 	private void scheduleSweep() {
-		long pause = Math.max(TimeUnit.MILLISECONDS.toNanos(20),
-				this.transport.get(AdvancedSettings.IDLE_TIMEOUT).toNanos() / 4);
-		this.nextSweep = this.loop.schedule(this::sweep, pause, TimeUnit.NANOSECONDS);
+		this.nextSweep = this.loop.schedule(this::sweep, sweepNanos(), TimeUnit.NANOSECONDS);
 	}
 
+	private long sweepNanos() {
+		return Math.min(this.transport.get(AdvancedSettings.IDLE_TIMEOUT).toNanos() / 4, SWEEP_NANOS_MAX);
+	}
+
+	/** Sends acknowledgements, and closes the streams that are idle or dead. */
 	private void sweep() {
 		long now = nowNanos();
-		List<StreamConnection> idle = new ArrayList<>();
-		for (StreamConnection connection : this.connections.values()) {
-			if (connection.idleNanos(now) > this.transport.get(AdvancedSettings.IDLE_TIMEOUT).toNanos()) {
-				idle.add(connection);
+		long idleNanos = this.transport.get(AdvancedSettings.IDLE_TIMEOUT).toNanos();
+		// An answer may take as long as opening a stream, and the peer may be paused.
+		long patienceNanos = SWEEP_NANOS_MAX + this.transport.get(AdvancedSettings.CONNECT_TIMEOUT).toNanos()
+				+ Math.min(this.transport.get(Settings.TOLERATED_PAUSE).toNanos(), idleNanos);
+		for (StreamConnection connection : List.copyOf(this.connections.values())) {
+			if (connection.isClosed()) {
+				continue;
 			}
-		}
-		for (StreamConnection connection : idle) {
-			if (remove(connection) > 0) {
+			if (connection.sweep() * sweepNanos() >= patienceNanos) {
+				ended(connection, true);
+			}
+			else if (connection.idleNanos(now) > idleNanos && remove(connection) > 0) {
 				this.inbound.onUnreachable(connection.remote(), UnreachableReason.TIMEOUT);
 			}
 		}
@@ -499,6 +525,18 @@ public final class StreamEndpoint {
 		for (StreamConnection connection : List.copyOf(this.connections.values())) {
 			remove(connection);
 		}
+	}
+
+	/** Pauses accepting while the process has no file descriptor, instead of spinning. */
+	private final class AcceptFailures extends ChannelInboundHandlerAdapter {
+
+		@Override
+		public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+			StreamEndpoint.this.inbound.onDropped(DropReason.NO_FILE_DESCRIPTOR);
+			ChannelConfig config = context.channel().config().setAutoRead(false);
+			Future<?> unused = context.executor().schedule(() -> config.setAutoRead(true), 1, TimeUnit.SECONDS);
+		}
+
 	}
 
 }

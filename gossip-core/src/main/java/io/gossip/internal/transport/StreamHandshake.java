@@ -77,9 +77,9 @@ final class StreamHandshake {
 		return StreamHello.keyIds(this.others);
 	}
 
-	/** Returns whether the other side has sent nothing yet. */
-	boolean isUnheard() {
-		return this.othersLength == 0;
+	/** Returns whether the other side has the first key of this node. */
+	boolean hasFirstKey() {
+		return this.seal != null && othersKeyIds().contains(this.keys.all().get(0).id());
 	}
 
 	/** Reads bytes of the other side's hello. Bytes after it remain in the buffer. */

@@ -3,12 +3,13 @@ package io.gossip.internal.transport;
 import java.util.random.RandomGenerator;
 
 import io.gossip.Address;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.crypto.StreamSeal;
+import io.gossip.internal.security.KeyChange;
 import io.gossip.internal.security.NodeKeys;
 import io.gossip.internal.security.PeerIdentity;
 import io.gossip.internal.security.RejectedPeers;
 import io.gossip.internal.transport.StreamHandshake.Progress;
-import io.gossip.diagnostics.DropReason;
-import io.gossip.internal.crypto.StreamSeal;
 import io.netty.channel.Channel;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +26,8 @@ public final class StreamHandshakes {
 
 	private final RejectedPeers log;
 
+	private final KeyChange change;
+
 	private final @Nullable TlsStreams certificates;
 
 	/**
@@ -32,14 +35,16 @@ public final class StreamHandshakes {
 	 * @param keys the keys of this node
 	 * @param random a secure source of random bytes
 	 * @param log describes the peers whose keys or certificates do not match
+	 * @param change records which members have the first key
 	 * @param certificates begins each stream with a TLS handshake, null if this node has
 	 * no certificate
 	 */
-	public StreamHandshakes(NodeKeys keys, RandomGenerator random, RejectedPeers log,
+	public StreamHandshakes(NodeKeys keys, RandomGenerator random, RejectedPeers log, KeyChange change,
 			@Nullable TlsStreams certificates) {
 		this.keys = keys;
 		this.random = random;
 		this.log = log;
+		this.change = change;
 		this.certificates = certificates;
 	}
 
@@ -58,9 +63,8 @@ public final class StreamHandshakes {
 	}
 
 	/**
-	 * Begins the handshake of a second stream to a peer. The peer has closed the first
-	 * one after the hello of this node, so it may have no key. This node sends no hello
-	 * this time.
+	 * Begins the handshake of a second stream to a peer. The peer has declined the hello
+	 * of the first one, because it has no key. This node sends no hello this time.
 	 */
 	StreamHandshake beginOpen() {
 		return new StreamHandshake(this.keys, this.random, true, false);
@@ -75,21 +79,16 @@ public final class StreamHandshakes {
 		return this.keys.isSealed() ? StreamSeal.OVERHEAD_BYTES : 0;
 	}
 
-	void agreed() {
-		this.log.agreed();
+	/** Returns whether this node also speaks to peers that have no key. */
+	boolean acceptsPlaintext() {
+		return this.keys.acceptsPlaintext();
 	}
 
-	/**
-	 * Handles a peer that has closed a stream after the hello of this node. The peer may
-	 * have no key. If this node also speaks to peers without a key, it tries again
-	 * without a hello.
-	 * @return whether to open the stream again without a hello
-	 */
-	boolean retriesOpen(Address peer) {
-		if (!this.keys.acceptsPlaintext()) {
-			this.log.hungUp(peer);
+	/** Follows a key rotation among members whose datagrams do not pass. */
+	void received(StreamHandshake handshake, byte[] buffer, int offset, int length) {
+		if (this.keys.isChanging() && handshake.hasFirstKey()) {
+			this.change.onHeard(buffer, offset, length);
 		}
-		return this.keys.acceptsPlaintext();
 	}
 
 	/** Logs a peer whose handshake has failed, and returns the reason for the metrics. */
@@ -98,7 +97,7 @@ public final class StreamHandshakes {
 			this.log.unknownKey(peer, handshake.othersKeyIds(), isAsked);
 			return DropReason.UNKNOWN_KEY;
 		}
-		this.log.notSealed(peer);
+		this.log.notSealed(peer, isAsked);
 		return DropReason.NOT_ENCRYPTED;
 	}
 

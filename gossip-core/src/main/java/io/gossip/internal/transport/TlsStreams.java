@@ -1,6 +1,6 @@
 package io.gossip.internal.transport;
 
-import java.nio.channels.ClosedChannelException;
+import java.io.IOException;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
 import java.util.concurrent.Executor;
@@ -70,6 +70,9 @@ public final class TlsStreams {
 				Certificate[] chain = this.tls.engine().getSession().getPeerCertificates();
 				this.connection.identified(PeerIdentity.of((X509Certificate) chain[0], TlsStreams.this.cluster));
 			}
+			else if (event instanceof SslHandshakeCompletionEvent end && isHangUp(end.cause())) {
+				this.connection.hungUp();
+			}
 			else if (event instanceof SslHandshakeCompletionEvent end) {
 				this.connection.refused(problem(end.cause()), end.cause());
 			}
@@ -91,12 +94,14 @@ public final class TlsStreams {
 
 	}
 
+	private static boolean isHangUp(Throwable cause) {
+		return cause instanceof SslHandshakeTimeoutException
+				|| (cause instanceof IOException && !(cause instanceof SSLException));
+	}
+
 	private static RejectedPeers.Problem problem(Throwable cause) {
 		if (cause instanceof NotSslRecordException) {
 			return RejectedPeers.Problem.NO_CERTIFICATE;
-		}
-		if (cause instanceof ClosedChannelException || cause instanceof SslHandshakeTimeoutException) {
-			return RejectedPeers.Problem.NO_HANDSHAKE;
 		}
 		boolean isTold = cause.getMessage() != null && cause.getMessage().contains("fatal alert");
 		return isTold ? RejectedPeers.Problem.NOT_TRUSTED_THERE : RejectedPeers.Problem.NOT_TRUSTED_HERE;

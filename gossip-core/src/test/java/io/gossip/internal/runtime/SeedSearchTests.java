@@ -51,7 +51,7 @@ class SeedSearchTests {
 			this.lookups++;
 			this.meanwhile.run();
 			return this.seeds;
-		}, SeedSearchTests::addressesOf, new DnsServices(DnsServices.HOST_SERVERS), TestNodes.NO_OWN_ADDRESSES);
+		}, SeedSearchTests::addressesOf, new DnsServices(DnsServices.HOST_SERVERS), () -> TestNodes.NO_OWN_ADDRESSES);
 		Scheduler scheduler = this.time.newScheduler();
 		NodeLog log = new NodeLog("node", "cluster", TestNodes.NO_OWN_ADDRESSES.advertised(),
 				new NodeWarnings(scheduler::nanoTime), scheduler::nanoTime);
@@ -67,7 +67,8 @@ class SeedSearchTests {
 			}
 
 			@Override
-			public void ping(Address seed) {
+			public void confirm(List<Address> addresses) {
+				join(addresses);
 			}
 
 			@Override
@@ -84,7 +85,9 @@ class SeedSearchTests {
 		if (NOT_FOUND.startsWith(host)) {
 			throw new UnknownHostException(host);
 		}
-		return InetAddress.getAllByName(host);
+		return host.equals("headless")
+				? new InetAddress[] { InetAddress.getByName("10.0.0.7"), InetAddress.getByName("10.0.0.8") }
+				: InetAddress.getAllByName(host);
 	}
 
 	private static Address seed(int port) {
@@ -96,26 +99,50 @@ class SeedSearchTests {
 		this.time.runDue();
 	}
 
-	/** A node that has not joined may nevertheless know other members. */
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void theSeedsAreLookedUpBeforeEveryJoinAttempt(boolean alone) {
+	void aChangeJustAfterTheStartIsSeenWithinASecond(boolean alone) {
 		this.isAlone = alone;
-		this.seeds = List.of("127.0.0.1:1", "127.0.0.1:2");
 		start();
 		this.seeds = List.of("127.0.0.1:3");
-		this.search.onJoinAttempt(Duration.ofSeconds(1).toNanos());
-		this.time.run(Duration.ofMillis(999));
-		assertThat(this.joins).containsExactly(List.of(seed(1), seed(2)), List.of(seed(3)));
+		this.time.run(Duration.ofSeconds(1));
+		assertThat(this.joins).containsExactly(List.of(seed(1)), List.of(seed(3)));
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "true, 12", "false, 2" })
-	void aNodeThatIsAloneLooksUpItsSeedsMoreOften(boolean alone, int repetitions) {
+	@CsvSource({ "true, 127.0.0.1, 40", "false, 127.0.0.1, 12", "false, 10.0.0.7, 2" })
+	void laterLookupsAreRarerInCompanyAndRarestIfAllSeedsAreMembers(boolean alone, String seed, int repetitions) {
 		this.isAlone = alone;
+		this.seeds = List.of(seed);
 		start();
-		this.time.run(PAUSE.multipliedBy(12));
-		assertThat(this.lookups).isEqualTo(1 + repetitions);
+		this.time.run(Duration.ofMinutes(2));
+		this.lookups = 0;
+		this.time.run(Duration.ofMinutes(2));
+		assertThat(this.lookups).isEqualTo(repetitions);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "headless, false", "10.0.0.8, true" })
+	void theAddressOfAMemberThatHasGoneIsDroppedIfItsNameStillLeadsToTheCluster(String seed, boolean isKept) {
+		Address gone = Address.parse("10.0.0.8:7946");
+		this.isAlone = false;
+		this.seeds = List.of(seed);
+		start();
+		this.joins.clear();
+		this.search.onMemberGone(gone);
+		this.time.run(Duration.ofMinutes(2));
+		assertThat(this.joins).isNotEmpty().allMatch((addresses) -> addresses.contains(gone) == isKept);
+		this.time.run(PAUSE.multipliedBy(2));
+		assertThat(this.joins.get(this.joins.size() - 1)).contains(gone);
+	}
+
+	@Test
+	void aNodeThatLosesItsLastMemberJoinsOnlyThroughAFreshLookup() {
+		start();
+		this.seeds = List.of("127.0.0.1:3");
+		this.search.onMemberGone(seed(2));
+		this.time.runDue();
+		assertThat(this.joins).containsExactly(List.of(seed(1)), List.of(EngineDriver.NOWHERE), List.of(seed(3)));
 	}
 
 	@Test
@@ -123,17 +150,15 @@ class SeedSearchTests {
 		start();
 		this.seeds = List.of();
 		this.time.run(PAUSE);
-		assertThat(this.joins).containsExactly(List.of(seed(1)), List.of());
+		assertThat(this.joins).startsWith(List.of(seed(1))).endsWith(List.of());
 	}
 
 	@Test
-	void aListThatDoesNotResolveRemovesNoSeeds() {
+	void seedsThatDoNotResolveAreNeitherContactedNorTakenForNoSeeds() {
 		start();
 		this.seeds = List.of(NOT_FOUND);
-		this.time.run(PAUSE);
-		this.seeds = List.of("127.0.0.1:3", NOT_FOUND);
-		this.time.run(PAUSE);
-		assertThat(this.joins).containsExactly(List.of(seed(1)), List.of(seed(3)));
+		this.time.run(Duration.ofSeconds(1));
+		assertThat(this.joins).containsExactly(List.of(seed(1)), List.of(EngineDriver.NOWHERE));
 	}
 
 	@Test
@@ -148,13 +173,12 @@ class SeedSearchTests {
 	void noLookupBeginsWhileAnotherOneBlocks() {
 		this.meanwhile = () -> {
 			for (int i = 0; i < 100; i++) {
-				this.search.onJoinAttempt(0);
+				this.search.onMemberGone(seed(1));
 				this.time.runDue();
 			}
 		};
 		start();
 		assertThat(this.lookups).isOne();
-		assertThat(this.joins).hasSize(1);
 	}
 
 	@Test
@@ -162,7 +186,6 @@ class SeedSearchTests {
 		this.meanwhile = this.search::end;
 		start();
 		assertThat(Thread.interrupted()).isTrue();
-		this.search.onJoinAttempt(0);
 		this.time.run(PAUSE.multipliedBy(12));
 		assertThat(this.lookups).isOne();
 		assertThat(this.joins).isEmpty();

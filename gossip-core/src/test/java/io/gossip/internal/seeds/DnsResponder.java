@@ -7,14 +7,17 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A DNS server on loopback that answers questions for the SRV records it was given. */
+/** A DNS server on loopback that answers questions for the records it was given. */
 public final class DnsResponder implements AutoCloseable {
+
+	private static final int A = 1;
 
 	private static final int SRV = 33;
 
@@ -24,6 +27,9 @@ public final class DnsResponder implements AutoCloseable {
 
 	/** The SRV records by name, in lower case and with a dot at the end. */
 	public final Map<String, List<Srv>> records = new ConcurrentHashMap<>();
+
+	/** The last octet of the address in 10.0.0.0/24 of each name. */
+	public final Map<String, Integer> hosts = new ConcurrentHashMap<>();
 
 	public final AtomicInteger questions = new AtomicInteger();
 
@@ -75,15 +81,21 @@ public final class DnsResponder implements AutoCloseable {
 		int type = question[at + 1] << 8 | question[at + 2];
 		int end = at + 5;
 		List<Srv> known = this.records.get(name.toString().toLowerCase(Locale.ROOT));
+		Integer host = this.hosts.get(name.toString());
+		boolean hasAddress = host != null && type == A;
 		List<Srv> answers = (known != null && type == SRV) ? known : List.of();
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream(length);
 		DataOutputStream out = new DataOutputStream(bytes);
 		out.write(question, 0, 2);
-		out.writeShort(ANSWER | ((known == null) ? NO_SUCH_NAME : 0));
+		out.writeShort(ANSWER | ((known == null && host == null) ? NO_SUCH_NAME : 0));
 		out.writeShort(1);
-		out.writeShort(answers.size());
+		out.writeShort(hasAddress ? 1 : answers.size());
 		out.writeInt(0);
 		out.write(question, 12, end - 12);
+		if (hasAddress) {
+			out.write(HexFormat.of().parseHex("c00c" + "00010001" + "0000003c" + "0004" + "0a0000"));
+			out.write(host);
+		}
 		for (Srv srv : answers) {
 			out.writeShort(0xc00c);
 			out.writeShort(SRV);

@@ -45,7 +45,7 @@ class FailingSeedsTests {
 	private final Map<String, List<SeedAddress>> services = new HashMap<>();
 
 	private final SeedResolver resolver = new SeedResolver(this::provide, this::addresses, this::services,
-			TestNodes.NO_OWN_ADDRESSES);
+			() -> TestNodes.NO_OWN_ADDRESSES);
 
 	private List<String> provide() {
 		if (this.problem != null) {
@@ -83,57 +83,22 @@ class FailingSeedsTests {
 	}
 
 	@Test
-	void aHostThatTemporarilyDoesNotResolveKeepsItsAddress() {
+	void aHostThatDoesNotResolveHasNoAddressMeanwhile() {
 		this.seeds = List.of("typo:81", "good1:81", "good2:81");
 		assertThat(found()).containsExactly(FIRST, SECOND);
 		this.hosts.remove("good2");
-		for (int i = 0; i < 3; i++) {
-			assertThat(found()).as("however often it fails").containsExactly(FIRST, SECOND);
-		}
+		assertThat(found()).containsExactly(FIRST);
 		this.hosts.put("good2", 9);
-		assertThat(found()).as("it is found again").containsExactly(FIRST, MOVED);
+		assertThat(found()).containsExactly(FIRST, MOVED);
 	}
 
 	@Test
-	void aHostThatMovedLosesItsOldAddressEvenIfAnotherHostFails() {
-		this.seeds = List.of("good1:81", "good2:81");
-		assertThat(found()).containsExactly(FIRST, SECOND);
-		this.hosts.remove("good2");
-		this.hosts.put("good1", 9);
-		assertThat(found()).containsExactly(MOVED, SECOND);
-	}
-
-	@Test
-	void aRemovedSeedIsForgottenEvenIfAnotherSeedFails() {
-		this.seeds = List.of("good1:81", "good2:81");
-		assertThat(found()).containsExactly(FIRST, SECOND);
-		this.seeds = List.of("typo:81", "good2:81");
-		assertThat(found()).containsExactly(SECOND);
-		this.hosts.remove("good1");
-		this.seeds = List.of("good1:81", "good2:81");
-		assertThat(found()).as("the address of a removed seed is forgotten").containsExactly(SECOND);
-	}
-
-	@Test
-	void theLastResultOfANameIsKeptWhileItIsLookedUp() {
-		LastFound<String> found = new LastFound<>();
-		found.found("host", List.of("new"));
-		assertThat(found.notFound("host")).containsExactly("new");
-		found.next();
-		assertThat(found.notFound("host")).containsExactly("new");
-		found.next();
-		found.next();
-		assertThat(found.notFound("host")).as("there was a lookup without this name").isEmpty();
-	}
-
-	@Test
-	void aServiceThatTemporarilyFailsKeepsItsHosts() {
+	void aServiceThatDoesNotResolveHasNoHostsMeanwhile() {
 		this.seeds = List.of("srv:_g._udp.example.org");
 		this.services.put("_g._udp.example.org", List.of(new SeedAddress("good1", 81), new SeedAddress("good2", 81)));
 		assertThat(found()).containsExactly(FIRST, SECOND);
 		this.services.clear();
-		this.hosts.put("good1", 9);
-		assertThat(found()).as("the addresses of its hosts are still looked up").containsExactly(MOVED, SECOND);
+		assertThat(found()).isEmpty();
 	}
 
 	@Test
@@ -150,12 +115,11 @@ class FailingSeedsTests {
 	}
 
 	@Test
-	void seedsAreKeptWhileTheResolverOfTheJvmThrows() {
+	void aResolverThatThrowsIsReported() {
 		this.seeds = List.of("good1:81", "good2:81");
 		assertThat(found()).containsExactly(FIRST, SECOND);
 		for (Throwable planted : List.of(new SecurityException("planted"), new NoClassDefFoundError("planted"))) {
 			this.resolverProblem = planted;
-			assertThat(found()).containsExactly(FIRST, SECOND);
 			assertThat(this.resolver.resolve().problems()).hasSize(2).allMatch((text) -> text.contains("planted"));
 		}
 	}
@@ -166,9 +130,8 @@ class FailingSeedsTests {
 		this.seeds = List.of("good1:81", "good2:81");
 		assertThat(found()).containsExactly(FIRST, SECOND);
 		this.problem = planted;
-		this.hosts.remove("good2");
 		assertThat(found()).containsExactly(FIRST, SECOND);
-		assertThat(this.resolver.resolve().problems()).hasSize(2);
+		assertThat(this.resolver.resolve().problems()).hasSize(1);
 	}
 
 }

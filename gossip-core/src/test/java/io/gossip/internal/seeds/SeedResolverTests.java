@@ -51,7 +51,7 @@ class SeedResolverTests {
 
 	private static SeedResolver resolver(SeedProvider provider) {
 		return new SeedResolver(provider, SeedResolverTests::lookup, SeedResolverTests::services,
-				TestNodes.NO_OWN_ADDRESSES);
+				() -> TestNodes.NO_OWN_ADDRESSES);
 
 	}
 
@@ -122,7 +122,7 @@ class SeedResolverTests {
 				(host) -> {
 					asked.add(host);
 					throw new UnknownHostException(host);
-				}, SeedResolverTests::services, TestNodes.NO_OWN_ADDRESSES);
+				}, SeedResolverTests::services, () -> TestNodes.NO_OWN_ADDRESSES);
 		Seeds seeds = resolver.resolve();
 		assertThat(asked).hasSize(SeedAnswer.LOOKUPS_MAX);
 		assertThat(seeds.problems()).hasSize(SeedAnswer.PROBLEMS_MAX + 1).endsWith("and 249 more");
@@ -151,7 +151,8 @@ class SeedResolverTests {
 	}
 
 	private static Seeds resolved(List<String> seeds, OwnAddresses own) {
-		return new SeedResolver(() -> seeds, SeedResolverTests::lookup, SeedResolverTests::services, own).resolve();
+		return new SeedResolver(() -> seeds, SeedResolverTests::lookup, SeedResolverTests::services, () -> own)
+			.resolve();
 	}
 
 }

@@ -238,13 +238,15 @@ class EncryptedClusterIT {
 	}
 
 	@Test
-	void aStreamWithoutTheKeyIsClosedWithoutAnAnswerAndTakesNobodysName() throws IOException {
+	void aStreamWithoutTheKeyIsDeclinedAndTakesNobodysName() throws IOException {
 		Member stranger = stranger("fourth");
 		byte[] join = forge(stranger, (packet) -> {
 			packet.join(1, false, 1, SnapshotShare.ANY);
 			packet.record(stranger, MemberState.ALIVE, 1, 5, 0, 0);
 		});
-		assertThat(answer(ByteBuffer.allocate(4 + join.length).putInt(join.length).put(join).array())).isEmpty();
+		assertThat(answer(ByteBuffer.allocate(4 + join.length).putInt(join.length).put(join).array()))
+			.as("two empty frames")
+			.isEqualTo(new byte[8]);
 		eventually("it is counted", () -> dropsOf(this.first, "not-encrypted") == 1);
 		byte[] handshake = this.relay.firstBytesTo(this.first);
 		assertThat(handshake).hasSizeGreaterThan(100);

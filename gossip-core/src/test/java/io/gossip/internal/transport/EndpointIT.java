@@ -25,6 +25,7 @@ import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.UnreachableReason;
+import io.gossip.internal.security.KeyChange;
 import io.gossip.internal.security.NodeKeys;
 import io.gossip.internal.security.RejectedPeers;
 import io.gossip.internal.support.SocketAddresses;
@@ -49,7 +50,7 @@ class EndpointIT {
 
 	private static final StreamHandshakes OPEN = new StreamHandshakes(NodeKeys.NONE, new SplittableRandom(1),
 			new RejectedPeers(NodeKeys.NONE, System::nanoTime, (sentence, isAsked) -> {
-			}), null);
+			}), new KeyChange(false, 2), null);
 
 	private final EventLoop loop = new SingleThreadIoEventLoop(null, TestNodes.daemons("endpoint-test"),
 			NioIoHandler.newFactory());
@@ -276,6 +277,26 @@ class EndpointIT {
 	}
 
 	@Test
+	void aStreamOnWhichNothingComesBackIsGivenUpAlthoughWritesSucceed() throws Exception {
+		Node node = node((transport) -> transport.set(Settings.TOLERATED_PAUSE, Duration.ZERO)
+			.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofHours(1)));
+		try (ServerSocket mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+			Address to = node.address.withPort(mute.getLocalPort());
+			sendFrame(node, to, bytes("x"));
+			eventually("it is reported", () -> node.inbound.unreachable.contains(to + " BROKEN"));
+		}
+	}
+
+	@Test
+	void framesWithoutAnAnswerAreAcknowledged() throws Exception {
+		Node node = node();
+		try (Socket sender = new Socket(InetAddress.getLoopbackAddress(), node.address.port())) {
+			sender.getOutputStream().write(new byte[] { 0, 0, 0, 1, 'x' });
+			assertThat(sender.getInputStream().readNBytes(4)).containsExactly(0, 0, 0, 0);
+		}
+	}
+
+	@Test
 	void anIdleStreamIsClosedByBothEnds() throws Exception {
 		Node first = node((transport) -> transport.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofMillis(100)));
 		Node second = node((transport) -> transport.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofMillis(100)));
@@ -359,7 +380,7 @@ class EndpointIT {
 			.withMessageContaining("cannot be reached");
 		eventually("it is reported", () -> !first.inbound.unreachable.isEmpty());
 		assertThat(first.inbound.unreachable).containsExactly(second.address + " OVERLOAD");
-		assertThat(first.inbound.drops).containsExactly(DropReason.CONNECTIONS_LIMIT);
+		assertThat(first.inbound.drops).containsExactly(DropReason.NO_FILE_DESCRIPTOR);
 		assertThat(onLoop(first.streams::unsentBytes)).isZero();
 		assertThat(onLoop(first.streams::openConnections)).isZero();
 		isExhausted.set(false);

@@ -48,7 +48,7 @@ class FrameAssemblerTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 0, -1, MAX + 1, Integer.MAX_VALUE, Integer.MIN_VALUE })
+	@ValueSource(ints = { -1, MAX + 1, Integer.MAX_VALUE, Integer.MIN_VALUE })
 	void aFrameOfInvalidLengthIsRefused(int length) {
 		assertThat(feed(Unpooled.buffer().writeInt(length).writeBytes(new byte[10]))).isFalse();
 		assertThat(this.frames).isEmpty();
@@ -70,6 +70,12 @@ class FrameAssemblerTests {
 			return false;
 		});
 		assertThat(isSound).isTrue();
+		assertThat(this.frames).hasSize(1);
+	}
+
+	@Test
+	void anEmptyFrameIsSkipped() {
+		assertThat(feed(Unpooled.buffer().writeInt(0).writeInt(1).writeByte('x').writeInt(0))).isTrue();
 		assertThat(this.frames).hasSize(1);
 	}
 

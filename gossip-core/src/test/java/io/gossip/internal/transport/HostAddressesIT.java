@@ -1,15 +1,18 @@
 package io.gossip.internal.transport;
 
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.List;
 
-import io.gossip.Address;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
 import io.gossip.internal.transport.HostAddresses.Candidate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -44,28 +47,31 @@ class HostAddressesIT {
 			.matches(InetAddress::isLoopbackAddress);
 	}
 
-	@Test
-	void aWildcardIsNeverAdvertised() {
-		for (String wildcard : List.of("0.0.0.0", "::")) {
-			Address advertised = HostAddresses.toAdvertise(GossipConfig.defaults(), ip(wildcard), 7946);
-			assertThat(advertised.isWildcard()).isFalse();
-			assertThat(advertised.port()).isEqualTo(7946);
-			assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(() -> HostAddresses.toAdvertise(
-					GossipConfig.builder().set(Settings.ADVERTISE_ADDRESS, wildcard).build(), ip("127.0.0.1"), 7946))
-				.withMessageContaining("transport.advertise-address");
-		}
+	private static InetAddress advertised(String setting, String bound) throws IOException {
+		return new HostAddresses(GossipConfig.builder().set(Settings.ADVERTISE_ADDRESS, setting).build(), ip(bound))
+			.toAdvertise(List.of(), null);
 	}
 
-	@Test
-	void theBoundAddressIsAdvertisedUnlessAnotherIsConfigured() {
-		assertThat(HostAddresses.toAdvertise(GossipConfig.defaults(), ip("127.0.0.1"), 81)).hasToString("127.0.0.1:81");
-		GossipConfig set = GossipConfig.builder()
-			.set(Settings.ADVERTISE_ADDRESS, "203.0.113.9")
-			.set(Settings.ADVERTISE_PORT, 99)
-			.build();
-		assertThat(HostAddresses.toAdvertise(set, ip("127.0.0.1"), 81)).hasToString("203.0.113.9:99");
-		GossipConfig named = GossipConfig.builder().set(Settings.ADVERTISE_ADDRESS, "localhost").build();
-		assertThat(HostAddresses.toAdvertise(named, ip("127.0.0.1"), 81).isLoopback()).isTrue();
+	@ParameterizedTest
+	@ValueSource(strings = { "0.0.0.0", "::" })
+	void aWildcardIsNeverAdvertised(String wildcard) throws IOException {
+		assertThat(advertised(null, wildcard).isAnyLocalAddress()).isFalse();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0.0.0.0, wildcard", "::, wildcard", "203.0.113.0/24, '127.0.0.1 on lo'", "10.0.0.0/33, valid subnet",
+			"eth0/8, valid subnet", "no-such-host.invalid, network interface" })
+	void anAddressThatCannotBeAdvertisedIsRejectedWithTheReason(String setting, String reason) {
+		assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(() -> advertised(setting, "127.0.0.1"))
+			.withMessageContaining("transport.advertise-address")
+			.withMessageContaining(reason);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ ", 127.0.0.2", "203.0.113.9, 203.0.113.9", "[2001:db8::1], 2001:db8::1", "localhost, 127.0.0.1",
+			"127.0.0.0/8, 127.0.0.1" })
+	void theBoundAddressIsAdvertisedUnlessAnotherIsConfigured(String setting, String expected) throws IOException {
+		assertThat(advertised(setting, "127.0.0.2")).isEqualTo(ip(expected));
 	}
 
 	@Test

@@ -6,6 +6,7 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Queue;
@@ -106,10 +107,11 @@ class NodeSocketsIT {
 
 	private static boolean isClosedByPeer(Socket socket) {
 		try {
-			return socket.getInputStream().read() == -1;
+			socket.getInputStream().readAllBytes();
+			return true;
 		}
 		catch (IOException ex) {
-			return true;
+			return !(ex instanceof SocketTimeoutException);
 		}
 	}
 

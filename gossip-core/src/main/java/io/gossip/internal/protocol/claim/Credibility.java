@@ -82,7 +82,7 @@ public final class Credibility {
 	 * Returns whether this node believes the incarnation, the content version and the
 	 * address in a record. It believes a very high version only if the member itself has
 	 * sent the record over a stream. The same applies to another address, because a
-	 * member never changes its address while it runs.
+	 * forged one would cut the member off.
 	 */
 	boolean believesContent(PacketHeader header, RecordCursor record, int slot) {
 		boolean isKnown = slot != MembershipTable.NO_SLOT;

@@ -144,7 +144,10 @@ public final class InboundClaims {
 		if (this.packet.isReferral) {
 			this.onReferral.accept(record.subject());
 		}
-		if (!changed && isKnown) {
+		if (changed && isKnown && this.table.isIn(slot) && this.table.isOfTwoStarts(slot)) {
+			onTwoStarts(record, slot);
+		}
+		else if (!changed && isKnown) {
 			onOutdatedRecord(header, record, slot);
 		}
 	}
@@ -175,6 +178,17 @@ public final class InboundClaims {
 				&& this.table.instance(slot) != record.instance();
 		return !isJoinOfKnown && this.credibility.believesFailure(header, slot, record.state(), record.incarnation(),
 				record.instance(), record.accuser());
+	}
+
+	/**
+	 * Handles a restarted member whose state has won, but whose content has lost to the
+	 * last update of its earlier instance. The table then has the old address, so only
+	 * the one in the record can reach the member and make it exceed that version.
+	 */
+	private void onTwoStarts(RecordCursor record, int slot) {
+		if (record.contentInstance() == this.table.instance(slot)) {
+			this.peers.sendHeld(this.packet.nowNanos, record.address(), slot);
+		}
 	}
 
 	private void onOutdatedRecord(PacketHeader header, RecordCursor record, int slot) {

@@ -151,6 +151,21 @@ public class SelfRecord {
 		}
 	}
 
+	/** Replaces the address and the name of a node that has not started. */
+	public void placeAt(Address address, String name) {
+		this.member = withContent(name, address, this.member.metadata());
+	}
+
+	/** Replaces the address of a running node, and spreads its record. */
+	public void moveTo(long nowNanos, Address address) {
+		placeAt(address, this.member.name());
+		this.versions.contentChanged();
+		contentChanged(nowNanos, this.member.metadata());
+		if (this.node.phase() == NodePhase.JOINED) {
+			announce(nowNanos);
+		}
+	}
+
 	public void updateMetadata(long nowNanos, SortedMap<String, String> metadata) {
 		this.versions.contentChanged();
 		contentChanged(nowNanos, metadata);
@@ -325,9 +340,12 @@ public class SelfRecord {
 	}
 
 	private Member withContent(SortedMap<String, String> metadata) {
-		return new MemberRecord(this.member.id(), this.member.instance(), this.member.name(), this.member.address(),
-				this.member.zone(), metadata, this.versions.contentVersion(), WireLimits.PROTOCOL_VERSION_MIN,
-				WireLimits.PROTOCOL_VERSION);
+		return withContent(this.member.name(), this.member.address(), metadata);
+	}
+
+	private Member withContent(String name, Address address, SortedMap<String, String> metadata) {
+		return new MemberRecord(this.member.id(), this.member.instance(), name, address, this.member.zone(), metadata,
+				this.versions.contentVersion(), WireLimits.PROTOCOL_VERSION_MIN, WireLimits.PROTOCOL_VERSION);
 	}
 
 }

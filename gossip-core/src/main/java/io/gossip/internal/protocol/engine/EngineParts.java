@@ -29,6 +29,7 @@ import io.gossip.internal.protocol.claim.SelfClaims;
 import io.gossip.internal.protocol.claim.SelfRecord;
 import io.gossip.internal.protocol.claim.StateClaims;
 import io.gossip.internal.protocol.gauges.SharedReadings;
+import io.gossip.internal.protocol.join.AddressChange;
 import io.gossip.internal.protocol.join.Healing;
 import io.gossip.internal.protocol.join.Isolation;
 import io.gossip.internal.protocol.join.JoinProtocol;
@@ -44,10 +45,12 @@ import io.gossip.internal.protocol.membership.Tombstones;
 import io.gossip.internal.protocol.membership.UnreachableZones;
 import io.gossip.internal.protocol.peer.RandomMembers;
 import io.gossip.internal.protocol.peer.RingNeighbours;
+import io.gossip.internal.protocol.probe.AddressCheck;
 import io.gossip.internal.protocol.probe.Backlog;
 import io.gossip.internal.protocol.probe.FailureDetector;
 import io.gossip.internal.protocol.probe.Heartbeats;
 import io.gossip.internal.protocol.probe.LocalHealth;
+import io.gossip.internal.protocol.probe.PathChecks;
 import io.gossip.internal.protocol.probe.ProbeActions;
 import io.gossip.internal.protocol.probe.ProbeHelper;
 import io.gossip.internal.protocol.probe.ProberPhases;
@@ -57,6 +60,7 @@ import io.gossip.internal.protocol.send.Dissemination;
 import io.gossip.internal.protocol.send.MemberMessages;
 import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.send.PeerExchange;
+import io.gossip.internal.protocol.send.Tunnels;
 import io.gossip.internal.protocol.send.Updates;
 import io.gossip.internal.protocol.sentinel.Sentinels;
 import io.gossip.internal.protocol.suspicion.AnnouncedPauses;
@@ -95,6 +99,8 @@ class EngineParts implements ProbeActions {
 
 	final Broadcasts broadcasts;
 
+	final Tunnels tunnels;
+
 	final Outbox outbox;
 
 	final LocalHealth health;
@@ -114,6 +120,10 @@ class EngineParts implements ProbeActions {
 	final ProbeHelper helper;
 
 	final Heartbeats heartbeats;
+
+	final PathChecks paths;
+
+	final AddressCheck addressCheck;
 
 	final Sync sync;
 
@@ -146,6 +156,8 @@ class EngineParts implements ProbeActions {
 	final SnapshotServer snapshots;
 
 	final LeaveProtocol leave;
+
+	final AddressChange move;
 
 	final Healing healing;
 
@@ -185,6 +197,7 @@ class EngineParts implements ProbeActions {
 		PacketEncoder encoder = new PacketEncoder(setup.scratch(), this.node.clusterId());
 		MemberMessages members = new MemberMessages(facts, encoder);
 		this.updates = new Updates(this.node, this.table, members, this.budgets);
+		this.tunnels = new Tunnels(this.table);
 		this.outbox = outbox(encoder, members);
 		this.broadcasts = new Broadcasts(this.node, this.outbox, this.budgets);
 		this.peers = new PeerExchange(this.node, facts, randomMembers, this.budgets, this.outbox, refutationSequence);
@@ -193,16 +206,17 @@ class EngineParts implements ProbeActions {
 		this.roundTrips = new RoundTripTimes(config.get(AdvancedSettings.PROBE_TIMEOUT).toNanos());
 		this.detector = new FailureDetector(config, this.table, randomMembers, rings, this.health, this.roundTrips,
 				probeSequence, this, setup.observer());
-		this.dissemination = new Dissemination(this.node, this.table, randomMembers, rings, this.updates, this.outbox,
-				this.detector::isSlow);
+		this.dissemination = dissemination(randomMembers, rings);
 		this.phases = new ProberPhases(config.get(Settings.PROBE_INTERVAL).toNanos());
 		this.helper = new ProbeHelper(this.node, this.table, this.detector, this.peers, this.outbox);
 		this.heartbeats = new Heartbeats(this.table, this.peers, ~refutationSequence);
+		this.paths = new PathChecks(this.node, this.table, this.tunnels, this.outbox, joinSequence);
+		this.addressCheck = addressCheck(randomMembers, zoneSequence);
 		this.sync = new Sync(this.node, facts, digest, this.budgets, this.outbox, setup.address());
 		this.syncs = syncs(randomMembers);
 		this.messages = new UserMessages(this.node, this.table, this.broadcasts, this.outbox, this::onViewHash);
 		this.sentinels = new Sentinels(this.node, this.table, setup.sentinels(), this.peers, this.messages);
-		this.values = new Values(this.node, setup.name(), this.budgets, this.outbox);
+		this.values = new Values(this.node, this::name, this.budgets, this.outbox);
 		this.valueSync = new ValueSync(this.node, this.table, this.values, this.outbox);
 		this.readings = new SharedReadings(this.table, this.outbox);
 		this.self = self(facts, setup);
@@ -226,11 +240,25 @@ class EngineParts implements ProbeActions {
 		this.zones = zones(facts, rings, held, guard, zoneTimer);
 
 		this.join = new JoinProtocol(this.node, this.table, randomMembers, this.self, this.outbox, joinSequence);
-		this.snapshots = new SnapshotServer(this.node, this.table, randomMembers, this.budgets, this.outbox, this.syncs,
-				this.valueSync::tellJoiner);
+		this.snapshots = snapshots(randomMembers);
 		this.leave = new LeaveProtocol(this.node, this.table, randomMembers, this.self, this.outbox);
-		this.healing = new Healing(this.node, this.table, this.join, this.peers);
+		this.move = new AddressChange(this.node, this.table, this.self, this.outbox, this.addressCheck);
+		this.healing = new Healing(this.node, facts, this.join, this.peers);
 		this.isolation = new Isolation(this.node, facts, this.states, this.peers, this.detector, this.join);
+	}
+
+	private Dissemination dissemination(RandomMembers randomMembers, RingNeighbours rings) {
+		return new Dissemination(this.node, this.table, randomMembers, rings, this.updates, this.outbox,
+				this.detector::isSlow);
+	}
+
+	private AddressCheck addressCheck(RandomMembers randomMembers, int firstSequence) {
+		return new AddressCheck(this.node, this.table, randomMembers, this.outbox, this.paths, firstSequence);
+	}
+
+	private SnapshotServer snapshots(RandomMembers randomMembers) {
+		return new SnapshotServer(this.node, this.table, randomMembers, this.budgets, this.outbox, this.syncs,
+				this.valueSync::tellJoiner);
 	}
 
 	private SyncSchedule syncs(RandomMembers randomMembers) {
@@ -285,7 +313,7 @@ class EngineParts implements ProbeActions {
 	 * check that the simulator detects it.
 	 */
 	Outbox outbox(PacketEncoder encoder, MemberMessages members) {
-		return new Outbox(this.node, this.table, this.updates, this.budgets, encoder, members);
+		return new Outbox(this.node, this.table, this.updates, this.budgets, encoder, members, this.tunnels);
 	}
 
 	/** Creates the record of this node. Tests override this method to plant a bug. */
@@ -324,6 +352,10 @@ class EngineParts implements ProbeActions {
 		this.detector.voidRounds();
 		this.zoneProbes.onStall();
 		this.stateClaims.extendSuspicions(stallNanos);
+	}
+
+	private String name() {
+		return this.self.member().name();
 	}
 
 	private void onMembersTimer(long nowNanos) {
@@ -372,6 +404,7 @@ class EngineParts implements ProbeActions {
 	@Override
 	public void onUnanswered(long nowNanos, int slot) {
 		this.zones.onUnanswered(nowNanos, slot);
+		this.paths.onUnanswered(slot);
 	}
 
 	@Override
@@ -401,7 +434,8 @@ class EngineParts implements ProbeActions {
 
 	@Override
 	public boolean trustsRefusals(int slot) {
-		return this.stateClaims.trustsRefusals(slot);
+		// The address of an earlier instance says nothing about the present one.
+		return !this.table.isOfTwoStarts(slot) && this.stateClaims.trustsRefusals(slot);
 	}
 
 }

@@ -107,7 +107,7 @@ public final class GossipEngine {
 	 */
 	public void join(long nowNanos, List<Address> seeds) {
 		try (Step unused = enter(nowNanos)) {
-			this.parts.join.seeds(seeds);
+			this.parts.join.seeds(nowNanos, seeds);
 			if (this.node.phase() == NodePhase.STOPPED) {
 				this.parts.self.enter(nowNanos);
 				this.parts.join.begin(nowNanos);
@@ -310,13 +310,55 @@ public final class GossipEngine {
 		}
 	}
 
-	/** Pings the address of a seed, at which a restarted member may be waiting alone. */
-	public void pingSeed(long nowNanos, Address seed) {
+	/**
+	 * Replaces the seeds by ones that have just been looked up, and pings those at which
+	 * no member is known. After the first call, the engine pings seeds only here.
+	 */
+	public void confirmSeeds(long nowNanos, List<Address> seeds) {
 		try (Step unused = enter(nowNanos)) {
-			if (this.node.phase() == NodePhase.JOINED) {
-				this.parts.peers.pingSeed(seed);
+			this.parts.join.seeds(nowNanos, seeds);
+			this.parts.healing.onSeedsConfirmed();
+		}
+	}
+
+	/**
+	 * Changes the advertised address.
+	 * @param name the new name, which counts only if the node has not started
+	 */
+	public void moveTo(long nowNanos, Address address, String name) {
+		try (Step unused = enter(nowNanos)) {
+			if (this.node.phase() == NodePhase.STOPPED) {
+				this.parts.self.placeAt(address, name);
+			}
+			else if (this.node.lifecycle().isTakingPart()) {
+				this.parts.move.to(nowNanos, address);
 			}
 		}
+	}
+
+	/**
+	 * Lets a member call this node at its advertised address. The observer gets the
+	 * result.
+	 */
+	public void checkAddress(long nowNanos) {
+		try (Step unused = enter(nowNanos)) {
+			if (this.node.phase() == NodePhase.JOINED) {
+				this.parts.addressCheck.begin(nowNanos);
+			}
+		}
+	}
+
+	/** Returns whether a packet from a member has arrived after the given time. */
+	public boolean hasHeardSince(long nowNanos, Member member, long sinceNanos) {
+		int slot = this.table.slotOf(member.id().value());
+		return slot != MembershipTable.NO_SLOT && this.parts.hasHeardSince(nowNanos, slot, sinceNanos);
+	}
+
+	/** Returns for how long a member has been in its state, zero if it is unknown. */
+	public Duration stateAge(long nowNanos, Member member) {
+		int slot = this.table.slotOf(member.id().value());
+		return Duration
+			.ofMillis((slot != MembershipTable.NO_SLOT) ? this.parts.times.stateAgeMillis(nowNanos, slot) : 0);
 	}
 
 	/** Pings members, whose answers {@link #reachedNanos} then reports. */

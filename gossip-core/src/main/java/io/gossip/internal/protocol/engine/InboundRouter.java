@@ -1,25 +1,25 @@
 package io.gossip.internal.protocol.engine;
 
 import io.gossip.Address;
-import io.gossip.NodePhase;
 import io.gossip.MemberState;
+import io.gossip.NodePhase;
 import io.gossip.diagnostics.DropReason;
-import io.gossip.internal.protocol.NodeContext;
 import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.claim.InboundPacket;
 import io.gossip.internal.protocol.claim.Plausibility;
 import io.gossip.internal.protocol.join.JoinQuestion;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.Precedence;
-import io.gossip.internal.protocol.probe.FailureDetector;
 import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.wire.MessageHandler;
 import io.gossip.internal.protocol.wire.MessageReader;
 import io.gossip.internal.protocol.wire.MessageType;
 import io.gossip.internal.protocol.wire.PacketDecoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
-import io.gossip.internal.protocol.wire.RecordCursor;
 import io.gossip.internal.protocol.wire.Piggyback;
+import io.gossip.internal.protocol.wire.RecordCursor;
 import io.gossip.internal.protocol.wire.SnapshotShare;
 import io.gossip.internal.protocol.wire.WireReader;
 import org.jspecify.annotations.Nullable;
@@ -76,35 +76,59 @@ final class InboundRouter implements MessageHandler {
 		}
 		if (reason != null) {
 			this.node.drop(reason);
-			if (reason == DropReason.WRONG_CLUSTER && overStream && !header.isCorrection()
-					&& this.decoder.validate() == null) {
-				this.parts.peers.tellOtherCluster(now, source, header.sender());
+			if (overStream) {
+				explain(now, source, header, reason);
 			}
 		}
-		else if (!overStream && header.isForAnotherStart(this.node.selfInstance())) {
-			this.node.drop(DropReason.EARLIER_START);
-			this.earlierStart.answer(source, this.decoder);
+		else if (overStream && this.decoder.isTunneled()) {
+			handle(now, this.parts.tunnels.beginAnswers(source, header), false, header);
+			this.parts.tunnels.endAnswers();
+			if (this.node.lifecycle().isActive()) {
+				this.parts.paths.doubt(now, header.sender());
+			}
 		}
 		else {
-			this.packet.begin(now, source, overStream, header);
-			this.parts.outbox.onHeard(header.sender(), header.instance());
-			if (this.packet.isDuplicate) {
-				this.node.drop(DropReason.IDENTITY_CONFLICT);
-				if (!overStream && this.node.phase() == NodePhase.JOINED
-						&& this.parts.duplicate.isHeardAgain(now, header.instance())) {
-					this.parts.duplicate.onAlive(now, source);
-				}
-			}
-			this.parts.values.onContact(now);
-			this.parts.sync.onPacket(now);
-			this.decoder.dispatch(this);
-			this.parts.sync.flush();
-			this.parts.peers.flushAnswers(now, source, overStream, header.sender());
-			if (!this.packet.isIgnored()) {
-				compareWithSender(header);
-			}
+			handle(now, source, overStream, header);
 		}
 		this.decoder.release();
+	}
+
+	/** Tells the other end of a stream that it has reached the wrong node. */
+	private void explain(long now, Address source, PacketHeader header, DropReason reason) {
+		if (reason == DropReason.WRONG_CLUSTER && !header.isCorrection() && this.decoder.validate() == null) {
+			this.parts.peers.tellOtherCluster(now, source, header.sender());
+		}
+		else if (reason == DropReason.OWN_PACKET && !header.isCorrection()) {
+			this.parts.peers.tellItself(source);
+		}
+		else if (reason == DropReason.OWN_PACKET) {
+			this.parts.join.onUnreachable(now, source, UnreachableReason.REFUSED);
+		}
+	}
+
+	private void handle(long now, Address source, boolean overStream, PacketHeader header) {
+		if (!overStream && header.isForAnotherStart(this.node.selfInstance())) {
+			this.node.drop(DropReason.EARLIER_START);
+			this.earlierStart.answer(source, this.decoder);
+			return;
+		}
+		this.packet.begin(now, source, overStream, header);
+		this.parts.outbox.onHeard(header.sender(), header.instance());
+		if (this.packet.isDuplicate) {
+			this.node.drop(DropReason.IDENTITY_CONFLICT);
+			if (!overStream && this.node.phase() == NodePhase.JOINED
+					&& this.parts.duplicate.isHeardAgain(now, header.instance())) {
+				this.parts.duplicate.onAlive(now, source);
+			}
+		}
+		this.parts.values.onContact(now);
+		this.parts.sync.onPacket(now);
+		this.decoder.dispatch(this);
+		this.parts.sync.flush();
+		this.parts.peers.flushAnswers(now, source, overStream, header.sender());
+		if (!this.packet.isIgnored()) {
+			compareWithSender(header);
+		}
 	}
 
 	private @Nullable DropReason check(PacketHeader header) {
@@ -239,9 +263,12 @@ final class InboundRouter implements MessageHandler {
 			// The ping of a sentinel has the same sequence number.
 			this.parts.sentinels.onAnswer(header.sender(), this.packet.nowNanos);
 		}
-		FailureDetector detector = this.parts.detector;
-		if (detector.onAck(this.packet.nowNanos, sequence, header.sender(), this.packet.isFrame, header.shift())
-				|| this.parts.leave.onAck(sequence, header.sender()) || isRefutation
+		boolean endsProbe = this.parts.detector.onAck(this.packet.nowNanos, sequence, header.sender(),
+				this.packet.isFrame, header.shift());
+		if (endsProbe && this.packet.isFrame) {
+			this.parts.paths.doubt(this.packet.nowNanos, header.sender());
+		}
+		if (endsProbe || this.parts.leave.onAck(sequence, header.sender()) || isRefutation
 				|| this.parts.zoneProbes.isAnswer(sequence) || this.parts.heartbeats.onAck(sequence, header.sender())) {
 			this.packet.isAnswer = true;
 			return;
@@ -249,6 +276,32 @@ final class InboundRouter implements MessageHandler {
 		if (!this.parts.helper.onAck(sequence, header.sender())) {
 			this.node.drop(DropReason.UNMATCHED_REPLY);
 		}
+	}
+
+	@Override
+	public void onEcho(PacketHeader header, int sequence, boolean isAnswer) {
+		if (this.packet.isDuplicate || !this.packet.takes(MessageType.ECHO)) {
+			return;
+		}
+		if (!isAnswer) {
+			this.parts.paths.answer(this.packet.from, this.packet.isFrame, header.sender(), sequence);
+		}
+		else if (!this.parts.paths.onAnswer(this.packet.nowNanos, this.packet.isFrame, header.sender(), sequence)) {
+			this.parts.addressCheck.onCall(this.packet.nowNanos, this.packet.isFrame, header.sender(), sequence);
+		}
+	}
+
+	@Override
+	public void onCallBack(PacketHeader header, int sequence, Address advertised) {
+		if (this.packet.isFrame && !this.packet.isDuplicate && !isUnknown(header)
+				&& this.packet.takes(MessageType.CALL_BACK)) {
+			this.parts.addressCheck.call(this.packet.nowNanos, this.packet.from, header.sender(), sequence, advertised);
+		}
+	}
+
+	@Override
+	public void onSeenAt(PacketHeader header, int sequence, Address source) {
+		this.parts.addressCheck.onSeenAt(sequence, source);
 	}
 
 	@Override
@@ -416,6 +469,7 @@ final class InboundRouter implements MessageHandler {
 		}
 		else {
 			this.packet.isSnapshot = true;
+			this.parts.addressCheck.onSeedAnswered(this.packet.from, header.sender());
 			this.parts.join.onSnapshot(this.packet.nowNanos, share, last);
 		}
 	}

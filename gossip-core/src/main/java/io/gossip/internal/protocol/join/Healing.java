@@ -1,18 +1,21 @@
 package io.gossip.internal.protocol.join;
 
+import java.util.List;
+
 import io.gossip.Address;
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
+import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.send.PeerExchange;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds lost members again, for example after a partition. At regular intervals, this
- * node pings one failed member and one seed that is not the address of a live member. It
+ * node pings failed members, and seeds that are not the address of a live member. It
  * never stops doing so.
  */
 public final class Healing {
@@ -22,9 +25,17 @@ public final class Healing {
 	 */
 	private static final long SEEDS_NANOS = 250_000_000L;
 
+	/**
+	 * In an interval, about this many members open streams to a recently failed member
+	 * and to several seeds. The others only send a datagram, and ping one seed.
+	 */
+	private static final int SEEKERS = 16;
+
 	private final NodeContext node;
 
 	private final MembershipTable table;
+
+	private final MemberTimes times;
 
 	private final JoinProtocol join;
 
@@ -34,16 +45,19 @@ public final class Healing {
 
 	private final long intervalNanos;
 
+	private boolean isDriverConfirmingSeeds;
+
 	/**
 	 * Creates the object. The first pings follow the call of {@link #begin}.
 	 * @param node the node
-	 * @param table the member table
+	 * @param facts the member table, and when its members have failed
 	 * @param join the join protocol, which knows the seeds
 	 * @param peers sends the pings
 	 */
-	public Healing(NodeContext node, MembershipTable table, JoinProtocol join, PeerExchange peers) {
+	public Healing(NodeContext node, MemberFacts facts, JoinProtocol join, PeerExchange peers) {
 		this.node = node;
-		this.table = table;
+		this.table = facts.table();
+		this.times = facts.times();
 		this.join = join;
 		this.peers = peers;
 		this.timer = node.timer(Timer.Kind.HEAL, this::onTimer);
@@ -60,29 +74,67 @@ public final class Healing {
 	 * start together, they may first form several clusters. The ping unites them.
 	 */
 	public void onJoined(long nowNanos) {
-		if (this.join.strangerAmongSeeds() != null) {
+		if (!this.join.strangersAmongSeeds().isEmpty()) {
 			this.timer.armBy(nowNanos + this.node.jitter(SEEDS_NANOS));
 		}
 	}
 
+	/**
+	 * Pings seeds that the driver has just looked up. From then on, the timer no longer
+	 * pings them, because their addresses may have gone to another cluster meanwhile.
+	 */
+	public void onSeedsConfirmed() {
+		this.isDriverConfirmingSeeds = true;
+		pingSeeds();
+	}
+
 	private void onTimer(long nowNanos) {
-		int dead = randomFailed();
-		if (dead != MembershipTable.NO_SLOT) {
-			this.peers.askToRefute(nowNanos, dead);
+		if (this.table.count(MemberState.FAILED) > 0) {
+			this.peers.askToRefute(nowNanos,
+					this.table.findFrom(this.node.random().nextInt(this.table.slots()), this::hasFailed));
+			if (isSeeker()) {
+				this.peers.askToRefuteOnNewStream(recentlyFailed(nowNanos));
+			}
 		}
-		@Nullable Address seed = (this.node.phase() == NodePhase.JOINED) ? this.join.strangerAmongSeeds() : null;
-		if (seed != null) {
-			this.peers.pingSeed(seed);
+		if (!this.isDriverConfirmingSeeds) {
+			pingSeeds();
 		}
 		begin(nowNanos);
 	}
 
-	private int randomFailed() {
-		if (this.table.count(MemberState.FAILED) == 0) {
-			return MembershipTable.NO_SLOT;
+	private void pingSeeds() {
+		List<Address> strangers = (this.node.phase() == NodePhase.JOINED) ? this.join.strangersAmongSeeds() : List.of();
+		int count = (strangers.size() <= 1 || isSeeker()) ? strangers.size() : 1;
+		for (int i = 0; i < count; i++) {
+			this.peers.pingSeed(strangers.get(i));
 		}
-		return this.table.findFrom(this.node.random().nextInt(this.table.slots()),
-				(slot) -> this.table.state(slot) == MemberState.FAILED);
+	}
+
+	private boolean isSeeker() {
+		return this.table.sizeIn() <= SEEKERS || this.node.random().nextInt(this.table.sizeIn()) < SEEKERS;
+	}
+
+	/**
+	 * Draws a failed member, with a weight that falls with the square of the time since
+	 * its failure. The other side of a partition thus stands out from the processes that
+	 * were killed in the days before.
+	 */
+	private int recentlyFailed(long nowNanos) {
+		int drawn = MembershipTable.NO_SLOT;
+		double total = 0;
+		for (int slot = 1; slot < this.table.slots(); slot++) {
+			if (hasFailed(slot)) {
+				double age = 1 + this.times.stateAgeMillis(nowNanos, slot) * 1e6 / this.intervalNanos;
+				double weight = 1 / (age * age);
+				total += weight;
+				drawn = (this.node.random().nextDouble() * total <= weight) ? slot : drawn;
+			}
+		}
+		return drawn;
+	}
+
+	private boolean hasFailed(int slot) {
+		return this.table.isUsed(slot) && this.table.state(slot) == MemberState.FAILED;
 	}
 
 }

@@ -66,7 +66,7 @@ public final class JoinProtocol {
 
 	private final int sequence;
 
-	private final SeedList seeds;
+	private final SeedList seeds = new SeedList();
 
 	/** The peers that were asked in the current attempt and may still answer. */
 	private final List<Address> asked = new ArrayList<>();
@@ -116,13 +116,19 @@ public final class JoinProtocol {
 		this.self = self;
 		this.outbox = outbox;
 		this.sequence = sequence;
-		this.seeds = new SeedList(self.member().address());
 		this.timer = node.timer(Timer.Kind.JOIN, this::onTimer);
 	}
 
-	/** Replaces the seeds. This node itself does not count as one. */
-	public void seeds(List<Address> fresh) {
-		this.seeds.set(fresh);
+	/**
+	 * Replaces the seeds. This node itself does not count as one. If it is alone, it asks
+	 * new seeds without waiting for the end of its backoff.
+	 */
+	public void seeds(long nowNanos, List<Address> fresh) {
+		boolean hasNew = this.seeds.set(fresh, this.self.member().address());
+		if (hasNew && isIsolated() && this.timer.isArmed()) {
+			this.seedsAsked = 0;
+			this.timer.armBy(nowNanos);
+		}
 	}
 
 	/** Starts to join. Without seeds, this node is a cluster of its own. */
@@ -137,7 +143,7 @@ public final class JoinProtocol {
 	 * Makes a simulated node a member without asking the seeds. A later join uses them.
 	 */
 	public void skip(List<Address> fresh) {
-		seeds(fresh);
+		this.seeds.set(fresh, this.self.member().address());
 		this.answered = true;
 		this.node.lifecycle().start(false);
 	}
@@ -219,7 +225,12 @@ public final class JoinProtocol {
 			nextNanos = nowNanos + SharesWanted.PATIENCE_NANOS;
 		}
 		else if (this.seedsAsked < this.seeds.size()) {
-			ask(nowNanos, this.seeds.next(), false, wanted());
+			Address seed = this.seeds.next();
+			if (this.timesBusy == 0 && !this.asked.contains(seed)) {
+				// Behind a virtual address, only a new stream can reach another member.
+				this.node.effects().disconnect(seed);
+			}
+			ask(nowNanos, seed, false, wanted());
 			this.seedsAsked++;
 			nextNanos = nowNanos + timeoutNanos() / SEEDS_PER_ATTEMPT;
 		}
@@ -479,11 +490,12 @@ public final class JoinProtocol {
 	}
 
 	/**
-	 * Returns a random seed that is not the address of a live member.
-	 * @return the address, null if a few random seeds are all live members
+	 * Returns some random seeds that are neither the address of a live member nor about
+	 * to answer a request to join.
 	 */
-	public @Nullable Address strangerAmongSeeds() {
-		return this.seeds.stranger(this.table, this.node.random());
+	List<Address> strangersAmongSeeds() {
+		List<Address> strangers = this.seeds.strangers(this.table, this.node.random());
+		return this.waiting ? strangers.stream().filter((seed) -> !this.asked.contains(seed)).toList() : strangers;
 	}
 
 }

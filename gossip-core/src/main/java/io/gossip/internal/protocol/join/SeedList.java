@@ -1,11 +1,11 @@
 package io.gossip.internal.protocol.join;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
 import io.gossip.Address;
 import io.gossip.internal.protocol.membership.MembershipTable;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The seeds of a node, which are the addresses at which it looks for the cluster. The
@@ -14,28 +14,23 @@ import org.jspecify.annotations.Nullable;
 final class SeedList {
 
 	/**
-	 * The maximum number of seeds that one call of {@link #stranger} compares with the
+	 * The maximum number of seeds that one call of {@link #strangers} compares with the
 	 * members. Each comparison reads the whole member table.
 	 */
 	private static final int STRANGERS_LOOKED_FOR = 8;
-
-	private final Address own;
 
 	private List<Address> seeds = List.of();
 
 	private int next;
 
 	/**
-	 * Creates an empty list.
+	 * Replaces the seeds, and returns whether any of them is new.
 	 * @param own the address of this node, which is never one of its seeds
 	 */
-	SeedList(Address own) {
-		this.own = own;
-	}
-
-	/** Replaces the seeds. */
-	void set(List<Address> fresh) {
-		this.seeds = fresh.stream().filter((seed) -> !seed.equals(this.own)).distinct().toList();
+	boolean set(List<Address> fresh, Address own) {
+		List<Address> known = this.seeds;
+		this.seeds = fresh.stream().filter((seed) -> !seed.equals(own)).distinct().toList();
+		return !known.containsAll(this.seeds);
 	}
 
 	boolean isEmpty() {
@@ -59,19 +54,19 @@ final class SeedList {
 		return this.seeds.get(this.next++ % size());
 	}
 
-	/**
-	 * Returns a random seed that is not the address of a live member.
-	 * @return the address, null if all seeds that were compared are live members
-	 */
-	@Nullable Address stranger(MembershipTable table, RandomGenerator random) {
+	/** Returns those of a few random seeds that are not the address of a live member. */
+	List<Address> strangers(MembershipTable table, RandomGenerator random) {
 		int start = isEmpty() ? 0 : random.nextInt(size());
+		// In an idle cluster there are none, and then nothing is allocated.
+		List<Address> found = List.of();
 		for (int i = 0; i < Math.min(size(), STRANGERS_LOOKED_FOR); i++) {
 			Address seed = this.seeds.get((start + i) % size());
 			if (!isMember(table, seed)) {
-				return seed;
+				found = found.isEmpty() ? new ArrayList<>() : found;
+				found.add(seed);
 			}
 		}
-		return null;
+		return found;
 	}
 
 	private static boolean isMember(MembershipTable table, Address address) {

@@ -278,10 +278,12 @@ public final class FailureDetector {
 		}
 		round.endNanos = nowNanos + this.health.scale(this.intervalNanos);
 		round.dueNanos = round.endNanos;
+		if (round.intervalsLeft == 1) {
+			this.actions.onUnanswered(nowNanos, round.slot);
+		}
 		sendStreamPing(nowNanos, round);
 		pingAgain(nowNanos, round);
 		if (round.intervalsLeft == 1) {
-			this.actions.onUnanswered(nowNanos, round.slot);
 			askHelpers(nowNanos, round);
 		}
 		if (isSurprise && this.health.score() == 0 && this.actions.trustsSilenceSince(round.sentNanos)) {

@@ -56,7 +56,7 @@ public interface ProbeActions {
 
 	/**
 	 * Records that a member is still silent when the last interval of its probe begins.
-	 * This is called before helpers are asked.
+	 * This is called before the member is pinged again and helpers are asked.
 	 */
 	void onUnanswered(long nowNanos, int slot);
 

@@ -52,6 +52,8 @@ public class Outbox {
 
 	private final MemberMessages members;
 
+	private final Tunnels tunnels;
+
 	private final List<Piggyback> piggybacks = new ArrayList<>();
 
 	private final List<ProbePiggyback> probePiggybacks = new ArrayList<>();
@@ -94,15 +96,17 @@ public class Outbox {
 	 * @param budgets the byte budgets
 	 * @param encoder writes the packets
 	 * @param members writes messages about members
+	 * @param tunnels the members whose datagrams go over TCP
 	 */
 	public Outbox(NodeContext node, MembershipTable table, Updates updates, ByteBudgets budgets, PacketEncoder encoder,
-			MemberMessages members) {
+			MemberMessages members, Tunnels tunnels) {
 		this.node = node;
 		this.table = table;
 		this.updates = updates;
 		this.budgets = budgets;
 		this.encoder = encoder;
 		this.members = members;
+		this.tunnels = tunnels;
 		this.sealBytes = (node.config().isEncrypted() ? DatagramSealer.OVERHEAD_BYTES : 0);
 		this.datagramBytes = node.config().get(AdvancedSettings.MAX_DATAGRAM_SIZE) - this.sealBytes;
 		members.roomBytes(this.datagramBytes - HEADER_BYTES_MAX);
@@ -269,6 +273,18 @@ public class Outbox {
 
 	/** Sends the datagram without adding messages of piggybacks. */
 	public void send(Address to, TrafficClass trafficClass) {
+		Address connection = this.tunnels.connectionFor(to, this.encoder);
+		if (connection == null) {
+			sendByUdp(to, trafficClass);
+			return;
+		}
+		int length = this.encoder.tunneledLength();
+		this.node.effects().sendFrame(connection, trafficClass, this.encoder.buffer(), 0, length);
+		this.node.observer().onFrameSent(trafficClass, length);
+	}
+
+	/** Sends the datagram by UDP, even to a member that answers only over TCP. */
+	public void sendByUdp(Address to, TrafficClass trafficClass) {
 		this.node.effects().sendDatagram(to, trafficClass, this.encoder.buffer(), 0, this.encoder.length());
 		this.node.observer().onDatagramSent(trafficClass, this.encoder.length() + this.sealBytes);
 	}

@@ -114,6 +114,17 @@ public final class PeerExchange {
 		this.outbox.send(to, TrafficClass.PROBE, overStream);
 	}
 
+	/** Like {@link #correct}, but with the whole record, and over a stream. */
+	public void sendHeld(long nowNanos, Address to, int slot) {
+		if (!this.corrections.tryAcquire(nowNanos, ~this.table.id(slot))) {
+			this.node.drop(DropReason.CORRECTIONS_LIMIT);
+			return;
+		}
+		this.outbox.beginFrame(this.table.id(slot)).markCorrection();
+		this.outbox.record(nowNanos, slot);
+		this.outbox.sendFrame(to, TrafficClass.PROBE);
+	}
+
 	/**
 	 * Tells a peer that a member has failed, although this node has no record of the
 	 * member any more. The report is not marked as hearsay, so the peer suspects the
@@ -147,6 +158,17 @@ public final class PeerExchange {
 		PacketEncoder packet = this.outbox.beginFrame(stranger);
 		packet.markCorrection();
 		packet.hideCluster();
+		packet.ack(0);
+		this.outbox.sendFrame(to, TrafficClass.BULK);
+	}
+
+	/**
+	 * Answers a frame of this node itself, which a load balancer has sent back. Only the
+	 * end that has opened the stream knows which seed that was.
+	 */
+	public void tellItself(Address to) {
+		PacketEncoder packet = this.outbox.beginFrame(0);
+		packet.markCorrection();
 		packet.ack(0);
 		this.outbox.sendFrame(to, TrafficClass.BULK);
 	}
@@ -366,7 +388,22 @@ public final class PeerExchange {
 	 */
 	public void pingSeed(Address seed) {
 		this.outbox.beginWithHash(0).ping(this.refutationSequence);
-		this.outbox.send(seed, TrafficClass.BULK);
+		sendOnNewStream(seed);
+	}
+
+	/** Like {@link #askToRefute}, but on a new stream. */
+	public void askToRefuteOnNewStream(int slot) {
+		beginPing(slot, this.refutationSequence, RingNeighbours.NO_RING);
+		sendOnNewStream(this.table.member(slot).address());
+	}
+
+	/**
+	 * A new stream passes where UDP does not. Behind a virtual address, it may also reach
+	 * another member each time, whereas connection tracking pins all datagrams to one.
+	 */
+	private void sendOnNewStream(Address to) {
+		this.node.effects().disconnect(to);
+		this.outbox.sendFrame(to, TrafficClass.BULK);
 	}
 
 	/**

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 import io.gossip.ClusterValue;
 import io.gossip.ClusterValueChanged;
@@ -78,7 +79,7 @@ public final class Values extends MessagePiggyback {
 
 	private final NodeContext node;
 
-	private final String name;
+	private final Supplier<String> name;
 
 	private final Outbox outbox;
 
@@ -97,11 +98,11 @@ public final class Values extends MessagePiggyback {
 	/**
 	 * Creates an empty map.
 	 * @param node the node
-	 * @param name the name of the node, which its changes carry
+	 * @param name returns the name of the node, which its changes carry
 	 * @param budgets the byte budgets, because changes count as broadcasts
 	 * @param outbox writes changes to packets once there are any
 	 */
-	public Values(NodeContext node, String name, ByteBudgets budgets, Outbox outbox) {
+	public Values(NodeContext node, Supplier<String> name, ByteBudgets budgets, Outbox outbox) {
 		super(new MessageQueue(QUEUED_MAX, node.config().get(AdvancedSettings.MAX_SENDS)), budgets, outbox.encoder());
 		this.node = node;
 		this.name = name;
@@ -137,7 +138,7 @@ public final class Values extends MessagePiggyback {
 	}
 
 	private ValueEntry entry(long now, String key, @Nullable String value, long timestamp) {
-		return ValueEntry.of(key, value, timestamp, this.node.selfId(), this.name, now);
+		return ValueEntry.of(key, value, timestamp, this.node.selfId(), this.name.get(), now);
 	}
 
 	/** Returns all entries in the form that {@link #restore} takes. */

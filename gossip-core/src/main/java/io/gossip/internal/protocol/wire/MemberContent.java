@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.SortedMap;
 
+import io.gossip.Address;
 import io.gossip.Member;
 import io.gossip.internal.protocol.MemberRecord;
 
@@ -43,7 +44,7 @@ final class MemberContent {
 		writer.writeInt(member.instance()).writeVarint(member.contentVersion());
 		MemberRecord record = (MemberRecord) member;
 		writer.writeByte(record.protocolMin()).writeByte(record.protocolMax());
-		writeAddress(writer, member);
+		writeAddress(writer, member.address());
 		writer.writeText(member.name(), 1).writeText(member.zone().name(), 1);
 		writeMetadata(writer, member.metadata());
 		// The record ends with its extensions, which are optional fields. Their total
@@ -58,17 +59,29 @@ final class MemberContent {
 		}
 	}
 
-	private static void writeAddress(WireWriter writer, Member member) {
-		boolean isIpv4 = member.address().isIpv4();
-		writer.writeByte(isIpv4 ? 4 : 16);
-		if (isIpv4) {
-			writer.writeInt((int) member.address().low());
+	static void writeAddress(WireWriter writer, Address address) {
+		writer.writeByte(address.isIpv4() ? 4 : 16);
+		if (address.isIpv4()) {
+			writer.writeInt((int) address.low());
 		}
 		else {
-			writer.writeLong(member.address().high());
-			writer.writeLong(member.address().low());
+			writer.writeLong(address.high()).writeLong(address.low());
 		}
-		writer.writeShort(member.address().port());
+		writer.writeShort(address.port());
+	}
+
+	/**
+	 * Reads an address. The reader fails if nobody can be reached there, or if an IPv4
+	 * address is in its IPv6 form.
+	 */
+	static Address readAddress(WireReader reader) {
+		int octets = reader.readByte();
+		Address address = (octets == 4) ? Address.ofIpv4(reader.readInt(), reader.readShort())
+				: new Address(reader.readLong(), reader.readLong(), reader.readShort());
+		if (octets != (address.isIpv4() ? 4 : 16) || address.isWildcard() || address.port() == 0) {
+			reader.fail();
+		}
+		return address;
 	}
 
 	private static void writeMetadata(WireWriter writer, SortedMap<String, String> metadata) {

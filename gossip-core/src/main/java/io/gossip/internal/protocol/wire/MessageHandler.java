@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.wire;
 
+import io.gossip.Address;
 import io.gossip.MemberState;
 
 /**
@@ -179,6 +180,20 @@ public interface MessageHandler {
 	 * the format of {@link MessageBody}.
 	 */
 	default void onDirect(PacketHeader header, WireReader body) {
+	}
+
+	/** Handles an ECHO: a test of the transport on which it has arrived. */
+	default void onEcho(PacketHeader header, int sequence, boolean isAnswer) {
+	}
+
+	/**
+	 * Handles a CALL_BACK: the sender wants to know whether its address can be reached.
+	 */
+	default void onCallBack(PacketHeader header, int sequence, Address advertised) {
+	}
+
+	/** Handles a SEEN_AT: the source address of this node's CALL_BACK. */
+	default void onSeenAt(PacketHeader header, int sequence, Address source) {
 	}
 
 	/** Handles a ZONE_UNREACHABLE: the sender cannot reach any member of a zone. */

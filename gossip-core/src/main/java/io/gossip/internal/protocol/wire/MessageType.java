@@ -87,10 +87,22 @@ public enum MessageType {
 	BUSY(24),
 
 	/** Asks for the records that have certain hashes. */
-	HASH_REQUEST(25);
+	HASH_REQUEST(25),
+
+	/** Tests one transport. The answer is an ECHO on the same transport. */
+	ECHO(29),
+
+	/** Marks a frame that stands in for a datagram, because UDP does not pass. */
+	TUNNELED(30),
+
+	/** Asks the receiver to send an ECHO to the sender's advertised address. */
+	CALL_BACK(31),
+
+	/** Confirms a CALL_BACK, and says from which address it has come. */
+	SEEN_AT(32);
 
 	/**
-	 * Carries cluster values. A {@link MessageReader} reads this and the following codes.
+	 * Carries cluster values. A {@link MessageReader} reads this and the next two codes.
 	 */
 	public static final int VALUES = 26;
 
@@ -123,7 +135,7 @@ public enum MessageType {
 	}
 
 	private static @Nullable MessageType[] byCode() {
-		@Nullable MessageType[] types = new MessageType[26];
+		@Nullable MessageType[] types = new MessageType[SEEN_AT.code + 1];
 		for (MessageType type : values()) {
 			types[type.code] = type;
 		}

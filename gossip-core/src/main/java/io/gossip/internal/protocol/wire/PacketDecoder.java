@@ -32,6 +32,8 @@ public final class PacketDecoder {
 	/** Whether the packet has a JOIN, but not the record of its sender. */
 	private boolean isJoinWithoutRecord;
 
+	private boolean isTunneled;
+
 	private int messagesAt;
 
 	private int messagesLength;
@@ -104,6 +106,7 @@ public final class PacketDecoder {
 		int messages = 0;
 		boolean isJoin = false;
 		boolean hasOwnRecord = false;
+		this.isTunneled = false;
 		while (this.packet.remaining() > 0) {
 			int code = this.packet.readByte();
 			int length = this.packet.readVarint(1 << 20);
@@ -129,6 +132,7 @@ public final class PacketDecoder {
 				return DropReason.MALFORMED;
 			}
 			isJoin |= type == MessageType.JOIN;
+			this.isTunneled |= type == MessageType.TUNNELED;
 			hasOwnRecord |= type == MessageType.RECORD && this.record.subject() == this.header.sender;
 			this.packet.skip(length);
 		}
@@ -143,6 +147,11 @@ public final class PacketDecoder {
 	 */
 	public boolean isJoinWithoutRecord() {
 		return this.isJoinWithoutRecord;
+	}
+
+	/** Returns whether the validated packet stands in for a datagram. */
+	public boolean isTunneled() {
+		return this.isTunneled;
 	}
 
 	/**
@@ -191,6 +200,10 @@ public final class PacketDecoder {
 			case WITNESS_REQUEST -> handler.onWitnessRequest(this.header, identity());
 			case WITNESS -> handler.onWitness(this.header, identity(), age());
 			case ZONE_UNREACHABLE -> handler.onZoneUnreachableClaim(this.header, reader.readLong());
+			case ECHO -> handler.onEcho(this.header, reader.readInt(), flag());
+			case TUNNELED -> require(reader.remaining() == 0);
+			case CALL_BACK -> handler.onCallBack(this.header, reader.readInt(), MemberContent.readAddress(reader));
+			case SEEN_AT -> handler.onSeenAt(this.header, reader.readInt(), MemberContent.readAddress(reader));
 			case LIVENESS -> readLiveness(handler);
 			case REFUSAL -> handler.onRefusal(this.header, identity(), version(), reader.readInt(), age(), identity());
 			case PAUSE -> handler.onPause(this.header, identity(), version(), reader.readInt(), version(), age());

@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.wire;
 
+import io.gossip.Address;
 import io.gossip.Member;
 import io.gossip.MemberState;
 
@@ -201,6 +202,40 @@ public final class PacketEncoder {
 		begin(MessageType.JOIN).writeInt(sequence).writeByte(isReferred ? 1 : 0).writeVarint(members);
 		share.write(this.writer);
 		return end();
+	}
+
+	/** Adds an {@link MessageType#ECHO}. */
+	public boolean echo(int sequence, boolean isAnswer) {
+		begin(MessageType.ECHO).writeInt(sequence).writeByte(isAnswer ? 1 : 0);
+		return end();
+	}
+
+	/** Adds a {@link MessageType#CALL_BACK}. */
+	public boolean callBack(int sequence, Address advertised) {
+		MemberContent.writeAddress(begin(MessageType.CALL_BACK).writeInt(sequence), advertised);
+		return end();
+	}
+
+	/** Adds a {@link MessageType#SEEN_AT}. */
+	public boolean seenAt(int sequence, Address source) {
+		MemberContent.writeAddress(begin(MessageType.SEEN_AT).writeInt(sequence), source);
+		return end();
+	}
+
+	/**
+	 * Writes a {@link MessageType#TUNNELED} behind a finished datagram, beyond its size
+	 * limit. The datagram itself stays as it is, and can still be sent to others by UDP.
+	 * @return the length of the packet with that message
+	 */
+	public int tunneledLength() {
+		this.writer.patch(length(), MessageType.TUNNELED.code(), Byte.BYTES);
+		this.writer.patch(length() + 1, 0, Byte.BYTES);
+		return length() + 2;
+	}
+
+	/** Returns the identity of the receiver, or zero if it is unknown. */
+	public long destination() {
+		return BigEndian.get(buffer(), PacketHeader.DESTINATION_OFFSET, Long.BYTES);
 	}
 
 	/** Adds a {@link MessageType#BUSY}. */

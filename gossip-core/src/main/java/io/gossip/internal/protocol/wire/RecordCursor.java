@@ -48,7 +48,7 @@ public final class RecordCursor {
 		if (protocolMin == 0 || protocolMin > protocolMax) {
 			reader.fail();
 		}
-		validateAddress(reader);
+		MemberContent.readAddress(reader);
 		reader.skipText(1, WireLimits.NAME_BYTES_MAX);
 		reader.skipText(0, WireLimits.ZONE_BYTES_MAX);
 		validateMetadata(reader);
@@ -88,27 +88,6 @@ public final class RecordCursor {
 		this.contentVersion = reader.readVarint(WireLimits.VERSION_MAX);
 	}
 
-	private static void validateAddress(WireReader reader) {
-		int octets = reader.readByte();
-		if (octets != 4 && octets != 16) {
-			reader.fail();
-			return;
-		}
-		boolean isHost = (octets == 4) ? reader.readInt() != 0 : isIpv6Host(reader.readLong(), reader.readLong());
-		// Nobody can be reached at a wildcard address or at port zero.
-		if (!isHost || reader.readShort() == 0) {
-			reader.fail();
-		}
-	}
-
-	/**
-	 * Returns false for the IPv6 wildcard and for IPv4 addresses in IPv6 form. IPv4
-	 * addresses must use the four-byte form, so that an IPv4 wildcard is always detected.
-	 */
-	private static boolean isIpv6Host(long high, long low) {
-		return high != 0 || (low != 0 && low >>> 32 != 0xFFFF);
-	}
-
 	private static void validateMetadata(WireReader reader) {
 		int entries = reader.readVarint(WireLimits.METADATA_ENTRIES_MAX);
 		int start = reader.position();
@@ -130,7 +109,7 @@ public final class RecordCursor {
 		reader.wrap(reader.buffer(), this.contentOffset, this.contentBytes);
 		int protocolMin = reader.readByte();
 		int protocolMax = reader.readByte();
-		Address address = decodeAddress(reader);
+		Address address = MemberContent.readAddress(reader);
 		String name = reader.readText();
 		String zone = reader.readText();
 		return new MemberRecord(new NodeId(this.subject), this.contentInstance, name, address,
@@ -143,15 +122,7 @@ public final class RecordCursor {
 		WireReader reader = this.content;
 		reader.wrap(reader.buffer(), this.contentOffset, this.contentBytes);
 		reader.skip(2);
-		return decodeAddress(reader);
-	}
-
-	private static Address decodeAddress(WireReader reader) {
-		byte[] octets = new byte[reader.readByte()];
-		for (int i = 0; i < octets.length; i++) {
-			octets[i] = (byte) reader.readByte();
-		}
-		return Address.ofOctets(octets, reader.readShort());
+		return MemberContent.readAddress(reader);
 	}
 
 	private static SortedMap<String, String> decodeMetadata(WireReader reader) {

@@ -29,7 +29,9 @@ final class FuzzedMessages {
 			List.of(MessageType.PING_REQUEST), List.of(MessageType.NACK), List.of(MessageType.RELAYED_ACK),
 			List.of(MessageType.LIVENESS), List.of(MessageType.RECORD), List.of(MessageType.RECORD_REQUEST),
 			List.of(MessageType.CORRECTION), List.of(MessageType.JOIN), List.of(MessageType.SNAPSHOT),
-			List.of(MessageType.DIGEST), List.of(MessageType.LEAVES, MessageType.VERSIONS, MessageType.HASH_REQUEST),
+			List.of(MessageType.DIGEST),
+			List.of(MessageType.LEAVES, MessageType.VERSIONS, MessageType.HASH_REQUEST, MessageType.ECHO,
+					MessageType.TUNNELED, MessageType.CALL_BACK, MessageType.SEEN_AT),
 			List.of(MessageType.NOTICE), List.of(MessageType.WITNESS_REQUEST), List.of(MessageType.WITNESS),
 			List.of(MessageType.ZONE_UNREACHABLE), List.of(MessageType.REFUSAL), List.of(MessageType.PAUSE),
 			List.of(MessageType.BROADCAST), List.of(MessageType.DIRECT), List.of(MessageType.BUSY));
@@ -83,6 +85,13 @@ final class FuzzedMessages {
 			case VERSIONS ->
 				packet.versions(subject(), state(), this.input.version(), instance(), this.input.version(), instance());
 			case HASH_REQUEST -> packet.hashRequest(hash());
+			case ECHO -> packet.echo(this.input.octet(), this.input.flag());
+			case TUNNELED -> {
+				packet.beginOther(type.code());
+				packet.endOther();
+			}
+			case CALL_BACK -> packet.callBack(this.input.octet(), Address.ofIpv4(0x0A000001, this.input.octet()));
+			case SEEN_AT -> packet.seenAt(this.input.octet(), Address.ofIpv4(0x0A000001, this.input.octet()));
 			case BROADCAST -> packet.broadcast(subject(), instance(), this.input.version(), this.input.ageMillis(),
 					MessageBody.encode("topic", this.input.octets(this.input.octet())));
 			case DIRECT -> packet.direct(MessageBody.encode("topic", this.input.octets(this.input.octet())));

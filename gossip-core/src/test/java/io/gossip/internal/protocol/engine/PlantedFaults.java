@@ -57,7 +57,7 @@ public final class PlantedFaults {
 
 			@Override
 			Outbox outbox(PacketEncoder encoder, MemberMessages members) {
-				return new Outbox(this.node, this.table, this.updates, this.budgets, encoder, members) {
+				return new Outbox(this.node, this.table, this.updates, this.budgets, encoder, members, this.tunnels) {
 
 					@Override
 					protected int datagramBytes() {

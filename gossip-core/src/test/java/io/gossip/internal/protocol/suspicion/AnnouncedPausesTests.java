@@ -27,6 +27,7 @@ import io.gossip.internal.protocol.membership.UnreachableZones;
 import io.gossip.internal.protocol.send.ByteBudgets;
 import io.gossip.internal.protocol.send.MemberMessages;
 import io.gossip.internal.protocol.send.Outbox;
+import io.gossip.internal.protocol.send.Tunnels;
 import io.gossip.internal.protocol.send.Updates;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketScratch;
@@ -66,7 +67,7 @@ class AnnouncedPausesTests {
 		MemberMessages messages = new MemberMessages(new MemberFacts(this.table, new MemberTimes(this.table),
 				new UnreachableZones(this.table), new Suspicions(1)), encoder);
 		Outbox outbox = new Outbox(node, this.table, new Updates(node, this.table, messages, budgets), budgets, encoder,
-				messages);
+				messages, new Tunnels(this.table));
 		return new AnnouncedPauses(node, this.table, budgets, outbox);
 	}
 

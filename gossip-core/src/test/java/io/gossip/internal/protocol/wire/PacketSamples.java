@@ -80,6 +80,16 @@ final class PacketSamples {
 			case LEAVES -> addLeaves(packet, random, expected);
 			case VERSIONS -> addVersions(packet, random, expected);
 			case HASH_REQUEST -> note(packet.hashRequest(sequence), expected, "hashRequest " + sequence);
+			case ECHO -> note(packet.echo(sequence, target < 0), expected, "echo " + sequence + " " + (target < 0));
+			case TUNNELED -> {
+				packet.beginOther(type.code());
+				yield packet.endOther();
+			}
+			case CALL_BACK, SEEN_AT -> {
+				Address address = address(random);
+				yield note((type == MessageType.CALL_BACK) ? packet.callBack(sequence, address)
+						: packet.seenAt(sequence, address), expected, type + " " + sequence + " " + address);
+			}
 		};
 	}
 
@@ -189,8 +199,7 @@ final class PacketSamples {
 
 	/** Returns a member with random content. */
 	static Member member(RandomGenerator random) {
-		Address address = random.nextBoolean() ? Address.ofIpv4(random.nextInt() | 1, 1 + random.nextInt(65535))
-				: new Address(random.nextLong(), random.nextLong() | 1, 1 + random.nextInt(65535));
+		Address address = address(random);
 		SortedMap<String, String> metadata = new TreeMap<>();
 		for (int i = random.nextInt(5); i > 0; i--) {
 			metadata.put(word(random, 1 + random.nextInt(8)), word(random, random.nextInt(20)));
@@ -246,6 +255,11 @@ final class PacketSamples {
 			return this.state + " " + this.incarnation + " " + this.instance + " " + this.age + " " + this.accuser;
 		}
 
+	}
+
+	private static Address address(RandomGenerator random) {
+		return random.nextBoolean() ? Address.ofIpv4(random.nextInt() | 1, 1 + random.nextInt(65535))
+				: new Address(random.nextLong(), random.nextLong() | 1, 1 + random.nextInt(65535));
 	}
 
 }

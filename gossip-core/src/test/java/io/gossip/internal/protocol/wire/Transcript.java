@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
+import io.gossip.Address;
 import io.gossip.MemberState;
 
 /** A message handler that records every call with its arguments. */
@@ -156,6 +157,21 @@ public final class Transcript implements MessageHandler {
 	@Override
 	public void onHashRequest(PacketHeader header, int hash) {
 		add("hashRequest", hash);
+	}
+
+	@Override
+	public void onEcho(PacketHeader header, int sequence, boolean isAnswer) {
+		add("echo", sequence, isAnswer);
+	}
+
+	@Override
+	public void onCallBack(PacketHeader header, int sequence, Address advertised) {
+		add("CALL_BACK", sequence, advertised);
+	}
+
+	@Override
+	public void onSeenAt(PacketHeader header, int sequence, Address source) {
+		add("SEEN_AT", sequence, source);
 	}
 
 }

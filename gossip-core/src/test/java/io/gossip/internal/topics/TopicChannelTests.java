@@ -1,0 +1,31 @@
+package io.gossip.internal.topics;
+
+import io.gossip.Member;
+import io.gossip.internal.events.Callbacks;
+import io.gossip.internal.support.Scheduler;
+import io.gossip.testing.VirtualTime;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class TopicChannelTests {
+
+	private final Scheduler scheduler = new VirtualTime().newScheduler();
+
+	private final TopicChannel channel = new TopicChannel("prices", this.scheduler, new Callbacks(this.scheduler), null,
+			16, (member) -> true);
+
+	private boolean accepts(int instance, long number) {
+		return this.channel.isInOrder(Member.of("orders-1", "10.0.0.7:7946"),
+				new Envelope(Envelope.Kind.DIRECT, instance, number, 0, new byte[0]));
+	}
+
+	@Test
+	void aDirectMessageThatWasOvertakenOnAnotherConnectionIsDropped() {
+		assertThat(accepts(1, 7)).isTrue();
+		assertThat(accepts(1, 6)).isFalse();
+		assertThat(accepts(1, 9)).isTrue();
+		assertThat(accepts(2, 0)).as("after a restart").isTrue();
+	}
+
+}
