@@ -23,24 +23,53 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Checks that the manifests are valid YAML, refer to existing ports, and set existing
- * properties.
+ * Checks that the recipes for Kubernetes and Compose are valid YAML, refer to existing
+ * ports, and set existing properties.
  */
-class KubernetesTests {
+class RecipesTests {
 
-	private static final Path MANIFESTS = Path.of("kubernetes/quotes.yaml");
+	private static final Path MANIFESTS = Path.of("kubernetes/cluster.yaml");
 
 	private final List<Map<?, ?>> documents = load();
 
 	@Test
-	void thereAreAHeadlessServiceAServiceAndADeployment() {
+	void theHeadlessServiceAndTheNetworkPolicyCoverBothDeploymentsAndTransports() {
 		assertThat(this.documents).extracting((document) -> String.valueOf(document.get("kind")))
-			.containsExactly("Service", "Service", "Deployment");
+			.containsExactly("Service", "Service", "NetworkPolicy", "Deployment", "Deployment");
 		Map<?, ?> headless = at(this.documents.get(0), "spec");
 		assertThat(headless.get("clusterIP")).isEqualTo("None");
 		assertThat(headless.get("publishNotReadyAddresses")).isEqualTo(true);
 		assertThat(list(headless, "ports")).extracting((port) -> String.valueOf(port.get("protocol")))
 			.containsExactly("UDP", "TCP");
+		Map<?, ?> policy = at(this.documents.get(2), "spec");
+		Map<?, ?> members = at(headless, "selector");
+		assertThat(at(policy, "podSelector", "matchLabels")).isEqualTo(members);
+		Map<?, ?> rule = list(policy, "ingress").get(0);
+		assertThat(at(list(rule, "from").get(0), "podSelector", "matchLabels")).isEqualTo(members);
+		assertThat(list(rule, "ports")).extracting((port) -> port.get("protocol") + " " + port.get("port"))
+			.containsExactly("UDP 7946", "TCP 7946");
+		for (Map<?, ?> deployment : this.documents.subList(3, 5)) {
+			assertThat(
+					at(deployment, "spec", "template", "metadata", "labels").entrySet().containsAll(members.entrySet()))
+				.isTrue();
+		}
+	}
+
+	@Test
+	void theDeploymentsDifferOnlyInTheirNameAndSize() {
+		assertThat(at(this.documents.get(4), "spec", "template").toString().replace("storefront", "quotes"))
+			.isEqualTo(at(this.documents.get(3), "spec", "template").toString());
+	}
+
+	@Test
+	void allComposeServicesHaveTheAliasThatIsTheirSeed() throws IOException {
+		Map<?, ?> services = at(new Yaml().load(Files.readString(Path.of("compose.yaml"))), "services");
+		assertThat(services).hasSize(2);
+		for (Object name : services.keySet()) {
+			Map<?, ?> service = at(services, name.toString());
+			assertThat(at(service, "networks", "default").get("aliases"))
+				.isEqualTo(List.of(at(service, "environment").get("GOSSIP_SEEDS")));
+		}
 	}
 
 	@Test
@@ -48,19 +77,18 @@ class KubernetesTests {
 		Map<String, Object> environment = new LinkedHashMap<>();
 		for (Map<?, ?> variable : list(container(), "env")) {
 			String name = String.valueOf(variable.get("name"));
-			assertThat(name).startsWith("GOSSIP_");
 			Object value = variable.get("value");
 			environment.put(name, (value != null) ? value : "given-by-" + source(at(variable, "valueFrom")));
 		}
 		Binder binder = new Binder(ConfigurationPropertySources
 			.from(new SystemEnvironmentPropertySource("systemEnvironment", environment)));
 		Map<String, String> expected = Map.of("seeds", at(this.documents.get(0), "metadata").get("name") + ":7946",
-				Settings.CLUSTER.name(), "quotes", Settings.PORT.name(), "7946", Settings.KEY.name(),
-				"given-by-quotes-gossip/key", Settings.PREVIOUS_KEY.name(), "given-by-quotes-gossip/previous-key",
-				Settings.NODE_NAME.name(), "given-by-metadata.name", Settings.ADVERTISE_ADDRESS.name(),
-				"given-by-status.podIP", Settings.ZONE.name(),
+				Settings.CLUSTER.name(), "shop.$(NAMESPACE)", Settings.PORT.name(), "7946", Settings.KEY.name(),
+				"given-by-gossip/key", Settings.PREVIOUS_KEY.name(), "given-by-gossip/previous-key",
+				Settings.NODE_NAME.name(), "given-by-metadata.name", Settings.ZONE.name(),
 				"given-by-metadata.labels['topology.kubernetes.io/zone']");
-		assertThat(environment).hasSameSizeAs(expected);
+		assertThat(environment).containsEntry("NAMESPACE", "given-by-metadata.namespace");
+		assertThat(environment.keySet()).filteredOn((name) -> name.startsWith("GOSSIP_")).hasSize(expected.size());
 		expected
 			.forEach((name, value) -> assertThat(binder.bind("gossip." + name, String.class).get()).isEqualTo(value));
 	}
@@ -80,7 +108,7 @@ class KubernetesTests {
 
 	@Test
 	void aPodHasTheTimeToLeaveAndToDrain() {
-		Object seconds = at(this.documents.get(2), "spec", "template", "spec").get("terminationGracePeriodSeconds");
+		Object seconds = at(this.documents.get(3), "spec", "template", "spec").get("terminationGracePeriodSeconds");
 		Duration drain = new Binder(ConfigurationPropertySources.from(List.of()))
 			.bindOrCreate("gossip", GossipProperties.class)
 			.leave()
@@ -103,7 +131,7 @@ class KubernetesTests {
 	}
 
 	private Map<?, ?> container() {
-		return list(at(this.documents.get(2), "spec", "template", "spec"), "containers").get(0);
+		return list(at(this.documents.get(3), "spec", "template", "spec"), "containers").get(0);
 	}
 
 	private static Map<?, ?> at(Map<?, ?> map, String... path) {

@@ -1,0 +1,42 @@
+# Two services in one gossip cluster: three instances of "quotes", and one of "storefront", which calls them.
+#
+#   mvn package -DskipTests
+#   export GOSSIP_KEY="$(openssl rand -base64 32)"
+#   docker compose -f sample-app/compose.yaml up
+#
+# The cluster is then at http://localhost:8080/actuator/gossip.
+name: shop
+
+x-gossip: &gossip
+  GOSSIP_CLUSTER: ${COMPOSE_PROJECT_NAME}
+  GOSSIP_SEEDS: gossip
+  GOSSIP_SECURITY_KEY: ${GOSSIP_KEY:?set GOSSIP_KEY to 32 random bytes in Base64}
+
+x-member: &member
+  image: eclipse-temurin:17-jre
+  command: java -jar /app.jar
+  volumes:
+    - ./target/sample-app.jar:/app.jar:ro
+  # The default of 10 s may end a graceful shutdown before the instance has left the cluster.
+  stop_grace_period: 45s
+  networks:
+    default:
+      # This name resolves to all containers that have it. Within a network, no gossip port needs to be published.
+      aliases:
+        - gossip
+
+services:
+  quotes:
+    <<: *member
+    environment:
+      <<: *gossip
+      SPRING_APPLICATION_NAME: quotes
+    deploy:
+      replicas: 3
+  storefront:
+    <<: *member
+    environment:
+      <<: *gossip
+      SPRING_APPLICATION_NAME: storefront
+    ports:
+      - 127.0.0.1:8080:8080

@@ -1,0 +1,217 @@
+# Two services in one gossip cluster: three instances of "quotes", and two of "storefront", which calls them without a
+# Kubernetes service. Both run the sample. Build its image first, for instance with
+# `mvn spring-boot:build-image-no-fork -pl sample-app`.
+#
+# All instances share a key, which keeps strangers out of the cluster. Make it once:
+#
+#   kubectl create secret generic gossip --from-literal=key="$(openssl rand -base64 32)"
+#
+# To rotate it, put the new key into the entry "key" of the secret, and the old one into "previous-key". Restart both
+# deployments. When all pods use the new key, remove "previous-key", and restart them again.
+#
+# The instances find each other through this headless service, whose DNS name has the addresses of all members.
+apiVersion: v1
+kind: Service
+metadata:
+  name: shop-gossip
+spec:
+  clusterIP: None
+  # Pods must find each other before they are ready. Otherwise, they would wait for each other forever.
+  publishNotReadyAddresses: true
+  selector:
+    gossip: member
+  ports:
+    - name: gossip-udp
+      port: 7946
+      protocol: UDP
+      targetPort: gossip-udp
+    - name: tcp-gossip # the prefix tells Istio not to guess the protocol
+      port: 7946
+      protocol: TCP
+      targetPort: gossip-tcp
+---
+apiVersion: v1
+kind: Service
+metadata:
+  name: storefront
+spec:
+  selector:
+    app: storefront
+  ports:
+    - name: http
+      port: 80
+      targetPort: http
+---
+# Only members in this namespace may gossip. Anybody may use HTTP.
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata:
+  name: gossip
+spec:
+  podSelector:
+    matchLabels:
+      gossip: member
+  policyTypes:
+    - Ingress
+  ingress:
+    - from:
+        - podSelector:
+            matchLabels:
+              gossip: member
+      ports:
+        - port: 7946
+          protocol: UDP
+        - port: 7946
+          protocol: TCP
+    - ports:
+        - port: 8080
+          protocol: TCP
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: quotes
+spec:
+  replicas: 3
+  selector:
+    matchLabels:
+      app: quotes
+  template:
+    metadata:
+      labels:
+        app: quotes
+        gossip: member
+    spec:
+      # longer than settling time (5 s), drain delay (2 s), graceful shutdown of the web server (30 s) and leave timeout (5 s)
+      terminationGracePeriodSeconds: 45
+      # the application needs no variables such as STOREFRONT_PORT
+      enableServiceLinks: false
+      containers:
+        - name: quotes
+          image: sample-app:0.1.0-SNAPSHOT
+          ports:
+            - name: http
+              containerPort: 8080
+            - name: gossip-udp
+              containerPort: 7946
+              protocol: UDP
+            - name: gossip-tcp
+              containerPort: 7946
+              protocol: TCP
+          env:
+            - name: SPRING_APPLICATION_NAME
+              value: quotes
+            # With the namespace in its name, the cluster ignores the pods of staging, even if one inherits a member's address.
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: GOSSIP_CLUSTER
+              value: shop.$(NAMESPACE)
+            - name: GOSSIP_SEEDS
+              value: shop-gossip:7946
+            - name: GOSSIP_TRANSPORT_PORT
+              value: "7946"
+            - name: GOSSIP_SECURITY_KEY
+              valueFrom:
+                secretKeyRef:
+                  name: gossip
+                  key: key
+            - name: GOSSIP_SECURITY_PREVIOUSKEY
+              valueFrom:
+                secretKeyRef:
+                  name: gossip
+                  key: previous-key
+                  optional: true
+            - name: GOSSIP_NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            # Since Kubernetes 1.35, a pod has a label with the zone of its node. Before, this is empty.
+            - name: GOSSIP_NODE_ZONE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['topology.kubernetes.io/zone']
+          readinessProbe:
+            httpGet:
+              path: /actuator/health/readiness
+              port: http
+          # Never add gossip to the liveness group: a network partition would restart every pod.
+          livenessProbe:
+            httpGet:
+              path: /actuator/health/liveness
+              port: http
+            periodSeconds: 10
+            failureThreshold: 6
+---
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  name: storefront
+spec:
+  replicas: 2
+  selector:
+    matchLabels:
+      app: storefront
+  template:
+    metadata:
+      labels:
+        app: storefront
+        gossip: member
+    spec:
+      terminationGracePeriodSeconds: 45
+      enableServiceLinks: false
+      containers:
+        - name: storefront
+          image: sample-app:0.1.0-SNAPSHOT
+          ports:
+            - name: http
+              containerPort: 8080
+            - name: gossip-udp
+              containerPort: 7946
+              protocol: UDP
+            - name: gossip-tcp
+              containerPort: 7946
+              protocol: TCP
+          env:
+            - name: SPRING_APPLICATION_NAME
+              value: storefront
+            - name: NAMESPACE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.namespace
+            - name: GOSSIP_CLUSTER
+              value: shop.$(NAMESPACE)
+            - name: GOSSIP_SEEDS
+              value: shop-gossip:7946
+            - name: GOSSIP_TRANSPORT_PORT
+              value: "7946"
+            - name: GOSSIP_SECURITY_KEY
+              valueFrom:
+                secretKeyRef:
+                  name: gossip
+                  key: key
+            - name: GOSSIP_SECURITY_PREVIOUSKEY
+              valueFrom:
+                secretKeyRef:
+                  name: gossip
+                  key: previous-key
+                  optional: true
+            - name: GOSSIP_NODE_NAME
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.name
+            - name: GOSSIP_NODE_ZONE
+              valueFrom:
+                fieldRef:
+                  fieldPath: metadata.labels['topology.kubernetes.io/zone']
+          readinessProbe:
+            httpGet:
+              path: /actuator/health/readiness
+              port: http
+          livenessProbe:
+            httpGet:
+              path: /actuator/health/liveness
+              port: http
+            periodSeconds: 10
+            failureThreshold: 6
