@@ -50,6 +50,9 @@ final class Stream {
 
 	Phase phase = Phase.CONNECTING;
 
+	/** Whether the client has stopped sending on this stream. */
+	boolean isRetired;
+
 	int serverEpoch;
 
 	long usedNanos;

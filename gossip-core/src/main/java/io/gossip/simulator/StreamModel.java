@@ -137,7 +137,7 @@ final class StreamModel {
 		List<Stream> open = client.streams();
 		for (int i = 0; i < open.size(); i++) {
 			Stream stream = open.get(i);
-			if (stream.serverHost == host) {
+			if (stream.serverHost == host && !stream.isRetired) {
 				if (!knowsServerIsGone(stream)) {
 					return stream;
 				}
@@ -431,14 +431,12 @@ final class StreamModel {
 		forgetIfDone(stream);
 	}
 
-	/** Closes the established stream that a process has opened to an address. */
+	/** Lets the next frame of a process to an address open a new stream. */
 	void disconnect(SimulatedNode client, Address to) {
 		int host = this.hosts.host(to);
-		client.streams()
-			.stream()
-			.filter((stream) -> stream.serverHost == host && stream.phase == Stream.Phase.OPEN)
-			.findFirst()
-			.ifPresent(this::close);
+		for (Stream stream : client.streams()) {
+			stream.isRetired |= stream.serverHost == host && stream.phase == Stream.Phase.OPEN;
+		}
 	}
 
 	/** Closes all streams that a process opened. */

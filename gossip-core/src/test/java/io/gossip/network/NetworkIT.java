@@ -272,6 +272,19 @@ class NetworkIT {
 
 	@Test
 	@Tag("slow")
+	void theLastInstanceOfAServiceIsNotIsolatedWhenItsPeerLeaves() {
+		List<Lab.Host> hosts = this.lab.hosts(2);
+		this.lab.dns(Map.of("orders", hosts));
+		List<LabNode> nodes = start(hosts, "seeds=orders");
+		assertWorks(nodes);
+		int lines = nodes.get(0).log().size();
+		nodes.get(1).perform("leave");
+		nodes.get(0).await("owns", "true");
+		assertThat(nodes.get(0).log()).hasSize(lines);
+	}
+
+	@Test
+	@Tag("slow")
 	void aConnectionThatAMiddleboxHasForgottenIsReplaced() {
 		List<Lab.Host> hosts = this.lab.hosts(2);
 		List<LabNode> nodes = start(hosts, SEED);

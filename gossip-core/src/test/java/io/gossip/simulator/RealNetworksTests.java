@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 import io.gossip.Codec;
 import io.gossip.MemberEvent;
@@ -114,6 +115,21 @@ class RealNetworksTests {
 			assertThat(this.world.nodes()).as("open connections").allMatch((node) -> node.streams().isEmpty());
 			assertThat(log.linesWith("UDP does not pass")).hasSize(5);
 		}
+	}
+
+	@Test
+	void aToleratedPauseLosesNoDirectMessageIfOnlyTcpPasses() {
+		create(Simulation.builder().nodes(3));
+		this.world.blockUdp((from, to) -> true);
+		start();
+		SimulatedNode paused = this.world.node(2);
+		paused.pause(Duration.ofMillis(1900));
+		List<String> sent = IntStream.range(0, 60).mapToObj(Integer::toString).toList();
+		for (String message : sent) {
+			topic(this.world.node(0)).sendAsync(paused.cluster().localMember(), message);
+			this.world.run(Duration.ofMillis(50));
+		}
+		assertThat(this.received.get(paused)).isEqualTo(sent);
 	}
 
 	@Test

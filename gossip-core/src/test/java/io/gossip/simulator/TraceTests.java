@@ -24,12 +24,12 @@ class TraceTests {
 			852b2d7ad0994c12, pause --nodes 30 --seed 11 --duration 30s
 			4f3039d5d935e481, soak --nodes 12 --seed 1 --duration 20s
 			d6f5d5754d2f5f35, soak --nodes 14 --zones 3 --seed 21 --duration 15s
-			f175ac907d8da1a2, soak --nodes 16 --zones 2 --seed 32 --duration 20s
-			b9e44fa04f510727, soak --nodes 16 --zones 3 --seed 31 --duration 20s
-			1c13902407023797, soak --nodes 20 --zones 3 --seed 33 --duration 30s
-			cf7503f70a8f4f35, soak --nodes 20 --zones 3 --seed 34 --duration 30s
+			99f033c6c8970435, soak --nodes 16 --zones 2 --seed 32 --duration 20s
+			249c93c420f2f46b, soak --nodes 16 --zones 3 --seed 31 --duration 20s
+			a5d9d77ba6f66369, soak --nodes 20 --zones 3 --seed 33 --duration 30s
+			5298ed2983aa0a1f, soak --nodes 20 --zones 3 --seed 34 --duration 30s
 			97ba7f96eb803328, soak --nodes 12 --seed 1 --duration 20s --encrypt real
-			62d8239784b14a64, soak --nodes 16 --zones 2 --seed 32 --duration 20s --encrypt size
+			15da47820200f396, soak --nodes 16 --zones 2 --seed 32 --duration 20s --encrypt size
 			""")
 	void theTraceIsUnchanged(String hash, String command) {
 		ScenarioRun run = new ScenarioRun(SimulateOptions.parse(command.split(" ")));

@@ -36,8 +36,7 @@ public interface Effects {
 	void sendFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length);
 
 	/**
-	 * Closes the established stream to an address, if there is one, so that the next
-	 * frame opens another. Frames that are on their way may be lost, without a report.
+	 * Stops using the established stream to an address, if there is one, so that the next frame opens another. Frames that are on their way still arrive if they can.
 	 */
 	default void disconnect(Address to) {
 	}

@@ -434,7 +434,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 			this.log.checkMetadata(change);
 		}
 		if (event instanceof MemberEvent.Failed || event instanceof MemberEvent.Left) {
-			this.search.onMemberGone(((MemberEvent) event).member().address());
+			this.search.onMemberGone(((MemberEvent) event).member().address(), event instanceof MemberEvent.Left);
 		}
 		else if (event instanceof MemberEvent.Joined || (event instanceof MemberEvent.Updated update
 				&& !update.previous().address().equals(update.member().address()))) {

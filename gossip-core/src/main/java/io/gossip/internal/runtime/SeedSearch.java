@@ -78,6 +78,11 @@ final class SeedSearch {
 
 	private boolean hasSeeds = true;
 
+	private boolean isListedItself;
+
+	/** Whether the last member that this node has lost has left gracefully. */
+	private boolean hasLastLeft;
+
 	private @Nullable Future<?> lookup;
 
 	private Subscription nextLookup = () -> {
@@ -137,7 +142,8 @@ final class SeedSearch {
 	}
 
 	/** Handles a member that has failed or has left. */
-	void onMemberGone(Address address) {
+	void onMemberGone(Address address, boolean hasLeft) {
+		this.hasLastLeft = hasLeft;
 		boolean wasHurrying = isHurrying();
 		this.hurryEndNanos = this.scheduler.nanoTime() + HURRY_NANOS;
 		if (this.listed.contains(address)) {
@@ -145,7 +151,7 @@ final class SeedSearch {
 		}
 		if (this.node.view().size() <= 1 && this.hasSeeds) {
 			// The engine is about to join again, which it must not do with old addresses.
-			this.node.confirm(NOWHERE);
+			this.node.confirm(withoutAddress());
 			lookUp();
 		}
 		else if (!wasHurrying) {
@@ -183,11 +189,12 @@ final class SeedSearch {
 		this.listed = found.addresses();
 		if (found.isNone() || !this.listed.isEmpty()) {
 			this.hasSeeds = !found.isNone();
+			this.isListedItself = !found.own().isEmpty();
 		}
 		ClusterView view = this.node.view();
 		Set<Address> live = view.members().stream().map(Member::address).collect(Collectors.toSet());
 		List<Address> usable = withoutStale(found, live);
-		List<Address> seeds = (usable.isEmpty() && this.hasSeeds) ? NOWHERE : usable;
+		List<Address> seeds = usable.isEmpty() ? withoutAddress() : usable;
 		if (this.isBegun) {
 			this.node.confirm(seeds);
 		}
@@ -195,6 +202,14 @@ final class SeedSearch {
 		boolean isAtRest = found.problems().isEmpty() && live.containsAll(this.listed);
 		lookUpAfter(isHurrying() ? hurriedPauseNanos() : (view.size() <= 1)
 				? Math.min(LONELY_PAUSE_NANOS, this.pauseNanos) : (isAtRest ? PAUSES_AT_REST : 1) * this.pauseNanos);
+	}
+
+	/**
+	 * Returns the seeds if there is no address to contact. A seed whose last peer has left
+	 * is a cluster of one, whereas any other node has lost its cluster.
+	 */
+	private List<Address> withoutAddress() {
+		return (!this.hasSeeds || (this.isListedItself && this.hasLastLeft)) ? List.of() : NOWHERE;
 	}
 
 	/**

@@ -56,7 +56,7 @@ public interface Transport {
 		void sendFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length,
 				@Nullable CompletableFuture<Void> written);
 
-		/** Closes the established connection to an address, if there is one. */
+		/** Stops using the established connection to an address, if there is one. */
 		default void disconnect(Address to) {
 		}
 

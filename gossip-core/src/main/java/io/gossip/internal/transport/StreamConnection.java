@@ -12,6 +12,7 @@ import io.gossip.internal.transport.StreamHandshake.Progress;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.socket.DuplexChannel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -54,6 +55,8 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 	private int unacknowledgedSweeps = -1;
 
 	private boolean owesAcknowledgement;
+
+	private boolean isRetired;
 
 	/** Whether the peer opened the stream. */
 	private final boolean isInbound;
@@ -163,8 +166,18 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 		writeEmptyFrames(2);
 	}
 
+	/** Ends this side of the stream once all frames are written. */
+	void retire() {
+		this.isRetired = true;
+		if (this.channel instanceof DuplexChannel duplex) {
+			duplex.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener((written) -> {
+				ChannelFuture unused = duplex.shutdownOutput();
+			});
+		}
+	}
+
 	private void writeEmptyFrames(int count) {
-		if (this.channel != null) {
+		if (this.channel != null && !this.isRetired) {
 			ChannelFuture unused = this.channel
 				.writeAndFlush(Unpooled.wrappedBuffer(new byte[count * FrameAssembler.LENGTH_BYTES]));
 		}

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledFuture;
@@ -105,6 +106,9 @@ public final class StreamEndpoint {
 
 	/** The streams whose peers have not sent a whole frame yet, the oldest first. */
 	private final ArrayDeque<StreamConnection> strangers = new ArrayDeque<>();
+
+	/** The streams on which this node has stopped sending. */
+	private final List<StreamConnection> retired = new ArrayList<>();
 
 	private final List<StreamConnection> unflushed = new ArrayList<>();
 
@@ -257,12 +261,16 @@ public final class StreamEndpoint {
 		this.unflushed.add(connection);
 	}
 
-	/** Closes the established stream to an address, after sending what it can. */
+	/**
+	 * Stops sending on the established stream to an address. It stays open until the peer
+	 * has read it to its end, because closing it would lose what a paused peer has not.
+	 */
 	void disconnect(Address to) {
 		StreamConnection connection = this.connections.get(to);
 		if (connection != null && connection.isEstablished()) {
-			connection.flush();
-			remove(connection);
+			this.connections.remove(to);
+			this.retired.add(connection);
+			connection.retire();
 		}
 	}
 
@@ -358,6 +366,7 @@ public final class StreamEndpoint {
 
 	private int remove(StreamConnection connection) {
 		this.connections.remove(connection.remote(), connection);
+		this.retired.remove(connection);
 		if (connection.isStranger()) {
 			this.strangers.remove(connection);
 		}
@@ -369,6 +378,10 @@ public final class StreamEndpoint {
 	/** Removes a stream that the peer has closed or that is broken. */
 	void ended(StreamConnection connection, boolean broken) {
 		if (connection.isClosed()) {
+			return;
+		}
+		if (this.retired.contains(connection)) {
+			remove(connection);
 			return;
 		}
 		int lost = remove(connection);
@@ -490,7 +503,7 @@ public final class StreamEndpoint {
 		// An answer may take as long as opening a stream, and the peer may be paused.
 		long patienceNanos = SWEEP_NANOS_MAX + this.transport.get(AdvancedSettings.CONNECT_TIMEOUT).toNanos()
 				+ Math.min(this.transport.get(Settings.TOLERATED_PAUSE).toNanos(), idleNanos);
-		for (StreamConnection connection : List.copyOf(this.connections.values())) {
+		for (StreamConnection connection : all()) {
 			if (connection.isClosed()) {
 				continue;
 			}
@@ -502,9 +515,13 @@ public final class StreamEndpoint {
 			}
 		}
 		this.nextSweep = null;
-		if (!this.closed && !this.connections.isEmpty()) {
+		if (!this.closed && !all().isEmpty()) {
 			scheduleSweep();
 		}
+	}
+
+	private List<StreamConnection> all() {
+		return Stream.concat(this.connections.values().stream(), this.retired.stream()).toList();
 	}
 
 	public void flush() {
@@ -522,7 +539,7 @@ public final class StreamEndpoint {
 		if (this.server != null) {
 			ClosedQuietly.close(this.server);
 		}
-		for (StreamConnection connection : List.copyOf(this.connections.values())) {
+		for (StreamConnection connection : all()) {
 			remove(connection);
 		}
 	}

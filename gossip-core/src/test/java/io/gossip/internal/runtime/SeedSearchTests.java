@@ -129,7 +129,7 @@ class SeedSearchTests {
 		this.seeds = List.of(seed);
 		start();
 		this.joins.clear();
-		this.search.onMemberGone(gone);
+		this.search.onMemberGone(gone, false);
 		this.time.run(Duration.ofMinutes(2));
 		assertThat(this.joins).isNotEmpty().allMatch((addresses) -> addresses.contains(gone) == isKept);
 		this.time.run(PAUSE.multipliedBy(2));
@@ -140,7 +140,7 @@ class SeedSearchTests {
 	void aNodeThatLosesItsLastMemberJoinsOnlyThroughAFreshLookup() {
 		start();
 		this.seeds = List.of("127.0.0.1:3");
-		this.search.onMemberGone(seed(2));
+		this.search.onMemberGone(seed(2), false);
 		this.time.runDue();
 		assertThat(this.joins).containsExactly(List.of(seed(1)), List.of(EngineDriver.NOWHERE), List.of(seed(3)));
 	}
@@ -173,7 +173,7 @@ class SeedSearchTests {
 	void noLookupBeginsWhileAnotherOneBlocks() {
 		this.meanwhile = () -> {
 			for (int i = 0; i < 100; i++) {
-				this.search.onMemberGone(seed(1));
+				this.search.onMemberGone(seed(1), false);
 				this.time.runDue();
 			}
 		};

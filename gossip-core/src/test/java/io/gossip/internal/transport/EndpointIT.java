@@ -288,6 +288,22 @@ class EndpointIT {
 	}
 
 	@Test
+	void aPeerThatReadsADisconnectedStreamLateGetsAllFramesAndCanStillAnswer() throws Exception {
+		Node node = node();
+		try (ServerSocket paused = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+			Address to = node.address.withPort(paused.getLocalPort());
+			sendFrame(node, to, bytes("x"));
+			eventually("it is sent", () -> unsentBytes(node) == 0);
+			this.loop.submit(() -> node.streams.disconnect(to)).sync();
+			try (Socket accepted = paused.accept()) {
+				assertThat(accepted.getInputStream().readAllBytes()).containsExactly(0, 0, 0, 1, 'x');
+				accepted.getOutputStream().write(new byte[] { 0, 0, 0, 1, 'y' });
+				eventually("the answer arrives", () -> !node.inbound.frames.isEmpty());
+			}
+		}
+	}
+
+	@Test
 	void framesWithoutAnAnswerAreAcknowledged() throws Exception {
 		Node node = node();
 		try (Socket sender = new Socket(InetAddress.getLoopbackAddress(), node.address.port())) {

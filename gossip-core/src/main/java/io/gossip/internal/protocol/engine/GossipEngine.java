@@ -17,6 +17,7 @@ import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.Observations;
+import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.Timers;
@@ -25,6 +26,7 @@ import io.gossip.internal.protocol.gauges.SharedReadings;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.ViewBuilder;
 import io.gossip.internal.protocol.probe.PauseGuard;
+import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.sentinel.SentinelView;
 import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.protocol.wire.MessageBody;
@@ -300,12 +302,23 @@ public final class GossipEngine {
 		}
 	}
 
-	/** Sends this node's record straight to some members, in addition to gossiping it. */
+	/**
+	 * Sends this node's record straight to some members, in addition to gossiping it. A
+	 * node that has just joined also uses streams, because it may not have found out yet
+	 * that its datagrams need tunnels.
+	 */
 	public void sendRecord(long nowNanos, List<Member> receivers) {
 		try (Step unused = enter(nowNanos)) {
-			if (this.node.phase() == NodePhase.JOINED) {
-				receivers.forEach((receiver) -> this.parts.outbox.sendRecord(nowNanos, receiver.address(),
-						receiver.id().value(), MembershipTable.SELF, false));
+			if (this.node.phase() != NodePhase.JOINED) {
+				return;
+			}
+			Outbox outbox = this.parts.outbox;
+			boolean isNew = this.node.lifecycle().isNewSince(nowNanos - this.parts.paths.discoveryNanos());
+			for (Member receiver : receivers) {
+				outbox.sendRecord(nowNanos, receiver.address(), receiver.id().value(), MembershipTable.SELF, false);
+				if (isNew) {
+					outbox.sendFrame(receiver.address(), TrafficClass.RUMOR);
+				}
 			}
 		}
 	}

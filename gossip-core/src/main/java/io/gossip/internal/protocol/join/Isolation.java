@@ -119,8 +119,8 @@ public final class Isolation {
 		if (this.isTold) {
 			// While the members return, this node still counts as isolated. So its
 			// application keeps the last view until most of them are back.
-			if (this.search != Search.RETURNED
-					&& (this.table.sizeIn() > 1 || this.times.hasHeardSince(this.sinceNanos))) {
+			boolean isOver = this.isCutOff ? this.times.hasHeardSince(this.sinceNanos) : !this.join.isIsolated();
+			if (this.search != Search.RETURNED && (this.table.sizeIn() > 1 || isOver)) {
 				this.isTold = false;
 				this.isCutOff = false;
 				this.node.effects().emit(new Reconnected());

@@ -79,6 +79,11 @@ public final class PathChecks {
 		this.timer.armBy(nowNanos + this.intervalNanos / ECHOES);
 	}
 
+	/** Returns how long a node may need after its join to open its tunnels. */
+	public long discoveryNanos() {
+		return 3 * this.intervalNanos;
+	}
+
 	/** Answers an echo on the transport on which it has arrived. */
 	public void answer(Address from, boolean isFrame, long sender, int asked) {
 		echo(from, sender, isFrame, asked, true);
