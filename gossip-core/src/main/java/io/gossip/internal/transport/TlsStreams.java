@@ -94,9 +94,10 @@ public final class TlsStreams {
 
 	}
 
+	/** Netty wraps a write that fails on a reset connection in an SSLException. */
 	private static boolean isHangUp(Throwable cause) {
-		return cause instanceof SslHandshakeTimeoutException
-				|| (cause instanceof IOException && !(cause instanceof SSLException));
+		Throwable reason = (cause instanceof SSLException && cause.getCause() != null) ? cause.getCause() : cause;
+		return cause instanceof SslHandshakeTimeoutException || (reason instanceof IOException && !(reason instanceof SSLException));
 	}
 
 	private static RejectedPeers.Problem problem(Throwable cause) {

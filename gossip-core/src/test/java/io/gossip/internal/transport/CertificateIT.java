@@ -2,6 +2,7 @@ package io.gossip.internal.transport;
 
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketException;
 import java.nio.ByteBuffer;
@@ -30,6 +31,7 @@ import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.Zone;
 import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
 import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
@@ -202,6 +204,23 @@ class CertificateIT {
 				() -> running.stream().map((node) -> node.diagnostics().security().key()).distinct().count() == 1);
 		assertThat(isOneView(all)).isTrue();
 		assertThat(suspicions).isEmpty();
+	}
+
+	@Test
+	void aProxyThatResetsTheConnectionIsNotSaidToHaveAnUntrustedCertificate() throws Exception {
+		SSLContext context = this.authority.issue("first");
+		GossipConfig config = TestNodes.fast(CLUSTER, "first").sslContext(() -> context).build();
+		try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+				GossipNode node = GossipNode.builder().config(config).seeds("127.0.0.1:" + proxy.getLocalPort()).build()) {
+			node.start();
+			for (int i = 0; i < 10; i++) {
+				try (Socket accepted = proxy.accept()) {
+					accepted.setSoLinger(true, 0);
+				}
+			}
+			assertThat(node.diagnostics().status().warnings()).noneMatch((warning) -> warning.contains("certificate"));
+			assertThat(node.diagnostics().status().drops()).doesNotContainKey("not-trusted");
+		}
 	}
 
 }
