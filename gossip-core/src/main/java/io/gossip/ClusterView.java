@@ -2,7 +2,6 @@ package io.gossip;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -92,8 +91,8 @@ public interface ClusterView {
 	 * @return the owner, or empty if there is no candidate
 	 */
 	default Optional<Member> ownerOf(String key, @Nullable String service) {
-		return ownerOf(key, (member) -> Objects.equals(service, member.metadata().get(ServiceMetadata.SERVICE))
-				&& isAvailable(member) && !member.metadata().containsKey(ServiceMetadata.OWNERSHIP));
+		return ownerOf(key, (member) -> ServiceMembers.belongsTo(member, service) && isAvailable(member)
+				&& !member.metadata().containsKey(ServiceMetadata.OWNERSHIP));
 	}
 
 	/**

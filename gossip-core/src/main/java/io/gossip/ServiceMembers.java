@@ -3,8 +3,13 @@ package io.gossip;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the members that serve requests for a service. Members publish their services in
@@ -20,7 +25,7 @@ final class ServiceMembers {
 	/** Returns the members to call for a service, sorted by name. */
 	static List<Member> of(ClusterView view, String service, Predicate<Member> mayCall) {
 		List<MemberStatus> all = serving(view).filter((status) -> mayCall.test(status.member()))
-			.filter((status) -> service.equals(status.member().metadata().get(ServiceMetadata.SERVICE)))
+			.filter((status) -> belongsTo(status.member(), service))
 			.sorted(Comparator.comparing((MemberStatus status) -> status.member().name())
 				.thenComparing((status) -> status.member().id()))
 			.toList();
@@ -34,10 +39,16 @@ final class ServiceMembers {
 
 	/** Returns the sorted names of the services for which {@link #of} finds a member. */
 	static List<String> services(ClusterView view) {
-		return serving(view).map((status) -> status.member().metadata().get(ServiceMetadata.SERVICE))
-			.distinct()
+		Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+		serving(view).map((status) -> status.member().metadata().get(ServiceMetadata.SERVICE))
 			.sorted()
-			.toList();
+			.forEach(names::add);
+		return List.copyOf(names);
+	}
+
+	static boolean belongsTo(Member member, @Nullable String service) {
+		return Objects.equals(ServiceMetadata.normalize(service),
+				ServiceMetadata.normalize(member.metadata().get(ServiceMetadata.SERVICE)));
 	}
 
 	private static Stream<MemberStatus> serving(ClusterView view) {

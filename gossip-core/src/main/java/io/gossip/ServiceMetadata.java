@@ -2,22 +2,28 @@ package io.gossip;
 
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The metadata keys by which members find each other's services. With Spring Boot, the
- * library sets all of them except {@link #HTTP_HOST}.
+ * library sets all of them.
  */
 public final class ServiceMetadata {
 
-	/** Name of the service, by default {@code spring.application.name}. */
+	/**
+	 * Name of the service, by default {@code spring.application.name}. Its case is
+	 * ignored wherever names are compared.
+	 */
 	public static final String SERVICE = "service";
 
 	/**
 	 * Host to which other members send requests, if it differs from the host of the
-	 * gossip address. Only the application can set it.
+	 * gossip address.
 	 */
 	public static final String HTTP_HOST = "http.host";
 
@@ -32,6 +38,22 @@ public final class ServiceMetadata {
 	 * Boot Admin reads this key.
 	 */
 	public static final String MANAGEMENT_PORT = "management.port";
+
+	/** Host of the actuator endpoints, if it is not that of the web server. */
+	public static final String MANAGEMENT_ADDRESS = "management.address";
+
+	/**
+	 * {@code http} or {@code https}, if the actuator's may differ from the web server's.
+	 */
+	public static final String MANAGEMENT_SCHEME = "management.scheme";
+
+	/** Full path of the actuator endpoints, if it is not {@code /actuator}. */
+	public static final String MANAGEMENT_PATH = "management.context-path";
+
+	/**
+	 * {@code true} if the instance also registers with another registry, such as Eureka.
+	 */
+	public static final String OTHER_REGISTRY = "service.other-registry";
 
 	/** Port of the gRPC server. */
 	public static final String GRPC_PORT = "grpc.port";
@@ -76,6 +98,14 @@ public final class ServiceMetadata {
 	private static final Pattern PORT = Pattern.compile("[1-9][0-9]{0,4}");
 
 	private ServiceMetadata() {
+	}
+
+	/**
+	 * Returns the form in which service names are compared, which is lower case.
+	 * @return null for null, which stands for the members without a service
+	 */
+	public static @Nullable String normalize(@Nullable String service) {
+		return (service != null) ? service.toLowerCase(Locale.ROOT) : null;
 	}
 
 	/**

@@ -44,6 +44,16 @@ class ServiceGaugesTests {
 	}
 
 	@Test
+	void serviceNamesThatDifferOnlyInCaseShareGaugesAndKeys() {
+		this.world.node(1).cluster().putMetadata(ServiceMetadata.SERVICE, "ORDERS");
+		this.world.nodes().forEach((node) -> node.cluster().gauges().share(SharedGauge.of("queue", () -> 1)));
+		start();
+		assertThat(gauges(2).readingsOf("Orders", "queue").sum()).isEqualTo(2);
+		assertThat(this.world.nodes().subList(0, 2)).filteredOn((node) -> node.cluster().ownership().owns("job"))
+			.hasSize(1);
+	}
+
+	@Test
 	void eachNodeShares32GaugesOfItsOwnAndIsToldOfThatLimit() {
 		for (int i = 0; i < 4 * 32; i++) {
 			gauges(i / 32).share(SharedGauge.of("gauge-" + i, () -> 2e9));

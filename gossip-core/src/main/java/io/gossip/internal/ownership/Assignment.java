@@ -30,7 +30,7 @@ record Assignment(ClusterView view, Member self, @Nullable Obstacle obstacle, lo
 	private static final long RENEWAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
 	static @Nullable String serviceOf(Member member) {
-		return member.metadata().get(ServiceMetadata.SERVICE);
+		return ServiceMetadata.normalize(member.metadata().get(ServiceMetadata.SERVICE));
 	}
 
 	/** Returns whether a member is another instance of this node's service. */

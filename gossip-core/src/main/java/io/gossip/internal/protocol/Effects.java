@@ -36,7 +36,8 @@ public interface Effects {
 	void sendFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length);
 
 	/**
-	 * Stops using the established stream to an address, if there is one, so that the next frame opens another. Frames that are on their way still arrive if they can.
+	 * Stops using the established stream to an address, if there is one, so that the next
+	 * frame opens another. Frames that are on their way still arrive if they can.
 	 */
 	default void disconnect(Address to) {
 	}

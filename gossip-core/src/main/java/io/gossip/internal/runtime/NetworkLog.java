@@ -155,10 +155,11 @@ final class NetworkLog implements ProtocolObserver {
 	@Override
 	public void onDropped(DropReason reason) {
 		if (reason == DropReason.NO_FILE_DESCRIPTOR) {
-			this.log
-				.warnOnce(NodeWarnings.Kind.NO_FILE_DESCRIPTOR, "Cannot open or accept TCP connections, because this"
-						+ " process has run out of file descriptors. Joins and messages fail meanwhile."
- + " Look for a leak, or raise the limit (ulimit -n).", OBSERVED_MILLIS);
+			this.log.warnOnce(NodeWarnings.Kind.NO_FILE_DESCRIPTOR,
+					"Cannot open or accept TCP connections, because this"
+							+ " process has run out of file descriptors. Joins and messages fail meanwhile."
+							+ " Look for a leak, or raise the limit (ulimit -n).",
+					OBSERVED_MILLIS);
 		}
 	}
 

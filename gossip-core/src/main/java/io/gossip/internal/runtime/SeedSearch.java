@@ -205,8 +205,8 @@ final class SeedSearch {
 	}
 
 	/**
-	 * Returns the seeds if there is no address to contact. A seed whose last peer has left
-	 * is a cluster of one, whereas any other node has lost its cluster.
+	 * Returns the seeds if there is no address to contact. A seed whose last peer has
+	 * left is a cluster of one, whereas any other node has lost its cluster.
 	 */
 	private List<Address> withoutAddress() {
 		return (!this.hasSeeds || (this.isListedItself && this.hasLastLeft)) ? List.of() : NOWHERE;

@@ -23,6 +23,7 @@ import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import org.jspecify.annotations.Nullable;
@@ -69,14 +70,28 @@ public final class EventLoopScheduler implements Scheduler {
 		ThreadFactory nodeThread = (task) -> track(daemon(new FastThreadLocalThread(task, name), loader));
 		this.isLoopShared = group != null;
 		this.loop = (group != null) ? group.next()
-				: hasSockets ? new SingleThreadIoEventLoop(null, nodeThread, NioIoHandler.newFactory())
-						: new DefaultEventLoop(nodeThread);
+				: hasSockets ? selectorLoop(nodeThread) : new DefaultEventLoop(nodeThread);
 		AtomicInteger count = new AtomicInteger();
 		ThreadFactory background = (threadFactory != null) ? threadFactory
 				: (task) -> daemon(new Thread(null, task, name + "-" + count.incrementAndGet(), 0, false), loader);
 		// After the shutdown, only stages that still have to complete are submitted.
 		this.pool = new ThreadPoolExecutor(0, Integer.MAX_VALUE, IDLE_SECONDS, TimeUnit.SECONDS,
 				new SynchronousQueue<>(), (task) -> track(background.newThread(task)), (task, executor) -> task.run());
+	}
+
+	/**
+	 * Netty 4.1 creates such a loop only within a group, whose shutdown starts a global
+	 * thread for a second.
+	 */
+	@SuppressWarnings("deprecation")
+	private static EventLoop selectorLoop(ThreadFactory thread) {
+		try {
+			Class.forName("io.netty.channel.IoHandler", false, EventLoop.class.getClassLoader());
+			return Netty42.selectorLoop(thread);
+		}
+		catch (ClassNotFoundException ex) {
+			return new NioEventLoopGroup(1, thread).next();
+		}
 	}
 
 	private static Thread daemon(Thread thread, @Nullable ClassLoader loader) {
@@ -193,6 +208,15 @@ public final class EventLoopScheduler implements Scheduler {
 		if (isInterrupted) {
 			Thread.currentThread().interrupt();
 		}
+	}
+
+	/** Keeps the verifier from loading classes that Netty 4.1 does not have. */
+	private static final class Netty42 {
+
+		static EventLoop selectorLoop(ThreadFactory thread) {
+			return new SingleThreadIoEventLoop(null, thread, NioIoHandler.newFactory());
+		}
+
 	}
 
 }

@@ -97,7 +97,8 @@ public final class TlsStreams {
 	/** Netty wraps a write that fails on a reset connection in an SSLException. */
 	private static boolean isHangUp(Throwable cause) {
 		Throwable reason = (cause instanceof SSLException && cause.getCause() != null) ? cause.getCause() : cause;
-		return cause instanceof SslHandshakeTimeoutException || (reason instanceof IOException && !(reason instanceof SSLException));
+		return cause instanceof SslHandshakeTimeoutException
+				|| (reason instanceof IOException && !(reason instanceof SSLException));
 	}
 
 	private static RejectedPeers.Problem problem(Throwable cause) {

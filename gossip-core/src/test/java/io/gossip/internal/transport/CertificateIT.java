@@ -211,7 +211,10 @@ class CertificateIT {
 		SSLContext context = this.authority.issue("first");
 		GossipConfig config = TestNodes.fast(CLUSTER, "first").sslContext(() -> context).build();
 		try (ServerSocket proxy = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
-				GossipNode node = GossipNode.builder().config(config).seeds("127.0.0.1:" + proxy.getLocalPort()).build()) {
+				GossipNode node = GossipNode.builder()
+					.config(config)
+					.seeds("127.0.0.1:" + proxy.getLocalPort())
+					.build()) {
 			node.start();
 			for (int i = 0; i < 10; i++) {
 				try (Socket accepted = proxy.accept()) {

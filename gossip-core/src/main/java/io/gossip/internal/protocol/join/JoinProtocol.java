@@ -490,12 +490,13 @@ public final class JoinProtocol {
 	}
 
 	/**
-	 * Returns some random seeds that are neither the address of a live member nor about
-	 * to answer a request to join.
+	 * Returns some random seeds that are neither the address of a live member nor sending
+	 * a snapshot.
 	 */
 	List<Address> strangersAmongSeeds() {
 		List<Address> strangers = this.seeds.strangers(this.table, this.node.random());
-		return this.waiting ? strangers.stream().filter((seed) -> !this.asked.contains(seed)).toList() : strangers;
+		boolean isReceiving = this.waiting && this.table.sizeIn() > 1;
+		return isReceiving ? strangers.stream().filter((seed) -> !this.asked.contains(seed)).toList() : strangers;
 	}
 
 }
