@@ -46,7 +46,8 @@
 		<project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
 		<spring-boot.version>4.1.2</spring-boot.version>
-		<!-- Optional, and never from its bill of materials, the newest of which names artifacts that do not exist. -->
+		<!-- The release train for the tests of other libraries. The library compiles against its commons. -->
+		<spring-cloud.version>2025.1.5</spring-cloud.version>
 		<spring-cloud-commons.version>5.0.5</spring-cloud-commons.version>
 		<curator.version>5.9.0</curator.version>
 		<axe-core.version>4.11.0</axe-core.version>

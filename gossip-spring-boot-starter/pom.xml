@@ -90,6 +90,10 @@
 							<settingsFile>src/it/settings.xml</settingsFile>
 							<!-- Uses the mirrors and proxies of the user. -->
 							<mergeUserSettings>true</mergeUserSettings>
+							<filterProperties>
+								<boot>${spring-boot.version}</boot>
+								<cloud>${spring-cloud.version}</cloud>
+							</filterProperties>
 							<preBuildHookScript>prebuild</preBuildHookScript>
 							<goals>
 								<goal>verify</goal>
@@ -106,6 +110,58 @@
 									<goal>install</goal>
 									<goal>run</goal>
 								</goals>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<!-- Together with the profile invoker: builds that project with the other supported versions, too. -->
+		<profile>
+			<id>versions</id>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-invoker-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>boot-4.0</id>
+								<goals>
+									<goal>run</goal>
+								</goals>
+								<configuration>
+									<cloneProjectsTo>${project.build.directory}/it-boot-4.0</cloneProjectsTo>
+									<filterProperties>
+										<boot>4.0.10</boot>
+										<cloud>2025.1.5</cloud>
+									</filterProperties>
+								</configuration>
+							</execution>
+							<execution>
+								<id>boot-4.2</id>
+								<goals>
+									<goal>run</goal>
+								</goals>
+								<configuration>
+									<cloneProjectsTo>${project.build.directory}/it-boot-4.2</cloneProjectsTo>
+									<filterProperties>
+										<boot>4.2.0</boot>
+										<cloud>2026.0.0</cloud>
+									</filterProperties>
+								</configuration>
+							</execution>
+							<execution>
+								<id>netty-4.1</id>
+								<goals>
+									<goal>run</goal>
+								</goals>
+								<configuration>
+									<cloneProjectsTo>${project.build.directory}/it-netty-4.1</cloneProjectsTo>
+									<properties>
+										<netty.version>4.1.141.Final</netty.version>
+									</properties>
+								</configuration>
 							</execution>
 						</executions>
 					</plugin>

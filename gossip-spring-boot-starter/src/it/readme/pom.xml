@@ -7,12 +7,18 @@
 	<parent>
 		<groupId>org.springframework.boot</groupId>
 		<artifactId>spring-boot-starter-parent</artifactId>
-		<version>@spring-boot.version@</version>
+		<version>@boot@</version>
 		<relativePath/>
 	</parent>
 	<groupId>org.example</groupId>
 	<artifactId>orders</artifactId>
 	<version>1</version>
+
+	<properties>
+		<spring-cloud.version>@cloud@</spring-cloud.version>
+	</properties>
+
+	<!-- docs: spring-cloud-dependencies -->
 
 	<dependencies>
 		<!-- docs: gossip-spring-boot-starter -->

@@ -44,7 +44,7 @@ management:
   endpoints:
     web:
       exposure:
-        include: health,gossip,gossipvalues,metrics,prometheus,serviceregistry
+        include: health,gossip,gossipvalues,gossiptargets,metrics,prometheus,serviceregistry
   endpoint:
     health:
       show-details: always        # everybody may see the details of the sample

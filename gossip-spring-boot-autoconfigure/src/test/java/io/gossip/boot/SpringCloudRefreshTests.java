@@ -2,6 +2,8 @@ package io.gossip.boot;
 
 import java.util.Set;
 
+import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
+import io.gossip.boot.autoconfigure.GossipProperties;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Value;
@@ -12,6 +14,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cloud.autoconfigure.ConfigurationPropertiesRebinderAutoConfiguration;
 import org.springframework.cloud.autoconfigure.RefreshAutoConfiguration;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.cloud.context.properties.ConfigurationPropertiesRebinder;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,6 +30,20 @@ class SpringCloudRefreshTests {
 			.run((context) -> {
 				context.publishEvent(new EnvironmentChangeEvent(Set.of("another.property")));
 				assertThat(context.getBean(Shop.class).getRegion()).isEqualTo("eu");
+			});
+	}
+
+	@Test
+	void aRefreshSkipsTheGossipPropertiesAndWhatTheApplicationHasExempted() {
+		new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(RefreshAutoConfiguration.class,
+					ConfigurationPropertiesRebinderAutoConfiguration.class, GossipAutoConfiguration.class))
+			.withPropertyValues("gossip.enabled=false", "spring.cloud.refresh.never-refreshable=org.example.Pool")
+			.run((context) -> {
+				ConfigurationPropertiesRebinder rebinder = context.getBean(ConfigurationPropertiesRebinder.class);
+				assertThat(rebinder.getNeverRefreshable()).containsExactly("org.example.Pool",
+						GossipProperties.class.getName());
+				assertThat(rebinder.rebind(GossipProperties.class)).isFalse();
 			});
 	}
 

@@ -35,6 +35,9 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.task.VirtualThreadTaskExecutor;
 
@@ -50,6 +53,7 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
 @AutoConfiguration
 @ConditionalOnClass(GossipNode.class)
 @EnableConfigurationProperties(GossipProperties.class)
+@ImportRuntimeHints(GossipRuntimeHints.class)
 public final class GossipAutoConfiguration {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger(GossipAutoConfiguration.class);
@@ -192,6 +196,18 @@ public final class GossipAutoConfiguration {
 			}
 			customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
 			return builder.build();
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(name = "org.springframework.cloud.context.properties.ConfigurationPropertiesRebinder")
+	static class RefreshConfiguration {
+
+		@Bean
+		@Lazy(false)
+		RefreshExemption gossipRefreshExemption(ConfigurableEnvironment environment) {
+			return new RefreshExemption(environment);
 		}
 
 	}

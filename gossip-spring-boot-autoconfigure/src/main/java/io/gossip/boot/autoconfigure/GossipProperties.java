@@ -24,7 +24,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * join, so it may be created later.
  * @param leave Graceful shutdown.
  * @param security Encryption.
- * @param discovery Integration with Spring Cloud.
+ * @param discovery Service discovery, and the integration with Spring Cloud.
  * @param health Health indicator.
  * @param endpoint Actuator endpoint.
  * @param gauges Shared gauges.
@@ -75,11 +75,20 @@ public record GossipProperties(@DefaultValue("true") boolean enabled, @DefaultVa
 	 * health group is not down.
 	 * @param balancing How the load balancer chooses an instance. 'latency' prefers
 	 * instances that answer quickly and have few open calls.
-	 * @param order Order of the discovery client. If several registries know a service,
-	 * the one with the lowest order provides its instances.
+	 * @param order Order of gossip among the discovery clients. By default it is last:
+	 * another registry speaks for the instances that register there, and gossip adds the
+	 * rest. Registries with a higher order than this are asked only if gossip knows no
+	 * instance.
+	 * @param host Host at which other instances call this one, such as the name in its
+	 * TLS certificate. By default server.address, or else the advertised gossip address.
+	 * @param port Port at which other instances call this one, such as the one that a
+	 * container publishes. By default the port of the web server.
+	 * @param secure Whether other instances call this one over HTTPS. By default whether
+	 * the web server uses TLS.
 	 */
 	public record Discovery(@DefaultValue("true") boolean enabled, @DefaultValue("true") boolean readiness,
-			@DefaultValue("round-robin") Balancing balancing, @DefaultValue("0") int order) {
+			@DefaultValue("round-robin") Balancing balancing, @Nullable Integer order, @Nullable String host,
+			@Nullable Integer port, @Nullable Boolean secure) {
 
 		/** How the load balancer chooses an instance of a service. */
 		public enum Balancing {

@@ -2,6 +2,8 @@ package io.gossip.boot.autoconfigure;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -38,6 +40,8 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 
 	private final String applicationName;
 
+	private final GossipProperties.Discovery discovery;
+
 	private final @Nullable String sslBundle;
 
 	private final @Nullable SslBundles bundles;
@@ -47,6 +51,7 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 		this.binder = Binder.get(environment);
 		this.applicationName = environment.getProperty("spring.application.name", "");
 		this.sslBundle = properties.security().ssl().bundle();
+		this.discovery = properties.discovery();
 		this.bundles = bundles;
 	}
 
@@ -68,8 +73,22 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 				apply(setting, builder);
 			}
 		}
+		publish(builder, "host", ServiceMetadata.HTTP_HOST, this.discovery.host());
+		publish(builder, "port", ServiceMetadata.HTTP_PORT, this.discovery.port());
+		publish(builder, "secure", ServiceMetadata.SECURE, this.discovery.secure());
 		if (StringUtils.hasText(this.sslBundle)) {
 			builder.sslContext(SslBundleContext.of(this.sslBundle, this.bundles));
+		}
+	}
+
+	private static void publish(GossipConfig.Builder builder, String name, String key, @Nullable Object value) {
+		String text = Objects.toString(value, "").strip();
+		if (!text.isEmpty()) {
+			ServiceMetadata.findProblem(Map.of(key, text)).ifPresent((problem) -> {
+				throw new InvalidSettingException("discovery." + name, "'" + text + "'",
+						problem.substring(problem.lastIndexOf("must be")));
+			});
+			builder.metadata(key, text);
 		}
 	}
 

@@ -1,4 +1,7 @@
-/** Failure analyzers, which explain why the application did not start and what to do. */
+/**
+ * Startup checks and failure analyzers, which explain why the application did not start
+ * and what to do.
+ */
 @NullMarked
 package io.gossip.boot.diagnostics;
 

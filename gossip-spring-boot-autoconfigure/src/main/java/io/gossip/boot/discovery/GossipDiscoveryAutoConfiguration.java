@@ -1,5 +1,7 @@
 package io.gossip.boot.discovery;
 
+import java.util.Objects;
+
 import io.gossip.boot.CallFilter;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipEventPublisher;
@@ -7,6 +9,7 @@ import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.node.GossipNode;
 import reactor.core.publisher.Flux;
 
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -14,6 +17,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cloud.client.CommonsClientAutoConfiguration;
 import org.springframework.cloud.client.ConditionalOnBlockingDiscoveryEnabled;
 import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
@@ -26,6 +30,8 @@ import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClientAu
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for a {@link DiscoveryClient} and a
@@ -58,6 +64,18 @@ public final class GossipDiscoveryAutoConfiguration {
 	}
 
 	@Bean
+	@ConditionalOnMissingBean
+	OtherRegistries gossipOtherRegistries(ServiceInstances instances, GossipProperties properties) {
+		return new OtherRegistries(instances,
+				Objects.requireNonNullElse(properties.discovery().order(), Ordered.LOWEST_PRECEDENCE));
+	}
+
+	@Bean
+	OtherRegistries.Marker gossipOtherRegistryMarker(ListableBeanFactory beans, Environment environment) {
+		return new OtherRegistries.Marker(beans, Binder.get(environment));
+	}
+
+	@Bean
 	@Lazy(false)
 	@ConditionalOnMissingBean
 	HeartbeatPublisher gossipHeartbeatPublisher(GossipNode node, GossipEventPublisher publisher) {
@@ -70,8 +88,9 @@ public final class GossipDiscoveryAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean
-		GossipDiscoveryClient gossipDiscoveryClient(ServiceInstances instances, GossipProperties properties) {
-			return new GossipDiscoveryClient(instances, properties.discovery().order());
+		GossipDiscoveryClient gossipDiscoveryClient(OtherRegistries registries,
+				ObjectProvider<DiscoveryClient> clients) {
+			return new GossipDiscoveryClient(registries, clients);
 		}
 
 	}
@@ -83,9 +102,28 @@ public final class GossipDiscoveryAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean
-		GossipReactiveDiscoveryClient gossipReactiveDiscoveryClient(ServiceInstances instances,
-				GossipProperties properties) {
-			return new GossipReactiveDiscoveryClient(instances, properties.discovery().order());
+		GossipReactiveDiscoveryClient gossipReactiveDiscoveryClient(OtherRegistries registries,
+				ObjectProvider<ReactiveDiscoveryClient> clients) {
+			return new GossipReactiveDiscoveryClient(registries, clients);
+		}
+
+	}
+
+	/** Gives Spring Boot Admin a discovery client of its own. */
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(name = "de.codecentric.boot.admin.server.cloud.discovery.InstanceDiscoveryListener")
+	@ConditionalOnBlockingDiscoveryEnabled
+	static class AdminConfiguration {
+
+		@Bean(name = AdminDiscoveryClient.BEAN_NAME, autowireCandidate = false)
+		AdminDiscoveryClient gossipAdminDiscoveryClient(DiscoveryClient client, GossipNode node,
+				HeartbeatPublisher heartbeats) {
+			return new AdminDiscoveryClient(client, node, heartbeats::onChange);
+		}
+
+		@Bean
+		static AdminDiscoveryClient.Installer gossipAdminDiscoveryClientInstaller() {
+			return new AdminDiscoveryClient.Installer();
 		}
 
 	}

@@ -1,24 +1,40 @@
 package io.gossip.boot.discovery;
 
-import reactor.core.publisher.Flux;
+import java.util.List;
 
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
- * A {@link ReactiveDiscoveryClient} that returns the members as service instances. Each
- * subscription reads the current view of this node. This never blocks, so no scheduler is
- * needed.
+ * The {@link ReactiveDiscoveryClient} that corresponds to {@link GossipDiscoveryClient}.
+ * Each subscription reads the current view of this node. This never blocks, so no
+ * scheduler is needed.
  */
-class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient {
+class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient, SmartInitializingSingleton {
 
-	private final ServiceInstances instances;
+	private final OtherRegistries registries;
 
-	private final int order;
+	private final SingletonSupplier<List<ReactiveDiscoveryClient>> others;
 
-	GossipReactiveDiscoveryClient(ServiceInstances instances, int order) {
-		this.instances = instances;
-		this.order = order;
+	GossipReactiveDiscoveryClient(OtherRegistries registries, ObjectProvider<ReactiveDiscoveryClient> clients) {
+		this.registries = registries;
+		this.others = SingletonSupplier.of(() -> clients.orderedStream()
+			.filter((client) -> !(client instanceof GossipReactiveDiscoveryClient
+					|| client instanceof ReactiveCompositeDiscoveryClient))
+			.filter((client) -> registries.precedesGossip(client.getOrder()))
+			.toList());
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		this.others.obtain();
 	}
 
 	@Override
@@ -28,17 +44,25 @@ class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient {
 
 	@Override
 	public Flux<ServiceInstance> getInstances(String serviceId) {
-		return Flux.defer(() -> Flux.fromIterable(this.instances.instances(serviceId)));
+		Mono<List<ServiceInstance>> instances = Mono.empty();
+		for (ReactiveDiscoveryClient other : this.others.obtain()) {
+			instances = instances.switchIfEmpty(Flux.defer(() -> other.getInstances(serviceId))
+				.collectList()
+				.filter((answer) -> !answer.isEmpty())
+				.map((answer) -> this.registries.withAnswer(serviceId, other.description(), answer)));
+		}
+		return instances.switchIfEmpty(Mono.fromSupplier(() -> this.registries.withoutAnswer(serviceId)))
+			.flatMapIterable((all) -> all);
 	}
 
 	@Override
 	public Flux<String> getServices() {
-		return Flux.defer(() -> Flux.fromIterable(this.instances.services()));
+		return Flux.defer(() -> Flux.fromIterable(this.registries.services()));
 	}
 
 	@Override
 	public int getOrder() {
-		return this.order;
+		return HIGHEST_PRECEDENCE;
 	}
 
 }

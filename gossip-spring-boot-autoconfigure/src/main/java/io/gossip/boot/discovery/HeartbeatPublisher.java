@@ -40,7 +40,7 @@ final class HeartbeatPublisher {
 		return heartbeats;
 	}
 
-	private void onChange() {
+	void onChange() {
 		if (this.isDue.compareAndSet(false, true)) {
 			this.queue.execute(this::publishIfDue);
 		}

@@ -13,6 +13,8 @@ import java.util.function.LongSupplier;
 import io.gossip.Member;
 import io.gossip.NodeId;
 import io.gossip.node.NodeServices;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Outlier detection for the calls of this application. When a member does not answer a
@@ -43,6 +45,11 @@ public class OutlierDetector {
 	 * slower.
 	 */
 	static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+	/** A member that had crashed would have been declared failed within this time. */
+	private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+	private static final Logger LOGGER = LoggerFactory.getLogger(OutlierDetector.class);
 
 	/** The maximum number of members whose unanswered calls are remembered. */
 	private static final int MEMBERS_MAX = 1024;
@@ -137,6 +144,13 @@ public class OutlierDetector {
 			Failures known = this.failures.computeIfAbsent(member.id(), (id) -> new Failures(member, nowNanos));
 			isProbeDue = known.isProbeDue(failure, nowNanos);
 			pauseNanos = known.add(member, nowNanos);
+			if (!known.isReported && known.isUnanswering(member) && nowNanos - known.sinceNanos >= REPORT_NANOS) {
+				known.isReported = true;
+				LOGGER.warn("{} is a running member, but has not answered any call at {} for {} s. Check that this"
+						+ " address can be reached from here, and set gossip.discovery.host or gossip.discovery.port"
+						+ " there if it is wrong.", member, member.uri(),
+						TimeUnit.NANOSECONDS.toSeconds(nowNanos - known.sinceNanos));
+			}
 		}
 		if (isProbeDue) {
 			this.probe.accept(member);
@@ -205,6 +219,8 @@ public class OutlierDetector {
 
 		/** When a call that ended as {@link Failure#SILENT} last caused a probe. */
 		private long silentNanos;
+
+		private boolean isReported;
 
 		private Failures(Member member, long nowNanos) {
 			this.instance = member.instance();

@@ -30,9 +30,9 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for the {@code gossip} and
- * {@code gossipvalues} endpoints. It also hides the cluster's keys in all other
- * endpoints.
+ * {@link EnableAutoConfiguration Auto-configuration} for the {@code gossip},
+ * {@code gossipvalues} and {@code gossiptargets} endpoints. It also hides the cluster's
+ * keys in all other endpoints.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnClass({ GossipNode.class, Endpoint.class, ConditionalOnAvailableEndpoint.class })
@@ -54,6 +54,14 @@ public final class GossipEndpointAutoConfiguration {
 	@ConditionalOnAvailableEndpoint
 	ClusterValuesEndpoint gossipClusterValuesEndpoint(GossipNode node, ApplicationEventPublisher publisher) {
 		return new ClusterValuesEndpoint(node.cluster().values(), publisher);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	@ConditionalOnSingleCandidate(GossipNode.class)
+	@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
+	PrometheusTargetsEndpoint gossipPrometheusTargetsEndpoint(GossipNode node, ObjectProvider<CallFilter> filters) {
+		return new PrometheusTargetsEndpoint(node.cluster(), CallFilter.allOf(filters));
 	}
 
 	@Configuration(proxyBeanMethods = false)

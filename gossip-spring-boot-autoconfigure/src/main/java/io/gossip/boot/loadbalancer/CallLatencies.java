@@ -14,11 +14,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * Measures how quickly the instances of all services answer the calls of this
- * application, and how many calls to each are open. While an instance gets no calls, its
- * latency moves towards the median of its service, and reaches it after ten seconds. So a
- * slow instance is tried again. If the instance itself reports that it is slower than
- * others, its latency stays above the median accordingly.
+ * Measures how quickly and how reliably the instances of all services answer the calls of
+ * this application, and how many calls to each are open. While an instance gets no calls,
+ * its latency moves towards the median of its service, and its failures fade. After ten
+ * seconds both are forgotten, so that a slow or failing instance is tried again. If the
+ * instance itself reports that it is slower than others, its latency stays above the
+ * median accordingly.
  */
 final class CallLatencies {
 
@@ -34,11 +35,15 @@ final class CallLatencies {
 	 */
 	static final long OPEN_NANOS_MAX = TimeUnit.SECONDS.toNanos(60);
 
+	/** The weight of each call in the success rate of an instance. */
+	private static final double OUTCOME = 0.25;
+
 	/**
-	 * The minimum latency that is recorded for a failed call. Otherwise, an instance that
-	 * fails at once would look quick and attract all calls.
+	 * The cost of an instance is divided by this power of its success rate. An instance
+	 * that fails at once has no open calls, whereas the others may have hundreds, which
+	 * the rate must outweigh.
 	 */
-	static final long FAILED_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
+	private static final int SUCCESS_EXPONENT = 6;
 
 	/** The latency that is assumed while no latency of a service is known. */
 	private static final double UNKNOWN_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -121,6 +126,9 @@ final class CallLatencies {
 		/** The average latency, 0 if there was no call yet. */
 		private double nanos;
 
+		/** The recent share of failed calls, 0 to 1. */
+		private double failures;
+
 		private long updatedNanos;
 
 		private void add(double sampleNanos) {
@@ -134,8 +142,16 @@ final class CallLatencies {
 		 * to the usual latency.
 		 */
 		private double faded(double usualNanos, long nowNanos) {
-			double left = (this.nanos > 0) ? 1 - (nowNanos - this.updatedNanos) / (double) FADE_NANOS : 0;
-			return usualNanos + Math.max(0, left) * (this.nanos - usualNanos);
+			return usualNanos + ((this.nanos > 0) ? remembered(nowNanos) : 0) * (this.nanos - usualNanos);
+		}
+
+		private double remembered(long nowNanos) {
+			return Math.max(0, 1 - (nowNanos - this.updatedNanos) / (double) FADE_NANOS);
+		}
+
+		private double cost(double latencyNanos, long nowNanos) {
+			return latencyNanos * (this.open + 1)
+					/ Math.pow(1 - this.failures * remembered(nowNanos), SUCCESS_EXPONENT);
 		}
 
 	}
@@ -175,7 +191,11 @@ final class CallLatencies {
 			long nowNanos = this.nanoTime.getAsLong();
 			long nanos = nowNanos - call.startNanos;
 			call.latency.open--;
-			call.latency.add((double) (isFailed ? Math.max(nanos, FAILED_NANOS_MIN) : nanos));
+			call.latency.failures += OUTCOME * ((isFailed ? 1 : 0) - call.latency.failures);
+			// A failure may show that an instance is slow, but never that it is quick.
+			if (!isFailed || (call.latency.nanos > 0 && nanos > call.latency.nanos)) {
+				call.latency.add((double) nanos);
+			}
 			call.latency.updatedNanos = nowNanos;
 		}
 	}
@@ -214,8 +234,9 @@ final class CallLatencies {
 	}
 
 	/**
-	 * Chooses the instance that will probably answer sooner. The new call may have to
-	 * wait for the open calls of an instance, so each of them adds one latency.
+	 * Chooses the instance that will probably answer sooner and without an error. The new
+	 * call may have to wait for the open calls of an instance, so each of them adds one
+	 * latency.
 	 * @param medianNanos the median latency of the service
 	 */
 	synchronized ServiceInstance quicker(ServiceInstance one, ServiceInstance other, double medianNanos) {
@@ -225,12 +246,13 @@ final class CallLatencies {
 		Latency second = latency(other);
 		double firstNanos = first.faded(medianNanos * this.shared.slowness(one), nowNanos);
 		double secondNanos = second.faded(medianNanos * this.shared.slowness(other), nowNanos);
-		boolean isFirst = firstNanos * (first.open + 1) <= secondNanos * (second.open + 1);
+		boolean isFirst = first.cost(firstNanos, nowNanos) <= second.cost(secondNanos, nowNanos);
 		Latency chosen = isFirst ? first : second;
 		// Store the result, so that the next latency is averaged with it and not with the
 		// old average. Otherwise, an instance that was slow once would need many calls to
 		// count as quick again.
 		chosen.nanos = isFirst ? firstNanos : secondNanos;
+		chosen.failures *= chosen.remembered(nowNanos);
 		chosen.updatedNanos = nowNanos;
 		return isFirst ? one : other;
 	}

@@ -19,6 +19,7 @@ import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClientSpeci
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerAutoConfiguration;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerZoneConfig;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
@@ -51,7 +52,8 @@ public final class GossipLoadBalancerAutoConfiguration {
 			ObjectProvider<CallFilter> filters, BeanFactory beans) {
 		// Spring Cloud excludes its cache managers from injection.
 		LoadBalancerCacheEvictor evictor = new LoadBalancerCacheEvictor(node,
-				beans.getBeanProvider(LoadBalancerCacheManager.class), outliers);
+				beans.getBeanProvider(LoadBalancerCacheManager.class),
+				beans.getBeanProvider(LoadBalancerClientFactory.class), outliers);
 		filters.forEach((filter) -> filter.onChange(evictor::evictAll));
 		return evictor;
 	}

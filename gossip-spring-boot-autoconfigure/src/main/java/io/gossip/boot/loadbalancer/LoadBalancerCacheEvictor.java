@@ -20,6 +20,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 
 /**
  * Evicts a service from the load balancer's cache when its instances change. Otherwise,
@@ -43,6 +44,10 @@ final class LoadBalancerCacheEvictor implements SmartInitializingSingleton {
 
 	private final ObjectProvider<? extends CacheManager> caches;
 
+	private final ObjectProvider<LoadBalancerClientFactory> factories;
+
+	private volatile List<LoadBalancerClientFactory> clients = List.of();
+
 	private final OutlierDetector outliers;
 
 	private final NodeServices.TaskQueue timer;
@@ -52,9 +57,11 @@ final class LoadBalancerCacheEvictor implements SmartInitializingSingleton {
 	 */
 	private volatile List<? extends CacheManager> managers = List.of();
 
-	LoadBalancerCacheEvictor(GossipNode node, ObjectProvider<? extends CacheManager> caches, OutlierDetector outliers) {
+	LoadBalancerCacheEvictor(GossipNode node, ObjectProvider<? extends CacheManager> caches,
+			ObjectProvider<LoadBalancerClientFactory> factories, OutlierDetector outliers) {
 		this.node = node;
 		this.caches = caches;
+		this.factories = factories;
 		this.outliers = outliers;
 		this.timer = node.services().newTaskQueue();
 	}
@@ -63,6 +70,7 @@ final class LoadBalancerCacheEvictor implements SmartInitializingSingleton {
 	public void afterSingletonsInstantiated() {
 		// Look the managers up now, because later the context may already be closing.
 		this.managers = this.caches.stream().toList();
+		this.clients = this.factories.stream().toList();
 		this.node.services().subscribe(this::onEvent);
 		this.outliers.onChange((member) -> evictServicesOf(List.of(member)));
 	}
@@ -97,6 +105,11 @@ final class LoadBalancerCacheEvictor implements SmartInitializingSingleton {
 			Cache cache = manager.getCache(CachingServiceInstanceListSupplier.SERVICE_INSTANCE_CACHE_NAME);
 			if (cache != null) {
 				cache.evictIfPresent(service);
+				// The key is the name as the caller spells it.
+				this.clients.stream()
+					.flatMap((factory) -> factory.getContextNames().stream())
+					.filter(service::equalsIgnoreCase)
+					.forEach(cache::evictIfPresent);
 			}
 		}
 	}

@@ -10,9 +10,9 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.rsocket.context.RSocketServerInitializedEvent;
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.core.env.Environment;
 import org.springframework.grpc.server.lifecycle.GrpcServerStartedEvent;
 
 /**
@@ -33,8 +33,8 @@ public final class GossipPortsAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean
-		WebServerPorts gossipWebServerPorts(GossipNode node, Environment environment) {
-			return new WebServerPorts(node, environment);
+		WebServerPorts gossipWebServerPorts(GossipNode node, ApplicationContext context) {
+			return new WebServerPorts(node, context);
 		}
 
 	}

@@ -43,6 +43,11 @@ abstract class PublishedPorts implements DisposableBean {
 		});
 	}
 
+	/** Removes an entry, unless the application has set it. */
+	final void withdraw(String key) {
+		this.cluster.updateMetadata((metadata) -> metadata.remove(key, this.published.remove(key)));
+	}
+
 	@Override
 	public void destroy() {
 		this.cluster.updateMetadata((metadata) -> this.published.forEach(metadata::remove));

@@ -1,47 +1,165 @@
 package io.gossip.boot.ports;
 
-import java.util.List;
+import java.net.InetAddress;
+import java.util.stream.Stream;
 
+import io.gossip.Address;
+import io.gossip.Member;
+import io.gossip.MemberEvent;
 import io.gossip.ServiceMetadata;
+import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
+import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.boot.web.server.context.WebServerInitializedEvent;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.core.env.Environment;
 
 /**
- * Publishes {@code http.port}, {@code http.secure} and {@code management.port}. Both web
- * servers start before the node, so it has these entries when it joins.
+ * Publishes where the web server and the Actuator endpoints can be called. The servers
+ * start before the node, so it has these entries when it joins.
  */
-final class WebServerPorts extends PublishedPorts implements ApplicationListener<WebServerInitializedEvent> {
+final class WebServerPorts extends PublishedPorts
+		implements ApplicationListener<WebServerInitializedEvent>, SmartInitializingSingleton {
 
-	private static final List<String> SSL_PROPERTIES = List.of("server.ssl.bundle", "server.ssl.key-store",
-			"server.ssl.certificate");
+	private static final String WARNING = "http-address";
+
+	private static final String USUAL_MANAGEMENT_PATH = "/actuator";
+
+	private final GossipNode node;
 
 	private final Environment environment;
 
-	WebServerPorts(GossipNode node, Environment environment) {
+	private final ApplicationContext context;
+
+	/**
+	 * The loopback address to which the web server is bound, if others are told of it.
+	 */
+	private volatile @Nullable String loopback;
+
+	WebServerPorts(GossipNode node, ApplicationContext context) {
 		super(node);
-		this.environment = environment;
+		this.node = node;
+		this.environment = context.getEnvironment();
+		this.context = context;
+		node.services().subscribe((event) -> {
+			if (event instanceof MemberEvent.Joined joined) {
+				withdrawIfUnreachableFor(joined.member());
+			}
+		});
 	}
 
 	@Override
 	public void onApplicationEvent(WebServerInitializedEvent event) {
 		int port = event.getWebServer().getPort();
 		if (WebServerApplicationContext.hasServerNamespace(event.getApplicationContext(), "management")) {
-			publish(ServiceMetadata.MANAGEMENT_PORT, port);
+			publishManagementServer(port);
+		}
+		else if (port > 0) {
+			InetAddress bound = boundAddress("server.address");
+			if (bound != null && !this.node.config().get(Settings.METADATA).containsKey(ServiceMetadata.HTTP_HOST)) {
+				this.loopback = bound.isLoopbackAddress() ? bound.getHostAddress() : null;
+				publish(ServiceMetadata.HTTP_HOST, property("server.address"));
+			}
+			publishServer(port, isSecure("server"), property("server.servlet.context-path"));
+		}
+	}
+
+	/** A WAR in an external container has no web server that would announce its port. */
+	@Override
+	public void afterSingletonsInstantiated() {
+		if (!ExternalContainer.hosts(this.context)) {
 			return;
 		}
-		if (port > 0 && isSecure()) {
+		String contextPath = ExternalContainer.contextPath(this.context);
+		ExternalContainer.Connector connector = ExternalContainer.connector();
+		if (this.node.config().get(Settings.METADATA).containsKey(ServiceMetadata.HTTP_PORT)) {
+			publishServer(0, false, contextPath);
+		}
+		else if (connector != null) {
+			publishServer(connector.port(), connector.isSecure(), contextPath);
+		}
+		else {
+			this.node.services()
+				.warn(WARNING, "This instance gets no calls, because it runs in an external servlet container whose"
+						+ " port it cannot tell. Set gossip.discovery.port, and gossip.discovery.secure for HTTPS.");
+		}
+	}
+
+	private void publishServer(int port, boolean isSecure, String contextPath) {
+		if (isSecure) {
 			publish(ServiceMetadata.SECURE, "true");
+		}
+		if (!hasManagementServer()) {
+			publishManagementPath(contextPath + "/" + property("spring.mvc.servlet.path") + "/"
+					+ property("spring.webflux.base-path"));
 		}
 		publish(ServiceMetadata.HTTP_PORT, port);
 	}
 
-	private boolean isSecure() {
-		return this.environment.getProperty("server.ssl.enabled", Boolean.class, true)
-				&& SSL_PROPERTIES.stream().anyMatch(this.environment::containsProperty);
+	private boolean hasManagementServer() {
+		Integer port = this.environment.getProperty("management.server.port", Integer.class);
+		return port != null
+				&& (port == 0 || !port.equals(this.environment.getProperty("server.port", Integer.class, 8080)));
+	}
+
+	private void publishManagementServer(int port) {
+		if (boundAddress("management.server.address") != null) {
+			publish(ServiceMetadata.MANAGEMENT_ADDRESS, property("management.server.address"));
+		}
+		boolean hasOwnSsl = Stream.of("enabled", "bundle", "key-store", "certificate")
+			.anyMatch((name) -> this.environment.containsProperty("management.server.ssl." + name));
+		boolean isSecure = isSecure(hasOwnSsl ? "management.server" : "server");
+		if (isSecure || isSecure("server")
+				|| this.node.config().get(Settings.METADATA).containsKey(ServiceMetadata.SECURE)) {
+			publish(ServiceMetadata.MANAGEMENT_SCHEME, isSecure ? "https" : "http");
+		}
+		publishManagementPath(property("management.server.base-path"));
+		publish(ServiceMetadata.MANAGEMENT_PORT, port);
+	}
+
+	private void publishManagementPath(String prefix) {
+		String base = this.environment.getProperty("management.endpoints.web.base-path", USUAL_MANAGEMENT_PATH);
+		String path = ("/" + prefix + "/" + base).replaceAll("/+", "/").replaceAll("(?<=.)/$", "");
+		if (!path.equals(USUAL_MANAGEMENT_PATH)) {
+			publish(ServiceMetadata.MANAGEMENT_PATH, path);
+		}
+	}
+
+	/** On another host, a loopback address would lead the caller to its own host. */
+	private void withdrawIfUnreachableFor(Member other) {
+		String bound = this.loopback;
+		Address own = this.node.cluster().localMember().address();
+		if (bound != null && !own.isLoopback() && !other.address().isLoopback()
+				&& !other.address().host().equals(own.host())) {
+			this.loopback = null;
+			withdraw(ServiceMetadata.HTTP_PORT);
+			this.node.services()
+				.warn(WARNING,
+						"This instance gets no calls, because server.address binds its web server to " + bound
+								+ ", which " + other + " on another host cannot reach. Remove server.address, or set"
+								+ " gossip.discovery.host and gossip.discovery.port to a proxy in front of it.");
+		}
+	}
+
+	/** Returns the address in a property, or null if it is a wildcard or not set. */
+	private @Nullable InetAddress boundAddress(String name) {
+		InetAddress address = Binder.get(this.environment).bind(name, InetAddress.class).orElse(null);
+		return (address != null && !address.isAnyLocalAddress()) ? address : null;
+	}
+
+	private boolean isSecure(String server) {
+		return this.environment.getProperty(server + ".ssl.enabled", Boolean.class, true)
+				&& Stream.of("bundle", "key-store", "certificate")
+					.anyMatch((name) -> this.environment.containsProperty(server + ".ssl." + name));
+	}
+
+	private String property(String name) {
+		return this.environment.getProperty(name, "").strip();
 	}
 
 }

@@ -141,14 +141,10 @@ class GossipCloudAutoConfigurationIT {
 	}
 
 	@Test
-	void theOrderAmongSeveralRegistriesAndTheBalancingCanBeSet() {
+	void theBalancingCanBeSet() {
 		this.runner.run((context) -> assertThat(context).doesNotHaveBean("gossipCallLatencies"));
-		this.runner.withPropertyValues("gossip.discovery.order=5", "gossip.discovery.balancing=latency")
-			.run((context) -> {
-				assertThat(context.getBean(GossipDiscoveryClient.class).getOrder()).isEqualTo(5);
-				assertThat(context.getBean(GossipReactiveDiscoveryClient.class).getOrder()).isEqualTo(5);
-				assertThat(context).hasBean("gossipCallLatencies");
-			});
+		this.runner.withPropertyValues("gossip.discovery.balancing=latency")
+			.run((context) -> assertThat(context).hasBean("gossipCallLatencies"));
 	}
 
 	@Test

@@ -24,6 +24,7 @@ import io.netty.channel.ConnectTimeoutException;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.CompletionContext;
@@ -143,7 +144,8 @@ class CallFeedbackIT {
 			}
 			assertThat(ejected).isEmpty();
 			assertThat(latencies.open(instance)).isZero();
-			assertThat(latencies.medianNanos(List.of(instance))).isEqualTo(CallLatencies.FAILED_NANOS_MIN);
+			ServiceInstance other = new DefaultServiceInstance("two", "shop", "10.0.0.8", 80, false);
+			assertThat(latencies.quicker(instance, other, 1)).isSameAs(other);
 		}
 	}
 

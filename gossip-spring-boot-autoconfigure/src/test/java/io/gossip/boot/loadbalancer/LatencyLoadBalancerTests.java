@@ -8,6 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
@@ -45,6 +47,15 @@ class LatencyLoadBalancerTests {
 	void anInstanceThatFailsAtOnceAttractsNoCalls() {
 		Run run = new Run(servers((server) -> new Server(server.instance, MILLI, true)));
 		assertThat(share(run.calls(60 * SECOND))).isLessThan(FAIR_SHARE / 2);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 100, 500, 5000 })
+	void anInstanceThatFailsAtOnceIsAvoidedHoweverSlowAndBusyTheOthersAre(int millis) {
+		List<Server> fleet = new ArrayList<>(
+				this.healthy.stream().map((server) -> server.slower(millis / 20)).toList());
+		fleet.set(0, new Server(fleet.get(0).instance, MILLI, true));
+		assertThat(share(new Run(fleet).calls(60 * SECOND))).isLessThan(FAIR_SHARE / 10);
 	}
 
 	@Test

@@ -17,8 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.cache.Cache;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
+import org.springframework.cloud.loadbalancer.config.LoadBalancerAutoConfiguration;
 import org.springframework.cloud.loadbalancer.config.LoadBalancerCacheAutoConfiguration;
 import org.springframework.cloud.loadbalancer.core.CachingServiceInstanceListSupplier;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -51,6 +53,15 @@ class LoadBalancerCacheEvictorTests {
 				this.applications.world().runUntil((world) -> this.cache.get("shop") == null, Duration.ofSeconds(30)))
 			.isTrue();
 		assertThat(this.cache.get("another")).isNotNull();
+	}
+
+	@Test
+	void aServiceIsEvictedHoweverTheCallerSpellsIt() {
+		this.context.getBean(LoadBalancerClientFactory.class).getInstance("SHOP");
+		this.cache.put("SHOP", "stale");
+		this.applications.world().node(1).leave();
+		awaitEviction();
+		assertThat(this.cache.get("SHOP")).isNull();
 	}
 
 	@Test
@@ -95,6 +106,7 @@ class LoadBalancerCacheEvictorTests {
 			.build();
 		GossipNode node = world.node(0).gossipNode();
 		new LoadBalancerCacheEvictor(node, this.context.getBeanProvider(LoadBalancerCacheManager.class),
+				this.context.getBeanProvider(LoadBalancerClientFactory.class),
 				this.context.getBean(OutlierDetector.class))
 			.afterSingletonsInstantiated();
 		world.startAll();
@@ -112,7 +124,7 @@ class LoadBalancerCacheEvictorTests {
 
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration({ GossipDiscoveryAutoConfiguration.class, GossipLoadBalancerAutoConfiguration.class,
-			LoadBalancerCacheAutoConfiguration.class })
+			LoadBalancerAutoConfiguration.class, LoadBalancerCacheAutoConfiguration.class })
 	static class Caller {
 
 	}

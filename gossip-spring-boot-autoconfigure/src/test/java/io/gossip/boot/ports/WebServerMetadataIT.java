@@ -33,7 +33,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
-import org.springframework.core.env.Environment;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.mock.env.MockEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -146,14 +146,16 @@ class WebServerMetadataIT {
 			.containsOnlyKeys("http.port", "started");
 	}
 
-	private static Map<String, String> published(Environment environment, int port) {
+	private static Map<String, String> published(MockEnvironment environment, int port) {
 		try (GossipNode node = GossipNode.builder().standalone().start()) {
-			new WebServerPorts(node, environment).onApplicationEvent(initialized(port));
+			GenericApplicationContext context = new GenericApplicationContext();
+			context.setEnvironment(environment);
+			new WebServerPorts(node, context).onApplicationEvent(initialized(port));
 			return node.cluster().localMember().metadata();
 		}
 	}
 
-	private static WebServerInitializedEvent initialized(int port) {
+	static WebServerInitializedEvent initialized(int port) {
 		WebServer server = new WebServer() {
 
 			@Override

@@ -1,0 +1,38 @@
+package io.gossip.boot.diagnostics;
+
+import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
+import io.gossip.node.GossipNode;
+
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} that checks whether an application
+ * with Spring Cloud but without its load balancer needs one.
+ */
+@AutoConfiguration(after = GossipAutoConfiguration.class)
+@ConditionalOnClass(value = GossipNode.class, name = LoadBalancerCheck.LOAD_BALANCED)
+@ConditionalOnMissingClass("org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory")
+@ConditionalOnMissingBean(type = "org.springframework.cloud.client.loadbalancer.LoadBalancerClient")
+@ConditionalOnSingleCandidate(GossipNode.class)
+@ConditionalOnBooleanProperty(name = { "gossip.enabled", "gossip.discovery.enabled" }, matchIfMissing = true)
+public final class GossipLoadBalancerCheckAutoConfiguration {
+
+	GossipLoadBalancerCheckAutoConfiguration() {
+	}
+
+	@Bean
+	@Lazy(false)
+	LoadBalancerCheck gossipLoadBalancerCheck(GossipNode node, ApplicationContext context) {
+		return new LoadBalancerCheck(node, context);
+	}
+
+}

@@ -1,0 +1,117 @@
+package io.gossip.boot.discovery;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.gossip.ServiceMetadata;
+import io.gossip.boot.MemberMetadataContributor;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.serviceregistry.Registration;
+
+/**
+ * Combines the members with the instances of other registries, such as Eureka.
+ *
+ * <p>
+ * Spring Cloud takes the first answer that is not empty, so during a migration the few
+ * instances of one registry would get all calls. The gossip clients therefore come first,
+ * and ask the others themselves. Another registry speaks for the instances that register
+ * there, including their status, and gossip adds those that do not.
+ */
+final class OtherRegistries {
+
+	private static final Logger LOGGER = LoggerFactory.getLogger(OtherRegistries.class);
+
+	/** The names come from requests, for example in a gateway. */
+	private static final int SERVICES_MAX = 1024;
+
+	private final ServiceInstances instances;
+
+	private final int order;
+
+	/** The registries that have last answered for each service. */
+	private final Map<String, String> sources = new ConcurrentHashMap<>();
+
+	OtherRegistries(ServiceInstances instances, int order) {
+		this.instances = instances;
+		this.order = order;
+	}
+
+	/** Returns whether a client with this order is asked before gossip. */
+	boolean precedesGossip(int otherOrder) {
+		return otherOrder <= this.order;
+	}
+
+	List<String> services() {
+		return this.instances.services();
+	}
+
+	/** Returns the instances of a service for which no other registry has answered. */
+	List<ServiceInstance> withoutAnswer(String service) {
+		List<ServiceInstance> members = this.instances.instances(service);
+		if (!members.isEmpty()) {
+			log(service, "gossip");
+		}
+		return members;
+	}
+
+	/**
+	 * Returns the instances of a service for which another registry has answered.
+	 * @param registry the description of its client
+	 */
+	List<ServiceInstance> withAnswer(String service, String registry, List<ServiceInstance> answer) {
+		List<ServiceInstance> all = new ArrayList<>(answer);
+		this.instances.instances(service)
+			.stream()
+			.filter((member) -> !registersElsewhere(member))
+			.filter((member) -> answer.stream().noneMatch((other) -> isSameServer(member, other)))
+			.forEach(all::add);
+		log(service, (all.size() > answer.size()) ? registry + ", and gossip for those that do not register there"
+				: registry);
+		return all;
+	}
+
+	private static boolean registersElsewhere(ServiceInstance instance) {
+		return instance instanceof MemberInstance known
+				&& known.getMember().metadata().containsKey(ServiceMetadata.OTHER_REGISTRY);
+	}
+
+	private static boolean isSameServer(ServiceInstance one, ServiceInstance other) {
+		return one.getPort() == other.getPort() && one.getHost().equalsIgnoreCase(other.getHost());
+	}
+
+	private void log(String service, String source) {
+		String name = service.toLowerCase(Locale.ROOT);
+		boolean hasRoom = this.sources.size() < SERVICES_MAX || this.sources.containsKey(name);
+		if (hasRoom && !source.equals(this.sources.put(name, source))) {
+			LOGGER.info("The instances of service '{}' come from {}", name, source);
+		}
+	}
+
+	/** Tells callers if another registry speaks for this instance. */
+	record Marker(ListableBeanFactory beans, Binder properties) implements MemberMetadataContributor {
+
+		/** Eureka has a registration even if it is told not to register. */
+		private static final List<String> SWITCHES = List.of("spring.cloud.service-registry.auto-registration.enabled",
+				"eureka.client.register-with-eureka");
+
+		@Override
+		public void contribute(Map<String, String> metadata) {
+			int others = this.beans.getBeanNamesForType(Registration.class).length
+					- this.beans.getBeanNamesForType(GossipRegistration.class).length;
+			if (others > 0
+					&& SWITCHES.stream().allMatch((name) -> this.properties.bind(name, Boolean.class).orElse(true))) {
+				metadata.put(ServiceMetadata.OTHER_REGISTRY, "true");
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,90 @@
+package io.gossip.boot.endpoint;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+import io.gossip.ClusterView;
+import io.gossip.GossipCluster;
+import io.gossip.Member;
+import io.gossip.ServiceMetadata;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
+import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
+
+/**
+ * A {@link WebEndpoint @WebEndpoint} that lists the members in the format of Prometheus'
+ * HTTP service discovery. It includes those that are not ready or are suspected, whose
+ * metrics are the most interesting ones.
+ */
+@WebEndpoint(id = "gossiptargets")
+class PrometheusTargetsEndpoint {
+
+	private static final String META = "__meta_gossip_";
+
+	private final GossipCluster cluster;
+
+	private final Predicate<Member> mayCall;
+
+	PrometheusTargetsEndpoint(GossipCluster cluster, Predicate<Member> mayCall) {
+		this.cluster = cluster;
+		this.mayCall = mayCall;
+	}
+
+	/** Prometheus rejects Actuator's own media type. */
+	@ReadOperation(produces = "application/json")
+	public List<Map<String, Object>> targets(@Nullable String service) {
+		ClusterView view = this.cluster.view();
+		Set<Member> callable = view.services()
+			.stream()
+			.flatMap((name) -> view.instancesOf(name, this.mayCall).stream())
+			.collect(Collectors.toSet());
+		return view.members()
+			.stream()
+			.filter((member) -> service == null
+					|| service.equalsIgnoreCase(member.metadata().get(ServiceMetadata.SERVICE)))
+			.filter((member) -> port(member) != null && ServiceMetadata.findProblem(member.metadata()).isEmpty())
+			.sorted(Comparator.comparing(Member::name))
+			.map((member) -> Map.of("targets", List.of(host(member) + ":" + port(member)), "labels",
+					labels(member, callable.contains(member))))
+			.toList();
+	}
+
+	private static String host(Member member) {
+		Map<String, String> metadata = member.metadata();
+		String host = metadata.getOrDefault(ServiceMetadata.MANAGEMENT_ADDRESS,
+				metadata.getOrDefault(ServiceMetadata.HTTP_HOST, member.address().host()));
+		return (host.contains(":") && !host.startsWith("[")) ? "[" + host + "]" : host;
+	}
+
+	private static @Nullable String port(Member member) {
+		return member.metadata()
+			.getOrDefault(ServiceMetadata.MANAGEMENT_PORT, member.metadata().get(ServiceMetadata.HTTP_PORT));
+	}
+
+	/** Metadata changes, so as target labels it would keep starting new time series. */
+	private static Map<String, String> labels(Member member, boolean isCallable) {
+		Map<String, String> metadata = member.metadata();
+		Map<String, String> labels = new TreeMap<>();
+		String scheme = Boolean.parseBoolean(metadata.get(ServiceMetadata.SECURE)) ? "https" : "http";
+		labels.put("__scheme__", metadata.getOrDefault(ServiceMetadata.MANAGEMENT_SCHEME, scheme));
+		labels.put("__metrics_path__",
+				metadata.getOrDefault(ServiceMetadata.MANAGEMENT_PATH, "/actuator").replaceAll("/$", "")
+						+ "/prometheus");
+		labels.put("service", metadata.getOrDefault(ServiceMetadata.SERVICE, ""));
+		labels.put("zone", member.zone().name());
+		labels.put(META + "name", member.name());
+		labels.put(META + "callable", Boolean.toString(isCallable));
+		if (metadata.containsKey(ServiceMetadata.HTTP_PORT)) {
+			labels.put(META + "uri", member.uri().toString());
+		}
+		metadata.forEach((key, value) -> labels.put(META + "metadata_" + key.replaceAll("\\W", "_"), value));
+		return labels;
+	}
+
+}

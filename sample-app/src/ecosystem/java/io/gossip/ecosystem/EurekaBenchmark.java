@@ -1,0 +1,89 @@
+package io.gossip.ecosystem;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
+
+import org.junit.jupiter.api.Test;
+
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Prints how many of 100 calls a second to three instances are lost, without retries, when
+ * one instance stops, freezes or is killed. Each figure is one trial.
+ */
+class EurekaBenchmark {
+
+	private static final Duration CAP = Duration.ofSeconds(60);
+
+	/** A trial ends early after this many calls in a row without a failure. */
+	private static final int CALM = 600;
+
+	@Test
+	void compare() throws IOException {
+		String table = String.join("\n", "| | graceful stop | kill -9 | frozen process | ready until first call |",
+				"|---|---|---|---|---|", row("this library, defaults", Library.GOSSIP, List.of()),
+				row("Eureka, defaults", Library.EUREKA_CLIENT, List.of()),
+				row("Eureka, tuned", Library.EUREKA_CLIENT, Fleet.TUNED));
+		System.out.println(table);
+	}
+
+	private static String row(String title, Library registry, List<String> settings) throws IOException {
+		try (Fleet fleet = new Fleet()) {
+			if (registry == Library.EUREKA_CLIENT) {
+				fleet.startEureka(settings);
+			}
+			List<Fleet.Instance> callees = new ArrayList<>();
+			IntStream.rangeClosed(1, 3).forEach((i) -> callees.add(fleet.callee("quotes-" + i, Set.of(registry)).ready()));
+			try (Load load = new Load(fleet.caller("caller", Set.of(registry)).ready())) {
+				load.awaitCallees(callees);
+				load.next(CALM);
+				int start = load.count();
+				callees.remove(0).process().destroy();
+				String stopped = lost(load, start);
+
+				Fleet.Instance fresh = fleet.callee("quotes-4", Set.of(registry)).ready();
+				String ready = untilFirstCall(load, fresh);
+				callees.add(fresh);
+				load.awaitCallees(callees);
+
+				start = load.count();
+				callees.get(0).signal("STOP");
+				String frozen = lost(load, start);
+				callees.get(0).signal("CONT");
+				load.awaitCallees(callees);
+				load.next(CALM);
+
+				// This comes last, because Eureka may offer the instance for ever.
+				start = load.count();
+				callees.get(1).signal("KILL");
+				return "| " + String.join(" | ", title, stopped, lost(load, start), frozen, ready) + " |";
+			}
+		}
+	}
+
+	private static String lost(Load load, int start) {
+		long endNanos = System.nanoTime() + CAP.toNanos();
+		BooleanSupplier isCalm = () -> load.count() - start > CALM && !load.since(load.count() - CALM).contains(Load.FAILED);
+		await().atMost(Fleet.PATIENCE).until(() -> isCalm.getAsBoolean() || System.nanoTime() - endNanos > 0);
+		boolean goesOn = load.since(load.count() - 50).contains(Load.FAILED);
+		return String.format(Locale.ROOT, "%,d%s", Collections.frequency(load.since(start), Load.FAILED), goesOn ? " and counting" : "");
+	}
+
+	private static String untilFirstCall(Load load, Fleet.Instance fresh) {
+		long startNanos = System.nanoTime();
+		int start = load.count();
+		await().atMost(Fleet.PATIENCE)
+			.pollInterval(Duration.ofMillis(10))
+			.until(() -> load.since(start).contains(fresh.name()) || System.nanoTime() - startNanos > CAP.toNanos());
+		double seconds = (System.nanoTime() - startNanos) / 1e9;
+		return (seconds > CAP.toSeconds()) ? "over " + CAP.toSeconds() + " s" : String.format(Locale.ROOT, "%.1f s", seconds);
+	}
+
+}

@@ -1,0 +1,78 @@
+package io.gossip.ecosystem;
+
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+
+import static org.awaitility.Awaitility.await;
+
+/** Sends 100 requests a second to a caller, and records which callee has answered each. */
+final class Load implements AutoCloseable {
+
+	static final String FAILED = "failed";
+
+	private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+
+	private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
+
+	private final List<String> answers = Collections.synchronizedList(new ArrayList<>());
+
+	private volatile URI target;
+
+	Load(Fleet.Instance caller) {
+		sendTo(caller);
+		this.clock.scheduleAtFixedRate(this::send, 0, 10, TimeUnit.MILLISECONDS);
+	}
+
+	/** Waits until a caller reaches a callee, and then sends it all further requests. */
+	void sendTo(Fleet.Instance caller) {
+		await().atMost(Fleet.PATIENCE).ignoreExceptions().until(() -> !caller.get("/who").equals(FAILED));
+		this.target = caller.uri("/who");
+	}
+
+	private void send() {
+		this.client.sendAsync(HttpRequest.newBuilder(this.target).build(), HttpResponse.BodyHandlers.ofString())
+			.handle((response, failure) -> this.answers.add((failure == null && response.statusCode() == 200) ? response.body() : FAILED));
+	}
+
+	/** Returns the number of requests that have ended. */
+	int count() {
+		return this.answers.size();
+	}
+
+	/** Returns the answers to all requests except the given number of first ones. */
+	List<String> since(int count) {
+		List<String> all = List.copyOf(this.answers);
+		return all.subList(count, all.size());
+	}
+
+	/** Waits for further requests, and counts them by their answer. */
+	Map<String, Long> next(int requests) {
+		int start = count();
+		await().atMost(Fleet.PATIENCE).until(() -> count() >= start + requests);
+		return since(start).stream().limit(requests).collect(Collectors.groupingBy((answer) -> answer, TreeMap::new, Collectors.counting()));
+	}
+
+	/** Waits until exactly these callees answer. */
+	void awaitCallees(List<Fleet.Instance> callees) {
+		Set<String> names = callees.stream().map(Fleet.Instance::name).collect(Collectors.toSet());
+		await().atMost(Fleet.PATIENCE).until(() -> next(50).keySet(), names::equals);
+	}
+
+	@Override
+	public void close() {
+		this.clock.shutdownNow();
+	}
+
+}
