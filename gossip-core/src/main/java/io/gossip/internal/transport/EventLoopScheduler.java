@@ -22,6 +22,7 @@ import io.gossip.internal.support.Scheduler;
 import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
+import io.netty.channel.EventLoopGroup;
 import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -90,7 +91,9 @@ public final class EventLoopScheduler implements Scheduler {
 			return Netty42.selectorLoop(thread);
 		}
 		catch (ClassNotFoundException ex) {
-			return new NioEventLoopGroup(1, thread).next();
+			// The subclass narrows the return type of next() to one that 4.1 lacks.
+			EventLoopGroup group = new NioEventLoopGroup(1, thread);
+			return group.next();
 		}
 	}
 
