@@ -20,6 +20,8 @@ record LoadBalancerCheck(GossipNode node, ApplicationContext context) implements
 
 	static final String LOAD_BALANCED = "org.springframework.cloud.client.loadbalancer.LoadBalanced";
 
+	private static final String ENABLED = "spring.cloud.loadbalancer.enabled";
+
 	private static final List<String> GATEWAYS = List.of("org.springframework.cloud.gateway.route.RouteLocator",
 			"org.springframework.cloud.gateway.server.mvc.common.MvcUtils");
 
@@ -34,13 +36,15 @@ record LoadBalancerCheck(GossipNode node, ApplicationContext context) implements
 		if (clients.length > 0) {
 			throw missing("The bean '" + clients[0] + "' is @LoadBalanced");
 		}
-		if (GATEWAYS.stream().anyMatch((type) -> ClassUtils.isPresent(type, loader))) {
+		if (GATEWAYS.stream().anyMatch((type) -> ClassUtils.isPresent(type, loader))
+				&& this.context.getEnvironment().getProperty(ENABLED, Boolean.class, true)) {
 			Binder.get(this.context.getEnvironment())
 				.bind("spring.cloud.gateway", Bindable.mapOf(String.class, String.class))
 				.ifBound((properties) -> properties.forEach(LoadBalancerCheck::checkGatewayProperty));
 			// Routes in Java code cannot be inspected, and may not need a load balancer.
 			this.node.services()
-				.warn("load-balancer", "This gateway has no load balancer, so routes to lb:// fail. " + ACTION);
+				.warn("load-balancer", "This gateway has no load balancer, so routes to lb:// fail. " + ACTION
+						+ " If it has no such routes, set " + ENABLED + "=false.");
 		}
 	}
 

@@ -49,7 +49,7 @@ class GossipDiscoveryClient implements DiscoveryClient, SmartInitializingSinglet
 				return this.registries.withAnswer(serviceId, other.description(), answer);
 			}
 		}
-		return this.registries.withoutAnswer(serviceId);
+		return this.registries.withoutAnswer(serviceId, this.others.obtain());
 	}
 
 	@Override

@@ -51,7 +51,8 @@ class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient, SmartIni
 				.filter((answer) -> !answer.isEmpty())
 				.map((answer) -> this.registries.withAnswer(serviceId, other.description(), answer)));
 		}
-		return instances.switchIfEmpty(Mono.fromSupplier(() -> this.registries.withoutAnswer(serviceId)))
+		return instances
+			.switchIfEmpty(Mono.fromSupplier(() -> this.registries.withoutAnswer(serviceId, this.others.obtain())))
 			.flatMapIterable((all) -> all);
 	}
 

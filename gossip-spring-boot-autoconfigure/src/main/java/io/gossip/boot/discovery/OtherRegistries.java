@@ -53,13 +53,19 @@ final class OtherRegistries {
 		return this.instances.services();
 	}
 
-	/** Returns the instances of a service for which no other registry has answered. */
-	List<ServiceInstance> withoutAnswer(String service) {
+	/**
+	 * Returns the instances of a service for which no other registry has answered. That
+	 * registry may have taken its instances out of service, or it may be down, so they
+	 * are the last resort.
+	 * @param others the clients that have been asked
+	 */
+	List<ServiceInstance> withoutAnswer(String service, List<?> others) {
 		List<ServiceInstance> members = this.instances.instances(service);
 		if (!members.isEmpty()) {
 			log(service, "gossip");
 		}
-		return members;
+		List<ServiceInstance> own = members.stream().filter((member) -> !registersElsewhere(member)).toList();
+		return (own.isEmpty() || others.stream().allMatch(OtherRegistries::isStatic)) ? members : own;
 	}
 
 	/**
@@ -76,6 +82,11 @@ final class OtherRegistries {
 		log(service, (all.size() > answer.size()) ? registry + ", and gossip for those that do not register there"
 				: registry);
 		return all;
+	}
+
+	/** Every application has these clients, which read instances from its properties. */
+	private static boolean isStatic(Object client) {
+		return client.getClass().getName().startsWith("org.springframework.cloud.client.discovery.simple.");
 	}
 
 	private static boolean registersElsewhere(ServiceInstance instance) {

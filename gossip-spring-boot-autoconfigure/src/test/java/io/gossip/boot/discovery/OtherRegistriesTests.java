@@ -70,8 +70,16 @@ class OtherRegistriesTests {
 	}
 
 	@Test
-	void gossipAnswersAloneIfTheOtherRegistryKnowsNoInstance(CapturedOutput output) {
+	void theLastInstanceThatTheOtherRegistryTakesOutOfServiceGetsNoCallsEither() {
 		start(List.of());
+		assertHosts("10.0.0.3");
+	}
+
+	@Test
+	void gossipAnswersAloneIfTheOtherRegistryHasLostAllInstances(CapturedOutput output) {
+		start(List.of());
+		this.applications.world().node(2).cluster().putMetadata(ServiceMetadata.OTHER_REGISTRY, "true");
+		this.applications.run(5);
 		assertHosts("10.0.0.2", "10.0.0.3");
 		assertThat(output).containsOnlyOnce("The instances of service 'quotes' come from gossip");
 		assertThat(this.caller.getBean(DiscoveryClient.class).getServices()).containsExactly("Quotes");
