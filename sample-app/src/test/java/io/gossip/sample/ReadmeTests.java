@@ -126,8 +126,8 @@ class ReadmeTests {
 		Map<String, String> sources = new TreeMap<>();
 		for (String module : List.of("gossip-core", "gossip-spring-boot-autoconfigure", "gossip-spring-boot-starter",
 				"sample-app")) {
-			try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/test/java"))) {
-				for (Path file : files.filter(Files::isRegularFile).toList()) {
+			try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src"))) {
+				for (Path file : files.filter((path) -> path.toString().endsWith(".java")).toList()) {
 					sources.merge(file.getFileName().toString(), Files.readString(file), String::concat);
 				}
 			}

@@ -109,9 +109,11 @@ public final class UnknownProperties {
 		return row[other.length()];
 	}
 
+	/** Of two equally good suggestions the first wins, and the node's matter more. */
 	private static List<Known> known() {
-		List<Known> known = new ArrayList<>(known(ROOT, GossipProperties.class).toList());
+		List<Known> known = new ArrayList<>();
 		Setting.all().forEach((setting) -> known.add(new Known(ROOT.append(setting.name()), setting.type())));
+		known(ROOT, GossipProperties.class).forEach(known::add);
 		OTHERS.forEach((name) -> known.add(new Known(ConfigurationPropertyName.of(name), Boolean.class)));
 		return known;
 	}
