@@ -104,7 +104,8 @@ final class Fleet implements AutoCloseable {
 
 	@Override
 	public void close() {
-		this.processes.forEach((process) -> process.destroyForcibly().onExit().join());
+		// For a process that has ended, onExit() waits for whichever has its number now.
+		this.processes.stream().filter(Process::isAlive).forEach((process) -> process.destroyForcibly().onExit().join());
 		this.seed.halt();
 		this.seed.close();
 	}
