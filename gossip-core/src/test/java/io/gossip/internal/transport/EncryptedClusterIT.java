@@ -28,7 +28,9 @@ import io.gossip.GossipException;
 import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
+import io.gossip.NodeEvent;
 import io.gossip.NodeId;
+import io.gossip.NodePhase;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.SecurityStatus;
@@ -103,10 +105,12 @@ class EncryptedClusterIT {
 		this.relay.close();
 	}
 
+	/** The events of the start may follow the view and the phase that they belong to. */
 	private void assertThatNothingHappened() {
 		assertThat(isOneView(this.first, this.second, this.third)).isTrue();
 		assertThat(this.events).allSatisfy((queue) -> assertThat(queue)
 			.allMatch((event) -> event instanceof MemberEvent.Suspected || event instanceof MemberEvent.Recovered
+					|| event.equals(new NodeEvent.PhaseChanged(NodePhase.JOINING, NodePhase.JOINED))
 					|| (event instanceof MemberEvent.Joined joined && NAMES.contains(joined.member().name()))));
 		assertThat(this.messages).isEmpty();
 	}
