@@ -39,10 +39,11 @@ public final class AdvancedSettings {
 			Duration.ofSeconds(2), Duration.ofMillis(10), Duration.ofMinutes(5)));
 
 	/**
-	 * How long an unused TCP connection stays open.
+	 * How long an unused TCP connection stays open. Connections that watch for crashes
+	 * get a keepalive within this time.
 	 */
 	public static final Setting<Duration> IDLE_TIMEOUT = add(Setting.duration("advanced.transport.idle-timeout",
-			Duration.ofSeconds(15), Duration.ofMillis(100), Duration.ofDays(1)));
+			Duration.ofSeconds(20), Duration.ofMillis(100), Duration.ofDays(1)));
 
 	/**
 	 * Backoff after the first attempt to join that no seed answers. It grows with each

@@ -92,8 +92,8 @@ public final class Settings {
 			Duration.ofSeconds(1), Duration.ofMillis(10), Duration.ofMinutes(10)));
 
 	/**
-	 * How long a member may pause, for example for a garbage collection, without being
-	 * declared failed. Two probe intervals are always tolerated.
+	 * How long this node may be silent, for example during a garbage collection, without
+	 * the other members declaring it failed. Two probe intervals are always tolerated.
 	 */
 	public static final Setting<Duration> TOLERATED_PAUSE = add(Setting.duration("failure-detection.tolerated-pause",
 			Duration.ofSeconds(2), Duration.ZERO, Duration.ofMinutes(10)));

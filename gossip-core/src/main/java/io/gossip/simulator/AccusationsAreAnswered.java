@@ -80,6 +80,12 @@ final class AccusationsAreAnswered implements Invariant {
 		}
 
 		@Override
+		public void onAccusation(PacketHeader header, long subject, int incarnation, int claimedInstance, int ageMillis,
+				long accuser, int silentMillis, boolean hasCrashed) {
+			claim(subject, MemberState.SUSPECT, incarnation, claimedInstance);
+		}
+
+		@Override
 		public void onRecord(PacketHeader header, RecordCursor record) {
 			claim(record.subject(), record.state(), record.incarnation(), record.instance());
 		}

@@ -65,7 +65,8 @@ final class AccusationsAreFinal implements Invariant {
 		boolean isDeduced = event instanceof MemberEvent.Failed failed && failed.accuser() == null;
 		boolean accuses = event instanceof MemberEvent.Suspected || event instanceof MemberEvent.Left
 				|| (event instanceof MemberEvent.Failed && !isDeduced);
-		boolean isAnswer = event instanceof MemberEvent.Joined || event instanceof MemberEvent.Recovered;
+		boolean isAnswer = event instanceof MemberEvent.Joined || event instanceof MemberEvent.Recovered
+				|| (event instanceof MemberEvent.Updated update && update.isRestart());
 		boolean staysAccused = !isAnswer && !isDeduced && (before & 1) != 0;
 		this.held.put(pair, 2 * event.incarnation() + ((accuses || staysAccused) ? 1 : 0));
 		if (this.isolated.get(observer.index()) || simulation.statistics().hasCut(observer, subject.zoneIndex())) {

@@ -22,7 +22,8 @@ final class Invariants {
 	static List<Invariant> standard(Simulation simulation) {
 		return List.of(new PacketsWithinBudget(simulation), new StepsAreBounded(), new SelfIncarnationRises(),
 				new OnlyTheOwnerRaises(), new IncarnationsNeverFall(simulation), new AccusationsAreFinal(),
-				new AccusationsAreAnswered(), new QueuesWithinLimits(simulation));
+				new AccusationsAreAnswered(), new PausesAreTolerated(), new EventsAreLegal(),
+				new QueuesWithinLimits(simulation));
 	}
 
 	/** No packet is larger than the configured maximum. */

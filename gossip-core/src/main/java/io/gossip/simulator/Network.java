@@ -21,6 +21,9 @@ final class Network {
 
 	private static final long REPLAY_MAX_NANOS = 30_000_000_000L;
 
+	/** A datagram that takes longer may miss the timeout of a ping. */
+	private static final long LATE_NANOS = 100_000_000L;
+
 	private final EventHeap events;
 
 	private final PacketSlab packets;
@@ -123,16 +126,19 @@ final class Network {
 		this.datagramsSent++;
 		int host = this.hosts.host(to);
 		@Nullable SimulatedNode target = this.hosts.resident(host);
-		if (target == null || to.port() != Hosts.PORT || isBlocked(from.index(), target.index())
-				|| isFiltered(from.index(), target.index())) {
+		if (target == null || to.port() != Hosts.PORT) {
 			this.datagramsLost++;
+			return;
+		}
+		if (isBlocked(from.index(), target.index()) || isFiltered(from.index(), target.index())) {
+			lose(from, target);
 			return;
 		}
 		Link link = this.links.between(from, target);
 		int copies = this.seals.begin(from);
 		for (int copy = 0; copy < copies; copy++) {
 			if (length + this.seals.overheadBytes(from) > link.largestDatagramBytes || this.random.chance(link.loss)) {
-				this.datagramsLost++;
+				lose(from, target);
 			}
 			else {
 				carry(nowNanos, from, target, link, this.seals.store(from, copy, buffer, offset, length));
@@ -140,9 +146,19 @@ final class Network {
 		}
 	}
 
+	private void lose(SimulatedNode from, SimulatedNode target) {
+		this.datagramsLost++;
+		from.disturb();
+		target.disturb();
+	}
+
 	private void carry(long nowNanos, SimulatedNode from, SimulatedNode target, Link link, int packet) {
 		int host = target.host();
 		long delay = delayNanos(link, nowNanos, from.index(), target.index());
+		if (delay > LATE_NANOS) {
+			from.disturb();
+			target.disturb();
+		}
 		this.events.push(nowNanos + delay, EventKind.DATAGRAM, host, from.host(), packet, 0);
 		if (this.random.chance(link.duplication)) {
 			long again = delayNanos(link, nowNanos, from.index(), target.index());
@@ -166,7 +182,13 @@ final class Network {
 	 * it
 	 */
 	int open(long nowNanos, SimulatedNode to, int source, int packet, ProtocolObserver observer) {
-		return this.seals.open(nowNanos, to, this.hosts.address(source), packet, observer);
+		int opened = this.seals.open(nowNanos, to, this.hosts.address(source), packet, observer);
+		@Nullable SimulatedNode from = this.hosts.resident(source);
+		if (opened == PacketSlab.NONE && from != null) {
+			from.disturb();
+			to.disturb();
+		}
+		return opened;
 	}
 
 	private long delayNanos(Link link, long nowNanos, int from, int to) {

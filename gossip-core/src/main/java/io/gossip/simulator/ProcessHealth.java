@@ -10,6 +10,8 @@ final class ProcessHealth {
 
 	private final World world;
 
+	private final SimulatedNode node;
+
 	private long pausedSinceNanos;
 
 	/** The time at which the current pause ends, zero if the process is not paused. */
@@ -19,7 +21,8 @@ final class ProcessHealth {
 
 	private long excusedUntilNanos;
 
-	ProcessHealth(World world) {
+	ProcessHealth(World world, SimulatedNode node) {
+		this.node = node;
 		this.world = world;
 	}
 
@@ -75,7 +78,7 @@ final class ProcessHealth {
 
 	private boolean isPauseTooLong() {
 		return this.world.nowNanos()
-				- this.pausedSinceNanos > this.world.settings().config().get(Settings.TOLERATED_PAUSE).toNanos();
+				- this.pausedSinceNanos > this.node.config().get(Settings.TOLERATED_PAUSE).toNanos();
 	}
 
 }

@@ -83,11 +83,22 @@ public final class SimulatedNode {
 
 	private boolean hostUp = true;
 
+	/** Whether the last process ended together with its host. */
+	private boolean hasVanishedRunning;
+
 	private boolean refusesStreams;
 
 	private boolean stopsWhenLeft;
 
 	private final ProcessHealth processHealth;
+
+	private final Disturbances disturbances;
+
+	/** Since when the process has been paused, slow or stopped, if it is. */
+	private long hinderedSinceNanos;
+
+	/** The instance of the current or last process. */
+	private int instance;
 
 	private int keptIncarnation;
 
@@ -111,7 +122,8 @@ public final class SimulatedNode {
 		this.id = NodeId.ofName(world.settings().config().get(Settings.CLUSTER), this.name);
 		this.config = world.settings().config();
 		this.effects = new NodeEffects(world, this);
-		this.processHealth = new ProcessHealth(world);
+		this.processHealth = new ProcessHealth(world, this);
+		this.disturbances = new Disturbances(world);
 		this.clock = new NodeClock(world.nowNanos(), clockNanos);
 		this.host = world.hosts().add(this);
 	}
@@ -262,6 +274,8 @@ public final class SimulatedNode {
 	void startRuntime() {
 		if (this.runtime != null && this.engine != null) {
 			start(this.runtime);
+			// No time passes, but the runtime completes its start.
+			this.world.runUntil(() -> false, 0);
 		}
 	}
 
@@ -363,6 +377,7 @@ public final class SimulatedNode {
 		this.isEncrypted = current.isEncrypted();
 		this.observer = new CompositeObserver(this.world.statistics());
 		this.engine = this.world.newEngine(this, current, this.effects, this.observer);
+		this.instance = this.engine.self().instance();
 	}
 
 	/** Starts a process on the host, unless one is running. It has no engine yet. */
@@ -372,6 +387,7 @@ public final class SimulatedNode {
 		}
 		this.isBooted = true;
 		if (this.epoch > 0) {
+			noteHindrance();
 			this.processHealth.onRecovery();
 		}
 		// Another node may have taken the address meanwhile, see restartAt.
@@ -381,6 +397,7 @@ public final class SimulatedNode {
 		}
 		this.epoch++;
 		this.hostUp = true;
+		this.hasVanishedRunning = false;
 		this.stopsWhenLeft = false;
 		this.timerNanos = Long.MAX_VALUE;
 	}
@@ -392,6 +409,7 @@ public final class SimulatedNode {
 
 	/** Stops the host and its process. Connections to the host time out. */
 	public void vanish() {
+		this.hasVanishedRunning |= isRunning();
 		stop();
 		this.hostUp = false;
 	}
@@ -438,6 +456,8 @@ public final class SimulatedNode {
 	 * node notices that at once.
 	 */
 	public void changeAddress() {
+		// Members that miss the new address keep pinging the old one.
+		this.disturbances.add(this.world.nowNanos() - toleratedNanos(), toleratedNanos());
 		this.world.streams().closeAll(this);
 		this.world.hosts().vacate(this.host, this);
 		this.host = this.world.hosts().add(this);
@@ -536,6 +556,7 @@ public final class SimulatedNode {
 
 	private void pauseUntil(long endNanos) {
 		if (this.engine != null) {
+			noteHindrance();
 			this.processHealth.onPause(endNanos);
 		}
 	}
@@ -545,6 +566,7 @@ public final class SimulatedNode {
 		if (!this.processHealth.isPaused()) {
 			return;
 		}
+		noteHindrance();
 		this.processHealth.onResume();
 		if (this.engine != null) {
 			scheduleWork();
@@ -554,6 +576,7 @@ public final class SimulatedNode {
 
 	/** Sets how long the process needs per packet or timer. Zero is normal speed. */
 	public void slow(Duration perInput) {
+		noteHindrance();
 		this.serviceNanos = perInput.toNanos();
 		this.processHealth.onRecovery();
 	}
@@ -583,6 +606,7 @@ public final class SimulatedNode {
 		if (this.engine == null) {
 			return;
 		}
+		noteHindrance();
 		this.isBooted = false;
 		this.effects.runtime(null);
 		this.world.stopping(this);
@@ -599,6 +623,38 @@ public final class SimulatedNode {
 			this.world.discard(this.inputs.remove());
 		}
 		this.processHealth.onRecovery();
+	}
+
+	/** Records that a packet from or to this node was lost or late. */
+	void disturb() {
+		this.disturbances.add(this.world.nowNanos(), toleratedNanos());
+	}
+
+	/** Records a pause, slowness or stop up to now. Call it before one begins or ends. */
+	private void noteHindrance() {
+		if (!isResponsive() || isSlow() || !this.inputs.isEmpty()) {
+			this.disturbances.add(this.hinderedSinceNanos, toleratedNanos());
+		}
+		this.hinderedSinceNanos = this.world.nowNanos();
+	}
+
+	/** Returns how long the last disturbance of this node has lasted. */
+	long disturbedNanos() {
+		noteHindrance();
+		return this.disturbances.lengthNanos();
+	}
+
+	/** Returns how long the current or last process may be silent. */
+	long toleratedNanos() {
+		return Math.max(this.config.get(Settings.TOLERATED_PAUSE).toNanos(),
+				2 * this.config.get(Settings.PROBE_INTERVAL).toNanos());
+	}
+
+	/**
+	 * Returns whether the host may have closed and refused connections of an instance.
+	 */
+	boolean mayLookCrashed(int ofInstance) {
+		return ofInstance != this.instance || this.refusesStreams || (!isRunning() && !this.hasVanishedRunning);
 	}
 
 	boolean mustQueue() {

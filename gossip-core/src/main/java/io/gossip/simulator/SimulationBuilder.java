@@ -5,6 +5,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 
 import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
 
@@ -85,7 +86,11 @@ public final class SimulationBuilder {
 		return this;
 	}
 
-	/** Sets the random seed. The same seed gives the same run. */
+	/**
+	 * Sets the random seed. The same seed gives the same run. Unless the configuration
+	 * names the cluster, the seed also decides its name, and with that the identities of
+	 * the members.
+	 */
 	public SimulationBuilder seed(long value) {
 		this.seed = value;
 		return this;
@@ -165,10 +170,18 @@ public final class SimulationBuilder {
 		if (this.zones > 64) {
 			throw new IllegalArgumentException("zones " + this.zones + " must not exceed 64");
 		}
-		return new Simulation(
-				new SimulationSettings(this.scenario, this.command, this.nodes, this.zones, this.racksPerZone,
-						Math.min(this.seeds, this.nodes), this.seed, this.startSpread, this.config, this.withinZone,
-						this.betweenZones, this.recordsEvents, this.encryptsDatagrams, this.nodeConfig, this.engines));
+		return new Simulation(new SimulationSettings(this.scenario, this.command, this.nodes, this.zones,
+				this.racksPerZone, Math.min(this.seeds, this.nodes), this.seed, this.startSpread, withClusterName(),
+				this.withinZone, this.betweenZones, this.recordsEvents, this.encryptsDatagrams, this.nodeConfig,
+				this.engines));
+	}
+
+	/** The identities of members, and thus the rings, follow from the cluster's name. */
+	private GossipConfig withClusterName() {
+		String name = this.config.get(Settings.CLUSTER);
+		return name.equals(GossipConfig.defaults().get(Settings.CLUSTER))
+				? this.config.toBuilder().set(Settings.CLUSTER, name + "-" + Long.toUnsignedString(this.seed)).build()
+				: this.config;
 	}
 
 	private static int atLeastOne(String name, int value) {

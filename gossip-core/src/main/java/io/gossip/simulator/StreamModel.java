@@ -57,6 +57,8 @@ final class StreamModel {
 
 	private static final int STEP_IDLE = 5;
 
+	private static final int STEP_CLOSED = 6;
+
 	private final EventHeap events;
 
 	private final PacketSlab packets;
@@ -138,11 +140,7 @@ final class StreamModel {
 		for (int i = 0; i < open.size(); i++) {
 			Stream stream = open.get(i);
 			if (stream.serverHost == host && !stream.isRetired) {
-				if (!knowsServerIsGone(stream)) {
-					return stream;
-				}
-				close(stream);
-				break;
+				return stream;
 			}
 		}
 		if (!makesRoom(nowNanos, client)) {
@@ -153,18 +151,6 @@ final class StreamModel {
 		open.add(stream);
 		connect(nowNanos, stream, 0);
 		return stream;
-	}
-
-	/**
-	 * Returns whether the client knows that the server process has stopped. If the
-	 * process stops but its host still runs, the host closes the connections. The client
-	 * learns this unless a partition is between them.
-	 */
-	private boolean knowsServerIsGone(Stream stream) {
-		@Nullable SimulatedNode server = this.hosts.resident(stream.serverHost);
-		return stream.phase == Stream.Phase.OPEN && server != null && server.isHostUp()
-				&& server.epoch() != stream.serverEpoch
-				&& !this.network.isBlocked(server.index(), stream.client.index());
 	}
 
 	private void connect(long nowNanos, Stream stream, int attempt) {
@@ -229,7 +215,12 @@ final class StreamModel {
 		if (quietest == null) {
 			return false;
 		}
-		close(quietest);
+		if (quietest.serverHost == node.host()) {
+			breakStream(nowNanos, quietest, Stream.FROM_CLIENT, UnreachableReason.CLOSED);
+		}
+		else {
+			close(quietest);
+		}
 		return true;
 	}
 
@@ -309,6 +300,7 @@ final class StreamModel {
 			case STEP_SYN -> accept(nowNanos, stream);
 			case STEP_OPEN -> opened(nowNanos, stream);
 			case STEP_REFUSED -> fail(nowNanos, stream, UnreachableReason.REFUSED);
+			case STEP_CLOSED -> closedByServer(nowNanos, stream);
 			case STEP_BROKEN -> fail(nowNanos, stream, UnreachableReason.BROKEN);
 			default -> idle(nowNanos, stream);
 		}
@@ -351,7 +343,7 @@ final class StreamModel {
 		}
 		if (!reachesProcess(stream, server, direction)) {
 			this.packets.release(packet);
-			breakStream(nowNanos, stream, direction);
+			breakStream(nowNanos, stream, direction, UnreachableReason.CLOSED);
 			return false;
 		}
 		return true;
@@ -382,7 +374,7 @@ final class StreamModel {
 	private void stall(long nowNanos, Stream stream, int direction, int packet, int attempt) {
 		if (attempt >= RETRANSMISSIONS_MAX) {
 			this.packets.release(packet);
-			breakStream(nowNanos, stream, direction);
+			breakStream(nowNanos, stream, direction, UnreachableReason.BROKEN);
 			return;
 		}
 		long againNanos = nowNanos + (RETRANSMISSION_NANOS << attempt);
@@ -394,11 +386,11 @@ final class StreamModel {
 	 * Closes a stream after a failed delivery and informs the sender, if its process
 	 * still runs.
 	 */
-	private void breakStream(long nowNanos, Stream stream, int direction) {
+	private void breakStream(long nowNanos, Stream stream, int direction, UnreachableReason why) {
 		@Nullable SimulatedNode server = this.hosts.resident(stream.serverHost);
 		if (direction == Stream.FROM_CLIENT) {
 			unreachable(nowNanos, stream.client, stream.clientEpoch, this.hosts.address(stream.serverHost),
-					UnreachableReason.BROKEN);
+					stream.isRetired ? UnreachableReason.BROKEN : why);
 		}
 		else if (server != null) {
 			unreachable(nowNanos, server, stream.serverEpoch, stream.ephemeral, UnreachableReason.BROKEN);
@@ -436,6 +428,25 @@ final class StreamModel {
 		int host = this.hosts.host(to);
 		for (Stream stream : client.streams()) {
 			stream.isRetired |= stream.serverHost == host && stream.phase == Stream.Phase.OPEN;
+		}
+	}
+
+	/**
+	 * Closes the streams that a process has accepted, as its kernel or a proxy would.
+	 * Their clients are told, unless the host vanishes or a partition is in the way.
+	 */
+	void closeAccepted(long nowNanos, SimulatedNode server) {
+		for (Stream stream : server.inbound()) {
+			Link link = this.network.links().between(server, stream.client);
+			long arrives = nowNanos + link.latencyNanos(this.random) + retransmissionNanos(link.loss, 0);
+			push(stream.arrival(Stream.FROM_SERVER, arrives), stream, STEP_CLOSED, 0);
+		}
+	}
+
+	private void closedByServer(long nowNanos, Stream stream) {
+		@Nullable SimulatedNode server = this.hosts.resident(stream.serverHost);
+		if (server != null && server.isHostUp() && !isCut(stream, server, Stream.FROM_SERVER)) {
+			breakStream(nowNanos, stream, Stream.FROM_CLIENT, UnreachableReason.CLOSED);
 		}
 	}
 

@@ -457,6 +457,7 @@ final class World {
 			invariant.beforeStop(this.simulation, node);
 		}
 		this.streams.closeAll(node);
+		this.streams.closeAccepted(this.nowNanos, node);
 		this.statistics.stopping(node);
 	}
 

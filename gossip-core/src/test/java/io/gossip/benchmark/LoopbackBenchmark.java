@@ -137,7 +137,7 @@ final class LoopbackBenchmark {
 		this.table.row(size, "at rest: CPU per node and second", "ms", cost.cpuNanos() / 1e6 / nodeSeconds, 0.6);
 		this.table.row(size, "at rest: allocation per node and second", "KiB",
 				cost.allocatedBytes() / 1024.0 / nodeSeconds, 10.0);
-		this.table.row(size, "at rest: bytes sent per node and second", "B", bytes / nodeSeconds, 150.0);
+		this.table.row(size, "at rest: bytes sent per node and second", "B", bytes / nodeSeconds, 175.0);
 	}
 
 	private void updates(LoopbackCluster cluster, int size) {
@@ -152,6 +152,7 @@ final class LoopbackBenchmark {
 
 	private void crashes(LoopbackCluster cluster, int size) {
 		List<Double> joins = new ArrayList<>();
+		List<Double> suspicions = new ArrayList<>();
 		List<Double> crashes = new ArrayList<>();
 		for (int i = 0; i < this.repetitions; i++) {
 			LoopbackCluster.Stopwatch watch = new LoopbackCluster.Stopwatch();
@@ -160,10 +161,13 @@ final class LoopbackBenchmark {
 			joins.add((known == LoopbackCluster.NEVER) ? known : watch.millis());
 			LoopbackCluster.pass(SETTLE);
 			cluster.crash(node);
-			crashes.add(cluster.untilGone(node, GONE_LIMIT) / 1000);
+			double suspected = cluster.untilSuspected(node, GONE_LIMIT);
+			suspicions.add(suspected);
+			crashes.add(suspected + cluster.untilGone(node, GONE_LIMIT));
 		}
 		this.table.row(size, "new node known to all", "ms", joins, 300.0);
-		this.table.row(size, "crash known to all", "s", crashes, 3.0);
+		this.table.row(size, "crash suspected by all", "ms", suspicions, 200.0);
+		this.table.row(size, "crash known to all", "ms", crashes, (size <= 16) ? 700.0 : 1000.0);
 	}
 
 	private void silences(LoopbackCluster cluster, int size) {

@@ -137,6 +137,17 @@ final class LoopbackCluster implements AutoCloseable {
 		return untilShare(1, limit, (each) -> !isIn(each, id));
 	}
 
+	/** Returns the milliseconds until all nodes suspect a node, or have removed it. */
+	double untilSuspected(GossipNode node, Duration limit) {
+		NodeId id = idOf(node);
+		return untilShare(1, limit,
+				(each) -> each.cluster()
+					.view()
+					.find(id)
+					.filter((status) -> status.state() == MemberState.ALIVE)
+					.isEmpty());
+	}
+
 	/**
 	 * Updates the metadata of a node, and returns the milliseconds until a share of all
 	 * nodes knows it.

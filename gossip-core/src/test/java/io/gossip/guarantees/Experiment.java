@@ -81,6 +81,7 @@ final class Experiment {
 	private void configure(SimulatedNode node, GossipConfig.Builder config) {
 		String service = this.services.get(node.index());
 		config.metadata(ServiceMetadata.SERVICE, service).set(Settings.QUORUM, this.plan.quorum(service));
+		this.plan.vary(node.index(), service, config);
 	}
 
 	private Instance install(SimulatedNode node) {

@@ -151,7 +151,7 @@ final class Nemesis {
 		History.Episode pause = this.history.begin(History.Kind.PAUSE, victim);
 		victim.node.pause();
 		after(duration, () -> {
-			boolean isStall = duration.compareTo(this.experiment.plan.toleratedPause()) > 0
+			boolean isStall = duration.compareTo(Plan.toleratedPause(victim.node.gossipNode().config())) > 0
 					&& victim.cluster.localMember().instance() == process;
 			if (isStall && Instance.KEYS.stream().anyMatch(victim.cluster.ownership()::owns)) {
 				this.experiment.fail(victim + " still owns a key when it wakes up from a stall");

@@ -27,10 +27,12 @@ import io.gossip.config.Settings;
  * @param hasQuorum whether the services that are large enough have a quorum
  * @param incidents the kinds of incident that happen. Leaving some out finds more bugs
  * than mixing all of them in every run (Groce et al., "Swarm Testing", 2012).
- * @param config the settings of all nodes
+ * @param config the common settings
  */
 record Plan(long seed, SortedMap<String, Integer> sizes, int zones, int seeds, double loss, int firewalled,
 		boolean hasQuorum, List<Incident> incidents, GossipConfig config) {
+
+	private static final int PAUSE_MILLIS_MAX = 15_000;
 
 	static Plan draw(long seed) {
 		RandomGenerator random = new SplittableRandom(seed);
@@ -44,7 +46,7 @@ record Plan(long seed, SortedMap<String, Integer> sizes, int zones, int seeds, d
 		GossipConfig.Builder config = GossipConfig.builder()
 			.set(Settings.CLUSTER, "cluster-" + Integer.toHexString(random.nextInt()));
 		sometimes(random, config, Settings.PROBE_INTERVAL, 500, 2000);
-		sometimes(random, config, Settings.TOLERATED_PAUSE, 0, 15_000);
+		sometimes(random, config, Settings.TOLERATED_PAUSE, 0, PAUSE_MILLIS_MAX);
 		sometimes(random, config, Settings.ZONE_UNREACHABLE_TIMEOUT, 0, 60_000);
 		sometimes(random, config, Settings.JOIN_TIMEOUT, 2000, 40_000);
 		sometimes(random, config, Settings.LEAVE_TIMEOUT, 1000, 10_000);
@@ -73,8 +75,24 @@ record Plan(long seed, SortedMap<String, Integer> sizes, int zones, int seeds, d
 		return this.config.get(Settings.PROBE_INTERVAL).multipliedBy(intervals);
 	}
 
-	Duration toleratedPause() {
-		return Collections.max(List.of(this.config.get(Settings.TOLERATED_PAUSE), probes(2)));
+	/**
+	 * Gives some nodes settings of their own. The probe interval is the same within a
+	 * service, as quorums require, and never longer than the common one, from which the
+	 * bounds follow.
+	 */
+	void vary(int node, String service, GossipConfig.Builder builder) {
+		RandomGenerator random = new SplittableRandom(this.seed << 16 | node);
+		sometimes(random, builder, Settings.TOLERATED_PAUSE, 0, PAUSE_MILLIS_MAX);
+		sometimes(random, builder, Settings.LEAVE_TIMEOUT, 1000, 10_000);
+		sometimes(random, builder, AdvancedSettings.GOSSIP_INTERVAL, 100, 400);
+		sometimes(random, builder, AdvancedSettings.IDLE_TIMEOUT, 5000, 60_000);
+		sometimes(new SplittableRandom(this.seed + service.hashCode()), builder, Settings.PROBE_INTERVAL, 400,
+				(int) probes(1).toMillis());
+	}
+
+	static Duration toleratedPause(GossipConfig config) {
+		return Collections
+			.max(List.of(config.get(Settings.TOLERATED_PAUSE), config.get(Settings.PROBE_INTERVAL).multipliedBy(2)));
 	}
 
 	Duration settlingTime() {
@@ -93,7 +111,7 @@ record Plan(long seed, SortedMap<String, Integer> sizes, int zones, int seeds, d
 
 	/** Returns how long it may take until every member has noticed a fault. */
 	Duration detection() {
-		return toleratedPause().multipliedBy(6).plus(probes(45));
+		return Duration.ofMillis(PAUSE_MILLIS_MAX).plus(probes(45));
 	}
 
 	/**

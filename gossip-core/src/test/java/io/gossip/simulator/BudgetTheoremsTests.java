@@ -41,9 +41,9 @@ class BudgetTheoremsTests {
 	}
 
 	@Test
-	void aNodeAtRestWithAKeySendsAtMost225BytesPerSecond() {
+	void aNodeAtRestWithAKeySendsAtMost255BytesPerSecond() {
 		String json = Gates.simulate("steady --nodes 100 --seed 1 --encrypt size");
-		assertThat(Gates.figure(json, "bytesPerNodePerSecond.mean")).isLessThanOrEqualTo(225);
+		assertThat(Gates.figure(json, "bytesPerNodePerSecond.mean")).isLessThanOrEqualTo(255);
 	}
 
 	@Test

@@ -189,7 +189,8 @@ class ClusterValuesTheoremsTests {
 		unused.run(Duration.ofSeconds(30));
 		unused.statistics().reset();
 		unused.run(Duration.ofMinutes(1));
-		assertThat(bytesPerProbeMessage(world)).isEqualTo(bytesPerProbeMessage(unused));
+		assertThat(bytesPerProbeMessage(world)).as("a hash would add 7 bytes, and the share of keepalives varies")
+			.isCloseTo(bytesPerProbeMessage(unused), within(1.0));
 		assertThat(probeMessages(world)).as("a few pings may come a little later")
 			.isCloseTo(probeMessages(unused), within(4L));
 	}

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,6 +22,14 @@ final class Gates {
 	private static final Path TABLE = Path.of("target", "gates.md");
 
 	private Gates() {
+	}
+
+	/**
+	 * Returns the seeds from 1 on. The system property {@code gates.seeds} limits their
+	 * number.
+	 */
+	static IntStream seeds(int count) {
+		return IntStream.rangeClosed(1, Math.min(count, Integer.getInteger("gates.seeds", count)));
 	}
 
 	static String simulate(String command) {

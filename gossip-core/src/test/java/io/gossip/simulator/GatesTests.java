@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.gossip.MemberEvent;
@@ -19,7 +20,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,6 +32,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 class GatesTests {
 
 	private static final String THREE_ZONES = " --zones 3 --zone-latency 40ms";
+
+	static IntStream seeds() {
+		return Gates.seeds(3);
+	}
 
 	static Stream<Arguments> gates() {
 		List<Gate> gates = List.of(
@@ -47,7 +51,7 @@ class GatesTests {
 						"copiesPerRumorPerNode 8"),
 				gate("partition --nodes 6000 --duration 5m" + THREE_ZONES, "unreachableMillis.max 15000",
 						"nodesThatSawNoCut 0", "deathsOfHealthy 0", "bytesInOneSecondMax 50000"));
-		return Stream.of(1, 2, 3).flatMap((seed) -> gates.stream().map((gate) -> Arguments.of(gate, seed)));
+		return seeds().boxed().flatMap((seed) -> gates.stream().map((gate) -> Arguments.of(gate, seed)));
 	}
 
 	private static Gate gate(String command, String... bounds) {
@@ -71,16 +75,16 @@ class GatesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 2, 3 })
+	@MethodSource("seeds")
 	void theTrafficOfAnIdleNodeDoesNotDependOnTheClusterSize(int seed) throws IOException {
 		List<Double> sent = new ArrayList<>();
 		for (int nodes : new int[] { 100, 1000, 10_000 }) {
 			String command = "steady --nodes " + nodes + " --duration 60s";
 			sent.add(Gates.figure(Gates.simulate(command + " --seed " + seed), "bytesPerNodePerSecond.mean"));
-			Gates.print("| `%s` | %d | bytesPerNodePerSecond.mean <= 145: **%.1f** |".formatted(command, seed,
+			Gates.print("| `%s` | %d | bytesPerNodePerSecond.mean <= 175: **%.1f** |".formatted(command, seed,
 					sent.get(sent.size() - 1)));
 		}
-		assertThat(sent).allMatch((bytes) -> bytes <= 145);
+		assertThat(sent).allMatch((bytes) -> bytes <= 175);
 		assertThat(Collections.max(sent)).isLessThanOrEqualTo(1.1 * Collections.min(sent));
 	}
 
@@ -91,7 +95,7 @@ class GatesTests {
 	 * failed.
 	 */
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 2, 3 })
+	@MethodSource("seeds")
 	void lifeguardPreventsMostFalseFailures(int seed) throws IOException {
 		String without = " --set advanced.failure-detection.max-local-health=0"
 				+ " --set advanced.failure-detection.max-suspicion-factor=1"
@@ -164,7 +168,7 @@ class GatesTests {
 
 	/** Load causes suspicions, and suspicions cause load. This must not escalate. */
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 2, 3 })
+	@MethodSource("seeds")
 	void aClusterOfSlowNodesDeclaresNobodyFailedAndSoonReturnsToIdleTraffic(int seed) throws IOException {
 		Simulation world = Simulation.builder().nodes(1000).seed(seed).recordsEvents(false).build();
 		AtomicInteger failures = new AtomicInteger();

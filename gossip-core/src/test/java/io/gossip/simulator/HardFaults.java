@@ -16,6 +16,7 @@ import io.gossip.MemberEvent;
 import io.gossip.NodeEvent;
 import io.gossip.NodePhase;
 import io.gossip.config.Settings;
+import io.gossip.simulator.internal.network.SeededRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,7 @@ final class HardFaults {
 			case "pauses" -> pauses(nodes, seed);
 			case "mass" -> massFailure(nodes, seed, (value > 0) ? value : 90);
 			case "alone" -> isolation(nodes, seed, (value > 0) ? value : 1);
+			case "pairs" -> brokenPairs(nodes, seed, (value > 0) ? value : 30);
 			case "mtu" -> blackHole(nodes, seed);
 			case "lossy" -> lossy(nodes, seed);
 			case "flip" -> flipFlop(nodes, seed);
@@ -215,6 +217,30 @@ final class HardFaults {
 		world.run(Duration.ofSeconds(60));
 		cut.heal();
 		figures.put("healed", secondsUntil(world, 120, world::isConverged));
+		return figures;
+	}
+
+	/** A share of all pairs of nodes cannot reach each other for three minutes. */
+	static Map<String, Double> brokenPairs(int nodes, int seed, int percent) {
+		Simulation world = world(nodes, 1, seed);
+		world.run(Duration.ofSeconds(10));
+		BitSet failed = new BitSet();
+		world.listen((observer, atNanos, event) -> {
+			SimulatedNode subject = subjectOf(world, event);
+			if (event instanceof MemberEvent.Failed && subject != null) {
+				failed.set(subject.index());
+			}
+		});
+		Partition cut = world
+			.partitionPairs((from,
+					to) -> Math.floorMod(SeededRandom.derive(seed,
+							Math.min(from.index(), to.index()) * (long) nodes + Math.max(from.index(), to.index())),
+							100) < percent);
+		world.run(Duration.ofMinutes(3));
+		cut.heal();
+		Map<String, Double> figures = new LinkedHashMap<>();
+		figures.put("healed", secondsUntil(world, 120, world::isConverged));
+		figures.put("failed", (double) failed.cardinality());
 		return figures;
 	}
 

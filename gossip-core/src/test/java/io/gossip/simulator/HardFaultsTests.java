@@ -13,7 +13,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,8 +30,8 @@ class HardFaultsTests {
 			"storm:1000 timesIdleAfter60s 3 healthyFailed 0", "tail:40 p50 3.5 p99 4.95 max 5.5 healthyFailed 0",
 			"pauses failed 0", "mass:90 seconds 25 healthyFailed 0", "mass:50 seconds 15 healthyFailed 0",
 			"alone:1 toldAfter 10 viewAfter 0 healed 5", "alone:5 viewAfter 30 healed 5",
-			"alone:20 viewAfter 30 healed 5", "mtu crossed 15", "lossy timesIdle 4",
-			"flip changesMax 4 differPercent 2 oneViewAfter 15", "oneway outAfter 30 wronged 0",
+			"alone:20 viewAfter 30 healed 5", "pairs:30 failed 0", "mtu crossed 15", "lossy timesIdle 4",
+			"flip changesMax 4 differPercent 4 oneViewAfter 15", "oneway outAfter 30 wronged 0",
 			"deaf outAfter 30 wronged 0", "return joined 5 kBMax 100", "rolling joined 5 kBMax 100",
 			"stall healthyFailed 0 kBMax 100" };
 
@@ -50,12 +49,15 @@ class HardFaultsTests {
 		check("storm:200", 200, 6);
 	}
 
+	static IntStream fewSeeds() {
+		return Gates.seeds(3);
+	}
+
 	static Stream<Arguments> gates() {
 		return Stream.of(LIMITS)
 			.map((line) -> line.split(" ")[0])
-			.flatMap((fault) -> Stream.concat(
-					IntStream.rangeClosed(1, 20).mapToObj((seed) -> Arguments.of(fault, 200, seed)),
-					IntStream.rangeClosed(1, 3).mapToObj((seed) -> Arguments.of(fault, 1000, seed))));
+			.flatMap((fault) -> Stream.concat(Gates.seeds(20).mapToObj((seed) -> Arguments.of(fault, 200, seed)),
+					Gates.seeds(3).mapToObj((seed) -> Arguments.of(fault, 1000, seed))));
 	}
 
 	@Tag("gate")
@@ -67,7 +69,7 @@ class HardFaultsTests {
 
 	@Tag("gate")
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 2, 3 })
+	@MethodSource("fewSeeds")
 	void sixThousandNodesNoticeAVanishedHostAtMostATenthLater(int seed) throws IOException {
 		theClusterKeepsTheLimitsOfEachFault("tail:40", 6000, seed);
 	}

@@ -172,8 +172,8 @@ final class HostileNode {
 			case FAKE_MEMBERS -> repeat(() -> record(fake(), MemberState.ALIVE));
 			case ACCUSATIONS -> claims((about) -> this.packet.liveness(about.id().value(), MemberState.SUSPECT,
 					incarnation(about), about.instance(), age(), accuser()));
-			case REFUSALS -> claims((about) -> this.packet.refusal(about.id().value(), incarnation(about),
-					about.instance(), age(), accuser()));
+			case CRASHES -> claims((about) -> this.packet.accusation(about.id().value(), incarnation(about),
+					about.instance(), age(), accuser(), age(), true));
 			case DEATHS, HEARSAY_OF_DEATH -> claims((about) -> this.packet.liveness(about.id().value(),
 					MemberState.FAILED, incarnation(about), about.instance(), age(), accuser()));
 			case DEPARTURES -> claims((about) -> this.packet.liveness(about.id().value(), MemberState.LEFT,
@@ -233,7 +233,7 @@ final class HostileNode {
 		}
 		else {
 			repeat(() -> this.packet.versions(this.random.nextLong() | 1, MemberState.ALIVE, version(1),
-					this.random.nextInt(), version(1), this.random.nextInt()));
+					this.random.nextInt(), version(1)));
 			repeat(() -> this.packet.hashRequest(this.random.nextInt()));
 		}
 	}
@@ -268,8 +268,7 @@ final class HostileNode {
 
 	private boolean record(Member member, MemberState state) {
 		boolean isFake = member.name().startsWith("fake");
-		boolean fits = this.packet.record(member, state, isFake ? 1 : incarnation(member), member.instance(), age(),
-				accuser());
+		boolean fits = this.packet.record(member, state, isFake ? 1 : incarnation(member), age(), accuser());
 		this.fakes += (fits && isFake) ? 1 : 0;
 		return fits;
 	}

@@ -11,8 +11,8 @@ enum Lie {
 	/** Claims that members are suspected, with random accusers. */
 	ACCUSATIONS,
 
-	/** Claims that members have refused a connection, with random accusers. */
-	REFUSALS,
+	/** Claims that members have crashed, with random accusers. */
+	CRASHES,
 
 	/** Claims that members have failed. */
 	DEATHS,

@@ -112,7 +112,8 @@ class RealNetworksTests {
 			firewall.heal();
 			assertSoonAtAll("no warning", Duration.ofSeconds(12), (node) -> warnings(node).isEmpty());
 			this.world.run(Duration.ofMinutes(2));
-			assertThat(this.world.nodes()).as("open connections").allMatch((node) -> node.streams().isEmpty());
+			assertThat(this.world.nodes()).as("open connections, besides those that watch for crashes")
+				.allMatch((node) -> node.streams().size() <= 3);
 			assertThat(log.linesWith("UDP does not pass")).hasSize(5);
 		}
 	}

@@ -7,6 +7,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
@@ -15,8 +17,8 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,8 +34,20 @@ class RepairGatesTests {
 
 	private static final Duration STEP = Duration.ofMillis(100);
 
+	static IntStream seeds() {
+		return Gates.seeds(5);
+	}
+
+	static Stream<Arguments> minutes() {
+		return Stream.of(5, 10).flatMap((minutes) -> seeds().mapToObj((seed) -> Arguments.of(seed, minutes)));
+	}
+
+	static Stream<Arguments> triggers() {
+		return Stream.of(true, false).flatMap((hashes) -> seeds().mapToObj((seed) -> Arguments.of(seed, hashes)));
+	}
+
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 2, 3, 4, 5 })
+	@MethodSource("seeds")
 	void twoThousandNodesJoinThroughOneSeed(int seed) throws IOException {
 		String command = "join --nodes 2000 --seeds 1 --metadata 60 --duration 1s";
 		String json = Gates.simulate(command + " --seed " + seed);
@@ -49,7 +63,7 @@ class RepairGatesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 2, 3, 4, 5 })
+	@MethodSource("seeds")
 	void tenThousandNodesJoinThroughThreeSeeds(int seed) throws IOException {
 		String command = "join --nodes 10000 --seeds 3 --metadata 60 --duration 1s";
 		String json = Gates.simulate(command + " --seed " + seed);
@@ -62,7 +76,7 @@ class RepairGatesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 2, 3, 4, 5 })
+	@MethodSource("seeds")
 	void aNodeThatJoinsTenThousandSeesAllAndIsSeenByAll(int seed) throws IOException {
 		Simulation world = warm(10_000, 1, seed);
 		SimulatedNode newcomer = world.addNode();
@@ -85,7 +99,7 @@ class RepairGatesTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "1, 5", "2, 5", "3, 5", "4, 5", "5, 5", "1, 10", "2, 10", "3, 10", "4, 10", "5, 10" })
+	@MethodSource("minutes")
 	void threeZonesAgreeAfterAPartitionOfOneZone(int seed, int minutes) throws IOException {
 		ZoneHeal heal = new ZoneHeal(warm(6000, 3, seed), Duration.ofMinutes(minutes), 60);
 		heal.play();
@@ -102,7 +116,7 @@ class RepairGatesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 2, 3, 4, 5 })
+	@MethodSource("seeds")
 	void twoHalvesFindEachOtherWithoutARunningSeed(int seed) throws IOException {
 		Simulation world = warm(1000, 1, seed);
 		Partition cut = world.partitionHalves();
@@ -116,7 +130,7 @@ class RepairGatesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 2, 3, 4, 5 })
+	@MethodSource("seeds")
 	void aZoneThatRestartsAtOtherAddressesIsFoundThere(int seed) throws IOException {
 		Simulation world = warm(1500, 3, seed);
 		List<SimulatedNode> zone = world.zone(1);
@@ -127,7 +141,7 @@ class RepairGatesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 2, 3, 4, 5 })
+	@MethodSource("seeds")
 	void aRollingRestartMakesNobodyFailAndLeavesNoRumorsOrOldMembers(int seed) throws IOException {
 		Simulation world = warm(500, 1, seed);
 		for (SimulatedNode node : world.nodes()) {
@@ -147,7 +161,7 @@ class RepairGatesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 2, 3, 4, 5 })
+	@MethodSource("seeds")
 	void theMissionScenarioStaysWithinItsLimits(int seed) throws IOException {
 		String command = "mission --nodes 6000";
 		String json = Gates.simulate(command + " --seed " + seed);
@@ -166,8 +180,7 @@ class RepairGatesTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "1, true", "2, true", "3, true", "4, true", "5, true", "1, false", "2, false", "3, false", "4, false",
-			"5, false" })
+	@MethodSource("triggers")
 	void antiEntropyAloneConvergesWithoutRumors(int seed, boolean hashes) throws IOException {
 		Duration delay = hashes ? GossipConfig.builder().build().get(AdvancedSettings.DIVERGENCE_DELAY)
 				: Duration.ofHours(20);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.gossip.NodeId;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import org.junit.jupiter.api.Tag;
@@ -20,8 +21,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class SentinelTheoremsTests {
 
-	private static final NodeId SENTINEL = NodeId.ofName("default", "node-0");
-
 	private static final Duration FIVE_SECONDS = Duration.ofSeconds(5);
 
 	private static Simulation watching(int nodes, long seed) {
@@ -29,7 +28,10 @@ class SentinelTheoremsTests {
 	}
 
 	private static Simulation watching(SimulationBuilder builder) {
-		Simulation world = builder.engines((setup) -> new GossipEngine(setup.watching(List.of(SENTINEL)))).build();
+		Simulation world = builder
+			.engines((setup) -> new GossipEngine(
+					setup.watching(List.of(NodeId.ofName(setup.config().get(Settings.CLUSTER), "node-0")))))
+			.build();
 		world.startConverged();
 		return world;
 	}

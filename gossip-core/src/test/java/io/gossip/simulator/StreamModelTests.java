@@ -188,7 +188,7 @@ class StreamModelTests {
 		send(0, address(1), 2);
 		this.simulation.node(1).restart();
 		runUntil(2 * SECOND);
-		assertThat(this.log).containsExactly("1 gets 1", "0 misses BROKEN");
+		assertThat(this.log).containsExactly("1 gets 1", "0 misses CLOSED");
 		send(0, address(1), 3);
 		runUntil(3 * SECOND);
 		assertThat(this.log).last().isEqualTo("1 gets 3");
@@ -217,7 +217,7 @@ class StreamModelTests {
 		runUntil(4 * SECOND);
 		send(2, address(0), 4);
 		runUntil(5 * SECOND);
-		assertThat(this.log).containsExactly("2 gets 1", "2 gets 2", "0 gets 4");
+		assertThat(this.log).containsExactly("2 gets 1", "2 gets 2", "0 misses CLOSED", "0 gets 4");
 		assertThat(this.simulation.node(2).inbound()).hasSize(1);
 		assertThat(this.simulation.node(0).streams()).isEmpty();
 	}

@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol;
 
+import java.util.List;
 import java.util.SortedMap;
 
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
@@ -21,10 +22,28 @@ import org.jspecify.annotations.Nullable;
  * @param contentVersion the version of address, zone and metadata, 1 or more
  * @param protocolMin the lowest protocol version that the member understands
  * @param protocolMax the highest protocol version that the member understands
+ * @param toleratedPauseMillis how long the member may be silent without being declared
+ * failed
+ * @param predecessors the earlier instances of the member that this one has replaced, the
+ * latest first
  */
-@JsonIgnoreProperties({ "protocolMin", "protocolMax" })
+@JsonIgnoreProperties({ "protocolMin", "protocolMax", "toleratedPauseMillis", "predecessors" })
 public record MemberRecord(NodeId id, int instance, String name, Address address, Zone zone,
-		SortedMap<String, String> metadata, int contentVersion, int protocolMin, int protocolMax) implements Member {
+		SortedMap<String, String> metadata, int contentVersion, int protocolMin, int protocolMax,
+		int toleratedPauseMillis, List<Integer> predecessors) implements Member {
+
+	/** The tolerated pause of a member whose record does not state one. */
+	public static final int USUAL_PAUSE_MILLIS = 2000;
+
+	/**
+	 * Creates a member that has the usual tolerated pause and has replaced no instance.
+	 */
+	@SuppressWarnings("checkstyle:ParameterNumber")
+	public MemberRecord(NodeId id, int instance, String name, Address address, Zone zone,
+			SortedMap<String, String> metadata, int contentVersion, int protocolMin, int protocolMax) {
+		this(id, instance, name, address, zone, metadata, contentVersion, protocolMin, protocolMax, USUAL_PAUSE_MILLIS,
+				List.of());
+	}
 
 	/** Compares all fields of two members, whereas {@code equals} compares only ids. */
 	public static boolean isIdentical(Member one, Member other) {
@@ -32,7 +51,9 @@ public record MemberRecord(NodeId id, int instance, String name, Address address
 				&& first.instance == second.instance && first.contentVersion == second.contentVersion
 				&& first.protocolMin == second.protocolMin && first.protocolMax == second.protocolMax
 				&& first.name.equals(second.name) && first.address.equals(second.address)
-				&& first.zone.equals(second.zone) && first.metadata.equals(second.metadata);
+				&& first.zone.equals(second.zone) && first.metadata.equals(second.metadata)
+				&& first.toleratedPauseMillis == second.toleratedPauseMillis
+				&& first.predecessors.equals(second.predecessors);
 	}
 
 	@Override

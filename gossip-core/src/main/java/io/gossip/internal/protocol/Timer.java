@@ -51,6 +51,9 @@ public final class Timer {
 		/** Probes the next member. */
 		PROBE_TICK(false),
 
+		/** Opens and keeps alive the connections whose end reveals a crash. */
+		WATCH(false),
+
 		/**
 		 * Tells another node that a member has not answered. This node pinged the member
 		 * at that node's request.

@@ -4,8 +4,8 @@ package io.gossip.internal.protocol;
 public enum UnreachableReason {
 
 	/**
-	 * The host refused the connection, so no process listens at the address. This is
-	 * evidence that the member has failed.
+	 * The host refused the connection. No process listens at the address, or a firewall
+	 * rejects it.
 	 */
 	REFUSED,
 
@@ -16,12 +16,16 @@ public enum UnreachableReason {
 	 */
 	TIMEOUT,
 
-	/**
-	 * The stream broke, or the peer closed it, perhaps because it has too many streams.
-	 */
+	/** The stream broke, or the peer stopped acknowledging frames. */
 	BROKEN,
 
 	/** This node has too many open streams or too many unsent bytes. */
-	OVERLOAD
+	OVERLOAD,
+
+	/**
+	 * The other side closed or reset an established connection that this node had opened.
+	 * Its process may have ended, or the connection was idle or one too many.
+	 */
+	CLOSED
 
 }

@@ -34,6 +34,12 @@ public final class DatagramEndpoint extends ChannelInboundHandlerAdapter {
 
 	private static final int RECEIVE_BUFFER_BYTES = 10_240;
 
+	/**
+	 * Netty would read only one per turn of the event loop. A busy node would then answer
+	 * over TCP long before it answers by UDP, which looks like a firewall.
+	 */
+	private static final int DATAGRAMS_PER_READ = 256;
+
 	private static final int SOCKET_BUFFER_BYTES = 1 << 20;
 
 	private static final int QUEUE_BYTES_LOW = 1 << 16;
@@ -64,7 +70,9 @@ public final class DatagramEndpoint extends ChannelInboundHandlerAdapter {
 	 */
 	public static DatagramEndpoint open(BoundPort port, EventLoop loop, LoopLocal local, Inbound inbound) {
 		NioDatagramChannel channel = new NioDatagramChannel(port.datagrams());
-		channel.config().setRecvByteBufAllocator(new FixedRecvByteBufAllocator(RECEIVE_BUFFER_BYTES));
+		channel.config()
+			.setRecvByteBufAllocator(
+					new FixedRecvByteBufAllocator(RECEIVE_BUFFER_BYTES).maxMessagesPerRead(DATAGRAMS_PER_READ));
 		channel.config().setWriteBufferWaterMark(new WriteBufferWaterMark(QUEUE_BYTES_LOW, QUEUE_BYTES_HIGH));
 		channel.config().setOption(ChannelOption.SO_RCVBUF, SOCKET_BUFFER_BYTES);
 		channel.config().setOption(ChannelOption.SO_SNDBUF, SOCKET_BUFFER_BYTES);

@@ -226,7 +226,7 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 	 * about its certificate: a proxy does the same if nothing runs behind it.
 	 */
 	void hungUp() {
-		this.endpoint.ended(this, !this.isInbound);
+		this.endpoint.ended(this, false);
 	}
 
 	/**

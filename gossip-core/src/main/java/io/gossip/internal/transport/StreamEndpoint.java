@@ -375,23 +375,29 @@ public final class StreamEndpoint {
 		return lost;
 	}
 
-	/** Removes a stream that the peer has closed or that is broken. */
+	/**
+	 * Removes a stream that the other side has closed or reset. An unfinished handshake
+	 * makes no difference, because a paused process that is then killed leaves one
+	 * behind.
+	 * @param broken whether it ended with an error
+	 */
 	void ended(StreamConnection connection, boolean broken) {
+		if (connection.isInbound()) {
+			end(connection, broken, UnreachableReason.BROKEN);
+		}
+		else {
+			end(connection, true, UnreachableReason.CLOSED);
+		}
+	}
+
+	private void end(StreamConnection connection, boolean isReported, UnreachableReason reason) {
 		if (connection.isClosed()) {
 			return;
 		}
-		if (this.retired.contains(connection)) {
-			remove(connection);
-			return;
-		}
-		int lost = remove(connection);
-		// If the stream was idle for long, the peer has closed it because nobody uses it.
-		// Otherwise, the peer has stopped or made room for others, and may not have read
-		// the last frame. Tell the engine, because it may have to repeat a request.
-		boolean isIgnored = !connection.isInbound() && !connection.isAnswered()
-				&& connection.idleNanos(nowNanos()) < this.transport.get(AdvancedSettings.IDLE_TIMEOUT).toNanos() / 2;
-		if (broken || lost > 0 || isIgnored) {
-			this.inbound.onUnreachable(connection.remote(), UnreachableReason.BROKEN);
+		boolean isRetired = this.retired.contains(connection);
+		boolean hasLostFrames = remove(connection) > 0;
+		if (!isRetired && (isReported || hasLostFrames)) {
+			this.inbound.onUnreachable(connection.remote(), reason);
 		}
 	}
 
@@ -508,14 +514,14 @@ public final class StreamEndpoint {
 				continue;
 			}
 			if (connection.sweep() * sweepNanos() >= patienceNanos) {
-				ended(connection, true);
+				end(connection, true, UnreachableReason.BROKEN);
 			}
 			else if (connection.idleNanos(now) > idleNanos && remove(connection) > 0) {
 				this.inbound.onUnreachable(connection.remote(), UnreachableReason.TIMEOUT);
 			}
 		}
 		this.nextSweep = null;
-		if (!this.closed && !all().isEmpty()) {
+		if (!this.closed && !(this.connections.isEmpty() && this.retired.isEmpty())) {
 			scheduleSweep();
 		}
 	}

@@ -108,7 +108,7 @@ class CertificateIT {
 		PacketEncoder packet = new PacketEncoder(new PacketScratch(1400), PacketHeader.clusterIdOf(CLUSTER));
 		packet.start(1400, 0, joiner.id().value(), joiner.instance(), 1);
 		packet.join(1, false, 1, SnapshotShare.ANY);
-		packet.record(joiner, MemberState.ALIVE, 1, joiner.instance(), 0, 0);
+		packet.record(joiner, MemberState.ALIVE, 1, 0, 0);
 		return Arrays.copyOf(packet.buffer(), packet.length());
 	}
 

@@ -124,15 +124,14 @@ class EncryptedClusterIT {
 		forgeries.add(forge(victim, (packet) -> packet.liveness(victim.id().value(), MemberState.FAILED, 1,
 				victim.instance(), 0, this.third.cluster().localMember().id().value())));
 		forgeries.add(forge(victim,
-				(packet) -> packet.record(
-						new MemberRecord(victim.id(), victim.instance(), victim.name(), Address.ofIpv4(0x0A000001, 7),
-								victim.zone(), victim.metadata(), HIGH, 1, 1),
-						MemberState.ALIVE, HIGH, victim.instance(), 0, 0)));
+				(packet) -> packet.record(new MemberRecord(victim.id(), victim.instance(), victim.name(),
+						Address.ofIpv4(0x0A000001, 7), victim.zone(), victim.metadata(), HIGH, 1, 1), MemberState.ALIVE,
+						HIGH, 0, 0)));
 		forgeries.add(forge(victim, (packet) -> packet.broadcast(victim.id().value(), victim.instance(), 1, 0,
 				MessageBody.encode("forged", new byte[10]))));
 		forgeries.add(forge(victim, (packet) -> {
 			for (int id = 1; id <= 10; id++) {
-				packet.record(stranger("made-up-" + id), MemberState.ALIVE, 1, 5, 0, 0);
+				packet.record(stranger("made-up-" + id), MemberState.ALIVE, 1, 0, 0);
 			}
 		}));
 		forgeries.add(forge(victim, (packet) -> packet.ping(1)));
@@ -246,7 +245,7 @@ class EncryptedClusterIT {
 		Member stranger = stranger("fourth");
 		byte[] join = forge(stranger, (packet) -> {
 			packet.join(1, false, 1, SnapshotShare.ANY);
-			packet.record(stranger, MemberState.ALIVE, 1, 5, 0, 0);
+			packet.record(stranger, MemberState.ALIVE, 1, 0, 0);
 		});
 		assertThat(answer(ByteBuffer.allocate(4 + join.length).putInt(join.length).put(join).array()))
 			.as("two empty frames")

@@ -228,7 +228,7 @@ class EndpointIT {
 			fillTheKernelsBuffers(node, to);
 			deaf.accept().close();
 			eventually("it is reported", () -> !node.inbound.unreachable.isEmpty());
-			assertThat(node.inbound.unreachable).containsOnly(to + " BROKEN");
+			assertThat(node.inbound.unreachable).containsOnly(to + " CLOSED");
 		}
 		assertThat(onLoop(node.streams::unsentBytes)).isZero();
 	}
@@ -244,7 +244,7 @@ class EndpointIT {
 				eventually("the frame is sent", () -> unsentBytes(node) == 0);
 			}
 			eventually("it is reported", () -> !node.inbound.unreachable.isEmpty());
-			assertThat(node.inbound.unreachable).containsExactly(to + " BROKEN");
+			assertThat(node.inbound.unreachable).containsExactly(to + " CLOSED");
 		}
 	}
 

@@ -245,8 +245,7 @@ public final class AntiEntropy {
 	 * this node requests the record. The settings may forbid sending or requesting
 	 * records.
 	 */
-	public void onVersions(long id, MemberState state, int incarnation, int instance, int contentVersion,
-			int contentInstance) {
+	public void onVersions(long id, MemberState state, int incarnation, int instance, int contentVersion) {
 		int slot = this.table.slotOf(id);
 		if (slot == MembershipTable.NO_SLOT) {
 			if (state.isIn() && this.mode.takes()) {
@@ -255,14 +254,14 @@ public final class AntiEntropy {
 			return;
 		}
 		this.told.set(slot);
-		int content = Precedence.compareContent(contentVersion, contentInstance,
-				this.table.member(slot).contentVersion(), this.table.member(slot).instance());
-		int liveness = Precedence.compareLiveness(incarnation, state, instance, this.table.incarnation(slot),
-				this.table.state(slot), this.table.instance(slot));
-		if (this.mode.takes() && (content > 0 || liveness > 0)) {
+		// Only the whole records tell which of two instances is the later one.
+		boolean isOther = instance != this.table.instance(slot);
+		int content = Integer.compare(contentVersion, this.table.member(slot).contentVersion());
+		int liveness = Precedence.compare(incarnation, state, this.table, slot);
+		if (this.mode.takes() && (isOther || content > 0 || liveness > 0)) {
 			this.actions.requestRecord(id);
 		}
-		if (content < 0 && this.mode.gives()) {
+		if ((isOther || content < 0) && this.mode.gives()) {
 			this.actions.sendRecord(slot);
 		}
 		else if (liveness < 0 && this.mode.gives()) {

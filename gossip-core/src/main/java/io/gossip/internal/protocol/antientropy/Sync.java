@@ -207,7 +207,7 @@ public final class Sync implements SyncActions {
 
 	@Override
 	public boolean isTold(int slot) {
-		return !this.zones.isDeduced(slot);
+		return !this.zones.isDeduced(slot) || !this.zones.isExpired(this.table.zone(slot));
 	}
 
 	@Override

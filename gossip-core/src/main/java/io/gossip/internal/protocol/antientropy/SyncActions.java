@@ -34,8 +34,8 @@ public interface SyncActions {
 
 	/**
 	 * Returns whether the peer may be told that a member has failed or left. This is
-	 * false if this node marked the member as failed only because many members were
-	 * silent at once, for example its whole zone.
+	 * false if this node marked the member as failed only because its zone was
+	 * unreachable for too long.
 	 */
 	boolean isTold(int slot);
 

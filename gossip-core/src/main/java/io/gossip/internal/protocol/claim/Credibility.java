@@ -66,7 +66,7 @@ public final class Credibility {
 	}
 
 	/** Returns whether this node believes a claim about the state of a known member. */
-	boolean believes(PacketHeader header, int slot, MemberState claimed, int incarnation, int instance, long accuser) {
+	boolean believes(PacketHeader header, int slot, MemberState claimed, int incarnation, long accuser) {
 		if (Plausibility.isTooHigh(incarnation)) {
 			this.node.drop(DropReason.IMPLAUSIBLE);
 			return false;
@@ -75,7 +75,7 @@ public final class Credibility {
 			askTheMember(this.table.id(slot), this.table.member(slot).address());
 			return false;
 		}
-		return believesFailure(header, slot, claimed, incarnation, instance, accuser);
+		return believesFailure(header, slot, claimed, incarnation, accuser);
 	}
 
 	/**
@@ -106,7 +106,7 @@ public final class Credibility {
 
 	/** Returns whether a newer record of the same instance has another address. */
 	private static boolean isMoved(RecordCursor record, Member held) {
-		return record.contentInstance() == held.instance() && record.contentVersion() > held.contentVersion()
+		return record.instance() == held.instance() && record.contentVersion() > held.contentVersion()
 				&& !record.address().equals(held.address());
 	}
 
@@ -126,15 +126,13 @@ public final class Credibility {
 	 * sender does not seem to hear this node, because this node may then have missed the
 	 * refutation.
 	 */
-	boolean believesFailure(PacketHeader header, int slot, MemberState claimed, int incarnation, int instance,
-			long accuser) {
+	boolean believesFailure(PacketHeader header, int slot, MemberState claimed, int incarnation, long accuser) {
 		if (claimed != MemberState.FAILED || !this.table.isIn(slot) || (!header.isHearsay()
 				&& isHeardBySender(header.sender()) && this.claims.isFailureDue(this.packet.nowNanos, slot))) {
 			return true;
 		}
-		if (Precedence.compareLiveness(incarnation, claimed, instance, this.table.incarnation(slot),
-				this.table.state(slot), this.table.instance(slot)) > 0) {
-			doubt(header, slot, incarnation, instance, accuser);
+		if (Precedence.compare(incarnation, claimed, this.table, slot) > 0) {
+			doubt(header, slot, incarnation, accuser);
 		}
 		return false;
 	}
@@ -149,28 +147,28 @@ public final class Credibility {
 		return this.packet.isAnswer || (!isSuspect && this.detector.isHeard());
 	}
 
-	private void doubt(PacketHeader header, int slot, int incarnation, int instance, long accuser) {
+	private void doubt(PacketHeader header, int slot, int incarnation, long accuser) {
 		long nowNanos = this.packet.nowNanos;
 		if (header.isHearsay() && this.zones.defers(slot, MemberState.FAILED)) {
 			// This node cannot ask the member, because its zone is unreachable. Adopt the
 			// incarnation of the report, but not the failure, and tell the sender so.
 			if (incarnation > this.table.incarnation(slot)) {
-				this.held.hold(nowNanos, slot, incarnation, instance);
+				this.held.hold(nowNanos, slot, incarnation);
 			}
 			tellHeld(header, slot);
 			return;
 		}
 		// A suspect needs no extra packet, because each ping tells it of the suspicion.
 		boolean isTold = this.table.state(slot) == MemberState.ALIVE
-				&& this.peers.tellOfFailure(nowNanos, slot, incarnation, instance, header.sender());
+				&& this.peers.tellOfFailure(nowNanos, slot, incarnation, header.sender());
 		if (!header.isHearsay()) {
-			this.claims.onEarlyFailure(nowNanos, slot, incarnation, instance, accuser, header.sender());
+			this.claims.onEarlyFailure(nowNanos, slot, incarnation, accuser, header.sender());
 		}
 		else if (this.table.state(slot) == MemberState.SUSPECT) {
 			this.claims.onFailedElsewhere(nowNanos, slot, header.sender());
 		}
 		else if (isTold && this.sync.mayAsk()) {
-			this.peers.askWitness(slot);
+			this.peers.askWitness(nowNanos, slot);
 		}
 	}
 
@@ -187,6 +185,47 @@ public final class Credibility {
 		}
 		if (!this.held.reclaim(this.packet.nowNanos, slot)) {
 			this.peers.askToRefute(this.packet.nowNanos, slot);
+		}
+	}
+
+	/**
+	 * Handles a claim about an instance other than the one in the table. It changes
+	 * nothing, but suggests that the one in the table has been replaced.
+	 */
+	void onStateOfOtherInstance(PacketHeader header, int slot, MemberState claimed, int instance) {
+		if (this.table.member(slot).predecessors().contains(instance)) {
+			return;
+		}
+		if (claimed == MemberState.ALIVE) {
+			this.peers.askFor(this.packet.nowNanos, this.packet.from, this.packet.isFrame, header.sender(),
+					this.table.id(slot));
+		}
+		else if (!claimed.isIn() && this.table.isIn(slot) && this.node.lifecycle().isTakingPart()) {
+			this.detector.probe(this.packet.nowNanos, slot);
+		}
+	}
+
+	/**
+	 * Handles the record of another instance that does not replace the one in the table.
+	 * If that instance is running, it must learn which one to replace. A joiner learns it
+	 * from its snapshot.
+	 */
+	void onRecordOfOtherInstance(PacketHeader header, int slot, RecordCursor record) {
+		if (!record.state().isIn()) {
+			onStateOfOtherInstance(header, slot, record.state(), record.instance());
+		}
+		else if (record.subject() == header.sender()) {
+			if (!this.packet.isJoin) {
+				this.peers.correct(this.packet.nowNanos, this.packet.from, this.packet.isFrame, slot);
+			}
+		}
+		else {
+			if (!this.table.member(slot).predecessors().contains(record.instance())) {
+				this.peers.sendHeld(this.packet.nowNanos, record.address(), slot);
+			}
+			if (header.isHearsay() && !this.table.isIn(slot)) {
+				tellHeld(header, slot);
+			}
 		}
 	}
 

@@ -47,8 +47,6 @@ public final class DuplicateNode {
 	/** The instance (start of a process) that is being checked, or was checked last. */
 	private int instance;
 
-	private boolean isGone;
-
 	/**
 	 * The instance (start of a process) that last sent a packet with this node's
 	 * identity.
@@ -93,7 +91,7 @@ public final class DuplicateNode {
 		if (this.address == null) {
 			this.address = at;
 			this.instance = claimedInstance;
-			this.isGone = false;
+
 			this.sequence = this.node.random().nextInt();
 			this.pings = 0;
 			ping(nowNanos);
@@ -136,8 +134,8 @@ public final class DuplicateNode {
 
 	private void takeOver(long nowNanos) {
 		end();
-		this.isGone = true;
-		this.self.takeOver(nowNanos, this.incarnation, this.contentVersion);
+
+		this.self.takeOver(nowNanos, this.instance, this.incarnation, this.contentVersion);
 	}
 
 	/**
@@ -158,6 +156,20 @@ public final class DuplicateNode {
 		this.heardInstance = claimedInstance;
 		this.heardNanos = nowNanos;
 		return isSame;
+	}
+
+	/**
+	 * Handles the answer of the process that is being checked. If both are members
+	 * already, the one with the higher incarnation or instance replaces the other, so
+	 * that all views agree while the conflict lasts.
+	 */
+	public void onAnswer(long nowNanos, Address at) {
+		int order = Integer.compare(this.self.incarnation(), this.incarnation);
+		if (this.node.phase() == NodePhase.JOINED
+				&& (order > 0 || (order == 0 && this.node.selfInstance() > this.instance))) {
+			takeOver(nowNanos);
+		}
+		onAlive(nowNanos, at);
 	}
 
 	/**
@@ -198,14 +210,6 @@ public final class DuplicateNode {
 	 */
 	public long conflictNanos() {
 		return this.conflictNanos;
-	}
-
-	/**
-	 * Returns whether a check has found that an instance is not running. Claims about
-	 * that instance are then out of date.
-	 */
-	boolean isGone(int claimedInstance) {
-		return this.isGone && claimedInstance == this.instance;
 	}
 
 	private void ping(long nowNanos) {

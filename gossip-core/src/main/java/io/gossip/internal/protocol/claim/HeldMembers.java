@@ -61,7 +61,7 @@ public final class HeldMembers {
 	public void holdZone(long nowNanos, int zone) {
 		for (int slot = 0; slot < this.table.slots(); slot++) {
 			if (this.table.isUsed(slot) && this.table.zone(slot) == zone && isYoungFailure(slot, LATE_NANOS)) {
-				hold(nowNanos, slot, this.table.incarnation(slot), this.table.instance(slot));
+				hold(nowNanos, slot, this.table.incarnation(slot));
 			}
 		}
 		this.states.restSuspicions(zone, nowNanos + this.timeoutNanos);
@@ -80,7 +80,7 @@ public final class HeldMembers {
 	boolean reclaim(long nowNanos, int slot) {
 		int zone = this.table.zone(slot);
 		return this.zones.contains(zone) && !this.zones.isExpired(zone) && isYoungFailure(slot, DISPUTED_NANOS)
-				&& hold(nowNanos, slot, this.table.incarnation(slot), this.table.instance(slot));
+				&& hold(nowNanos, slot, this.table.incarnation(slot));
 	}
 
 	/**
@@ -88,8 +88,8 @@ public final class HeldMembers {
 	 * suspect, it keeps this state and only gets the given incarnation.
 	 * @return false if nothing was changed, because there are too many suspicions
 	 */
-	boolean hold(long nowNanos, int slot, int incarnation, int instance) {
-		return this.states.holdWithZone(nowNanos, slot, incarnation, instance,
+	boolean hold(long nowNanos, int slot, int incarnation) {
+		return this.states.holdWithZone(nowNanos, slot, incarnation,
 				this.zones.sinceNanos(this.table.zone(slot)) + this.timeoutNanos);
 	}
 

@@ -16,6 +16,9 @@ import io.gossip.internal.protocol.wire.RecordCursor;
  */
 public final class InboundClaims {
 
+	/** Within this time, every node hears of a member that has joined or returned. */
+	private static final int NEWS_MILLIS_MAX = 60_000;
+
 	private final NodeContext node;
 
 	private final MembershipTable table;
@@ -69,11 +72,12 @@ public final class InboundClaims {
 	/**
 	 * Handles a claim about the state of a member.
 	 * @param named the accuser that the packet names, zero if there is none
-	 * @param refused whether the accuser tried to open a stream and the member's host
-	 * refused it
+	 * @param silentMillis for how long a suspect is known to be silent
+	 * @param hasCrashed whether there is evidence that a suspect has crashed
 	 */
+	@SuppressWarnings("checkstyle:ParameterNumber")
 	public void onState(PacketHeader header, long subject, MemberState claimed, int incarnation, int instance,
-			int ageMillis, long named, boolean refused) {
+			int ageMillis, long named, int silentMillis, boolean hasCrashed) {
 		if (this.packet.isIgnored()) {
 			return;
 		}
@@ -86,18 +90,23 @@ public final class InboundClaims {
 			onStateOfUnknown(header, subject, claimed, incarnation, instance);
 			return;
 		}
+		if (instance != this.table.instance(slot)) {
+			this.credibility.onStateOfOtherInstance(header, slot, claimed, instance);
+			return;
+		}
 		// A lying member could invent an accuser for each accusation, and so evade the
 		// limit for each accuser.
 		boolean isInvented = named != 0 && this.table.slotOf(named) == MembershipTable.NO_SLOT;
 		long accuser = isInvented ? header.sender() : named;
-		if (!this.credibility.believes(header, slot, claimed, incarnation, instance, accuser)) {
+		if (!this.credibility.believes(header, slot, claimed, incarnation, accuser)) {
 			return;
 		}
+		long nowNanos = this.packet.nowNanos;
 		long bornNanos = this.packet.bornNanos(header, ageMillis);
-		int order = refused
-				? this.stateClaims.mergeRefusal(this.packet.nowNanos, slot, incarnation, instance, accuser, bornNanos)
-				: this.stateClaims.merge(this.packet.nowNanos, slot, claimed, incarnation, instance, accuser, bornNanos,
-						true);
+		int order = (claimed == MemberState.SUSPECT)
+				? this.stateClaims.accuse(nowNanos, slot, incarnation, accuser, bornNanos,
+						nowNanos - silentMillis * 1_000_000L, hasCrashed)
+				: this.stateClaims.merge(nowNanos, slot, claimed, incarnation, accuser, bornNanos, true);
 		count(header, order > 0, bornNanos);
 		if (order < 0) {
 			this.credibility.onOutdated(slot, claimed, incarnation);
@@ -129,11 +138,12 @@ public final class InboundClaims {
 		int slot = this.table.slotOf(record.subject());
 		boolean isKnown = slot != MembershipTable.NO_SLOT;
 		if (!this.credibility.believesContent(header, record, slot)
-				|| (isKnown ? !believesRecord(header, record, slot) : isForgotten(header, record))) {
+				|| (isKnown ? !believesRecord(header, record, slot) : isDoubted(header, record))) {
 			return;
 		}
 		long bornNanos = this.packet.bornNanos(header, record.ageMillis());
-		boolean isNewContent = !isKnown || this.recordClaims.compareContent(record, slot) > 0;
+		boolean isNewContent = !isKnown || record.instance() != this.table.instance(slot)
+				|| this.recordClaims.compareContent(record, slot) > 0;
 		long contentNanos = isNewContent ? this.packet.bornNanos(header, record.contentAgeMillis()) : bornNanos;
 		boolean changed = this.recordClaims.merge(this.packet.nowNanos, record, bornNanos, contentNanos,
 				isWorthTelling(header));
@@ -144,51 +154,47 @@ public final class InboundClaims {
 		if (this.packet.isReferral) {
 			this.onReferral.accept(record.subject());
 		}
-		if (changed && isKnown && this.table.isIn(slot) && this.table.isOfTwoStarts(slot)) {
-			onTwoStarts(record, slot);
-		}
-		else if (!changed && isKnown) {
+		if (!changed && isKnown) {
 			onOutdatedRecord(header, record, slot);
 		}
 	}
 
 	/**
-	 * Returns whether to ignore the record of a member that is not in the table. This is
-	 * so if the member is known to have failed or left at the same incarnation and
-	 * instance. If a peer says that the member is alive, this node asks the member itself
-	 * for its record, and tells the peer.
+	 * Returns whether to ignore a peer's record of a member that is not in the table. A
+	 * member that this node has forgotten, or should have heard of long ago, has probably
+	 * ended without the peer noticing. This node then asks the member itself. If it has
+	 * forgotten the member or gets no answer, it tells the peer that the member has
+	 * failed.
 	 */
-	private boolean isForgotten(PacketHeader header, RecordCursor record) {
-		if (header.sender() == record.subject() || !this.retention.isForgotten(record)) {
+	private boolean isDoubted(PacketHeader header, RecordCursor record) {
+		if (header.sender() == record.subject()) {
 			return false;
 		}
-		if (record.state().isIn()) {
-			this.peers.askFor(this.packet.nowNanos, record.decodeMember().address(), false, record.subject(),
-					record.subject());
+		boolean isForgotten = this.retention.isForgotten(record);
+		if (!record.state().isIn()) {
+			return isForgotten;
+		}
+		int ageMillis = (record.state() == MemberState.ALIVE) ? record.ageMillis() : record.contentAgeMillis();
+		if (!isForgotten && (ageMillis < NEWS_MILLIS_MAX || this.packet.isSnapshot || this.packet.isReferral)) {
+			return false;
+		}
+		boolean isAsked = this.peers.askStranger(this.packet.nowNanos, record);
+		if (isForgotten || (isAsked && this.retention.isAskedInVain(this.packet.nowNanos, record.subject()))) {
 			this.credibility.tellForgotten(header, record);
 		}
 		return true;
 	}
 
 	private boolean believesRecord(PacketHeader header, RecordCursor record, int slot) {
-		// The joiner has the same identity as a live member. It must first find out
-		// whether that member still runs. Until then, its request to join must not
-		// replace the member's record.
-		boolean isJoinOfKnown = this.packet.isJoin && record.subject() == header.sender() && this.table.isIn(slot)
-				&& this.table.instance(slot) != record.instance();
-		return !isJoinOfKnown && this.credibility.believesFailure(header, slot, record.state(), record.incarnation(),
-				record.instance(), record.accuser());
-	}
-
-	/**
-	 * Handles a restarted member whose state has won, but whose content has lost to the
-	 * last update of its earlier instance. The table then has the old address, so only
-	 * the one in the record can reach the member and make it exceed that version.
-	 */
-	private void onTwoStarts(RecordCursor record, int slot) {
-		if (record.contentInstance() == this.table.instance(slot)) {
-			this.peers.sendHeld(this.packet.nowNanos, record.address(), slot);
+		if (record.instance() == this.table.instance(slot)) {
+			return this.credibility.believesFailure(header, slot, record.state(), record.incarnation(),
+					record.accuser());
 		}
+		boolean isSuccessor = this.recordClaims.isSuccessor(record, slot);
+		if (!isSuccessor) {
+			this.credibility.onRecordOfOtherInstance(header, slot, record);
+		}
+		return isSuccessor;
 	}
 
 	private void onOutdatedRecord(PacketHeader header, RecordCursor record, int slot) {

@@ -20,7 +20,7 @@ import io.gossip.internal.protocol.peer.RingNeighbours;
 import io.gossip.internal.protocol.send.Updates;
 import io.gossip.internal.protocol.suspicion.MemberDeadlines;
 import io.gossip.internal.protocol.suspicion.SuspicionTracker;
-import org.jspecify.annotations.Nullable;
+import io.gossip.internal.protocol.suspicion.ToleratedPauses;
 
 /**
  * Sets the states of members. If a state changes, this class also emits the event, starts
@@ -51,6 +51,8 @@ public final class MemberStates {
 
 	private final Retention retention;
 
+	private final ToleratedPauses pauses;
+
 	/**
 	 * Creates the object that sets the states.
 	 * @param node the node
@@ -61,9 +63,12 @@ public final class MemberStates {
 	 * @param deadlines knows when suspicions end
 	 * @param tracker starts and ends suspicions
 	 * @param retention decides how long failed and left members stay in the table
+	 * @param pauses knows whether a member may be declared failed
 	 */
+	@SuppressWarnings("checkstyle:ParameterNumber")
 	public MemberStates(NodeContext node, MemberFacts facts, RandomMembers randomMembers, RingNeighbours rings,
-			Updates updates, MemberDeadlines deadlines, SuspicionTracker tracker, Retention retention) {
+			Updates updates, MemberDeadlines deadlines, SuspicionTracker tracker, Retention retention,
+			ToleratedPauses pauses) {
 		this.node = node;
 		this.table = facts.table();
 		this.times = facts.times();
@@ -75,6 +80,7 @@ public final class MemberStates {
 		this.deadlines = deadlines;
 		this.tracker = tracker;
 		this.retention = retention;
+		this.pauses = pauses;
 	}
 
 	/**
@@ -87,23 +93,68 @@ public final class MemberStates {
 		int nowMillis = this.times.millis(nowNanos);
 		for (Member member : members) {
 			if (member.id().value() != this.node.selfId()) {
-				this.randomMembers.add(this.table.add(member, MemberState.ALIVE, LocalIncarnation.FIRST,
-						member.instance(), nowMillis));
+				this.randomMembers.add(this.table.add(member, MemberState.ALIVE, LocalIncarnation.FIRST, nowMillis));
 			}
 		}
 		this.rings.onManyChanged();
 	}
 
-	/** Sets the state of a member, emits the event, and starts or ends its suspicion. */
-	void apply(long nowNanos, int slot, MemberState after, int incarnation, int instance, long accuser) {
-		MemberState before = this.table.state(slot);
-		MemberEvent.@Nullable Failed failed = (before.isIn() && after == MemberState.FAILED)
-				? failure(nowNanos, slot, incarnation, accuser) : null;
-		if (before == MemberState.FAILED && after.isIn() && instance == this.table.instance(slot)) {
+	/**
+	 * Sets the state of a member, emits the event, and starts or ends its suspicion.
+	 * @return false if nothing has changed, because the member may not be declared failed
+	 * yet
+	 */
+	boolean apply(long nowNanos, int slot, MemberState after, int incarnation, long accuser) {
+		if (after == MemberState.FAILED && this.table.isIn(slot)) {
+			long silentSinceNanos = this.suspicions.isRunning(slot) ? this.suspicions.silentSinceNanos(slot) : nowNanos;
+			return fail(nowNanos, slot, silentSinceNanos, failure(nowNanos, slot, incarnation, accuser));
+		}
+		if (this.table.state(slot) == MemberState.FAILED && after.isIn()) {
 			this.node.observer().onFailureRefuted(this.table.member(slot));
 		}
-		this.tracker.end(slot, instance);
-		this.table.setLiveness(slot, after, incarnation, instance, this.times.millis(nowNanos));
+		change(nowNanos, slot, after, incarnation, accuser);
+		return true;
+	}
+
+	/**
+	 * Replaces a member by a later instance of it. A live member must be replaced by a
+	 * live one.
+	 */
+	void replace(long nowNanos, int slot, Member successor, MemberState state, int incarnation, long accuser) {
+		Member previous = this.table.member(slot);
+		this.table.setMember(slot, successor);
+		if (this.table.isIn(slot)) {
+			this.node.effects().emit(new MemberEvent.Updated(successor, incarnation, previous));
+		}
+		change(nowNanos, slot, state.isIn() ? MemberState.ALIVE : state, incarnation, 0);
+		if (state == MemberState.SUSPECT) {
+			change(nowNanos, slot, state, incarnation, accuser);
+		}
+	}
+
+	/**
+	 * Returns whether a member that has been silent since the given time may be declared
+	 * failed.
+	 */
+	public boolean mayFail(long nowNanos, int slot, long silentSinceNanos) {
+		return this.pauses.allowFailure(nowNanos, slot, silentSinceNanos);
+	}
+
+	/** The only way in which a live member becomes failed. Returns whether it did. */
+	private boolean fail(long nowNanos, int slot, long silentSinceNanos, MemberEvent.Failed event) {
+		if (!mayFail(nowNanos, slot, silentSinceNanos)) {
+			return false;
+		}
+		change(nowNanos, slot, MemberState.FAILED, (int) event.incarnation(), 0);
+		this.node.observer().onFailure(event.member());
+		this.node.effects().emit(event);
+		return true;
+	}
+
+	private void change(long nowNanos, int slot, MemberState after, int incarnation, long accuser) {
+		MemberState before = this.table.state(slot);
+		this.tracker.end(slot);
+		this.table.setLiveness(slot, after, incarnation, this.times.millis(nowNanos));
 		this.zones.settle(slot);
 		this.updates.retractState(slot);
 		this.deadlines.cancel(slot);
@@ -116,11 +167,7 @@ public final class MemberStates {
 		}
 		Member member = this.table.member(slot);
 		this.retention.keep(nowNanos, slot, 0);
-		if (failed != null) {
-			this.node.observer().onFailure(member);
-			this.node.effects().emit(failed);
-		}
-		else if (before.isIn()) {
+		if (before.isIn() && after == MemberState.LEFT) {
 			this.node.effects().emit(new MemberEvent.Left(member, incarnation));
 		}
 	}
@@ -150,6 +197,9 @@ public final class MemberStates {
 
 	private void suspect(long nowNanos, int slot, MemberState before, long accuser) {
 		this.tracker.begin(nowNanos, slot, accuser);
+		if (accuser != this.node.selfId() && this.rings.isObserved(slot)) {
+			this.tracker.tellSuspect(slot);
+		}
 		if (before != MemberState.SUSPECT) {
 			this.rings.onOut(slot);
 			Member member = this.table.member(slot);
@@ -170,26 +220,29 @@ public final class MemberStates {
 
 	/** Marks a member as failed without telling other members. */
 	public void failHere(long nowNanos, int slot) {
-		apply(nowNanos, slot, MemberState.FAILED, this.table.incarnation(slot), this.table.instance(slot), 0);
+		apply(nowNanos, slot, MemberState.FAILED, this.table.incarnation(slot), 0);
 	}
 
 	/**
-	 * Marks a member as failed, because a whole group of members is silent, for example a
-	 * zone. This node tells nobody, because the members may be alive behind a partition.
-	 * When it hears the member again, it marks the member as alive, without waiting for a
-	 * refutation.
+	 * Marks a member as failed if its tolerated pause is over, because a whole group of
+	 * members is silent, for example a zone. This node tells nobody, because the members
+	 * may be alive behind a partition. When it hears the member again, it marks the
+	 * member as alive, without waiting for a refutation.
+	 * @param silentSinceNanos since when the member has left all pings unanswered
+	 * @return whether the member is failed now
 	 */
-	public void deduceFailure(long nowNanos, int slot) {
-		this.suspicions.end(slot);
-		failHere(nowNanos, slot);
-		if (this.table.isUsed(slot)) {
+	public boolean deduceFailure(long nowNanos, int slot, long silentSinceNanos) {
+		boolean isFailed = fail(nowNanos, slot, silentSinceNanos,
+				new MemberEvent.Failed(this.table.member(slot), this.table.incarnation(slot), null, 0, Duration.ZERO));
+		if (isFailed && this.table.isUsed(slot)) {
 			this.zones.deduce(slot);
 		}
+		return isFailed;
 	}
 
 	/** Marks a suspect or failed member as alive without telling other members. */
 	public void reviveHere(long nowNanos, int slot) {
-		apply(nowNanos, slot, MemberState.ALIVE, this.table.incarnation(slot), this.table.instance(slot), 0);
+		apply(nowNanos, slot, MemberState.ALIVE, this.table.incarnation(slot), 0);
 	}
 
 	/**
@@ -199,16 +252,16 @@ public final class MemberStates {
 	 * @param untilNanos when the zone will have been unreachable for too long
 	 * @return false if nothing was changed, because there are too many suspicions
 	 */
-	boolean holdWithZone(long nowNanos, int slot, int incarnation, int instance, long untilNanos) {
+	boolean holdWithZone(long nowNanos, int slot, int incarnation, long untilNanos) {
 		if (this.table.state(slot) == MemberState.ALIVE) {
-			apply(nowNanos, slot, MemberState.ALIVE, incarnation, instance, 0);
+			apply(nowNanos, slot, MemberState.ALIVE, incarnation, 0);
 			return true;
 		}
 		if (this.suspicions.isFull() && !this.suspicions.isRunning(slot)) {
 			this.node.drop(DropReason.SUSPICIONS_LIMIT);
 			return false;
 		}
-		apply(nowNanos, slot, MemberState.SUSPECT, incarnation, instance, 0);
+		apply(nowNanos, slot, MemberState.SUSPECT, incarnation, 0);
 		rest(slot, untilNanos);
 		return true;
 	}

@@ -10,7 +10,6 @@ import io.gossip.internal.protocol.membership.MemberFacts;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipTable;
-import io.gossip.internal.protocol.membership.Precedence;
 import io.gossip.internal.protocol.send.ByteBudgets;
 import io.gossip.internal.protocol.send.Updates;
 import io.gossip.internal.protocol.wire.RecordCursor;
@@ -64,7 +63,8 @@ public final class RecordClaims {
 	}
 
 	/**
-	 * Updates the table with the record of a member other than this node.
+	 * Updates the table with the record of a member other than this node. A record of
+	 * another instance must be a {@linkplain #isSuccessor successor}.
 	 * @param bornNanos when the member got the state in the record
 	 * @param contentNanos when the member got the content in the record
 	 * @param isNews whether to tell other members if the record changes the table
@@ -75,44 +75,66 @@ public final class RecordClaims {
 		if (slot == MembershipTable.NO_SLOT) {
 			return addUnknown(nowNanos, record, bornNanos, contentNanos, isNews);
 		}
-		int content = compareContent(record, slot);
+		if (record.instance() != this.table.instance(slot)) {
+			replace(nowNanos, slot, record, bornNanos, contentNanos, isNews);
+			return true;
+		}
+		boolean isNewContent = compareContent(record, slot) > 0;
 		Member previous = this.table.member(slot);
-		if (content > 0) {
+		if (isNewContent) {
 			this.table.setMember(slot, decode(record));
 			this.times.contentMade(slot, contentNanos);
-			if (previous.instance() != record.contentInstance()) {
-				this.budgets.onMember(nowNanos, contentNanos, this.table.sizeIn(), isNews);
-			}
 		}
 		boolean wasIn = this.table.isIn(slot);
 		// If the content is new, do not spread the state alone. The whole record, which
 		// is spread below, contains the state.
-		int liveness = this.claims.merge(nowNanos, slot, record.state(), record.incarnation(), record.instance(),
-				record.accuser(), bornNanos, isNews && content <= 0);
-		if (content > 0 && this.table.isUsed(slot)) {
-			if (wasIn && this.table.isIn(slot)) {
-				this.node.effects()
-					.emit(new MemberEvent.Updated(this.table.member(slot), this.table.incarnation(slot), previous));
+		int liveness = this.claims.merge(nowNanos, slot, record.state(), record.incarnation(), record.accuser(),
+				bornNanos, isNews && !isNewContent);
+		if (isNewContent && this.table.isUsed(slot)) {
+			Member member = this.table.member(slot);
+			boolean isChanged = !member.metadata().equals(previous.metadata())
+					|| !member.address().equals(previous.address()) || !member.zone().equals(previous.zone())
+					|| !member.name().equals(previous.name());
+			if (wasIn && this.table.isIn(slot) && isChanged) {
+				this.node.effects().emit(new MemberEvent.Updated(member, this.table.incarnation(slot), previous));
 			}
 			// If this node already held the member as failed, do not spread the record.
 			// It also contains the state, so it would tell others that the member has
 			// failed. After a partition, perhaps only this node believes that.
-			boolean isOldFailure = !this.table.isIn(slot) && liveness <= 0;
-			// If the member has restarted, the table may hold the new content and the
-			// failure of the earlier instance. Do not spread both in one record, because
-			// others would believe that the new instance failed.
-			boolean isOfTwoStarts = !this.table.isIn(slot) && this.table.instance(slot) != record.contentInstance();
-			if (isNews && !isOldFailure && !isOfTwoStarts) {
+			if (isNews && (this.table.isIn(slot) || liveness > 0)) {
 				this.updates.tellRecord(slot, contentNanos);
 			}
 		}
-		return content > 0 || liveness > 0;
+		return isNewContent || liveness > 0;
+	}
+
+	/**
+	 * Returns whether the record of another instance replaces the one in a slot. It must
+	 * name that instance as its predecessor, which only a process that ran later can do.
+	 * A live instance is never replaced by one that has ended, because nothing has been
+	 * said about its own end.
+	 */
+	boolean isSuccessor(RecordCursor record, int slot) {
+		return record.incarnation() > this.table.incarnation(slot) && (record.state().isIn() || !this.table.isIn(slot))
+				&& record.predecessors().contains(this.table.instance(slot));
+	}
+
+	private void replace(long nowNanos, int slot, RecordCursor record, long bornNanos, long contentNanos,
+			boolean isNews) {
+		this.states.replace(nowNanos, slot, decode(record), record.state(), record.incarnation(), record.accuser());
+		this.budgets.onMember(nowNanos, contentNanos, this.table.sizeIn(), isNews);
+		if (this.table.isUsed(slot)) {
+			this.times.stateMade(slot, bornNanos);
+			this.times.contentMade(slot, contentNanos);
+			if (isNews) {
+				this.updates.tellRecord(slot, contentNanos);
+			}
+		}
 	}
 
 	/** Compares the content of a record with the content that this node holds. */
 	int compareContent(RecordCursor record, int slot) {
-		return Precedence.compareContent(record.contentVersion(), record.contentInstance(),
-				this.table.member(slot).contentVersion(), this.table.member(slot).instance());
+		return Integer.compare(record.contentVersion(), this.table.member(slot).contentVersion());
 	}
 
 	private boolean addUnknown(long nowNanos, RecordCursor record, long bornNanos, long contentNanos, boolean isNews) {
@@ -126,15 +148,14 @@ public final class RecordClaims {
 		}
 		boolean isIn = record.state().isIn();
 		int slot = this.table.add(decode(record), isIn ? MemberState.ALIVE : record.state(), record.incarnation(),
-				record.instance(), this.times.millis(nowNanos));
+				this.times.millis(nowNanos));
 		this.times.stateMade(slot, bornNanos);
 		this.times.contentMade(slot, contentNanos);
 		if (isIn) {
 			this.states.enter(slot);
 			this.budgets.onMember(nowNanos, contentNanos, this.table.sizeIn(), isNews);
 			if (record.state() == MemberState.SUSPECT) {
-				this.states.apply(nowNanos, slot, MemberState.SUSPECT, record.incarnation(), record.instance(),
-						record.accuser());
+				this.states.apply(nowNanos, slot, MemberState.SUSPECT, record.incarnation(), record.accuser());
 			}
 		}
 		else {
@@ -147,7 +168,7 @@ public final class RecordClaims {
 	}
 
 	private Member decode(RecordCursor record) {
-		Member known = this.interner.find(record.subject(), record.contentInstance(), record.contentVersion());
+		Member known = this.interner.find(record.subject(), record.instance(), record.contentVersion());
 		Member member = (known != null) ? known : this.interner.intern(record.decodeMember());
 		if (this.table.zones().isBeyondLimit(member.zone())) {
 			this.node.drop(DropReason.ZONES_LIMIT);

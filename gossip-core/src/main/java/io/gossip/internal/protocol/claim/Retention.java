@@ -1,6 +1,8 @@
 package io.gossip.internal.protocol.claim;
 
 import java.util.BitSet;
+import java.util.Map;
+import java.util.TreeMap;
 
 import io.gossip.MemberState;
 import io.gossip.config.AdvancedSettings;
@@ -48,6 +50,11 @@ public final class Retention {
 	/** The time from the last report that a member has left until these nodes ask it. */
 	private static final long ASKED_AFTER_NANOS = 1_000_000_000L;
 
+	/** The time that a member which is not in the table has to send its record. */
+	private static final long ANSWER_NANOS = 5_000_000_000L;
+
+	private static final int STRANGERS_MAX = 4096;
+
 	private final NodeContext node;
 
 	private final MembershipTable table;
@@ -70,6 +77,9 @@ public final class Retention {
 
 	/** By slot: whether to ask the member at its next deadline if it has really left. */
 	private final BitSet toAsk = new BitSet();
+
+	/** When this node first asked a member that was not in the table for its record. */
+	private final Map<Long, Long> askedNanos = new TreeMap<>();
 
 	private final long retentionNanos;
 
@@ -149,7 +159,7 @@ public final class Retention {
 	/** Removes a member from the table. */
 	void forget(int slot) {
 		this.deadlines.cancel(slot);
-		this.tracker.forget(slot);
+		this.tracker.end(slot);
 		this.updates.retract(slot);
 		this.zones.settle(slot);
 		this.table.remove(slot);
@@ -174,6 +184,17 @@ public final class Retention {
 	 */
 	boolean isForgotten(RecordCursor record) {
 		return this.forgotten.contains(record.subject(), record.instance(), record.incarnation());
+	}
+
+	/**
+	 * Records a question to a member that is not in the table, and returns whether an
+	 * earlier one has had no answer.
+	 */
+	boolean isAskedInVain(long nowNanos, long subject) {
+		if (this.askedNanos.size() == STRANGERS_MAX) {
+			this.askedNanos.clear();
+		}
+		return nowNanos - this.askedNanos.computeIfAbsent(subject, (id) -> nowNanos) >= ANSWER_NANOS;
 	}
 
 }

@@ -61,9 +61,7 @@ public final class SelfClaims {
 		if (!isExceedable(header, record.incarnation(), record.contentVersion())) {
 			return;
 		}
-		if (record.instance() == this.node.selfInstance()) {
-			this.self.outdoContent(this.packet.nowNanos, record.contentVersion(), record.contentInstance());
-		}
+
 		handle(header, record.state(), record.incarnation(), record.instance(), record.contentVersion(), address);
 	}
 
@@ -90,10 +88,7 @@ public final class SelfClaims {
 		if (!this.self.onClaim(this.packet.nowNanos, claimed, incarnation, instance, contentVersion)) {
 			return;
 		}
-		boolean isAhead = this.self.isAheadOf(incarnation, contentVersion);
-		if (isAhead && this.duplicate.isGone(instance)) {
-			return;
-		}
+
 		if (address == null) {
 			// Request the whole record, because only it contains the address of the other
 			// instance.
@@ -103,9 +98,7 @@ public final class SelfClaims {
 		else if (address.equals(this.self.member().address())) {
 			// The other instance has the address that this node uses now, so it must be
 			// an earlier start that has ended.
-			if (!isAhead) {
-				this.self.takeOver(this.packet.nowNanos, incarnation, contentVersion);
-			}
+			this.self.takeOver(this.packet.nowNanos, instance, incarnation, contentVersion);
 		}
 		else {
 			this.duplicate.check(this.packet.nowNanos, address, instance, incarnation, contentVersion);

@@ -1,8 +1,10 @@
 package io.gossip.internal.protocol.claim;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import io.gossip.Address;
 import io.gossip.Member;
@@ -10,6 +12,7 @@ import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;
 import io.gossip.Zone;
+import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.MemberRecord;
@@ -71,7 +74,10 @@ public class SelfRecord {
 
 	private final LocalIncarnation versions = new LocalIncarnation();
 
-	private Member member;
+	private MemberRecord member;
+
+	/** The earlier instances that this one has replaced, the latest first. */
+	private List<Integer> predecessors = List.of();
 
 	/**
 	 * The number of refutations in close succession, counted again from zero when the
@@ -111,7 +117,14 @@ public class SelfRecord {
 		this.member = new MemberRecord(new NodeId(node.selfId()), node.selfInstance(), name, address,
 				new Zone(node.config().get(Settings.ZONE)),
 				Collections.unmodifiableSortedMap(new TreeMap<>(node.config().get(Settings.METADATA))),
-				this.versions.contentVersion(), WireLimits.PROTOCOL_VERSION_MIN, WireLimits.PROTOCOL_VERSION);
+				this.versions.contentVersion(), WireLimits.PROTOCOL_VERSION_MIN, WireLimits.PROTOCOL_VERSION,
+				toleratedPauseMillis(node.config()), this.predecessors);
+	}
+
+	private static int toleratedPauseMillis(GossipConfig config) {
+		long millis = Math.max(config.get(Settings.TOLERATED_PAUSE).toMillis(),
+				2 * config.get(Settings.PROBE_INTERVAL).toMillis());
+		return (int) Math.min(millis, WireLimits.TOLERATED_PAUSE_MILLIS_MAX);
 	}
 
 	/** Returns this node as other members see it. */
@@ -144,8 +157,7 @@ public class SelfRecord {
 
 	/** Adds this node to its own table. */
 	public void enter(long nowNanos) {
-		int slot = this.table.add(this.member, MemberState.ALIVE, incarnation(), this.node.selfInstance(),
-				this.times.millis(nowNanos));
+		int slot = this.table.add(this.member, MemberState.ALIVE, incarnation(), this.times.millis(nowNanos));
 		if (slot != MembershipTable.SELF) {
 			throw new IllegalStateException("this node must be the first in its table, not at slot " + slot);
 		}
@@ -185,24 +197,19 @@ public class SelfRecord {
 		if (instance == this.node.selfInstance()) {
 			refute(nowNanos, claimed, incarnation);
 			if (contentVersion > this.versions.contentVersion()) {
-				// Only this node raises its content version. If a peer knows a higher
-				// one, it comes from an earlier instance or is forged, so exceed it.
+				// Only this node raises its content version, so a higher one is forged.
 				outbid(nowNanos, contentVersion);
 				this.disputes++;
 			}
 			return false;
 		}
-		boolean isAhead = isAheadOf(incarnation, contentVersion);
-		if (claimed.isIn()) {
-			// While this node joins, its higher versions prove nothing, because it may
-			// have restored them from an earlier start. The other instance may be
-			// running.
-			return !isAhead || this.node.phase() == NodePhase.JOINING;
+		if (hasReplaced(instance, incarnation)) {
+			return false;
 		}
-		if (!isAhead) {
-			takeOver(nowNanos, incarnation, contentVersion);
+		if (!claimed.isIn()) {
+			takeOver(nowNanos, instance, incarnation, contentVersion);
 		}
-		return false;
+		return claimed.isIn();
 	}
 
 	private void outbid(long nowNanos, int contentVersion) {
@@ -233,37 +240,25 @@ public class SelfRecord {
 		this.disputes = 0;
 	}
 
-	/**
-	 * Returns whether both versions of this node are above the claimed versions of
-	 * another instance.
-	 */
-	boolean isAheadOf(int incarnation, int contentVersion) {
-		return incarnation < incarnation() && contentVersion < this.versions.contentVersion();
+	/** Returns whether the record of this node replaces that of another instance. */
+	private boolean hasReplaced(int instance, int incarnation) {
+		return incarnation < incarnation() && this.predecessors.contains(instance);
 	}
 
 	/**
-	 * Takes over the identity of an earlier instance: raises both versions above its
-	 * versions, and spreads the record of this node.
+	 * Takes over the identity of an earlier instance: names it as a predecessor, exceeds
+	 * its versions, and spreads the record of this node.
 	 */
-	void takeOver(long nowNanos, int incarnation, int contentVersion) {
+	void takeOver(long nowNanos, int instance, int incarnation, int contentVersion) {
+		this.predecessors = Stream.concat(Stream.of(instance), this.predecessors.stream())
+			.distinct()
+			.limit(WireLimits.PREDECESSORS_MAX)
+			.toList();
 		this.versions.raiseAbove(incarnation);
 		this.versions.raiseContentAbove(contentVersion);
 		setLiveness(nowNanos);
 		contentChanged(nowNanos, this.member.metadata());
 		announce(nowNanos);
-	}
-
-	/**
-	 * Raises the content version above that of an earlier instance. Other members compare
-	 * state and content separately. So they may know that this instance is alive, and
-	 * still hold the address and metadata of the earlier one.
-	 */
-	void outdoContent(long nowNanos, int contentVersion, int contentInstance) {
-		if (contentInstance != this.node.selfInstance() && contentVersion >= this.versions.contentVersion()) {
-			this.versions.raiseContentAbove(contentVersion);
-			contentChanged(nowNanos, this.member.metadata());
-			announce(nowNanos);
-		}
 	}
 
 	/** Refutes a claim about this start of the node, unless the claim is true. */
@@ -329,7 +324,7 @@ public class SelfRecord {
 	private void setLiveness(long nowNanos) {
 		boolean gone = this.node.lifecycle().isGone();
 		this.table.setLiveness(MembershipTable.SELF, gone ? MemberState.LEFT : MemberState.ALIVE, incarnation(),
-				this.node.selfInstance(), this.times.millis(nowNanos));
+				this.times.millis(nowNanos));
 	}
 
 	private void contentChanged(long nowNanos, SortedMap<String, String> metadata) {
@@ -339,13 +334,14 @@ public class SelfRecord {
 		this.times.contentMade(MembershipTable.SELF, nowNanos);
 	}
 
-	private Member withContent(SortedMap<String, String> metadata) {
+	private MemberRecord withContent(SortedMap<String, String> metadata) {
 		return withContent(this.member.name(), this.member.address(), metadata);
 	}
 
-	private Member withContent(String name, Address address, SortedMap<String, String> metadata) {
+	private MemberRecord withContent(String name, Address address, SortedMap<String, String> metadata) {
 		return new MemberRecord(this.member.id(), this.member.instance(), name, address, this.member.zone(), metadata,
-				this.versions.contentVersion(), WireLimits.PROTOCOL_VERSION_MIN, WireLimits.PROTOCOL_VERSION);
+				this.versions.contentVersion(), WireLimits.PROTOCOL_VERSION_MIN, WireLimits.PROTOCOL_VERSION,
+				this.member.toleratedPauseMillis(), this.predecessors);
 	}
 
 }

@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.claim;
 
+import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
@@ -8,7 +9,6 @@ import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.Precedence;
 import io.gossip.internal.protocol.membership.UnreachableZones;
-import io.gossip.internal.protocol.peer.RingNeighbours;
 import io.gossip.internal.protocol.probe.FailureDetector;
 import io.gossip.internal.protocol.send.Updates;
 import io.gossip.internal.protocol.suspicion.FlapDamping;
@@ -38,6 +38,11 @@ public class StateClaims {
 
 	private final FlapDamping damping;
 
+	/**
+	 * Counts all returns for the operator, whereas the damping ignores tolerated pauses.
+	 */
+	private final FlapDamping returns = new FlapDamping();
+
 	private final MemberDeadlines deadlines;
 
 	private final SuspicionTracker tracker;
@@ -47,8 +52,6 @@ public class StateClaims {
 	private final MemberStates states;
 
 	private final Updates updates;
-
-	private final RingNeighbours rings;
 
 	private final FailureDetector detector;
 
@@ -64,12 +67,11 @@ public class StateClaims {
 	 * @param retention decides how long failed and left members stay in the table
 	 * @param states sets the states of members
 	 * @param updates the queue of updates to send
-	 * @param rings knows which members this node observes
 	 * @param detector probes members
 	 */
 	@SuppressWarnings("checkstyle:ParameterNumber")
 	public StateClaims(NodeContext node, MemberFacts facts, FlapDamping damping, MemberDeadlines deadlines,
-			SuspicionTracker tracker, Retention retention, MemberStates states, Updates updates, RingNeighbours rings,
+			SuspicionTracker tracker, Retention retention, MemberStates states, Updates updates,
 			FailureDetector detector) {
 		this.node = node;
 		this.table = facts.table();
@@ -81,13 +83,13 @@ public class StateClaims {
 		this.retention = retention;
 		this.states = states;
 		this.updates = updates;
-		this.rings = rings;
+
 		this.detector = detector;
 	}
 
 	/**
-	 * Handles a claim about the state of a known member other than this node. If the
-	 * claim is newer than the state that this node holds, the state changes.
+	 * Handles a claim about the state of the instance in a slot other than that of this
+	 * node. If the claim is newer than the state that this node holds, the state changes.
 	 * @param accuser the accuser, zero if there is none
 	 * @param bornNanos when the claimed state began
 	 * @param isNews whether to tell other members if the state changes
@@ -95,17 +97,10 @@ public class StateClaims {
 	 * negative number if the claim is older than the state that this node holds, zero if
 	 * the claim says nothing new or is ignored
 	 */
-	protected int merge(long nowNanos, int slot, MemberState claimed, int incarnation, int instance, long accuser,
-			long bornNanos, boolean isNews) {
-		int order = Precedence.compareLiveness(incarnation, claimed, instance, this.table.incarnation(slot),
-				this.table.state(slot), this.table.instance(slot));
+	protected int merge(long nowNanos, int slot, MemberState claimed, int incarnation, long accuser, long bornNanos,
+			boolean isNews) {
+		int order = Precedence.compare(incarnation, claimed, this.table, slot);
 		if (order >= 0 && this.zones.defers(slot, claimed)) {
-			return 0;
-		}
-		if (order > 0 && claimed == MemberState.FAILED && incarnation == this.table.incarnation(slot)
-				&& this.tracker.isExcused(nowNanos, slot)) {
-			// The member has announced a pause. The peer that reports the failure has not
-			// heard of the pause, so ignore the report.
 			return 0;
 		}
 		if (order == 0 && claimed == MemberState.SUSPECT && this.tracker.confirm(nowNanos, slot, accuser)) {
@@ -117,20 +112,21 @@ public class StateClaims {
 				this.node.drop(DropReason.ACCUSATIONS_LIMIT);
 				return 0;
 			}
-			boolean returns = claimed == MemberState.ALIVE && this.table.state(slot) != MemberState.ALIVE
-					&& this.table.state(slot) != MemberState.LEFT && instance == this.table.instance(slot);
-			if (returns && this.tracker.accuser(slot) == this.node.selfId()) {
+			boolean isBack = claimed == MemberState.ALIVE && this.table.state(slot) != MemberState.ALIVE
+					&& this.table.state(slot) != MemberState.LEFT;
+			if (isBack && this.tracker.accuser(slot) == this.node.selfId()) {
 				this.detector.onRefuted();
 			}
-			int nowMillis = this.times.millis(nowNanos);
 			// If no helper has confirmed the accusation, the accuser may be the cause.
-			boolean wasSilent = returns && !this.tracker.isUnconfirmed(slot);
-			if (wasSilent && !this.damping.onReturn(nowMillis, this.table.id(slot), instance)) {
-				this.node.drop(DropReason.RETURNS_LIMIT);
-			}
-			apply(nowNanos, slot, claimed, incarnation, instance, accuser);
+			boolean wasSilent = isBack && !this.tracker.isUnconfirmed(slot);
 			if (wasSilent) {
-				tellUnsteady(nowMillis, slot);
+				countReturn(nowNanos, slot);
+			}
+			if (!apply(nowNanos, slot, claimed, incarnation, accuser)) {
+				return 0;
+			}
+			if (wasSilent) {
+				tellUnsteady(this.times.millis(nowNanos), slot);
 			}
 			if (this.table.isUsed(slot)) {
 				this.times.stateMade(slot, bornNanos);
@@ -142,6 +138,16 @@ public class StateClaims {
 		return order;
 	}
 
+	private void countReturn(long nowNanos, int slot) {
+		int nowMillis = this.times.millis(nowNanos);
+		if (!this.returns.onReturn(nowMillis, this.table.id(slot), this.table.instance(slot))) {
+			this.node.drop(DropReason.RETURNS_LIMIT);
+		}
+		if (this.table.state(slot) == MemberState.FAILED || this.tracker.hasExceededPause(nowNanos, slot)) {
+			this.damping.onReturn(nowMillis, this.table.id(slot), this.table.instance(slot));
+		}
+	}
+
 	/**
 	 * Tells the observer which members stop answering and come back again and again, if
 	 * the given one does.
@@ -149,23 +155,22 @@ public class StateClaims {
 	private void tellUnsteady(int nowMillis, int slot) {
 		if (isUnsteady(nowMillis, slot)) {
 			this.node.observer()
-				.onUnsteadyMembers(this.damping.members()
+				.onUnsteadyMembers(this.returns.members()
 					.mapToInt(this.table::slotOf)
 					.filter((other) -> isUnsteady(nowMillis, other))
-					.mapToObj(this.table::member)
+					.<Member>mapToObj(this.table::member)
 					.toList());
 		}
 	}
 
 	private boolean isUnsteady(int nowMillis, int slot) {
 		return slot != MembershipTable.NO_SLOT && this.table.isIn(slot)
-				&& this.damping.isUnsteady(nowMillis, this.table.id(slot), this.table.instance(slot));
+				&& this.returns.isUnsteady(nowMillis, this.table.id(slot), this.table.instance(slot));
 	}
 
-	/** Sets the state of a member. */
-	protected final void apply(long nowNanos, int slot, MemberState state, int incarnation, int instance,
-			long accuser) {
-		this.states.apply(nowNanos, slot, state, incarnation, instance, accuser);
+	/** Sets the state of a member, unless it may not be declared failed yet. */
+	protected final boolean apply(long nowNanos, int slot, MemberState state, int incarnation, long accuser) {
+		return this.states.apply(nowNanos, slot, state, incarnation, accuser);
 	}
 
 	/**
@@ -183,37 +188,21 @@ public class StateClaims {
 	}
 
 	/**
-	 * Handles an accusation by a member that could not open a stream, because the
-	 * suspect's host refused it. A second such accuser ends the suspicion early. So if
-	 * this node observes the suspect, it also tries to open a stream.
+	 * Handles an accusation with its evidence.
+	 * @param silentSinceNanos when the first unanswered ping was sent
+	 * @param hasCrashed whether an established connection was closed and a new one
+	 * refused
 	 * @return the same as {@link #merge}
 	 */
-	int mergeRefusal(long nowNanos, int slot, int incarnation, int instance, long accuser, long bornNanos) {
-		int order = merge(nowNanos, slot, MemberState.SUSPECT, incarnation, instance, accuser, bornNanos, true);
-		if (order < 0 || this.zones.defers(slot, MemberState.SUSPECT)
-				|| !this.tracker.refuse(nowNanos, slot, accuser)) {
+	public int accuse(long nowNanos, int slot, int incarnation, long accuser, long bornNanos, long silentSinceNanos,
+			boolean hasCrashed) {
+		int order = merge(nowNanos, slot, MemberState.SUSPECT, incarnation, accuser, bornNanos, true);
+		if (incarnation != this.table.incarnation(slot) || this.zones.defers(slot, MemberState.SUSPECT)
+				|| !this.tracker.addEvidence(nowNanos, slot, silentSinceNanos, hasCrashed)) {
 			return order;
 		}
 		this.updates.tellState(slot, accuser, bornNanos);
-		if (accuser != this.node.selfId() && this.rings.isObserved(slot)) {
-			this.detector.probeByStream(nowNanos, slot);
-		}
 		return 1;
-	}
-
-	/**
-	 * Returns whether a refused stream counts as evidence that a member has failed. It
-	 * does not if the member's host has refused a stream before, and the member was
-	 * alive.
-	 */
-	public boolean trustsRefusals(int slot) {
-		return this.tracker.trustsRefusals(slot);
-	}
-
-	/** Accuses a member whose host refused a stream from this node. */
-	public void accuseRefused(long nowNanos, int slot) {
-		mergeRefusal(nowNanos, slot, this.table.incarnation(slot), this.table.instance(slot), this.node.selfId(),
-				nowNanos);
 	}
 
 	/**
@@ -221,8 +210,7 @@ public class StateClaims {
 	 * @param accuser the member that got no answer from the suspect
 	 */
 	public void accuse(long nowNanos, int slot, long accuser) {
-		merge(nowNanos, slot, MemberState.SUSPECT, this.table.incarnation(slot), this.table.instance(slot), accuser,
-				nowNanos, true);
+		merge(nowNanos, slot, MemberState.SUSPECT, this.table.incarnation(slot), accuser, nowNanos, true);
 	}
 
 	/**
@@ -257,8 +245,8 @@ public class StateClaims {
 	 * makes the member suspect, and counts the peer that sent the report ({@code teller})
 	 * as an accuser.
 	 */
-	void onEarlyFailure(long nowNanos, int slot, int incarnation, int instance, long accuser, long teller) {
-		merge(nowNanos, slot, MemberState.SUSPECT, incarnation, instance, accuser, nowNanos, true);
+	void onEarlyFailure(long nowNanos, int slot, int incarnation, long accuser, long teller) {
+		merge(nowNanos, slot, MemberState.SUSPECT, incarnation, accuser, nowNanos, true);
 		onFailedElsewhere(nowNanos, slot, teller);
 	}
 
@@ -287,8 +275,8 @@ public class StateClaims {
 	private void onSuspicionEnds(long nowNanos, int slot) {
 		long accuser = this.tracker.accuser(slot);
 		switch (this.tracker.verdict(nowNanos, slot)) {
-			case FAILED -> merge(nowNanos, slot, MemberState.FAILED, this.table.incarnation(slot),
-					this.table.instance(slot), accuser, nowNanos, true);
+			case FAILED ->
+				merge(nowNanos, slot, MemberState.FAILED, this.table.incarnation(slot), accuser, nowNanos, true);
 			case FAILED_HERE -> this.states.failHere(nowNanos, slot);
 			case WAITS -> {
 				// The suspicion already has its next deadline.

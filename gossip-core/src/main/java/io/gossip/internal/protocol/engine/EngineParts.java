@@ -47,6 +47,7 @@ import io.gossip.internal.protocol.peer.RandomMembers;
 import io.gossip.internal.protocol.peer.RingNeighbours;
 import io.gossip.internal.protocol.probe.AddressCheck;
 import io.gossip.internal.protocol.probe.Backlog;
+import io.gossip.internal.protocol.probe.CrashWatch;
 import io.gossip.internal.protocol.probe.FailureDetector;
 import io.gossip.internal.protocol.probe.Heartbeats;
 import io.gossip.internal.protocol.probe.LocalHealth;
@@ -67,6 +68,7 @@ import io.gossip.internal.protocol.suspicion.AnnouncedPauses;
 import io.gossip.internal.protocol.suspicion.FlapDamping;
 import io.gossip.internal.protocol.suspicion.MemberDeadlines;
 import io.gossip.internal.protocol.suspicion.SuspicionTracker;
+import io.gossip.internal.protocol.suspicion.ToleratedPauses;
 import io.gossip.internal.protocol.values.ValueSync;
 import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.protocol.wire.PacketEncoder;
@@ -114,6 +116,8 @@ class EngineParts implements ProbeActions {
 	final RoundTripTimes roundTrips;
 
 	final FailureDetector detector;
+
+	final CrashWatch crashes;
 
 	final ProberPhases phases;
 
@@ -207,6 +211,7 @@ class EngineParts implements ProbeActions {
 		this.detector = new FailureDetector(config, this.table, randomMembers, rings, this.health, this.roundTrips,
 				probeSequence, this, setup.observer());
 		this.dissemination = dissemination(randomMembers, rings);
+		this.crashes = new CrashWatch(this.node, this.table, rings, this.detector, this.outbox);
 		this.phases = new ProberPhases(config.get(Settings.PROBE_INTERVAL).toNanos());
 		this.helper = new ProbeHelper(this.node, this.table, this.detector, this.peers, this.outbox);
 		this.heartbeats = new Heartbeats(this.table, this.peers, ~refutationSequence);
@@ -225,11 +230,12 @@ class EngineParts implements ProbeActions {
 		this.packet = new InboundPacket(this.node, facts, this.roundTrips, setup.address());
 		DeadlineHeap heap = new DeadlineHeap(1);
 		MemberDeadlines deadlines = deadlines(heap);
-		SuspicionTracker tracker = tracker(facts, deadlines);
+		ToleratedPauses tolerated = new ToleratedPauses(facts, this.pauses);
+		SuspicionTracker tracker = tracker(facts, tolerated, deadlines);
 		Retention retention = retention(facts, heap, deadlines, tracker);
 		this.states = new MemberStates(this.node, facts, randomMembers, rings, this.updates, deadlines, tracker,
-				retention);
-		this.stateClaims = stateClaims(facts, this.damping, deadlines, tracker, retention, rings);
+				retention, tolerated);
+		this.stateClaims = stateClaims(facts, this.damping, deadlines, tracker, retention);
 		HeldMembers held = new HeldMembers(this.node, facts, this.states);
 		this.selfClaims = new SelfClaims(this.node, this.table, this.packet, this.self, this.duplicate, this.peers,
 				this.syncs);
@@ -270,8 +276,8 @@ class EngineParts implements ProbeActions {
 		return new MemberDeadlines(heap, this.node.timer(Timer.Kind.MEMBERS, this::onMembersTimer));
 	}
 
-	private SuspicionTracker tracker(MemberFacts facts, MemberDeadlines deadlines) {
-		return new SuspicionTracker(this.node, facts, this.pauses, deadlines, this.detector, this.peers);
+	private SuspicionTracker tracker(MemberFacts facts, ToleratedPauses tolerated, MemberDeadlines deadlines) {
+		return new SuspicionTracker(this.node, facts, tolerated, this.damping, deadlines, this.detector, this.peers);
 	}
 
 	private Retention retention(MemberFacts facts, DeadlineHeap heap, MemberDeadlines deadlines,
@@ -326,9 +332,9 @@ class EngineParts implements ProbeActions {
 	 * this method to plant a bug.
 	 */
 	StateClaims stateClaims(MemberFacts facts, FlapDamping damping, MemberDeadlines deadlines, SuspicionTracker tracker,
-			Retention retention, RingNeighbours rings) {
+			Retention retention) {
 		return new StateClaims(this.node, facts, damping, deadlines, tracker, retention, this.states, this.updates,
-				rings, this.detector);
+				this.detector);
 	}
 
 	/**
@@ -413,29 +419,14 @@ class EngineParts implements ProbeActions {
 	}
 
 	@Override
-	public int patience(long nowNanos, int slot) {
-		return this.damping.factor(this.times.millis(nowNanos), this.table.id(slot), this.table.instance(slot));
-	}
-
-	@Override
 	public void confirm(long nowNanos, int slot, long helper) {
 		this.stateClaims.accuse(nowNanos, slot, helper);
 	}
 
 	@Override
-	public void accuse(long nowNanos, int slot, boolean refused) {
-		if (refused) {
-			this.stateClaims.accuseRefused(nowNanos, slot);
-		}
-		else {
-			this.stateClaims.accuse(nowNanos, slot, this.node.selfId());
-		}
-	}
-
-	@Override
-	public boolean trustsRefusals(int slot) {
-		// The address of an earlier instance says nothing about the present one.
-		return !this.table.isOfTwoStarts(slot) && this.stateClaims.trustsRefusals(slot);
+	public void accuse(long nowNanos, int slot, long silentSinceNanos, boolean hasCrashed) {
+		this.stateClaims.accuse(nowNanos, slot, this.table.incarnation(slot), this.node.selfId(), nowNanos,
+				silentSinceNanos, hasCrashed);
 	}
 
 }

@@ -208,7 +208,7 @@ public final class GossipEngine {
 	}
 
 	/**
-	 * Handles a frame that could not be delivered.
+	 * Handles a frame that could not be delivered, or a connection that was closed.
 	 * @param nowNanos the current time
 	 * @param to the address of the receiver
 	 * @param why the reason
@@ -219,6 +219,9 @@ public final class GossipEngine {
 			// table. It asks again, so do not send the rest.
 			this.parts.snapshots.onUnreachable(to);
 			this.parts.join.onUnreachable(nowNanos, to, why);
+			if (why == UnreachableReason.CLOSED) {
+				this.parts.crashes.onClosed(nowNanos, to);
+			}
 			this.parts.detector.onStreamFailed(nowNanos, to, why);
 			if (why == UnreachableReason.REFUSED) {
 				this.parts.duplicate.onRefused(nowNanos, to);
@@ -575,6 +578,7 @@ public final class GossipEngine {
 		if (hash != this.lastViewHash) {
 			this.parts.divergence.onOwnHash(nowNanos, this.lastViewHash, hash);
 			this.parts.sentinels.onOwnHash(nowNanos, hash);
+			this.parts.crashes.onViewChanged(nowNanos);
 			this.lastViewHash = hash;
 		}
 		// Once this node has joined and knows other members, skip what only a join needs.

@@ -162,33 +162,39 @@ final class InboundRouter implements MessageHandler {
 		if (header.hasViewHash() && !this.packet.isJoin && this.node.phase() == NodePhase.JOINED) {
 			onViewHash(header, slot);
 		}
-		if (header.instance() == this.table.instance(slot)) {
-			this.parts.times.heard(this.packet.nowNanos, slot);
-			this.parts.zones.onHeard(this.packet.nowNanos, slot);
-			this.parts.isolation.onHeard(this.packet.nowNanos, slot);
+		if (header.instance() != this.table.instance(slot)) {
+			askForRecord(header, slot);
+			return;
 		}
-		MemberState held = this.table.state(slot);
-		int order = Precedence.compareLiveness(header.incarnation(), MemberState.ALIVE, header.instance(),
-				this.table.incarnation(slot), held, this.table.instance(slot));
-		boolean saysGoodbye = held == MemberState.LEFT && header.instance() == this.table.instance(slot)
+		this.parts.times.heard(this.packet.nowNanos, slot);
+		this.parts.zones.onHeard(this.packet.nowNanos, slot);
+		this.parts.isolation.onHeard(this.packet.nowNanos, slot);
+		int order = Precedence.compare(header.incarnation(), MemberState.ALIVE, this.table, slot);
+		boolean saysGoodbye = this.table.state(slot) == MemberState.LEFT
 				&& header.incarnation() == this.table.incarnation(slot);
-		// A deduced failure ends when that instance is heard, but a restarted member must
-		// learn which versions to exceed.
-		boolean returnsUntold = this.parts.unreachableZones.isDeduced(slot)
-				&& header.instance() == this.table.instance(slot);
+		// A deduced failure ends without a refutation.
+		boolean returnsUntold = this.parts.unreachableZones.isDeduced(slot);
 		if (order < 0 && !saysGoodbye && !header.isCorrection() && !returnsUntold) {
 			this.parts.peers.correct(this.packet.nowNanos, this.packet.from, this.packet.isFrame, slot);
 		}
-		else if (!this.packet.isJoin && (order > 0 || (order == 0 && this.table.isOfTwoStarts(slot)))) {
-			// Do not request the record of a joiner. The joiner spreads its record
-			// itself, as soon as it knows that no other process has its identity.
+		else if (order > 0) {
+			askForRecord(header, slot);
+		}
+		else if (order == 0 && !header.isCorrection() && hasOtherAddress(header, slot)) {
+			this.parts.peers.correct(this.packet.nowNanos, this.packet.from, false, slot);
+		}
+	}
+
+	/**
+	 * Requests the record of the sender. A joiner is not asked, because it spreads its
+	 * record as soon as it knows that no other process has its identity.
+	 */
+	private void askForRecord(PacketHeader header, int slot) {
+		if (!this.packet.isJoin) {
 			boolean overStream = Plausibility.needsTheMember(header.incarnation(), this.table.incarnation(slot));
 			this.parts.peers.askFor(this.packet.nowNanos,
 					overStream ? this.table.member(slot).address() : this.packet.from,
 					overStream || this.packet.isFrame, header.sender(), header.sender());
-		}
-		else if (order == 0 && !header.isCorrection() && hasOtherAddress(header, slot)) {
-			this.parts.peers.correct(this.packet.nowNanos, this.packet.from, false, slot);
 		}
 	}
 
@@ -241,6 +247,11 @@ final class InboundRouter implements MessageHandler {
 		if (header.isOfProber()) {
 			packets.encoder().shift(this.parts.phases.onPing(this.packet.nowNanos, header.ring()));
 		}
+		if (this.node.lifecycle().isGone()) {
+			// The sender may be leaving too, and must not count on this node to spread
+			// that.
+			packets.liveness(this.packet.nowNanos, MembershipTable.SELF);
+		}
 		packets.encoder().ack(sequence);
 		if (this.packet.isFrame) {
 			packets.sendFrame(this.packet.from, TrafficClass.PROBE);
@@ -254,7 +265,7 @@ final class InboundRouter implements MessageHandler {
 	public void onAck(PacketHeader header, int sequence) {
 		if (this.packet.isDuplicate) {
 			if (this.parts.duplicate.isAnswer(sequence)) {
-				this.parts.duplicate.onAlive(this.packet.nowNanos, this.packet.from);
+				this.parts.duplicate.onAnswer(this.packet.nowNanos, this.packet.from);
 			}
 			return;
 		}
@@ -347,14 +358,14 @@ final class InboundRouter implements MessageHandler {
 	@Override
 	public void onLiveness(PacketHeader header, long subject, MemberState claimed, int incarnation, int instance,
 			int ageMillis, long accuser) {
-		this.parts.claims.onState(header, subject, claimed, incarnation, instance, ageMillis, accuser, false);
+		this.parts.claims.onState(header, subject, claimed, incarnation, instance, ageMillis, accuser, 0, false);
 	}
 
 	@Override
-	public void onRefusal(PacketHeader header, long subject, int incarnation, int instance, int ageMillis,
-			long accuser) {
+	public void onAccusation(PacketHeader header, long subject, int incarnation, int instance, int ageMillis,
+			long accuser, int silentMillis, boolean hasCrashed) {
 		this.parts.claims.onState(header, subject, MemberState.SUSPECT, incarnation, instance, ageMillis, accuser,
-				true);
+				silentMillis, hasCrashed);
 	}
 
 	@Override
@@ -417,13 +428,13 @@ final class InboundRouter implements MessageHandler {
 	}
 
 	@Override
-	public void onNotice(PacketHeader header, long subject, int contentInstance, int contentVersion) {
+	public void onNotice(PacketHeader header, long subject, int instance, int contentVersion) {
 		if (this.packet.isDuplicate || subject == this.node.selfId()) {
 			return;
 		}
 		int slot = this.table.slotOf(subject);
-		if (slot == MembershipTable.NO_SLOT || Precedence.compareContent(contentVersion, contentInstance,
-				this.table.member(slot).contentVersion(), this.table.member(slot).instance()) > 0) {
+		if (slot == MembershipTable.NO_SLOT || instance != this.table.instance(slot)
+				|| contentVersion > this.table.member(slot).contentVersion()) {
 			this.parts.peers.askFor(this.packet.nowNanos, this.packet.from, this.packet.isFrame, header.sender(),
 					subject);
 		}
@@ -502,10 +513,10 @@ final class InboundRouter implements MessageHandler {
 
 	@Override
 	public void onVersions(PacketHeader header, long subject, MemberState claimed, int incarnation, int instance,
-			int contentVersion, int contentInstance) {
+			int contentVersion) {
 		if (isComparable(header) && subject != this.node.selfId()) {
 			this.parts.sync.open(this.packet.from, header.sender())
-				.onVersions(subject, claimed, incarnation, instance, contentVersion, contentInstance);
+				.onVersions(subject, claimed, incarnation, instance, contentVersion);
 		}
 	}
 

@@ -1,6 +1,5 @@
 package io.gossip.internal.protocol.join;
 
-import java.util.function.IntConsumer;
 import java.util.function.IntPredicate;
 
 import io.gossip.NodeEvent.Isolated;
@@ -20,11 +19,11 @@ import io.gossip.internal.protocol.send.PeerExchange;
 
 /**
  * Notices that this node is cut off, alone or with a few others. If most members are
- * silent for a while, this node pings many members. If at most one in three answers, this
- * node marks all silent members as failed. It tells nobody, because these members may be
- * alive on the other side of a network partition. As soon as this node hears one of them
- * again, it pings some of the others, too. If at least half of these answer, it marks all
- * the others as alive.
+ * silent for a while, this node pings a sample of them. If at most one in three answers,
+ * it keeps pinging all silent members, and marks each as failed once its tolerated pause
+ * is over. It tells nobody, because these members may be alive on the other side of a
+ * network partition. When it hears one of them again, it pings the others, and restores
+ * those that answer.
  */
 public final class Isolation {
 
@@ -36,16 +35,22 @@ public final class Isolation {
 	private static final int SILENT_INTERVALS = 6;
 
 	/**
-	 * How many times this node pings a silent member. Even if four of five pings get no
-	 * answer, more than half of the members answer one of these pings.
+	 * How many times this node pings a silent member at least. Even if four of five pings
+	 * get no answer, more than half of the members answer one of these pings.
 	 */
 	private static final int PINGS = 4;
 
 	/**
-	 * If more than one in this many members answers, this node is not cut off. Some
-	 * members may still have failed. The failure detector finds them.
+	 * If a larger share of the members answers, this node is not cut off. The failure
+	 * detector finds those that have failed.
 	 */
-	private static final int MEMBERS_PER_ANSWER = 3;
+	private static final double SILENT_SHARE = 1.0 / 3;
+
+	/**
+	 * If this share of the members that were marked as failed answers, this node pings
+	 * all of them.
+	 */
+	private static final double RETURNED_SHARE = 0.5;
 
 	private final NodeContext node;
 
@@ -69,7 +74,10 @@ public final class Isolation {
 
 	private final long intervalNanos;
 
-	/** Whether this node has marked all others as failed, because it hears nobody. */
+	/** The time between two batches of pings. */
+	private final long stepNanos;
+
+	/** Whether this node is isolated because it hears nobody. */
 	private boolean isCutOff;
 
 	/**
@@ -82,7 +90,7 @@ public final class Isolation {
 	/** Why this node is pinging many members now. */
 	private Search search = Search.NONE;
 
-	/** How many times the present group of members was pinged. */
+	/** How many times the present search has sent pings. */
 	private int pings;
 
 	/**
@@ -107,6 +115,7 @@ public final class Isolation {
 		this.rollCall = new RollCall(facts, peers);
 		this.timer = node.timer(Timer.Kind.ISOLATION, this::onTimer);
 		this.intervalNanos = node.config().get(Settings.PROBE_INTERVAL).toNanos();
+		this.stepNanos = this.intervalNanos / PINGS;
 	}
 
 	/** Returns whether this node hears no other member, although there should be some. */
@@ -120,7 +129,7 @@ public final class Isolation {
 			// While the members return, this node still counts as isolated. So its
 			// application keeps the last view until most of them are back.
 			boolean isOver = this.isCutOff ? this.times.hasHeardSince(this.sinceNanos) : !this.join.isIsolated();
-			if (this.search != Search.RETURNED && (this.table.sizeIn() > 1 || isOver)) {
+			if (this.search != Search.RETURNED && isOver) {
 				this.isTold = false;
 				this.isCutOff = false;
 				this.node.effects().emit(new Reconnected());
@@ -158,7 +167,7 @@ public final class Isolation {
 	public void onHeard(long nowNanos, int slot) {
 		if (mayReturn(slot)) {
 			this.states.reviveHere(nowNanos, slot);
-			if (this.search == Search.NONE) {
+			if (this.search != Search.RETURNED) {
 				begin(nowNanos, Search.RETURNED);
 			}
 		}
@@ -166,15 +175,11 @@ public final class Isolation {
 
 	private void begin(long nowNanos, Search what) {
 		this.search = what;
-		this.rollCall.begin(ScatteredSlots.of(this.table.slots(), this.node.random()), (what == Search.SILENT)
+		this.rollCall.begin(nowNanos, ScatteredSlots.of(this.table.slots(), this.node.random()), (what == Search.SILENT)
 				? (slot) -> this.table.isIn(slot) && this.zones.isReachable(slot) : this::mayReturn);
-		ask(nowNanos);
-	}
-
-	private void ask(long nowNanos) {
-		this.rollCall.askNext(nowNanos);
+		this.rollCall.askSample(nowNanos);
 		this.pings = 1;
-		this.timer.arm(nowNanos + this.intervalNanos / PINGS);
+		this.timer.arm(nowNanos + this.stepNanos);
 	}
 
 	private boolean mayReturn(int slot) {
@@ -182,55 +187,76 @@ public final class Isolation {
 	}
 
 	private void onTimer(long nowNanos) {
-		if (this.search == Search.RETURNED) {
-			this.search = Search.NONE;
-			if (2 * answered(nowNanos) >= this.rollCall.asked()) {
-				forEach(this::mayReturn, (slot) -> this.states.reviveHere(nowNanos, slot));
-			}
-		}
-		else if (this.pings < PINGS) {
+		boolean continues = (this.search == Search.RETURNED)
+				? this.rollCall.answeredShare(nowNanos) >= RETURNED_SHARE && this.rollCall.askNext(nowNanos, false)
+				: searchSilent(nowNanos);
+		if (continues) {
 			this.pings++;
-			this.rollCall.silent(nowNanos, this.peers::askDoubted);
-			this.timer.arm(nowNanos + this.intervalNanos / PINGS);
+			this.timer.arm(nowNanos + this.stepNanos);
 		}
 		else {
-			judge(nowNanos);
+			end();
 		}
 	}
 
 	/**
-	 * Decides whether the silent members of the last group have failed, and whether this
-	 * node is cut off.
+	 * Judges the last pings and sends the next ones. Returns whether the search
+	 * continues.
 	 */
-	private void judge(long nowNanos) {
-		if (this.rollCall.isFirst() && !this.times.hasHeardSince(this.rollCall.askedNanos())) {
-			end();
+	private boolean searchSilent(long nowNanos) {
+		long beganNanos = this.rollCall.beganNanos();
+		if (this.node.lifecycle().hasStalledSince(beganNanos) || this.rollCall.answeredShare(nowNanos) > SILENT_SHARE) {
+			return false;
+		}
+		if (this.pings < PINGS) {
+			this.rollCall.askSample(nowNanos);
+			return true;
+		}
+		if (!this.times.hasHeardSince(beganNanos)) {
+			onNobodyHeard(nowNanos);
+			this.rollCall.askSample(nowNanos);
+			return this.table.sizeIn() > 1;
+		}
+		for (RollCall.Call call : this.rollCall.unanswered(nowNanos)) {
+			if (call.pings >= PINGS) {
+				deduceFailure(nowNanos, call.slot, call.firstNanos);
+			}
+		}
+		return this.rollCall.askNext(nowNanos, true);
+	}
+
+	/**
+	 * Marks all members as failed whose tolerated pause is over, because the sample
+	 * speaks for all. This node is isolated from the first failure on, or once the others
+	 * may have declared it failed.
+	 */
+	private void onNobodyHeard(long nowNanos) {
+		long beganNanos = this.rollCall.beganNanos();
+		IntPredicate isDue = (slot) -> this.table.isIn(slot)
+				&& this.states.mayFail(nowNanos, slot, beganNanos + this.stepNanos);
+		if (!this.isTold && this.table.findFrom(MembershipTable.SELF, isDue) != MembershipTable.NO_SLOT) {
 			tell(nowNanos);
 			this.isCutOff = true;
-			forEach(this.table::isIn, (slot) -> this.states.deduceFailure(nowNanos, slot));
-			return;
 		}
-		if (this.rollCall.isFirst() && answered(nowNanos) * MEMBERS_PER_ANSWER > this.rollCall.asked()) {
-			end();
-			return;
-		}
-		this.rollCall.silent(nowNanos, (slot) -> this.states.deduceFailure(nowNanos, slot));
-		if (this.rollCall.isComplete()) {
-			end();
-		}
-		else {
-			ask(nowNanos);
+		for (int slot = 1; slot < this.table.slots(); slot++) {
+			if (this.table.isIn(slot)) {
+				deduceFailure(nowNanos, slot, beganNanos);
+			}
 		}
 	}
 
-	private int answered(long nowNanos) {
-		return this.rollCall.asked() - this.rollCall.silent(nowNanos, (slot) -> {
-		});
+	/**
+	 * The silence counts from a step later, so that the last ping follows the tolerated
+	 * pause.
+	 */
+	private void deduceFailure(long nowNanos, int slot, long firstPingNanos) {
+		this.states.deduceFailure(nowNanos, slot, firstPingNanos + this.stepNanos);
 	}
 
 	/** Ends the search. The probes that led to it do not start another one. */
 	private void end() {
 		this.search = Search.NONE;
+		this.rollCall.end();
 		this.detector.forgetUnanswered();
 	}
 
@@ -238,14 +264,6 @@ public final class Isolation {
 		this.isTold = true;
 		this.sinceNanos = nowNanos;
 		this.node.effects().emit(new Isolated());
-	}
-
-	private void forEach(IntPredicate isWanted, IntConsumer action) {
-		for (int slot = 1; slot < this.table.slots(); slot++) {
-			if (this.table.isUsed(slot) && isWanted.test(slot)) {
-				action.accept(slot);
-			}
-		}
 	}
 
 	/** The reasons to ping many members at once. */

@@ -282,7 +282,8 @@ public final class JoinProtocol {
 		if (!this.asked.remove(to) || !this.asked.isEmpty()) {
 			return;
 		}
-		boolean isCrowded = why == UnreachableReason.BROKEN || why == UnreachableReason.OVERLOAD;
+		boolean isCrowded = why == UnreachableReason.BROKEN || why == UnreachableReason.CLOSED
+				|| why == UnreachableReason.OVERLOAD;
 		if (isCrowded && this.timesBusy < BUSY_MAX) {
 			// The peer seems to run, but it or this node has too many open streams.
 			onBusy(nowNanos, to);

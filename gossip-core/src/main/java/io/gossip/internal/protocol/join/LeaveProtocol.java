@@ -1,9 +1,11 @@
 package io.gossip.internal.protocol.join;
 
+import java.util.Set;
+import java.util.TreeSet;
+
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Settings;
-import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.claim.SelfRecord;
@@ -13,16 +15,19 @@ import io.gossip.internal.protocol.send.Outbox;
 
 /**
  * Leaves the cluster gracefully. This node tells several members directly that it leaves.
- * It repeats this until enough members have acknowledged it or the time is up.
+ * It repeats this until enough members that stay have acknowledged it or the time is up.
  */
 public final class LeaveProtocol {
 
-	/** The number of random members that this node tells at a time that it leaves. */
-	private static final int PEERS = 8;
+	/**
+	 * The number of random members that this node tells at a time. In a cluster of
+	 * ordinary size, that is all of them.
+	 */
+	private static final int PEERS = 64;
 
 	/**
-	 * This node has left once this many members have acknowledged that it leaves, or all
-	 * members if there are fewer.
+	 * If some members have not answered within a gossip interval, the acknowledgements of
+	 * this many are enough, or of all if there are fewer.
 	 */
 	private static final int ANSWERS_WANTED = 3;
 
@@ -40,9 +45,7 @@ public final class LeaveProtocol {
 
 	private final int[] peers = new int[PEERS];
 
-	private final long[] answered = new long[ANSWERS_WANTED];
-
-	private int answers;
+	private final Set<Long> answered = new TreeSet<>();
 
 	private int sequence;
 
@@ -79,7 +82,7 @@ public final class LeaveProtocol {
 		if (this.node.phase() != NodePhase.LEAVING) {
 			return;
 		}
-		if (nowNanos - this.endNanos >= 0) {
+		if (nowNanos - this.endNanos >= 0 || isAcknowledgedBy(ANSWERS_WANTED)) {
 			this.node.lifecycle().left();
 			return;
 		}
@@ -101,7 +104,7 @@ public final class LeaveProtocol {
 			this.outbox.begin(this.table.id(slot));
 			this.outbox.liveness(nowNanos, MembershipTable.SELF);
 			this.outbox.encoder().ping(this.sequence);
-			this.outbox.send(this.table.member(slot).address(), TrafficClass.PROBE);
+			this.outbox.sendProbe(nowNanos, this.table.member(slot).address(), this.table.id(slot));
 		}
 		long again = nowNanos + this.node.config().get(AdvancedSettings.GOSSIP_INTERVAL).toNanos();
 		this.timer.arm((again - this.endNanos < 0) ? again : this.endNanos);
@@ -115,17 +118,27 @@ public final class LeaveProtocol {
 		if (this.node.phase() != NodePhase.LEAVING || answeredSequence != this.sequence) {
 			return false;
 		}
-		for (int i = 0; i < this.answers; i++) {
-			if (this.answered[i] == sender) {
-				return true;
-			}
+		if (isIn(sender)) {
+			this.answered.add(sender);
 		}
-		this.answered[this.answers++] = sender;
-		if (this.answers >= Math.min(ANSWERS_WANTED, this.table.sizeIn())) {
+		if (isAcknowledgedBy(PEERS)) {
 			this.node.lifecycle().left();
 			this.timer.disarm();
 		}
 		return true;
+	}
+
+	/**
+	 * A member that is leaving too does not count, because it may stop before it has told
+	 * anybody.
+	 */
+	private boolean isAcknowledgedBy(int wanted) {
+		return this.answered.stream().filter(this::isIn).count() >= Math.min(wanted, this.table.sizeIn());
+	}
+
+	private boolean isIn(long member) {
+		int slot = this.table.slotOf(member);
+		return slot != MembershipTable.NO_SLOT && this.table.isIn(slot);
 	}
 
 }

@@ -1,8 +1,10 @@
 package io.gossip.internal.protocol.join;
 
-import java.util.BitSet;
-import java.util.function.IntConsumer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 
 import io.gossip.internal.protocol.membership.MemberFacts;
 import io.gossip.internal.protocol.membership.MemberTimes;
@@ -11,12 +13,12 @@ import io.gossip.internal.protocol.membership.ScatteredSlots;
 import io.gossip.internal.protocol.send.PeerExchange;
 
 /**
- * Pings many members, one group (batch) after the other, and finds out which of them are
- * silent. The first batch is a random sample of the members.
+ * Pings many members in random order, a batch at a time, and keeps track of those that
+ * stay silent. The first batch is a sample of all of them.
  */
 final class RollCall {
 
-	/** The maximum number of members in a batch. */
+	/** The maximum number of members that are pinged at once. */
 	private static final int BATCH = 128;
 
 	private final MembershipTable table;
@@ -25,25 +27,16 @@ final class RollCall {
 
 	private final PeerExchange peers;
 
+	private final List<Call> sample = new ArrayList<>();
+
+	/** The members that may still be silent, in the order in which they are pinged. */
+	private final ArrayDeque<Call> waiting = new ArrayDeque<>();
+
+	private final List<Call> batch = new ArrayList<>();
+
 	private IntPredicate wanted = (slot) -> false;
 
-	/**
-	 * The slots (rows) that the member table had when the first batch began, in random
-	 * order.
-	 */
-	private ScatteredSlots slots = new ScatteredSlots(0, 0, 1);
-
-	/** The number of slots that all batches have covered so far. */
-	private int looked;
-
-	/** The slots of the members in the last batch. */
-	private final BitSet batch = new BitSet();
-
-	private int asked;
-
-	private boolean isFirst;
-
-	private long askedNanos;
+	private long beganNanos;
 
 	RollCall(MemberFacts facts, PeerExchange peers) {
 		this.table = facts.table();
@@ -52,69 +45,99 @@ final class RollCall {
 	}
 
 	/**
-	 * Prepares to ping members. {@link #askNext} then sends the pings.
+	 * Chooses the members, without pinging them yet.
 	 * @param order the slots of the member table in random order
-	 * @param isWanted tells whether to ping the member in a slot
+	 * @param isWanted tells whether the member in a slot is still of interest
 	 */
-	void begin(ScatteredSlots order, IntPredicate isWanted) {
+	void begin(long nowNanos, ScatteredSlots order, IntPredicate isWanted) {
+		end();
+		this.beganNanos = nowNanos;
 		this.wanted = (slot) -> slot != MembershipTable.SELF && this.table.isUsed(slot) && isWanted.test(slot);
-		this.slots = order;
-		this.looked = 0;
+		IntStream.range(0, order.slots())
+			.map(order::at)
+			.filter(this.wanted)
+			.mapToObj(Call::new)
+			.forEach(this.waiting::add);
+		this.waiting.stream().limit(BATCH).forEach(this.sample::add);
 	}
 
-	/** Pings the members of the next batch. */
-	void askNext(long nowNanos) {
-		this.askedNanos = nowNanos;
-		this.isFirst = this.looked == 0;
+	void end() {
+		this.sample.clear();
+		this.waiting.clear();
 		this.batch.clear();
-		for (this.asked = 0; this.looked < this.slots.slots() && this.asked < BATCH; this.looked++) {
-			int slot = this.slots.at(this.looked);
-			if (this.wanted.test(slot)) {
-				this.batch.set(slot);
-				this.peers.askDoubted(slot);
-				this.asked++;
-			}
-		}
 	}
 
-	/** Returns whether the last batch was the first one. */
-	boolean isFirst() {
-		return this.isFirst;
+	long beganNanos() {
+		return this.beganNanos;
 	}
 
-	/** Returns whether all batches were pinged. */
-	boolean isComplete() {
-		return this.looked >= this.slots.slots();
-	}
-
-	/** Returns when the last batch was first pinged. */
-	long askedNanos() {
-		return this.askedNanos;
-	}
-
-	/** Returns the number of members in the last batch. */
-	int asked() {
-		return this.asked;
+	/** Pings the silent members of the sample. */
+	void askSample(long nowNanos) {
+		this.batch.clear();
+		this.sample.stream().filter((call) -> isSilent(nowNanos, call)).forEach((call) -> ask(nowNanos, call));
 	}
 
 	/**
-	 * Finds the members of the last batch that have sent nothing since the batch was
-	 * first pinged.
-	 * @param action receives the slot of each such member
-	 * @return their number
+	 * Pings the next batch of silent members.
+	 * @param repeats whether they get another turn later
+	 * @return whether there were any
 	 */
-	int silent(long nowNanos, IntConsumer action) {
-		int silent = 0;
-		// The times of received packets are rounded to milliseconds. Add one, so that an
-		// answer within the first millisecond counts.
-		long agoNanosMax = nowNanos - this.askedNanos + 1_000_000;
-		for (int slot = this.batch.nextSetBit(0); slot >= 0; slot = this.batch.nextSetBit(slot + 1)) {
-			if (this.wanted.test(slot) && this.times.heardAgoNanos(nowNanos, slot) > agoNanosMax) {
-				action.accept(slot);
-				silent++;
+	boolean askNext(long nowNanos, boolean repeats) {
+		this.batch.clear();
+		while (this.batch.size() < BATCH && !this.waiting.isEmpty()) {
+			Call call = this.waiting.remove();
+			if (isSilent(nowNanos, call)) {
+				ask(nowNanos, call);
 			}
 		}
-		return silent;
+		if (repeats) {
+			this.waiting.addAll(this.batch);
+		}
+		return !this.batch.isEmpty();
+	}
+
+	private void ask(long nowNanos, Call call) {
+		if (call.pings++ == 0) {
+			call.firstNanos = nowNanos;
+		}
+		this.batch.add(call);
+		this.peers.askDoubted(call.slot);
+	}
+
+	/** Returns the share of the sample that has been heard since the roll call began. */
+	double answeredShare(long nowNanos) {
+		return this.sample.stream().filter((call) -> isHeard(nowNanos, call)).count()
+				/ (double) Math.max(this.sample.size(), 1);
+	}
+
+	/** Returns the members of the last batch that have not answered. */
+	List<Call> unanswered(long nowNanos) {
+		return this.batch.stream().filter((call) -> isSilent(nowNanos, call)).toList();
+	}
+
+	private boolean isSilent(long nowNanos, Call call) {
+		return this.wanted.test(call.slot) && !isHeard(nowNanos, call);
+	}
+
+	private boolean isHeard(long nowNanos, Call call) {
+		// The times of received packets are rounded to milliseconds. Add one, so that an
+		// answer within the first millisecond counts.
+		return this.times.heardAgoNanos(nowNanos, call.slot) <= nowNanos - this.beganNanos + 1_000_000;
+	}
+
+	/** The pings to one member. */
+	static final class Call {
+
+		final int slot;
+
+		int pings;
+
+		long firstNanos;
+
+		private Call(int slot) {
+			this.slot = slot;
+		}
+
 	}
 
 }

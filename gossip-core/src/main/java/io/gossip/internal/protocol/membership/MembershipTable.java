@@ -5,6 +5,7 @@ import java.util.function.IntPredicate;
 
 import io.gossip.Member;
 import io.gossip.MemberState;
+import io.gossip.internal.protocol.MemberRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,9 +49,7 @@ public final class MembershipTable {
 
 	private static final int STATE_MASK = (1 << STATE_BITS) - 1;
 
-	private static final int TWO_STARTS = 1 << STATE_BITS;
-
-	private static final int ZONE_SHIFT = STATE_BITS + 1;
+	private static final int ZONE_SHIFT = STATE_BITS;
 
 	/** In the tag of a free slot, this value replaces the state. */
 	private static final int FREE = STATE_MASK;
@@ -79,8 +78,7 @@ public final class MembershipTable {
 	private long[] rows;
 
 	/**
-	 * A tag for each slot: the number of the zone, one bit for {@link #isOfTwoStarts},
-	 * and the state in the lowest bits.
+	 * A tag for each slot: the number of the zone, and the state in the lowest bits.
 	 */
 	private short[] tags;
 
@@ -148,18 +146,17 @@ public final class MembershipTable {
 	 * @param member the content of its record
 	 * @param state its state
 	 * @param incarnation the incarnation that the state belongs to
-	 * @param instance the instance (start of the member) that the state belongs to
 	 * @param nowMillis the current time, see {@link MemberTimes#millis}
 	 * @return its slot
 	 */
-	public int add(Member member, MemberState state, int incarnation, int instance, int nowMillis) {
+	public int add(Member member, MemberState state, int incarnation, int nowMillis) {
 		long id = member.id().value();
 		if (slotOf(id) != NO_SLOT) {
 			throw new IllegalStateException("member " + member + " is already in the table");
 		}
 		int slot = takeSlot();
 		this.rows[ROW * slot + IDENTITY] = id;
-		this.rows[ROW * slot + VERSION] = pair(incarnation, instance);
+		this.rows[ROW * slot + VERSION] = pair(incarnation, member.instance());
 		this.rows[ROW * slot + TIMES] = pair(nowMillis, nowMillis - NEVER_HEARD_MILLIS);
 		this.members[slot] = member;
 		setTag(slot, this.zoneIndex.of(member.zone()), state.ordinal());
@@ -171,10 +168,9 @@ public final class MembershipTable {
 	}
 
 	/**
-	 * Sets the state of a member, with the incarnation and the instance that the state
-	 * belongs to.
+	 * Sets the state of a member, with the incarnation that the state belongs to.
 	 */
-	public void setLiveness(int slot, MemberState state, int incarnation, int instance, int nowMillis) {
+	public void setLiveness(int slot, MemberState state, int incarnation, int nowMillis) {
 		long view = viewPart(slot);
 		long digest = digestPart(slot);
 		countIn(slot, -1);
@@ -183,7 +179,7 @@ public final class MembershipTable {
 		if (stateCode(slot) != state.ordinal() || incarnation(slot) != incarnation) {
 			this.rows[ROW * slot + TIMES] = pair(nowMillis, heardMillis(slot));
 		}
-		this.rows[ROW * slot + VERSION] = pair(incarnation, instance);
+		this.rows[ROW * slot + VERSION] = pair(incarnation, instance(slot));
 		setTag(slot, zone(slot), state.ordinal());
 		countIn(slot, 1);
 		changed(slot, view, viewPart(slot), digest, digestPart(slot));
@@ -200,6 +196,7 @@ public final class MembershipTable {
 		long digest = digestPart(slot);
 		countIn(slot, -1);
 		this.members[slot] = member;
+		this.rows[ROW * slot + VERSION] = pair(incarnation(slot), member.instance());
 		setTag(slot, this.zoneIndex.of(member.zone()), stateCode(slot));
 		countIn(slot, 1);
 		changed(slot, view, viewPart(slot), digest, digestPart(slot));
@@ -248,8 +245,8 @@ public final class MembershipTable {
 	}
 
 	/** Returns the content of the record in a slot. */
-	public Member member(int slot) {
-		Member member = this.members[slot];
+	public MemberRecord member(int slot) {
+		MemberRecord member = (MemberRecord) this.members[slot];
 		if (member == null) {
 			throw new IllegalStateException("slot " + slot + " is free");
 		}
@@ -286,17 +283,9 @@ public final class MembershipTable {
 		return (int) (this.rows[ROW * slot + VERSION] >> 32);
 	}
 
-	/** Returns the instance that the state of the member in a slot belongs to. */
+	/** Returns the instance that the record in a slot is about. */
 	public int instance(int slot) {
 		return (int) this.rows[ROW * slot + VERSION];
-	}
-
-	/**
-	 * Returns whether the state and the content in a slot come from different instances
-	 * (starts) of the member.
-	 */
-	public boolean isOfTwoStarts(int slot) {
-		return (this.tags[slot] & TWO_STARTS) != 0;
 	}
 
 	/**
@@ -389,9 +378,8 @@ public final class MembershipTable {
 	}
 
 	private void setTag(int slot, int zone, int stateCode) {
-		Member member = this.members[slot];
-		int twoStarts = (member != null && member.instance() != instance(slot)) ? TWO_STARTS : 0;
-		this.tags[slot] = (short) (zone << ZONE_SHIFT | twoStarts | stateCode);
+
+		this.tags[slot] = (short) (zone << ZONE_SHIFT | stateCode);
 	}
 
 	private void countIn(int slot, int difference) {

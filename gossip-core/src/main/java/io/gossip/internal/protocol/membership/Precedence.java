@@ -3,11 +3,14 @@ package io.gossip.internal.protocol.membership;
 import io.gossip.MemberState;
 
 /**
- * Decides which of two claims about a member is newer. If all nodes keep the newer claim,
- * they end with the same record. The order and the number of the claims do not matter.
- * The rules follow SWIM, section 4.2. But here, a failed member can return with a higher
- * incarnation. If all else is equal, the higher instance wins. The instance is a random
- * number that a member chooses at each start.
+ * Decides which of two claims about one instance of a member is newer. If all nodes keep
+ * the newer claim, they end with the same record, whatever the order and the number of
+ * the claims. The rules follow SWIM, section 4.2, except that a failed member can return
+ * with a higher incarnation.
+ *
+ * <p>
+ * Versions do not order two instances, because a restarted process does not know how far
+ * its predecessor had counted.
  */
 public final class Precedence {
 
@@ -15,33 +18,14 @@ public final class Precedence {
 	}
 
 	/**
-	 * Compares two claims about the state of a member. The higher incarnation wins, then
-	 * LEFT over FAILED over SUSPECT over ALIVE, then the higher instance.
-	 * @return a negative number, zero or a positive number if the first claim is older
-	 * than, equal to or newer than the second
+	 * Compares a claim with the state in the table. The higher incarnation wins, then
+	 * LEFT over FAILED over SUSPECT over ALIVE.
+	 * @return a negative number, zero or a positive number if the claim is older than,
+	 * equal to or newer than the state in the table
 	 */
-	public static int compareLiveness(int incarnation1, MemberState state1, int instance1, int incarnation2,
-			MemberState state2, int instance2) {
-		if (incarnation1 != incarnation2) {
-			return Integer.compare(incarnation1, incarnation2);
-		}
-		if (state1 != state2) {
-			return Integer.compare(state1.ordinal(), state2.ordinal());
-		}
-		return Integer.compareUnsigned(instance1, instance2);
-	}
-
-	/**
-	 * Compares two claims about the content of a member. The higher content version wins,
-	 * then the higher instance.
-	 * @return a negative number, zero or a positive number if the first claim is older
-	 * than, equal to or newer than the second
-	 */
-	public static int compareContent(int version1, int instance1, int version2, int instance2) {
-		if (version1 != version2) {
-			return Integer.compare(version1, version2);
-		}
-		return Integer.compareUnsigned(instance1, instance2);
+	public static int compare(int incarnation, MemberState state, MembershipTable table, int slot) {
+		int order = Integer.compare(incarnation, table.incarnation(slot));
+		return (order != 0) ? order : state.compareTo(table.state(slot));
 	}
 
 }

@@ -93,69 +93,52 @@ public final class Suspicions {
 	}
 
 	/**
-	 * Counts an accuser whose stream the suspect's host has refused. This means that no
-	 * process listens there. So the accuser counts even if no more confirmations are
-	 * expected.
-	 * @return whether this refusal is new
-	 */
-	public boolean refuse(int slot, long accuser) {
-		Suspicion suspicion = find(slot);
-		if (suspicion == null || accuser == 0) {
-			return false;
-		}
-		int index = suspicion.indexOf(accuser);
-		if (index < 0) {
-			// If the list is full, replace the last accuser. All expected confirmations
-			// have been counted by then.
-			index = Math.min(suspicion.accuserCount, ACCUSERS_MAX - 1);
-			suspicion.accusers[index] = accuser;
-			suspicion.refusers &= ~(1 << index);
-			suspicion.accuserCount = index + 1;
-		}
-		boolean isNew = (suspicion.refusers & (1 << index)) == 0;
-		suspicion.refusers |= 1 << index;
-		return isNew;
-	}
-
-	/** Returns whether the suspect's host has refused a stream of an accuser. */
-	public boolean wasRefused(int slot, long accuser) {
-		Suspicion suspicion = find(slot);
-		int index = (suspicion == null) ? -1 : suspicion.indexOf(accuser);
-		return suspicion != null && index >= 0 && (suspicion.refusers & (1 << index)) != 0;
-	}
-
-	/**
-	 * Returns the number of accusers whose stream the suspect's host has refused, or zero
-	 * if the member is not suspected.
-	 */
-	public int refusers(int slot) {
-		Suspicion suspicion = find(slot);
-		return (suspicion == null) ? 0 : Integer.bitCount(suspicion.refusers);
-	}
-
-	/**
-	 * Makes a suspicion end no later than the given time. If there is a sign of life of
-	 * the suspect before that time, the full timeout starts again.
-	 */
-	public void hasten(int slot, long nanos) {
-		Suspicion suspicion = get(slot);
-		if (!suspicion.isHastened || nanos - suspicion.hastenedNanos < 0) {
-			suspicion.isHastened = true;
-			suspicion.hastenedNanos = nanos;
-		}
-	}
-
-	/** Adds the given time to the minimum and to the maximum timeout of a suspicion. */
-	public void lengthen(int slot, long nanos) {
-		get(slot).minNanos += nanos;
-		get(slot).maxNanos += nanos;
-	}
-
-	/**
-	 * Makes a suspicion end no later than after its minimum timeout, see {@link #hasten}.
+	 * Makes a suspicion end after its minimum timeout, unless there is a sign of life
+	 * before.
 	 */
 	public void hastenToMin(int slot) {
-		hasten(slot, minDeadlineNanos(slot));
+		get(slot).isHastened = true;
+	}
+
+	/**
+	 * Adds the evidence of an accusation, unless the suspect has been heard since.
+	 * @param silentSinceNanos when the first unanswered ping was sent
+	 * @param hasCrashed whether an established connection was closed and a new one
+	 * refused
+	 * @return whether this is the first evidence of a crash
+	 */
+	public boolean addEvidence(int slot, long silentSinceNanos, boolean hasCrashed) {
+		Suspicion suspicion = get(slot);
+		boolean isEarlier = silentSinceNanos - suspicion.silentSinceNanos < 0;
+		if (isEarlier && suspicion.isHeard) {
+			return false;
+		}
+		if (isEarlier) {
+			suspicion.silentSinceNanos = silentSinceNanos;
+		}
+		boolean isNews = hasCrashed && !suspicion.hasCrashed;
+		suspicion.hasCrashed |= hasCrashed;
+		return isNews;
+	}
+
+	/** Records that somebody has received a packet of a suspect at the given time. */
+	public void onHeard(int slot, long heardNanos) {
+		Suspicion suspicion = get(slot);
+		if (heardNanos - suspicion.silentSinceNanos > 0) {
+			suspicion.silentSinceNanos = heardNanos;
+			suspicion.isHeard = true;
+		}
+	}
+
+	/** Returns since when a suspect is known to be silent. */
+	public long silentSinceNanos(int slot) {
+		return get(slot).silentSinceNanos;
+	}
+
+	/** Returns whether a member is suspected on the evidence of a crash. */
+	public boolean hasCrashed(int slot) {
+		Suspicion suspicion = find(slot);
+		return suspicion != null && suspicion.hasCrashed;
 	}
 
 	/** Ends the suspicion of a member, if there is one. */
@@ -176,13 +159,19 @@ public final class Suspicions {
 		return placeOf(slot) >= 0;
 	}
 
-	/** Returns when the suspicion of a member ends, unless the member refutes before. */
-	public long deadlineNanos(int slot) {
+	/**
+	 * Returns when the suspicion of a member ends, unless the member refutes before.
+	 * @param excusedUntilNanos until when the member may be silent. Unless it has
+	 * crashed, it then still has the minimum timeout to refute.
+	 */
+	public long deadlineNanos(int slot, long excusedUntilNanos) {
 		Suspicion suspicion = get(slot);
-		long deadline = suspicion.evidenceNanos + SuspicionTimeout.nanos(suspicion.accuserCount - 1, suspicion.expected,
-				suspicion.minNanos, suspicion.maxNanos) + suspicion.turnNanos;
-		boolean sooner = suspicion.isHastened && suspicion.hastenedNanos - deadline < 0;
-		return sooner ? suspicion.hastenedNanos : deadline;
+		long timeoutNanos = (suspicion.isHastened || suspicion.hasCrashed) ? suspicion.minNanos : SuspicionTimeout
+			.nanos(suspicion.accuserCount - 1, suspicion.expected, suspicion.minNanos, suspicion.maxNanos);
+		if (!suspicion.hasCrashed) {
+			timeoutNanos = Math.max(timeoutNanos, excusedUntilNanos - suspicion.evidenceNanos + suspicion.minNanos);
+		}
+		return suspicion.evidenceNanos + timeoutNanos + (suspicion.isHastened ? 0 : suspicion.turnNanos);
 	}
 
 	/** Returns when the suspicion of a member began. */
@@ -203,11 +192,7 @@ public final class Suspicions {
 	 * take turns, so that most of them hear the answer to the first ping before.
 	 */
 	public long earlyPingNanos(int slot) {
-		return minDeadlineNanos(slot) + get(slot).turnNanos / TURNS_PER_PING;
-	}
-
-	private long minDeadlineNanos(int slot) {
-		return get(slot).evidenceNanos + get(slot).minNanos;
+		return get(slot).evidenceNanos + get(slot).minNanos + get(slot).turnNanos / TURNS_PER_PING;
 	}
 
 	/**
@@ -227,8 +212,8 @@ public final class Suspicions {
 	}
 
 	/**
-	 * Starts the timeout of a suspicion again, for example after a sign of life. Earlier
-	 * refusals of streams and earlier calls of {@link #hasten} no longer count.
+	 * Starts the timeout of a suspicion again, for example after a sign of life. The
+	 * evidence of a crash and {@link #hastenToMin} no longer count.
 	 */
 	public void putOff(int slot, long nowNanos) {
 		get(slot).restart(nowNanos);
@@ -287,7 +272,7 @@ public final class Suspicions {
 			Suspicion suspicion = at(place);
 			suspicion.startNanos += stallNanos;
 			suspicion.evidenceNanos += stallNanos;
-			suspicion.hastenedNanos += stallNanos;
+			suspicion.silentSinceNanos += stallNanos;
 		}
 	}
 
@@ -315,21 +300,15 @@ public final class Suspicions {
 
 		private final long turnNanos;
 
-		private long minNanos;
+		private final long minNanos;
 
-		private long maxNanos;
+		private final long maxNanos;
 
 		private final int expected;
 
 		private final long[] accusers = new long[ACCUSERS_MAX];
 
 		private int accuserCount = 1;
-
-		/**
-		 * One bit for each accuser, set if the suspect's host has refused a stream of the
-		 * accuser.
-		 */
-		private int refusers;
 
 		private long startNanos;
 
@@ -342,7 +321,12 @@ public final class Suspicions {
 
 		private boolean isHastened;
 
-		private long hastenedNanos;
+		private long silentSinceNanos;
+
+		/** Whether a packet of the suspect has moved {@link #silentSinceNanos}. */
+		private boolean isHeard;
+
+		private boolean hasCrashed;
 
 		Suspicion(int slot, long nowNanos, long accuser, int expected, long minNanos, long maxNanos, long turnNanos) {
 			this.turnNanos = turnNanos;
@@ -352,6 +336,7 @@ public final class Suspicions {
 			this.expected = expected;
 			this.accusers[0] = accuser;
 			this.startNanos = nowNanos;
+			this.silentSinceNanos = nowNanos;
 			restart(nowNanos);
 		}
 
@@ -359,7 +344,7 @@ public final class Suspicions {
 			this.evidenceNanos = nowNanos;
 			this.asks = 0;
 			this.answers = 0;
-			this.refusers = 0;
+			this.hasCrashed = false;
 			this.isHastened = false;
 		}
 

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * it asks other members (helpers) to ping the target as well. An answer to any of these
  * pings ends the probe, however late it is. If no answer has come after a second
  * interval, this node accuses the target (SWIM, section 3.1). It waits longer for a slow
- * member, and for one that has refuted accusations lately. If the target's host refuses a
- * stream, this node waits less.
+ * member. If a connection to the target was closed and a new one refused, it waits only
+ * for one ping timeout, and reports a crash.
  */
 public final class FailureDetector {
 
@@ -34,6 +34,13 @@ public final class FailureDetector {
 
 	/** A probe timer that fires this late shows that this process cannot keep up. */
 	private static final long LATE_NANOS = 100_000_000L;
+
+	/**
+	 * The maximum number of pings over a stream in one probe. The first may go into the
+	 * connection of a killed process, and the second may reach its port before that
+	 * closes too.
+	 */
+	private static final int STREAM_PINGS_MAX = 3;
 
 	private final MembershipTable table;
 
@@ -88,7 +95,7 @@ public final class FailureDetector {
 		this.actions = actions;
 		this.observer = observer;
 		this.intervalNanos = config.get(Settings.PROBE_INTERVAL).toNanos();
-		this.helpersWanted = Math.min(config.get(AdvancedSettings.INDIRECT_PROBES), ProbeRound.HELPERS_MAX);
+		this.helpersWanted = config.get(AdvancedSettings.INDIRECT_PROBES);
 		this.nextSequence = firstSequence;
 		for (int i = 0; i < ROUNDS; i++) {
 			this.rounds[i] = new ProbeRound();
@@ -158,7 +165,7 @@ public final class FailureDetector {
 		round.start(slot, this.table.id(slot), this.nextSequence, nowNanos,
 				nowNanos + this.health.scale(this.intervalNanos), place, silentIntervals > 1);
 		round.address = this.table.member(slot).address();
-		round.intervalsLeft = this.history.patience(silentIntervals, this.actions.patience(nowNanos, slot));
+		round.intervalsLeft = this.history.patience(silentIntervals);
 		this.nextSequence += ProbeRound.PINGS_MAX;
 		round.dueNanos = nowNanos + timeoutNanos(slot);
 		this.actions.sendPing(nowNanos, slot, round.sequence, ProbePlan.ring(place));
@@ -184,9 +191,8 @@ public final class FailureDetector {
 	}
 
 	/**
-	 * Probes a member by datagram and stream at once. There is a reason to believe that
-	 * it has failed: its host refused the stream of another member, or the application
-	 * got no answer.
+	 * Probes a member by datagram and stream at once, because the application got no
+	 * answer from it.
 	 */
 	public void probeByStream(long nowNanos, int slot) {
 		probe(nowNanos, slot);
@@ -197,17 +203,17 @@ public final class FailureDetector {
 	}
 
 	private void sendStreamPing(long nowNanos, ProbeRound round) {
-		if (!round.streamed) {
-			round.streamed = true;
+		if (round.streamPings == 0) {
+			round.streamPings++;
 			this.actions.sendStreamPing(nowNanos, round.slot, round.sequence);
 		}
 	}
 
 	/**
-	 * Handles a failed stream to the target of a probe. If the target's host refused the
-	 * stream, the probe ends early, as soon as an answer to a datagram would have
-	 * arrived. If the stream broke, it may have been an old one, so this node pings over
-	 * a new stream.
+	 * Handles a failed stream to the target of a probe. If it was closed or broke, this
+	 * node pings over a new one. If that is refused after a close, the probe ends as soon
+	 * as an answer to a datagram would have arrived. A refusal alone says nothing,
+	 * because firewalls refuse connections too.
 	 */
 	public void onStreamFailed(long nowNanos, Address to, UnreachableReason why) {
 		for (int rest = this.running; rest != 0; rest &= rest - 1) {
@@ -215,15 +221,18 @@ public final class FailureDetector {
 			if (!isStillTarget(round) || !to.equals(round.address)) {
 				continue;
 			}
-			if (why == UnreachableReason.REFUSED && !round.refused && this.actions.trustsRefusals(round.slot)) {
+			round.closed |= why == UnreachableReason.CLOSED;
+			boolean isLost = why == UnreachableReason.CLOSED
+					|| (why == UnreachableReason.BROKEN && round.streamPings > 0);
+			if (why == UnreachableReason.REFUSED && round.closed && !round.refused) {
 				round.refused = true;
 				if (round.late) {
 					long answered = nowNanos + timeoutNanos(round.slot);
 					round.dueNanos = (answered - round.endNanos < 0) ? answered : round.endNanos;
 				}
 			}
-			else if (why == UnreachableReason.BROKEN && round.streamed && !round.streamedAgain) {
-				round.streamedAgain = true;
+			else if (isLost && round.streamPings < STREAM_PINGS_MAX) {
+				round.streamPings++;
 				this.actions.sendStreamPing(nowNanos, round.slot, round.sequence);
 			}
 		}
@@ -244,7 +253,7 @@ public final class FailureDetector {
 			else if (round.refused && !this.actions.hasHeardSince(nowNanos, round.slot, round.sentNanos)) {
 				close(index);
 				this.observer.onProbe(ProbeOutcome.TIMEOUT, nowNanos - round.sentNanos);
-				this.actions.accuse(nowNanos, round.slot, true);
+				this.actions.accuse(nowNanos, round.slot, round.sentNanos, true);
 			}
 			else if (!round.late) {
 				round.late = true;
@@ -345,8 +354,8 @@ public final class FailureDetector {
 	}
 
 	private void askHelpers(long nowNanos, ProbeRound round) {
-		int count = this.randomMembers.sampleAcrossZones(round.helpers, this.helpersWanted, round.slot,
-				(slot) -> this.actions.isNeverHeard(nowNanos, slot));
+		int count = this.randomMembers.sampleAcrossZones(round.helpers, this.history.helpers(this.helpersWanted),
+				round.slot, (slot) -> this.actions.isNeverHeard(nowNanos, slot));
 		for (int i = 0; i < count; i++) {
 			round.helperIds[i] = this.table.id(round.helpers[i]);
 		}
@@ -444,7 +453,7 @@ public final class FailureDetector {
 			// The problem is probably this node itself.
 			return;
 		}
-		this.actions.accuse(nowNanos, round.slot, false);
+		this.actions.accuse(nowNanos, round.slot, round.sentNanos, false);
 		for (int i = 0; i < round.helperCount; i++) {
 			if ((round.nackedHelpers & (1 << i)) != 0) {
 				this.actions.confirm(nowNanos, round.slot, round.helperIds[i]);

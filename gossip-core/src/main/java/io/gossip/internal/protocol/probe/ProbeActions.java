@@ -36,16 +36,11 @@ public interface ProbeActions {
 
 	/**
 	 * Accuses a member that did not answer this node's probe.
-	 * @param refused whether the member's host refused a stream during the probe
+	 * @param silentSinceNanos when the probe began
+	 * @param hasCrashed whether an established connection to the member was closed and a
+	 * new one refused
 	 */
-	void accuse(long nowNanos, int slot, boolean refused);
-
-	/**
-	 * Returns whether a refused stream counts as evidence that a member has failed. It
-	 * does not if the member's host has refused a stream before, although the member was
-	 * alive.
-	 */
-	boolean trustsRefusals(int slot);
+	void accuse(long nowNanos, int slot, long silentSinceNanos, boolean hasCrashed);
 
 	/**
 	 * Counts a helper as another accuser of a member, because the helper got no answer
@@ -67,11 +62,5 @@ public interface ProbeActions {
 	 * because all others may really have failed.
 	 */
 	boolean trustsSilenceSince(long sinceNanos);
-
-	/**
-	 * Returns how many times longer than others a member may be silent before it is
-	 * accused: 1, 4 or 16. The number grows when the member refutes an accusation.
-	 */
-	int patience(long nowNanos, int slot);
 
 }

@@ -38,6 +38,9 @@ final class ProbeHistory {
 	 */
 	private static final int ANSWERS_PER_LATE = 3;
 
+	/** If every first ping gets lost, this node asks this many times more helpers. */
+	private static final int LOSSY_HELPERS = 8;
+
 	private int unanswered;
 
 	/** The number of answers until no late probe counts any more. */
@@ -100,11 +103,17 @@ final class ProbeHistory {
 	 * Returns for how many intervals a member may be silent before it is accused. It may
 	 * be silent for longer if packets get lost.
 	 * @param usualIntervals how many intervals the lag of its answers allows
-	 * @param times how many times longer than others this member may be silent
 	 */
-	int patience(int usualIntervals, int times) {
+	int patience(int usualIntervals) {
 		int lossyIntervals = INTERVALS_MIN + (int) (LOSSY_INTERVALS * this.lostShare * this.lostShare);
-		return Math.min(Math.max(usualIntervals, lossyIntervals) * times, INTERVALS_MAX);
+		return Math.min(Math.max(usualIntervals, lossyIntervals), INTERVALS_MAX);
+	}
+
+	/**
+	 * Returns how many helpers to ask, which is more if their packets may get lost too.
+	 */
+	int helpers(int usual) {
+		return Math.min((int) (usual * (1 + LOSSY_HELPERS * this.lostShare)), ProbeRound.HELPERS_MAX);
 	}
 
 }

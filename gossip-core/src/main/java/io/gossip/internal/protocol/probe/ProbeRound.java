@@ -57,16 +57,16 @@ final class ProbeRound {
 	 */
 	int place;
 
-	/** Whether the target was also pinged over a stream. */
-	boolean streamed;
+	/** How many times the target was pinged over a stream. */
+	int streamPings;
 
 	/** The address that is pinged. The target may restart at another one. */
 	@Nullable Address address;
 
-	/** Whether the stream broke and another one was tried. */
-	boolean streamedAgain;
+	/** Whether an established connection to the target was closed. */
+	boolean closed;
 
-	/** Whether the target's host refused a stream. */
+	/** Whether the target's host refused a new connection after that. */
 	boolean refused;
 
 	int helperCount;
@@ -85,8 +85,8 @@ final class ProbeRound {
 		this.unanswered = false;
 		this.repeats = 0;
 		this.place = newPlace;
-		this.streamed = false;
-		this.streamedAgain = false;
+		this.streamPings = 0;
+		this.closed = false;
 		this.refused = false;
 		this.helperCount = 0;
 		this.nackedHelpers = 0;

@@ -8,6 +8,7 @@ import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.Suspicions;
 import io.gossip.internal.protocol.membership.UnreachableZones;
 import io.gossip.internal.protocol.wire.PacketEncoder;
+import io.gossip.internal.protocol.wire.WireLimits;
 
 /**
  * Adds messages about members to the packet that is being written. If a method returns a
@@ -58,20 +59,20 @@ public final class MemberMessages {
 	/** Adds the record of a member, with the ages of its state and its content. */
 	boolean record(long nowNanos, int slot) {
 		return this.encoder.record(this.table.member(slot), told(slot), this.table.incarnation(slot),
-				this.table.instance(slot), this.times.stateAgeMillis(nowNanos, slot), this.suspicions.accuser(slot),
+				this.times.stateAgeMillis(nowNanos, slot), this.suspicions.accuser(slot),
 				this.times.contentAgeMillis(nowNanos, slot));
 	}
 
-	/**
-	 * Adds the state of a member. If the member's host refused a stream from the accuser,
-	 * the message says so. This is better evidence of a failure than silence.
-	 */
-	boolean livenessOrRefusal(int slot, long accuser, int ageMillis) {
-		if (this.suspicions.wasRefused(slot, accuser)) {
-			return this.encoder.refusal(this.table.id(slot), this.table.incarnation(slot), this.table.instance(slot),
-					ageMillis, accuser);
+	/** Adds the state of a member, and for a suspect the evidence against it. */
+	boolean stateWithEvidence(long nowNanos, int slot, long accuser, int ageMillis) {
+		if (told(slot) != MemberState.SUSPECT || !this.suspicions.isRunning(slot)) {
+			return liveness(slot, accuser, ageMillis);
 		}
-		return liveness(slot, accuser, ageMillis);
+		// Rounded down, so that the silence does not grow with each hop.
+		long silentMillis = (nowNanos - this.suspicions.silentSinceNanos(slot)) / 1_000_000;
+		return this.encoder.accusation(this.table.id(slot), this.table.incarnation(slot), this.table.instance(slot),
+				ageMillis, accuser, (int) Math.min(Math.max(silentMillis, 0), WireLimits.AGE_MILLIS_MAX),
+				this.suspicions.hasCrashed(slot));
 	}
 
 	/** Adds the state of a member with its age and its first accuser. */
@@ -87,7 +88,7 @@ public final class MemberMessages {
 	boolean versions(int slot) {
 		Member member = this.table.member(slot);
 		return this.encoder.versions(this.table.id(slot), told(slot), this.table.incarnation(slot),
-				this.table.instance(slot), member.contentVersion(), member.instance());
+				this.table.instance(slot), member.contentVersion());
 	}
 
 	/**

@@ -116,7 +116,7 @@ public final class PeerExchange {
 
 	/** Like {@link #correct}, but with the whole record, and over a stream. */
 	public void sendHeld(long nowNanos, Address to, int slot) {
-		if (!this.corrections.tryAcquire(nowNanos, ~this.table.id(slot))) {
+		if (!this.corrections.tryAcquire(nowNanos, this.table.id(slot) ^ to.low() ^ to.port())) {
 			this.node.drop(DropReason.CORRECTIONS_LIMIT);
 			return;
 		}
@@ -175,18 +175,35 @@ public final class PeerExchange {
 
 	/** Requests the record of a member from a peer. */
 	public void askFor(long nowNanos, Address to, boolean overStream, long peer, long subject) {
+		if (mayAsk(nowNanos, subject)) {
+			this.outbox.begin(peer).recordRequest(subject);
+			this.outbox.sendBulk(nowNanos, to, overStream);
+		}
+	}
+
+	/**
+	 * Asks a member that is not in the table for its own record.
+	 * @param record what a peer says about the member
+	 * @return whether the limits allowed the question
+	 */
+	public boolean askStranger(long nowNanos, RecordCursor record) {
+		boolean may = mayAsk(nowNanos, ~record.subject());
+		if (may) {
+			this.outbox.begin(record.subject(), record.instance()).recordRequest(record.subject());
+			this.outbox.sendBulk(nowNanos, record.address());
+		}
+		return may;
+	}
+
+	private boolean mayAsk(long nowNanos, long subject) {
 		if (!this.node.lifecycle().isActive()) {
-			return;
+			return false;
 		}
 		if (!this.questions.tryAcquire(nowNanos, subject)) {
 			this.node.drop(DropReason.RATE_LIMIT);
-			return;
+			return false;
 		}
-		if (!this.budgets.grantsBulk(nowNanos)) {
-			return;
-		}
-		this.outbox.begin(peer).recordRequest(subject);
-		this.outbox.sendBulk(nowNanos, to, overStream);
+		return this.budgets.grantsBulk(nowNanos);
 	}
 
 	/**
@@ -290,24 +307,20 @@ public final class PeerExchange {
 	}
 
 	/**
-	 * Returns whether any other member may still hear from a suspect. In a cluster of
-	 * three, there is one.
-	 */
-	public boolean hasWitnesses() {
-		return this.table.sizeIn() > 2;
-	}
-
-	/**
 	 * Asks a witness when it last heard from a member. If a few random tries find one,
-	 * the witness is from the member's zone.
+	 * the witness is from the member's zone. The question repeats the suspicion, in case
+	 * it has not spread.
 	 * @return whether there was a witness to ask
 	 */
-	public boolean askWitness(int slot) {
+	public boolean askWitness(long nowNanos, int slot) {
 		long subject = this.table.id(slot);
 		if (this.randomMembers.sampleAcrossZones(this.witness, 1, slot, (other) -> false) == 0) {
 			return false;
 		}
 		this.outbox.begin(this.table.id(this.witness[0])).witnessRequest(subject);
+		if (this.table.state(slot) == MemberState.SUSPECT) {
+			this.outbox.liveness(nowNanos, slot);
+		}
 		this.outbox.send(this.table.member(this.witness[0]).address(), TrafficClass.PROBE);
 		return true;
 	}
@@ -342,13 +355,13 @@ public final class PeerExchange {
 	 * refutes.
 	 * @return whether the ping was sent; if not, the rate limit did not allow it
 	 */
-	public boolean tellOfFailure(long nowNanos, int slot, int incarnation, int instance, long accuser) {
+	public boolean tellOfFailure(long nowNanos, int slot, int incarnation, long accuser) {
 		if (!this.refutationPings.tryAcquire(nowNanos, this.table.id(slot))) {
 			this.node.drop(DropReason.CORRECTIONS_LIMIT);
 			return false;
 		}
 		PacketEncoder packet = this.outbox.begin(this.table.id(slot));
-		packet.liveness(this.table.id(slot), MemberState.FAILED, incarnation, instance, 0, accuser);
+		packet.liveness(this.table.id(slot), MemberState.FAILED, incarnation, this.table.instance(slot), 0, accuser);
 		packet.ping(this.refutationSequence);
 		this.outbox.send(this.table.member(slot).address(), TrafficClass.BULK);
 		return true;

@@ -49,7 +49,7 @@ public final class Tunnels {
 		return this.members.stream()
 			.map(this.table::slotOf)
 			.filter((slot) -> slot != MembershipTable.NO_SLOT && this.table.isIn(slot))
-			.map(this.table::member)
+			.<Member>map(this.table::member)
 			.toList();
 	}
 

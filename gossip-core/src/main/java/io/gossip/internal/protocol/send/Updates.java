@@ -157,8 +157,8 @@ public final class Updates implements Piggyback, RumorSink {
 			return Verdict.SKIPPED;
 		}
 		boolean isWritten = switch (kind) {
-			case LIVENESS ->
-				this.messages.livenessOrRefusal(slot, accuser, WireLimits.ageMillis(this.nowNanos, bornNanos));
+			case LIVENESS -> this.messages.stateWithEvidence(this.nowNanos, slot, accuser,
+					WireLimits.ageMillis(this.nowNanos, bornNanos));
 			case RECORD -> this.messages.recordOrNotice(this.nowNanos, slot);
 		};
 		return isWritten ? Verdict.WRITTEN : Verdict.FULL;

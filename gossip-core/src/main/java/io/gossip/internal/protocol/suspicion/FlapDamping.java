@@ -4,11 +4,11 @@ import java.util.Arrays;
 import java.util.stream.LongStream;
 
 /**
- * Gives more time to members that refute confirmed accusations, or fail and come back
- * without a restart. After the first return, a member may be silent for four times as
- * long before it is accused, and after the second for 16 times as long. One return is
- * forgotten every ten minutes. A process that pauses again and again is therefore no
- * longer accused each time. When a member restarts, its returns are forgotten.
+ * Gives more time to members that are silent for longer than their tolerated pause, and
+ * come back without a restart. After the first return, a member may be silent for four
+ * times as long before it is declared failed, and after the second for 16 times as long.
+ * It is suspected as soon as any other member. One return is forgotten every ten minutes.
+ * When a member restarts, its returns are forgotten.
  *
  * <p>
  * The idea comes from route flap damping (RFC 2439). There, routers avoid an unstable

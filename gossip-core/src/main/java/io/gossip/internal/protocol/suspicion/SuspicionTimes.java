@@ -2,7 +2,6 @@ package io.gossip.internal.protocol.suspicion;
 
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
-import io.gossip.config.Settings;
 
 /** How long the steps of a suspicion take in a cluster of a given size. */
 public final class SuspicionTimes {
@@ -30,19 +29,11 @@ public final class SuspicionTimes {
 	}
 
 	/**
-	 * Returns the suspicion timeout if all expected confirmations have arrived. The
-	 * accuser has already waited for two probe intervals. This timeout is what is left of
-	 * the setting {@code tolerated-pause}, plus the time that the suspect needs to
-	 * refute.
+	 * Returns the suspicion timeout if all expected confirmations have arrived, which is
+	 * the time that a suspect needs to refute.
 	 */
 	public long minNanos(int members) {
-		return Math.max(this.config.get(Settings.TOLERATED_PAUSE).toNanos() - waitedNanos(), 0) + spreadNanos(members)
-				+ witnessNanos();
-	}
-
-	/** Returns how long an accuser waits for an answer before it accuses a member. */
-	long waitedNanos() {
-		return 2 * this.config.get(Settings.PROBE_INTERVAL).toNanos();
+		return spreadNanos(members) + witnessNanos();
 	}
 
 	/**

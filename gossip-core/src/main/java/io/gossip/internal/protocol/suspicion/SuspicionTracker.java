@@ -46,6 +46,9 @@ public final class SuspicionTracker {
 	 */
 	private static final int SUSPICIONS_OF_PARTITION = 3;
 
+	/** Flap damping lets a member be silent for at most this many probe intervals. */
+	private static final int DAMPED_INTERVALS_MAX = 32;
+
 	private final NodeContext node;
 
 	private final MembershipTable table;
@@ -54,13 +57,15 @@ public final class SuspicionTracker {
 
 	private final UnreachableZones zones;
 
-	private final AnnouncedPauses pauses;
+	private final ToleratedPauses pauses;
 
 	private final Suspicions suspicions;
 
 	private final SuspicionTimes suspicionTimes;
 
-	private final RefusedConnections refusals;
+	private final FlapDamping damping;
+
+	private final long dampedNanosMax;
 
 	private final MemberDeadlines deadlines;
 
@@ -72,13 +77,14 @@ public final class SuspicionTracker {
 	 * Creates the object that runs all suspicions.
 	 * @param node the node
 	 * @param facts the member table, suspicions and unreachable zones
-	 * @param pauses the announced pauses
+	 * @param pauses knows how long members may be silent
+	 * @param damping counts how often members fail and return
 	 * @param deadlines knows when the next step of each suspicion is due
 	 * @param detector probes suspects
 	 * @param peers asks witnesses and suspects
 	 */
-	public SuspicionTracker(NodeContext node, MemberFacts facts, AnnouncedPauses pauses, MemberDeadlines deadlines,
-			FailureDetector detector, PeerExchange peers) {
+	public SuspicionTracker(NodeContext node, MemberFacts facts, ToleratedPauses pauses, FlapDamping damping,
+			MemberDeadlines deadlines, FailureDetector detector, PeerExchange peers) {
 		this.node = node;
 		this.table = facts.table();
 		this.times = facts.times();
@@ -86,7 +92,8 @@ public final class SuspicionTracker {
 		this.pauses = pauses;
 		this.suspicions = facts.suspicions();
 		this.suspicionTimes = new SuspicionTimes(node.config());
-		this.refusals = new RefusedConnections(node.config(), this.table, this.suspicions, this.suspicionTimes);
+		this.damping = damping;
+		this.dampedNanosMax = DAMPED_INTERVALS_MAX * node.config().get(Settings.PROBE_INTERVAL).toNanos();
 		this.deadlines = deadlines;
 		this.detector = detector;
 		this.peers = peers;
@@ -116,6 +123,14 @@ public final class SuspicionTracker {
 	}
 
 	/**
+	 * Tells a suspect of its suspicion. Each of its observers does so at once, because
+	 * the accusers may be unable to reach it.
+	 */
+	public void tellSuspect(int slot) {
+		this.peers.askDoubted(slot);
+	}
+
+	/**
 	 * Counts another accuser of a suspect, who confirms the suspicion.
 	 * @return whether the accuser is new and another confirmation was expected
 	 */
@@ -131,13 +146,15 @@ public final class SuspicionTracker {
 	}
 
 	/**
-	 * Counts an accuser that could not open a stream, because the suspect's host refused
-	 * it.
-	 * @return whether the refusal is new evidence that the suspect has failed
+	 * Adds the evidence of an accusation to the running suspicion of a member.
+	 * @return whether this is the first evidence of a crash
 	 */
-	public boolean refuse(long nowNanos, int slot, long accuser) {
-		boolean isNews = this.refusals.count(nowNanos, slot, accuser);
-		if (isNews && this.suspicions.asks(slot) == 0) {
+	public boolean addEvidence(long nowNanos, int slot, long silentSinceNanos, boolean hasCrashed) {
+		if (!this.suspicions.isRunning(slot)) {
+			return false;
+		}
+		boolean isNews = this.suspicions.addEvidence(slot, silentSinceNanos, hasCrashed);
+		if (this.suspicions.asks(slot) == 0) {
 			plan(nowNanos, slot);
 		}
 		return isNews;
@@ -178,17 +195,19 @@ public final class SuspicionTracker {
 	public boolean isDue(long nowNanos, int slot) {
 		int members = this.table.sizeIn();
 		long leastNanos = this.suspicionTimes.minNanos(members) - this.suspicionTimes.spreadNanos(members);
-		return this.suspicions.isRunning(slot) && nowNanos - this.suspicions.evidenceNanos(slot) >= leastNanos;
+		return this.suspicions.isRunning(slot) && nowNanos - this.suspicions.evidenceNanos(slot) >= leastNanos
+				&& this.pauses.allowFailure(nowNanos, slot, this.suspicions.silentSinceNanos(slot));
+	}
+
+	/** Returns whether a member has been suspected for longer than it may pause. */
+	public boolean hasExceededPause(long nowNanos, int slot) {
+		return this.suspicions.isRunning(slot)
+				&& this.pauses.isExceededBy(slot, nowNanos - this.suspicions.startNanos(slot));
 	}
 
 	/** Returns the first accuser of a suspect, zero if there is none. */
 	public long accuser(int slot) {
 		return this.suspicions.accuser(slot);
-	}
-
-	/** Returns whether a refused stream counts as evidence that a member has failed. */
-	public boolean trustsRefusals(int slot) {
-		return this.refusals.areTrusted(slot);
 	}
 
 	/**
@@ -207,30 +226,28 @@ public final class SuspicionTracker {
 			this.deadlines.set(slot, nowNanos + timeoutNanos + REST_MARGIN_NANOS);
 			return Verdict.WAITS;
 		}
-		if (isExcused(nowNanos, slot)) {
-			this.deadlines.set(slot, excuseEndNanos(slot));
-			return Verdict.WAITS;
-		}
+
 		if (putOffBy(nowNanos, slot, this.times.heardAgoNanos(nowNanos, slot))) {
 			return Verdict.WAITS;
 		}
-		if (nextQuestionNanos(slot) - nowNanos > 0) {
+		if (nextQuestionNanos(nowNanos, slot) - nowNanos > 0) {
 			this.peers.askDoubted(slot);
 			plan(nowNanos, slot);
 			return Verdict.WAITS;
 		}
-		if (this.suspicions.answers(slot) < WITNESS_ANSWERS && this.suspicions.asks(slot) < WITNESS_QUESTIONS_MAX
-				&& this.peers.askWitness(slot)) {
+		boolean hasAskedWitness = this.suspicions.answers(slot) < WITNESS_ANSWERS
+				&& this.suspicions.asks(slot) < WITNESS_QUESTIONS_MAX && this.peers.askWitness(nowNanos, slot);
+		if (hasAskedWitness || this.suspicions.asks(slot) < WITNESS_ANSWERS) {
 			this.suspicions.countAsk(slot);
 			this.peers.askDoubted(slot);
 			long answered = nowNanos + this.suspicionTimes.witnessNanos();
-			long planned = nextQuestionNanos(slot);
+			long planned = nextQuestionNanos(nowNanos, slot);
 			this.deadlines.set(slot, (planned - answered > 0) ? planned : answered);
 			return Verdict.WAITS;
 		}
-		// Declare the suspect failed if another member has confirmed the accusation, or
-		// if the cluster is too small for that.
-		if (!isUnconfirmed(slot)) {
+		// Declare the suspect failed if it has crashed, if another member has confirmed
+		// the accusation, or if the cluster is too small for that.
+		if (this.suspicions.hasCrashed(slot) || !isUnconfirmed(slot)) {
 			return Verdict.FAILED;
 		}
 		if (this.suspicions.answers(slot) == 0) {
@@ -241,19 +258,6 @@ public final class SuspicionTracker {
 		// If the suspect has failed, its other observers will confirm that.
 		putOff(slot, nowNanos);
 		return Verdict.WAITS;
-	}
-
-	/**
-	 * Returns whether a member may be silent because it has announced a pause. It may be
-	 * silent for one minimum suspicion timeout longer than the pause. The announcement
-	 * does not count if the member's host refused the streams of two accusers.
-	 */
-	public boolean isExcused(long nowNanos, int slot) {
-		return this.pauses.isAnnounced(slot) && excuseEndNanos(slot) - nowNanos > 0 && !this.refusals.areEnough(slot);
-	}
-
-	private long excuseEndNanos(int slot) {
-		return this.pauses.endNanos(slot) + this.suspicionTimes.minNanos(this.table.sizeIn());
 	}
 
 	/**
@@ -278,10 +282,10 @@ public final class SuspicionTracker {
 	}
 
 	private boolean putOffBy(long nowNanos, int slot, long heardAgoNanos) {
+		this.suspicions.onHeard(slot, nowNanos - heardAgoNanos);
 		if (nowNanos - heardAgoNanos - this.suspicions.evidenceNanos(slot) <= 0) {
 			return false;
 		}
-		this.refusals.spend(slot);
 		putOff(slot, nowNanos);
 		return true;
 	}
@@ -298,17 +302,27 @@ public final class SuspicionTracker {
 	 */
 	private void plan(long nowNanos, int slot) {
 		long early = this.suspicions.earlyPingNanos(slot);
-		long question = nextQuestionNanos(slot);
+		long question = nextQuestionNanos(nowNanos, slot);
 		this.deadlines.set(slot, (early - nowNanos > 0 && early - question < 0) ? early : question);
 	}
 
 	/**
-	 * Returns when to ask witnesses the next time, or when the suspicion ends if they
-	 * were asked often enough.
+	 * Returns when to ask the suspect and witnesses the next time, or when the suspicion
+	 * ends if they were asked often enough.
 	 */
-	private long nextQuestionNanos(int slot) {
-		int rounds = this.peers.hasWitnesses() ? WITNESS_ANSWERS - this.suspicions.asks(slot) : 0;
-		return this.suspicions.deadlineNanos(slot) - Math.max(rounds, 0) * this.suspicionTimes.witnessNanos();
+	private long nextQuestionNanos(long nowNanos, int slot) {
+		int rounds = Math.max(WITNESS_ANSWERS - this.suspicions.asks(slot), 0);
+		return this.suspicions.deadlineNanos(slot, excusedUntilNanos(nowNanos, slot))
+				- rounds * this.suspicionTimes.witnessNanos();
+	}
+
+	/** Returns until when a suspect may be silent, which is later if it flaps. */
+	private long excusedUntilNanos(long nowNanos, int slot) {
+		long sinceNanos = this.suspicions.silentSinceNanos(slot);
+		long endNanos = this.pauses.endNanos(nowNanos, slot, sinceNanos);
+		int factor = this.damping.factor(this.times.millis(nowNanos), this.table.id(slot), this.table.instance(slot));
+		long dampedNanos = sinceNanos + Math.min(factor * this.pauses.lengthNanos(slot), this.dampedNanosMax);
+		return (dampedNanos - endNanos > 0) ? dampedNanos : endNanos;
 	}
 
 	/**
@@ -324,25 +338,9 @@ public final class SuspicionTracker {
 		}
 	}
 
-	/**
-	 * Ends the suspicion of a member, if there is one.
-	 * @param instance the instance of the member from now on; if it is a new one, the
-	 * member has restarted
-	 */
-	public void end(int slot, int instance) {
-		if (instance != this.table.instance(slot)) {
-			this.refusals.forget(slot);
-		}
-		else {
-			this.refusals.spend(slot);
-		}
+	/** Ends the suspicion of a member, if there is one. */
+	public void end(int slot) {
 		this.suspicions.end(slot);
-	}
-
-	/** Ends the suspicion of a member that is removed from the table. */
-	public void forget(int slot) {
-		this.suspicions.end(slot);
-		this.refusals.forget(slot);
 	}
 
 	/** What happens when the deadline of a suspicion is over. */

@@ -18,8 +18,16 @@ final class MemberContent {
 	}
 
 	static int length(Member member) {
-		return 4 + WireWriter.varintLength(member.contentVersion()) + 2 + 1 + (member.address().isIpv4() ? 4 : 16) + 2
-				+ 1 + bytes(member.name()) + 1 + bytes(member.zone().name()) + metadataLength(member.metadata()) + 1;
+		return WireWriter.varintLength(member.contentVersion()) + 2 + 1 + (member.address().isIpv4() ? 4 : 16) + 2 + 1
+				+ bytes(member.name()) + 1 + bytes(member.zone().name()) + metadataLength(member.metadata()) + 1
+				+ extensionsLength((MemberRecord) member);
+	}
+
+	private static int extensionsLength(MemberRecord record) {
+		int pause = record.toleratedPauseMillis();
+		int predecessors = record.predecessors().size();
+		return ((pause != MemberRecord.USUAL_PAUSE_MILLIS) ? 2 + WireWriter.varintLength(pause) : 0)
+				+ ((predecessors > 0) ? 2 + Integer.BYTES * predecessors : 0);
 	}
 
 	static int metadataLength(SortedMap<String, String> metadata) {
@@ -41,21 +49,25 @@ final class MemberContent {
 	 * content and the state differ in age.
 	 */
 	static void write(WireWriter writer, Member member, int contentAgeMillis, int ageMillis) {
-		writer.writeInt(member.instance()).writeVarint(member.contentVersion());
+		writer.writeVarint(member.contentVersion());
 		MemberRecord record = (MemberRecord) member;
 		writer.writeByte(record.protocolMin()).writeByte(record.protocolMax());
 		writeAddress(writer, member.address());
 		writer.writeText(member.name(), 1).writeText(member.zone().name(), 1);
 		writeMetadata(writer, member.metadata());
-		// The record ends with its extensions, which are optional fields. Their total
-		// length comes first. The age of the content is the only extension so far.
-		if (contentAgeMillis == ageMillis) {
-			writer.writeVarint(0);
+		int ageBytes = WireWriter.varintLength(contentAgeMillis);
+		writer.writeVarint(extensionsLength(record) + ((contentAgeMillis != ageMillis) ? 2 + ageBytes : 0));
+		if (contentAgeMillis != ageMillis) {
+			writer.writeByte(WireLimits.EXTENSION_AGE).writeByte(ageBytes).writeVarint(contentAgeMillis);
 		}
-		else {
-			int length = WireWriter.varintLength(contentAgeMillis);
-			writer.writeVarint(2 + length).writeByte(WireLimits.EXTENSION_AGE);
-			writer.writeByte(length).writeVarint(contentAgeMillis);
+		int pause = record.toleratedPauseMillis();
+		if (pause != MemberRecord.USUAL_PAUSE_MILLIS) {
+			writer.writeByte(WireLimits.EXTENSION_TOLERATED_PAUSE).writeByte(WireWriter.varintLength(pause));
+			writer.writeVarint(pause);
+		}
+		if (!record.predecessors().isEmpty()) {
+			writer.writeByte(WireLimits.EXTENSION_PREDECESSORS).writeByte(Integer.BYTES * record.predecessors().size());
+			record.predecessors().forEach(writer::writeInt);
 		}
 	}
 

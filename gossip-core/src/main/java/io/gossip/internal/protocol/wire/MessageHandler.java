@@ -48,11 +48,15 @@ public interface MessageHandler {
 	}
 
 	/**
-	 * Handles a REFUSAL: the member is suspected, and its host refused the accuser's
-	 * stream. This means that no process listens there.
+	 * Handles an ACCUSATION: the member is suspected.
+	 * @param accuser the accuser, zero if it is unknown
+	 * @param silentMillis how long ago the first unanswered ping was sent
+	 * @param hasCrashed whether an established connection to the member was closed, a new
+	 * one refused and a ping unanswered
 	 */
-	default void onRefusal(PacketHeader header, long subject, int incarnation, int instance, int ageMillis,
-			long accuser) {
+	@SuppressWarnings("checkstyle:ParameterNumber")
+	default void onAccusation(PacketHeader header, long subject, int incarnation, int instance, int ageMillis,
+			long accuser, int silentMillis, boolean hasCrashed) {
 	}
 
 	/** Handles a RECORD: the state and the content of a member. */
@@ -149,7 +153,7 @@ public interface MessageHandler {
 	 * versions, this node finds out which of the two records is newer.
 	 */
 	default void onVersions(PacketHeader header, long subject, MemberState state, int incarnation, int instance,
-			int contentVersion, int contentInstance) {
+			int contentVersion) {
 	}
 
 	/**

@@ -60,10 +60,8 @@ public enum MessageType {
 	/** Says that the sender cannot reach any member of a zone. */
 	ZONE_UNREACHABLE(17),
 
-	/**
-	 * Carries the suspicion of an accuser whose stream the suspect's host has refused.
-	 */
-	REFUSAL(18),
+	/** Says that a member is suspected, and on what evidence. */
+	ACCUSATION(18),
 
 	/** Announces that a member will pause, for example for a heap dump. */
 	PAUSE(19),
@@ -99,7 +97,10 @@ public enum MessageType {
 	CALL_BACK(31),
 
 	/** Confirms a CALL_BACK, and says from which address it has come. */
-	SEEN_AT(32);
+	SEEN_AT(32),
+
+	/** Keeps an idle connection open. It has no answer. */
+	KEEPALIVE(33);
 
 	/**
 	 * Carries cluster values. A {@link MessageReader} reads this and the next two codes.
@@ -135,7 +136,7 @@ public enum MessageType {
 	}
 
 	private static @Nullable MessageType[] byCode() {
-		@Nullable MessageType[] types = new MessageType[SEEN_AT.code + 1];
+		@Nullable MessageType[] types = new MessageType[KEEPALIVE.code + 1];
 		for (MessageType type : values()) {
 			types[type.code] = type;
 		}

@@ -201,11 +201,12 @@ public final class PacketDecoder {
 			case WITNESS -> handler.onWitness(this.header, identity(), age());
 			case ZONE_UNREACHABLE -> handler.onZoneUnreachableClaim(this.header, reader.readLong());
 			case ECHO -> handler.onEcho(this.header, reader.readInt(), flag());
-			case TUNNELED -> require(reader.remaining() == 0);
+			case TUNNELED, KEEPALIVE -> require(reader.remaining() == 0);
 			case CALL_BACK -> handler.onCallBack(this.header, reader.readInt(), MemberContent.readAddress(reader));
 			case SEEN_AT -> handler.onSeenAt(this.header, reader.readInt(), MemberContent.readAddress(reader));
 			case LIVENESS -> readLiveness(handler);
-			case REFUSAL -> handler.onRefusal(this.header, identity(), version(), reader.readInt(), age(), identity());
+			case ACCUSATION -> handler.onAccusation(this.header, identity(), version(), reader.readInt(), age(),
+					reader.readLong(), age(), flag());
 			case PAUSE -> handler.onPause(this.header, identity(), version(), reader.readInt(), version(), age());
 			case BROADCAST -> readBroadcast(handler);
 			case DIRECT -> {
@@ -240,8 +241,8 @@ public final class PacketDecoder {
 				handler.onLeaves(this.header, prefix, leaves, takes, reader);
 				reader.skip(reader.remaining());
 			}
-			case VERSIONS -> handler.onVersions(this.header, identity(), state(), version(), reader.readInt(),
-					version(), reader.readInt());
+			case VERSIONS ->
+				handler.onVersions(this.header, identity(), state(), version(), reader.readInt(), version());
 			case HASH_REQUEST -> {
 				require(reader.remaining() > 0 && reader.remaining() % Integer.BYTES == 0);
 				while (reader.remaining() > 0) {

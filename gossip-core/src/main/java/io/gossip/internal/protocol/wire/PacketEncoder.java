@@ -279,10 +279,17 @@ public final class PacketEncoder {
 		}
 	}
 
-	/** Adds a {@link MessageType#REFUSAL}. */
-	public boolean refusal(long subject, int incarnation, int instance, int ageMillis, long accuser) {
-		begin(MessageType.REFUSAL).writeLong(subject).writeVarint(incarnation).writeInt(instance);
-		this.writer.writeVarint(ageMillis).writeLong(accuser);
+	/** Adds an {@link MessageType#ACCUSATION}. */
+	public boolean accusation(long subject, int incarnation, int instance, int ageMillis, long accuser,
+			int silentMillis, boolean hasCrashed) {
+		begin(MessageType.ACCUSATION).writeLong(subject).writeVarint(incarnation).writeInt(instance);
+		this.writer.writeVarint(ageMillis).writeLong(accuser).writeVarint(silentMillis).writeByte(hasCrashed ? 1 : 0);
+		return end();
+	}
+
+	/** Adds a {@link MessageType#KEEPALIVE}. */
+	public boolean keepalive() {
+		begin(MessageType.KEEPALIVE);
 		return end();
 	}
 
@@ -294,9 +301,8 @@ public final class PacketEncoder {
 	}
 
 	/** Adds a {@link MessageType#RECORD} whose state and content are equally old. */
-	public boolean record(Member member, MemberState state, int incarnation, int instance, int ageMillis,
-			long accuser) {
-		return record(member, state, incarnation, instance, ageMillis, accuser, ageMillis);
+	public boolean record(Member member, MemberState state, int incarnation, int ageMillis, long accuser) {
+		return record(member, state, incarnation, ageMillis, accuser, ageMillis);
 	}
 
 	/**
@@ -304,10 +310,10 @@ public final class PacketEncoder {
 	 * @param ageMillis the age of the state
 	 * @param contentAgeMillis the age of the content
 	 */
-	public boolean record(Member member, MemberState state, int incarnation, int instance, int ageMillis, long accuser,
+	public boolean record(Member member, MemberState state, int incarnation, int ageMillis, long accuser,
 			int contentAgeMillis) {
 		begin(MessageType.RECORD);
-		writeLiveness(member.id().value(), state, incarnation, instance, ageMillis, accuser);
+		writeLiveness(member.id().value(), state, incarnation, member.instance(), ageMillis, accuser);
 		MemberContent.write(this.writer, member, contentAgeMillis, ageMillis);
 		return end();
 	}
@@ -327,8 +333,8 @@ public final class PacketEncoder {
 	}
 
 	/** Adds a {@link MessageType#NOTICE}. */
-	public boolean notice(long subject, int contentInstance, int contentVersion) {
-		begin(MessageType.NOTICE).writeLong(subject).writeInt(contentInstance).writeVarint(contentVersion);
+	public boolean notice(long subject, int instance, int contentVersion) {
+		begin(MessageType.NOTICE).writeLong(subject).writeInt(instance).writeVarint(contentVersion);
 		return end();
 	}
 
@@ -412,10 +418,9 @@ public final class PacketEncoder {
 	}
 
 	/** Adds a {@link MessageType#VERSIONS}. */
-	public boolean versions(long subject, MemberState state, int incarnation, int instance, int contentVersion,
-			int contentInstance) {
+	public boolean versions(long subject, MemberState state, int incarnation, int instance, int contentVersion) {
 		begin(MessageType.VERSIONS).writeLong(subject).writeByte(state.ordinal()).writeVarint(incarnation);
-		this.writer.writeInt(instance).writeVarint(contentVersion).writeInt(contentInstance);
+		this.writer.writeInt(instance).writeVarint(contentVersion);
 		return end();
 	}
 

@@ -1,8 +1,10 @@
 package io.gossip.internal.protocol.wire;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 import io.gossip.Address;
 import io.gossip.Member;
@@ -31,8 +33,6 @@ public final class RecordCursor {
 	private int ageMillis;
 
 	private long accuser;
-
-	private int contentInstance;
 
 	private int contentVersion;
 
@@ -84,7 +84,7 @@ public final class RecordCursor {
 		this.instance = reader.readInt();
 		this.ageMillis = reader.readVarint(WireLimits.AGE_MILLIS_MAX);
 		this.accuser = WireLimits.hasAccuser(this.state) ? reader.readLong() : 0;
-		this.contentInstance = reader.readInt();
+
 		this.contentVersion = reader.readVarint(WireLimits.VERSION_MAX);
 	}
 
@@ -112,9 +112,18 @@ public final class RecordCursor {
 		Address address = MemberContent.readAddress(reader);
 		String name = reader.readText();
 		String zone = reader.readText();
-		return new MemberRecord(new NodeId(this.subject), this.contentInstance, name, address,
-				zone.isEmpty() ? Zone.NONE : new Zone(zone), decodeMetadata(reader), this.contentVersion, protocolMin,
-				protocolMax);
+		SortedMap<String, String> metadata = decodeMetadata(reader);
+		int pauseMillis = number(WireLimits.EXTENSION_TOLERATED_PAUSE, MemberRecord.USUAL_PAUSE_MILLIS);
+		return new MemberRecord(new NodeId(this.subject), this.instance, name, address,
+				zone.isEmpty() ? Zone.NONE : new Zone(zone), metadata, this.contentVersion, protocolMin, protocolMax,
+				Math.min(pauseMillis, WireLimits.TOLERATED_PAUSE_MILLIS_MAX), predecessors());
+	}
+
+	/** Decodes the earlier instances of the member that this one has replaced. */
+	public List<Integer> predecessors() {
+		int count = Math.min(findExtension(WireLimits.EXTENSION_PREDECESSORS) / Integer.BYTES,
+				WireLimits.PREDECESSORS_MAX);
+		return IntStream.range(0, count).mapToObj((i) -> this.content.readInt()).toList();
 	}
 
 	/** Decodes only the address. */
@@ -143,6 +152,22 @@ public final class RecordCursor {
 	 * the content is, it is as old as the state.
 	 */
 	public int contentAgeMillis() {
+		return number(WireLimits.EXTENSION_AGE, this.ageMillis);
+	}
+
+	private int number(int extension, int absent) {
+		if (findExtension(extension) == 0) {
+			return absent;
+		}
+		int number = this.content.readVarint(WireLimits.AGE_MILLIS_MAX);
+		return this.content.isFailed() ? absent : number;
+	}
+
+	/**
+	 * Moves the reader to the value of an extension, and returns its length, or 0 if
+	 * there is none.
+	 */
+	private int findExtension(int wanted) {
 		WireReader reader = this.content;
 		reader.wrap(reader.buffer(), this.contentOffset, this.contentBytes);
 		reader.skip(2);
@@ -157,13 +182,12 @@ public final class RecordCursor {
 		while (reader.remaining() > 0) {
 			int code = reader.readByte();
 			int length = reader.readByte();
-			if (code == WireLimits.EXTENSION_AGE) {
-				int age = reader.readVarint(WireLimits.AGE_MILLIS_MAX);
-				return reader.isFailed() ? this.ageMillis : age;
+			if (code == wanted) {
+				return (length <= reader.remaining()) ? length : 0;
 			}
 			reader.skip(length);
 		}
-		return this.ageMillis;
+		return 0;
 	}
 
 	/** Returns the identity of the member. */
@@ -181,7 +205,7 @@ public final class RecordCursor {
 		return this.incarnation;
 	}
 
-	/** Returns the instance that the state belongs to. */
+	/** Returns the instance that the record is about. */
 	public int instance() {
 		return this.instance;
 	}
@@ -197,11 +221,6 @@ public final class RecordCursor {
 	 */
 	public long accuser() {
 		return this.accuser;
-	}
-
-	/** Returns the instance that created the content. */
-	public int contentInstance() {
-		return this.contentInstance;
 	}
 
 	/** Returns the version of the content. */

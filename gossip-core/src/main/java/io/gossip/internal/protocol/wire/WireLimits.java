@@ -47,6 +47,21 @@ public final class WireLimits {
 	 */
 	static final int EXTENSION_AGE = 1;
 
+	/** The code of the record extension that contains the member's tolerated pause. */
+	static final int EXTENSION_TOLERATED_PAUSE = 2;
+
+	/**
+	 * The code of the record extension that lists the instances that a member has
+	 * replaced.
+	 */
+	static final int EXTENSION_PREDECESSORS = 3;
+
+	/** The longest tolerated pause that a node honours, whatever a record says. */
+	public static final int TOLERATED_PAUSE_MILLIS_MAX = 600_000;
+
+	/** The maximum number of replaced instances that a record lists. */
+	public static final int PREDECESSORS_MAX = 4;
+
 	/** The maximum length of a topic in bytes of UTF-8. */
 	public static final int TOPIC_BYTES_MAX = 64;
 

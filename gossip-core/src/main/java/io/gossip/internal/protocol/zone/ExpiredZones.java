@@ -110,6 +110,9 @@ public final class ExpiredZones {
 				return;
 			}
 			this.zones.setExpired(zone, true);
+		}
+		if (isUnreachable && this.cursors[zone] == DONE && this.table.sizeIn(zone) > 0) {
+			// Some members may tolerate a longer pause than the zone's timeout.
 			this.cursors[zone] = 0;
 		}
 		if (this.cursors[zone] != DONE) {
@@ -121,14 +124,14 @@ public final class ExpiredZones {
 	}
 
 	/**
-	 * Pings one failed member of a zone, to notice when the zone is reachable again.
+	 * Pings one member of an expired zone, to notice when the zone is reachable again.
 	 * Regular probes skip failed members.
 	 */
 	private void pingOne(long nowNanos, int zone) {
-		int failed = this.table.findFrom(this.node.random().nextInt(this.table.slots()),
-				(slot) -> this.zones.isDeduced(slot) && this.table.zone(slot) == zone);
-		if (failed != MembershipTable.NO_SLOT) {
-			this.peers.askToRefute(nowNanos, failed);
+		int member = this.table.findFrom(this.node.random().nextInt(this.table.slots()),
+				(slot) -> (this.zones.isDeduced(slot) || this.table.isIn(slot)) && this.table.zone(slot) == zone);
+		if (member != MembershipTable.NO_SLOT) {
+			this.peers.askToRefute(nowNanos, member);
 		}
 		this.timer.armBy(nowNanos + this.node.jitter(this.pingNanos));
 	}
@@ -140,8 +143,7 @@ public final class ExpiredZones {
 				continue;
 			}
 			if (isUnreachable && this.table.isIn(slot)) {
-				this.states.deduceFailure(nowNanos, slot);
-				budget--;
+				budget -= this.states.deduceFailure(nowNanos, slot, this.zones.sinceNanos(zone)) ? 1 : 0;
 			}
 			else if (!isUnreachable && this.zones.isDeduced(slot)) {
 				this.states.reviveHere(nowNanos, slot);

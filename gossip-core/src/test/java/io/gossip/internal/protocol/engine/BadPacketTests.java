@@ -156,21 +156,21 @@ class BadPacketTests {
 			this.harness.run(100 * EngineHarness.MILLI);
 			assertThat(this.node.drops(DropReason.MALFORMED)).isEqualTo(drops + 1);
 			assertThat(this.node.sent().subList(sent, this.node.sent().size()))
-				.noneMatch(EngineHarness.Packet::isFrame);
+				.noneMatch((packet) -> packet.tells("snapshot"));
 		}
 	}
 
 	@Test
 	void aVersionThatLeavesNoRoomToRefuteIsImplausible() {
 		int absurd = Integer.MAX_VALUE - 1024;
-		assertDropped(DropReason.IMPLAUSIBLE, this.peer.packet(0,
-				(content) -> content.liveness(this.other.id.value(), MemberState.FAILED, absurd, 1, 0, 5)));
+		assertDropped(DropReason.IMPLAUSIBLE, this.peer.packet(0, (content) -> content.liveness(this.other.id.value(),
+				MemberState.FAILED, absurd, this.other.instance, 0, 5)));
 		assertDropped(DropReason.IMPLAUSIBLE, this.peer.packet(0, (content) -> content.liveness(this.node.id().value(),
 				MemberState.FAILED, absurd, this.node.engine.self().instance(), 0, 5)));
 		assertDropped(DropReason.IMPLAUSIBLE,
 				this.peer.packet(0, (content) -> content.correction(MemberState.FAILED, 1, 1, absurd)));
-		assertDropped(DropReason.IMPLAUSIBLE, this.peer.packet(0,
-				(content) -> content.record(this.other.member(), MemberState.ALIVE, absurd, 1, 0, 0)));
+		assertDropped(DropReason.IMPLAUSIBLE,
+				this.peer.packet(0, (content) -> content.record(this.other.member(), MemberState.ALIVE, absurd, 0, 0)));
 	}
 
 	@Test

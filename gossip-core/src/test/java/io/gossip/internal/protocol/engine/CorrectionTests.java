@@ -15,6 +15,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 class CorrectionTests {
 
@@ -82,7 +83,7 @@ class CorrectionTests {
 		TestPeer sender = this.harness.peer("sender");
 		Member forged = new MemberRecord(sender.id, sender.instance, "sender", this.harness.nextAddress(), Zone.NONE,
 				new TreeMap<>(), 9, 1, 1);
-		this.other.tell(this.node, (packet) -> packet.record(forged, MemberState.ALIVE, 1, sender.instance, 0, 0));
+		this.other.tell(this.node, (packet) -> packet.record(forged, MemberState.ALIVE, 1, 0, 0));
 		sender.tell(this.node, (packet) -> {
 			packet.viewHash(this.node.engine.viewHash());
 			packet.ping(7);
@@ -134,35 +135,25 @@ class CorrectionTests {
 	}
 
 	@Test
-	void anAccusationByOneOfManyMembersCausesNoPing() {
-		this.harness.peer("third").introduce(this.node);
+	void anObserverTellsItsSuspectOfAnAccusationAtOnce() {
 		this.speaker.hear();
 		this.other.accuse(this.node, this.speaker);
-		assertThat(this.node.stateOf(this.speaker.id)).isEqualTo(MemberState.SUSPECT);
-		assertThat(this.speaker.hear("ping")).isEmpty();
+		assertThat(this.speaker.hear("correction")).singleElement(STRING).contains("SUSPECT");
 	}
 
 	@Test
 	void twoNodesThatHoldEachOtherFailedRecoverWithFewCorrections() {
 		List<Node> nodes = this.harness.cluster(2, (config) -> config);
-		TestPeer liar = this.harness.peer("liar");
-		long latency = this.harness.latency;
-		this.harness.latency = EngineHarness.SECOND;
-		for (MemberState state : List.of(MemberState.SUSPECT, MemberState.FAILED)) {
-			for (int i = 0; i < 2; i++) {
-				Node subject = nodes.get(1 - i);
-				liar.tell(nodes.get(i), (packet) -> packet.liveness(subject.id().value(), state, 1,
-						subject.engine.self().instance(), 0, 9));
-			}
-			this.harness.run(EngineHarness.SECOND / 4);
-		}
-		this.harness.latency = latency;
+		this.harness.delivers = (packet) -> false;
+		this.harness.run(15 * EngineHarness.SECOND);
+		this.harness.delivers = (packet) -> true;
+		int before = nodes.get(0).sent().size();
 		assertThat(nodes.get(0).stateOf(nodes.get(1).id())).isEqualTo(MemberState.FAILED);
 		this.harness.run(30 * EngineHarness.SECOND);
 		assertThat(nodes.get(0).stateOf(nodes.get(1).id())).isEqualTo(MemberState.ALIVE);
 		assertThat(nodes.get(1).stateOf(nodes.get(0).id())).isEqualTo(MemberState.ALIVE);
 		assertThat(nodes.get(0).incarnationOf(nodes.get(1).id())).isEqualTo(2);
-		long sent = nodes.get(0).sent().stream().filter((packet) -> packet.tells("correction")).count();
+		long sent = nodes.get(0).sent().stream().skip(before).filter((packet) -> packet.tells("correction")).count();
 		assertThat(sent).isLessThan(10);
 	}
 
@@ -203,7 +194,7 @@ class CorrectionTests {
 	/** Returns a peer that the node knows only from a report. */
 	private TestPeer heldAs(MemberState state, int incarnation) {
 		TestPeer peer = this.harness.peer("reported");
-		this.other.tell(this.node, (packet) -> packet.record(peer.member(), state, incarnation, peer.instance, 0, 9));
+		this.other.tell(this.node, (packet) -> packet.record(peer.member(), state, incarnation, 0, 9));
 		return peer;
 	}
 

@@ -83,8 +83,7 @@ class ForgedSenderTests {
 		Address attacker = this.harness.nextAddress();
 		Member forged = new MemberRecord(this.self.id(), this.self.instance(), this.self.name(), attacker,
 				this.self.zone(), new TreeMap<>(Map.of("http.host", "attacker")), version, 1, 1);
-		this.others.forEach((node) -> forge(node,
-				(packet) -> packet.record(forged, MemberState.ALIVE, 1, this.self.instance(), 0, 0)));
+		this.others.forEach((node) -> forge(node, (packet) -> packet.record(forged, MemberState.ALIVE, 1, 0, 0)));
 		assertHealed();
 	}
 

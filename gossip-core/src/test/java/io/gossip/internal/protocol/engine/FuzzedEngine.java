@@ -78,7 +78,7 @@ public final class FuzzedEngine {
 		for (int number = 1; number <= known; number++) {
 			Member member = peer(number);
 			begin(member.id().value(), member.instance(), 1);
-			this.packet.record(member, MemberState.ALIVE, 1, member.instance(), 0, 0);
+			this.packet.record(member, MemberState.ALIVE, 1, 0, 0);
 			deliver(member.address(), false);
 		}
 		this.node.settle();

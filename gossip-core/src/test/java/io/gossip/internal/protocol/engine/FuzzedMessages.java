@@ -31,9 +31,9 @@ final class FuzzedMessages {
 			List.of(MessageType.CORRECTION), List.of(MessageType.JOIN), List.of(MessageType.SNAPSHOT),
 			List.of(MessageType.DIGEST),
 			List.of(MessageType.LEAVES, MessageType.VERSIONS, MessageType.HASH_REQUEST, MessageType.ECHO,
-					MessageType.TUNNELED, MessageType.CALL_BACK, MessageType.SEEN_AT),
+					MessageType.TUNNELED, MessageType.CALL_BACK, MessageType.SEEN_AT, MessageType.KEEPALIVE),
 			List.of(MessageType.NOTICE), List.of(MessageType.WITNESS_REQUEST), List.of(MessageType.WITNESS),
-			List.of(MessageType.ZONE_UNREACHABLE), List.of(MessageType.REFUSAL), List.of(MessageType.PAUSE),
+			List.of(MessageType.ZONE_UNREACHABLE), List.of(MessageType.ACCUSATION), List.of(MessageType.PAUSE),
 			List.of(MessageType.BROADCAST), List.of(MessageType.DIRECT), List.of(MessageType.BUSY));
 
 	/** The number of ids that records can have, many times the limit of the table. */
@@ -66,8 +66,9 @@ final class FuzzedMessages {
 			case RELAYED_ACK -> packet.relayedAck(this.input.octet(), subject());
 			case LIVENESS -> packet.liveness(subject(), state(), this.input.version(), instance(),
 					this.input.ageMillis(), subject());
-			case REFUSAL ->
-				packet.refusal(subject(), this.input.version(), instance(), this.input.ageMillis(), subject());
+			case ACCUSATION -> packet.accusation(subject(), this.input.version(), instance(), this.input.ageMillis(),
+					subject(), this.input.ageMillis(), this.input.flag());
+			case KEEPALIVE -> packet.keepalive();
 			case PAUSE ->
 				packet.pause(subject(), this.input.version(), instance(), this.input.version(), this.input.ageMillis());
 			case RECORD -> record(packet);
@@ -83,7 +84,7 @@ final class FuzzedMessages {
 			case DIGEST -> digest(packet);
 			case LEAVES -> leaves(packet);
 			case VERSIONS ->
-				packet.versions(subject(), state(), this.input.version(), instance(), this.input.version(), instance());
+				packet.versions(subject(), state(), this.input.version(), instance(), this.input.version());
 			case HASH_REQUEST -> packet.hashRequest(hash());
 			case ECHO -> packet.echo(this.input.octet(), this.input.flag());
 			case TUNNELED -> {
@@ -104,7 +105,7 @@ final class FuzzedMessages {
 
 	/** Adds a record, often of a member that is not in the table yet. */
 	void record(PacketEncoder packet) {
-		packet.record(member(), state(), this.input.version(), instance(), this.input.ageMillis(), subject());
+		packet.record(member(), state(), this.input.version(), this.input.ageMillis(), subject());
 	}
 
 	private Member member() {
@@ -118,7 +119,8 @@ final class FuzzedMessages {
 		Address address = this.input.flag() ? Address.ofIpv4(0x0A000100 + number, 7946)
 				: Address.ofIpv4(0x0A000001, 7946);
 		Zone zone = new Zone("abcdefgh".substring(number % 8, number % 8 + 1));
-		return new MemberRecord(id, instance(), "name" + number, address, zone, metadata, this.input.version(), 1, 1);
+		return new MemberRecord(id, instance(), "name" + number, address, zone, metadata, this.input.version(), 1, 1,
+				this.input.ageMillis(), List.of(instance()));
 	}
 
 	private void digest(PacketEncoder packet) {

@@ -60,7 +60,7 @@ class HearsayTests {
 		});
 		teller.tell(node, (packet) -> {
 			packet.markHearsay();
-			packet.record(subject.member(), MemberState.FAILED, 1, subject.instance, 0, 9);
+			packet.record(subject.member(), MemberState.FAILED, 1, 0, 9);
 		});
 		assertThat(node.stateOf(subject.id)).isEqualTo(MemberState.ALIVE);
 		assertThat(subject.hear())
@@ -191,7 +191,7 @@ class HearsayTests {
 		peer.introduce(node);
 		dead.introduce(node);
 		peer.testifies = true;
-		peer.claim(node, dead, MemberState.FAILED, 1, 9);
+		peer.claimFailed(node, dead);
 		this.harness.run(59 * EngineHarness.SECOND);
 		assertThat(node.stateOf(dead.id)).isEqualTo(MemberState.FAILED);
 		this.harness.run(2 * EngineHarness.SECOND);
@@ -209,11 +209,11 @@ class HearsayTests {
 			TestPeer teller = world.peer("teller");
 			TestPeer subject = world.peer("subject");
 			List<Claim> claims = new ArrayList<>();
-			claims.add(new Claim(subject.member(), MemberState.ALIVE, 1, subject.instance));
+			claims.add(new Claim(subject.member(), MemberState.ALIVE, 1));
 			for (int i = 0; i < 8; i++) {
-				Member member = new MemberRecord(subject.id, random.nextInt(2), "subject", subject.address, Zone.NONE,
+				Member member = new MemberRecord(subject.id, subject.instance, "subject", subject.address, Zone.NONE,
 						subject.metadata, 1 + random.nextInt(3), 1, 1);
-				claims.add(new Claim(member, states.get(random.nextInt(3)), 1 + random.nextInt(3), random.nextInt(2)));
+				claims.add(new Claim(member, states.get(random.nextInt(3)), 1 + random.nextInt(3)));
 			}
 			Outcome first = null;
 			for (int order = 0; order < 5; order++) {
@@ -221,8 +221,7 @@ class HearsayTests {
 				node.join();
 				teller.introduce(node);
 				for (Claim claim : claims) {
-					teller.tell(node, (packet) -> packet.record(claim.member, claim.state, claim.incarnation,
-							claim.instance, 0, 9));
+					teller.tell(node, (packet) -> packet.record(claim.member, claim.state, claim.incarnation, 0, 9));
 				}
 				Outcome outcome = new Outcome(node.memberOf(subject.id), node.stateOf(subject.id),
 						node.incarnationOf(subject.id));
@@ -245,10 +244,10 @@ class HearsayTests {
 	}
 
 	private static void bury(TestPeer teller, Node node, TestPeer dead, int ageMillis) {
-		teller.tell(node, (packet) -> packet.record(dead.member(), MemberState.FAILED, 1, dead.instance, ageMillis, 9));
+		teller.tell(node, (packet) -> packet.record(dead.member(), MemberState.FAILED, 1, ageMillis, 9));
 	}
 
-	private record Claim(Member member, MemberState state, int incarnation, int instance) {
+	private record Claim(Member member, MemberState state, int incarnation) {
 	}
 
 	private record Outcome(Member member, MemberState state, long incarnation) {

@@ -150,8 +150,7 @@ class JoinTests {
 		busy.tellByStream(joiner, (packet) -> {
 			packet.markHearsay();
 			packet.busy(sequence);
-			packet.record(nodes.get(1).engine.self(), MemberState.ALIVE, 1, nodes.get(1).engine.self().instance(), 0,
-					0);
+			packet.record(nodes.get(1).engine.self(), MemberState.ALIVE, 1, 0, 0);
 		});
 		assertThat(this.harness.runUntil(() -> joiner.engine.phase() == NodePhase.JOINED, EngineHarness.SECOND))
 			.isTrue();
@@ -195,7 +194,7 @@ class JoinTests {
 			packet.markHearsay();
 			packet.busy(sequence);
 			for (Node node : nodes) {
-				packet.record(node.engine.self(), MemberState.ALIVE, 1, node.engine.self().instance(), 0, 0);
+				packet.record(node.engine.self(), MemberState.ALIVE, 1, 0, 0);
 			}
 		});
 		long deadlineNanos = this.harness.now + EngineHarness.SECOND;

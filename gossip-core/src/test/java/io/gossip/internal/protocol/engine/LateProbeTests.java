@@ -92,7 +92,7 @@ class LateProbeTests {
 		node.join();
 		target.introduce(node);
 		accuser.introduce(node);
-		harness.run(EngineHarness.MILLI);
+		harness.run(3 * EngineHarness.SECOND);
 		accuser.accuse(node, target);
 		harness.now = node.engine.nextDeadline() + stall;
 		node.engine.onTimer(harness.now);

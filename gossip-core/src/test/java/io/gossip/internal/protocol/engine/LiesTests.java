@@ -86,6 +86,7 @@ class LiesTests {
 	void aFailureReportIsBelievedOnlyAfterTheMemberHadTimeToRefute() {
 		SuspicionTimes times = new SuspicionTimes(GossipConfig.defaults());
 		this.victim.answersPings = false;
+		this.harness.run(2 * EngineHarness.SECOND);
 		this.peers.get(2).accuse(this.node, this.victim);
 		this.harness.run(times.witnessNanos() - EngineHarness.MILLI);
 		this.liar.claim(this.node, this.victim, MemberState.FAILED, 1, 99);
@@ -132,7 +133,7 @@ class LiesTests {
 		Member self = this.node.engine.self();
 		Member forged = new MemberRecord(self.id(), self.instance(), self.name(), self.address(), self.zone(),
 				self.metadata(), Integer.MAX_VALUE - 1100, 1, 1);
-		this.liar.tell(this.node, (packet) -> packet.record(forged, MemberState.ALIVE, 1, self.instance(), 0, 0));
+		this.liar.tell(this.node, (packet) -> packet.record(forged, MemberState.ALIVE, 1, 0, 0));
 		assertThat(this.node.drops(DropReason.IMPLAUSIBLE)).isOne();
 	}
 
@@ -154,9 +155,8 @@ class LiesTests {
 	void anotherAddressOfARunningMemberIsBelievedOnlyFromTheMemberItselfOverAStream() {
 		Member forged = new MemberRecord(this.victim.id, this.victim.instance, this.victim.name,
 				this.harness.nextAddress(), Zone.NONE, new TreeMap<>(), 2, 1, 1);
-		this.liar.tell(this.node, (packet) -> packet.record(forged, MemberState.ALIVE, 1, this.victim.instance, 0, 0));
-		this.victim.tell(this.node,
-				(packet) -> packet.record(forged, MemberState.ALIVE, 1, this.victim.instance, 0, 0));
+		this.liar.tell(this.node, (packet) -> packet.record(forged, MemberState.ALIVE, 1, 0, 0));
+		this.victim.tell(this.node, (packet) -> packet.record(forged, MemberState.ALIVE, 1, 0, 0));
 		assertThat(this.node.drops(DropReason.IMPLAUSIBLE)).isEqualTo(2);
 		assertThat(this.node.memberOf(this.victim.id)).usingComparator(Contents.IDENTICAL)
 			.isEqualTo(this.victim.member());
@@ -177,7 +177,7 @@ class LiesTests {
 				PacketHeader.clusterIdOf(EngineHarness.CLUSTER));
 		for (Node node : others) {
 			encoder.start(65000, node.id().value(), self.id().value(), self.instance(), owner.engine.incarnation());
-			encoder.record(forged, MemberState.ALIVE, owner.engine.incarnation(), self.instance(), 0, 0);
+			encoder.record(forged, MemberState.ALIVE, owner.engine.incarnation(), 0, 0);
 			node.receive(new EngineHarness.Packet(forged.address(), node.address, true, TrafficClass.BULK,
 					Arrays.copyOf(encoder.buffer(), encoder.length()), harness.now));
 		}

@@ -270,11 +270,11 @@ class LimitsTests {
 						packet.recordRequest(peer.id.value());
 					}
 					else {
-						packet.record(peer.member(), MemberState.ALIVE, 1, peer.instance, 0, 0);
+						packet.record(peer.member(), MemberState.ALIVE, 1, 0, 0);
 					}
 				}
 				for (TestPeer peer : next.subList(0, 4)) {
-					packet.record(peer.member(), MemberState.LEFT, 1, peer.instance, 0, 0);
+					packet.record(peer.member(), MemberState.LEFT, 1, 0, 0);
 				}
 			});
 		}
@@ -283,7 +283,7 @@ class LimitsTests {
 	}
 
 	private static void bury(TestPeer teller, Node node, TestPeer gone) {
-		teller.tell(node, (packet) -> packet.record(gone.member(), MemberState.LEFT, 1, gone.instance, 0, 0));
+		teller.tell(node, (packet) -> packet.record(gone.member(), MemberState.LEFT, 1, 0, 0));
 	}
 
 	/**
@@ -387,7 +387,7 @@ class LimitsTests {
 		List<TestPeer> dead = new ArrayList<>();
 		for (int i = 0; i < 130; i++) {
 			TestPeer peer = this.harness.peer("dead" + i);
-			teller.tell(node, (packet) -> packet.record(peer.member(), MemberState.FAILED, 1, peer.instance, 0, 9));
+			teller.tell(node, (packet) -> packet.record(peer.member(), MemberState.FAILED, 1, 0, 9));
 			dead.add(peer);
 		}
 		assertThat(node.engine.count(MemberState.FAILED)).isEqualTo(130);

@@ -130,7 +130,7 @@ class NameConflictTests {
 		busy.tellByStream(rival, (packet) -> {
 			packet.markHearsay();
 			packet.busy(sequence);
-			packet.record(holder.engine.self(), MemberState.ALIVE, 1, holder.engine.self().instance(), 0, 0);
+			packet.record(holder.engine.self(), MemberState.ALIVE, 1, 0, 0);
 		});
 		assertThat(this.harness.runUntil(() -> rival.engine.phase() == NodePhase.CONFLICT, EngineHarness.SECOND))
 			.isTrue();

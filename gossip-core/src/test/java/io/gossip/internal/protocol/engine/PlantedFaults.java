@@ -11,7 +11,6 @@ import io.gossip.internal.protocol.claim.Retention;
 import io.gossip.internal.protocol.claim.SelfRecord;
 import io.gossip.internal.protocol.claim.StateClaims;
 import io.gossip.internal.protocol.membership.MemberFacts;
-import io.gossip.internal.protocol.peer.RingNeighbours;
 import io.gossip.internal.protocol.send.MemberMessages;
 import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.suspicion.FlapDamping;
@@ -31,18 +30,18 @@ public final class PlantedFaults {
 
 			@Override
 			StateClaims stateClaims(MemberFacts facts, FlapDamping damping, MemberDeadlines deadlines,
-					SuspicionTracker tracker, Retention retention, RingNeighbours rings) {
+					SuspicionTracker tracker, Retention retention) {
 				return new StateClaims(this.node, facts, damping, deadlines, tracker, retention, this.states,
-						this.updates, rings, this.detector) {
+						this.updates, this.detector) {
 
 					@Override
-					protected int merge(long nowNanos, int slot, MemberState claimed, int incarnation, int instance,
-							long accuser, long bornNanos, boolean isNews) {
+					protected int merge(long nowNanos, int slot, MemberState claimed, int incarnation, long accuser,
+							long bornNanos, boolean isNews) {
 						if (claimed == MemberState.ALIVE && facts.table().state(slot) == MemberState.FAILED) {
-							apply(nowNanos, slot, claimed, incarnation, instance, accuser);
+							apply(nowNanos, slot, claimed, incarnation, accuser);
 							return 1;
 						}
-						return super.merge(nowNanos, slot, claimed, incarnation, instance, accuser, bornNanos, isNews);
+						return super.merge(nowNanos, slot, claimed, incarnation, accuser, bornNanos, isNews);
 					}
 
 				};

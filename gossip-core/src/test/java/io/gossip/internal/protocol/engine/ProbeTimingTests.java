@@ -112,25 +112,11 @@ class ProbeTimingTests {
 		this.harness.run(2 * EngineHarness.SECOND - 5 * EngineHarness.MILLI);
 		TestPeer restarted = this.harness.peer(target.name);
 		restarted.incarnation = 2;
-		restarted.contentVersion = 2;
+		restarted.predecessors = List.of(target.instance);
 		restarted.introduce(node);
 		this.harness.run(20 * EngineHarness.SECOND);
 		assertThat(node.engine.view().find(target.id).orElseThrow().member().address()).isEqualTo(restarted.address);
 		assertThat(node.events).noneMatch((event) -> event instanceof MemberEvent.Suspected);
-	}
-
-	@Test
-	void aMemberThatRefutesMayBeSilentForLongerUntilItsReturnsAreForgotten() {
-		Node node = this.harness.node("node", ProbeTimingTests::withoutHelpers);
-		List<TestPeer> peers = peers(node, 5);
-		TestPeer target = peers.get(0);
-		for (int expected : new int[] { 2, 8, 32, 32 }) {
-			assertThat(silenceSeconds(node, target)).isEqualTo(expected);
-			peers.get(1).claim(node, target, MemberState.SUSPECT, target.incarnation, peers.get(1).id.value());
-			refute(node, target);
-		}
-		this.harness.run(1200 * EngineHarness.SECOND);
-		assertThat(silenceSeconds(node, target)).isEqualTo(2);
 	}
 
 	/** The accuser may be the one that loses packets. */
@@ -162,7 +148,7 @@ class ProbeTimingTests {
 		this.harness.run(20L * intervalMillis * EngineHarness.MILLI);
 		Node crashed = nodes.get(4);
 		this.harness.crash(crashed);
-		String accusation = "liveness " + crashed.id().value() + " SUSPECT ";
+		String accusation = "accusation " + crashed.id().value();
 		assertThat(
 				this.harness.runUntil(() -> this.harness.sent.stream().anyMatch((packet) -> packet.tells(accusation)),
 						40L * intervalMillis * EngineHarness.MILLI))

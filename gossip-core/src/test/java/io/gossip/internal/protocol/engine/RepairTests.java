@@ -76,7 +76,7 @@ class RepairTests {
 			for (Node node : (i == 199) ? List.of(two) : List.of(one, two)) {
 				source.tell(node, (packet) -> {
 					packet.markHearsay();
-					packet.record(member, MemberState.ALIVE, 1, 1, 0, 0);
+					packet.record(member, MemberState.ALIVE, 1, 0, 0);
 				});
 			}
 		}
@@ -105,7 +105,7 @@ class RepairTests {
 				boolean differs = i == 1234 && node == two;
 				source.tell(node, (packet) -> {
 					packet.markHearsay();
-					packet.record(differs ? member(1234, 2) : member, MemberState.ALIVE, 1, 1, 0, 0);
+					packet.record(differs ? member(1234, 2) : member, MemberState.ALIVE, 1, 0, 0);
 				});
 			}
 		}
@@ -200,10 +200,8 @@ class RepairTests {
 	 * budget. No comparison spends the whole budget on finding the differences.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "false, false, 0, 1400", "false, true, 0, 1400", "true, false, 0, 1400", "true, true, 0, 1400",
-			"false, true, 5000, 1400", "true, true, 5000, 1400", "false, false, 18000, 8192" })
-	void aThousandRecordsThatDifferAreRepairedWithinAMinuteAndAHalf(boolean areUnknown, boolean doBothBegin, int same,
-			int datagramBytes) {
+	@CsvSource({ "false, 0, 1400", "true, 0, 1400", "true, 5000, 1400", "false, 18000, 8192" })
+	void aThousandRecordsThatDifferAreRepairedWithinAMinuteAndAHalf(boolean doBothBegin, int same, int datagramBytes) {
 		UnaryOperator<GossipConfig.Builder> settings = (config) -> noRumors(config)
 			.set(AdvancedSettings.MAX_DATAGRAM_SIZE, datagramBytes)
 			.set(AdvancedSettings.ANTI_ENTROPY_INTERVAL, Duration.ZERO);
@@ -217,11 +215,11 @@ class RepairTests {
 		this.harness.delivers = (packet) -> false;
 		for (int i = 0; i < 1000 + same; i++) {
 			boolean differs = i < 1000;
-			for (Node node : (areUnknown && differs) ? List.of(two) : List.of(one, two)) {
+			for (Node node : List.of(one, two)) {
 				Member member = member(i, (node == two && differs) ? 2 : 1);
 				source.tell(node, (packet) -> {
 					packet.markHearsay();
-					packet.record(member, MemberState.ALIVE, 1, 1, 0, 0);
+					packet.record(member, MemberState.ALIVE, 1, 0, 0);
 				});
 			}
 		}
@@ -260,7 +258,7 @@ class RepairTests {
 				Member member = member(i, 1);
 				peer.tell(node, (packet) -> {
 					packet.markHearsay();
-					packet.record(member, isIn ? MemberState.ALIVE : MemberState.LEFT, 1, 1, 0, 0);
+					packet.record(member, isIn ? MemberState.ALIVE : MemberState.LEFT, 1, 0, 0);
 				});
 				if (!isIn) {
 					gone.add(id(i));

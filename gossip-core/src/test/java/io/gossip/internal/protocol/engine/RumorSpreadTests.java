@@ -130,8 +130,9 @@ class RumorSpreadTests {
 			accuser.accuse(node, peers.get(0));
 			this.harness.run(10 * EngineHarness.MILLI);
 			assertThat(node.sent().stream().skip(before))
-				.filteredOn(
-						(packet) -> packet.lines().stream().anyMatch((line) -> line.endsWith(" " + accuser.id.value())))
+				.filteredOn((packet) -> packet.lines()
+					.stream()
+					.anyMatch((line) -> line.startsWith("accusation") && line.contains(" " + accuser.id.value() + " ")))
 				.hasSizeBetween(2, 3);
 		}
 	}

@@ -44,8 +44,7 @@ class SentinelTests {
 		Node node = this.harness.node("node", RepairTests::noProbes);
 		node.join();
 		for (int start = 1; start <= 2; start++) {
-			sentinel.instance = start;
-			sentinel.incarnation = start;
+			sentinel.restart();
 			sentinel.introduce(node);
 			this.harness.run(5 * EngineHarness.SECOND);
 			assertThat(sentinel.hear("ping")).as("before the answer, start %d", start).isNotEmpty();

@@ -85,9 +85,10 @@ class SharedSnapshotTests {
 			.isTrue();
 		assertThat(joiner.engine.view().all()).hasSize(NODES + 1);
 		assertThat(joiner.sent()).as("the join does not start again")
-			.filteredOn((packet) -> packet.tells("join"))
-			.filteredOn((packet) -> packet.to().equals(nodes.get(0).address))
-			.hasSizeLessThanOrEqualTo(3);
+			.filteredOn((packet) -> packet.lines()
+				.stream()
+				.anyMatch((line) -> line.startsWith("join ") && line.contains(" false ")))
+			.hasSize(1);
 	}
 
 	@Test
@@ -122,14 +123,12 @@ class SharedSnapshotTests {
 		seed.tellByStream(joiner, (packet) -> {
 			packet.markHearsay();
 			packet.snapshot(sequence, new SnapshotShare(0, 4));
-			members.subList(0, 40)
-				.forEach((member) -> packet.record(member.member(), MemberState.ALIVE, 1, member.instance, 60_000, 0));
+			members.subList(0, 40).forEach((member) -> packet.record(member.member(), MemberState.ALIVE, 1, 60_000, 0));
 		});
 		this.harness.run(5 * EngineHarness.MILLI);
 		int before = joiner.sent().size();
 		for (TestPeer member : members.subList(40, 140)) {
-			member.tell(joiner,
-					(packet) -> packet.record(member.member(), MemberState.ALIVE, 1, member.instance, 60_000, 0));
+			member.tell(joiner, (packet) -> packet.record(member.member(), MemberState.ALIVE, 1, 60_000, 0));
 			this.harness.run(10 * EngineHarness.MILLI);
 		}
 		assertThat(joiner.engine.phase()).isEqualTo(NodePhase.JOINING);
@@ -259,7 +258,7 @@ class SharedSnapshotTests {
 			packet.markHearsay();
 			packet.snapshot(sequence, new SnapshotShare(share, 4));
 			packet.markLast();
-			packet.record(told.member(), MemberState.ALIVE, 1, told.instance, 0, 0);
+			packet.record(told.member(), MemberState.ALIVE, 1, 0, 0);
 		});
 	}
 

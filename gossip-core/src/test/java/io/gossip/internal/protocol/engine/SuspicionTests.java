@@ -10,9 +10,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.gossip.ClusterEvent;
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.ProbeOutcome;
+import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.membership.SuspicionTimeout;
 import io.gossip.internal.protocol.suspicion.SuspicionTimes;
 import org.junit.jupiter.api.Test;
@@ -30,19 +32,20 @@ class SuspicionTests {
 
 	private final List<TestPeer> peers = new ArrayList<>();
 
-	private final Node node = this.harness.node("node", SuspicionTests::withRareProbes);
+	private final Node node = this.harness.node("node", SuspicionTests::withLongTimeouts);
 
-	private final SuspicionTimes times = new SuspicionTimes(withRareProbes(GossipConfig.builder()).build());
+	private final SuspicionTimes times = new SuspicionTimes(withLongTimeouts(GossipConfig.builder()).build());
 
 	private TestPeer subject = this.harness.peer("subject");
 
-	/**
-	 * Makes a node probe so rarely that all accusations come from peers. The tolerated
-	 * pause is two seconds longer than the silence after which a prober accuses a member.
-	 */
+	/** Makes a node probe so rarely that all accusations come from peers. */
 	static GossipConfig.Builder withRareProbes(GossipConfig.Builder config) {
-		return config.set(Settings.PROBE_INTERVAL, Duration.ofMinutes(2))
-			.set(Settings.TOLERATED_PAUSE, Duration.ofSeconds(242));
+		return config.set(Settings.PROBE_INTERVAL, Duration.ofMinutes(2));
+	}
+
+	/** Makes the minimum timeout longer than the questions to witnesses take. */
+	private static GossipConfig.Builder withLongTimeouts(GossipConfig.Builder config) {
+		return withRareProbes(config).set(AdvancedSettings.GOSSIP_INTERVAL, Duration.ofMillis(2200));
 	}
 
 	@ParameterizedTest
@@ -73,7 +76,7 @@ class SuspicionTests {
 		Set<Long> delays = new HashSet<>();
 		for (int seed = 0; seed < 20; seed++) {
 			EngineHarness world = new EngineHarness(seed);
-			Node other = world.node("node", SuspicionTests::withRareProbes);
+			Node other = world.node("node", SuspicionTests::withLongTimeouts);
 			other.join();
 			List<TestPeer> accusers = new ArrayList<>();
 			for (int i = 0; i < PEERS + 1; i++) {
@@ -83,7 +86,7 @@ class SuspicionTests {
 			}
 			TestPeer suspect = accusers.remove(0);
 			suspect.answersPings = false;
-			world.run(5 * EngineHarness.MILLI);
+			world.run(3 * EngineHarness.SECOND);
 			long due = world.now + this.times.minNanos(PEERS + 2);
 			accusers.forEach((accuser) -> accuser.accuse(other, suspect));
 			assertThat(world.runUntil(() -> other.stateOf(suspect.id) == MemberState.FAILED, 60 * EngineHarness.SECOND))
@@ -113,14 +116,18 @@ class SuspicionTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 0, 1, 2, 3, 5, 60 })
-	void theSilenceBeforeTheAccusationCountsTowardsTheToleratedPause(int pauseSeconds) {
-		Duration pause = Duration.ofSeconds(pauseSeconds);
-		SuspicionTimes times = new SuspicionTimes(GossipConfig.builder().set(Settings.TOLERATED_PAUSE, pause).build());
-		long accuserWaits = 2 * GossipConfig.defaults().get(Settings.PROBE_INTERVAL).toNanos();
-		long refutationNanos = times.spreadNanos(100) + times.witnessNanos();
-		assertThat(accuserWaits + times.minNanos(100))
-			.isEqualTo(Math.max(pause.toNanos(), accuserWaits) + refutationNanos);
+	@ValueSource(ints = { 0, 500, 2000, 60_000 })
+	void theSilenceBeforeTheAccusationCountsTowardsTheToleratedPause(int silentMillis) {
+		start();
+		long start = this.harness.now;
+		for (long accuser : List.of(this.node.id().value(), this.peers.get(0).id.value(), this.peers.get(1).id.value(),
+				this.peers.get(2).id.value())) {
+			this.peers.get(0)
+				.tell(this.node, (packet) -> packet.accusation(this.subject.id.value(), 1, this.subject.instance, 0,
+						accuser, silentMillis, false));
+		}
+		long leftMillis = Math.max(MemberRecord.USUAL_PAUSE_MILLIS - silentMillis, 0);
+		assertThat(timeOfDeath() - start).isEqualTo(leftMillis * EngineHarness.MILLI + timeoutNanos(3));
 	}
 
 	@Test
@@ -174,7 +181,8 @@ class SuspicionTests {
 		this.harness.run(timeoutNanos(3) - this.times.witnessNanos());
 		long answered = this.harness.now;
 		witnessesAsked().get(0).tell(this.node, (packet) -> packet.witness(this.subject.id.value(), 100));
-		assertThat(timeOfDeath() - answered).isEqualTo(timeoutNanos(3));
+		assertThat(timeOfDeath() - answered).as("the rest of the tolerated pause, and the timeout")
+			.isEqualTo(1900 * EngineHarness.MILLI + timeoutNanos(3));
 	}
 
 	@Test
@@ -196,7 +204,7 @@ class SuspicionTests {
 		this.peers.get(1).accuse(this.node, this.subject);
 		long expected = timeoutNanos(1);
 		this.harness.run(expected - this.times.witnessNanos());
-		int ago = (int) ((this.harness.now - start) / EngineHarness.MILLI) + 500;
+		int ago = (int) ((this.harness.now - start) / EngineHarness.MILLI) + 2500;
 		for (TestPeer peer : this.peers) {
 			peer.tell(this.node, (packet) -> packet.witness(this.subject.id.value(), ago));
 		}
@@ -264,7 +272,9 @@ class SuspicionTests {
 	 * timeout.
 	 */
 	private void accuseByThisNode(TestPeer suspect) {
-		this.peers.get(0).claim(this.node, suspect, MemberState.SUSPECT, 1, this.node.id().value());
+		this.peers.get(0)
+			.tell(this.node, (packet) -> packet.accusation(suspect.id.value(), 1, suspect.instance, 0,
+					this.node.id().value(), MemberRecord.USUAL_PAUSE_MILLIS, false));
 	}
 
 	private long timeoutNanos(int confirmations) {
@@ -304,7 +314,7 @@ class SuspicionTests {
 		EngineHarness world = new EngineHarness(34);
 		List<Node> nodes = world.cluster(6, (config) -> config);
 		world.run(3 * EngineHarness.SECOND);
-		String accusation = "liveness " + nodes.get(5).id().value() + " SUSPECT 1 ";
+		String accusation = "accusation " + nodes.get(5).id().value() + " 1 ";
 		world.crash(nodes.get(5));
 		assertThat(world.runUntil(() -> world.sent.stream().anyMatch((packet) -> packet.tells(accusation)),
 				30 * EngineHarness.SECOND))
@@ -361,9 +371,8 @@ class SuspicionTests {
 			this.peers.add(peer);
 			peer.introduce(this.node);
 		}
-		// A packet from the same millisecond as an accusation would count as received
-		// after it.
-		this.harness.run(5 * EngineHarness.MILLI);
+		// The subject is silent for longer than its tolerated pause.
+		this.harness.run(3 * EngineHarness.SECOND);
 	}
 
 	private ClusterEvent lastEvent() {

@@ -53,6 +53,8 @@ final class TestPeer {
 
 	int contentVersion = 1;
 
+	List<Integer> predecessors = List.of();
+
 	Zone zone = Zone.NONE;
 
 	SortedMap<String, String> metadata = new TreeMap<>();
@@ -67,7 +69,14 @@ final class TestPeer {
 
 	Member member() {
 		return new MemberRecord(this.id, this.instance, this.name, this.address, this.zone, this.metadata,
-				this.contentVersion, 1, 1);
+				this.contentVersion, 1, 1, MemberRecord.USUAL_PAUSE_MILLIS, this.predecessors);
+	}
+
+	/** Becomes a new instance that has taken over from the present one. */
+	void restart() {
+		this.predecessors = List.of(this.instance++);
+		this.incarnation++;
+		this.contentVersion++;
 	}
 
 	/** Returns the bytes of a packet to a node. */
@@ -122,7 +131,7 @@ final class TestPeer {
 
 	/** Writes the record of a peer that started some time ago. */
 	void record(PacketEncoder packet, int ageMillis) {
-		packet.record(member(), MemberState.ALIVE, this.incarnation, this.instance, ageMillis, ageMillis);
+		packet.record(member(), MemberState.ALIVE, this.incarnation, ageMillis, ageMillis);
 	}
 
 	/** Sends a claim of this peer about another peer to a node. */
@@ -130,17 +139,20 @@ final class TestPeer {
 		tell(node, (packet) -> packet.liveness(subject.id.value(), state, ofIncarnation, subject.instance, 0, accuser));
 	}
 
+	/** Accuses another peer of having been silent for its tolerated pause. */
 	void accuse(Node node, TestPeer subject) {
-		claim(node, subject, MemberState.SUSPECT, subject.incarnation, this.id.value());
+		tell(node, (packet) -> packet.accusation(subject.id.value(), subject.incarnation, subject.instance, 0,
+				this.id.value(), MemberRecord.USUAL_PAUSE_MILLIS, false));
 	}
 
 	/**
-	 * Reports another peer as failed, a little later than it could have refuted. Until
-	 * then, that peer is silent.
+	 * Reports another peer as failed, a little later than it could have refuted. The peer
+	 * is silent for its tolerated pause before that.
 	 */
 	void claimFailed(Node node, TestPeer subject) {
 		boolean answered = subject.answersPings;
 		subject.answersPings = false;
+		this.harness.run(MemberRecord.USUAL_PAUSE_MILLIS * EngineHarness.MILLI);
 		accuse(node, subject);
 		this.harness.run(EngineHarness.SECOND / 4);
 		claim(node, subject, MemberState.FAILED, subject.incarnation, 9);

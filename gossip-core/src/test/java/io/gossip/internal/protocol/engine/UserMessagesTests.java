@@ -91,9 +91,7 @@ class UserMessagesTests {
 		TestPeer other = this.harness.peer("other");
 		other.introduce(node);
 		for (int start = 1; start <= 3; start++) {
-			origin.instance++;
-			origin.incarnation++;
-			origin.contentVersion++;
+			origin.restart();
 			String topic = "t" + start;
 			for (int copy = 0; copy < 3; copy++) {
 				if (copy == 1) {

@@ -9,12 +9,14 @@ import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.config.InvalidSettingException;
-import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.testing.Contents;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.InstanceOfAssertFactories.STRING;
 
 class VersionsTests {
 
@@ -152,61 +154,34 @@ class VersionsTests {
 		assertThat(nodes.get(1).events.get(nodes.get(1).events.size() - 1)).isInstanceOf(MemberEvent.Joined.class);
 	}
 
-	@Test
-	void theFailureOfAnOldInstanceIsNotSpreadWithTheNewInstance() {
-		Node node = this.harness.node("node");
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void anotherInstanceReplacesAMemberOnlyOnceItNamesItAsItsPredecessor(boolean hasFailed) {
+		Node node = this.harness.node("node", RepairTests::noProbes);
 		TestPeer peer = this.harness.peer("peer");
+		TestPeer old = this.harness.peer("back");
+		node.join();
+		peer.introduce(node);
+		old.introduce(node);
+		if (hasFailed) {
+			peer.claimFailed(node, old);
+		}
+		node.events.clear();
 		TestPeer back = this.harness.peer("back");
-		node.join();
-		peer.introduce(node);
-		back.introduce(node);
-		peer.claimFailed(node, back);
-		this.harness.run(3 * EngineHarness.SECOND);
-		peer.inbox.clear();
-		back.instance += 1;
-		back.introduce(node);
-		this.harness.run(3 * EngineHarness.SECOND);
-		assertThat(node.memberOf(back.id).instance()).isEqualTo(back.instance);
-		assertThat(back.inbox).as("the member is told, so that it can refute")
-			.anyMatch((packet) -> packet.tells("correction"));
-		assertThat(peer.inbox).noneMatch((packet) -> packet.tells("record " + back.id.value()));
-	}
-
-	@Test
-	void oldContentThatIsHeldUnderTheCurrentInstanceIsReplaced() {
-		Node node = this.harness.node("node");
-		TestPeer peer = this.harness.peer("peer");
-		node.join();
-		peer.introduce(node);
-		Member self = node.engine.self();
-		Member stale = new MemberRecord(self.id(), self.instance() + 1, "old", self.address(), self.zone(),
-				new TreeMap<>(Map.of("k", "old")), 5, 1, 1);
-		peer.tell(node, (packet) -> packet.record(stale, MemberState.ALIVE, 1, self.instance(), 0, 0));
-		assertThat(node.engine.self().contentVersion()).isEqualTo(6);
-		assertThat(node.incarnationOf(node.id())).isEqualTo(1);
-		peer.tell(node, (packet) -> packet.correction(MemberState.ALIVE, 1, self.instance(), 9));
-		assertThat(node.engine.self().contentVersion()).isGreaterThan(9);
-		assertThat(node.engine.self().metadata()).isEmpty();
-	}
-
-	@Test
-	void oldContentWithTheSameVersionIsReplacedWithinAMinute() {
-		List<Node> nodes = this.harness.cluster(3, (config) -> config);
-		this.harness.run(3 * EngineHarness.SECOND);
-		Node owner = nodes.get(2);
-		Member self = owner.engine.self();
-		Member stale = new MemberRecord(self.id(), -1, "old", self.address(), self.zone(),
-				new TreeMap<>(Map.of("k", "old")), self.contentVersion(), 1, 1);
-		this.harness.peer("teller")
-			.tell(nodes.get(0), (packet) -> packet.record(stale, MemberState.ALIVE,
-					(int) nodes.get(0).incarnationOf(self.id()), self.instance(), 0, 0));
-		assertThat(nodes.get(0).memberOf(self.id())).usingComparator(Contents.IDENTICAL).isEqualTo(stale);
-		assertThat(this.harness.runUntil(
-				() -> nodes.stream().allMatch((node) -> node.memberOf(self.id()).instance() == self.instance()),
-				60 * EngineHarness.SECOND))
-			.isTrue();
-		assertThat(owner.engine.self().contentVersion()).isEqualTo(self.contentVersion() + 1);
-		assertThat(nodes.get(0).memberOf(self.id())).usingComparator(Contents.IDENTICAL).isEqualTo(owner.engine.self());
+		back.incarnation = 9;
+		back.contentVersion = 9;
+		peer.tell(node, back::record);
+		assertThat(node.events).isEmpty();
+		assertThat(back.hear("record")).singleElement(STRING).contains(" " + old.instance + " ");
+		back.predecessors = List.of(old.instance);
+		peer.tell(node, back::record);
+		old.incarnation = 99;
+		old.contentVersion = 99;
+		old.introduce(node);
+		peer.claim(node, old, MemberState.LEFT, 99, 0);
+		assertThat(node.events).singleElement()
+			.isInstanceOf(hasFailed ? MemberEvent.Joined.class : MemberEvent.Updated.class);
+		assertThat(node.memberOf(back.id).address()).isEqualTo(back.address);
 	}
 
 	@Test

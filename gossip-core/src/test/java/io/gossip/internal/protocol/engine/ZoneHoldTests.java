@@ -64,8 +64,7 @@ class ZoneHoldTests {
 		for (int i = 0; i < count; i++) {
 			TestPeer peer = peer("dead" + i, FAR);
 			dead.add(peer);
-			this.near.get(0)
-				.tell(this.node, (packet) -> packet.record(peer.member(), MemberState.FAILED, 5, peer.instance, 0, 9));
+			this.near.get(0).tell(this.node, (packet) -> packet.record(peer.member(), MemberState.FAILED, 5, 0, 9));
 		}
 		return dead;
 	}

@@ -46,15 +46,15 @@ class MembershipTableTests {
 		int slot = table.slotOf(id);
 		MemberState state = MemberState.of(random.nextInt(4));
 		int incarnation = random.nextInt(100);
-		int instance = random.nextInt(3);
+
 		long version = table.version();
 		if (slot == MembershipTable.NO_SLOT) {
 			if (shrinking && random.nextInt(3) > 0) {
 				return;
 			}
 			Member member = TestMembers.member(id, random.nextInt(3), 1);
-			assertThat(table.add(member, state, incarnation, instance, 5)).isEqualTo(table.slotOf(id));
-			model.put(id, new Held(member, state, incarnation, instance));
+			assertThat(table.add(member, state, incarnation, 5)).isEqualTo(table.slotOf(id));
+			model.put(id, new Held(member, state, incarnation, member.instance()));
 		}
 		else if (random.nextInt(shrinking ? 2 : 6) == 0) {
 			table.remove(slot);
@@ -63,13 +63,14 @@ class MembershipTableTests {
 			model.remove(id);
 		}
 		else if (random.nextBoolean()) {
-			table.setLiveness(slot, state, incarnation, instance, 6);
-			model.computeIfPresent(id, (key, held) -> new Held(held.member, state, incarnation, instance));
+			table.setLiveness(slot, state, incarnation, 6);
+			model.computeIfPresent(id, (key, held) -> new Held(held.member, state, incarnation, held.instance));
 		}
 		else {
 			Member member = TestMembers.member(id, random.nextInt(3), 1 + random.nextInt(100));
 			table.setMember(slot, member);
-			model.computeIfPresent(id, (key, held) -> new Held(member, held.state, held.incarnation, held.instance));
+			model.computeIfPresent(id,
+					(key, held) -> new Held(member, held.state, held.incarnation, member.instance()));
 		}
 		assertThat(table.version()).isGreaterThan(version);
 	}
@@ -88,7 +89,7 @@ class MembershipTableTests {
 				.isEqualTo(held);
 			assertThat(MemberRecord.isIdentical(table.member(slot), held.member)).isTrue();
 			assertThat(table.isIn(slot)).isEqualTo(held.state.isIn());
-			assertThat(table.isOfTwoStarts(slot)).isEqualTo(held.member.instance() != held.instance);
+
 			counts[held.state.ordinal()]++;
 			if (held.state.isIn()) {
 				long part = ViewHash.part(entry.getKey(), held.member.instance(), held.member.contentVersion());
@@ -127,11 +128,11 @@ class MembershipTableTests {
 		Collections.shuffle(ids, new Random(3));
 		MembershipTable second = fill(ids);
 		assertThat(first.viewHash()).isEqualTo(second.viewHash()).isNotZero();
-		second.setLiveness(second.slotOf(7), MemberState.SUSPECT, 9, 9, 0);
+		second.setLiveness(second.slotOf(7), MemberState.SUSPECT, 9, 0);
 		assertThat(second.viewHash()).as("a suspicion does not change the hash").isEqualTo(first.viewHash());
-		second.setLiveness(second.slotOf(7), MemberState.FAILED, 9, 9, 0);
+		second.setLiveness(second.slotOf(7), MemberState.FAILED, 9, 0);
 		assertThat(second.viewHash()).isNotEqualTo(first.viewHash());
-		second.setLiveness(second.slotOf(7), MemberState.ALIVE, 10, 9, 0);
+		second.setLiveness(second.slotOf(7), MemberState.ALIVE, 10, 0);
 		assertThat(second.viewHash()).isEqualTo(first.viewHash());
 		second.setMember(second.slotOf(7), TestMembers.member(7, 1, 2));
 		assertThat(second.viewHash()).isNotEqualTo(first.viewHash());
@@ -142,14 +143,14 @@ class MembershipTableTests {
 		MembershipTable table = new MembershipTable(8, RecordListener.NONE);
 		int members = 70 * MembershipTable.CHUNK_SLOTS;
 		for (long id = 1; id <= members; id++) {
-			table.add(TestMembers.member(id), MemberState.ALIVE, 1, 1, 0);
+			table.add(TestMembers.member(id), MemberState.ALIVE, 1, 0);
 		}
 		for (int chunk = 0; chunk < 70; chunk++) {
 			assertThat(table.takeDirtyChunk(chunk)).isTrue();
 			assertThat(table.takeDirtyChunk(chunk)).isFalse();
 		}
 		for (int changed : new int[] { 0, 1, 63, 64, 69 }) {
-			table.setLiveness(changed * MembershipTable.CHUNK_SLOTS + 5, MemberState.SUSPECT, 1, 1, 0);
+			table.setLiveness(changed * MembershipTable.CHUNK_SLOTS + 5, MemberState.SUSPECT, 1, 0);
 			for (int chunk = 0; chunk < 70; chunk++) {
 				assertThat(table.takeDirtyChunk(chunk)).as("chunk %d after a change of %d", chunk, changed)
 					.isEqualTo(chunk == changed);
@@ -160,8 +161,8 @@ class MembershipTableTests {
 	@Test
 	void aMemberCannotBeAddedTwiceAndAFreeSlotHasNoMember() {
 		MembershipTable table = new MembershipTable(8, RecordListener.NONE);
-		int slot = table.add(TestMembers.member(5), MemberState.ALIVE, 1, 1, 0);
-		assertThatThrownBy(() -> table.add(TestMembers.member(5), MemberState.ALIVE, 1, 1, 0))
+		int slot = table.add(TestMembers.member(5), MemberState.ALIVE, 1, 0);
+		assertThatThrownBy(() -> table.add(TestMembers.member(5), MemberState.ALIVE, 1, 0))
 			.isInstanceOf(IllegalStateException.class);
 		table.remove(slot);
 		assertThatThrownBy(() -> table.member(slot)).isInstanceOf(IllegalStateException.class);
@@ -171,7 +172,7 @@ class MembershipTableTests {
 	private static MembershipTable fill(List<Long> ids) {
 		MembershipTable table = new MembershipTable(8, RecordListener.NONE);
 		for (long id : ids) {
-			table.add(TestMembers.member(id), MemberState.ALIVE, 1, 1, 0);
+			table.add(TestMembers.member(id), MemberState.ALIVE, 1, 0);
 		}
 		return table;
 	}

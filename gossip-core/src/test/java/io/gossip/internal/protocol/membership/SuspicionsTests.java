@@ -15,47 +15,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SuspicionsTests {
 
 	@Test
-	void eachAccuserCountsAsOneRefuserEvenAfterAllConfirmations() {
-		for (int expected = 0; expected <= 8; expected++) {
-			Suspicions suspicions = new Suspicions(9);
-			suspicions.start(3, 100, 1, expected, 1000, 6000, 0);
-			for (int accuser = 2; accuser <= 9; accuser++) {
-				suspicions.confirm(3, accuser);
-			}
-			assertThat(suspicions.refusers(3)).isZero();
-			assertThat(suspicions.refuse(3, 1)).isTrue();
-			assertThat(suspicions.refuse(3, 1)).isFalse();
-			assertThat(suspicions.refuse(3, 0)).isFalse();
-			assertThat(suspicions.refuse(4, 1)).isFalse();
-			assertThat(suspicions.refuse(3, 77)).isTrue();
-			assertThat(suspicions.refusers(3)).isEqualTo(2);
-			assertThat(suspicions.wasRefused(3, 1)).isTrue();
-			assertThat(suspicions.wasRefused(3, 77)).isTrue();
-			assertThat(suspicions.wasRefused(3, 2)).isFalse();
-			assertThat(suspicions.accuser(3)).isEqualTo(1);
-		}
+	void aSuspectHasTheMinimumTimeoutAfterItsExcuseUnlessItHasCrashed() {
+		Suspicions suspicions = new Suspicions(9);
+		suspicions.start(3, 100, 1, 3, 1000, 6000, 0);
+		suspicions.hastenToMin(3);
+		assertThat(suspicions.deadlineNanos(3, 0)).isEqualTo(1100);
+		assertThat(suspicions.deadlineNanos(3, 20_000)).isEqualTo(21_000);
+		assertThat(suspicions.addEvidence(3, 50, true)).isTrue();
+		assertThat(suspicions.addEvidence(3, 50, true)).as("the same evidence again").isFalse();
+		assertThat(suspicions.deadlineNanos(3, 20_000)).isEqualTo(1100);
 	}
 
 	@Test
-	void hasteningOnlyShortensASuspicionAndASignOfLifeUndoesIt() {
+	void aSignOfLifeCancelsEarlierEvidenceForGood() {
 		Suspicions suspicions = new Suspicions(9);
 		suspicions.start(3, 100, 1, 3, 1000, 6000, 0);
-		suspicions.hasten(3, 9000);
-		assertThat(suspicions.deadlineNanos(3)).isEqualTo(6100);
-		suspicions.start(3, 100, 1, 3, 1000, 6000, 0);
-		suspicions.refuse(3, 1);
-		suspicions.hasten(3, 400);
-		suspicions.hasten(3, 900);
-		assertThat(suspicions.deadlineNanos(3)).isEqualTo(400);
-		suspicions.extendAll(50);
-		assertThat(suspicions.deadlineNanos(3)).isEqualTo(450);
-		suspicions.start(5, 100, 1, 3, 1000, 6000, 0);
-		suspicions.start(6, 100, 1, 3, 1000, 6000, 0);
-		suspicions.end(5);
-		assertThat(suspicions.deadlineNanos(3)).as("after another suspicion has ended").isEqualTo(450);
+		suspicions.addEvidence(3, 50, true);
+		suspicions.onHeard(3, 150);
 		suspicions.putOff(3, 200);
-		assertThat(suspicions.refusers(3)).isZero();
-		assertThat(suspicions.deadlineNanos(3)).isEqualTo(6200);
+		suspicions.addEvidence(3, 50, true);
+		assertThat(suspicions.hasCrashed(3)).isFalse();
+		assertThat(suspicions.silentSinceNanos(3)).isEqualTo(150);
+		assertThat(suspicions.deadlineNanos(3, 0)).isEqualTo(6200);
 	}
 
 	@Test
@@ -113,7 +94,7 @@ class SuspicionsTests {
 			assertThat(suspicions.startNanos(slot)).isEqualTo(running.start);
 			assertThat(suspicions.accuser(slot)).isEqualTo(running.accusers.get(0));
 			assertThat(suspicions.confirmations(slot)).isEqualTo(running.accusers.size() - 1);
-			assertThat(suspicions.deadlineNanos(slot)).isEqualTo(
+			assertThat(suspicions.deadlineNanos(slot, 0)).isEqualTo(
 					running.start + SuspicionTimeout.nanos(running.accusers.size() - 1, running.expected, 1000, 6000));
 		}
 		else {
@@ -135,20 +116,8 @@ class SuspicionsTests {
 		suspicions.putOff(3, 900);
 		assertThat(suspicions.asks(3)).isZero();
 		assertThat(suspicions.evidenceNanos(3)).isEqualTo(900);
-		assertThat(suspicions.deadlineNanos(3)).isEqualTo(6900);
+		assertThat(suspicions.deadlineNanos(3, 0)).isEqualTo(6900);
 		assertThat(suspicions.startNanos(3)).isEqualTo(100);
-	}
-
-	@Test
-	void theEarliestOfSeveralReasonsToEndSoonCounts() {
-		Suspicions suspicions = new Suspicions(4);
-		suspicions.start(3, 0, 7, 2, 1000, 6000, 0);
-		suspicions.hastenToMin(3);
-		assertThat(suspicions.deadlineNanos(3)).isEqualTo(1000);
-		suspicions.hasten(3, 300);
-		assertThat(suspicions.deadlineNanos(3)).isEqualTo(300);
-		suspicions.hasten(3, 700);
-		assertThat(suspicions.deadlineNanos(3)).isEqualTo(300);
 	}
 
 	@Test
@@ -161,7 +130,7 @@ class SuspicionsTests {
 		suspicions.end(1);
 		assertThat(suspicions.asks(2)).isOne();
 		assertThat(suspicions.evidenceNanos(2)).isEqualTo(20);
-		assertThat(suspicions.deadlineNanos(2)).isEqualTo(9020);
+		assertThat(suspicions.deadlineNanos(2, 0)).isEqualTo(9020);
 		assertThat(suspicions.accuser(2)).isEqualTo(8);
 	}
 

@@ -68,14 +68,14 @@ class TombstonesTests {
 	}
 
 	private int bury(int id, int heardMillis) {
-		int slot = this.table.add(TestMembers.member(id), MemberState.FAILED, 1, 1, 0);
+		int slot = this.table.add(TestMembers.member(id), MemberState.FAILED, 1, 0);
 		this.table.heard(slot, heardMillis);
 		this.deadlines.set(slot, 1_000_000 + id);
 		return slot;
 	}
 
 	private void suspect(int id) {
-		this.deadlines.set(this.table.add(TestMembers.member(id), MemberState.SUSPECT, 1, 1, 0), id);
+		this.deadlines.set(this.table.add(TestMembers.member(id), MemberState.SUSPECT, 1, 0), id);
 	}
 
 	private void forget(int slot) {

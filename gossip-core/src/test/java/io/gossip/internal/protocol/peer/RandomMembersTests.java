@@ -28,7 +28,7 @@ class RandomMembersTests {
 		for (int step = 0; step < 100; step++) {
 			int slot = random.nextInt(30);
 			boolean wasIn = this.table.isIn(slot);
-			this.table.setLiveness(slot, wasIn ? MemberState.FAILED : MemberState.ALIVE, step, 1, 0);
+			this.table.setLiveness(slot, wasIn ? MemberState.FAILED : MemberState.ALIVE, step, 0);
 			if (!wasIn) {
 				randomMembers.add(slot);
 			}
@@ -41,7 +41,7 @@ class RandomMembersTests {
 	@Test
 	void aSampleHasDistinctLiveMembers() {
 		RandomMembers randomMembers = randomMembers(3, 20);
-		this.table.setLiveness(4, MemberState.LEFT, 1, 1, 0);
+		this.table.setLiveness(4, MemberState.LEFT, 1, 0);
 		int[] slots = new int[16];
 		boolean[] seen = new boolean[20];
 		for (int round = 0; round < 500; round++) {
@@ -82,7 +82,7 @@ class RandomMembersTests {
 		RandomMembers randomMembers = new RandomMembers(this.table, (any) -> true, new SplittableRandom(7));
 		for (int i = 0; i < 60; i++) {
 			Zone zone = new Zone("zone-" + (1 + i % 3));
-			int slot = this.table.add(TestMembers.member(i + 1, zone), MemberState.ALIVE, 1, 1, 0);
+			int slot = this.table.add(TestMembers.member(i + 1, zone), MemberState.ALIVE, 1, 0);
 			// The first member is this node itself, which it does not probe.
 			if (i > 0) {
 				randomMembers.add(slot);
@@ -121,18 +121,18 @@ class RandomMembersTests {
 		assertThat(randomMembers.any()).isEqualTo(MembershipTable.NO_SLOT);
 		assertThat(randomMembers.random()).isEqualTo(MembershipTable.NO_SLOT);
 		assertThat(randomMembers.sample(new int[4], 4, 0)).isZero();
-		int slot = this.table.add(TestMembers.member(1), MemberState.ALIVE, 1, 1, 0);
+		int slot = this.table.add(TestMembers.member(1), MemberState.ALIVE, 1, 0);
 		randomMembers.add(slot);
 		assertThat(randomMembers.sample(new int[4], 4, slot)).isZero();
 		assertThat(randomMembers.sample(new int[4], 4, MembershipTable.NO_SLOT)).isOne();
-		this.table.setLiveness(slot, MemberState.FAILED, 1, 1, 0);
+		this.table.setLiveness(slot, MemberState.FAILED, 1, 0);
 		assertThat(randomMembers.any()).isEqualTo(MembershipTable.NO_SLOT);
 	}
 
 	private RandomMembers randomMembers(long seed, int members) {
 		RandomMembers randomMembers = new RandomMembers(this.table, (any) -> true, new SplittableRandom(seed));
 		for (int i = 1; i <= members; i++) {
-			randomMembers.add(this.table.add(TestMembers.member(i), MemberState.ALIVE, 1, 1, 0));
+			randomMembers.add(this.table.add(TestMembers.member(i), MemberState.ALIVE, 1, 0));
 		}
 		return randomMembers;
 	}

@@ -23,20 +23,20 @@ class RingNeighboursTests {
 		for (long seed = 0; seed < 30; seed++) {
 			Random random = new Random(seed);
 			MembershipTable table = new MembershipTable(8, RecordListener.NONE);
-			int self = table.add(TestMembers.member(1), MemberState.ALIVE, 1, 1, 0);
+			int self = table.add(TestMembers.member(1), MemberState.ALIVE, 1, 0);
 			RingNeighbours rings = new RingNeighbours(table, (any) -> true, 1, 3, 8);
 			for (int step = 0; step < 500; step++) {
 				long id = 2L + random.nextInt(25);
 				int slot = table.slotOf(id);
 				if (slot == MembershipTable.NO_SLOT) {
-					rings.onIn(table.add(TestMembers.member(id), MemberState.ALIVE, 1, 1, 0));
+					rings.onIn(table.add(TestMembers.member(id), MemberState.ALIVE, 1, 0));
 				}
 				else if (table.isIn(slot)) {
-					table.setLiveness(slot, MemberState.FAILED, step, 1, 0);
+					table.setLiveness(slot, MemberState.FAILED, step, 0);
 					rings.onOut(slot);
 				}
 				else {
-					table.setLiveness(slot, MemberState.ALIVE, step, 1, 0);
+					table.setLiveness(slot, MemberState.ALIVE, step, 0);
 					rings.onIn(slot);
 				}
 				if (random.nextBoolean()) {
@@ -63,7 +63,7 @@ class RingNeighboursTests {
 		List<RingNeighbours> rings = new ArrayList<>();
 		MembershipTable table = new MembershipTable(8, RecordListener.NONE);
 		for (int i = 0; i < members; i++) {
-			table.add(TestMembers.member(1000 + i), MemberState.ALIVE, 1, 1, 0);
+			table.add(TestMembers.member(1000 + i), MemberState.ALIVE, 1, 0);
 		}
 		for (int i = 0; i < members; i++) {
 			RingNeighbours ring = new RingNeighbours(table, (any) -> true, 1000 + i, 1, 1);

@@ -60,7 +60,7 @@ class AnnouncedPausesTests {
 				new Lifecycle(timers));
 		for (int id = 1; id <= 100; id++) {
 			this.table.add(new MemberRecord(new NodeId(id), 7, "m" + id, Address.ofIpv4(id, 7946), Zone.NONE,
-					Collections.emptySortedMap(), 1, 1, 1), MemberState.ALIVE, 3, 7, 0);
+					Collections.emptySortedMap(), 1, 1, 1), MemberState.ALIVE, 3, 0);
 		}
 		ByteBudgets budgets = new ByteBudgets(config, observer, node.lifecycle());
 		PacketEncoder encoder = new PacketEncoder(new PacketScratch(2048), 1);
@@ -80,7 +80,7 @@ class AnnouncedPausesTests {
 		announce(0, 5, 1, 1000);
 		assertThat(this.pauses.isAnnounced(5)).isTrue();
 		assertThat(this.pauses.isAnnounced(6)).isFalse();
-		this.table.setLiveness(5, MemberState.ALIVE, 4, 7, 0);
+		this.table.setLiveness(5, MemberState.ALIVE, 4, 0);
 		assertThat(this.pauses.isAnnounced(5)).isFalse();
 	}
 

@@ -50,7 +50,7 @@ final class PacketSamples {
 				yield note(packet.pingRequest(sequence, target, budget), expected,
 						"pingRequest " + sequence + " " + target + " " + budget);
 			}
-			case LIVENESS, REFUSAL, PAUSE, CORRECTION -> addClaim(packet, type, target, random, expected);
+			case LIVENESS, ACCUSATION, PAUSE, CORRECTION -> addClaim(packet, type, target, random, expected);
 			case RECORD -> addRecord(packet, member(random), random, expected);
 			case RECORD_REQUEST -> note(packet.recordRequest(target), expected, "recordRequest " + target);
 			case NOTICE -> {
@@ -81,6 +81,7 @@ final class PacketSamples {
 			case VERSIONS -> addVersions(packet, random, expected);
 			case HASH_REQUEST -> note(packet.hashRequest(sequence), expected, "hashRequest " + sequence);
 			case ECHO -> note(packet.echo(sequence, target < 0), expected, "echo " + sequence + " " + (target < 0));
+			case KEEPALIVE -> packet.keepalive();
 			case TUNNELED -> {
 				packet.beginOther(type.code());
 				yield packet.endOther();
@@ -101,11 +102,14 @@ final class PacketSamples {
 				yield note(packet.liveness(target, claim.state, claim.incarnation, claim.instance, claim.age,
 						claim.accuser), expected, "liveness " + target + " " + claim.text());
 			}
-			case REFUSAL -> {
-				long accuser = identity(random);
-				yield note(packet.refusal(target, claim.incarnation, claim.instance, claim.age, accuser), expected,
-						"refusal " + target + " " + claim.incarnation + " " + claim.instance + " " + claim.age + " "
-								+ accuser);
+			case ACCUSATION -> {
+				int silent = number(random, WireLimits.AGE_MILLIS_MAX);
+				boolean hasCrashed = random.nextBoolean();
+				yield note(
+						packet.accusation(target, claim.incarnation, claim.instance, claim.age, claim.accuser, silent,
+								hasCrashed),
+						expected, "accusation " + target + " " + claim.incarnation + " " + claim.instance + " "
+								+ claim.age + " " + claim.accuser + " " + silent + " " + hasCrashed);
 			}
 			case PAUSE -> {
 				int number = number(random, WireLimits.VERSION_MAX);
@@ -123,8 +127,9 @@ final class PacketSamples {
 	}
 
 	static boolean addRecord(PacketEncoder packet, Member member, RandomGenerator random, List<String> expected) {
-		Claim claim = Claim.generate(random);
-		boolean fits = packet.record(member, claim.state, claim.incarnation, claim.instance, claim.age, claim.accuser);
+		Claim any = Claim.generate(random);
+		Claim claim = new Claim(any.state, any.incarnation, member.instance(), any.age, any.accuser);
+		boolean fits = packet.record(member, claim.state, claim.incarnation, claim.age, claim.accuser);
 		return note(fits, expected, "record " + member.id().value() + " " + claim.text() + " " + text(member));
 	}
 
@@ -184,10 +189,10 @@ final class PacketSamples {
 		Claim claim = Claim.generate(random);
 		long subject = identity(random);
 		int content = number(random, WireLimits.VERSION_MAX);
-		int contentInstance = random.nextInt();
-		return note(packet.versions(subject, claim.state, claim.incarnation, claim.instance, content, contentInstance),
-				expected, "versions " + subject + " " + claim.state + " " + claim.incarnation + " " + claim.instance
-						+ " " + content + " " + contentInstance);
+
+		return note(packet.versions(subject, claim.state, claim.incarnation, claim.instance, content), expected,
+				"versions " + subject + " " + claim.state + " " + claim.incarnation + " " + claim.instance + " "
+						+ content);
 	}
 
 	private static boolean note(boolean fits, List<String> expected, String line) {
@@ -206,7 +211,10 @@ final class PacketSamples {
 		}
 		return new MemberRecord(new NodeId(identity(random)), random.nextInt(), word(random, 1 + random.nextInt(16)),
 				address, random.nextBoolean() ? Zone.NONE : new Zone(word(random, 1 + random.nextInt(8))), metadata,
-				number(random, WireLimits.VERSION_MAX), 1, 1 + random.nextInt(255));
+				number(random, WireLimits.VERSION_MAX), 1, 1 + random.nextInt(255),
+				random.nextBoolean() ? MemberRecord.USUAL_PAUSE_MILLIS
+						: number(random, WireLimits.TOLERATED_PAUSE_MILLIS_MAX),
+				random.ints(random.nextInt(WireLimits.PREDECESSORS_MAX + 1)).boxed().toList());
 	}
 
 	static String word(RandomGenerator random, int points) {
@@ -233,7 +241,7 @@ final class PacketSamples {
 		MemberRecord member = (MemberRecord) any;
 		return member.id() + "|" + member.instance() + "|" + member.name() + "|" + member.address() + "|"
 				+ member.zone() + "|" + member.metadata() + "|" + member.contentVersion() + "|" + member.protocolMin()
-				+ "|" + member.protocolMax();
+				+ "|" + member.protocolMax() + "|" + member.toleratedPauseMillis() + "|" + member.predecessors();
 	}
 
 	/** Returns exactly the bytes of the packet. */

@@ -57,9 +57,9 @@ public final class Transcript implements MessageHandler {
 	}
 
 	@Override
-	public void onRefusal(PacketHeader header, long subject, int incarnation, int instance, int ageMillis,
-			long accuser) {
-		add("refusal", subject, incarnation, instance, ageMillis, accuser);
+	public void onAccusation(PacketHeader header, long subject, int incarnation, int instance, int ageMillis,
+			long accuser, int silentMillis, boolean hasCrashed) {
+		add("accusation", subject, incarnation, instance, ageMillis, accuser, silentMillis, hasCrashed);
 	}
 
 	@Override
@@ -150,8 +150,8 @@ public final class Transcript implements MessageHandler {
 
 	@Override
 	public void onVersions(PacketHeader header, long subject, MemberState state, int incarnation, int instance,
-			int contentVersion, int contentInstance) {
-		add("versions", subject, state, incarnation, instance, contentVersion, contentInstance);
+			int contentVersion) {
+		add("versions", subject, state, incarnation, instance, contentVersion);
 	}
 
 	@Override

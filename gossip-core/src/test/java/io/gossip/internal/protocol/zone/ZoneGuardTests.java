@@ -26,7 +26,7 @@ class ZoneGuardTests {
 		for (int i = 0; i < members; i++) {
 			long id = this.table.size() + 1L;
 			this.table.add(new MemberRecord(new NodeId(id), 1, "m" + id, Address.ofIpv4((int) id, 7946), new Zone(name),
-					Collections.emptySortedMap(), 1, 1, 1), MemberState.ALIVE, 1, 1, 0);
+					Collections.emptySortedMap(), 1, 1, 1), MemberState.ALIVE, 1, 0);
 		}
 		return this.table.zones().of(new Zone(name));
 	}

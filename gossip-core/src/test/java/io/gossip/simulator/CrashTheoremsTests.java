@@ -8,6 +8,8 @@ import java.util.function.Consumer;
 
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -15,12 +17,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class RefusalTheoremsTests {
+class CrashTheoremsTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 2, 3, 5, 40 })
-	void aCrashedProcessIsDetectedWithinThreeSecondsAndASilentHostWithinSix(int nodes) {
-		assertThat(medianMillis(nodes, SimulatedNode::crash)).isLessThanOrEqualTo(3000);
+	void aCrashedProcessIsDetectedWithinASecondAndASilentHostWithinSix(int nodes) {
+		assertThat(medianMillis(nodes, SimulatedNode::crash)).isLessThanOrEqualTo(800);
 		assertThat(medianMillis(nodes, SimulatedNode::vanish)).isBetween(2000L, 6000L);
 	}
 
@@ -85,19 +87,46 @@ class RefusalTheoremsTests {
 		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
 	}
 
-	@Test
-	void aMemberWhoseStreamsAreRefusedFailsAtMostOnceInShortPauses() {
-		Simulation world = Worlds.up(20);
-		SimulatedNode filtered = world.node(19);
-		filtered.refuseStreams(true);
-		for (int i = 0; i < 10; i++) {
-			filtered.pause(Duration.ofMillis(1900));
-			world.run(Duration.ofSeconds(30));
+	@ParameterizedTest
+	@ValueSource(ints = { 2, 5, 20 })
+	void aFirewallThatRejectsBrieflyFailsNobody(int nodes) {
+		Simulation world = Worlds.up(nodes);
+		for (int i = 0; i < 20; i++) {
+			SimulatedNode filtered = world.node(i % nodes);
+			filtered.refuseStreams(true);
+			Partition firewall = world.blockUdp((from, to) -> to == filtered);
+			filtered.pause(Duration.ofMillis(1500));
+			world.run(Duration.ofMillis(1500));
+			filtered.refuseStreams(false);
+			firewall.heal();
+			world.run(Duration.ofSeconds(20));
 		}
-		assertThat(filtered.view().size()).isEqualTo(20);
-		assertThat(world.node(0).events()).extracting(RecordedEvent::event)
-			.filteredOn((event) -> event instanceof MemberEvent.Failed)
-			.hasSizeLessThanOrEqualTo(1);
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
+	}
+
+	@Test
+	void aCrashIsKnownAtOnceWhateverPauseTheMemberTolerates() {
+		Simulation world = Worlds.up(5,
+				GossipConfig.builder().set(Settings.TOLERATED_PAUSE, Duration.ofMinutes(1)).build());
+		world.run(Duration.ofMinutes(10));
+		SimulatedNode victim = world.node(3);
+		victim.crash();
+		world.run(Duration.ofMillis(200));
+		assertThat(Worlds.count(world, MemberEvent.Suspected.class, victim)).isEqualTo(4);
+		world.run(Duration.ofMillis(500));
+		assertThat(Worlds.count(world, MemberEvent.Failed.class, victim)).isEqualTo(4);
+	}
+
+	@Test
+	void connectionsThatAProxyClosesCostOnlyProbes() {
+		Simulation world = Worlds.up(8);
+		world.statistics().reset();
+		for (int i = 0; i < 6000; i++) {
+			world.nodes().forEach((node) -> world.world().streams().closeAccepted(world.now().toNanos(), node));
+			world.run(Duration.ofMillis(10));
+		}
+		assertThat(Worlds.count(world, MemberEvent.Suspected.class)).isZero();
+		assertThat(world.statistics().bytesSent(3) / 60).as("bytes per second").isLessThan(300);
 	}
 
 }

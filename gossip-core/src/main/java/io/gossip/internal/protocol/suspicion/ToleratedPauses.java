@@ -1,0 +1,60 @@
+package io.gossip.internal.protocol.suspicion;
+
+import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MemberTimes;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.Suspicions;
+
+/**
+ * The promise of failure detection: no member is declared failed before it has been
+ * silent for its tolerated pause, unless an established connection to it was closed, a
+ * new one refused and a ping unanswered. Each member states its own tolerated pause in
+ * its record, and can extend it once by announcing a pause.
+ */
+public final class ToleratedPauses {
+
+	/** The table rounds the time of a member's last packet down to this unit. */
+	private static final long MILLI_NANOS = 1_000_000L;
+
+	private final MembershipTable table;
+
+	private final MemberTimes times;
+
+	private final Suspicions suspicions;
+
+	private final AnnouncedPauses announced;
+
+	public ToleratedPauses(MemberFacts facts, AnnouncedPauses announced) {
+		this.table = facts.table();
+		this.times = facts.times();
+		this.suspicions = facts.suspicions();
+		this.announced = announced;
+	}
+
+	/**
+	 * Returns whether a member may be declared failed now.
+	 * @param silentSinceNanos since when the member has left all pings unanswered
+	 */
+	public boolean allowFailure(long nowNanos, int slot, long silentSinceNanos) {
+		return this.suspicions.hasCrashed(slot) || nowNanos - endNanos(nowNanos, slot, silentSinceNanos) >= 0;
+	}
+
+	/** Returns when the tolerated pause of a silent member is over. */
+	public long endNanos(long nowNanos, int slot, long silentSinceNanos) {
+		long heardAgoNanos = this.times.heardAgoNanos(nowNanos, slot);
+		boolean isHeard = heardAgoNanos >= 0 && nowNanos - heardAgoNanos - silentSinceNanos > 0;
+		long endNanos = (isHeard ? nowNanos - heardAgoNanos + MILLI_NANOS : silentSinceNanos) + lengthNanos(slot);
+		boolean isExtended = this.announced.isAnnounced(slot) && this.announced.endNanos(slot) - endNanos > 0;
+		return isExtended ? this.announced.endNanos(slot) : endNanos;
+	}
+
+	/** Returns whether a pause was neither tolerated nor announced. */
+	boolean isExceededBy(int slot, long pauseNanos) {
+		return pauseNanos > lengthNanos(slot) && !this.announced.isAnnounced(slot);
+	}
+
+	long lengthNanos(int slot) {
+		return this.table.member(slot).toleratedPauseMillis() * MILLI_NANOS;
+	}
+
+}

@@ -1,0 +1,79 @@
+package io.gossip.simulator;
+
+import java.util.Map;
+import java.util.TreeMap;
+
+import io.gossip.ClusterEvent;
+import io.gossip.MemberEvent;
+import io.gossip.NodePhase;
+import io.gossip.internal.protocol.wire.PacketDecoder;
+import io.gossip.internal.protocol.wire.PacketHeader;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the promise of failure detection: no member is declared failed before it has
+ * been silent for its tolerated pause, unless its process has ended on a running host, or
+ * a firewall imitates that. The node must not have heard the member within that time, and
+ * the simulation must really have disturbed the member for as long.
+ */
+final class PausesAreTolerated implements Invariant {
+
+	/** The clocks of nodes may run this much faster than the simulation. */
+	private static final double CLOCK_GAIN_MAX = 0.01;
+
+	private final PacketDecoder decoder = new PacketDecoder();
+
+	/** By node: when its present process last received a packet from each instance. */
+	private final Map<Integer, Map<Integer, Long>> heard = new TreeMap<>();
+
+	@Override
+	public void onReceive(Simulation simulation, SimulatedNode receiver, byte[] buffer, int length) {
+		if (!Watched.includes(simulation, receiver) || receiver.phase() != NodePhase.JOINED) {
+			return;
+		}
+		PacketHeader header = this.decoder.header();
+		if (this.decoder.open(buffer, 0, length) == null && header.destination() == receiver.id().value()
+				&& !header.isForAnotherStart(receiver.engine().self().instance())) {
+			this.heard.computeIfAbsent(receiver.index(), (node) -> new TreeMap<>())
+				.put(header.instance(), simulation.world().nowNanos());
+		}
+		this.decoder.release();
+	}
+
+	@Override
+	public void beforeStop(Simulation simulation, SimulatedNode node) {
+		this.heard.remove(node.index());
+	}
+
+	@Override
+	public @Nullable String onEvent(Simulation simulation, SimulatedNode observer, ClusterEvent event) {
+		if (event instanceof MemberEvent.Joined joined && this.heard.containsKey(observer.index())) {
+			// A node keeps no times for members that it does not know.
+			this.heard.get(observer.index()).remove(joined.member().instance());
+		}
+		if (!(event instanceof MemberEvent.Failed failed)) {
+			return null;
+		}
+		SimulatedNode subject = simulation.node(failed.member().id());
+		int instance = failed.member().instance();
+		if (subject == null || subject.mayLookCrashed(instance)) {
+			return null;
+		}
+		long leastNanos = (long) (subject.toleratedNanos() * (1 - CLOCK_GAIN_MAX));
+		Long heardNanos = this.heard.getOrDefault(observer.index(), Map.of()).get(instance);
+		long silentNanos = (heardNanos != null) ? simulation.world().nowNanos() - heardNanos : Long.MAX_VALUE;
+		// A node that is paused or slow itself may not have read the answers yet.
+		SimulatedNode accuser = (failed.accuser() != null) ? simulation.node(failed.accuser()) : observer;
+		if (observer.isHealthy() && accuser != null && accuser.isHealthy()) {
+			long disturbedNanos = Math.max(subject.disturbedNanos(),
+					(failed.accuser() == null) ? observer.disturbedNanos() : 0);
+			silentNanos = Math.min(silentNanos, disturbedNanos);
+		}
+		if (silentNanos >= leastNanos) {
+			return null;
+		}
+		return observer.name() + " declares " + subject.name() + " failed after a silence of " + silentNanos / 1_000_000
+				+ " ms, although its tolerated pause is " + subject.toleratedNanos() / 1_000_000 + " ms";
+	}
+
+}

@@ -1,0 +1,143 @@
+package io.gossip.simulator;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
+
+import io.gossip.MemberEvent;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Deployments and partitions in clusters of the size that most users have. */
+class OrdinaryClusterTests {
+
+	static LongStream seeds() {
+		return LongStream.rangeClosed(1, 40);
+	}
+
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void namedMembersThatScaleBackUpJoinOnce(long seed) {
+		Simulation world = Worlds.up(Simulation.builder().nodes(12).seed(seed));
+		List<SimulatedNode> scaled = world.nodes().stream().filter((node) -> node.index() != seed % 3).toList();
+		for (SimulatedNode node : scaled) {
+			node.replaceMetadata(Map.of("version", "old"));
+			world.run(Duration.ofSeconds(1));
+			node.leave();
+		}
+		world.run(Duration.ofSeconds(30));
+		List<MemberEvent> events = new ArrayList<>();
+		world.listen((observer, atNanos, event) -> {
+			if (event instanceof MemberEvent change) {
+				events.add(change);
+			}
+		});
+		world.startAll();
+		world.run(Duration.ofSeconds(40));
+		assertThat(events).hasOnlyElementsOfType(MemberEvent.Joined.class)
+			.hasSize(12 * 11)
+			.allMatch((event) -> event.member().metadata().isEmpty());
+		world.validate();
+	}
+
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void aStaleInstanceWithAHigherIncarnationDoesNotReplaceItsSuccessor(long seed) {
+		Simulation world = Worlds.up(Simulation.builder().nodes(5).seed(seed));
+		SimulatedNode member = world.node(3);
+		for (int i = 0; i < 3; i++) {
+			member.replaceMetadata(Map.of("version", "old"));
+			member.pause(Duration.ofSeconds(5));
+			world.run(Duration.ofSeconds(20));
+		}
+		world.node(4).pause();
+		List<SimulatedNode> others = world.nodes().subList(0, 4);
+		others.forEach(SimulatedNode::crash);
+		world.node(0).start();
+		others.forEach(SimulatedNode::start);
+		world.run(Duration.ofSeconds(30));
+		int known = world.node(0).events().size();
+		world.node(4).resume();
+		world.run(Duration.ofMinutes(1));
+		assertThat(world.node(0).events().stream().skip(known).map(RecordedEvent::event))
+			.noneMatch((event) -> event instanceof MemberEvent change && change.member().id().equals(member.id()));
+		world.validate();
+	}
+
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void membersThatLeaveTogetherAreNotReportedAsFailed(long seed) {
+		int nodes = (seed % 4 == 0) ? 40 : 12;
+		LinkProfile link = LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss((seed % 3 == 0) ? 0.02 : 0);
+		Simulation world = Worlds.up(Simulation.builder().nodes(nodes).seed(seed).withinZone(link));
+		for (SimulatedNode node : world.nodes().subList(1, nodes)) {
+			world.after(Duration.ofNanos(world.random().nextLong(1 + seed % 5 * 2_000_000)), node::leave);
+		}
+		world.run(Duration.ofSeconds(30));
+		assertThat(world.node(0).events(MemberEvent.Left.class)).hasSize(nodes - 1);
+	}
+
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void anIslandOfFiveDropsTheOtherMembersWithinThirtySeconds(long seed) {
+		assertThat(HardFaults.play("alone:5", 30, (int) seed).get("viewAfter")).isLessThan(30);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1,true", "2,true", "3,true", "4,false", "5,false", "6,false" })
+	void aNodeThatWasAwayDoesNotReintroduceAMemberThatHasLeft(long seed, boolean isPaused) {
+		Simulation world = Worlds.up(Simulation.builder().nodes(8).seed(seed));
+		SimulatedNode sleeper = world.node(7);
+		SimulatedNode gone = world.node(6);
+		if (isPaused) {
+			sleeper.pause();
+		}
+		world.isolate(sleeper);
+		world.run(Duration.ofMinutes(1));
+		gone.leave();
+		world.run(Duration.ofMinutes(1));
+		// A deployment, after which nobody remembers that it has left.
+		world.nodes().subList(0, 6).forEach(SimulatedNode::crash);
+		world.nodes().subList(0, 6).forEach(SimulatedNode::start);
+		world.run(Duration.ofHours(2));
+		long joins = Worlds.count(world, MemberEvent.Joined.class, gone);
+		world.healAll();
+		sleeper.resume();
+		world.run(Duration.ofMinutes(1));
+		assertThat(Worlds.count(world, MemberEvent.Joined.class, gone)).isEqualTo(joins);
+		world.validate();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "12,1", "12,2", "30,1", "30,2", "100,1", "100,2" })
+	void nobodyFailsWhileAThirdOfThePairsCannotReachEachOther(int nodes, int seed) {
+		assertThat(HardFaults.play("pairs:30", nodes, seed)).containsEntry("failed", 0.0);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "8,false,false", "8,true,false", "8,true,true", "200,true,false" })
+	void twoOldClustersThatHaveNeverMetMerge(int nodes, boolean hasKey, boolean blocksUdp) {
+		GossipConfig.Builder config = GossipConfig.builder();
+		if (hasKey) {
+			config.set(Settings.KEY, "AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=");
+		}
+		Simulation world = Simulation.builder().nodes(nodes).seeds(4).config(config.build()).build();
+		world.blockUdp((from, to) -> blocksUdp);
+		Partition cut = world.partition((node) -> 1 + node.index() % 2);
+		world.startAll();
+		world.run(Duration.ofMinutes(5));
+		cut.heal();
+		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(30))).isTrue();
+		world.run(Duration.ofSeconds(30));
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
+
+	}
+
+}
