@@ -20,6 +20,7 @@ import io.gossip.NodeId;
 import io.gossip.NodePhase;
 import io.gossip.Topic;
 import io.gossip.Zone;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.protocol.CompositeObserver;
@@ -739,6 +740,10 @@ public final class SimulatedNode {
 	@Override
 	public String toString() {
 		return this.name;
+	}
+
+	long idleTimeoutNanos() {
+		return this.config.get(AdvancedSettings.IDLE_TIMEOUT).toNanos();
 	}
 
 }

@@ -73,8 +73,6 @@ final class StreamModel {
 
 	private final long connectTimeoutNanos;
 
-	private final long idleTimeoutNanos;
-
 	private final Slots<Stream> streams = new Slots<>();
 
 	StreamModel(EventHeap events, PacketSlab packets, Hosts hosts, Network network, SimulationSettings settings,
@@ -86,7 +84,6 @@ final class StreamModel {
 		this.random = new SeededRandom(seed);
 		this.maxConnections = settings.config().get(AdvancedSettings.MAX_CONNECTIONS);
 		this.connectTimeoutNanos = settings.config().get(AdvancedSettings.CONNECT_TIMEOUT).toNanos();
-		this.idleTimeoutNanos = settings.config().get(AdvancedSettings.IDLE_TIMEOUT).toNanos();
 	}
 
 	/**
@@ -242,7 +239,7 @@ final class StreamModel {
 	private void opened(long nowNanos, Stream stream) {
 		stream.enter(Stream.Phase.OPEN);
 		stream.usedNanos = nowNanos;
-		push(nowNanos + this.idleTimeoutNanos, stream, STEP_IDLE, 0);
+		push(nowNanos + idleTimeoutNanos(stream), stream, STEP_IDLE, 0);
 		while (!stream.waiting.isEmpty()) {
 			transmit(nowNanos, stream, Stream.FROM_CLIENT, stream.waiting.remove());
 		}
@@ -307,13 +304,27 @@ final class StreamModel {
 	}
 
 	private void idle(long nowNanos, Stream stream) {
-		long idleAtNanos = stream.usedNanos + this.idleTimeoutNanos;
+		long timeoutNanos = idleTimeoutNanos(stream);
+		long idleAtNanos = stream.usedNanos + timeoutNanos;
 		if (idleAtNanos <= nowNanos && stream.eventsPending == 0) {
-			close(stream);
+			if (timeoutNanos < stream.client.idleTimeoutNanos()) {
+				closedByServer(nowNanos, stream);
+			}
+			else {
+				close(stream);
+			}
 		}
 		else {
 			push(Math.max(idleAtNanos, nowNanos + RETRANSMISSION_NANOS), stream, STEP_IDLE, 0);
 		}
+	}
+
+	/** The side with the shorter timeout closes an idle connection. */
+	private long idleTimeoutNanos(Stream stream) {
+		@Nullable SimulatedNode server = this.hosts.resident(stream.serverHost);
+		boolean canClose = server != null && server.isHostUp() && !isCut(stream, server, Stream.FROM_SERVER);
+		return Math.min(stream.client.idleTimeoutNanos(),
+				(server != null && canClose) ? server.idleTimeoutNanos() : Long.MAX_VALUE);
 	}
 
 	/**

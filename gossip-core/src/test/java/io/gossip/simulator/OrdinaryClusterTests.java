@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.stream.LongStream;
 
 import io.gossip.MemberEvent;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,6 +70,37 @@ class OrdinaryClusterTests {
 		assertThat(world.node(0).events().stream().skip(known).map(RecordedEvent::event))
 			.noneMatch((event) -> event instanceof MemberEvent change && change.member().id().equals(member.id()));
 		world.validate();
+	}
+
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void aNodeThatMissesTwoRestartsOfAMemberLearnsItsLatestInstance(long seed) {
+		Simulation world = Worlds.up(Simulation.builder().nodes(11).seeds(2).seed(seed));
+		SimulatedNode sleeper = world.node(9);
+		sleeper.pause();
+		world.isolate(sleeper);
+		for (int i = 0; i < 2; i++) {
+			world.node(10).restartElsewhere();
+			world.run(Duration.ofSeconds(5));
+		}
+		world.run(Duration.ofSeconds(10));
+		world.healAll();
+		sleeper.resume();
+		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(20))).isTrue();
+	}
+
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void aKillIsNoticedAtOnceAlthoughTheMembersCloseIdleConnectionsAtDifferentTimes(long seed) {
+		Simulation world = Worlds.up(Simulation.builder()
+			.nodes(2)
+			.seed(seed)
+			.configure((node, config) -> config.set(Settings.TOLERATED_PAUSE, Duration.ofMinutes(1))
+				.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofSeconds((node.index() == 0) ? 120 : 30))));
+		world.run(Duration.ofSeconds(45));
+		world.node(1).crash();
+		world.run(Duration.ofSeconds(3));
+		assertThat(world.node(0).events(MemberEvent.Failed.class)).hasSize(1);
 	}
 
 	@ParameterizedTest

@@ -55,8 +55,7 @@ final class Departures {
 	private final Set<String> inDoubt = new HashSet<>();
 
 	/**
-	 * The instances whose last summary has arrived, the oldest first. They are kept
-	 * because a member that restarts may first reappear with its old record.
+	 * The instances whose last summary has arrived, the oldest first.
 	 */
 	private final Map<NodeId, Integer> finished = new LinkedHashMap<>();
 

@@ -166,7 +166,7 @@ public final class UserMessages {
 	 * member.
 	 */
 	private boolean isStart(int slot, int instance) {
-		return instance == this.table.instance(slot) || instance == this.table.member(slot).instance();
+		return instance == this.table.instance(slot);
 	}
 
 	/**

@@ -255,7 +255,8 @@ public class SelfRecord {
 			.limit(WireLimits.PREDECESSORS_MAX)
 			.toList();
 		this.versions.raiseAbove(incarnation);
-		this.versions.raiseContentAbove(contentVersion);
+		// The predecessors are part of the content, so its version rises in any case.
+		this.versions.raiseContentAbove(Math.max(contentVersion, this.versions.contentVersion()));
 		setLiveness(nowNanos);
 		contentChanged(nowNanos, this.member.metadata());
 		announce(nowNanos);

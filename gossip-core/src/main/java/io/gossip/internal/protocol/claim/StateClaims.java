@@ -43,6 +43,8 @@ public class StateClaims {
 	 */
 	private final FlapDamping returns = new FlapDamping();
 
+	private final RefutationRate refutations = new RefutationRate();
+
 	private final MemberDeadlines deadlines;
 
 	private final SuspicionTracker tracker;
@@ -138,8 +140,19 @@ public class StateClaims {
 		return order;
 	}
 
+	/**
+	 * Returns how many times longer than usual a probe waits before it accuses a member.
+	 * Every accusation and refutation is gossiped to all, so while the cluster is busy
+	 * with them, the members that cause them get more time.
+	 */
+	public int patience(long nowNanos, int slot) {
+		return this.refutations.isHigh(nowNanos)
+				? this.returns.factor(this.times.millis(nowNanos), this.table.id(slot), this.table.instance(slot)) : 1;
+	}
+
 	private void countReturn(long nowNanos, int slot) {
 		int nowMillis = this.times.millis(nowNanos);
+		this.refutations.onRefuted(nowNanos);
 		if (!this.returns.onReturn(nowMillis, this.table.id(slot), this.table.instance(slot))) {
 			this.node.drop(DropReason.RETURNS_LIMIT);
 		}

@@ -208,8 +208,7 @@ class EngineParts implements ProbeActions {
 		this.backlog = new Backlog(config);
 		this.health = new LocalHealth(config.get(AdvancedSettings.MAX_LOCAL_HEALTH), setup.observer());
 		this.roundTrips = new RoundTripTimes(config.get(AdvancedSettings.PROBE_TIMEOUT).toNanos());
-		this.detector = new FailureDetector(config, this.table, randomMembers, rings, this.health, this.roundTrips,
-				probeSequence, this, setup.observer());
+		this.detector = detector(randomMembers, rings, probeSequence);
 		this.dissemination = dissemination(randomMembers, rings);
 		this.crashes = new CrashWatch(this.node, this.table, rings, this.detector, this.outbox);
 		this.phases = new ProberPhases(config.get(Settings.PROBE_INTERVAL).toNanos());
@@ -237,8 +236,7 @@ class EngineParts implements ProbeActions {
 				retention, tolerated);
 		this.stateClaims = stateClaims(facts, this.damping, deadlines, tracker, retention);
 		HeldMembers held = new HeldMembers(this.node, facts, this.states);
-		this.selfClaims = new SelfClaims(this.node, this.table, this.packet, this.self, this.duplicate, this.peers,
-				this.syncs);
+		this.selfClaims = selfClaims();
 		this.claims = claims(facts, setup.interner(), held, retention);
 		ZoneGuard guard = new ZoneGuard(this.unreachableZones);
 		Timer zoneTimer = this.node.timer(Timer.Kind.ZONES, this::onZonesTimer);
@@ -251,6 +249,15 @@ class EngineParts implements ProbeActions {
 		this.move = new AddressChange(this.node, this.table, this.self, this.outbox, this.addressCheck);
 		this.healing = new Healing(this.node, facts, this.join, this.peers);
 		this.isolation = new Isolation(this.node, facts, this.states, this.peers, this.detector, this.join);
+	}
+
+	private FailureDetector detector(RandomMembers randomMembers, RingNeighbours rings, int firstSequence) {
+		return new FailureDetector(this.node.config(), this.table, randomMembers, rings, this.health, this.roundTrips,
+				firstSequence, this, this.node.observer());
+	}
+
+	private SelfClaims selfClaims() {
+		return new SelfClaims(this.node, this.table, this.packet, this.self, this.duplicate, this.peers, this.syncs);
 	}
 
 	private Dissemination dissemination(RandomMembers randomMembers, RingNeighbours rings) {
@@ -416,6 +423,11 @@ class EngineParts implements ProbeActions {
 	@Override
 	public boolean trustsSilenceSince(long sinceNanos) {
 		return !this.peers.hasOthersToAsk() || (this.times.hasHeardSince(sinceNanos) && !this.backlog.isTooLong());
+	}
+
+	@Override
+	public int patience(long nowNanos, int slot) {
+		return this.stateClaims.patience(nowNanos, slot);
 	}
 
 	@Override

@@ -219,9 +219,7 @@ public final class GossipEngine {
 			// table. It asks again, so do not send the rest.
 			this.parts.snapshots.onUnreachable(to);
 			this.parts.join.onUnreachable(nowNanos, to, why);
-			if (why == UnreachableReason.CLOSED) {
-				this.parts.crashes.onClosed(nowNanos, to);
-			}
+			this.parts.crashes.onStreamEnded(nowNanos, to, why);
 			this.parts.detector.onStreamFailed(nowNanos, to, why);
 			if (why == UnreachableReason.REFUSED) {
 				this.parts.duplicate.onRefused(nowNanos, to);

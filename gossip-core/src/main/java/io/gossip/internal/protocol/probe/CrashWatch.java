@@ -8,6 +8,7 @@ import io.gossip.config.Settings;
 import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
+import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.peer.RingNeighbours;
 import io.gossip.internal.protocol.send.Outbox;
@@ -45,8 +46,10 @@ public final class CrashWatch {
 	/** The slots of the members to watch. */
 	private final int[] slots = new int[WATCHES];
 
-	/** The members that have got a keepalive, and when the next one is due. */
+	/** The members that have got a keepalive, when, and when the next one is due. */
 	private final @Nullable Member[] watched = new Member[WATCHES];
+
+	private final long[] sentNanos = new long[WATCHES];
 
 	private final long[] dueNanos = new long[WATCHES];
 
@@ -108,6 +111,7 @@ public final class CrashWatch {
 				|| this.dueNanos[place] - nowNanos <= 0) {
 			long idleNanos = this.node.config().get(AdvancedSettings.IDLE_TIMEOUT).toNanos();
 			this.watched[place] = member;
+			this.sentNanos[place] = nowNanos;
 			this.dueNanos[place] = nowNanos + this.node.jitter(idleNanos * 4 / 5);
 			this.outbox.beginFrame(member.id().value()).keepalive();
 			this.outbox.sendFrame(member.address(), TrafficClass.PROBE);
@@ -115,14 +119,26 @@ public final class CrashWatch {
 		this.timer.armBy(this.dueNanos[place]);
 	}
 
-	/** Probes the member whose connection has closed, if this node watches it. */
-	public void onClosed(long nowNanos, Address address) {
+	/**
+	 * Handles the end of a connection. If this node watches the member at that address,
+	 * it probes the member after a close. It also connects again after a probe interval,
+	 * unless the connection has ended at once, because the next one probably would too.
+	 */
+	public void onStreamEnded(long nowNanos, Address address, UnreachableReason why) {
 		int count = (this.node.phase() == NodePhase.JOINED) ? choose() : 0;
+		long intervalNanos = this.node.config().get(Settings.PROBE_INTERVAL).toNanos();
+		long againNanos = nowNanos + intervalNanos;
 		for (int i = 0; i < count; i++) {
 			int slot = this.slots[i];
-			if (this.table.member(slot).address().equals(address)
-					&& this.probes.tryAcquire(nowNanos, this.table.id(slot))) {
+			if (!this.table.member(slot).address().equals(address)) {
+				continue;
+			}
+			if (why == UnreachableReason.CLOSED && this.probes.tryAcquire(nowNanos, this.table.id(slot))) {
 				this.detector.probe(nowNanos, slot);
+			}
+			if (nowNanos - this.sentNanos[i] > intervalNanos && againNanos - this.dueNanos[i] < 0) {
+				this.dueNanos[i] = againNanos;
+				this.timer.armBy(againNanos);
 			}
 		}
 	}

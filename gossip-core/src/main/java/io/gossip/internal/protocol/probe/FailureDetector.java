@@ -165,7 +165,7 @@ public final class FailureDetector {
 		round.start(slot, this.table.id(slot), this.nextSequence, nowNanos,
 				nowNanos + this.health.scale(this.intervalNanos), place, silentIntervals > 1);
 		round.address = this.table.member(slot).address();
-		round.intervalsLeft = this.history.patience(silentIntervals);
+		round.intervalsLeft = this.history.patience(silentIntervals, this.actions.patience(nowNanos, slot));
 		this.nextSequence += ProbeRound.PINGS_MAX;
 		round.dueNanos = nowNanos + timeoutNanos(slot);
 		this.actions.sendPing(nowNanos, slot, round.sequence, ProbePlan.ring(place));

@@ -63,4 +63,7 @@ public interface ProbeActions {
 	 */
 	boolean trustsSilenceSince(long sinceNanos);
 
+	/** Returns how many times longer than usual to wait for a member, 1 or more. */
+	int patience(long nowNanos, int slot);
+
 }

@@ -103,10 +103,11 @@ final class ProbeHistory {
 	 * Returns for how many intervals a member may be silent before it is accused. It may
 	 * be silent for longer if packets get lost.
 	 * @param usualIntervals how many intervals the lag of its answers allows
+	 * @param times a factor for a member that is often suspected in vain
 	 */
-	int patience(int usualIntervals) {
+	int patience(int usualIntervals, int times) {
 		int lossyIntervals = INTERVALS_MIN + (int) (LOSSY_INTERVALS * this.lostShare * this.lostShare);
-		return Math.min(Math.max(usualIntervals, lossyIntervals), INTERVALS_MAX);
+		return Math.min(Math.max(usualIntervals, lossyIntervals) * times, INTERVALS_MAX);
 	}
 
 	/**

@@ -119,25 +119,6 @@ class ProbeTimingTests {
 		assertThat(node.events).noneMatch((event) -> event instanceof MemberEvent.Suspected);
 	}
 
-	/** The accuser may be the one that loses packets. */
-	@Test
-	void aMemberGetsNoMoreTimeAfterAnAccusationThatNobodyConfirmed() {
-		Node node = this.harness.node("node", ProbeTimingTests::withoutHelpers);
-		TestPeer target = peers(node, 5).get(0);
-		assertThat(silenceSeconds(node, target)).isEqualTo(2);
-		refute(node, target);
-		assertThat(silenceSeconds(node, target)).isEqualTo(2);
-	}
-
-	private void refute(Node node, TestPeer target) {
-		target.answersPings = true;
-		target.incarnation++;
-		target.introduce(node);
-		assertThat(node.stateOf(target.id)).isEqualTo(MemberState.ALIVE);
-		// After a wrong accusation, the node itself waits longer for all members.
-		assertThat(this.harness.runUntil(() -> node.engine.localHealth() == 0, 60 * EngineHarness.SECOND)).isTrue();
-	}
-
 	@ParameterizedTest
 	@CsvSource({ "1000,500,1", "1000,500,100", "1000,500,200", "200,100,40", "100,50,20", "20,10,4", "1000,10,1" })
 	void theNackOfAHelperIsInTimeWithAnySettings(int intervalMillis, int timeoutMillis, int latencyMillis) {
