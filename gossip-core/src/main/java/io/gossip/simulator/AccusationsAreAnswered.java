@@ -1,8 +1,9 @@
 package io.gossip.simulator;
 
-import io.gossip.NodePhase;
 import io.gossip.MemberState;
+import io.gossip.NodePhase;
 import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.membership.Plausibility;
 import io.gossip.internal.protocol.wire.MessageHandler;
 import io.gossip.internal.protocol.wire.PacketDecoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
@@ -37,6 +38,7 @@ final class AccusationsAreAnswered implements Invariant {
 			return;
 		}
 		PacketHeader header = this.decoder.header();
+		this.reader.incarnation = receiver.engine().incarnation();
 		this.reader.self = receiver.id().value();
 		this.reader.instance = receiver.engine().self().instance();
 		if (this.decoder.open(buffer, 0, length) == null
@@ -70,6 +72,8 @@ final class AccusationsAreAnswered implements Invariant {
 		private long self;
 
 		private int instance;
+
+		private int incarnation;
 
 		private long accused;
 
@@ -107,10 +111,9 @@ final class AccusationsAreAnswered implements Invariant {
 		}
 
 		private void claim(long subject, MemberState state, int incarnation, int claimedInstance) {
-			// A node ignores an accusation at the highest incarnations, because it could
-			// not exceed them.
+			// A node does not exceed a far version, and after the highest one it begins again.
 			if (subject == this.self && state != MemberState.ALIVE && claimedInstance == this.instance
-					&& incarnation < WireLimits.VERSION_MAX - 1) {
+					&& !Plausibility.isFar(incarnation, this.incarnation) && incarnation < WireLimits.VERSION_MAX) {
 				this.accused = Math.max(this.accused, incarnation);
 			}
 		}

@@ -1,5 +1,7 @@
 package io.gossip.simulator;
 
+import java.time.Instant;
+
 import io.gossip.Address;
 import io.gossip.ClusterEvent;
 import io.gossip.ClusterValueChanged;
@@ -73,6 +75,11 @@ final class NodeEffects implements Effects {
 		if (this.runtime != null) {
 			this.runtime.deliver(message);
 		}
+	}
+
+	@Override
+	public Instant now() {
+		return SimulatedRuntime.EPOCH.plusNanos(this.world.nowNanos());
 	}
 
 	@Override

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedRuntime implements Scheduler, Transport {
 
-	private static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
+	static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
 
 	private final World world;
 

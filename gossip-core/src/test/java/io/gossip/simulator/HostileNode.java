@@ -33,6 +33,15 @@ import io.gossip.simulator.internal.network.SeededRandom;
  */
 final class HostileNode {
 
+	/** The topic and the key that it attacks. */
+	static final String TOPIC = "prices";
+
+	static final String KEY = "mode";
+
+	static final long TIMESTAMP_MAX = 253_402_300_799_000_000L;
+
+	private static final long[] NUMBERS = { 0, 1, 2, 1000, -1, Long.MAX_VALUE, Long.MIN_VALUE };
+
 	/** Hostile datagrams per tick. */
 	private static final int PER_TICK = 3;
 
@@ -205,6 +214,13 @@ final class HostileNode {
 					() -> this.packet.broadcast((this.random.nextInt(3) == 0) ? sender : selfOf(other()).id().value(),
 							this.random.nextInt(), this.random.nextInt() >>> (1 + this.random.nextInt(30)), age(),
 							MessageBody.encode("lies", new byte[this.random.nextInt(400)])));
+			case FAR_VERSIONS -> forger(victim).record(MemberState.of(this.random.nextInt(4)), version(1), version(1));
+			case VALUES -> forger(victim).value(this.random.nextBoolean() ? KEY : "\0", this.random.nextBoolean() ? "forged" : null,
+					TIMESTAMP_MAX >> this.random.nextInt(10));
+			case TOPICS -> {
+				forger(victim).envelope(TOPIC, this.random.nextInt(3), number(), number());
+				forger(victim).replay(TOPIC, number());
+			}
 			case PAUSES -> claims((about) -> this.packet.pause(about.id().value(), incarnation(about), about.instance(),
 					this.random.nextInt(1_000_000), age()));
 			case CORRECTIONS -> this.packet.correction(MemberState.of(this.random.nextInt(4)),
@@ -212,6 +228,14 @@ final class HostileNode {
 			case WITNESSES -> claims((about) -> this.packet.witness(about.id().value(), age()));
 			case QUESTIONS -> claims(this::ask);
 		}
+	}
+
+	private Forger forger(SimulatedNode victim) {
+		return new Forger(this.world, this.node, victim);
+	}
+
+	private long number() {
+		return NUMBERS[this.random.nextInt(NUMBERS.length)];
 	}
 
 	private void compare() {

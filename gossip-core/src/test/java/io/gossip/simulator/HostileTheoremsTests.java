@@ -37,10 +37,9 @@ class HostileTheoremsTests {
 	private static final Set<Lie> ALL = EnumSet.allOf(Lie.class);
 
 	/**
-	 * All lies except departures. A report that a member has left is believed until that
-	 * member refutes it.
+	 * All lies except those that are believed until their victim refutes them.
 	 */
-	private static final Set<Lie> NO_DEPARTURES = EnumSet.complementOf(EnumSet.of(Lie.DEPARTURES));
+	private static final Set<Lie> NO_DEPARTURES = EnumSet.complementOf(EnumSet.of(Lie.DEPARTURES, Lie.FAR_VERSIONS));
 
 	@Test
 	void aLyingMemberMakesHardlyAnyHealthyMemberFailAndTheClusterRecovers() {

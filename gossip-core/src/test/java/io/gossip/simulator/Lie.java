@@ -47,6 +47,15 @@ enum Lie {
 	/** Broadcasts in the name of other members and in its own. */
 	BROADCASTS,
 
+	/** Records with extreme versions, in frames that seem to come from their members. */
+	FAR_VERSIONS,
+
+	/** Values and removals with extreme timestamps. */
+	VALUES,
+
+	/** Messages and replays of a topic with extreme numbers. */
+	TOPICS,
+
 	/** Claims that members have announced a pause. */
 	PAUSES,
 

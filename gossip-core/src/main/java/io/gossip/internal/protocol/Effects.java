@@ -1,5 +1,7 @@
 package io.gossip.internal.protocol;
 
+import java.time.Instant;
+
 import io.gossip.Address;
 import io.gossip.ClusterEvent;
 import io.gossip.ClusterValueChanged;
@@ -40,6 +42,11 @@ public interface Effects {
 	 * frame opens another. Frames that are on their way still arrive if they can.
 	 */
 	default void disconnect(Address to) {
+	}
+
+	/** Returns the time of the wall clock, which bounds the timestamps of received values. */
+	default Instant now() {
+		return Instant.EPOCH;
 	}
 
 	/**

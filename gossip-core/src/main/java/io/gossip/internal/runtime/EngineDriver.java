@@ -1,5 +1,6 @@
 package io.gossip.internal.runtime;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -279,6 +280,11 @@ final class EngineDriver implements Inbound, Effects {
 	@Override
 	public void disconnect(Address to) {
 		this.endpoint.disconnect(to);
+	}
+
+	@Override
+	public Instant now() {
+		return this.scheduler.now();
 	}
 
 	@Override

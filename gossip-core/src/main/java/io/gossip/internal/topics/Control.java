@@ -37,9 +37,11 @@ sealed interface Control {
 			return switch (in.readByte()) {
 				case 0 -> Summary.read(in);
 				case 1 -> new Confirmation(in.readInt(), in.readLong());
-				case 2 -> new Fetch(in.readUTF(), in.readInt(), in.readLong(), in.readLong());
+				case 2 -> new Fetch(in.readUTF(), in.readInt(), in.readLong(), in.readLong(), in.readLong());
 				case 3 -> new Replay(in.readUTF(), in.readInt(), in.readLong(), in.readLong(), in.readBoolean());
 				case 4 -> new Receipt(in.readInt(), in.readLong(), in.readBoolean());
+				case 5 -> new Rewind(in.readUTF(), in.readInt(), in.readLong());
+				case 6 -> new Skip(in.readInt(), in.readLong());
 				default -> null;
 			};
 		}
@@ -104,8 +106,9 @@ sealed interface Control {
 	 * @param instance the instance of the publisher
 	 * @param from the lowest number that is wanted
 	 * @param sinceNanos when the subscriber began to listen, by the publisher's clock
+	 * @param known the number below which the subscriber believes that all were published
 	 */
-	record Fetch(String topic, int instance, long from, long sinceNanos) implements Control {
+	record Fetch(String topic, int instance, long from, long sinceNanos, long known) implements Control {
 
 		@Override
 		public void write(DataOutput out) throws IOException {
@@ -114,6 +117,7 @@ sealed interface Control {
 			out.writeInt(this.instance);
 			out.writeLong(this.from);
 			out.writeLong(this.sinceNanos);
+			out.writeLong(this.known);
 		}
 
 	}
@@ -150,6 +154,37 @@ sealed interface Control {
 			out.writeInt(this.instance);
 			out.writeLong(this.number);
 			out.writeBoolean(this.isAccepted);
+		}
+
+	}
+
+	/**
+	 * Answers a {@link Fetch} that counts on messages which were never published.
+	 *
+	 * @param topic the topic
+	 * @param instance the instance of the publisher
+	 * @param next the number of its next message
+	 */
+	record Rewind(String topic, int instance, long next) implements Control {
+
+		@Override
+		public void write(DataOutput out) throws IOException {
+			out.writeByte(5);
+			out.writeUTF(this.topic);
+			out.writeInt(this.instance);
+			out.writeLong(this.next);
+		}
+
+	}
+
+	/** Tells the sender of a direct message that was ignored which number it must exceed. */
+	record Skip(int instance, long number) implements Control {
+
+		@Override
+		public void write(DataOutput out) throws IOException {
+			out.writeByte(6);
+			out.writeInt(this.instance);
+			out.writeLong(this.number);
 		}
 
 	}

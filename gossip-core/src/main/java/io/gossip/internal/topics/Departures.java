@@ -81,6 +81,11 @@ final class Departures {
 		}
 	}
 
+	/** Records that a member still publishes, whatever an earlier summary has claimed. */
+	void onUnfinished(Member member) {
+		this.finished.remove(member.id());
+	}
+
 	void onEvent(MemberEvent event) {
 		Member member = event.member();
 		if (event instanceof MemberEvent.Left) {

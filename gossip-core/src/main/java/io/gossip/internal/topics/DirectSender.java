@@ -6,7 +6,6 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 import io.gossip.GossipException;
@@ -38,7 +37,7 @@ final class DirectSender {
 
 	private final Map<Route, Flow> flows = new LinkedHashMap<>();
 
-	private final Map<Long, Message> unfinished = new TreeMap<>();
+	private final Map<Long, Message> unfinished = new LinkedHashMap<>();
 
 	private long next;
 
@@ -67,17 +66,20 @@ final class DirectSender {
 			Message message = flow.waiting.remove();
 			message.isSent = true;
 			flow.sentBytes += message.size();
-			byte[] bytes = new Envelope(Envelope.Kind.DIRECT, this.messenger.self().instance(), message.number, 0,
-					message.payload)
-				.encode();
-			var unused = this.messenger.send(flow.route.receiver, flow.route.topic, bytes).exceptionally((failure) -> {
-				finish(message, failure);
-				return null;
-			});
+			transmit(message);
 		}
 		if (flow.sentBytes == 0) {
 			this.flows.remove(flow.route);
 		}
+	}
+
+	private void transmit(Message message) {
+		Route route = message.flow.route;
+		byte[] bytes = new Envelope(Envelope.Kind.DIRECT, this.messenger.self().instance(), message.number, 0, message.payload).encode();
+		var unused = this.messenger.send(route.receiver, route.topic, bytes).exceptionally((failure) -> {
+			finish(message, failure);
+			return null;
+		});
 	}
 
 	void onReceipt(Member sender, Control.Receipt receipt) {
@@ -86,6 +88,27 @@ final class DirectSender {
 				&& receipt.instance() == this.messenger.self().instance()) {
 			finish(message, receipt.isAccepted() ? null : new GossipException.LimitReached("receive queue",
 					"The message was rejected by " + sender + ", whose listeners are too far behind"));
+		}
+	}
+
+	/**
+	 * Exceeds a number that was forged in the name of this node, and repeats the messages that the receiver
+	 * has ignored because of it.
+	 */
+	void onSkip(Member sender, Control.Skip skip) {
+		if (skip.instance() != this.messenger.self().instance() || skip.number() - this.next < 0) {
+			return;
+		}
+		this.next = skip.number() + 1;
+		for (Message message : List.copyOf(this.unfinished.values())) {
+			if (!message.isSent || message.flow.route.receiver.equals(sender)) {
+				this.unfinished.remove(message.number);
+				message.number = this.next++;
+				this.unfinished.put(message.number, message);
+				if (message.isSent) {
+					transmit(message);
+				}
+			}
 		}
 	}
 
@@ -141,7 +164,7 @@ final class DirectSender {
 
 		private final Flow flow;
 
-		private final long number;
+		private long number;
 
 		private final byte[] payload;
 

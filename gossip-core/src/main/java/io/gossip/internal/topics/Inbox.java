@@ -30,7 +30,7 @@ final class Inbox {
 	private final Messenger messenger;
 
 	/** When this node began to listen, by the publisher's clock, or a little earlier. */
-	private final long sinceNanos;
+	private long sinceNanos;
 
 	private final NavigableMap<Long, byte[]> early = new TreeMap<>();
 
@@ -44,6 +44,9 @@ final class Inbox {
 	/** All numbers below this one have been published. */
 	private long known;
 
+	/** The lowest of the latest messages that were ignored as repetitions. */
+	private long ignored = Long.MAX_VALUE;
+
 	/** The end of the running replay, at which the next one is due. */
 	private long replayEnd;
 
@@ -56,12 +59,11 @@ final class Inbox {
 
 	private boolean isClosed;
 
-	Inbox(TopicChannel channel, Scheduler scheduler, Messenger messenger, Member publisher, long sinceNanos) {
+	Inbox(TopicChannel channel, Scheduler scheduler, Messenger messenger, Member publisher) {
 		this.channel = channel;
 		this.scheduler = scheduler;
 		this.messenger = messenger;
 		this.publisher = publisher;
-		this.sinceNanos = sinceNanos;
 	}
 
 	int instance() {
@@ -78,6 +80,7 @@ final class Inbox {
 	 */
 	void onMessage(Member sender, long number, byte[] payload, boolean isInOrder) {
 		this.publisher = sender;
+		this.ignored = (number < this.next) ? Math.min(this.ignored, number) : Long.MAX_VALUE;
 		int size = Envelope.HEADER_BYTES + payload.length;
 		if ((number == this.next || (number > this.next && this.earlyBytes + size <= EARLY_BYTES_MAX))
 				&& this.early.putIfAbsent(number, payload) == null) {
@@ -90,6 +93,10 @@ final class Inbox {
 
 	/** Handles the news that all numbers below the given one have been published. */
 	void onPublished(long nextNumber, boolean isInOrder) {
+		if (nextNumber < this.next) {
+			// Either the news is old or a number was forged, which the publisher can tell.
+			fetch();
+		}
 		this.known = Math.max(this.known, nextNumber);
 		proceed(isInOrder);
 	}
@@ -98,8 +105,24 @@ final class Inbox {
 		this.fetches = 0;
 		this.isFetching = false;
 		this.replayEnd = Math.max(this.replayEnd, replay.to());
+		this.known = Math.max(this.known, replay.to());
 		skipTo(replay.from(), replay.isLost());
 		proceed(false);
+	}
+
+	/** Forgets what forged messages have claimed, and fetches the real ones that they have hidden. */
+	void onRewind(long published) {
+		if (this.next > published) {
+			this.channel.report(MessagesMissed.Cause.LOST, this.publisher);
+			this.next = Math.max(Math.min(published, this.ignored), 0);
+		}
+		this.early.clear();
+		this.earlyBytes = 0;
+		this.known = published;
+		this.replayEnd = 0;
+		this.fetches = 0;
+		this.isFetching = false;
+		proceed(true);
 	}
 
 	private void skipTo(long number, boolean isLost) {
@@ -166,7 +189,7 @@ final class Inbox {
 		this.fetches++;
 		this.isFetching = true;
 		var unused = this.messenger.send(this.publisher, null,
-				new Control.Fetch(this.channel.name(), instance(), this.next, this.sinceNanos).encode());
+				new Control.Fetch(this.channel.name(), instance(), this.next, this.sinceNanos, Math.max(this.next, this.known)).encode());
 	}
 
 	/** Stops fetching. */
@@ -176,7 +199,8 @@ final class Inbox {
 		this.earlyBytes = 0;
 	}
 
-	void open() {
+	void open(long since) {
+		this.sinceNanos = since;
 		this.isClosed = false;
 	}
 

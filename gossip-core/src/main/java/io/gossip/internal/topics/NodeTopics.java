@@ -150,8 +150,13 @@ public final class NodeTopics {
 		Runnable receipt = () -> reply(origin, new Control.Receipt(envelope.instance(), envelope.number(), true));
 		if (channel == null) {
 			receipt.run();
+			return true;
 		}
-		else if (channel.isInOrder(origin, envelope) && !channel.deliverDirect(origin, envelope.payload(), receipt)) {
+		Control.Skip skip = channel.checkOrder(origin, envelope);
+		if (skip != null) {
+			reply(origin, skip);
+		}
+		else if (!channel.deliverDirect(origin, envelope.payload(), receipt)) {
 			reply(origin, new Control.Receipt(envelope.instance(), envelope.number(), false));
 			return false;
 		}
@@ -178,11 +183,20 @@ public final class NodeTopics {
 			current.publisher.onFetch(origin, fetch);
 		}
 		else if (control instanceof Control.Replay replay && this.channels.containsKey(replay.topic())) {
-			this.channels.get(replay.topic()).onReplay(origin, replay);
+			this.channels.get(replay.topic()).onAnswer(origin, replay.instance(), (inbox) -> inbox.onReplay(replay));
+		}
+		else if (control instanceof Control.Rewind rewind && this.channels.containsKey(rewind.topic())) {
+			this.channels.get(rewind.topic()).onAnswer(origin, rewind.instance(), (inbox) -> inbox.onRewind(rewind.next()));
+		}
+		else if (control instanceof Control.Skip skip) {
+			this.sender.onSkip(origin, skip);
 		}
 	}
 
 	private void onSummary(Membership current, Member origin, Control.Summary summary) {
+		if (!summary.isLast()) {
+			current.departures.onUnfinished(origin);
+		}
 		boolean isComplete = true;
 		for (Map.Entry<String, Long> entry : summary.nextNumbers().entrySet()) {
 			TopicChannel channel = this.channels.get(entry.getKey());

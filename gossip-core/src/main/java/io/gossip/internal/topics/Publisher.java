@@ -150,12 +150,17 @@ final class Publisher {
 
 	void onFetch(Member sender, Control.Fetch fetch) {
 		Feed feed = this.feeds.get(fetch.topic());
+		long next = (feed != null) ? feed.history.next() : 0;
+		if (fetch.instance() == this.instance && fetch.known() > next) {
+			var unused = this.messenger.send(sender, null, new Control.Rewind(fetch.topic(), this.instance, next).encode());
+			return;
+		}
 		if (feed == null || fetch.instance() != this.instance
 				|| feed.isRepetition(this.scheduler.nanoTime(), sender, fetch)) {
 			return;
 		}
 		List<History.Entry> entries = feed.history.find(this.scheduler.nanoTime(), fetch, REPLAY_BYTES_MAX);
-		long from = entries.isEmpty() ? feed.history.next() : entries.get(0).number();
+		long from = entries.isEmpty() ? next : entries.get(0).number();
 		var unused = this.messenger.send(sender, null, new Control.Replay(fetch.topic(), this.instance, from,
 				from + entries.size(), feed.history.hasDropped(fetch))
 			.encode());

@@ -5,6 +5,7 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 import io.gossip.Member;
@@ -85,16 +86,16 @@ final class TopicChannel extends ListenerQueue<Object> {
 	 */
 	Inbox inboxOf(Member publisher, long sentNanos) {
 		Inbox inbox = this.inboxes.computeIfAbsent(new Source(publisher.id(), publisher.instance()),
-				(absent) -> new Inbox(this, this.scheduler, this.messenger, publisher,
-						sentNanos - (this.scheduler.nanoTime() - this.sinceNanos)));
-		inbox.open();
+				(absent) -> new Inbox(this, this.scheduler, this.messenger, publisher));
+		inbox.open(sentNanos - (this.scheduler.nanoTime() - this.sinceNanos));
 		return inbox;
 	}
 
-	void onReplay(Member publisher, Control.Replay replay) {
-		Inbox inbox = this.inboxes.get(new Source(publisher.id(), replay.instance()));
+	/** Passes an answer of a publisher to its inbox, if that is open. */
+	void onAnswer(Member publisher, int instance, Consumer<Inbox> answer) {
+		Inbox inbox = this.inboxes.get(new Source(publisher.id(), instance));
 		if (inbox != null && !inbox.isClosed()) {
-			inbox.onReplay(replay);
+			answer.accept(inbox);
 		}
 	}
 
@@ -125,18 +126,19 @@ final class TopicChannel extends ListenerQueue<Object> {
 	}
 
 	/**
-	 * Returns whether a direct message may be delivered. A connection that was given up
-	 * may still bring one after its successor has brought later ones.
+	 * Checks the order of a direct message. A connection that was given up may still bring one after its
+	 * successor has brought later ones.
+	 * @return null if it may be delivered, otherwise the answer to its sender
 	 */
-	boolean isInOrder(Member sender, Envelope message) {
+	Control.@Nullable Skip checkOrder(Member sender, Envelope message) {
 		long nowNanos = this.scheduler.nanoTime();
 		Direct last = this.lastDirect.get(sender.id());
-		if (last != null && last.instance == message.instance() && last.number > message.number()
+		if (last != null && last.instance == message.instance() && last.number - message.number() > 0
 				&& nowNanos - last.arrivedNanos < History.AGE_NANOS_MAX) {
-			return false;
+			return new Control.Skip(last.instance, last.number);
 		}
 		this.lastDirect.put(sender.id(), new Direct(message.instance(), message.number(), nowNanos));
-		return true;
+		return null;
 	}
 
 	/**

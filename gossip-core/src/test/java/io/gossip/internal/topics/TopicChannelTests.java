@@ -16,8 +16,8 @@ class TopicChannelTests {
 			16, (member) -> true);
 
 	private boolean accepts(int instance, long number) {
-		return this.channel.isInOrder(Member.of("orders-1", "10.0.0.7:7946"),
-				new Envelope(Envelope.Kind.DIRECT, instance, number, 0, new byte[0]));
+		return this.channel.checkOrder(Member.of("orders-1", "10.0.0.7:7946"),
+				new Envelope(Envelope.Kind.DIRECT, instance, number, 0, new byte[0])) == null;
 	}
 
 	@Test

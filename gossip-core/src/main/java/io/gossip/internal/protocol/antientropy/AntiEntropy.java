@@ -4,9 +4,10 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.random.RandomGenerator;
 
-import io.gossip.config.AntiEntropyMode;
 import io.gossip.MemberState;
+import io.gossip.config.AntiEntropyMode;
 import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.Plausibility;
 import io.gossip.internal.protocol.membership.Precedence;
 import io.gossip.internal.protocol.wire.WireReader;
 
@@ -254,8 +255,9 @@ public final class AntiEntropy {
 			return;
 		}
 		this.told.set(slot);
-		// Only the whole records tell which of two instances is the later one.
-		boolean isOther = instance != this.table.instance(slot);
+		// Only the whole records decide between two instances, or between far versions.
+		boolean isOther = instance != this.table.instance(slot) || Plausibility.isFar(incarnation, this.table.incarnation(slot))
+				|| Plausibility.isFar(contentVersion, this.table.member(slot).contentVersion());
 		int content = Integer.compare(contentVersion, this.table.member(slot).contentVersion());
 		int liveness = Precedence.compare(incarnation, state, this.table, slot);
 		if (this.mode.takes() && (isOther || content > 0 || liveness > 0)) {

@@ -1,142 +1,55 @@
 package io.gossip.internal.protocol.broadcast;
 
-import java.util.BitSet;
-import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.zip.CRC32C;
+
+import io.gossip.internal.protocol.membership.ViewHash;
+import io.gossip.internal.protocol.wire.WireReader;
 
 /**
- * Remembers which broadcasts this node has received, so that it delivers each only once.
- * The origin of a broadcast is the member that created it. For each instance of an
- * origin, this class keeps a window of the last sequence numbers. Numbers below the
- * window count as received. A window is deleted only when all broadcasts that could still
- * arrive for it are too old to be accepted. If an origin restarts, it is a new instance
- * and gets a new window.
+ * Remembers which broadcasts this node has received lately, so that it delivers each only once. A broadcast is
+ * identified by its origin, its number and its content. A forged one therefore hides no other, whatever
+ * number it claims.
  */
-public final class HeardMessages {
-
-	/** The number of sequence numbers that a window covers. */
-	public static final int WINDOW = 256;
+final class HeardMessages {
 
 	private final int capacity;
 
 	private final long retentionNanos;
 
-	private final Map<Origin, Window> windows = new TreeMap<>(
-			Comparator.comparingLong(Origin::id).thenComparingInt(Origin::instance));
+	/** When each broadcast was received, the oldest first. */
+	private final Map<Long, Long> heardNanos = new LinkedHashMap<>();
 
 	/**
-	 * If there was no room for another window at the last attempt, this is the time at
-	 * which the first window expires. Before then, there is no need to look for expired
-	 * windows.
+	 * Creates an empty set.
+	 * @param capacity the number of broadcasts beyond which the oldest is forgotten early
+	 * @param retentionNanos how long a broadcast is remembered
 	 */
-	private long fullUntilNanos;
-
-	private boolean full;
-
-	/**
-	 * Creates an object that has heard no broadcasts yet.
-	 * @param capacity the maximum number of windows
-	 * @param retentionNanos how long an unused window is kept
-	 */
-	public HeardMessages(int capacity, long retentionNanos) {
+	HeardMessages(int capacity, long retentionNanos) {
 		this.capacity = capacity;
 		this.retentionNanos = retentionNanos;
 	}
 
-	/** The result of checking a broadcast. */
-	public enum Verdict {
-
-		/** This node receives the broadcast for the first time. */
-		NEW,
-		/** The broadcast was received before, or its number is below the window. */
-		DUPLICATE,
-		/** There is no room for another window, so the broadcast cannot be checked. */
-		FULL
-
+	/** Returns the hash that identifies a broadcast. The body is not consumed. */
+	static long keyOf(long origin, int instance, int number, WireReader body) {
+		CRC32C content = new CRC32C();
+		content.update(body.buffer(), body.position(), body.remaining());
+		return ViewHash.mix(ViewHash.mix(origin + ViewHash.mix((long) instance << 32 | number)) + content.getValue());
 	}
 
-	/**
-	 * Checks a broadcast and remembers it as received.
-	 * @param nowNanos the current time
-	 * @param origin the member that created the broadcast
-	 * @param instance the instance of that member
-	 * @param sequence the sequence number within that instance, 0 or more
-	 * @return whether the broadcast is new
-	 */
-	public Verdict hear(long nowNanos, long origin, int instance, int sequence) {
-		Origin key = new Origin(origin, instance);
-		Window window = this.windows.get(key);
-		if (window == null) {
-			if (!makeRoom(nowNanos)) {
-				return Verdict.FULL;
-			}
-			window = new Window(sequence);
-			this.windows.put(key, window);
-		}
-		window.usedNanos = nowNanos;
-		return window.hear(sequence) ? Verdict.NEW : Verdict.DUPLICATE;
+	boolean contains(long key) {
+		return this.heardNanos.containsKey(key);
 	}
 
-	/** Returns the number of windows. */
-	public int size() {
-		return this.windows.size();
-	}
-
-	private boolean makeRoom(long nowNanos) {
-		if (size() < this.capacity) {
-			return true;
+	void add(long nowNanos, long key) {
+		Iterator<Long> oldest = this.heardNanos.values().iterator();
+		while (oldest.hasNext()
+				&& (nowNanos - oldest.next() >= this.retentionNanos || this.heardNanos.size() >= this.capacity)) {
+			oldest.remove();
 		}
-		if (this.full && nowNanos - this.fullUntilNanos < 0) {
-			return false;
-		}
-		this.windows.values().removeIf((window) -> nowNanos - window.usedNanos >= this.retentionNanos);
-		this.full = size() >= this.capacity;
-		long idleNanos = 0;
-		for (Window window : this.windows.values()) {
-			idleNanos = Math.max(idleNanos, nowNanos - window.usedNanos);
-		}
-		this.fullUntilNanos = nowNanos - idleNanos + this.retentionNanos;
-		return !this.full;
-	}
-
-	private record Origin(long id, int instance) {
-	}
-
-	/** The last broadcasts of one instance of an origin. */
-	private static final class Window {
-
-		/**
-		 * Whether each broadcast was received. The index is its sequence number modulo
-		 * {@link #WINDOW}.
-		 */
-		private final BitSet heard = new BitSet(WINDOW);
-
-		private int highest;
-
-		private long usedNanos;
-
-		Window(int highest) {
-			this.highest = highest;
-		}
-
-		/** Records a sequence number and returns whether it is new. */
-		private boolean hear(int sequence) {
-			if (sequence - this.highest <= -WINDOW) {
-				return false;
-			}
-			if (sequence - this.highest >= WINDOW) {
-				this.heard.clear();
-				this.highest = sequence;
-			}
-			while (this.highest < sequence) {
-				this.heard.clear(++this.highest % WINDOW);
-			}
-			boolean isNew = !this.heard.get(sequence % WINDOW);
-			this.heard.set(sequence % WINDOW);
-			return isNew;
-		}
-
+		this.heardNanos.put(key, nowNanos);
 	}
 
 }

@@ -1,13 +1,14 @@
 package io.gossip.internal.protocol.broadcast;
 
-import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.Member;
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.send.OriginLimit;
 import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.send.TokenBucket;
 import io.gossip.internal.protocol.wire.MessageBody;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class UserMessages {
 
+	/** More than the byte budgets carry while a broadcast is remembered. */
+	private static final int HEARD_MAX = 1 << 17;
+
 	private final NodeContext node;
 
 	private final MembershipTable table;
@@ -30,7 +34,9 @@ public final class UserMessages {
 
 	private final Outbox outbox;
 
-	private final HeardMessages heard;
+	private final HeardMessages heard = new HeardMessages(HEARD_MAX, 2 * Broadcasts.LIFETIME_NANOS);
+
+	private final OriginLimit origins;
 
 	private final TokenBucket allowance;
 
@@ -52,11 +58,10 @@ public final class UserMessages {
 		this.table = table;
 		this.broadcasts = broadcasts;
 		this.outbox = outbox;
-		// Room for the current instance of each member, and for the one before a restart.
-		this.heard = new HeardMessages(2 * node.config().get(AdvancedSettings.MAX_MEMBERS),
-				2 * Broadcasts.LIFETIME_NANOS);
 		int perSecond = node.config().get(AdvancedSettings.MAX_BROADCASTS_PER_SECOND);
 		this.allowance = new TokenBucket(perSecond, perSecond);
+		// Broadcasts that were delayed arrive in bursts.
+		this.origins = new OriginLimit(2 * perSecond, 10 * perSecond);
 		this.listener = listener;
 	}
 
@@ -132,7 +137,7 @@ public final class UserMessages {
 			return;
 		}
 		int slot = this.table.slotOf(origin);
-		if (slot == MembershipTable.NO_SLOT || !isStart(slot, instance)) {
+		if (slot == MembershipTable.NO_SLOT || instance != this.table.instance(slot)) {
 			this.node.drop(DropReason.UNKNOWN_MEMBER);
 			return;
 		}
@@ -140,33 +145,26 @@ public final class UserMessages {
 			this.node.drop(DropReason.MESSAGE_STALE);
 			return;
 		}
-		switch (this.heard.hear(nowNanos, origin, instance, number)) {
-			case DUPLICATE -> this.node.observer().onMessageDuplicate();
-			case FULL -> this.node.drop(DropReason.MESSAGES_LIMIT);
-			case NEW -> {
-				byte[] bytes = body.readRest();
-				if (MessageBody.isViewHash(bytes)) {
-					this.listener.onViewHash(nowNanos, slot, MessageBody.viewHash(bytes), bornNanos);
-				}
-				else if (!MessageBody.isReserved(bytes)) {
-					deliver(this.table.member(slot), bytes, GossipMessage.Kind.BROADCAST);
-				}
-				if (this.node.config().get(AdvancedSettings.MAX_SENDS) > 0) {
-					this.broadcasts.offer(origin, instance, number, bornNanos, bytes);
-				}
-			}
+		long key = HeardMessages.keyOf(origin, instance, number, body);
+		if (this.heard.contains(key)) {
+			this.node.observer().onMessageDuplicate();
+			return;
 		}
-	}
-
-	/**
-	 * Returns whether a broadcast comes from an instance of its origin that this node
-	 * knows. Without this check, broadcasts of invented instances could fill
-	 * {@link HeardMessages}. If a broadcast of a new instance arrives before the record
-	 * of that instance, this node ignores it. It accepts the next copy from another
-	 * member.
-	 */
-	private boolean isStart(int slot, int instance) {
-		return instance == this.table.instance(slot);
+		if (!this.origins.tryAcquire(nowNanos, origin)) {
+			this.node.drop(DropReason.RATE_LIMIT);
+			return;
+		}
+		this.heard.add(nowNanos, key);
+		byte[] bytes = body.readRest();
+		if (MessageBody.isViewHash(bytes)) {
+			this.listener.onViewHash(nowNanos, slot, MessageBody.viewHash(bytes), bornNanos);
+		}
+		else if (!MessageBody.isReserved(bytes)) {
+			deliver(this.table.member(slot), bytes, GossipMessage.Kind.BROADCAST);
+		}
+		if (this.node.config().get(AdvancedSettings.MAX_SENDS) > 0) {
+			this.broadcasts.offer(origin, instance, number, bornNanos, bytes);
+		}
 	}
 
 	/**

@@ -8,6 +8,7 @@ import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.antientropy.Sync;
 import io.gossip.internal.protocol.membership.MemberFacts;
 import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.Plausibility;
 import io.gossip.internal.protocol.membership.Precedence;
 import io.gossip.internal.protocol.membership.UnreachableZones;
 import io.gossip.internal.protocol.probe.FailureDetector;
@@ -67,33 +68,26 @@ public final class Credibility {
 
 	/** Returns whether this node believes a claim about the state of a known member. */
 	boolean believes(PacketHeader header, int slot, MemberState claimed, int incarnation, long accuser) {
-		if (Plausibility.isTooHigh(incarnation)) {
-			this.node.drop(DropReason.IMPLAUSIBLE);
-			return false;
-		}
-		if (Plausibility.needsTheMember(incarnation, this.table.incarnation(slot))) {
+		if (Plausibility.isFar(incarnation, this.table.incarnation(slot))) {
 			askTheMember(this.table.id(slot), this.table.member(slot).address());
 			return false;
 		}
 		return believesFailure(header, slot, claimed, incarnation, accuser);
 	}
 
+	/** Returns whether the versions of a record cannot be compared with those in the table. */
+	boolean isFar(RecordCursor record, int slot) {
+		return Plausibility.isFar(record.incarnation(), this.table.incarnation(slot))
+				|| Plausibility.isFar(record.contentVersion(), this.table.member(slot).contentVersion());
+	}
+
 	/**
-	 * Returns whether this node believes the incarnation, the content version and the
-	 * address in a record. It believes a very high version only if the member itself has
-	 * sent the record over a stream. The same applies to another address, because a
-	 * forged one would cut the member off.
+	 * Returns whether this node believes the versions and the address in the record of a known member. It
+	 * believes far versions only if the member itself has sent the record over a stream. The same applies to
+	 * another address, because a forged one would cut the member off.
 	 */
 	boolean believesContent(PacketHeader header, RecordCursor record, int slot) {
-		boolean isKnown = slot != MembershipTable.NO_SLOT;
-		if (Plausibility.isTooHigh(record.incarnation()) || Plausibility.isTooHigh(record.contentVersion())) {
-			this.node.drop(DropReason.IMPLAUSIBLE);
-			return false;
-		}
-		if (!Plausibility.needsTheMember(record.incarnation(), isKnown ? this.table.incarnation(slot) : 0)
-				&& !Plausibility.needsTheMember(record.contentVersion(),
-						isKnown ? this.table.member(slot).contentVersion() : 0)
-				&& !(isKnown && isMoved(record, this.table.member(slot)))) {
+		if (!isFar(record, slot) && !isMoved(record, this.table.member(slot))) {
 			return true;
 		}
 		Address address = record.address();
@@ -116,7 +110,7 @@ public final class Credibility {
 	 */
 	private void askTheMember(long subject, Address address) {
 		this.node.drop(DropReason.IMPLAUSIBLE);
-		this.peers.askFor(this.packet.nowNanos, address, true, subject, subject);
+		this.peers.askItself(this.packet.nowNanos, address, subject);
 	}
 
 	/**

@@ -137,8 +137,16 @@ public final class InboundClaims {
 		}
 		int slot = this.table.slotOf(record.subject());
 		boolean isKnown = slot != MembershipTable.NO_SLOT;
-		if (!this.credibility.believesContent(header, record, slot)
-				|| (isKnown ? !believesRecord(header, record, slot) : isDoubted(header, record))) {
+		if (isKnown && !this.credibility.believesContent(header, record, slot)) {
+			return;
+		}
+		if (isKnown && this.credibility.isFar(record, slot)) {
+			if (record.state().isIn()) {
+				this.recordClaims.replace(this.packet.nowNanos, slot, record, this.packet.nowNanos, this.packet.nowNanos, true);
+			}
+			return;
+		}
+		if (isKnown ? !believesRecord(header, record, slot) : isDoubted(header, record)) {
 			return;
 		}
 		long bornNanos = this.packet.bornNanos(header, record.ageMillis());

@@ -119,7 +119,8 @@ public final class RecordClaims {
 				&& record.predecessors().contains(this.table.instance(slot));
 	}
 
-	private void replace(long nowNanos, int slot, RecordCursor record, long bornNanos, long contentNanos,
+	/** Replaces what the table holds about a member, without comparing versions. */
+	void replace(long nowNanos, int slot, RecordCursor record, long bornNanos, long contentNanos,
 			boolean isNews) {
 		this.states.replace(nowNanos, slot, decode(record), record.state(), record.incarnation(), record.accuser());
 		this.budgets.onMember(nowNanos, contentNanos, this.table.sizeIn(), isNews);

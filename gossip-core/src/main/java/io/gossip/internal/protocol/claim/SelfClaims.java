@@ -2,10 +2,11 @@ package io.gossip.internal.protocol.claim;
 
 import io.gossip.Address;
 import io.gossip.MemberState;
+import io.gossip.NodePhase;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.antientropy.SyncSchedule;
-import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.Plausibility;
 import io.gossip.internal.protocol.send.PeerExchange;
 import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.wire.RecordCursor;
@@ -21,8 +22,6 @@ public final class SelfClaims {
 
 	private final NodeContext node;
 
-	private final MembershipTable table;
-
 	private final InboundPacket packet;
 
 	private final SelfRecord self;
@@ -36,7 +35,6 @@ public final class SelfClaims {
 	/**
 	 * Creates the handler.
 	 * @param node the node
-	 * @param table the members
 	 * @param packet the packet that is being handled
 	 * @param self the record of this node
 	 * @param duplicate checks whether another process has this node's identity
@@ -44,10 +42,9 @@ public final class SelfClaims {
 	 * @param syncs brings the updates that this node missed while other members believed
 	 * that it had left
 	 */
-	public SelfClaims(NodeContext node, MembershipTable table, InboundPacket packet, SelfRecord self,
+	public SelfClaims(NodeContext node, InboundPacket packet, SelfRecord self,
 			DuplicateNode duplicate, PeerExchange peers, SyncSchedule syncs) {
 		this.node = node;
-		this.table = table;
 		this.packet = packet;
 		this.self = self;
 		this.duplicate = duplicate;
@@ -57,12 +54,7 @@ public final class SelfClaims {
 
 	/** Handles a record of this node that a peer sent. */
 	void onRecord(PacketHeader header, RecordCursor record) {
-		Address address = record.decodeMember().address();
-		if (!isExceedable(header, record.incarnation(), record.contentVersion())) {
-			return;
-		}
-
-		handle(header, record.state(), record.incarnation(), record.instance(), record.contentVersion(), address);
+		handle(header, record.state(), record.incarnation(), record.instance(), record.contentVersion(), record.address());
 	}
 
 	/**
@@ -70,17 +62,24 @@ public final class SelfClaims {
 	 * @param contentVersion the claimed content version, zero if there is none
 	 */
 	public void onClaim(PacketHeader header, MemberState claimed, int incarnation, int instance, int contentVersion) {
-		if (isExceedable(header, incarnation, contentVersion)) {
-			handle(header, claimed, incarnation, instance, contentVersion, null);
-		}
+		handle(header, claimed, incarnation, instance, contentVersion, null);
 	}
 
 	/**
-	 * Handles a claim after {@link #isExceedable} has accepted its versions.
+	 * Handles a claim. This node does not exceed a far version. It spreads its record instead, so that
+	 * whoever holds that version asks this node.
 	 * @param address the address in the record, null if the claim is not a whole record
 	 */
-	private void handle(PacketHeader header, MemberState claimed, int incarnation, int instance, int contentVersion,
+	private void handle(PacketHeader header, MemberState claimed, int claimedIncarnation, int instance, int claimedContent,
 			@Nullable Address address) {
+		int incarnation = Plausibility.isFar(claimedIncarnation, this.self.incarnation()) ? 0 : claimedIncarnation;
+		int contentVersion = Plausibility.isFar(claimedContent, this.self.member().contentVersion()) ? 0 : claimedContent;
+		if (incarnation != claimedIncarnation || contentVersion != claimedContent) {
+			this.node.drop(DropReason.IMPLAUSIBLE);
+			if (this.node.phase() == NodePhase.JOINED) {
+				this.self.announce(this.packet.nowNanos);
+			}
+		}
 		boolean isContentForged = contentVersion > this.self.member().contentVersion() && this.self.isDisputed();
 		if (isContentForged || (claimed == MemberState.LEFT && incarnation >= this.self.incarnation())) {
 			this.syncs.onForgery(this.packet.nowNanos);
@@ -103,39 +102,6 @@ public final class SelfClaims {
 		else {
 			this.duplicate.check(this.packet.nowNanos, address, instance, incarnation, contentVersion);
 		}
-	}
-
-	/**
-	 * Returns whether this node may raise its own versions above those of a claim. It
-	 * always does so for ordinary versions. A datagram with a very high version may be
-	 * forged. This node therefore believes such a version only on a stream that it has
-	 * opened itself. The version may be real, because an earlier start of this node may
-	 * have used it.
-	 */
-	private boolean isExceedable(PacketHeader header, int incarnation, int contentVersion) {
-		if (!Plausibility.needsTheMember(incarnation, this.self.incarnation())
-				&& !Plausibility.needsTheMember(contentVersion, this.self.member().contentVersion())) {
-			return true;
-		}
-		if (!Plausibility.canBeExceeded(incarnation) || !Plausibility.canBeExceeded(contentVersion)) {
-			this.node.drop(DropReason.IMPLAUSIBLE);
-			return false;
-		}
-		if (this.packet.isSnapshot || this.packet.isReferral) {
-			return true;
-		}
-		int slot = this.table.slotOf(header.sender());
-		if (slot == MembershipTable.NO_SLOT) {
-			this.node.drop(DropReason.IMPLAUSIBLE);
-			return false;
-		}
-		Address address = this.table.member(slot).address();
-		if (this.packet.isFrame && this.packet.from.equals(address)) {
-			return true;
-		}
-		this.node.drop(DropReason.IMPLAUSIBLE);
-		this.peers.askFor(this.packet.nowNanos, address, true, header.sender(), this.node.selfId());
-		return false;
 	}
 
 }

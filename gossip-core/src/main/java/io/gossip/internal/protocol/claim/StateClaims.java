@@ -10,6 +10,7 @@ import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.Precedence;
 import io.gossip.internal.protocol.membership.UnreachableZones;
 import io.gossip.internal.protocol.probe.FailureDetector;
+import io.gossip.internal.protocol.send.OriginLimit;
 import io.gossip.internal.protocol.send.Updates;
 import io.gossip.internal.protocol.suspicion.FlapDamping;
 import io.gossip.internal.protocol.suspicion.MemberDeadlines;
@@ -57,7 +58,11 @@ public class StateClaims {
 
 	private final FailureDetector detector;
 
-	private final AccuserLimit accusers = new AccuserLimit();
+	/**
+	 * Keeps one faulty node from bringing hundreds under suspicion. A healthy one accuses at most one member
+	 * per probe interval, and confirms a few accusations by others.
+	 */
+	private final OriginLimit accusers = new OriginLimit(2, 16);
 
 	/**
 	 * Creates the object that handles the claims.
@@ -197,7 +202,7 @@ public class StateClaims {
 		}
 		int slot = this.table.slotOf(accuser);
 		return (slot != MembershipTable.NO_SLOT && !this.table.isIn(slot))
-				|| !this.accusers.tryAccuse(nowNanos, accuser);
+				|| !this.accusers.tryAcquire(nowNanos, accuser);
 	}
 
 	/**

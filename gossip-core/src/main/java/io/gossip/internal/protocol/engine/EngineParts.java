@@ -257,7 +257,7 @@ class EngineParts implements ProbeActions {
 	}
 
 	private SelfClaims selfClaims() {
-		return new SelfClaims(this.node, this.table, this.packet, this.self, this.duplicate, this.peers, this.syncs);
+		return new SelfClaims(this.node, this.packet, this.self, this.duplicate, this.peers, this.syncs);
 	}
 
 	private Dissemination dissemination(RandomMembers randomMembers, RingNeighbours rings) {

@@ -8,7 +8,7 @@ import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.claim.InboundPacket;
-import io.gossip.internal.protocol.claim.Plausibility;
+import io.gossip.internal.protocol.membership.Plausibility;
 import io.gossip.internal.protocol.join.JoinQuestion;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.Precedence;
@@ -162,8 +162,9 @@ final class InboundRouter implements MessageHandler {
 		if (header.hasViewHash() && !this.packet.isJoin && this.node.phase() == NodePhase.JOINED) {
 			onViewHash(header, slot);
 		}
-		if (header.instance() != this.table.instance(slot)) {
-			askForRecord(header, slot);
+		if (header.instance() != this.table.instance(slot)
+				|| Plausibility.isFar(header.incarnation(), this.table.incarnation(slot))) {
+			askForRecord(header);
 			return;
 		}
 		this.parts.times.heard(this.packet.nowNanos, slot);
@@ -178,7 +179,7 @@ final class InboundRouter implements MessageHandler {
 			this.parts.peers.correct(this.packet.nowNanos, this.packet.from, this.packet.isFrame, slot);
 		}
 		else if (order > 0) {
-			askForRecord(header, slot);
+			askForRecord(header);
 		}
 		else if (order == 0 && !header.isCorrection() && hasOtherAddress(header, slot)) {
 			this.parts.peers.correct(this.packet.nowNanos, this.packet.from, false, slot);
@@ -189,12 +190,9 @@ final class InboundRouter implements MessageHandler {
 	 * Requests the record of the sender. A joiner is not asked, because it spreads its
 	 * record as soon as it knows that no other process has its identity.
 	 */
-	private void askForRecord(PacketHeader header, int slot) {
+	private void askForRecord(PacketHeader header) {
 		if (!this.packet.isJoin) {
-			boolean overStream = Plausibility.needsTheMember(header.incarnation(), this.table.incarnation(slot));
-			this.parts.peers.askFor(this.packet.nowNanos,
-					overStream ? this.table.member(slot).address() : this.packet.from,
-					overStream || this.packet.isFrame, header.sender(), header.sender());
+			this.parts.peers.askFor(this.packet.nowNanos, this.packet.from, this.packet.isFrame, header.sender(), header.sender());
 		}
 	}
 

@@ -51,14 +51,12 @@ public final class LocalIncarnation {
 		raiseContentAbove(this.contentVersion);
 	}
 
+	/** After the highest version comes the first. Other nodes then ask this one for its record. */
 	private static int above(int own, int claimed) {
 		if (claimed < own) {
 			return own;
 		}
-		if (claimed >= WireLimits.VERSION_MAX + 1023) {
-			throw new IllegalStateException("the claimed version " + claimed + " is too high to exceed");
-		}
-		return claimed + 1;
+		return (claimed < WireLimits.VERSION_MAX) ? claimed + 1 : FIRST;
 	}
 
 }

@@ -195,6 +195,14 @@ public final class PeerExchange {
 		return may;
 	}
 
+	/** Asks a member for its own record over a stream. */
+	public void askItself(long nowNanos, Address address, long subject) {
+		if (mayAsk(nowNanos, ~subject)) {
+			this.outbox.begin(subject).recordRequest(subject);
+			this.outbox.sendBulk(nowNanos, address, true);
+		}
+	}
+
 	private boolean mayAsk(long nowNanos, long subject) {
 		if (!this.node.lifecycle().isActive()) {
 			return false;

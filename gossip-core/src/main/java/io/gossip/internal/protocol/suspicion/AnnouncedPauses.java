@@ -70,8 +70,7 @@ public final class AnnouncedPauses implements Piggyback {
 	 * suspected, the announcement counts only if the member itself sent the packet,
 	 * because this is a sign of life.
 	 * @param isOwn whether the packet came from the member that will pause
-	 * @param number the number of the announcement. It grows with each pause, so the
-	 * highest number is the newest
+	 * @param number the number of the announcement. It grows with each pause, so the highest number wins until its pause is over
 	 * @param leftMillis the time until the end of the pause
 	 */
 	public void onAnnounced(long nowNanos, boolean isOwn, long subject, int incarnation, int instance, int number,
@@ -91,7 +90,8 @@ public final class AnnouncedPauses implements Piggyback {
 
 	private void add(long nowNanos, Pause pause) {
 		Pause known = find(pause.id);
-		if (known != null && known.instance == pause.instance && known.number >= pause.number) {
+		if (known != null && known.instance == pause.instance && known.number >= pause.number
+				&& (known.number == pause.number || known.endNanos - nowNanos > 0)) {
 			return;
 		}
 		if (known != null) {

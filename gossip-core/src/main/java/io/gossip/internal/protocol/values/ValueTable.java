@@ -166,8 +166,11 @@ final class ValueTable {
 		}
 	}
 
-	/** Removes the tombstones that are older than the given retention time. */
-	void expire(long nowNanos, long retentionNanos) {
+	/**
+	 * Removes the tombstones that are older than the given retention time.
+	 * @param horizonMax the timestamp beyond which they do not move the horizon
+	 */
+	void expire(long nowNanos, long retentionNanos, long horizonMax) {
 		if (this.tombstones == 0 || this.nextExpiryNanos - nowNanos > 0) {
 			return;
 		}
@@ -177,8 +180,9 @@ final class ValueTable {
 			boolean isOver = entry.isRemoved() && expiryNanos - nowNanos <= 0;
 			if (isOver) {
 				count(entry, -1);
-				if (this.horizon == null || entry.timestamp > this.horizon.timestamp) {
-					put(ValueEntry.of(HORIZON, null, entry.timestamp, entry.writer, "", nowNanos), retentionNanos);
+				long timestamp = Math.min(entry.timestamp, horizonMax);
+				if (this.horizon == null || timestamp > this.horizon.timestamp) {
+					put(ValueEntry.of(HORIZON, null, timestamp, entry.writer, "", nowNanos), retentionNanos);
 				}
 			}
 			else if (entry.isRemoved() && expiryNanos - this.nextExpiryNanos < 0) {

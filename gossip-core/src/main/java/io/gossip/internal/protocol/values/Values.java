@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.values;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
@@ -17,6 +18,7 @@ import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.rumor.MessageQueue;
 import io.gossip.internal.protocol.send.ByteBudgets;
 import io.gossip.internal.protocol.send.MessagePiggyback;
+import io.gossip.internal.protocol.send.OriginLimit;
 import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.send.TokenBucket;
 import io.gossip.internal.protocol.wire.MessageType;
@@ -77,6 +79,12 @@ public final class Values extends MessagePiggyback {
 	/** What a datagram needs besides the body of one change, even if it is encrypted. */
 	static final int PACKET_BYTES = 128;
 
+	/**
+	 * How far a received timestamp may be ahead of the wall clock. The limit moves with time, so a write can
+	 * exceed any timestamp that was accepted. It is wide enough for a host whose clock shows 1970.
+	 */
+	private static final Duration AHEAD_MAX = Duration.ofDays(100 * 365);
+
 	private final NodeContext node;
 
 	private final Supplier<String> name;
@@ -86,6 +94,8 @@ public final class Values extends MessagePiggyback {
 	private final ValueTable table = new ValueTable();
 
 	private final TokenBucket allowance;
+
+	private final OriginLimit writers;
 
 	private final long retentionNanos;
 
@@ -109,6 +119,7 @@ public final class Values extends MessagePiggyback {
 		this.outbox = outbox;
 		int perSecond = node.config().get(AdvancedSettings.MAX_BROADCASTS_PER_SECOND);
 		this.allowance = new TokenBucket(perSecond, BURST_SECONDS * perSecond);
+		this.writers = new OriginLimit(2 * perSecond, 2 * BURST_SECONDS * perSecond);
 		this.retentionNanos = node.config().get(AdvancedSettings.RETENTION).toNanos();
 	}
 
@@ -123,7 +134,7 @@ public final class Values extends MessagePiggyback {
 		if (this.node.phase() != NodePhase.JOINED) {
 			return dropped(DropReason.NOT_READY);
 		}
-		this.table.expire(now, this.retentionNanos);
+		this.table.expire(now, this.retentionNanos, horizonMax());
 		ValueEntry old = this.table.find(key);
 		ValueEntry entry = entry(now, key, value,
 				Math.max(ValueEntry.timestampOf(time), (old != null) ? old.timestamp + 1 : 0));
@@ -217,7 +228,7 @@ public final class Values extends MessagePiggyback {
 
 	/** Returns all entries, without tombstones that have expired. */
 	Collection<ValueEntry> entries(long now) {
-		this.table.expire(now, this.retentionNanos);
+		this.table.expire(now, this.retentionNanos, horizonMax());
 		return this.table.entries();
 	}
 
@@ -241,9 +252,17 @@ public final class Values extends MessagePiggyback {
 		if (!this.node.lifecycle().isActive() || !this.table.isNews(entry)) {
 			return;
 		}
-		this.table.expire(now, this.retentionNanos);
+		if (entry.time().isAfter(this.node.effects().now().plus(AHEAD_MAX))) {
+			this.node.drop(DropReason.IMPLAUSIBLE);
+			return;
+		}
+		if (!isFrame && !this.writers.tryAcquire(now, entry.writer)) {
+			this.node.drop(DropReason.RATE_LIMIT);
+			return;
+		}
+		this.table.expire(now, this.retentionNanos, horizonMax());
 		if (entry.key.equals(ValueTable.HORIZON)) {
-			this.table.put(entry(now, entry.key, null, entry.timestamp), this.retentionNanos);
+			this.table.put(entry(now, entry.key, null, Math.min(entry.timestamp, horizonMax())), this.retentionNanos);
 		}
 		else if (entry.isStale && !entry.isRemoved() && this.table.mayHaveForgottenRemovalOf(entry)) {
 			adopt(entry(now, entry.key, null, entry.timestamp + 1), true);
@@ -257,6 +276,11 @@ public final class Values extends MessagePiggyback {
 			boolean isExpired = entry.isRemoved() && now - entry.bornNanos >= this.retentionNanos;
 			adopt(entry, !isExpired && (!isFrame || this.node.phase() == NodePhase.JOINED));
 		}
+	}
+
+	/** A horizon in the future would make every stale value look removed, and for good. */
+	private long horizonMax() {
+		return ValueEntry.timestampOf(this.node.effects().now().plus(Duration.ofHours(1)));
 	}
 
 	private void adopt(ValueEntry entry, boolean isPassedOn) {

@@ -4,7 +4,6 @@ import io.gossip.internal.protocol.wire.WireLimits;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 class LocalIncarnationTests {
 
@@ -26,10 +25,11 @@ class LocalIncarnationTests {
 	}
 
 	@Test
-	void theHighestVersionOnTheWireCanStillBeExceeded() {
+	void theHighestVersionOnTheWireIsFollowedByTheFirst() {
+		this.versions.raiseAbove(WireLimits.VERSION_MAX - 1);
+		assertThat(this.versions.incarnation()).isEqualTo(WireLimits.VERSION_MAX);
 		this.versions.raiseAbove(WireLimits.VERSION_MAX);
-		assertThat(this.versions.incarnation()).isEqualTo(WireLimits.VERSION_MAX + 1);
-		assertThatThrownBy(() -> this.versions.raiseAbove(Integer.MAX_VALUE)).isInstanceOf(IllegalStateException.class);
+		assertThat(this.versions.incarnation()).isEqualTo(LocalIncarnation.FIRST);
 	}
 
 }

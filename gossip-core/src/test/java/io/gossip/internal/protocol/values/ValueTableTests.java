@@ -123,13 +123,13 @@ class ValueTableTests {
 		table.put(ValueEntry.of("set", "1", 1, 1, "w", 0), DAY);
 		table.put(ValueEntry.of("early", null, 1, 1, "w", 100), DAY);
 		table.put(ValueEntry.of("late", null, 1, 1, "w", 200), DAY);
-		table.expire(DAY + 99, DAY);
+		table.expire(DAY + 99, DAY, Long.MAX_VALUE);
 		assertThat(table.entries()).hasSize(3);
-		table.expire(DAY + 100, DAY);
+		table.expire(DAY + 100, DAY, Long.MAX_VALUE);
 		assertThat(table.entries()).extracting((entry) -> entry.key).containsExactly("late", "set", ValueTable.HORIZON);
-		table.expire(DAY + 200, DAY);
+		table.expire(DAY + 200, DAY, Long.MAX_VALUE);
 		assertThat(table.entries()).extracting((entry) -> entry.key).containsExactly("set", ValueTable.HORIZON);
-		table.expire(100 * DAY, DAY);
+		table.expire(100 * DAY, DAY, Long.MAX_VALUE);
 		assertThat(table.entries()).hasSize(2);
 	}
 

@@ -1,16 +1,18 @@
-package io.gossip.internal.protocol.claim;
+package io.gossip.internal.protocol.send;
 
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class AccuserLimitTests {
+class OriginLimitTests {
 
-	private final AccuserLimit limit = new AccuserLimit();
+	private static final int BURST = 16;
+
+	private final OriginLimit limit = new OriginLimit(2, BURST);
 
 	private int accusations(int nowMillis, long accuser) {
 		int count = 0;
-		while (count < 1000 && this.limit.tryAccuse(nowMillis * 1_000_000L, accuser)) {
+		while (count < 1000 && this.limit.tryAcquire(nowMillis * 1_000_000L, accuser)) {
 			count++;
 		}
 		return count;
@@ -18,16 +20,16 @@ class AccuserLimitTests {
 
 	@Test
 	void anAccuserMayAccuseInABurstAndThenTwicePerSecond() {
-		assertThat(accusations(0, 7)).isEqualTo(AccuserLimit.BURST);
+		assertThat(accusations(0, 7)).isEqualTo(BURST);
 		assertThat(accusations(499, 7)).isZero();
 		assertThat(accusations(1000, 7)).isEqualTo(2);
-		assertThat(accusations(100_000, 7)).isEqualTo(AccuserLimit.BURST);
+		assertThat(accusations(100_000, 7)).isEqualTo(BURST);
 	}
 
 	@Test
 	void eachAccuserHasItsOwnLimit() {
 		accusations(0, 7);
-		assertThat(accusations(0, 8)).isEqualTo(AccuserLimit.BURST);
+		assertThat(accusations(0, 8)).isEqualTo(BURST);
 	}
 
 }
