@@ -56,6 +56,15 @@ public interface ClusterView {
 	}
 
 	/**
+	 * Returns whether an instance of a service has yet to show its certificate to this node, which usually
+	 * takes a fraction of a second. Until then it is not among the {@link #instancesOf(String)} its service.
+	 * A {@link MemberEvent.Updated} event follows. In a cluster without certificates, the result is false.
+	 */
+	default boolean awaitsCertificate(Member member) {
+		return false;
+	}
+
+	/**
 	 * Returns the instances of a service that can take requests, ordered by name. They
 	 * are {@linkplain #isAvailable available}, publish a valid HTTP address and are not
 	 * suspected. If more than half of them are suspected, this node's own network is the

@@ -54,7 +54,7 @@ final class ServiceMembers {
 	private static Stream<MemberStatus> serving(ClusterView view) {
 		return view.all()
 			.stream()
-			.filter((status) -> status.state().isIn())
+			.filter((status) -> status.state().isIn() && !view.awaitsCertificate(status.member()))
 			.filter((status) -> isAvailable(view, status.member()) && isCallable(status.member().metadata()));
 	}
 

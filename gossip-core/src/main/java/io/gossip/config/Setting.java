@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
+import io.gossip.internal.support.Names;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -128,9 +129,9 @@ public final class Setting<T> {
 
 	static String checkText(String name, String value, int bytesMin, int bytesMax) {
 		int bytes = value.getBytes(StandardCharsets.UTF_8).length;
-		if (bytes < bytesMin || bytes > bytesMax || value.chars().anyMatch(Character::isISOControl)) {
+		if (bytes < bytesMin || bytes > bytesMax || !Names.isValid(value)) {
 			throw new InvalidSettingException(name, "'" + value + "'",
-					"must have " + bytesMin + " to " + bytesMax + " bytes of UTF-8 and no control characters");
+					"must have " + bytesMin + " to " + bytesMax + " bytes of UTF-8, " + Names.RULE);
 		}
 		return value;
 	}

@@ -3,6 +3,7 @@ package io.gossip.node;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
@@ -101,6 +102,15 @@ public final class NodeServices {
 	 */
 	public void warn(String subject, @Nullable String problem) {
 		this.runtime.warn(Objects.requireNonNull(subject, "subject"), problem);
+	}
+
+	/**
+	 * Shuts the holders of certificates out: the node refuses their connections, and rotates the keys that they
+	 * know. Without certificates, this method has no effect.
+	 * @param names all revoked names, which replace those of the last call
+	 */
+	public void refuseCertificates(Set<String> names) {
+		this.runtime.revoked(names);
 	}
 
 	/**

@@ -2,6 +2,7 @@ package io.gossip.revocation;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * The list of revoked nodes as this node knows it. Only a read of the store replaces it.
@@ -11,7 +12,7 @@ import java.util.List;
  * not only from the state directory
  * @param beganNanos when the last successful read began. Later changes may be missing, so
  * the age of the decisions counts from here
- * @param lost the names of revoked nodes that the store has forgotten
+ * @param lost the names of revoked nodes that the store has forgotten, until they are revoked again
  */
 record KnownList(RevocationList list, boolean isRead, long beganNanos, List<String> lost) {
 
@@ -34,8 +35,12 @@ record KnownList(RevocationList list, boolean isRead, long beganNanos, List<Stri
 		if (read.equals(this.list)) {
 			return new KnownList(read, true, newBeganNanos, this.lost);
 		}
-		List<String> newLost = (read.version() > this.list.version()) ? List.of()
-				: this.list.revocations().keySet().stream().filter((node) -> !read.isRevoked(node)).toList();
+		boolean hasGoneBack = read.version() <= this.list.version();
+		List<String> newLost = Stream.concat(this.lost.stream(), this.list.revocations().keySet().stream().filter((node) -> hasGoneBack))
+			.filter((node) -> !read.isRevoked(node))
+			.distinct()
+			.sorted()
+			.toList();
 		return new KnownList(read, true, newBeganNanos, newLost);
 	}
 

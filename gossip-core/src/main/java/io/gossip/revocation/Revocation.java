@@ -2,6 +2,7 @@ package io.gossip.revocation;
 
 import java.time.Instant;
 
+import io.gossip.internal.support.Names;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,16 +19,11 @@ public record Revocation(String node, @Nullable Instant since, String by, String
 	 * Removes control characters, because the store keeps each revocation as a line.
 	 */
 	public Revocation {
-		if (node.isBlank() || !node.equals(oneLine(node))) {
-			throw new IllegalArgumentException("The name of a node must not be blank, begin or end with a space, or"
-					+ " contain control characters: '" + node + "'");
+		if (node.isEmpty() || !Names.isValid(node)) {
+			throw new IllegalArgumentException("The name of a node must not be blank, and have " + Names.RULE + ": '" + node + "'");
 		}
-		by = oneLine(by);
-		reason = oneLine(reason);
-	}
-
-	private static String oneLine(String text) {
-		return text.replaceAll("\\p{Cntrl}+", " ").strip();
+		by = Names.clean(by);
+		reason = Names.clean(reason);
 	}
 
 }

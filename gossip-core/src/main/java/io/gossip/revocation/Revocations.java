@@ -38,9 +38,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The revocations as this node knows them, and the way to change them. A revoked node
- * gets no calls, owns no keys and must not serve, but it stays a member, so that it
- * learns of its reinstatement. Revocation relies on that node running unmodified code, so
- * it does not contain a compromised one.
+ * gets no calls, owns no keys and must not serve, and learns of its reinstatement from the store. With certificates, the others also shut it out of the
+ * cluster. Without them it stays a member, and revocation relies on it running unmodified code.
  *
  * <p>
  * The node reads the list from the store at every {@link Settings#REVOCATION_INTERVAL},
@@ -152,7 +151,7 @@ public final class Revocations implements AutoCloseable {
 				return;
 			}
 			restore();
-			publishRefusal();
+			enforce();
 			this.failure = null;
 			this.schedule = new ReadSchedule(this.interval, this.services.nanoTime());
 			this.reader.execute(() -> {
@@ -422,7 +421,7 @@ public final class Revocations implements AutoCloseable {
 	}
 
 	private void changed() {
-		publishRefusal();
+		enforce();
 		for (Runnable observer : this.observers) {
 			try {
 				observer.run();
@@ -436,8 +435,9 @@ public final class Revocations implements AutoCloseable {
 		}
 	}
 
-	/** Takes this instance out of discovery and ownership while it must not serve. */
-	private void publishRefusal() {
+	/** Refuses revoked certificates, and takes this instance out of discovery and ownership while it must not serve. */
+	private void enforce() {
+		this.services.refuseCertificates(this.known.list().revocations().keySet());
 		try {
 			this.cluster.updateMetadata((metadata) -> metadata.compute(ServiceMetadata.REVOKED,
 					(key, old) -> isRefusing() ? "true" : null));

@@ -278,10 +278,14 @@ class RevocationsTests {
 		one.revoke("two", "");
 		RevocationList backup = this.store.list();
 		one.revoke("three", "");
+		one.revoke("four", "");
 		this.store.restore(backup);
 		this.world.run(INTERVAL);
 		assertThat(one.isRevoked("three")).isFalse();
 		assertThat(one.isRevoked("two")).isTrue();
+		assertThat(one.status().lost()).containsExactly("four", "three");
+		one.revoke("five", "unrelated");
+		one.revoke("four", "again");
 		assertThat(one.status().lost()).containsExactly("three");
 		one.revoke("three", "again");
 		assertThat(one.status().lost()).isEmpty();

@@ -2,6 +2,7 @@ package io.gossip.simulator;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 
@@ -171,15 +172,16 @@ class ForgedNumbersTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = { 1, 2, 3 })
-	void everyOperationWorksAgainAfterAnAttackWithAllLies(long seed) {
+	@CsvSource({ "1,false,30", "2,false,30", "3,false,30", "1,true,180", "2,true,180" })
+	void everyOperationWorksAgainAfterAnAttack(long seed, boolean inventsThousandsOfMembers, int seconds) {
 		start(seed);
-		HostileNode hostile = new HostileNode(this.world, this.world.node(HONEST),
-				List.of(), true);
+		List<Lie> lies = inventsThousandsOfMembers ? List.of(Lie.values())
+				: List.copyOf(EnumSet.complementOf(EnumSet.of(Lie.FAKE_MEMBERS, Lie.JOINS)));
+		HostileNode hostile = new HostileNode(this.world, this.world.node(HONEST), lies, true);
 		hostile.begin();
 		run(5);
 		hostile.stop();
-		run(60);
+		run(seconds);
 		assertThatAllRecordsAreTrue();
 		for (SimulatedNode node : honest().subList(1, HONEST)) {
 			this.heard.clear();

@@ -126,9 +126,9 @@ class CertificateIT {
 	}
 
 	@Test
-	void aCertificateThatEndsWithin14DaysIsAWarning(CapturedOutput output) throws Exception {
+	void aCertificateNearTheEndOfItsLifetimeIsAWarning(CapturedOutput output) throws Exception {
 		try (ConfigurableApplicationContext one = TestNode.run(WithBundles.class,
-				certificate("ca", "one", "-validity", "13"))) {
+				certificate("ca", "one", "-startdate", "-77d", "-validity", "90"))) {
 			TestNode.await("the warning",
 					() -> TestNode.status(one)
 						.warnings()
@@ -151,6 +151,12 @@ class CertificateIT {
 		assertThatTheStartFails(output, with(certificate("ca", "one"), "--gossip.node.name="),
 				"The property 'gossip.node.name' is not set, which is not valid: it must be set if security.ssl.bundle"
 						+ " is");
+	}
+
+	@Test
+	void aBundleWithoutATruststoreFailsTheStart(CapturedOutput output) throws Exception {
+		String[] arguments = Arrays.stream(certificate("ca", "one")).filter((argument) -> !argument.contains(".truststore.")).toArray(String[]::new);
+		assertThatTheStartFails(output, arguments, "is a bundle without a truststore");
 	}
 
 	@Test

@@ -169,15 +169,6 @@ public final class DatagramOpener {
 		return this.length;
 	}
 
-	/**
-	 * Returns whether the first of this node's keys opened the last packet. During a
-	 * change of the key, this shows which members already seal their packets with that
-	 * key.
-	 */
-	public boolean isUnderFirstKey() {
-		return this.keys.get(0).equals(this.lastKey);
-	}
-
 	/** Returns the number of remembered sessions. */
 	public int sessions() {
 		return this.sessions.size();

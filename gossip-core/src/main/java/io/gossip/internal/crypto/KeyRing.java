@@ -9,23 +9,19 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The random keys with which nodes that have certificates encrypt their datagrams. The
- * nodes create, exchange and renew these keys by themselves, so the settings need no
- * shared key. Each new key has a higher number, and the ring holds the four keys with the
- * highest numbers.
+ * The random keys with which nodes that have certificates encrypt their datagrams. The nodes create, exchange
+ * and renew these keys by themselves, so the settings need no shared key.
  *
  * <p>
- * A node uses a new key only after the key has had time to spread, so that no datagram is
- * lost. A node never uses a key that no other member has, unless it is the only one. So
- * the members continue with the old key if they cannot exchange a new one, for example
- * because all certificates have expired.
+ * A key is used once it has had the time to spread, and after as long again it ends the older ones. Only age
+ * ranks the keys. No claimed age is less than zero, so a key that is created later supersedes any other.
  */
 public final class KeyRing {
 
 	/** The maximum number of keys. */
 	public static final int KEYS_MAX = 4;
 
-	private static final int ENTRY_BYTES = 2 * Integer.BYTES + ClusterKey.SECRET_BYTES;
+	private static final int ENTRY_BYTES = Integer.BYTES + ClusterKey.SECRET_BYTES;
 
 	/** The maximum length of an encoded ring. */
 	public static final int BYTES_MAX = 1 + KEYS_MAX * ENTRY_BYTES;
@@ -40,15 +36,17 @@ public final class KeyRing {
 
 	private final long spreadNanos;
 
-	/** The keys, newest first. This order is the same on all nodes. */
+	/** The keys, newest first. */
 	private List<Entry> entries = List.of();
+
+	/** When a replacement of all keys was last demanded, null if never. */
+	private @Nullable Long compromisedNanos;
 
 	/**
 	 * Creates an empty ring.
 	 * @param cluster the name of the cluster
 	 * @param random the source of the random bytes of keys, secure unless this is a test
-	 * @param lifetimeNanos the age of the newest key at which a member creates another
-	 * one
+	 * @param lifetimeNanos the age of the newest key at which a member creates another one
 	 * @param spreadNanos how long a new key spreads before it is used
 	 */
 	public KeyRing(String cluster, RandomGenerator random, long lifetimeNanos, long spreadNanos) {
@@ -58,29 +56,7 @@ public final class KeyRing {
 		this.spreadNanos = spreadNanos;
 	}
 
-	/**
-	 * A key of the ring.
-	 *
-	 * @param number the number, one more than that of the newest key before it. Keys that
-	 * were created at the same time may have equal numbers
-	 * @param secret the 32 random bytes
-	 * @param key the key that is made of these bytes
-	 * @param bornNanos when a member created the key
-	 * @param isShared whether another member is known to have the key
-	 * @param sharedNanos since when another member is known to have the key. Valid only
-	 * if {@code isShared} is true.
-	 */
-	private record Entry(int number, ByteBuffer secret, ClusterKey key, long bornNanos, boolean isShared,
-			long sharedNanos) {
-
-		boolean hasSpread(long nowNanos, long spreadNanos) {
-			return this.isShared && nowNanos - this.sharedNanos >= spreadNanos;
-		}
-
-		int keyId() {
-			return this.key.id();
-		}
-
+	private record Entry(ByteBuffer secret, ClusterKey key, long bornNanos) {
 	}
 
 	/** Returns whether this node has no key yet. */
@@ -94,12 +70,12 @@ public final class KeyRing {
 	}
 
 	/**
-	 * Returns the key with which this node seals datagrams: the newest one that has
-	 * spread. If none has, it is the oldest one. Returns null if the ring is empty.
+	 * Returns the key with which this node seals datagrams: the newest one that has spread. If none has, it is
+	 * the oldest one. Returns null if the ring is empty.
 	 */
 	public @Nullable ClusterKey sealing(long nowNanos) {
 		return this.entries.stream()
-			.filter((entry) -> entry.hasSpread(nowNanos, this.spreadNanos))
+			.filter((entry) -> nowNanos - entry.bornNanos >= this.spreadNanos)
 			.findFirst()
 			.map(Entry::key)
 			.orElse(isEmpty() ? null : this.entries.get(this.entries.size() - 1).key);
@@ -107,54 +83,61 @@ public final class KeyRing {
 
 	/** Returns whether there is a new key that this node should tell other members. */
 	public boolean isSpreading(long nowNanos) {
-		return this.entries.stream().anyMatch((entry) -> !entry.hasSpread(nowNanos, this.spreadNanos));
+		return !isEmpty() && nowNanos - this.entries.get(0).bornNanos < this.spreadNanos;
 	}
 
-	/**
-	 * Returns whether the newest key is so old that a member should create another one.
-	 * The result is false if no other member has the newest key, because nobody would
-	 * receive another one either.
-	 */
-	public boolean isOld(long nowNanos) {
-		return !isEmpty() && this.entries.get(0).isShared
-				&& nowNanos - this.entries.get(0).bornNanos >= this.lifetimeNanos;
+	/** Records that somebody who has lost access may know the present keys. */
+	public void compromise(long nowNanos) {
+		this.compromisedNanos = nowNanos;
+	}
+
+	/** Returns whether a member should create another key. It is never due while the newest is spreading. */
+	public boolean isDue(long nowNanos) {
+		if (isEmpty()) {
+			return false;
+		}
+		long bornNanos = this.entries.get(0).bornNanos;
+		boolean isCompromised = this.compromisedNanos != null && bornNanos - this.compromisedNanos <= 0;
+		return nowNanos - bornNanos >= (isCompromised ? this.spreadNanos : this.lifetimeNanos);
 	}
 
 	/** Creates a new random key. */
 	public void draw(long nowNanos) {
 		byte[] secret = new byte[ClusterKey.SECRET_BYTES];
-		ClusterKey key = next(secret);
-		while (find(key.id()) != null) {
-			key = next(secret);
+		ClusterKey key;
+		do {
+			this.random.nextBytes(secret);
+			key = ClusterKey.of(secret, this.cluster);
 		}
-		int number = isEmpty() ? 1 : (int) Math.min(this.entries.get(0).number + 1L, Integer.MAX_VALUE);
+		while (keys().stream().map(ClusterKey::id).toList().contains(key.id()));
 		List<Entry> all = new ArrayList<>(this.entries);
-		all.add(new Entry(number, ByteBuffer.wrap(secret), key, nowNanos, false, 0));
-		keep(all);
+		all.add(new Entry(ByteBuffer.wrap(secret), key, nowNanos));
+		keep(nowNanos, all);
 	}
 
-	private ClusterKey next(byte[] secret) {
-		this.random.nextBytes(secret);
-		return ClusterKey.of(secret, this.cluster);
+	/** Forgets the keys that a newer one has ended. */
+	public void expire(long nowNanos) {
+		if (this.entries.size() > 1) {
+			keep(nowNanos, new ArrayList<>(this.entries));
+		}
 	}
 
-	private @Nullable Entry find(int keyId) {
-		return this.entries.stream().filter((entry) -> entry.keyId() == keyId).findFirst().orElse(null);
-	}
-
-	private void keep(List<Entry> all) {
-		all.sort(Comparator.comparingInt(Entry::number).thenComparingInt(Entry::keyId).reversed());
+	/** Keys of about the same age do not end each other, because nodes may disagree on their order. */
+	private void keep(long nowNanos, List<Entry> all) {
+		all.sort(Comparator.comparingLong((entry) -> nowNanos - entry.bornNanos));
+		all.stream()
+			.filter((entry) -> nowNanos - entry.bornNanos >= 2 * this.spreadNanos)
+			.findFirst()
+			.ifPresent((settled) -> all.removeIf((entry) -> settled.bornNanos - entry.bornNanos > this.spreadNanos));
 		this.entries = List.copyOf(all.subList(0, Math.min(all.size(), KEYS_MAX)));
 	}
 
-	/** Writes the keys with their numbers and ages. */
+	/** Writes the keys with their ages. */
 	public void write(long nowNanos, ByteBuffer target) {
 		target.put((byte) this.entries.size());
 		for (Entry entry : this.entries) {
 			long ageMillis = (nowNanos - entry.bornNanos) / MILLI_NANOS;
-			target.putInt(entry.number)
-				.putInt((int) Math.min(ageMillis, Integer.MAX_VALUE))
-				.put(entry.secret.duplicate());
+			target.putInt((int) Math.min(ageMillis, Integer.MAX_VALUE)).put(entry.secret.duplicate());
 		}
 	}
 
@@ -165,45 +148,24 @@ public final class KeyRing {
 	}
 
 	/**
-	 * Adds the keys of another member. If both members have created a new key at the same
-	 * time, one is enough. This node then forgets its own one, unless another member
-	 * already has it.
+	 * Adds the keys of another member. A key that this node has keeps its age.
 	 * @param source the encoded ring of the member
 	 * @return whether the other member lacks a key of this ring
 	 */
 	public boolean merge(long nowNanos, ByteBuffer source) {
-		int count = source.get();
 		List<Entry> all = new ArrayList<>(this.entries);
-		List<Integer> told = new ArrayList<>();
-		int highest = 0;
-		for (int i = 0; i < count; i++) {
-			int number = source.getInt();
+		List<ByteBuffer> told = new ArrayList<>();
+		for (int left = source.get(); left > 0; left--) {
 			long bornNanos = nowNanos - Math.max(0, source.getInt()) * MILLI_NANOS;
-			byte[] secret = new byte[ClusterKey.SECRET_BYTES];
-			source.get(secret);
-			highest = Math.max(highest, number);
-			Entry known = this.entries.stream()
-				.filter((entry) -> entry.secret.equals(ByteBuffer.wrap(secret)))
-				.findFirst()
-				.orElse(null);
-			if (known == null) {
-				// If this node has no keys yet, the received ones come from a running
-				// cluster. They have spread there since they were created, so this node
-				// need not wait again before it uses them.
-				known = new Entry(number, ByteBuffer.wrap(secret), ClusterKey.of(secret, this.cluster), bornNanos, true,
-						isEmpty() ? bornNanos : nowNanos);
-				all.add(known);
+			ByteBuffer secret = ByteBuffer.allocate(ClusterKey.SECRET_BYTES);
+			source.get(secret.array());
+			if (all.stream().noneMatch((entry) -> entry.secret.equals(secret))) {
+				all.add(new Entry(secret, ClusterKey.of(secret.array(), this.cluster), bornNanos));
 			}
-			else if (!known.isShared) {
-				all.set(all.indexOf(known),
-						new Entry(number, known.secret, known.key, known.bornNanos, true, nowNanos));
-			}
-			told.add(known.keyId());
+			told.add(secret);
 		}
-		int newest = highest;
-		all.removeIf((entry) -> !entry.isShared && entry.number <= newest);
-		keep(all);
-		return this.entries.stream().anyMatch((entry) -> !told.contains(entry.keyId()));
+		keep(nowNanos, all);
+		return this.entries.stream().anyMatch((entry) -> !told.contains(entry.secret));
 	}
 
 }

@@ -24,16 +24,18 @@ import org.jspecify.annotations.Nullable;
  * @param protocolMax the highest protocol version that the member understands
  * @param toleratedPauseMillis how long the member may be silent without being declared
  * failed
- * @param predecessors the earlier instances of the member that this one has replaced, the
- * latest first
+ * @param predecessors the earlier instances of the member that this one has replaced, the latest first
+ * @param keyId the id of the member's {@code security.key}, or {@link #NO_KEY}
  */
-@JsonIgnoreProperties({ "protocolMin", "protocolMax", "toleratedPauseMillis", "predecessors" })
+@JsonIgnoreProperties({ "protocolMin", "protocolMax", "toleratedPauseMillis", "predecessors", "keyId" })
 public record MemberRecord(NodeId id, int instance, String name, Address address, Zone zone,
 		SortedMap<String, String> metadata, int contentVersion, int protocolMin, int protocolMax,
-		int toleratedPauseMillis, List<Integer> predecessors) implements Member {
+		int toleratedPauseMillis, List<Integer> predecessors, int keyId) implements Member {
 
 	/** The tolerated pause of a member whose record does not state one. */
 	public static final int USUAL_PAUSE_MILLIS = 2000;
+
+	public static final int NO_KEY = -1;
 
 	/**
 	 * Creates a member that has the usual tolerated pause and has replaced no instance.
@@ -42,7 +44,7 @@ public record MemberRecord(NodeId id, int instance, String name, Address address
 	public MemberRecord(NodeId id, int instance, String name, Address address, Zone zone,
 			SortedMap<String, String> metadata, int contentVersion, int protocolMin, int protocolMax) {
 		this(id, instance, name, address, zone, metadata, contentVersion, protocolMin, protocolMax, USUAL_PAUSE_MILLIS,
-				List.of());
+				List.of(), NO_KEY);
 	}
 
 	/** Compares all fields of two members, whereas {@code equals} compares only ids. */
@@ -53,7 +55,7 @@ public record MemberRecord(NodeId id, int instance, String name, Address address
 				&& first.name.equals(second.name) && first.address.equals(second.address)
 				&& first.zone.equals(second.zone) && first.metadata.equals(second.metadata)
 				&& first.toleratedPauseMillis == second.toleratedPauseMillis
-				&& first.predecessors.equals(second.predecessors);
+				&& first.predecessors.equals(second.predecessors) && first.keyId == second.keyId;
 	}
 
 	@Override

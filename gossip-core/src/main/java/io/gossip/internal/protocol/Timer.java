@@ -54,6 +54,9 @@ public final class Timer {
 		/** Opens and keeps alive the connections whose end reveals a crash. */
 		WATCH(false),
 
+		/** Asks instances to show their certificates. */
+		AUTHENTICATION(false),
+
 		/**
 		 * Tells another node that a member has not answered. This node pinged the member
 		 * at that node's request.

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.gossip.Address;
+import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.NodePhase;
 import io.gossip.Subscription;
@@ -100,7 +101,7 @@ final class NodeDiagnostics implements Diagnostics {
 	public SecurityStatus security() {
 		NodeRun run = this.node.lastRun();
 		SecurityStatus status = (run != null) ? run.endpoint().security(run.state().view()) : null;
-		return (status != null) ? status : NodeKeys.of(this.node.config).status(null, List.of(), 0);
+		return (status != null) ? status : NodeKeys.of(this.node.config).status(null, (run != null) ? run.state().view() : ClusterView.of(), 0);
 	}
 
 	@Override

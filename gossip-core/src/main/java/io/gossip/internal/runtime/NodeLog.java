@@ -27,6 +27,7 @@ import io.gossip.internal.events.MembershipLog;
 import io.gossip.internal.security.NodeKeys;
 import io.gossip.internal.security.RejectedPeers;
 import io.gossip.internal.seeds.SeedResolver;
+import io.gossip.internal.support.Names;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -43,14 +44,6 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 	private static final long HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
 
 	private static final long PEER_MILLIS = TimeUnit.MINUTES.toMillis(2);
-
-	/**
-	 * How long health checks show a warning about the certificate. The hourly check of
-	 * the certificate renews the warning in time.
-	 */
-	private static final long CERTIFICATE_MILLIS = TimeUnit.HOURS.toMillis(2);
-
-	private static final int HOURS_PER_DAY = 24;
 
 	private volatile String node;
 
@@ -71,6 +64,8 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 
 	private String seeds = "[]";
 
+	private List<Address> seedAddresses = List.of();
+
 	private boolean isOtherClusterHeard;
 
 	private boolean isSelfReached;
@@ -84,8 +79,6 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 	private @Nullable Address duplicateLogged;
 
 	private boolean isStateLogged;
-
-	private int certificateWarnings;
 
 	NodeLog(String node, String cluster, Address advertised, NodeWarnings warnings, LongSupplier clockNanos) {
 		this.clockNanos = clockNanos;
@@ -120,7 +113,7 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 			encrypts(keys);
 		}
 		else if (!config.isEncrypted() && !bound.isLoopback()) {
-			LOGGER.info(
+			LOGGER.warn(
 					"Gossip has no authentication: any process that can reach {} can join or disturb cluster '{}'. Set"
 							+ " gossip.security.key, or keep the port within a trusted network.",
 					bound, this.cluster);
@@ -145,7 +138,7 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 				(keys.size() == 1) ? "key " + keys.get(0) : "keys " + keys.get(0) + " and " + keys.get(1));
 	}
 
-	/** Logs that this node uses a new certificate. Any thread may call this method. */
+	/** Logs that this node uses a new certificate. */
 	public void certificateReplaced(Instant end) {
 		this.warnings.clear(NodeWarnings.Kind.CERTIFICATE);
 		this.warnings.clear(NodeWarnings.Kind.CERTIFICATE_REFUSED);
@@ -158,23 +151,10 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 		warnOnce(NodeWarnings.Kind.CERTIFICATE_REFUSED, problem, Long.MAX_VALUE);
 	}
 
-	/**
-	 * Warns if the certificate expires soon. This method is called every hour. Health
-	 * checks show the warning all the time, but the log gets it only once a day.
-	 * @param end when the certificate expires
-	 * @param isSoon whether to warn
-	 */
-	public void certificateEnds(Instant end, boolean isSoon) {
-		if (!isSoon) {
-			return;
-		}
-		String problem = "The certificate of this node expires on " + end
-				+ ". Renew it in the bundle of gossip.security.ssl.bundle. Without a valid one, this node cannot join"
-				+ " again.";
-		this.warnings.set(NodeWarnings.Kind.CERTIFICATE, problem, CERTIFICATE_MILLIS);
-		if (this.certificateWarnings++ % HOURS_PER_DAY == 0) {
-			LOGGER.warn("Gossip node '{}': {}", this.node, problem);
-		}
+	/** Warns that the certificate expires soon, until it is replaced. */
+	public void certificateEnds(Instant end) {
+		warnOnce(NodeWarnings.Kind.CERTIFICATE, "The certificate of this node expires on " + end
+				+ ". Renew it in the bundle of gossip.security.ssl.bundle, or the other members shut this node out.", Long.MAX_VALUE);
 	}
 
 	/**
@@ -184,6 +164,7 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 	void resolved(SeedResolver.Seeds found) {
 		String problems = found.problems().isEmpty() ? "" : " (" + String.join("; ", found.problems()) + ")";
 		this.seeds = found.texts() + problems;
+		this.seedAddresses = found.addresses();
 	}
 
 	void joined(ClusterView view) {
@@ -269,11 +250,14 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 	}
 
 	@Override
-	public void onMismatch(String sentence) {
-		this.mismatch = sentence;
+	public void onMismatch(Address peer, String sentence) {
+		// Anybody can make this node contact them, but only a seed may end its start.
+		if (this.seedAddresses.contains(peer)) {
+			this.mismatch = sentence;
+		}
 	}
 
-	/** Returns and forgets why a contacted peer did not trust this node, or null. */
+	/** Returns and forgets why a seed did not trust this node, or null. */
 	@Nullable String takeMismatch() {
 		String sentence = this.mismatch;
 		this.mismatch = null;
@@ -286,7 +270,7 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 		boolean isGone = event instanceof MemberEvent.Failed || event instanceof MemberEvent.Left;
 		String problem = ServiceMetadata.findProblem(member.metadata())
 			.filter((found) -> !isGone)
-			.map((found) -> member + " gets no calls, because its metadata " + found
+			.map((found) -> member + " gets no calls, because its metadata " + Names.clean(found)
 					+ ". Correct gossip.node.metadata there.")
 			.orElse(null);
 		if (Objects.equals(problem, this.uncallable.get(member.id()))) {

@@ -3,6 +3,7 @@ package io.gossip.internal.runtime;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -28,6 +29,7 @@ import io.gossip.internal.events.MembershipLog;
 import io.gossip.internal.ownership.NodeOwnership;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.internal.support.Names;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.topics.NodeTopics;
@@ -88,6 +90,8 @@ public final class NodeRuntime {
 
 	private volatile @Nullable NodeRun run;
 
+	private volatile Set<String> revoked = Set.of();
+
 	/**
 	 * Creates a node that is not started.
 	 * @param seeds the source of seeds, or null if there are none
@@ -124,7 +128,7 @@ public final class NodeRuntime {
 		String service = config.get(Settings.METADATA)
 			.getOrDefault(ServiceMetadata.SERVICE, config.get(Settings.CLUSTER));
 		return config.find(Settings.NODE_NAME)
-			.orElse(service.substring(0, Math.min(service.length(), LABEL_CHARS_MAX)));
+			.orElse(Names.clean(service.substring(0, Math.min(service.length(), LABEL_CHARS_MAX))));
 	}
 
 	public GossipCluster cluster() {
@@ -141,6 +145,15 @@ public final class NodeRuntime {
 
 	public void warn(String subject, @Nullable String problem) {
 		this.diagnostics.warn(subject, problem);
+	}
+
+	/** Replaces the names whose certificates this node refuses. */
+	public void revoked(Set<String> names) {
+		this.revoked = Set.copyOf(names);
+	}
+
+	Set<String> revoked() {
+		return this.revoked;
 	}
 
 	public Scheduler scheduler() {

@@ -114,7 +114,7 @@ final class PublishedState {
 		MemberRecord old = (MemberRecord) this.self;
 		this.self = new MemberRecord(old.id(), old.instance(), old.name(), old.address(), old.zone(),
 				Collections.unmodifiableSortedMap(metadata.get()), old.contentVersion(), old.protocolMin(),
-				old.protocolMax());
+				old.protocolMax(), old.toleratedPauseMillis(), old.predecessors(), old.keyId());
 	}
 
 	ClusterView view() {

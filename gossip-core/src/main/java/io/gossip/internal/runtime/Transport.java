@@ -1,6 +1,7 @@
 package io.gossip.internal.runtime;
 
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
@@ -105,8 +106,9 @@ public interface Transport {
 	 * @param view returns the current view
 	 * @param log reports rejected peers, keys and certificates
 	 * @param onMoved receives each new advertised address, on the node thread
+	 * @param revoked returns the names whose certificates are refused
 	 */
-	record Host(NodeId id, Inbound inbound, Supplier<ClusterView> view, NodeLog log, Consumer<Address> onMoved) {
+	record Host(NodeId id, Inbound inbound, Supplier<ClusterView> view, NodeLog log, Consumer<Address> onMoved, Supplier<Set<String>> revoked) {
 	}
 
 }

@@ -4,6 +4,7 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Date;
 
@@ -118,6 +119,13 @@ public record NodeCertificate(SSLContext context, X509Certificate certificate) {
 	/** Returns when the certificate expires. */
 	public Instant end() {
 		return this.certificate.getNotAfter().toInstant();
+	}
+
+	/** Returns whether less than a fifth of the lifetime is left, and less than 14 days. */
+	public boolean endsSoon(Instant now) {
+		Duration left = Duration.between(now, end());
+		Duration lifetime = Duration.between(this.certificate.getNotBefore().toInstant(), end());
+		return left.compareTo(lifetime.dividedBy(5)) < 0 && left.toDays() < 14;
 	}
 
 }

@@ -3,10 +3,13 @@ package io.gossip.internal.security;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.gossip.ClusterView;
+import io.gossip.Member;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.SecurityStatus;
 import io.gossip.internal.crypto.ClusterKey;
+import io.gossip.internal.protocol.MemberRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,11 +54,20 @@ public record NodeKeys(List<ClusterKey> all, boolean acceptsPlaintext) {
 	 * Describes the keys by their ids. Any thread may call this method.
 	 * @param ofRing the current key of a node with a certificate, or null
 	 */
-	public SecurityStatus status(@Nullable ClusterKey ofRing, List<String> lacking, int sessions) {
+	public SecurityStatus status(@Nullable ClusterKey ofRing, ClusterView view, int sessions) {
 		List<ClusterKey> keys = (ofRing != null) ? List.of(ofRing) : this.all;
 		return new SecurityStatus(isSealed() || areOfRing(), keys.isEmpty() ? null : keys.get(0).toString(),
-				(keys.size() < 2) ? null : keys.get(1).toString(), isSealed() && this.acceptsPlaintext, lacking,
-				sessions);
+				(keys.size() < 2) ? null : keys.get(1).toString(), isSealed() && this.acceptsPlaintext, lacking(view), sessions);
+	}
+
+	/** Returns the names of the live members whose records name another key than the first, or none. */
+	private List<String> lacking(ClusterView view) {
+		return isChanging() ? view.members()
+			.stream()
+			.filter((member) -> ((MemberRecord) member).keyId() != this.all.get(0).id())
+			.map(Member::name)
+			.sorted()
+			.toList() : List.of();
 	}
 
 	/** Returns whether the node seals its packets with a key from its settings. */

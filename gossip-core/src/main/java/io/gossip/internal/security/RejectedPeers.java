@@ -82,7 +82,7 @@ public final class RejectedPeers {
 		 * to one call per minute.
 		 * @param sentence the sentence that describes the peer
 		 */
-		default void onMismatch(String sentence) {
+		default void onMismatch(Address peer, String sentence) {
 		}
 
 	}
@@ -132,7 +132,7 @@ public final class RejectedPeers {
 						+ " gossip.security.previous-key during a key rotation.";
 		write(DropReason.UNKNOWN_KEY, isAsked, sentence);
 		if (isAsked) {
-			this.sink.onMismatch(sentence);
+			this.sink.onMismatch(peer, sentence);
 		}
 	}
 
@@ -171,8 +171,13 @@ public final class RejectedPeers {
 		};
 		write(DropReason.NOT_TRUSTED, isAsked, sentence);
 		if (isAsked) {
-			this.sink.onMismatch(sentence);
+			this.sink.onMismatch(peer, sentence);
 		}
+	}
+
+	/** Describes a peer whose certificate comes from a trusted authority, but gives no access. */
+	public void notAdmitted(Address peer, String problem) {
+		write(DropReason.NOT_TRUSTED, false, peer + " is refused, because its certificate " + problem + ".");
 	}
 
 	private static String sameAuthority() {

@@ -171,17 +171,20 @@ public final class RingExchange {
 	}
 
 	/**
-	 * Draws a new key if the newest one is too old, and spreads new keys. A timer calls
+	 * Draws a new key if one is due, and spreads new keys. A timer calls
 	 * this method at short intervals. The live member with the lowest identity draws the
-	 * key. If it does not, the member with the next identity does so a little later.
+	 * key. If it does not, the member with the next identity does so a little later. Even the first one waits a moment, so that all
+	 * have heard of a revocation before there is a key to keep from the revoked.
+	 * @param mayDraw false if this node could not pass a key on
 	 */
-	public void onTimer(long nowNanos) {
-		boolean isOld = this.ring.isOld(nowNanos);
+	public void onTimer(long nowNanos, boolean mayDraw) {
+		this.ring.expire(nowNanos);
+		boolean isOld = mayDraw && this.ring.isDue(nowNanos);
 		if (isOld && !this.wasOld) {
 			this.oldSinceNanos = nowNanos;
 		}
 		this.wasOld = isOld;
-		if (isOld && nowNanos - this.oldSinceNanos >= rank() * this.spreadNanos) {
+		if (isOld && nowNanos - this.oldSinceNanos >= (1 + rank()) * this.spreadNanos / 4) {
 			this.ring.draw(nowNanos);
 			this.wire.onKeys(nowNanos);
 		}
@@ -270,7 +273,7 @@ public final class RingExchange {
 		boolean isLacking = this.ring.merge(nowNanos, frame);
 		if (!this.ring.keys().equals(before)) {
 			this.wire.onKeys(nowNanos);
-			if (this.ring.isSpreading(nowNanos)) {
+			if (!before.isEmpty()) {
 				askRandomMember(nowNanos);
 			}
 		}

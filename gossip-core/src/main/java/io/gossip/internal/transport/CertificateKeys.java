@@ -3,9 +3,9 @@ package io.gossip.internal.transport;
 import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
@@ -31,13 +31,10 @@ import org.jspecify.annotations.Nullable;
 final class CertificateKeys implements RingExchange.Wire {
 
 	/** The longest time that a new key gets to reach all members before it is used. */
-	private static final long SPREAD_NANOS_MAX = TimeUnit.MINUTES.toNanos(1);
+	private static final long SPREAD_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
 
 	/** How often this node exchanges keys with a random member in that time. */
-	private static final int EXCHANGES = 30;
-
-	/** Beyond this many waiting handshake steps, further handshakes time out. */
-	private static final int HANDSHAKES_MAX = 1024;
+	private static final int EXCHANGES = 10;
 
 	private final KeyRing ring;
 
@@ -53,6 +50,8 @@ final class CertificateKeys implements RingExchange.Wire {
 
 	private final Future<?> timer;
 
+	private Set<String> revoked;
+
 	private volatile @Nullable ClusterKey current;
 
 	CertificateKeys(GossipConfig config, CertificateSource certificate, EventLoopScheduler scheduler,
@@ -61,33 +60,28 @@ final class CertificateKeys implements RingExchange.Wire {
 		long lifetimeNanos = config.get(AdvancedSettings.KEY_LIFETIME).toNanos();
 		long spreadNanos = Math.min(SPREAD_NANOS_MAX, lifetimeNanos / 4);
 		SecureRandom random = new SecureRandom();
-		Executor background = bounded(new LimitedExecutor(scheduler, 1));
+		Executor background = new LimitedExecutor(scheduler, 1);
 		this.cipher = cipher;
 		this.sender = sender;
 		this.log = host.log();
 		this.ring = new KeyRing(cluster, random, lifetimeNanos, spreadNanos);
 		this.exchange = new RingExchange(this.ring, spreadNanos, cluster, host.id(), host.view(), random,
 				System.nanoTime(), this);
-		this.tls = new TlsStreams(certificate, cluster, background);
+		this.tls = new TlsStreams(certificate, cluster, background, host.revoked(), () -> this.ring.compromise(System.nanoTime()));
 		CertificateWatch watch = new CertificateWatch(certificate, background, Clock.systemUTC(), this.log);
+		this.revoked = host.revoked().get();
 		this.timer = scheduler.loop().scheduleWithFixedDelay(() -> {
 			long nowNanos = System.nanoTime();
-			this.exchange.onTimer(nowNanos);
-			onKeys(nowNanos);
-			watch.onTimer(nowNanos);
-		}, 0, spreadNanos / EXCHANGES, TimeUnit.NANOSECONDS);
-	}
-
-	private static Executor bounded(Executor executor) {
-		Semaphore room = new Semaphore(HANDSHAKES_MAX);
-		return (task) -> {
-			if (room.tryAcquire()) {
-				executor.execute(() -> {
-					room.release();
-					task.run();
-				});
+			Set<String> known = this.revoked;
+			this.revoked = host.revoked().get();
+			// A new bundle may trust fewer authorities, which its context does not reveal.
+			if (watch.onTimer() || !known.containsAll(this.revoked)) {
+				this.ring.compromise(nowNanos);
 			}
-		};
+			// If all certificates expire, the cluster goes on with the key that it has.
+			this.exchange.onTimer(nowNanos, watch.isValid());
+			onKeys(nowNanos);
+		}, 0, spreadNanos / EXCHANGES, TimeUnit.NANOSECONDS);
 	}
 
 	RingExchange exchange() {

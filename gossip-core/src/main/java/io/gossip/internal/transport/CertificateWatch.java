@@ -1,24 +1,17 @@
 package io.gossip.internal.transport;
 
 import java.time.Clock;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 
 import io.gossip.internal.runtime.NodeLog;
 import io.gossip.internal.security.CertificateSource;
+import io.gossip.internal.security.NodeCertificate;
 
 /**
- * Checks the certificate of a running node regularly. If the application has renewed it,
- * the node uses the new one. If it expires soon, the node warns.
+ * Checks the certificate of a running node regularly. If the application has renewed it, the node uses the
+ * new one. If it expires soon, the node warns.
  */
 final class CertificateWatch {
-
-	/** The time before a certificate expires at which the warnings begin. */
-	private static final Duration NOTICE = Duration.ofDays(14);
-
-	private static final long PAUSE_NANOS = TimeUnit.HOURS.toNanos(1);
 
 	private final CertificateSource certificate;
 
@@ -28,15 +21,14 @@ final class CertificateWatch {
 
 	private final NodeLog log;
 
-	private boolean isChecked;
+	private NodeCertificate current;
 
-	private long checkedNanos;
+	private boolean hasWarned;
 
 	/**
 	 * Creates the watch.
 	 * @param certificate the source of this node's current certificate
-	 * @param executor checks new certificates, which would block the event loop for too
-	 * long
+	 * @param executor checks new certificates, which would block the event loop for too long
 	 * @param clock returns the current time
 	 * @param log logs new certificates and warnings
 	 */
@@ -45,32 +37,41 @@ final class CertificateWatch {
 		this.executor = executor;
 		this.clock = clock;
 		this.log = log;
+		this.current = certificate.get();
 	}
 
 	/**
-	 * Checks whether the certificate was renewed or expires soon. A timer calls this
-	 * method at short intervals.
+	 * Checks whether the certificate was renewed or expires soon. A timer calls this method at short intervals.
+	 * @return whether the node has begun to use another bundle since the last call
 	 */
-	void onTimer(long nowNanos) {
+	boolean onTimer() {
 		if (this.certificate.isReplaced()) {
 			this.executor.execute(this::refresh);
-			this.isChecked = false;
 		}
-		else if (!this.isChecked || nowNanos - this.checkedNanos >= PAUSE_NANOS) {
-			this.isChecked = true;
-			this.checkedNanos = nowNanos;
-			Instant end = this.certificate.get().end();
-			this.log.certificateEnds(end, this.clock.instant().plus(NOTICE).isAfter(end));
+		NodeCertificate previous = this.current;
+		this.current = this.certificate.get();
+		boolean isNew = !this.current.equals(previous);
+		if (isNew) {
+			this.hasWarned = false;
+			this.log.certificateReplaced(this.current.end());
 		}
+		if (!this.hasWarned && this.current.endsSoon(this.clock.instant())) {
+			this.hasWarned = true;
+			this.log.certificateEnds(this.current.end());
+		}
+		return isNew;
+	}
+
+	/** Returns whether the certificate of this node has not expired. */
+	boolean isValid() {
+		return this.clock.instant().isBefore(this.current.end());
 	}
 
 	private void refresh() {
-		if (!this.certificate.isReplaced()) {
-			return;
-		}
 		try {
-			this.certificate.refresh();
-			this.log.certificateReplaced(this.certificate.get().end());
+			if (this.certificate.isReplaced()) {
+				this.certificate.refresh();
+			}
 		}
 		catch (RuntimeException ex) {
 			this.log.certificateRefused(ex);

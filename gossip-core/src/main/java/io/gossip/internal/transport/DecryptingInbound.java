@@ -9,7 +9,6 @@ import io.gossip.internal.crypto.Opening;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.runtime.Inbound;
 import io.gossip.internal.security.DatagramCipher;
-import io.gossip.internal.security.KeyChange;
 import io.gossip.internal.security.RejectedPeers;
 import io.gossip.internal.security.RingExchange;
 import org.jspecify.annotations.Nullable;
@@ -29,19 +28,15 @@ final class DecryptingInbound implements Inbound {
 
 	private final RejectedPeers log;
 
-	private final KeyChange change;
-
 	private final @Nullable RingExchange ring;
 
 	private volatile int sessions;
 
-	DecryptingInbound(Inbound next, LoopLocal local, DatagramCipher cipher, RejectedPeers log, KeyChange change,
-			@Nullable RingExchange ring) {
+	DecryptingInbound(Inbound next, LoopLocal local, DatagramCipher cipher, RejectedPeers log, @Nullable RingExchange ring) {
 		this.next = next;
 		this.local = local;
 		this.cipher = cipher;
 		this.log = log;
-		this.change = change;
 		this.ring = ring;
 	}
 
@@ -54,9 +49,6 @@ final class DecryptingInbound implements Inbound {
 			this.log.understood(from);
 			if (this.sessions != opener.sessions()) {
 				this.sessions = opener.sessions();
-			}
-			if (opener.isUnderFirstKey()) {
-				this.change.onHeard(target, 0, opener.length());
 			}
 			this.next.onDatagram(from, target, 0, opener.length());
 		}

@@ -9,7 +9,6 @@ import java.util.concurrent.TimeUnit;
 
 import io.gossip.Address;
 import io.gossip.ClusterView;
-import io.gossip.NodeId;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.diagnostics.SecurityStatus;
@@ -20,7 +19,6 @@ import io.gossip.internal.protocol.wire.PacketScratch;
 import io.gossip.internal.runtime.Transport;
 import io.gossip.internal.security.CertificateSource;
 import io.gossip.internal.security.DatagramCipher;
-import io.gossip.internal.security.KeyChange;
 import io.gossip.internal.security.NodeKeys;
 import io.gossip.internal.security.RejectedPeers;
 import io.gossip.internal.seeds.OwnAddresses;
@@ -50,8 +48,6 @@ final class NettyEndpoint implements Transport.Endpoint {
 
 	private final NodeKeys keys;
 
-	private final KeyChange change;
-
 	private volatile @Nullable Sockets sockets;
 
 	NettyEndpoint(GossipConfig config, EventLoopScheduler scheduler, BoundPort port, AddressWatch addresses,
@@ -62,7 +58,6 @@ final class NettyEndpoint implements Transport.Endpoint {
 		this.addresses = addresses;
 		this.certificate = certificate;
 		this.keys = NodeKeys.of(config);
-		this.change = new KeyChange(this.keys.isChanging(), config.get(AdvancedSettings.MAX_MEMBERS));
 	}
 
 	@Override
@@ -84,13 +79,12 @@ final class NettyEndpoint implements Transport.Endpoint {
 		CertificateKeys ring = (this.certificate != null)
 				? new CertificateKeys(this.config, this.certificate, this.scheduler, host, cipher, this::sendKeys)
 				: null;
-		DecryptingInbound inbound = new DecryptingInbound(host.inbound(), local, cipher, rejected, this.change,
-				(ring != null) ? ring.exchange() : null);
+		DecryptingInbound inbound = new DecryptingInbound(host.inbound(), local, cipher, rejected, (ring != null) ? ring.exchange() : null);
 		EventLoop loop = this.scheduler.loop();
-		this.sockets = new Sockets(host.id(), local, cipher, inbound, ring,
+		this.sockets = new Sockets(local, cipher, inbound, ring,
 				DatagramEndpoint.open(this.port, loop, local, inbound),
 				StreamEndpoint.open(this.port, loop, local, this.config, inbound, new StreamHandshakes(this.keys,
-						random, rejected, this.change, (ring != null) ? ring.tls() : null)));
+						random, rejected, (ring != null) ? ring.tls() : null)));
 		host.log().listening(SocketAddresses.of(this.port.host(), this.port.port()), this.config);
 		this.addresses.start(host.onMoved());
 	}
@@ -160,7 +154,7 @@ final class NettyEndpoint implements Transport.Endpoint {
 	public @Nullable SecurityStatus security(ClusterView view) {
 		Sockets open = this.sockets;
 		return (open != null) ? this.keys.status((open.ring != null) ? open.ring.current() : null,
-				this.change.lacking(view, open.self), open.inbound.sessions()) : null;
+				view, open.inbound.sessions()) : null;
 	}
 
 	@Override
@@ -174,7 +168,7 @@ final class NettyEndpoint implements Transport.Endpoint {
 	}
 
 	/** What exists once the endpoint has been opened on the event loop. */
-	private record Sockets(NodeId self, LoopLocal local, DatagramCipher cipher, DecryptingInbound inbound,
+	private record Sockets(LoopLocal local, DatagramCipher cipher, DecryptingInbound inbound,
 			@Nullable CertificateKeys ring, DatagramEndpoint datagrams, StreamEndpoint streams) {
 	}
 

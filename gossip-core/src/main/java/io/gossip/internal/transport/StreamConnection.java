@@ -6,16 +6,16 @@ import java.util.concurrent.CompletableFuture;
 import io.gossip.Address;
 import io.gossip.internal.crypto.StreamSeal;
 import io.gossip.internal.runtime.Failures;
-import io.gossip.internal.security.PeerIdentity;
 import io.gossip.internal.security.RejectedPeers;
+import io.gossip.internal.security.RingExchange;
 import io.gossip.internal.transport.StreamHandshake.Progress;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.socket.DuplexChannel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.DuplexChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,8 +70,8 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 	/** Whether this node, not the peer, sent the last frame. */
 	private boolean isLastOutbound;
 
-	/** The nodes that the certificate of the peer names, null if it has shown none. */
-	private @Nullable PeerIdentity peer;
+	/** The peer, null if it has shown no certificate. */
+	private TlsStreams.@Nullable Peer peer;
 
 	/**
 	 * A frame to send. If it carries a direct message, the result is completed when the
@@ -104,6 +104,11 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 
 	Address remote() {
 		return this.remote;
+	}
+
+	/** Returns the address of the peer without its port. */
+	Address host() {
+		return new Address(this.remote.high(), this.remote.low(), 0);
 	}
 
 	int unsentBytes() {
@@ -207,11 +212,25 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 	}
 
 	/** Begins the handshake after the peer has shown its certificate. */
-	void identified(PeerIdentity identity) {
-		if (!this.closed) {
-			this.peer = identity;
+	void identified(TlsStreams.Peer identified) {
+		this.peer = identified;
+		if (isAdmitted()) {
 			greet();
 		}
+	}
+
+	/** Ends the stream if the certificate of the peer gives no access, and returns whether it is open. */
+	boolean isAdmitted() {
+		String problem = (this.peer != null && !this.closed) ? this.peer.findProblem() : null;
+		if (problem != null) {
+			this.endpoint.notAdmitted(this, problem);
+		}
+		return !this.closed;
+	}
+
+	/** Returns whether the peer must show its certificate again, because the bundle has been replaced. */
+	boolean isOutdated() {
+		return this.peer != null && this.peer.isOutdated();
 	}
 
 	/** Ends the stream because its TLS handshake has failed. */
@@ -275,9 +294,15 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 			frame.lose();
 			return;
 		}
+		int bytes = frame.bytes.readableBytes();
+		if (this.peer != null && !this.peer.identity().isReceiver(frame.bytes.nioBuffer().position(FrameAssembler.LENGTH_BYTES).slice())) {
+			this.unsentBytes -= bytes;
+			this.endpoint.sent(bytes);
+			frame.lose();
+			return;
+		}
 		this.owesAcknowledgement = false;
 		this.unacknowledgedSweeps = Math.max(this.unacknowledgedSweeps, 0);
-		int bytes = frame.bytes.readableBytes();
 		StreamSeal seal = this.handshake.seal();
 		if (seal != null) {
 			seal(seal, frame.bytes);
@@ -377,9 +402,15 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 	}
 
 	private boolean onOpenedFrame(byte[] buffer, int offset, int length) {
-		if (this.peer != null && !this.peer.isSender(buffer, offset, length)) {
-			this.endpoint.misnamed(this, this.peer);
+		if (!isAdmitted()) {
+			return true;
+		}
+		if (this.peer != null && !this.peer.identity().isSender(buffer, offset, length)) {
+			this.endpoint.misnamed(this, this.peer.identity());
 			return false;
+		}
+		if (isOutdated() && RingExchange.isAboutKeys(buffer, offset)) {
+			return true;
 		}
 		if (this.isStranger) {
 			this.isStranger = false;
@@ -388,7 +419,7 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 		this.isLastOutbound = false;
 		this.owesAcknowledgement = true;
 		this.lastUsedNanos = this.endpoint.nowNanos();
-		this.endpoint.received(this, this.handshake, buffer, offset, length);
+		this.endpoint.received(this, buffer, offset, length);
 		return !this.closed;
 	}
 

@@ -4,14 +4,17 @@ import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.gossip.Address;
 import io.gossip.GossipException;
@@ -53,7 +56,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Anybody can open a stream and send nothing. So a stream that a peer has opened counts
  * as a stranger until the peer has sent a whole frame. If there are too many strangers,
- * the oldest is closed.
+ * the oldest of the host with the most is closed.
  */
 public final class StreamEndpoint {
 
@@ -193,7 +196,9 @@ public final class StreamEndpoint {
 	}
 
 	private void dismissStranger() {
-		remove(this.strangers.element());
+		Map<Address, Long> perHost = this.strangers.stream().collect(Collectors.groupingBy(StreamConnection::host, Collectors.counting()));
+		// Of equal elements, max returns the first, which is the oldest.
+		remove(Collections.max(this.strangers, Comparator.comparing((stranger) -> perHost.getOrDefault(stranger.host(), 0L))));
 		this.inbound.onDropped(DropReason.CONNECTIONS_LIMIT);
 	}
 
@@ -221,6 +226,10 @@ public final class StreamEndpoint {
 			return;
 		}
 		StreamConnection connection = this.connections.get(to);
+		if (connection != null && connection.isOutdated()) {
+			disconnect(to);
+			connection = null;
+		}
 		if (connection == null) {
 			if (!makeRoom()) {
 				this.inbound.onDropped(DropReason.CONNECTIONS_LIMIT);
@@ -245,7 +254,7 @@ public final class StreamEndpoint {
 			Failures.lose(result, "too many bytes wait on the connections of this node");
 			return;
 		}
-		if (connection.isClosed()) {
+		if (!connection.isAdmitted()) {
 			Failures.lose(result, "the connection to the receiver is closed");
 			return;
 		}
@@ -430,6 +439,16 @@ public final class StreamEndpoint {
 		}
 	}
 
+	/** Closes a stream because the certificate of the peer gives no access, or no longer. */
+	void notAdmitted(StreamConnection connection, String problem) {
+		remove(connection);
+		this.inbound.onDropped(DropReason.NOT_TRUSTED);
+		this.handshakes.notAdmitted(connection.remote(), problem);
+		if (!connection.isInbound()) {
+			this.inbound.onUnreachable(connection.remote(), UnreachableReason.TIMEOUT);
+		}
+	}
+
 	/** Closes a stream whose TLS handshake has failed. */
 	void refused(StreamConnection connection, RejectedPeers.Problem problem, Throwable cause) {
 		remove(connection);
@@ -457,8 +476,7 @@ public final class StreamEndpoint {
 		this.handshakes.forged(connection.remote());
 	}
 
-	void received(StreamConnection connection, StreamHandshake handshake, byte[] buffer, int offset, int length) {
-		this.handshakes.received(handshake, buffer, offset, length);
+	void received(StreamConnection connection, byte[] buffer, int offset, int length) {
 		this.inbound.onFrame(connection.remote(), buffer, offset, length);
 	}
 
@@ -510,10 +528,13 @@ public final class StreamEndpoint {
 		long patienceNanos = SWEEP_NANOS_MAX + this.transport.get(AdvancedSettings.CONNECT_TIMEOUT).toNanos()
 				+ Math.min(this.transport.get(Settings.TOLERATED_PAUSE).toNanos(), idleNanos);
 		for (StreamConnection connection : all()) {
-			if (connection.isClosed()) {
+			if (!connection.isAdmitted()) {
 				continue;
 			}
-			if (connection.sweep() * sweepNanos() >= patienceNanos) {
+			if (connection.isOutdated()) {
+				phaseOut(connection);
+			}
+			else if (connection.sweep() * sweepNanos() >= patienceNanos) {
 				end(connection, true, UnreachableReason.BROKEN);
 			}
 			else if (connection.idleNanos(now) > idleNanos && remove(connection) > 0) {
@@ -523,6 +544,17 @@ public final class StreamEndpoint {
 		this.nextSweep = null;
 		if (!this.closed && !(this.connections.isEmpty() && this.retired.isEmpty())) {
 			scheduleSweep();
+		}
+	}
+
+	/** Ends a stream in two sweeps, so that the frames on their way still arrive. */
+	private void phaseOut(StreamConnection connection) {
+		if (this.retired.contains(connection)) {
+			remove(connection);
+		}
+		else {
+			disconnect(connection.remote());
+			this.inbound.onUnreachable(connection.remote(), UnreachableReason.BROKEN);
 		}
 	}
 

@@ -77,11 +77,6 @@ final class StreamHandshake {
 		return StreamHello.keyIds(this.others);
 	}
 
-	/** Returns whether the other side has the first key of this node. */
-	boolean hasFirstKey() {
-		return this.seal != null && othersKeyIds().contains(this.keys.all().get(0).id());
-	}
-
 	/** Reads bytes of the other side's hello. Bytes after it remain in the buffer. */
 	Progress read(ByteBuf bytes) {
 		byte[] hello = this.own;

@@ -5,7 +5,6 @@ import java.util.random.RandomGenerator;
 import io.gossip.Address;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.crypto.StreamSeal;
-import io.gossip.internal.security.KeyChange;
 import io.gossip.internal.security.NodeKeys;
 import io.gossip.internal.security.PeerIdentity;
 import io.gossip.internal.security.RejectedPeers;
@@ -26,8 +25,6 @@ public final class StreamHandshakes {
 
 	private final RejectedPeers log;
 
-	private final KeyChange change;
-
 	private final @Nullable TlsStreams certificates;
 
 	/**
@@ -35,16 +32,13 @@ public final class StreamHandshakes {
 	 * @param keys the keys of this node
 	 * @param random a secure source of random bytes
 	 * @param log describes the peers whose keys or certificates do not match
-	 * @param change records which members have the first key
 	 * @param certificates begins each stream with a TLS handshake, null if this node has
 	 * no certificate
 	 */
-	public StreamHandshakes(NodeKeys keys, RandomGenerator random, RejectedPeers log, KeyChange change,
-			@Nullable TlsStreams certificates) {
+	public StreamHandshakes(NodeKeys keys, RandomGenerator random, RejectedPeers log, @Nullable TlsStreams certificates) {
 		this.keys = keys;
 		this.random = random;
 		this.log = log;
-		this.change = change;
 		this.certificates = certificates;
 	}
 
@@ -84,13 +78,6 @@ public final class StreamHandshakes {
 		return this.keys.acceptsPlaintext();
 	}
 
-	/** Follows a key rotation among members whose datagrams do not pass. */
-	void received(StreamHandshake handshake, byte[] buffer, int offset, int length) {
-		if (this.keys.isChanging() && handshake.hasFirstKey()) {
-			this.change.onHeard(buffer, offset, length);
-		}
-	}
-
 	/** Logs a peer whose handshake has failed, and returns the reason for the metrics. */
 	DropReason refuse(Address peer, StreamHandshake handshake, Progress progress, boolean isAsked) {
 		if (progress == Progress.UNKNOWN_KEY) {
@@ -117,6 +104,11 @@ public final class StreamHandshakes {
 	/** Logs a peer that has sent a frame that was not encrypted with the agreed key. */
 	void forged(Address peer) {
 		this.log.forged(peer);
+	}
+
+	/** Logs a peer whose certificate gives no access. */
+	void notAdmitted(Address peer, String problem) {
+		this.log.notAdmitted(peer, problem);
 	}
 
 }

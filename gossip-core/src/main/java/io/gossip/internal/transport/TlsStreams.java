@@ -3,15 +3,19 @@ package io.gossip.internal.transport;
 import java.io.IOException;
 import java.security.cert.Certificate;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 
+import io.gossip.Address;
 import io.gossip.internal.security.NodeCertificate;
 import io.gossip.internal.security.PeerIdentity;
 import io.gossip.internal.security.RejectedPeers;
+import io.gossip.internal.support.FairExecutor;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -19,6 +23,7 @@ import io.netty.handler.ssl.NotSslRecordException;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Begins the streams of a node with a TLS handshake, in which both sides show their
@@ -27,11 +32,18 @@ import io.netty.handler.ssl.SslHandshakeTimeoutException;
  */
 public final class TlsStreams {
 
+	/** Beyond this many waiting handshake steps, those of the busiest host time out. */
+	private static final int HANDSHAKES_MAX = 1024;
+
 	private final Supplier<NodeCertificate> certificate;
 
 	private final String cluster;
 
-	private final Executor executor;
+	private final FairExecutor<Address> executor;
+
+	private final Supplier<Set<String>> revoked;
+
+	private final Runnable onExpired;
 
 	/**
 	 * Prepares the handshakes.
@@ -39,17 +51,59 @@ public final class TlsStreams {
 	 * @param cluster the name of the cluster
 	 * @param executor checks certificates and computes signatures, which takes
 	 * milliseconds and would delay probes on the event loop
+	 * @param revoked returns the names whose certificates are refused
+	 * @param onExpired called when the certificate of a connected peer has expired
 	 */
-	public TlsStreams(Supplier<NodeCertificate> certificate, String cluster, Executor executor) {
+	public TlsStreams(Supplier<NodeCertificate> certificate, String cluster, Executor executor, Supplier<Set<String>> revoked, Runnable onExpired) {
 		this.certificate = certificate;
 		this.cluster = cluster;
-		this.executor = executor;
+		this.executor = new FairExecutor<>(executor, HANDSHAKES_MAX);
+		this.revoked = revoked;
+		this.onExpired = onExpired;
 	}
 
 	/** Begins the TLS handshake of a stream that was just connected. */
 	void begin(Channel channel, StreamConnection connection) {
-		SslHandler tls = new SslHandler(this.certificate.get().engine(!connection.isInbound()), false, this.executor);
-		channel.pipeline().addFirst(tls, new Handshake(tls, connection));
+		NodeCertificate own = this.certificate.get();
+		SslHandler tls = new SslHandler(own.engine(!connection.isInbound()), false,
+				(step) -> this.executor.execute(connection.host(), () -> {
+					if (channel.isOpen()) {
+						step.run();
+					}
+				}));
+		channel.pipeline().addFirst(tls, new Handshake(tls, connection, own));
+	}
+
+	/** The other end of a connection, whose access may end while the connection is open. */
+	final class Peer {
+
+		private final PeerIdentity identity;
+
+		private final NodeCertificate own;
+
+		private Peer(PeerIdentity identity, NodeCertificate own) {
+			this.identity = identity;
+			this.own = own;
+		}
+
+		PeerIdentity identity() {
+			return this.identity;
+		}
+
+		/** Returns why the peer has no access, or null. */
+		@Nullable String findProblem() {
+			Instant now = Instant.now();
+			if (now.isAfter(this.identity.end())) {
+				TlsStreams.this.onExpired.run();
+			}
+			return this.identity.findProblem(now, TlsStreams.this.revoked.get());
+		}
+
+		/** Returns whether the peer was checked with a bundle that has been replaced since. */
+		boolean isOutdated() {
+			return !this.own.equals(TlsStreams.this.certificate.get());
+		}
+
 	}
 
 	/** Tells a stream how its handshake has ended. */
@@ -59,7 +113,10 @@ public final class TlsStreams {
 
 		private final StreamConnection connection;
 
-		Handshake(SslHandler tls, StreamConnection connection) {
+		private final NodeCertificate own;
+
+		Handshake(SslHandler tls, StreamConnection connection, NodeCertificate own) {
+			this.own = own;
 			this.tls = tls;
 			this.connection = connection;
 		}
@@ -68,7 +125,7 @@ public final class TlsStreams {
 		public void userEventTriggered(ChannelHandlerContext context, Object event) throws SSLPeerUnverifiedException {
 			if (event instanceof SslHandshakeCompletionEvent end && end.isSuccess()) {
 				Certificate[] chain = this.tls.engine().getSession().getPeerCertificates();
-				this.connection.identified(PeerIdentity.of((X509Certificate) chain[0], TlsStreams.this.cluster));
+				this.connection.identified(new Peer(PeerIdentity.of((X509Certificate) chain[0], TlsStreams.this.cluster), this.own));
 			}
 			else if (event instanceof SslHandshakeCompletionEvent end && isHangUp(end.cause())) {
 				this.connection.hungUp();

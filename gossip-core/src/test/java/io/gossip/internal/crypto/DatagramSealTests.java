@@ -51,7 +51,6 @@ class DatagramSealTests {
 			DatagramOpener opener = opener(10, Keys.SECOND, Keys.FIRST);
 			assertThat(open(opener, datagram)).isEqualTo(Opening.OPENED);
 			assertThat(Arrays.copyOf(this.opened, opener.length())).isEqualTo(PACKET);
-			assertThat(opener.isUnderFirstKey()).isFalse();
 			assertThat(open(opener, datagram)).isEqualTo(Opening.REPLAYED);
 		}
 	}
@@ -110,7 +109,6 @@ class DatagramSealTests {
 			assertThat(open(old, second)).isEqualTo(Opening.OPENED);
 			boolean isReordered = i % 3 == 0;
 			assertThat(open(both, isReordered ? second : first)).isEqualTo(Opening.OPENED);
-			assertThat(both.isUnderFirstKey()).isEqualTo(!isReordered);
 			assertThat(open(both, isReordered ? first : second)).isEqualTo(Opening.SECOND_COPY);
 		}
 	}

@@ -38,52 +38,43 @@ class KeyRingTests {
 	}
 
 	@Test
-	void twoRingsHoldTheSameKeysAfterEachHasToldTheOther() {
-		this.first.draw(0);
-		tell(this.first, new KeyRing("orders", new SplittableRandom(3), LIFETIME, SPREAD), 0);
-		this.second.draw(0);
-		this.second.draw(SPREAD);
-		assertThat(tell(this.second, this.first, SPREAD)).isFalse();
-		tell(this.first, this.second, SPREAD);
-		assertThat(ids(this.first)).hasSize(2).isEqualTo(ids(this.second));
-	}
-
-	@Test
-	void ofTwoKeysDrawnAtTheSameTimeOneIsForgotten() {
+	void keysThatWereDrawnAtTheSameTimeAreBothKept() {
 		this.first.draw(0);
 		this.second.draw(0);
-		assertThat(tell(this.first, this.second, 1)).isFalse();
-		assertThat(ids(this.second)).hasSize(1).isEqualTo(ids(this.first));
+		assertThat(tell(this.second, this.first, 9 * SPREAD)).isTrue();
+		assertThat(tell(this.first, this.second, 9 * SPREAD)).isFalse();
+		assertThat(ids(this.first)).hasSize(2).hasSameElementsAs(ids(this.second));
 	}
 
 	@Test
-	void aNewKeyIsUsedOnlyAfterItHasSpread() {
+	void aNewKeyIsUsedOnceItHasSpreadAndThenEndsTheOldOneForGood() {
 		this.first.draw(0);
 		tell(this.first, this.second, 0);
-		tell(this.second, this.first, 0);
 		Integer old = sealing(this.first, SPREAD);
+		assertThat(this.first.isDue(LIFETIME - 1)).isFalse();
+		assertThat(this.first.isDue(LIFETIME)).isTrue();
 		this.first.draw(LIFETIME);
-		assertThat(this.first.isSpreading(LIFETIME)).isTrue();
-		tell(this.first, this.second, LIFETIME + 1);
-		tell(this.second, this.first, LIFETIME + 1);
-		assertThat(sealing(this.first, LIFETIME + SPREAD)).isEqualTo(old);
-		assertThat(sealing(this.second, LIFETIME + SPREAD)).isEqualTo(old);
-		assertThat(sealing(this.first, LIFETIME + 1 + SPREAD)).isNotEqualTo(old).isEqualTo(ids(this.first).get(0));
-		assertThat(sealing(this.second, LIFETIME + 1 + SPREAD)).isEqualTo(ids(this.first).get(0));
-		assertThat(this.first.isSpreading(LIFETIME + 1 + SPREAD)).isFalse();
+		assertThat(sealing(this.first, LIFETIME + SPREAD - 1)).isEqualTo(old);
+		assertThat(sealing(this.first, LIFETIME + SPREAD)).isNotEqualTo(old);
+		this.first.expire(LIFETIME + 2 * SPREAD);
+		tell(this.second, this.first, LIFETIME + 2 * SPREAD);
+		assertThat(ids(this.first)).hasSize(1).doesNotContain(old);
 	}
 
 	@Test
-	void aKeyThatNobodyElseHasIsNotUsedAndNotReplaced() {
-		this.first.draw(0);
-		tell(this.first, this.second, 0);
-		tell(this.second, this.first, 0);
-		Integer old = sealing(this.first, SPREAD);
-		assertThat(this.first.isOld(LIFETIME - 1)).isFalse();
-		assertThat(this.first.isOld(LIFETIME)).isTrue();
-		this.first.draw(LIFETIME);
-		assertThat(sealing(this.first, 9 * LIFETIME)).isEqualTo(old);
-		assertThat(this.first.isOld(9 * LIFETIME)).isFalse();
+	void keysOfAnAttackerAreReplacedWhateverAgeTheyClaim() {
+		ByteBuffer forged = ByteBuffer.allocate(KeyRing.BYTES_MAX).put((byte) KeyRing.KEYS_MAX);
+		for (int age : new int[] { Integer.MIN_VALUE, -1, 0, Integer.MAX_VALUE }) {
+			forged.putInt(age).putInt(age).put(new byte[ClusterKey.SECRET_BYTES - Integer.BYTES]);
+		}
+		this.first.merge(0, forged.flip());
+		List<Integer> planted = ids(this.first);
+		this.first.compromise(1);
+		assertThat(this.first.isDue(2 * SPREAD)).isTrue();
+		this.first.draw(2 * SPREAD);
+		this.first.expire(4 * SPREAD);
+		assertThat(ids(this.first)).hasSize(1).doesNotContainAnyElementsOf(planted);
+		assertThat(this.first.isDue(4 * SPREAD)).isFalse();
 	}
 
 	@Test

@@ -134,7 +134,7 @@ class RingExchangeTests {
 		int lost = 0;
 		for (long end = this.nowNanos + durationNanos; this.nowNanos < end; this.nowNanos += stepNanos) {
 			for (Node node : this.nodes) {
-				node.exchange.onTimer(this.nowNanos);
+				node.exchange.onTimer(this.nowNanos, true);
 				carry();
 			}
 			for (Node from : this.nodes) {
@@ -164,11 +164,11 @@ class RingExchangeTests {
 		start(50);
 		List<Integer> used = new ArrayList<>();
 		for (int day = 0; day < 6; day++) {
-			assertThat(run(2 * MINUTE, 2 * SECOND)).isZero();
+			assertThat(run(3 * MINUTE, 2 * SECOND)).isZero();
 			used.add(this.nodes.get(0).sealing().id());
 			assertThat(this.nodes).extracting((node) -> node.sealing().id()).containsOnly(used.get(day));
-			assertThat(this.nodes).allSatisfy((node) -> assertThat(node.ring.keys()).hasSize(Math.min(used.size(), 4)));
-			this.nowNanos += DAY - 2 * MINUTE;
+			assertThat(this.nodes).allSatisfy((node) -> assertThat(node.ring.keys()).hasSize(1));
+			this.nowNanos += DAY;
 		}
 		assertThat(used).doesNotHaveDuplicates();
 	}
@@ -187,6 +187,8 @@ class RingExchangeTests {
 		run(SECOND, SECOND);
 		run(2 * MINUTE, SECOND);
 		assertThat(run(MINUTE, SECOND)).isZero();
+		this.nowNanos += DAY;
+		assertThat(run(3 * MINUTE, SECOND)).isZero();
 		assertThat(this.nodes).extracting((node) -> node.sealing().id()).containsOnly(this.nodes.get(0).sealing().id());
 	}
 

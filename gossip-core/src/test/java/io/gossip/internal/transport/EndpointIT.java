@@ -25,7 +25,6 @@ import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.UnreachableReason;
-import io.gossip.internal.security.KeyChange;
 import io.gossip.internal.security.NodeKeys;
 import io.gossip.internal.security.RejectedPeers;
 import io.gossip.internal.support.SocketAddresses;
@@ -50,7 +49,7 @@ class EndpointIT {
 
 	private static final StreamHandshakes OPEN = new StreamHandshakes(NodeKeys.NONE, new SplittableRandom(1),
 			new RejectedPeers(NodeKeys.NONE, System::nanoTime, (sentence, isAsked) -> {
-			}), new KeyChange(false, 2), null);
+			}), null);
 
 	private final EventLoop loop = new SingleThreadIoEventLoop(null, TestNodes.daemons("endpoint-test"),
 			NioIoHandler.newFactory());

@@ -56,8 +56,17 @@ final class TestAuthority {
 
 	/** Issues a certificate, and returns a context with it that trusts this authority. */
 	SSLContext issue(String dnsName, Duration validity) throws GeneralSecurityException, IOException {
+		return issue(dnsName, validity, new byte[0]);
+	}
+
+	/** Issues a certificate that a web server could have. */
+	SSLContext issueForServer(String dnsName) throws GeneralSecurityException, IOException {
+		return issue(dnsName, Duration.ofDays(30), extension("551d25", oid("2b06010505070301")));
+	}
+
+	private SSLContext issue(String dnsName, Duration validity, byte[] usage) throws GeneralSecurityException, IOException {
 		KeyPair own = newKeys();
-		Certificate issued = sign("node", own, validity, extension("551d11", der(0x82, ascii(dnsName))));
+		Certificate issued = sign("node", own, validity, extension("551d11", der(0x82, ascii(dnsName))), usage);
 		KeyStore store = KeyStore.getInstance("JKS");
 		store.load(null, null);
 		store.setCertificateEntry("authority", this.certificate);
@@ -82,7 +91,7 @@ final class TestAuthority {
 		}
 	}
 
-	private Certificate sign(String subject, KeyPair subjectKeys, Duration validity, byte[] extension) {
+	private Certificate sign(String subject, KeyPair subjectKeys, Duration validity, byte[]... extension) {
 		Instant now = Instant.now();
 		byte[] version3 = der(0xA0, der(0x02, new byte[] { 2 }));
 		byte[] content = der(SEQUENCE, version3, der(0x02, new byte[] { ++this.serialNumber }), ECDSA_WITH_SHA_256,

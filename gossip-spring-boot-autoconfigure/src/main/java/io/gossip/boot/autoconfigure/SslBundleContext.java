@@ -1,9 +1,14 @@
 package io.gossip.boot.autoconfigure;
 
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.X509TrustManager;
 
 import io.gossip.config.InvalidSettingException;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +22,10 @@ import org.springframework.boot.ssl.SslBundles;
  */
 final class SslBundleContext implements Supplier<SSLContext> {
 
-	private volatile SSLContext current;
+	private volatile Supplier<SSLContext> current;
 
 	private SslBundleContext(SslBundle bundle) {
-		this.current = bundle.createSslContext();
+		this.current = contextOf(bundle);
 	}
 
 	/**
@@ -37,13 +42,34 @@ final class SslBundleContext implements Supplier<SSLContext> {
 							+ (names.isEmpty() ? "there is none" : "there is " + String.join(", ", names)));
 		}
 		SslBundleContext context = new SslBundleContext(bundles.getBundle(name));
-		bundles.addBundleUpdateHandler(name, (updated) -> context.current = updated.createSslContext());
+		bundles.addBundleUpdateHandler(name, (updated) -> context.current = contextOf(updated));
 		return context;
+	}
+
+	/** The node keeps its old bundle if the result throws, and at its start it fails. */
+	private static Supplier<SSLContext> contextOf(SslBundle bundle) {
+		if (bundle.getStores().getTrustStore() == null && issuers(bundle).equals(issuers(SslBundle.of(null)))) {
+			return () -> {
+				throw new InvalidSettingException("security.ssl.bundle", "a bundle without a truststore",
+						"must have a truststore with the authority of the members, because otherwise every authority that"
+								+ " the JVM trusts could admit a member");
+			};
+		}
+		SSLContext context = bundle.createSslContext();
+		return () -> context;
+	}
+
+	/** A bundle without stores may have trust managers of its own. */
+	private static Set<X509Certificate> issuers(SslBundle bundle) {
+		return Arrays.stream(bundle.getManagers().getTrustManagers())
+			.filter(X509TrustManager.class::isInstance)
+			.flatMap((manager) -> Arrays.stream(((X509TrustManager) manager).getAcceptedIssuers()))
+			.collect(Collectors.toSet());
 	}
 
 	@Override
 	public SSLContext get() {
-		return this.current;
+		return this.current.get();
 	}
 
 }

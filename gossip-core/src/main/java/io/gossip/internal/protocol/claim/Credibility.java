@@ -3,6 +3,9 @@ package io.gossip.internal.protocol.claim;
 import io.gossip.Address;
 import io.gossip.Member;
 import io.gossip.MemberState;
+import io.gossip.NodeId;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.antientropy.Sync;
@@ -73,6 +76,24 @@ public final class Credibility {
 			return false;
 		}
 		return believesFailure(header, slot, claimed, incarnation, accuser);
+	}
+
+	/**
+	 * Returns whether a record is dropped because its identity does not follow from its name. A certificate
+	 * vouches for an identity, but revocations and people go by the name.
+	 */
+	boolean isMisnamed(RecordCursor record, int slot) {
+		GossipConfig config = this.node.config();
+		if (config.sslContext().isEmpty()) {
+			return false;
+		}
+		String name = record.decodeMember().name();
+		boolean isMisnamed = (slot != MembershipTable.NO_SLOT) ? !name.equals(this.table.member(slot).name())
+				: NodeId.ofName(config.get(Settings.CLUSTER), name).value() != record.subject();
+		if (isMisnamed) {
+			this.node.drop(DropReason.NOT_TRUSTED);
+		}
+		return isMisnamed;
 	}
 
 	/** Returns whether the versions of a record cannot be compared with those in the table. */

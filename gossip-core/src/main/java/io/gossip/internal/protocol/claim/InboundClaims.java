@@ -137,6 +137,9 @@ public final class InboundClaims {
 		}
 		int slot = this.table.slotOf(record.subject());
 		boolean isKnown = slot != MembershipTable.NO_SLOT;
+		if (this.credibility.isMisnamed(record, slot)) {
+			return;
+		}
 		if (isKnown && !this.credibility.believesContent(header, record, slot)) {
 			return;
 		}

@@ -15,6 +15,7 @@ import io.gossip.Zone;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.crypto.ClusterKey;
 import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.LocalIncarnation;
@@ -118,7 +119,11 @@ public class SelfRecord {
 				new Zone(node.config().get(Settings.ZONE)),
 				Collections.unmodifiableSortedMap(new TreeMap<>(node.config().get(Settings.METADATA))),
 				this.versions.contentVersion(), WireLimits.PROTOCOL_VERSION_MIN, WireLimits.PROTOCOL_VERSION,
-				toleratedPauseMillis(node.config()), this.predecessors);
+				toleratedPauseMillis(node.config()), this.predecessors, keyId(node.config()));
+	}
+
+	private static int keyId(GossipConfig config) {
+		return config.find(Settings.KEY).map((key) -> ClusterKey.parse(key, config.get(Settings.CLUSTER)).id()).orElse(MemberRecord.NO_KEY);
 	}
 
 	private static int toleratedPauseMillis(GossipConfig config) {
@@ -342,7 +347,7 @@ public class SelfRecord {
 	private MemberRecord withContent(String name, Address address, SortedMap<String, String> metadata) {
 		return new MemberRecord(this.member.id(), this.member.instance(), name, address, this.member.zone(), metadata,
 				this.versions.contentVersion(), WireLimits.PROTOCOL_VERSION_MIN, WireLimits.PROTOCOL_VERSION,
-				this.member.toleratedPauseMillis(), this.predecessors);
+				this.member.toleratedPauseMillis(), this.predecessors, this.member.keyId());
 	}
 
 }

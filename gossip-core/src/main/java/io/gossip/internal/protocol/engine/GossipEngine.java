@@ -23,6 +23,7 @@ import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.Timers;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.gauges.SharedReadings;
+import io.gossip.internal.protocol.membership.Authentications;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.ViewBuilder;
 import io.gossip.internal.protocol.probe.PauseGuard;
@@ -59,6 +60,8 @@ public final class GossipEngine {
 
 	private final EngineParts parts;
 
+	private final Authentications authentications;
+
 	private final InboundRouter router;
 
 	private final RequestedProbes requestedProbes;
@@ -91,9 +94,10 @@ public final class GossipEngine {
 		this.parts = parts;
 		this.node = parts.node;
 		this.table = parts.table;
-		this.router = new InboundRouter(parts, setup);
+		this.authentications = new Authentications(this.node, this.table, parts.peers::askForFrame);
+		this.router = new InboundRouter(parts, this.authentications, setup);
 		this.requestedProbes = new RequestedProbes(this.node, this.table, parts.detector);
-		this.views = new ViewBuilder(this.table, parts.unreachableZones);
+		this.views = new ViewBuilder(this.table, parts.unreachableZones, this.authentications::missing);
 		this.pauseGuard = new PauseGuard(
 				Math.max(setup.config().get(Settings.PROBE_INTERVAL).toNanos() / 2, STALL_NANOS_MIN));
 		this.probeTimer = this.node.timer(Timer.Kind.PROBE_TICK,
@@ -577,6 +581,7 @@ public final class GossipEngine {
 			this.parts.divergence.onOwnHash(nowNanos, this.lastViewHash, hash);
 			this.parts.sentinels.onOwnHash(nowNanos, hash);
 			this.parts.crashes.onViewChanged(nowNanos);
+			this.authentications.onViewChanged(nowNanos);
 			this.lastViewHash = hash;
 		}
 		// Once this node has joined and knows other members, skip what only a join needs.

@@ -8,9 +8,10 @@ import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.claim.InboundPacket;
-import io.gossip.internal.protocol.membership.Plausibility;
 import io.gossip.internal.protocol.join.JoinQuestion;
+import io.gossip.internal.protocol.membership.Authentications;
 import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.Plausibility;
 import io.gossip.internal.protocol.membership.Precedence;
 import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.wire.MessageHandler;
@@ -37,6 +38,8 @@ final class InboundRouter implements MessageHandler {
 
 	private final EngineParts parts;
 
+	private final Authentications authentications;
+
 	private final PacketDecoder decoder;
 
 	/** Whether this node compares its view with those of others. */
@@ -46,7 +49,8 @@ final class InboundRouter implements MessageHandler {
 
 	private final EarlierStart earlierStart;
 
-	InboundRouter(EngineParts parts, EngineSetup setup) {
+	InboundRouter(EngineParts parts, Authentications authentications, EngineSetup setup) {
+		this.authentications = authentications;
 		this.decoder = new PacketDecoder(setup.scratch());
 		this.hasSentinels = !setup.sentinels().isEmpty();
 		this.node = parts.node;
@@ -89,6 +93,9 @@ final class InboundRouter implements MessageHandler {
 		}
 		else {
 			handle(now, source, overStream, header);
+		}
+		if (reason == null && overStream) {
+			this.authentications.onFrame(header.sender(), header.instance());
 		}
 		this.decoder.release();
 	}

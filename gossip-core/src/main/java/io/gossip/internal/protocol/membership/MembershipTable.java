@@ -364,7 +364,7 @@ public final class MembershipTable {
 		return true;
 	}
 
-	/** Raises the version, because a zone became reachable or unreachable. */
+	/** Raises the version, because something else that views show has changed. */
 	public void touch() {
 		this.version++;
 	}

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class TableView implements ClusterView {
 
 	static final TableView EMPTY = new TableView(new MemberStatus[0][], new int[MemberState.LEFT.ordinal() + 1],
-			List.of(), 0, 0);
+			List.of(), Set.of(), 0, 0);
 
 	private static final Comparator<MemberStatus> BY_ID = Comparator.comparing((status) -> status.member().id());
 
@@ -38,6 +38,8 @@ final class TableView implements ClusterView {
 	private final int[] counts;
 
 	private final List<Zone> unreachableZones;
+
+	private final Set<NodeId> unauthenticated;
 
 	private final long hash;
 
@@ -52,10 +54,11 @@ final class TableView implements ClusterView {
 	/** The result of {@link #all}, computed on first use. */
 	private volatile @Nullable List<MemberStatus> shown;
 
-	TableView(@Nullable MemberStatus[][] chunks, int[] counts, List<Zone> unreachableZones, long hash, long version) {
+	TableView(@Nullable MemberStatus[][] chunks, int[] counts, List<Zone> unreachableZones, Set<NodeId> unauthenticated, long hash, long version) {
 		this.chunks = chunks;
 		this.counts = counts;
 		this.unreachableZones = unreachableZones;
+		this.unauthenticated = unauthenticated;
 		this.hash = hash;
 		this.version = version;
 	}
@@ -151,6 +154,11 @@ final class TableView implements ClusterView {
 	@Override
 	public List<Zone> unreachableZones() {
 		return this.unreachableZones;
+	}
+
+	@Override
+	public boolean awaitsCertificate(Member member) {
+		return this.unauthenticated.contains(member.id());
 	}
 
 	private MemberStatus[] sorted() {

@@ -1,8 +1,12 @@
 package io.gossip.internal.protocol.membership;
 
+import java.util.Set;
+import java.util.function.Supplier;
+
 import io.gossip.ClusterView;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
+import io.gossip.NodeId;
 import io.gossip.internal.protocol.MemberRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -16,14 +20,18 @@ public final class ViewBuilder {
 
 	private final UnreachableZones zones;
 
+	private final Supplier<Set<NodeId>> unauthenticated;
+
 	private TableView view = TableView.EMPTY;
 
 	/**
 	 * Creates a builder.
 	 * @param table the members
 	 * @param zones the unreachable zones
+	 * @param unauthenticated returns the members that still have to show their certificates
 	 */
-	public ViewBuilder(MembershipTable table, UnreachableZones zones) {
+	public ViewBuilder(MembershipTable table, UnreachableZones zones, Supplier<Set<NodeId>> unauthenticated) {
+		this.unauthenticated = unauthenticated;
 		this.table = table;
 		this.zones = zones;
 	}
@@ -43,7 +51,7 @@ public final class ViewBuilder {
 		for (int ordinal = 0; ordinal < counts.length; ordinal++) {
 			counts[ordinal] = this.table.count(MemberState.of(ordinal));
 		}
-		this.view = new TableView(copied, counts, this.zones.zones(), this.table.viewHash(), this.table.version());
+		this.view = new TableView(copied, counts, this.zones.zones(), this.unauthenticated.get(), this.table.viewHash(), this.table.version());
 		return this.view;
 	}
 

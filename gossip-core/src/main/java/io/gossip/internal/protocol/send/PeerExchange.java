@@ -1,6 +1,7 @@
 package io.gossip.internal.protocol.send;
 
 import io.gossip.Address;
+import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.diagnostics.DropReason;
@@ -201,6 +202,12 @@ public final class PeerExchange {
 			this.outbox.begin(subject).recordRequest(subject);
 			this.outbox.sendBulk(nowNanos, address, true);
 		}
+	}
+
+	/** Sends a member a frame, which it answers with a frame. */
+	public void askForFrame(Member member) {
+		this.outbox.beginFrame(member.id().value()).recordRequest(member.id().value());
+		this.outbox.sendFrame(member.address(), TrafficClass.BULK);
 	}
 
 	private boolean mayAsk(long nowNanos, long subject) {

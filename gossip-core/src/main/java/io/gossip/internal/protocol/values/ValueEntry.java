@@ -11,6 +11,7 @@ import io.gossip.internal.protocol.membership.ViewHash;
 import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.internal.protocol.wire.WireReader;
 import io.gossip.internal.protocol.wire.WireWriter;
+import io.gossip.internal.support.Names;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -152,7 +153,7 @@ final class ValueEntry implements Comparable<ValueEntry> {
 	}
 
 	String writerName() {
-		return new String(this.body, nameAt() + 1, this.body[nameAt()], StandardCharsets.UTF_8);
+		return Names.clean(new String(this.body, nameAt() + 1, this.body[nameAt()], StandardCharsets.UTF_8));
 	}
 
 	Instant time() {

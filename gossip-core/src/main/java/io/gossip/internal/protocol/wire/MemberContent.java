@@ -27,7 +27,8 @@ final class MemberContent {
 		int pause = record.toleratedPauseMillis();
 		int predecessors = record.predecessors().size();
 		return ((pause != MemberRecord.USUAL_PAUSE_MILLIS) ? 2 + WireWriter.varintLength(pause) : 0)
-				+ ((predecessors > 0) ? 2 + Integer.BYTES * predecessors : 0);
+				+ ((predecessors > 0) ? 2 + Integer.BYTES * predecessors : 0)
+				+ ((record.keyId() != MemberRecord.NO_KEY) ? 2 + Short.BYTES : 0);
 	}
 
 	static int metadataLength(SortedMap<String, String> metadata) {
@@ -68,6 +69,9 @@ final class MemberContent {
 		if (!record.predecessors().isEmpty()) {
 			writer.writeByte(WireLimits.EXTENSION_PREDECESSORS).writeByte(Integer.BYTES * record.predecessors().size());
 			record.predecessors().forEach(writer::writeInt);
+		}
+		if (record.keyId() != MemberRecord.NO_KEY) {
+			writer.writeByte(WireLimits.EXTENSION_KEY_ID).writeByte(Short.BYTES).writeShort(record.keyId());
 		}
 	}
 

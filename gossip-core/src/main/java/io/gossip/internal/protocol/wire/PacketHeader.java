@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.wire;
 
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 
@@ -163,6 +164,16 @@ public final class PacketHeader {
 	 */
 	public static int clusterIdOf(byte[] packet, int offset, int length) {
 		return (length > INCARNATION_OFFSET) ? (int) BigEndian.get(packet, offset + CLUSTER_OFFSET, Integer.BYTES) : 0;
+	}
+
+	/** Returns the intended receiver of the encoded packet at position 0 of a buffer, or 0. */
+	public static long destinationOf(ByteBuffer packet) {
+		return packet.getLong(DESTINATION_OFFSET);
+	}
+
+	/** Returns whether the encoded packet at position 0 of a buffer is a correction. */
+	public static boolean isCorrection(ByteBuffer packet) {
+		return (packet.get(FLAGS_OFFSET) & FLAG_CORRECTION) != 0;
 	}
 
 	/** Returns whether this packet is a correction. */

@@ -49,8 +49,8 @@ public final class RecordCursor {
 			reader.fail();
 		}
 		MemberContent.readAddress(reader);
-		reader.skipText(1, WireLimits.NAME_BYTES_MAX);
-		reader.skipText(0, WireLimits.ZONE_BYTES_MAX);
+		reader.skipName(1, WireLimits.NAME_BYTES_MAX);
+		reader.skipName(0, WireLimits.ZONE_BYTES_MAX);
 		validateMetadata(reader);
 		int extensionBytes = reader.readVarint(0xFFFF);
 		if (extensionBytes != reader.remaining()) {
@@ -92,7 +92,7 @@ public final class RecordCursor {
 		int entries = reader.readVarint(WireLimits.METADATA_ENTRIES_MAX);
 		int start = reader.position();
 		for (int i = 0; i < entries && !reader.isFailed(); i++) {
-			reader.skipText(1, WireLimits.METADATA_KEY_BYTES_MAX);
+			reader.skipName(1, WireLimits.METADATA_KEY_BYTES_MAX);
 			reader.skipText(reader.readShort(), 0, WireLimits.METADATA_BYTES_MAX);
 		}
 		if (reader.position() - start > WireLimits.METADATA_BYTES_MAX) {
@@ -116,7 +116,7 @@ public final class RecordCursor {
 		int pauseMillis = number(WireLimits.EXTENSION_TOLERATED_PAUSE, MemberRecord.USUAL_PAUSE_MILLIS);
 		return new MemberRecord(new NodeId(this.subject), this.instance, name, address,
 				zone.isEmpty() ? Zone.NONE : new Zone(zone), metadata, this.contentVersion, protocolMin, protocolMax,
-				Math.min(pauseMillis, WireLimits.TOLERATED_PAUSE_MILLIS_MAX), predecessors());
+				Math.min(pauseMillis, WireLimits.TOLERATED_PAUSE_MILLIS_MAX), predecessors(), keyId());
 	}
 
 	/** Decodes the earlier instances of the member that this one has replaced. */
@@ -124,6 +124,10 @@ public final class RecordCursor {
 		int count = Math.min(findExtension(WireLimits.EXTENSION_PREDECESSORS) / Integer.BYTES,
 				WireLimits.PREDECESSORS_MAX);
 		return IntStream.range(0, count).mapToObj((i) -> this.content.readInt()).toList();
+	}
+
+	private int keyId() {
+		return (findExtension(WireLimits.EXTENSION_KEY_ID) == Short.BYTES) ? this.content.readShort() : MemberRecord.NO_KEY;
 	}
 
 	/** Decodes only the address. */

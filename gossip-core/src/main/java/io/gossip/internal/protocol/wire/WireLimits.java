@@ -56,6 +56,9 @@ public final class WireLimits {
 	 */
 	static final int EXTENSION_PREDECESSORS = 3;
 
+	/** The code of the record extension with the id of the member's shared key. */
+	static final int EXTENSION_KEY_ID = 4;
+
 	/** The longest tolerated pause that a node honours, whatever a record says. */
 	public static final int TOLERATED_PAUSE_MILLIS_MAX = 600_000;
 

@@ -3,6 +3,8 @@ package io.gossip.internal.protocol.wire;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
+import io.gossip.internal.support.Names;
+
 /**
  * Reads values from a buffer that belongs to the caller, and never reads beyond the given
  * range. If a value is missing or invalid, the reader returns zero and marks itself as
@@ -155,6 +157,14 @@ public final class WireReader {
 		}
 		this.position += length;
 		return length;
+	}
+
+	/** Checks and skips a text like {@link #skipText(int, int)}, which must also be a valid name. */
+	public void skipName(int bytesMin, int bytesMax) {
+		int length = skipText(bytesMin, bytesMax);
+		if (length > 0 && !Names.isValid(new String(this.buffer, this.position - length, length, StandardCharsets.UTF_8))) {
+			fail();
+		}
 	}
 
 	private boolean isUtf8(int length) {

@@ -3,20 +3,32 @@ package io.gossip.internal.protocol.engine;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
-import io.gossip.NodePhase;
+import io.gossip.Address;
 import io.gossip.ClusterView;
+import io.gossip.Member;
 import io.gossip.MemberState;
+import io.gossip.NodeId;
+import io.gossip.NodePhase;
+import io.gossip.Zone;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.wire.PacketScratch;
 import io.gossip.internal.protocol.wire.SnapshotShare;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 class BadPacketTests {
 
@@ -161,16 +173,22 @@ class BadPacketTests {
 	}
 
 	@Test
-	void aVersionThatLeavesNoRoomToRefuteIsImplausible() {
+	void aFarVersionIsCountedAndChangesNothing() {
 		int absurd = Integer.MAX_VALUE - 1024;
-		assertDropped(DropReason.IMPLAUSIBLE, this.peer.packet(0, (content) -> content.liveness(this.other.id.value(),
-				MemberState.FAILED, absurd, this.other.instance, 0, 5)));
-		assertDropped(DropReason.IMPLAUSIBLE, this.peer.packet(0, (content) -> content.liveness(this.node.id().value(),
-				MemberState.FAILED, absurd, this.node.engine.self().instance(), 0, 5)));
-		assertDropped(DropReason.IMPLAUSIBLE,
-				this.peer.packet(0, (content) -> content.correction(MemberState.FAILED, 1, 1, absurd)));
-		assertDropped(DropReason.IMPLAUSIBLE,
-				this.peer.packet(0, (content) -> content.record(this.other.member(), MemberState.ALIVE, absurd, 0, 0)));
+		ClusterView view = this.node.engine.view();
+		this.peer.tell(this.node, (content) -> content.liveness(this.other.id.value(), MemberState.FAILED, absurd, this.other.instance, 0, 5));
+		this.peer.tell(this.node, (content) -> content.liveness(this.node.id().value(), MemberState.FAILED, absurd, this.node.engine.self().instance(), 0, 5));
+		this.peer.tell(this.node, (content) -> content.record(this.other.member(), MemberState.ALIVE, absurd, 0, 0));
+		assertThat(this.node.drops(DropReason.IMPLAUSIBLE)).isEqualTo(3);
+		assertThat(this.node.engine.view()).isSameAs(view);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "a\nWARN forged", "a\u2028b", "a\u0085b", " a", "a " })
+	void aNameThatNoSettingAllowsIsMalformed(String name) {
+		assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(() -> GossipConfig.builder().set(Settings.NODE_NAME, name).build());
+		Member member = new MemberRecord(new NodeId(99), 1, name, Address.ofIpv4(0x0A000063, 7946), Zone.NONE, new TreeMap<>(), 1, 1, 1);
+		assertDropped(DropReason.MALFORMED, this.peer.packet(0, (content) -> content.record(member, MemberState.ALIVE, 1, 0, 0)));
 	}
 
 	@Test

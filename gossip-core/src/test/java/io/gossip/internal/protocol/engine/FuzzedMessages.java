@@ -120,7 +120,7 @@ final class FuzzedMessages {
 				: Address.ofIpv4(0x0A000001, 7946);
 		Zone zone = new Zone("abcdefgh".substring(number % 8, number % 8 + 1));
 		return new MemberRecord(id, instance(), "name" + number, address, zone, metadata, this.input.version(), 1, 1,
-				this.input.ageMillis(), List.of(instance()));
+				this.input.ageMillis(), List.of(instance()), number - 1);
 	}
 
 	private void digest(PacketEncoder packet) {

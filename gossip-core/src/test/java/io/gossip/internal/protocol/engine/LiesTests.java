@@ -147,7 +147,7 @@ class LiesTests {
 			this.liar.tell(this.node, (packet) -> packet.correction(MemberState.FAILED, ahead, instance + 1, ahead));
 		}
 		assertThat(this.node.engine.incarnation()).isOne();
-		assertThat(this.node.engine.self().contentVersion()).isOne();
+		assertThat(this.node.engine.self().contentVersion()).as("raised once, to name the other instance").isEqualTo(2);
 		assertThat(this.node.drops(DropReason.IMPLAUSIBLE)).isEqualTo(200);
 	}
 

@@ -69,7 +69,7 @@ final class TestPeer {
 
 	Member member() {
 		return new MemberRecord(this.id, this.instance, this.name, this.address, this.zone, this.metadata,
-				this.contentVersion, 1, 1, MemberRecord.USUAL_PAUSE_MILLIS, this.predecessors);
+				this.contentVersion, 1, 1, MemberRecord.USUAL_PAUSE_MILLIS, this.predecessors, MemberRecord.NO_KEY);
 	}
 
 	/** Becomes a new instance that has taken over from the present one. */

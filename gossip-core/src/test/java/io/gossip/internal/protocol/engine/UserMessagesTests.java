@@ -126,8 +126,9 @@ class UserMessagesTests {
 			int number = i;
 			peer.tell(node, (packet) -> packet.broadcast(peer.id.value(), peer.instance, number, 0, body("t", 1)));
 		}
-		assertThat(node.messages).hasSize(5000);
-		assertThat(node.drops(DropReason.MESSAGES_LIMIT)).as("broadcasts that are not forwarded").isEqualTo(5000 - 64);
+		assertThat(node.messages).hasSize(200);
+		assertThat(node.drops(DropReason.RATE_LIMIT)).isEqualTo(4800);
+		assertThat(node.drops(DropReason.MESSAGES_LIMIT)).as("broadcasts that are not forwarded").isEqualTo(200 - 64);
 	}
 
 	@Test

@@ -18,7 +18,7 @@ final class PacketSamples {
 
 	static final int CLUSTER = 0x1234ABCD;
 
-	private static final String LETTERS = "abcz09-._ äöüßéλжש中文字🙂𝒳";
+	private static final String LETTERS = "abcz09-._äöüßéλжש中文字🙂𝒳";
 
 	private PacketSamples() {
 	}
@@ -214,7 +214,7 @@ final class PacketSamples {
 				number(random, WireLimits.VERSION_MAX), 1, 1 + random.nextInt(255),
 				random.nextBoolean() ? MemberRecord.USUAL_PAUSE_MILLIS
 						: number(random, WireLimits.TOLERATED_PAUSE_MILLIS_MAX),
-				random.ints(random.nextInt(WireLimits.PREDECESSORS_MAX + 1)).boxed().toList());
+				random.ints(random.nextInt(WireLimits.PREDECESSORS_MAX + 1)).boxed().toList(), random.nextInt(3) - 1);
 	}
 
 	static String word(RandomGenerator random, int points) {

@@ -11,11 +11,13 @@ import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
 import java.util.Objects;
+import java.util.Set;
 
 import javax.sql.DataSource;
 
-import io.gossip.revocation.RevocationStore;
+import io.gossip.GossipException;
 import io.gossip.revocation.RevocationList;
+import io.gossip.revocation.RevocationStore;
 
 import org.springframework.util.ClassUtils;
 
@@ -47,6 +49,9 @@ public final class JdbcRevocationStore implements RevocationStore, AutoCloseable
 	 * If an SQL state begins with these digits, the statement has violated a constraint.
 	 */
 	private static final String CONSTRAINT = "23";
+
+	/** The SQL states for a missing privilege and for a read-only transaction. */
+	private static final Set<String> DENIED = Set.of("42501", "25006");
 
 	private static final boolean IS_HIKARI_PRESENT = ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource",
 			JdbcRevocationStore.class.getClassLoader());
@@ -94,6 +99,19 @@ public final class JdbcRevocationStore implements RevocationStore, AutoCloseable
 
 	@Override
 	public boolean replace(RevocationList expected, RevocationList next) throws SQLException {
+		try {
+			return write(expected, next);
+		}
+		catch (SQLException ex) {
+			if (DENIED.contains(String.valueOf(ex.getSQLState()))) {
+				throw new GossipException("Nothing was changed, because this instance may only read gossip_revocations."
+						+ " Change the list with a database user who may write", ex);
+			}
+			throw ex;
+		}
+	}
+
+	private boolean write(RevocationList expected, RevocationList next) throws SQLException {
 		return withConnection((connection) -> {
 			try (PreparedStatement statement = connection.prepareStatement(UPDATE)) {
 				set(statement, next);
@@ -137,10 +155,10 @@ public final class JdbcRevocationStore implements RevocationStore, AutoCloseable
 	@SuppressWarnings("try") // the block only closes what prepare() returns
 	private <T> T withConnection(Work<T> work) throws SQLException {
 		try (Connection connection = this.dataSource.getConnection(); Restored unused = prepare(connection)) {
-			if (this.isSchemaMissing) {
+			if (this.isSchemaMissing && !hasTable(connection)) {
 				createTable(connection);
-				this.isSchemaMissing = false;
 			}
+			this.isSchemaMissing = false;
 			return work.apply(connection);
 		}
 	}
@@ -186,6 +204,16 @@ public final class JdbcRevocationStore implements RevocationStore, AutoCloseable
 		}
 		catch (SQLFeatureNotSupportedException ex) {
 			return -1;
+		}
+	}
+
+	/** Even CREATE TABLE IF NOT EXISTS fails for a user who may only read. */
+	private static boolean hasTable(Connection connection) {
+		try (Statement statement = connection.createStatement()) {
+			return statement.execute("SELECT version FROM gossip_revocations WHERE 1 = 0");
+		}
+		catch (SQLException ex) {
+			return DENIED.contains(String.valueOf(ex.getSQLState()));
 		}
 	}
 

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import io.gossip.GossipException;
 import io.gossip.Subscription;
 import io.gossip.revocation.RevocationList;
 import io.gossip.revocation.RevocationStore;
@@ -116,6 +117,10 @@ public final class ZooKeeperRevocationStore implements RevocationStore {
 		catch (KeeperException.NodeExistsException | KeeperException.BadVersionException
 				| KeeperException.NoNodeException ex) {
 			return false;
+		}
+		catch (KeeperException.NoAuthException ex) {
+			throw new GossipException("Nothing was changed, because this instance may only read " + this.path
+					+ ". Change the list with a ZooKeeper client that may write", ex);
 		}
 	}
 
