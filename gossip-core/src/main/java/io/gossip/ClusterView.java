@@ -56,9 +56,10 @@ public interface ClusterView {
 	}
 
 	/**
-	 * Returns whether an instance of a service has yet to show its certificate to this node, which usually
-	 * takes a fraction of a second. Until then it is not among the {@link #instancesOf(String)} its service.
-	 * A {@link MemberEvent.Updated} event follows. In a cluster without certificates, the result is false.
+	 * Returns whether an instance of a service has yet to show its certificate to this
+	 * node, which usually takes a fraction of a second. Until then it is not among the
+	 * {@link #instancesOf(String)} its service. A {@link MemberEvent.Updated} event
+	 * follows. In a cluster without certificates, the result is false.
 	 */
 	default boolean awaitsCertificate(Member member) {
 		return false;

@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  * @param previousKey the id of the previous key, null if there is none
  * @param acceptPlaintext whether the node also accepts plaintext packets, while the
  * cluster gets its first key
- * @param lacking the names of the live members whose {@code security.key} is not {@code key} yet. It is empty unless there is a previous key or plaintext
- * is accepted. When it is empty on all nodes, remove {@code previous-key} or
- * {@code accept-plaintext} from the settings.
+ * @param lacking the names of the live members whose {@code security.key} is not
+ * {@code key} yet. It is empty unless there is a previous key or plaintext is accepted.
+ * When it is empty on all nodes, remove {@code previous-key} or {@code accept-plaintext}
+ * from the settings.
  * @param sessions how many sessions this node remembers, to recognize replayed datagrams.
  * Each start of another node is a session.
  */

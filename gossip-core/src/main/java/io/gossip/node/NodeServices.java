@@ -105,8 +105,8 @@ public final class NodeServices {
 	}
 
 	/**
-	 * Shuts the holders of certificates out: the node refuses their connections, and rotates the keys that they
-	 * know. Without certificates, this method has no effect.
+	 * Shuts the holders of certificates out: the node refuses their connections, and
+	 * rotates the keys that they know. Without certificates, this method has no effect.
 	 * @param names all revoked names, which replace those of the last call
 	 */
 	public void refuseCertificates(Set<String> names) {

@@ -12,7 +12,8 @@ import java.util.stream.Stream;
  * not only from the state directory
  * @param beganNanos when the last successful read began. Later changes may be missing, so
  * the age of the decisions counts from here
- * @param lost the names of revoked nodes that the store has forgotten, until they are revoked again
+ * @param lost the names of revoked nodes that the store has forgotten, until they are
+ * revoked again
  */
 record KnownList(RevocationList list, boolean isRead, long beganNanos, List<String> lost) {
 
@@ -36,7 +37,8 @@ record KnownList(RevocationList list, boolean isRead, long beganNanos, List<Stri
 			return new KnownList(read, true, newBeganNanos, this.lost);
 		}
 		boolean hasGoneBack = read.version() <= this.list.version();
-		List<String> newLost = Stream.concat(this.lost.stream(), this.list.revocations().keySet().stream().filter((node) -> hasGoneBack))
+		List<String> newLost = Stream
+			.concat(this.lost.stream(), this.list.revocations().keySet().stream().filter((node) -> hasGoneBack))
 			.filter((node) -> !read.isRevoked(node))
 			.distinct()
 			.sorted()

@@ -20,7 +20,8 @@ public record Revocation(String node, @Nullable Instant since, String by, String
 	 */
 	public Revocation {
 		if (node.isEmpty() || !Names.isValid(node)) {
-			throw new IllegalArgumentException("The name of a node must not be blank, and have " + Names.RULE + ": '" + node + "'");
+			throw new IllegalArgumentException(
+					"The name of a node must not be blank, and have " + Names.RULE + ": '" + node + "'");
 		}
 		by = Names.clean(by);
 		reason = Names.clean(reason);

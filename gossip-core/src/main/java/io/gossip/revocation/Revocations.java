@@ -38,8 +38,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The revocations as this node knows them, and the way to change them. A revoked node
- * gets no calls, owns no keys and must not serve, and learns of its reinstatement from the store. With certificates, the others also shut it out of the
- * cluster. Without them it stays a member, and revocation relies on it running unmodified code.
+ * gets no calls, owns no keys and must not serve, and learns of its reinstatement from
+ * the store. With certificates, the others also shut it out of the cluster. Without them
+ * it stays a member, and revocation relies on it running unmodified code.
  *
  * <p>
  * The node reads the list from the store at every {@link Settings#REVOCATION_INTERVAL},
@@ -435,7 +436,10 @@ public final class Revocations implements AutoCloseable {
 		}
 	}
 
-	/** Refuses revoked certificates, and takes this instance out of discovery and ownership while it must not serve. */
+	/**
+	 * Refuses revoked certificates, and takes this instance out of discovery and
+	 * ownership while it must not serve.
+	 */
 	private void enforce() {
 		this.services.refuseCertificates(this.known.list().revocations().keySet());
 		try {

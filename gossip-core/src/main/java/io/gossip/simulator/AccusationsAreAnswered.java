@@ -111,7 +111,8 @@ final class AccusationsAreAnswered implements Invariant {
 		}
 
 		private void claim(long subject, MemberState state, int incarnation, int claimedInstance) {
-			// A node does not exceed a far version, and after the highest one it begins again.
+			// A node does not exceed a far version, and after the highest one it begins
+			// again.
 			if (subject == this.self && state != MemberState.ALIVE && claimedInstance == this.instance
 					&& !Plausibility.isFar(incarnation, this.incarnation) && incarnation < WireLimits.VERSION_MAX) {
 				this.accused = Math.max(this.accused, incarnation);

@@ -126,7 +126,8 @@ class CrashTheoremsTests {
 			world.run(Duration.ofMillis(10));
 		}
 		assertThat(Worlds.count(world, MemberEvent.Suspected.class)).isZero();
-		assertThat(world.statistics().bytesSent(3) / 60).as("bytes per second, twice the limit at rest").isLessThan(350);
+		assertThat(world.statistics().bytesSent(3) / 60).as("bytes per second, twice the limit at rest")
+			.isLessThan(350);
 	}
 
 }

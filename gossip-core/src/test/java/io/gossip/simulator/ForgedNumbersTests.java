@@ -24,7 +24,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Whatever number a packet claims, the rightful writer supersedes it once the attack has ended. */
+/**
+ * Whatever number a packet claims, the rightful writer supersedes it once the attack has
+ * ended.
+ */
 class ForgedNumbersTests {
 
 	private static final int HONEST = 5;
@@ -76,8 +79,10 @@ class ForgedNumbersTests {
 
 	@ParameterizedTest
 	@CsvSource({ "LEFT,2147482621,1,false", "LEFT,2147482621,1,true", "ALIVE,2147482621,2147482621,false",
-			"ALIVE,2147482621,2147482621,true", "ALIVE,2147482623,2,false", "ALIVE,1,2147482623,false", "ALIVE,1,2147482623,true" })
-	void aMemberOutlivesAFrameWithAHugeVersion(MemberState state, int incarnation, int contentVersion, boolean restarts) {
+			"ALIVE,2147482621,2147482621,true", "ALIVE,2147482623,2,false", "ALIVE,1,2147482623,false",
+			"ALIVE,1,2147482623,true" })
+	void aMemberOutlivesAFrameWithAHugeVersion(MemberState state, int incarnation, int contentVersion,
+			boolean restarts) {
 		this.forger.record(state, incarnation, contentVersion);
 		run(1);
 		if (restarts) {

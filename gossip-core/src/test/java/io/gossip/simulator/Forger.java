@@ -38,7 +38,8 @@ final class Forger {
 		this.attacker = attacker;
 		this.victim = victim;
 		this.member = victim.engine().self();
-		this.packet = new PacketEncoder(new PacketScratch(2048), PacketHeader.clusterIdOf(world.config().get(Settings.CLUSTER)));
+		this.packet = new PacketEncoder(new PacketScratch(2048),
+				PacketHeader.clusterIdOf(world.config().get(Settings.CLUSTER)));
 	}
 
 	/** Claims versions in a frame that comes from the address which the record names. */
@@ -57,7 +58,9 @@ final class Forger {
 		datagram((encoder) -> {
 			WireWriter writer = encoder.beginOther(MessageType.VALUES);
 			writer.writeLong(this.member.id().value()).writeByte(0).writeVarint(0).writeLong(timestamp);
-			writer.writeByte((text != null) ? 1 : 0).writeByte(key.length()).writeBytes(key.getBytes(StandardCharsets.UTF_8));
+			writer.writeByte((text != null) ? 1 : 0)
+				.writeByte(key.length())
+				.writeBytes(key.getBytes(StandardCharsets.UTF_8));
 			// The writer has no name.
 			writer.writeByte(0);
 			writer.writeBytes(Objects.requireNonNullElse(text, "").getBytes(StandardCharsets.UTF_8));
@@ -70,17 +73,32 @@ final class Forger {
 				MessageBody.encode(topic, payload)));
 	}
 
-	/** Sends a message of a topic: 0 is a published one, 1 a reminder and 2 a direct one. */
+	/**
+	 * Sends a message of a topic: 0 is a published one, 1 a reminder and 2 a direct one.
+	 */
 	void envelope(String topic, int kind, long number, long sentNanos) {
-		frame(MessageBody.encode(topic, ByteBuffer.allocate(22).put((byte) kind).putInt(this.member.instance())
-			.putLong(number).putLong(sentNanos).put((byte) '!').array()));
+		frame(MessageBody.encode(topic,
+				ByteBuffer.allocate(22)
+					.put((byte) kind)
+					.putInt(this.member.instance())
+					.putLong(number)
+					.putLong(sentNanos)
+					.put((byte) '!')
+					.array()));
 	}
 
 	/** Tells the subscribers of a topic to continue at a number. */
 	void replay(String topic, long from) {
 		byte[] name = topic.getBytes(StandardCharsets.UTF_8);
-		frame(MessageBody.encodeReserved(NodeTopics.CONTROL, ByteBuffer.allocate(24 + name.length).put((byte) 3)
-			.putShort((short) name.length).put(name).putInt(this.member.instance()).putLong(from).putLong(from).array()));
+		frame(MessageBody.encodeReserved(NodeTopics.CONTROL,
+				ByteBuffer.allocate(24 + name.length)
+					.put((byte) 3)
+					.putShort((short) name.length)
+					.put(name)
+					.putInt(this.member.instance())
+					.putLong(from)
+					.putLong(from)
+					.array()));
 	}
 
 	private void datagram(Consumer<PacketEncoder> content) {

@@ -215,8 +215,8 @@ final class HostileNode {
 							this.random.nextInt(), this.random.nextInt() >>> (1 + this.random.nextInt(30)), age(),
 							MessageBody.encode("lies", new byte[this.random.nextInt(400)])));
 			case FAR_VERSIONS -> forger(victim).record(MemberState.of(this.random.nextInt(4)), version(1), version(1));
-			case VALUES -> forger(victim).value(this.random.nextBoolean() ? KEY : "\0", this.random.nextBoolean() ? "forged" : null,
-					TIMESTAMP_MAX >> this.random.nextInt(10));
+			case VALUES -> forger(victim).value(this.random.nextBoolean() ? KEY : "\0",
+					this.random.nextBoolean() ? "forged" : null, TIMESTAMP_MAX >> this.random.nextInt(10));
 			case TOPICS -> {
 				forger(victim).envelope(TOPIC, this.random.nextInt(3), number(), number());
 				forger(victim).replay(TOPIC, number());

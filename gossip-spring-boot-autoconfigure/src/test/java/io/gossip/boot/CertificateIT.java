@@ -155,7 +155,9 @@ class CertificateIT {
 
 	@Test
 	void aBundleWithoutATruststoreFailsTheStart(CapturedOutput output) throws Exception {
-		String[] arguments = Arrays.stream(certificate("ca", "one")).filter((argument) -> !argument.contains(".truststore.")).toArray(String[]::new);
+		String[] arguments = Arrays.stream(certificate("ca", "one"))
+			.filter((argument) -> !argument.contains(".truststore."))
+			.toArray(String[]::new);
 		assertThatTheStartFails(output, arguments, "is a bundle without a truststore");
 	}
 

@@ -28,8 +28,6 @@ public final class DatagramOpener {
 
 	private int length;
 
-	private @Nullable ClusterKey lastKey;
-
 	/**
 	 * Creates an opener.
 	 * @param keys the keys that this node has
@@ -117,7 +115,6 @@ public final class DatagramOpener {
 			remember(id, session);
 		}
 		this.length = packetBytes;
-		this.lastKey = key;
 		return Opening.OPENED;
 	}
 

@@ -9,12 +9,14 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The random keys with which nodes that have certificates encrypt their datagrams. The nodes create, exchange
- * and renew these keys by themselves, so the settings need no shared key.
+ * The random keys with which nodes that have certificates encrypt their datagrams. The
+ * nodes create, exchange and renew these keys by themselves, so the settings need no
+ * shared key.
  *
  * <p>
- * A key is used once it has had the time to spread, and after as long again it ends the older ones. Only age
- * ranks the keys. No claimed age is less than zero, so a key that is created later supersedes any other.
+ * A key is used once it has had the time to spread, and after as long again it ends the
+ * older ones. Only age ranks the keys. No claimed age is less than zero, so a key that is
+ * created later supersedes any other.
  */
 public final class KeyRing {
 
@@ -46,7 +48,8 @@ public final class KeyRing {
 	 * Creates an empty ring.
 	 * @param cluster the name of the cluster
 	 * @param random the source of the random bytes of keys, secure unless this is a test
-	 * @param lifetimeNanos the age of the newest key at which a member creates another one
+	 * @param lifetimeNanos the age of the newest key at which a member creates another
+	 * one
 	 * @param spreadNanos how long a new key spreads before it is used
 	 */
 	public KeyRing(String cluster, RandomGenerator random, long lifetimeNanos, long spreadNanos) {
@@ -70,8 +73,8 @@ public final class KeyRing {
 	}
 
 	/**
-	 * Returns the key with which this node seals datagrams: the newest one that has spread. If none has, it is
-	 * the oldest one. Returns null if the ring is empty.
+	 * Returns the key with which this node seals datagrams: the newest one that has
+	 * spread. If none has, it is the oldest one. Returns null if the ring is empty.
 	 */
 	public @Nullable ClusterKey sealing(long nowNanos) {
 		return this.entries.stream()
@@ -91,7 +94,10 @@ public final class KeyRing {
 		this.compromisedNanos = nowNanos;
 	}
 
-	/** Returns whether a member should create another key. It is never due while the newest is spreading. */
+	/**
+	 * Returns whether a member should create another key. It is never due while the
+	 * newest is spreading.
+	 */
 	public boolean isDue(long nowNanos) {
 		if (isEmpty()) {
 			return false;
@@ -122,7 +128,10 @@ public final class KeyRing {
 		}
 	}
 
-	/** Keys of about the same age do not end each other, because nodes may disagree on their order. */
+	/**
+	 * Keys of about the same age do not end each other, because nodes may disagree on
+	 * their order.
+	 */
 	private void keep(long nowNanos, List<Entry> all) {
 		all.sort(Comparator.comparingLong((entry) -> nowNanos - entry.bornNanos));
 		all.stream()

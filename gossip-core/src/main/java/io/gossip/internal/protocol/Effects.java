@@ -44,7 +44,9 @@ public interface Effects {
 	default void disconnect(Address to) {
 	}
 
-	/** Returns the time of the wall clock, which bounds the timestamps of received values. */
+	/**
+	 * Returns the time of the wall clock, which bounds the timestamps of received values.
+	 */
 	default Instant now() {
 		return Instant.EPOCH;
 	}

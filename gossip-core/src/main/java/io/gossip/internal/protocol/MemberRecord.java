@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param protocolMax the highest protocol version that the member understands
  * @param toleratedPauseMillis how long the member may be silent without being declared
  * failed
- * @param predecessors the earlier instances of the member that this one has replaced, the latest first
+ * @param predecessors the earlier instances of the member that this one has replaced, the
+ * latest first
  * @param keyId the id of the member's {@code security.key}, or {@link #NO_KEY}
  */
 @JsonIgnoreProperties({ "protocolMin", "protocolMax", "toleratedPauseMillis", "predecessors", "keyId" })

@@ -101,7 +101,8 @@ final class NodeDiagnostics implements Diagnostics {
 	public SecurityStatus security() {
 		NodeRun run = this.node.lastRun();
 		SecurityStatus status = (run != null) ? run.endpoint().security(run.state().view()) : null;
-		return (status != null) ? status : NodeKeys.of(this.node.config).status(null, (run != null) ? run.state().view() : ClusterView.of(), 0);
+		return (status != null) ? status
+				: NodeKeys.of(this.node.config).status(null, (run != null) ? run.state().view() : ClusterView.of(), 0);
 	}
 
 	@Override

@@ -154,7 +154,8 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 	/** Warns that the certificate expires soon, until it is replaced. */
 	public void certificateEnds(Instant end) {
 		warnOnce(NodeWarnings.Kind.CERTIFICATE, "The certificate of this node expires on " + end
-				+ ". Renew it in the bundle of gossip.security.ssl.bundle, or the other members shut this node out.", Long.MAX_VALUE);
+				+ ". Renew it in the bundle of gossip.security.ssl.bundle, or the other members shut this node out.",
+				Long.MAX_VALUE);
 	}
 
 	/**

@@ -193,8 +193,8 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 			engine.resumeFrom(kept.incarnation(), kept.contentVersion());
 		}
 		this.state = new PublishedState(engine);
-		this.endpoint
-			.open(new Transport.Host(this.node.id, this.driver, () -> state().view(), this.log, this::onMoved, this.node::revoked));
+		this.endpoint.open(new Transport.Host(this.node.id, this.driver, () -> state().view(), this.log, this::onMoved,
+				this.node::revoked));
 		this.driver.open(engine);
 		this.node.values.started(engine.values().all());
 		onOpen.accept(this);

@@ -108,7 +108,8 @@ public interface Transport {
 	 * @param onMoved receives each new advertised address, on the node thread
 	 * @param revoked returns the names whose certificates are refused
 	 */
-	record Host(NodeId id, Inbound inbound, Supplier<ClusterView> view, NodeLog log, Consumer<Address> onMoved, Supplier<Set<String>> revoked) {
+	record Host(NodeId id, Inbound inbound, Supplier<ClusterView> view, NodeLog log, Consumer<Address> onMoved,
+			Supplier<Set<String>> revoked) {
 	}
 
 }

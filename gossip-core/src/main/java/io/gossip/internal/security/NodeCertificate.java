@@ -121,7 +121,9 @@ public record NodeCertificate(SSLContext context, X509Certificate certificate) {
 		return this.certificate.getNotAfter().toInstant();
 	}
 
-	/** Returns whether less than a fifth of the lifetime is left, and less than 14 days. */
+	/**
+	 * Returns whether less than a fifth of the lifetime is left, and less than 14 days.
+	 */
 	public boolean endsSoon(Instant now) {
 		Duration left = Duration.between(now, end());
 		Duration lifetime = Duration.between(this.certificate.getNotBefore().toInstant(), end());

@@ -57,10 +57,14 @@ public record NodeKeys(List<ClusterKey> all, boolean acceptsPlaintext) {
 	public SecurityStatus status(@Nullable ClusterKey ofRing, ClusterView view, int sessions) {
 		List<ClusterKey> keys = (ofRing != null) ? List.of(ofRing) : this.all;
 		return new SecurityStatus(isSealed() || areOfRing(), keys.isEmpty() ? null : keys.get(0).toString(),
-				(keys.size() < 2) ? null : keys.get(1).toString(), isSealed() && this.acceptsPlaintext, lacking(view), sessions);
+				(keys.size() < 2) ? null : keys.get(1).toString(), isSealed() && this.acceptsPlaintext, lacking(view),
+				sessions);
 	}
 
-	/** Returns the names of the live members whose records name another key than the first, or none. */
+	/**
+	 * Returns the names of the live members whose records name another key than the
+	 * first, or none.
+	 */
 	private List<String> lacking(ClusterView view) {
 		return isChanging() ? view.members()
 			.stream()

@@ -75,8 +75,8 @@ public record PeerIdentity(List<String> names, List<Long> ids, int clusterId, In
 	}
 
 	/**
-	 * Returns why the certificate gives no access, although its authority is trusted, or null. The rule is the
-	 * same whichever side has opened the connection.
+	 * Returns why the certificate gives no access, although its authority is trusted, or
+	 * null. The rule is the same whichever side has opened the connection.
 	 */
 	public @Nullable String findProblem(Instant now, Set<String> revoked) {
 		if (this.names.isEmpty()) {
@@ -88,12 +88,17 @@ public record PeerIdentity(List<String> names, List<Long> ids, int clusterId, In
 		if (now.isAfter(this.end)) {
 			return "has expired on " + this.end;
 		}
-		return this.names.stream().filter(revoked::contains).findFirst().map((name) -> "names the revoked node " + name).orElse(null);
+		return this.names.stream()
+			.filter(revoked::contains)
+			.findFirst()
+			.map((name) -> "names the revoked node " + name)
+			.orElse(null);
 	}
 
 	/**
-	 * Returns whether a packet may go to the holder of the certificate, who may have got the address of the
-	 * member for which it is meant. A correction may, because it tells a peer of another cluster so.
+	 * Returns whether a packet may go to the holder of the certificate, who may have got
+	 * the address of the member for which it is meant. A correction may, because it tells
+	 * a peer of another cluster so.
 	 * @param header a buffer with the header of the packet at position 0
 	 */
 	public boolean isReceiver(ByteBuffer header) {

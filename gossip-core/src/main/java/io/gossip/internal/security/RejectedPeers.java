@@ -175,7 +175,10 @@ public final class RejectedPeers {
 		}
 	}
 
-	/** Describes a peer whose certificate comes from a trusted authority, but gives no access. */
+	/**
+	 * Describes a peer whose certificate comes from a trusted authority, but gives no
+	 * access.
+	 */
 	public void notAdmitted(Address peer, String problem) {
 		write(DropReason.NOT_TRUSTED, false, peer + " is refused, because its certificate " + problem + ".");
 	}

@@ -171,10 +171,11 @@ public final class RingExchange {
 	}
 
 	/**
-	 * Draws a new key if one is due, and spreads new keys. A timer calls
-	 * this method at short intervals. The live member with the lowest identity draws the
-	 * key. If it does not, the member with the next identity does so a little later. Even the first one waits a moment, so that all
-	 * have heard of a revocation before there is a key to keep from the revoked.
+	 * Draws a new key if one is due, and spreads new keys. A timer calls this method at
+	 * short intervals. The live member with the lowest identity draws the key. If it does
+	 * not, the member with the next identity does so a little later. Even the first one
+	 * waits a moment, so that all have heard of a revocation before there is a key to
+	 * keep from the revoked.
 	 * @param mayDraw false if this node could not pass a key on
 	 */
 	public void onTimer(long nowNanos, boolean mayDraw) {

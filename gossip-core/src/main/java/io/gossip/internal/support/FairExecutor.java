@@ -10,8 +10,9 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 
 /**
- * Runs the tasks of several sources in turn, so that a source with many tasks delays only its own. If too many
- * wait, the oldest task of the busiest source is discarded. This class is thread-safe.
+ * Runs the tasks of several sources in turn, so that a source with many tasks delays only
+ * its own. If too many wait, the oldest task of the busiest source is discarded. This
+ * class is thread-safe.
  *
  * @param <S> the type of the sources
  */

@@ -3,8 +3,9 @@ package io.gossip.internal.support;
 import java.util.regex.Pattern;
 
 /**
- * The rule for the names of members, zones and metadata keys, in settings, on the wire and in revocations. A
- * valid name cannot forge a log line, and survives a store that keeps it as a line of text.
+ * The rule for the names of members, zones and metadata keys, in settings, on the wire
+ * and in revocations. A valid name cannot forge a log line, and survives a store that
+ * keeps it as a line of text.
  */
 public final class Names {
 

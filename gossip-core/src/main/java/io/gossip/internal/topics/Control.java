@@ -177,7 +177,9 @@ sealed interface Control {
 
 	}
 
-	/** Tells the sender of a direct message that was ignored which number it must exceed. */
+	/**
+	 * Tells the sender of a direct message that was ignored which number it must exceed.
+	 */
 	record Skip(int instance, long number) implements Control {
 
 		@Override

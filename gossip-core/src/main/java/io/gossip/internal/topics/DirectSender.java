@@ -75,7 +75,9 @@ final class DirectSender {
 
 	private void transmit(Message message) {
 		Route route = message.flow.route;
-		byte[] bytes = new Envelope(Envelope.Kind.DIRECT, this.messenger.self().instance(), message.number, 0, message.payload).encode();
+		byte[] bytes = new Envelope(Envelope.Kind.DIRECT, this.messenger.self().instance(), message.number, 0,
+				message.payload)
+			.encode();
 		var unused = this.messenger.send(route.receiver, route.topic, bytes).exceptionally((failure) -> {
 			finish(message, failure);
 			return null;
@@ -92,8 +94,8 @@ final class DirectSender {
 	}
 
 	/**
-	 * Exceeds a number that was forged in the name of this node, and repeats the messages that the receiver
-	 * has ignored because of it.
+	 * Exceeds a number that was forged in the name of this node, and repeats the messages
+	 * that the receiver has ignored because of it.
 	 */
 	void onSkip(Member sender, Control.Skip skip) {
 		if (skip.instance() != this.messenger.self().instance() || skip.number() - this.next < 0) {

@@ -94,7 +94,8 @@ final class Inbox {
 	/** Handles the news that all numbers below the given one have been published. */
 	void onPublished(long nextNumber, boolean isInOrder) {
 		if (nextNumber < this.next) {
-			// Either the news is old or a number was forged, which the publisher can tell.
+			// Either the news is old or a number was forged, which the publisher can
+			// tell.
 			fetch();
 		}
 		this.known = Math.max(this.known, nextNumber);
@@ -110,7 +111,10 @@ final class Inbox {
 		proceed(false);
 	}
 
-	/** Forgets what forged messages have claimed, and fetches the real ones that they have hidden. */
+	/**
+	 * Forgets what forged messages have claimed, and fetches the real ones that they have
+	 * hidden.
+	 */
 	void onRewind(long published) {
 		if (this.next > published) {
 			this.channel.report(MessagesMissed.Cause.LOST, this.publisher);
@@ -188,8 +192,9 @@ final class Inbox {
 	private void fetch() {
 		this.fetches++;
 		this.isFetching = true;
-		var unused = this.messenger.send(this.publisher, null,
-				new Control.Fetch(this.channel.name(), instance(), this.next, this.sinceNanos, Math.max(this.next, this.known)).encode());
+		var unused = this.messenger.send(this.publisher, null, new Control.Fetch(this.channel.name(), instance(),
+				this.next, this.sinceNanos, Math.max(this.next, this.known))
+			.encode());
 	}
 
 	/** Stops fetching. */

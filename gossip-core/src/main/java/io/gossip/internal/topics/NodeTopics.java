@@ -186,7 +186,8 @@ public final class NodeTopics {
 			this.channels.get(replay.topic()).onAnswer(origin, replay.instance(), (inbox) -> inbox.onReplay(replay));
 		}
 		else if (control instanceof Control.Rewind rewind && this.channels.containsKey(rewind.topic())) {
-			this.channels.get(rewind.topic()).onAnswer(origin, rewind.instance(), (inbox) -> inbox.onRewind(rewind.next()));
+			this.channels.get(rewind.topic())
+				.onAnswer(origin, rewind.instance(), (inbox) -> inbox.onRewind(rewind.next()));
 		}
 		else if (control instanceof Control.Skip skip) {
 			this.sender.onSkip(origin, skip);

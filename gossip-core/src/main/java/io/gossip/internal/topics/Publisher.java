@@ -152,7 +152,8 @@ final class Publisher {
 		Feed feed = this.feeds.get(fetch.topic());
 		long next = (feed != null) ? feed.history.next() : 0;
 		if (fetch.instance() == this.instance && fetch.known() > next) {
-			var unused = this.messenger.send(sender, null, new Control.Rewind(fetch.topic(), this.instance, next).encode());
+			var unused = this.messenger.send(sender, null,
+					new Control.Rewind(fetch.topic(), this.instance, next).encode());
 			return;
 		}
 		if (feed == null || fetch.instance() != this.instance

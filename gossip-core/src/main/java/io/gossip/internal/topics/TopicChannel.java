@@ -126,8 +126,8 @@ final class TopicChannel extends ListenerQueue<Object> {
 	}
 
 	/**
-	 * Checks the order of a direct message. A connection that was given up may still bring one after its
-	 * successor has brought later ones.
+	 * Checks the order of a direct message. A connection that was given up may still
+	 * bring one after its successor has brought later ones.
 	 * @return null if it may be delivered, otherwise the answer to its sender
 	 */
 	Control.@Nullable Skip checkOrder(Member sender, Envelope message) {

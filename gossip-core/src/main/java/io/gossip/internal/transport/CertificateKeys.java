@@ -67,14 +67,16 @@ final class CertificateKeys implements RingExchange.Wire {
 		this.ring = new KeyRing(cluster, random, lifetimeNanos, spreadNanos);
 		this.exchange = new RingExchange(this.ring, spreadNanos, cluster, host.id(), host.view(), random,
 				System.nanoTime(), this);
-		this.tls = new TlsStreams(certificate, cluster, background, host.revoked(), () -> this.ring.compromise(System.nanoTime()));
+		this.tls = new TlsStreams(certificate, cluster, background, host.revoked(),
+				() -> this.ring.compromise(System.nanoTime()));
 		CertificateWatch watch = new CertificateWatch(certificate, background, Clock.systemUTC(), this.log);
 		this.revoked = host.revoked().get();
 		this.timer = scheduler.loop().scheduleWithFixedDelay(() -> {
 			long nowNanos = System.nanoTime();
 			Set<String> known = this.revoked;
 			this.revoked = host.revoked().get();
-			// A new bundle may trust fewer authorities, which its context does not reveal.
+			// A new bundle may trust fewer authorities, which its context does not
+			// reveal.
 			if (watch.onTimer() || !known.containsAll(this.revoked)) {
 				this.ring.compromise(nowNanos);
 			}

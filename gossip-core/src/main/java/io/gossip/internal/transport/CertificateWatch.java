@@ -8,8 +8,8 @@ import io.gossip.internal.security.CertificateSource;
 import io.gossip.internal.security.NodeCertificate;
 
 /**
- * Checks the certificate of a running node regularly. If the application has renewed it, the node uses the
- * new one. If it expires soon, the node warns.
+ * Checks the certificate of a running node regularly. If the application has renewed it,
+ * the node uses the new one. If it expires soon, the node warns.
  */
 final class CertificateWatch {
 
@@ -28,7 +28,8 @@ final class CertificateWatch {
 	/**
 	 * Creates the watch.
 	 * @param certificate the source of this node's current certificate
-	 * @param executor checks new certificates, which would block the event loop for too long
+	 * @param executor checks new certificates, which would block the event loop for too
+	 * long
 	 * @param clock returns the current time
 	 * @param log logs new certificates and warnings
 	 */
@@ -41,7 +42,8 @@ final class CertificateWatch {
 	}
 
 	/**
-	 * Checks whether the certificate was renewed or expires soon. A timer calls this method at short intervals.
+	 * Checks whether the certificate was renewed or expires soon. A timer calls this
+	 * method at short intervals.
 	 * @return whether the node has begun to use another bundle since the last call
 	 */
 	boolean onTimer() {

@@ -32,7 +32,8 @@ final class DecryptingInbound implements Inbound {
 
 	private volatile int sessions;
 
-	DecryptingInbound(Inbound next, LoopLocal local, DatagramCipher cipher, RejectedPeers log, @Nullable RingExchange ring) {
+	DecryptingInbound(Inbound next, LoopLocal local, DatagramCipher cipher, RejectedPeers log,
+			@Nullable RingExchange ring) {
 		this.next = next;
 		this.local = local;
 		this.cipher = cipher;

@@ -79,12 +79,12 @@ final class NettyEndpoint implements Transport.Endpoint {
 		CertificateKeys ring = (this.certificate != null)
 				? new CertificateKeys(this.config, this.certificate, this.scheduler, host, cipher, this::sendKeys)
 				: null;
-		DecryptingInbound inbound = new DecryptingInbound(host.inbound(), local, cipher, rejected, (ring != null) ? ring.exchange() : null);
+		DecryptingInbound inbound = new DecryptingInbound(host.inbound(), local, cipher, rejected,
+				(ring != null) ? ring.exchange() : null);
 		EventLoop loop = this.scheduler.loop();
-		this.sockets = new Sockets(local, cipher, inbound, ring,
-				DatagramEndpoint.open(this.port, loop, local, inbound),
-				StreamEndpoint.open(this.port, loop, local, this.config, inbound, new StreamHandshakes(this.keys,
-						random, rejected, (ring != null) ? ring.tls() : null)));
+		this.sockets = new Sockets(local, cipher, inbound, ring, DatagramEndpoint.open(this.port, loop, local, inbound),
+				StreamEndpoint.open(this.port, loop, local, this.config, inbound,
+						new StreamHandshakes(this.keys, random, rejected, (ring != null) ? ring.tls() : null)));
 		host.log().listening(SocketAddresses.of(this.port.host(), this.port.port()), this.config);
 		this.addresses.start(host.onMoved());
 	}
@@ -153,8 +153,9 @@ final class NettyEndpoint implements Transport.Endpoint {
 	@Override
 	public @Nullable SecurityStatus security(ClusterView view) {
 		Sockets open = this.sockets;
-		return (open != null) ? this.keys.status((open.ring != null) ? open.ring.current() : null,
-				view, open.inbound.sessions()) : null;
+		return (open != null)
+				? this.keys.status((open.ring != null) ? open.ring.current() : null, view, open.inbound.sessions())
+				: null;
 	}
 
 	@Override

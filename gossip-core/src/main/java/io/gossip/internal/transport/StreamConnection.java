@@ -219,7 +219,10 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 		}
 	}
 
-	/** Ends the stream if the certificate of the peer gives no access, and returns whether it is open. */
+	/**
+	 * Ends the stream if the certificate of the peer gives no access, and returns whether
+	 * it is open.
+	 */
 	boolean isAdmitted() {
 		String problem = (this.peer != null && !this.closed) ? this.peer.findProblem() : null;
 		if (problem != null) {
@@ -228,7 +231,10 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 		return !this.closed;
 	}
 
-	/** Returns whether the peer must show its certificate again, because the bundle has been replaced. */
+	/**
+	 * Returns whether the peer must show its certificate again, because the bundle has
+	 * been replaced.
+	 */
 	boolean isOutdated() {
 		return this.peer != null && this.peer.isOutdated();
 	}
@@ -295,7 +301,8 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 			return;
 		}
 		int bytes = frame.bytes.readableBytes();
-		if (this.peer != null && !this.peer.identity().isReceiver(frame.bytes.nioBuffer().position(FrameAssembler.LENGTH_BYTES).slice())) {
+		if (this.peer != null && !this.peer.identity()
+			.isReceiver(frame.bytes.nioBuffer().position(FrameAssembler.LENGTH_BYTES).slice())) {
 			this.unsentBytes -= bytes;
 			this.endpoint.sent(bytes);
 			frame.lose();

@@ -196,9 +196,11 @@ public final class StreamEndpoint {
 	}
 
 	private void dismissStranger() {
-		Map<Address, Long> perHost = this.strangers.stream().collect(Collectors.groupingBy(StreamConnection::host, Collectors.counting()));
+		Map<Address, Long> perHost = this.strangers.stream()
+			.collect(Collectors.groupingBy(StreamConnection::host, Collectors.counting()));
 		// Of equal elements, max returns the first, which is the oldest.
-		remove(Collections.max(this.strangers, Comparator.comparing((stranger) -> perHost.getOrDefault(stranger.host(), 0L))));
+		remove(Collections.max(this.strangers,
+				Comparator.comparing((stranger) -> perHost.getOrDefault(stranger.host(), 0L))));
 		this.inbound.onDropped(DropReason.CONNECTIONS_LIMIT);
 	}
 
@@ -439,7 +441,9 @@ public final class StreamEndpoint {
 		}
 	}
 
-	/** Closes a stream because the certificate of the peer gives no access, or no longer. */
+	/**
+	 * Closes a stream because the certificate of the peer gives no access, or no longer.
+	 */
 	void notAdmitted(StreamConnection connection, String problem) {
 		remove(connection);
 		this.inbound.onDropped(DropReason.NOT_TRUSTED);

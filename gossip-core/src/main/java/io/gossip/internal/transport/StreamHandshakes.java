@@ -35,7 +35,8 @@ public final class StreamHandshakes {
 	 * @param certificates begins each stream with a TLS handshake, null if this node has
 	 * no certificate
 	 */
-	public StreamHandshakes(NodeKeys keys, RandomGenerator random, RejectedPeers log, @Nullable TlsStreams certificates) {
+	public StreamHandshakes(NodeKeys keys, RandomGenerator random, RejectedPeers log,
+			@Nullable TlsStreams certificates) {
 		this.keys = keys;
 		this.random = random;
 		this.log = log;

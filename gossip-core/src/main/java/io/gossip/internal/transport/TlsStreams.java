@@ -54,7 +54,8 @@ public final class TlsStreams {
 	 * @param revoked returns the names whose certificates are refused
 	 * @param onExpired called when the certificate of a connected peer has expired
 	 */
-	public TlsStreams(Supplier<NodeCertificate> certificate, String cluster, Executor executor, Supplier<Set<String>> revoked, Runnable onExpired) {
+	public TlsStreams(Supplier<NodeCertificate> certificate, String cluster, Executor executor,
+			Supplier<Set<String>> revoked, Runnable onExpired) {
 		this.certificate = certificate;
 		this.cluster = cluster;
 		this.executor = new FairExecutor<>(executor, HANDSHAKES_MAX);
@@ -74,7 +75,9 @@ public final class TlsStreams {
 		channel.pipeline().addFirst(tls, new Handshake(tls, connection, own));
 	}
 
-	/** The other end of a connection, whose access may end while the connection is open. */
+	/**
+	 * The other end of a connection, whose access may end while the connection is open.
+	 */
 	final class Peer {
 
 		private final PeerIdentity identity;
@@ -99,7 +102,10 @@ public final class TlsStreams {
 			return this.identity.findProblem(now, TlsStreams.this.revoked.get());
 		}
 
-		/** Returns whether the peer was checked with a bundle that has been replaced since. */
+		/**
+		 * Returns whether the peer was checked with a bundle that has been replaced
+		 * since.
+		 */
 		boolean isOutdated() {
 			return !this.own.equals(TlsStreams.this.certificate.get());
 		}
@@ -125,7 +131,8 @@ public final class TlsStreams {
 		public void userEventTriggered(ChannelHandlerContext context, Object event) throws SSLPeerUnverifiedException {
 			if (event instanceof SslHandshakeCompletionEvent end && end.isSuccess()) {
 				Certificate[] chain = this.tls.engine().getSession().getPeerCertificates();
-				this.connection.identified(new Peer(PeerIdentity.of((X509Certificate) chain[0], TlsStreams.this.cluster), this.own));
+				this.connection.identified(
+						new Peer(PeerIdentity.of((X509Certificate) chain[0], TlsStreams.this.cluster), this.own));
 			}
 			else if (event instanceof SslHandshakeCompletionEvent end && isHangUp(end.cause())) {
 				this.connection.hungUp();

@@ -71,7 +71,8 @@ class CertificateAccessIT {
 
 	private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
-	private static final Map<String, String> QUOTES = Map.of(ServiceMetadata.SERVICE, "quotes", ServiceMetadata.HTTP_PORT, "8080");
+	private static final Map<String, String> QUOTES = Map.of(ServiceMetadata.SERVICE, "quotes",
+			ServiceMetadata.HTTP_PORT, "8080");
 
 	private final TestNodes nodes = new TestNodes();
 
@@ -83,7 +84,9 @@ class CertificateAccessIT {
 	}
 
 	private GossipNode start(String name, Supplier<SSLContext> context, GossipNode... seeds) {
-		return this.nodes.started(TestNodes.patient(CLUSTER, name).sslContext(context).set(Settings.METADATA, QUOTES)
+		return this.nodes.started(TestNodes.patient(CLUSTER, name)
+			.sslContext(context)
+			.set(Settings.METADATA, QUOTES)
 			// Keys spread fast, but do not grow old while a test waits.
 			.set(AdvancedSettings.KEY_LIFETIME, Duration.ofSeconds(30)), seeds);
 	}
@@ -104,7 +107,10 @@ class CertificateAccessIT {
 		socket.getOutputStream().flush();
 	}
 
-	/** Returns the next frame that is no acknowledgement, or null if the node closes the connection. */
+	/**
+	 * Returns the next frame that is no acknowledgement, or null if the node closes the
+	 * connection.
+	 */
 	private static byte @Nullable [] receive(Socket socket) throws IOException {
 		try {
 			DataInputStream in = new DataInputStream(socket.getInputStream());
@@ -118,8 +124,14 @@ class CertificateAccessIT {
 
 	private static boolean getsKeys(Socket socket, String name) throws IOException {
 		try {
-			send(socket, ByteBuffer.allocate(27).put((byte) 0x82).put((byte) 0).putInt(PacketHeader.clusterIdOf(CLUSTER))
-				.putLong(0).putLong(NodeId.ofName(CLUSTER, name).value()).array());
+			send(socket,
+					ByteBuffer.allocate(27)
+						.put((byte) 0x82)
+						.put((byte) 0)
+						.putInt(PacketHeader.clusterIdOf(CLUSTER))
+						.putLong(0)
+						.putLong(NodeId.ofName(CLUSTER, name).value())
+						.array());
 		}
 		catch (SocketException | SSLException ex) {
 			return false;
@@ -174,8 +186,12 @@ class CertificateAccessIT {
 	@CsvSource({ "*.example.com,false", "web.example.com,true" })
 	void aNodeTellsNothingToACertificateThatItWouldNotAccept(String name, boolean isForServer) throws Exception {
 		SSLContext own = this.authority.issue("first");
-		try (ServerSocket server = listen(isForServer ? this.authority.issueForServer(name) : this.authority.issue(name))) {
-			this.nodes.node(TestNodes.fast(CLUSTER, "first").sslContext(() -> own), (builder) -> builder.seeds("127.0.0.1:" + server.getLocalPort())).start();
+		try (ServerSocket server = listen(
+				isForServer ? this.authority.issueForServer(name) : this.authority.issue(name))) {
+			this.nodes
+				.node(TestNodes.fast(CLUSTER, "first").sslContext(() -> own),
+						(builder) -> builder.seeds("127.0.0.1:" + server.getLocalPort()))
+				.start();
 			try (Socket socket = server.accept()) {
 				assertThat(receive(socket)).isNull();
 			}
@@ -185,12 +201,16 @@ class CertificateAccessIT {
 	@Test
 	void aDirectMessageDoesNotGoToAnotherHolderOfTheAddress() throws Exception {
 		GossipNode first = start("first");
-		try (ServerSocket server = listen(this.authority.issue("squatter")); Socket socket = connect(first, this.authority.issue("gone"))) {
+		try (ServerSocket server = listen(this.authority.issue("squatter"));
+				Socket socket = connect(first, this.authority.issue("gone"))) {
 			assertThat(getsKeys(socket, "gone")).isTrue();
 			Member gone = member("gone", "gone", server.getLocalPort(), 1);
 			send(socket, records("gone", gone));
 			eventually("it is a member", () -> first.cluster().view().size() == 2);
-			CompletableFuture<Void> sent = first.cluster().topic("secrets", Codec.string()).sendAsync(gone, "secret").toCompletableFuture();
+			CompletableFuture<Void> sent = first.cluster()
+				.topic("secrets", Codec.string())
+				.sendAsync(gone, "secret")
+				.toCompletableFuture();
 			try (SSLSocket accepted = (SSLSocket) server.accept()) {
 				accepted.startHandshake();
 				eventually("the message has failed", sent::isCompletedExceptionally);
@@ -207,7 +227,8 @@ class CertificateAccessIT {
 	void anOpenConnectionEndsAndTheKeyChangesAfter(String cause) throws Exception {
 		AtomicReference<SSLContext> bundle = new AtomicReference<>(this.authority.issue("first"));
 		GossipNode first = start("first", bundle::get);
-		try (Socket socket = connect(first, this.authority.issue("peer", Duration.ofSeconds(cause.equals("expiry") ? 8 : 600)))) {
+		try (Socket socket = connect(first,
+				this.authority.issue("peer", Duration.ofSeconds(cause.equals("expiry") ? 8 : 600)))) {
 			assertThat(getsKeys(socket, "peer")).isTrue();
 			String key = first.diagnostics().security().key();
 			if (cause.equals("trust")) {
@@ -235,7 +256,8 @@ class CertificateAccessIT {
 		List<GossipNode> all = new ArrayList<>();
 		for (String name : List.of("first", "second", "revoked")) {
 			SSLContext context = this.authority.issue(name);
-			all.add(this.nodes.started(TestNodes.fast(CLUSTER, name).sslContext(() -> context)
+			all.add(this.nodes.started(TestNodes.fast(CLUSTER, name)
+				.sslContext(() -> context)
 				.set(AdvancedSettings.KEY_LIFETIME, Duration.ofSeconds(2)), all.toArray(GossipNode[]::new)));
 		}
 		GossipNode first = all.get(0);
@@ -244,7 +266,8 @@ class CertificateAccessIT {
 		revoked.cluster().values().put("mode", "before");
 		eventually("the value", () -> first.cluster().values().get("mode").isPresent());
 		all.forEach((node) -> node.services().refuseCertificates(Set.of("revoked")));
-		eventually("it is out", () -> holds(first, "revoked", MemberState.FAILED) && holds(all.get(1), "revoked", MemberState.FAILED));
+		eventually("it is out",
+				() -> holds(first, "revoked", MemberState.FAILED) && holds(all.get(1), "revoked", MemberState.FAILED));
 		revoked.cluster().values().put("mode", "after");
 		long drops = dropsOf(first, "not-trusted");
 		eventually("it has tried", () -> dropsOf(first, "not-trusted") > drops + 2);
@@ -256,12 +279,15 @@ class CertificateAccessIT {
 	@Test
 	void anOutsiderThatProvokesAConnectionDoesNotEndAJoin() throws Exception {
 		SSLContext context = this.authority.issue("joiner");
-		try (ServerSocket seed = new ServerSocket(0, 50, LOOPBACK); ServerSocket outsider = new ServerSocket(0, 1, LOOPBACK);
+		try (ServerSocket seed = new ServerSocket(0, 50, LOOPBACK);
+				ServerSocket outsider = new ServerSocket(0, 1, LOOPBACK);
 				DatagramSocket datagrams = new DatagramSocket(outsider.getLocalPort(), LOOPBACK)) {
-			GossipNode joiner = this.nodes.node(TestNodes.fast(CLUSTER, "joiner").sslContext(() -> context).set(Settings.JOIN_REQUIRED, true),
+			GossipNode joiner = this.nodes.node(
+					TestNodes.fast(CLUSTER, "joiner").sslContext(() -> context).set(Settings.JOIN_REQUIRED, true),
 					(builder) -> builder.seeds("127.0.0.1:" + seed.getLocalPort()));
 			joiner.start();
-			DatagramSealer sealer = new DatagramSealer(List.of(ClusterKey.of(new byte[32], CLUSTER)), new SplittableRandom(1));
+			DatagramSealer sealer = new DatagramSealer(List.of(ClusterKey.of(new byte[32], CLUSTER)),
+					new SplittableRandom(1));
 			sealer.next();
 			byte[] junk = new byte[200];
 			int length = sealer.seal(0, new byte[40], 0, 40, junk);
@@ -300,7 +326,8 @@ class CertificateAccessIT {
 	@Test
 	void aShortLivedCertificateIsNoReasonToWarn() throws Exception {
 		SSLContext context = this.authority.issue("first", Duration.ofHours(1));
-		NodeCertificate certificate = NodeCertificate.of(context, TestNodes.fast(CLUSTER, "first").build(), Instant.now());
+		NodeCertificate certificate = NodeCertificate.of(context, TestNodes.fast(CLUSTER, "first").build(),
+				Instant.now());
 		assertThat(certificate.endsSoon(certificate.end().minus(Duration.ofMinutes(15)))).isFalse();
 		assertThat(certificate.endsSoon(certificate.end().minus(Duration.ofMinutes(10)))).isTrue();
 	}

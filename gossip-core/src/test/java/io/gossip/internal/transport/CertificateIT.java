@@ -157,7 +157,8 @@ class CertificateIT {
 
 	@Test
 	void aRefusedCertificateStaysAWarningUntilAValidOneReplacesIt() throws Exception {
-		AtomicReference<SSLContext> current = new AtomicReference<>(this.authority.issue("first", Duration.ofSeconds(14)));
+		AtomicReference<SSLContext> current = new AtomicReference<>(
+				this.authority.issue("first", Duration.ofSeconds(14)));
 		GossipNode first = node("first", current::get);
 		first.start();
 		current.set(this.authority.issue("another"));

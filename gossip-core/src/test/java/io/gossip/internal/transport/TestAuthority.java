@@ -64,7 +64,8 @@ final class TestAuthority {
 		return issue(dnsName, Duration.ofDays(30), extension("551d25", oid("2b06010505070301")));
 	}
 
-	private SSLContext issue(String dnsName, Duration validity, byte[] usage) throws GeneralSecurityException, IOException {
+	private SSLContext issue(String dnsName, Duration validity, byte[] usage)
+			throws GeneralSecurityException, IOException {
 		KeyPair own = newKeys();
 		Certificate issued = sign("node", own, validity, extension("551d11", der(0x82, ascii(dnsName))), usage);
 		KeyStore store = KeyStore.getInstance("JKS");

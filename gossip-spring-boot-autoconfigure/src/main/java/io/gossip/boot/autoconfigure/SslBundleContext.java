@@ -51,8 +51,8 @@ final class SslBundleContext implements Supplier<SSLContext> {
 		if (bundle.getStores().getTrustStore() == null && issuers(bundle).equals(issuers(SslBundle.of(null)))) {
 			return () -> {
 				throw new InvalidSettingException("security.ssl.bundle", "a bundle without a truststore",
-						"must have a truststore with the authority of the members, because otherwise every authority that"
-								+ " the JVM trusts could admit a member");
+						"must have a truststore with the authority of the members. Otherwise, every authority"
+								+ " that the JVM trusts could admit a member");
 			};
 		}
 		SSLContext context = bundle.createSslContext();

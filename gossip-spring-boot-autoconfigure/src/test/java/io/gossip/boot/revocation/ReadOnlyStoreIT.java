@@ -32,17 +32,20 @@ class ReadOnlyStoreIT {
 	private static void assertThatItOnlyReads(RevocationStore store) throws Exception {
 		RevocationList list = store.read();
 		assertThat(list.revocations()).containsOnlyKeys("orders-3");
-		assertThatExceptionOfType(GossipException.class).isThrownBy(() -> store.replace(list, RevocationList.parse(list.version() + 1, "")))
+		assertThatExceptionOfType(GossipException.class)
+			.isThrownBy(() -> store.replace(list, RevocationList.parse(list.version() + 1, "")))
 			.withMessageContaining("Nothing was changed, because this instance may only read");
 		assertThat(store.read()).isEqualTo(list);
 	}
 
 	@Test
-	@EnabledIf(value = "io.gossip.boot.revocation.PostgresServer#isInstalled", disabledReason = "PostgreSQL is not installed, or this is not Linux")
+	@EnabledIf(value = "io.gossip.boot.revocation.PostgresServer#isInstalled",
+			disabledReason = "PostgreSQL is not installed, or this is not Linux")
 	void aPostgresRoleWithSelectAloneReadsButCannotWrite() throws Exception {
 		try (PostgresServer server = PostgresServer.start();
 				JdbcRevocationStore admin = new JdbcRevocationStore(server.dataSource(), "default", true);
-				Connection connection = server.dataSource().getConnection(); Statement statement = connection.createStatement()) {
+				Connection connection = server.dataSource().getConnection();
+				Statement statement = connection.createStatement()) {
 			admin.replace(RevocationList.NONE, RevocationList.parse(1, "orders-3"));
 			statement.execute("REVOKE CREATE ON SCHEMA public FROM PUBLIC; CREATE ROLE orders LOGIN");
 			statement.execute("GRANT SELECT ON gossip_revocations TO orders");
@@ -57,7 +60,8 @@ class ReadOnlyStoreIT {
 	@Test
 	void aZooKeeperClientWithoutCredentialsReadsButCannotWrite(@TempDir Path folder) throws Exception {
 		List<ACL> acl = new ArrayList<>(ZooDefs.Ids.READ_ACL_UNSAFE);
-		acl.add(new ACL(ZooDefs.Perms.ALL, new Id("digest", DigestAuthenticationProvider.generateDigest("admin:secret"))));
+		acl.add(new ACL(ZooDefs.Perms.ALL,
+				new Id("digest", DigestAuthenticationProvider.generateDigest("admin:secret"))));
 		try (ZooKeeperEnsemble ensemble = new ZooKeeperEnsemble(folder);
 				CuratorFramework admin = ZooKeeperRevocationStore.client(ensemble.connectString());
 				CuratorFramework instance = ZooKeeperRevocationStore.client(ensemble.connectString())) {
@@ -65,14 +69,17 @@ class ReadOnlyStoreIT {
 			instance.start();
 			admin.blockUntilConnected();
 			instance.blockUntilConnected();
-			admin.getZookeeperClient().getZooKeeper().addAuthInfo("digest", "admin:secret".getBytes(StandardCharsets.UTF_8));
+			admin.getZookeeperClient()
+				.getZooKeeper()
+				.addAuthInfo("digest", "admin:secret".getBytes(StandardCharsets.UTF_8));
 			for (String path : List.of("/gossip", "/gossip/revocations", "/gossip/revocations/default")) {
 				admin.create().withACL(acl).forPath(path, new byte[0]);
 			}
 			RevocationStore writer = new ZooKeeperRevocationStore(admin, "default");
 			assertThat(writer.replace(writer.read(), RevocationList.parse(2, "orders-3"))).isTrue();
 			assertThatItOnlyReads(new ZooKeeperRevocationStore(instance, "default"));
-			assertThatException().isThrownBy(() -> instance.delete().forPath("/gossip/revocations/default")).withMessageContaining("NoAuth");
+			assertThatException().isThrownBy(() -> instance.delete().forPath("/gossip/revocations/default"))
+				.withMessageContaining("NoAuth");
 		}
 	}
 

@@ -256,7 +256,8 @@ public final class AntiEntropy {
 		}
 		this.told.set(slot);
 		// Only the whole records decide between two instances, or between far versions.
-		boolean isOther = instance != this.table.instance(slot) || Plausibility.isFar(incarnation, this.table.incarnation(slot))
+		boolean isOther = instance != this.table.instance(slot)
+				|| Plausibility.isFar(incarnation, this.table.incarnation(slot))
 				|| Plausibility.isFar(contentVersion, this.table.member(slot).contentVersion());
 		int content = Integer.compare(contentVersion, this.table.member(slot).contentVersion());
 		int liveness = Precedence.compare(incarnation, state, this.table, slot);

@@ -9,9 +9,9 @@ import io.gossip.internal.protocol.membership.ViewHash;
 import io.gossip.internal.protocol.wire.WireReader;
 
 /**
- * Remembers which broadcasts this node has received lately, so that it delivers each only once. A broadcast is
- * identified by its origin, its number and its content. A forged one therefore hides no other, whatever
- * number it claims.
+ * Remembers which broadcasts this node has received lately, so that it delivers each only
+ * once. A broadcast is identified by its origin, its number and its content. A forged one
+ * therefore hides no other, whatever number it claims.
  */
 final class HeardMessages {
 

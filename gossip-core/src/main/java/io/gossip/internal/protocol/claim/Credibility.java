@@ -79,8 +79,9 @@ public final class Credibility {
 	}
 
 	/**
-	 * Returns whether a record is dropped because its identity does not follow from its name. A certificate
-	 * vouches for an identity, but revocations and people go by the name.
+	 * Returns whether a record is dropped because its identity does not follow from its
+	 * name. A certificate vouches for an identity, but revocations and people go by the
+	 * name.
 	 */
 	boolean isMisnamed(RecordCursor record, int slot) {
 		GossipConfig config = this.node.config();
@@ -96,16 +97,20 @@ public final class Credibility {
 		return isMisnamed;
 	}
 
-	/** Returns whether the versions of a record cannot be compared with those in the table. */
+	/**
+	 * Returns whether the versions of a record cannot be compared with those in the
+	 * table.
+	 */
 	boolean isFar(RecordCursor record, int slot) {
 		return Plausibility.isFar(record.incarnation(), this.table.incarnation(slot))
 				|| Plausibility.isFar(record.contentVersion(), this.table.member(slot).contentVersion());
 	}
 
 	/**
-	 * Returns whether this node believes the versions and the address in the record of a known member. It
-	 * believes far versions only if the member itself has sent the record over a stream. The same applies to
-	 * another address, because a forged one would cut the member off.
+	 * Returns whether this node believes the versions and the address in the record of a
+	 * known member. It believes far versions only if the member itself has sent the
+	 * record over a stream. The same applies to another address, because a forged one
+	 * would cut the member off.
 	 */
 	boolean believesContent(PacketHeader header, RecordCursor record, int slot) {
 		if (!isFar(record, slot) && !isMoved(record, this.table.member(slot))) {

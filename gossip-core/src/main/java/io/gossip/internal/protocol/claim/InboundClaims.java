@@ -145,7 +145,8 @@ public final class InboundClaims {
 		}
 		if (isKnown && this.credibility.isFar(record, slot)) {
 			if (record.state().isIn()) {
-				this.recordClaims.replace(this.packet.nowNanos, slot, record, this.packet.nowNanos, this.packet.nowNanos, true);
+				this.recordClaims.replace(this.packet.nowNanos, slot, record, this.packet.nowNanos,
+						this.packet.nowNanos, true);
 			}
 			return;
 		}

@@ -117,8 +117,8 @@ public final class MemberStates {
 	}
 
 	/**
-	 * Replaces a member by a later instance of it, or by its own word on its versions. A live member must be replaced by a
-	 * live one.
+	 * Replaces a member by a later instance of it, or by its own word on its versions. A
+	 * live member must be replaced by a live one.
 	 */
 	void replace(long nowNanos, int slot, Member successor, MemberState state, int incarnation, long accuser) {
 		Member previous = this.table.member(slot);

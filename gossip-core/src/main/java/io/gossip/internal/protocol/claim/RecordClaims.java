@@ -120,8 +120,7 @@ public final class RecordClaims {
 	}
 
 	/** Replaces what the table holds about a member, without comparing versions. */
-	void replace(long nowNanos, int slot, RecordCursor record, long bornNanos, long contentNanos,
-			boolean isNews) {
+	void replace(long nowNanos, int slot, RecordCursor record, long bornNanos, long contentNanos, boolean isNews) {
 		this.states.replace(nowNanos, slot, decode(record), record.state(), record.incarnation(), record.accuser());
 		this.budgets.onMember(nowNanos, contentNanos, this.table.sizeIn(), isNews);
 		if (this.table.isUsed(slot)) {

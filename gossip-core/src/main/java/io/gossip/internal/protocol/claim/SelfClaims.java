@@ -42,8 +42,8 @@ public final class SelfClaims {
 	 * @param syncs brings the updates that this node missed while other members believed
 	 * that it had left
 	 */
-	public SelfClaims(NodeContext node, InboundPacket packet, SelfRecord self,
-			DuplicateNode duplicate, PeerExchange peers, SyncSchedule syncs) {
+	public SelfClaims(NodeContext node, InboundPacket packet, SelfRecord self, DuplicateNode duplicate,
+			PeerExchange peers, SyncSchedule syncs) {
 		this.node = node;
 		this.packet = packet;
 		this.self = self;
@@ -54,7 +54,8 @@ public final class SelfClaims {
 
 	/** Handles a record of this node that a peer sent. */
 	void onRecord(PacketHeader header, RecordCursor record) {
-		handle(header, record.state(), record.incarnation(), record.instance(), record.contentVersion(), record.address());
+		handle(header, record.state(), record.incarnation(), record.instance(), record.contentVersion(),
+				record.address());
 	}
 
 	/**
@@ -66,14 +67,15 @@ public final class SelfClaims {
 	}
 
 	/**
-	 * Handles a claim. This node does not exceed a far version. It spreads its record instead, so that
-	 * whoever holds that version asks this node.
+	 * Handles a claim. This node does not exceed a far version. It spreads its record
+	 * instead, so that whoever holds that version asks this node.
 	 * @param address the address in the record, null if the claim is not a whole record
 	 */
-	private void handle(PacketHeader header, MemberState claimed, int claimedIncarnation, int instance, int claimedContent,
-			@Nullable Address address) {
+	private void handle(PacketHeader header, MemberState claimed, int claimedIncarnation, int instance,
+			int claimedContent, @Nullable Address address) {
 		int incarnation = Plausibility.isFar(claimedIncarnation, this.self.incarnation()) ? 0 : claimedIncarnation;
-		int contentVersion = Plausibility.isFar(claimedContent, this.self.member().contentVersion()) ? 0 : claimedContent;
+		int contentVersion = Plausibility.isFar(claimedContent, this.self.member().contentVersion()) ? 0
+				: claimedContent;
 		if (incarnation != claimedIncarnation || contentVersion != claimedContent) {
 			this.node.drop(DropReason.IMPLAUSIBLE);
 			if (this.node.phase() == NodePhase.JOINED) {

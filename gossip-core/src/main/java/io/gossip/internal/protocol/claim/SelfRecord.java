@@ -123,7 +123,9 @@ public class SelfRecord {
 	}
 
 	private static int keyId(GossipConfig config) {
-		return config.find(Settings.KEY).map((key) -> ClusterKey.parse(key, config.get(Settings.CLUSTER)).id()).orElse(MemberRecord.NO_KEY);
+		return config.find(Settings.KEY)
+			.map((key) -> ClusterKey.parse(key, config.get(Settings.CLUSTER)).id())
+			.orElse(MemberRecord.NO_KEY);
 	}
 
 	private static int toleratedPauseMillis(GossipConfig config) {

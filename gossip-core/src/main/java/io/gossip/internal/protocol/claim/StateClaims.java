@@ -59,8 +59,8 @@ public class StateClaims {
 	private final FailureDetector detector;
 
 	/**
-	 * Keeps one faulty node from bringing hundreds under suspicion. A healthy one accuses at most one member
-	 * per probe interval, and confirms a few accusations by others.
+	 * Keeps one faulty node from bringing hundreds under suspicion. A healthy one accuses
+	 * at most one member per probe interval, and confirms a few accusations by others.
 	 */
 	private final OriginLimit accusers = new OriginLimit(2, 16);
 

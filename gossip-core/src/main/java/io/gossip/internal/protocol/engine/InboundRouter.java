@@ -199,7 +199,8 @@ final class InboundRouter implements MessageHandler {
 	 */
 	private void askForRecord(PacketHeader header) {
 		if (!this.packet.isJoin) {
-			this.parts.peers.askFor(this.packet.nowNanos, this.packet.from, this.packet.isFrame, header.sender(), header.sender());
+			this.parts.peers.askFor(this.packet.nowNanos, this.packet.from, this.packet.isFrame, header.sender(),
+					header.sender());
 		}
 	}
 

@@ -51,7 +51,10 @@ public final class LocalIncarnation {
 		raiseContentAbove(this.contentVersion);
 	}
 
-	/** After the highest version comes the first. Other nodes then ask this one for its record. */
+	/**
+	 * After the highest version comes the first. Other nodes then ask this one for its
+	 * record.
+	 */
 	private static int above(int own, int claimed) {
 		if (claimed < own) {
 			return own;

@@ -54,7 +54,8 @@ final class TableView implements ClusterView {
 	/** The result of {@link #all}, computed on first use. */
 	private volatile @Nullable List<MemberStatus> shown;
 
-	TableView(@Nullable MemberStatus[][] chunks, int[] counts, List<Zone> unreachableZones, Set<NodeId> unauthenticated, long hash, long version) {
+	TableView(@Nullable MemberStatus[][] chunks, int[] counts, List<Zone> unreachableZones, Set<NodeId> unauthenticated,
+			long hash, long version) {
 		this.chunks = chunks;
 		this.counts = counts;
 		this.unreachableZones = unreachableZones;

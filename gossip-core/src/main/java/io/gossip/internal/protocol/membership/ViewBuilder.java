@@ -28,7 +28,8 @@ public final class ViewBuilder {
 	 * Creates a builder.
 	 * @param table the members
 	 * @param zones the unreachable zones
-	 * @param unauthenticated returns the members that still have to show their certificates
+	 * @param unauthenticated returns the members that still have to show their
+	 * certificates
 	 */
 	public ViewBuilder(MembershipTable table, UnreachableZones zones, Supplier<Set<NodeId>> unauthenticated) {
 		this.unauthenticated = unauthenticated;
@@ -51,7 +52,8 @@ public final class ViewBuilder {
 		for (int ordinal = 0; ordinal < counts.length; ordinal++) {
 			counts[ordinal] = this.table.count(MemberState.of(ordinal));
 		}
-		this.view = new TableView(copied, counts, this.zones.zones(), this.unauthenticated.get(), this.table.viewHash(), this.table.version());
+		this.view = new TableView(copied, counts, this.zones.zones(), this.unauthenticated.get(), this.table.viewHash(),
+				this.table.version());
 		return this.view;
 	}
 

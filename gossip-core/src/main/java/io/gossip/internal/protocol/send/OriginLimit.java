@@ -3,9 +3,10 @@ package io.gossip.internal.protocol.send;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Limits the rate at which this node accepts something from each member, so that a faulty one cannot
- * flood the cluster. Each member has a token bucket. Two members may share a place in the table of buckets.
- * Each then replaces the bucket of the other with a full one, so both may exceed the limit.
+ * Limits the rate at which this node accepts something from each member, so that a faulty
+ * one cannot flood the cluster. Each member has a token bucket. Two members may share a
+ * place in the table of buckets. Each then replaces the bucket of the other with a full
+ * one, so both may exceed the limit.
  */
 public final class OriginLimit {
 

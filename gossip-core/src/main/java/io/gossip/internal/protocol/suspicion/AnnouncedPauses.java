@@ -70,7 +70,8 @@ public final class AnnouncedPauses implements Piggyback {
 	 * suspected, the announcement counts only if the member itself sent the packet,
 	 * because this is a sign of life.
 	 * @param isOwn whether the packet came from the member that will pause
-	 * @param number the number of the announcement. It grows with each pause, so the highest number wins until its pause is over
+	 * @param number the number of the announcement. It grows with each pause, so the
+	 * highest number wins until its pause is over
 	 * @param leftMillis the time until the end of the pause
 	 */
 	public void onAnnounced(long nowNanos, boolean isOwn, long subject, int incarnation, int instance, int number,

@@ -80,8 +80,9 @@ public final class Values extends MessagePiggyback {
 	static final int PACKET_BYTES = 128;
 
 	/**
-	 * How far a received timestamp may be ahead of the wall clock. The limit moves with time, so a write can
-	 * exceed any timestamp that was accepted. It is wide enough for a host whose clock shows 1970.
+	 * How far a received timestamp may be ahead of the wall clock. The limit moves with
+	 * time, so a write can exceed any timestamp that was accepted. It is wide enough for
+	 * a host whose clock shows 1970.
 	 */
 	private static final Duration AHEAD_MAX = Duration.ofDays(100 * 365);
 
@@ -278,7 +279,9 @@ public final class Values extends MessagePiggyback {
 		}
 	}
 
-	/** A horizon in the future would make every stale value look removed, and for good. */
+	/**
+	 * A horizon in the future would make every stale value look removed, and for good.
+	 */
 	private long horizonMax() {
 		return ValueEntry.timestampOf(this.node.effects().now().plus(Duration.ofHours(1)));
 	}

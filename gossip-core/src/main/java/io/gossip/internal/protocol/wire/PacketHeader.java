@@ -166,7 +166,10 @@ public final class PacketHeader {
 		return (length > INCARNATION_OFFSET) ? (int) BigEndian.get(packet, offset + CLUSTER_OFFSET, Integer.BYTES) : 0;
 	}
 
-	/** Returns the intended receiver of the encoded packet at position 0 of a buffer, or 0. */
+	/**
+	 * Returns the intended receiver of the encoded packet at position 0 of a buffer, or
+	 * 0.
+	 */
 	public static long destinationOf(ByteBuffer packet) {
 		return packet.getLong(DESTINATION_OFFSET);
 	}

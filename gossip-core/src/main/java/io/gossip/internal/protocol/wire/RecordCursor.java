@@ -127,7 +127,8 @@ public final class RecordCursor {
 	}
 
 	private int keyId() {
-		return (findExtension(WireLimits.EXTENSION_KEY_ID) == Short.BYTES) ? this.content.readShort() : MemberRecord.NO_KEY;
+		return (findExtension(WireLimits.EXTENSION_KEY_ID) == Short.BYTES) ? this.content.readShort()
+				: MemberRecord.NO_KEY;
 	}
 
 	/** Decodes only the address. */

@@ -159,10 +159,14 @@ public final class WireReader {
 		return length;
 	}
 
-	/** Checks and skips a text like {@link #skipText(int, int)}, which must also be a valid name. */
+	/**
+	 * Checks and skips a text like {@link #skipText(int, int)}, which must also be a
+	 * valid name.
+	 */
 	public void skipName(int bytesMin, int bytesMax) {
 		int length = skipText(bytesMin, bytesMax);
-		if (length > 0 && !Names.isValid(new String(this.buffer, this.position - length, length, StandardCharsets.UTF_8))) {
+		if (length > 0
+				&& !Names.isValid(new String(this.buffer, this.position - length, length, StandardCharsets.UTF_8))) {
 			fail();
 		}
 	}

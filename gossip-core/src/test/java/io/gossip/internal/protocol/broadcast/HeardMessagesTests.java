@@ -35,7 +35,8 @@ class HeardMessagesTests {
 	}
 
 	private static long key(long origin, int instance, int number, int content) {
-		return HeardMessages.keyOf(origin, instance, number, new WireReader().wrap(new byte[] { (byte) content }, 0, 1));
+		return HeardMessages.keyOf(origin, instance, number,
+				new WireReader().wrap(new byte[] { (byte) content }, 0, 1));
 	}
 
 }

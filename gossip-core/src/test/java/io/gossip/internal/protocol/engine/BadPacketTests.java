@@ -176,8 +176,10 @@ class BadPacketTests {
 	void aFarVersionIsCountedAndChangesNothing() {
 		int absurd = Integer.MAX_VALUE - 1024;
 		ClusterView view = this.node.engine.view();
-		this.peer.tell(this.node, (content) -> content.liveness(this.other.id.value(), MemberState.FAILED, absurd, this.other.instance, 0, 5));
-		this.peer.tell(this.node, (content) -> content.liveness(this.node.id().value(), MemberState.FAILED, absurd, this.node.engine.self().instance(), 0, 5));
+		this.peer.tell(this.node, (content) -> content.liveness(this.other.id.value(), MemberState.FAILED, absurd,
+				this.other.instance, 0, 5));
+		this.peer.tell(this.node, (content) -> content.liveness(this.node.id().value(), MemberState.FAILED, absurd,
+				this.node.engine.self().instance(), 0, 5));
 		this.peer.tell(this.node, (content) -> content.record(this.other.member(), MemberState.ALIVE, absurd, 0, 0));
 		assertThat(this.node.drops(DropReason.IMPLAUSIBLE)).isEqualTo(3);
 		assertThat(this.node.engine.view()).isSameAs(view);
@@ -186,9 +188,12 @@ class BadPacketTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "a\nWARN forged", "a\u2028b", "a\u0085b", " a", "a " })
 	void aNameThatNoSettingAllowsIsMalformed(String name) {
-		assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(() -> GossipConfig.builder().set(Settings.NODE_NAME, name).build());
-		Member member = new MemberRecord(new NodeId(99), 1, name, Address.ofIpv4(0x0A000063, 7946), Zone.NONE, new TreeMap<>(), 1, 1, 1);
-		assertDropped(DropReason.MALFORMED, this.peer.packet(0, (content) -> content.record(member, MemberState.ALIVE, 1, 0, 0)));
+		assertThatExceptionOfType(InvalidSettingException.class)
+			.isThrownBy(() -> GossipConfig.builder().set(Settings.NODE_NAME, name).build());
+		Member member = new MemberRecord(new NodeId(99), 1, name, Address.ofIpv4(0x0A000063, 7946), Zone.NONE,
+				new TreeMap<>(), 1, 1, 1);
+		assertDropped(DropReason.MALFORMED,
+				this.peer.packet(0, (content) -> content.record(member, MemberState.ALIVE, 1, 0, 0)));
 	}
 
 	@Test

@@ -235,7 +235,8 @@ class PacketCodecTests {
 
 	@Test
 	void unknownExtensionsOfARecordAreSkipped() {
-		Member member = PacketSamples.member(new Random(3));
+		Member member = new MemberRecord(new NodeId(1), 1, "n", Address.ofIpv4(1, 1), Zone.NONE, new TreeMap<>(), 1, 1,
+				1);
 		List<String> expected = new ArrayList<>();
 		start(1400);
 		int header = this.encoder.length();
