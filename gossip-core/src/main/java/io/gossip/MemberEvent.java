@@ -80,8 +80,8 @@ public sealed interface MemberEvent extends ClusterEvent {
 	}
 
 	/**
-	 * A member has new metadata or a new address, or restarted before anybody declared it
-	 * failed.
+	 * A member has new metadata or a new address, restarted before anybody declared it
+	 * failed, or {@linkplain ClusterView#awaitsCertificate has shown its certificate}.
 	 *
 	 * @param member the member as it is now
 	 * @param incarnation its incarnation

@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-import io.gossip.internal.support.Names;
+import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,7 +2,7 @@ package io.gossip.revocation;
 
 import java.time.Instant;
 
-import io.gossip.internal.support.Names;
+import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -18,16 +18,17 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 			"internal.protocol.membership", "internal.protocol.peer", "internal.protocol.rumor" };
 
 	private static final String[] ABOVE_THE_ENGINE = { "", "config", "diagnostics", "internal.protocol..",
-			"internal.support" };
+			"internal.support", "internal.text" };
 
 	private static final String LOGGING = "org.slf4j..";
 
 	/** The layers. Each uses those that it names, never one above it. */
-	static final List<Layer> ALL = List.of(layer("internal.crypto").with("javax.crypto.."),
+	static final List<Layer> ALL = List.of(layer("internal.crypto").with("javax.crypto.."), layer("internal.text"),
 			layer("").with("com.fasterxml.jackson.annotation.."),
-			layer("config").uses("", "internal.crypto").with("javax.net.ssl.."), layer("diagnostics").uses(""),
+			layer("config").uses("", "internal.crypto", "internal.text").with("javax.net.ssl.."),
+			layer("diagnostics").uses(""),
 			layer("internal.protocol").uses("", "config", "diagnostics").with("com.fasterxml.jackson.annotation.."),
-			layer("internal.protocol.wire").uses("", "config", "diagnostics", "internal.protocol"),
+			layer("internal.protocol.wire").uses("", "internal.text", "config", "diagnostics", "internal.protocol"),
 			layer("internal.protocol.membership").uses("", "config", "diagnostics", "internal.protocol",
 					"internal.protocol.wire"),
 			layer("internal.protocol.peer").uses("", "config", "diagnostics", "internal.protocol",
@@ -38,14 +39,14 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 			layer("internal.protocol.probe").uses(BASE).and("internal.protocol.send"),
 			layer("internal.protocol.antientropy").uses(BASE).and("internal.protocol.send"),
 			layer("internal.protocol.broadcast").uses(BASE).and("internal.protocol.send"),
-			layer("internal.protocol.values").uses(BASE).and("internal.protocol.send"),
+			layer("internal.protocol.values").uses(BASE).and("internal.protocol.send", "internal.text"),
 			layer("internal.protocol.gauges").uses(BASE).and("internal.protocol.send"),
 			layer("internal.protocol.suspicion").uses(BASE).and("internal.protocol.send", "internal.protocol.probe"),
 			layer("internal.protocol.sentinel").uses(BASE)
 				.and("internal.protocol.send", "internal.protocol.suspicion", "internal.protocol.broadcast"),
 			layer("internal.protocol.claim").uses(BASE)
-				.and("internal.protocol.send", "internal.protocol.probe", "internal.protocol.antientropy",
-						"internal.protocol.suspicion"),
+				.and("internal.crypto", "internal.protocol.send", "internal.protocol.probe",
+						"internal.protocol.antientropy", "internal.protocol.suspicion"),
 			layer("internal.protocol.zone").uses(BASE)
 				.and("internal.protocol.send", "internal.protocol.probe", "internal.protocol.antientropy",
 						"internal.protocol.suspicion", "internal.protocol.claim"),
@@ -67,7 +68,7 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 				.and("internal.crypto", "internal.seeds", "internal.security", "internal.runtime")
 				.with("io.netty..", LOGGING, "javax.net.ssl.."),
 			layer("node").uses("", "config", "diagnostics", "internal..").with("io.netty.channel"),
-			layer("revocation").uses("", "config", "node", "internal.support").with(LOGGING),
+			layer("revocation").uses("", "config", "node", "internal.support", "internal.text").with(LOGGING),
 			layer("micrometer").uses("", "diagnostics", "node").with("io.micrometer.."),
 			layer("simulator..").uses(ABOVE_THE_ENGINE)
 				.and("internal.crypto", "internal.seeds", "internal.security", "internal.runtime", "node"));

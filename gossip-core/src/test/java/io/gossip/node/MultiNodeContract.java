@@ -113,6 +113,7 @@ abstract class MultiNodeContract extends GossipNodeContract {
 		Queue<MessagesMissed> missed = missedBy(first);
 		GossipNode second = beside(first);
 		long incarnation = TestNodes.statusOf(first, "node-1").incarnation();
+		TestNodes.connect(first, second);
 		second.halt();
 		eventually("failed", () -> TestNodes.saw(events, MemberEvent.Failed.class, "node-1"));
 		assertThat(events).hasAtLeastOneElementOfType(MemberEvent.Suspected.class)

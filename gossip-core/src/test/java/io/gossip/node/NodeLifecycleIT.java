@@ -158,6 +158,8 @@ class NodeLifecycleIT {
 		GossipNode second = this.nodes.started(TestNodes.patient(CLUSTER, "second"), first);
 		GossipNode third = this.nodes.started(TestNodes.patient(CLUSTER, "third"), first);
 		eventually("one view", () -> isOneView(first, second, third));
+		TestNodes.connect(first, third);
+		TestNodes.connect(second, third);
 		third.halt();
 		// Without the closed sockets, detection would take longer than the tolerated
 		// pause of ten minutes.

@@ -104,6 +104,15 @@ class ForgedNumbersTests {
 		assertThatAllRecordsAreTrue();
 	}
 
+	@Test
+	void aForgedRecordWithTheTrueVersionsIsReplaced() {
+		this.forger.record(MemberState.ALIVE, WireLimits.VERSION_MAX, 1);
+		this.forger.record(MemberState.ALIVE, this.victim.engine().incarnation(),
+				this.victim.engine().self().contentVersion());
+		run(5);
+		assertThatAllRecordsAreTrue();
+	}
+
 	private void assertThatAllRecordsAreTrue() {
 		for (SimulatedNode observer : honest()) {
 			for (SimulatedNode subject : honest()) {

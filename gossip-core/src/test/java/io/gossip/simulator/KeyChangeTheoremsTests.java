@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import io.gossip.MemberEvent;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
+import io.gossip.diagnostics.Diagnostics;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.TrafficClass;
 import org.junit.jupiter.api.Tag;
@@ -143,6 +144,25 @@ class KeyChangeTheoremsTests {
 			return Worlds.count(this.world, MemberEvent.Suspected.class) - before;
 		}
 
+	}
+
+	@Test
+	void lackingIsExactWithinSecondsAmongSixtyMembers() {
+		String old = "AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=";
+		String next = "BwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=";
+		Simulation world = Simulation.builder()
+			.nodes(60)
+			.config(GossipConfig.builder().set(Settings.KEY, old).build())
+			.configure((node, config) -> {
+				if (node.index() != 7) {
+					config.set(Settings.KEY, next).set(Settings.PREVIOUS_KEY, old);
+				}
+			})
+			.build();
+		Diagnostics observer = world.node(59).gossipNode().diagnostics();
+		world.startAll();
+		world.run(Duration.ofSeconds(5));
+		assertThat(observer.security().lacking()).containsExactly(world.node(7).name());
 	}
 
 }

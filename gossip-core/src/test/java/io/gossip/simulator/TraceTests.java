@@ -22,14 +22,14 @@ class TraceTests {
 			d6e8c516c4f9756c, partition --nodes 18 --zones 3 --seed 2 --duration 20s
 			0033863f24429979, partition --nodes 45 --zones 3 --seed 6 --duration 20s
 			fda613f3a62a0761, pause --nodes 30 --seed 11 --duration 30s
-			06d7a09394fb3009, soak --nodes 12 --seed 1 --duration 20s
-			9ba066821c0679bc, soak --nodes 14 --zones 3 --seed 21 --duration 15s
-			f40a97027f0e3988, soak --nodes 16 --zones 2 --seed 32 --duration 20s
-			1701bbfd3982b3bb, soak --nodes 16 --zones 3 --seed 31 --duration 20s
-			267de1dc0807a081, soak --nodes 20 --zones 3 --seed 33 --duration 30s
-			db9b8a0898cdf4ff, soak --nodes 20 --zones 3 --seed 34 --duration 30s
-			8b1f3cc854132929, soak --nodes 12 --seed 1 --duration 20s --encrypt real
-			4796b5c93da0521a, soak --nodes 16 --zones 2 --seed 32 --duration 20s --encrypt size
+			6008887a8fcb0586, soak --nodes 12 --seed 1 --duration 20s
+			7e6f07d0fa97e402, soak --nodes 14 --zones 3 --seed 21 --duration 15s
+			d76cc147dda084cb, soak --nodes 16 --zones 2 --seed 32 --duration 20s
+			f4e9126ddc228c7c, soak --nodes 16 --zones 3 --seed 31 --duration 20s
+			41f31a47360cd8fb, soak --nodes 20 --zones 3 --seed 33 --duration 30s
+			7b9ed60dcff4291b, soak --nodes 20 --zones 3 --seed 34 --duration 30s
+			7bb1ecb227c3524c, soak --nodes 12 --seed 1 --duration 20s --encrypt real
+			1a7e99deb52c1eca, soak --nodes 16 --zones 2 --seed 32 --duration 20s --encrypt size
 			""")
 	void theTraceIsUnchanged(String hash, String command) {
 		ScenarioRun run = new ScenarioRun(SimulateOptions.parse(command.split(" ")));

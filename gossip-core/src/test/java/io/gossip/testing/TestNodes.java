@@ -13,6 +13,7 @@ import java.util.function.UnaryOperator;
 
 import io.gossip.Address;
 import io.gossip.ClusterEvent;
+import io.gossip.Codec;
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
@@ -55,7 +56,8 @@ public final class TestNodes implements AutoCloseable {
 
 	/**
 	 * Returns fast settings with which no running node fails or leaves unnoticed, however
-	 * busy the machine is. A crash is still found, because the port refuses connections.
+	 * busy the machine is. A crash is still found by a node that has a
+	 * {@linkplain #connect connection}.
 	 */
 	public static GossipConfig.Builder patient(String cluster, String name) {
 		return fast(cluster, name).set(Settings.TOLERATED_PAUSE, Duration.ofMinutes(10))
@@ -134,6 +136,14 @@ public final class TestNodes implements AutoCloseable {
 
 	private static Optional<MemberStatus> find(GossipNode observer, String name) {
 		return observer.cluster().view().find(NodeId.ofName(observer.config().get(Settings.CLUSTER), name));
+	}
+
+	/**
+	 * Returns once a node has a connection to another. Only then does it notice a crash
+	 * at once, and after a join it takes a moment to open one by itself.
+	 */
+	public static void connect(GossipNode from, GossipNode to) {
+		from.cluster().topic("connection", Codec.string()).send(to.cluster().localMember(), "");
 	}
 
 	/** Ends a node like a killed process. */

@@ -103,7 +103,11 @@ public final class KeyRing {
 			return false;
 		}
 		long bornNanos = this.entries.get(0).bornNanos;
-		boolean isCompromised = this.compromisedNanos != null && bornNanos - this.compromisedNanos <= 0;
+		Long compromised = this.compromisedNanos;
+		// An attacker may have told each node another age, so look at all keys that will
+		// stay.
+		boolean isCompromised = compromised != null && this.entries.stream()
+			.anyMatch((entry) -> entry.bornNanos - compromised <= 0 && bornNanos - entry.bornNanos <= this.spreadNanos);
 		return nowNanos - bornNanos >= (isCompromised ? this.spreadNanos : this.lifetimeNanos);
 	}
 
@@ -169,7 +173,12 @@ public final class KeyRing {
 			ByteBuffer secret = ByteBuffer.allocate(ClusterKey.SECRET_BYTES);
 			source.get(secret.array());
 			if (all.stream().noneMatch((entry) -> entry.secret.equals(secret))) {
-				all.add(new Entry(secret, ClusterKey.of(secret.array(), this.cluster), bornNanos));
+				ClusterKey key = ClusterKey.of(secret.array(), this.cluster);
+				if (all.stream().anyMatch((entry) -> entry.key.id() == key.id())) {
+					// A datagram names its key by the id alone.
+					compromise(nowNanos);
+				}
+				all.add(new Entry(secret, key, bornNanos));
 			}
 			told.add(secret);
 		}

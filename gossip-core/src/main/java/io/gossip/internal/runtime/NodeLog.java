@@ -27,7 +27,7 @@ import io.gossip.internal.events.MembershipLog;
 import io.gossip.internal.security.NodeKeys;
 import io.gossip.internal.security.RejectedPeers;
 import io.gossip.internal.seeds.SeedResolver;
-import io.gossip.internal.support.Names;
+import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

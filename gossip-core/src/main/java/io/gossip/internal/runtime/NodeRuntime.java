@@ -29,7 +29,7 @@ import io.gossip.internal.events.MembershipLog;
 import io.gossip.internal.ownership.NodeOwnership;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
-import io.gossip.internal.support.Names;
+import io.gossip.internal.text.Names;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.topics.NodeTopics;

@@ -11,7 +11,7 @@ import java.util.Set;
 
 import io.gossip.NodeId;
 import io.gossip.internal.protocol.wire.PacketHeader;
-import io.gossip.internal.support.Names;
+import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
 /**

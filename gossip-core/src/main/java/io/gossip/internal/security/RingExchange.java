@@ -51,6 +51,11 @@ public final class RingExchange {
 	 */
 	private static final long STRANGER_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+	/**
+	 * Bounds the wait before a rotation, which invented members could otherwise prolong.
+	 */
+	private static final int RANK_MAX = 3;
+
 	private final KeyRing ring;
 
 	private final int clusterId;
@@ -196,7 +201,12 @@ public final class RingExchange {
 
 	/** Returns how many live members should draw a new key before this node does. */
 	private long rank() {
-		return this.view.get().members().stream().filter((member) -> member.id().compareTo(this.self) < 0).count();
+		return this.view.get()
+			.members()
+			.stream()
+			.filter((member) -> member.id().compareTo(this.self) < 0)
+			.limit(RANK_MAX)
+			.count();
 	}
 
 	private void askRandomMember(long nowNanos) {

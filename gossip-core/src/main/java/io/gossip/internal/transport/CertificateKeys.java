@@ -67,8 +67,7 @@ final class CertificateKeys implements RingExchange.Wire {
 		this.ring = new KeyRing(cluster, random, lifetimeNanos, spreadNanos);
 		this.exchange = new RingExchange(this.ring, spreadNanos, cluster, host.id(), host.view(), random,
 				System.nanoTime(), this);
-		this.tls = new TlsStreams(certificate, cluster, background, host.revoked(),
-				() -> this.ring.compromise(System.nanoTime()));
+		this.tls = new TlsStreams(certificate, cluster, background, host.revoked());
 		CertificateWatch watch = new CertificateWatch(certificate, background, Clock.systemUTC(), this.log);
 		this.revoked = host.revoked().get();
 		this.timer = scheduler.loop().scheduleWithFixedDelay(() -> {
@@ -77,7 +76,7 @@ final class CertificateKeys implements RingExchange.Wire {
 			this.revoked = host.revoked().get();
 			// A new bundle may trust fewer authorities, which its context does not
 			// reveal.
-			if (watch.onTimer() || !known.containsAll(this.revoked)) {
+			if (watch.onTimer() || this.tls.takeExpiry() || !known.containsAll(this.revoked)) {
 				this.ring.compromise(nowNanos);
 			}
 			// If all certificates expire, the cluster goes on with the key that it has.

@@ -58,6 +58,8 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 
 	private boolean isRetired;
 
+	private int retiredSweeps;
+
 	/** Whether the peer opened the stream. */
 	private final boolean isInbound;
 
@@ -179,6 +181,11 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 				ChannelFuture unused = duplex.shutdownOutput();
 			});
 		}
+	}
+
+	/** Counts a sweep since {@link #retire}, and returns how many there were. */
+	int countRetiredSweep() {
+		return ++this.retiredSweeps;
 	}
 
 	private void writeEmptyFrames(int count) {

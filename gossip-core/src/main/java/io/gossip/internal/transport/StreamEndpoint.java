@@ -93,6 +93,9 @@ public final class StreamEndpoint {
 	/** The longest time between two sweeps, and thus until a frame is acknowledged. */
 	private static final long SWEEP_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
 
+	/** For how many sweeps a stream is still read after the bundle has been replaced. */
+	private static final int OUTDATED_SWEEPS = 6;
+
 	private final EventLoop loop;
 
 	private final LoopLocal local;
@@ -551,14 +554,16 @@ public final class StreamEndpoint {
 		}
 	}
 
-	/** Ends a stream in two sweeps, so that the frames on their way still arrive. */
+	/**
+	 * Ends a stream over several sweeps, so that the frames on their way still arrive.
+	 */
 	private void phaseOut(StreamConnection connection) {
-		if (this.retired.contains(connection)) {
-			remove(connection);
-		}
-		else {
+		if (!this.retired.contains(connection)) {
 			disconnect(connection.remote());
 			this.inbound.onUnreachable(connection.remote(), UnreachableReason.BROKEN);
+		}
+		else if (connection.countRetiredSweep() > OUTDATED_SWEEPS) {
+			remove(connection);
 		}
 	}
 

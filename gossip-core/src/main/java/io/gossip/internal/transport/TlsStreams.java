@@ -43,7 +43,11 @@ public final class TlsStreams {
 
 	private final Supplier<Set<String>> revoked;
 
-	private final Runnable onExpired;
+	/**
+	 * The first expiry among the peers that have had access, even if they are not
+	 * connected.
+	 */
+	private Instant firstEnd = Instant.MAX;
 
 	/**
 	 * Prepares the handshakes.
@@ -52,15 +56,13 @@ public final class TlsStreams {
 	 * @param executor checks certificates and computes signatures, which takes
 	 * milliseconds and would delay probes on the event loop
 	 * @param revoked returns the names whose certificates are refused
-	 * @param onExpired called when the certificate of a connected peer has expired
 	 */
 	public TlsStreams(Supplier<NodeCertificate> certificate, String cluster, Executor executor,
-			Supplier<Set<String>> revoked, Runnable onExpired) {
+			Supplier<Set<String>> revoked) {
 		this.certificate = certificate;
 		this.cluster = cluster;
 		this.executor = new FairExecutor<>(executor, HANDSHAKES_MAX);
 		this.revoked = revoked;
-		this.onExpired = onExpired;
 	}
 
 	/** Begins the TLS handshake of a stream that was just connected. */
@@ -73,6 +75,18 @@ public final class TlsStreams {
 					}
 				}));
 		channel.pipeline().addFirst(tls, new Handshake(tls, connection, own));
+	}
+
+	/**
+	 * Returns whether the certificate of a peer has expired since this method last
+	 * returned true.
+	 */
+	boolean takeExpiry() {
+		boolean hasExpired = Instant.now().isAfter(this.firstEnd);
+		if (hasExpired) {
+			this.firstEnd = Instant.MAX;
+		}
+		return hasExpired;
 	}
 
 	/**
@@ -95,11 +109,11 @@ public final class TlsStreams {
 
 		/** Returns why the peer has no access, or null. */
 		@Nullable String findProblem() {
-			Instant now = Instant.now();
-			if (now.isAfter(this.identity.end())) {
-				TlsStreams.this.onExpired.run();
+			String problem = this.identity.findProblem(Instant.now(), TlsStreams.this.revoked.get());
+			if (problem == null && this.identity.end().isBefore(TlsStreams.this.firstEnd)) {
+				TlsStreams.this.firstEnd = this.identity.end();
 			}
-			return this.identity.findProblem(now, TlsStreams.this.revoked.get());
+			return problem;
 		}
 
 		/**

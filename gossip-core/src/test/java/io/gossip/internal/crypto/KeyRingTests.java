@@ -78,6 +78,14 @@ class KeyRingTests {
 	}
 
 	@Test
+	void aKeyThatIsTooCloseToEndACompromisedOneIsNotEnough() {
+		this.first.draw(0);
+		this.first.compromise(1);
+		this.first.draw(SPREAD / 2);
+		assertThat(this.first.isDue(2 * SPREAD)).isTrue();
+	}
+
+	@Test
 	void theRingHoldsTheFourNewestKeys() {
 		for (int day = 0; day < 6; day++) {
 			this.first.draw(day);

@@ -64,7 +64,7 @@ class StateFileTests {
 	@Test
 	void everyNodeHasItsOwnFileInTheDirectoryWhateverItsName() throws Exception {
 		List<String> names = List.of("n", "N", "../../../etc/passwd", "/etc/passwd", "a/b", "a\\b", "a:b", "CON", ".",
-				"..", " ", "x".repeat(128), "x".repeat(127) + "y", "ä", "日本");
+				"..", "a b", "x".repeat(128), "x".repeat(127) + "y", "ä", "日本");
 		Set<String> fileNames = new HashSet<>();
 		for (String cluster : List.of("c", "d", "\"quoted\"=")) {
 			for (String name : names) {

@@ -2,6 +2,8 @@ package io.gossip.internal.security;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Queue;
 import java.util.SplittableRandom;
@@ -171,6 +173,16 @@ class RingExchangeTests {
 			this.nowNanos += DAY;
 		}
 		assertThat(used).doesNotHaveDuplicates();
+	}
+
+	@Test
+	void manyMembersWithLowerIdentitiesCannotPostponeARotation() {
+		start(50);
+		Node last = Collections.max(this.nodes, Comparator.comparing((node) -> id(node.number)));
+		run(2 * MINUTE, 2 * SECOND);
+		last.ring.compromise(this.nowNanos);
+		run(MINUTE + 4 * SECOND, 2 * SECOND);
+		assertThat(last.ring.keys()).hasSize(2);
 	}
 
 	@Test

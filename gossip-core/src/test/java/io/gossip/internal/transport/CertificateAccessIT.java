@@ -47,6 +47,9 @@ import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.wire.PacketScratch;
 import io.gossip.internal.security.NodeCertificate;
 import io.gossip.node.GossipNode;
+import io.gossip.revocation.InMemoryStore;
+import io.gossip.revocation.RevocationStore;
+import io.gossip.revocation.Revocations;
 import io.gossip.testing.Eventually;
 import io.gossip.testing.TestNodes;
 import org.jspecify.annotations.Nullable;
@@ -258,6 +261,7 @@ class CertificateAccessIT {
 			SSLContext context = this.authority.issue(name);
 			all.add(this.nodes.started(TestNodes.fast(CLUSTER, name)
 				.sslContext(() -> context)
+				.set(Settings.REVOCATION_INTERVAL, Duration.ofSeconds(1))
 				.set(AdvancedSettings.KEY_LIFETIME, Duration.ofSeconds(2)), all.toArray(GossipNode[]::new)));
 		}
 		GossipNode first = all.get(0);
@@ -265,14 +269,17 @@ class CertificateAccessIT {
 		eventually("one view", () -> isOneView(all.toArray(GossipNode[]::new)));
 		revoked.cluster().values().put("mode", "before");
 		eventually("the value", () -> first.cluster().values().get("mode").isPresent());
-		all.forEach((node) -> node.services().refuseCertificates(Set.of("revoked")));
+		RevocationStore store = new InMemoryStore(true);
+		List<Revocations> lists = all.stream().map((node) -> new Revocations(node, store)).toList();
+		lists.forEach(Revocations::start);
+		lists.get(0).revoke("revoked", "key leaked");
 		eventually("it is out",
 				() -> holds(first, "revoked", MemberState.FAILED) && holds(all.get(1), "revoked", MemberState.FAILED));
 		revoked.cluster().values().put("mode", "after");
 		long drops = dropsOf(first, "not-trusted");
 		eventually("it has tried", () -> dropsOf(first, "not-trusted") > drops + 2);
 		assertThat(first.cluster().values().get("mode")).contains("before");
-		all.forEach((node) -> node.services().refuseCertificates(Set.of()));
+		lists.get(0).reinstate("revoked");
 		eventually("it is back", () -> isOneView(all.toArray(GossipNode[]::new)));
 	}
 

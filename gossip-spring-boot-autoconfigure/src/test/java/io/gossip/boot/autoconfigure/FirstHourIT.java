@@ -34,12 +34,13 @@ class FirstHourIT {
 		.withPropertyValues(TestNode.fastProperties());
 
 	@Test
-	void aFirstStartHasNoWarningAndSaysThatItIsTheFirstMember(CapturedOutput output) {
+	void aFirstStartWarnsOnlyOfTheMissingKeyAndSaysThatItIsTheFirstMember(CapturedOutput output) {
 		this.runner.withPropertyValues("gossip.transport.bind-address=0.0.0.0")
 			.run((context) -> TestNode.await("the line", () -> output.getAll().contains("is the first member")));
-		assertThat(output).contains("is the first member of cluster 'default'")
+		assertThat(output).contains("is the first member of cluster 'default'").doesNotContain("ERROR");
+		assertThat(output.getAll().lines().filter((line) -> line.contains("WARN"))).singleElement()
+			.asString()
 			.contains("Gossip has no authentication");
-		assertThat(output).doesNotContain("WARN").doesNotContain("ERROR");
 	}
 
 	@Test

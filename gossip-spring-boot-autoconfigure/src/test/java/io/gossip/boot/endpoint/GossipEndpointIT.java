@@ -6,12 +6,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
 
 import io.gossip.GossipCluster;
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.diagnostics.ProtocolObserver;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -202,14 +204,28 @@ class GossipEndpointIT {
 		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.node.name=one",
 				"--gossip.failure-detection.tolerated-pause=20s");
 				ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one),
-						"--gossip.node.name=two")) {
+						"--gossip.node.name=two", "--gossip.failure-detection.tolerated-pause=20s")) {
 			TestNode.awaitAlive(one, 2);
 			TestNode.await("the view of two", () -> json(one).get("views").get(0).get("heardMillisAgo").has("two"));
 			assertThat(json(one).get("views").get(0).get("viewHash")).isEqualTo(json(one).get("viewHash"));
 			assertThat(json(one).get("members").get(0).has("accusers")).isFalse();
-			TestNode.node(two).halt();
-			TestNode.await("the accuser",
-					() -> json(one).get("members").get(1).path("accusers").path(0).asString("").equals("one"));
+			// A crashed member would be a suspect for too short a time, so freeze it.
+			CompletableFuture<Void> thawed = new CompletableFuture<>();
+			TestNode.node(two).diagnostics().observe(new ProtocolObserver() {
+
+				@Override
+				public void onDatagramReceived(int bytes) {
+					thawed.join();
+				}
+
+			});
+			try {
+				TestNode.await("the accuser",
+						() -> json(one).get("members").get(1).path("accusers").path(0).asString("").equals("one"));
+			}
+			finally {
+				thawed.complete(null);
+			}
 		}
 	}
 

@@ -1,8 +1,9 @@
 package io.gossip.internal.protocol.broadcast;
 
-import java.util.Iterator;
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.zip.CRC32C;
 
 import io.gossip.internal.protocol.membership.ViewHash;
@@ -19,8 +20,10 @@ final class HeardMessages {
 
 	private final long retentionNanos;
 
-	/** When each broadcast was received, the oldest first. */
-	private final Map<Long, Long> heardNanos = new LinkedHashMap<>();
+	private final Set<Long> keys = new TreeSet<>();
+
+	/** The oldest first. */
+	private final Deque<Heard> order = new ArrayDeque<>();
 
 	/**
 	 * Creates an empty set.
@@ -40,16 +43,19 @@ final class HeardMessages {
 	}
 
 	boolean contains(long key) {
-		return this.heardNanos.containsKey(key);
+		return this.keys.contains(key);
 	}
 
 	void add(long nowNanos, long key) {
-		Iterator<Long> oldest = this.heardNanos.values().iterator();
-		while (oldest.hasNext()
-				&& (nowNanos - oldest.next() >= this.retentionNanos || this.heardNanos.size() >= this.capacity)) {
-			oldest.remove();
+		while (!this.order.isEmpty() && (nowNanos - this.order.element().nanos >= this.retentionNanos
+				|| this.order.size() >= this.capacity)) {
+			this.keys.remove(this.order.remove().key);
 		}
-		this.heardNanos.put(key, nowNanos);
+		this.keys.add(key);
+		this.order.add(new Heard(key, nowNanos));
+	}
+
+	private record Heard(long key, long nanos) {
 	}
 
 }

@@ -2,6 +2,7 @@ package io.gossip.internal.protocol.claim;
 
 import java.util.function.LongConsumer;
 
+import io.gossip.Address;
 import io.gossip.MemberState;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MembershipTable;
@@ -145,8 +146,13 @@ public final class InboundClaims {
 		}
 		if (isKnown && this.credibility.isFar(record, slot)) {
 			if (record.state().isIn()) {
+				Address previous = this.table.member(slot).address();
 				this.recordClaims.replace(this.packet.nowNanos, slot, record, this.packet.nowNanos,
 						this.packet.nowNanos, true);
+				if (!previous.equals(record.address())) {
+					// If the record is forged, the real member must hear of it.
+					this.peers.sendHeld(this.packet.nowNanos, previous, slot);
+				}
 			}
 			return;
 		}

@@ -79,7 +79,8 @@ public final class SelfClaims {
 		if (incarnation != claimedIncarnation || contentVersion != claimedContent) {
 			this.node.drop(DropReason.IMPLAUSIBLE);
 			if (this.node.phase() == NodePhase.JOINED) {
-				this.self.announce(this.packet.nowNanos);
+				this.self.onFarClaim(this.packet.nowNanos);
+				this.syncs.onForgery(this.packet.nowNanos);
 			}
 		}
 		boolean isContentForged = contentVersion > this.self.member().contentVersion() && this.self.isDisputed();

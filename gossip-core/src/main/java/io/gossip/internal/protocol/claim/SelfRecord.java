@@ -92,6 +92,9 @@ public class SelfRecord {
 	 */
 	private int disputes;
 
+	/** The number of periodic syncs since records were last forged, or -1 if none was. */
+	private long calmSyncs = -1;
+
 	private long lastRefutedNanos;
 
 	private long nextRenewalNanos;
@@ -219,6 +222,12 @@ public class SelfRecord {
 		return claimed.isIn();
 	}
 
+	/** Answers a far version, which only a forger can have claimed for this instance. */
+	void onFarClaim(long nowNanos) {
+		this.disputes = 2;
+		announce(nowNanos);
+	}
+
 	private void outbid(long nowNanos, int contentVersion) {
 		this.versions.raiseContentAbove(contentVersion + this.node.random().nextInt(STEP_MAX));
 		contentChanged(nowNanos, this.member.metadata());
@@ -238,10 +247,14 @@ public class SelfRecord {
 	 * Spreads the record once more, with a higher version, if peers have claimed higher
 	 * content versions several times. Somebody then forges records, and may also have
 	 * forged one with the newest version of this node. Members that hold this record
-	 * would not notice that it differs.
+	 * would not notice that it differs. The forger may do so again unnoticed, so the
+	 * record is spread again and again, with pauses that double.
 	 */
 	public void endDispute(long nowNanos) {
 		if (this.disputes > 1) {
+			this.calmSyncs = 0;
+		}
+		if (this.calmSyncs >= 0 && Long.bitCount(++this.calmSyncs) == 1) {
 			outbid(nowNanos, this.member.contentVersion());
 		}
 		this.disputes = 0;
@@ -263,7 +276,8 @@ public class SelfRecord {
 			.toList();
 		this.versions.raiseAbove(incarnation);
 		// The predecessors are part of the content, so its version rises in any case.
-		this.versions.raiseContentAbove(Math.max(contentVersion, this.versions.contentVersion()));
+		this.versions.raiseContentAbove(
+				Math.max(contentVersion, this.versions.contentVersion()) + this.node.random().nextInt(STEP_MAX));
 		setLiveness(nowNanos);
 		contentChanged(nowNanos, this.member.metadata());
 		announce(nowNanos);

@@ -1,9 +1,10 @@
 package io.gossip.internal.protocol.membership;
 
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -42,10 +43,10 @@ public final class Authentications {
 	private final boolean isRequired;
 
 	/** The authenticated instance of each live member. */
-	private final Map<Long, Integer> instances = new HashMap<>();
+	private final Map<Long, Integer> instances = new TreeMap<>();
 
 	/** When each member that is not authenticated was last asked. */
-	private final Map<Long, Long> askedNanos = new HashMap<>();
+	private final Map<Long, Long> askedNanos = new TreeMap<>();
 
 	private int cursor;
 
@@ -79,7 +80,7 @@ public final class Authentications {
 		return this.isRequired ? IntStream.range(0, this.table.slots())
 			.filter(this::isMissing)
 			.mapToObj((slot) -> this.table.member(slot).id())
-			.collect(Collectors.toUnmodifiableSet()) : Set.of();
+			.collect(Collectors.toCollection(TreeSet::new)) : Set.of();
 	}
 
 	public void onViewChanged(long nowNanos) {

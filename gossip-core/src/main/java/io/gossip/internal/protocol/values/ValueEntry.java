@@ -11,7 +11,7 @@ import io.gossip.internal.protocol.membership.ViewHash;
 import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.internal.protocol.wire.WireReader;
 import io.gossip.internal.protocol.wire.WireWriter;
-import io.gossip.internal.support.Names;
+import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package io.gossip.internal.protocol.wire;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-import io.gossip.internal.support.Names;
+import io.gossip.internal.text.Names;
 
 /**
  * Reads values from a buffer that belongs to the caller, and never reads beyond the given

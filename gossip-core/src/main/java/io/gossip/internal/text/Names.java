@@ -1,4 +1,4 @@
-package io.gossip.internal.support;
+package io.gossip.internal.text;
 
 import java.util.regex.Pattern;
 
