@@ -109,12 +109,12 @@ class ReadmeTests {
 
 	/** Revocation and certificates once promised more than they deliver. */
 	@Test
-	void theSecurityGuidesWarnThatACompromisedInstanceIsNotContained() {
+	void theSecurityGuidesSayWhatACompromisedInstanceCanStillDo() {
 		Path guides = ROOT.resolve("gossip-spring-boot-starter/docs");
 		assertThat(guides.resolve("revocations.md")).content(StandardCharsets.UTF_8)
-			.contains("does not hold against a compromised instance");
+			.contains("needs certificates and a read-only store");
 		assertThat(guides.resolve("security.md")).content(StandardCharsets.UTF_8)
-			.contains("Certificates do not enforce member names");
+			.contains("does not resist invented members");
 	}
 
 	/**
