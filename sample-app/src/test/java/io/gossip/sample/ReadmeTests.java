@@ -111,7 +111,7 @@ class ReadmeTests {
 	@Test
 	void theSecurityGuidesSayWhatACompromisedInstanceCanStillDo() {
 		Path guides = ROOT.resolve("gossip-spring-boot-starter/docs");
-		assertThat(guides.resolve("revocations.md")).content(StandardCharsets.UTF_8)
+		assertThat(guides.resolve("revocation.md")).content(StandardCharsets.UTF_8)
 			.contains("needs certificates and a read-only store");
 		assertThat(guides.resolve("security.md")).content(StandardCharsets.UTF_8)
 			.contains("does not resist invented members");

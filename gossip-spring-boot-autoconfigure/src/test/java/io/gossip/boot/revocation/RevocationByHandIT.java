@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class RevocationByHandIT {
 
 	private static String documentedSql() throws Exception {
-		String document = Files.readString(Path.of("..", "gossip-spring-boot-starter", "docs", "revocations.md"));
+		String document = Files.readString(Path.of("..", "gossip-spring-boot-starter", "docs", "revocation.md"));
 		String begin = "```sql\n";
 		int from = document.indexOf(begin) + begin.length();
 		return document.substring(from, document.indexOf("```", from));
