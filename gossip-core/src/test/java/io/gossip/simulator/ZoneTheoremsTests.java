@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What nodes do when a whole zone is unreachable (see PROTOCOL.md, section 3). */
+/** The rules of "Unreachable zones" in PROTOCOL.md. */
 class ZoneTheoremsTests {
 
 	private static final Zone CUT = new Zone("zone-0");
