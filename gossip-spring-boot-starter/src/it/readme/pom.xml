@@ -22,7 +22,10 @@
 
 	<dependencies>
 		<!-- docs: gossip-spring-boot-starter -->
+		<!-- docs: spring-boot-starter-webmvc -->
 		<!-- docs: spring-cloud-starter-loadbalancer -->
+		<!-- docs: spring-boot-starter-restclient -->
+		<!-- docs: spring-boot-starter-cache -->
 		<!-- docs: spring-retry -->
 		<!-- For the examples of locks. -->
 		<dependency>

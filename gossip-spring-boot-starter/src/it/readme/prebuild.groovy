@@ -1,5 +1,5 @@
 // Completes the project with the code blocks of the documents, word for word. A comment "docs: words" is replaced by the
-// block that contains these words. A block that is a whole class becomes a file. The build fails if a block is not used.
+// block that contains these words. A whole class that no comment asks for becomes a file. An unused block fails the build.
 def documents = [new File(root, "README.md")]
 ["gossip-core/docs", "gossip-spring-boot-starter/docs"].each { folder ->
 	documents.addAll(new File(root, folder).listFiles().findAll { it.name.endsWith(".md") })
@@ -26,7 +26,7 @@ basedir.eachFileRecurse(groovy.io.FileType.FILES) { file ->
 	}
 }
 
-blocks.findAll { it.language == "java" && it.text.startsWith("import ") }.each {
+(blocks - used).findAll { it.language == "java" && it.text.startsWith("import ") }.each {
 	def name = (it.text =~ /(?m)^public class (\w+)/)[0][1]
 	new File(basedir, "src/main/java/${name}.java").text = it.text
 	used << it

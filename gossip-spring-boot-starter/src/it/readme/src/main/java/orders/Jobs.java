@@ -33,9 +33,9 @@ class Jobs {
 		this.registry = registry;
 	}
 
-	// docs: void cleanUp()
+	// docs: void processShards()
 
-	private void deleteExpiredOrders() {
+	private void process(int shard) {
 	}
 
 	// docs: this.ownership.watch(

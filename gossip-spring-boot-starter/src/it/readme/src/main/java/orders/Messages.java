@@ -4,12 +4,7 @@ import io.gossip.GossipCluster;
 import io.gossip.Member;
 import io.gossip.MessagesMissed;
 import io.gossip.Topic;
-import io.gossip.TopicMessage;
-import io.gossip.boot.JsonCodec;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 
@@ -19,8 +14,6 @@ import org.springframework.context.event.EventListener;
  */
 @Configuration(proxyBeanMethods = false)
 class Messages {
-
-	private final Logger logger = LoggerFactory.getLogger(Messages.class);
 
 	void tell(Topic<Price> prices, Member member) {
 		// docs: prices.send(
@@ -34,15 +27,9 @@ class Messages {
 		// docs: cluster.view().members();
 	}
 
-	void logMembers(GossipCluster cluster) {
-		// docs: for (Member member
-	}
-
-	// docs: TopicMessage<Price> message
-
 	// docs: MessagesMissed event
 
-	record Price(String item, int cents) {
+	private void reloadAllPrices() {
 	}
 
 }

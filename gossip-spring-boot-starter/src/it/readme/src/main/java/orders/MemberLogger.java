@@ -1,0 +1,3 @@
+package orders;
+
+// docs: class MemberLogger

@@ -1,0 +1,1 @@
+# docs: include: health,gossip,gossipvalues
