@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -31,19 +32,24 @@ import org.springframework.core.io.ClassPathResource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Checks that properties and files exist if the documents or configuration files mention
- * them.
+ * Checks that the properties, files, headings and tests that the documents mention exist,
+ * and that the index leads to every guide.
  */
 class ReadmeTests {
 
 	private static final Path ROOT = Path.of("").toAbsolutePath().resolve("..").normalize();
+
+	private static final Path GUIDES = ROOT.resolve("gossip-spring-boot-starter/docs");
+
+	private static final Path INDEX = GUIDES.resolve("README.md");
 
 	private static final String MAP = ".*";
 
 	@Test
 	void everySettingOfTheShortListExists() throws IOException {
 		Set<String> known = knownSettings();
-		List<MatchResult> rows = matches(ROOT.resolve("README.md"), "(?m)^\\| `(gossip\\.[^`]+)` \\| [^|]+ \\|$");
+		List<MatchResult> rows = matches(GUIDES.resolve("getting-started.md"),
+				"(?m)^\\| `(gossip\\.[^`]+)` \\| [^|]+ \\|$");
 		assertThat(rows).hasSize(12);
 		for (MatchResult row : rows) {
 			String name = row.group(1);
@@ -59,6 +65,70 @@ class ReadmeTests {
 				assertThat(document.resolveSibling(link.group(1))).as("link in " + document.getFileName()).exists();
 			}
 		}
+	}
+
+	@Test
+	void everyAnchorLeadsToAHeading() throws IOException {
+		List<String> broken = new ArrayList<>();
+		for (Path document : documents()) {
+			for (MatchResult link : matches(document, "\\]\\(([^)#:]+\\.md)?#([^)]*)\\)")) {
+				Path target = (link.group(1) != null) ? document.resolveSibling(link.group(1)) : document;
+				if (!Files.exists(target) || !anchorsOf(target).contains(link.group(2))) {
+					broken.add(ROOT.relativize(document) + ": " + link.group());
+				}
+			}
+		}
+		assertThat(broken).isEmpty();
+	}
+
+	@Test
+	void theIndexLinksEveryGuide() throws IOException {
+		List<Path> linked = matches(INDEX, "(?m)^\\| \\[[^]]+\\]\\(([^)#]+)\\)").stream()
+			.map((link) -> GUIDES.resolve(link.group(1)).normalize())
+			.toList();
+		assertThat(documents()).filteredOn((document) -> document.getParent().endsWith("docs"))
+			.filteredOn((guide) -> !guide.equals(INDEX))
+			.isNotEmpty()
+			.isSubsetOf(linked);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "invalidation", "encryption", "split brain", "leader election" })
+	void theIndexLeadsToAGuideThatExplainsACommonSearchTerm(String term) throws IOException {
+		List<MatchResult> rows = matches(INDEX, "(?im)^\\| \\[[^]]+\\]\\(([^)#]+)\\) \\|.*" + term);
+		assertThat(rows).isNotEmpty()
+			.allSatisfy((row) -> assertThat(Files.readString(GUIDES.resolve(row.group(1))).replace('\n', ' '))
+				.as(row.group(1))
+				.containsIgnoringCase(term));
+	}
+
+	/**
+	 * Meters also begin with {@code gossip.}, so a name may instead be a string literal
+	 * of the library. A guide may also name a group of properties.
+	 */
+	@Test
+	void everyGossipNameInAGuideIsAPropertyOrAMeter() throws IOException {
+		Set<String> known = knownSettings();
+		for (String module : List.of("gossip-core", "gossip-spring-boot-autoconfigure")) {
+			try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
+				for (Path file : files.filter(Files::isRegularFile).toList()) {
+					matches(file, "\"(gossip\\.[a-z.-]+)\"").forEach((literal) -> known.add(literal.group(1)));
+				}
+			}
+		}
+		List<String> unknown = new ArrayList<>();
+		for (Path document : documents()) {
+			if (document.startsWith(GUIDES) || document.equals(ROOT.resolve("README.md"))) {
+				for (MatchResult match : matches(document, "`(gossip(?:\\.[a-z-]+)+)")) {
+					String name = match.group(1);
+					if (!name.startsWith("gossip.node.metadata.")
+							&& known.stream().noneMatch((each) -> (each + ".").startsWith(name + "."))) {
+						unknown.add(document.getFileName() + ": " + name);
+					}
+				}
+			}
+		}
+		assertThat(unknown).isEmpty();
 	}
 
 	@ParameterizedTest
@@ -87,6 +157,17 @@ class ReadmeTests {
 		return documents;
 	}
 
+	/** Returns the anchors that GitHub generates for the headings of a document. */
+	private static List<String> anchorsOf(Path document) throws IOException {
+		return Files.readString(document)
+			.replaceAll("(?s)```.*?```", "")
+			.lines()
+			.filter((line) -> line.matches("#+ .*"))
+			.map((line) -> line.replaceFirst("#+ ", "").toLowerCase(Locale.ROOT))
+			.map((heading) -> heading.replaceAll("[^\\p{L}\\p{N} _-]", "").replace(' ', '-'))
+			.toList();
+	}
+
 	private static List<MatchResult> matches(Path document, String regex) throws IOException {
 		return Pattern.compile(regex).matcher(Files.readString(document)).results().toList();
 	}
@@ -110,10 +191,9 @@ class ReadmeTests {
 	/** Revocation and certificates once promised more than they deliver. */
 	@Test
 	void theSecurityGuidesSayWhatACompromisedInstanceCanStillDo() {
-		Path guides = ROOT.resolve("gossip-spring-boot-starter/docs");
-		assertThat(guides.resolve("revocation.md")).content(StandardCharsets.UTF_8)
+		assertThat(GUIDES.resolve("revocation.md")).content(StandardCharsets.UTF_8)
 			.contains("needs certificates and a read-only store");
-		assertThat(guides.resolve("security.md")).content(StandardCharsets.UTF_8)
+		assertThat(GUIDES.resolve("security.md")).content(StandardCharsets.UTF_8)
 			.contains("does not resist invented members");
 	}
 
