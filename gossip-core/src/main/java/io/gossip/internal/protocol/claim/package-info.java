@@ -1,7 +1,7 @@
 /**
  * Decides which claims about members this node believes, changes the member table
  * accordingly, and refutes wrong claims about this node. Uses the packages on all lower
- * floors (see ARCHITECTURE.md), for example {@code suspicion}.
+ * layers (see ARCHITECTURE.md), for example {@code suspicion}.
  */
 @NullMarked
 package io.gossip.internal.protocol.claim;

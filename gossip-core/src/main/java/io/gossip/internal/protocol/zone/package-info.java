@@ -1,6 +1,6 @@
 /**
  * Finds out which other zones are unreachable, and when they are reachable again. Uses
- * the package {@code claim} and all floors below it (see ARCHITECTURE.md).
+ * the package {@code claim} and all layers below it (see ARCHITECTURE.md).
  */
 @NullMarked
 package io.gossip.internal.protocol.zone;
