@@ -27,7 +27,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class NothingStaysStale implements Guarantee {
 
-	/** The bound of {@code cache-invalidation.md}, less the second over which clears are spread. */
+	/**
+	 * The bound of {@code cache-invalidation.md}, less the second over which clears are
+	 * spread.
+	 */
 	private static final Duration BOUND = Duration.ofSeconds(9);
 
 	private static final Duration EVER = Duration.ofDays(1);

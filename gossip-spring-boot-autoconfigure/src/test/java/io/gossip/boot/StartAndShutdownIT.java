@@ -246,7 +246,8 @@ class StartAndShutdownIT {
 	}
 
 	/**
-	 * An application with the importer of {@code singleton-jobs.md}, a cache and a slow request.
+	 * An application with the importer of {@code singleton-jobs.md}, a cache and a slow
+	 * request.
 	 */
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration

@@ -18,7 +18,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Measures and prints the figures for rolling deployments in {@code singleton-jobs.md}. */
+/**
+ * Measures and prints the figures for rolling deployments in {@code singleton-jobs.md}.
+ */
 class OwnershipFiguresTests {
 
 	private static final Path GUIDE = Path.of("../gossip-spring-boot-starter/docs/singleton-jobs.md");
