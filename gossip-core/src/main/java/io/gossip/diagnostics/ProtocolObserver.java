@@ -151,6 +151,17 @@ public interface ProtocolObserver {
 	default void onAddressUnreachable(Address member, Address seenAt, boolean passesUdp) {
 	}
 
+	/**
+	 * A node of this cluster has no protocol version in common with this one, so the two
+	 * cannot communicate. This is reported for as long as one of them keeps trying.
+	 * @param peer the peer's advertised address, or the source of its packet if it is no
+	 * member
+	 * @param lowestVersion the peer's lowest protocol version
+	 * @param highestVersion the peer's highest protocol version
+	 */
+	default void onIncompatiblePeer(Address peer, int lowestVersion, int highestVersion) {
+	}
+
 	/** This process was paused, for example by a long garbage collection. */
 	default void onStall(long stallNanos) {
 	}

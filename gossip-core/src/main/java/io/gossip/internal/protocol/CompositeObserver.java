@@ -187,6 +187,11 @@ public final class CompositeObserver implements ProtocolObserver {
 	}
 
 	@Override
+	public void onIncompatiblePeer(Address peer, int lowestVersion, int highestVersion) {
+		each((observer) -> observer.onIncompatiblePeer(peer, lowestVersion, highestVersion));
+	}
+
+	@Override
 	public void onStall(long stallNanos) {
 		each((observer) -> observer.onStall(stallNanos));
 	}

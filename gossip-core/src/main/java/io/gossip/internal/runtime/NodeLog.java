@@ -24,6 +24,7 @@ import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.internal.crypto.ClusterKey;
 import io.gossip.internal.events.MembershipLog;
+import io.gossip.internal.protocol.wire.VersionRange;
 import io.gossip.internal.security.NodeKeys;
 import io.gossip.internal.security.RejectedPeers;
 import io.gossip.internal.seeds.SeedResolver;
@@ -349,6 +350,9 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 	}
 
 	private String whyAlone() {
+		if (this.warnings.has(NodeWarnings.Kind.OTHER_VERSION)) {
+			return "No seed of " + this.seeds + " has answered in a protocol version that this node speaks.";
+		}
 		if (this.isOtherClusterHeard) {
 			return "A seed of " + this.seeds + " belongs to another cluster: gossip.cluster is '" + this.cluster
 					+ "' here. Set the same name on all nodes.";
@@ -359,6 +363,16 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 		}
 		return "No seed of " + this.seeds + " answers. Check gossip.seeds, that gossip.cluster is '" + this.cluster
 				+ "' and gossip.security.key the same there, and that TCP passes between the hosts.";
+	}
+
+	/** Warns about a peer that has no protocol version in common with this node. */
+	void incompatible(Address peer, VersionRange theirs, VersionRange own) {
+		String older = (theirs.highest() < own.lowest()) ? "that node" : "this node";
+		warnOnce(NodeWarnings.Kind.OTHER_VERSION,
+				"Cannot communicate with " + peer + ": it speaks protocol " + theirs + ", but this node speaks " + own
+						+ ". The gossip library of " + older + " is too old for the other."
+						+ " Upgrade the cluster by one minor version at a time.",
+				PEER_MILLIS);
 	}
 
 	@Override

@@ -34,9 +34,11 @@ import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.internal.ownership.Candidacy;
 import io.gossip.internal.protocol.CompositeObserver;
 import io.gossip.internal.protocol.GossipMessage;
+import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.protocol.wire.MessageBody;
+import io.gossip.internal.protocol.wire.VersionRange;
 import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.internal.runtime.StateFile.Versions;
 import io.gossip.internal.seeds.OwnAddresses;
@@ -280,6 +282,13 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 	@Override
 	public void onSelfRefuted(int incarnation) {
 		this.driver.input(GossipEngine::checkAddress);
+	}
+
+	@Override
+	public void onIncompatiblePeer(Address peer, int lowestVersion, int highestVersion) {
+		MemberRecord self = (MemberRecord) self();
+		this.log.incompatible(peer, new VersionRange(lowestVersion, highestVersion),
+				new VersionRange(self.protocolMin(), self.protocolMax()));
 	}
 
 	@Override

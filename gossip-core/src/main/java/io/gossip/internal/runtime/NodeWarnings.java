@@ -33,6 +33,9 @@ final class NodeWarnings {
 		 */
 		OTHER_KEY,
 
+		/** A peer has no protocol version in common with this node. */
+		OTHER_VERSION,
+
 		/** The certificate of this node expires soon. */
 		CERTIFICATE,
 

@@ -25,6 +25,7 @@ import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.probe.Backlog;
 import io.gossip.internal.protocol.probe.LocalHealth;
 import io.gossip.internal.protocol.send.Updates;
+import io.gossip.internal.protocol.wire.VersionRange;
 import io.gossip.internal.protocol.wire.WireLimits;
 
 /**
@@ -109,9 +110,10 @@ public class SelfRecord {
 	 * @param backlog tells whether this node is too busy to refute accusations
 	 * @param name the human-readable name of this node
 	 * @param address the address at which other members reach this node
+	 * @param protocol the protocol versions of this node
 	 */
 	public SelfRecord(NodeContext node, MemberFacts facts, Updates updates, LocalHealth health, Backlog backlog,
-			String name, Address address) {
+			String name, Address address, VersionRange protocol) {
 		this.node = node;
 		this.table = facts.table();
 		this.times = facts.times();
@@ -121,7 +123,7 @@ public class SelfRecord {
 		this.member = new MemberRecord(new NodeId(node.selfId()), node.selfInstance(), name, address,
 				new Zone(node.config().get(Settings.ZONE)),
 				Collections.unmodifiableSortedMap(new TreeMap<>(node.config().get(Settings.METADATA))),
-				this.versions.contentVersion(), WireLimits.PROTOCOL_VERSION_MIN, WireLimits.PROTOCOL_VERSION,
+				this.versions.contentVersion(), protocol.lowest(), protocol.highest(),
 				toleratedPauseMillis(node.config()), this.predecessors, keyId(node.config()));
 	}
 
@@ -362,7 +364,7 @@ public class SelfRecord {
 
 	private MemberRecord withContent(String name, Address address, SortedMap<String, String> metadata) {
 		return new MemberRecord(this.member.id(), this.member.instance(), name, address, this.member.zone(), metadata,
-				this.versions.contentVersion(), WireLimits.PROTOCOL_VERSION_MIN, WireLimits.PROTOCOL_VERSION,
+				this.versions.contentVersion(), this.member.protocolMin(), this.member.protocolMax(),
 				this.member.toleratedPauseMillis(), this.predecessors, this.member.keyId());
 	}
 

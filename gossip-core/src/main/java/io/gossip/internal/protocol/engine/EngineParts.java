@@ -61,6 +61,7 @@ import io.gossip.internal.protocol.send.Dissemination;
 import io.gossip.internal.protocol.send.MemberMessages;
 import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.send.PeerExchange;
+import io.gossip.internal.protocol.send.PeerVersions;
 import io.gossip.internal.protocol.send.Tunnels;
 import io.gossip.internal.protocol.send.Updates;
 import io.gossip.internal.protocol.sentinel.Sentinels;
@@ -80,7 +81,7 @@ import io.gossip.internal.protocol.zone.ZoneWatch;
 
 /**
  * Creates all parts of a node and connects them. A part may only call parts on lower
- * floors, which ARCHITECTURE.md lists. If a part must report something to a higher floor,
+ * layers, which ARCHITECTURE.md lists. If a part must report something to a higher layer,
  * it calls this class, which passes the report on.
  */
 class EngineParts implements ProbeActions {
@@ -102,6 +103,8 @@ class EngineParts implements ProbeActions {
 	final Broadcasts broadcasts;
 
 	final Tunnels tunnels;
+
+	final PeerVersions versions;
 
 	final Outbox outbox;
 
@@ -202,6 +205,7 @@ class EngineParts implements ProbeActions {
 		MemberMessages members = new MemberMessages(facts, encoder);
 		this.updates = new Updates(this.node, this.table, members, this.budgets);
 		this.tunnels = new Tunnels(this.table);
+		this.versions = new PeerVersions(setup.versions(), this.table);
 		this.outbox = outbox(encoder, members);
 		this.broadcasts = new Broadcasts(this.node, this.outbox, this.budgets);
 		this.peers = new PeerExchange(this.node, facts, randomMembers, this.budgets, this.outbox, refutationSequence);
@@ -326,12 +330,14 @@ class EngineParts implements ProbeActions {
 	 * check that the simulator detects it.
 	 */
 	Outbox outbox(PacketEncoder encoder, MemberMessages members) {
-		return new Outbox(this.node, this.table, this.updates, this.budgets, encoder, members, this.tunnels);
+		return new Outbox(this.node, this.table, this.updates, this.budgets, encoder, members, this.tunnels,
+				this.versions);
 	}
 
 	/** Creates the record of this node. Tests override this method to plant a bug. */
 	SelfRecord self(MemberFacts facts, EngineSetup setup) {
-		return new SelfRecord(this.node, facts, this.updates, this.health, this.backlog, setup.name(), setup.address());
+		return new SelfRecord(this.node, facts, this.updates, this.health, this.backlog, setup.name(), setup.address(),
+				setup.versions());
 	}
 
 	/**

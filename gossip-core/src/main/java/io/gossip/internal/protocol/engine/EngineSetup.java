@@ -11,6 +11,7 @@ import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketScratch;
+import io.gossip.internal.protocol.wire.VersionRange;
 
 /**
  * Everything that an engine needs to start.
@@ -30,22 +31,30 @@ import io.gossip.internal.protocol.wire.PacketScratch;
  * advanced.transport.max-frame-size}). All nodes of a thread may share it.
  * @param sentinels the identities of the members whose view this node compares with its
  * own
+ * @param versions the protocol versions that the engine speaks
  */
 public record EngineSetup(GossipConfig config, NodeId id, int instance, String name, Address address,
 		RandomGenerator random, MemberInterner interner, Effects effects, ProtocolObserver observer,
-		PacketScratch scratch, List<NodeId> sentinels) {
+		PacketScratch scratch, List<NodeId> sentinels, VersionRange versions) {
 
-	/** Creates a setup without sentinels. */
+	/** Creates a setup with the versions of this build, and without sentinels. */
 	public EngineSetup(GossipConfig config, NodeId id, int instance, String name, Address address,
 			RandomGenerator random, MemberInterner interner, Effects effects, ProtocolObserver observer,
 			PacketScratch scratch) {
-		this(config, id, instance, name, address, random, interner, effects, observer, scratch, List.of());
+		this(config, id, instance, name, address, random, interner, effects, observer, scratch, List.of(),
+				VersionRange.CURRENT);
 	}
 
 	/** Returns this setup with other sentinels. */
 	public EngineSetup watching(List<NodeId> others) {
 		return new EngineSetup(this.config, this.id, this.instance, this.name, this.address, this.random, this.interner,
-				this.effects, this.observer, this.scratch, List.copyOf(others));
+				this.effects, this.observer, this.scratch, List.copyOf(others), this.versions);
+	}
+
+	/** Returns this setup with the versions of another build, to simulate an upgrade. */
+	public EngineSetup speaking(VersionRange others) {
+		return new EngineSetup(this.config, this.id, this.instance, this.name, this.address, this.random, this.interner,
+				this.effects, this.observer, this.scratch, this.sentinels, others);
 	}
 
 	/** Returns this setup with the sentinels that its settings name. */

@@ -22,6 +22,7 @@ import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.wire.Piggyback;
 import io.gossip.internal.protocol.wire.RecordCursor;
 import io.gossip.internal.protocol.wire.SnapshotShare;
+import io.gossip.internal.protocol.wire.VersionNotice;
 import io.gossip.internal.protocol.wire.WireReader;
 import org.jspecify.annotations.Nullable;
 
@@ -49,9 +50,12 @@ final class InboundRouter implements MessageHandler {
 
 	private final EarlierStart earlierStart;
 
+	private final VersionNegotiation negotiation;
+
 	InboundRouter(EngineParts parts, Authentications authentications, EngineSetup setup) {
 		this.authentications = authentications;
-		this.decoder = new PacketDecoder(setup.scratch());
+		this.decoder = new PacketDecoder(setup.scratch(), setup.versions());
+		this.negotiation = new VersionNegotiation(parts);
 		this.hasSentinels = !setup.sentinels().isEmpty();
 		this.node = parts.node;
 		this.table = parts.table;
@@ -80,7 +84,10 @@ final class InboundRouter implements MessageHandler {
 		}
 		if (reason != null) {
 			this.node.drop(reason);
-			if (overStream) {
+			if (reason == DropReason.VERSION && VersionNotice.fits(length) && isNegotiable(header)) {
+				this.negotiation.onPacket(now, source, overStream, header, VersionNotice.read(buffer, offset));
+			}
+			else if (overStream) {
 				explain(now, source, header, reason);
 			}
 		}
@@ -98,6 +105,10 @@ final class InboundRouter implements MessageHandler {
 			this.authentications.onFrame(header.sender(), header.instance());
 		}
 		this.decoder.release();
+	}
+
+	private boolean isNegotiable(PacketHeader header) {
+		return header.sender() != 0 && check(header) == null;
 	}
 
 	/** Tells the other end of a stream that it has reached the wrong node. */
@@ -120,7 +131,7 @@ final class InboundRouter implements MessageHandler {
 			return;
 		}
 		this.packet.begin(now, source, overStream, header);
-		this.parts.outbox.onHeard(header.sender(), header.instance());
+		this.parts.outbox.onHeard(header);
 		if (this.packet.isDuplicate) {
 			this.node.drop(DropReason.IDENTITY_CONFLICT);
 			if (!overStream && this.node.phase() == NodePhase.JOINED

@@ -319,6 +319,11 @@ public final class JoinProtocol {
 		this.timer.arm(nowNanos + (long) ((1 + this.node.random().nextDouble()) * BUSY_PAUSE_NANOS / 2));
 	}
 
+	/** Returns whether this node waits for a peer's answer to its request to join. */
+	public boolean isAsking(Address peer) {
+		return this.waiting && this.asked.contains(peer);
+	}
+
 	/** Records a member that a busy peer has named. */
 	public void onReferral(long id) {
 		int slot = this.table.slotOf(id);

@@ -11,6 +11,7 @@ import io.gossip.internal.crypto.DatagramSealer;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.wire.PacketEncoder;
+import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.wire.Piggyback;
 import io.gossip.internal.protocol.wire.ProbePiggyback;
 
@@ -53,6 +54,8 @@ public class Outbox {
 	private final MemberMessages members;
 
 	private final Tunnels tunnels;
+
+	private final PeerVersions versions;
 
 	private final List<Piggyback> piggybacks = new ArrayList<>();
 
@@ -97,9 +100,10 @@ public class Outbox {
 	 * @param encoder writes the packets
 	 * @param members writes messages about members
 	 * @param tunnels the members whose datagrams go over TCP
+	 * @param versions chooses the protocol version of each packet
 	 */
 	public Outbox(NodeContext node, MembershipTable table, Updates updates, ByteBudgets budgets, PacketEncoder encoder,
-			MemberMessages members, Tunnels tunnels) {
+			MemberMessages members, Tunnels tunnels, PeerVersions versions) {
 		this.node = node;
 		this.table = table;
 		this.updates = updates;
@@ -107,6 +111,7 @@ public class Outbox {
 		this.encoder = encoder;
 		this.members = members;
 		this.tunnels = tunnels;
+		this.versions = versions;
 		this.sealBytes = (node.config().isEncrypted() ? DatagramSealer.OVERHEAD_BYTES : 0);
 		this.datagramBytes = node.config().get(AdvancedSettings.MAX_DATAGRAM_SIZE) - this.sealBytes;
 		members.roomBytes(this.datagramBytes - HEADER_BYTES_MAX);
@@ -149,9 +154,10 @@ public class Outbox {
 	 * name this instance, so that the peer drops them if it has restarted since. This
 	 * works even if the member table has no record of the peer or an older one.
 	 */
-	public void onHeard(long peer, int instance) {
-		this.heardPeer = peer;
-		this.heardInstance = instance;
+	public void onHeard(PacketHeader header) {
+		this.heardPeer = header.sender();
+		this.heardInstance = header.instance();
+		this.versions.onHeard(header.sender(), header.instance(), header.version());
 	}
 
 	/** Returns the instance that a sealed datagram names, 0 if it is unknown or open. */
@@ -240,6 +246,7 @@ public class Outbox {
 	private PacketEncoder start(int bytes, long destination) {
 		this.encoder.start(bytes, destination, this.node.selfId(), this.node.selfInstance(),
 				this.table.incarnation(MembershipTable.SELF));
+		this.encoder.version(this.versions.forPacketTo(destination));
 		return this.encoder;
 	}
 
@@ -287,6 +294,23 @@ public class Outbox {
 	public void sendByUdp(Address to, TrafficClass trafficClass) {
 		this.node.effects().sendDatagram(to, trafficClass, this.encoder.buffer(), 0, this.encoder.length());
 		this.node.observer().onDatagramSent(trafficClass, this.encoder.length() + this.sealBytes);
+	}
+
+	/**
+	 * Tells a peer which protocol versions this node supports.
+	 * @param isAnswer whether this answers the peer's own notice, and needs no answer
+	 */
+	public void sendVersionNotice(Address to, boolean overStream, long peer, boolean isAnswer) {
+		this.encoder.versionNotice(peer, this.node.selfId(), this.node.selfInstance(), this.versions.own());
+		if (isAnswer) {
+			this.encoder.markCorrection();
+		}
+		if (overStream) {
+			sendFrame(to, TrafficClass.PROBE);
+		}
+		else {
+			sendByUdp(to, TrafficClass.PROBE);
+		}
 	}
 
 	/** Sends the packet as a frame. */
@@ -354,14 +378,19 @@ public class Outbox {
 
 	/**
 	 * Sends several members those messages of a piggyback that this node has never sent.
-	 * Each member gets the same datagram.
+	 * Each member gets the same datagram, in the highest version that all of them allow.
 	 * @return the number of messages sent
 	 */
 	int sendFresh(long nowNanos, Piggyback piggyback, int[] slots, int count) {
 		if (count == 0) {
 			return 0;
 		}
+		int version = Integer.MAX_VALUE;
+		for (int i = 0; i < count; i++) {
+			version = Math.min(version, this.versions.forPacketTo(this.table.id(slots[i])));
+		}
 		begin(this.table.id(slots[0])).markPush();
+		this.encoder.version(version);
 		int messages = piggyback.fillFresh(this.encoder, nowNanos, count, this.updates.sendsLimit());
 		for (int i = 0; i < count && messages > 0; i++) {
 			redirect(slots[i]);

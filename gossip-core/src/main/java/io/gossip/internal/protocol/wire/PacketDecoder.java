@@ -18,6 +18,8 @@ public final class PacketDecoder {
 	private static final MessageHandler CHECK = new MessageHandler() {
 	};
 
+	private final VersionRange versions;
+
 	private final PacketHeader header;
 
 	private final WireReader packet;
@@ -40,11 +42,12 @@ public final class PacketDecoder {
 
 	/** Creates a decoder with objects of its own. */
 	public PacketDecoder() {
-		this(new PacketScratch(0));
+		this(new PacketScratch(0), VersionRange.CURRENT);
 	}
 
-	/** Creates a decoder with objects that it shares with others. */
-	public PacketDecoder(PacketScratch scratch) {
+	/** Creates a decoder for some versions, with objects that it shares with others. */
+	public PacketDecoder(PacketScratch scratch, VersionRange versions) {
+		this.versions = versions;
 		this.header = scratch.header;
 		this.packet = scratch.packet;
 		this.message = scratch.message;
@@ -77,11 +80,11 @@ public final class PacketDecoder {
 	 */
 	public @Nullable DropReason open(byte[] buffer, int offset, int length) {
 		this.packet.wrap(buffer, offset, length);
-		int version = this.packet.readByte();
-		if (length > 0 && (version < WireLimits.PROTOCOL_VERSION_MIN || version > WireLimits.PROTOCOL_VERSION)) {
+		this.header.readInvariants(this.packet);
+		if (length > 0 && !this.versions.contains(this.header.version)) {
 			return DropReason.VERSION;
 		}
-		this.header.read(this.packet);
+		this.header.readRest(this.packet);
 		if (this.packet.isFailed()) {
 			return DropReason.TRUNCATED;
 		}

@@ -62,7 +62,7 @@ public final class PacketEncoder {
 	}
 
 	/**
-	 * Starts a packet.
+	 * Starts a packet in the lowest protocol version.
 	 * @param budgetBytes the maximum size of the packet
 	 * @param destination the identity of the receiver, or zero if it is unknown
 	 * @param sender the identity of the sender
@@ -70,10 +70,26 @@ public final class PacketEncoder {
 	 * @param incarnation the sender's incarnation
 	 */
 	public void start(int budgetBytes, long destination, long sender, int instance, int incarnation) {
+		writeInvariants(WireLimits.PROTOCOL_VERSION_MIN, budgetBytes, destination, sender, instance);
+		this.writer.writeVarint(incarnation);
+	}
+
+	private void writeInvariants(int version, int budgetBytes, long destination, long sender, int instance) {
 		this.writer.start(budgetBytes);
 		this.messages = 0;
-		this.writer.writeByte(WireLimits.PROTOCOL_VERSION).writeByte(0).writeInt(this.clusterId);
-		this.writer.writeLong(destination).writeLong(sender).writeInt(instance).writeVarint(incarnation);
+		this.writer.writeByte(version).writeByte(0).writeInt(this.clusterId);
+		this.writer.writeLong(destination).writeLong(sender).writeInt(instance);
+	}
+
+	/** Sets the protocol version of the packet. Call this before adding messages. */
+	public void version(int version) {
+		this.writer.patch(0, version, Byte.BYTES);
+	}
+
+	/** Writes a whole {@link VersionNotice}. */
+	public void versionNotice(long destination, long sender, int instance, VersionRange versions) {
+		writeInvariants(VersionNotice.VERSION, VersionNotice.BYTES, destination, sender, instance);
+		this.writer.writeByte(versions.lowest()).writeByte(versions.highest());
 	}
 
 	/**

@@ -75,8 +75,13 @@ public final class PacketHeader {
 	/** The position of the sender's identity in a packet. */
 	private static final int SENDER_OFFSET = 14;
 
+	/** The length of the part of the header that is the same in all protocol versions. */
+	static final int INVARIANT_BYTES = 26;
+
 	/** The position of the sender's incarnation, whose length varies. */
-	private static final int INCARNATION_OFFSET = 26;
+	private static final int INCARNATION_OFFSET = INVARIANT_BYTES;
+
+	int version;
 
 	int flags;
 
@@ -94,15 +99,25 @@ public final class PacketHeader {
 
 	long viewHash;
 
-	void read(WireReader reader) {
+	/** Reads the fields that no protocol version may move or redefine. */
+	void readInvariants(WireReader reader) {
+		this.version = reader.readByte();
 		this.flags = reader.readByte();
 		this.clusterId = reader.readInt();
 		this.destination = reader.readLong();
 		this.sender = reader.readLong();
 		this.instance = reader.readInt();
+	}
+
+	void readRest(WireReader reader) {
 		this.incarnation = reader.readVarint(WireLimits.VERSION_MAX);
 		this.receiver = hasReceiver() ? reader.readInt() : 0;
 		this.viewHash = hasViewHash() ? reader.readLong() : 0;
+	}
+
+	/** Returns the protocol version of the packet. */
+	public int version() {
+		return this.version;
 	}
 
 	/** Returns whether the header includes the sender's view hash. */

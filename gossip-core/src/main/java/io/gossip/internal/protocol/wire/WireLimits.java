@@ -5,10 +5,13 @@ import io.gossip.MemberState;
 /** The limits of the wire format. Both the sender and the receiver enforce them. */
 public final class WireLimits {
 
-	/** The protocol version that this node sends. */
+	/**
+	 * The highest protocol version of this build, at most 127. Before you raise it, read
+	 * "Versions and compatibility" in PROTOCOL.md.
+	 */
 	public static final int PROTOCOL_VERSION = 1;
 
-	/** The oldest protocol version that this node supports. */
+	/** The lowest protocol version of this build. */
 	public static final int PROTOCOL_VERSION_MIN = 1;
 
 	/** The maximum length of a node's name in bytes of UTF-8. */

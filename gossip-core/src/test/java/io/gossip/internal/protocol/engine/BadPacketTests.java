@@ -22,6 +22,8 @@ import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.wire.PacketScratch;
 import io.gossip.internal.protocol.wire.SnapshotShare;
+import io.gossip.internal.protocol.wire.VersionNotice;
+import io.gossip.internal.protocol.wire.VersionRange;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,12 +83,26 @@ class BadPacketTests {
 	}
 
 	@Test
-	void aPacketOfAnotherVersionIsDropped() {
+	void aPacketOfAnotherVersionIsDroppedAndAnsweredWithOneShorterNoticePerSecond() {
 		byte[] packet = ping();
-		for (int version : new int[] { 0, 2, 127, 255 }) {
+		packet[0] = 127;
+		this.peer.deliver(this.node, packet, false);
+		assertThat(this.node.drops(DropReason.VERSION)).isOne();
+		byte[] answer = this.harness.sent.get(this.harness.sent.size() - 1).bytes();
+		assertThat(VersionNotice.read(answer, 0)).isEqualTo(VersionRange.CURRENT);
+		assertThat(answer).hasSizeLessThan(packet.length);
+		for (int version : new int[] { 126, 127, 255 }) {
 			packet[0] = (byte) version;
 			assertDropped(DropReason.VERSION, packet);
 		}
+	}
+
+	@Test
+	void aPacketOfAnotherVersionAndClusterIsNotAnswered() {
+		byte[] packet = ping();
+		packet[0] = 127;
+		packet[2] ^= 1;
+		assertDropped(DropReason.VERSION, packet);
 	}
 
 	@Test

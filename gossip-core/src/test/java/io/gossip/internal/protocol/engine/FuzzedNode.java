@@ -20,6 +20,7 @@ import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketDecoder;
 import io.gossip.internal.protocol.wire.PacketScratch;
+import io.gossip.internal.protocol.wire.VersionNotice;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -171,6 +172,9 @@ final class FuzzedNode implements Effects, ProtocolObserver {
 
 	private void sent(Address to, boolean isFrame, byte[] bytes) {
 		this.packets++;
+		if (VersionNotice.fits(bytes.length) && VersionNotice.read(bytes, 0) != null) {
+			return;
+		}
 		DropReason reason = this.decoder.open(bytes, 0, bytes.length);
 		reason = (reason == null) ? this.decoder.validate() : reason;
 		if (reason != null) {

@@ -56,7 +56,8 @@ public final class PlantedFaults {
 
 			@Override
 			Outbox outbox(PacketEncoder encoder, MemberMessages members) {
-				return new Outbox(this.node, this.table, this.updates, this.budgets, encoder, members, this.tunnels) {
+				return new Outbox(this.node, this.table, this.updates, this.budgets, encoder, members, this.tunnels,
+						this.versions) {
 
 					@Override
 					protected int datagramBytes() {
@@ -76,7 +77,7 @@ public final class PlantedFaults {
 			@Override
 			SelfRecord self(MemberFacts facts, EngineSetup parts) {
 				return new SelfRecord(this.node, facts, this.updates, this.health, this.backlog, parts.name(),
-						parts.address()) {
+						parts.address(), parts.versions()) {
 
 					private int refutations;
 

@@ -27,10 +27,12 @@ import io.gossip.internal.protocol.membership.UnreachableZones;
 import io.gossip.internal.protocol.send.ByteBudgets;
 import io.gossip.internal.protocol.send.MemberMessages;
 import io.gossip.internal.protocol.send.Outbox;
+import io.gossip.internal.protocol.send.PeerVersions;
 import io.gossip.internal.protocol.send.Tunnels;
 import io.gossip.internal.protocol.send.Updates;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketScratch;
+import io.gossip.internal.protocol.wire.VersionRange;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -67,7 +69,7 @@ class AnnouncedPausesTests {
 		MemberMessages messages = new MemberMessages(new MemberFacts(this.table, new MemberTimes(this.table),
 				new UnreachableZones(this.table), new Suspicions(1)), encoder);
 		Outbox outbox = new Outbox(node, this.table, new Updates(node, this.table, messages, budgets), budgets, encoder,
-				messages, new Tunnels(this.table));
+				messages, new Tunnels(this.table), new PeerVersions(VersionRange.CURRENT, this.table));
 		return new AnnouncedPauses(node, this.table, budgets, outbox);
 	}
 

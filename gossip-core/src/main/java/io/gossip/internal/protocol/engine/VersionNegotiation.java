@@ -1,0 +1,81 @@
+package io.gossip.internal.protocol.engine;
+
+import java.util.concurrent.TimeUnit;
+
+import io.gossip.Address;
+import io.gossip.internal.protocol.UnreachableReason;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.send.RateLimiter;
+import io.gossip.internal.protocol.wire.PacketHeader;
+import io.gossip.internal.protocol.wire.VersionNotice;
+import io.gossip.internal.protocol.wire.VersionRange;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Handles the packets whose protocol version this node cannot read. It answers them with
+ * a {@link VersionNotice}, so that the sender either changes to a common version or can
+ * tell its operator that there is none.
+ */
+final class VersionNegotiation {
+
+	private static final int NOTICES_PER_SECOND = 100;
+
+	private final EngineParts parts;
+
+	private final RateLimiter notices = new RateLimiter(TimeUnit.SECONDS.toNanos(1), NOTICES_PER_SECOND);
+
+	VersionNegotiation(EngineParts parts) {
+		this.parts = parts;
+	}
+
+	/**
+	 * Handles a packet that is addressed to this node, and of which only the invariant
+	 * part of the header is known.
+	 * @param versions the sender's versions if the packet is a notice
+	 */
+	void onPacket(long now, Address source, boolean overStream, PacketHeader header, @Nullable VersionRange versions) {
+		if (versions == null) {
+			// Whoever opens a stream waits for the answer, and cannot forge its address.
+			if (overStream || this.notices.tryAcquire(now, header.sender())) {
+				this.parts.outbox.sendVersionNotice(source, overStream, header.sender(), false);
+			}
+		}
+		else if (versions.overlaps(this.parts.versions.own())) {
+			onCompatible(now, source, overStream, header, versions);
+		}
+		else {
+			onIncompatible(now, source, overStream, header, versions);
+		}
+	}
+
+	private void onCompatible(long now, Address source, boolean overStream, PacketHeader header,
+			VersionRange versions) {
+		this.parts.versions.onNotice(header.sender(), header.instance(), versions);
+		if (overStream && this.parts.join.isAsking(source)) {
+			this.parts.join.onBusy(now, source);
+		}
+		else {
+			// The record from which this node chose the version is missing or outdated.
+			this.parts.peers.askFor(now, source, overStream, header.sender(), header.sender());
+		}
+	}
+
+	private void onIncompatible(long now, Address source, boolean overStream, PacketHeader header,
+			VersionRange versions) {
+		// The source of an incoming stream has a port that means nothing to an operator.
+		int slot = this.parts.table.slotOf(header.sender());
+		Address peer = (slot != MembershipTable.NO_SLOT) ? this.parts.table.member(slot).address() : source;
+		this.parts.node.observer().onIncompatiblePeer(peer, versions.lowest(), versions.highest());
+		if (header.isCorrection()) {
+			return;
+		}
+		// So far, the peer knows only one version of this node.
+		if (this.notices.tryAcquire(now, header.sender())) {
+			this.parts.outbox.sendVersionNotice(source, overStream, header.sender(), true);
+		}
+		if (overStream) {
+			this.parts.join.onUnreachable(now, source, UnreachableReason.REFUSED);
+		}
+	}
+
+}
