@@ -1,0 +1,62 @@
+package io.gossip.testing;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Collectors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Compares bytes and computed values with the files in {@code src/test/resources/golden}.
+ * Released nodes send, read or compute exactly these, so lines may be added to the files
+ * but never changed or removed. There is deliberately no way to regenerate them.
+ */
+public final class Golden {
+
+	private final Map<String, String> actual = new LinkedHashMap<>();
+
+	public Golden add(String name, byte[] bytes) {
+		return add(name, HexFormat.of().formatHex(bytes));
+	}
+
+	public Golden add(String name, Object value) {
+		assertThat(this.actual.put(name, value.toString())).as("a second entry %s", name).isNull();
+		return this;
+	}
+
+	/** Asserts that a file has exactly the entries that were added. */
+	public void assertMatches(String file) {
+		Map<String, String> golden = read(file);
+		golden.forEach(
+				(name, value) -> assertThat(this.actual.get(name)).as("%s in %s, which older nodes rely on", name, file)
+					.isEqualTo(value));
+		String missing = this.actual.entrySet()
+			.stream()
+			.filter((entry) -> !golden.containsKey(entry.getKey()))
+			.map((entry) -> entry.getKey() + "=" + entry.getValue() + "\n")
+			.collect(Collectors.joining());
+		assertThat(missing).withFailMessage("Add to golden/%s.properties:%n%s", file, missing).isEmpty();
+	}
+
+	/** Returns the bytes of an entry. */
+	public static byte[] bytes(String file, String name) {
+		return HexFormat.of().parseHex(read(file).get(name));
+	}
+
+	private static Map<String, String> read(String file) {
+		Properties entries = new Properties();
+		try (InputStream in = Golden.class.getResourceAsStream("/golden/" + file + ".properties")) {
+			entries.load(in);
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+		return entries.stringPropertyNames().stream().collect(Collectors.toMap((name) -> name, entries::getProperty));
+	}
+
+}
