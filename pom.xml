@@ -245,6 +245,36 @@
 					<artifactId>spring-javaformat-maven-plugin</artifactId>
 					<version>0.0.48</version>
 				</plugin>
+				<!-- Compares the public API with the latest release, and does nothing while there is none. -->
+				<plugin>
+					<groupId>com.github.siom79.japicmp</groupId>
+					<artifactId>japicmp-maven-plugin</artifactId>
+					<version>0.27.0</version>
+					<configuration>
+						<parameter>
+							<oldVersionPattern>\d+\.\d+\.\d+</oldVersionPattern>
+							<ignoreMissingOldVersion>true</ignoreMissingOldVersion>
+							<onlyModified>true</onlyModified>
+							<breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+							<breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+							<excludes>
+								<exclude>io.gossip.internal</exclude>
+								<exclude>io.gossip.simulator.internal</exclude>
+								<!-- Tuning knobs may change. Properties are kept by name, not by their Java signature. -->
+								<exclude>io.gossip.config.AdvancedSettings</exclude>
+								<exclude>io.gossip.boot.autoconfigure.GossipProperties</exclude>
+							</excludes>
+						</parameter>
+					</configuration>
+					<executions>
+						<execution>
+							<id>api</id>
+							<goals>
+								<goal>cmp</goal>
+							</goals>
+						</execution>
+					</executions>
+				</plugin>
 				<!-- Managed here so that the prefix `spring-boot:` resolves at the root. -->
 				<plugin>
 					<groupId>org.springframework.boot</groupId>
@@ -320,7 +350,7 @@
 	</build>
 
 	<profiles>
-		<!-- Formatting, Checkstyle, Error Prone and compiler warnings: mandatory in CI, but too slow for every build. -->
+		<!-- Formatting, Checkstyle, Error Prone, compiler warnings and API compatibility: mandatory in CI, but slow. -->
 		<profile>
 			<id>lint</id>
 			<properties>
@@ -341,6 +371,10 @@
 								</goals>
 							</execution>
 						</executions>
+					</plugin>
+					<plugin>
+						<groupId>com.github.siom79.japicmp</groupId>
+						<artifactId>japicmp-maven-plugin</artifactId>
 					</plugin>
 					<!-- Error Prone runs inside Maven's own JVM: .mvn/jvm.config opens javac to it. -->
 					<plugin>
@@ -426,11 +460,36 @@
 				<test.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UseCompactObjectHeaders</test.jvm>
 			</properties>
 		</profile>
-		<!-- What a release needs besides the jars: their sources and their Javadoc. -->
+		<!-- What Maven Central requires besides signatures: sources, Javadoc and complete POMs. -->
 		<profile>
 			<id>release</id>
 			<build>
+				<defaultGoal>clean verify</defaultGoal>
 				<plugins>
+					<plugin>
+						<groupId>com.github.siom79.japicmp</groupId>
+						<artifactId>japicmp-maven-plugin</artifactId>
+					</plugin>
+					<!-- The published POMs name every version, and need no parent. -->
+					<plugin>
+						<groupId>org.codehaus.mojo</groupId>
+						<artifactId>flatten-maven-plugin</artifactId>
+						<version>1.8.0</version>
+						<configuration>
+							<flattenMode>ossrh</flattenMode>
+							<outputDirectory>${project.build.directory}</outputDirectory>
+							<flattenedPomFilename>${project.build.finalName}.pom</flattenedPomFilename>
+						</configuration>
+						<executions>
+							<execution>
+								<id>pom</id>
+								<phase>prepare-package</phase>
+								<goals>
+									<goal>flatten</goal>
+								</goals>
+							</execution>
+						</executions>
+					</plugin>
 					<plugin>
 						<groupId>org.apache.maven.plugins</groupId>
 						<artifactId>maven-source-plugin</artifactId>
@@ -476,6 +535,36 @@
 								</configuration>
 							</execution>
 						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<!-- Together with the profile release: signs the artifacts and uploads them. See CONTRIBUTING.md. -->
+		<profile>
+			<id>publish</id>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-gpg-plugin</artifactId>
+						<version>3.2.8</version>
+						<executions>
+							<execution>
+								<id>sign</id>
+								<goals>
+									<goal>sign</goal>
+								</goals>
+							</execution>
+						</executions>
+					</plugin>
+					<plugin>
+						<groupId>org.sonatype.central</groupId>
+						<artifactId>central-publishing-maven-plugin</artifactId>
+						<version>0.12.0</version>
+						<extensions>true</extensions>
+						<configuration>
+							<excludeArtifacts>gossip-parent,sample-app</excludeArtifacts>
+						</configuration>
 					</plugin>
 				</plugins>
 			</build>

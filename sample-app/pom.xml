@@ -17,6 +17,7 @@
 		<!-- Spring contexts live for seconds, so the second compiler of the JVM would cost more than it gains. -->
 		<test.jvm>-XX:TieredStopAtLevel=1</test.jvm>
 		<maven.deploy.skip>true</maven.deploy.skip>
+		<japicmp.skip>true</japicmp.skip>
 		<spring-boot.run.skip>false</spring-boot.run.skip>
 		<!-- The main class of `spring-boot:run`. It is a property, so that -Dspring-boot.run.main-class still works. -->
 		<spring-boot.run.main-class>io.gossip.sample.ClusterDemo</spring-boot.run.main-class>
