@@ -20,7 +20,7 @@
 		<japicmp.skip>true</japicmp.skip>
 		<spring-boot.run.skip>false</spring-boot.run.skip>
 		<!-- The main class of `spring-boot:run`. It is a property, so that -Dspring-boot.run.main-class still works. -->
-		<spring-boot.run.main-class>io.gossip.sample.ClusterDemo</spring-boot.run.main-class>
+		<spring-boot.run.main-class>io.gossip.demo.ClusterDemo</spring-boot.run.main-class>
 	</properties>
 
 	<dependencies>
@@ -105,7 +105,7 @@
 		<profile>
 			<id>revocation</id>
 			<properties>
-				<spring-boot.run.main-class>io.gossip.sample.RevocationDemo</spring-boot.run.main-class>
+				<spring-boot.run.main-class>io.gossip.demo.RevocationDemo</spring-boot.run.main-class>
 			</properties>
 			<dependencies>
 				<dependency>

@@ -6,5 +6,5 @@ package io.gossip.sample;
  * @param text the quote
  * @param by the name of the node that answered
  */
-record Quote(String text, String by) {
+public record Quote(String text, String by) {
 }

@@ -10,7 +10,7 @@ import org.springframework.web.client.RestClient;
  * load balancer replaces by the address of an instance.
  */
 @Component
-class QuoteClient {
+public class QuoteClient {
 
 	private final RestClient restClient;
 
@@ -19,7 +19,7 @@ class QuoteClient {
 	}
 
 	/** Returns a quote from any instance. */
-	Quote quote() {
+	public Quote quote() {
 		return Objects.requireNonNull(this.restClient.get().uri("/quote").retrieve().body(Quote.class),
 				"an answer without a body");
 	}

@@ -3,8 +3,8 @@ package io.gossip.sample;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 
 import io.gossip.GossipCluster;
 import io.gossip.MemberEvent;
@@ -38,8 +38,7 @@ class LoadUnderFailureIT {
 
 	@Test
 	void noCallStartsToADeadInstanceAndAGracefulStopLosesNone() {
-		try (ConfigurableApplicationContext caller = new SpringApplicationBuilder(SampleApplication.class,
-				DemoEvents.class)
+		try (ConfigurableApplicationContext caller = new SpringApplicationBuilder(SampleApplication.class)
 			.run(InstanceProcesses.arguments("calls", "caller", FAST));
 				InstanceProcesses instances = new InstanceProcesses(this.logs, SampleApplication.class,
 						caller.getBean(GossipCluster.class), FAST)) {
@@ -53,11 +52,16 @@ class LoadUnderFailureIT {
 				await(instances, "calls to both",
 						() -> calls.isAnsweredBy(victimPort) && calls.isAnsweredBy(leaverPort));
 
+				CompletableFuture<Long> failure = new CompletableFuture<>();
+				cluster.subscribe(MemberEvent.Failed.class, (event) -> {
+					if (event.member().name().equals("victim")) {
+						failure.complete(System.nanoTime());
+					}
+				});
 				long killNanos = System.nanoTime();
 				instances.kill("victim");
-				DemoEvents events = caller.getBean(DemoEvents.class);
-				await(instances, "Failed", () -> failed(events, killNanos).isPresent());
-				long failedNanos = failed(events, killNanos).orElseThrow().atNanos();
+				await(instances, "Failed", failure::isDone);
+				long failedNanos = failure.join();
 				awaitCallsAfter(instances, calls, failedNanos + 2 * LATE_NANOS);
 				assertThat(calls.since(killNanos)).filteredOn((call) -> call.port() == victimPort)
 					.as("calls to the failed instance")
@@ -77,10 +81,6 @@ class LoadUnderFailureIT {
 
 	private static void awaitCallsAfter(InstanceProcesses instances, SteadyCalls calls, long nanos) {
 		await(instances, "calls", () -> !calls.since(nanos).isEmpty());
-	}
-
-	private static Optional<DemoEvents.Seen<MemberEvent.Failed>> failed(DemoEvents events, long sinceNanos) {
-		return events.first(MemberEvent.Failed.class, "victim", sinceNanos);
 	}
 
 	private static int port(GossipCluster cluster, String name) {

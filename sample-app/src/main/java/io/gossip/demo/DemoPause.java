@@ -1,4 +1,4 @@
-package io.gossip.sample;
+package io.gossip.demo;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;

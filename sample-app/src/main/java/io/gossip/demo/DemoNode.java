@@ -1,4 +1,4 @@
-package io.gossip.sample;
+package io.gossip.demo;
 
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -12,6 +12,8 @@ import io.gossip.ClusterValues;
 import io.gossip.ClusterView;
 import io.gossip.MemberStatus;
 import io.gossip.node.GossipNode;
+import io.gossip.sample.QuoteClient;
+import io.gossip.sample.SampleApplication;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.availability.AvailabilityChangeEvent;

@@ -1,4 +1,4 @@
-package io.gossip.sample;
+package io.gossip.demo;
 
 import java.io.PrintStream;
 import java.nio.charset.Charset;

@@ -1,4 +1,4 @@
-package io.gossip.sample;
+package io.gossip.demo;
 
 /** Thrown if a step of the demo fails, for example because it does not happen in time. */
 final class DemoFailure extends RuntimeException {

@@ -1,4 +1,4 @@
-package io.gossip.sample;
+package io.gossip.demo;
 
 import java.io.IOException;
 import java.net.DatagramSocket;

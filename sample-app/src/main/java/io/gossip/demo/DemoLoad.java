@@ -1,9 +1,11 @@
-package io.gossip.sample;
+package io.gossip.demo;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+
+import io.gossip.sample.QuoteClient;
 
 import org.springframework.web.client.RestClientException;
 
