@@ -1,10 +1,10 @@
-# Two services in one gossip cluster: three instances of "quotes", and one of "storefront", which calls them.
+# Two services in one gossip cluster: three instances of "quotes" and one of "storefront", which calls them.
 #
 #   mvn package -DskipTests
 #   export GOSSIP_KEY="$(openssl rand -base64 32)"
 #   docker compose -f sample-app/compose.yaml up
 #
-# The cluster is then at http://localhost:8080/actuator/gossip.
+# Open http://localhost:8080/actuator/gossip to see the cluster.
 name: shop
 
 x-gossip: &gossip
@@ -17,11 +17,11 @@ x-member: &member
   command: java -jar /app.jar
   volumes:
     - ./target/sample-app.jar:/app.jar:ro
-  # The default of 10 s may end a graceful shutdown before the instance has left the cluster.
+  # With the default of 10 s, Docker may kill the instance before it has left the cluster.
   stop_grace_period: 45s
   networks:
     default:
-      # This name resolves to all containers that have it. Within a network, no gossip port needs to be published.
+      # The alias resolves to all containers, which makes it the seed. The gossip port need not be published.
       aliases:
         - gossip
 

@@ -10,7 +10,7 @@
 	</parent>
 	<artifactId>sample-app</artifactId>
 	<name>Gossip Sample App</name>
-	<description>An ordinary application that is a gossip node, and the demo of three of them.</description>
+	<description>A sample application that joins a gossip cluster, and a demo that runs three instances of it.</description>
 
 	<properties>
 		<module.name>io.gossip.sample</module.name>
@@ -49,7 +49,7 @@
 			<groupId>org.springframework.cloud</groupId>
 			<artifactId>spring-cloud-starter-loadbalancer</artifactId>
 		</dependency>
-		<!-- With it on the class path, the load balancer repeats a failed GET once, on another instance. -->
+		<!-- With it on the class path, the load balancer retries a failed GET once, on another instance. -->
 		<dependency>
 			<groupId>org.springframework.retry</groupId>
 			<artifactId>spring-retry</artifactId>

@@ -1,22 +1,22 @@
-# Two services in one gossip cluster: three instances of "quotes", and two of "storefront", which calls them without a
-# Kubernetes service. Both run the sample. Build its image first, for instance with
+# Two services in one gossip cluster: three instances of "quotes" and two of "storefront", which calls them without a
+# Kubernetes Service. Both run the sample application, so build its image first, for example with
 # `mvn spring-boot:build-image-no-fork -pl sample-app`.
 #
-# All instances share a key, which keeps strangers out of the cluster. Make it once:
+# All instances share a key that encrypts and authenticates the gossip traffic. Create it once:
 #
 #   kubectl create secret generic gossip --from-literal=key="$(openssl rand -base64 32)"
 #
-# To rotate it, put the new key into the entry "key" of the secret, and the old one into "previous-key". Restart both
-# deployments. When all pods use the new key, remove "previous-key", and restart them again.
+# To rotate the key, store the new one in the Secret's "key" entry and the old one in "previous-key", and restart both
+# Deployments. Once all pods use the new key, remove "previous-key" and restart them again.
 #
-# The instances find each other through this headless service, whose DNS name has the addresses of all members.
+# This headless Service is the seed: its DNS name resolves to the addresses of all members.
 apiVersion: v1
 kind: Service
 metadata:
   name: shop-gossip
 spec:
   clusterIP: None
-  # Pods must find each other before they are ready. Otherwise, they would wait for each other forever.
+  # Pods must be able to find each other before they are ready, or they could wait for each other forever.
   publishNotReadyAddresses: true
   selector:
     gossip: member
@@ -42,7 +42,7 @@ spec:
       port: 80
       targetPort: http
 ---
-# Only members in this namespace may gossip. Anybody may use HTTP.
+# Restricts the gossip port to members in this namespace, and leaves HTTP open.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -82,9 +82,9 @@ spec:
         app: quotes
         gossip: member
     spec:
-      # longer than settling time (5 s), drain delay (2 s), graceful shutdown of the web server (30 s) and leave timeout (5 s)
+      # Covers the settling time (5 s), drain delay (2 s), graceful web server shutdown (30 s) and leave timeout (5 s).
       terminationGracePeriodSeconds: 45
-      # the application needs no variables such as STOREFRONT_PORT
+      # The application does not need variables such as STOREFRONT_PORT.
       enableServiceLinks: false
       containers:
         - name: quotes
@@ -101,7 +101,7 @@ spec:
           env:
             - name: SPRING_APPLICATION_NAME
               value: quotes
-            # With the namespace in its name, the cluster ignores the pods of staging, even if one inherits a member's address.
+            # The namespace in the cluster name keeps out pods of other environments that reuse a member's IP address.
             - name: NAMESPACE
               valueFrom:
                 fieldRef:
@@ -127,7 +127,7 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.name
-            # Since Kubernetes 1.35, a pod has a label with the zone of its node. Before, this is empty.
+            # Kubernetes 1.35 and later label each pod with its node's zone. On older versions, the value is empty.
             - name: GOSSIP_NODE_ZONE
               valueFrom:
                 fieldRef:

@@ -1,9 +1,9 @@
-# Alerts for gossip clusters. Each Prometheus job must be one cluster. `promtool check rules` accepts this file.
+# Alerts for gossip clusters. The rules assume one Prometheus job per cluster. Validate changes with `promtool check rules`.
 groups:
   - name: gossip
     rules:
       - alert: GossipViewsDiffer
-        # Every restart changes the view. A hash counts only once it has been the same for a minute.
+        # Every restart changes the view, so a hash counts only after it has been stable for a minute.
         expr: count by (job) (count_values by (job) ("view", gossip_view_hash == gossip_view_hash offset 1m)) > 1
         for: 1m
         labels:

@@ -1,4 +1,4 @@
-# Node 1 of three on one host: --spring.profiles.active=node1
+# Runs node 1 of a three-node cluster on the loopback interface: --spring.profiles.active=node1
 
 server:
   address: 127.0.0.1
@@ -13,7 +13,7 @@ gossip:
     advertise-address: 127.0.0.1
     port: 7946
 
-# short log lines, so that three terminals fit on a screen
+# Short log lines, so that three terminals fit on one screen.
 spring:
   main:
     banner-mode: "off"

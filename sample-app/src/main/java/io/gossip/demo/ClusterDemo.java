@@ -31,11 +31,6 @@ public final class ClusterDemo {
 
 	private final DemoKeys keys;
 
-	/**
-	 * Creates the demo.
-	 * @param settings the options of the command line
-	 * @param console the console to print to
-	 */
 	ClusterDemo(DemoSettings settings, DemoConsole console) {
 		this.settings = settings;
 		this.console = console;
@@ -61,10 +56,10 @@ public final class ClusterDemo {
 	/**
 	 * Starts the nodes and runs the steps. The nodes keep running afterwards, unless a
 	 * step failed or the demo is to exit.
-	 * @return the exit status: 0 if every step happened
+	 * @return the exit status: 0 if all steps completed
 	 */
 	int run() {
-		this.console.line("Three nodes in one JVM, each with its own Spring context and its own sockets:");
+		this.console.line("Starting three nodes in one JVM, each with its own Spring context and sockets");
 		int status = tell();
 		if (status == 0 && !this.settings.exit()) {
 			invite();
@@ -82,30 +77,30 @@ public final class ClusterDemo {
 			if (this.settings.exit()) {
 				story.end();
 			}
-			this.console.done("every step happened");
+			this.console.done("all steps completed");
 			return 0;
 		}
 		catch (DemoFailure ex) {
 			this.console.failed(String.valueOf(ex.getMessage()));
 		}
 		catch (RuntimeException ex) {
-			this.console.failed("a node failed: " + NestedExceptionUtils.getMostSpecificCause(ex));
+			this.console.failed("unexpected error: " + NestedExceptionUtils.getMostSpecificCause(ex));
 		}
 		return 1;
 	}
 
 	private void invite() {
 		DemoNode first = this.nodes.get(0);
-		this.console.line("The nodes stay up. Open " + first.page() + " in a browser, and do them harm:");
+		this.console.line("The nodes keep running. Open " + first.page() + " in a browser and try to break them:");
 		this.keys.explain();
-		this.console.line("The same as JSON: curl -s " + first.page());
-		this.console.line("Ctrl-C lets all nodes leave.");
+		this.console.line("For JSON: curl -s " + first.page());
+		this.console.line("Press Ctrl-C to shut down gracefully.");
 	}
 
 	/**
-	 * Lets people crash, pause and restart the nodes until the input ends. The nodes keep
-	 * running afterwards.
-	 * @param input what people type
+	 * Lets the user crash, pause and restart the nodes until the input ends. The nodes
+	 * keep running afterwards.
+	 * @param input the commands, one per line
 	 */
 	void play(Reader input) throws IOException {
 		this.keys.obey(new BufferedReader(input));

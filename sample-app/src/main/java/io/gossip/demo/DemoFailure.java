@@ -5,10 +5,6 @@ final class DemoFailure extends RuntimeException {
 
 	private static final long serialVersionUID = 1L;
 
-	/**
-	 * Creates the exception.
-	 * @param message which step failed, and why
-	 */
 	DemoFailure(String message) {
 		super(message);
 	}

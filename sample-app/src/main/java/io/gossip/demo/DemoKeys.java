@@ -9,8 +9,8 @@ import java.util.Locale;
 import io.gossip.Address;
 
 /**
- * The keys with which people crash, pause and restart the nodes while they watch the
- * page.
+ * The keyboard commands that crash, pause and restart nodes once the scripted steps are
+ * over.
  */
 final class DemoKeys {
 
@@ -20,26 +20,19 @@ final class DemoKeys {
 
 	private final DemoConsole console;
 
-	/**
-	 * Creates the keys.
-	 * @param nodes the three nodes. Some of them may not run
-	 * @param console the console to print to
-	 */
 	DemoKeys(List<DemoNode> nodes, DemoConsole console) {
 		this.nodes = nodes;
 		this.console = console;
 	}
 
-	/** Prints what the keys do. */
 	void explain() {
-		this.console.line("  1, 2 or 3 and Enter: crash this node, or start it again");
-		this.console.line("  p1, p2 or p3 and Enter: pause this node for " + PAUSE.toSeconds() + " s");
+		this.console.line("  1, 2 or 3 + Enter: crash that node, or restart it");
+		this.console.line("  p1, p2 or p3 + Enter: pause that node for " + PAUSE.toSeconds() + " s");
 	}
 
 	/**
-	 * Reads keys and does what they say, until the input ends. Without a terminal, the
-	 * input ends at once.
-	 * @param input the lines that people type
+	 * Executes commands until the input ends. Without a terminal, the input ends at once.
+	 * @param input the commands, one per line
 	 */
 	void obey(BufferedReader input) throws IOException {
 		for (String line = input.readLine(); line != null; line = input.readLine()) {
@@ -57,7 +50,7 @@ final class DemoKeys {
 		if (!node.isUp()) {
 			List<Address> seeds = this.nodes.stream().filter(DemoNode::isUp).map(DemoNode::gossipAddress).toList();
 			node.start(seeds);
-			this.console.event(node.name() + " runs again");
+			this.console.event(node.name() + " restarted");
 		}
 		else if (isPause) {
 			node.pause(PAUSE);
@@ -65,7 +58,7 @@ final class DemoKeys {
 		}
 		else {
 			node.crash();
-			this.console.event(node.name() + " has crashed");
+			this.console.event(node.name() + " crashed");
 		}
 	}
 

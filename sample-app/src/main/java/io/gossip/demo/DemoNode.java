@@ -36,7 +36,7 @@ final class DemoNode {
 	private @Nullable Running running;
 
 	/**
-	 * Creates a node that does not run yet.
+	 * Creates a node that is not started yet.
 	 * @param number 1 or more
 	 * @param settings the ports to ask for, and the properties that all nodes get
 	 */
@@ -51,11 +51,10 @@ final class DemoNode {
 	}
 
 	/**
-	 * Returns whether the load balancer of this node repeats a failed call on another
-	 * instance. The first node does not repeat calls, so that the demo shows the
-	 * difference.
+	 * Returns whether the load balancer of this node retries a failed call on another
+	 * instance. The first node does not retry, so that the demo shows the difference.
 	 */
-	boolean isRepeatingCalls() {
+	boolean isRetryingCalls() {
 		return this.number > 1;
 	}
 
@@ -78,7 +77,7 @@ final class DemoNode {
 		properties.put("gossip.transport.bind-address", LOOPBACK);
 		properties.put("gossip.transport.advertise-address", LOOPBACK);
 		properties.put("gossip.transport.port", Integer.toString(this.settings.gossipPort(this.number)));
-		properties.put("spring.cloud.loadbalancer.retry.enabled", Boolean.toString(isRepeatingCalls()));
+		properties.put("spring.cloud.loadbalancer.retry.enabled", Boolean.toString(isRetryingCalls()));
 		properties.put("gossip.seeds", seeds.stream().map(Address::toString).collect(Collectors.joining(",")));
 		properties.putAll(this.settings.nodeProperties());
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(SampleApplication.class, DemoEvents.class,
@@ -106,7 +105,7 @@ final class DemoNode {
 
 	/**
 	 * Stops the application, which leaves the cluster first. Does nothing if the
-	 * application does not run.
+	 * application is not running.
 	 */
 	void close() {
 		if (this.running != null) {
@@ -186,7 +185,7 @@ final class DemoNode {
 
 	private Running running() {
 		if (this.running == null) {
-			throw new IllegalStateException(name() + " does not run");
+			throw new IllegalStateException(name() + " is not running");
 		}
 		return this.running;
 	}

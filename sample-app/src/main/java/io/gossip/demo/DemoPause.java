@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import io.gossip.diagnostics.ProtocolObserver;
 
 /**
- * Pauses a node, as a long garbage collection would. An observer is called on the event
- * loop of the node and must be quick. This one is slow on purpose.
+ * Simulates a long garbage collection pause by blocking the node's event loop, which a
+ * real observer must never do.
  */
 class DemoPause implements ProtocolObserver {
 

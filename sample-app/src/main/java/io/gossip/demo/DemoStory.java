@@ -61,45 +61,45 @@ final class DemoStory {
 		this.console.line("Open " + this.nodes.get(0).page() + " in a browser to watch.");
 		this.nodes.subList(1, this.nodes.size()).forEach(this::start);
 		awaitEverybodyJoined();
-		awaitEqualViews("all three see the same cluster", this.nodes);
-		repelStranger();
+		awaitEqualViews("all three views agree", this.nodes);
+		attack();
 		try (DemoLoad load = new DemoLoad(this.survivors)) {
 			awaitAnswers(load, System.nanoTime());
 			crash(load);
-			awaitEqualViews("both survivors see the same cluster again", this.survivors);
+			awaitEqualViews("the views of both survivors agree", this.survivors);
 			restart(load);
 			refuseTraffic(load);
 		}
-		awaitEqualViews("all three see the same cluster again", this.nodes);
+		awaitEqualViews("all three views agree again", this.nodes);
 	}
 
 	/**
-	 * Lets a stranger, who does not have the key, tell the other nodes that the last node
-	 * has left. The demo fails if one of them believes it.
+	 * Forges unencrypted packets which claim that the last node has left. The demo fails
+	 * if another node accepts them.
 	 */
-	private void repelStranger() {
+	private void attack() {
 		String name = this.victim.name();
 		long startNanos = System.nanoTime();
 		DemoNode witness = this.survivors.get(0);
 		new DemoStranger(witness.cluster()).remove(witness.statusOf(this.victim).orElseThrow(), this.survivors);
 		for (DemoNode survivor : this.survivors) {
-			await(survivor.name() + " ignores the packets of a stranger", () -> {
+			await(survivor.name() + " drops the forged packets", () -> {
 				if (survivor.events().first(MemberEvent.Left.class, name, startNanos).isPresent()) {
-					throw new DemoFailure(survivor.name() + " believes a stranger that " + name + " has left");
+					throw new DemoFailure(survivor.name() + " accepted the forged claim that " + name + " has left");
 				}
 				return (survivor.ignoredPackets() >= DemoStranger.PACKETS) ? Optional.of(true) : Optional.empty();
 			});
 		}
-		this.console.event("a stranger without the key tells " + names(this.survivors) + " that " + name
-				+ " has left, and they ignore it");
+		this.console.event("an attacker without the key claims that " + name + " has left; " + names(this.survivors)
+				+ " drop the packets");
 	}
 
 	private void awaitAnswers(DemoLoad load, long sinceNanos) {
 		int asked = this.nodes.size();
 		await("all nodes answer the calls of " + names(this.survivors),
 				() -> (load.answeredSince(sinceNanos).size() == asked) ? Optional.of(true) : Optional.empty());
-		this.console.event(
-				names(this.survivors) + " keep calling http://quotes/quote, and all " + this.nodes.size() + " answer");
+		this.console.event(names(this.survivors) + " call http://quotes/quote in a loop; all " + this.nodes.size()
+				+ " instances respond");
 	}
 
 	/**
@@ -162,7 +162,7 @@ final class DemoStory {
 		String name = this.victim.name();
 		long crashNanos = System.nanoTime();
 		this.victim.crash();
-		this.console.event(name + " crashes: its sockets close, and it tells nobody");
+		this.console.event(name + " crashes without notifying the cluster");
 		awaitSuspicion(name, crashNanos);
 		for (DemoNode survivor : this.survivors) {
 			DemoEvents.Seen<MemberEvent.Failed> failed = await(survivor.name() + " declares " + name + " failed",
@@ -172,14 +172,14 @@ final class DemoStory {
 			this.console.event(survivor.name() + " declared " + name + " failed, "
 					+ millis(failed.atNanos() - crashNanos) + " ms after the crash");
 		}
-		tellOfTheCalls(load, crashNanos);
+		reportCalls(load, crashNanos);
 	}
 
 	/**
 	 * Prints how many calls to the quote service failed since the crash. The demo fails
 	 * if a call still fails half a second after both survivors know of the failure.
 	 */
-	private void tellOfTheCalls(DemoLoad load, long crashNanos) {
+	private void reportCalls(DemoLoad load, long crashNanos) {
 		long knownNanos = System.nanoTime();
 		int enough = 50;
 		await(enough + " calls after the failure",
@@ -194,19 +194,19 @@ final class DemoStory {
 				.mapToLong((call) -> millis(call.startNanos() - crashNanos))
 				.max()
 				.orElse(0);
-			String how = caller.isRepeatingCalls() ? " repeats failed calls on another instance: " : ": ";
+			String how = caller.isRetryingCalls() ? " (with retries): " : " (without retries): ";
 			this.console
 				.event(caller.name() + how + failed.size() + " of " + calls.size() + " calls since the crash failed"
-						+ (failed.isEmpty() ? "" : ", the last " + lastMillis + " ms after it"));
+						+ (failed.isEmpty() ? "" : ", the last " + lastMillis + " ms after the crash"));
 			if (failed.stream().anyMatch((call) -> call.startNanos() - knownNanos > CALLS_LATE_NANOS)) {
-				throw new DemoFailure("a call failed though " + this.victim.name() + " was known to have failed");
+				throw new DemoFailure("a call failed although " + this.victim.name() + " was known to have failed");
 			}
 		}
 	}
 
 	/**
-	 * Lets the last node say that it is not ready, so that the other nodes stop calling
-	 * it. The demo fails if a call fails meanwhile.
+	 * Marks the last node as not ready, so that the other nodes stop calling it. The demo
+	 * fails if a call fails meanwhile.
 	 */
 	private void refuseTraffic(DemoLoad load) {
 		String name = this.victim.name();
@@ -223,10 +223,10 @@ final class DemoStory {
 			.max()
 			.orElse(0);
 		long failed = calls.stream().filter(DemoLoad.Call::isFailed).count();
-		this.console.event(name + " says that it is not ready, gets its last call " + lastMillis + " ms later, and "
-				+ failed + " of " + calls.size() + " calls fail");
+		this.console.event(name + " refuses traffic and receives its last call " + lastMillis + " ms later; " + failed
+				+ " of " + calls.size() + " calls failed");
 		if (failed > 0) {
-			throw new DemoFailure("a call failed though only " + name + " was not ready");
+			throw new DemoFailure("a call failed while " + name + " was refusing traffic");
 		}
 		this.victim.setReadiness(ReadinessState.ACCEPTING_TRAFFIC);
 	}
@@ -264,7 +264,7 @@ final class DemoStory {
 		DemoNode writer = this.survivors.get(0);
 		writer.values().put(FLAG, "on");
 		long restartNanos = System.nanoTime();
-		this.console.event(name + " starts again under the same name");
+		this.console.event(name + " restarts under the same name");
 		start(this.victim);
 		long upNanos = System.nanoTime();
 		for (DemoNode survivor : this.survivors) {
@@ -273,14 +273,13 @@ final class DemoStory {
 						.first(MemberEvent.Joined.class, name, restartNanos)
 						.filter((seen) -> seen.event().incarnation() > failedIncarnation));
 		}
-		this.console.event(names(this.survivors) + " saw " + name + " join again");
+		this.console.event(names(this.survivors) + " saw " + name + " rejoin");
 		await(name + " has the flag " + FLAG, () -> this.victim.values().get(FLAG));
-		this.console.event(name + " has the flag that " + writer.name() + " set while it was down: " + FLAG + "="
-				+ this.victim.values().get(FLAG).orElse(""));
+		this.console.event(name + " received the feature flag that " + writer.name() + " set while it was down: " + FLAG
+				+ "=" + this.victim.values().get(FLAG).orElse(""));
 		await(name + " answers calls again",
 				() -> load.answeredSince(upNanos).contains(name) ? Optional.of(true) : Optional.empty());
-		this.console
-			.event(name + " answers calls again, " + millis(System.nanoTime() - upNanos) + " ms after it was up");
+		this.console.event(name + " serves calls again, " + millis(System.nanoTime() - upNanos) + " ms after startup");
 	}
 
 	private <T> T await(String step, Supplier<Optional<T>> condition) {
@@ -291,7 +290,7 @@ final class DemoStory {
 				return result.get();
 			}
 			if (System.nanoTime() - startNanos > this.stepLimit.toNanos()) {
-				throw new DemoFailure("step \"" + step + "\" did not happen within " + this.stepLimit.toMillis()
+				throw new DemoFailure("step \"" + step + "\" did not complete within " + this.stepLimit.toMillis()
 						+ " ms; " + situation());
 			}
 			pause(step);

@@ -15,9 +15,9 @@ import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketScratch;
 
 /**
- * A process that reaches the ports of the nodes but does not have their key. It sends
- * well-formed packets in the name of a node, which say that this node has left. If the
- * nodes used no key, they would believe these packets.
+ * An attacker who can reach the gossip ports but does not have the encryption key. It
+ * impersonates a node and announces that this node has left. The packets are well-formed,
+ * so a cluster without a key would accept them.
  */
 final class DemoStranger {
 
@@ -29,8 +29,8 @@ final class DemoStranger {
 	private final String cluster;
 
 	/**
-	 * Creates a stranger.
-	 * @param cluster the name of the cluster, which is no secret
+	 * Creates an attacker.
+	 * @param cluster the name of the cluster, which is not a secret
 	 */
 	DemoStranger(String cluster) {
 		this.cluster = cluster;
@@ -38,7 +38,7 @@ final class DemoStranger {
 
 	/**
 	 * Tells some nodes that another one has left.
-	 * @param victim the node that the packets are about. In fact, it still runs
+	 * @param victim the node to impersonate, which is still running
 	 * @param receivers the nodes that get the packets
 	 */
 	void remove(MemberStatus victim, List<DemoNode> receivers) {
@@ -53,7 +53,7 @@ final class DemoStranger {
 			}
 		}
 		catch (IOException ex) {
-			throw new DemoFailure("the stranger cannot send: " + ex);
+			throw new DemoFailure("cannot send the forged packets: " + ex);
 		}
 	}
 

@@ -11,9 +11,9 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * A shared cache and a typed feature flag. {@code GET /greetings/ada} returns a greeting
- * that each instance caches, and {@code DELETE} evicts it on all of them. The cluster
- * values {@code greeting.word} and {@code greeting.loud} change the wording at run time.
+ * Feature flags: the cluster values {@code greeting.word} and {@code greeting.loud}
+ * change the greeting on every instance at run time. Until they are set, the properties
+ * of the same name in {@code application.yml} apply.
  */
 @RestController
 class GreetingController {
@@ -29,6 +29,7 @@ class GreetingController {
 
 	@GetMapping("/greetings/{name}")
 	Map<String, String> greet(@PathVariable String name) {
+		// Read the flags on every request, because they can change at any time.
 		GreetingSettings current = this.settings.get();
 		return Map.of("text", current.word() + ", " + name + (current.loud() ? "!" : "."), "cachedAt",
 				this.visitors.lookUp(name).toString());
@@ -40,7 +41,7 @@ class GreetingController {
 	}
 
 	/**
-	 * The feature flags.
+	 * The feature flags, bound like {@code @ConfigurationProperties}.
 	 *
 	 * @param word how a greeting begins
 	 * @param loud whether it ends with an exclamation mark

@@ -1,10 +1,10 @@
 package io.gossip.sample;
 
 /**
- * A quote and the node that sent it.
+ * A quote, together with the instance that served it, which makes load balancing visible.
  *
  * @param text the quote
- * @param by the name of the node that answered
+ * @param by the node name of the instance
  */
 public record Quote(String text, String by) {
 }

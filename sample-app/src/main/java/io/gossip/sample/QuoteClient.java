@@ -6,8 +6,9 @@ import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClient;
 
 /**
- * A client of the quote service. {@code quotes} is the name of the service, which the
- * load balancer replaces by the address of an instance.
+ * Calls the quote service by name. The load balancer replaces the host {@code quotes}
+ * with the address of a cluster member that has this {@code spring.application.name} and
+ * is ready for traffic.
  */
 @Component
 public class QuoteClient {
@@ -18,10 +19,9 @@ public class QuoteClient {
 		this.restClient = builder.baseUrl("http://quotes").build();
 	}
 
-	/** Returns a quote from any instance. */
 	public Quote quote() {
 		return Objects.requireNonNull(this.restClient.get().uri("/quote").retrieve().body(Quote.class),
-				"an answer without a body");
+				"The quote service returned no body");
 	}
 
 }

@@ -6,7 +6,11 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.client.RestClient;
 
-/** An HTTP client that accepts the name of a service instead of a host. */
+/**
+ * Service discovery: a load-balanced HTTP client. This is plain Spring Cloud LoadBalancer
+ * configuration, for which the starter supplies the instances from the cluster's
+ * membership.
+ */
 @Configuration(proxyBeanMethods = false)
 class QuoteClientConfiguration {
 

@@ -9,8 +9,8 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * A small service. {@code /quote} returns a quote. {@code /ask} gets a quote from any
- * instance of this service.
+ * Both ends of a load-balanced call: {@code /quote} is served by this instance, whereas
+ * {@code /ask} fetches a quote from any instance of the service.
  */
 @RestController
 class QuoteController {

@@ -6,10 +6,15 @@ import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.stereotype.Service;
 
-/** Stands for a slow database. The time of each lookup shows whether it was cached. */
+/**
+ * Cache invalidation across instances, with the standard Spring annotations. Because
+ * {@code gossip.cache.names} lists the cache, an eviction on one instance also evicts the
+ * entry on the others.
+ */
 @Service
 class Visitors {
 
+	/** Stands in for a slow query. The timestamp reveals whether it was cached. */
 	@Cacheable("greetings")
 	public Instant lookUp(String name) {
 		return Instant.now();
@@ -17,6 +22,7 @@ class Visitors {
 
 	@CacheEvict("greetings")
 	public void forget(String name) {
+		// A real application would update its database here.
 	}
 
 }

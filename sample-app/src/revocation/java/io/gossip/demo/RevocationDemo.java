@@ -16,12 +16,7 @@ import org.apache.curator.test.TestingServer;
 import org.springframework.boot.logging.LoggingSystem;
 
 /**
- * Three nodes and a ZooKeeper server in one JVM, which show what happens when a node is
- * revoked, and when nobody can read the revocations.
- *
- * <p>
- * The first and the third node serve while they cannot read the revocations. The second
- * one refuses.
+ * Runs three nodes and a ZooKeeper server in one JVM to show what happens when a node is revoked and when the revocation store is unavailable. During the outage, the second node is configured to refuse requests and the other two to continue with the last known revocation list.
  */
 public final class RevocationDemo {
 
@@ -82,7 +77,7 @@ public final class RevocationDemo {
 		DemoNode first = this.nodes.get(0);
 		DemoNode second = this.nodes.get(1);
 		DemoNode third = this.nodes.get(2);
-		this.console.line("Three nodes, and a ZooKeeper server that decides which of them are revoked:");
+		this.console.line("Starting three nodes and a ZooKeeper server that stores the revocation list");
 		for (DemoNode node : this.nodes) {
 			List<Address> seeds = this.nodes.stream().filter(DemoNode::isUp).map(DemoNode::gossipAddress).toList();
 			node.start(seeds);
@@ -90,38 +85,38 @@ public final class RevocationDemo {
 		for (DemoNode node : this.nodes) {
 			await(node.name() + " answers calls", () -> status(node) == OK);
 		}
-		this.console.event("all three answer calls");
+		this.console.event("all three nodes serve requests");
 
 		long startNanos = System.nanoTime();
 		send("POST", first, "/actuator/revocations", "{\"node\":\"" + third.name() + "\",\"reason\":\"key leaked\"}");
 		await("the revoked node refuses", () -> status(third) == UNAVAILABLE);
-		this.console.event(first.name() + " revokes " + third.name() + ", which answers 503 after "
+		this.console.event(first.name() + " revokes " + third.name() + ", which responds with 503 after "
 				+ Duration.ofNanos(System.nanoTime() - startNanos).toMillis()
-				+ " ms. The others do not call it any more");
+				+ " ms; the others stop calling it");
 
 		store.stop();
-		this.console.event("ZooKeeper is cut off");
+		this.console.event("ZooKeeper goes down");
 		await("a node refuses because it cannot confirm the list", () -> status(second) == UNAVAILABLE);
 		check("the node that may serve answers", status(first) == OK);
 		check("the revoked node still refuses", status(third) == UNAVAILABLE);
-		this.console.event("after 5 s, " + first.name() + " still serves, " + second.name()
-				+ " refuses as it was told to, " + "and " + third.name() + " is still revoked");
+		this.console.event("after 5 s, " + first.name() + " keeps serving, " + second.name()
+				+ " refuses requests as configured, and " + third.name() + " is still revoked");
 
 		store.restart();
 		await("the node serves again", () -> status(second) == OK);
-		this.console.event("ZooKeeper is back, and " + second.name() + " serves again");
+		this.console.event("ZooKeeper is back, and " + second.name() + " serves requests again");
 
 		send("DELETE", first, "/actuator/revocations/" + third.name(), "");
 		await("the reinstated node answers", () -> status(third) == OK);
-		this.console.event(third.name() + " is reinstated, and answers calls again");
-		this.console.done("every step happened");
+		this.console.event(third.name() + " is reinstated and serves requests again");
+		this.console.done("all steps completed");
 	}
 
 	private void invite() throws IOException {
 		String url = "http://127.0.0.1:" + this.nodes.get(0).httpPort() + "/actuator/revocations";
-		this.console.line("The nodes stay up. Revoke one yourself, and open " + this.nodes.get(0).page() + ":");
+		this.console.line("The nodes keep running. Open " + this.nodes.get(0).page() + " and revoke one yourself:");
 		this.console.line("curl -X POST -H 'Content-Type: application/json' -d '{\"node\":\"node-2\"}' " + url);
-		this.console.line("Enter ends the demo.");
+		this.console.line("Press Enter to end the demo.");
 		int unused = System.in.read();
 	}
 
@@ -147,7 +142,7 @@ public final class RevocationDemo {
 
 	private static void check(String step, boolean isTrue) {
 		if (!isTrue) {
-			throw new DemoFailure("step \"" + step + "\" did not happen");
+			throw new DemoFailure("step \"" + step + "\" did not complete");
 		}
 	}
 

@@ -25,28 +25,28 @@ class ClusterDemoIT {
 		assertThat(status).as(output()).isZero();
 		assertThat(output().lines()).hasSizeLessThanOrEqualTo(LINES_MAX);
 		assertThat(output().chars()).as("a terminal without UTF-8 gets ASCII").allMatch((character) -> character < 128);
-		assertThat(output()).containsSubsequence("all three see the same cluster",
-				"a stranger without the key tells node-1 and node-2 that node-3 has left", "all 3 answer",
-				"node-3 crashes", "suspects node-3", "node-1 declared node-3 failed", "node-2 declared node-3 failed",
-				"calls since the crash failed", "node-2 repeats failed calls on another instance: 0 of",
-				"both survivors see the same cluster again", "node-3 is up", "node-1 and node-2 saw node-3 join again",
-				"node-3 has the flag that node-1 set while it was down: new-checkout=on", "node-3 answers calls again",
-				"node-3 says that it is not ready", "all three see the same cluster again",
-				"node-1 and node-2 saw node-3 leave", "node-1 saw node-2 leave", "ok every step happened");
+		assertThat(output()).containsSubsequence("all three views agree",
+				"an attacker without the key claims that node-3 has left", "all 3 instances respond", "node-3 crashes",
+				"suspects node-3", "node-1 declared node-3 failed", "node-2 declared node-3 failed",
+				"calls since the crash failed", "node-2 (with retries): 0 of", "the views of both survivors agree",
+				"node-3 is up", "node-1 and node-2 saw node-3 rejoin",
+				"node-3 received the feature flag that node-1 set while it was down: new-checkout=on",
+				"node-3 serves calls again", "node-3 refuses traffic", "all three views agree again",
+				"node-1 and node-2 saw node-3 leave", "node-1 saw node-2 leave", "ok all steps completed");
 	}
 
 	@Test
 	void theStrangerWouldSucceedIfPacketsWithoutAKeyWereAccepted() {
 		int status = run("--demo.step-limit=60s", "--gossip.security.accept-plaintext=true");
 		assertThat(status).as(output()).isOne();
-		assertThat(output()).containsPattern("FAILED node-[12] believes a stranger that node-3 has left");
+		assertThat(output()).containsPattern("FAILED node-[12] accepted the forged claim that node-3 has left");
 	}
 
 	@Test
 	void aStepThatDoesNotHappenIsNamedAndEndsWithStatusOne() {
 		int status = run("--demo.step-limit=200ms", "--gossip.seeds=127.0.0.1:1");
 		assertThat(status).as(output()).isOne();
-		assertThat(output()).contains("FAILED step \"node-1 sees node-2 join\" did not happen within 200 ms",
+		assertThat(output()).contains("FAILED step \"node-1 sees node-2 join\" did not complete within 200 ms",
 				"node-1 sees node-1 ALIVE;");
 	}
 
@@ -54,7 +54,7 @@ class ClusterDemoIT {
 	void aNodeThatDoesNotStartIsReportedAndEndsWithStatusOne() {
 		int status = run("--gossip.failure-detection.probe-interval=1ms");
 		assertThat(status).as(output()).isOne();
-		assertThat(output()).contains("FAILED a node failed:", "probe-interval");
+		assertThat(output()).contains("FAILED unexpected error:", "probe-interval");
 	}
 
 	@Test
@@ -67,8 +67,8 @@ class ClusterDemoIT {
 			assertThat(demo.run()).as(output()).isZero();
 			demo.play(new StringReader("3\n\n 3 \nP2\nwhat\n"));
 			assertThat(output()).containsSubsequence("Open http://127.0.0.1:", "/actuator/gossip in a browser to watch",
-					"is up", "ok every step happened", "Open http://127.0.0.1:", "curl", "node-3 has crashed",
-					"node-3 runs again", "node-2 pauses for 4 s", "1, 2 or 3 and Enter");
+					"is up", "ok all steps completed", "Open http://127.0.0.1:", "curl", "node-3 crashed",
+					"node-3 restarted", "node-2 pauses for 4 s", "1, 2 or 3 + Enter");
 		}
 		finally {
 			demo.close();
