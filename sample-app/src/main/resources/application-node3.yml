@@ -20,3 +20,9 @@ spring:
 logging:
   pattern:
     console: "%clr(%d{HH:mm:ss.SSS}){faint} %clr(%5p) %m%n%wEx"
+
+# Lets you change feature flags over HTTP without authentication, which is acceptable only on the loopback interface.
+management:
+  endpoint:
+    gossipvalues:
+      access: unrestricted
