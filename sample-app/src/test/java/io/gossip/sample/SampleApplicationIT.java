@@ -9,12 +9,16 @@ import java.time.Duration;
 import java.util.Map;
 
 import io.gossip.ClusterValues;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.web.server.LocalServerPort;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,6 +43,15 @@ class SampleApplicationIT {
 			.containsEntry("cachedAt", first.get("cachedAt"));
 		greetings.forget("Ada");
 		assertThat(greetings.greet("Ada")).doesNotContainEntry("cachedAt", first.get("cachedAt"));
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void theOnlyInstanceRunsTheSingletonJob(@Autowired ReportJob job, CapturedOutput output) {
+		Awaitility.await().atMost(ANSWER_LIMIT).untilAsserted(() -> {
+			job.report();
+			assertThat(output).contains("Report: the cluster size is 1");
+		});
 	}
 
 	@Test
