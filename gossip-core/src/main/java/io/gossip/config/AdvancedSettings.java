@@ -87,8 +87,8 @@ public final class AdvancedSettings {
 			Setting.number("advanced.failure-detection.indirect-probes", 3, 0, 16));
 
 	/**
-	 * How many times longer than its minimum a suspicion lasts if no other member
-	 * confirms it.
+	 * Factor by which the suspicion timeout exceeds its minimum if no other member
+	 * confirms the suspicion.
 	 */
 	public static final Setting<Integer> MAX_SUSPICION_FACTOR = add(
 			Setting.number("advanced.failure-detection.max-suspicion-factor", 6, 1, 100));
@@ -101,8 +101,8 @@ public final class AdvancedSettings {
 			Setting.number("advanced.failure-detection.suspicion-confirmations", 3, 0, 8));
 
 	/**
-	 * Maximum of Lifeguard's local health score, which rises while this node is slow or
-	 * misses packets and makes it probe less often. 0 switches it off.
+	 * Upper limit of Lifeguard's local health score, or 0 to disable it. The score rises
+	 * while this node is slow or loses packets, which makes it probe less often.
 	 */
 	public static final Setting<Integer> MAX_LOCAL_HEALTH = add(
 			Setting.number("advanced.failure-detection.max-local-health", 8, 0, 32));
@@ -144,8 +144,8 @@ public final class AdvancedSettings {
 			Duration.ofMillis(5), Duration.ZERO, Duration.ofMinutes(1)));
 
 	/**
-	 * How many times a node sends one update. 0 switches off rumors and broadcasts, so
-	 * that updates spread by anti-entropy alone.
+	 * Maximum number of times that a node transmits each update. 0 disables the gossiping
+	 * of updates and broadcasts, so that updates spread by anti-entropy alone.
 	 */
 	public static final Setting<Integer> MAX_SENDS = add(Setting.number("advanced.dissemination.max-sends", 8, 0, 64));
 
@@ -158,15 +158,15 @@ public final class AdvancedSettings {
 			Setting.size("advanced.dissemination.max-traffic-per-second", 20 * 1024, 1 << 10, 1 << 30));
 
 	/**
-	 * Share of the update packets that go to other zones. A small zone sends a larger
-	 * share, so that its updates get out. With 1, zones do not matter.
+	 * Fraction of the update packets that go to other zones. A small zone raises it so
+	 * that its updates still reach the others. With 1, zones are ignored.
 	 */
 	public static final Setting<Double> CROSS_ZONE_SHARE = add(
 			Setting.share("advanced.dissemination.cross-zone-share", 0.25, 0.01, 1));
 
 	/**
-	 * Time between two syncs of the member table with a random member. 0 switches these
-	 * syncs off.
+	 * Interval between anti-entropy syncs with a random member, or 0 to disable periodic
+	 * syncs.
 	 */
 	public static final Setting<Duration> ANTI_ENTROPY_INTERVAL = add(Setting.duration("advanced.anti-entropy.interval",
 			Duration.ofSeconds(30), Duration.ZERO, Duration.ofDays(1)));
@@ -240,15 +240,15 @@ public final class AdvancedSettings {
 			Setting.number("advanced.limits.max-tombstones", 10_000, 1, 1_000_000));
 
 	/**
-	 * Maximum encoded size of this node's metadata. It always accepts up to 6KB from
-	 * other members.
+	 * Maximum encoded size of this node's own metadata. Metadata from other members is
+	 * always accepted up to 6KB.
 	 */
 	public static final Setting<Integer> MAX_METADATA_SIZE = add(
 			Setting.size("advanced.limits.max-metadata-size", 4096, 0, 6144));
 
 	/**
-	 * Maximum number of suspects for which this node runs a timer. It declares further
-	 * suspects failed later.
+	 * Maximum number of suspicion timers that run at once. Beyond it, suspected members
+	 * take longer to be declared failed.
 	 */
 	public static final Setting<Integer> MAX_SUSPICIONS = add(
 			Setting.number("advanced.limits.max-suspicions", 4096, 1, 1_000_000));

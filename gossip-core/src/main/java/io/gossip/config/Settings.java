@@ -106,14 +106,14 @@ public final class Settings {
 			"failure-detection.zone-unreachable-timeout", Duration.ofMinutes(6), Duration.ZERO, Duration.ofDays(1)));
 
 	/**
-	 * Whether the node must reach a seed. If it cannot within the join timeout, the start
-	 * fails.
+	 * Whether startup fails if the node cannot reach a seed within the join timeout.
 	 */
 	public static final Setting<Boolean> JOIN_REQUIRED = add(Setting.of("join.required", Boolean.class, false));
 
 	/**
-	 * How long the node tries to join before it works as a cluster of one, which keeps
-	 * looking for its seeds. A required join or a quorum forbids working alone.
+	 * How long the node tries to join before it continues as a cluster of one, while
+	 * still looking for its seeds. It never continues alone if the join is required or a
+	 * quorum is set.
 	 */
 	public static final Setting<Duration> JOIN_TIMEOUT = add(
 			Setting.duration("join.timeout", Duration.ofSeconds(20), Duration.ZERO, Duration.ofDays(1)));
@@ -125,14 +125,15 @@ public final class Settings {
 			Setting.duration("leave.timeout", Duration.ofSeconds(5), Duration.ZERO, Duration.ofMinutes(10)));
 
 	/**
-	 * Whether this instance can own keys. Set it to false for a one-off job that has the
-	 * name of a service.
+	 * Whether this instance can own keys for singleton jobs and sharding. Set it to false
+	 * for a one-off process that shares its application name with a service.
 	 */
 	public static final Setting<Boolean> OWNERSHIP_ENABLED = add(Setting.of("ownership.enabled", Boolean.class, true));
 
 	/**
-	 * How long an owner has to stop working on a key. Its successor waits this long
-	 * unless the owner confirms earlier that it has stopped, and so does a shutdown.
+	 * How long an owner has to stop working on a key. The next owner and a graceful
+	 * shutdown both wait this long, unless the owner confirms earlier that it has
+	 * stopped.
 	 */
 	public static final Setting<Duration> SETTLING_TIME = add(
 			Setting.duration("ownership.settling-time", Duration.ofSeconds(5), Duration.ZERO, Duration.ofHours(1)));
@@ -151,7 +152,8 @@ public final class Settings {
 	public static final Setting<String> KEY = add(Setting.of("security.key", String.class, null));
 
 	/**
-	 * Old key that this node also uses during a key rotation.
+	 * Old encryption key, which this node uses alongside the new one during a key
+	 * rotation.
 	 */
 	public static final Setting<String> PREVIOUS_KEY = add(Setting.of("security.previous-key", String.class, null));
 
@@ -169,7 +171,7 @@ public final class Settings {
 	public static final Setting<List<String>> SENTINELS = add(Setting.list("sentinels"));
 
 	/**
-	 * Time between two reads of the revocation store.
+	 * Interval at which the revocation store is polled.
 	 */
 	public static final Setting<Duration> REVOCATION_INTERVAL = add(Setting.duration("revocation.interval",
 			Duration.ofSeconds(10), Duration.ofMillis(100), Duration.ofDays(365)));
@@ -182,8 +184,8 @@ public final class Settings {
 			Duration.ofMinutes(1), Duration.ofMillis(100), Duration.ofDays(365)));
 
 	/**
-	 * Whether this instance serves or refuses requests while its revocation list is
-	 * unconfirmed.
+	 * Whether this instance serves or refuses requests while its revocation list is older
+	 * than the maximum age.
 	 */
 	public static final Setting<WhenUnconfirmed> WHEN_UNCONFIRMED = add(
 			Setting.of("revocation.when-unconfirmed", WhenUnconfirmed.class, WhenUnconfirmed.SERVE));

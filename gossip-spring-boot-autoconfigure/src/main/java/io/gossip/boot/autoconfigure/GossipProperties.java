@@ -75,10 +75,10 @@ public record GossipProperties(@DefaultValue("true") boolean enabled, @DefaultVa
 	 * health group is not down.
 	 * @param balancing How the load balancer chooses an instance. 'latency' prefers
 	 * instances that answer quickly and have few open calls.
-	 * @param order Order of gossip among the discovery clients. By default it is last:
-	 * another registry speaks for the instances that register there, and gossip adds the
-	 * rest. Registries with a higher order than this are asked only if gossip knows no
-	 * instance.
+	 * @param order Order of gossip among the discovery clients. By default it is last, so
+	 * another registry is authoritative for the instances registered there, and gossip
+	 * adds the rest. Registries with a higher order value are asked only if gossip knows
+	 * no instance.
 	 * @param host Host at which other instances call this one, such as the name in its
 	 * TLS certificate. By default server.address, or else the advertised gossip address.
 	 * @param port Port at which other instances call this one, such as the one that a
@@ -106,12 +106,12 @@ public record GossipProperties(@DefaultValue("true") boolean enabled, @DefaultVa
 	/**
 	 * Health indicator.
 	 *
-	 * @param isolatedStatus Status of a node that sees no other member, although it has
-	 * seeds or has lost several members at once.
-	 * @param divergedStatus Status of a node whose view has differed from that of most
-	 * other members for the divergence delay.
-	 * @param divergenceThreshold Share of the recently received view hashes, from 0 to 1,
-	 * that must differ from this node's before it counts as diverged.
+	 * @param isolatedStatus Health status of a node that sees no other member, although
+	 * it has seeds or has lost several members at once.
+	 * @param divergedStatus Health status of a node whose view has differed from that of
+	 * most other members for the divergence delay.
+	 * @param divergenceThreshold Fraction of the recently received view hashes, from 0 to
+	 * 1, that must differ from this node's before it counts as diverged.
 	 * @param divergenceDelay How long the view hashes must differ before the node counts
 	 * as diverged.
 	 */
