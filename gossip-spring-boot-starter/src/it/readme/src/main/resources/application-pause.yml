@@ -1,0 +1,1 @@
+# docs: tolerated-pause: 10s

@@ -1,0 +1,1 @@
+# docs: cluster: shop-production

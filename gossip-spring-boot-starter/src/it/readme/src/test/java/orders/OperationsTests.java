@@ -1,0 +1,60 @@
+package orders;
+
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.stream.Stream;
+
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Preset;
+import io.gossip.config.Settings;
+import io.gossip.node.GossipNode;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.SpringApplication;
+import org.springframework.context.ConfigurableApplicationContext;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+
+/** Starts the application with the configuration from the guides to deployment, security and settings. */
+class OperationsTests {
+
+	@Test
+	void theProductionSettingsTakeEffect() {
+		try (ConfigurableApplicationContext context = run("production,pause,key", "--cluster-secret=" + newKey())) {
+			GossipNode node = context.getBean(GossipNode.class);
+			assertThat(node.config().get(Settings.CLUSTER)).isEqualTo("shop-production");
+			assertThat(node.config().get(Settings.TOLERATED_PAUSE)).isEqualTo(Duration.ofSeconds(10));
+			assertThat(node.diagnostics().security().encrypted()).isTrue();
+		}
+	}
+
+	@Test
+	void theExampleOfTheSettingsTakesEffect() {
+		try (ConfigurableApplicationContext context = run("wan")) {
+			GossipConfig config = context.getBean(GossipNode.class).config();
+			assertThat(config.get(Settings.PRESET)).isEqualTo(Preset.WAN);
+			assertThat(config.get(Settings.METADATA)).containsEntry("version", "2.14.1");
+		}
+	}
+
+	@Test
+	void aMissingSecretFailsTheStartup() {
+		assertThatException().isThrownBy(() -> run("key").close()).withStackTraceContaining("32 random bytes in Base64");
+	}
+
+	private static ConfigurableApplicationContext run(String profiles, String... arguments) {
+		Stream<String> isolated = Stream.of("--spring.profiles.active=" + profiles, "--server.port=0", "--gossip.seeds=",
+				"--gossip.transport.port=0", "--gossip.transport.bind-address=127.0.0.1", "--gossip.leave.drain-delay=0s");
+		return SpringApplication.run(OrdersApplication.class,
+				Stream.concat(isolated, Stream.of(arguments)).toArray(String[]::new));
+	}
+
+	private static String newKey() {
+		byte[] key = new byte[32];
+		new SecureRandom().nextBytes(key);
+		return Base64.getEncoder().encodeToString(key);
+	}
+
+}
