@@ -1,1 +1,1 @@
-# docs: cluster: shop-production
+# docs: shop-1.internal
