@@ -292,7 +292,7 @@ public class StateClaims {
 
 	private void onSuspicionEnds(long nowNanos, int slot) {
 		long accuser = this.tracker.accuser(slot);
-		switch (this.tracker.verdict(nowNanos, slot)) {
+		switch (this.tracker.verdict(nowNanos, slot, this.refutations.isHigh(nowNanos))) {
 			case FAILED ->
 				merge(nowNanos, slot, MemberState.FAILED, this.table.incarnation(slot), accuser, nowNanos, true);
 			case FAILED_HERE -> this.states.failHere(nowNanos, slot);

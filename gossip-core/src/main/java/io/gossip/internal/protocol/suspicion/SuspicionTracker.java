@@ -216,8 +216,10 @@ public final class SuspicionTracker {
 	 * hear from the suspect, and the suspect itself. If this node or a witness has heard
 	 * from the suspect since the accusation, the timeout starts again. If many packets
 	 * are lost, asking witnesses avoids more errors than longer timeouts.
+	 * @param isCongested whether the cluster is busy with refutations. They then spread
+	 * slowly, so this node asks as many witnesses as it may.
 	 */
-	public Verdict verdict(long nowNanos, int slot) {
+	public Verdict verdict(long nowNanos, int slot, boolean isCongested) {
 		if (this.zones.defers(slot, MemberState.FAILED)) {
 			// The suspect's zone is unreachable, so the suspicion waits until the zone
 			// has been unreachable for too long. This deadline came earlier, for example
@@ -235,7 +237,7 @@ public final class SuspicionTracker {
 			plan(nowNanos, slot);
 			return Verdict.WAITS;
 		}
-		boolean hasAskedWitness = this.suspicions.answers(slot) < WITNESS_ANSWERS
+		boolean hasAskedWitness = (isCongested || this.suspicions.answers(slot) < WITNESS_ANSWERS)
 				&& this.suspicions.asks(slot) < WITNESS_QUESTIONS_MAX && this.peers.askWitness(nowNanos, slot);
 		if (hasAskedWitness || this.suspicions.asks(slot) < WITNESS_ANSWERS) {
 			this.suspicions.countAsk(slot);
