@@ -10,13 +10,13 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 
 /**
  * An IP address and a port. It never contains a host name, so comparing two addresses
- * needs no name lookup. An IPv4 address equals its IPv6-mapped form
- * ({@code ::ffff:a.b.c.d}).
+ * needs no name lookup. An IPv4 address equals its IPv6-mapped form ({@code
+ * ::ffff:a.b.c.d}).
  *
  * @param high the first eight octets of the IPv6 address, or of the mapped form of an
  * IPv4 address
  * @param low the last eight octets of that address
- * @param port the port, 0 to 65535
+ * @param port the port, from 0 to 65535
  */
 @JsonIncludeProperties({ "host", "port" })
 public record Address(long high, long low, int port) {
@@ -49,6 +49,7 @@ public record Address(long high, long low, int port) {
 	 * Creates an address from the octets that {@code InetAddress.getAddress()} returns.
 	 * @param octets four or sixteen octets
 	 * @param port the port, 0 to 65535
+	 * @throws IllegalArgumentException if the number of octets or the port is invalid
 	 */
 	public static Address ofOctets(byte[] octets, int port) {
 		if (octets.length == 4) {
@@ -61,9 +62,8 @@ public record Address(long high, long low, int port) {
 	}
 
 	/**
-	 * Parses an IP address with a port, such as {@code 10.0.0.7:7946} or
-	 * {@code [2001:db8::1]:7946}. Host names are not looked up.
-	 * @param text the address
+	 * Parses an IP address with a port, such as {@code 10.0.0.7:7946} or {@code
+	 * [2001:db8::1]:7946}. Host names are not resolved.
 	 * @throws IllegalArgumentException if the text is not an IP address and a port
 	 */
 	public static Address parse(String text) {
@@ -97,7 +97,7 @@ public record Address(long high, long low, int port) {
 
 	/**
 	 * Returns whether this is the wildcard address, which stands for all addresses of a
-	 * host. Nothing can be sent to it.
+	 * host and cannot be used as a destination.
 	 */
 	public boolean isWildcard() {
 		return (isIpv4()) ? (int) this.low == 0 : this.high == 0 && this.low == 0;
@@ -127,7 +127,7 @@ public record Address(long high, long low, int port) {
 	}
 
 	/**
-	 * Returns an address with the same host and another port.
+	 * Returns an address with the same host and the given port.
 	 * @param newPort the port, 0 to 65535
 	 */
 	public Address withPort(int newPort) {

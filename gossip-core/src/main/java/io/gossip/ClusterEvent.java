@@ -1,7 +1,7 @@
 package io.gossip;
 
 /**
- * Something that a node has observed: a {@link MemberEvent} about another member, or a
+ * An event observed by this node: either a {@link MemberEvent} about another member, or a
  * {@link NodeEvent} about itself. Two nodes may observe the same change at different
  * times.
  *

@@ -5,15 +5,16 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of one of the {@link ClusterValues}, as this node saw it. If several members
- * change a value at the same time, a node may see only the change that wins.
+ * Signals that one of the {@link ClusterValues} has changed on this node. If several
+ * members write a key concurrently, a node may see only the winning write.
  *
  * @param key the key
- * @param oldValue the value before, null if there was none
- * @param newValue the new value, null if it was removed
- * @param writer the name of the member that made the change, cut off after 64 bytes. If
- * the cluster no longer remembers who removed a value, this is the member that noticed.
- * @param time when the change was made, by that member's clock
+ * @param oldValue the previous value, or null if there was none
+ * @param newValue the new value, or null if the key was removed
+ * @param writer the name of the member that made the change, truncated to 64 bytes. If
+ * the cluster no longer remembers who removed a value, this is the member that noticed
+ * the removal.
+ * @param time when the change was made, according to the writer's clock
  */
 public record ClusterValueChanged(String key, @Nullable String oldValue, @Nullable String newValue, String writer,
 		Instant time) {

@@ -11,10 +11,10 @@ import java.util.function.Consumer;
  * a {@code node.state-directory}, the values are lost when the last member stops.
  *
  * <p>
- * For a moment, members may see different values. The last writer wins: a write always
- * beats the one that its node has seen, and of two writes that did not see each other,
- * the later one by the wall clock. Every member can read and write every value, so do not
- * use them for secrets or locks.
+ * Members may briefly see different values. Conflicts are resolved by last-writer-wins: a
+ * write always supersedes the value that its node has seen, and concurrent writes are
+ * ordered by wall-clock time. Because every member can read and write every value, the
+ * map is not suitable for secrets or locks.
  *
  * <p>
  * Only a node that has joined can write. To set a value at startup, do it when the
@@ -22,10 +22,10 @@ import java.util.function.Consumer;
  */
 public interface ClusterValues {
 
-	/** Returns a value as this node knows it, without blocking. */
+	/** Returns a value from this node's replica, without blocking. */
 	Optional<String> get(String key);
 
-	/** Returns a copy of all values as this node knows them. */
+	/** Returns a copy of all values in this node's replica. */
 	SortedMap<String, String> all();
 
 	/**
@@ -35,14 +35,15 @@ public interface ClusterValues {
 	SortedMap<String, ClusterValue> entries();
 
 	/**
-	 * Sets a value. When this method returns, {@link #get} on this node sees it, and the
-	 * node has begun to tell the others.
+	 * Sets a value. When this method returns, {@link #get} on this node sees it, and
+	 * replication to the other members has begun.
 	 * @param key 1 to 127 bytes of UTF-8, without control characters
 	 * @param value at most 448 bytes of UTF-8 together with the key
 	 * @throws IllegalArgumentException if the key is empty, or key or value are too long
 	 * @throws IllegalStateException if the node has not joined, or has left
 	 * @throws GossipException.LimitReached if all values together would exceed 64 KB, or
-	 * this node writes too fast (by default 200 writes at once, then 20 per second)
+	 * this node exceeds its write rate (by default, a burst of 200 writes and then 20 per
+	 * second)
 	 */
 	void put(String key, String value);
 
@@ -62,9 +63,9 @@ public interface ClusterValues {
 	CompletionStage<Void> removeAsync(String key);
 
 	/**
-	 * Adds a listener for changes from now on, including this node's own. When the node
-	 * joins, the values that it learns are changes, too. A slow listener may skip
-	 * intermediate values of a key, but always learns the last one.
+	 * Adds a listener for all subsequent changes, including those made by this node and
+	 * the values that it receives when it joins. A slow listener may skip intermediate
+	 * values of a key, but always receives the latest one.
 	 */
 	Subscription subscribe(Consumer<? super ClusterValueChanged> listener);
 

@@ -10,14 +10,15 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An immutable snapshot of the members that this node knows. After a change,
- * {@link GossipCluster#view()} returns another view. Views are eventually consistent: for
- * a moment, or during a network partition, two nodes may have different ones.
+ * An immutable snapshot of the members that this node knows. Call
+ * {@link GossipCluster#view()} again to see later changes. Views are eventually
+ * consistent, so two nodes may disagree briefly, or for the duration of a network
+ * partition.
  */
 @JsonIncludeProperties({ "viewHash", "members" })
 public interface ClusterView {
 
-	/** Creates a view for tests of code that reads views. */
+	/** Creates a view of the given members, for use in tests. */
 	static ClusterView of(MemberStatus... members) {
 		return new FixedView(Arrays.asList(members));
 	}
@@ -38,7 +39,7 @@ public interface ClusterView {
 	/** Returns a member with its state, or empty if this node does not remember it. */
 	Optional<MemberStatus> find(NodeId id);
 
-	/** Returns the number of members in a state. */
+	/** Returns the number of members in the given state. */
 	int count(MemberState state);
 
 	/** Returns the number of {@link #members()}. */
@@ -47,8 +48,9 @@ public interface ClusterView {
 	}
 
 	/**
-	 * Returns whether a member can take work, be it requests or keys: it is ready, in
-	 * service, not revoked, not shutting down and not in an unreachable zone.
+	 * Returns whether a member can receive requests and own keys, which requires that it
+	 * is ready, in service, not revoked, not shutting down and not in an unreachable
+	 * zone.
 	 * @param member one of the {@link #members()} of this view
 	 */
 	default boolean isAvailable(Member member) {
@@ -56,10 +58,11 @@ public interface ClusterView {
 	}
 
 	/**
-	 * Returns whether an instance of a service has yet to show its certificate to this
-	 * node, which usually takes a fraction of a second. Until then it is not among the
-	 * {@link #instancesOf(String)} its service. A {@link MemberEvent.Updated} event
-	 * follows. In a cluster without certificates, the result is false.
+	 * Returns whether this node is still waiting for a service instance to present its
+	 * certificate, which usually takes a fraction of a second. Until then,
+	 * {@link #instancesOf(String)} omits the instance; afterwards, a
+	 * {@link MemberEvent.Updated} event is emitted. Always false in a cluster without
+	 * certificates.
 	 */
 	default boolean awaitsCertificate(Member member) {
 		return false;
@@ -86,7 +89,7 @@ public interface ClusterView {
 		return ServiceMembers.of(this, service, filter);
 	}
 
-	/** Returns the sorted names of the services that have an instance to call. */
+	/** Returns the sorted names of the services with at least one callable instance. */
 	default List<String> services() {
 		return ServiceMembers.services(this);
 	}
@@ -125,7 +128,7 @@ public interface ClusterView {
 
 	/**
 	 * Returns the zones in which no member answers. Their members are declared failed
-	 * only after a long timeout, and should get no requests meanwhile.
+	 * only after a long timeout, and should not receive requests in the meantime.
 	 */
 	default List<Zone> unreachableZones() {
 		return List.of();
@@ -145,16 +148,17 @@ public interface ClusterView {
 	}
 
 	/**
-	 * Shortens a view hash to seven digits, which a gauge can hold. Two different views
-	 * collide once in nine million times, so programs should compare {@link #hash()}.
+	 * Shortens a view hash to seven digits, so that it fits into a gauge. Two different
+	 * views then collide with a probability of one in nine million, so code should
+	 * compare {@link #hash()} instead.
 	 */
 	static String hashText(long hash) {
 		return Long.toString(1_000_000 + Long.remainderUnsigned(hash, 9_000_000));
 	}
 
 	/**
-	 * Returns a number that grows with every change of this node's view, until the node
-	 * is restarted.
+	 * Returns a number that increases with every change of this node's view. It starts
+	 * over when the node is restarted.
 	 */
 	long version();
 

@@ -6,14 +6,16 @@ import java.util.function.Function;
 
 /**
  * Converts the payloads of a {@link Topic} to and from bytes. Implementations must be
- * thread-safe. During a rolling deployment, they also meet the payloads of the previous
- * and the next version of the application.
+ * thread-safe. During a rolling deployment, they must also cope with payloads from the
+ * previous and the next version of the application.
  *
  * @param <T> the type of the payloads
  */
 public interface Codec<T> {
 
-	/** Encodes a payload. An exception reaches the caller that wanted to send it. */
+	/**
+	 * Encodes a payload. Exceptions are propagated to the code that sends the message.
+	 */
 	byte[] encode(T payload);
 
 	/**
@@ -22,7 +24,7 @@ public interface Codec<T> {
 	 */
 	T decode(byte[] bytes);
 
-	/** Creates a codec from two functions. */
+	/** Creates a codec from two functions, both of which must be thread-safe. */
 	static <T> Codec<T> of(Function<? super T, byte[]> encoder, Function<byte[], ? extends T> decoder) {
 		Objects.requireNonNull(encoder, "encoder");
 		Objects.requireNonNull(decoder, "decoder");
@@ -47,7 +49,7 @@ public interface Codec<T> {
 				(bytes) -> new String(bytes, StandardCharsets.UTF_8));
 	}
 
-	/** Returns a codec that leaves bytes as they are. */
+	/** Returns a codec that passes byte arrays through unchanged. */
 	static Codec<byte[]> bytes() {
 		return of(Function.identity(), Function.identity());
 	}

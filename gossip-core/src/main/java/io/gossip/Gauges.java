@@ -3,16 +3,17 @@ package io.gossip;
 import java.time.Duration;
 
 /**
- * Measurements that the instances of a service share, such as the length of a queue. They
- * are piggybacked on probes, and cost at most 2.5 KB per second and member in a cluster
- * of any size. A gauge belongs to the service of its member, so two services can use the
- * same name. Values are rounded to three digits.
+ * Cluster-wide metrics: measurements, such as the length of a queue, that the instances
+ * of a service share with each other. Readings are piggybacked on probes and cost at most
+ * 2.5 KB per second and member, regardless of the cluster's size. Gauge names are scoped
+ * by service, so two services can use the same name. Values are rounded to three
+ * significant digits.
  *
  * @see Readings
  */
 public interface Gauges {
 
-	/** The age at which readings are forgotten. */
+	/** The age at which readings are discarded, and thus the limit for {@code maxAge}. */
 	Duration LONGEST_MAX_AGE = Duration.ofSeconds(60);
 
 	/**

@@ -5,14 +5,14 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 /**
- * The cluster as one node sees it: its members and events, and the features that are
- * built on them. The {@linkplain io.gossip package documentation} has the rules for
- * errors and threads.
+ * The main entry point for applications: the members and events of the cluster as this
+ * node sees them, and the features built on them. See the {@linkplain io.gossip package
+ * documentation} for the rules on exceptions and threading.
  *
  * <p>
- * This type is for using a cluster. Starting and stopping the node is the job of
- * {@code io.gossip.node.GossipNode}, or of Spring Boot. Listeners, topics, gauges and
- * watches can be registered before the node starts.
+ * The node's lifecycle is managed separately, by {@code io.gossip.node.GossipNode} or by
+ * Spring Boot. Listeners, topics, gauges and watches can be registered before the node
+ * starts.
  */
 public interface GossipCluster {
 
@@ -78,8 +78,8 @@ public interface GossipCluster {
 	/**
 	 * Asks the node to probe a member now, because it did not answer a request of the
 	 * application. If it has crashed, the cluster learns of that sooner. This is only a
-	 * hint and returns at once: the node ignores it while it is not running, and beyond
-	 * two probes per second for one member.
+	 * hint and does not block. It is ignored while the node is not running, and is
+	 * limited to two probes per second for each member.
 	 */
 	void probe(Member member);
 
@@ -98,7 +98,7 @@ public interface GossipCluster {
 	/** Returns the key-value map that is replicated to every member. */
 	ClusterValues values();
 
-	/** Returns the measurements that the members share. */
+	/** Returns the cluster-wide metrics that the members share. */
 	Gauges gauges();
 
 	/** Returns the assignment of keys to instances, for singleton jobs and sharding. */

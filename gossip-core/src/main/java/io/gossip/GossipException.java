@@ -27,7 +27,7 @@ public class GossipException extends RuntimeException {
 		super(message, cause);
 	}
 
-	/** The port to listen on cannot be bound. */
+	/** Thrown if the node cannot bind its gossip port. */
 	public static final class PortInUse extends GossipException {
 
 		private static final long serialVersionUID = 1L;
@@ -52,10 +52,7 @@ public class GossipException extends RuntimeException {
 
 	}
 
-	/**
-	 * The node rejected a call, such as a {@code publish}, because a rate or size limit
-	 * is reached.
-	 */
+	/** Thrown if a call, such as {@code publish}, would exceed a rate or size limit. */
 	public static final class LimitReached extends GossipException {
 
 		private static final long serialVersionUID = 1L;
@@ -83,7 +80,7 @@ public class GossipException extends RuntimeException {
 
 	}
 
-	/** Another live process in the cluster has the name of this node. */
+	/** Thrown if another live process in the cluster uses this node's name. */
 	public static final class NameConflict extends GossipException {
 
 		private static final long serialVersionUID = 1L;
@@ -99,7 +96,8 @@ public class GossipException extends RuntimeException {
 	}
 
 	/**
-	 * The node cannot join, because its key or certificate does not match that of a seed.
+	 * Thrown if the node cannot join because a seed uses a different key or does not
+	 * trust its certificate.
 	 */
 	public static final class NotTrusted extends GossipException {
 

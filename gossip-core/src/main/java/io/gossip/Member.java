@@ -25,7 +25,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 public interface Member {
 
 	/**
-	 * Creates a member for tests of code that handles members and events.
+	 * Creates a member for use in tests.
 	 * @param name the name, from which the id is derived
 	 * @param address the address, such as {@code 10.0.0.7:7946}
 	 */
@@ -34,7 +34,7 @@ public interface Member {
 	}
 
 	/**
-	 * Creates a member with metadata for tests.
+	 * Creates a member with metadata for use in tests.
 	 * @see #of(String, String)
 	 */
 	static Member of(String name, String address, Map<String, String> metadata) {
@@ -46,7 +46,10 @@ public interface Member {
 	@JsonProperty
 	NodeId id();
 
-	/** Returns the configured name, or else one such as {@code orders@10.0.0.7:7946}. */
+	/**
+	 * Returns the configured node name, or a generated one such as {@code
+	 * orders@10.0.0.7:7946}.
+	 */
 	@JsonProperty
 	String name();
 
@@ -65,11 +68,14 @@ public interface Member {
 	@JsonProperty
 	SortedMap<String, String> metadata();
 
-	/** Returns a random number that is new at each start of the node. */
+	/**
+	 * Returns a random number that is chosen at each start of the node, and so
+	 * distinguishes a restarted member from its predecessor.
+	 */
 	@JsonProperty
 	int instance();
 
-	/** Returns a number that grows whenever address, zone or metadata change. */
+	/** Returns a number that increases whenever the address, zone or metadata changes. */
 	@JsonProperty
 	int contentVersion();
 

@@ -5,18 +5,19 @@ import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of another member, as this node saw it. A node never gets member events about
- * itself.
+ * A change to another member, as observed by this node. A node never receives member
+ * events about itself.
  *
  * <p>
  * The events about one member arrive in order: first {@link Joined}, and finally
  * {@link Failed} or {@link Left}, after which it may join again. If listeners fall far
  * behind (10,000 events by default), the events about one member are merged, so that they
- * skip intermediate states but still lead to the current one. *
+ * skip intermediate states but still lead to the current one.
+ *
  * <p>
- * For the current members, prefer {@link GossipCluster#view()} to a copy of your own.
- * When this node itself is restarted, it starts from an empty view without reporting
- * anyone as gone, and all members join again, so a copy must be cleared when the
+ * Prefer {@link GossipCluster#view()} to maintaining your own list of members. When this
+ * node is restarted, it begins with an empty view without reporting anyone as gone, and
+ * all members join again. Such a list must therefore be cleared when the
  * {@linkplain NodeEvent.PhaseChanged phase changes} to {@link NodePhase#JOINING}.
  */
 public sealed interface MemberEvent extends ClusterEvent {
@@ -80,8 +81,9 @@ public sealed interface MemberEvent extends ClusterEvent {
 	}
 
 	/**
-	 * A member has new metadata or a new address, restarted before anybody declared it
-	 * failed, or {@linkplain ClusterView#awaitsCertificate has shown its certificate}.
+	 * A member has new metadata or a new address, restarted before it was declared
+	 * failed, or {@linkplain ClusterView#awaitsCertificate has presented its
+	 * certificate}.
 	 *
 	 * @param member the member as it is now
 	 * @param incarnation its incarnation

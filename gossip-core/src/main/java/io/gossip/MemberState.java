@@ -2,20 +2,19 @@ package io.gossip;
 
 /**
  * The state of a member as this node knows it. If two reports about the same incarnation
- * of a member differ, the state that is declared later in this enum wins.
+ * of a member conflict, the state that is declared later in this enum takes precedence.
  */
 public enum MemberState {
 
-	/** The member answers. */
+	/** The member is considered healthy. */
 	ALIVE,
 
 	/**
-	 * The member does not answer. It still belongs to the cluster until it is declared
-	 * failed.
+	 * The member did not answer a probe. It remains a member until it is declared failed.
 	 */
 	SUSPECT,
 
-	/** The member did not answer for so long that it was declared failed. */
+	/** The member did not refute a suspicion in time and was declared failed. */
 	FAILED,
 
 	/** The member shut down gracefully. */

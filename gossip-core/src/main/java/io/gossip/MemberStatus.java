@@ -5,8 +5,8 @@ package io.gossip;
  *
  * @param member what the member publishes about itself
  * @param state the state in which the node sees the member
- * @param incarnation SWIM's incarnation number, which only the member itself raises, for
- * example to refute a suspicion
+ * @param incarnation SWIM's incarnation number, which only the member itself increases,
+ * for example to refute a suspicion
  */
 public record MemberStatus(Member member, MemberState state, long incarnation) {
 }

@@ -3,9 +3,9 @@ package io.gossip;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells that this node may have missed messages of a {@link Topic}. Whatever the
- * application derived from earlier messages may be stale, so it should read the current
- * state from its source, such as a database.
+ * Signals that this node may have missed messages of a {@link Topic}. Whatever the
+ * application derived from earlier messages may be stale, so it should reload the current
+ * state from the source of truth, such as a database.
  *
  * @param topic the name of the topic
  * @param cause why messages may be missing
@@ -29,8 +29,9 @@ public record MessagesMissed(String topic, Cause cause, @Nullable Member sender)
 		GONE,
 
 		/**
-		 * A partition has healed, and a member has not come back from it or this node did
-		 * not know the other side. Or this node was stalled for 20 seconds or more.
+		 * A network partition has healed, and either a member did not return from it or
+		 * this node did not know the other side. Also reported after this node has
+		 * stalled for 20 seconds or more.
 		 */
 		PARTITION,
 

@@ -1,14 +1,14 @@
 package io.gossip;
 
-/** A change in the situation of this node itself. */
+/** An event that concerns this node itself rather than another member. */
 public sealed interface NodeEvent extends ClusterEvent {
 
 	/**
-	 * This node has entered another phase of its lifecycle. An application that builds
-	 * its own set of members from {@link MemberEvent}s should clear it at
-	 * {@link NodePhase#JOINING}, with which every start begins.
+	 * This node has entered a new phase of its lifecycle. An application that builds its
+	 * own set of members from {@link MemberEvent}s should clear it at
+	 * {@link NodePhase#JOINING}, which is the first phase after every start.
 	 *
-	 * @param previous the phase before
+	 * @param previous the previous phase
 	 * @param phase the new phase
 	 */
 	record PhaseChanged(NodePhase previous, NodePhase phase) implements NodeEvent {
@@ -27,7 +27,7 @@ public sealed interface NodeEvent extends ClusterEvent {
 
 	/**
 	 * No member of a zone answers. They are not declared failed yet, because the link
-	 * between the zones may be at fault, but they should get no requests.
+	 * between the zones may be at fault, but they should not receive requests.
 	 *
 	 * @param zone the zone
 	 */
@@ -43,8 +43,8 @@ public sealed interface NodeEvent extends ClusterEvent {
 	}
 
 	/**
-	 * Another live process has the name of this node, so one of them must stop or be
-	 * renamed. The event is repeated once a minute while the conflict lasts.
+	 * Another live process uses this node's name, so one of them must stop or be renamed.
+	 * The event is repeated once a minute while the conflict lasts.
 	 *
 	 * @param duplicate the address of the other process
 	 */

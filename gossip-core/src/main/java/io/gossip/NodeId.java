@@ -12,7 +12,7 @@ import com.fasterxml.jackson.annotation.JsonValue;
  * The 64-bit identity of a node. It is a hash of the names of the cluster and the node,
  * so it stays the same after a restart. A node without a name has a random identity.
  *
- * @param value the identity; any value but zero, which stands for "unknown" on the wire
+ * @param value the identity; any value but zero, which means "unknown" on the wire
  */
 public record NodeId(long value) implements Comparable<NodeId> {
 
@@ -45,10 +45,7 @@ public record NodeId(long value) implements Comparable<NodeId> {
 		}
 	}
 
-	/**
-	 * Returns a random identity.
-	 * @param random the source of randomness
-	 */
+	/** Returns a random identity, as used by nodes without a name. */
 	public static NodeId random(RandomGenerator random) {
 		long value = random.nextLong();
 		return new NodeId((value != 0) ? value : 1);

@@ -1,8 +1,8 @@
 package io.gossip;
 
 /**
- * The phases of a node's lifecycle, whose changes are {@link NodeEvent.PhaseChanged}
- * events.
+ * The phases of a node's lifecycle. Each transition is reported as a
+ * {@link NodeEvent.PhaseChanged} event.
  */
 public enum NodePhase {
 
@@ -12,16 +12,16 @@ public enum NodePhase {
 	/** Started, and waiting for a seed to answer. */
 	JOINING,
 
-	/** A member of the cluster, perhaps the only one. */
+	/** A member of the cluster, possibly the only one. */
 	JOINED,
 
-	/** The cluster rejected the node, because another live process has its name. */
+	/** Rejected by the cluster, because another live process uses the same name. */
 	CONFLICT,
 
-	/** The node is telling the other members that it leaves. */
+	/** Announcing a graceful leave to the other members. */
 	LEAVING,
 
-	/** The node has left the cluster. To rejoin, it must be started again. */
+	/** No longer a member. The node must be started again to rejoin. */
 	LEFT,
 
 	/** Stopped because of an internal error. */

@@ -3,26 +3,26 @@ package io.gossip;
 import java.util.function.Consumer;
 
 /**
- * Assigns each key to one instance of this node's service, for singleton jobs and
- * sharding. A key is any string, such as the name of a job or the number of a partition.
- * The candidates are the {@linkplain ClusterView#isAvailable available} members with the
- * same {@link ServiceMetadata#SERVICE} as this node, or without one if this node has
- * none, unless they decline ownership. A suspected member keeps its keys until it has
- * failed.
+ * Assigns each key to one instance of this node's service, for singleton jobs, leader
+ * election and sharding. A key is any string, such as the name of a job or the number of
+ * a partition. The candidates are the {@linkplain ClusterView#isAvailable available}
+ * members with the same {@link ServiceMetadata#SERVICE} as this node, or without one if
+ * this node has none, unless they decline ownership. A suspected member keeps its keys
+ * until it has failed.
  *
  * <p>
  * An instance that shuts down or stops being ready gives up its keys, waits for its
  * listeners and jobs, and confirms that it has stopped, so that its successors can start
- * at once. In all other moves, the new owner waits for the settling time
- * ({@code ownership.settling-time}, five seconds by default), during which the key has no
- * owner.
+ * at once. Whenever a key moves for any other reason, the new owner waits for the
+ * settling time ({@code ownership.settling-time}, five seconds by default), during which
+ * the key has no owner.
  *
  * <p>
  * <b>Ownership is not a lock.</b> Two instances can work on a key during a network
  * partition, after a stall, after a start that did not reach the running cluster, and if
- * a listener or job needs longer than the settling time to stop. A quorum
- * ({@code ownership.quorum}) protects against partitions that split the cluster in two.
- * Where two owners would do harm, take a lock as well.
+ * a listener or job needs longer than the settling time to stop. A quorum ({@code
+ * ownership.quorum}) protects against split brain when a partition divides the cluster in
+ * two. Where two owners would do harm, take a lock as well.
  *
  * <p>
  * All methods are thread-safe.
@@ -41,29 +41,30 @@ public interface Ownership {
 
 	/**
 	 * Runs a job on the calling thread if this node {@linkplain #owns owns} its key, and
-	 * passes its exceptions on. When this node gives up its keys, the successor waits for
-	 * the job to return, but no longer than the settling time. The job is never
+	 * propagates its exceptions. When this node gives up its keys, the successor waits
+	 * for the job to return, but no longer than the settling time. The job is never
 	 * interrupted.
 	 * @return whether the job was run
 	 */
 	boolean runIfOwner(String key, Runnable job);
 
 	/**
-	 * Watches a key. The first event tells who owns it, as soon as there is an owner. A
-	 * listener that learns of the loss of a key should return only when the work has
+	 * Watches a key. The first event reports the current owner, as soon as there is one.
+	 * A listener that learns of the loss of a key should return only when the work has
 	 * stopped, because that confirms the release. The listeners of all keys are called
 	 * one at a time, those of lost keys first. A slow listener may skip intermediate
-	 * owners, but always learns the current one.
+	 * owners, but always receives the current one.
 	 * @param listener receives the changes of this key
-	 * @throws GossipException.LimitReached if there already are 1,000 watches
+	 * @throws GossipException.LimitReached if this node already has 1,000 watches
 	 */
 	Subscription watch(String key, Consumer<? super OwnerChanged> listener);
 
 	/**
-	 * Watches a key on behalf of the listeners that {@link #subscribe} has added. With
-	 * Spring Boot, its changes become application events, including the loss of the key
-	 * at shutdown. Watching the same key again returns the same subscription.
-	 * @throws GossipException.LimitReached if there already are 1,000 watches
+	 * Watches a key and reports its changes to the listeners added with
+	 * {@link #subscribe}. With Spring Boot, its changes become application events,
+	 * including the loss of the key at shutdown. Watching the same key again returns the
+	 * same subscription.
+	 * @throws GossipException.LimitReached if this node already has 1,000 watches
 	 */
 	Subscription watch(String key);
 

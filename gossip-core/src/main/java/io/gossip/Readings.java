@@ -10,7 +10,7 @@ import java.util.Optional;
  * The readings of one shared gauge of one service, as this node knows them. In a cluster
  * of up to 100 members, these are the readings of all instances that share the gauge. In
  * a larger one, they are the ten highest and a random sample of the rest, from which the
- * methods estimate their results. Instances are immutable.
+ * methods estimate their results. This class is immutable.
  */
 public final class Readings {
 
@@ -30,19 +30,19 @@ public final class Readings {
 	private final int unsampled;
 
 	/**
-	 * Creates complete readings, for example for tests of code that uses them.
-	 * @param readings the readings, at most one of each member
-	 * @param instances the number of all instances of the service
+	 * Creates a complete set of readings, for example for use in tests.
+	 * @param readings the readings, at most one per member
+	 * @param instances the total number of instances of the service
 	 */
 	public Readings(List<Reading> readings, int instances) {
 		this(readings, instances, 0);
 	}
 
 	/**
-	 * Creates readings that are a sample.
-	 * @param readings the readings, at most one of each member
-	 * @param instances the number of all instances of the service
-	 * @param unsampled how many of them the sample does not include
+	 * Creates a sample of readings.
+	 * @param readings the readings, at most one per member
+	 * @param instances the total number of instances of the service
+	 * @param unsampled the number of instances that the sample does not include
 	 */
 	public Readings(List<Reading> readings, int instances, int unsampled) {
 		this.readings = readings.stream().sorted(Comparator.comparingDouble(Reading::value).reversed()).toList();
@@ -57,14 +57,14 @@ public final class Readings {
 	}
 
 	/**
-	 * Returns the highest readings, at most this many. In a cluster of any size, up to
-	 * ten are those of the whole service.
+	 * Returns up to {@code count} of the highest readings. The top ten are drawn from the
+	 * whole service rather than from a sample, regardless of the cluster's size.
 	 */
 	public List<Reading> top(int count) {
 		return this.readings.subList(0, Math.min(count, this.readings.size()));
 	}
 
-	/** Returns the reading of a member, empty if it is not known. */
+	/** Returns the reading of a member, or empty if it is unknown. */
 	public Optional<Reading> of(Member member) {
 		return Optional.ofNullable(this.byMember.get(member.id()));
 	}
@@ -77,11 +77,11 @@ public final class Readings {
 	}
 
 	/**
-	 * Returns how far {@link #sum()} may be off because it is an estimate: half the width
-	 * of its 95 % confidence interval. That is 0 if no reading is missing, and infinite
-	 * if there is no sample. It does not cover the age and the rounding of the readings,
-	 * nor any bias of the sample. Among 10,000 members, the sum is a few percent further
-	 * off.
+	 * Returns the sampling error of {@link #sum()}, as half the width of its 95%
+	 * confidence interval. The error is 0 if no reading is missing, and infinite if there
+	 * is no sample. It does not account for the age or rounding of the readings, or for
+	 * bias in the sample, so with 10,000 members the actual error is a few percent
+	 * larger.
 	 */
 	public double sumError() {
 		int size = sampleSize();
@@ -116,16 +116,18 @@ public final class Readings {
 		return top(HIGHEST).size() + weight() * sample().size();
 	}
 
-	/** Returns the mean of the instances that have a reading, {@code NaN} if none has. */
+	/**
+	 * Returns the mean over the instances that have a reading, or {@code NaN} if none
+	 * has.
+	 */
 	public double mean() {
 		return sum() / count();
 	}
 
 	/**
-	 * Returns a quantile of the readings, {@code NaN} if there are none.
-	 * @param share the share of the readings that are at most as high, 0 to 1. For
-	 * example, 0.5 returns the median
-	 * @throws IllegalArgumentException if the share is not within 0 to 1
+	 * Returns a quantile of the readings, or {@code NaN} if there are none.
+	 * @param share the quantile, from 0 to 1, such as 0.5 for the median
+	 * @throws IllegalArgumentException if {@code share} is outside that range
 	 */
 	public double quantile(double share) {
 		if (!(share >= 0 && share <= 1)) {
@@ -137,7 +139,10 @@ public final class Readings {
 				: this.readings.get(Math.min(index, this.readings.size() - 1)).value();
 	}
 
-	/** Returns the share of the service's instances whose reading is known, 0 to 1. */
+	/**
+	 * Returns the fraction of the service's instances whose reading is known, from 0 to
+	 * 1.
+	 */
 	public double coverage() {
 		return (this.instances > 0) ? Math.min(1, (double) this.readings.size() / this.instances) : 0;
 	}

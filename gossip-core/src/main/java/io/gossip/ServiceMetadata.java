@@ -10,14 +10,14 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The metadata keys by which members find each other's services. With Spring Boot, the
- * library sets all of them.
+ * The well-known metadata keys that service discovery uses. With Spring Boot, the library
+ * sets them automatically.
  */
 public final class ServiceMetadata {
 
 	/**
-	 * Name of the service, by default {@code spring.application.name}. Its case is
-	 * ignored wherever names are compared.
+	 * Name of the service, by default {@code spring.application.name}. Service names are
+	 * case-insensitive.
 	 */
 	public static final String SERVICE = "service";
 
@@ -43,7 +43,8 @@ public final class ServiceMetadata {
 	public static final String MANAGEMENT_ADDRESS = "management.address";
 
 	/**
-	 * {@code http} or {@code https}, if the actuator's may differ from the web server's.
+	 * Scheme of the actuator endpoints, {@code http} or {@code https}, if it may differ
+	 * from that of the web server.
 	 */
 	public static final String MANAGEMENT_SCHEME = "management.scheme";
 
@@ -67,28 +68,28 @@ public final class ServiceMetadata {
 	public static final String READY = "service.ready";
 
 	/**
-	 * Status of the instance that an operator has set. If it is absent or {@code UP}, the
+	 * Status of the instance, as set by an operator. If it is absent or {@code UP}, the
 	 * instance accepts requests.
 	 */
 	public static final String STATUS = "service.status";
 
 	/**
 	 * {@code true} while the instance refuses requests because it is revoked, or because
-	 * it cannot confirm that it is not. Otherwise absent.
+	 * it cannot confirm that it is not revoked. Otherwise absent.
 	 */
 	public static final String REVOKED = "service.revoked";
 
 	/**
-	 * Present if the instance takes no keys: {@code declined} if it does not take part in
-	 * {@link Ownership}, or {@code released} if it cannot at the moment and has stopped
-	 * working on the keys that it had.
+	 * Present if the instance owns no keys. The value is {@code declined} if it does not
+	 * take part in {@link Ownership}, or {@code released} if it is temporarily ineligible
+	 * and has stopped working on its former keys.
 	 */
 	public static final String OWNERSHIP = "ownership";
 
 	/**
-	 * When the node was started, such as {@code 2026-05-01T12:00:00Z}. Every node
-	 * publishes it, unless the metadata has no room for it. {@link ClusterView#byAge()}
-	 * sorts the members by it.
+	 * Start time of the node, such as {@code 2026-05-01T12:00:00Z}. Every node publishes
+	 * it, unless the metadata has no room for it. {@link ClusterView#byAge()} sorts the
+	 * members by it.
 	 */
 	public static final String STARTED = "started";
 
@@ -101,17 +102,17 @@ public final class ServiceMetadata {
 	}
 
 	/**
-	 * Returns the form in which service names are compared, which is lower case.
-	 * @return null for null, which stands for the members without a service
+	 * Converts a service name to lower case, the form in which names are compared.
+	 * @return the normalized name, or null if {@code service} is null (no service)
 	 */
 	public static @Nullable String normalize(@Nullable String service) {
 		return (service != null) ? service.toLowerCase(Locale.ROOT) : null;
 	}
 
 	/**
-	 * Checks the entries from which other members build the URI of a web server.
+	 * Validates the entries from which other members build the URI of a web server.
 	 * @param metadata the metadata of a member
-	 * @return which entry is invalid and why, or empty if {@link #HTTP_HOST} and
+	 * @return a description of the invalid entry, or empty if {@link #HTTP_HOST} and
 	 * {@link #HTTP_PORT} are both valid or absent
 	 */
 	public static Optional<String> findProblem(Map<String, String> metadata) {

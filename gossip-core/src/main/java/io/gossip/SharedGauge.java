@@ -7,9 +7,10 @@ import java.util.function.DoubleSupplier;
  * A measurement that this member shares with the others, such as the length of a queue.
  * Pass it to {@link Gauges#share}, or make it a Spring bean.
  *
- * @param name the name of the gauge, the same in all instances of the service
- * @param value returns the current value. It is called about once per second, and must
- * not block. {@code NaN} means that there is no value now
+ * @param name the name of the gauge, which must be the same on all instances of the
+ * service
+ * @param value returns the current value. It is called about once per second and must not
+ * block. {@code NaN} means that no value is currently available.
  */
 public record SharedGauge(String name, DoubleSupplier value) {
 
@@ -19,8 +20,8 @@ public record SharedGauge(String name, DoubleSupplier value) {
 	}
 
 	/**
-	 * Creates a gauge.
-	 * @param name the name
+	 * Creates a gauge to pass to {@link Gauges#share} or to declare as a bean.
+	 * @param name the name, which must be the same on all instances of the service
 	 * @param value returns the current value, for example {@code queue::size}
 	 */
 	public static SharedGauge of(String name, DoubleSupplier value) {

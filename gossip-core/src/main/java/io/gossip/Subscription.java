@@ -1,6 +1,6 @@
 package io.gossip;
 
-/** A registration, such as that of a listener, which ends when it is closed. */
+/** A handle for a registration, such as a listener. Close it to unregister. */
 @FunctionalInterface
 public interface Subscription extends AutoCloseable {
 

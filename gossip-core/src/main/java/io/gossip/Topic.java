@@ -64,7 +64,7 @@ public interface Topic<T> {
 	 * @throws IllegalStateException if the node has not joined, or has left
 	 * @throws GossipException if the receiver is no longer a member, cannot be reached or
 	 * has not accepted the message in time, in which case it may still arrive; a
-	 * {@link GossipException.LimitReached} if too much data already waits
+	 * {@link GossipException.LimitReached} if too much data is already queued
 	 */
 	void send(Member receiver, T payload);
 
@@ -79,8 +79,9 @@ public interface Topic<T> {
 	Subscription subscribe(Consumer<? super TopicMessage<T>> listener);
 
 	/**
-	 * Adds a listener that is called when this node may have missed messages. That
-	 * includes this node's join and the failure of another member, when nobody can tell.
+	 * Adds a listener that is called when this node may have missed messages. It is also
+	 * called when a loss cannot be ruled out, such as after this node has joined or
+	 * another member has failed.
 	 */
 	Subscription onMissed(Consumer<? super MessagesMissed> listener);
 

@@ -1,7 +1,7 @@
 package io.gossip;
 
 /**
- * A message that another member sent on a {@link Topic}.
+ * A message received from another member on a {@link Topic}.
  *
  * @param <T> the type of the payload
  * @param topic the name of the topic

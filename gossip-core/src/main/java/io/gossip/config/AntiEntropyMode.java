@@ -2,25 +2,25 @@ package io.gossip.config;
 
 /**
  * The direction in which member records are sent during anti-entropy (Demers et al. 1987,
- * section 1.3). The settings of the node that starts the comparison decide the direction.
+ * section 1.3). The setting of the node that initiates the exchange applies.
  */
 public enum AntiEntropyMode {
 
-	/** The node that starts the comparison sends the records that the peer lacks. */
+	/** The initiator sends the records that its peer lacks. */
 	PUSH,
 
-	/** The node that starts the comparison receives the records that it lacks. */
+	/** The initiator receives the records that it lacks. */
 	PULL,
 
 	/** Both nodes send the records that the other one lacks. */
 	PUSH_PULL;
 
-	/** Returns whether the node that starts the comparison sends records. */
+	/** Returns whether the initiator sends records. */
 	public boolean gives() {
 		return this != PULL;
 	}
 
-	/** Returns whether the node that starts the comparison receives records. */
+	/** Returns whether the initiator receives records. */
 	public boolean takes() {
 		return this != PUSH;
 	}

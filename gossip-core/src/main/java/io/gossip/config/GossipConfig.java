@@ -140,13 +140,13 @@ public final class GossipConfig {
 		}
 
 		/**
-		 * Uses certificates instead of a shared key. The nodes then create the keys for
-		 * their datagrams themselves and exchange them over mutual TLS. This needs
+		 * Uses certificates instead of a shared key. The nodes then generate their own
+		 * datagram encryption keys and exchange them over mutual TLS. This requires
 		 * {@link Settings#NODE_NAME} and the library {@code io.netty:netty-handler}.
 		 * @param source returns this node's certificate and private key, and the
 		 * authorities that it trusts. The node calls it every few seconds, so it must not
-		 * block. New connections use the context that it returned last. Null switches
-		 * certificates off.
+		 * block. New connections use the context that it returned last. Pass null to
+		 * disable certificates.
 		 */
 		public Builder sslContext(@Nullable Supplier<SSLContext> source) {
 			this.sslContext = source;

@@ -1,6 +1,6 @@
 package io.gossip.config;
 
-/** Thrown if the value of a setting is not valid, or does not fit other settings. */
+/** Thrown if the value of a setting is invalid or conflicts with other settings. */
 public final class InvalidSettingException extends IllegalArgumentException {
 
 	private static final long serialVersionUID = 1L;

@@ -13,8 +13,9 @@ public enum WhenUnconfirmed {
 	SERVE,
 
 	/**
-	 * Refuse requests as if the instance were revoked. No revoked instance serves for
-	 * long, but an outage of the store stops all instances.
+	 * Refuse requests as if the instance were revoked. This limits how long a revoked
+	 * instance can keep serving, but an outage of the store takes all instances out of
+	 * service.
 	 */
 	REFUSE
 

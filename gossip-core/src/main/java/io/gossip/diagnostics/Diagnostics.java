@@ -23,7 +23,10 @@ public interface Diagnostics {
 	/** Returns how the node encrypts its packets. */
 	SecurityStatus security();
 
-	/** Returns the state of each configured sentinel, or none before the first start. */
+	/**
+	 * Returns the state of each configured sentinel, or an empty list before the first
+	 * start.
+	 */
 	List<SentinelStatus> sentinels();
 
 	/**

@@ -3,15 +3,15 @@ package io.gossip.diagnostics;
 import java.util.Locale;
 
 /**
- * Why a node dropped an input or skipped some work. Bad input never causes an exception,
- * but is counted under one of these reasons.
+ * The reasons why a node drops an input or skips some work. Invalid input never causes an
+ * exception; it is counted under one of these reasons instead.
  */
 public enum DropReason {
 
 	/** The packet is shorter than its fields require. */
 	TRUNCATED,
 
-	/** The packet has bytes that no correct encoder writes. */
+	/** The packet contains bytes that a correct encoder would never write. */
 	MALFORMED,
 
 	/** The packet has a protocol version that this node does not support. */
@@ -27,9 +27,9 @@ public enum DropReason {
 	WRONG_DESTINATION,
 
 	/**
-	 * The encrypted datagram was meant for an earlier start of this node. Either the
-	 * sender has not heard from this node since the start, or an attacker has replayed an
-	 * old datagram.
+	 * The encrypted datagram was addressed to an earlier start of this node. Either the
+	 * sender has not heard from this node since it restarted, or an attacker has replayed
+	 * an old datagram.
 	 */
 	EARLIER_START,
 
@@ -40,21 +40,20 @@ public enum DropReason {
 	UNKNOWN_KEY,
 
 	/**
-	 * The encrypted datagram was received before, or it is so old that this node cannot
-	 * tell.
+	 * The encrypted datagram is a replay, or is too old for this node to rule that out.
 	 */
 	REPLAYED,
 
 	/**
-	 * The encrypted packet was changed on its way, or its sender does not have the key
-	 * that the packet names.
+	 * The encrypted packet failed authentication: it was modified in transit, or its
+	 * sender does not have the key that it names.
 	 */
 	FORGED,
 
 	/**
-	 * A stream was closed, because its TLS handshake failed or the certificate does not
-	 * name the peer. The handshake fails if one side does not use TLS, or does not trust
-	 * the certificate of the other.
+	 * A connection was closed because its TLS handshake failed or the certificate does
+	 * not name the peer. The handshake fails if one side does not use TLS or does not
+	 * trust the other's certificate.
 	 */
 	NOT_TRUSTED,
 
@@ -64,12 +63,12 @@ public enum DropReason {
 	/** The packet comes from another running process that uses this node's identity. */
 	IDENTITY_CONFLICT,
 
-	/** The reply answers no open request of this node. */
+	/** The reply does not match any pending request of this node. */
 	UNMATCHED_REPLY,
 
 	/**
-	 * The packet makes a claim that is probably forged, for example a very high version
-	 * number.
+	 * The packet makes a claim that is probably forged, for example an implausibly high
+	 * version number.
 	 */
 	IMPLAUSIBLE,
 
@@ -82,9 +81,7 @@ public enum DropReason {
 	/** The member table is full, so this node ignored a new member. */
 	MEMBERS_LIMIT,
 
-	/**
-	 * The queue of updates that wait to be sent is full, so one of them was discarded.
-	 */
+	/** The queue of outgoing membership updates is full, so one update was discarded. */
 	RUMORS_LIMIT,
 
 	/**
@@ -94,8 +91,8 @@ public enum DropReason {
 	TOMBSTONES_LIMIT,
 
 	/**
-	 * This node did not start the timer after which a suspect is declared failed, because
-	 * too many members are suspected at once.
+	 * This node did not start a suspicion timer, because too many members are suspected
+	 * at once.
 	 */
 	SUSPICIONS_LIMIT,
 
@@ -106,21 +103,17 @@ public enum DropReason {
 	ACCUSATIONS_LIMIT,
 
 	/**
-	 * A member announced that it will pause. This node ignored the announcement, because
-	 * too many members have announced a pause.
+	 * A pause announcement was ignored, because too many members have announced a pause.
 	 */
 	PAUSES_LIMIT,
 
-	/**
-	 * A request to ping a member on behalf of another node was refused, because too many
-	 * such pings are running.
-	 */
+	/** A request for an indirect probe was refused, because too many are in progress. */
 	RELAYS_LIMIT,
 
 	/**
-	 * This node did not send a correction, or did not ask a member to refute a report. It
-	 * had sent too many such packets within a second. A correction tells a member which
-	 * state and versions this node has recorded for it.
+	 * This node did not send a correction or a request to refute a report, because it had
+	 * sent too many within a second. A correction tells a member which state and versions
+	 * this node has recorded for it.
 	 */
 	CORRECTIONS_LIMIT,
 
@@ -137,17 +130,17 @@ public enum DropReason {
 	BULK_BUDGET,
 
 	/**
-	 * An anti-entropy exchange asked for too much work within a second, so the next one
-	 * does the rest.
+	 * An anti-entropy exchange requested too much work within a second, so the rest is
+	 * left to the next exchange.
 	 */
 	REPAIR_LIMIT,
 
-	/** This node did not probe a member, because too many probes are running. */
+	/** This node did not probe a member, because too many probes are in progress. */
 	PROBES_LIMIT,
 
 	/**
-	 * This node was accused, but did not refute this at once, because it handles its
-	 * packets too late. It refutes the accusation when it has caught up.
+	 * This node postponed refuting an accusation, because it is falling behind with its
+	 * incoming packets. It refutes the accusation once it has caught up.
 	 */
 	TOO_BUSY,
 
@@ -155,20 +148,20 @@ public enum DropReason {
 	ZONES_LIMIT,
 
 	/**
-	 * Flap damping tracks too many members, so the one that came back longest ago has
-	 * lost its extra time to answer.
+	 * Flap damping tracks too many members, so the one that recovered least recently has
+	 * lost its extended timeout.
 	 */
 	RETURNS_LIMIT,
 
 	/**
-	 * A request, a probe or a report that a forgotten member has failed was not sent, or
-	 * a request was not answered, because there were too many in a short time.
+	 * A rate limit prevented this node from answering a request, or from sending a
+	 * request, a probe or a report that a forgotten member has failed.
 	 */
 	RATE_LIMIT,
 
 	/**
-	 * A joining node asked for the records of all members (a snapshot). This node did not
-	 * send them now. The joining node asks other members, or asks again later.
+	 * This node declined to send a snapshot of all member records to a joining node,
+	 * which then asks another member or retries later.
 	 */
 	SNAPSHOTS_LIMIT,
 
@@ -178,12 +171,12 @@ public enum DropReason {
 	/** The network refused a datagram, for example because there is no route. */
 	SEND_FAILED,
 
-	/** A stream was refused or closed, because too many are open. */
+	/** A TCP connection was refused or closed, because too many are open. */
 	CONNECTIONS_LIMIT,
 
 	/**
-	 * A stream could not be opened or accepted, because the process has run out of file
-	 * descriptors.
+	 * A TCP connection could not be opened or accepted, because the process has run out
+	 * of file descriptors.
 	 */
 	NO_FILE_DESCRIPTOR,
 
@@ -198,7 +191,8 @@ public enum DropReason {
 
 	/**
 	 * An application message came from an unknown node, or was addressed to a member that
-	 * is unknown, failed or left. Or an unknown node requested the record of a member.
+	 * is unknown, has failed or has left. Also counted if an unknown node requests a
+	 * member's record.
 	 */
 	UNKNOWN_MEMBER,
 

@@ -41,19 +41,19 @@ public interface NodeStatus {
 	/** Returns how many members sent the view hashes that differ. */
 	int divergentPeers();
 
-	/** Returns the number of membership updates that wait to be sent. */
+	/** Returns the number of membership updates waiting to be sent. */
 	int rumorsQueued();
 
 	/**
-	 * Returns the age of the oldest waiting update, or zero. If it stays above a few
-	 * seconds, a traffic limit is delaying updates.
+	 * Returns the age of the oldest queued update, or zero if there is none. If it stays
+	 * above a few seconds, a traffic limit is delaying updates.
 	 */
 	Duration oldestRumorAge();
 
-	/** Returns the number of published messages that wait to be passed on. */
+	/** Returns the number of published messages waiting to be forwarded. */
 	int messagesQueued();
 
-	/** Returns the number of cluster events that wait for the application's listeners. */
+	/** Returns the number of cluster events queued for the application's listeners. */
 	int eventsQueued();
 
 	/** Returns how many events were merged because listeners were too slow. */
@@ -89,7 +89,10 @@ public interface NodeStatus {
 	/** Returns the address of another live process with this node's name, or null. */
 	@Nullable Address duplicate();
 
-	/** Returns the problems that an operator should solve, each with what to do. */
+	/**
+	 * Returns the problems that need an operator's attention, each with a suggested
+	 * remedy.
+	 */
 	List<String> warnings();
 
 	/** Returns the internal error that stopped the node, or null. */

@@ -9,26 +9,25 @@ import io.gossip.Zone;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a node has observed of other members at one moment, in addition to its cluster
- * view.
+ * A snapshot of what a node has observed about other members, beyond its view.
  *
- * @param stateAges for how long each known member has had its present state
- * @param accusers for each suspect, the members that got no answer from it, the first
- * accuser first
- * @param heard the last view hash of each member that sent one lately, the newest first
+ * @param stateAges how long each known member has been in its current state
+ * @param accusers for each suspected member, the members whose probes it did not answer,
+ * starting with the first accuser
+ * @param heard the latest view hash of each member that sent one recently, newest first
  * @param roundTrips the mean round-trip time of pings to the members of each zone
- * @param updateAges how old the latest updates were when they reached this node, null if
- * there were none
+ * @param updateAges how long recent updates took to reach this node, or null if there
+ * were none
  */
 public record Observations(Map<NodeId, Duration> stateAges, Map<NodeId, List<NodeId>> accusers, List<HeardView> heard,
 		Map<Zone, Duration> roundTrips, @Nullable UpdateAges updateAges) {
 
-	/** The observations of a node that does not run. */
+	/** The observations of a node that is not running. */
 	public static final Observations NONE = new Observations(Map.of(), Map.of(), List.of(), Map.of(), null);
 
 	/**
-	 * The view hash that a member sent last. Nodes that see the same live members have
-	 * the same view hash.
+	 * The latest view hash received from a member. Nodes that see the same live members
+	 * have the same view hash.
 	 *
 	 * @param member the member that sent the view hash
 	 * @param viewHash the view hash
@@ -41,10 +40,10 @@ public record Observations(Map<NodeId, Duration> stateAges, Map<NodeId, List<Nod
 	}
 
 	/**
-	 * How old updates were when they reached this node.
+	 * How long membership updates took to reach this node.
 	 *
-	 * @param median the median age: half of the updates were younger
-	 * @param slow the 99th percentile: 99 % of the updates were younger
+	 * @param median the median
+	 * @param slow the 99th percentile
 	 */
 	public record UpdateAges(Duration median, Duration slow) {
 	}

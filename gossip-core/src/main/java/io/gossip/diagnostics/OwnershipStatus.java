@@ -11,17 +11,16 @@ import io.gossip.Ownership;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who owns the keys that the application uses, as this node sees it.
+ * The owners of the keys that the application uses, as this node sees it.
  *
- * @param obstacle why this node owns no key at all at the moment, such as "it is shutting
- * down", or null if it can own keys. The text is meant for people and may change.
+ * @param obstacle why this node currently cannot own any key, such as "it is shutting
+ * down", or null if it can own keys. The text is intended for display and may change.
  * @param owners the owner of each watched key, and of the first 100 keys passed to
- * {@link Ownership#runIfOwner}. It is empty if there is none or this node does not know
- * it, as in {@link OwnerChanged#owner()}.
+ * {@link Ownership#runIfOwner}. An owner is empty if there is none or this node does not
+ * know it, as in {@link OwnerChanged#owner()}.
  */
 public record OwnershipStatus(@Nullable String obstacle, SortedMap<String, Optional<Member>> owners) {
 
-	/** Copies the owners. */
 	public OwnershipStatus {
 		owners = Collections.unmodifiableSortedMap(new TreeMap<>(owners));
 	}

@@ -1,7 +1,8 @@
 package io.gossip.diagnostics;
 
 /**
- * The result of a probe, which is an attempt to get an answer from a member (the target).
+ * The outcome of a probe, in which this node checks whether a member (the target)
+ * responds.
  */
 public enum ProbeOutcome {
 

@@ -7,10 +7,10 @@ import io.gossip.Member;
 import io.gossip.Zone;
 
 /**
- * Observes the protocol, for metrics and tracing. All methods are called on the node
- * thread, so they must be quick and must not block: a slow observer makes this node miss
- * its probes. An exception is logged and has no other effect. Register an observer with
- * {@link Diagnostics#observe}, or make it a Spring bean.
+ * Callbacks for protocol activity, intended for metrics and tracing. All methods are
+ * called on the node thread, so they must be quick and must not block: a slow observer
+ * makes this node miss its probes. An exception is logged and has no other effect.
+ * Register an observer with {@link Diagnostics#observe}, or make it a Spring bean.
  */
 public interface ProtocolObserver {
 
@@ -18,132 +18,144 @@ public interface ProtocolObserver {
 	ProtocolObserver NONE = new ProtocolObserver() {
 	};
 
-	/** A datagram with {@code bytes} of UDP payload was sent. */
+	/** Called when a datagram with {@code bytes} of UDP payload is sent. */
 	default void onDatagramSent(TrafficClass trafficClass, int bytes) {
 	}
 
-	/** A TCP frame with {@code bytes} of payload was sent. */
+	/** Called when a TCP frame with {@code bytes} of payload is sent. */
 	default void onFrameSent(TrafficClass trafficClass, int bytes) {
 	}
 
-	/** A datagram with {@code bytes} of UDP payload arrived. */
+	/** Called when a datagram with {@code bytes} of UDP payload arrives. */
 	default void onDatagramReceived(int bytes) {
 	}
 
-	/** A frame with {@code bytes} of payload arrived. */
+	/** Called when a TCP frame with {@code bytes} of payload arrives. */
 	default void onFrameReceived(int bytes) {
 	}
 
-	/** An input was dropped, or some work was skipped. */
+	/** Called when an input is dropped or some work is skipped. */
 	default void onDropped(DropReason reason) {
 	}
 
-	/** A probe ended. The round trip is only meaningful if the target answered. */
+	/**
+	 * Called when a probe ends. The round-trip time is meaningful only if the target
+	 * answered.
+	 */
 	default void onProbe(ProbeOutcome outcome, long roundTripNanos) {
 	}
 
-	/** A member became suspect. */
+	/** Called when a member becomes suspected. */
 	default void onSuspicionStarted(Member subject) {
 	}
 
-	/** A suspect counts as alive again, so its suspicion ended. */
+	/** Called when a suspected member is considered alive again. */
 	default void onSuspicionRefuted(Member subject) {
 	}
 
-	/** A member was declared failed. */
+	/** Called when a member is declared failed. */
 	default void onFailure(Member subject) {
 	}
 
 	/**
-	 * A member that was declared failed came back without a restart. It had never really
-	 * failed, or the network was partitioned.
+	 * Called when a failed member comes back without a restart, which indicates a false
+	 * positive or a network partition.
 	 */
 	default void onFailureRefuted(Member subject) {
 	}
 
 	/**
-	 * This node refuted a wrong claim about itself, for example that it has failed. It
-	 * now has the given incarnation.
+	 * Called when this node refutes a false claim about itself, such as that it has
+	 * failed.
+	 * @param incarnation this node's new incarnation number
 	 */
 	default void onSelfRefuted(int incarnation) {
 	}
 
 	/**
-	 * Lifeguard's local health score changed: 0 is healthy, and higher is worse.
+	 * Called when Lifeguard's local health score changes, where 0 is healthy and higher
+	 * is worse.
 	 */
 	default void onLocalHealth(int score) {
 	}
 
 	/**
-	 * A membership update arrived that this node did not know yet. {@code ageNanos} is
-	 * the time since the update was made. If this node started later than that, it is the
-	 * time since the start.
+	 * Called when a new membership update arrives.
+	 * @param ageNanos the time since the update was made, or since this node started if
+	 * that is shorter
 	 */
 	default void onUpdateHeard(UpdateSource source, long ageNanos) {
 	}
 
-	/** A membership update arrived that this node already knew. */
+	/** Called when a membership update arrives that this node already knows. */
 	default void onRumorDuplicate() {
 	}
 
 	/**
-	 * An application message with {@code bytes} of topic and payload was gossiped, or
-	 * sent to one member.
+	 * Called when an application message with {@code bytes} of topic and payload is
+	 * gossiped or sent to one member.
 	 */
 	default void onMessageSent(int bytes) {
 	}
 
-	/** An application message with {@code bytes} of topic and payload was received. */
+	/**
+	 * Called when an application message with {@code bytes} of topic and payload arrives.
+	 */
 	default void onMessageReceived(int bytes) {
 	}
 
-	/** A broadcast of the application arrived that this node already knew. */
+	/**
+	 * Called when an application broadcast arrives that this node has already received.
+	 */
 	default void onMessageDuplicate() {
 	}
 
 	/**
-	 * A member sent its view hash, which stands for the live members that it sees. {@code
-	 * divergent} is true if this node had no equal view hash within the last seconds.
+	 * Called when a member's view hash is compared with this node's.
+	 * @param divergent true if this node has not had the same view hash in the last few
+	 * seconds
 	 */
 	default void onViewHashCompared(long sender, long viewHash, boolean divergent) {
 	}
 
 	/**
-	 * An attempt to join the cluster failed. The first attempt has number 1. The next one
-	 * starts after the delay.
+	 * Called when an attempt to join the cluster fails.
+	 * @param attempt the number of the attempt, starting at 1
+	 * @param retryDelayNanos the delay before the next attempt
 	 */
 	default void onJoinAttempt(int attempt, long retryDelayNanos) {
 	}
 
 	/**
-	 * Another running process uses this node's identity. Its address is
-	 * {@code duplicate}.
+	 * Called when another running process, at the address {@code duplicate}, is found to
+	 * use this node's identity.
 	 */
 	default void onIdentityConflict(Member self, Address duplicate) {
 	}
 
 	/**
-	 * These members were suspected or declared failed, and came back without a restart,
-	 * twice within a short time. Probably they often lose packets or pause.
+	 * Called with the members that are flapping: twice within a short time, they were
+	 * suspected or declared failed and came back without a restart. Packet loss or pauses
+	 * are the likely cause.
 	 */
 	default void onUnsteadyMembers(List<Member> members) {
 	}
 
 	/**
-	 * The live members that answer this node only over TCP have changed. Their datagrams
-	 * are sent over TCP.
-	 * @param members all such members, none if UDP passes again
+	 * Called when the set of live members that respond only over TCP changes. This node
+	 * sends their datagrams over TCP instead.
+	 * @param members all such members, or an empty list if UDP works again
 	 */
 	default void onTcpOnlyMembers(List<Member> members) {
 	}
 
-	/** A member has reached this node over TCP at its advertised address. */
+	/** Called when a member reaches this node over TCP at its advertised address. */
 	default void onAddressReached() {
 	}
 
 	/**
-	 * A member has repeatedly failed to reach this node over TCP at its advertised
-	 * address, although this node reaches the member.
+	 * Called when a member has repeatedly failed to reach this node over TCP at its
+	 * advertised address, although this node reaches the member.
 	 * @param member the address at which this node reaches the member
 	 * @param seenAt the source address that the member sees in this node's connection
 	 * @param passesUdp whether the member's datagrams have arrived
@@ -152,34 +164,34 @@ public interface ProtocolObserver {
 	}
 
 	/**
-	 * A node of this cluster has no protocol version in common with this one, so the two
-	 * cannot communicate. This is reported for as long as one of them keeps trying.
-	 * @param peer the peer's advertised address, or the source of its packet if it is no
-	 * member
+	 * Called when a node of this cluster has no protocol version in common with this one,
+	 * so the two cannot communicate. This is reported for as long as one of them keeps
+	 * trying.
+	 * @param peer the peer's advertised address, or the source of its packet if it is not
+	 * a member
 	 * @param lowestVersion the peer's lowest protocol version
 	 * @param highestVersion the peer's highest protocol version
 	 */
 	default void onIncompatiblePeer(Address peer, int lowestVersion, int highestVersion) {
 	}
 
-	/** This process was paused, for example by a long garbage collection. */
+	/** Called after this process was paused, for example by a long garbage collection. */
 	default void onStall(long stallNanos) {
 	}
 
-	/**
-	 * This node started an anti-entropy exchange with a peer.
-	 */
+	/** Called when this node starts an anti-entropy exchange with a peer. */
 	default void onSyncStarted() {
 	}
 
 	/**
-	 * No member of a zone answers any more, so the network is probably partitioned. This
-	 * node accuses no members of the zone until it hears from the zone again.
+	 * Called when all members of a zone have stopped responding, which suggests a network
+	 * partition. This node does not accuse members of that zone until it hears from the
+	 * zone again.
 	 */
 	default void onZoneUnreachable(Zone zone) {
 	}
 
-	/** This node hears from an unreachable zone again. */
+	/** Called when this node hears from an unreachable zone again. */
 	default void onZoneReachable(Zone zone) {
 	}
 

@@ -1,12 +1,12 @@
 package io.gossip.diagnostics;
 
-/** The purpose of a packet. Byte limits and metrics are kept for each traffic class. */
+/** The purpose of a packet. Bandwidth limits and metrics apply per traffic class. */
 public enum TrafficClass {
 
 	/** Failure detection. These packets are never delayed. */
 	PROBE,
 
-	/** Membership updates and messages of the application. */
+	/** Membership updates and application messages. */
 	RUMOR,
 
 	/**

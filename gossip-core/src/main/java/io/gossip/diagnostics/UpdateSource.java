@@ -16,11 +16,11 @@ public enum UpdateSource {
 	/** Anti-entropy showed that this node lacked the update. */
 	SYNC("anti-entropy"),
 
-	/** The update was among the records that this node received when it joined. */
+	/** The update was part of the snapshot that this node received when it joined. */
 	SNAPSHOT("snapshot"),
 
 	/**
-	 * The update came over a stream, for example because it is too large for a datagram.
+	 * The update arrived over TCP, for example because it is too large for a datagram.
 	 */
 	STREAM("stream");
 
@@ -30,7 +30,7 @@ public enum UpdateSource {
 		this.label = label;
 	}
 
-	/** Returns the name for metrics. */
+	/** Returns the value of the {@code source} tag in metrics. */
 	public String label() {
 		return this.label;
 	}

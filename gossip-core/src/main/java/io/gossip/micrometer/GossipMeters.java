@@ -22,10 +22,7 @@ public enum GossipMeters implements MeterDocumentation {
 
 	FAILURES("gossip.failures", Meter.Type.COUNTER, null, "Members that were declared failed"),
 
-	/**
-	 * These members had not crashed: the failure was false, or the network was
-	 * partitioned.
-	 */
+	/** Counts false positives and members that were cut off by a network partition. */
 	FAILURES_REFUTED("gossip.failures.refuted", Meter.Type.COUNTER, null,
 			"Members that were declared failed and came back without a restart"),
 
@@ -72,8 +69,8 @@ public enum GossipMeters implements MeterDocumentation {
 			"Age of the oldest membership update that waits to be sent, 0 if none waits"),
 
 	/**
-	 * The counters of most reasons appear when they first occur. Those that the
-	 * Prometheus alerts of this project use exist from the start.
+	 * The counter for a reason is registered when that reason first occurs, except for
+	 * the reasons used by the sample Prometheus alerts, which are registered at startup.
 	 */
 	DROPS("gossip.drops", Meter.Type.COUNTER, null, "Packets that were dropped and work that was not done, by reason",
 			Tags.REASON),
@@ -96,8 +93,8 @@ public enum GossipMeters implements MeterDocumentation {
 			"Sentinels whose view hash has differed for two seconds, or is unknown. Suspicions do not change it"),
 
 	/**
-	 * While the cluster introduces or changes a shared key, this is above 0 at first.
-	 * When it is 0 on all nodes, the old key or unencrypted packets are no longer needed.
+	 * Positive while a shared key is being introduced or rotated. Once it is 0 on all
+	 * nodes, they no longer need to accept the previous key or plaintext packets.
 	 */
 	SECURITY_LACKING("gossip.security.lacking", Meter.Type.GAUGE, null, "Members that do not use this node's key yet"),
 
@@ -180,8 +177,8 @@ public enum GossipMeters implements MeterDocumentation {
 	}
 
 	/**
-	 * The tags of the meters. No tag names another member, because a cluster may have ten
-	 * thousand members.
+	 * The tags of the meters. To keep cardinality low in large clusters, no tag
+	 * identifies another member.
 	 */
 	public enum Tags implements KeyName {
 
@@ -216,7 +213,7 @@ public enum GossipMeters implements MeterDocumentation {
 		 */
 		SOURCE,
 
-		/** A phase in the life of this node, such as {@code joined}. */
+		/** A lifecycle phase of this node, such as {@code joined}. */
 		PHASE,
 
 		/** The reason for a drop, such as {@code wrong-cluster}. */

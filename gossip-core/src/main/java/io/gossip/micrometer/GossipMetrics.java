@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * Create it before the node starts, so that it counts all packets.
  *
  * <p>
- * All registries show the same counters, which a restart of the node does not reset. A
- * timer has only what was measured after its registry was bound.
+ * All registries show the same counters, which a restart of the node does not reset.
+ * Timers contain only the measurements taken after its registry was bound.
  */
 public final class GossipMetrics implements MeterBinder {
 
@@ -117,8 +117,8 @@ public final class GossipMetrics implements MeterBinder {
 	}
 
 	/**
-	 * Creates the meters of a node with additional tags, which several nodes that share a
-	 * registry need.
+	 * Creates the meters of a node with additional tags, which are needed to tell apart
+	 * several nodes that share a registry.
 	 */
 	public GossipMetrics(GossipNode node, Iterable<Tag> tags) {
 		this.node = node;

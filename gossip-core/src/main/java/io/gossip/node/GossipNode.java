@@ -72,7 +72,7 @@ public final class GossipNode implements AutoCloseable {
 		return new GossipNode(runtime);
 	}
 
-	/** Returns the API for applications, which is the same object for the node's life. */
+	/** Returns the API for applications. The same object is returned across restarts. */
 	public GossipCluster cluster() {
 		return this.runtime.cluster();
 	}
@@ -113,14 +113,14 @@ public final class GossipNode implements AutoCloseable {
 	}
 
 	/**
-	 * Returns a stage that completes when the node has joined, after its current start
-	 * or, if it has never been started, its first one. If no seed answers, it joins a
-	 * cluster of its own after {@link Settings#JOIN_TIMEOUT}, unless
-	 * {@link Settings#JOIN_REQUIRED} or a {@link Settings#QUORUM} forbids that.
+	 * Returns a stage that completes when the node has joined. The stage refers to the
+	 * current start, or to the first one if the node has never been started. If no seed
+	 * answers, the node forms a cluster of its own after {@link Settings#JOIN_TIMEOUT},
+	 * unless {@link Settings#JOIN_REQUIRED} or a {@link Settings#QUORUM} prevents that.
 	 * @return a stage that fails with {@link GossipException.NameConflict} if another
 	 * live process has this node's name, with {@link GossipException.NotTrusted} if a
-	 * seed has another key or rejects the certificate (the node still keeps trying), and
-	 * with a {@link GossipException} if the node stops first
+	 * seed uses a different key or rejects the certificate (the node still keeps trying),
+	 * and with a {@link GossipException} if the node stops first
 	 */
 	public CompletionStage<Void> joined() {
 		return this.runtime.joined();
@@ -137,9 +137,9 @@ public final class GossipNode implements AutoCloseable {
 
 	/**
 	 * Waits until the node has joined or its first attempt has failed, but no longer than
-	 * {@link Settings#JOIN_TIMEOUT}. The attempt fails at once if no seed has an address
+	 * {@link Settings#JOIN_TIMEOUT}. The attempt fails at once if no seed can be resolved
 	 * or all refuse the connection, and after
-	 * {@link AdvancedSettings#JOIN_ATTEMPT_TIMEOUT} if they are silent.
+	 * {@link AdvancedSettings#JOIN_ATTEMPT_TIMEOUT} if they do not respond.
 	 * @return whether the node has joined, in which case it knows the members and values
 	 * @throws IllegalStateException if the node has never been started
 	 * @throws GossipException for the reasons that {@link #joined()} lists
@@ -196,18 +196,18 @@ public final class GossipNode implements AutoCloseable {
 	}
 
 	/**
-	 * Closes the sockets without telling anybody. Unless the node has left before, this
-	 * looks like a crash to the others, who report {@link MemberEvent.Failed}. If the
-	 * node is not running, this method does nothing.
+	 * Closes the sockets without notifying the other members. Unless the node has already
+	 * left, this looks like a crash to them, and they report {@link MemberEvent.Failed}.
+	 * If the node is not running, this method does nothing.
 	 */
 	public void halt() {
 		this.runtime.halt();
 	}
 
 	/**
-	 * {@linkplain #leave() Leaves} gracefully, stops for good and ends the node's
-	 * threads. Listeners get up to two seconds to handle the remaining events, and are
-	 * interrupted after that. No further listener is called once this method has
+	 * {@linkplain #leave() Leaves} gracefully, stops permanently and terminates the
+	 * node's threads. Listeners get up to two seconds to handle the remaining events, and
+	 * are interrupted after that. No further listener is called once this method has
 	 * returned. Further calls only wait for the first one.
 	 */
 	@Override
@@ -238,7 +238,9 @@ public final class GossipNode implements AutoCloseable {
 		private Builder() {
 		}
 
-		/** Sets the configuration, which the other methods of this builder override. */
+		/**
+		 * Sets the base configuration, which the other methods of this builder override.
+		 */
 		public Builder config(GossipConfig base) {
 			this.config = Objects.requireNonNull(base, "config");
 			return this;
@@ -280,7 +282,7 @@ public final class GossipNode implements AutoCloseable {
 			return this;
 		}
 
-		/** Sets a source of seeds that may change, instead of a fixed list. */
+		/** Sets a dynamic source of seeds instead of a fixed list. */
 		public Builder seedProvider(SeedProvider provider) {
 			this.seeds = Objects.requireNonNull(provider, "provider");
 			return this;
@@ -297,8 +299,8 @@ public final class GossipNode implements AutoCloseable {
 		}
 
 		/**
-		 * Runs the protocol on a loop of a shared NIO group instead of a thread of its
-		 * own. The node does not shut the group down. Code that runs on that loop must
+		 * Runs the protocol on an event loop of a shared NIO group instead of a dedicated
+		 * thread. The node does not shut the group down. Code that runs on that loop must
 		 * use the {@code Async} methods.
 		 */
 		public Builder eventLoopGroup(EventLoopGroup shared) {

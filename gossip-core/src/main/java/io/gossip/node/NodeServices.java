@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The SPI for integrations, such as the Spring Boot starter and revocations. Code that
- * takes its time, randomness and threads from here needs none of its own, stops with the
- * node, and runs in virtual time on a simulated node. The services work from the moment
- * the node is built until it is closed, whether it is running or not.
+ * obtains its time, randomness and threads from these services stops with the node, and
+ * runs in virtual time on a simulated node. The services are available from the moment
+ * the node is built until it is closed, whether or not it is running.
  */
 public final class NodeServices {
 
@@ -46,7 +46,7 @@ public final class NodeServices {
 		return this.runtime.scheduler().now();
 	}
 
-	/** Returns a source of randomness that any thread may use. */
+	/** Returns a thread-safe random number generator. */
 	public RandomGenerator random() {
 		return this.runtime.scheduler().random();
 	}
@@ -69,7 +69,10 @@ public final class NodeServices {
 		};
 	}
 
-	/** Waits for a future like {@link Future#get}, but by the node's clock. */
+	/**
+	 * Waits for a future like {@link Future#get}, but measures the timeout with the
+	 * node's clock.
+	 */
 	public <T> T await(Future<T> future, Duration timeout)
 			throws InterruptedException, ExecutionException, TimeoutException {
 		return this.runtime.scheduler().await(future, timeout);
@@ -86,9 +89,10 @@ public final class NodeServices {
 	/**
 	 * Returns a topic that applications cannot reach through {@link GossipCluster#topic}.
 	 * @param name the name, to which this method adds the prefix {@code gossip.}
-	 * @param audience tells which members use the topic, for example by their metadata.
-	 * No other member gets its messages or causes a report of missed ones. It runs on the
-	 * node's thread, so it must neither block nor throw.
+	 * @param audience selects the members that use the topic, for example by their
+	 * metadata. Other members neither receive its messages nor cause reports of missed
+	 * messages. The predicate runs on the node's thread, so it must neither block nor
+	 * throw.
 	 */
 	public <T> Topic<T> reservedTopic(String name, Codec<T> codec, Predicate<Member> audience) {
 		return this.runtime.topics().reserved(name, codec, Objects.requireNonNull(audience, "audience"));
@@ -96,8 +100,9 @@ public final class NodeServices {
 
 	/**
 	 * Adds a warning to the node's status, which health checks show, and logs it unless
-	 * it is already there.
-	 * @param subject identifies the warning, which replaces the one with the same subject
+	 * it is already present.
+	 * @param subject identifies the warning; a later one with the same subject replaces
+	 * it
 	 * @param problem the problem and what to do, or null to remove the warning
 	 */
 	public void warn(String subject, @Nullable String problem) {
@@ -105,8 +110,9 @@ public final class NodeServices {
 	}
 
 	/**
-	 * Shuts the holders of certificates out: the node refuses their connections, and
-	 * rotates the keys that they know. Without certificates, this method has no effect.
+	 * Excludes the holders of the named certificates from the cluster: the node refuses
+	 * their connections, and rotates the keys that they know. Without certificates, this
+	 * method has no effect.
 	 * @param names all revoked names, which replace those of the last call
 	 */
 	public void refuseCertificates(Set<String> names) {
@@ -129,7 +135,10 @@ public final class NodeServices {
 	 */
 	public interface TaskQueue extends Executor {
 
-		/** Adds a task to the queue after a delay, unless it is cancelled before. */
+		/**
+		 * Adds a task to the queue after a delay. Close the returned subscription to
+		 * cancel it.
+		 */
 		Subscription schedule(Duration delay, Runnable task);
 
 	}

@@ -1,5 +1,5 @@
 /**
- * Creates, starts and stops a node in plain Java. Start at
+ * Creates, starts and stops a node in plain Java. The entry point is
  * {@link io.gossip.node.GossipNode}.
  */
 @NullMarked

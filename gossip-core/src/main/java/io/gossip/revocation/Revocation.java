@@ -6,17 +6,20 @@ import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An entry of the {@link RevocationList}: a node that must not serve.
+ * An entry of the {@link RevocationList}, which names a node that must not serve
+ * requests.
  *
  * @param node the name of the node
- * @param since when it was revoked, null if the {@link RevocationStore} does not know
- * @param by who revoked it: a person or the name of a node; empty if unknown
- * @param reason why it was revoked, empty if unknown
+ * @param since when it was revoked, or null if the {@link RevocationStore} has no record
+ * of that
+ * @param by the person or node that revoked it, or empty if unknown
+ * @param reason why it was revoked, or empty if unknown
  */
 public record Revocation(String node, @Nullable Instant since, String by, String reason) {
 
 	/**
-	 * Removes control characters, because the store keeps each revocation as a line.
+	 * Removes control characters, because the store keeps each revocation on one line.
+	 * @throws IllegalArgumentException if the name of the node is blank or invalid
 	 */
 	public Revocation {
 		if (node.isEmpty() || !Names.isValid(node)) {

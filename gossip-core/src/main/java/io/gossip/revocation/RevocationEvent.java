@@ -1,16 +1,16 @@
 package io.gossip.revocation;
 
 /**
- * A change of the revocations as this node learned it. When {@link Revocations} is
- * started for the first time, it emits a {@link Revoked} event for each node that is
- * revoked already. If it is stopped and started again, it emits only what has changed
- * since its last event.
+ * A change to the revocation list or its availability, as observed by this node. When
+ * {@link Revocations} is first started, it emits a {@link Revoked} event for each node
+ * that is already revoked. After a restart, it emits only the changes since its last
+ * event.
  */
 public sealed interface RevocationEvent {
 
 	/**
-	 * A node is revoked. When this event arrives, {@link Revocations#mayCall} already
-	 * returns false for it.
+	 * A node has been revoked. When this event arrives, {@link Revocations#mayCall}
+	 * already returns false for it.
 	 *
 	 * @param revocation its entry in the list
 	 * @param isLocal whether this node itself is revoked
@@ -19,22 +19,22 @@ public sealed interface RevocationEvent {
 	}
 
 	/**
-	 * A node is not revoked any more.
+	 * A node is no longer revoked.
 	 *
 	 * @param node the name of the node
-	 * @param isLocal whether it is this node itself
+	 * @param isLocal whether this node itself was reinstated
 	 */
 	record Reinstated(String node, boolean isLocal) implements RevocationEvent {
 	}
 
 	/**
-	 * This node could not read the revocations for {@code max-age}, or not at all since
-	 * its start. The list that it knows still applies.
+	 * This node has been unable to read the revocation list for {@code max-age}, or since
+	 * it started. The last known list still applies.
 	 */
 	record Unconfirmed() implements RevocationEvent {
 	}
 
-	/** This node can read the revocations again. */
+	/** This node can read the revocation list again. */
 	record Confirmed() implements RevocationEvent {
 	}
 

@@ -12,20 +12,23 @@ import io.gossip.GossipException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The revoked nodes of a cluster. The store keeps them as one text, so each read is
- * consistent. Writers need no lock, because {@link RevocationStore#replace} fails if the
- * version has changed.
+ * The revoked nodes of a cluster. The store keeps the list as a single text document, so
+ * that every read is consistent. Writers use optimistic locking:
+ * {@link RevocationStore#replace} fails if the version has changed.
  *
- * @param version the version of the text, which grows by one with each replacement; 0 if
- * there is no text yet
- * @param revocations the revocations by name of the node, unmodifiable
+ * @param version the version, which increases by one with each replacement, or 0 if no
+ * list has been stored yet
+ * @param revocations an unmodifiable map of the revocations by node name
  */
 public record RevocationList(long version, SortedMap<String, Revocation> revocations) {
 
-	/** The maximum size of the text in bytes: as much as a TEXT column of MySQL holds. */
+	/**
+	 * The maximum size of the text in bytes, which is the capacity of a MySQL TEXT
+	 * column.
+	 */
 	public static final int BYTES_MAX = 65_535;
 
-	/** The list while nobody has ever revoked a node. */
+	/** The empty list of a store that has never been written to. */
 	public static final RevocationList NONE = new RevocationList(0, Collections.emptySortedMap());
 
 	private static final int FIELDS = 4;
@@ -35,9 +38,9 @@ public record RevocationList(long version, SortedMap<String, Revocation> revocat
 	}
 
 	/**
-	 * Returns the text that the store keeps: a line for each node, with name, time,
-	 * person and reason, separated by tabs. Trailing tabs are omitted, so that a list
-	 * that was edited by hand does not grow.
+	 * Returns the stored form of the list: one line per node, with its name, the time,
+	 * the author and the reason separated by tabs. Trailing tabs are omitted, so that a
+	 * list that was edited by hand does not grow.
 	 */
 	public String text() {
 		StringBuilder text = new StringBuilder();
@@ -50,8 +53,8 @@ public record RevocationList(long version, SortedMap<String, Revocation> revocat
 	}
 
 	/**
-	 * Parses the text of the store. People may have edited it: a line needs only the name
-	 * of the node.
+	 * Parses the stored form of a list. To allow editing by hand, every field but the
+	 * node name is optional.
 	 * @param version the version of the text
 	 * @param text the text
 	 * @throws GossipException if the text is too long or has a line that is not valid

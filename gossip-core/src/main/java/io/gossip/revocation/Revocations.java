@@ -37,10 +37,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The revocations as this node knows them, and the way to change them. A revoked node
- * gets no calls, owns no keys and must not serve, and learns of its reinstatement from
- * the store. With certificates, the others also shut it out of the cluster. Without them
- * it stays a member, and revocation relies on it running unmodified code.
+ * Revokes and reinstates nodes, and gives access to this node's copy of the revocation
+ * list. A revoked node receives no calls, owns no keys and must refuse requests until it
+ * learns from the store that it has been reinstated. With certificates, the other members
+ * also exclude it from the cluster. Without them it remains a member, so revocation
+ * relies on the revoked node running unmodified code.
  *
  * <p>
  * The node reads the list from the store at every {@link Settings#REVOCATION_INTERVAL},
@@ -115,8 +116,9 @@ public final class Revocations implements AutoCloseable {
 	private List<Subscription> subscriptions = List.of();
 
 	/**
-	 * Creates the revocations of a node. None are known until {@link #start()}.
-	 * @param node the node, whose configuration has the revocation settings
+	 * Creates an instance for the given node. The list is empty until {@link #start()} is
+	 * called.
+	 * @param node the node, whose configuration provides the revocation settings
 	 * @throws InvalidSettingException if the node has no name
 	 */
 	public Revocations(GossipNode node, RevocationStore store) {
@@ -141,7 +143,7 @@ public final class Revocations implements AutoCloseable {
 	}
 
 	/**
-	 * Starts to read the store, and waits up to two seconds for the first read, so that a
+	 * Starts polling the store, and waits up to two seconds for the first read, so that a
 	 * revoked node does not begin to serve. If it is already started, this method does
 	 * nothing.
 	 */
@@ -206,7 +208,7 @@ public final class Revocations implements AutoCloseable {
 	}
 
 	/**
-	 * Revokes a node in the name of this one.
+	 * Revokes a node, recording this node as the author.
 	 * @see #revoke(String, String, String)
 	 */
 	public void revoke(String node, String reason) {
@@ -214,10 +216,10 @@ public final class Revocations implements AutoCloseable {
 	}
 
 	/**
-	 * Revokes a node, and waits up to ten seconds until the store has the change.
+	 * Revokes a node, and waits up to ten seconds for the store to confirm the change.
 	 * @param node the name of the node, which need not be a member
-	 * @param reason why, for the people who ask later
-	 * @param by who decided it
+	 * @param reason the reason, which is recorded in the list
+	 * @param by the person or node that made the decision
 	 * @throws IllegalArgumentException if the name is blank or has control characters
 	 * @throws IllegalStateException if this object is not started
 	 * @throws GossipException if the store does not answer; the message says whether the
@@ -229,7 +231,7 @@ public final class Revocations implements AutoCloseable {
 	}
 
 	/**
-	 * Reinstates a node if it is revoked. It waits and throws like
+	 * Reinstates a node if it is revoked. Blocking and exceptions are as for
 	 * {@link #revoke(String, String, String)}.
 	 */
 	public void reinstate(String node) {
@@ -482,22 +484,22 @@ public final class Revocations implements AutoCloseable {
 	}
 
 	/**
-	 * Returns whether a member is not revoked. Use it to choose whom to call:
-	 * {@code cluster.view().instancesOf("quotes", revocations::mayCall)}.
+	 * Returns whether a member is not revoked. Use it to filter the instances of a
+	 * service: {@code cluster.view().instancesOf("quotes", revocations::mayCall)}.
 	 */
 	public boolean mayCall(Member member) {
 		return !isRevoked(member.name());
 	}
 
 	/**
-	 * Returns whether this node must not serve, because it is revoked, or because the
-	 * list is unconfirmed and the policy is {@link WhenUnconfirmed#REFUSE}.
+	 * Returns whether this node must refuse requests, either because it is revoked, or
+	 * because the list is unconfirmed and the policy is {@link WhenUnconfirmed#REFUSE}.
 	 */
 	public boolean isRefusing() {
 		return isRevoked(this.self) || (this.whenUnconfirmed == WhenUnconfirmed.REFUSE && !isConfirmed());
 	}
 
-	/** Returns what this node knows, for health checks and metrics. */
+	/** Returns a snapshot of the revocation state, for health checks and metrics. */
 	public RevocationStatus status() {
 		KnownList current = this.known;
 		Duration age = current.isRead() ? Duration.ofNanos(this.services.nanoTime() - current.beganNanos()) : null;

@@ -3,14 +3,15 @@ package io.gossip.simulator;
 import java.time.Duration;
 
 /**
- * The quality of a link in one direction.
+ * The latency and fault characteristics of a network link in one direction. All shares
+ * are fractions from 0 to 1.
  *
  * @param latencyMin the minimum latency
  * @param latencyMean the mean latency of ordinary packets. The time above the minimum is
  * exponentially distributed.
  * @param latencyTail the maximum latency. For one packet in a hundred, the latency is
- * spread evenly between the mean and this.
- * @param loss the share of packets that are lost, from 0 to 1
+ * uniformly distributed between the mean and this value.
+ * @param loss the share of packets that are lost
  * @param duplication the share of datagrams that arrive twice
  * @param reordering the share of datagrams that are delayed, so that later ones overtake
  * them
@@ -19,7 +20,7 @@ import java.time.Duration;
  * @param clog the share of time in which the path between two nodes is clogged and delays
  * all datagrams
  * @param clogDuration how long a path stays clogged
- * @param bytesPerSecond the bandwidth of a stream
+ * @param bytesPerSecond the bandwidth of a TCP connection
  * @param largestDatagramBytes the maximum payload of a datagram; larger ones are lost
  */
 public record LinkProfile(Duration latencyMin, Duration latencyMean, Duration latencyTail, double loss,
@@ -62,56 +63,60 @@ public record LinkProfile(Duration latencyMin, Duration latencyMean, Duration la
 				Duration.ofMillis(500), 125_000_000L, Integer.MAX_VALUE);
 	}
 
-	/** Returns a copy with another latency, distributed as in {@link #ofLatency}. */
+	/**
+	 * Returns a copy with the given mean latency, distributed as in {@link #ofLatency}.
+	 */
 	public LinkProfile withLatency(Duration mean) {
 		return new LinkProfile(mean.dividedBy(2), mean, mean.multipliedBy(4), this.loss, this.duplication,
 				this.reordering, this.reorderingDelay, this.replay, this.clog, this.clogDuration, this.bytesPerSecond,
 				this.largestDatagramBytes);
 	}
 
-	/** Returns a copy with another {@link #loss()}. */
+	/** Returns a copy with the given {@link #loss()}. */
 	public LinkProfile withLoss(double newLoss) {
 		return new LinkProfile(this.latencyMin, this.latencyMean, this.latencyTail, newLoss, this.duplication,
 				this.reordering, this.reorderingDelay, this.replay, this.clog, this.clogDuration, this.bytesPerSecond,
 				this.largestDatagramBytes);
 	}
 
-	/** Returns a copy with another {@link #duplication()}. */
+	/** Returns a copy with the given {@link #duplication()}. */
 	public LinkProfile withDuplication(double newDuplication) {
 		return new LinkProfile(this.latencyMin, this.latencyMean, this.latencyTail, this.loss, newDuplication,
 				this.reordering, this.reorderingDelay, this.replay, this.clog, this.clogDuration, this.bytesPerSecond,
 				this.largestDatagramBytes);
 	}
 
-	/** Returns a copy with another {@link #reordering()}. */
+	/**
+	 * Returns a copy with the given {@link #reordering()} and {@link #reorderingDelay()}.
+	 */
 	public LinkProfile withReordering(double newReordering, Duration newDelay) {
 		return new LinkProfile(this.latencyMin, this.latencyMean, this.latencyTail, this.loss, this.duplication,
 				newReordering, newDelay, this.replay, this.clog, this.clogDuration, this.bytesPerSecond,
 				this.largestDatagramBytes);
 	}
 
-	/** Returns a copy with another {@link #replay()}. */
+	/** Returns a copy with the given {@link #replay()}. */
 	public LinkProfile withReplay(double newReplay) {
 		return new LinkProfile(this.latencyMin, this.latencyMean, this.latencyTail, this.loss, this.duplication,
 				this.reordering, this.reorderingDelay, newReplay, this.clog, this.clogDuration, this.bytesPerSecond,
 				this.largestDatagramBytes);
 	}
 
-	/** Returns a copy with another {@link #clog()}. */
+	/** Returns a copy with the given {@link #clog()} and {@link #clogDuration()}. */
 	public LinkProfile withClog(double newClog, Duration newDuration) {
 		return new LinkProfile(this.latencyMin, this.latencyMean, this.latencyTail, this.loss, this.duplication,
 				this.reordering, this.reorderingDelay, this.replay, newClog, newDuration, this.bytesPerSecond,
 				this.largestDatagramBytes);
 	}
 
-	/** Returns a copy with another {@link #bytesPerSecond()}. */
+	/** Returns a copy with the given {@link #bytesPerSecond()}. */
 	public LinkProfile withBytesPerSecond(long newBytesPerSecond) {
 		return new LinkProfile(this.latencyMin, this.latencyMean, this.latencyTail, this.loss, this.duplication,
 				this.reordering, this.reorderingDelay, this.replay, this.clog, this.clogDuration, newBytesPerSecond,
 				this.largestDatagramBytes);
 	}
 
-	/** Returns a copy with another {@link #largestDatagramBytes()}. */
+	/** Returns a copy with the given {@link #largestDatagramBytes()}. */
 	public LinkProfile withLargestDatagram(int bytes) {
 		return new LinkProfile(this.latencyMin, this.latencyMean, this.latencyTail, this.loss, this.duplication,
 				this.reordering, this.reorderingDelay, this.replay, this.clog, this.clogDuration, this.bytesPerSecond,

@@ -4,10 +4,10 @@ import java.util.Arrays;
 import java.util.function.ToIntFunction;
 
 /**
- * A partition of the network. Each node is on a side, and nodes of different sides cannot
- * reach each other. Nodes on side 0 are not affected. A one-way partition blocks only
- * packets from a lower side to a higher one. {@link Simulation#partitionPairs} blocks
- * chosen pairs of nodes instead of sides.
+ * A simulated network partition. Each node is assigned to a side, and nodes on different
+ * sides cannot reach each other. Nodes on side 0 are not affected. A one-way partition
+ * blocks only packets from a lower side to a higher one.
+ * {@link Simulation#partitionPairs} blocks chosen pairs of nodes instead of sides.
  */
 public final class Partition {
 

@@ -15,9 +15,9 @@ import io.gossip.simulator.internal.report.Terminal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The command line of the simulator. Runs a scenario and prints a report. The exit status
- * is 0 for success, 1 if a rule of the protocol was broken or a goal of the scenario was
- * missed, and 2 for wrong arguments.
+ * The simulator's command-line interface, which runs a scenario and prints a report. The
+ * exit status is 0 on success, 1 if a protocol invariant was violated or the scenario
+ * missed a goal, and 2 if the arguments are invalid.
  */
 public final class Simulate {
 

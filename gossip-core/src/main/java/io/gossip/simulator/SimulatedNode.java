@@ -129,7 +129,7 @@ public final class SimulatedNode {
 		this.host = world.hosts().add(this);
 	}
 
-	/** Returns the number of the node, from 0 on. */
+	/** Returns the zero-based index of the node. */
 	public int index() {
 		return this.index;
 	}
@@ -139,22 +139,22 @@ public final class SimulatedNode {
 		return this.name;
 	}
 
-	/** Returns the identity. It stays the same after a restart. */
+	/** Returns the identity, which stays the same across restarts. */
 	public NodeId id() {
 		return this.id;
 	}
 
-	/** Returns the number of the zone, from 0 on. */
+	/** Returns the zero-based index of the node's zone. */
 	public int zoneIndex() {
 		return this.zoneIndex;
 	}
 
-	/** Returns the number of the rack within the zone, from 0 on. */
+	/** Returns the zero-based index of the node's rack within its zone. */
 	public int rackIndex() {
 		return this.index / this.world.settings().zones() % this.world.settings().racksPerZone();
 	}
 
-	/** Returns the zone, {@link Zone#NONE} if there is only one. */
+	/** Returns the zone, or {@link Zone#NONE} if the simulation has only one. */
 	public Zone zone() {
 		return this.world.zone(this.zoneIndex);
 	}
@@ -164,12 +164,12 @@ public final class SimulatedNode {
 		return this.world.hosts().address(this.host);
 	}
 
-	/** Returns whether the process runs. A paused process counts as running. */
+	/** Returns whether the process is running. A paused process counts as running. */
 	public boolean isRunning() {
 		return this.engine != null;
 	}
 
-	/** Returns whether the process runs and is not paused. */
+	/** Returns whether the process is running and not paused. */
 	public boolean isResponsive() {
 		return this.engine != null && !this.processHealth.isPaused();
 	}
@@ -191,13 +191,13 @@ public final class SimulatedNode {
 		return this.engine != null && this.serviceNanos == 0 && this.processHealth.mustLive();
 	}
 
-	/** Returns whether the process runs and is not leaving. */
+	/** Returns whether the process is running and not leaving. */
 	public boolean isStaying() {
 		return this.engine != null && !this.stopsWhenLeft && this.engine.phase() != NodePhase.LEFT
 				&& this.engine.phase() != NodePhase.LEAVING;
 	}
 
-	/** Returns whether the host runs, even if the process does not. */
+	/** Returns whether the host is up, even if the process is not running. */
 	public boolean isHostUp() {
 		return this.hostUp;
 	}
@@ -209,13 +209,15 @@ public final class SimulatedNode {
 
 	/**
 	 * Returns the members that this node sees.
-	 * @throws IllegalStateException if the process does not run
+	 * @throws IllegalStateException if the process is not running
 	 */
 	public ClusterView view() {
 		return engine().view();
 	}
 
-	/** Returns the state of another node as this node sees it, null if it is unknown. */
+	/**
+	 * Returns the state of another node as this node sees it, or null if it is unknown.
+	 */
 	public @Nullable MemberState stateOf(SimulatedNode other) {
 		return view().find(other.id()).map((status) -> status.state()).orElse(null);
 	}
@@ -242,8 +244,8 @@ public final class SimulatedNode {
 	 * <p>
 	 * The object stays the same across {@link #crash()} and {@link #restart()}, together
 	 * with its subscriptions. To see a node's first events, call this method before the
-	 * node starts. A node that is already running has not been waiting for any key, and
-	 * at once owns those that are assigned to it.
+	 * node starts. If the node is already running at the first call, it owns the keys
+	 * assigned to it immediately, without waiting for the settling time.
 	 */
 	public GossipCluster cluster() {
 		return gossipNode().cluster();
@@ -336,14 +338,14 @@ public final class SimulatedNode {
 	}
 
 	/**
-	 * Adds a listener for the events of this node. It stays subscribed if the node
-	 * restarts. It is called on the thread of the simulation.
+	 * Adds a listener for the events of this node. The listener is called on the
+	 * simulation's thread and stays subscribed across restarts.
 	 */
 	public void subscribe(Consumer<ClusterEvent> listener) {
 		this.listeners.add(listener);
 	}
 
-	/** Starts the process at the current address. Does nothing if it already runs. */
+	/** Starts the process at the current address, unless it is already running. */
 	public void start() {
 		if (this.engine != null) {
 			return;
@@ -403,19 +405,23 @@ public final class SimulatedNode {
 		this.timerNanos = Long.MAX_VALUE;
 	}
 
-	/** Kills the process. Its host still runs and refuses connections. */
+	/** Kills the process. The host stays up and refuses connections. */
 	public void crash() {
 		stop();
 	}
 
-	/** Stops the host and its process. Connections to the host time out. */
+	/**
+	 * Powers off the host, so that connections to it time out instead of being refused.
+	 */
 	public void vanish() {
 		this.hasVanishedRunning |= isRunning();
 		stop();
 		this.hostUp = false;
 	}
 
-	/** Sets whether a firewall refuses streams to this host. Datagrams still pass. */
+	/**
+	 * Sets whether a firewall refuses TCP connections to this host. UDP is not affected.
+	 */
 	public void refuseStreams(boolean refuses) {
 		this.refusesStreams = refuses;
 	}
@@ -424,13 +430,19 @@ public final class SimulatedNode {
 		return this.refusesStreams;
 	}
 
-	/** Restarts the process, which has forgotten its incarnation and content version. */
+	/**
+	 * Restarts the process without persisted state, so that it loses its incarnation and
+	 * content version.
+	 */
 	public void restart() {
 		stop();
 		start();
 	}
 
-	/** Restarts the process, which has stored its incarnation and content version. */
+	/**
+	 * Restarts the process with its incarnation and content version preserved, as with a
+	 * state directory.
+	 */
 	public void restartRemembering() {
 		stop();
 		create();
@@ -539,12 +551,18 @@ public final class SimulatedNode {
 		}
 	}
 
-	/** Pauses the process if it runs. If too many packets wait, datagrams are lost. */
+	/**
+	 * Pauses the process, if it is running, until {@link #resume()} is called. Datagrams
+	 * are lost if too many queue up in the meantime.
+	 */
 	public void pause() {
 		pauseUntil(Long.MAX_VALUE);
 	}
 
-	/** Pauses the process for the given time. A pause that ends later continues. */
+	/**
+	 * Pauses the process for the given virtual time, without shortening a longer pause
+	 * that is already in effect.
+	 */
 	public void pause(Duration duration) {
 		long endNanos = this.world.nowNanos() + duration.toNanos();
 		pauseUntil(endNanos);
@@ -575,7 +593,10 @@ public final class SimulatedNode {
 		}
 	}
 
-	/** Sets how long the process needs per packet or timer. Zero is normal speed. */
+	/**
+	 * Sets the time that the process takes to handle each packet or timer. Zero restores
+	 * normal speed.
+	 */
 	public void slow(Duration perInput) {
 		noteHindrance();
 		this.serviceNanos = perInput.toNanos();

@@ -70,7 +70,7 @@ public final class Simulation {
 	}
 
 	/**
-	 * Starts all nodes that do not run, at random times within
+	 * Starts all nodes that are not running, at random times within
 	 * {@link SimulationBuilder#startSpread}. They join through the seeds while the
 	 * simulation runs, as real nodes do.
 	 */
@@ -87,10 +87,10 @@ public final class Simulation {
 	}
 
 	/**
-	 * Starts all nodes as a cluster that has long been at rest. Each node knows all
-	 * others at once, so there are no {@code Joined} events. This skips the join phase in
-	 * tests of later behaviour.
-	 * @throws IllegalStateException if a node already runs
+	 * Starts all nodes as an already converged cluster, for tests that are not concerned
+	 * with joining. Each node knows all others from the outset, so there are no {@code
+	 * Joined} events.
+	 * @throws IllegalStateException if a node is already running
 	 */
 	public void startConverged() {
 		this.world.startConverged();
@@ -101,18 +101,18 @@ public final class Simulation {
 		return this.world.addNode();
 	}
 
-	/** Returns all nodes, including those that do not run. */
+	/** Returns all nodes, including those that are not running. */
 	public List<SimulatedNode> nodes() {
 		return Collections.unmodifiableList(this.world.nodes());
 	}
 
-	/** Returns the node with the given number, from 0 on. */
+	/** Returns the node with the given zero-based index. */
 	public SimulatedNode node(int index) {
 		return this.world.nodes().get(index);
 	}
 
 	/**
-	 * Returns the node with the given identity, null if the member is not part of this
+	 * Returns the node with the given identity, or null if the member is not part of this
 	 * simulation.
 	 */
 	public @Nullable SimulatedNode node(NodeId id) {
@@ -121,7 +121,7 @@ public final class Simulation {
 
 	/**
 	 * Returns the nodes of a zone, in order.
-	 * @param zone the number of the zone, from 0 on
+	 * @param zone the zero-based index of the zone
 	 */
 	public List<SimulatedNode> zone(int zone) {
 		checkIndex("zone", zone, this.world.settings().zones());
@@ -130,8 +130,8 @@ public final class Simulation {
 
 	/**
 	 * Returns the nodes of a rack, in order.
-	 * @param zone the number of the zone, from 0 on
-	 * @param rack the number of the rack within the zone, from 0 on
+	 * @param zone the zero-based index of the zone
+	 * @param rack the zero-based index of the rack within the zone
 	 */
 	public List<SimulatedNode> rack(int zone, int rack) {
 		checkIndex("rack", rack, this.world.settings().racksPerZone());
@@ -214,7 +214,7 @@ public final class Simulation {
 	}
 
 	/**
-	 * Partitions the network. Nodes of different sides cannot reach each other.
+	 * Partitions the network, so that nodes on different sides cannot reach each other.
 	 * @param sideOf returns the side of a node, such as 1 or 2; nodes on side 0 are not
 	 * affected
 	 * @return the partition, which can be healed
@@ -224,8 +224,8 @@ public final class Simulation {
 	}
 
 	/**
-	 * Partitions the network in one direction. Packets from a lower side to a higher one
-	 * are blocked.
+	 * Partitions the network in one direction, blocking packets from a lower-numbered
+	 * side to a higher-numbered one.
 	 * @param sideOf returns the side of a node, such as 1 or 2; nodes on side 0 are not
 	 * affected
 	 * @return the partition, which can be healed
@@ -245,9 +245,8 @@ public final class Simulation {
 	}
 
 	/**
-	 * Blocks packets between chosen pairs of nodes. The pairs are not stored: the
-	 * predicate is asked for each packet, so it must be fast and always give the same
-	 * answer.
+	 * Blocks packets between chosen pairs of nodes. The predicate is evaluated for each
+	 * packet, so it must be fast and always give the same answer.
 	 * @param isCut returns whether packets from the first node to the second are blocked
 	 * @return the partition, which can be healed
 	 */
@@ -274,15 +273,15 @@ public final class Simulation {
 	}
 
 	/**
-	 * Partitions the network into two random parts. Only with many nodes are these about
-	 * equally large.
+	 * Partitions the network by assigning each node to one of two sides at random. In a
+	 * small cluster, the sides may differ considerably in size.
 	 */
 	public Partition partitionHalves() {
 		long salt = this.random.nextLong();
 		return partition((node) -> (SeededRandom.derive(salt, node.index()) < 0) ? 1 : 2);
 	}
 
-	/** Partitions the given zones together from all other zones. */
+	/** Partitions the given zones, as one group, from all other zones. */
 	public Partition partitionZones(List<Integer> zones) {
 		return partition((node) -> (zones.contains(node.zoneIndex())) ? 1 : 2);
 	}
@@ -327,15 +326,15 @@ public final class Simulation {
 
 	/**
 	 * Undoes all changes to the links from and to a node. Changes to the links of zones
-	 * and of other nodes stay.
+	 * and of other nodes remain in effect.
 	 */
 	public void restoreLinks(SimulatedNode node) {
 		this.world.network().links().clearExceptions(node.index());
 	}
 
 	/**
-	 * Undoes all changes to the links of single nodes. Changes to the links of zones
-	 * stay.
+	 * Undoes all changes to the links of individual nodes. Changes to the links of zones
+	 * remain in effect.
 	 */
 	public void restoreLinks() {
 		this.world.network().links().clearExceptions();
@@ -364,8 +363,8 @@ public final class Simulation {
 	}
 
 	/**
-	 * Returns whether all running nodes have the same view, and whether it contains
-	 * exactly these nodes. Nodes that are leaving are not checked, and the result is
+	 * Returns whether all running nodes have the same view, and that view contains
+	 * exactly those nodes. Nodes that are leaving are not checked, and the result is
 	 * false until all nodes of {@link #startAll()} have started.
 	 */
 	public boolean isConverged() {
@@ -385,8 +384,8 @@ public final class Simulation {
 
 	/**
 	 * Checks the rules that must hold when all faults have ended and all updates have
-	 * spread. All connected nodes have the same view, no running node counts as failed,
-	 * few rumors are queued, and no suspicion timer runs.
+	 * spread: all connected nodes have the same view, no running node is considered
+	 * failed, few rumors are queued, and no suspicion is pending.
 	 * @throws SimulationFailure if a rule is broken
 	 */
 	public void validate() {
@@ -404,7 +403,7 @@ public final class Simulation {
 	}
 
 	/**
-	 * Creates the failure of this run, with its random seed and the virtual time.
+	 * Creates a failure that includes the random seed and the virtual time of this run.
 	 * @param violation the description of the problem
 	 * @return the failure, to be thrown by the caller
 	 */
@@ -413,8 +412,8 @@ public final class Simulation {
 	}
 
 	/**
-	 * Returns a hash of all events that were simulated so far. If two runs have equal
-	 * hashes, the same events happened in both.
+	 * Returns a hash of all events simulated so far, which can be used to check that two
+	 * runs were identical.
 	 */
 	public long traceHash() {
 		return this.world.trace().value();
@@ -434,7 +433,7 @@ public final class Simulation {
 		return this.world.settings();
 	}
 
-	/** Returns the counters of traffic, events and mistakes. */
+	/** Returns the counters for traffic, events and false positives. */
 	public Statistics statistics() {
 		return this.world.statistics();
 	}

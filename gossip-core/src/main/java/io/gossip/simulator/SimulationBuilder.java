@@ -9,7 +9,10 @@ import io.gossip.config.Settings;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
 
-/** Builds a {@link Simulation}. */
+/**
+ * Builds a {@link Simulation}. By default, it has three nodes in one zone, connected by a
+ * network without faults. This class is not thread-safe.
+ */
 public final class SimulationBuilder {
 
 	private String scenario = "world";
@@ -56,21 +59,24 @@ public final class SimulationBuilder {
 		return this;
 	}
 
-	/** Sets the number of nodes, at least 1. */
+	/** Sets the number of nodes, which must be at least 1. The default is 3. */
 	public SimulationBuilder nodes(int count) {
 		this.nodes = atLeastOne("nodes", count);
 		return this;
 	}
 
-	/** Sets the number of zones, 1 to 64. The nodes are assigned to the zones in turn. */
+	/**
+	 * Sets the number of zones, from 1 (the default) to 64. Nodes are assigned to zones
+	 * round-robin.
+	 */
 	public SimulationBuilder zones(int count) {
 		this.zones = atLeastOne("zones", count);
 		return this;
 	}
 
 	/**
-	 * Sets the number of racks in each zone, at least 1. The nodes of a zone are assigned
-	 * to its racks in turn.
+	 * Sets the number of racks in each zone, which must be at least 1 (the default). The
+	 * nodes of a zone are assigned to its racks round-robin.
 	 */
 	public SimulationBuilder racksPerZone(int count) {
 		this.racksPerZone = atLeastOne("racksPerZone", count);
@@ -78,8 +84,8 @@ public final class SimulationBuilder {
 	}
 
 	/**
-	 * Sets the number of seed nodes, at least 1. These are the first nodes, through which
-	 * the others join.
+	 * Sets how many of the first nodes act as seeds, through which the others join. There
+	 * must be at least one, and the default is 3.
 	 */
 	public SimulationBuilder seeds(int count) {
 		this.seeds = atLeastOne("seeds", count);
@@ -87,9 +93,9 @@ public final class SimulationBuilder {
 	}
 
 	/**
-	 * Sets the random seed. The same seed gives the same run. Unless the configuration
-	 * names the cluster, the seed also decides its name, and with that the identities of
-	 * the members.
+	 * Sets the random seed, 1 by default. The same seed always produces the same run.
+	 * Unless the configuration names the cluster, the seed also determines the cluster's
+	 * name and therefore the identities of the members.
 	 */
 	public SimulationBuilder seed(long value) {
 		this.seed = value;
@@ -97,8 +103,8 @@ public final class SimulationBuilder {
 	}
 
 	/**
-	 * Sets the period in which the nodes start at random times. The first node starts as
-	 * soon as the simulation runs.
+	 * Sets the period in which the nodes start at random times, 200 ms by default. The
+	 * first node starts as soon as the simulation runs.
 	 */
 	public SimulationBuilder startSpread(Duration spread) {
 		this.startSpread = spread;
@@ -124,8 +130,8 @@ public final class SimulationBuilder {
 	}
 
 	/**
-	 * Sets whether the nodes record their events. This needs much memory in large
-	 * simulations.
+	 * Sets whether the nodes record their events, which they do by default. Recording
+	 * uses a lot of memory in large simulations.
 	 */
 	public SimulationBuilder recordsEvents(boolean records) {
 		this.recordsEvents = records;
@@ -133,9 +139,9 @@ public final class SimulationBuilder {
 	}
 
 	/**
-	 * Sets whether datagrams are really encrypted with the key in the configuration. If
-	 * not, nothing is encrypted, and the simulation runs faster. It then only counts the
-	 * bytes that encryption would add.
+	 * Sets whether datagrams are actually encrypted with the configured key. By default,
+	 * the simulation only accounts for the bytes that encryption would add, which is
+	 * faster.
 	 */
 	public SimulationBuilder encryptsDatagrams(boolean seals) {
 		this.encryptsDatagrams = seals;
@@ -143,12 +149,12 @@ public final class SimulationBuilder {
 	}
 
 	/**
-	 * Adjusts the common configuration for single nodes, for example to give them a
+	 * Adjusts the common configuration for individual nodes, for example to give them a
 	 * service with {@code builder.metadata("service", "orders")}. To count as
 	 * {@linkplain io.gossip.ClusterView#instancesOf instances} that can be called, they
 	 * also need an {@code http.port}. The simulation assigns names, zones and addresses
 	 * itself.
-	 * @param adjustment is called at each start of a node, or only once if
+	 * @param adjustment called at each start of a node, or only once if
 	 * {@link SimulatedNode#cluster()} is used
 	 */
 	public SimulationBuilder configure(BiConsumer<SimulatedNode, GossipConfig.Builder> adjustment) {

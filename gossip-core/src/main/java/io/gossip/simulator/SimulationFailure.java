@@ -4,9 +4,9 @@ import io.gossip.simulator.internal.report.Durations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports that a rule was broken in a simulation. The message contains the random seed
- * and the virtual time. If the run was started from the command line, it also contains
- * the command that reproduces the run.
+ * Thrown if a simulation violates an invariant or fails validation. The message contains
+ * the random seed and the virtual time. If the run was started from the command line, it
+ * also contains the command that reproduces the run.
  */
 public final class SimulationFailure extends AssertionError {
 

@@ -12,7 +12,7 @@ public interface SimulationListener {
 	/**
 	 * Handles an event.
 	 * @param observer the node that emitted the event
-	 * @param atNanos the virtual time of the event
+	 * @param atNanos the virtual time of the event, in nanoseconds
 	 * @param event the event
 	 */
 	void onEvent(SimulatedNode observer, long atNanos, ClusterEvent event);

@@ -24,10 +24,8 @@ import io.gossip.simulator.internal.report.Traffic;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts what the engines of all nodes report, such as packets and probes. The reports do
- * not name the node, so the simulation tells this class which node it runs next. This
- * class stores a few numbers for each node, but none for each pair of nodes, which would
- * need too much memory.
+ * Counters for the traffic, probes and events of all nodes in a simulation. To keep large
+ * simulations within memory, figures are kept per node but not per pair of nodes.
  */
 public final class Statistics implements ProtocolObserver {
 
@@ -371,8 +369,8 @@ public final class Statistics implements ProtocolObserver {
 	}
 
 	/**
-	 * Returns how often a node receives the same rumor on average. The best value is 1.
-	 * Zero if no node has received any.
+	 * Returns the average number of times that a node receives the same rumor, ideally 1,
+	 * or 0 if no node has received any.
 	 */
 	public double copiesPerRumor() {
 		return (this.rumorsHeard == 0) ? 0 : (double) (this.rumorsHeard + this.rumorDuplicates) / this.rumorsHeard;
@@ -398,7 +396,10 @@ public final class Statistics implements ProtocolObserver {
 		return this.probes[outcome.ordinal()];
 	}
 
-	/** Returns how many times a healthy node declared another healthy node failed. */
+	/**
+	 * Returns the number of false positives, in which a healthy node declared another
+	 * healthy node failed.
+	 */
 	public long wrongFailures() {
 		return this.falsePositives.deathsByHealthy();
 	}
@@ -433,12 +434,12 @@ public final class Statistics implements ProtocolObserver {
 		return this.events;
 	}
 
-	/** Returns how many Suspected events all nodes emitted. */
+	/** Returns how many {@code Suspected} events all nodes emitted. */
 	public long suspicions() {
 		return this.suspicions;
 	}
 
-	/** Returns how many Failed events all nodes emitted. */
+	/** Returns how many {@code Failed} events all nodes emitted. */
 	public long failures() {
 		return this.failures;
 	}

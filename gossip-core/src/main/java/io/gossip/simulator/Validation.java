@@ -12,7 +12,7 @@ public interface Validation {
 	/**
 	 * Checks the rule.
 	 * @param simulation the simulation
-	 * @return the violation, null if the rule holds
+	 * @return a description of the violation, or null if the rule holds
 	 */
 	@Nullable String check(Simulation simulation);
 

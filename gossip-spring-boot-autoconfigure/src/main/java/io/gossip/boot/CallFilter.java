@@ -14,8 +14,9 @@ import io.gossip.Member;
 public interface CallFilter {
 
 	/**
-	 * Returns whether this application may call a member. Every load-balanced call asks,
-	 * on the caller's thread, so the method must be thread-safe and must not block.
+	 * Returns whether this application may call a member. This method is invoked on the
+	 * caller's thread for every load-balanced call, so it must be thread-safe and must
+	 * not block.
 	 */
 	boolean mayCall(Member member);
 

@@ -48,7 +48,7 @@ public class GossipJoinFailedException extends RuntimeException {
 	}
 
 	/**
-	 * Returns how many packets of other clusters arrived while the node tried to join.
+	 * Returns how many packets from other clusters arrived while the node tried to join.
 	 */
 	public long foreignPackets() {
 		return this.foreignPackets;
@@ -56,7 +56,7 @@ public class GossipJoinFailedException extends RuntimeException {
 
 	/**
 	 * Returns the problems that the node found while it tried to join, such as a seed
-	 * that has another key.
+	 * that uses a different key.
 	 */
 	public List<String> warnings() {
 		return List.copyOf(this.warnings);

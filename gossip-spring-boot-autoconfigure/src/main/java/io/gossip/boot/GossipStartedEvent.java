@@ -5,10 +5,11 @@ import io.gossip.node.GossipNode;
 import org.springframework.context.ApplicationEvent;
 
 /**
- * Published at every start of the node, once it has bound its sockets, and possibly
- * before it has joined. Listeners without an {@code @Order} already find the port in the
- * property {@code local.gossip.port}. As with Spring's own lifecycle events, listeners
- * run on the starting thread, and an exception from one of them fails the start.
+ * Published each time the node starts, after it has bound its sockets, and possibly
+ * before it has joined. Listeners without an {@code @Order} can already read the port
+ * from the property {@code local.gossip.port}. As with Spring's own lifecycle events,
+ * listeners run on the starting thread, and an exception from one of them aborts the
+ * startup.
  */
 public class GossipStartedEvent extends ApplicationEvent {
 
@@ -19,7 +20,7 @@ public class GossipStartedEvent extends ApplicationEvent {
 		super(node);
 	}
 
-	/** Returns the node. */
+	/** Returns the node that has started. */
 	public GossipNode getNode() {
 		return (GossipNode) getSource();
 	}

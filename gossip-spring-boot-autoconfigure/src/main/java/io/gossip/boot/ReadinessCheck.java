@@ -9,8 +9,9 @@ package io.gossip.boot;
 public interface ReadinessCheck {
 
 	/**
-	 * Returns whether the instance can serve requests. An exception, which is logged, or
-	 * no result within five seconds counts as false.
+	 * Returns whether the instance can serve requests. The instance is treated as not
+	 * ready if this method throws an exception, which is logged, or takes longer than
+	 * five seconds.
 	 */
 	boolean isReady();
 

@@ -30,10 +30,11 @@ import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.ResolvableType;
 
 /**
- * Publishes what the node observes as application events, with the guarantees that
- * {@link io.gossip.boot} describes. Each event is published on the queue of the node that
- * delivers it. Events from before the refresh of the context are held until it is
- * complete. When the context closes, events continue until the node is about to leave.
+ * Republishes the node's events as Spring application events, with the guarantees that
+ * {@link io.gossip.boot} describes. Each event is published from the node's listener
+ * queue that delivers it. Events that occur before the context has been refreshed are
+ * held back until then. When the context closes, events continue until the node is about
+ * to leave.
  */
 public final class GossipEventPublisher implements SmartInitializingSingleton,
 		ApplicationListener<ApplicationContextEvent>, SmartLifecycle, DisposableBean {

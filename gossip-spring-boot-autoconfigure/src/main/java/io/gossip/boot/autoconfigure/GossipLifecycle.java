@@ -93,7 +93,7 @@ public final class GossipLifecycle
 	}
 
 	/**
-	 * Starts the node, and waits until it knows its cluster or has failed to reach it.
+	 * Starts the node, and waits until it has joined or its attempt to join has failed.
 	 */
 	@Override
 	public void start() {
@@ -161,8 +161,8 @@ public final class GossipLifecycle
 
 	/**
 	 * Restarts the node without waiting for it to join. This brings back a node that has
-	 * left, was rejected, or stopped after an internal error. A member leaves first. Once
-	 * the context has begun to close, this method does nothing.
+	 * left, was rejected, or stopped after an internal error. A node that is still a
+	 * member leaves first. Once the context has begun to close, this method does nothing.
 	 */
 	public void rejoin() {
 		startNode(true);
@@ -174,15 +174,15 @@ public final class GossipLifecycle
 		return this.isRunning;
 	}
 
-	/** Comes first, so that a slow listener does not delay the handover. */
+	/** Runs before other listeners, so that a slow one cannot delay the handover. */
 	@Override
 	public int getOrder() {
 		return HIGHEST_PRECEDENCE;
 	}
 
 	/**
-	 * Begins to drain before the beans of later phases stop, such as message consumers,
-	 * so that no new key starts them again.
+	 * Starts draining before the beans of higher phases, such as message consumers, are
+	 * stopped, so that a newly acquired key cannot start them again.
 	 */
 	@Override
 	public void onApplicationEvent(ContextClosedEvent event) {
@@ -231,7 +231,9 @@ public final class GossipLifecycle
 		}
 	}
 
-	/** Ends the drain delay. The node is closed next, as a bean of its own. */
+	/**
+	 * Cuts the drain delay short. The node is a separate bean and is closed afterwards.
+	 */
 	@Override
 	public void destroy() {
 		this.isClosing = true;

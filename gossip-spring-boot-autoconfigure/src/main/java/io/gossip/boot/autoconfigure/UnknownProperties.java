@@ -20,9 +20,8 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * Finds properties below {@code gossip} that do not exist, such as {@code gossip.seed},
- * which Spring Boot would ignore silently. Each warning suggests the property that was
- * probably meant.
+ * Detects unknown {@code gossip.*} properties, such as {@code gossip.seed}, which Spring
+ * Boot would ignore silently. Each warning suggests the property that was probably meant.
  */
 public final class UnknownProperties {
 

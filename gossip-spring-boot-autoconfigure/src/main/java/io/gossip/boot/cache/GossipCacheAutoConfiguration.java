@@ -44,8 +44,8 @@ import org.springframework.util.ClassUtils;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for cache invalidation across
- * instances: what one instance evicts from a cache in {@code gossip.cache.names}, all
- * instances of its service evict.
+ * instances. An eviction from a cache listed in {@code gossip.cache.names} is applied on
+ * all instances of the service.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnClass(GossipNode.class)

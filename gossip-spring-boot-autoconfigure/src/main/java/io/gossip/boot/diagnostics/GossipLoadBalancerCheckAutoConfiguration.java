@@ -16,7 +16,8 @@ import org.springframework.context.annotation.Lazy;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that checks whether an application
- * with Spring Cloud but without its load balancer needs one.
+ * that uses Spring Cloud needs Spring Cloud LoadBalancer but does not have it on the
+ * class path.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnClass(value = GossipNode.class, name = LoadBalancerCheck.LOAD_BALANCED)

@@ -11,8 +11,8 @@ import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
 
 /**
- * A {@link ServiceInstance} that is a member of the cluster. Code that needs more than
- * the host and the port can cast what the discovery client returns.
+ * A {@link ServiceInstance} backed by a member of the cluster. To access the
+ * {@link Member}, cast an instance returned by the discovery client to this type.
  */
 public class MemberInstance extends DefaultServiceInstance {
 
@@ -52,7 +52,7 @@ public class MemberInstance extends DefaultServiceInstance {
 		return Integer.parseInt(authority.substring(authority.lastIndexOf(':') + 1));
 	}
 
-	/** Returns the member. */
+	/** Returns the cluster member behind this instance. */
 	public Member getMember() {
 		return this.member;
 	}

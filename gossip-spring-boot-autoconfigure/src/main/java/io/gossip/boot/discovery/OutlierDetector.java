@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
  * probe.
  *
  * <p>
- * After three unanswered calls in a row, the member is ejected: it gets no calls, except
- * for an occasional one that tries whether it answers again. No more than half of a
+ * After three unanswered calls in a row, the member is ejected: it receives only an
+ * occasional trial call, which checks whether it has recovered. No more than half of a
  * service is ever ejected, because beyond that the caller's own network is the likelier
  * culprit. The load balancer integration feeds this class, and applications do not need
  * it. It is thread-safe.
@@ -95,7 +95,9 @@ public class OutlierDetector {
 		this.timer = services.newTaskQueue();
 	}
 
-	/** Sets the listener that is told when a member is ejected or may be called again. */
+	/**
+	 * Sets the listener that is notified when a member is ejected or may be called again.
+	 */
 	public void onChange(Consumer<Member> newListener) {
 		this.listener = newListener;
 	}

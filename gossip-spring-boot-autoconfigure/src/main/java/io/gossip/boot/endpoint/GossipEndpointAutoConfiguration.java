@@ -30,9 +30,9 @@ import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} for the {@code gossip},
- * {@code gossipvalues} and {@code gossiptargets} endpoints. It also hides the cluster's
- * keys in all other endpoints.
+ * {@link EnableAutoConfiguration Auto-configuration} for the {@code gossip}, {@code
+ * gossipvalues} and {@code gossiptargets} endpoints. It also masks the cluster's
+ * encryption keys in all other endpoints.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnClass({ GossipNode.class, Endpoint.class, ConditionalOnAvailableEndpoint.class })

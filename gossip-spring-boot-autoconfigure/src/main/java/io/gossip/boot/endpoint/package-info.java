@@ -1,6 +1,6 @@
 /**
- * The {@code /actuator/gossip} endpoint with its web page, and
- * {@code /actuator/gossipvalues}.
+ * The actuator endpoints {@code gossip} (with its web page), {@code gossipvalues} and
+ * {@code gossiptargets}.
  */
 @NullMarked
 package io.gossip.boot.endpoint;

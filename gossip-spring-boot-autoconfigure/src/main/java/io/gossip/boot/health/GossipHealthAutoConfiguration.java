@@ -25,8 +25,8 @@ import org.springframework.context.annotation.Bean;
  *
  * <p>
  * The indicator affects neither readiness nor liveness by default. Add it to the
- * readiness group if an instance whose node has left must get no requests. Never add it
- * to the liveness group, or Kubernetes will restart an instance for having left.
+ * readiness group if an instance whose node has left must not receive requests. Never add
+ * it to the liveness group, or Kubernetes will restart an instance for having left.
  */
 @AutoConfiguration(after = { GossipAutoConfiguration.class, HealthEndpointAutoConfiguration.class })
 @ConditionalOnClass({ GossipNode.class, HealthEndpoint.class })

@@ -25,10 +25,9 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
 
 /**
- * {@link EnableAutoConfiguration Auto-configuration} that keeps Spring Cloud's load
- * balancer away from instances that do not answer, and tells it this node's zone. It
- * replaces the choice of the instance only if {@code gossip.discovery.balancing} is
- * {@code latency}.
+ * {@link EnableAutoConfiguration Auto-configuration} that adds outlier detection to
+ * Spring Cloud LoadBalancer and provides it with this node's zone. The load-balancing
+ * algorithm is replaced only if {@code gossip.discovery.balancing} is {@code latency}.
  */
 @AutoConfiguration(after = GossipDiscoveryAutoConfiguration.class,
 		afterName = "io.gossip.boot.revocation.GossipRevocationAutoConfiguration",

@@ -1,4 +1,6 @@
-/** Registers the node's meters, and shares the application's with other members. */
+/**
+ * Registers the node's meters, and shares selected application meters with other members.
+ */
 @NullMarked
 package io.gossip.boot.metrics;
 

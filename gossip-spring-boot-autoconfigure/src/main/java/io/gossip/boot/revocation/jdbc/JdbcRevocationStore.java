@@ -22,12 +22,12 @@ import io.gossip.revocation.RevocationStore;
 import org.springframework.util.ClassUtils;
 
 /**
- * A {@link RevocationStore} that keeps the revocation list in the table
- * {@code gossip_revocations}, with one row per cluster. The {@link DataSource} must lead
- * to the primary, because a replica may lag behind.
+ * A {@link RevocationStore} that keeps the revocation list in the table {@code
+ * gossip_revocations}, with one row per cluster. The {@link DataSource} must point to the
+ * primary, because a replica may lag behind.
  *
  * <p>
- * Each statement commits on its own, so a revocation holds once {@link #replace} has
+ * Each statement commits on its own, so a revocation is durable once {@link #replace} has
  * returned, even if the application then rolls back its transaction.
  */
 public final class JdbcRevocationStore implements RevocationStore, AutoCloseable {
@@ -65,7 +65,7 @@ public final class JdbcRevocationStore implements RevocationStore, AutoCloseable
 	private volatile boolean isSchemaMissing;
 
 	/**
-	 * Creates the store of a cluster.
+	 * Creates a store for the given cluster.
 	 * @param dataSource the database
 	 * @param cluster the name of the cluster
 	 * @param initializeSchema whether to create the table if it does not exist
@@ -77,7 +77,7 @@ public final class JdbcRevocationStore implements RevocationStore, AutoCloseable
 		this.isSchemaMissing = initializeSchema;
 	}
 
-	/** Closes the connection of this store, but not the pool of the application. */
+	/** Closes this store's connection, but not the application's connection pool. */
 	@Override
 	public void close() throws IOException {
 		if (this.dataSource != this.shared && this.dataSource instanceof Closeable pool) {

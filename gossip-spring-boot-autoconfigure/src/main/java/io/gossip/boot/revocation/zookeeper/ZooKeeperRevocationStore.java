@@ -53,8 +53,8 @@ public final class ZooKeeperRevocationStore implements RevocationStore {
 	};
 
 	/**
-	 * Creates the store of a cluster.
-	 * @param client a client that is started
+	 * Creates a store for the given cluster.
+	 * @param client a client that has been started
 	 * @param cluster the name of the cluster
 	 */
 	public ZooKeeperRevocationStore(CuratorFramework client, String cluster) {
@@ -63,10 +63,10 @@ public final class ZooKeeperRevocationStore implements RevocationStore {
 	}
 
 	/**
-	 * Returns a client that repeats failed requests for three seconds. In this time, the
-	 * ensemble can usually elect a new leader.
-	 * @param connectString the servers, as host:port with commas
-	 * @return a client that is not started
+	 * Creates a client that retries failed requests for three seconds, which is usually
+	 * long enough for the ensemble to elect a new leader.
+	 * @param connectString a comma-separated list of {@code host:port} pairs
+	 * @return a client that the caller must start
 	 */
 	public static CuratorFramework client(String connectString) {
 		return CuratorFrameworkFactory.builder()
