@@ -5,8 +5,8 @@ import java.time.Duration;
 /**
  * Cluster-wide metrics: measurements, such as the length of a queue, that the instances
  * of a service share with each other. Readings are piggybacked on probes and cost at most
- * 2.5 KB per second and member, regardless of the cluster's size. Gauge names are scoped
- * by service, so two services can use the same name. Values are rounded to three
+ * 2.5 KB per second for each member, regardless of the cluster's size. Gauge names are
+ * scoped by service, so two services can use the same name. Values are rounded to three
  * significant digits.
  *
  * @see Readings

@@ -52,7 +52,10 @@ public class GossipException extends RuntimeException {
 
 	}
 
-	/** Thrown if a call, such as {@code publish}, would exceed a rate or size limit. */
+	/**
+	 * Thrown if a call, such as {@link ClusterValues#put}, would exceed a rate or size
+	 * limit.
+	 */
 	public static final class LimitReached extends GossipException {
 
 		private static final long serialVersionUID = 1L;

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the owner of a key by rendezvous hashing: each pair of a key and a member has a
- * score, and the member with the highest score owns the key. So if a member leaves, only
- * the keys that it owned move.
+ * score, and the member with the highest score owns the key. When a member leaves, only
+ * its own keys move.
  */
 final class KeyOwner {
 

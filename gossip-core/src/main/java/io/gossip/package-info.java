@@ -12,10 +12,10 @@
  * <li>{@link io.gossip.GossipException} reports conditions that the caller could not have
  * prevented, such as a rate limit or an unreachable member.</li>
  * </ul>
- * A plain method returns once the local node has applied the change. Its {@code Async}
- * twin throws only for bad arguments, and reports all other failures through the returned
- * stage. Registering a listener and changing metadata are never at the wrong time: they
- * take effect whenever the node runs, and not at all once it is closed.
+ * A blocking method returns once the local node has applied the change. Its {@code Async}
+ * variant throws only for bad arguments, and reports all other failures through the
+ * returned stage. Registering a listener and changing metadata are never at the wrong
+ * time: they take effect whenever the node runs, and not at all once it is closed.
  *
  * <h2>Threads</h2>
  * <p>

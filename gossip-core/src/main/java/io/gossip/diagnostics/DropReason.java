@@ -226,8 +226,7 @@ public enum DropReason {
 	VALUES_LIMIT,
 
 	/**
-	 * This node could not write its incarnation and its content version to its state
-	 * directory.
+	 * This node could not write its version numbers to its state directory.
 	 */
 	STATE_WRITE_FAILED;
 

@@ -185,10 +185,10 @@ public enum GossipMeters implements MeterDocumentation {
 		/** The name of this node. */
 		NAME,
 
-		/** The zone of this node, empty if it has none. */
+		/** The zone of this node, or empty if it has none. */
 		ZONE,
 
-		/** The metadata {@code version} of this node, empty if there is none. */
+		/** The metadata {@code version} of this node, or empty if there is none. */
 		VERSION,
 
 		/**

@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>
  * All registries show the same counters, which a restart of the node does not reset.
- * Timers contain only the measurements taken after its registry was bound.
+ * Timers contain only the measurements taken after their registry was bound.
  */
 public final class GossipMetrics implements MeterBinder {
 

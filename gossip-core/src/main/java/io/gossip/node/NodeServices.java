@@ -91,7 +91,7 @@ public final class NodeServices {
 	 * @param name the name, to which this method adds the prefix {@code gossip.}
 	 * @param audience selects the members that use the topic, for example by their
 	 * metadata. Other members neither receive its messages nor cause reports of missed
-	 * messages. The predicate runs on the node's thread, so it must neither block nor
+	 * messages. The predicate runs on the node thread, so it must neither block nor
 	 * throw.
 	 */
 	public <T> Topic<T> reservedTopic(String name, Codec<T> codec, Predicate<Member> audience) {

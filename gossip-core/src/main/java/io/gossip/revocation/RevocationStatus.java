@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param refusing whether the node must refuse requests, either because it is revoked or
  * because the list is unconfirmed and the policy is {@link WhenUnconfirmed#REFUSE}
  * @param lost the names of revoked nodes whose entries the store has lost, reported until
- * the list next changes
+ * they are revoked again or this node restarts
  * @param reads the number of reads since the {@link Revocations} object was created
  * @param failedReads how many of those reads failed
  * @param failure why the last read failed, or null if it succeeded

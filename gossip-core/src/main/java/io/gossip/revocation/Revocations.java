@@ -159,8 +159,8 @@ public final class Revocations implements AutoCloseable {
 			this.schedule = new ReadSchedule(this.interval, this.services.nanoTime());
 			this.reader.execute(() -> {
 				readIfDue();
-				// After a restart, listeners may have missed a change that is no news
-				// now.
+				// After a restart, listeners may have missed a change that is no longer
+				// new.
 				changed();
 				first.complete(null);
 			});

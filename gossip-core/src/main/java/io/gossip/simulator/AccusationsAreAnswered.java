@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * the accusation. An accusation is a message that calls the node suspect, failed or left.
  * To refute it, the node raises its own incarnation above that of the message. This check
  * looks for accusations in the packets itself, because the engine under test may overlook
- * one. A sealed datagram for an earlier start of the node does not count, because the
+ * one. An encrypted datagram for an earlier start of the node does not count, because the
  * node does not read it. A node that is too busy may refute later.
  */
 final class AccusationsAreAnswered implements Invariant {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventsAreLegal implements Invariant {
 
-	/** By node: what the events of its present process have said about each member. */
+	/** By node: what the events of its current process have said about each member. */
 	private final Map<Integer, Map<NodeId, Story>> stories = new TreeMap<>();
 
 	@Override

@@ -51,14 +51,14 @@ final class Hosts {
 		return this.addresses[host];
 	}
 
-	/** Returns the node on a host, null if the host is empty or does not exist. */
+	/** Returns the node on a host, or null if the host is empty or does not exist. */
 	@Nullable SimulatedNode resident(int host) {
 		return (host > 0 && host < this.count) ? this.residents[host] : null;
 	}
 
 	/**
-	 * Returns the number of the host with the given address, 0 if the address is outside
-	 * of the simulated network.
+	 * Returns the number of the host with the given address, or 0 if the address is
+	 * outside of the simulated network.
 	 */
 	int host(Address address) {
 		int ip = (int) address.low();

@@ -75,9 +75,9 @@ final class Link {
 	}
 
 	/**
-	 * Returns how long a clogged path delays a datagram that is sent now, zero if the
-	 * path is free. The answer is computed from the two nodes and the time. So nothing
-	 * must be stored for each pair of nodes.
+	 * Returns how long a clogged path delays a datagram that is sent now, or zero if the
+	 * path is free. The answer is computed from the two nodes and the time, so that
+	 * nothing has to be stored for each pair of nodes.
 	 */
 	long cloggedNanos(long nowNanos, long seed, int from, int to) {
 		double share = this.profile.clog();

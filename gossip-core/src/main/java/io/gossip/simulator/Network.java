@@ -170,16 +170,16 @@ final class Network {
 		}
 	}
 
-	/** Returns how much longer the seal makes a datagram of the node. */
+	/** Returns how much longer encryption makes a datagram of the node. */
 	int sealBytes(SimulatedNode from) {
 		return this.seals.overheadBytes(from);
 	}
 
 	/**
-	 * Opens a datagram that has arrived, if datagrams are sealed.
+	 * Decrypts a datagram that has arrived, if datagrams are encrypted.
 	 * @param source the number of the host that has sent it
-	 * @return the handle of the packet, {@link PacketSlab#NONE} if the receiver refuses
-	 * it
+	 * @return the handle of the packet, or {@link PacketSlab#NONE} if the receiver
+	 * refuses it
 	 */
 	int open(long nowNanos, SimulatedNode to, int source, int packet, ProtocolObserver observer) {
 		int opened = this.seals.open(nowNanos, to, this.hosts.address(source), packet, observer);

@@ -23,7 +23,7 @@ final class PausesAreTolerated implements Invariant {
 
 	private final PacketDecoder decoder = new PacketDecoder();
 
-	/** By node: when its present process last received a packet from each instance. */
+	/** By node: when its current process last received a packet from each instance. */
 	private final Map<Integer, Map<Integer, Long>> heard = new TreeMap<>();
 
 	@Override

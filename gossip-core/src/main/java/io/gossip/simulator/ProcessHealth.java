@@ -14,7 +14,7 @@ final class ProcessHealth {
 
 	private long pausedSinceNanos;
 
-	/** The time at which the current pause ends, zero if the process is not paused. */
+	/** The time at which the current pause ends, or zero if the process is not paused. */
 	private long pauseEndNanos;
 
 	private long unwellUntilNanos;

@@ -18,10 +18,10 @@ import io.gossip.simulator.internal.network.SeededRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Seals (encrypts) and opens the datagrams of all nodes, with the code that runs on real
+ * Encrypts and decrypts the datagrams of all nodes, with the code that runs on real
  * sockets. All random bytes come from the random seed of the simulation, so a seed gives
- * the same run everywhere. If the settings switch sealing off, a key only makes datagrams
- * longer.
+ * the same run everywhere. If the settings turn real encryption off, a key only makes
+ * datagrams longer.
  */
 final class Seals {
 

@@ -29,7 +29,7 @@ final class SeedRange {
 	/**
 	 * Prepares the runs.
 	 * @param options the options of the command line
-	 * @param play runs the scenario for one seed and returns its failure, null if it
+	 * @param play runs the scenario for one seed and returns its failure, or null if it
 	 * succeeded
 	 */
 	SeedRange(SimulateOptions options, Function<SimulateOptions, @Nullable SimulationFailure> play) {

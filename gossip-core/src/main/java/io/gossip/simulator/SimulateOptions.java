@@ -30,13 +30,14 @@ import org.jspecify.annotations.Nullable;
  * @param startsWarm whether the nodes start as a converged cluster
  * @param blocks how many members the scenario blocks (pauses or isolates) repeatedly, and
  * for how long; null if it blocks none
- * @param announced the length of the announced pauses, zero if pauses are not announced
+ * @param announced the length of the announced pauses, or zero if pauses are not
+ * announced
  * @param config the configuration of all nodes
  * @param settings the settings that the user gave, as name=value
  * @param encryptsDatagrams whether datagrams are really encrypted. If not, a key only
  * makes them longer.
  * @param json whether to print the report as JSON
- * @param picture the file for the picture of the run, null if none is wanted
+ * @param picture the file for the picture of the run, or null if none is wanted
  * @param commandWithoutSeed the command that repeats the run, without its random seed
  */
 record SimulateOptions(String scenario, int nodes, int zones, int seeds, long seed, int runs, int jobs,

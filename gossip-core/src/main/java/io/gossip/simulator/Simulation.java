@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs a cluster in virtual time. A test builds a simulation, attaches its code to the
  * {@linkplain SimulatedNode#cluster() cluster} of each node, starts the nodes, injects
- * faults and lets time pass. It never waits in real time, and the same seed always gives
- * the same run. This class is not thread-safe.
+ * faults and lets time pass. It never waits in real time, and the same random seed always
+ * gives the same run. This class is not thread-safe.
  *
  * <pre>
  * Simulation world = Simulation.builder().nodes(3).seed(7).build();

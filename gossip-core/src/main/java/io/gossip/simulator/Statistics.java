@@ -166,7 +166,7 @@ public final class Statistics implements ProtocolObserver {
 	}
 
 	/**
-	 * Returns the node with the given identity, null if it is not part of this
+	 * Returns the node with the given identity, or null if it is not part of this
 	 * simulation.
 	 */
 	@Nullable SimulatedNode nodeOf(NodeId id) {
@@ -337,7 +337,7 @@ public final class Statistics implements ProtocolObserver {
 
 	/**
 	 * Returns the description of the first refutation that did not raise the incarnation,
-	 * null if there was none. Then forgets it.
+	 * or null if there was none. Then forgets it.
 	 */
 	@Nullable String takeViolation() {
 		String found = this.violation;

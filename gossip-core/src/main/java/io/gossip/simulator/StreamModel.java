@@ -115,7 +115,7 @@ final class StreamModel {
 	}
 
 	/**
-	 * Finds the stream that the peer opened from the given address, null if it is no
+	 * Finds the stream that the peer opened from the given address, or null if it is no
 	 * longer open.
 	 */
 	private @Nullable Stream openedBy(int clientHost, SimulatedNode server, Address ephemeral) {
@@ -201,7 +201,7 @@ final class StreamModel {
 
 	/**
 	 * Returns whether a process may have one more stream. If it already has the maximum,
-	 * this makes room by closing the stream that was unused for longest. If all streams
+	 * this makes room by closing the stream that was unused the longest. If all streams
 	 * are in use, it returns false.
 	 */
 	private boolean makesRoom(long nowNanos, SimulatedNode node) {

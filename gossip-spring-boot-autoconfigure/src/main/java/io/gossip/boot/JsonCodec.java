@@ -37,7 +37,7 @@ public final class JsonCodec {
 	 * Returns a codec that suits rolling deployments: it ignores unknown properties, and
 	 * leaves missing ones null, zero or false. The application's {@code spring.jackson.*}
 	 * properties do not apply, so that different services understand each other.
-	 * @throws IllegalStateException if Jackson 3 is not on the class path
+	 * @throws IllegalStateException if Jackson 3 is not on the classpath
 	 */
 	public static <T> Codec<T> of(Class<T> type) {
 		Assert.state(ClassUtils.isPresent("tools.jackson.databind.json.JsonMapper", JsonCodec.class.getClassLoader()),

@@ -7,7 +7,7 @@ import io.gossip.ClusterValues;
 
 /**
  * Binds {@link ClusterValues} to immutable types, for feature flags and limits that
- * change at run time.
+ * change at runtime.
  *
  * <pre>
  * record CheckoutSettings(boolean express, int limit) { }

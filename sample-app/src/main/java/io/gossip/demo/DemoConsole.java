@@ -17,7 +17,7 @@ import org.springframework.boot.ansi.AnsiOutput;
 import org.springframework.boot.ansi.AnsiStyle;
 
 /**
- * Prints the steps of the demo. Uses colours only on a terminal, and never if
+ * Prints the steps of the demo. Uses colors only on a terminal, and never if
  * {@code NO_COLOR} is set. Uses only ASCII if the terminal does not show UTF-8.
  */
 final class DemoConsole {
@@ -56,7 +56,7 @@ final class DemoConsole {
 		return new DemoConsole(System.out, unicode);
 	}
 
-	/** Returns whether the user has asked for no colours (https://no-color.org). */
+	/** Returns whether the user has asked for no colors (https://no-color.org). */
 	static boolean isColourRefused() {
 		String noColor = System.getenv("NO_COLOR");
 		return noColor != null && !noColor.isEmpty();

@@ -33,7 +33,7 @@ class DemoEvents {
 	 * @param kind the class of the type
 	 * @param name the name of the member that the event is about
 	 * @param sinceNanos the {@link System#nanoTime()} before which events are ignored
-	 * @return the event, empty if there is none (yet)
+	 * @return the event, or empty if there is none (yet)
 	 */
 	synchronized <E extends MemberEvent> Optional<Seen<E>> first(Class<E> kind, String name, long sinceNanos) {
 		return this.seen.stream()

@@ -30,7 +30,7 @@ final class DemoLoad implements AutoCloseable {
 	 *
 	 * @param caller the node that called
 	 * @param startNanos when it started, by {@link System#nanoTime()}
-	 * @param by the name of the node that answered, empty if the call failed
+	 * @param by the name of the node that answered, or empty if the call failed
 	 */
 	record Call(DemoNode caller, long startNanos, String by) {
 

@@ -135,7 +135,7 @@ final class DemoNode {
 	/**
 	 * Returns what this node knows about another one.
 	 * @param other the other node
-	 * @return its status, empty if it is unknown
+	 * @return its status, or empty if it is unknown
 	 */
 	Optional<MemberStatus> statusOf(DemoNode other) {
 		return view().all().stream().filter((status) -> status.member().name().equals(other.name())).findFirst();

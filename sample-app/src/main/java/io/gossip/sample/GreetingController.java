@@ -12,8 +12,8 @@ import org.springframework.web.bind.annotation.RestController;
 
 /**
  * Feature flags: the cluster values {@code greeting.word} and {@code greeting.loud}
- * change the greeting on every instance at run time. Until they are set, the properties
- * of the same name in {@code application.yml} apply.
+ * change the greeting on every instance at runtime. Until they are set, the properties of
+ * the same name in {@code application.yml} apply.
  */
 @RestController
 class GreetingController {

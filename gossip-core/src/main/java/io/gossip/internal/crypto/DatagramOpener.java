@@ -32,7 +32,7 @@ public final class DatagramOpener {
 	 * Creates an opener.
 	 * @param keys the keys that this node has
 	 * @param sessionsMax the maximum number of remembered sessions. If there are more,
-	 * those that have been idle for longest are forgotten.
+	 * those that have been idle the longest are forgotten.
 	 */
 	public DatagramOpener(List<ClusterKey> keys, int sessionsMax) {
 		this.keys = List.copyOf(keys);
@@ -50,7 +50,7 @@ public final class DatagramOpener {
 
 		/**
 		 * How many datagrams of all sessions this node had opened after the last one of
-		 * this session. So the session with the lowest number has been idle for longest.
+		 * this session. The session with the lowest number has been idle the longest.
 		 */
 		private long lastOpened;
 
@@ -119,7 +119,7 @@ public final class DatagramOpener {
 	}
 
 	/**
-	 * Adds a session. If there are too many, the tenth of them that has been idle for
+	 * Adds a session. If there are too many, the tenth of them that has been idle the
 	 * longest is forgotten. With one at a time, a member that invents sessions could keep
 	 * this node busy.
 	 */

@@ -8,8 +8,8 @@ import javax.crypto.SecretKey;
 /**
  * Seals (encrypts and authenticates) the datagrams of a node. Each sealer begins a
  * session, which is identified by random bytes and has its own encryption key. The
- * datagrams of a session are numbered from 1. So no number is used twice with the same
- * key, which would break the encryption.
+ * datagrams of a session are numbered from 1, so that no number is used twice with the
+ * same key, which would break the encryption.
  * <p>
  * While the cluster changes its shared key, a node sends each datagram once under each
  * key, with the same number. The receiver handles one of these copies.

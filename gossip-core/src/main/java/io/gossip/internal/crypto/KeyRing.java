@@ -41,7 +41,7 @@ public final class KeyRing {
 	/** The keys, newest first. */
 	private List<Entry> entries = List.of();
 
-	/** When a replacement of all keys was last demanded, null if never. */
+	/** When a replacement of all keys was last demanded, or null if never. */
 	private @Nullable Long compromisedNanos;
 
 	/**

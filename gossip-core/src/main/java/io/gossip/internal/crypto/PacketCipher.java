@@ -64,7 +64,7 @@ final class PacketCipher {
 	 * @param plainBytes the number of unencrypted bytes at the beginning
 	 * @param target receives the packet, from position 0 on. It must be another array,
 	 * which has room for the packet.
-	 * @return the length of the packet, -1 if the tag is wrong
+	 * @return the length of the packet, or -1 if the tag is wrong
 	 */
 	int decrypt(SecretKey key, long counter, byte[] source, int offset, int length, int plainBytes, byte[] target) {
 		try {

@@ -5,10 +5,10 @@ import java.util.Map;
 
 /**
  * The sources that have recently sent sealed (encrypted) datagrams. While a running
- * cluster introduces a shared key, its members send each packet twice: sealed and open
- * (unencrypted). A receiver that can open the sealed copies does not need the open ones.
- * So after a sealed datagram, it ignores the open ones of the same source for a second.
- * This is shorter than a restart, after which the source may send only open datagrams.
+ * cluster introduces a shared key, its members send each packet twice: sealed and in
+ * plaintext. A receiver that can decrypt the sealed copies does not need the others, so
+ * it ignores plaintext from a source for a second after each sealed datagram. This is
+ * shorter than a restart, after which the source may send only plaintext.
  *
  * @param <S> the type of a source
  */
@@ -37,7 +37,7 @@ public final class SealedSources<S> {
 		this.sealedNanos.put(source, nowNanos);
 	}
 
-	/** Returns whether to accept an open (unencrypted) datagram from a source. */
+	/** Returns whether to accept a plaintext datagram from a source. */
 	public boolean acceptsPlaintext(S source, long nowNanos) {
 		Long sealed = this.sealedNanos.isEmpty() ? null : this.sealedNanos.get(source);
 		return sealed == null || nowNanos - sealed >= PAUSE_NANOS;

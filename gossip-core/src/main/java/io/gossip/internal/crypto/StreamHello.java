@@ -52,13 +52,12 @@ public final class StreamHello {
 	}
 
 	/**
-	 * Creates the object that seals and opens the frames of a stream, from the hellos of
-	 * both sides.
+	 * Derives the cipher for the frames of a stream, from the hellos of both sides.
 	 * @param keys the keys of this side
 	 * @param opener the hello of the side that opened the stream
 	 * @param acceptor the hello of the other side
 	 * @param isOpener whether this side opened the stream
-	 * @return the seal, null if the sides have no key in common
+	 * @return the seal, or null if the sides have no key in common
 	 */
 	public static @Nullable StreamSeal agree(List<ClusterKey> keys, byte[] opener, byte[] acceptor, boolean isOpener) {
 		List<Integer> others = keyIds(acceptor);

@@ -4,8 +4,8 @@ import javax.crypto.SecretKey;
 
 /**
  * Encrypts (seals) and decrypts (opens) the frames of one stream. Each direction has its
- * own key, and its frames are numbered from 0. So a repeated, reordered or changed frame
- * cannot be opened.
+ * own key, and its frames are numbered from 0, so that a replayed, reordered or modified
+ * frame cannot be opened.
  */
 public final class StreamSeal {
 
@@ -48,8 +48,8 @@ public final class StreamSeal {
 	 * @param offset the position of its first byte
 	 * @param length the number of its bytes
 	 * @param target receives the frame, from position 0 on. It must be another array.
-	 * @return the length of the frame, -1 if it was not sealed by the peer or is not the
-	 * next one
+	 * @return the length of the frame, or -1 if it was not sealed by the peer or is not
+	 * the next one
 	 */
 	public int open(byte[] frame, int offset, int length, byte[] target) {
 		return (length <= OVERHEAD_BYTES) ? -1

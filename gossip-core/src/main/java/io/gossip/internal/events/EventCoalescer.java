@@ -88,7 +88,7 @@ final class EventCoalescer {
 		private final boolean wasIn;
 
 		/**
-		 * Whether the listeners saw the member as suspect before these events, null if
+		 * Whether the listeners saw the member as suspect before these events, or null if
 		 * the events do not show it.
 		 */
 		private @Nullable Boolean wasSuspect;
@@ -96,7 +96,8 @@ final class EventCoalescer {
 		private @Nullable Member previous;
 
 		/**
-		 * The last event that said that the member failed or left, null if there is none.
+		 * The last event that said that the member failed or left, or null if there is
+		 * none.
 		 */
 		private @Nullable MemberEvent closing;
 

@@ -110,7 +110,7 @@ public final class Timers {
 		this.second = UNKNOWN;
 	}
 
-	/** Returns the earliest deadline, {@link #NO_DEADLINE} if no timer is armed. */
+	/** Returns the earliest deadline, or {@link #NO_DEADLINE} if no timer is armed. */
 	public long nextDeadline() {
 		int next = first();
 		return (next == UNKNOWN) ? NO_DEADLINE : this.deadlines[next];
@@ -130,7 +130,7 @@ public final class Timers {
 		return true;
 	}
 
-	/** Returns the timer that fires next, {@link #UNKNOWN} if none is armed. */
+	/** Returns the timer that fires next, or {@link #UNKNOWN} if none is armed. */
 	private int first() {
 		for (int rest = (this.first == UNKNOWN) ? this.armed : 0; rest != 0; rest &= rest - 1) {
 			int timer = Integer.numberOfTrailingZeros(rest);

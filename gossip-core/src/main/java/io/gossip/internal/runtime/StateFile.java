@@ -63,9 +63,9 @@ final class StateFile {
 	/**
 	 * The versions of a node.
 	 *
-	 * @param incarnation the version of the node's state, 0 if it is not known
-	 * @param contentVersion the version of its address, zone and metadata, 0 if it is not
-	 * known
+	 * @param incarnation the version of the node's state, or 0 if it is not known
+	 * @param contentVersion the version of its address, zone and metadata, or 0 if it is
+	 * not known
 	 */
 	record Versions(int incarnation, int contentVersion) {
 
@@ -75,7 +75,7 @@ final class StateFile {
 
 	/**
 	 * Returns the state file of a node and checks that its directory can be written to.
-	 * @return the file, null if the node has no state directory
+	 * @return the file, or null if the node has no state directory
 	 * @throws InvalidSettingException if the directory cannot be created or written to
 	 */
 	static @Nullable StateFile open(GossipConfig node) {

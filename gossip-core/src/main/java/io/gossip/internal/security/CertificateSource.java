@@ -24,7 +24,7 @@ public final class CertificateSource implements Supplier<NodeCertificate> {
 	private volatile NodeCertificate current;
 
 	/**
-	 * The context that was checked last, even if its certificate was refused. So a
+	 * The context that was checked last, even if its certificate was refused, so that a
 	 * refused certificate is checked only once.
 	 */
 	private volatile SSLContext checked;

@@ -107,7 +107,7 @@ public record NodeCertificate(SSLContext context, X509Certificate certificate) {
 	}
 
 	private static SSLEngine engine(SSLContext context, boolean isOpener) {
-		// An engine without the address of the peer resumes no earlier session. So each
+		// An engine without the address of the peer resumes no earlier session, so each
 		// stream checks both certificates.
 		SSLEngine engine = context.createSSLEngine();
 		engine.setUseClientMode(isOpener);

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * {@code security.previous-key}. Only the event loop may use them, because a
  * {@link ClusterKey} is not thread-safe.
  *
- * @param all the keys, empty if the settings have none
+ * @param all the keys, or empty if the settings have none
  * @param acceptsPlaintext whether the node also accepts open packets, which are not
  * encrypted
  */
@@ -74,7 +74,7 @@ public record NodeKeys(List<ClusterKey> all, boolean acceptsPlaintext) {
 			.toList() : List.of();
 	}
 
-	/** Returns whether the node seals its packets with a key from its settings. */
+	/** Returns whether the node encrypts its packets with a key from its settings. */
 	public boolean isSealed() {
 		return !this.all.isEmpty();
 	}

@@ -33,7 +33,7 @@ public final class RejectedPeers {
 
 	private static final String SSL_BUNDLE = "gossip.security.ssl.bundle";
 
-	/** The ids of the keys in the settings of this node, empty if there are none. */
+	/** The ids of the keys in the settings of this node, or empty if there are none. */
 	private final String own;
 
 	private final boolean hasCertificate;
@@ -150,8 +150,8 @@ public final class RejectedPeers {
 	}
 
 	/**
-	 * Describes the sender of a packet that names a key of this node, but is not sealed
-	 * with it.
+	 * Describes the sender of a packet that names a key of this node, but is not
+	 * encrypted with it.
 	 */
 	public void forged(Address peer) {
 		write(DropReason.FORGED, false,

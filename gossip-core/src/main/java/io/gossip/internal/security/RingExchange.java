@@ -35,8 +35,8 @@ public final class RingExchange {
 
 	/**
 	 * The length in bytes of the part before the keys in a frame. This part has the form
-	 * of a packet header. So the stream finds the sender at the same place in all frames,
-	 * and can compare it with the certificate.
+	 * of a packet header, so that the stream finds the sender at the same place in all
+	 * frames and can compare it with the certificate.
 	 */
 	private static final int HEAD_BYTES = 26;
 

@@ -77,7 +77,7 @@ public final class LoopLocal {
 		return this.openScratch;
 	}
 
-	/** Returns the buffer for the encrypted (sealed) form of packets to send. */
+	/** Returns the buffer for the encrypted form of packets to send. */
 	public byte[] sealScratch(int bytes) {
 		if (this.sealScratch.length < bytes) {
 			this.sealScratch = new byte[bytes];

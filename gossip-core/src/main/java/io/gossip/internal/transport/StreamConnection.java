@@ -72,7 +72,7 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 	/** Whether this node, not the peer, sent the last frame. */
 	private boolean isLastOutbound;
 
-	/** The peer, null if it has shown no certificate. */
+	/** The peer, or null if it has shown no certificate. */
 	private TlsStreams.@Nullable Peer peer;
 
 	/**
@@ -337,7 +337,7 @@ final class StreamConnection extends ChannelInboundHandlerAdapter {
 		});
 	}
 
-	/** Replaces the content of a frame with its sealed form. */
+	/** Replaces the content of a frame with its encrypted form. */
 	private void seal(StreamSeal seal, ByteBuf bytes) {
 		int length = bytes.readableBytes() - FrameAssembler.LENGTH_BYTES;
 		byte[] target = this.endpoint.sealScratch(length + StreamSeal.OVERHEAD_BYTES);

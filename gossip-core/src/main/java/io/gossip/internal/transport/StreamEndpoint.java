@@ -54,9 +54,9 @@ import org.jspecify.annotations.Nullable;
  * closed to make room for another.
  *
  * <p>
- * Anybody can open a stream and send nothing. So a stream that a peer has opened counts
- * as a stranger until the peer has sent a whole frame. If there are too many strangers,
- * the oldest of the host with the most is closed.
+ * Because anybody can open a stream and send nothing, a stream that a peer has opened
+ * counts as a stranger until the peer has sent a whole frame. If there are too many
+ * strangers, the oldest of the host with the most is closed.
  */
 public final class StreamEndpoint {
 
@@ -67,8 +67,8 @@ public final class StreamEndpoint {
 	static final int UNSENT_BYTES_PER_STREAM_MAX = 1 << 21;
 
 	/**
-	 * If more bytes than this wait on a stream, it takes no further direct message. So
-	 * the protocol always has room, see {@link #UNSENT_BYTES_PER_STREAM_MAX}.
+	 * If more bytes than this wait on a stream, it takes no further direct message, so
+	 * that the protocol always has room (see {@link #UNSENT_BYTES_PER_STREAM_MAX}).
 	 */
 	static final int UNSENT_MESSAGE_BYTES_MAX = UNSENT_BYTES_PER_STREAM_MAX / 4;
 
@@ -527,7 +527,7 @@ public final class StreamEndpoint {
 		return Math.min(this.transport.get(AdvancedSettings.IDLE_TIMEOUT).toNanos() / 4, SWEEP_NANOS_MAX);
 	}
 
-	/** Sends acknowledgements, and closes the streams that are idle or dead. */
+	/** Sends acknowledgements, and closes the streams that are idle or broken. */
 	private void sweep() {
 		long now = nowNanos();
 		long idleNanos = this.transport.get(AdvancedSettings.IDLE_TIMEOUT).toNanos();

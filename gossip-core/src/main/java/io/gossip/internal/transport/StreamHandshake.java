@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The first messages on a stream. Each side sends a hello with the ids of its keys, and
  * both agree on one key. If this node has no key, there is no handshake, and frames are
- * not sealed.
+ * not encrypted.
  */
 final class StreamHandshake {
 
@@ -20,7 +20,7 @@ final class StreamHandshake {
 
 	private final boolean isOpener;
 
-	/** The hello that this node sends, null if it sends none. */
+	/** The hello that this node sends, or null if it sends none. */
 	private final byte @Nullable [] own;
 
 	private final byte[] others = new byte[StreamHello.BYTES];
@@ -62,12 +62,12 @@ final class StreamHandshake {
 
 	}
 
-	/** Returns the hello that this node sends, null if it sends none. */
+	/** Returns the hello that this node sends, or null if it sends none. */
 	byte @Nullable [] own() {
 		return this.own;
 	}
 
-	/** Returns the object that seals and opens frames, null if they are not sealed. */
+	/** Returns the cipher of the frames, or null if they are not encrypted. */
 	@Nullable StreamSeal seal() {
 		return this.seal;
 	}

@@ -32,8 +32,8 @@ public final class StreamHandshakes {
 	 * @param keys the keys of this node
 	 * @param random a secure source of random bytes
 	 * @param log describes the peers whose keys or certificates do not match
-	 * @param certificates begins each stream with a TLS handshake, null if this node has
-	 * no certificate
+	 * @param certificates begins each stream with a TLS handshake, or null if this node
+	 * has no certificate
 	 */
 	public StreamHandshakes(NodeKeys keys, RandomGenerator random, RejectedPeers log,
 			@Nullable TlsStreams certificates) {
@@ -69,7 +69,7 @@ public final class StreamHandshakes {
 		return this.keys.isSealed();
 	}
 
-	/** Returns by how many bytes the seal makes a frame longer, 0 without a key. */
+	/** Returns by how many bytes encryption makes a frame longer, 0 without a key. */
 	int overheadBytes() {
 		return this.keys.isSealed() ? StreamSeal.OVERHEAD_BYTES : 0;
 	}

@@ -31,7 +31,7 @@ final class SslBundleContext implements Supplier<SSLContext> {
 	/**
 	 * Returns the context of a bundle.
 	 * @param name the name of the bundle
-	 * @param bundles all bundles, null if the application has none
+	 * @param bundles all bundles, or null if the application has none
 	 * @throws InvalidSettingException if there is no such bundle
 	 */
 	static SslBundleContext of(String name, @Nullable SslBundles bundles) {

@@ -18,9 +18,10 @@ import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
  * does not keep a value whose key was invalidated while it was being loaded.
  *
  * <p>
- * A loaded value is no news for the others, but {@link Cache#put} does not say whether it
- * stores a loaded or a changed one. For Spring's annotations, {@link #forOperation} tells
- * them apart. Otherwise, a put that follows a miss on the same thread counts as a load.
+ * A loaded value does not concern the other instances, but {@link Cache#put} does not say
+ * whether it stores a loaded or a changed one. For Spring's annotations,
+ * {@link #forOperation} tells them apart. Otherwise, a put that follows a miss on the
+ * same thread counts as a load.
  *
  * <p>
  * This class extends {@link TransactionAwareCacheDecorator} only because Spring Boot

@@ -17,7 +17,7 @@ import org.springframework.context.annotation.Lazy;
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that checks whether an application
  * that uses Spring Cloud needs Spring Cloud LoadBalancer but does not have it on the
- * class path.
+ * classpath.
  */
 @AutoConfiguration(after = GossipAutoConfiguration.class)
 @ConditionalOnClass(value = GossipNode.class, name = LoadBalancerCheck.LOAD_BALANCED)

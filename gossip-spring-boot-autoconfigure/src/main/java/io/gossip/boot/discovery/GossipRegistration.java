@@ -15,8 +15,8 @@ import org.springframework.core.env.Environment;
 
 /**
  * Describes this node to Spring Cloud as an instance of its service. While the node does
- * not run, the service name comes from the settings. So does the port, if they contain
- * one, otherwise it comes from the web server.
+ * not run, the service name comes from the settings. The port does too if they contain
+ * one, and otherwise comes from the web server.
  */
 class GossipRegistration implements Registration {
 

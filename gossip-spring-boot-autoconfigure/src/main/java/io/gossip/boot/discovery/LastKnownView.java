@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Provides the view of this node. While the node is isolated, this is the last view
- * before the isolation. An isolated node sees no other member. But calls between the
- * applications may still work, because they use other ports.
+ * before the isolation, because calls between the applications use other ports and may
+ * still work.
  */
 final class LastKnownView implements Supplier<ClusterView> {
 
@@ -39,7 +39,7 @@ final class LastKnownView implements Supplier<ClusterView> {
 		return view;
 	}
 
-	/** Returns the last view before an isolation, null if none was read. */
+	/** Returns the last view before an isolation, or null if none was read. */
 	@Nullable ClusterView last() {
 		return this.last;
 	}

@@ -189,7 +189,8 @@ public class OutlierDetector {
 	}
 
 	/**
-	 * Returns how long a member that is ejected has not answered, 0 if it is not ejected.
+	 * Returns how long a member that is ejected has not answered, or 0 if it is not
+	 * ejected.
 	 */
 	private long ejectedNanos(Member member, long nowNanos) {
 		Failures known = this.failures.get(member.id());
@@ -252,8 +253,8 @@ public class OutlierDetector {
 
 		/**
 		 * Counts an unanswered call.
-		 * @return for how many nanoseconds to eject the member from now on, 0 if nothing
-		 * changes
+		 * @return for how many nanoseconds to eject the member from now on, or 0 if
+		 * nothing changes
 		 */
 		private long add(Member member, long nowNanos) {
 			if (this.instance != member.instance()) {

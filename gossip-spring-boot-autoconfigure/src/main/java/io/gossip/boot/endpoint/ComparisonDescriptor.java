@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A comparison of the view of this node with that of another member.
  *
- * @param equal whether both nodes see the same members in the same states, null if the
+ * @param equal whether both nodes see the same members in the same states, or null if the
  * views could not be compared
  * @param summary the result in words, or the reason why the views could not be compared
  * @param differences one sentence for each difference

@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
  * @param incarnation the incarnation of that member after the change
  * @param accuser the member that first suspected the member of the event: its name, or
  * its identity if this node does not know the name; null if the event has no accuser
- * @param confirmations how many other members confirmed the suspicion, null if the event
- * is no failure
- * @param suspectedMillis how long this node suspected the member, null if the event is no
- * failure
+ * @param confirmations how many other members confirmed the suspicion, or null if the
+ * event is no failure
+ * @param suspectedMillis how long this node suspected the member, or null if the event is
+ * no failure
  * @param change what changed: {@code restart} or {@code content} of an update, the zone
  * of a zone event, or the address of another process with the name of this node; null for
  * other events

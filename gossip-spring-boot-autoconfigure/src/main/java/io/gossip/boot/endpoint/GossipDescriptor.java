@@ -26,7 +26,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param budgets the traffic limits
  * @param security how the node encrypts its packets, with the ids of its keys
  * @param sentinels the members whose view this node compares with its own
- * @param spread how long updates took to reach this node, null if there were none
+ * @param spread how long updates took to reach this node, or null if there were none
  * @param views which members hold which view, the view of this node first
  * @param revoked the names of the members that this application must not call
  * @param ownership the owners of the keys that this application uses

@@ -25,7 +25,7 @@ import org.springframework.util.MimeType;
 @EndpointWebExtension(endpoint = GossipEndpoint.class)
 class GossipPage {
 
-	/** The folder of the page's files, on the class path and below the endpoint. */
+	/** The folder of the page's files, on the classpath and below the endpoint. */
 	static final String FOLDER = "page";
 
 	private static final Pattern NAME = Pattern.compile("[a-z]+\\.(css|js|svg)");

@@ -22,9 +22,10 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param id the identity
  * @param name the name
  * @param address the UDP and TCP address
- * @param zone the zone, empty if the member has none
+ * @param zone the zone, or empty if the member has none
  * @param state the state
- * @param since when the member got this state, null if this node does not know the time
+ * @param since when the member got this state, or null if this node does not know the
+ * time
  * @param accusers the names of the members that suspect this one, the first accuser
  * first; null if the member is not suspected
  * @param incarnation the incarnation that the state belongs to
@@ -32,8 +33,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param contentVersion the version of address, zone and metadata, which grows with each
  * change of them
  * @param metadata the keys and values that the member publishes
- * @param comparison how the view of the member differs from the view of this node, null
- * if the client did not ask for a comparison
+ * @param comparison how the view of the member differs from the view of this node, or
+ * null if the client did not ask for a comparison
  */
 record MemberDescriptor(String id, String name, String address, String zone, MemberState state, @Nullable Instant since,
 		@Nullable List<String> accusers, long incarnation, String instance, int contentVersion,
@@ -45,7 +46,7 @@ record MemberDescriptor(String id, String name, String address, String zone, Mem
 	 * @param view the view of this node
 	 * @param observations what this node has observed beyond its view
 	 * @param now the time of the answer
-	 * @param comparison how the view of the member differs from the view of this node,
+	 * @param comparison how the view of the member differs from the view of this node, or
 	 * null if the client did not ask for a comparison
 	 */
 	static MemberDescriptor of(MemberStatus status, ClusterView view, Observations observations, Instant now,

@@ -16,9 +16,9 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param id the identity
  * @param name the name
  * @param address the address at which other members reach this node
- * @param zone the zone, empty if this node has none
+ * @param zone the zone, or empty if this node has none
  * @param instance a random number that is new at each start of the node
- * @param incarnation the incarnation, null if the node is not in its own view yet
+ * @param incarnation the incarnation, or null if the node is not in its own view yet
  */
 record NodeDescriptor(NodePhase phase, @Nullable String id, @Nullable String name, @Nullable String address,
 		@Nullable String zone, @Nullable String instance, @Nullable Long incarnation) implements OperationResponseBody {

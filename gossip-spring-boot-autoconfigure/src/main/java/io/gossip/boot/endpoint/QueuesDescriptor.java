@@ -9,8 +9,8 @@ import io.gossip.diagnostics.NodeStatus;
  *
  * @param rumors membership updates that wait to be sent
  * @param maxRumors the maximum number of waiting updates
- * @param oldestRumorMillis the age of the oldest update that waits to be sent, 0 if none
- * waits
+ * @param oldestRumorMillis the age of the oldest update that waits to be sent, or 0 if
+ * none waits
  * @param broadcasts broadcasts that wait to be sent to other members
  * @param maxBroadcasts the maximum number of waiting broadcasts
  * @param events membership events that wait for listeners

@@ -58,8 +58,8 @@ final class RecentEvents {
 
 	/**
 	 * Removes one event, so that another one can be added. Normally, this is the oldest
-	 * event that is not a failure. So a rolling restart, which causes many events, does
-	 * not remove the failure of last night. But if more than half of the events are
+	 * event that is not a failure, so that a rolling restart, which causes many events,
+	 * does not remove last night's failure. However, if more than half of the events are
 	 * failures, the oldest event is removed.
 	 */
 	private void forgetOne() {

@@ -9,15 +9,16 @@ import org.jspecify.annotations.Nullable;
  * with its own.
  *
  * @param name the name of the sentinel
- * @param viewHash the last view hash that the sentinel has sent, null if it has sent none
+ * @param viewHash the last view hash that the sentinel has sent, or null if it has sent
+ * none
  * @param equal whether this node has the same view hash now
  * @param divergent whether the view of the sentinel has differed from that of this node
  * for more than two seconds, or is unknown. The metric {@code gossip.sentinels.divergent}
  * counts these sentinels
  * @param heardMillisAgo the time since the view of the sentinel changed to this view
- * hash, null if the sentinel has sent none
+ * hash, or null if the sentinel has sent none
  * @param matchedMillisAgo the time since the sentinel and this node last had the same
- * view hash, 0 if they have it now, null if they never had
+ * view hash: 0 if they have it now, or null if they never had
  */
 record SentinelDescriptor(String name, @Nullable String viewHash, boolean equal, boolean divergent,
 		@Nullable Long heardMillisAgo, @Nullable Long matchedMillisAgo) {

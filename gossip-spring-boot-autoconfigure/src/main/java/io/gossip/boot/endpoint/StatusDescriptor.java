@@ -28,10 +28,10 @@ import org.jspecify.annotations.Nullable;
  * @param failuresRefuted how many of these members came back without a restart. They had
  * not crashed
  * @param drops how often this node dropped a packet or skipped some work, by reason
- * @param duplicate the address of another live process with the name of this node, null
- * if there is none
+ * @param duplicate the address of another live process with the name of this node, or
+ * null if there is none
  * @param warnings the problems that an operator should solve, one sentence each
- * @param failure the internal error that stopped the node, null if there is none
+ * @param failure the internal error that stopped the node, or null if there is none
  */
 record StatusDescriptor(boolean isolated, int joinAttempts, int localHealth, int maxLocalHealth, double divergence,
 		int divergentPeers, int suspicionsPerMinute, long suspicions, long suspicionsRefuted, long failures,

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * @param name the name, empty for members that have none
  * @param reachable whether any member of the zone answers
  * @param members the number of members of the zone in each state
- * @param roundTripMillis the mean round trip to the members of the zone, null if none was
- * measured
+ * @param roundTripMillis the mean round trip to the members of the zone, or null if none
+ * was measured
  */
 record ZoneDescriptor(String name, boolean reachable, Map<MemberState, Integer> members,
 		@Nullable Double roundTripMillis) {

@@ -123,7 +123,7 @@ final class CallLatencies {
 
 		private int open;
 
-		/** The average latency, 0 if there was no call yet. */
+		/** The average latency, or 0 if there was no call yet. */
 		private double nanos;
 
 		/** The recent share of failed calls, 0 to 1. */

@@ -11,8 +11,8 @@ import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * The latencies that the instances of a service measure themselves and share with all
- * members. So this application knows that an instance is slow even if it has not called
- * the instance for a while.
+ * members, so that this application knows that an instance is slow even if it has not
+ * called the instance for a while.
  */
 final class SharedLatencies {
 

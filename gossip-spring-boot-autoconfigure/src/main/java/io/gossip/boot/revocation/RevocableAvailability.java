@@ -10,8 +10,8 @@ import org.springframework.boot.availability.ReadinessState;
 
 /**
  * The availability of an instance that can be revoked. While it must not serve, its
- * {@link ReadinessState} refuses traffic, whatever the application has published. So its
- * readiness probe says {@code OUT_OF_SERVICE}. Its liveness does not change.
+ * {@link ReadinessState} refuses traffic, whatever the application has published, so that
+ * its readiness probe reports {@code OUT_OF_SERVICE}. Its liveness does not change.
  */
 class RevocableAvailability extends ApplicationAvailabilityBean {
 

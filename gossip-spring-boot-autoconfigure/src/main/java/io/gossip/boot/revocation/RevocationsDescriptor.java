@@ -17,12 +17,12 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * revocations
  * @param confirmed whether this node has read the list within
  * {@code gossip.revocation.max-age}
- * @param ageMillis the age of the list, null if this node has never read it
+ * @param ageMillis the age of the list, or null if this node has never read it
  * @param refusing whether this node answers requests with status 503
  * @param revoked the revoked nodes
  * @param lost the names of nodes whose revocation the store has lost, for example because
  * an old backup was restored. They are no longer revoked
- * @param problem why the last read failed, null if it succeeded
+ * @param problem why the last read failed, or null if it succeeded
  */
 record RevocationsDescriptor(long version, boolean confirmed, @Nullable Long ageMillis, boolean refusing,
 		List<RevokedNode> revoked, List<String> lost, @Nullable String problem) implements OperationResponseBody {
@@ -32,7 +32,7 @@ record RevocationsDescriptor(long version, boolean confirmed, @Nullable Long age
 	 *
 	 * @param node its name
 	 * @param member whether there is a member with this name
-	 * @param since since when it is revoked, null if unknown
+	 * @param since since when it is revoked, or null if unknown
 	 * @param by who revoked it
 	 * @param reason why
 	 */

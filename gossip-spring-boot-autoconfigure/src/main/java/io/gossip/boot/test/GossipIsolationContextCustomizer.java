@@ -42,8 +42,8 @@ final class GossipIsolationContextCustomizer implements ContextCustomizer {
 		MutablePropertySources sources = environment.getPropertySources();
 		MapPropertySource isolation = new MapPropertySource(SOURCE_NAME, ISOLATION);
 		if (sources.contains(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME)) {
-			// The properties that the test itself sets come before the system properties.
-			// So they still override the isolation.
+			// The properties that the test itself sets come before the system properties,
+			// so that they still override the isolation.
 			sources.addBefore(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME, isolation);
 		}
 		else {

@@ -87,7 +87,7 @@ public final class AntiEntropy {
 	private int wantedCount;
 
 	/**
-	 * Creates the object that compares this node's table with those of peers.
+	 * Sets up the comparison of this node's table with those of peers.
 	 * @param table this node's member table
 	 * @param tree the digest tree of that table
 	 * @param mode whether syncs that this node starts send records, request them or both
@@ -132,7 +132,7 @@ public final class AntiEntropy {
 
 	private void descend(int differing) {
 		// If more inner nodes differ than one sync may examine, each sync starts at a
-		// different one. So each inner node gets its turn.
+		// different one, so that each gets its turn.
 		int start = (Integer.bitCount(differing) > BRANCHES_MAX) ? this.nextBranch++ % DigestTree.WIDTH : 0;
 		int branches = 0;
 		for (int i = 0; i < DigestTree.WIDTH && branches < BRANCHES_MAX; i++) {
@@ -213,7 +213,7 @@ public final class AntiEntropy {
 
 	/**
 	 * Requests the records that only the peer has. If not all requests fit the packet,
-	 * the first one is chosen at random. So later syncs request the others.
+	 * the first one is chosen at random, so that later syncs request the others.
 	 * @param count the number of hashes that the peer has sent
 	 * @param room the number of requests that fit the packet
 	 */

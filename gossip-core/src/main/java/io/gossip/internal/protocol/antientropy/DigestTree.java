@@ -8,7 +8,7 @@ import io.gossip.internal.protocol.membership.ViewHash;
  * their trees to find differences between their tables, which takes only a few hundred
  * bytes. The tree has 16 inner nodes with 16 leaves each. The identity of a member
  * decides to which leaf it belongs. The hash of a leaf or an inner node is the exclusive
- * or of the hashes of all records in it. So a changed record changes the hashes of only
+ * or of the hashes of all records in it, so a changed record changes the hashes of only
  * one leaf and one inner node.
  */
 public final class DigestTree implements RecordListener {

@@ -46,7 +46,6 @@ public final class Credibility {
 	private final Sync sync;
 
 	/**
-	 * Creates the object that checks the claims.
 	 * @param node the node
 	 * @param facts the member table, suspicions and unreachable zones
 	 * @param packet the packet that is being handled
@@ -271,9 +270,9 @@ public final class Credibility {
 	}
 
 	/**
-	 * Returns where to send an answer about another member, null if there should be none.
-	 * The answer is a datagram. If the packet came over a stream, the answer must go to
-	 * the address in the sender's record.
+	 * Returns where to send an answer about another member, or null if there should be
+	 * none. The answer is a datagram. If the packet came over a stream, the answer must
+	 * go to the address in the sender's record.
 	 */
 	private @Nullable Address addressForAnswer(PacketHeader header) {
 		int teller = this.table.slotOf(header.sender());

@@ -58,7 +58,7 @@ public final class DuplicateNode {
 	private boolean isHeard;
 
 	/**
-	 * The last address at which another process with this node's identity was running,
+	 * The last address at which another process with this node's identity was running, or
 	 * null if there was none.
 	 */
 	private @Nullable Address conflict;
@@ -198,7 +198,7 @@ public final class DuplicateNode {
 
 	/**
 	 * Returns the last address at which another process with this node's identity was
-	 * running, null if there was none.
+	 * running, or null if there was none.
 	 */
 	public @Nullable Address conflict() {
 		return this.conflict;

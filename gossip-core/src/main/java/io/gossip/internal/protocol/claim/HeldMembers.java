@@ -25,8 +25,8 @@ public final class HeldMembers {
 
 	/**
 	 * If a peer still reports a failed member as live, its failure is reverted even if it
-	 * happened this long before its zone became unreachable. So the peer and this node
-	 * agree again.
+	 * happened this long before its zone became unreachable, so that the peer and this
+	 * node agree again.
 	 */
 	private static final long DISPUTED_NANOS = 60_000_000_000L;
 
@@ -41,7 +41,7 @@ public final class HeldMembers {
 	private final long timeoutNanos;
 
 	/**
-	 * Creates the object, which serves all zones.
+	 * One instance serves all zones.
 	 * @param node the node
 	 * @param facts the member table, suspicions and unreachable zones
 	 * @param states sets the states of members

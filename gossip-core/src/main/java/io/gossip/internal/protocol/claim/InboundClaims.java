@@ -72,7 +72,7 @@ public final class InboundClaims {
 
 	/**
 	 * Handles a claim about the state of a member.
-	 * @param named the accuser that the packet names, zero if there is none
+	 * @param named the accuser that the packet names, or zero if there is none
 	 * @param silentMillis for how long a suspect is known to be silent
 	 * @param hasCrashed whether there is evidence that a suspect has crashed
 	 */

@@ -72,7 +72,7 @@ public final class InboundPacket {
 	private long transitNanos;
 
 	/**
-	 * Creates the object, which is reused for every packet.
+	 * One instance is reused for every packet.
 	 * @param node the node
 	 * @param facts what this node knows of members
 	 * @param roundTrips the measured round-trip times
@@ -110,8 +110,8 @@ public final class InboundPacket {
 
 	/**
 	 * Returns whether to handle a request of a type that a correct node sends at most
-	 * once in a packet. An attacker could send many, to cause a flood of answers. So this
-	 * node handles only the first one.
+	 * once in a packet. Only the first one is handled, because an attacker could send
+	 * many to cause a flood of answers.
 	 */
 	public boolean takes(MessageType question) {
 		int type = 1 << question.ordinal();

@@ -54,7 +54,6 @@ public final class MemberStates {
 	private final ToleratedPauses pauses;
 
 	/**
-	 * Creates the object that sets the states.
 	 * @param node the node
 	 * @param facts the member table, suspicions and unreachable zones
 	 * @param randomMembers chooses random members

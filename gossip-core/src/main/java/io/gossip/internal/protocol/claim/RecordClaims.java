@@ -39,7 +39,6 @@ public final class RecordClaims {
 	private final ByteBudgets budgets;
 
 	/**
-	 * Creates the object that merges records into the table.
 	 * @param node the node
 	 * @param facts the member table, suspicions and unreachable zones
 	 * @param interner the member objects that all nodes on this thread share

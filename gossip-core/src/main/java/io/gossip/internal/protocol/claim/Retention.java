@@ -84,7 +84,6 @@ public final class Retention {
 	private final long retentionNanos;
 
 	/**
-	 * Creates the object that keeps the tombstones.
 	 * @param node the node
 	 * @param facts the member table, suspicions and unreachable zones
 	 * @param tombstones chooses which tombstone to delete first

@@ -60,7 +60,7 @@ public final class SelfClaims {
 
 	/**
 	 * Handles a claim about this node that is not a whole record.
-	 * @param contentVersion the claimed content version, zero if there is none
+	 * @param contentVersion the claimed content version, or zero if there is none
 	 */
 	public void onClaim(PacketHeader header, MemberState claimed, int incarnation, int instance, int contentVersion) {
 		handle(header, claimed, incarnation, instance, contentVersion, null);
@@ -69,7 +69,8 @@ public final class SelfClaims {
 	/**
 	 * Handles a claim. This node does not exceed a far version. It spreads its record
 	 * instead, so that whoever holds that version asks this node.
-	 * @param address the address in the record, null if the claim is not a whole record
+	 * @param address the address in the record, or null if the claim is not a whole
+	 * record
 	 */
 	private void handle(PacketHeader header, MemberState claimed, int claimedIncarnation, int instance,
 			int claimedContent, @Nullable Address address) {

@@ -201,7 +201,7 @@ public class SelfRecord {
 	/**
 	 * Handles a claim about this node.
 	 * @param claimed the claimed state
-	 * @param contentVersion the claimed content version, zero if there is none
+	 * @param contentVersion the claimed content version, or zero if there is none
 	 * @return true if the claim is about another instance that may be running; the caller
 	 * must then check that before this node takes over the identity
 	 */
@@ -293,7 +293,7 @@ public class SelfRecord {
 			return;
 		}
 		if (gone && incarnation == incarnation()) {
-			// At the same incarnation, LEFT wins over every other state. So it is enough
+			// At the same incarnation, LEFT wins over every other state, so it is enough
 			// to send LEFT again, without a higher incarnation.
 			this.updates.tellStateFirst(MembershipTable.SELF, 0, nowNanos);
 			return;
@@ -317,7 +317,7 @@ public class SelfRecord {
 
 	/**
 	 * Spreads the whole record with a new content version if this node is accused again
-	 * and again. Other members may hold a wrong record with the present version, for
+	 * and again. Other members may hold a wrong record with the current version, for
 	 * example with a wrong address.
 	 */
 	private void renewIfAccusedAgainAndAgain(long nowNanos) {

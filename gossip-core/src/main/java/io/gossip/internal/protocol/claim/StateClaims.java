@@ -65,7 +65,6 @@ public class StateClaims {
 	private final OriginLimit accusers = new OriginLimit(2, 16);
 
 	/**
-	 * Creates the object that handles the claims.
 	 * @param node the node
 	 * @param facts the member table, suspicions and unreachable zones
 	 * @param damping counts how often members fail and return
@@ -97,12 +96,12 @@ public class StateClaims {
 	/**
 	 * Handles a claim about the state of the instance in a slot other than that of this
 	 * node. If the claim is newer than the state that this node holds, the state changes.
-	 * @param accuser the accuser, zero if there is none
+	 * @param accuser the accuser, or zero if there is none
 	 * @param bornNanos when the claimed state began
 	 * @param isNews whether to tell other members if the state changes
 	 * @return a positive number if the state changed or a suspicion was confirmed, a
-	 * negative number if the claim is older than the state that this node holds, zero if
-	 * the claim says nothing new or is ignored
+	 * negative number if the claim is older than the state that this node holds, or zero
+	 * if the claim says nothing new or is ignored
 	 */
 	protected int merge(long nowNanos, int slot, MemberState claimed, int incarnation, long accuser, long bornNanos,
 			boolean isNews) {

@@ -10,9 +10,9 @@ import io.gossip.internal.protocol.wire.PacketHeader;
 /**
  * Answers encrypted datagrams that may have been meant for an earlier start of this node.
  * Such a datagram names its receiver by the instance, a random number that each start
- * chooses. If it names another instance, an attacker may have recorded it earlier and
- * repeated it now. So this node ignores the content, and only answers a ping. The header
- * of the answer tells an honest sender the present instance.
+ * chooses. If it names another instance, an attacker may have replayed it, so this node
+ * ignores the content and only answers a ping. The header of the answer tells a
+ * legitimate sender the current instance.
  */
 final class EarlierStart implements MessageHandler {
 

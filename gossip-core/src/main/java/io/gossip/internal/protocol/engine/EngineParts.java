@@ -361,9 +361,9 @@ class EngineParts implements ProbeActions {
 	}
 
 	/**
-	 * Handles a pause of this process. Meanwhile, this node may have missed answers and
-	 * refutations. So it ends its probes without accusing anybody, and gives suspects
-	 * more time.
+	 * Handles a pause of this process. Because this node may have missed answers and
+	 * refutations, it ends its probes without accusing anybody and gives suspects more
+	 * time.
 	 */
 	void onStall(long nowNanos, long stallNanos) {
 		this.node.lifecycle().stalled(nowNanos);

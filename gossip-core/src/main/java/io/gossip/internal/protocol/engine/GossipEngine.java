@@ -155,8 +155,8 @@ public final class GossipEngine {
 	 * Restores the versions of an earlier start of this node. This start begins above
 	 * them, so that members do not take its updates for old ones. Call it before
 	 * {@link #join}.
-	 * @param incarnation the last version of the node's state, 0 if it is unknown
-	 * @param contentVersion the last version of its metadata, 0 if it is unknown
+	 * @param incarnation the last version of the node's state, or 0 if it is unknown
+	 * @param contentVersion the last version of its metadata, or 0 if it is unknown
 	 * @throws IllegalStateException if the node has started
 	 * @throws IllegalArgumentException if a version is negative or too high
 	 */
@@ -372,7 +372,7 @@ public final class GossipEngine {
 		return slot != MembershipTable.NO_SLOT && this.parts.hasHeardSince(nowNanos, slot, sinceNanos);
 	}
 
-	/** Returns for how long a member has been in its state, zero if it is unknown. */
+	/** Returns for how long a member has been in its state, or zero if it is unknown. */
 	public Duration stateAge(long nowNanos, Member member) {
 		int slot = this.table.slotOf(member.id().value());
 		return Duration
@@ -475,7 +475,7 @@ public final class GossipEngine {
 		return this.parts.health.score();
 	}
 
-	/** Returns when the oldest waiting update was created, zero if none waits. */
+	/** Returns when the oldest waiting update was created, or zero if none waits. */
 	public long oldestRumorNanos() {
 		return this.parts.updates.oldestNanos();
 	}
@@ -502,7 +502,7 @@ public final class GossipEngine {
 
 	/**
 	 * Returns the address at which another process with this node's identity has been
-	 * noticed, null if there was none.
+	 * noticed, or null if there was none.
 	 */
 	public @Nullable Address duplicate() {
 		return this.parts.duplicate.conflict();

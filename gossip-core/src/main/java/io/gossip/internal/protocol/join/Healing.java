@@ -48,7 +48,7 @@ public final class Healing {
 	private boolean isDriverConfirmingSeeds;
 
 	/**
-	 * Creates the object. The first pings follow the call of {@link #begin}.
+	 * No ping is sent until {@link #begin} is called.
 	 * @param node the node
 	 * @param facts the member table, and when its members have failed
 	 * @param join the join protocol, which knows the seeds

@@ -90,11 +90,11 @@ public final class Isolation {
 	/** Why this node is pinging many members now. */
 	private Search search = Search.NONE;
 
-	/** How many times the present search has sent pings. */
+	/** How many times the current search has sent pings. */
 	private int pings;
 
 	/**
-	 * Creates the object, which begins to work with the first {@link #update}.
+	 * Nothing happens until the first {@link #update}.
 	 * @param node the node
 	 * @param facts the member table and the times at which members were heard
 	 * @param states sets the states of members
@@ -126,7 +126,7 @@ public final class Isolation {
 	/** Checks whether this node seems to be cut off, or hears other members again. */
 	public void update(long nowNanos) {
 		if (this.isTold) {
-			// While the members return, this node still counts as isolated. So its
+			// While the members return, this node still counts as isolated, so that its
 			// application keeps the last view until most of them are back.
 			boolean isOver = this.isCutOff ? this.times.hasHeardSince(this.sinceNanos) : !this.join.isIsolated();
 			if (this.search != Search.RETURNED && isOver) {

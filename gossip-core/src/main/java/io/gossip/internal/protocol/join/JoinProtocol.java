@@ -42,8 +42,8 @@ public final class JoinProtocol {
 	private static final long BUSY_PAUSE_NANOS = 100_000_000L;
 
 	/**
-	 * A peer that closes the stream counts as busy. But after this many busy peers in an
-	 * attempt, it counts as unreachable, because it may not be a gossip node.
+	 * A peer that closes the stream counts as busy. After this many busy peers in an
+	 * attempt, however, it counts as unreachable, because it may not be a gossip node.
 	 */
 	private static final int BUSY_MAX = 12;
 

@@ -14,7 +14,8 @@ import io.gossip.internal.protocol.wire.SnapshotShare;
  * @param isReferred true if the joiner asks this node as a member that it knows, false if
  * it asks this node as a seed
  * @param members the number of live members that the joiner knows, including itself
- * @param viewHash the hash of the live members that the joiner knows, 0 if it sent none
+ * @param viewHash the hash of the live members that the joiner knows, or 0 if it sent
+ * none
  * @param share the share (part) of the member table that the joiner asks for
  */
 public record JoinQuestion(Address from, long joiner, int instance, int sequence, boolean isReferred, int members,

@@ -77,7 +77,8 @@ final class SharesWanted {
 	}
 
 	/**
-	 * Returns a share for which the joiner must ask a member now, null if there is none.
+	 * Returns a share for which the joiner must ask a member now, or null if there is
+	 * none.
 	 */
 	@Nullable SnapshotShare due(long nowNanos) {
 		Share next = next();
@@ -96,7 +97,7 @@ final class SharesWanted {
 
 	/**
 	 * Records which member was asked for a share.
-	 * @param whom the address of the member, null if the joiner found no member to ask
+	 * @param whom the address of the member, or null if the joiner found no member to ask
 	 */
 	void onAsked(long nowNanos, SnapshotShare share, @Nullable Address whom) {
 		Share wanted = this.shares.get(share.index());

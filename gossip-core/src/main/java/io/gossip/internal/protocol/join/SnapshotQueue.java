@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The queue of snapshots for joiners. A snapshot contains the records of all members, or
- * a share of them. This node finishes one snapshot before it starts the next. So the
- * first joiners soon know all members, and can send snapshots to later joiners.
+ * a share of them. This node finishes one snapshot before it starts the next, so that the
+ * first joiners soon know all members and can send snapshots to later joiners.
  */
 final class SnapshotQueue {
 

@@ -19,8 +19,8 @@ import io.gossip.internal.protocol.Timer;
 /**
  * Knows which instances have shown their certificates to this node. Any member can spread
  * records of others, but the transport accepts a frame only in a name that the
- * certificate of its connection has. So this node asks each instance of a service for a
- * frame, and offers it for calls once one has arrived.
+ * certificate of its connection has. This node therefore asks each instance of a service
+ * for a frame, and offers it for calls once one has arrived.
  */
 public final class Authentications {
 

@@ -12,8 +12,8 @@ import io.gossip.diagnostics.Observations.HeardView;
 /**
  * Measures how many received view hashes differ from this node's view hash. A view hash
  * is a hash over all live members that a node knows. A received hash counts as equal if
- * this node had the same hash at most five seconds earlier or later. So this class
- * ignores differences that last only until updates arrive.
+ * this node had the same hash at most five seconds earlier or later, which ignores
+ * differences that last only until updates arrive.
  */
 public final class Divergence {
 
@@ -113,11 +113,11 @@ public final class Divergence {
 
 	/**
 	 * Returns for how long the received view hashes have differed from this node's.
-	 * Usually, this is the time since the first different hash after an equal one. But if
-	 * half of the members lack the same update, every second hash is equal, and this time
-	 * is always short. The result is therefore at least the time since the most recently
-	 * received hash first arrived.
-	 * @return the time in nanoseconds, zero if the last received hash was equal
+	 * Usually, this is the time since the first different hash after an equal one.
+	 * However, if half of the members lack the same update, every second hash is equal,
+	 * and this time is always short. The result is therefore at least the time since the
+	 * most recently received hash first arrived.
+	 * @return the time in nanoseconds, or zero if the last received hash was equal
 	 */
 	public long differsForNanos(long nowNanos) {
 		return this.differs ? Math.max(nowNanos - this.differsSince, this.staysNanos) : 0;

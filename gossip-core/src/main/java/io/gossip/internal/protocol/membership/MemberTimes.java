@@ -78,7 +78,7 @@ public final class MemberTimes {
 		return (int) Math.min(Integer.toUnsignedLong(millis(nowNanos) - madeMillis), WireLimits.AGE_MILLIS_MAX);
 	}
 
-	/** Returns the time since this node started, 0 if it has not started. */
+	/** Returns the time since this node started, or 0 if it has not started. */
 	public long runningNanos(long nowNanos) {
 		return this.isStarted ? nowNanos - this.startNanos : 0;
 	}

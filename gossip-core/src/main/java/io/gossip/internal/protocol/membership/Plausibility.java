@@ -3,9 +3,9 @@ package io.gossip.internal.protocol.membership;
 /**
  * Decides which version numbers are compared with those that a node holds. A member
  * refutes a forged claim with a higher version, but no version is higher than the
- * highest. So a version that is far from the one held, in either direction, does not
- * count as newer or older. The node asks the member itself, and takes its answer whatever
- * the numbers are.
+ * highest. A version that is far from the one held, in either direction, therefore does
+ * not count as newer or older. The node asks the member itself, and takes its answer
+ * whatever the numbers are.
  */
 public final class Plausibility {
 

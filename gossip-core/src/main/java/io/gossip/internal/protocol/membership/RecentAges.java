@@ -28,7 +28,7 @@ public final class RecentAges {
 	}
 
 	/**
-	 * Returns the median and the 99th percentile of the ages, null if no update has
+	 * Returns the median and the 99th percentile of the ages, or null if no update has
 	 * arrived yet.
 	 */
 	public @Nullable UpdateAges summary() {

@@ -1,9 +1,9 @@
 package io.gossip.internal.protocol.membership;
 
 /**
- * Hears when the hash of a live member's record changes, and when a member becomes live
- * or is no longer live. So it can update the digest tree. This is the tree of hashes that
- * two nodes compare in a sync.
+ * Notified when the hash of a live member's record changes, and when a member becomes
+ * live or is no longer live, so that it can update the digest tree, which two nodes
+ * compare in a sync.
  */
 @FunctionalInterface
 public interface RecordListener {
@@ -15,8 +15,8 @@ public interface RecordListener {
 	/**
 	 * Handles a changed record.
 	 * @param id the identity of the member
-	 * @param before the old hash of the record, zero if the member was not live
-	 * @param after the new hash of the record, zero if the member is not live
+	 * @param before the old hash of the record, or zero if the member was not live
+	 * @param after the new hash of the record, or zero if the member is not live
 	 */
 	void onRecordChanged(long id, long before, long after);
 

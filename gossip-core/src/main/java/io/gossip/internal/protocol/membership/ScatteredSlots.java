@@ -4,8 +4,8 @@ import java.util.random.RandomGenerator;
 
 /**
  * All slots of the member table in a scattered order. Any few in a row are spread evenly
- * over the table. So they are a good sample of the members. Members in neighbouring slots
- * are not: they have often joined together, from the same rack, and may also fail
+ * over the table, which makes them a good sample of the members. Members in neighboring
+ * slots are not: they have often joined together, from the same rack, and may also fail
  * together.
  *
  * @param slots the number of slots

@@ -6,9 +6,9 @@ import io.gossip.internal.protocol.DeadlineHeap;
 /**
  * Chooses which tombstone to delete if there is no room for another record. A tombstone
  * is the record of a failed or left member. This class compares a limited number of
- * tombstones. It chooses the member that has been silent for longest, or that never sent
- * anything to this node. So members that an attacker has invented do not displace real
- * ones.
+ * tombstones. It chooses the member that has been silent the longest, or that never sent
+ * anything to this node, so that members that an attacker has invented do not displace
+ * real ones.
  */
 public final class Tombstones {
 

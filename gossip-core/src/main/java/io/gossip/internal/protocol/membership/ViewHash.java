@@ -3,7 +3,7 @@ package io.gossip.internal.protocol.membership;
 /**
  * Computes two kinds of hashes from member records: the view hash, and the hashes of the
  * digest tree, which two nodes compare in a sync. The hash of several records is the
- * exclusive or of their hashes. So the order of the records does not matter. If one
+ * exclusive or of their hashes, so the order of the records does not matter. If one
  * record changes, the others need not be hashed again.
  */
 public final class ViewHash {

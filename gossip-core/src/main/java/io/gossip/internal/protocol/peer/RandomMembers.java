@@ -38,7 +38,7 @@ public final class RandomMembers {
 	private int size;
 
 	/**
-	 * Creates the object. At first, it lists no member.
+	 * Starts with no members.
 	 * @param table the member table
 	 * @param reachable tells whether this node should send updates to the member in a
 	 * slot

@@ -8,16 +8,16 @@ import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.ViewHash;
 
 /**
- * Finds this node's neighbours in several rings. A ring is a circle of all members,
+ * Finds this node's neighbors in several rings. A ring is a circle of all members,
  * ordered by a hash of their identity. Each ring uses a different hash. Nodes with equal
- * views compute equal rings. Each node pushes a new update, which means that it sends the
- * update at once to the next member in each ring (its successors). So the update reaches
- * all members with few duplicates. A node also probes its successors among all members
- * regularly, so it knows which of them are slow.
+ * views compute equal rings. Each node pushes a new update immediately to the next member
+ * in each ring (its successors), so that the update reaches all members with few
+ * duplicates. A node also probes its successors among all members regularly, so it knows
+ * which of them are slow.
  *
  * <p>
- * Only this node's own neighbours are stored. A new member costs one comparison per ring.
- * If a neighbour becomes suspect, fails or leaves, the whole table is scanned once.
+ * Only this node's own neighbors are stored. A new member costs one comparison per ring.
+ * If a neighbor becomes suspect, fails or leaves, the whole table is scanned once.
  */
 public final class RingNeighbours {
 
@@ -55,7 +55,7 @@ public final class RingNeighbours {
 	private boolean stale;
 
 	/**
-	 * Creates rings without neighbours.
+	 * Creates rings without neighbors.
 	 * @param table the member table
 	 * @param reachable tells whether this node should send updates to the member in a
 	 * slot
@@ -77,21 +77,21 @@ public final class RingNeighbours {
 	}
 
 	/**
-	 * Marks the neighbours as outdated, because many members were added or became
-	 * reachable or unreachable. The neighbours are computed again when they are needed.
+	 * Marks the neighbors as outdated, because many members were added or became
+	 * reachable or unreachable. The neighbors are computed again when they are needed.
 	 */
 	public void onManyChanged() {
 		this.stale = true;
 	}
 
-	/** Updates the neighbours, because a member became live or is no longer suspect. */
+	/** Updates the neighbors, because a member became live or is no longer suspect. */
 	public void onIn(int slot) {
 		if (!this.stale) {
 			insert(slot);
 		}
 	}
 
-	/** Marks the neighbours as outdated if one of them is suspect, failed or left. */
+	/** Marks the neighbors as outdated if one of them is suspect, failed or left. */
 	public void onOut(int slot) {
 		for (int ring = 0; ring < this.successors.length; ring++) {
 			this.stale |= this.successors[ring] == slot || this.nearSuccessors[ring] == slot;
@@ -103,7 +103,8 @@ public final class RingNeighbours {
 
 	/**
 	 * Returns the member that this node observes (probes regularly) in a ring.
-	 * @return its slot, {@link MembershipTable#NO_SLOT} if there is no other live member
+	 * @return its slot, or {@link MembershipTable#NO_SLOT} if there is no other live
+	 * member
 	 */
 	public int observed(int ring) {
 		refresh();
@@ -132,8 +133,8 @@ public final class RingNeighbours {
 
 	/**
 	 * Finds the distinct successors of this node in its own zone, and in some rings also
-	 * the successor among all members. So each zone spreads updates by itself, and some
-	 * packets go to other zones.
+	 * the successor among all members, so that each zone spreads updates by itself, and
+	 * some packets go to other zones.
 	 * @param slots receives their slots, up to two for each ring
 	 * @param staysNear decides for each ring whether to leave out the successor among all
 	 * members

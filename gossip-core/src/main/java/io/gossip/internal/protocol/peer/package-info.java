@@ -1,6 +1,6 @@
 /**
  * Chooses the members that this node probes, the random members that it sends to, and its
- * neighbours in the rings.
+ * neighbors in the rings.
  */
 @NullMarked
 package io.gossip.internal.protocol.peer;

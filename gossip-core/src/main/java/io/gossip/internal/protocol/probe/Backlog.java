@@ -14,7 +14,7 @@ public final class Backlog {
 
 	/**
 	 * After a pause, a process handles all packets that have arrived meanwhile within
-	 * this time. So it counts as too busy only if it takes longer.
+	 * this time, so it counts as too busy only if it takes longer.
 	 */
 	private static final long CATCHING_UP_NANOS = 250_000_000L;
 
@@ -38,8 +38,8 @@ public final class Backlog {
 	private long lateUntilNanos;
 
 	/**
-	 * Creates the object for a process that is not busy. A timer may be overdue for as
-	 * long as others tolerate silence.
+	 * The process starts out as not busy. A timer may be overdue for as long as others
+	 * tolerate silence.
 	 */
 	public Backlog(GossipConfig settings) {
 		this.limitNanos = Math.max(settings.get(Settings.TOLERATED_PAUSE).toNanos(),

@@ -311,7 +311,7 @@ public final class FailureDetector {
 
 	/**
 	 * Returns whether other members seem to hear this node. If not, this node may have
-	 * missed their refutations. So it asks a member itself before it believes a report
+	 * missed their refutations, so it asks a member itself before it believes a report
 	 * that the member has failed.
 	 */
 	public boolean isHeard() {

@@ -21,7 +21,7 @@ public final class PauseGuard {
 	 * Returns how long this process was paused.
 	 * @param nowNanos the current time
 	 * @param deadlineNanos when the timer was due
-	 * @return the pause in nanoseconds, zero if the delay is within the threshold
+	 * @return the pause in nanoseconds, or zero if the delay is within the threshold
 	 */
 	public long stallNanos(long nowNanos, long deadlineNanos) {
 		long late = nowNanos - deadlineNanos;

@@ -7,8 +7,8 @@ package io.gossip.internal.protocol.probe;
 final class ProbeHistory {
 
 	/**
-	 * An answered probe cancels this many probes without an answer. So if one in four
-	 * members answers, most members do not count as silent.
+	 * An answered probe cancels this many probes without an answer, so that most members
+	 * do not count as silent if one in four answers.
 	 */
 	private static final int ANSWER_WEIGHT = 3;
 
@@ -103,7 +103,7 @@ final class ProbeHistory {
 	 * Returns for how many intervals a member may be silent before it is accused. It may
 	 * be silent for longer if packets get lost.
 	 * @param usualIntervals how many intervals the lag of its answers allows
-	 * @param times a factor for a member that is often suspected in vain
+	 * @param times a factor for a member that is often suspected wrongly
 	 */
 	int patience(int usualIntervals, int times) {
 		int lossyIntervals = INTERVALS_MIN + (int) (LOSSY_INTERVALS * this.lostShare * this.lostShare);

@@ -7,8 +7,8 @@ import io.gossip.internal.protocol.peer.RingNeighbours;
 /**
  * Plans when this node probes which members. It makes one probe per interval. In a cycle,
  * it probes {@value #RINGS} fixed members and a random one. The fixed members are its
- * successors in {@value #RINGS} rings, which are circular orders of all members. So each
- * member is also probed by {@value #RINGS} others, its observers. The member tells them
+ * successors in {@value #RINGS} rings, which are circular orders of all members. In turn,
+ * each member is probed by {@value #RINGS} others, its observers. The member tells them
  * when to ping it, so that their pings are spread over the cycle (see
  * {@link ProberPhases}). A crash is thus noticed after little more than an interval,
  * however large the cluster is.
@@ -40,7 +40,9 @@ final class ProbePlan {
 
 	private final long[] dueNanos = new long[PLACES];
 
-	/** By place: the last member whose round trip was measured, 0 if there was none. */
+	/**
+	 * By place: the last member whose round trip was measured, or 0 if there was none.
+	 */
 	private final long[] subjects = new long[PLACES];
 
 	/** By place: the round trip to that member. */
@@ -76,10 +78,10 @@ final class ProbePlan {
 	}
 
 	/**
-	 * Returns the place of a probe that is due, {@link #NONE} if there is none. The next
-	 * probe of this place is planned for the next cycle. After a pause of this process,
-	 * several probes are due at once. Each place keeps its time within the cycle, so that
-	 * the next probes are spread again.
+	 * Returns the place of a probe that is due, or {@link #NONE} if there is none. The
+	 * next probe of this place is planned for the next cycle. After a pause of this
+	 * process, several probes are due at once. Each place keeps its time within the
+	 * cycle, so that the next probes are spread again.
 	 */
 	int takeDue(long nowNanos) {
 		int due = this.first;
@@ -93,7 +95,8 @@ final class ProbePlan {
 	}
 
 	/**
-	 * Returns the ring of a place, {@link RingNeighbours#NO_RING} if it belongs to none.
+	 * Returns the ring of a place, or {@link RingNeighbours#NO_RING} if it belongs to
+	 * none.
 	 */
 	static int ring(int place) {
 		return (place == RANDOM || place == NONE) ? RingNeighbours.NO_RING : place;
@@ -120,7 +123,7 @@ final class ProbePlan {
 	/**
 	 * Records the answer to a probe.
 	 * @param subject the identity of the member that has answered
-	 * @param roundTripNanos the round trip, 0 if it is unknown
+	 * @param roundTripNanos the round trip, or 0 if it is unknown
 	 * @param shift a code with which the member asks for an earlier or later ping next
 	 * time, see {@link ProberPhases}
 	 */

@@ -25,7 +25,7 @@ final class ProbeRound {
 
 	long sentNanos;
 
-	/** When the present interval of the probe ends. */
+	/** When the current interval of the probe ends. */
 	long endNanos;
 
 	/** When the next step of the probe is due, unless it has ended. */
@@ -52,8 +52,8 @@ final class ProbeRound {
 	int repeats;
 
 	/**
-	 * The place of the probe in the {@link ProbePlan}, {@link ProbePlan#NONE} if it was
-	 * not planned.
+	 * The place of the probe in the {@link ProbePlan}, or {@link ProbePlan#NONE} if it
+	 * was not planned.
 	 */
 	int place;
 

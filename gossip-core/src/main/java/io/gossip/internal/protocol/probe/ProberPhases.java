@@ -1,11 +1,11 @@
 package io.gossip.internal.protocol.probe;
 
 /**
- * Spreads the pings of this node's observers evenly over time. So one of them soon
+ * Spreads the pings of this node's observers evenly over time, so that one of them soon
  * notices if this node crashes. An observer is a member that pings this node once per
  * cycle. There is one in each ring, and each ring has its turn in the cycle. The answer
- * to a ping tells the observer how to meet the turn of its ring next time. So the
- * observers need no common clock, and need not know each other.
+ * to a ping tells the observer how to meet the turn of its ring next time, so the
+ * observers need no common clock and need not know each other.
  */
 public final class ProberPhases {
 
@@ -30,7 +30,7 @@ public final class ProberPhases {
 	private boolean hasOrigin;
 
 	/**
-	 * Creates the object. The first ping decides when the turns are.
+	 * The first ping decides when the turns are.
 	 * @param intervalNanos the probe interval
 	 */
 	public ProberPhases(long intervalNanos) {

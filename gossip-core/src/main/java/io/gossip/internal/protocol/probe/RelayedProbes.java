@@ -38,7 +38,7 @@ public final class RelayedProbes {
 	private final DeadlineHeap deadlines;
 
 	/**
-	 * Creates the object. At first, no relayed probe is running.
+	 * Starts with no relayed probes.
 	 * @param capacity the maximum number of relayed probes at the same time
 	 */
 	public RelayedProbes(int capacity) {

@@ -31,7 +31,7 @@ public final class RoundTripTimes {
 	private @Nullable Path[] paths = new Path[1];
 
 	/**
-	 * Creates the object. At first, no round trips are known.
+	 * Starts with no known round trips.
 	 * @param ceilingNanos the maximum ping timeout, which also applies while no round
 	 * trip is known
 	 */
@@ -65,7 +65,7 @@ public final class RoundTripTimes {
 	}
 
 	/**
-	 * Returns the mean round trip to members of a zone, 0 if none is known.
+	 * Returns the mean round trip to members of a zone, or 0 if none is known.
 	 */
 	public long usualNanos(int zone) {
 		Path path = path(zone);

@@ -13,7 +13,7 @@ final class RumorList {
 
 	private @Nullable Rumor last;
 
-	/** Returns the rumor that was added first, null if the list is empty. */
+	/** Returns the rumor that was added first, or null if the list is empty. */
 	@Nullable Rumor first() {
 		return this.first;
 	}

@@ -56,8 +56,8 @@ public final class ByteBudgets {
 	private final TokenBucket bulk;
 
 	/**
-	 * The bytes in a datagram besides the packet: the IP and UDP headers, and the seal if
-	 * the packet is encrypted.
+	 * The bytes in a datagram besides the packet: the IP and UDP headers, and the
+	 * overhead of encryption, if any.
 	 */
 	private final int overheadBytes;
 
@@ -200,7 +200,7 @@ public final class ByteBudgets {
 
 	/**
 	 * Returns the bytes in a datagram besides the packet: the IP and UDP headers, and the
-	 * seal if the packet is encrypted.
+	 * overhead of encryption, if any.
 	 */
 	int overheadBytes() {
 		return this.overheadBytes;

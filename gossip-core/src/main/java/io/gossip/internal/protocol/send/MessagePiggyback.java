@@ -21,8 +21,8 @@ public abstract class MessagePiggyback implements Piggyback, MessageSink {
 	private long nowNanos;
 
 	/**
-	 * The receiver of the packet that is being written, 0 if there are several. Messages
-	 * that the receiver has created itself are left out.
+	 * The receiver of the packet that is being written, or 0 if there are several.
+	 * Messages that the receiver has created itself are left out.
 	 */
 	private long receiver;
 

@@ -73,8 +73,7 @@ public class Outbox {
 	private int first;
 
 	/**
-	 * The number of bytes that the seal (encryption) adds to each datagram, 0 without a
-	 * seal.
+	 * The number of bytes that encryption adds to each datagram, or 0 without it.
 	 */
 	private final int sealBytes;
 
@@ -150,9 +149,9 @@ public class Outbox {
 
 	/**
 	 * Records the instance of a peer that has just sent a packet. A node has a new
-	 * instance, a random number, after each start. If datagrams are sealed, the answers
-	 * name this instance, so that the peer drops them if it has restarted since. This
-	 * works even if the member table has no record of the peer or an older one.
+	 * instance, a random number, after each start. If datagrams are encrypted, the
+	 * answers name this instance, so that the peer drops them if it has restarted since.
+	 * This works even if the member table has no record of the peer or an older one.
 	 */
 	public void onHeard(PacketHeader header) {
 		this.heardPeer = header.sender();
@@ -160,7 +159,10 @@ public class Outbox {
 		this.versions.onHeard(header.sender(), header.instance(), header.version());
 	}
 
-	/** Returns the instance that a sealed datagram names, 0 if it is unknown or open. */
+	/**
+	 * Returns the instance that an encrypted datagram names, or 0 if it is unknown or the
+	 * datagram is plaintext.
+	 */
 	private int instanceOf(long destination) {
 		if (this.sealBytes == 0) {
 			return 0;
@@ -182,7 +184,7 @@ public class Outbox {
 		return this.members.roomBytes();
 	}
 
-	/** Returns the number of bytes that the seal adds to each datagram. */
+	/** Returns the number of bytes that encryption adds to each datagram. */
 	public int sealBytes() {
 		return this.sealBytes;
 	}
@@ -199,9 +201,8 @@ public class Outbox {
 
 	/**
 	 * Begins a datagram to a certain instance of a node, and returns the encoder to add
-	 * messages to. If datagrams are sealed (encrypted), the header names the instance.
-	 * After a restart, the receiver thus ignores datagrams that were meant for its
-	 * earlier start.
+	 * messages to. If datagrams are encrypted, the header names the instance. After a
+	 * restart, the receiver thus ignores datagrams that were meant for its earlier start.
 	 */
 	public PacketEncoder begin(long destination, int instance) {
 		return beginDatagram(datagramBytes(), destination, instance);

@@ -21,7 +21,7 @@ import io.gossip.internal.protocol.wire.WireLimits;
  * Short direct exchanges with one peer: corrections, record requests, pings that ask a
  * member to refute, and questions to witnesses. A correction tells a member which state
  * this node has stored for it. A witness tells when it last heard from a suspect. If a
- * received packet can cause an exchange, its rate is limited. So a flood of received
+ * received packet can cause an exchange, its rate is limited, so that a flood of received
  * packets does not cause a flood of sent ones.
  */
 public final class PeerExchange {

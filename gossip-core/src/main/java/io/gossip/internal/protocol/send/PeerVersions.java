@@ -99,7 +99,7 @@ public final class PeerVersions {
 	/**
 	 * A process without a record of its own.
 	 *
-	 * @param outdatedInstance the instance in the record at that time, 0 if there was
+	 * @param outdatedInstance the instance in the record at that time, or 0 if there was
 	 * none
 	 * @param version a version that the process can read
 	 */

@@ -99,7 +99,7 @@ final class StartupBoost {
 		if (this.lifecycle.phase() == NodePhase.JOINED) {
 			return started >= MOST_SHARE * this.members;
 		}
-		// While this node joins, most updates are about members that join as well. So
+		// While this node joins, most updates are about members that join as well, so
 		// count only the members in snapshots, which are of any age.
 		return this.toldYoung >= MANY_MIN && this.toldYoung >= MOST_SHARE * this.told;
 	}

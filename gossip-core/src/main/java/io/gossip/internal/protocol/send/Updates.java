@@ -43,8 +43,8 @@ public final class Updates implements Piggyback, RumorSink {
 	private long nowNanos;
 
 	/**
-	 * The receiver of the packet that is being written, 0 if there are several. No member
-	 * gets updates about itself.
+	 * The receiver of the packet that is being written, or 0 if there are several. No
+	 * member gets updates about itself.
 	 */
 	private long receiver;
 
@@ -66,7 +66,7 @@ public final class Updates implements Piggyback, RumorSink {
 
 	/**
 	 * Queues an update about the state of a member.
-	 * @param accuser the identity of the accuser, zero if there is none
+	 * @param accuser the identity of the accuser, or zero if there is none
 	 * @param bornNanos when the state changed
 	 */
 	public void tellState(int slot, long accuser, long bornNanos) {
@@ -117,7 +117,7 @@ public final class Updates implements Piggyback, RumorSink {
 		return this.queue.fresh();
 	}
 
-	/** Returns when the oldest waiting update was created, zero if none waits. */
+	/** Returns when the oldest waiting update was created, or zero if none waits. */
 	public long oldestNanos() {
 		return this.queue.oldestNanos(0);
 	}

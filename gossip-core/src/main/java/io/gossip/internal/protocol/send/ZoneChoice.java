@@ -9,7 +9,7 @@ import io.gossip.internal.protocol.membership.ZoneIndex;
 
 /**
  * Decides whether a packet of updates stays in this node's zone. This saves traffic
- * between zones. Each node sends a share of its packets to members of any zone. So
+ * between zones. Each node sends a share of its packets to members of any zone, so that
  * updates reach other zones even if some nodes fail. The fewer members this node's zone
  * has, the larger this share is, so that almost every update leaves the zone.
  */

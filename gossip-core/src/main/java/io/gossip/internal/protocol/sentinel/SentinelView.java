@@ -10,11 +10,12 @@ import org.jspecify.annotations.Nullable;
  * @param id the identity of the sentinel
  * @param instance the instance of the sentinel, a random number that is new at each of
  * its starts; 0 if it never sent a view hash
- * @param hash the last view hash of the sentinel, null if it never sent one
- * @param sinceNanos when the sentinel first sent this view hash, 0 if it never sent one
+ * @param hash the last view hash of the sentinel, or null if it never sent one
+ * @param sinceNanos when the sentinel first sent this view hash, or 0 if it never sent
+ * one
  * @param isEqual whether this node has the same view hash now
- * @param equalNanos when the two view hashes last became equal or different, null if they
- * were never equal
+ * @param equalNanos when the two view hashes last became equal or different, or null if
+ * they were never equal
  */
 public record SentinelView(NodeId id, int instance, @Nullable Long hash, long sinceNanos, boolean isEqual,
 		@Nullable Long equalNanos) {

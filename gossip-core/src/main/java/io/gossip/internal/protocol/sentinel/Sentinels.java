@@ -18,8 +18,8 @@ import io.gossip.internal.protocol.suspicion.AskingDelay;
  * Compares this node's view with the views of some chosen members, the sentinels. After
  * each change of its own view, this node expects a view hash from each sentinel. If none
  * comes, it asks the sentinel. A member that was asked broadcasts its view hash, and does
- * so again after each change of its view. So few nodes need to ask, in a cluster of any
- * size. This node may itself be a sentinel of other nodes.
+ * so again after each change of its view. As a result, few nodes need to ask, regardless
+ * of the cluster's size. This node may itself be a sentinel of other nodes.
  */
 public final class Sentinels {
 

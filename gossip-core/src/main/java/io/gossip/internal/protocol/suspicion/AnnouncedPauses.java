@@ -44,7 +44,7 @@ public final class AnnouncedPauses implements Piggyback {
 	private int announced;
 
 	/**
-	 * Creates the object. At first, no pause is announced.
+	 * Starts with no announced pauses.
 	 * @param node the node
 	 * @param table the members
 	 * @param budgets the byte budgets, because announcements count as updates

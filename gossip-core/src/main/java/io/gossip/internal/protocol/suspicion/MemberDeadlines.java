@@ -15,7 +15,7 @@ public final class MemberDeadlines {
 	private final Timer timer;
 
 	/**
-	 * Creates the object. At first, there are no deadlines.
+	 * Starts with no deadlines.
 	 * @param heap stores the deadlines by slot, which is the member's row in the table
 	 * @param timer the timer to arm
 	 */
@@ -39,7 +39,7 @@ public final class MemberDeadlines {
 	}
 
 	/**
-	 * Returns the slot of a member whose deadline has passed,
+	 * Returns the slot of a member whose deadline has passed, or
 	 * {@link MembershipTable#NO_SLOT} if there is none.
 	 */
 	public int firstDue(long nowNanos) {
@@ -49,8 +49,8 @@ public final class MemberDeadlines {
 
 	/**
 	 * Arms the timer for the earliest deadline. If that has passed, the timer fires a
-	 * nanosecond later. So a node with many deadlines in the past handles other inputs in
-	 * between.
+	 * nanosecond later, so that a node with many deadlines in the past handles other
+	 * inputs in between.
 	 */
 	public void armAfter(long nowNanos) {
 		if (firstDue(nowNanos) == MembershipTable.NO_SLOT) {

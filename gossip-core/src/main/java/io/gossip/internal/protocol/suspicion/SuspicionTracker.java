@@ -34,8 +34,8 @@ public final class SuspicionTracker {
 
 	/**
 	 * While a zone is unreachable, the suspicions of its members end this long after the
-	 * timeout of the zone (the setting {@code zone-unreachable-timeout}). So the timeout
-	 * of the zone comes first, and all its members are declared failed together.
+	 * timeout of the zone (the setting {@code zone-unreachable-timeout}), so that the
+	 * zone times out first and all its members are declared failed together.
 	 */
 	public static final long REST_MARGIN_NANOS = 60_000_000_000L;
 
@@ -74,7 +74,7 @@ public final class SuspicionTracker {
 	private final PeerExchange peers;
 
 	/**
-	 * Creates the object that runs all suspicions.
+	 * One instance runs all suspicions.
 	 * @param node the node
 	 * @param facts the member table, suspicions and unreachable zones
 	 * @param pauses knows how long members may be silent
@@ -189,8 +189,9 @@ public final class SuspicionTracker {
 
 	/**
 	 * Returns whether to believe a report that a suspect has failed. The suspect must
-	 * have had the time to refute. So the suspicion must have lasted for the minimum
-	 * timeout, less the time that the accusation may have needed to reach this node.
+	 * have had the time to refute, which means that the suspicion must have lasted for
+	 * the minimum timeout, less the time that the accusation may have needed to reach
+	 * this node.
 	 */
 	public boolean isDue(long nowNanos, int slot) {
 		int members = this.table.sizeIn();
@@ -205,7 +206,7 @@ public final class SuspicionTracker {
 				&& this.pauses.isExceededBy(slot, nowNanos - this.suspicions.startNanos(slot));
 	}
 
-	/** Returns the first accuser of a suspect, zero if there is none. */
+	/** Returns the first accuser of a suspect, or zero if there is none. */
 	public long accuser(int slot) {
 		return this.suspicions.accuser(slot);
 	}

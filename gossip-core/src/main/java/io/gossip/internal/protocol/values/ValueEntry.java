@@ -141,7 +141,7 @@ final class ValueEntry implements Comparable<ValueEntry> {
 		return nameAt() + 1 + this.body[nameAt()];
 	}
 
-	/** Returns the value, null if it was removed. */
+	/** Returns the value, or null if it was removed. */
 	@Nullable String value() {
 		return isRemoved() ? null
 				: new String(this.body, valueAt(), this.body.length - valueAt(), StandardCharsets.UTF_8);

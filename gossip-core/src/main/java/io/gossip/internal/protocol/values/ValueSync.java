@@ -93,7 +93,7 @@ public final class ValueSync implements ProbePiggyback {
 	private long pauseNanos = PAUSE_NANOS_MIN;
 
 	/**
-	 * Creates the object, and adds it to the attachments of pings and acks.
+	 * Adds itself to the attachments of pings and acks.
 	 * @param node the node
 	 * @param members the members
 	 * @param values the values of this node

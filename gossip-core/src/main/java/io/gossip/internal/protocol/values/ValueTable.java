@@ -52,7 +52,7 @@ final class ValueTable {
 
 	private int revision;
 
-	/** Returns the entry of a key, null if there is none. */
+	/** Returns the entry of a key, or null if there is none. */
 	@Nullable ValueEntry find(String key) {
 		return this.entries.get(key);
 	}
@@ -80,7 +80,7 @@ final class ValueTable {
 	}
 
 	/**
-	 * Returns the hash of all values, zero if there are none. Tombstones do not change
+	 * Returns the hash of all values, or zero if there are none. Tombstones do not change
 	 * it, because nodes forget them at slightly different times.
 	 */
 	int hash() {
@@ -89,8 +89,8 @@ final class ValueTable {
 
 	/**
 	 * Returns the hash without the values that have changed lately, because other nodes
-	 * may not have them yet. So a new value does not make the hashes of nodes differ
-	 * while it spreads.
+	 * may not have them yet. This keeps a new value from making the hashes of nodes
+	 * differ while it spreads.
 	 */
 	int settledHash(long nowNanos) {
 		long settled = this.hash;

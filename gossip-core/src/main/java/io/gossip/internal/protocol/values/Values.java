@@ -208,14 +208,14 @@ public final class Values extends MessagePiggyback {
 		return all;
 	}
 
-	/** Returns a value, null if there is none. */
+	/** Returns a value, or null if there is none. */
 	public @Nullable String get(String key) {
 		ValueEntry entry = this.table.find(key);
 		return (entry != null) ? entry.value() : null;
 	}
 
 	/**
-	 * Returns the hash of all values, zero if there are none. Two nodes with the same
+	 * Returns the hash of all values, or zero if there are none. Two nodes with the same
 	 * values have the same hash.
 	 */
 	public int hash() {
@@ -293,7 +293,7 @@ public final class Values extends MessagePiggyback {
 		if (entry.isStale) {
 			this.probationNanos = PROBATION_NANOS;
 		}
-		// An unknown tombstone that has no room here would be news again and again.
+		// An unknown tombstone that has no room here would count as new again and again.
 		boolean isKept = old != null || this.table.find(entry.key) != null;
 		boolean fits = entry.body.length + PACKET_BYTES <= this.node.config().get(AdvancedSettings.MAX_DATAGRAM_SIZE);
 		if (old != null) {

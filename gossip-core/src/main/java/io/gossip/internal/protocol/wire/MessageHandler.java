@@ -49,7 +49,7 @@ public interface MessageHandler {
 
 	/**
 	 * Handles an ACCUSATION: the member is suspected.
-	 * @param accuser the accuser, zero if it is unknown
+	 * @param accuser the accuser, or zero if it is unknown
 	 * @param silentMillis how long ago the first unanswered ping was sent
 	 * @param hasCrashed whether an established connection to the member was closed, a new
 	 * one refused and a ping unanswered

@@ -3,8 +3,8 @@ package io.gossip.internal.protocol.wire;
 /**
  * Checks and handles a kind of message that is not a {@link MessageType}, such as the
  * changes of cluster values. The package that needs the messages implements this
- * interface. So the decoder need not know their format. Nodes without a reader for the
- * code of a message skip the message.
+ * interface, so that the decoder need not know their format. Nodes without a reader for
+ * the code of a message skip the message.
  */
 public interface MessageReader {
 

@@ -93,9 +93,9 @@ public final class PacketEncoder {
 	}
 
 	/**
-	 * Adds the receiver's instance to the header of a sealed datagram. Call this directly
-	 * after {@link #start}.
-	 * @param receiver the receiver's instance, 0 if this node does not know it
+	 * Adds the receiver's instance to the header of an encrypted datagram. Call this
+	 * directly after {@link #start}.
+	 * @param receiver the receiver's instance, or 0 if this node does not know it
 	 */
 	public void receiver(int receiver) {
 		mark(PacketHeader.FLAG_RECEIVER);
@@ -152,7 +152,7 @@ public final class PacketEncoder {
 
 	/**
 	 * Tells an observer, which pings this node regularly, to send its next ping earlier
-	 * or later. So the pings of several observers spread evenly over time.
+	 * or later, so that the pings of several observers spread evenly over time.
 	 * @param code the code of the shift, see {@link PacketHeader#shift}
 	 */
 	public void shift(int code) {

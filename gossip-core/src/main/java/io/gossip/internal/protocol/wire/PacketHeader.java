@@ -25,9 +25,9 @@ public final class PacketHeader {
 	static final int FLAG_HEARSAY = 4;
 
 	/**
-	 * The flag for a header that names the receiver's instance. Only sealed (encrypted)
-	 * datagrams have it. After a restart, the receiver can thus ignore repeated datagrams
-	 * that were meant for its earlier start.
+	 * The flag for a header that names the receiver's instance. Only encrypted datagrams
+	 * have it. After a restart, the receiver can thus ignore replayed datagrams that were
+	 * meant for its earlier start.
 	 */
 	static final int FLAG_RECEIVER = 8;
 
@@ -132,7 +132,7 @@ public final class PacketHeader {
 	/**
 	 * Returns whether this packet may have been meant for an earlier start of this node.
 	 * This is so if it names another instance of this node, or 0 because the sender knows
-	 * none. The result is false for packets that are not sealed, because they name no
+	 * none. The result is false for packets that are not encrypted, because they name no
 	 * instance.
 	 * @param presentInstance the instance of this node
 	 */
@@ -166,16 +166,16 @@ public final class PacketHeader {
 	}
 
 	/**
-	 * Returns the identity of the sender of an encoded packet, 0 if the packet is shorter
-	 * than a header.
+	 * Returns the identity of the sender of an encoded packet, or 0 if the packet is
+	 * shorter than a header.
 	 */
 	public static long senderOf(byte[] packet, int offset, int length) {
 		return (length > INCARNATION_OFFSET) ? BigEndian.get(packet, offset + SENDER_OFFSET, Long.BYTES) : 0;
 	}
 
 	/**
-	 * Returns the CRC-32C of the cluster's name in an encoded packet, 0 if the packet is
-	 * shorter than a header.
+	 * Returns the CRC-32C of the cluster's name in an encoded packet, or 0 if the packet
+	 * is shorter than a header.
 	 */
 	public static int clusterIdOf(byte[] packet, int offset, int length) {
 		return (length > INCARNATION_OFFSET) ? (int) BigEndian.get(packet, offset + CLUSTER_OFFSET, Integer.BYTES) : 0;

@@ -18,7 +18,7 @@ public final class PacketScratch {
 	final RecordCursor record = new RecordCursor();
 
 	/**
-	 * Creates the objects.
+	 * Allocates the buffers.
 	 * @param bytes the maximum size of a packet to write
 	 */
 	public PacketScratch(int bytes) {

@@ -62,7 +62,7 @@ public final class WireLimits {
 	/** The code of the record extension with the id of the member's shared key. */
 	static final int EXTENSION_KEY_ID = 4;
 
-	/** The longest tolerated pause that a node honours, whatever a record says. */
+	/** The longest tolerated pause that a node honors, whatever a record says. */
 	public static final int TOLERATED_PAUSE_MILLIS_MAX = 600_000;
 
 	/** The maximum number of replaced instances that a record lists. */

@@ -16,7 +16,7 @@ import io.gossip.internal.protocol.send.PeerExchange;
  * Marks the members of a zone as failed when the zone has been unreachable for too long.
  * Each node does this by itself and tells no other node, because the members may be alive
  * behind a partition. When the zone is reachable again, each node marks the members as
- * alive. So the members need not refute anything.
+ * alive, so they need not refute anything.
  */
 public final class ExpiredZones {
 
@@ -45,13 +45,13 @@ public final class ExpiredZones {
 	private final long pingNanos;
 
 	/**
-	 * By zone: the slot of the member table at which the next step continues,
+	 * By zone: the slot of the member table at which the next step continues, or
 	 * {@link #DONE} if there is nothing to do.
 	 */
 	private int[] cursors = {};
 
 	/**
-	 * Creates the object, which serves all zones.
+	 * One instance serves all zones.
 	 * @param node the node
 	 * @param facts the member table, suspicions and unreachable zones
 	 * @param states sets the states of members

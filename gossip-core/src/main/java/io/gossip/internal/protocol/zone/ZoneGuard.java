@@ -20,7 +20,6 @@ public final class ZoneGuard {
 	private final PerZone<Evidence> evidence = new PerZone<>(Evidence::new);
 
 	/**
-	 * Creates the object.
 	 * @param zones knows which zones are unreachable
 	 */
 	public ZoneGuard(UnreachableZones zones) {

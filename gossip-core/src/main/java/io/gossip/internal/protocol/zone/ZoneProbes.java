@@ -64,7 +64,7 @@ public final class ZoneProbes {
 	private final PerZone<Test> tests = new PerZone<>(Test::new);
 
 	/**
-	 * Creates the object. At first, no test is running.
+	 * Starts with no test running.
 	 * @param node the node
 	 * @param facts the member table, suspicions and unreachable zones
 	 * @param guard knows when this node last received a packet from each zone
@@ -106,8 +106,8 @@ public final class ZoneProbes {
 				(slot) -> this.table.zone(slot) == zone && (this.table.isIn(slot) || this.zones.isDeduced(slot)));
 		int own = this.table.zone(MembershipTable.SELF);
 		if (ping(CONTROL_PINGS, (slot) -> this.table.zone(slot) == own && isWell(slot)) == 0) {
-			// This node's own zone has no other live members. So ping members of other
-			// zones, although these zones may be unreachable too.
+			// Ping members of other zones, even though those may be unreachable too,
+			// because this node's own zone has no other live members.
 			ping(CONTROL_PINGS, (slot) -> this.table.zone(slot) != zone && isWell(slot));
 		}
 		this.timer.armBy(nowNanos + this.patienceNanos);

@@ -46,7 +46,7 @@ public final class ZoneWatch {
 	private final long timeoutNanos;
 
 	/**
-	 * Creates the object. At first, all zones are reachable.
+	 * Starts with all zones reachable.
 	 * @param node the node
 	 * @param facts the member table, suspicions and unreachable zones
 	 * @param guard collects evidence that zones are unreachable
@@ -109,7 +109,7 @@ public final class ZoneWatch {
 			setReachable(nowNanos, zone);
 		}
 		else if (this.zones.contains(zone)) {
-			// This packet may have been sent before the partition and delayed. So ping
+			// This packet may have been sent before the partition and delayed, so ping
 			// the zone to make sure.
 			this.probes.begin(nowNanos, zone);
 		}

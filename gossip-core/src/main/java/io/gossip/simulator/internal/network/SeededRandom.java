@@ -121,7 +121,7 @@ public final class SeededRandom implements RandomGenerator {
 
 	/**
 	 * Returns true with the given probability. If the probability is zero, this draws no
-	 * random number. So a kind of fault that is switched off does not change the rest of
+	 * random number, so that a kind of fault that is disabled does not change the rest of
 	 * the run.
 	 */
 	public boolean chance(double probability) {

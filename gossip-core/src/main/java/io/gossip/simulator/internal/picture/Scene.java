@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
  * @param cluster the cluster and its network
  * @param command the command that repeats the run
  * @param strip what each node saw over time, in one row for each node
- * @param curve how the changes spread, null if the strip shows the whole run
+ * @param curve how the changes spread, or null if the strip shows the whole run
  * @param traffic the bytes that the nodes sent
- * @param bytesMax the maximum number of bytes that a node should send within a second, 0
- * if the run has no such limit
+ * @param bytesMax the maximum number of bytes that a node should send within a second, or
+ * 0 if the run has no such limit
  * @param goals what the run had to achieve
  */
 public record Scene(String answer, String cluster, String command, Strip strip, @Nullable Curve curve,

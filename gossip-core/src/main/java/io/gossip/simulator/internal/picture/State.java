@@ -3,7 +3,7 @@ package io.gossip.simulator.internal.picture;
 import java.util.Locale;
 
 /**
- * What the picture shows of a node at a time. Each state has a colour. The first five
+ * What the picture shows of a node at a time. Each state has a color. The first five
  * states say what the node knows about one change, such as a crash. {@link #SUSPECTED},
  * {@link #FAILED} and {@link #LEFT} are what it believes of the changed member. The next
  * four states say how many members the node can reach.

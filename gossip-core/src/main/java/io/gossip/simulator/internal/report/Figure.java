@@ -13,7 +13,7 @@ public record Figure(String name, List<Part> parts) {
 	/**
 	 * One value of a figure.
 	 *
-	 * @param key the name of the value, empty if it is the only one
+	 * @param key the name of the value, or empty if it is the only one
 	 * @param value a decimal number or a word
 	 * @param isWord whether the value is a word
 	 */

@@ -19,8 +19,8 @@ final class DedicatedPool {
 	/**
 	 * The maximum time that the node waits for a connection. During one wait, the pool
 	 * doubles its pause after each failed attempt to connect. The next wait begins with a
-	 * short pause again. So after an outage, several short waits find the database sooner
-	 * than a long one.
+	 * short pause again. After an outage, several short waits therefore find the database
+	 * sooner than a long one.
 	 */
 	private static final int CONNECTION_MILLIS = 1000;
 
