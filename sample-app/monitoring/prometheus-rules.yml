@@ -163,7 +163,7 @@ groups:
           severity: warning
         annotations:
           summary: "A table of {{ $labels.instance }} is full: {{ $labels.reason }}"
-          description: "The cluster is larger than gossip.limits allow, or a faulty node reports members that do not exist. This node may not see new members."
+          description: "The cluster is larger than gossip.advanced.limits allow, or a faulty node reports members that do not exist. This node may not see new members."
 
       - alert: GossipSendFailures
         expr: sum by (instance, job) (increase(gossip_drops_total{reason=~"send-failed|send-queue-full"}[5m])) > 50
