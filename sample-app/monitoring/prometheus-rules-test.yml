@@ -25,7 +25,7 @@ tests:
           - exp_labels: { job: shop, severity: critical }
             exp_annotations:
               summary: "No node of shop sees more than 1 members"
-              description: "Within ten minutes, more than two of five members have failed, or the cluster was cut into parts. /actuator/gossip names the failed members."
+              description: "More than 40% of the members were lost within ten minutes, through failures or a network partition. /actuator/gossip lists the failed members."
       - eval_time: 4m
         alertname: GossipViewsDiffer
   - name: a cluster of four is cut into halves
@@ -62,14 +62,14 @@ tests:
           - exp_labels: { job: shop, severity: critical }
             exp_annotations:
               summary: "No node of shop sees more than 2 members"
-              description: "Within ten minutes, more than two of five members have failed, or the cluster was cut into parts. /actuator/gossip names the failed members."
+              description: "More than 40% of the members were lost within ten minutes, through failures or a network partition. /actuator/gossip lists the failed members."
       - eval_time: 5m
         alertname: GossipViewsDiffer
         exp_alerts:
           - exp_labels: { job: shop, severity: warning }
             exp_annotations:
               summary: "The nodes of shop have 2 different views"
-              description: "For two minutes, not all nodes saw the same members. Open /actuator/gossip of one of them in a browser, or ask for /actuator/gossip/{member}?compare=true, which also names suspicions. The cluster may be partitioned."
+              description: "The nodes have disagreed on the membership for two minutes, so the cluster may be partitioned. Open /actuator/gossip on one of them, or request /actuator/gossip/{member}?compare=true to list the differences, including suspicions."
   - name: a healthy cold start
     interval: 15s
     input_series:
@@ -253,7 +253,7 @@ tests:
           - exp_labels: { job: shop, severity: warning }
             exp_annotations:
               summary: "The nodes of shop have 2 different views"
-              description: "For two minutes, not all nodes saw the same members. Open /actuator/gossip of one of them in a browser, or ask for /actuator/gossip/{member}?compare=true, which also names suspicions. The cluster may be partitioned."
+              description: "The nodes have disagreed on the membership for two minutes, so the cluster may be partitioned. Open /actuator/gossip on one of them, or request /actuator/gossip/{member}?compare=true to list the differences, including suspicions."
   - name: the revocation store is dead for three minutes, and comes back with an old backup
     interval: 15s
     input_series:
@@ -273,8 +273,8 @@ tests:
         exp_alerts:
           - exp_labels: { job: shop, severity: critical }
             exp_annotations:
-              summary: "2 instances of shop cannot read the revocations"
-              description: "The revocation store does not answer them. If gossip.revocation.when-unconfirmed is refuse, they answer 503. The library's page about revocations says what to do."
+              summary: "2 instances of shop cannot read the revocation list"
+              description: "They cannot reach the revocation store. If gossip.revocation.when-unconfirmed is 'refuse', they answer requests with 503. See 'When the store is unreachable' in the revocation guide."
       - eval_time: 6m
         alertname: GossipRevocationsUnconfirmed
       - eval_time: 4m
@@ -284,5 +284,5 @@ tests:
         exp_alerts:
           - exp_labels: { job: shop, severity: critical }
             exp_annotations:
-              summary: "The revocation store of shop has forgotten 1 revocations"
-              description: "Perhaps an old backup was restored. The log and /actuator/revocations name the nodes. They serve again until somebody revokes them again."
+              summary: "The revocation store of shop has lost 1 revocations"
+              description: "An old backup may have been restored. The affected instances are serving again, so look them up in the log or at /actuator/revocations and revoke them again."

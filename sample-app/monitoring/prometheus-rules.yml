@@ -10,7 +10,7 @@ groups:
           severity: warning
         annotations:
           summary: "The nodes of {{ $labels.job }} have {{ $value }} different views"
-          description: "For two minutes, not all nodes saw the same members. Open /actuator/gossip of one of them in a browser, or ask for /actuator/gossip/{member}?compare=true, which also names suspicions. The cluster may be partitioned."
+          description: "The nodes have disagreed on the membership for two minutes, so the cluster may be partitioned. Open /actuator/gossip on one of them, or request /actuator/gossip/{member}?compare=true to list the differences, including suspicions."
 
       - alert: GossipMembersMissing
         expr: min by (job) (gossip_members{state="alive"}) < 0.5 * max by (job) (gossip_members{state="alive"})
@@ -18,8 +18,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "A node of {{ $labels.job }} sees less than half of the members that another one sees"
-          description: "The cluster is partitioned, or the nodes have seeds of different clusters."
+          summary: "A node of {{ $labels.job }} sees fewer than half of the members that another one sees"
+          description: "The cluster is partitioned, or the nodes' seeds belong to different clusters. Check the network and gossip.seeds."
 
       - alert: GossipManyMembersLost
         expr: max by (job) (gossip_members{state="alive"}) < 0.6 * max by (job) (max_over_time(gossip_members{state="alive"}[10m])) and max by (job) (increase(gossip_failures_total[10m])) > 0.35 * max by (job) (max_over_time(gossip_members{state="alive"}[10m]))
@@ -28,7 +28,7 @@ groups:
           severity: critical
         annotations:
           summary: "No node of {{ $labels.job }} sees more than {{ $value }} members"
-          description: "Within ten minutes, more than two of five members have failed, or the cluster was cut into parts. /actuator/gossip names the failed members."
+          description: "More than 40% of the members were lost within ten minutes, through failures or a network partition. /actuator/gossip lists the failed members."
 
       - alert: GossipNodeEnded
         expr: max by (instance, job, phase) (gossip_phase{phase=~"broken|conflict"}) > 0
@@ -36,7 +36,7 @@ groups:
           severity: critical
         annotations:
           summary: "The gossip node of {{ $labels.instance }} has stopped"
-          description: "Its phase is {{ $labels.phase }}: broken is an internal error, conflict is another live node with the same name. The members that it shows are out of date. /actuator/health has the reason."
+          description: "Its phase is {{ $labels.phase }}: 'broken' means an internal error, and 'conflict' that another live process has the same name. Its view is no longer updated. See /actuator/health for the reason."
 
       - alert: GossipFailures
         expr: avg by (job) (increase(gossip_failures_total[10m])) > 2
@@ -44,7 +44,7 @@ groups:
           severity: warning
         annotations:
           summary: "Members of {{ $labels.job }} failed"
-          description: "Every node counts a failure once, so the average is the number of members that failed within ten minutes. /actuator/gossip names them."
+          description: "More than two members were declared failed within ten minutes. /actuator/gossip lists them."
 
       - alert: GossipFalseAlarms
         expr: sum by (job) (rate(gossip_suspicions_refuted_total[10m])) > 0.5 * sum by (job) (rate(gossip_suspicions_total[10m])) and sum by (job) (increase(gossip_suspicions_total[10m])) > 10
@@ -52,8 +52,8 @@ groups:
         labels:
           severity: info
         annotations:
-          summary: "Most suspicions in {{ $labels.job }} are false"
-          description: "The suspected members refuted them. Packets are lost, or processes pause for longer than the probe timeout."
+          summary: "Most suspicions in {{ $labels.job }} are false positives"
+          description: "The suspected members refuted them. Check for packet loss, and for processes that pause for longer than the probe timeout."
 
       - alert: GossipFalseFailures
         expr: avg by (job) (increase(gossip_failures_refuted_total[10m])) > 1
@@ -69,8 +69,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} has a bad local health score"
-          description: "It misses answers that other nodes receive. Check its CPU, its garbage collection and its network."
+          summary: "{{ $labels.instance }} has a high local health score"
+          description: "The node is slow or is losing packets. Check its CPU, garbage collection and network."
 
       - alert: GossipZoneUnreachable
         expr: max by (job) (gossip_zones_unreachable) > 0
@@ -79,7 +79,7 @@ groups:
           severity: critical
         annotations:
           summary: "A zone of {{ $labels.job }} is unreachable"
-          description: "No member of the zone answers. /actuator/gossip names it. Its members get no load-balanced calls."
+          description: "No member of the zone answers, so its instances receive no load-balanced calls. /actuator/gossip shows which zone it is."
 
       - alert: GossipSentinelDiverges
         expr: max by (job) (gossip_sentinels_divergent) > 0
@@ -87,16 +87,16 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "A sentinel of {{ $labels.job }} has another view or has sent nothing"
-          description: "/actuator/gossip names the sentinel, and /actuator/gossip/{member}?compare=true says what differs."
+          summary: "A sentinel of {{ $labels.job }} has a different view or has not reported one"
+          description: "/actuator/gossip shows which sentinel it is, and /actuator/gossip/{member}?compare=true lists the differences."
 
       - alert: GossipIdentityConflict
         expr: increase(gossip_identity_conflicts_total[10m]) > 0
         labels:
           severity: critical
         annotations:
-          summary: "{{ $labels.instance }} has the name of another live node"
-          description: "Give each node a gossip.node.name of its own."
+          summary: "{{ $labels.instance }} has the same node name as another live process"
+          description: "Give each instance a unique gossip.node.name."
 
       - alert: GossipForeignPackets
         expr: sum by (job) (rate(gossip_drops_total{reason="wrong-cluster"}[10m])) > 1
@@ -104,7 +104,7 @@ groups:
         labels:
           severity: info
         annotations:
-          summary: "Nodes of another cluster send packets to {{ $labels.job }}"
+          summary: "Nodes of another cluster are sending packets to {{ $labels.job }}"
           description: "An IP address was reused, or the seeds of those nodes are members of this cluster. Check gossip.cluster and gossip.seeds."
 
       - alert: GossipListenersSlow
@@ -113,7 +113,7 @@ groups:
           severity: warning
         annotations:
           summary: "Membership listeners of {{ $labels.instance }} are too slow"
-          description: "Events about the same member are merged. Let the listeners hand long work to another thread."
+          description: "Events about the same member are being merged. Move long-running work out of the listeners to another thread."
 
       - alert: GossipUpdatesDelayed
         expr: max by (job) (gossip_rumors_oldest_seconds) > 60
@@ -121,8 +121,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "Membership updates wait for more than a minute in {{ $labels.job }}"
-          description: "There are more updates than gossip.advanced.dissemination.max-traffic-per-second allows. Look for members that change their metadata all the time."
+          summary: "Membership updates are queued for more than a minute in {{ $labels.job }}"
+          description: "There are more updates than gossip.advanced.dissemination.max-traffic-per-second allows. Look for members that change their metadata frequently."
 
       - alert: GossipNoSeedAnswers
         expr: increase(gossip_join_attempts_total[10m]) > 3 and on (job, instance) gossip_members{state="alive"} <= 1
@@ -130,8 +130,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "No seed answers {{ $labels.instance }}"
-          description: "It is alone and keeps trying. Check gossip.seeds, gossip.cluster, and that UDP and TCP pass between the hosts."
+          summary: "{{ $labels.instance }} cannot reach any seed"
+          description: "The node sees no other member and keeps trying to join. Check gossip.seeds and gossip.cluster, and that the gossip port is open for TCP and UDP."
 
       - alert: GossipStateNotKept
         expr: increase(gossip_drops_total{reason="state-write-failed"}[10m]) > 0
@@ -146,15 +146,15 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "A gossip listener of {{ $labels.instance }} throws exceptions"
-          description: "The log has the stack trace, under the class of the listener."
+          summary: "A gossip listener of {{ $labels.instance }} is throwing exceptions"
+          description: "The stack trace is logged under the listener's class."
 
       - alert: GossipMessagesLost
         expr: sum by (instance, job) (increase(gossip_drops_total{reason=~"message-queue-full|message-rate-limit|message-stale"}[10m])) > 0
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} loses broadcasts or direct messages"
+          summary: "{{ $labels.instance }} is dropping broadcasts or direct messages"
           description: "Its listeners are too slow, it sends more than gossip.advanced.limits.max-broadcasts-per-second, or broadcasts arrive too late."
 
       - alert: GossipLimitReached
@@ -171,16 +171,16 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} cannot send"
-          description: "The network refuses its datagrams or takes them too slowly. Check routes, firewalls and socket buffers."
+          summary: "{{ $labels.instance }} cannot send gossip packets"
+          description: "Sending fails, or the send queue is full. Check routes, firewalls and socket buffers."
 
       - alert: GossipStalls
         expr: increase(gossip_stall_seconds_sum[10m]) > 10
         labels:
           severity: warning
         annotations:
-          summary: "{{ $labels.instance }} pauses"
-          description: "It paused for more than ten seconds within ten minutes. Check garbage collection, CPU limits and VM migrations."
+          summary: "{{ $labels.instance }} is stalling"
+          description: "The process was paused for a total of more than ten seconds within ten minutes. Check garbage collection, CPU limits and VM migrations."
 
       - alert: GossipUpdatesSlow
         expr: max by (job) (gossip_convergence_seconds_max) > 10
@@ -189,7 +189,7 @@ groups:
           severity: warning
         annotations:
           summary: "Membership updates take more than ten seconds in {{ $labels.job }}"
-          description: "Packets are lost, the network was partitioned, or the traffic limits are too low for the rate of changes."
+          description: "Check for packet loss, a recent network partition, and traffic limits that are too low for the rate of changes."
 
       - alert: GossipRevocationsUnconfirmed
         expr: sum by (job) (gossip_revocation_unconfirmed) > 0
@@ -197,13 +197,13 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: "{{ $value }} instances of {{ $labels.job }} cannot read the revocations"
-          description: "The revocation store does not answer them. If gossip.revocation.when-unconfirmed is refuse, they answer 503. The library's page about revocations says what to do."
+          summary: "{{ $value }} instances of {{ $labels.job }} cannot read the revocation list"
+          description: "They cannot reach the revocation store. If gossip.revocation.when-unconfirmed is 'refuse', they answer requests with 503. See 'When the store is unreachable' in the revocation guide."
 
       - alert: GossipRevocationsLost
         expr: max by (job) (gossip_revocation_lost) > 0
         labels:
           severity: critical
         annotations:
-          summary: "The revocation store of {{ $labels.job }} has forgotten {{ $value }} revocations"
-          description: "Perhaps an old backup was restored. The log and /actuator/revocations name the nodes. They serve again until somebody revokes them again."
+          summary: "The revocation store of {{ $labels.job }} has lost {{ $value }} revocations"
+          description: "An old backup may have been restored. The affected instances are serving again, so look them up in the log or at /actuator/revocations and revoke them again."
