@@ -186,6 +186,18 @@
 									<commandlineArgs>${simulate} mission --nodes 45 --zone-latency 40ms --seed 5 --picture "${images}/mission.svg"</commandlineArgs>
 								</configuration>
 							</execution>
+							<execution>
+								<id>figures</id>
+								<phase>process-test-classes</phase>
+								<goals>
+									<goal>exec</goal>
+								</goals>
+								<configuration>
+									<executable>${java.home}/bin/java</executable>
+									<classpathScope>test</classpathScope>
+									<commandlineArgs>-cp %classpath io.gossip.simulator.KeyFigures "${project.basedir}/docs"</commandlineArgs>
+								</configuration>
+							</execution>
 						</executions>
 					</plugin>
 				</plugins>

@@ -20,10 +20,6 @@ import java.util.stream.IntStream;
  */
 final class GatesTable {
 
-	private static final String BEGIN = "<!-- gates: begin -->\n";
-
-	private static final String END = "<!-- gates: end -->\n";
-
 	private static final Pattern FIGURE = Pattern.compile("\\*\\*([-0-9.,]+)\\*\\*");
 
 	private GatesTable() {
@@ -38,17 +34,19 @@ final class GatesTable {
 	public static void main(String[] args) throws IOException {
 		Path document = Path.of(args[1]);
 		Files.writeString(document,
-				replaced(Files.readString(document), markdown(Files.readAllLines(Path.of(args[0])))));
+				replaced(Files.readString(document), "gates", markdown(Files.readAllLines(Path.of(args[0])))));
 	}
 
-	/** Returns the text with another table between its marks. */
-	static String replaced(String text, String table) {
-		int begin = text.indexOf(BEGIN);
-		int end = text.indexOf(END);
+	/** Returns the text with another table between the marks of the given name. */
+	static String replaced(String text, String name, String table) {
+		String beginMark = "<!-- " + name + ": begin -->\n";
+		String endMark = "<!-- " + name + ": end -->\n";
+		int begin = text.indexOf(beginMark);
+		int end = text.indexOf(endMark);
 		if (begin < 0 || end < begin) {
-			throw new IllegalArgumentException("the text has no lines " + BEGIN.trim() + " and " + END.trim());
+			throw new IllegalArgumentException("the text has no lines " + beginMark.trim() + " and " + endMark.trim());
 		}
-		return text.substring(0, begin + BEGIN.length()) + table + text.substring(end);
+		return text.substring(0, begin + beginMark.length()) + table + text.substring(end);
 	}
 
 	/**

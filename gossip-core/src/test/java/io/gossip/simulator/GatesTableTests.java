@@ -34,9 +34,9 @@ class GatesTableTests {
 	@Test
 	void theTableReplacesTheOneBetweenTheMarks() {
 		String text = "before\n<!-- gates: begin -->\nold\n<!-- gates: end -->\nafter\n";
-		assertThat(GatesTable.replaced(text, "new\n"))
+		assertThat(GatesTable.replaced(text, "gates", "new\n"))
 			.isEqualTo("before\n<!-- gates: begin -->\nnew\n<!-- gates: end -->\nafter\n");
-		assertThatIllegalArgumentException().isThrownBy(() -> GatesTable.replaced("nothing", "new\n"))
+		assertThatIllegalArgumentException().isThrownBy(() -> GatesTable.replaced("nothing", "gates", "new\n"))
 			.withMessageContaining("gates: begin");
 	}
 
