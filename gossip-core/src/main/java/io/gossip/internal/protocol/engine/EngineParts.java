@@ -198,8 +198,7 @@ class EngineParts implements ProbeActions {
 		this.unreachableZones = facts.zones();
 		this.suspicions = facts.suspicions();
 		RandomMembers randomMembers = new RandomMembers(this.table, this::isWorthTelling, random);
-		RingNeighbours rings = new RingNeighbours(this.table, this::isWorthTelling, this.node.selfId(),
-				config.get(AdvancedSettings.EAGER_FANOUT), FailureDetector.OBSERVER_RINGS);
+		RingNeighbours rings = rings();
 		this.budgets = new ByteBudgets(config, setup.observer(), this.node.lifecycle());
 		PacketEncoder encoder = new PacketEncoder(setup.scratch(), this.node.clusterId());
 		MemberMessages members = new MemberMessages(facts, encoder);
@@ -310,6 +309,11 @@ class EngineParts implements ProbeActions {
 				this.updates, this.budgets);
 		return new InboundClaims(this.node, this.table, this.packet, credibility, this.selfClaims, this.stateClaims,
 				records, retention, this.peers, this::onReferral);
+	}
+
+	private RingNeighbours rings() {
+		return new RingNeighbours(this.table, this::isWorthTelling, this.node.selfId(),
+				this.node.config().get(AdvancedSettings.EAGER_FANOUT), FailureDetector.OBSERVER_RINGS);
 	}
 
 	private static NodeContext node(EngineSetup setup) {

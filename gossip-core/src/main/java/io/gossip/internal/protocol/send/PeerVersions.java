@@ -89,7 +89,7 @@ public final class PeerVersions {
 
 	private @Nullable MemberRecord recordOf(long id) {
 		int slot = (id != 0) ? this.table.slotOf(id) : MembershipTable.NO_SLOT;
-		return (slot != MembershipTable.NO_SLOT) ? (MemberRecord) this.table.member(slot) : null;
+		return (slot != MembershipTable.NO_SLOT) ? this.table.member(slot) : null;
 	}
 
 	private static int instanceIn(@Nullable MemberRecord record) {
