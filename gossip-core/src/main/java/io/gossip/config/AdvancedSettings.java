@@ -268,7 +268,8 @@ public final class AdvancedSettings {
 			Setting.number("advanced.limits.max-queued-events", 10_000, 16, 10_000_000));
 
 	/**
-	 * Maximum number of messages that this node publishes per second, over all topics.
+	 * Maximum number of cluster values that this node writes per second, and of messages
+	 * that it gossips per second in a cluster of more than 65 members.
 	 */
 	public static final Setting<Integer> MAX_BROADCASTS_PER_SECOND = add(
 			Setting.number("advanced.limits.max-broadcasts-per-second", 20, 1, 10_000));
@@ -281,7 +282,8 @@ public final class AdvancedSettings {
 
 	/**
 	 * Maximum number of messages of one topic that wait for slow listeners. Further ones
-	 * are dropped and reported as missed.
+	 * are fetched from the publisher later, or reported as missed if it no longer has
+	 * them.
 	 */
 	public static final Setting<Integer> MAX_QUEUED_MESSAGES = add(
 			Setting.number("advanced.limits.max-queued-messages", 1000, 16, 1_000_000));
