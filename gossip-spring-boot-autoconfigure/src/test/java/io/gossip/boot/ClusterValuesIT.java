@@ -12,11 +12,14 @@ import io.gossip.ClusterValues;
 import io.gossip.NodePhase;
 import io.gossip.boot.autoconfigure.TestNode;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.actuate.audit.AuditEvent;
 import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -52,7 +55,8 @@ class ClusterValuesIT {
 	}
 
 	@Test
-	void theEndpointShowsValuesAndChangesThemIfAccessIsUnrestricted() throws Exception {
+	@ExtendWith(OutputCaptureExtension.class)
+	void theEndpointShowsValuesAndChangesThemIfAccessIsUnrestricted(CapturedOutput output) throws Exception {
 		String exposed = "--management.endpoints.web.exposure.include=gossipvalues";
 		try (ConfigurableApplicationContext one = TestNode.web(Flags.class, exposed, "--gossip.node.name=one",
 				"--management.endpoint.gossipvalues.access=unrestricted")) {
@@ -63,6 +67,7 @@ class ClusterValuesIT {
 			assertThat(request(one, "/flow", "GET", "").body()).isEqualTo("new");
 			HttpResponse<String> tooLong = request(one, "/flow", "POST", "{\"value\": \"" + "v".repeat(500) + "\"}");
 			assertThat(tooLong.statusCode()).isEqualTo(400);
+			assertThat(output).containsPattern("through the endpoint was rejected: .*448");
 			assertThat(request(one, "/flow", "DELETE", "").statusCode()).isEqualTo(204);
 			assertThat(request(one, "/flow", "GET", "").statusCode()).isEqualTo(404);
 			assertThat(one.getBean(Flags.class).audited).extracting(AuditEvent::getType, AuditEvent::getData)

@@ -20,6 +20,7 @@ import io.gossip.NodeId;
 import io.gossip.ServiceMetadata;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.internal.crypto.ClusterKey;
@@ -112,6 +113,10 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 		List<ClusterKey> keys = NodeKeys.of(config).all();
 		if (!keys.isEmpty()) {
 			encrypts(keys);
+			if (config.get(Settings.ACCEPT_PLAINTEXT)) {
+				warn("The cluster is not protected yet, because this node also sends and accepts plaintext. Remove"
+						+ " gossip.security.accept-plaintext once all members have the key.");
+			}
 		}
 		else if (!config.isEncrypted() && !bound.isLoopback()) {
 			LOGGER.warn(

@@ -7,7 +7,10 @@ import java.util.stream.IntStream;
 
 import io.gossip.Address;
 import io.gossip.Member;
+import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
+import io.gossip.config.Settings;
+import io.gossip.testing.CapturedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,6 +64,19 @@ class NodeLogTests {
 		assertThat(this.warnings.sentences()).singleElement()
 			.asString()
 			.startsWith("10.0.0.11:7946 cannot reach this node");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aNodeWithAKeyWarnsWhileItAcceptsPlaintext(boolean acceptsPlaintext) {
+		GossipConfig config = GossipConfig.builder()
+			.set(Settings.KEY, "q3Jk0b5m8VnXc2PzR7tYw1LsD9fGh4AeU6iO0xNvBjM=")
+			.set(Settings.ACCEPT_PLAINTEXT, acceptsPlaintext)
+			.build();
+		try (CapturedLog captured = new CapturedLog()) {
+			this.log.listening(Address.ofIpv4(0x7F000001, 1), config);
+			assertThat(captured.linesWith("not protected yet")).hasSize(acceptsPlaintext ? 1 : 0);
+		}
 	}
 
 }

@@ -68,6 +68,8 @@ class ClusterValuesEndpoint {
 		}
 		catch (IllegalArgumentException | IllegalStateException | GossipException.LimitReached ex) {
 			String reason = String.valueOf(ex.getMessage());
+			// By default, Spring Boot leaves the reason out of the response.
+			LOGGER.warn("A change of a cluster value through the endpoint was rejected: {}", reason);
 			throw new InvalidEndpointRequestException(reason, reason, ex);
 		}
 		Principal principal = context.getPrincipal();
