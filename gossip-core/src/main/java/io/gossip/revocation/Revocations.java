@@ -66,8 +66,9 @@ public final class Revocations implements AutoCloseable {
 	/** The longest jitter after a hint, so that not all members read at once. */
 	private static final int HINT_MILLIS_MAX = 1000;
 
-	private static final Codec<Long> VERSION = Codec.of(
-			(version) -> ByteBuffer.allocate(Long.BYTES).putLong(version).array(),
+	static final String TOPIC = "revocations";
+
+	static final Codec<Long> VERSION = Codec.of((version) -> ByteBuffer.allocate(Long.BYTES).putLong(version).array(),
 			(bytes) -> ByteBuffer.wrap(bytes).getLong());
 
 	private final GossipCluster cluster;
@@ -135,7 +136,7 @@ public final class Revocations implements AutoCloseable {
 		this.file = config.find(Settings.STATE_DIRECTORY)
 			.map((directory) -> new RevocationFile(directory, NodeId.ofName(config.get(Settings.CLUSTER), this.self)))
 			.orElse(null);
-		this.hints = this.services.reservedTopic("revocations", VERSION, (member) -> true);
+		this.hints = this.services.reservedTopic(TOPIC, VERSION, (member) -> true);
 		this.reader = this.services.newTaskQueue();
 		this.expiry = this.services.newTaskQueue();
 		this.announcer = this.services.newTaskQueue();

@@ -32,6 +32,8 @@ class GoldenRevocationsTests {
 		new Golden().add("list", list.text().getBytes(StandardCharsets.UTF_8))
 			.add("file.name", file.path().getFileName())
 			.add("file", Files.readAllBytes(file.path()))
+			.add("hint.topic", Revocations.TOPIC)
+			.add("hint", Revocations.VERSION.encode(7L))
 			.assertMatches("revocations");
 		assertThat(file.read()).isEqualTo(list);
 	}

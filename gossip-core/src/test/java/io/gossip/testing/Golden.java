@@ -3,10 +3,10 @@ package io.gossip.testing;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Properties;
 import java.util.stream.Collectors;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -48,15 +48,17 @@ public final class Golden {
 		return HexFormat.of().parseHex(read(file).get(name));
 	}
 
+	/** Reads a file, and fails if a line tries to replace an earlier one. */
 	private static Map<String, String> read(String file) {
-		Properties entries = new Properties();
 		try (InputStream in = Golden.class.getResourceAsStream("/golden/" + file + ".properties")) {
-			entries.load(in);
+			return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines()
+				.filter((line) -> !line.startsWith("#"))
+				.map((line) -> line.split("=", 2))
+				.collect(Collectors.toMap((entry) -> entry[0], (entry) -> entry[1]));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
-		return entries.stringPropertyNames().stream().collect(Collectors.toMap((name) -> name, entries::getProperty));
 	}
 
 }

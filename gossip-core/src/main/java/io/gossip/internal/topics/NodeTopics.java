@@ -45,7 +45,7 @@ public final class NodeTopics {
 	/** During a stall of this length, a member may have come and gone unnoticed. */
 	private static final long STALL_NANOS = TimeUnit.SECONDS.toNanos(20);
 
-	private static final String RESERVED = "gossip.";
+	static final String RESERVED = "gossip.";
 
 	private final Scheduler scheduler;
 

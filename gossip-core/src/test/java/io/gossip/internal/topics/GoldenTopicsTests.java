@@ -29,7 +29,7 @@ class GoldenTopicsTests {
 			golden.add("control." + control.encode()[0], control.encode());
 		}
 		assertThat(controls).hasSameSizeAs(Control.class.getPermittedSubclasses());
-		golden.assertMatches("topics-v1");
+		golden.add("reserved-prefix", NodeTopics.RESERVED).assertMatches("topics-v1");
 	}
 
 }

@@ -42,6 +42,8 @@ final class CacheChannel {
 	/** The metadata key with the comma-separated ids of the caches of a member. */
 	static final String METADATA_KEY = "caches";
 
+	static final String TOPIC_PREFIX = "cache.";
+
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.cache");
 
 	private static final long SPREAD_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -106,7 +108,7 @@ final class CacheChannel {
 	}
 
 	private Topic<Invalidation> open(String id, Predicate<Member> audience) {
-		Topic<Invalidation> topic = this.services.reservedTopic("cache." + id, Invalidation.CODEC, audience);
+		Topic<Invalidation> topic = this.services.reservedTopic(TOPIC_PREFIX + id, Invalidation.CODEC, audience);
 		boolean isFirst = this.ids.isEmpty();
 		this.ids.add(id);
 		topic.subscribe((message) -> apply(message.payload(), message.sender()));

@@ -3,6 +3,7 @@ package io.gossip.boot.cache;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -19,7 +20,7 @@ import io.gossip.simulator.Simulation;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.cache.interceptor.SimpleKey;
-import org.springframework.core.io.support.PropertiesLoaderUtils;
+import org.springframework.core.io.ClassPathResource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -57,8 +58,13 @@ class GoldenInvalidationsTests {
 		new CacheInstance(node, true);
 		node.start();
 		this.actual.put("metadata", node.cluster().localMember().metadata().get("caches"));
-		assertThat(this.actual)
-			.isEqualTo(PropertiesLoaderUtils.loadAllProperties("golden/invalidations-v1.properties"));
+		this.actual.put("topic-prefix", CacheChannel.TOPIC_PREFIX);
+		assertThat(
+				new ClassPathResource("golden/invalidations-v1.properties").getContentAsString(StandardCharsets.UTF_8)
+					.lines()
+					.filter((line) -> !line.startsWith("#")))
+			.containsExactlyInAnyOrderElementsOf(
+					this.actual.entrySet().stream().map((entry) -> entry.getKey() + "=" + entry.getValue()).toList());
 	}
 
 	private record Product(String name) {

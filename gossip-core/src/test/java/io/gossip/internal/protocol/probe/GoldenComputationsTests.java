@@ -19,6 +19,7 @@ import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.antientropy.DigestTree;
 import io.gossip.internal.protocol.gauges.GaugeScale;
 import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.Precedence;
 import io.gossip.internal.protocol.membership.ZoneIndex;
 import io.gossip.internal.protocol.peer.RingNeighbours;
 import io.gossip.internal.protocol.wire.PacketHeader;
@@ -55,6 +56,7 @@ class GoldenComputationsTests {
 		addRings();
 		addOwners();
 		addCodes();
+		addPrecedence();
 		this.golden.assertMatches("computations");
 	}
 
@@ -92,6 +94,15 @@ class GoldenComputationsTests {
 							ServiceMetadata.OTHER_REGISTRY, ServiceMetadata.GRPC_PORT, ServiceMetadata.RSOCKET_PORT,
 							ServiceMetadata.READY, ServiceMetadata.STATUS, ServiceMetadata.REVOKED,
 							ServiceMetadata.OWNERSHIP, ServiceMetadata.STARTED));
+	}
+
+	/**
+	 * Compares a claim of each state with a record of each state and the same
+	 * incarnation.
+	 */
+	private void addPrecedence() {
+		this.golden.add("precedence", list(16, (i) -> Integer.signum(Precedence
+			.compare(this.table.incarnation(36 + i / 4), MemberState.of(i % 4), this.table, 36 + i / 4))));
 	}
 
 	private static List<Object> list(int count, IntFunction<Object> value) {

@@ -1,0 +1,46 @@
+package io.gossip.internal.ownership;
+
+import java.util.List;
+import java.util.Map;
+
+import io.gossip.ClusterView;
+import io.gossip.GossipCluster;
+import io.gossip.Member;
+import io.gossip.MemberState;
+import io.gossip.MemberStatus;
+import io.gossip.simulator.SimulatedNode;
+import io.gossip.simulator.Simulation;
+import io.gossip.testing.Golden;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The metadata from which all nodes must conclude alike who may own keys, and who is
+ * oldest.
+ */
+class GoldenCandidatesTests {
+
+	private static MemberStatus member(String name, String key, String value) {
+		Map<String, String> metadata = Map.of("service", "orders", key, value);
+		return new MemberStatus(Member.of(name, "10.0.0.7:7946", metadata), MemberState.ALIVE, 1);
+	}
+
+	@Test
+	void candidatesAndTheirAgeKeepTheirMeaning() {
+		Golden golden = new Golden().add("declined", Candidacy.DECLINED).add("released", Candidacy.RELEASED);
+		for (String entry : List.of("ownership:declined", "ownership:released", "service.ready:false",
+				"service.status:UP", "service.status:OUT_OF_SERVICE", "service.revoked:true", "version:2")) {
+			String[] parts = entry.split(":");
+			golden.add("may-own." + parts[0] + "." + parts[1],
+					ClusterView.of(member("a", parts[0], parts[1])).ownerOf("job", "orders").isPresent());
+		}
+		ClusterView view = ClusterView.of(member("a", "version", "2"), member("b", "started", "2026-01-02T03:04:06Z"),
+				member("c", "started", "2026-01-02T03:04:05Z"), member("d", "started", "2026-01-02T03:04:05Z"));
+		SimulatedNode node = Simulation.builder().nodes(1).build().node(0);
+		GossipCluster cluster = node.cluster();
+		node.start();
+		golden.add("by-age", view.byAge().stream().map(Member::name).toList())
+			.add("started", cluster.localMember().metadata().get("started").replaceAll("\\d", "0"))
+			.assertMatches("candidates");
+	}
+
+}
