@@ -53,6 +53,14 @@ final class Forger {
 		});
 	}
 
+	/** Claims that the victim speaks another protocol version. */
+	void protocolMax(int version) {
+		Member forged = new MemberRecord(this.member.id(), this.member.instance(), this.member.name(),
+				this.member.address(), this.member.zone(), this.member.metadata(), this.member.contentVersion() + 5, 1,
+				version);
+		datagram((encoder) -> encoder.record(forged, MemberState.ALIVE, this.victim.engine().incarnation(), 0, 0));
+	}
+
 	/** Sets a value, or removes it if the text is null. */
 	void value(String key, @Nullable String text, long timestamp) {
 		datagram((encoder) -> {

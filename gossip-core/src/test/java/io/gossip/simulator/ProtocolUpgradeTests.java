@@ -194,6 +194,21 @@ class ProtocolUpgradeTests {
 			.startsWith("Cannot communicate with " + this.world.node(1).address());
 	}
 
+	@Test
+	void aForgedRangeInARecordDoesNotCutItsMemberOff() {
+		create(false, "1-2", "1-1", "1-2", "1-2");
+		start();
+		SimulatedNode attacker = this.world.node(3);
+		new Forger(this.world, attacker, this.world.node(1)).protocolMax(2);
+		attacker.leave();
+		this.world.run(Duration.ofSeconds(1));
+		attacker.crash();
+		this.world.run(LIMIT);
+		assertThat(this.world.isConverged()).isTrue();
+		assertThat(this.world.node(1).view().size()).isEqualTo(3);
+		assertThat(this.world.node(1).events(MemberEvent.Failed.class)).isEmpty();
+	}
+
 	private record Route(Address from, Address to) {
 	}
 

@@ -72,6 +72,8 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 
 	private boolean isSelfReached;
 
+	private boolean isSeedIncompatible;
+
 	private boolean isProceedingAlone;
 
 	private long seedLoggedNanos;
@@ -344,6 +346,7 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 		String problem = whyAlone();
 		this.isOtherClusterHeard = false;
 		this.isSelfReached = false;
+		this.isSeedIncompatible = false;
 		this.warnings.set(NodeWarnings.Kind.NO_SEED, problem,
 				2 * TimeUnit.NANOSECONDS.toMillis(retryDelayNanos) + TimeUnit.MINUTES.toMillis(1));
 		long nowNanos = this.clockNanos.getAsLong();
@@ -355,7 +358,7 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 	}
 
 	private String whyAlone() {
-		if (this.warnings.has(NodeWarnings.Kind.OTHER_VERSION)) {
+		if (this.isSeedIncompatible) {
 			return "No seed of " + this.seeds + " has answered in a protocol version that this node speaks.";
 		}
 		if (this.isOtherClusterHeard) {
@@ -371,10 +374,14 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 	}
 
 	/** Warns about a peer that has no protocol version in common with this node. */
-	void incompatible(Address peer, VersionRange theirs, VersionRange own) {
+	void incompatible(Address peer, boolean isMember, VersionRange theirs, VersionRange own) {
+		boolean isSeed = this.seedAddresses.contains(peer);
+		this.isSeedIncompatible |= isSeed;
+		// Any other peer has probably connected from an ephemeral port.
+		Object name = (isSeed || isMember) ? peer : peer.host();
 		String older = (theirs.highest() < own.lowest()) ? "that node" : "this node";
 		warnOnce(NodeWarnings.Kind.OTHER_VERSION,
-				"Cannot communicate with " + peer + ": it speaks protocol " + theirs + ", but this node speaks " + own
+				"Cannot communicate with " + name + ": it speaks protocol " + theirs + ", but this node speaks " + own
 						+ ". The gossip library of " + older + " is too old for the other."
 						+ " Upgrade the cluster by one minor version at a time.",
 				PEER_MILLIS);

@@ -287,7 +287,8 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 	@Override
 	public void onIncompatiblePeer(Address peer, int lowestVersion, int highestVersion) {
 		MemberRecord self = (MemberRecord) self();
-		this.log.incompatible(peer, new VersionRange(lowestVersion, highestVersion),
+		boolean isMember = view().members().stream().anyMatch((member) -> member.address().equals(peer));
+		this.log.incompatible(peer, isMember, new VersionRange(lowestVersion, highestVersion),
 				new VersionRange(self.protocolMin(), self.protocolMax()));
 	}
 

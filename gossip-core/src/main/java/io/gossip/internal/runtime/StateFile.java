@@ -136,7 +136,8 @@ final class StateFile {
 			return Versions.NONE;
 		}
 		String[] lines = text.split("\n", -1);
-		if (lines.length != 6 || !lines[0].equals(TITLE)) {
+		// A later version may add lines, and then be rolled back.
+		if (lines.length < 6 || !lines[0].equals(TITLE)) {
 			throw new IOException("it is not the state of a node");
 		}
 		if (!lines[1].equals("cluster=" + this.cluster) || !lines[2].equals("name=" + this.name)) {

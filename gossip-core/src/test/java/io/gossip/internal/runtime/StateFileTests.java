@@ -16,6 +16,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
 import io.gossip.internal.runtime.StateFile.Versions;
+import io.gossip.internal.support.ChecksummedFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -102,6 +103,14 @@ class StateFileTests {
 		StateFile file = file("c", "n");
 		Files.write(file.path(), new byte[10_000_000]);
 		assertThat(problem(file)).contains("longer than 1024 bytes");
+	}
+
+	@Test
+	void linesThatALaterVersionHasAddedAreIgnored() throws Exception {
+		StateFile file = file("c", "n");
+		new ChecksummedFile(file.path(), StateFile.BYTES_MAX)
+			.write("gossip node state 1\ncluster=c\nname=n\nincarnation=7\ncontent-version=9\nnovelty=1\n");
+		assertThat(file.read()).isEqualTo(new Versions(7, 9));
 	}
 
 	@Test

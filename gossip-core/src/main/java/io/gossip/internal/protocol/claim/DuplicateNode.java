@@ -212,14 +212,22 @@ public final class DuplicateNode {
 		return this.conflictNanos;
 	}
 
+	/**
+	 * Pings the other process over a stream, if a check is running. That passes where UDP
+	 * does not, and if the process has ended but its host is up, it is refused at once.
+	 */
+	public void pingOverStream() {
+		if (this.address != null) {
+			this.outbox.beginFrame(this.node.selfId()).ping(this.sequence);
+			this.outbox.sendFrame(this.address, TrafficClass.BULK);
+		}
+	}
+
 	private void ping(long nowNanos) {
 		Address to = this.address;
 		if (to != null) {
 			if (this.pings == 0) {
-				// Ping over a stream too. If the other process has ended but its host is
-				// up, the host refuses the stream at once.
-				this.outbox.beginFrame(this.node.selfId()).ping(this.sequence);
-				this.outbox.sendFrame(to, TrafficClass.BULK);
+				pingOverStream();
 			}
 			this.pings++;
 			this.outbox.begin(this.node.selfId(), this.instance).ping(this.sequence);

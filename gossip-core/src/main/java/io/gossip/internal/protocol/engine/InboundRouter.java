@@ -114,6 +114,7 @@ final class InboundRouter implements MessageHandler {
 	/** Tells the other end of a stream that it has reached the wrong node. */
 	private void explain(long now, Address source, PacketHeader header, DropReason reason) {
 		if (reason == DropReason.WRONG_CLUSTER && !header.isCorrection() && this.decoder.validate() == null) {
+			this.parts.outbox.onHeard(header);
 			this.parts.peers.tellOtherCluster(now, source, header.sender());
 		}
 		else if (reason == DropReason.OWN_PACKET && !header.isCorrection()) {

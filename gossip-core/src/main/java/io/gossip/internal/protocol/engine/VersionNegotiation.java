@@ -1,7 +1,5 @@
 package io.gossip.internal.protocol.engine;
 
-import java.util.concurrent.TimeUnit;
-
 import io.gossip.Address;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.membership.MembershipTable;
@@ -18,11 +16,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class VersionNegotiation {
 
+	private static final long SECOND_NANOS = 1_000_000_000L;
+
 	private static final int NOTICES_PER_SECOND = 100;
 
 	private final EngineParts parts;
 
-	private final RateLimiter notices = new RateLimiter(TimeUnit.SECONDS.toNanos(1), NOTICES_PER_SECOND);
+	private final RateLimiter notices = new RateLimiter(SECOND_NANOS, NOTICES_PER_SECOND);
 
 	VersionNegotiation(EngineParts parts) {
 		this.parts = parts;
@@ -50,9 +50,12 @@ final class VersionNegotiation {
 
 	private void onCompatible(long now, Address source, boolean overStream, PacketHeader header,
 			VersionRange versions) {
-		this.parts.versions.onNotice(header.sender(), header.instance(), versions);
+		this.parts.versions.onNotice(header.sender(), versions);
 		if (overStream && this.parts.join.isAsking(source)) {
 			this.parts.join.onBusy(now, source);
+		}
+		else if (overStream && header.sender() == this.parts.node.selfId()) {
+			this.parts.duplicate.pingOverStream();
 		}
 		else {
 			// The record from which this node chose the version is missing or outdated.
@@ -62,7 +65,6 @@ final class VersionNegotiation {
 
 	private void onIncompatible(long now, Address source, boolean overStream, PacketHeader header,
 			VersionRange versions) {
-		// The source of an incoming stream has a port that means nothing to an operator.
 		int slot = this.parts.table.slotOf(header.sender());
 		Address peer = (slot != MembershipTable.NO_SLOT) ? this.parts.table.member(slot).address() : source;
 		this.parts.node.observer().onIncompatiblePeer(peer, versions.lowest(), versions.highest());

@@ -15,17 +15,19 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * A process that its record does not describe yet is answered in the version that it has
  * used. It may be a joiner, or a member that has just been rolled back to an older build.
+ * A version notice likewise overrides the record, until the member is heard in the
+ * version that its record suggests.
  */
 public final class PeerVersions {
 
 	/** Beyond this number, a peer may cost one more version notice. */
-	private static final int NEWCOMERS_MAX = 256;
+	private static final int OVERRIDES_MAX = 256;
 
 	private final VersionRange own;
 
 	private final MembershipTable table;
 
-	private final NavigableMap<Long, Newcomer> newcomers = new TreeMap<>();
+	private final NavigableMap<Long, Observed> overrides = new TreeMap<>();
 
 	private int forStrangers;
 
@@ -49,28 +51,32 @@ public final class PeerVersions {
 			return this.own.lowest();
 		}
 		MemberRecord record = recordOf(receiver);
-		Newcomer newcomer = this.newcomers.isEmpty() ? null : this.newcomers.get(receiver);
-		if (newcomer != null && newcomer.outdatedInstance == instanceIn(record)) {
-			return newcomer.version;
+		Observed observed = this.overrides.isEmpty() ? null : this.overrides.get(receiver);
+		if (observed != null && observed.outdatedInstance == instanceIn(record)) {
+			return observed.version;
 		}
 		return (record != null) ? this.own.closestTo(record.protocolMax()) : this.forStrangers;
 	}
 
-	/** Records that a process has sent, or asked for, a version of this node's range. */
+	/** Records the version of a packet that a process has sent. */
 	void onHeard(long peer, int instance, int version) {
 		if (isFixed()) {
 			return;
 		}
 		MemberRecord record = recordOf(peer);
 		if (record == null || record.instance() != instance) {
-			if (this.newcomers.size() == NEWCOMERS_MAX) {
-				this.newcomers.pollFirstEntry();
-			}
-			this.newcomers.put(peer, new Newcomer(instanceIn(record), version));
+			override(peer, version);
 		}
-		else if (!this.newcomers.isEmpty()) {
-			this.newcomers.remove(peer);
+		else if (!this.overrides.isEmpty() && version == this.own.closestTo(record.protocolMax())) {
+			this.overrides.remove(peer);
 		}
+	}
+
+	private void override(long peer, int version) {
+		if (this.overrides.size() == OVERRIDES_MAX) {
+			this.overrides.pollFirstEntry();
+		}
+		this.overrides.put(peer, new Observed(instanceIn(recordOf(peer)), version));
 	}
 
 	/**
@@ -78,9 +84,9 @@ public final class PeerVersions {
 	 * for all strangers is enough, because ranges that overlap in pairs have a version in
 	 * common.
 	 */
-	public void onNotice(long peer, int instance, VersionRange versions) {
+	public void onNotice(long peer, VersionRange versions) {
 		this.forStrangers = versions.closestTo(this.forStrangers);
-		onHeard(peer, instance, this.forStrangers);
+		override(peer, this.forStrangers);
 	}
 
 	private boolean isFixed() {
@@ -97,13 +103,13 @@ public final class PeerVersions {
 	}
 
 	/**
-	 * A process without a record of its own.
+	 * A version that takes precedence over a missing, outdated or forged record.
 	 *
 	 * @param outdatedInstance the instance in the record at that time, or 0 if there was
 	 * none
 	 * @param version a version that the process can read
 	 */
-	private record Newcomer(int outdatedInstance, int version) {
+	private record Observed(int outdatedInstance, int version) {
 	}
 
 }

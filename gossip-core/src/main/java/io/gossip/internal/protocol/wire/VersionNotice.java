@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
  * version negotiation packet of QUIC (RFC 8999). Its layout must never change, because it
  * passes between nodes that have nothing else in common: the
  * {@link PacketHeader#readInvariants invariant part of a header} with version 0, then the
- * sender's lowest and highest version. It is shorter than any valid packet, so it cannot
- * amplify a flood.
+ * sender's lowest and highest version. It is never longer than the packet that it
+ * answers.
  */
 public final class VersionNotice {
 

@@ -19,6 +19,7 @@ import io.gossip.config.Settings;
 import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketScratch;
+import io.gossip.internal.protocol.wire.VersionRange;
 
 /**
  * Runs a few engines, and peers that the test controls, on a simulated network in virtual
@@ -50,6 +51,9 @@ final class EngineHarness {
 
 	/** The members whose view each new node compares with its own. */
 	List<NodeId> sentinels = List.of();
+
+	/** The protocol versions of each new node. */
+	VersionRange versions = VersionRange.CURRENT;
 
 	final Map<Address, Node> nodes = new LinkedHashMap<>();
 
@@ -91,7 +95,7 @@ final class EngineHarness {
 		Node node = new Node(this, address);
 		EngineSetup setup = new EngineSetup(config, NodeId.ofName(CLUSTER, name), instance, name, address,
 				this.random.split(), this.interner, node, node, this.scratch);
-		node.engine = new GossipEngine(setup.watching(this.sentinels));
+		node.engine = new GossipEngine(setup.watching(this.sentinels).speaking(this.versions));
 		this.nodes.put(address, node);
 		return node;
 	}

@@ -9,6 +9,7 @@ import io.gossip.NodeEvent;
 import io.gossip.NodePhase;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.UnreachableReason;
+import io.gossip.internal.protocol.wire.VersionRange;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -42,6 +43,18 @@ class NameConflictTests {
 		}
 		assertThat(rival.sent().get(rival.sent().size() - 1).sentNanos()).as("a node in conflict sends nothing")
 			.isLessThan(this.harness.now - 5 * EngineHarness.SECOND);
+	}
+
+	@Test
+	void aNewerBuildDoesNotTakeTheNameOfAMemberThatItReachesOnlyOverTcp() {
+		List<Node> nodes = this.harness.cluster(3, (config) -> config);
+		this.harness.run(2 * EngineHarness.SECOND);
+		this.harness.versions = new VersionRange(VersionRange.CURRENT.lowest(), VersionRange.CURRENT.highest() + 1);
+		Node rival = this.harness.node("n2");
+		this.harness.delivers = (packet) -> packet.isFrame() || !packet.from().equals(rival.address);
+		rival.join(nodes.get(0));
+		this.harness.run(10 * EngineHarness.SECOND);
+		assertThat(rival.engine.phase()).isEqualTo(NodePhase.CONFLICT);
 	}
 
 	@Test
