@@ -232,6 +232,7 @@ abstract class MultiNodeContract extends GossipNodeContract {
 		leaver.close();
 		assertThatExceptionOfType(GossipException.class).isThrownBy(() -> topic.send(memberOf(leaver), "a"))
 			.withMessageContaining("not a member");
+		TestNodes.connect(first, crashed);
 		crashed.halt();
 		// A message may still be written to a connection whose end is not yet known.
 		eventually("a message fails",

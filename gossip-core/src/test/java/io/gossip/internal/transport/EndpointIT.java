@@ -40,6 +40,8 @@ import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.gossip.testing.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -311,16 +313,18 @@ class EndpointIT {
 		}
 	}
 
-	@Test
-	void anIdleStreamIsClosedByBothEnds() throws Exception {
-		Node first = node((transport) -> transport.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofMillis(100)));
-		Node second = node((transport) -> transport.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofMillis(100)));
-		sendFrame(first, second.address, bytes("x"));
-		eventually("it arrives", () -> !second.inbound.frames.isEmpty());
+	/** Only the other end may report the close, because it cannot know the reason. */
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void eitherEndClosesAnIdleStreamWithoutReportingIt(boolean isOpener) throws Exception {
+		Node impatient = node((transport) -> transport.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofMillis(100)));
+		Node patient = node((transport) -> transport.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofMinutes(5)));
+		Node receiver = isOpener ? patient : impatient;
+		sendFrame(isOpener ? impatient : patient, receiver.address, bytes("x"));
+		eventually("it arrives", () -> !receiver.inbound.frames.isEmpty());
 		eventually("both are closed",
-				() -> first.streams.openConnections() == 0 && second.streams.openConnections() == 0);
-		assertThat(first.inbound.unreachable).isEmpty();
-		assertThat(second.inbound.unreachable).isEmpty();
+				() -> impatient.streams.openConnections() == 0 && patient.streams.openConnections() == 0);
+		assertThat(impatient.inbound.unreachable).isEmpty();
 	}
 
 	@Test
