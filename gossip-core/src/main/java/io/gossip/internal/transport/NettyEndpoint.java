@@ -140,8 +140,11 @@ final class NettyEndpoint implements Transport.Endpoint {
 		if (open != null && this.scheduler.isNodeThread() && !this.scheduler.loop().isShuttingDown()) {
 			open.datagrams.close();
 			open.streams.close();
-			// A closed port becomes free only when the selector has run once more.
-			this.scheduler.schedule(TimeUnit.MILLISECONDS.toNanos(1), () -> free.complete(null));
+			// A closed port becomes free only when the selector has run once more. The
+			// first
+			// timer may still fire in this pass of the event loop, but the second cannot.
+			long delayNanos = TimeUnit.MILLISECONDS.toNanos(1);
+			this.scheduler.schedule(delayNanos, () -> this.scheduler.schedule(delayNanos, () -> free.complete(null)));
 		}
 		else {
 			this.port.close();
