@@ -35,8 +35,17 @@ class RollingUpgradeIT {
 
 	private static final Path WIRE = Path.of("../gossip-core/src/main/java/io/gossip/internal/protocol/wire");
 
-	private static final String CLASS_PATH = System.getProperty("surefire.test.class.path",
-			System.getProperty("java.class.path"));
+	/**
+	 * The instances need few of the sample's libraries, and start faster without the
+	 * rest.
+	 */
+	private static final String CLASS_PATH = Stream
+		.of(System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))
+			.split(File.pathSeparator))
+		.filter((entry) -> !new File(entry).getName()
+			.matches(
+					".*(cloud|web|servlet|tomcat|http|client|actuator|health|metrics|boot-micrometer|jackson|reactor).*jar"))
+		.collect(Collectors.joining(File.pathSeparator));
 
 	private static final List<String> NAMES = List.of("a", "b", "c");
 
@@ -98,14 +107,14 @@ class RollingUpgradeIT {
 			.map((instance) -> instance.ask("address"))
 			.collect(Collectors.joining(","));
 		command.addAll(List.of("--spring.config.name=none", "--spring.application.name=orders",
-				"--spring.main.web-application-type=none", "--spring.main.lazy-initialization=true",
+
 				"--spring.main.banner-mode=off", "--logging.console.enabled=false",
 				"--logging.file.name=" + this.directory.resolve(name + ".log"), "--probe.locks=" + this.directory,
 				"--gossip.seeds=" + seeds, "--gossip.node.name=" + name,
 				"--gossip.node.state-directory=" + this.directory,
 				"--gossip.security.key=q3Jk0b5m8VnXc2PzR7tYw1LsD9fGh4AeU6iO0xNvBjM=", "--gossip.cache.names=prices",
 				"--gossip.transport.bind-address=127.0.0.1", "--gossip.transport.port=0",
-				"--gossip.failure-detection.tolerated-pause=20s"));
+				"--gossip.failure-detection.tolerated-pause=20s", "--gossip.ownership.settling-time=2s"));
 		Instance instance = new Instance(name, version,
 				new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start());
 		this.instances.put(name, instance);
