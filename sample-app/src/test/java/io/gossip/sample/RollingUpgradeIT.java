@@ -43,8 +43,8 @@ class RollingUpgradeIT {
 		.of(System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))
 			.split(File.pathSeparator))
 		.filter((entry) -> !new File(entry).getName()
-			.matches(
-					".*(cloud|web|servlet|tomcat|http|client|actuator|health|metrics|boot-micrometer|jackson|reactor).*jar"))
+			.matches(".*(cloud|web|servlet|tomcat|http|client|actuator|health|metrics|boot-micrometer"
+					+ "|jackson|reactor).*jar"))
 		.collect(Collectors.joining(File.pathSeparator));
 
 	private static final List<String> NAMES = List.of("a", "b", "c");
