@@ -13,13 +13,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The owners of the keys that the application uses, as this node sees it.
  *
- * @param obstacle why this node currently cannot own any key, such as "it is shutting
- * down", or null if it can own keys. The text is intended for display and may change.
+ * @param ineligibleReason why this node currently cannot own any key, such as "it is
+ * shutting down", or null if it can own keys. The text is intended for display and may
+ * change.
  * @param owners the owner of each watched key, and of the first 100 keys passed to
  * {@link Ownership#runIfOwner}. An owner is empty if there is none or this node does not
  * know it, as in {@link OwnerChanged#owner()}.
  */
-public record OwnershipStatus(@Nullable String obstacle, SortedMap<String, Optional<Member>> owners) {
+public record OwnershipStatus(@Nullable String ineligibleReason, SortedMap<String, Optional<Member>> owners) {
 
 	public OwnershipStatus {
 		owners = Collections.unmodifiableSortedMap(new TreeMap<>(owners));

@@ -22,7 +22,7 @@ public enum UpdateSource {
 	/**
 	 * The update arrived over TCP, for example because it is too large for a datagram.
 	 */
-	STREAM("stream");
+	CONNECTION("connection");
 
 	private final String label;
 

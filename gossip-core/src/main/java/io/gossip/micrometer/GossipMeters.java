@@ -29,7 +29,7 @@ public enum GossipMeters implements MeterDocumentation {
 	PROBE("gossip.probe", Meter.Type.TIMER, null, "Round trips of the probes that the member answered directly"),
 
 	PROBE_INDIRECT("gossip.probe.indirect", Meter.Type.TIMER, null,
-			"Round trips of the probes that were answered through another member or over a stream"),
+			"Round trips of the probes that were answered through another member or over a connection"),
 
 	PROBE_TIMEOUTS("gossip.probe.timeouts", Meter.Type.COUNTER, null, "Probes that got no answer in time"),
 
@@ -208,7 +208,7 @@ public enum GossipMeters implements MeterDocumentation {
 
 		/**
 		 * How an update reached this node: {@code rumor}, {@code push},
-		 * {@code anti-entropy}, {@code snapshot} or {@code stream}. The
+		 * {@code anti-entropy}, {@code snapshot} or {@code connection}. The
 		 * {@code UpdateSource} enum explains them.
 		 */
 		SOURCE,

@@ -3,7 +3,7 @@ package io.gossip.simulator;
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
 import io.gossip.diagnostics.DropReason;
-import io.gossip.internal.protocol.membership.Plausibility;
+import io.gossip.internal.protocol.membership.VersionWindow;
 import io.gossip.internal.protocol.wire.MessageHandler;
 import io.gossip.internal.protocol.wire.PacketDecoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
@@ -114,7 +114,7 @@ final class AccusationsAreAnswered implements Invariant {
 			// A node does not exceed a far version, and after the highest one it begins
 			// again.
 			if (subject == this.self && state != MemberState.ALIVE && claimedInstance == this.instance
-					&& !Plausibility.isFar(incarnation, this.incarnation) && incarnation < WireLimits.VERSION_MAX) {
+					&& !VersionWindow.isFar(incarnation, this.incarnation) && incarnation < WireLimits.VERSION_MAX) {
 				this.accused = Math.max(this.accused, incarnation);
 			}
 		}

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The simulated datagram network. It decides with its own random generator whether and
- * when a datagram arrives. It also holds the partitions, which apply to streams too.
+ * when a datagram arrives. It also holds the partitions, which apply to connections too.
  */
 final class Network {
 
@@ -36,23 +36,23 @@ final class Network {
 
 	private final long clogSeed;
 
-	private final Seals seals;
+	private final NetworkEncryption encryption;
 
 	private final List<Partition> partitions = new ArrayList<>();
 
-	/** The partitions that let streams pass. */
+	/** The partitions that let connections pass. */
 	private final List<Partition> firewalls = new ArrayList<>();
 
 	private long datagramsSent;
 
 	private long datagramsLost;
 
-	Network(EventHeap events, PacketSlab packets, Hosts hosts, Links links, Seals seals, long seed) {
+	Network(EventHeap events, PacketSlab packets, Hosts hosts, Links links, NetworkEncryption encryption, long seed) {
 		this.events = events;
 		this.packets = packets;
 		this.hosts = hosts;
 		this.links = links;
-		this.seals = seals;
+		this.encryption = encryption;
 		this.random = new SeededRandom(seed);
 		this.clogSeed = SeededRandom.derive(seed, 1);
 	}
@@ -135,13 +135,14 @@ final class Network {
 			return;
 		}
 		Link link = this.links.between(from, target);
-		int copies = this.seals.begin(from);
+		int copies = this.encryption.begin(from);
 		for (int copy = 0; copy < copies; copy++) {
-			if (length + this.seals.overheadBytes(from) > link.largestDatagramBytes || this.random.chance(link.loss)) {
+			if (length + this.encryption.overheadBytes(from) > link.largestDatagramBytes
+					|| this.random.chance(link.loss)) {
 				lose(from, target);
 			}
 			else {
-				carry(nowNanos, from, target, link, this.seals.store(from, copy, buffer, offset, length));
+				carry(nowNanos, from, target, link, this.encryption.store(from, copy, buffer, offset, length));
 			}
 		}
 	}
@@ -171,8 +172,8 @@ final class Network {
 	}
 
 	/** Returns how much longer encryption makes a datagram of the node. */
-	int sealBytes(SimulatedNode from) {
-		return this.seals.overheadBytes(from);
+	int encryptionBytes(SimulatedNode from) {
+		return this.encryption.overheadBytes(from);
 	}
 
 	/**
@@ -181,14 +182,14 @@ final class Network {
 	 * @return the handle of the packet, or {@link PacketSlab#NONE} if the receiver
 	 * refuses it
 	 */
-	int open(long nowNanos, SimulatedNode to, int source, int packet, ProtocolObserver observer) {
-		int opened = this.seals.open(nowNanos, to, this.hosts.address(source), packet, observer);
+	int decrypt(long nowNanos, SimulatedNode to, int source, int packet, ProtocolObserver observer) {
+		int decrypted = this.encryption.decrypt(nowNanos, to, this.hosts.address(source), packet, observer);
 		@Nullable SimulatedNode from = this.hosts.resident(source);
-		if (opened == PacketSlab.NONE && from != null) {
+		if (decrypted == PacketSlab.NONE && from != null) {
 			from.disturb();
 			to.disturb();
 		}
-		return opened;
+		return decrypted;
 	}
 
 	private long delayNanos(Link link, long nowNanos, int from, int to) {

@@ -43,7 +43,7 @@ final class NodeEffects implements Effects {
 	}
 
 	void transmitDatagram(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length) {
-		int overhead = Statistics.DATAGRAM_OVERHEAD_BYTES + this.world.network().sealBytes(this.node);
+		int overhead = Statistics.DATAGRAM_OVERHEAD_BYTES + this.world.network().encryptionBytes(this.node);
 		this.world.statistics().sentTo(this.node, to, trafficClass, length + overhead);
 		this.world.sendDatagram(this.node, to, buffer, offset, length);
 	}
@@ -59,14 +59,14 @@ final class NodeEffects implements Effects {
 	}
 
 	/** Returns the connection that carries the frame, or null if there can be none. */
-	@Nullable Stream transmitFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length) {
+	@Nullable Connection transmitFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length) {
 		this.world.statistics().sentTo(this.node, to, trafficClass, length + Statistics.FRAME_OVERHEAD_BYTES);
 		return this.world.sendFrame(this.node, to, buffer, offset, length);
 	}
 
 	@Override
 	public void disconnect(Address to) {
-		this.world.streams().disconnect(this.node, to);
+		this.world.connections().disconnect(this.node, to);
 	}
 
 	@Override

@@ -91,9 +91,9 @@ final class OptionParser {
 					"option --zones is " + zones + ": it must not exceed --nodes, which is " + nodes);
 		}
 		boolean encryptsDatagrams = this.values.containsKey("--encrypt") && isSecond("--encrypt", "size", "real");
-		if (encryptsDatagrams && nodes > Seals.NODES_MAX) {
-			throw new IllegalArgumentException("option --encrypt is 'real': --nodes must not exceed " + Seals.NODES_MAX
-					+ ", but is " + nodes + "; use --encrypt size for more");
+		if (encryptsDatagrams && nodes > NetworkEncryption.NODES_MAX) {
+			throw new IllegalArgumentException("option --encrypt is 'real': --nodes must not exceed "
+					+ NetworkEncryption.NODES_MAX + ", but is " + nodes + "; use --encrypt size for more");
 		}
 		Duration latency = duration("--latency", 1);
 		Duration between = this.values.containsKey("--zone-latency") ? duration("--zone-latency", 1)
@@ -218,7 +218,7 @@ final class OptionParser {
 			builder.set(Settings.METADATA, new TreeMap<>(Map.of("m", "x".repeat(metadataBytes))));
 		}
 		if (this.values.containsKey("--encrypt")) {
-			builder.set(Settings.KEY, Seals.KEY);
+			builder.set(Settings.KEY, NetworkEncryption.KEY);
 		}
 		try {
 			return builder.build();

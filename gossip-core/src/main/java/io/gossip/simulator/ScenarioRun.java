@@ -26,9 +26,9 @@ final class ScenarioRun {
 
 	private final Simulation simulation;
 
-	private final Spreads spreads;
+	private final PropagationTracker spreads;
 
-	private final Views views;
+	private final ViewRecorder views;
 
 	private final Disagreement disagreement;
 
@@ -45,8 +45,8 @@ final class ScenarioRun {
 	ScenarioRun(SimulateOptions options) {
 		this.options = options;
 		this.simulation = options.world().build();
-		this.spreads = new Spreads(this.simulation);
-		this.views = new Views(this.simulation, options.duration().toNanos());
+		this.spreads = new PropagationTracker(this.simulation);
+		this.views = new ViewRecorder(this.simulation, options.duration().toNanos());
 		this.disagreement = new Disagreement(this.simulation, (options.picture() != null) ? this.views::look : () -> {
 		});
 		this.random = this.simulation.random();
@@ -60,7 +60,7 @@ final class ScenarioRun {
 		return this.simulation;
 	}
 
-	Spreads spreads() {
+	PropagationTracker spreads() {
 		return this.spreads;
 	}
 
@@ -68,7 +68,7 @@ final class ScenarioRun {
 	 * Returns how many members each node saw over time. This is recorded only if the user
 	 * wants a picture.
 	 */
-	Views views() {
+	ViewRecorder views() {
 		return this.views;
 	}
 

@@ -53,9 +53,9 @@ public final class SimulatedNode {
 
 	private final NodeEffects effects;
 
-	private final List<Stream> streams = new ArrayList<>(2);
+	private final List<Connection> connections = new ArrayList<>(2);
 
-	private final List<Stream> inbound = new ArrayList<>(0);
+	private final List<Connection> inbound = new ArrayList<>(0);
 
 	private final List<RecordedEvent> recorded = new ArrayList<>(0);
 
@@ -87,7 +87,7 @@ public final class SimulatedNode {
 	/** Whether the last process ended together with its host. */
 	private boolean hasVanishedRunning;
 
-	private boolean refusesStreams;
+	private boolean refusesConnections;
 
 	private boolean stopsWhenLeft;
 
@@ -422,12 +422,12 @@ public final class SimulatedNode {
 	/**
 	 * Sets whether a firewall refuses TCP connections to this host. UDP is not affected.
 	 */
-	public void refuseStreams(boolean refuses) {
-		this.refusesStreams = refuses;
+	public void refuseConnections(boolean refuses) {
+		this.refusesConnections = refuses;
 	}
 
-	boolean refusesStreams() {
-		return this.refusesStreams;
+	boolean refusesConnections() {
+		return this.refusesConnections;
 	}
 
 	/**
@@ -471,7 +471,7 @@ public final class SimulatedNode {
 	public void changeAddress() {
 		// Members that miss the new address keep pinging the old one.
 		this.disturbances.add(this.world.nowNanos() - toleratedNanos(), toleratedNanos());
-		this.world.streams().closeAll(this);
+		this.world.connections().closeAll(this);
 		this.world.hosts().vacate(this.host, this);
 		this.host = this.world.hosts().add(this);
 		this.world.moved(this);
@@ -676,7 +676,7 @@ public final class SimulatedNode {
 	 * Returns whether the host may have closed and refused connections of an instance.
 	 */
 	boolean mayLookCrashed(int ofInstance) {
-		return ofInstance != this.instance || this.refusesStreams || (!isRunning() && !this.hasVanishedRunning);
+		return ofInstance != this.instance || this.refusesConnections || (!isRunning() && !this.hasVanishedRunning);
 	}
 
 	boolean mustQueue() {
@@ -745,12 +745,12 @@ public final class SimulatedNode {
 		this.timerWaits = waits;
 	}
 
-	/** Returns the streams that this process opened. */
-	List<Stream> streams() {
-		return this.streams;
+	/** Returns the connections that this process opened. */
+	List<Connection> connections() {
+		return this.connections;
 	}
 
-	List<Stream> inbound() {
+	List<Connection> inbound() {
 		return this.inbound;
 	}
 

@@ -16,7 +16,7 @@ import io.gossip.Subscription;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
 import io.gossip.diagnostics.TrafficClass;
-import io.gossip.internal.runtime.Failures;
+import io.gossip.internal.runtime.SendErrors;
 import io.gossip.internal.runtime.Inbound;
 import io.gossip.internal.runtime.NodeRuntime;
 import io.gossip.internal.runtime.Transport;
@@ -194,7 +194,8 @@ final class SimulatedRuntime implements Scheduler, Transport {
 		@Override
 		public void sendFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length,
 				@Nullable CompletableFuture<Void> written) {
-			Stream stream = SimulatedRuntime.this.effects.transmitFrame(to, trafficClass, buffer, offset, length);
+			Connection connection = SimulatedRuntime.this.effects.transmitFrame(to, trafficClass, buffer, offset,
+					length);
 			if (written == null) {
 				return;
 			}
@@ -203,14 +204,14 @@ final class SimulatedRuntime implements Scheduler, Transport {
 					written.complete(null);
 				}
 				else {
-					Failures.lose(written, "the receiver cannot be reached, or the connection to it broke");
+					SendErrors.lose(written, "the receiver cannot be reached, or the connection to it broke");
 				}
 			};
-			if (stream != null && stream.phase == Stream.Phase.CONNECTING) {
-				stream.onConnected(outcome);
+			if (connection != null && connection.phase == Connection.Phase.CONNECTING) {
+				connection.onConnected(outcome);
 			}
 			else {
-				outcome.accept(stream != null);
+				outcome.accept(connection != null);
 			}
 		}
 

@@ -143,8 +143,8 @@ public final class SimulationBuilder {
 	 * the simulation only accounts for the bytes that encryption would add, which is
 	 * faster.
 	 */
-	public SimulationBuilder encryptsDatagrams(boolean seals) {
-		this.encryptsDatagrams = seals;
+	public SimulationBuilder encryptsDatagrams(boolean encryption) {
+		this.encryptsDatagrams = encryption;
 		return this;
 	}
 

@@ -24,7 +24,7 @@ import io.gossip.internal.protocol.engine.GossipEngine;
  * @param withinZone the link between nodes of the same zone
  * @param betweenZones the link between nodes of different zones
  * @param recordsEvents whether the nodes record their events
- * @param encryptsDatagrams whether datagrams are really sealed with the key in the
+ * @param encryptsDatagrams whether datagrams are really encrypted with the key in the
  * configuration. If not, a key only makes them longer.
  * @param nodeConfig adjusts the common configuration for one node
  * @param engines creates the engines of the nodes

@@ -62,7 +62,7 @@ final class World {
 
 	private final Network network;
 
-	private final StreamModel streams;
+	private final ConnectionModel connections;
 
 	private final Statistics statistics;
 
@@ -108,9 +108,10 @@ final class World {
 		this.settings = settings;
 		this.packets = new PacketSlab(settings.isSmall());
 		Links links = new Links(settings.zones(), settings.withinZone(), settings.betweenZones());
-		Seals seals = new Seals(settings, this.packets, stream(5));
-		this.network = new Network(this.events, this.packets, this.hosts, links, seals, stream(1));
-		this.streams = new StreamModel(this.events, this.packets, this.hosts, this.network, settings, stream(2));
+		NetworkEncryption encryption = new NetworkEncryption(settings, this.packets, stream(5));
+		this.network = new Network(this.events, this.packets, this.hosts, links, encryption, stream(1));
+		this.connections = new ConnectionModel(this.events, this.packets, this.hosts, this.network, settings,
+				stream(2));
 		this.instances = new SeededRandom(stream(3));
 		this.statistics = new Statistics(this);
 		this.delivery = new EventDelivery(simulation, this);
@@ -215,11 +216,11 @@ final class World {
 		switch (kind) {
 			case DATAGRAM -> arrive(target, kind, argument, packet, 0);
 			case FRAME -> {
-				if (this.streams.onFrameEvent(this.nowNanos)) {
-					arrive(target, kind, 0, packet, this.streams.source(value));
+				if (this.connections.onFrameEvent(this.nowNanos)) {
+					arrive(target, kind, 0, packet, this.connections.source(value));
 				}
 			}
-			case STREAM -> this.streams.onStreamEvent(this.nowNanos);
+			case CONNECTION -> this.connections.onConnectionEvent(this.nowNanos);
 			case UNREACHABLE -> {
 				SimulatedNode node = this.nodes.get(target);
 				if (node.epoch() == argument >> 3) {
@@ -322,7 +323,7 @@ final class World {
 		}
 		this.statistics.stepping(node);
 		int packet = (kind == EventKind.DATAGRAM)
-				? this.network.open(this.nowNanos, node, argument, arrived, this.statistics) : arrived;
+				? this.network.decrypt(this.nowNanos, node, argument, arrived, this.statistics) : arrived;
 		// Stop if the node refuses the datagram, for example because it lacks the key.
 		if (packet != arrived && packet == PacketSlab.NONE) {
 			return;
@@ -456,8 +457,8 @@ final class World {
 		for (Invariant invariant : this.invariants) {
 			invariant.beforeStop(this.simulation, node);
 		}
-		this.streams.closeAll(node);
-		this.streams.closeAccepted(this.nowNanos, node);
+		this.connections.closeAll(node);
+		this.connections.closeAccepted(this.nowNanos, node);
 		this.statistics.stopping(node);
 	}
 
@@ -474,11 +475,11 @@ final class World {
 		this.network.send(this.nowNanos, node, to, buffer, offset, length);
 	}
 
-	@Nullable Stream sendFrame(SimulatedNode node, Address to, byte[] buffer, int offset, int length) {
+	@Nullable Connection sendFrame(SimulatedNode node, Address to, byte[] buffer, int offset, int length) {
 		for (int i = 0; i < this.invariants.size(); i++) {
 			fail(this.invariants.get(i).onSend(this.simulation, node, false, length));
 		}
-		return this.streams.send(this.nowNanos, node, to, buffer, offset, length);
+		return this.connections.send(this.nowNanos, node, to, buffer, offset, length);
 	}
 
 	/** Broadcasts a message. Returns whether the node accepted it. */
@@ -553,8 +554,8 @@ final class World {
 		return this.network;
 	}
 
-	StreamModel streams() {
-		return this.streams;
+	ConnectionModel connections() {
+		return this.connections;
 	}
 
 	PacketSlab packets() {

@@ -35,24 +35,24 @@ final class KeyCostBenchmark {
 		new SplittableRandom(1).nextBytes(secret);
 		String key = Base64.getEncoder().encodeToString(secret);
 		Cost open = new Cost(0, 0, 0);
-		Cost sealed = new Cost(0, 0, 0);
+		Cost encrypted = new Cost(0, 0, 0);
 		// The first turn only compiles the code.
 		for (int turn = 0; turn <= TURNS; turn++) {
 			Cost one = atRest(size, UnaryOperator.identity());
 			Cost other = atRest(size, (config) -> config.set(Settings.KEY, key));
 			if (turn > 0) {
 				open = open.plus(one);
-				sealed = sealed.plus(other);
+				encrypted = encrypted.plus(other);
 			}
 		}
 		GateTable table = new GateTable();
 		table.head();
 		table.row(size, "without a key: bytes sent per node and second", "B", open.bytes / TURNS, null);
-		table.row(size, "with a key: more bytes", "B", (sealed.bytes - open.bytes) / TURNS, 95.0);
+		table.row(size, "with a key: more bytes", "B", (encrypted.bytes - open.bytes) / TURNS, 95.0);
 		table.row(size, "without a key: CPU per node and second", "ms", open.cpuMillis / TURNS, null);
-		table.row(size, "with a key: more CPU", "%", 100 * (sealed.cpuMillis / open.cpuMillis - 1), 15.0);
+		table.row(size, "with a key: more CPU", "%", 100 * (encrypted.cpuMillis / open.cpuMillis - 1), 15.0);
 		table.row(size, "with a key: more allocation per node and second", "KiB",
-				(sealed.allocatedKib - open.allocatedKib) / TURNS, null);
+				(encrypted.allocatedKib - open.allocatedKib) / TURNS, null);
 		return table.misses();
 	}
 

@@ -15,7 +15,7 @@ final class LoopbackTraffic implements ProtocolObserver {
 	private static final int UDP_AND_IP_BYTES = 28;
 
 	/** The length field in front of a frame, and the headers of TCP and IP. */
-	private static final int STREAM_BYTES = 4 + 40;
+	private static final int CONNECTION_BYTES = 4 + 40;
 
 	private final LongAdder bytesSent = new LongAdder();
 
@@ -32,7 +32,7 @@ final class LoopbackTraffic implements ProtocolObserver {
 
 	@Override
 	public void onFrameSent(TrafficClass trafficClass, int bytes) {
-		this.bytesSent.add(bytes + STREAM_BYTES);
+		this.bytesSent.add(bytes + CONNECTION_BYTES);
 	}
 
 	@Override

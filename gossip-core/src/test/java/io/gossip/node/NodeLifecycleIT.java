@@ -265,10 +265,10 @@ class NodeLifecycleIT {
 
 	private static void assertPortIsFree(int port) {
 		assertThatCode(() -> {
-			try (ServerSocket streams = new ServerSocket();
+			try (ServerSocket connections = new ServerSocket();
 					DatagramSocket datagrams = new DatagramSocket(
 							new InetSocketAddress(InetAddress.getLoopbackAddress(), port))) {
-				streams.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+				connections.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
 				assertThat(datagrams.isBound()).isTrue();
 			}
 		}).doesNotThrowAnyException();

@@ -77,12 +77,12 @@ class CrashTheoremsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "3,0,1", "40,0,2", "40,0.2,3", "40,0.2,4", "10,0.2,5" })
-	void aMemberWhoseStreamsAreAllRefusedIsNeverDeclaredFailed(int nodes, double loss, long seed) {
+	void aMemberWhoseConnectionsAreAllRefusedIsNeverDeclaredFailed(int nodes, double loss, long seed) {
 		LinkProfile lossy = LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss(loss);
 		Simulation world = Worlds.up(Simulation.builder().nodes(nodes).seed(seed));
 		world.links(lossy, lossy);
 		SimulatedNode filtered = world.node(nodes - 1);
-		filtered.refuseStreams(true);
+		filtered.refuseConnections(true);
 		world.run(Duration.ofMinutes(10));
 		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
 	}
@@ -93,11 +93,11 @@ class CrashTheoremsTests {
 		Simulation world = Worlds.up(nodes);
 		for (int i = 0; i < 20; i++) {
 			SimulatedNode filtered = world.node(i % nodes);
-			filtered.refuseStreams(true);
+			filtered.refuseConnections(true);
 			Partition firewall = world.blockUdp((from, to) -> to == filtered);
 			filtered.pause(Duration.ofMillis(1500));
 			world.run(Duration.ofMillis(1500));
-			filtered.refuseStreams(false);
+			filtered.refuseConnections(false);
 			firewall.heal();
 			world.run(Duration.ofSeconds(20));
 		}
@@ -122,7 +122,7 @@ class CrashTheoremsTests {
 		Simulation world = Worlds.up(8);
 		world.statistics().reset();
 		for (int i = 0; i < 6000; i++) {
-			world.nodes().forEach((node) -> world.world().streams().closeAccepted(world.now().toNanos(), node));
+			world.nodes().forEach((node) -> world.world().connections().closeAccepted(world.now().toNanos(), node));
 			world.run(Duration.ofMillis(10));
 		}
 		assertThat(Worlds.count(world, MemberEvent.Suspected.class)).isZero();

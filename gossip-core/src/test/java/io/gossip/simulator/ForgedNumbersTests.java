@@ -13,7 +13,7 @@ import io.gossip.Topic;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.internal.protocol.MemberRecord;
-import io.gossip.internal.protocol.membership.Plausibility;
+import io.gossip.internal.protocol.membership.VersionWindow;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.protocol.wire.WireLimits;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,7 +94,7 @@ class ForgedNumbersTests {
 
 	@Test
 	void aMemberOutlivesVersionsThatRoseToTheHighestInSmallSteps() {
-		for (long version = 0; version < Integer.MAX_VALUE; version += Plausibility.DISTANCE_MAX / 2) {
+		for (long version = 0; version < Integer.MAX_VALUE; version += VersionWindow.DISTANCE_MAX / 2) {
 			int claimed = (int) Math.min(version, WireLimits.VERSION_MAX);
 			this.forger.record(MemberState.LEFT, claimed, claimed);
 			this.world.run(Duration.ofMillis(5));

@@ -151,7 +151,9 @@ class GaugesTheoremsTests {
 		assertThat(world.statistics().divergence()).isZero();
 	}
 
-	/** Datagrams with readings may be too long for the path. The streams still answer. */
+	/**
+	 * Datagrams with readings may be too long for the path. The connections still answer.
+	 */
 	@Test
 	void noMemberFailsOnPathsThatDropLargeDatagrams() {
 		Simulation world = Simulation.builder()

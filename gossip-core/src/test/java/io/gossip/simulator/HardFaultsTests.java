@@ -43,7 +43,7 @@ class HardFaultsTests {
 		check(fault, nodes, 1);
 	}
 
-	/** Such a node once began a roll call while 21 of its probes were overdue. */
+	/** Such a node once began a ping sweep while 21 of its probes were overdue. */
 	@Test
 	void aSlowNodeDoesNotTakeItsOwnDelayForTheSilenceOfOthers() {
 		check("storm:200", 200, 6);

@@ -26,7 +26,7 @@ import io.gossip.simulator.internal.network.SeededRandom;
 
 /**
  * A member that sends false information. Its engine is an honest one, so it answers pings
- * and stays a member. In addition, this class sends a seeded stream of hostile packets,
+ * and stays a member. In addition, this class sends a seeded sequence of hostile packets,
  * more than a hundred per second. The packets may claim anything about any member. Their
  * sender is the member itself, except in joins, or a random other member if this node
  * impersonates others. Only a shared key stops outsiders who do that.
@@ -161,7 +161,7 @@ final class HostileNode {
 		}
 		if (lie == Lie.HEARSAY_OF_DEATH || lie == Lie.COMPARISONS
 				|| (lie == Lie.FAKE_MEMBERS && this.random.nextInt(2) == 0)) {
-			this.packet.markHearsay();
+			this.packet.markSecondHand();
 		}
 		fill(lie, victim, sender);
 		if (this.packet.messages() == 0) {

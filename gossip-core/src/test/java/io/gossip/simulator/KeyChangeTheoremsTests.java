@@ -24,14 +24,14 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class KeyChangeTheoremsTests {
 
-	private static final String KEY = Seals.KEY;
+	private static final String KEY = NetworkEncryption.KEY;
 
 	private static final String NEW_KEY = Base64.getEncoder()
 		.encodeToString("another key, which is also open.".getBytes(StandardCharsets.US_ASCII));
 
 	@Test
-	void sealingAndOpeningTwelveNodesCausesNoFailure() {
-		sealAndOpen(12);
+	void turningEncryptionOnAndOffAmongTwelveNodesCausesNoFailure() {
+		encryptAndDecrypt(12);
 	}
 
 	@Test
@@ -41,8 +41,8 @@ class KeyChangeTheoremsTests {
 
 	@Test
 	@Tag("slow")
-	void sealingAndOpeningFiftyNodesCausesNoFailure() {
-		sealAndOpen(50);
+	void turningEncryptionOnAndOffAmongFiftyNodesCausesNoFailure() {
+		encryptAndDecrypt(50);
 	}
 
 	@Test
@@ -52,7 +52,8 @@ class KeyChangeTheoremsTests {
 	}
 
 	/**
-	 * Datagrams between the zones are short, so the bytes of the seal also matter there.
+	 * Datagrams between the zones are short, so the overhead of encryption also matters
+	 * there.
 	 */
 	@Test
 	void aKeyPerNodeCountsAsManyBytesAsACommonKey() {
@@ -76,11 +77,11 @@ class KeyChangeTheoremsTests {
 		return world;
 	}
 
-	private static void sealAndOpen(int nodes) {
+	private static void encryptAndDecrypt(int nodes) {
 		Deployments deployments = new Deployments(nodes, (open) -> open.set(Settings.KEY, null));
 		deployments.deployAsBefore();
 		deployments.deploy((both) -> both.set(Settings.KEY, KEY).set(Settings.ACCEPT_PLAINTEXT, true));
-		deployments.deploy((sealed) -> sealed.set(Settings.KEY, KEY));
+		deployments.deploy((encrypted) -> encrypted.set(Settings.KEY, KEY));
 		assertThat(deployments.drops(DropReason.NOT_ENCRYPTED)).as("second copies").isPositive();
 		deployments.deploy((both) -> both.set(Settings.KEY, KEY).set(Settings.ACCEPT_PLAINTEXT, true));
 		deployments.deploy((open) -> open.set(Settings.KEY, null));

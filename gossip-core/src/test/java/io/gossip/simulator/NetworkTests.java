@@ -25,7 +25,7 @@ class NetworkTests {
 	private final Links links = new Links(2, PLAIN, PLAIN);
 
 	private final Network network = new Network(this.events, this.packets, this.simulation.world().hosts(), this.links,
-			new Seals(this.simulation.world().settings(), this.packets, 0), 7);
+			new NetworkEncryption(this.simulation.world().settings(), this.packets, 0), 7);
 
 	@Test
 	void datagramsAreLostAtTheRateOfTheLinkProfile() {

@@ -113,7 +113,7 @@ class RealNetworksTests {
 			assertSoonAtAll("no warning", Duration.ofSeconds(12), (node) -> warnings(node).isEmpty());
 			this.world.run(Duration.ofMinutes(2));
 			assertThat(this.world.nodes()).as("open connections, besides those that watch for crashes")
-				.allMatch((node) -> node.streams().size() <= 3);
+				.allMatch((node) -> node.connections().size() <= 3);
 			assertThat(log.linesWith("UDP does not pass")).hasSize(5);
 		}
 	}
@@ -175,12 +175,12 @@ class RealNetworksTests {
 	void aNodeThatAdmitsNoConnectionsWarnsWithinSecondsOfItsStart() {
 		create(Simulation.builder().nodes(3));
 		SimulatedNode walled = this.world.node(2);
-		walled.refuseStreams(true);
+		walled.refuseConnections(true);
 		this.world.node(0).start();
 		walled.start();
 		this.world.run(Duration.ofSeconds(5));
 		assertThat(warnings(walled)).contains("over UDP, but not over TCP");
-		walled.refuseStreams(false);
+		walled.refuseConnections(false);
 		this.world.run(Duration.ofSeconds(15));
 		assertThat(warnings(walled)).isEmpty();
 	}

@@ -22,7 +22,7 @@ class ReplayTheoremsTests {
 			.nodes(12)
 			.seed(seed)
 			.withinZone(LinkProfile.ofLatency(Duration.ofMillis(1)).withReplay(replay))
-			.config(GossipConfig.builder().set(Settings.KEY, Seals.KEY).build())
+			.config(GossipConfig.builder().set(Settings.KEY, NetworkEncryption.KEY).build())
 			.encryptsDatagrams(true));
 		world.run(Duration.ofSeconds(35));
 		assertThat(Worlds.count(world, MemberEvent.Suspected.class)).isZero();

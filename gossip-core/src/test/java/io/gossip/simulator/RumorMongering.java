@@ -17,7 +17,7 @@ import io.gossip.simulator.internal.network.SeededRandom;
  * Cycles are synchronous, as in the paper's simulations. A push was needed if the
  * receiver did not know the rumor when the cycle began. So two pushes to the same site in
  * the same cycle can both be needed. The epidemic runs on the simulator's own heap,
- * network and random streams.
+ * network and random generators.
  */
 final class RumorMongering {
 
@@ -61,7 +61,7 @@ final class RumorMongering {
 		this.interestMax = interestMax;
 		LinkProfile link = LinkProfile.ofLatency(Duration.ofMillis(1));
 		this.network = new Network(this.events, this.packets, hosts.world().hosts(), new Links(1, link, link),
-				new Seals(hosts.world().settings(), this.packets, 0), SeededRandom.derive(seed, 1));
+				new NetworkEncryption(hosts.world().settings(), this.packets, 0), SeededRandom.derive(seed, 1));
 		this.random = new SeededRandom(SeededRandom.derive(seed, 2));
 		this.heardIn = new int[this.sites];
 		this.interest = new int[this.sites];

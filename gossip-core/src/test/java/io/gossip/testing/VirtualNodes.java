@@ -19,7 +19,7 @@ import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
-import io.gossip.internal.runtime.Failures;
+import io.gossip.internal.runtime.SendErrors;
 import io.gossip.internal.runtime.Inbound;
 import io.gossip.internal.runtime.NodeRuntime;
 import io.gossip.internal.runtime.Transport;
@@ -137,7 +137,7 @@ public final class VirtualNodes {
 			VirtualEndpoint target = VirtualNodes.this.endpoints.get(to);
 			if (target == null) {
 				later(() -> this.inbound.onUnreachable(to, UnreachableReason.REFUSED));
-				Failures.lose(written, "the connection was refused");
+				SendErrors.lose(written, "the connection was refused");
 				return;
 			}
 			target.later(() -> target.inbound.onFrame(this.bound, bytes, 0, length));

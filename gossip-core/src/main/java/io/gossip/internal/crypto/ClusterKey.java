@@ -77,22 +77,22 @@ public final class ClusterKey {
 	}
 
 	/**
-	 * Returns the key that seals the datagrams of a session. A node begins a new session
-	 * when it starts, and when it changes its key.
+	 * Returns the key that encrypts the datagrams of a session. A node begins a new
+	 * session when it starts, and when it changes its key.
 	 * @param buffer the buffer with the random bytes that identify the session
 	 * @param offset the position of the first of these bytes
 	 */
 	SecretKey ofSession(byte[] buffer, int offset) {
-		return derive(DATAGRAM_INPUT, buffer, offset, DatagramSealer.SESSION_BYTES);
+		return derive(DATAGRAM_INPUT, buffer, offset, DatagramEncryptor.SESSION_BYTES);
 	}
 
 	/**
-	 * Returns the key that seals one direction of a stream.
-	 * @param isOpener whether the side that opened the stream sends in this direction
+	 * Returns the key that encrypts one direction of a connection.
+	 * @param isOpener whether the side that opened the connection sends in this direction
 	 * @param hellos the first bytes that the two sides have sent, see
-	 * {@link StreamHello}. Those of the opener come first
+	 * {@link ConnectionHello}. Those of the opener come first
 	 */
-	SecretKey ofStream(boolean isOpener, byte[] hellos) {
+	SecretKey ofConnection(boolean isOpener, byte[] hellos) {
 		return derive(isOpener ? OPENER_INPUT : ACCEPTOR_INPUT, hellos, 0, hellos.length);
 	}
 

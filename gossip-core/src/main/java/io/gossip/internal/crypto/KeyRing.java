@@ -67,16 +67,16 @@ public final class KeyRing {
 		return this.entries.isEmpty();
 	}
 
-	/** Returns the keys with which this node opens datagrams, newest first. */
+	/** Returns the keys with which this node decrypts datagrams, newest first. */
 	public List<ClusterKey> keys() {
 		return this.entries.stream().map(Entry::key).toList();
 	}
 
 	/**
-	 * Returns the key with which this node seals datagrams: the newest one that has
+	 * Returns the key with which this node encrypts datagrams: the newest one that has
 	 * spread. If none has, it is the oldest one. Returns null if the ring is empty.
 	 */
-	public @Nullable ClusterKey sealing(long nowNanos) {
+	public @Nullable ClusterKey encrypting(long nowNanos) {
 		return this.entries.stream()
 			.filter((entry) -> nowNanos - entry.bornNanos >= this.spreadNanos)
 			.findFirst()

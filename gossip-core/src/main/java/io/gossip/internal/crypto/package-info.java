@@ -1,7 +1,7 @@
 /**
- * The cryptography of a shared key: the key of a cluster, sealed datagrams and sealed
- * streams. Sealed means encrypted and authenticated. This package uses only the JDK. Its
- * callers pass the time, the source of random bytes and the buffers.
+ * The cryptography of a shared key: the key of a cluster, encrypted datagrams and
+ * encrypted connections. Encrypted means encrypted and authenticated. This package uses
+ * only the JDK. Its callers pass the time, the source of random bytes and the buffers.
  */
 @NullMarked
 package io.gossip.internal.crypto;

@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param view the view of this node
  * @param self this node
- * @param obstacle why this node can own no key, or null
+ * @param ineligibleReason why this node can own no key, or null
  * @param settledNanos when the other instances have had the time to make way for this
  * node
  * @param expiryNanos when this knowledge is too old to act on
  * @param predecessors the instances that may still hold keys which are now this node's
  */
-record Assignment(ClusterView view, Member self, @Nullable Obstacle obstacle, long settledNanos, long expiryNanos,
-		Predecessors.Snapshot predecessors) {
+record Assignment(ClusterView view, Member self, @Nullable IneligibleReason ineligibleReason, long settledNanos,
+		long expiryNanos, PreviousOwners.Snapshot predecessors) {
 
 	/** How soon to look again whether an expired assignment has been renewed. */
 	private static final long RENEWAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -43,12 +43,12 @@ record Assignment(ClusterView view, Member self, @Nullable Obstacle obstacle, lo
 	 * take over, or if it lacks the quorum and therefore cannot know.
 	 */
 	@Nullable Member ownerOf(long nowNanos, String key) {
-		if (this.obstacle == Obstacle.NO_QUORUM) {
+		if (this.ineligibleReason == IneligibleReason.NO_QUORUM) {
 			return null;
 		}
 		Member owner = this.view.ownerOf(key, serviceOf(this.self)).orElse(null);
 		boolean mustWait = this.self.equals(owner)
-				&& (obstacleAt(nowNanos) != null || this.predecessors.mayHold(nowNanos, key));
+				&& (ineligibleReasonAt(nowNanos) != null || this.predecessors.mayHold(nowNanos, key));
 		return mustWait ? null : owner;
 	}
 
@@ -56,11 +56,11 @@ record Assignment(ClusterView view, Member self, @Nullable Obstacle obstacle, lo
 		return this.self.equals(ownerOf(nowNanos, key));
 	}
 
-	@Nullable Obstacle obstacleAt(long nowNanos) {
-		if (this.obstacle != null) {
-			return this.obstacle;
+	@Nullable IneligibleReason ineligibleReasonAt(long nowNanos) {
+		if (this.ineligibleReason != null) {
+			return this.ineligibleReason;
 		}
-		return (nowNanos - this.settledNanos < 0 || isExpired(nowNanos)) ? Obstacle.SETTLING : null;
+		return (nowNanos - this.settledNanos < 0 || isExpired(nowNanos)) ? IneligibleReason.SETTLING : null;
 	}
 
 	private boolean isExpired(long nowNanos) {
@@ -69,7 +69,7 @@ record Assignment(ClusterView view, Member self, @Nullable Obstacle obstacle, lo
 
 	/** Returns how long it takes until this node may gain keys without any news. */
 	OptionalLong nanosUntilChange(long nowNanos) {
-		if (this.obstacle != null) {
+		if (this.ineligibleReason != null) {
 			return OptionalLong.empty();
 		}
 		if (isExpired(nowNanos)) {

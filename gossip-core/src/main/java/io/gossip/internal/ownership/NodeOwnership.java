@@ -180,11 +180,12 @@ public final class NodeOwnership implements Ownership {
 	public OwnershipStatus status() {
 		Assignment current = this.assignment;
 		long nowNanos = this.scheduler.nanoTime();
-		Obstacle obstacle = (current != null) ? current.obstacleAt(nowNanos) : Obstacle.NOT_JOINED;
+		IneligibleReason ineligibleReason = (current != null) ? current.ineligibleReasonAt(nowNanos)
+				: IneligibleReason.NOT_JOINED;
 		SortedMap<String, Optional<Member>> owners = new TreeMap<>();
 		Stream.concat(this.watches.stream().map((watch) -> watch.key), this.jobKeys.stream())
 			.forEach((key) -> owners.put(key, Optional.ofNullable(current).map((each) -> each.ownerOf(nowNanos, key))));
-		return new OwnershipStatus((obstacle != null) ? obstacle.description() : null, owners);
+		return new OwnershipStatus((ineligibleReason != null) ? ineligibleReason.description() : null, owners);
 	}
 
 	/** Tells the listeners about the owners that have changed. */

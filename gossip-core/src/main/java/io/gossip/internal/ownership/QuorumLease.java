@@ -28,13 +28,13 @@ final class QuorumLease {
 
 	private final long intervalNanos;
 
-	private final Candidacy.Node node;
+	private final OwnershipEligibility.Node node;
 
 	private long dueNanos;
 
 	private int failedOffset;
 
-	QuorumLease(long nowNanos, int quorum, long probeIntervalNanos, Candidacy.Node node) {
+	QuorumLease(long nowNanos, int quorum, long probeIntervalNanos, OwnershipEligibility.Node node) {
 		this.quorum = quorum;
 		this.intervalNanos = probeIntervalNanos;
 		this.node = node;
@@ -82,7 +82,7 @@ final class QuorumLease {
 			.stream()
 			.filter((status) -> states.test(status.state()))
 			.map(MemberStatus::member)
-			.filter((member) -> Assignment.isPeer(self, member) && !Candidacy.declines(member))
+			.filter((member) -> Assignment.isPeer(self, member) && !OwnershipEligibility.declines(member))
 			.toList();
 	}
 

@@ -25,10 +25,10 @@ public interface Effects {
 	void sendDatagram(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length);
 
 	/**
-	 * Sends a frame, which is a packet on a stream. Frames arrive reliably and in order.
-	 * If sending fails, the driver reports it through {@code onUnreachable}. If a stream
-	 * to or from {@code to} is open, the frame is sent on that stream. Otherwise, the
-	 * driver opens one.
+	 * Sends a frame, which is a packet on a connection. Frames arrive reliably and in
+	 * order. If sending fails, the driver reports it through {@code onUnreachable}. If a
+	 * connection to or from {@code to} is open, the frame is sent on that connection.
+	 * Otherwise, the driver opens one.
 	 * @param to the address of the receiver
 	 * @param trafficClass the purpose of the frame, for byte limits and metrics
 	 * @param buffer the bytes; the engine overwrites them after this method returns
@@ -38,8 +38,8 @@ public interface Effects {
 	void sendFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length);
 
 	/**
-	 * Stops using the established stream to an address, if there is one, so that the next
-	 * frame opens another. Frames that are on their way still arrive if they can.
+	 * Stops using the established connection to an address, if there is one, so that the
+	 * next frame opens another. Frames that are on their way still arrive if they can.
 	 */
 	default void disconnect(Address to) {
 	}

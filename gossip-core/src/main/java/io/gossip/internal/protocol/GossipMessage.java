@@ -52,7 +52,7 @@ public record GossipMessage(Member origin, String topic, byte[] payload, Kind ki
 		/** To all members, best effort. */
 		BROADCAST,
 
-		/** To one member, over a stream. */
+		/** To one member, over a connection. */
 		DIRECT
 
 	}

@@ -16,10 +16,10 @@ public enum UnreachableReason {
 	 */
 	TIMEOUT,
 
-	/** The stream broke, or the peer stopped acknowledging frames. */
+	/** The connection broke, or the peer stopped acknowledging frames. */
 	BROKEN,
 
-	/** This node has too many open streams or too many unsent bytes. */
+	/** This node has too many open connections or too many unsent bytes. */
 	OVERLOAD,
 
 	/**

@@ -141,7 +141,7 @@ final class EngineDriver implements Inbound, Effects {
 		input((running, nowNanos) -> reason[0] = request.apply(running, nowNanos));
 		DropReason rejection = reason[0];
 		if (rejection != null) {
-			throw Failures.rejected(action, rejection, this.listener.phase());
+			throw SendErrors.rejected(action, rejection, this.listener.phase());
 		}
 	}
 

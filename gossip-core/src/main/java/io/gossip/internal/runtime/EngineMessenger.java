@@ -26,7 +26,7 @@ final class EngineMessenger implements Messenger {
 	public void checkJoined(String action) {
 		NodePhase phase = this.node.running(action).phase();
 		if (phase != NodePhase.JOINED) {
-			throw Failures.notJoined(action, phase);
+			throw SendErrors.notJoined(action, phase);
 		}
 	}
 

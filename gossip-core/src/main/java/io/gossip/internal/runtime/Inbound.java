@@ -22,7 +22,7 @@ public interface Inbound {
 	/** The UDP send queue has become too long (false), or is short again (true). */
 	void onWritable(boolean writable);
 
-	/** A packet was dropped, or a stream was refused or closed. */
+	/** A packet was dropped, or a connection was refused or closed. */
 	void onDropped(DropReason reason);
 
 }

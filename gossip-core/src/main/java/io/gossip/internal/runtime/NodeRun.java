@@ -31,7 +31,7 @@ import io.gossip.config.SeedProvider;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.ProtocolObserver;
-import io.gossip.internal.ownership.Candidacy;
+import io.gossip.internal.ownership.OwnershipEligibility;
 import io.gossip.internal.protocol.CompositeObserver;
 import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.MemberRecord;
@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * instance number. It passes what the engine reports to the features of the
  * {@link NodeRuntime}. Only the node thread calls the methods, unless noted.
  */
-final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy.Node, ProtocolObserver {
+final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, OwnershipEligibility.Node, ProtocolObserver {
 
 	/** The engine ends a leave itself at its timeout. This is only a safety net. */
 	private static final Duration LEAVE_SLACK = Duration.ofSeconds(1);
@@ -78,7 +78,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 
 	private final SharedAddresses sharedAddresses;
 
-	private final Mergers mergers;
+	private final ClusterMergeDetector mergeDetector;
 
 	private final ProtocolObserver observer;
 
@@ -86,7 +86,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 
 	private final SeedSearch search;
 
-	private final Candidacy candidacy;
+	private final OwnershipEligibility eligibility;
 
 	private final ViewExchange exchange;
 
@@ -125,12 +125,12 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 		this.observer = new CompositeObserver(node.diagnostics.observer(), this.log, networkLog, this);
 		this.driver = new EngineDriver(node.scheduler, endpoint, this.observer, this);
 		this.sharedAddresses = new SharedAddresses(node.scheduler, this.driver, networkLog);
-		this.mergers = new Mergers(node.scheduler,
+		this.mergeDetector = new ClusterMergeDetector(node.scheduler,
 				(strangers) -> networkLog.merged(strangers, config.get(Settings.CLUSTER)));
 		this.search = new SeedSearch((node.seeds != null) ? lookupOf(node.seeds) : null, node.scheduler, this, this.log,
 				config.get(AdvancedSettings.HEALING_INTERVAL).toNanos());
 		boolean hasFixedPort = config.get(Settings.PORT) != 0 || config.get(Settings.ADVERTISE_PORT) != 0;
-		this.candidacy = new Candidacy(node.scheduler, node.ownership, this, config,
+		this.eligibility = new OwnershipEligibility(node.scheduler, node.ownership, this, config,
 				hasFixedPort && endpoint.hasPeers());
 		this.spreadNanos = node.scheduler.nanoTime();
 		this.exchange = new ViewExchange(node.scheduler, node.callbacks.newLane(), () -> state().view(),
@@ -336,7 +336,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 	}
 
 	private GossipConfig publishedConfig() {
-		return this.node.metadata.published(this.started, this.candidacy::describe, this.log::metadataFull);
+		return this.node.metadata.published(this.started, this.eligibility::describe, this.log::metadataFull);
 	}
 
 	/** An engine that the simulator started by itself has published no start time. */
@@ -359,7 +359,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 		published.publish(engine);
 		// A node that stops being a member must not announce the owners of its last view.
 		if (published.view() != view && engine.phase() == NodePhase.JOINED) {
-			this.candidacy.onView(events);
+			this.eligibility.onView(events);
 			if (view.size() <= 1 && published.view().size() > 1) {
 				this.driver.input(GossipEngine::catchUp);
 				this.driver.input(GossipEngine::checkAddress);
@@ -375,7 +375,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 		NodePhase previous = enter(phase);
 		for (int i = 0; i < events.size(); i++) {
 			if (events.get(i) instanceof MemberEvent.Joined arrival) {
-				this.mergers.onJoined(arrival.member(), view, engine);
+				this.mergeDetector.onJoined(arrival.member(), view, engine);
 			}
 			publish(events.get(i));
 		}
@@ -401,10 +401,10 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 		NodePhase previous = published.phase();
 		if (phase != previous) {
 			if (phase == NodePhase.JOINED) {
-				this.candidacy.joined(previous == NodePhase.STOPPED);
+				this.eligibility.joined(previous == NodePhase.STOPPED);
 			}
 			else {
-				this.candidacy.left();
+				this.eligibility.left();
 			}
 			published.phase(phase);
 		}
@@ -417,7 +417,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 			case JOINED -> {
 				this.node.values.joined();
 				this.log.joined(state().view());
-				this.mergers.onSelfJoined();
+				this.mergeDetector.onSelfJoined();
 				this.search.onJoined();
 				if (view().size() > 1) {
 					this.driver.input(GossipEngine::checkAddress);
@@ -486,7 +486,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 	/** Begins to take the node out of service. Any thread may call this method. */
 	CompletableFuture<Void> drain() {
 		boolean isAccepted = this.node.scheduler.execute(() -> {
-			var unused = this.candidacy.drain().thenRun(() -> this.drained.complete(null));
+			var unused = this.eligibility.drain().thenRun(() -> this.drained.complete(null));
 		});
 		return isAccepted ? this.drained : CompletableFuture.completedFuture(null);
 	}
@@ -497,7 +497,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Candidacy
 	 */
 	CompletableFuture<Void> leave() {
 		boolean isAccepted = this.node.scheduler.execute(() -> {
-			var unused = this.candidacy.withdraw().thenCompose((withdrawn) -> finishPublishing()).thenRun(() -> {
+			var unused = this.eligibility.withdraw().thenCompose((withdrawn) -> finishPublishing()).thenRun(() -> {
 				long lingerNanos = this.spreadNanos - this.node.scheduler.nanoTime();
 				if (lingerNanos > 0 && view().size() > 1) {
 					this.node.scheduler.schedule(lingerNanos, this::sayGoodbye);

@@ -351,7 +351,7 @@ public final class NodeRuntime {
 	NodeRun running(String action) {
 		NodeRun current = activeRun();
 		if (current == null) {
-			throw Failures.notJoined(action, (phase() == NodePhase.BROKEN) ? NodePhase.BROKEN : NodePhase.STOPPED);
+			throw SendErrors.notJoined(action, (phase() == NodePhase.BROKEN) ? NodePhase.BROKEN : NodePhase.STOPPED);
 		}
 		return current;
 	}

@@ -42,7 +42,7 @@ public final class StandaloneTransport implements Transport {
 			@Override
 			public void sendFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length,
 					@Nullable CompletableFuture<Void> written) {
-				Failures.lose(written, "a standalone node has no peers");
+				SendErrors.lose(written, "a standalone node has no peers");
 			}
 
 			@Override

@@ -5,10 +5,10 @@ import java.util.random.RandomGenerator;
 
 import io.gossip.Address;
 import io.gossip.internal.crypto.ClusterKey;
-import io.gossip.internal.crypto.DatagramOpener;
-import io.gossip.internal.crypto.DatagramSealer;
-import io.gossip.internal.crypto.Opening;
-import io.gossip.internal.crypto.SealedSources;
+import io.gossip.internal.crypto.DatagramDecryptor;
+import io.gossip.internal.crypto.DatagramEncryptor;
+import io.gossip.internal.crypto.DecryptResult;
+import io.gossip.internal.crypto.EncryptingSources;
 import io.gossip.internal.protocol.wire.PacketHeader;
 import org.jspecify.annotations.Nullable;
 
@@ -24,11 +24,11 @@ public final class DatagramCipher {
 
 	private final RandomGenerator random;
 
-	private final DatagramOpener opener;
+	private final DatagramDecryptor decryptor;
 
-	private final SealedSources<Address> encryptingSources;
+	private final EncryptingSources<Address> encryptingSources;
 
-	private @Nullable DatagramSealer sealer;
+	private @Nullable DatagramEncryptor encryptor;
 
 	/**
 	 * Creates the cipher of a run.
@@ -38,19 +38,19 @@ public final class DatagramCipher {
 	public DatagramCipher(NodeKeys keys, RandomGenerator random, int membersMax) {
 		this.keys = keys;
 		this.random = random;
-		this.opener = new DatagramOpener(keys.all(), 2 * membersMax);
-		this.encryptingSources = new SealedSources<>(2 * membersMax);
-		this.sealer = keys.isSealed() ? new DatagramSealer(keys.all(), random) : null;
+		this.decryptor = new DatagramDecryptor(keys.all(), 2 * membersMax);
+		this.encryptingSources = new EncryptingSources<>(2 * membersMax);
+		this.encryptor = keys.isEncrypted() ? new DatagramEncryptor(keys.all(), random) : null;
 	}
 
 	/** Encrypts all further datagrams with a key of the ring. */
 	public void encryptWith(ClusterKey key) {
-		this.sealer = new DatagramSealer(List.of(key), this.random);
+		this.encryptor = new DatagramEncryptor(List.of(key), this.random);
 	}
 
 	/** Returns the decrypting side, which knows the last datagram and the sessions. */
-	public DatagramOpener opener() {
-		return this.opener;
+	public DatagramDecryptor decryptor() {
+		return this.decryptor;
 	}
 
 	/**
@@ -59,45 +59,46 @@ public final class DatagramCipher {
 	 */
 	public int begin() {
 		int plaintext = this.keys.acceptsPlaintext() ? 1 : 0;
-		if (this.sealer == null) {
+		if (this.encryptor == null) {
 			return plaintext;
 		}
-		this.sealer.next();
-		return this.sealer.copies() + plaintext;
+		this.encryptor.next();
+		return this.encryptor.copies() + plaintext;
 	}
 
 	/**
 	 * Writes one copy of the datagram.
-	 * @param target has room for {@link DatagramSealer#OVERHEAD_BYTES} more than the
+	 * @param target has room for {@link DatagramEncryptor#OVERHEAD_BYTES} more than the
 	 * packet
 	 * @return the length of the copy
 	 */
 	public int encrypt(int copy, byte[] buffer, int offset, int length, byte[] target) {
-		if (this.sealer == null) {
+		if (this.encryptor == null) {
 			System.arraycopy(buffer, offset, target, 0, length);
 			return length;
 		}
-		return (copy < this.sealer.copies()) ? this.sealer.seal(copy, buffer, offset, length, target)
+		return (copy < this.encryptor.copies()) ? this.encryptor.encrypt(copy, buffer, offset, length, target)
 				: PacketHeader.copyWithoutReceiver(buffer, offset, length, target);
 	}
 
 	/**
 	 * Checks a received datagram. The packet is in the target if the result is
-	 * {@link Opening#OPENED}, and is the datagram itself if it is
-	 * {@link Opening#PLAINTEXT}.
+	 * {@link DecryptResult#DECRYPTED}, and is the datagram itself if it is
+	 * {@link DecryptResult#PLAINTEXT}.
 	 */
-	public Opening decrypt(long nowNanos, Address from, byte[] buffer, int offset, int length, byte[] target) {
-		Opening opening = this.opener.open(buffer, offset, length, target);
+	public DecryptResult decrypt(long nowNanos, Address from, byte[] buffer, int offset, int length, byte[] target) {
+		DecryptResult result = this.decryptor.decrypt(buffer, offset, length, target);
 		if (!this.keys.acceptsPlaintext()) {
-			return opening;
+			return result;
 		}
-		if (opening == Opening.OPENED) {
-			this.encryptingSources.onSealed(from, nowNanos);
+		if (result == DecryptResult.DECRYPTED) {
+			this.encryptingSources.onEncrypted(from, nowNanos);
 		}
-		else if (opening == Opening.NOT_ENCRYPTED) {
-			return this.encryptingSources.acceptsPlaintext(from, nowNanos) ? Opening.PLAINTEXT : Opening.SECOND_COPY;
+		else if (result == DecryptResult.NOT_ENCRYPTED) {
+			return this.encryptingSources.acceptsPlaintext(from, nowNanos) ? DecryptResult.PLAINTEXT
+					: DecryptResult.SECOND_COPY;
 		}
-		return opening;
+		return result;
 	}
 
 }

@@ -17,7 +17,7 @@ import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
 
 /**
- * The certificate with which a node opens and accepts streams.
+ * The certificate with which a node opens and accepts connections.
  *
  * @param context creates the TLS engines
  * @param certificate the certificate itself
@@ -30,8 +30,8 @@ public record NodeCertificate(SSLContext context, X509Certificate certificate) {
 
 	/**
 	 * Checks a certificate as the other members will do. For this, the node opens a
-	 * stream to itself in memory. This may take a second if it is the first TLS stream of
-	 * the process.
+	 * connection to itself in memory. This may take a second if it is the first TLS
+	 * connection of the process.
 	 * @param context creates the TLS engines
 	 * @param node the settings of the node, which contain its name
 	 * @param now the current time
@@ -99,8 +99,8 @@ public record NodeCertificate(SSLContext context, X509Certificate certificate) {
 	}
 
 	/**
-	 * Creates the TLS engine of a new stream.
-	 * @param isOpener whether this node opens the stream
+	 * Creates the TLS engine of a new connection.
+	 * @param isOpener whether this node opens the connection
 	 */
 	public SSLEngine engine(boolean isOpener) {
 		return engine(this.context, isOpener);
@@ -108,7 +108,7 @@ public record NodeCertificate(SSLContext context, X509Certificate certificate) {
 
 	private static SSLEngine engine(SSLContext context, boolean isOpener) {
 		// An engine without the address of the peer resumes no earlier session, so each
-		// stream checks both certificates.
+		// connection checks both certificates.
 		SSLEngine engine = context.createSSLEngine();
 		engine.setUseClientMode(isOpener);
 		engine.setNeedClientAuth(!isOpener);

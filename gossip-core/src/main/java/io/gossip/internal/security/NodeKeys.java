@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  * {@link ClusterKey} is not thread-safe.
  *
  * @param all the keys, or empty if the settings have none
- * @param acceptsPlaintext whether the node also accepts open packets, which are not
+ * @param acceptsPlaintext whether the node also accepts plaintext packets, which are not
  * encrypted
  */
 public record NodeKeys(List<ClusterKey> all, boolean acceptsPlaintext) {
 
-	/** Stands for a node without a key or certificate. It accepts only open packets. */
+	/** Stands for a node without a key or certificate. It accepts only plaintext. */
 	public static final NodeKeys NONE = new NodeKeys(List.of(), true);
 
 	/**
@@ -35,7 +35,7 @@ public record NodeKeys(List<ClusterKey> all, boolean acceptsPlaintext) {
 
 	/** Returns whether the node has a certificate instead of a shared key. */
 	boolean areOfRing() {
-		return !isSealed() && !this.acceptsPlaintext;
+		return !isEncrypted() && !this.acceptsPlaintext;
 	}
 
 	/** Returns the keys in the settings of a node that starts. */
@@ -56,9 +56,9 @@ public record NodeKeys(List<ClusterKey> all, boolean acceptsPlaintext) {
 	 */
 	public SecurityStatus status(@Nullable ClusterKey ofRing, ClusterView view, int sessions) {
 		List<ClusterKey> keys = (ofRing != null) ? List.of(ofRing) : this.all;
-		return new SecurityStatus(isSealed() || areOfRing(), keys.isEmpty() ? null : keys.get(0).toString(),
-				(keys.size() < 2) ? null : keys.get(1).toString(), isSealed() && this.acceptsPlaintext, lacking(view),
-				sessions);
+		return new SecurityStatus(isEncrypted() || areOfRing(), keys.isEmpty() ? null : keys.get(0).toString(),
+				(keys.size() < 2) ? null : keys.get(1).toString(), isEncrypted() && this.acceptsPlaintext,
+				lacking(view), sessions);
 	}
 
 	/**
@@ -75,7 +75,7 @@ public record NodeKeys(List<ClusterKey> all, boolean acceptsPlaintext) {
 	}
 
 	/** Returns whether the node encrypts its packets with a key from its settings. */
-	public boolean isSealed() {
+	public boolean isEncrypted() {
 		return !this.all.isEmpty();
 	}
 
@@ -85,7 +85,7 @@ public record NodeKeys(List<ClusterKey> all, boolean acceptsPlaintext) {
 	 * old settings can read one of the two.
 	 */
 	public boolean isChanging() {
-		return this.all.size() > 1 || (isSealed() && this.acceptsPlaintext);
+		return this.all.size() > 1 || (isEncrypted() && this.acceptsPlaintext);
 	}
 
 }

@@ -140,7 +140,7 @@ public final class RejectedPeers {
 	 * Describes a peer that does not encrypt.
 	 * @param isAsked whether the peer has declined the handshake of this node
 	 */
-	public void notSealed(Address peer, boolean isAsked) {
+	public void notEncrypted(Address peer, boolean isAsked) {
 		write(DropReason.NOT_ENCRYPTED, isAsked,
 				peer + (isAsked ? " has no key" : " sends plaintext") + ", but this node has "
 						+ (this.hasCertificate ? "a certificate. Set " + SSL_BUNDLE + " there."

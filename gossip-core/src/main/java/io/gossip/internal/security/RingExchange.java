@@ -17,8 +17,8 @@ import io.gossip.internal.protocol.wire.PacketHeader;
 
 /**
  * Exchanges the keys for datagrams with other nodes that have certificates. All these
- * nodes share a ring of up to four keys. The keys travel only on streams on which both
- * sides have shown their certificates.
+ * nodes share a ring of up to four keys. The keys travel only on connections on which
+ * both sides have shown their certificates.
  *
  * <p>
  * A node asks for the keys before it joins, and when it gets a datagram with an unknown
@@ -35,8 +35,8 @@ public final class RingExchange {
 
 	/**
 	 * The length in bytes of the part before the keys in a frame. This part has the form
-	 * of a packet header, so that the stream finds the sender at the same place in all
-	 * frames and can compare it with the certificate.
+	 * of a packet header, so that the connection finds the sender at the same place in
+	 * all frames and can compare it with the certificate.
 	 */
 	private static final int HEAD_BYTES = 26;
 
@@ -244,8 +244,8 @@ public final class RingExchange {
 	}
 
 	/**
-	 * Handles a frame about keys. The stream has already checked that the certificate of
-	 * the peer names the sender.
+	 * Handles a frame about keys. The connection has already checked that the certificate
+	 * of the peer names the sender.
 	 * @return whether the frame is well formed and comes from this cluster
 	 */
 	public boolean onFrame(long nowNanos, Address from, byte[] buffer, int offset, int length) {

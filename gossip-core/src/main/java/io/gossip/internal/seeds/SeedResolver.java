@@ -55,7 +55,7 @@ public final class SeedResolver {
 	/** Returns a resolver that uses the name servers of this host. */
 	public static SeedResolver ofHost(SeedProvider provider, Supplier<OwnAddresses> own) {
 		DnsServices dns = new DnsServices(DnsServices.HOST_SERVERS);
-		return new SeedResolver(provider, FreshHosts.ofHost(dns), dns, own);
+		return new SeedResolver(provider, UncachedResolver.ofHost(dns), dns, own);
 	}
 
 	/** Looks up host names. */

@@ -223,7 +223,7 @@ public final class NodeTopics {
 		Membership current = this.membership;
 		if (event instanceof NodeEvent.PhaseChanged change && change.phase() == NodePhase.JOINED) {
 			this.membership = new Membership(new Publisher(this.scheduler, this.messenger),
-					new Departures(this.scheduler, this.channels.values(), this.messenger.view().size() == 1));
+					new LossDetector(this.scheduler, this.channels.values(), this.messenger.view().size() == 1));
 			this.channels.values().forEach(TopicChannel::joined);
 		}
 		else if (event instanceof NodeEvent.PhaseChanged && current != null) {
@@ -258,7 +258,7 @@ public final class NodeTopics {
 				: CompletableFuture.completedFuture(null);
 	}
 
-	private record Membership(Publisher publisher, Departures departures) {
+	private record Membership(Publisher publisher, LossDetector departures) {
 	}
 
 	/** A topic with a codec, which encodes on the caller's thread. */

@@ -16,12 +16,12 @@ import org.slf4j.LoggerFactory;
 /**
  * A TCP and a UDP socket that are bound to one port number.
  *
- * @param streams the TCP socket
+ * @param connections the TCP socket
  * @param datagrams the UDP socket
  * @param host the bound address, which may be a wildcard
  * @param port the port number
  */
-public record BoundPort(ServerSocketChannel streams, DatagramChannel datagrams, InetAddress host, int port) {
+public record BoundPort(ServerSocketChannel connections, DatagramChannel datagrams, InetAddress host, int port) {
 
 	/**
 	 * The maximum number of free TCP ports to try if the settings allow any port. The
@@ -60,17 +60,17 @@ public record BoundPort(ServerSocketChannel streams, DatagramChannel datagrams, 
 	}
 
 	private static BoundPort bind(InetAddress host, int port) throws IOException {
-		ServerSocketChannel streams = ServerSocketChannel.open();
+		ServerSocketChannel connections = ServerSocketChannel.open();
 		DatagramChannel datagrams = null;
 		try {
-			streams.bind(new InetSocketAddress(host, port), BACKLOG);
-			int bound = ((InetSocketAddress) streams.getLocalAddress()).getPort();
+			connections.bind(new InetSocketAddress(host, port), BACKLOG);
+			int bound = ((InetSocketAddress) connections.getLocalAddress()).getPort();
 			datagrams = DatagramChannel.open();
 			datagrams.bind(new InetSocketAddress(host, bound));
-			return new BoundPort(streams, datagrams, host, bound);
+			return new BoundPort(connections, datagrams, host, bound);
 		}
 		catch (IOException | RuntimeException ex) {
-			closeQuietly(streams);
+			closeQuietly(connections);
 			closeQuietly(datagrams);
 			throw ex;
 		}
@@ -94,7 +94,7 @@ public record BoundPort(ServerSocketChannel streams, DatagramChannel datagrams, 
 	}
 
 	public void close() {
-		closeQuietly(this.streams);
+		closeQuietly(this.connections);
 		closeQuietly(this.datagrams);
 	}
 

@@ -40,7 +40,7 @@ final class CertificateKeys implements RingExchange.Wire {
 
 	private final RingExchange exchange;
 
-	private final TlsStreams tls;
+	private final TlsConnections tls;
 
 	private final DatagramCipher cipher;
 
@@ -67,7 +67,7 @@ final class CertificateKeys implements RingExchange.Wire {
 		this.ring = new KeyRing(cluster, random, lifetimeNanos, spreadNanos);
 		this.exchange = new RingExchange(this.ring, spreadNanos, cluster, host.id(), host.view(), random,
 				System.nanoTime(), this);
-		this.tls = new TlsStreams(certificate, cluster, background, host.revoked());
+		this.tls = new TlsConnections(certificate, cluster, background, host.revoked());
 		CertificateWatch watch = new CertificateWatch(certificate, background, Clock.systemUTC(), this.log);
 		this.revoked = host.revoked().get();
 		this.timer = scheduler.loop().scheduleWithFixedDelay(() -> {
@@ -89,7 +89,7 @@ final class CertificateKeys implements RingExchange.Wire {
 		return this.exchange;
 	}
 
-	TlsStreams tls() {
+	TlsConnections tls() {
 		return this.tls;
 	}
 
@@ -105,8 +105,8 @@ final class CertificateKeys implements RingExchange.Wire {
 
 	@Override
 	public void onKeys(long nowNanos) {
-		this.cipher.opener().use(this.ring.keys());
-		ClusterKey key = this.ring.sealing(nowNanos);
+		this.cipher.decryptor().use(this.ring.keys());
+		ClusterKey key = this.ring.encrypting(nowNanos);
 		if (key != null && !key.equals(this.current)) {
 			this.current = key;
 			this.cipher.encryptWith(key);

@@ -4,8 +4,8 @@ import java.util.List;
 
 import io.gossip.Address;
 import io.gossip.diagnostics.DropReason;
-import io.gossip.internal.crypto.DatagramOpener;
-import io.gossip.internal.crypto.Opening;
+import io.gossip.internal.crypto.DatagramDecryptor;
+import io.gossip.internal.crypto.DecryptResult;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.runtime.Inbound;
 import io.gossip.internal.security.DatagramCipher;
@@ -43,37 +43,37 @@ final class DecryptingInbound implements Inbound {
 
 	@Override
 	public void onDatagram(Address from, byte[] buffer, int offset, int length) {
-		byte[] target = this.local.openScratch(length);
-		Opening opening = this.cipher.decrypt(System.nanoTime(), from, buffer, offset, length, target);
-		if (opening == Opening.OPENED) {
-			DatagramOpener opener = this.cipher.opener();
+		byte[] target = this.local.decryptScratch(length);
+		DecryptResult result = this.cipher.decrypt(System.nanoTime(), from, buffer, offset, length, target);
+		if (result == DecryptResult.DECRYPTED) {
+			DatagramDecryptor decryptor = this.cipher.decryptor();
 			this.log.understood(from);
-			if (this.sessions != opener.sessions()) {
-				this.sessions = opener.sessions();
+			if (this.sessions != decryptor.sessions()) {
+				this.sessions = decryptor.sessions();
 			}
-			this.next.onDatagram(from, target, 0, opener.length());
+			this.next.onDatagram(from, target, 0, decryptor.length());
 		}
-		else if (opening == Opening.PLAINTEXT) {
+		else if (result == DecryptResult.PLAINTEXT) {
 			this.log.understood(from);
 			this.next.onDatagram(from, buffer, offset, length);
 		}
-		else if (opening != Opening.SECOND_COPY) {
-			this.next.onDropped(DropReason.valueOf(opening.name()));
-			report(opening, from, buffer, offset);
+		else if (result != DecryptResult.SECOND_COPY) {
+			this.next.onDropped(DropReason.valueOf(result.name()));
+			report(result, from, buffer, offset);
 		}
 	}
 
-	private void report(Opening opening, Address from, byte[] buffer, int offset) {
-		if (opening == Opening.UNKNOWN_KEY && this.ring != null) {
+	private void report(DecryptResult result, Address from, byte[] buffer, int offset) {
+		if (result == DecryptResult.UNKNOWN_KEY && this.ring != null) {
 			this.ring.onUnknownKey(System.nanoTime(), from);
 		}
-		else if (opening == Opening.UNKNOWN_KEY && this.log.isStranger(from)) {
-			this.log.unknownKey(from, List.of(DatagramOpener.keyId(buffer, offset)), false);
+		else if (result == DecryptResult.UNKNOWN_KEY && this.log.isStranger(from)) {
+			this.log.unknownKey(from, List.of(DatagramDecryptor.keyId(buffer, offset)), false);
 		}
-		else if (opening == Opening.NOT_ENCRYPTED && this.log.isStranger(from)) {
-			this.log.notSealed(from, false);
+		else if (result == DecryptResult.NOT_ENCRYPTED && this.log.isStranger(from)) {
+			this.log.notEncrypted(from, false);
 		}
-		else if (opening == Opening.FORGED) {
+		else if (result == DecryptResult.FORGED) {
 			this.log.forged(from);
 		}
 	}

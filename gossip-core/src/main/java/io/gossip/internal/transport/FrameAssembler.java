@@ -5,7 +5,7 @@ import java.util.Arrays;
 import io.netty.buffer.ByteBuf;
 
 /**
- * Assembles the frames of one stream from the pieces in which they arrive. Each frame
+ * Assembles the frames of one connection from the pieces in which they arrive. Each frame
  * begins with its length, a big-endian number of four bytes. A length over the limit is
  * rejected, and an empty frame, which is an acknowledgement, is skipped. Memory is
  * reserved only for bytes that have arrived, so a peer cannot exhaust it by announcing
@@ -50,7 +50,7 @@ final class FrameAssembler {
 	 * @param whole a buffer for frames that arrived in one piece, at least as long as the
 	 * longest frame
 	 * @param sink receives each complete frame
-	 * @return false if a frame has an invalid length, so that the rest of the stream
+	 * @return false if a frame has an invalid length, so that the rest of the connection
 	 * cannot be read
 	 */
 	boolean feed(ByteBuf in, byte[] whole, FrameSink sink) {

@@ -31,9 +31,9 @@ public final class LoopLocal {
 
 	private byte[] receiveScratch = {};
 
-	private byte[] openScratch = {};
+	private byte[] decryptScratch = {};
 
-	private byte[] sealScratch = {};
+	private byte[] encryptScratch = {};
 
 	private LoopLocal() {
 	}
@@ -70,19 +70,19 @@ public final class LoopLocal {
 	}
 
 	/** Returns the buffer for the decrypted content of received packets. */
-	public byte[] openScratch(int bytes) {
-		if (this.openScratch.length < bytes) {
-			this.openScratch = new byte[bytes];
+	public byte[] decryptScratch(int bytes) {
+		if (this.decryptScratch.length < bytes) {
+			this.decryptScratch = new byte[bytes];
 		}
-		return this.openScratch;
+		return this.decryptScratch;
 	}
 
 	/** Returns the buffer for the encrypted form of packets to send. */
-	public byte[] sealScratch(int bytes) {
-		if (this.sealScratch.length < bytes) {
-			this.sealScratch = new byte[bytes];
+	public byte[] encryptScratch(int bytes) {
+		if (this.encryptScratch.length < bytes) {
+			this.encryptScratch = new byte[bytes];
 		}
-		return this.sealScratch;
+		return this.encryptScratch;
 	}
 
 }

@@ -13,7 +13,7 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.diagnostics.SecurityStatus;
 import io.gossip.diagnostics.TrafficClass;
-import io.gossip.internal.crypto.DatagramSealer;
+import io.gossip.internal.crypto.DatagramEncryptor;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketScratch;
 import io.gossip.internal.runtime.Transport;
@@ -83,8 +83,8 @@ final class NettyEndpoint implements Transport.Endpoint {
 				(ring != null) ? ring.exchange() : null);
 		EventLoop loop = this.scheduler.loop();
 		this.sockets = new Sockets(local, cipher, inbound, ring, DatagramEndpoint.open(this.port, loop, local, inbound),
-				StreamEndpoint.open(this.port, loop, local, this.config, inbound,
-						new StreamHandshakes(this.keys, random, rejected, (ring != null) ? ring.tls() : null)));
+				TcpEndpoint.open(this.port, loop, local, this.config, inbound,
+						new ConnectionHandshakes(this.keys, random, rejected, (ring != null) ? ring.tls() : null)));
 		host.log().listening(SocketAddresses.of(this.port.host(), this.port.port()), this.config);
 		this.addresses.start(host.onMoved());
 	}
@@ -96,7 +96,7 @@ final class NettyEndpoint implements Transport.Endpoint {
 	@Override
 	public void sendDatagram(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length) {
 		Sockets open = sockets();
-		byte[] target = open.local.sealScratch(length + DatagramSealer.OVERHEAD_BYTES);
+		byte[] target = open.local.encryptScratch(length + DatagramEncryptor.OVERHEAD_BYTES);
 		int copies = open.cipher.begin();
 		for (int copy = 0; copy < copies; copy++) {
 			open.datagrams.send(to, trafficClass, target, 0, open.cipher.encrypt(copy, buffer, offset, length, target));
@@ -110,23 +110,23 @@ final class NettyEndpoint implements Transport.Endpoint {
 		if (open.ring != null) {
 			open.ring.exchange().beforeFrame(System.nanoTime(), to);
 		}
-		open.streams.send(to, buffer, offset, length, written);
+		open.connections.send(to, buffer, offset, length, written);
 	}
 
 	private void sendKeys(Address to, byte[] frame) {
-		sockets().streams.send(to, frame, 0, frame.length);
-		sockets().streams.flush();
+		sockets().connections.send(to, frame, 0, frame.length);
+		sockets().connections.flush();
 	}
 
 	@Override
 	public void disconnect(Address to) {
-		sockets().streams.disconnect(to);
+		sockets().connections.disconnect(to);
 	}
 
 	@Override
 	public void flush() {
 		sockets().datagrams.flush();
-		sockets().streams.flush();
+		sockets().connections.flush();
 	}
 
 	@Override
@@ -139,7 +139,7 @@ final class NettyEndpoint implements Transport.Endpoint {
 		}
 		if (open != null && this.scheduler.isNodeThread() && !this.scheduler.loop().isShuttingDown()) {
 			open.datagrams.close();
-			open.streams.close();
+			open.connections.close();
 			// A closed port becomes free only when the selector has run once more. The
 			// first
 			// timer may still fire in this pass of the event loop, but the second cannot.
@@ -173,7 +173,7 @@ final class NettyEndpoint implements Transport.Endpoint {
 
 	/** What exists once the endpoint has been opened on the event loop. */
 	private record Sockets(LoopLocal local, DatagramCipher cipher, DecryptingInbound inbound,
-			@Nullable CertificateKeys ring, DatagramEndpoint datagrams, StreamEndpoint streams) {
+			@Nullable CertificateKeys ring, DatagramEndpoint datagrams, TcpEndpoint connections) {
 	}
 
 }

@@ -32,8 +32,8 @@ class KeyRingTests {
 		return ring.keys().stream().map(ClusterKey::id).toList();
 	}
 
-	private static Integer sealing(KeyRing ring, long nowNanos) {
-		ClusterKey key = ring.sealing(nowNanos);
+	private static Integer encrypting(KeyRing ring, long nowNanos) {
+		ClusterKey key = ring.encrypting(nowNanos);
 		return (key != null) ? key.id() : null;
 	}
 
@@ -50,12 +50,12 @@ class KeyRingTests {
 	void aNewKeyIsUsedOnceItHasSpreadAndThenEndsTheOldOneForGood() {
 		this.first.draw(0);
 		tell(this.first, this.second, 0);
-		Integer old = sealing(this.first, SPREAD);
+		Integer old = encrypting(this.first, SPREAD);
 		assertThat(this.first.isDue(LIFETIME - 1)).isFalse();
 		assertThat(this.first.isDue(LIFETIME)).isTrue();
 		this.first.draw(LIFETIME);
-		assertThat(sealing(this.first, LIFETIME + SPREAD - 1)).isEqualTo(old);
-		assertThat(sealing(this.first, LIFETIME + SPREAD)).isNotEqualTo(old);
+		assertThat(encrypting(this.first, LIFETIME + SPREAD - 1)).isEqualTo(old);
+		assertThat(encrypting(this.first, LIFETIME + SPREAD)).isNotEqualTo(old);
 		this.first.expire(LIFETIME + 2 * SPREAD);
 		tell(this.second, this.first, LIFETIME + 2 * SPREAD);
 		assertThat(ids(this.first)).hasSize(1).doesNotContain(old);
@@ -104,7 +104,7 @@ class KeyRingTests {
 		this.first.draw(LIFETIME);
 		KeyRing joiner = new KeyRing("orders", new SplittableRandom(3), LIFETIME, SPREAD);
 		tell(this.first, joiner, LIFETIME + 5);
-		assertThat(sealing(joiner, LIFETIME + 5)).isEqualTo(sealing(this.first, LIFETIME + 5));
+		assertThat(encrypting(joiner, LIFETIME + 5)).isEqualTo(encrypting(this.first, LIFETIME + 5));
 	}
 
 	@Test

@@ -26,7 +26,8 @@ class GoldenCandidatesTests {
 
 	@Test
 	void candidatesAndTheirAgeKeepTheirMeaning() {
-		Golden golden = new Golden().add("declined", Candidacy.DECLINED).add("released", Candidacy.RELEASED);
+		Golden golden = new Golden().add("declined", OwnershipEligibility.DECLINED)
+			.add("released", OwnershipEligibility.RELEASED);
 		for (String entry : List.of("ownership:declined", "ownership:released", "service.ready:false",
 				"service.status:UP", "service.status:OUT_OF_SERVICE", "service.revoked:true", "version:2")) {
 			String[] parts = entry.split(":");

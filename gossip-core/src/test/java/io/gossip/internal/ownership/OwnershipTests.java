@@ -224,7 +224,7 @@ class OwnershipTests {
 		job.start();
 		run(20);
 		assertThat(keysOf(job)).isEmpty();
-		assertThat(job.gossipNode().diagnostics().ownership().obstacle()).contains("declines");
+		assertThat(job.gossipNode().diagnostics().ownership().ineligibleReason()).contains("declines");
 		job.crash();
 		run(20);
 		assertThat(this.events).isEmpty();
@@ -455,7 +455,7 @@ class OwnershipTests {
 		ownership(node(0)).watch(ours);
 		ownership(node(0)).runIfOwner(theirs, () -> fail("not the owner"));
 		OwnershipStatus status = node(0).gossipNode().diagnostics().ownership();
-		assertThat(status.obstacle()).isNull();
+		assertThat(status.ineligibleReason()).isNull();
 		assertThat(status.owners()).isEqualTo(Map.of(ours, Optional.of(node(0).cluster().localMember()), theirs,
 				Optional.of(node(1).cluster().localMember())));
 	}

@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The frames in which nodes with certificates exchange their keys.
- * {@code SealVectorsTests} has the bytes of encrypted datagrams and streams.
+ * {@code GoldenEncryptionTests} has the bytes of encrypted datagrams and connections.
  */
 class GoldenKeyExchangeTests implements RingExchange.Wire {
 

@@ -76,13 +76,13 @@ class RingExchangeTests {
 			assertThat(this.ring.isEmpty()).isFalse();
 		}
 
-		ClusterKey sealing() {
-			ClusterKey key = this.ring.sealing(now());
+		ClusterKey encrypting() {
+			ClusterKey key = this.ring.encrypting(now());
 			assertThat(key).isNotNull();
 			return key;
 		}
 
-		boolean canOpen(ClusterKey key) {
+		boolean canDecrypt(ClusterKey key) {
 			return this.ring.keys().stream().anyMatch((own) -> own.id() == key.id());
 		}
 
@@ -141,7 +141,7 @@ class RingExchangeTests {
 			}
 			for (Node from : this.nodes) {
 				for (Node to : this.nodes) {
-					if (!isCut(from.number, to.number) && !to.canOpen(from.sealing())) {
+					if (!isCut(from.number, to.number) && !to.canDecrypt(from.encrypting())) {
 						lost++;
 						to.exchange.onUnknownKey(this.nowNanos, address(from.number));
 						carry();
@@ -157,7 +157,7 @@ class RingExchangeTests {
 		start(10);
 		assertThat(this.nodes).allSatisfy((node) -> {
 			assertThat(node.ring.keys()).hasSize(1);
-			assertThat(node.sealing().id()).isEqualTo(this.nodes.get(0).sealing().id());
+			assertThat(node.encrypting().id()).isEqualTo(this.nodes.get(0).encrypting().id());
 		});
 	}
 
@@ -167,8 +167,8 @@ class RingExchangeTests {
 		List<Integer> used = new ArrayList<>();
 		for (int day = 0; day < 6; day++) {
 			assertThat(run(3 * MINUTE, 2 * SECOND)).isZero();
-			used.add(this.nodes.get(0).sealing().id());
-			assertThat(this.nodes).extracting((node) -> node.sealing().id()).containsOnly(used.get(day));
+			used.add(this.nodes.get(0).encrypting().id());
+			assertThat(this.nodes).extracting((node) -> node.encrypting().id()).containsOnly(used.get(day));
 			assertThat(this.nodes).allSatisfy((node) -> assertThat(node.ring.keys()).hasSize(1));
 			this.nowNanos += DAY;
 		}
@@ -194,14 +194,15 @@ class RingExchangeTests {
 			this.nowNanos += DAY;
 			assertThat(run(3 * MINUTE, 2 * SECOND)).isZero();
 		}
-		assertThat(this.nodes.get(0).canOpen(this.nodes.get(10).sealing())).isFalse();
+		assertThat(this.nodes.get(0).canDecrypt(this.nodes.get(10).encrypting())).isFalse();
 		this.cut = 0;
 		run(SECOND, SECOND);
 		run(2 * MINUTE, SECOND);
 		assertThat(run(MINUTE, SECOND)).isZero();
 		this.nowNanos += DAY;
 		assertThat(run(3 * MINUTE, SECOND)).isZero();
-		assertThat(this.nodes).extracting((node) -> node.sealing().id()).containsOnly(this.nodes.get(0).sealing().id());
+		assertThat(this.nodes).extracting((node) -> node.encrypting().id())
+			.containsOnly(this.nodes.get(0).encrypting().id());
 	}
 
 	@Test

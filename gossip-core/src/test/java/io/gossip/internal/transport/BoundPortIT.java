@@ -23,7 +23,7 @@ class BoundPortIT {
 		BoundPort bound = BoundPort.bind(this.host, GossipConfig.builder().set(Settings.PORT, 0).build());
 		try {
 			assertThat(bound.port()).isPositive();
-			assertThat(((InetSocketAddress) bound.streams().getLocalAddress()).getPort()).isEqualTo(bound.port());
+			assertThat(((InetSocketAddress) bound.connections().getLocalAddress()).getPort()).isEqualTo(bound.port());
 			assertThat(((InetSocketAddress) bound.datagrams().getLocalAddress()).getPort()).isEqualTo(bound.port());
 		}
 		finally {

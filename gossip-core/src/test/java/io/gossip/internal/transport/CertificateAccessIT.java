@@ -40,7 +40,7 @@ import io.gossip.Zone;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Settings;
 import io.gossip.internal.crypto.ClusterKey;
-import io.gossip.internal.crypto.DatagramSealer;
+import io.gossip.internal.crypto.DatagramEncryptor;
 import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
@@ -293,11 +293,11 @@ class CertificateAccessIT {
 					TestNodes.fast(CLUSTER, "joiner").sslContext(() -> context).set(Settings.JOIN_REQUIRED, true),
 					(builder) -> builder.seeds("127.0.0.1:" + seed.getLocalPort()));
 			joiner.start();
-			DatagramSealer sealer = new DatagramSealer(List.of(ClusterKey.of(new byte[32], CLUSTER)),
+			DatagramEncryptor encryptor = new DatagramEncryptor(List.of(ClusterKey.of(new byte[32], CLUSTER)),
 					new SplittableRandom(1));
-			sealer.next();
+			encryptor.next();
 			byte[] junk = new byte[200];
-			int length = sealer.seal(0, new byte[40], 0, 40, junk);
+			int length = encryptor.encrypt(0, new byte[40], 0, 40, junk);
 			datagrams.send(new DatagramPacket(junk, length, LOOPBACK, addressOf(joiner).port()));
 			try (Socket accepted = outsider.accept()) {
 				accepted.getOutputStream().write("no TLS here".getBytes(StandardCharsets.US_ASCII));
@@ -317,10 +317,10 @@ class CertificateAccessIT {
 		assumeThatCode(() -> new ServerSocket(0, 1, other).close()).doesNotThrowAnyException();
 		List<Socket> flood = new ArrayList<>();
 		try (Socket newcomer = connect(first, this.authority.issue("newcomer"))) {
-			for (int i = 0; i < 2 * StreamEndpoint.STRANGERS_MAX; i++) {
+			for (int i = 0; i < 2 * TcpEndpoint.STRANGERS_MAX; i++) {
 				flood.add(new Socket(LOOPBACK, port, other, 0));
 			}
-			eventually("the flood is cut", () -> dropsOf(first, "connections-limit") >= StreamEndpoint.STRANGERS_MAX);
+			eventually("the flood is cut", () -> dropsOf(first, "connections-limit") >= TcpEndpoint.STRANGERS_MAX);
 			assertThat(getsKeys(newcomer, "newcomer")).isTrue();
 		}
 		finally {

@@ -73,8 +73,8 @@ class CertificateIT {
 	}
 
 	/**
-	 * Sends a frame over a stream with a certificate.
-	 * @return whether the node answers before it closes the stream
+	 * Sends a frame over a connection with a certificate.
+	 * @return whether the node answers before it closes the connection
 	 */
 	private static boolean isAnswered(GossipNode node, SSLContext context, byte[] frame) throws IOException {
 		try (Socket socket = context.getSocketFactory()
@@ -86,7 +86,7 @@ class CertificateIT {
 			return socket.getInputStream().read() >= 0;
 		}
 		catch (SocketException | SSLException ex) {
-			// The node has closed the stream while this end was still writing.
+			// The node has closed the connection while this end was still writing.
 			return false;
 		}
 	}

@@ -35,7 +35,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.SecurityStatus;
 import io.gossip.internal.crypto.ClusterKey;
-import io.gossip.internal.crypto.DatagramSealer;
+import io.gossip.internal.crypto.DatagramEncryptor;
 import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.protocol.wire.PacketEncoder;
@@ -83,15 +83,15 @@ class EncryptedClusterIT {
 
 	private GossipNode third;
 
-	private static GossipConfig.Builder sealed(GossipConfig.Builder config) {
+	private static GossipConfig.Builder encrypted(GossipConfig.Builder config) {
 		return config.set(Settings.KEY, KEY).set(Settings.TOLERATED_PAUSE, Duration.ofSeconds(5));
 	}
 
 	@BeforeEach
 	void startNodes() {
-		this.first = this.relay.start(CLUSTER, "first", EncryptedClusterIT::sealed);
-		this.second = this.relay.start(CLUSTER, "second", EncryptedClusterIT::sealed, this.first);
-		this.third = this.relay.start(CLUSTER, "third", EncryptedClusterIT::sealed, this.first);
+		this.first = this.relay.start(CLUSTER, "first", EncryptedClusterIT::encrypted);
+		this.second = this.relay.start(CLUSTER, "second", EncryptedClusterIT::encrypted, this.first);
+		this.third = this.relay.start(CLUSTER, "third", EncryptedClusterIT::encrypted, this.first);
 		eventually("one view", () -> isOneView(this.first, this.second, this.third));
 		for (GossipNode node : List.of(this.first, this.second, this.third)) {
 			this.events.add(TestNodes.eventsOf(node, ClusterEvent.class));
@@ -154,11 +154,12 @@ class EncryptedClusterIT {
 		return Arrays.copyOf(packet.buffer(), packet.length());
 	}
 
-	private static byte[] seal(byte[] packet, byte[] secret, int changedByte) {
-		DatagramSealer sealer = new DatagramSealer(List.of(ClusterKey.of(secret, CLUSTER)), new SplittableRandom(1));
+	private static byte[] encrypt(byte[] packet, byte[] secret, int changedByte) {
+		DatagramEncryptor encryptor = new DatagramEncryptor(List.of(ClusterKey.of(secret, CLUSTER)),
+				new SplittableRandom(1));
 		byte[] target = new byte[1500];
-		sealer.next();
-		int length = sealer.seal(0, packet, 0, packet.length, target);
+		encryptor.next();
+		int length = encryptor.encrypt(0, packet, 0, packet.length, target);
 		target[changedByte] += 1;
 		return Arrays.copyOf(target, length);
 	}
@@ -178,8 +179,8 @@ class EncryptedClusterIT {
 	@Test
 	void forgedDatagramsHaveNoEffectAndNoAnswer() throws IOException {
 		List<byte[]> forgeries = forgeries();
-		List<byte[]> underOtherKey = forgeries.stream().map((each) -> seal(each, secret(OTHER_KEY), 1499)).toList();
-		List<byte[]> changed = forgeries.stream().map((each) -> seal(each, secret(KEY), 40)).toList();
+		List<byte[]> underOtherKey = forgeries.stream().map((each) -> encrypt(each, secret(OTHER_KEY), 1499)).toList();
+		List<byte[]> changed = forgeries.stream().map((each) -> encrypt(each, secret(KEY), 40)).toList();
 		try (DatagramChannel socket = DatagramChannel.open()) {
 			socket.configureBlocking(false);
 			for (int round = 1; round <= 50; round++) {
@@ -228,11 +229,11 @@ class EncryptedClusterIT {
 			assertThatNothingHappened();
 			TestNodes.crash(this.third);
 			TestNodes.crash(this.second);
-			GossipNode newSecond = this.relay.start(CLUSTER, "second", EncryptedClusterIT::sealed, this.first);
-			GossipNode newThird = this.relay.start(CLUSTER, "third", EncryptedClusterIT::sealed, this.first);
+			GossipNode newSecond = this.relay.start(CLUSTER, "second", EncryptedClusterIT::encrypted, this.first);
+			GossipNode newThird = this.relay.start(CLUSTER, "third", EncryptedClusterIT::encrypted, this.first);
 			eventually("one view", () -> isOneView(this.first, newSecond, newThird));
 			TestNodes.crash(this.first);
-			GossipNode newFirst = this.relay.start(CLUSTER, "first", EncryptedClusterIT::sealed, newSecond);
+			GossipNode newFirst = this.relay.start(CLUSTER, "first", EncryptedClusterIT::encrypted, newSecond);
 			eventually("one view", () -> isOneView(newFirst, newSecond, newThird));
 			long hash = newFirst.cluster().view().hash();
 			repeat(socket, captured, newFirst, newSecond, newThird);
@@ -241,7 +242,7 @@ class EncryptedClusterIT {
 	}
 
 	@Test
-	void aStreamWithoutTheKeyIsDeclinedAndTakesNobodysName() throws IOException {
+	void aConnectionWithoutTheKeyIsDeclinedAndTakesNobodysName() throws IOException {
 		Member stranger = stranger("fourth");
 		byte[] join = forge(stranger, (packet) -> {
 			packet.join(1, false, 1, SnapshotShare.ANY);
@@ -256,7 +257,7 @@ class EncryptedClusterIT {
 		assertThat(answer(handshake)).as("the answer to a repeated handshake is another handshake").hasSize(37);
 		eventually("its frames are refused", () -> dropsOf(this.first, "forged") == 1);
 		assertThatNothingHappened();
-		GossipNode fourth = this.relay.start(CLUSTER, "fourth", EncryptedClusterIT::sealed, this.first);
+		GossipNode fourth = this.relay.start(CLUSTER, "fourth", EncryptedClusterIT::encrypted, this.first);
 		eventually("the real node joins", () -> isOneView(this.first, this.second, this.third, fourth));
 	}
 

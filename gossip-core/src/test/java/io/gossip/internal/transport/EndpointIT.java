@@ -49,7 +49,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests the endpoints with real sockets, but without an engine. */
 class EndpointIT {
 
-	private static final StreamHandshakes OPEN = new StreamHandshakes(NodeKeys.NONE, new SplittableRandom(1),
+	private static final ConnectionHandshakes OPEN = new ConnectionHandshakes(NodeKeys.NONE, new SplittableRandom(1),
 			new RejectedPeers(NodeKeys.NONE, System::nanoTime, (sentence, isAsked) -> {
 			}), null);
 
@@ -59,7 +59,8 @@ class EndpointIT {
 	private final List<Node> nodes = new ArrayList<>();
 
 	/** A bound port with its two endpoints. */
-	private record Node(Address address, DatagramEndpoint datagrams, StreamEndpoint streams, RecordingInbound inbound) {
+	private record Node(Address address, DatagramEndpoint datagrams, TcpEndpoint connections,
+			RecordingInbound inbound) {
 	}
 
 	@AfterEach
@@ -67,7 +68,7 @@ class EndpointIT {
 		onLoop(() -> {
 			this.nodes.forEach((node) -> {
 				node.datagrams.close();
-				node.streams.close();
+				node.connections.close();
 			});
 			return true;
 		});
@@ -92,7 +93,7 @@ class EndpointIT {
 			LoopLocal local = LoopLocal.current();
 			Node node = new Node(SocketAddresses.of(host, port.port()),
 					DatagramEndpoint.open(port, this.loop, local, inbound),
-					StreamEndpoint.open(port, this.loop, local, transport, inbound, OPEN, sockets), inbound);
+					TcpEndpoint.open(port, this.loop, local, transport, inbound, OPEN, sockets), inbound);
 			this.nodes.add(node);
 			return node;
 		});
@@ -104,8 +105,8 @@ class EndpointIT {
 
 	private void sendFrame(Node node, Address to, byte[] bytes) throws Exception {
 		onLoop(() -> {
-			node.streams.send(to, bytes, 0, bytes.length);
-			node.streams.flush();
+			node.connections.send(to, bytes, 0, bytes.length);
+			node.connections.flush();
 			return true;
 		});
 	}
@@ -145,9 +146,9 @@ class EndpointIT {
 		onLoop(() -> {
 			for (int i = 0; i < 50; i++) {
 				byte[] frame = bytes("frame-" + i);
-				first.streams.send(second.address, frame, 0, frame.length);
+				first.connections.send(second.address, frame, 0, frame.length);
 			}
-			first.streams.flush();
+			first.connections.flush();
 			return true;
 		});
 		eventually("they arrive", () -> second.inbound.frames.size() == 50);
@@ -155,12 +156,12 @@ class EndpointIT {
 		for (RecordingInbound.Packet frame : second.inbound.frames) {
 			assertThat(frame.text()).isEqualTo("frame-" + expected++);
 		}
-		assertThat(onLoop(first.streams::openConnections)).isOne();
-		eventually("no unsent bytes are left", () -> first.streams.unsentBytes() == 0);
+		assertThat(onLoop(first.connections::openConnections)).isOne();
+		eventually("no unsent bytes are left", () -> first.connections.unsentBytes() == 0);
 	}
 
 	@Test
-	void anAnswerUsesTheStreamOfItsQuestion() throws Exception {
+	void anAnswerUsesTheConnectionOfItsQuestion() throws Exception {
 		Node first = node();
 		Node second = node();
 		sendFrame(first, second.address, bytes("question"));
@@ -170,7 +171,7 @@ class EndpointIT {
 		sendFrame(second, source, bytes("answer"));
 		eventually("the answer arrives", () -> !first.inbound.frames.isEmpty());
 		assertThat(first.inbound.frames.element().from()).isEqualTo(second.address);
-		assertThat(onLoop(second.streams::openConnections)).isOne();
+		assertThat(onLoop(second.connections::openConnections)).isOne();
 	}
 
 	@Test
@@ -184,19 +185,19 @@ class EndpointIT {
 		sendFrame(node, nobody, bytes("x"));
 		eventually("it is reported", () -> !node.inbound.unreachable.isEmpty());
 		assertThat(node.inbound.unreachable).containsExactly(nobody + " REFUSED");
-		assertThat(onLoop(node.streams::openConnections)).isZero();
-		assertThat(onLoop(node.streams::unsentBytes)).isZero();
+		assertThat(onLoop(node.connections::openConnections)).isZero();
+		assertThat(onLoop(node.connections::unsentBytes)).isZero();
 	}
 
 	@Test
 	void allConnectionErrorsExceptARefusalCountAsTimeouts() {
 		long soon = Duration.ofMillis(1).toNanos();
-		assertThat(StreamEndpoint.reason(new ConnectException("refused"), soon)).isEqualTo(UnreachableReason.REFUSED);
-		assertThat(StreamEndpoint.reason(new ConnectException("timed out"), Duration.ofMinutes(2).toNanos()))
+		assertThat(TcpEndpoint.reason(new ConnectException("refused"), soon)).isEqualTo(UnreachableReason.REFUSED);
+		assertThat(TcpEndpoint.reason(new ConnectException("timed out"), Duration.ofMinutes(2).toNanos()))
 			.isEqualTo(UnreachableReason.TIMEOUT);
-		assertThat(StreamEndpoint.reason(new ConnectTimeoutException(), soon)).isEqualTo(UnreachableReason.TIMEOUT);
-		assertThat(StreamEndpoint.reason(new NoRouteToHostException(), soon)).isEqualTo(UnreachableReason.TIMEOUT);
-		assertThat(StreamEndpoint.reason(new IOException(), soon)).isEqualTo(UnreachableReason.TIMEOUT);
+		assertThat(TcpEndpoint.reason(new ConnectTimeoutException(), soon)).isEqualTo(UnreachableReason.TIMEOUT);
+		assertThat(TcpEndpoint.reason(new NoRouteToHostException(), soon)).isEqualTo(UnreachableReason.TIMEOUT);
+		assertThat(TcpEndpoint.reason(new IOException(), soon)).isEqualTo(UnreachableReason.TIMEOUT);
 	}
 
 	/**
@@ -214,7 +215,7 @@ class EndpointIT {
 
 	private long unsentBytes(Node node) {
 		try {
-			return onLoop(node.streams::unsentBytes);
+			return onLoop(node.connections::unsentBytes);
 		}
 		catch (Exception ex) {
 			throw new IllegalStateException(ex);
@@ -222,7 +223,7 @@ class EndpointIT {
 	}
 
 	@Test
-	void aStreamThatBreaksWithUnsentFramesIsReported() throws Exception {
+	void aConnectionThatBreaksWithUnsentFramesIsReported() throws Exception {
 		Node node = node();
 		try (ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			Address to = node.address.withPort(deaf.getLocalPort());
@@ -231,11 +232,11 @@ class EndpointIT {
 			eventually("it is reported", () -> !node.inbound.unreachable.isEmpty());
 			assertThat(node.inbound.unreachable).containsOnly(to + " CLOSED");
 		}
-		assertThat(onLoop(node.streams::unsentBytes)).isZero();
+		assertThat(onLoop(node.connections::unsentBytes)).isZero();
 	}
 
 	@Test
-	void aStreamThatThePeerClosesInsteadOfAnAnswerIsReported() throws Exception {
+	void aConnectionThatThePeerClosesInsteadOfAnAnswerIsReported() throws Exception {
 		Node node = node();
 		try (ServerSocket crowded = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			Address to = node.address.withPort(crowded.getLocalPort());
@@ -250,14 +251,14 @@ class EndpointIT {
 	}
 
 	@Test
-	void theUnsentBytesOfAStreamAreLimited() throws Exception {
+	void theUnsentBytesOfAConnectionAreLimited() throws Exception {
 		Node node = node((transport) -> transport.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofMinutes(1)));
 		try (ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			Address to = node.address.withPort(deaf.getLocalPort());
 			for (int i = 0; i < 4000 && node.inbound.drops.isEmpty(); i++) {
 				sendFrame(node, to, new byte[8192]);
-				assertThat(onLoop(node.streams::unsentBytes))
-					.isLessThanOrEqualTo(StreamEndpoint.UNSENT_BYTES_PER_STREAM_MAX);
+				assertThat(onLoop(node.connections::unsentBytes))
+					.isLessThanOrEqualTo(TcpEndpoint.UNSENT_BYTES_PER_CONNECTION_MAX);
 			}
 			assertThat(node.inbound.drops).containsOnly(DropReason.SEND_QUEUE_FULL);
 			assertThat(node.inbound.unreachable).containsOnly(to + " OVERLOAD");
@@ -269,16 +270,16 @@ class EndpointIT {
 		Node node = node();
 		byte[] frame = new byte[1 << 20];
 		onLoop(() -> {
-			node.streams.send(Address.ofIpv4(0x7F000002, 1), frame, 0, frame.length, new CompletableFuture<>());
+			node.connections.send(Address.ofIpv4(0x7F000002, 1), frame, 0, frame.length, new CompletableFuture<>());
 			assertThat(node.inbound.drops).isEmpty();
-			node.streams.send(Address.ofIpv4(0x7F000002, 1), frame, 0, frame.length, new CompletableFuture<>());
+			node.connections.send(Address.ofIpv4(0x7F000002, 1), frame, 0, frame.length, new CompletableFuture<>());
 			assertThat(node.inbound.drops).containsExactly(DropReason.SEND_QUEUE_FULL);
 			return true;
 		});
 	}
 
 	@Test
-	void aStreamOnWhichNothingComesBackIsGivenUpAlthoughWritesSucceed() throws Exception {
+	void aConnectionOnWhichNothingComesBackIsGivenUpAlthoughWritesSucceed() throws Exception {
 		Node node = node((transport) -> transport.set(Settings.TOLERATED_PAUSE, Duration.ZERO)
 			.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofHours(1)));
 		try (ServerSocket mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
@@ -289,13 +290,13 @@ class EndpointIT {
 	}
 
 	@Test
-	void aPeerThatReadsADisconnectedStreamLateGetsAllFramesAndCanStillAnswer() throws Exception {
+	void aPeerThatReadsADisconnectedConnectionLateGetsAllFramesAndCanStillAnswer() throws Exception {
 		Node node = node();
 		try (ServerSocket paused = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			Address to = node.address.withPort(paused.getLocalPort());
 			sendFrame(node, to, bytes("x"));
 			eventually("it is sent", () -> unsentBytes(node) == 0);
-			this.loop.submit(() -> node.streams.disconnect(to)).sync();
+			this.loop.submit(() -> node.connections.disconnect(to)).sync();
 			try (Socket accepted = paused.accept()) {
 				assertThat(accepted.getInputStream().readAllBytes()).containsExactly(0, 0, 0, 1, 'x');
 				accepted.getOutputStream().write(new byte[] { 0, 0, 0, 1, 'y' });
@@ -316,19 +317,19 @@ class EndpointIT {
 	/** Only the other end may report the close, because it cannot know the reason. */
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void eitherEndClosesAnIdleStreamWithoutReportingIt(boolean isOpener) throws Exception {
+	void eitherEndClosesAnIdleConnectionWithoutReportingIt(boolean isOpener) throws Exception {
 		Node impatient = node((transport) -> transport.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofMillis(100)));
 		Node patient = node((transport) -> transport.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofMinutes(5)));
 		Node receiver = isOpener ? patient : impatient;
 		sendFrame(isOpener ? impatient : patient, receiver.address, bytes("x"));
 		eventually("it arrives", () -> !receiver.inbound.frames.isEmpty());
 		eventually("both are closed",
-				() -> impatient.streams.openConnections() == 0 && patient.streams.openConnections() == 0);
+				() -> impatient.connections.openConnections() == 0 && patient.connections.openConnections() == 0);
 		assertThat(impatient.inbound.unreachable).isEmpty();
 	}
 
 	@Test
-	void atTheConnectionLimitANewStreamIsRefusedUntilAnotherIsQuiet() throws Exception {
+	void atTheConnectionLimitANewConnectionIsRefusedUntilAnotherIsQuiet() throws Exception {
 		Node first = node((transport) -> transport.set(AdvancedSettings.MAX_CONNECTIONS, 2)
 			.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofMinutes(1)));
 		Node[] others = { node(), node(), node() };
@@ -337,7 +338,7 @@ class EndpointIT {
 		}
 		assertThat(first.inbound.drops).containsExactly(DropReason.CONNECTIONS_LIMIT);
 		assertThat(first.inbound.unreachable).containsExactly(others[2].address + " OVERLOAD");
-		eventually("a quiet stream makes room", () -> {
+		eventually("a quiet connection makes room", () -> {
 			try {
 				sendFrame(first, others[2].address, bytes("again"));
 				return !others[2].inbound.frames.isEmpty();
@@ -346,29 +347,29 @@ class EndpointIT {
 				throw new IllegalStateException(ex);
 			}
 		});
-		assertThat(onLoop(first.streams::openConnections)).isEqualTo(2);
+		assertThat(onLoop(first.connections::openConnections)).isEqualTo(2);
 	}
 
 	@Test
-	void theUnsentBytesOfAllStreamsTogetherAreLimited() throws Exception {
+	void theUnsentBytesOfAllConnectionsTogetherAreLimited() throws Exception {
 		Node node = node();
-		int perStream = StreamEndpoint.UNSENT_BYTES_PER_STREAM_MAX / 4;
-		int streams = StreamEndpoint.UNSENT_BYTES_MAX / StreamEndpoint.UNSENT_BYTES_PER_STREAM_MAX;
-		// In one task of the event loop, so that no stream is connected in between.
+		int perConnection = TcpEndpoint.UNSENT_BYTES_PER_CONNECTION_MAX / 4;
+		int connections = TcpEndpoint.UNSENT_BYTES_MAX / TcpEndpoint.UNSENT_BYTES_PER_CONNECTION_MAX;
+		// In one task of the event loop, so that no connection is connected in between.
 		onLoop(() -> {
-			byte[] frame = new byte[perStream - FrameAssembler.LENGTH_BYTES];
-			for (int i = 0; i < 4 * streams; i++) {
-				node.streams.send(Address.ofIpv4(0x7F000002 + i / 4, 1), frame, 0, frame.length);
+			byte[] frame = new byte[perConnection - FrameAssembler.LENGTH_BYTES];
+			for (int i = 0; i < 4 * connections; i++) {
+				node.connections.send(Address.ofIpv4(0x7F000002 + i / 4, 1), frame, 0, frame.length);
 			}
 			assertThat(node.inbound.drops).isEmpty();
-			assertThat(node.streams.unsentBytes()).isEqualTo(StreamEndpoint.UNSENT_BYTES_MAX);
-			node.streams.send(Address.ofIpv4(0x7F000002 + streams, 1), frame, 0, 1);
+			assertThat(node.connections.unsentBytes()).isEqualTo(TcpEndpoint.UNSENT_BYTES_MAX);
+			node.connections.send(Address.ofIpv4(0x7F000002 + connections, 1), frame, 0, 1);
 			assertThat(node.inbound.drops).containsExactly(DropReason.SEND_QUEUE_FULL);
 			return true;
 		});
 		eventually("all connections fail and no unsent bytes are left", () -> {
 			try {
-				return onLoop(node.streams::unsentBytes) == 0;
+				return onLoop(node.connections::unsentBytes) == 0;
 			}
 			catch (Exception ex) {
 				throw new IllegalStateException(ex);
@@ -389,8 +390,8 @@ class EndpointIT {
 		Node second = node();
 		CompletableFuture<Void> result = new CompletableFuture<>();
 		onLoop(() -> {
-			first.streams.send(second.address, bytes("x"), 0, 1, result);
-			first.streams.flush();
+			first.connections.send(second.address, bytes("x"), 0, 1, result);
+			first.connections.flush();
 			return true;
 		});
 		assertThat(result).failsWithin(Eventually.LIMIT)
@@ -400,8 +401,8 @@ class EndpointIT {
 		eventually("it is reported", () -> !first.inbound.unreachable.isEmpty());
 		assertThat(first.inbound.unreachable).containsExactly(second.address + " OVERLOAD");
 		assertThat(first.inbound.drops).containsExactly(DropReason.NO_FILE_DESCRIPTOR);
-		assertThat(onLoop(first.streams::unsentBytes)).isZero();
-		assertThat(onLoop(first.streams::openConnections)).isZero();
+		assertThat(onLoop(first.connections::unsentBytes)).isZero();
+		assertThat(onLoop(first.connections::openConnections)).isZero();
 		isExhausted.set(false);
 		sendFrame(first, second.address, bytes("again"));
 		eventually("it arrives", () -> !second.inbound.frames.isEmpty());
@@ -412,13 +413,13 @@ class EndpointIT {
 		Node first = node();
 		Node second = node();
 		onLoop(() -> {
-			first.streams.close();
+			first.connections.close();
 			first.datagrams.close();
-			first.streams.send(second.address, bytes("x"), 0, 1);
+			first.connections.send(second.address, bytes("x"), 0, 1);
 			first.datagrams.send(second.address, TrafficClass.PROBE, bytes("x"), 0, 1);
 			return true;
 		});
-		assertThat(onLoop(first.streams::openConnections)).isZero();
+		assertThat(onLoop(first.connections::openConnections)).isZero();
 	}
 
 }

@@ -32,16 +32,16 @@ class FrameAssemblerTests {
 	void framesAreReassembledFromPiecesOfAnySize() {
 		Random random = new Random(11);
 		List<byte[]> sent = new ArrayList<>();
-		ByteBuf stream = Unpooled.buffer();
+		ByteBuf connection = Unpooled.buffer();
 		for (int i = 0; i < 200; i++) {
 			byte[] frame = new byte[1 + random.nextInt((i % 10 == 0) ? MAX : 100)];
 			random.nextBytes(frame);
 			sent.add(frame);
-			stream.writeInt(frame.length).writeBytes(frame);
+			connection.writeInt(frame.length).writeBytes(frame);
 		}
-		while (stream.isReadable()) {
+		while (connection.isReadable()) {
 			int cut = 1 + random.nextInt((random.nextBoolean()) ? 7 : 20_000);
-			assertThat(feed(stream.readSlice(Math.min(cut, stream.readableBytes())))).isTrue();
+			assertThat(feed(connection.readSlice(Math.min(cut, connection.readableBytes())))).isTrue();
 		}
 		assertThat(this.frames).containsExactlyElementsOf(sent);
 		assertThat(this.assembler.bytesHeld()).isZero();

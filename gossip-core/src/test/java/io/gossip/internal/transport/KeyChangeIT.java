@@ -83,10 +83,10 @@ class KeyChangeIT {
 	}
 
 	@Test
-	void aRunningClusterIsSealedAndOpenedAgainWithoutAFailure() throws Exception {
+	void aRunningClusterTurnsEncryptionOnAndOffWithoutAFailure() throws Exception {
 		deploy((open) -> open);
 		deploy((both) -> both.set(Settings.KEY, KEY).set(Settings.ACCEPT_PLAINTEXT, true));
-		deploy((sealed) -> sealed.set(Settings.KEY, KEY));
+		deploy((encrypted) -> encrypted.set(Settings.KEY, KEY));
 		deploy((both) -> both.set(Settings.KEY, KEY).set(Settings.ACCEPT_PLAINTEXT, true));
 		deploy((open) -> open);
 	}
@@ -115,7 +115,7 @@ class KeyChangeIT {
 		int usual = suspicionsDuring((open) -> open);
 		List<UnaryOperator<GossipConfig.Builder>> changes = List.of(
 				(both) -> both.set(Settings.KEY, KEY).set(Settings.ACCEPT_PLAINTEXT, true),
-				(sealed) -> sealed.set(Settings.KEY, KEY),
+				(encrypted) -> encrypted.set(Settings.KEY, KEY),
 				(both) -> both.set(Settings.KEY, NEW_KEY).set(Settings.PREVIOUS_KEY, KEY),
 				(fresh) -> fresh.set(Settings.KEY, NEW_KEY),
 				(both) -> both.set(Settings.KEY, NEW_KEY).set(Settings.ACCEPT_PLAINTEXT, true), (open) -> open);

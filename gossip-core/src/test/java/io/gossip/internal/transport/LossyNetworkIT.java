@@ -96,7 +96,7 @@ class LossyNetworkIT {
 	@Test
 	void aNodeWhoseTrafficIsAllLostIsDeclaredFailed() {
 		this.relay.lose((from, to, random) -> from.equals("third") || to.equals("third"));
-		this.relay.haltStreams();
+		this.relay.haltConnections();
 		eventually("both others declare it failed", () -> TestNodes.holds(this.first, "third", MemberState.FAILED)
 				&& TestNodes.holds(this.second, "third", MemberState.FAILED));
 		assertThat(TestNodes.holds(this.first, "second", MemberState.ALIVE)).isTrue();
@@ -136,7 +136,7 @@ class LossyNetworkIT {
 			}
 		}
 		catch (IOException ex) {
-			// The node has closed the stream, which it may do to a peer that asks so
+			// The node has closed the connection, which it may do to a peer that asks so
 			// much.
 			return ASKED_BYTES + 1;
 		}

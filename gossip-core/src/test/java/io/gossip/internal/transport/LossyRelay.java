@@ -28,8 +28,8 @@ import static io.gossip.testing.TestNodes.addressOf;
 /**
  * A relay between nodes of this host that loses datagrams. Each node advertises a port of
  * the relay, which forwards all traffic to the node. A datagram arrives from the
- * advertised port of its sender, as it would without the relay. Streams lose nothing, but
- * they can be halted.
+ * advertised port of its sender, as it would without the relay. Connections lose nothing,
+ * but they can be halted.
  */
 final class LossyRelay implements Closeable {
 
@@ -51,7 +51,7 @@ final class LossyRelay implements Closeable {
 
 	private volatile Loss loss = (from, to, random) -> false;
 
-	private volatile boolean streamsStandStill;
+	private volatile boolean connectionsStandStill;
 
 	LossyRelay(TestNodes nodes) {
 		this.nodes = nodes;
@@ -71,9 +71,11 @@ final class LossyRelay implements Closeable {
 		this.lost.set(0);
 	}
 
-	/** From now on, forwards no bytes of any stream, but still accepts connections. */
-	void haltStreams() {
-		this.streamsStandStill = true;
+	/**
+	 * From now on, forwards no bytes of any connection, but still accepts connections.
+	 */
+	void haltConnections() {
+		this.connectionsStandStill = true;
 	}
 
 	/** Returns the number of datagrams lost since the last call of {@link #lose}. */
@@ -114,12 +116,12 @@ final class LossyRelay implements Closeable {
 				continue;
 			}
 			run(gate::carryDatagrams);
-			run(gate::carryStreams);
+			run(gate::carryConnections);
 			return node;
 		}
 	}
 
-	/** Returns all bytes of the first stream to a node. */
+	/** Returns all bytes of the first connection to a node. */
 	byte[] firstBytesTo(GossipNode node) {
 		return this.gatesByNode.values()
 			.stream()
@@ -173,7 +175,7 @@ final class LossyRelay implements Closeable {
 
 		private final Random random = new Random(42);
 
-		private boolean hadStream;
+		private boolean hadConnection;
 
 		private Gate(String name, BoundPort outer, InetSocketAddress node) {
 			this.name = name;
@@ -207,14 +209,14 @@ final class LossyRelay implements Closeable {
 			}
 		}
 
-		private void carryStreams() throws IOException {
+		private void carryConnections() throws IOException {
 			while (true) {
-				SocketChannel from = this.outer.streams().accept();
+				SocketChannel from = this.outer.connections().accept();
 				SocketChannel to = SocketChannel.open(this.node);
 				LossyRelay.this.open.add(from);
 				LossyRelay.this.open.add(to);
-				boolean isFirst = !this.hadStream;
-				this.hadStream = true;
+				boolean isFirst = !this.hadConnection;
+				this.hadConnection = true;
 				run(() -> carry(from, to, isFirst));
 				run(() -> carry(to, from, false));
 			}
@@ -229,7 +231,7 @@ final class LossyRelay implements Closeable {
 							this.first.write(buffer.array(), 0, buffer.position());
 						}
 					}
-					if (!LossyRelay.this.streamsStandStill) {
+					if (!LossyRelay.this.connectionsStandStill) {
 						buffer.flip();
 						while (buffer.hasRemaining()) {
 							to.write(buffer);

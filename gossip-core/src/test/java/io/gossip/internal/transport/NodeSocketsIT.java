@@ -92,7 +92,7 @@ class NodeSocketsIT {
 	}
 
 	@Test
-	void garbageOnAStreamClosesIt() throws IOException {
+	void garbageOnAConnectionClosesIt() throws IOException {
 		GossipNode node = started("first");
 		try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), addressOf(node).port())) {
 			socket.setSoTimeout((int) Eventually.LIMIT.toMillis());
@@ -116,7 +116,7 @@ class NodeSocketsIT {
 	}
 
 	@Test
-	void streamsAboveTheLimitAreRefused() throws IOException {
+	void connectionsAboveTheLimitAreRefused() throws IOException {
 		GossipConfig config = TestNodes.fast(CLUSTER, "narrow").set(AdvancedSettings.MAX_CONNECTIONS, 2).build();
 		GossipNode node = this.nodes.node(config.toBuilder());
 		node.start();
@@ -143,7 +143,7 @@ class NodeSocketsIT {
 	}
 
 	@Test
-	void streamsHaveTheConfiguredConnectTimeout() throws Exception {
+	void connectionsHaveTheConfiguredConnectTimeout() throws Exception {
 		RecordingLoop loop = new RecordingLoop();
 		GossipNode seed = this.nodes.node(CLUSTER, "seed");
 		seed.start();
@@ -174,7 +174,7 @@ class NodeSocketsIT {
 			return super.register(channel);
 		}
 
-		/** Returns the streams that were opened by this node. */
+		/** Returns the connections that were opened by this node. */
 		Queue<Channel> connectors() {
 			Queue<Channel> connectors = new ConcurrentLinkedQueue<>(this.channels);
 			connectors.removeIf((channel) -> !(channel instanceof SocketChannel) || channel.parent() != null);

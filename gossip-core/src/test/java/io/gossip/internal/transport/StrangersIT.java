@@ -29,7 +29,7 @@ import static io.gossip.testing.TestNodes.dropsOf;
 import static io.gossip.testing.TestNodes.isOneView;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Peers that open streams and say nothing. */
+/** Peers that open connections and say nothing. */
 class StrangersIT {
 
 	private static final String CLUSTER = "strangers";
@@ -40,7 +40,7 @@ class StrangersIT {
 
 	private static final String KEY = "AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=";
 
-	private static final int STREAMS_PER_SECOND = 500;
+	private static final int CONNECTIONS_PER_SECOND = 500;
 
 	private static final int TICKS_PER_SECOND = 50;
 
@@ -56,7 +56,7 @@ class StrangersIT {
 		}
 	}
 
-	private GossipNode sealed(String name, GossipNode... seeds) {
+	private GossipNode encrypted(String name, GossipNode... seeds) {
 		return this.nodes.node(TestNodes.withDefaultDetection(TestNodes.fast(CLUSTER, name))
 			.set(AdvancedSettings.JOIN_INITIAL_RETRY_INTERVAL, null)
 			.set(AdvancedSettings.JOIN_MAX_RETRY_INTERVAL, null)
@@ -64,14 +64,14 @@ class StrangersIT {
 			.set(Settings.KEY, KEY), seeds);
 	}
 
-	/** Opens the next streams, and closes the oldest ones on this side too. */
-	private void openStreams(InetSocketAddress to) {
+	/** Opens the next connections, and closes the oldest ones on this side too. */
+	private void openConnections(InetSocketAddress to) {
 		try {
-			for (int i = 0; i < STREAMS_PER_SECOND / TICKS_PER_SECOND; i++) {
+			for (int i = 0; i < CONNECTIONS_PER_SECOND / TICKS_PER_SECOND; i++) {
 				this.sockets.add(new Socket(to.getAddress(), to.getPort()));
 				this.opened.incrementAndGet();
 			}
-			while (this.sockets.size() > STREAMS_PER_SECOND) {
+			while (this.sockets.size() > CONNECTIONS_PER_SECOND) {
 				this.sockets.remove().close();
 			}
 		}
@@ -82,19 +82,20 @@ class StrangersIT {
 
 	@Test
 	@Tag("gate")
-	void duringAMinuteOf500SilentStreamsASecondNodesWithTheKeyJoinWithinTwoSeconds() throws Exception {
-		GossipNode first = sealed("first");
+	void duringAMinuteOf500SilentConnectionsASecondNodesWithTheKeyJoinWithinTwoSeconds() throws Exception {
+		GossipNode first = encrypted("first");
 		first.start();
 		InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(),
 				first.diagnostics().boundPort());
 		List<Duration> joined = new ArrayList<>();
 		ScheduledExecutorService stranger = Executors.newSingleThreadScheduledExecutor();
 		try {
-			stranger.scheduleAtFixedRate(() -> openStreams(address), 0, 1000 / TICKS_PER_SECOND, TimeUnit.MILLISECONDS);
+			stranger.scheduleAtFixedRate(() -> openConnections(address), 0, 1000 / TICKS_PER_SECOND,
+					TimeUnit.MILLISECONDS);
 			for (int newcomer = 1; newcomer <= 12; newcomer++) {
-				int streams = newcomer * 5 * STREAMS_PER_SECOND;
-				eventually("five more seconds of streams", () -> this.opened.get() >= streams);
-				GossipNode node = sealed("newcomer-" + newcomer, first);
+				int connections = newcomer * 5 * CONNECTIONS_PER_SECOND;
+				eventually("five more seconds of connections", () -> this.opened.get() >= connections);
+				GossipNode node = encrypted("newcomer-" + newcomer, first);
 				long startNanos = System.nanoTime();
 				node.start();
 				result(node.joined());
@@ -109,15 +110,15 @@ class StrangersIT {
 	}
 
 	@Test
-	void streamsOnWhichNobodySpeaksDoNotKeepOutJoiners() throws Exception {
+	void connectionsOnWhichNobodySpeaksDoNotKeepOutJoiners() throws Exception {
 		GossipNode first = this.nodes.node(CLUSTER, "first");
 		first.start();
-		int streams = 3 * 256;
-		for (int i = 0; i < streams; i++) {
+		int connections = 3 * 256;
+		for (int i = 0; i < connections; i++) {
 			this.sockets.add(new Socket(InetAddress.getLoopbackAddress(), first.diagnostics().boundPort()));
 		}
 		eventually("the oldest strangers are closed",
-				() -> dropsOf(first, "connections-limit") == streams - STRANGERS_MAX);
+				() -> dropsOf(first, "connections-limit") == connections - STRANGERS_MAX);
 		GossipNode second = this.nodes.node(CLUSTER, "second", first);
 		second.start();
 		result(second.joined());

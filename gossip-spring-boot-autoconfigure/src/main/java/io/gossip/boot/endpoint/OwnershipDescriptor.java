@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 record OwnershipDescriptor(@Nullable String obstacle, List<Key> keys) {
 
 	static OwnershipDescriptor of(OwnershipStatus status) {
-		return new OwnershipDescriptor(status.obstacle(),
+		return new OwnershipDescriptor(status.ineligibleReason(),
 				status.owners()
 					.entrySet()
 					.stream()

@@ -7,7 +7,7 @@ import java.util.random.RandomGenerator;
 import io.gossip.MemberState;
 import io.gossip.config.AntiEntropyMode;
 import io.gossip.internal.protocol.membership.MembershipTable;
-import io.gossip.internal.protocol.membership.Plausibility;
+import io.gossip.internal.protocol.membership.VersionWindow;
 import io.gossip.internal.protocol.membership.Precedence;
 import io.gossip.internal.protocol.wire.WireReader;
 
@@ -257,8 +257,8 @@ public final class AntiEntropy {
 		this.told.set(slot);
 		// Only the whole records decide between two instances, or between far versions.
 		boolean isOther = instance != this.table.instance(slot)
-				|| Plausibility.isFar(incarnation, this.table.incarnation(slot))
-				|| Plausibility.isFar(contentVersion, this.table.member(slot).contentVersion());
+				|| VersionWindow.isFar(incarnation, this.table.incarnation(slot))
+				|| VersionWindow.isFar(contentVersion, this.table.member(slot).contentVersion());
 		int content = Integer.compare(contentVersion, this.table.member(slot).contentVersion());
 		int liveness = Precedence.compare(incarnation, state, this.table, slot);
 		if (this.mode.takes() && (isOther || content > 0 || liveness > 0)) {

@@ -4,7 +4,7 @@ import io.gossip.Address;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
-import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.UnreachableZones;
 import io.gossip.internal.protocol.send.ByteBudgets;
@@ -15,7 +15,7 @@ import io.gossip.internal.protocol.wire.PacketEncoder;
 
 /**
  * Sends the packets of syncs. In a sync, this node and a peer compare their tables and
- * repair the differences. Every packet is marked as hearsay: the receiver checks its
+ * repair the differences. Every packet is marked as second-hand: the receiver checks its
  * claims about other members before it believes them.
  */
 public final class Sync implements SyncActions {
@@ -107,7 +107,7 @@ public final class Sync implements SyncActions {
 	 * @param outbox sends the packets
 	 * @param own the address of this node, which stands in for a peer until there is one
 	 */
-	public Sync(NodeContext node, MemberFacts facts, DigestTree digest, ByteBudgets budgets, Outbox outbox,
+	public Sync(NodeContext node, MembershipState facts, DigestTree digest, ByteBudgets budgets, Outbox outbox,
 			Address own) {
 		this.node = node;
 		this.table = facts.table();
@@ -161,7 +161,7 @@ public final class Sync implements SyncActions {
 			return;
 		}
 		PacketEncoder packet = this.outbox.begin(this.peerId);
-		packet.markHearsay();
+		packet.markSecondHand();
 		packet.digest(level, prefix);
 		for (int child = 0; child < DigestTree.WIDTH; child++) {
 			packet.hash(this.digest.hash(level, prefix, child));
@@ -175,7 +175,7 @@ public final class Sync implements SyncActions {
 			return;
 		}
 		PacketEncoder packet = this.outbox.begin(this.peerId);
-		packet.markHearsay();
+		packet.markSecondHand();
 		int room = packet.leavesHashesMax();
 		// If not all hashes fit, start at a random leaf. Over several syncs, each leaf
 		// gets its turn.
@@ -274,7 +274,7 @@ public final class Sync implements SyncActions {
 		int count = this.replies.size();
 		for (int first = 0; first < count && takePacket(leftBy(this.replies.kind(first)));) {
 			PacketEncoder packet = this.outbox.beginRepair(this.peerId);
-			packet.markHearsay();
+			packet.markSecondHand();
 			int next = first;
 			while (next < count && append(next)) {
 				next++;
@@ -284,7 +284,7 @@ public final class Sync implements SyncActions {
 			}
 			else if (next < count) {
 				// Not even one record fitted the packet. Send this record alone, over a
-				// stream if necessary.
+				// connection if necessary.
 				int slot = this.table.slotOf(this.replies.value(next++));
 				this.outbox.sendRecord(this.nowNanos, this.peer, this.peerId, slot, true);
 			}

@@ -34,7 +34,7 @@ public final class UserMessages {
 
 	private final Outbox outbox;
 
-	private final HeardMessages heard = new HeardMessages(HEARD_MAX, 2 * Broadcasts.LIFETIME_NANOS);
+	private final SeenBroadcasts heard = new SeenBroadcasts(HEARD_MAX, 2 * Broadcasts.LIFETIME_NANOS);
 
 	private final OriginLimit origins;
 
@@ -145,7 +145,7 @@ public final class UserMessages {
 			this.node.drop(DropReason.MESSAGE_STALE);
 			return;
 		}
-		long key = HeardMessages.keyOf(origin, instance, number, body);
+		long key = SeenBroadcasts.keyOf(origin, instance, number, body);
 		if (this.heard.contains(key)) {
 			this.node.observer().onMessageDuplicate();
 			return;
@@ -169,7 +169,7 @@ public final class UserMessages {
 
 	/**
 	 * Delivers a direct message to the application. The sender must be a known member,
-	 * and the message must have arrived over a stream.
+	 * and the message must have arrived over a connection.
 	 */
 	public void onDirect(PacketHeader header, boolean isFrame, WireReader body) {
 		if (!this.node.lifecycle().isActive()) {

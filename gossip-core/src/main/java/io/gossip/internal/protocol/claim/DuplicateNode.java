@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Checks whether another process with this node's identity is running. It may have the
  * same configured name, or be an earlier start of this node. This class pings the address
  * of the other process for one probe interval. An answer means a conflict. If there is no
- * answer, or the host refuses the stream, this node takes over the identity: it raises
- * its versions above those of the other process.
+ * answer, or the host refuses the connection, this node takes over the identity: it
+ * raises its versions above those of the other process.
  */
 public final class DuplicateNode {
 
@@ -122,8 +122,8 @@ public final class DuplicateNode {
 	}
 
 	/**
-	 * Handles a stream that a host has refused. If this node was checking another process
-	 * at that address, that process is not running. This node then takes over the
+	 * Handles a connection that a host has refused. If this node was checking another
+	 * process at that address, that process is not running. This node then takes over the
 	 * identity.
 	 */
 	public void onRefused(long nowNanos, Address at) {
@@ -213,10 +213,11 @@ public final class DuplicateNode {
 	}
 
 	/**
-	 * Pings the other process over a stream, if a check is running. That passes where UDP
-	 * does not, and if the process has ended but its host is up, it is refused at once.
+	 * Pings the other process over a connection, if a check is running. That passes where
+	 * UDP does not, and if the process has ended but its host is up, it is refused at
+	 * once.
 	 */
-	public void pingOverStream() {
+	public void pingOverConnection() {
 		if (this.address != null) {
 			this.outbox.beginFrame(this.node.selfId()).ping(this.sequence);
 			this.outbox.sendFrame(this.address, TrafficClass.BULK);
@@ -227,7 +228,7 @@ public final class DuplicateNode {
 		Address to = this.address;
 		if (to != null) {
 			if (this.pings == 0) {
-				pingOverStream();
+				pingOverConnection();
 			}
 			this.pings++;
 			this.outbox.begin(this.node.selfId(), this.instance).ping(this.sequence);

@@ -3,7 +3,7 @@ package io.gossip.internal.protocol.claim;
 import io.gossip.MemberState;
 import io.gossip.config.Settings;
 import io.gossip.internal.protocol.NodeContext;
-import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.UnreachableZones;
@@ -46,7 +46,7 @@ public final class HeldMembers {
 	 * @param facts the member table, suspicions and unreachable zones
 	 * @param states sets the states of members
 	 */
-	public HeldMembers(NodeContext node, MemberFacts facts, MemberStates states) {
+	public HeldMembers(NodeContext node, MembershipState facts, MemberStates states) {
 		this.table = facts.table();
 		this.times = facts.times();
 		this.zones = facts.zones();

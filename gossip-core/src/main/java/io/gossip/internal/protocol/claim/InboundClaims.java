@@ -26,7 +26,7 @@ public final class InboundClaims {
 
 	private final InboundPacket packet;
 
-	private final Credibility credibility;
+	private final ClaimValidator validator;
 
 	private final SelfClaims selfClaims;
 
@@ -45,7 +45,7 @@ public final class InboundClaims {
 	 * @param node the node
 	 * @param table the members
 	 * @param packet the packet that is being handled
-	 * @param credibility decides which claims are believed
+	 * @param validator decides which claims are believed
 	 * @param selfClaims handles claims about this node
 	 * @param stateClaims updates the states of members
 	 * @param recordClaims updates the records of members
@@ -55,13 +55,13 @@ public final class InboundClaims {
 	 * so that this node can ask it for a snapshot
 	 */
 	@SuppressWarnings("checkstyle:ParameterNumber")
-	public InboundClaims(NodeContext node, MembershipTable table, InboundPacket packet, Credibility credibility,
+	public InboundClaims(NodeContext node, MembershipTable table, InboundPacket packet, ClaimValidator validator,
 			SelfClaims selfClaims, StateClaims stateClaims, RecordClaims recordClaims, Retention retention,
 			PeerExchange peers, LongConsumer onReferral) {
 		this.node = node;
 		this.table = table;
 		this.packet = packet;
-		this.credibility = credibility;
+		this.validator = validator;
 		this.selfClaims = selfClaims;
 		this.stateClaims = stateClaims;
 		this.recordClaims = recordClaims;
@@ -92,14 +92,14 @@ public final class InboundClaims {
 			return;
 		}
 		if (instance != this.table.instance(slot)) {
-			this.credibility.onStateOfOtherInstance(header, slot, claimed, instance);
+			this.validator.onStateOfOtherInstance(header, slot, claimed, instance);
 			return;
 		}
 		// A lying member could invent an accuser for each accusation, and so evade the
 		// limit for each accuser.
 		boolean isInvented = named != 0 && this.table.slotOf(named) == MembershipTable.NO_SLOT;
 		long accuser = isInvented ? header.sender() : named;
-		if (!this.credibility.believes(header, slot, claimed, incarnation, accuser)) {
+		if (!this.validator.believes(header, slot, claimed, incarnation, accuser)) {
 			return;
 		}
 		long nowNanos = this.packet.nowNanos;
@@ -110,7 +110,7 @@ public final class InboundClaims {
 				: this.stateClaims.merge(nowNanos, slot, claimed, incarnation, accuser, bornNanos, true);
 		count(header, order > 0, bornNanos);
 		if (order < 0) {
-			this.credibility.onOutdated(slot, claimed, incarnation);
+			this.validator.onOutdated(slot, claimed, incarnation);
 		}
 	}
 
@@ -138,13 +138,13 @@ public final class InboundClaims {
 		}
 		int slot = this.table.slotOf(record.subject());
 		boolean isKnown = slot != MembershipTable.NO_SLOT;
-		if (this.credibility.isMisnamed(record, slot)) {
+		if (this.validator.isMisnamed(record, slot)) {
 			return;
 		}
-		if (isKnown && !this.credibility.believesContent(header, record, slot)) {
+		if (isKnown && !this.validator.believesContent(header, record, slot)) {
 			return;
 		}
-		if (isKnown && this.credibility.isFar(record, slot)) {
+		if (isKnown && this.validator.isFar(record, slot)) {
 			if (record.state().isIn()) {
 				Address previous = this.table.member(slot).address();
 				this.recordClaims.replace(this.packet.nowNanos, slot, record, this.packet.nowNanos,
@@ -198,27 +198,26 @@ public final class InboundClaims {
 		}
 		boolean isAsked = this.peers.askStranger(this.packet.nowNanos, record);
 		if (isForgotten || (isAsked && this.retention.isAskedInVain(this.packet.nowNanos, record.subject()))) {
-			this.credibility.tellForgotten(header, record);
+			this.validator.tellForgotten(header, record);
 		}
 		return true;
 	}
 
 	private boolean believesRecord(PacketHeader header, RecordCursor record, int slot) {
 		if (record.instance() == this.table.instance(slot)) {
-			return this.credibility.believesFailure(header, slot, record.state(), record.incarnation(),
-					record.accuser());
+			return this.validator.believesFailure(header, slot, record.state(), record.incarnation(), record.accuser());
 		}
 		boolean isSuccessor = this.recordClaims.isSuccessor(record, slot);
 		if (!isSuccessor) {
-			this.credibility.onRecordOfOtherInstance(header, slot, record);
+			this.validator.onRecordOfOtherInstance(header, slot, record);
 		}
 		return isSuccessor;
 	}
 
 	private void onOutdatedRecord(PacketHeader header, RecordCursor record, int slot) {
-		this.credibility.onOutdated(slot, record.state(), record.incarnation());
-		if (header.isHearsay() && record.state().isIn() && !this.table.isIn(slot)) {
-			this.credibility.tellHeld(header, slot);
+		this.validator.onOutdated(slot, record.state(), record.incarnation());
+		if (header.isSecondHand() && record.state().isIn() && !this.table.isIn(slot)) {
+			this.validator.tellHeld(header, slot);
 		}
 		boolean isOwnRecord = record.subject() == header.sender();
 		if (isOwnRecord && this.recordClaims.compareContent(record, slot) < 0 && !header.isCorrection()
@@ -234,7 +233,7 @@ public final class InboundClaims {
 	 * when it joins.
 	 */
 	private boolean isWorthTelling(PacketHeader header) {
-		return !header.isHearsay() || (!this.packet.isSnapshot && !this.packet.isReferral);
+		return !header.isSecondHand() || (!this.packet.isSnapshot && !this.packet.isReferral);
 	}
 
 	/**
@@ -246,7 +245,7 @@ public final class InboundClaims {
 		if (isNew) {
 			this.packet.reportNew(header, madeNanos);
 		}
-		else if (!header.isHearsay()) {
+		else if (!header.isSecondHand()) {
 			this.node.observer().onRumorDuplicate();
 		}
 	}

@@ -4,7 +4,7 @@ import io.gossip.Address;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.diagnostics.UpdateSource;
-import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.RecentAges;
@@ -78,7 +78,7 @@ public final class InboundPacket {
 	 * @param roundTrips the measured round-trip times
 	 * @param from any address; the first packet replaces it
 	 */
-	public InboundPacket(NodeContext node, MemberFacts facts, RoundTripTimes roundTrips, Address from) {
+	public InboundPacket(NodeContext node, MembershipState facts, RoundTripTimes roundTrips, Address from) {
 		this.node = node;
 		this.table = facts.table();
 		this.times = facts.times();
@@ -86,10 +86,10 @@ public final class InboundPacket {
 		this.from = from;
 	}
 
-	public void begin(long now, Address source, boolean overStream, PacketHeader header) {
+	public void begin(long now, Address source, boolean overConnection, PacketHeader header) {
 		this.nowNanos = now;
 		this.from = source;
-		this.isFrame = overStream;
+		this.isFrame = overConnection;
 		this.transitNanos = -1;
 		this.isJoin = false;
 		this.taken = 0;
@@ -128,11 +128,11 @@ public final class InboundPacket {
 		if (this.isSnapshot || this.isReferral) {
 			return UpdateSource.SNAPSHOT;
 		}
-		if (header.isHearsay()) {
+		if (header.isSecondHand()) {
 			return UpdateSource.SYNC;
 		}
 		if (this.isFrame) {
-			return UpdateSource.STREAM;
+			return UpdateSource.CONNECTION;
 		}
 		return header.isPush() ? UpdateSource.PUSH : UpdateSource.RUMOR;
 	}

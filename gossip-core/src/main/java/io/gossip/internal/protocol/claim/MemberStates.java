@@ -10,7 +10,7 @@ import io.gossip.NodeId;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.LocalIncarnation;
-import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.Suspicions;
@@ -65,7 +65,7 @@ public final class MemberStates {
 	 * @param pauses knows whether a member may be declared failed
 	 */
 	@SuppressWarnings("checkstyle:ParameterNumber")
-	public MemberStates(NodeContext node, MemberFacts facts, RandomMembers randomMembers, RingNeighbours rings,
+	public MemberStates(NodeContext node, MembershipState facts, RandomMembers randomMembers, RingNeighbours rings,
 			Updates updates, MemberDeadlines deadlines, SuspicionTracker tracker, Retention retention,
 			ToleratedPauses pauses) {
 		this.node = node;

@@ -6,7 +6,7 @@ import io.gossip.MemberState;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
-import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipTable;
@@ -48,7 +48,7 @@ public final class RecordClaims {
 	 * @param updates the queue of updates to send
 	 * @param budgets the byte budgets, which grow while many members join
 	 */
-	public RecordClaims(NodeContext node, MemberFacts facts, MemberInterner interner, StateClaims claims,
+	public RecordClaims(NodeContext node, MembershipState facts, MemberInterner interner, StateClaims claims,
 			MemberStates states, Retention retention, Updates updates, ByteBudgets budgets) {
 		this.node = node;
 		this.table = facts.table();

@@ -9,7 +9,7 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.ForgottenMembers;
-import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.Tombstones;
@@ -92,7 +92,7 @@ public final class Retention {
 	 * @param updates the queue of updates to send
 	 * @param peers asks members whether they have really left
 	 */
-	public Retention(NodeContext node, MemberFacts facts, Tombstones tombstones, MemberDeadlines deadlines,
+	public Retention(NodeContext node, MembershipState facts, Tombstones tombstones, MemberDeadlines deadlines,
 			SuspicionTracker tracker, Updates updates, PeerExchange peers) {
 		this.node = node;
 		this.table = facts.table();

@@ -6,7 +6,7 @@ import io.gossip.NodePhase;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.antientropy.SyncSchedule;
-import io.gossip.internal.protocol.membership.Plausibility;
+import io.gossip.internal.protocol.membership.VersionWindow;
 import io.gossip.internal.protocol.send.PeerExchange;
 import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.wire.RecordCursor;
@@ -74,8 +74,8 @@ public final class SelfClaims {
 	 */
 	private void handle(PacketHeader header, MemberState claimed, int claimedIncarnation, int instance,
 			int claimedContent, @Nullable Address address) {
-		int incarnation = Plausibility.isFar(claimedIncarnation, this.self.incarnation()) ? 0 : claimedIncarnation;
-		int contentVersion = Plausibility.isFar(claimedContent, this.self.member().contentVersion()) ? 0
+		int incarnation = VersionWindow.isFar(claimedIncarnation, this.self.incarnation()) ? 0 : claimedIncarnation;
+		int contentVersion = VersionWindow.isFar(claimedContent, this.self.member().contentVersion()) ? 0
 				: claimedContent;
 		if (incarnation != claimedIncarnation || contentVersion != claimedContent) {
 			this.node.drop(DropReason.IMPLAUSIBLE);

@@ -19,10 +19,10 @@ import io.gossip.internal.crypto.ClusterKey;
 import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.LocalIncarnation;
-import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipTable;
-import io.gossip.internal.protocol.probe.Backlog;
+import io.gossip.internal.protocol.probe.OverloadDetector;
 import io.gossip.internal.protocol.probe.LocalHealth;
 import io.gossip.internal.protocol.send.Updates;
 import io.gossip.internal.protocol.wire.VersionRange;
@@ -72,7 +72,7 @@ public class SelfRecord {
 
 	private final LocalHealth health;
 
-	private final Backlog backlog;
+	private final OverloadDetector backlog;
 
 	private final LocalIncarnation versions = new LocalIncarnation();
 
@@ -112,8 +112,8 @@ public class SelfRecord {
 	 * @param address the address at which other members reach this node
 	 * @param protocol the protocol versions of this node
 	 */
-	public SelfRecord(NodeContext node, MemberFacts facts, Updates updates, LocalHealth health, Backlog backlog,
-			String name, Address address, VersionRange protocol) {
+	public SelfRecord(NodeContext node, MembershipState facts, Updates updates, LocalHealth health,
+			OverloadDetector backlog, String name, Address address, VersionRange protocol) {
 		this.node = node;
 		this.table = facts.table();
 		this.times = facts.times();

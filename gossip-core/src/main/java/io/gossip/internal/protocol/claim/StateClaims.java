@@ -4,7 +4,7 @@ import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
-import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.Precedence;
@@ -76,7 +76,7 @@ public class StateClaims {
 	 * @param detector probes members
 	 */
 	@SuppressWarnings("checkstyle:ParameterNumber")
-	public StateClaims(NodeContext node, MemberFacts facts, FlapDamping damping, MemberDeadlines deadlines,
+	public StateClaims(NodeContext node, MembershipState facts, FlapDamping damping, MemberDeadlines deadlines,
 			SuspicionTracker tracker, Retention retention, MemberStates states, Updates updates,
 			FailureDetector detector) {
 		this.node = node;
@@ -242,11 +242,11 @@ public class StateClaims {
 	/**
 	 * Handles a peer's report that a suspect has failed. The peer has already waited for
 	 * a refutation, so this node waits only for the minimum time.
-	 * @param teller the peer that sent the report
+	 * @param reporter the peer that sent the report
 	 */
-	void onFailedElsewhere(long nowNanos, int slot, long teller) {
-		accuse(nowNanos, slot, teller);
-		this.tracker.onFailedElsewhere(nowNanos, slot, teller);
+	void onFailedElsewhere(long nowNanos, int slot, long reporter) {
+		accuse(nowNanos, slot, reporter);
+		this.tracker.onFailedElsewhere(nowNanos, slot, reporter);
 	}
 
 	/**
@@ -259,12 +259,12 @@ public class StateClaims {
 
 	/**
 	 * Handles a report that a live member failed, if this node doubts it. This node only
-	 * makes the member suspect, and counts the peer that sent the report ({@code teller})
-	 * as an accuser.
+	 * makes the member suspect, and counts the peer that sent the report
+	 * ({@code reporter}) as an accuser.
 	 */
-	void onEarlyFailure(long nowNanos, int slot, int incarnation, long accuser, long teller) {
+	void onEarlyFailure(long nowNanos, int slot, int incarnation, long accuser, long reporter) {
 		merge(nowNanos, slot, MemberState.SUSPECT, incarnation, accuser, nowNanos, true);
-		onFailedElsewhere(nowNanos, slot, teller);
+		onFailedElsewhere(nowNanos, slot, reporter);
 	}
 
 	/** Extends every suspicion, because this process was paused. */

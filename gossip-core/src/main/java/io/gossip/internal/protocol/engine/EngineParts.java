@@ -17,7 +17,7 @@ import io.gossip.internal.protocol.antientropy.Sync;
 import io.gossip.internal.protocol.antientropy.SyncSchedule;
 import io.gossip.internal.protocol.broadcast.Broadcasts;
 import io.gossip.internal.protocol.broadcast.UserMessages;
-import io.gossip.internal.protocol.claim.Credibility;
+import io.gossip.internal.protocol.claim.ClaimValidator;
 import io.gossip.internal.protocol.claim.DuplicateNode;
 import io.gossip.internal.protocol.claim.HeldMembers;
 import io.gossip.internal.protocol.claim.InboundClaims;
@@ -36,7 +36,7 @@ import io.gossip.internal.protocol.join.JoinProtocol;
 import io.gossip.internal.protocol.join.LeaveProtocol;
 import io.gossip.internal.protocol.join.SnapshotServer;
 import io.gossip.internal.protocol.membership.Divergence;
-import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipTable;
@@ -46,7 +46,7 @@ import io.gossip.internal.protocol.membership.UnreachableZones;
 import io.gossip.internal.protocol.peer.RandomMembers;
 import io.gossip.internal.protocol.peer.RingNeighbours;
 import io.gossip.internal.protocol.probe.AddressCheck;
-import io.gossip.internal.protocol.probe.Backlog;
+import io.gossip.internal.protocol.probe.OverloadDetector;
 import io.gossip.internal.protocol.probe.CrashWatch;
 import io.gossip.internal.protocol.probe.FailureDetector;
 import io.gossip.internal.protocol.probe.Heartbeats;
@@ -75,9 +75,9 @@ import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.zone.ExpiredZones;
-import io.gossip.internal.protocol.zone.ZoneGuard;
+import io.gossip.internal.protocol.zone.ZoneLastHeard;
 import io.gossip.internal.protocol.zone.ZoneProbes;
-import io.gossip.internal.protocol.zone.ZoneWatch;
+import io.gossip.internal.protocol.zone.ZoneFailureDetector;
 
 /**
  * Creates all parts of a node and connects them. A part may only call parts on lower
@@ -110,7 +110,7 @@ class EngineParts implements ProbeActions {
 
 	final LocalHealth health;
 
-	final Backlog backlog;
+	final OverloadDetector backlog;
 
 	final MemberTimes times;
 
@@ -156,7 +156,7 @@ class EngineParts implements ProbeActions {
 
 	final ZoneProbes zoneProbes;
 
-	final ZoneWatch zones;
+	final ZoneFailureDetector zones;
 
 	final JoinProtocol join;
 
@@ -192,7 +192,7 @@ class EngineParts implements ProbeActions {
 		int refutationSequence = random.nextInt();
 		this.node = node(setup);
 		DigestTree digest = new DigestTree();
-		MemberFacts facts = facts(setup, digest);
+		MembershipState facts = facts(setup, digest);
 		this.table = facts.table();
 		this.times = facts.times();
 		this.unreachableZones = facts.zones();
@@ -208,7 +208,7 @@ class EngineParts implements ProbeActions {
 		this.outbox = outbox(encoder, members);
 		this.broadcasts = new Broadcasts(this.node, this.outbox, this.budgets);
 		this.peers = new PeerExchange(this.node, facts, randomMembers, this.budgets, this.outbox, refutationSequence);
-		this.backlog = new Backlog(config);
+		this.backlog = new OverloadDetector(config);
 		this.health = new LocalHealth(config.get(AdvancedSettings.MAX_LOCAL_HEALTH), setup.observer());
 		this.roundTrips = new RoundTripTimes(config.get(AdvancedSettings.PROBE_TIMEOUT).toNanos());
 		this.detector = detector(randomMembers, rings, probeSequence);
@@ -241,7 +241,7 @@ class EngineParts implements ProbeActions {
 		HeldMembers held = new HeldMembers(this.node, facts, this.states);
 		this.selfClaims = selfClaims();
 		this.claims = claims(facts, setup.interner(), held, retention);
-		ZoneGuard guard = new ZoneGuard(this.unreachableZones);
+		ZoneLastHeard guard = new ZoneLastHeard(this.unreachableZones);
 		Timer zoneTimer = this.node.timer(Timer.Kind.ZONES, this::onZonesTimer);
 		this.zoneProbes = new ZoneProbes(this.node, facts, guard, this.peers, zoneTimer, zoneSequence);
 		this.zones = zones(facts, rings, held, guard, zoneTimer);
@@ -286,28 +286,30 @@ class EngineParts implements ProbeActions {
 		return new MemberDeadlines(heap, this.node.timer(Timer.Kind.MEMBERS, this::onMembersTimer));
 	}
 
-	private SuspicionTracker tracker(MemberFacts facts, ToleratedPauses tolerated, MemberDeadlines deadlines) {
+	private SuspicionTracker tracker(MembershipState facts, ToleratedPauses tolerated, MemberDeadlines deadlines) {
 		return new SuspicionTracker(this.node, facts, tolerated, this.damping, deadlines, this.detector, this.peers);
 	}
 
-	private Retention retention(MemberFacts facts, DeadlineHeap heap, MemberDeadlines deadlines,
+	private Retention retention(MembershipState facts, DeadlineHeap heap, MemberDeadlines deadlines,
 			SuspicionTracker tracker) {
 		return new Retention(this.node, facts, new Tombstones(this.table, heap), deadlines, tracker, this.updates,
 				this.peers);
 	}
 
-	private ZoneWatch zones(MemberFacts facts, RingNeighbours rings, HeldMembers held, ZoneGuard guard, Timer timer) {
+	private ZoneFailureDetector zones(MembershipState facts, RingNeighbours rings, HeldMembers held,
+			ZoneLastHeard guard, Timer timer) {
 		ExpiredZones expired = new ExpiredZones(this.node, facts, this.states, this.peers, timer);
-		return new ZoneWatch(this.node, facts, guard, this.zoneProbes, expired, held, rings, this.detector, this.syncs,
-				timer);
+		return new ZoneFailureDetector(this.node, facts, guard, this.zoneProbes, expired, held, rings, this.detector,
+				this.syncs, timer);
 	}
 
-	private InboundClaims claims(MemberFacts facts, MemberInterner interner, HeldMembers held, Retention retention) {
-		Credibility credibility = new Credibility(this.node, facts, this.packet, this.stateClaims, held, this.peers,
+	private InboundClaims claims(MembershipState facts, MemberInterner interner, HeldMembers held,
+			Retention retention) {
+		ClaimValidator validator = new ClaimValidator(this.node, facts, this.packet, this.stateClaims, held, this.peers,
 				this.detector, this.sync);
 		RecordClaims records = new RecordClaims(this.node, facts, interner, this.stateClaims, this.states, retention,
 				this.updates, this.budgets);
-		return new InboundClaims(this.node, this.table, this.packet, credibility, this.selfClaims, this.stateClaims,
+		return new InboundClaims(this.node, this.table, this.packet, validator, this.selfClaims, this.stateClaims,
 				records, retention, this.peers, this::onReferral);
 	}
 
@@ -323,9 +325,9 @@ class EngineParts implements ProbeActions {
 				setup.observer(), timers, new Lifecycle(timers));
 	}
 
-	private static MemberFacts facts(EngineSetup setup, DigestTree digest) {
+	private static MembershipState facts(EngineSetup setup, DigestTree digest) {
 		MembershipTable table = new MembershipTable(16, digest);
-		return new MemberFacts(table, new MemberTimes(table), new UnreachableZones(table),
+		return new MembershipState(table, new MemberTimes(table), new UnreachableZones(table),
 				new Suspicions(setup.config().get(AdvancedSettings.MAX_SUSPICIONS)));
 	}
 
@@ -339,7 +341,7 @@ class EngineParts implements ProbeActions {
 	}
 
 	/** Creates the record of this node. Tests override this method to plant a bug. */
-	SelfRecord self(MemberFacts facts, EngineSetup setup) {
+	SelfRecord self(MembershipState facts, EngineSetup setup) {
 		return new SelfRecord(this.node, facts, this.updates, this.health, this.backlog, setup.name(), setup.address(),
 				setup.versions());
 	}
@@ -348,8 +350,8 @@ class EngineParts implements ProbeActions {
 	 * Creates the part that handles claims about the states of members. Tests override
 	 * this method to plant a bug.
 	 */
-	StateClaims stateClaims(MemberFacts facts, FlapDamping damping, MemberDeadlines deadlines, SuspicionTracker tracker,
-			Retention retention) {
+	StateClaims stateClaims(MembershipState facts, FlapDamping damping, MemberDeadlines deadlines,
+			SuspicionTracker tracker, Retention retention) {
 		return new StateClaims(this.node, facts, damping, deadlines, tracker, retention, this.states, this.updates,
 				this.detector);
 	}
@@ -403,7 +405,7 @@ class EngineParts implements ProbeActions {
 	}
 
 	@Override
-	public void sendStreamPing(long nowNanos, int slot, int sequence) {
+	public void sendConnectionPing(long nowNanos, int slot, int sequence) {
 		this.outbox.beginFrame(this.table.id(slot)).ping(sequence);
 		this.outbox.sendFrame(this.table.member(slot).address(), TrafficClass.PROBE);
 	}

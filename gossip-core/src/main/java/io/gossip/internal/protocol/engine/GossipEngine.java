@@ -177,15 +177,15 @@ public final class GossipEngine {
 	 */
 	public void onDatagram(long nowNanos, Address from, byte[] buffer, int offset, int length) {
 		try (Step unused = enter(nowNanos)) {
-			this.node.observer().onDatagramReceived(length + this.parts.outbox.sealBytes());
+			this.node.observer().onDatagramReceived(length + this.parts.outbox.encryptionBytes());
 			this.router.onPacket(nowNanos, from, false, buffer, offset, length);
 		}
 	}
 
 	/**
-	 * Handles a frame, which is a packet that came over a stream.
+	 * Handles a frame, which is a packet that came over a connection.
 	 * @param nowNanos the current time
-	 * @param from the address of the other end of the stream, to which answers go
+	 * @param from the address of the other end of the connection, to which answers go
 	 * @param buffer the bytes; the driver may overwrite them after this method returns
 	 * @param offset the position of the first byte
 	 * @param length the number of bytes
@@ -223,8 +223,8 @@ public final class GossipEngine {
 			// table. It asks again, so do not send the rest.
 			this.parts.snapshots.onUnreachable(to);
 			this.parts.join.onUnreachable(nowNanos, to, why);
-			this.parts.crashes.onStreamEnded(nowNanos, to, why);
-			this.parts.detector.onStreamFailed(nowNanos, to, why);
+			this.parts.crashes.onConnectionEnded(nowNanos, to, why);
+			this.parts.detector.onConnectionFailed(nowNanos, to, why);
 			if (why == UnreachableReason.REFUSED) {
 				this.parts.duplicate.onRefused(nowNanos, to);
 			}
@@ -309,8 +309,8 @@ public final class GossipEngine {
 
 	/**
 	 * Sends this node's record straight to some members, in addition to gossiping it. A
-	 * node that has just joined also uses streams, because it may not have found out yet
-	 * that its datagrams need tunnels.
+	 * node that has just joined also uses connections, because it may not have found out
+	 * yet that its datagrams need tunnels.
 	 */
 	public void sendRecord(long nowNanos, List<Member> receivers) {
 		try (Step unused = enter(nowNanos)) {
@@ -408,7 +408,7 @@ public final class GossipEngine {
 	}
 
 	/**
-	 * Sends a message to one member over a stream.
+	 * Sends a message to one member over a connection.
 	 * @param nowNanos the current time
 	 * @param target the identity of the member
 	 * @param body the message, encoded by {@link MessageBody#encode}
@@ -549,7 +549,7 @@ public final class GossipEngine {
 
 	/** Returns what this node has observed of other members, in addition to its view. */
 	public Observations observations(long nowNanos) {
-		return Observing.of(this.parts, nowNanos);
+		return ObservationCollector.of(this.parts, nowNanos);
 	}
 
 	/** Begins to handle an input. Closing the returned step ends this. */

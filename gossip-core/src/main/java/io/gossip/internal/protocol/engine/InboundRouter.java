@@ -8,10 +8,10 @@ import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.claim.InboundPacket;
-import io.gossip.internal.protocol.join.JoinQuestion;
+import io.gossip.internal.protocol.join.JoinRequest;
 import io.gossip.internal.protocol.membership.Authentications;
 import io.gossip.internal.protocol.membership.MembershipTable;
-import io.gossip.internal.protocol.membership.Plausibility;
+import io.gossip.internal.protocol.membership.VersionWindow;
 import io.gossip.internal.protocol.membership.Precedence;
 import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.wire.MessageHandler;
@@ -48,7 +48,7 @@ final class InboundRouter implements MessageHandler {
 
 	private final InboundPacket packet;
 
-	private final EarlierStart earlierStart;
+	private final StaleInstanceResponder staleInstances;
 
 	private final VersionNegotiation negotiation;
 
@@ -61,7 +61,7 @@ final class InboundRouter implements MessageHandler {
 		this.table = parts.table;
 		this.parts = parts;
 		this.packet = parts.packet;
-		this.earlierStart = new EarlierStart(parts.outbox, parts.packet.from);
+		this.staleInstances = new StaleInstanceResponder(parts.outbox, parts.packet.from);
 		parts.outbox.piggybacks()
 			.stream()
 			.filter((piggyback) -> piggyback.code() != Piggyback.TYPED)
@@ -70,7 +70,7 @@ final class InboundRouter implements MessageHandler {
 		this.decoder.add(parts.values);
 	}
 
-	void onPacket(long now, Address source, boolean overStream, byte[] buffer, int offset, int length) {
+	void onPacket(long now, Address source, boolean overConnection, byte[] buffer, int offset, int length) {
 		DropReason reason = this.decoder.open(buffer, offset, length);
 		PacketHeader header = this.decoder.header();
 		if (reason == null) {
@@ -85,13 +85,13 @@ final class InboundRouter implements MessageHandler {
 		if (reason != null) {
 			this.node.drop(reason);
 			if (reason == DropReason.VERSION && VersionNotice.fits(length) && isNegotiable(header)) {
-				this.negotiation.onPacket(now, source, overStream, header, VersionNotice.read(buffer, offset));
+				this.negotiation.onPacket(now, source, overConnection, header, VersionNotice.read(buffer, offset));
 			}
-			else if (overStream) {
+			else if (overConnection) {
 				explain(now, source, header, reason);
 			}
 		}
-		else if (overStream && this.decoder.isTunneled()) {
+		else if (overConnection && this.decoder.isTunneled()) {
 			handle(now, this.parts.tunnels.beginAnswers(source, header), false, header);
 			this.parts.tunnels.endAnswers();
 			if (this.node.lifecycle().isActive()) {
@@ -99,9 +99,9 @@ final class InboundRouter implements MessageHandler {
 			}
 		}
 		else {
-			handle(now, source, overStream, header);
+			handle(now, source, overConnection, header);
 		}
-		if (reason == null && overStream) {
+		if (reason == null && overConnection) {
 			this.authentications.onFrame(header.sender(), header.instance());
 		}
 		this.decoder.release();
@@ -111,7 +111,7 @@ final class InboundRouter implements MessageHandler {
 		return header.sender() != 0 && check(header) == null;
 	}
 
-	/** Tells the other end of a stream that it has reached the wrong node. */
+	/** Tells the other end of a connection that it has reached the wrong node. */
 	private void explain(long now, Address source, PacketHeader header, DropReason reason) {
 		if (reason == DropReason.WRONG_CLUSTER && !header.isCorrection() && this.decoder.validate() == null) {
 			this.parts.outbox.onHeard(header);
@@ -125,17 +125,17 @@ final class InboundRouter implements MessageHandler {
 		}
 	}
 
-	private void handle(long now, Address source, boolean overStream, PacketHeader header) {
-		if (!overStream && header.isForAnotherStart(this.node.selfInstance())) {
+	private void handle(long now, Address source, boolean overConnection, PacketHeader header) {
+		if (!overConnection && header.isForAnotherStart(this.node.selfInstance())) {
 			this.node.drop(DropReason.EARLIER_START);
-			this.earlierStart.answer(source, this.decoder);
+			this.staleInstances.answer(source, this.decoder);
 			return;
 		}
-		this.packet.begin(now, source, overStream, header);
+		this.packet.begin(now, source, overConnection, header);
 		this.parts.outbox.onHeard(header);
 		if (this.packet.isDuplicate) {
 			this.node.drop(DropReason.IDENTITY_CONFLICT);
-			if (!overStream && this.node.phase() == NodePhase.JOINED
+			if (!overConnection && this.node.phase() == NodePhase.JOINED
 					&& this.parts.duplicate.isHeardAgain(now, header.instance())) {
 				this.parts.duplicate.onAlive(now, source);
 			}
@@ -144,7 +144,7 @@ final class InboundRouter implements MessageHandler {
 		this.parts.sync.onPacket(now);
 		this.decoder.dispatch(this);
 		this.parts.sync.flush();
-		this.parts.peers.flushAnswers(now, source, overStream, header.sender());
+		this.parts.peers.flushAnswers(now, source, overConnection, header.sender());
 		if (!this.packet.isIgnored()) {
 			compareWithSender(header);
 		}
@@ -182,7 +182,7 @@ final class InboundRouter implements MessageHandler {
 			onViewHash(header, slot);
 		}
 		if (header.instance() != this.table.instance(slot)
-				|| Plausibility.isFar(header.incarnation(), this.table.incarnation(slot))) {
+				|| VersionWindow.isFar(header.incarnation(), this.table.incarnation(slot))) {
 			askForRecord(header);
 			return;
 		}
@@ -235,7 +235,7 @@ final class InboundRouter implements MessageHandler {
 		}
 		if (this.parts.syncs.onViewHash(now, header.sender(), header.viewHash())) {
 			// Use the address in the member's record. The source address of a datagram
-			// may not accept streams.
+			// may not accept connections.
 			Address own = this.table.member(slot).address();
 			if (!this.parts.join.askAgain(now, own)) {
 				this.parts.syncs.compareWith(now, this.packet.isFrame ? own : this.packet.from, header.sender());
@@ -469,7 +469,8 @@ final class InboundRouter implements MessageHandler {
 	@Override
 	public void onJoin(PacketHeader header, int sequence, boolean isReferred, int members, SnapshotShare share) {
 		if (!this.packet.isFrame || this.node.phase() == NodePhase.LEFT) {
-			// Accept a request to join only over a stream. The answer is long, and the
+			// Accept a request to join only over a connection. The answer is long, and
+			// the
 			// source address of a datagram can be forged.
 			this.node.drop(this.packet.isFrame ? DropReason.NOT_READY : DropReason.MALFORMED);
 			this.packet.isVoid = true;
@@ -479,7 +480,7 @@ final class InboundRouter implements MessageHandler {
 			return;
 		}
 		this.packet.isJoin = true;
-		this.parts.snapshots.ask(this.packet.nowNanos, new JoinQuestion(this.packet.from, header.sender(),
+		this.parts.snapshots.ask(this.packet.nowNanos, new JoinRequest(this.packet.from, header.sender(),
 				header.instance(), sequence, isReferred, members, header.viewHash(), share));
 	}
 

@@ -44,7 +44,7 @@ final class RequestedProbes {
 			return;
 		}
 		if (this.probes.tryAcquire(nowNanos, member)) {
-			this.detector.probeByStream(nowNanos, slot);
+			this.detector.probeByConnection(nowNanos, slot);
 		}
 		else {
 			this.node.drop(DropReason.RATE_LIMIT);

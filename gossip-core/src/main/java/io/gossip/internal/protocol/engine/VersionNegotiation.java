@@ -33,37 +33,39 @@ final class VersionNegotiation {
 	 * part of the header is known.
 	 * @param versions the sender's versions if the packet is a notice
 	 */
-	void onPacket(long now, Address source, boolean overStream, PacketHeader header, @Nullable VersionRange versions) {
+	void onPacket(long now, Address source, boolean overConnection, PacketHeader header,
+			@Nullable VersionRange versions) {
 		if (versions == null) {
-			// Whoever opens a stream waits for the answer, and cannot forge its address.
-			if (overStream || this.notices.tryAcquire(now, header.sender())) {
-				this.parts.outbox.sendVersionNotice(source, overStream, header.sender(), false);
+			// Whoever opens a connection waits for the answer, and cannot forge its
+			// address.
+			if (overConnection || this.notices.tryAcquire(now, header.sender())) {
+				this.parts.outbox.sendVersionNotice(source, overConnection, header.sender(), false);
 			}
 		}
 		else if (versions.overlaps(this.parts.versions.own())) {
-			onCompatible(now, source, overStream, header, versions);
+			onCompatible(now, source, overConnection, header, versions);
 		}
 		else {
-			onIncompatible(now, source, overStream, header, versions);
+			onIncompatible(now, source, overConnection, header, versions);
 		}
 	}
 
-	private void onCompatible(long now, Address source, boolean overStream, PacketHeader header,
+	private void onCompatible(long now, Address source, boolean overConnection, PacketHeader header,
 			VersionRange versions) {
 		this.parts.versions.onNotice(header.sender(), versions);
-		if (overStream && this.parts.join.isAsking(source)) {
+		if (overConnection && this.parts.join.isAsking(source)) {
 			this.parts.join.onBusy(now, source);
 		}
-		else if (overStream && header.sender() == this.parts.node.selfId()) {
-			this.parts.duplicate.pingOverStream();
+		else if (overConnection && header.sender() == this.parts.node.selfId()) {
+			this.parts.duplicate.pingOverConnection();
 		}
 		else {
 			// The record from which this node chose the version is missing or outdated.
-			this.parts.peers.askFor(now, source, overStream, header.sender(), header.sender());
+			this.parts.peers.askFor(now, source, overConnection, header.sender(), header.sender());
 		}
 	}
 
-	private void onIncompatible(long now, Address source, boolean overStream, PacketHeader header,
+	private void onIncompatible(long now, Address source, boolean overConnection, PacketHeader header,
 			VersionRange versions) {
 		int slot = this.parts.table.slotOf(header.sender());
 		Address peer = (slot != MembershipTable.NO_SLOT) ? this.parts.table.member(slot).address() : source;
@@ -73,9 +75,9 @@ final class VersionNegotiation {
 		}
 		// So far, the peer knows only one version of this node.
 		if (this.notices.tryAcquire(now, header.sender())) {
-			this.parts.outbox.sendVersionNotice(source, overStream, header.sender(), true);
+			this.parts.outbox.sendVersionNotice(source, overConnection, header.sender(), true);
 		}
-		if (overStream) {
+		if (overConnection) {
 			this.parts.join.onUnreachable(now, source, UnreachableReason.REFUSED);
 		}
 	}

@@ -59,7 +59,7 @@ public final class AddressChange {
 	}
 
 	private void tell(long nowNanos, int slot, Address to) {
-		// An open stream may still have the old address as its source.
+		// An open connection may still have the old address as its source.
 		this.node.effects().disconnect(to);
 		this.outbox.beginFrame(this.table.id(slot));
 		this.outbox.record(nowNanos, MembershipTable.SELF);

@@ -8,7 +8,7 @@ import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
-import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.send.PeerExchange;
@@ -26,8 +26,8 @@ public final class Healing {
 	private static final long SEEDS_NANOS = 250_000_000L;
 
 	/**
-	 * In an interval, about this many members open streams to a recently failed member
-	 * and to several seeds. The others only send a datagram, and ping one seed.
+	 * In an interval, about this many members open connections to a recently failed
+	 * member and to several seeds. The others only send a datagram, and ping one seed.
 	 */
 	private static final int SEEKERS = 16;
 
@@ -54,7 +54,7 @@ public final class Healing {
 	 * @param join the join protocol, which knows the seeds
 	 * @param peers sends the pings
 	 */
-	public Healing(NodeContext node, MemberFacts facts, JoinProtocol join, PeerExchange peers) {
+	public Healing(NodeContext node, MembershipState facts, JoinProtocol join, PeerExchange peers) {
 		this.node = node;
 		this.table = facts.table();
 		this.times = facts.times();
@@ -93,7 +93,7 @@ public final class Healing {
 			this.peers.askToRefute(nowNanos,
 					this.table.findFrom(this.node.random().nextInt(this.table.slots()), this::hasFailed));
 			if (isSeeker()) {
-				this.peers.askToRefuteOnNewStream(recentlyFailed(nowNanos));
+				this.peers.askToRefuteOnNewConnection(recentlyFailed(nowNanos));
 			}
 		}
 		if (!this.isDriverConfirmingSeeds) {

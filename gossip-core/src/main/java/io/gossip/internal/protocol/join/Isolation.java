@@ -9,7 +9,7 @@ import io.gossip.config.Settings;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.claim.MemberStates;
-import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.ScatteredSlots;
@@ -68,7 +68,7 @@ public final class Isolation {
 
 	private final JoinProtocol join;
 
-	private final RollCall rollCall;
+	private final PingSweep pingSweep;
 
 	private final Timer timer;
 
@@ -102,7 +102,7 @@ public final class Isolation {
 	 * @param detector knows whether most probes had no answer
 	 * @param join the join protocol, which knows whether there are seeds
 	 */
-	public Isolation(NodeContext node, MemberFacts facts, MemberStates states, PeerExchange peers,
+	public Isolation(NodeContext node, MembershipState facts, MemberStates states, PeerExchange peers,
 			FailureDetector detector, JoinProtocol join) {
 		this.node = node;
 		this.table = facts.table();
@@ -112,7 +112,7 @@ public final class Isolation {
 		this.peers = peers;
 		this.detector = detector;
 		this.join = join;
-		this.rollCall = new RollCall(facts, peers);
+		this.pingSweep = new PingSweep(facts, peers);
 		this.timer = node.timer(Timer.Kind.ISOLATION, this::onTimer);
 		this.intervalNanos = node.config().get(Settings.PROBE_INTERVAL).toNanos();
 		this.stepNanos = this.intervalNanos / PINGS;
@@ -175,9 +175,10 @@ public final class Isolation {
 
 	private void begin(long nowNanos, Search what) {
 		this.search = what;
-		this.rollCall.begin(nowNanos, ScatteredSlots.of(this.table.slots(), this.node.random()), (what == Search.SILENT)
-				? (slot) -> this.table.isIn(slot) && this.zones.isReachable(slot) : this::mayReturn);
-		this.rollCall.askSample(nowNanos);
+		this.pingSweep.begin(nowNanos, ScatteredSlots.of(this.table.slots(), this.node.random()),
+				(what == Search.SILENT) ? (slot) -> this.table.isIn(slot) && this.zones.isReachable(slot)
+						: this::mayReturn);
+		this.pingSweep.askSample(nowNanos);
 		this.pings = 1;
 		this.timer.arm(nowNanos + this.stepNanos);
 	}
@@ -188,7 +189,7 @@ public final class Isolation {
 
 	private void onTimer(long nowNanos) {
 		boolean continues = (this.search == Search.RETURNED)
-				? this.rollCall.answeredShare(nowNanos) >= RETURNED_SHARE && this.rollCall.askNext(nowNanos, false)
+				? this.pingSweep.answeredShare(nowNanos) >= RETURNED_SHARE && this.pingSweep.askNext(nowNanos, false)
 				: searchSilent(nowNanos);
 		if (continues) {
 			this.pings++;
@@ -204,25 +205,26 @@ public final class Isolation {
 	 * continues.
 	 */
 	private boolean searchSilent(long nowNanos) {
-		long beganNanos = this.rollCall.beganNanos();
-		if (this.node.lifecycle().hasStalledSince(beganNanos) || this.rollCall.answeredShare(nowNanos) > SILENT_SHARE) {
+		long beganNanos = this.pingSweep.beganNanos();
+		if (this.node.lifecycle().hasStalledSince(beganNanos)
+				|| this.pingSweep.answeredShare(nowNanos) > SILENT_SHARE) {
 			return false;
 		}
 		if (this.pings < PINGS) {
-			this.rollCall.askSample(nowNanos);
+			this.pingSweep.askSample(nowNanos);
 			return true;
 		}
 		if (!this.times.hasHeardSince(beganNanos)) {
 			onNobodyHeard(nowNanos);
-			this.rollCall.askSample(nowNanos);
+			this.pingSweep.askSample(nowNanos);
 			return this.table.sizeIn() > 1;
 		}
-		for (RollCall.Call call : this.rollCall.unanswered(nowNanos)) {
+		for (PingSweep.Call call : this.pingSweep.unanswered(nowNanos)) {
 			if (call.pings >= PINGS) {
 				deduceFailure(nowNanos, call.slot, call.firstNanos);
 			}
 		}
-		return this.rollCall.askNext(nowNanos, true);
+		return this.pingSweep.askNext(nowNanos, true);
 	}
 
 	/**
@@ -231,7 +233,7 @@ public final class Isolation {
 	 * may have declared it failed.
 	 */
 	private void onNobodyHeard(long nowNanos) {
-		long beganNanos = this.rollCall.beganNanos();
+		long beganNanos = this.pingSweep.beganNanos();
 		IntPredicate isDue = (slot) -> this.table.isIn(slot)
 				&& this.states.mayFail(nowNanos, slot, beganNanos + this.stepNanos);
 		if (!this.isTold && this.table.findFrom(MembershipTable.SELF, isDue) != MembershipTable.NO_SLOT) {
@@ -256,7 +258,7 @@ public final class Isolation {
 	/** Ends the search. The probes that led to it do not start another one. */
 	private void end() {
 		this.search = Search.NONE;
-		this.rollCall.end();
+		this.pingSweep.end();
 		this.detector.forgetUnanswered();
 	}
 

@@ -42,7 +42,7 @@ public final class JoinProtocol {
 	private static final long BUSY_PAUSE_NANOS = 100_000_000L;
 
 	/**
-	 * A peer that closes the stream counts as busy. After this many busy peers in an
+	 * A peer that closes the connection counts as busy. After this many busy peers in an
 	 * attempt, however, it counts as unreachable, because it may not be a gossip node.
 	 */
 	private static final int BUSY_MAX = 12;
@@ -94,7 +94,7 @@ public final class JoinProtocol {
 	private boolean answered;
 
 	/** The shares (parts) of the member table that are still missing. */
-	private final SharesWanted shares = new SharesWanted();
+	private final MissingSnapshotParts shares = new MissingSnapshotParts();
 
 	/** Whether to ask for the whole table, because some shares never arrived. */
 	private boolean wantsWhole;
@@ -222,12 +222,13 @@ public final class JoinProtocol {
 		long nextNanos = this.deadlineNanos;
 		if (!this.referrals.isEmpty()) {
 			ask(nowNanos, this.referrals.remove(this.node.random().nextInt(this.referrals.size())), true, wanted());
-			nextNanos = nowNanos + SharesWanted.PATIENCE_NANOS;
+			nextNanos = nowNanos + MissingSnapshotParts.PATIENCE_NANOS;
 		}
 		else if (this.seedsAsked < this.seeds.size()) {
 			Address seed = this.seeds.next();
 			if (this.timesBusy == 0 && !this.asked.contains(seed)) {
-				// Behind a virtual address, only a new stream can reach another member.
+				// Behind a virtual address, only a new connection can reach another
+				// member.
 				this.node.effects().disconnect(seed);
 			}
 			ask(nowNanos, seed, false, wanted());
@@ -285,7 +286,7 @@ public final class JoinProtocol {
 		boolean isCrowded = why == UnreachableReason.BROKEN || why == UnreachableReason.CLOSED
 				|| why == UnreachableReason.OVERLOAD;
 		if (isCrowded && this.timesBusy < BUSY_MAX) {
-			// The peer seems to run, but it or this node has too many open streams.
+			// The peer seems to run, but it or this node has too many open connections.
 			onBusy(nowNanos, to);
 		}
 		else if (this.referrals.isEmpty() && this.seedsAsked >= this.seeds.size()) {

@@ -100,7 +100,7 @@ public final class SnapshotServer {
 	private final Timer timer;
 
 	/** The waiting requests in order of arrival: one for each joiner or share. */
-	private final List<JoinQuestion> questions = new ArrayList<>();
+	private final List<JoinRequest> questions = new ArrayList<>();
 
 	private final TokenBucket referrals;
 
@@ -152,7 +152,7 @@ public final class SnapshotServer {
 	 * packet, because the joiner's own record follows the request. Without this record,
 	 * the view hashes of the two would differ.
 	 */
-	public void ask(long nowNanos, JoinQuestion question) {
+	public void ask(long nowNanos, JoinRequest question) {
 		int place = placeOf(question);
 		if (place == this.questions.size() && place == QUESTIONS_MAX) {
 			this.node.drop(DropReason.SNAPSHOTS_LIMIT);
@@ -167,7 +167,7 @@ public final class SnapshotServer {
 		this.timer.armBy(nowNanos);
 	}
 
-	private int placeOf(JoinQuestion question) {
+	private int placeOf(JoinRequest question) {
 		int place = 0;
 		while (place < this.questions.size() && !question.replaces(this.questions.get(place))) {
 			place++;
@@ -198,7 +198,7 @@ public final class SnapshotServer {
 		sendNext(nowNanos, this.asHelper);
 	}
 
-	private void answer(long nowNanos, JoinQuestion question) {
+	private void answer(long nowNanos, JoinRequest question) {
 		if (question.viewHash() == this.table.viewHash()) {
 			this.referrals.take(nowNanos, sendPreface(nowNanos, question));
 			beginSnapshot(question, question.share().isPart() ? question.share() : SnapshotShare.WHOLE);
@@ -259,7 +259,7 @@ public final class SnapshotServer {
 	 * nodes have started together.
 	 * @return false if the joiner is not a live member, and no sync was started
 	 */
-	private boolean compare(long nowNanos, JoinQuestion question) {
+	private boolean compare(long nowNanos, JoinRequest question) {
 		int slot = this.table.slotOf(question.joiner());
 		boolean isKnown = slot != MembershipTable.NO_SLOT && this.table.isIn(slot);
 		if (isKnown) {
@@ -273,13 +273,13 @@ public final class SnapshotServer {
 	 * asks for one share of the table, it has got the preface with an earlier share.
 	 * @return the number of bytes sent
 	 */
-	private int sendPreface(long nowNanos, JoinQuestion question) {
+	private int sendPreface(long nowNanos, JoinRequest question) {
 		return question.share().isPart() ? 0 : this.preface.send(nowNanos, question.from(), question.joiner());
 	}
 
-	private PacketEncoder beginSnapshot(JoinQuestion question, SnapshotShare share) {
+	private PacketEncoder beginSnapshot(JoinRequest question, SnapshotShare share) {
 		PacketEncoder packet = this.outbox.beginFrame(question.joiner());
-		packet.markHearsay();
+		packet.markSecondHand();
 		packet.snapshot(question.sequence(), share);
 		return packet;
 	}
@@ -289,7 +289,7 @@ public final class SnapshotServer {
 	 * that the joiner has failed or left. A restarted joiner learns from this record
 	 * which versions it must exceed.
 	 */
-	private void addJoiner(long nowNanos, JoinQuestion question) {
+	private void addJoiner(long nowNanos, JoinRequest question) {
 		int slot = this.table.slotOf(question.joiner());
 		if (slot != MembershipTable.NO_SLOT) {
 			this.outbox.record(nowNanos, slot);
@@ -300,10 +300,10 @@ public final class SnapshotServer {
 	 * Sends a BUSY answer. If the joiner knows few members, the answer names some that it
 	 * may ask instead.
 	 */
-	private void refer(long nowNanos, JoinQuestion question) {
+	private void refer(long nowNanos, JoinRequest question) {
 		this.node.drop(DropReason.SNAPSHOTS_LIMIT);
 		PacketEncoder packet = this.outbox.beginFrame(question.joiner());
-		packet.markHearsay();
+		packet.markSecondHand();
 		packet.busy(question.sequence());
 		if (isHeldOtherwise(question)) {
 			addJoiner(nowNanos, question);
@@ -320,12 +320,12 @@ public final class SnapshotServer {
 	 * be an earlier start of the joiner, or another process that still runs. The joiner
 	 * must find that out before it contacts other members.
 	 */
-	private boolean isHeldOtherwise(JoinQuestion question) {
+	private boolean isHeldOtherwise(JoinRequest question) {
 		int slot = this.table.slotOf(question.joiner());
 		return slot != MembershipTable.NO_SLOT && this.table.instance(slot) != question.instance();
 	}
 
-	private void nameSome(long nowNanos, JoinQuestion question) {
+	private void nameSome(long nowNanos, JoinRequest question) {
 		int joiner = this.table.slotOf(question.joiner());
 		int count = this.randomMembers.sample(this.names, NAMES, joiner);
 		for (int i = 0; i < count; i++) {
@@ -386,7 +386,7 @@ public final class SnapshotServer {
 	public interface Preface {
 
 		/**
-		 * Sends frames to a joiner. The snapshot follows on the same stream.
+		 * Sends frames to a joiner. The snapshot follows on the same connection.
 		 * @return the number of bytes sent
 		 */
 		int send(long nowNanos, Address to, long joiner);

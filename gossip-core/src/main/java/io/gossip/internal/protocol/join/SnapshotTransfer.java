@@ -5,7 +5,7 @@ import io.gossip.internal.protocol.wire.SnapshotShare;
 /** The records of members that this node sends to a joiner, and how far it has got. */
 final class SnapshotTransfer {
 
-	final JoinQuestion question;
+	final JoinRequest question;
 
 	/** The share of the member table that the joiner gets. */
 	final SnapshotShare share;
@@ -32,7 +32,7 @@ final class SnapshotTransfer {
 
 	long sentBytes;
 
-	SnapshotTransfer(JoinQuestion question, SnapshotShare share, long bytes, double bytesPerSecondMin) {
+	SnapshotTransfer(JoinRequest question, SnapshotShare share, long bytes, double bytesPerSecondMin) {
 		this.question = question;
 		this.share = share;
 		this.bytes = bytes;

@@ -124,7 +124,7 @@ public final class CrashWatch {
 	 * it probes the member after a close. It also connects again after a probe interval,
 	 * unless the connection has ended at once, because the next one probably would too.
 	 */
-	public void onStreamEnded(long nowNanos, Address address, UnreachableReason why) {
+	public void onConnectionEnded(long nowNanos, Address address, UnreachableReason why) {
 		int count = (this.node.phase() == NodePhase.JOINED) ? choose() : 0;
 		long intervalNanos = this.node.config().get(Settings.PROBE_INTERVAL).toNanos();
 		long againNanos = nowNanos + intervalNanos;

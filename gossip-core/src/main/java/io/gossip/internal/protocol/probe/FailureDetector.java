@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Probes other members, about one per interval (see {@link ProbePlan}). If the target
- * does not answer soon, this node pings it again, also over a stream. After an interval,
- * it asks other members (helpers) to ping the target as well. An answer to any of these
- * pings ends the probe, however late it is. If no answer has come after a second
+ * does not answer soon, this node pings it again, also over a connection. After an
+ * interval, it asks other members (helpers) to ping the target as well. An answer to any
+ * of these pings ends the probe, however late it is. If no answer has come after a second
  * interval, this node accuses the target (SWIM, section 3.1). It waits longer for a slow
  * member. If a connection to the target was closed and a new one refused, it waits only
  * for one ping timeout, and reports a crash.
@@ -36,11 +36,11 @@ public final class FailureDetector {
 	private static final long LATE_NANOS = 100_000_000L;
 
 	/**
-	 * The maximum number of pings over a stream in one probe. The first may go into the
-	 * connection of a killed process, and the second may reach its port before that
+	 * The maximum number of pings over a connection in one probe. The first may go into
+	 * the connection of a killed process, and the second may reach its port before that
 	 * closes too.
 	 */
-	private static final int STREAM_PINGS_MAX = 3;
+	private static final int CONNECTION_PINGS_MAX = 3;
 
 	private final MembershipTable table;
 
@@ -191,31 +191,31 @@ public final class FailureDetector {
 	}
 
 	/**
-	 * Probes a member by datagram and stream at once, because the application got no
+	 * Probes a member by datagram and connection at once, because the application got no
 	 * answer from it.
 	 */
-	public void probeByStream(long nowNanos, int slot) {
+	public void probeByConnection(long nowNanos, int slot) {
 		probe(nowNanos, slot);
 		ProbeRound round = probeOf(this.table.id(slot));
 		if (round != null) {
-			sendStreamPing(nowNanos, round);
+			sendConnectionPing(nowNanos, round);
 		}
 	}
 
-	private void sendStreamPing(long nowNanos, ProbeRound round) {
-		if (round.streamPings == 0) {
-			round.streamPings++;
-			this.actions.sendStreamPing(nowNanos, round.slot, round.sequence);
+	private void sendConnectionPing(long nowNanos, ProbeRound round) {
+		if (round.connectionPings == 0) {
+			round.connectionPings++;
+			this.actions.sendConnectionPing(nowNanos, round.slot, round.sequence);
 		}
 	}
 
 	/**
-	 * Handles a failed stream to the target of a probe. If it was closed or broke, this
-	 * node pings over a new one. If that is refused after a close, the probe ends as soon
-	 * as an answer to a datagram would have arrived. A refusal alone says nothing,
+	 * Handles a failed connection to the target of a probe. If it was closed or broke,
+	 * this node pings over a new one. If that is refused after a close, the probe ends as
+	 * soon as an answer to a datagram would have arrived. A refusal alone says nothing,
 	 * because firewalls refuse connections too.
 	 */
-	public void onStreamFailed(long nowNanos, Address to, UnreachableReason why) {
+	public void onConnectionFailed(long nowNanos, Address to, UnreachableReason why) {
 		for (int rest = this.running; rest != 0; rest &= rest - 1) {
 			ProbeRound round = this.rounds[Integer.numberOfTrailingZeros(rest)];
 			if (!isStillTarget(round) || !to.equals(round.address)) {
@@ -223,7 +223,7 @@ public final class FailureDetector {
 			}
 			round.closed |= why == UnreachableReason.CLOSED;
 			boolean isLost = why == UnreachableReason.CLOSED
-					|| (why == UnreachableReason.BROKEN && round.streamPings > 0);
+					|| (why == UnreachableReason.BROKEN && round.connectionPings > 0);
 			if (why == UnreachableReason.REFUSED && round.closed && !round.refused) {
 				round.refused = true;
 				if (round.late) {
@@ -231,9 +231,9 @@ public final class FailureDetector {
 					round.dueNanos = (answered - round.endNanos < 0) ? answered : round.endNanos;
 				}
 			}
-			else if (isLost && round.streamPings < STREAM_PINGS_MAX) {
-				round.streamPings++;
-				this.actions.sendStreamPing(nowNanos, round.slot, round.sequence);
+			else if (isLost && round.connectionPings < CONNECTION_PINGS_MAX) {
+				round.connectionPings++;
+				this.actions.sendConnectionPing(nowNanos, round.slot, round.sequence);
 			}
 		}
 	}
@@ -260,7 +260,7 @@ public final class FailureDetector {
 				round.dueNanos = round.endNanos;
 				if (!round.slow) {
 					this.history.onLate();
-					sendStreamPing(nowNanos, round);
+					sendConnectionPing(nowNanos, round);
 					pingAgain(nowNanos, round);
 				}
 			}
@@ -290,7 +290,7 @@ public final class FailureDetector {
 		if (round.intervalsLeft == 1) {
 			this.actions.onUnanswered(nowNanos, round.slot);
 		}
-		sendStreamPing(nowNanos, round);
+		sendConnectionPing(nowNanos, round);
 		pingAgain(nowNanos, round);
 		if (round.intervalsLeft == 1) {
 			askHelpers(nowNanos, round);
@@ -371,18 +371,18 @@ public final class FailureDetector {
 	 * Handles an ACK.
 	 * @param sequence the sequence number of the answered ping
 	 * @param sender the member that sent the ACK
-	 * @param overStream whether the ACK came over a stream
+	 * @param overConnection whether the ACK came over a connection
 	 * @param shift a code that tells this node when to ping the sender next time
 	 * @return whether the ACK answers a ping of this detector
 	 */
-	public boolean onAck(long nowNanos, int sequence, long sender, boolean overStream, int shift) {
+	public boolean onAck(long nowNanos, int sequence, long sender, boolean overConnection, int shift) {
 		int index = find(sequence, sender);
 		if (index < 0) {
 			return false;
 		}
 		ProbeRound round = this.rounds[index];
 		long roundTripNanos = 0;
-		if (!overStream && sequence == round.sequence && isStillTarget(round)) {
+		if (!overConnection && sequence == round.sequence && isStillTarget(round)) {
 			// Each datagram has its own number, so a late answer gives a valid time, too.
 			roundTripNanos = nowNanos - round.sentNanos;
 			this.roundTrips.onRoundTrip(this.table.zone(round.slot), roundTripNanos);

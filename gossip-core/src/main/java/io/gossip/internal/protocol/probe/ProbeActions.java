@@ -15,8 +15,8 @@ public interface ProbeActions {
 	 */
 	void sendPing(long nowNanos, int slot, int sequence, int ring);
 
-	/** Sends a ping to a member over a stream. */
-	void sendStreamPing(long nowNanos, int slot, int sequence);
+	/** Sends a ping to a member over a connection. */
+	void sendConnectionPing(long nowNanos, int slot, int sequence);
 
 	/**
 	 * Asks another member (the helper) to ping a member.

@@ -57,8 +57,8 @@ final class ProbeRound {
 	 */
 	int place;
 
-	/** How many times the target was pinged over a stream. */
-	int streamPings;
+	/** How many times the target was pinged over a connection. */
+	int connectionPings;
 
 	/** The address that is pinged. The target may restart at another one. */
 	@Nullable Address address;
@@ -85,7 +85,7 @@ final class ProbeRound {
 		this.unanswered = false;
 		this.repeats = 0;
 		this.place = newPlace;
-		this.streamPings = 0;
+		this.connectionPings = 0;
 		this.closed = false;
 		this.refused = false;
 		this.helperCount = 0;

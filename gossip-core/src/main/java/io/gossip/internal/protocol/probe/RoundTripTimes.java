@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Measures the round trips of this node's pings for each zone, and computes the ping
  * timeout from them. The timeout is the slowest of the last {@value #WINDOW} round trips
  * plus four mean deviations. A round trip counts only if it is clear which ping was
- * answered (Karn's rule). A member may be pinged by datagram and then over a stream, so
- * only answers by datagram count.
+ * answered (Karn's rule). A member may be pinged by datagram and then over a connection,
+ * so only answers by datagram count.
  */
 public final class RoundTripTimes {
 

@@ -4,7 +4,7 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.ProtocolObserver;
-import io.gossip.internal.crypto.DatagramSealer;
+import io.gossip.internal.crypto.DatagramEncryptor;
 import io.gossip.internal.protocol.Lifecycle;
 
 /**
@@ -86,7 +86,7 @@ public final class ByteBudgets {
 	public ByteBudgets(GossipConfig config, ProtocolObserver observer, Lifecycle lifecycle) {
 		this.observer = observer;
 		this.boost = new StartupBoost(lifecycle);
-		this.overheadBytes = HEADER_BYTES + (config.isEncrypted() ? DatagramSealer.OVERHEAD_BYTES : 0);
+		this.overheadBytes = HEADER_BYTES + (config.isEncrypted() ? DatagramEncryptor.OVERHEAD_BYTES : 0);
 		this.rumorBytesPerSecond = config.get(AdvancedSettings.MAX_RUMOR_TRAFFIC);
 		this.bulkBytesPerSecond = config.get(AdvancedSettings.MAX_SYNC_TRAFFIC);
 		this.burstBytesMin = Math.max(BURST_BYTES_MIN,

@@ -2,7 +2,7 @@ package io.gossip.internal.protocol.send;
 
 import io.gossip.Member;
 import io.gossip.MemberState;
-import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.Suspicions;
@@ -39,7 +39,7 @@ public final class MemberMessages {
 	 * @param facts what this node knows of members
 	 * @param encoder writes the packets of this node
 	 */
-	public MemberMessages(MemberFacts facts, PacketEncoder encoder) {
+	public MemberMessages(MembershipState facts, PacketEncoder encoder) {
 		this.table = facts.table();
 		this.times = facts.times();
 		this.zones = facts.zones();
@@ -94,7 +94,7 @@ public final class MemberMessages {
 	/**
 	 * Adds the record of a member. If the record is too long for a datagram, adds only
 	 * the version of the member's content. The receiver can then request the record over
-	 * a stream.
+	 * a connection.
 	 */
 	boolean recordOrNotice(long nowNanos, int slot) {
 		Member member = this.table.member(slot);

@@ -7,7 +7,7 @@ import io.gossip.Address;
 import io.gossip.Member;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.diagnostics.TrafficClass;
-import io.gossip.internal.crypto.DatagramSealer;
+import io.gossip.internal.crypto.DatagramEncryptor;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.wire.PacketEncoder;
@@ -75,7 +75,7 @@ public class Outbox {
 	/**
 	 * The number of bytes that encryption adds to each datagram, or 0 without it.
 	 */
-	private final int sealBytes;
+	private final int encryptionBytes;
 
 	private final int datagramBytes;
 
@@ -111,8 +111,8 @@ public class Outbox {
 		this.members = members;
 		this.tunnels = tunnels;
 		this.versions = versions;
-		this.sealBytes = (node.config().isEncrypted() ? DatagramSealer.OVERHEAD_BYTES : 0);
-		this.datagramBytes = node.config().get(AdvancedSettings.MAX_DATAGRAM_SIZE) - this.sealBytes;
+		this.encryptionBytes = (node.config().isEncrypted() ? DatagramEncryptor.OVERHEAD_BYTES : 0);
+		this.datagramBytes = node.config().get(AdvancedSettings.MAX_DATAGRAM_SIZE) - this.encryptionBytes;
 		members.roomBytes(this.datagramBytes - HEADER_BYTES_MAX);
 		add(updates);
 	}
@@ -164,7 +164,7 @@ public class Outbox {
 	 * datagram is plaintext.
 	 */
 	private int instanceOf(long destination) {
-		if (this.sealBytes == 0) {
+		if (this.encryptionBytes == 0) {
 			return 0;
 		}
 		if (destination == this.heardPeer) {
@@ -185,8 +185,8 @@ public class Outbox {
 	}
 
 	/** Returns the number of bytes that encryption adds to each datagram. */
-	public int sealBytes() {
-		return this.sealBytes;
+	public int encryptionBytes() {
+		return this.encryptionBytes;
 	}
 
 	/** Returns the encoder of the packet that is being written. */
@@ -217,12 +217,12 @@ public class Outbox {
 	}
 
 	private int repairBytes() {
-		return Math.min(datagramBytes(), REPAIR_BYTES_MAX - this.sealBytes);
+		return Math.min(datagramBytes(), REPAIR_BYTES_MAX - this.encryptionBytes);
 	}
 
 	private PacketEncoder beginDatagram(int bytes, long destination, int instance) {
 		start(bytes, destination);
-		if (this.sealBytes > 0) {
+		if (this.encryptionBytes > 0) {
 			this.encoder.receiver(instance);
 		}
 		return this.encoder;
@@ -238,7 +238,9 @@ public class Outbox {
 		return packet;
 	}
 
-	/** Begins a packet for a stream (a frame), which may be larger than a datagram. */
+	/**
+	 * Begins a packet for a connection (a frame), which may be larger than a datagram.
+	 */
 	public PacketEncoder beginFrame(long destination) {
 		int bytes = Math.min(this.node.config().get(AdvancedSettings.MAX_FRAME_SIZE), this.encoder.buffer().length);
 		return start(bytes, destination);
@@ -294,19 +296,19 @@ public class Outbox {
 	/** Sends the datagram by UDP, even to a member that answers only over TCP. */
 	public void sendByUdp(Address to, TrafficClass trafficClass) {
 		this.node.effects().sendDatagram(to, trafficClass, this.encoder.buffer(), 0, this.encoder.length());
-		this.node.observer().onDatagramSent(trafficClass, this.encoder.length() + this.sealBytes);
+		this.node.observer().onDatagramSent(trafficClass, this.encoder.length() + this.encryptionBytes);
 	}
 
 	/**
 	 * Tells a peer which protocol versions this node supports.
 	 * @param isAnswer whether this answers the peer's own notice, and needs no answer
 	 */
-	public void sendVersionNotice(Address to, boolean overStream, long peer, boolean isAnswer) {
+	public void sendVersionNotice(Address to, boolean overConnection, long peer, boolean isAnswer) {
 		this.encoder.versionNotice(peer, this.node.selfId(), this.node.selfInstance(), this.versions.own());
 		if (isAnswer) {
 			this.encoder.markCorrection();
 		}
-		if (overStream) {
+		if (overConnection) {
 			sendFrame(to, TrafficClass.PROBE);
 		}
 		else {
@@ -403,7 +405,7 @@ public class Outbox {
 
 	private void redirect(int slot) {
 		this.encoder.redirect(this.table.id(slot));
-		if (this.sealBytes > 0) {
+		if (this.encryptionBytes > 0) {
 			this.encoder.redirectTo(instanceOf(this.table.id(slot)));
 		}
 	}
@@ -448,19 +450,19 @@ public class Outbox {
 
 	/**
 	 * Sends the packet and charges it to the budget of anti-entropy.
-	 * @param overStream whether to send a frame over a stream
+	 * @param overConnection whether to send a frame over a connection
 	 */
-	public void sendBulk(long nowNanos, Address to, boolean overStream) {
-		send(to, TrafficClass.BULK, overStream);
+	public void sendBulk(long nowNanos, Address to, boolean overConnection) {
+		send(to, TrafficClass.BULK, overConnection);
 		this.budgets.spendBulk(nowNanos, this.encoder.length());
 	}
 
 	/**
 	 * Sends the packet as a frame or a datagram.
-	 * @param overStream whether to send a frame over a stream
+	 * @param overConnection whether to send a frame over a connection
 	 */
-	void send(Address to, TrafficClass trafficClass, boolean overStream) {
-		if (overStream) {
+	void send(Address to, TrafficClass trafficClass, boolean overConnection) {
+		if (overConnection) {
 			sendFrame(to, trafficClass);
 		}
 		else {
@@ -470,27 +472,27 @@ public class Outbox {
 
 	/**
 	 * Sends the record of a member in a small datagram if it fits, otherwise over a
-	 * stream. The packet is charged to the budget of anti-entropy.
-	 * @param isHearsay whether the record is part of a sync. The receiver then checks its
-	 * claims before it believes them
+	 * connection. The packet is charged to the budget of anti-entropy.
+	 * @param isSecondHand whether the record is part of a sync. The receiver then checks
+	 * its claims before it believes them
 	 */
-	public void sendRecord(long nowNanos, Address to, long destination, int slot, boolean isHearsay) {
+	public void sendRecord(long nowNanos, Address to, long destination, int slot, boolean isSecondHand) {
 		Member member = this.table.member(slot);
 		boolean fits = PacketEncoder.recordLengthMax(member) <= repairBytes() - HEADER_BYTES_MAX;
 		PacketEncoder packet = fits ? beginRepair(destination) : beginFrame(destination);
-		if (isHearsay) {
-			packet.markHearsay();
+		if (isSecondHand) {
+			packet.markSecondHand();
 		}
 		record(nowNanos, slot);
-		sendBulk(nowNanos, fits ? to : streamAddress(to, destination), !fits);
+		sendBulk(nowNanos, fits ? to : connectionAddress(to, destination), !fits);
 	}
 
 	/**
-	 * Returns the address to which this node opens a stream. This is the address in the
-	 * receiver's record, because the source address of a datagram may be forged. The
+	 * Returns the address to which this node opens a connection. This is the address in
+	 * the receiver's record, because the source address of a datagram may be forged. The
 	 * source address is only used if there is no record.
 	 */
-	private Address streamAddress(Address source, long destination) {
+	private Address connectionAddress(Address source, long destination) {
 		int slot = this.table.slotOf(destination);
 		return (slot != MembershipTable.NO_SLOT) ? this.table.member(slot).address() : source;
 	}

@@ -7,7 +7,7 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.NodeContext;
-import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.UnreachableZones;
@@ -84,7 +84,7 @@ public final class PeerExchange {
 	 * @param refutationSequence the sequence number of pings that ask a member to refute,
 	 * and of pings to sentinels and seeds
 	 */
-	public PeerExchange(NodeContext node, MemberFacts facts, RandomMembers randomMembers, ByteBudgets budgets,
+	public PeerExchange(NodeContext node, MembershipState facts, RandomMembers randomMembers, ByteBudgets budgets,
 			Outbox outbox, int refutationSequence) {
 		int perSecond = node.config().get(AdvancedSettings.MAX_CORRECTIONS_PER_SECOND);
 		this.node = node;
@@ -105,17 +105,17 @@ public final class PeerExchange {
 	 * Tells a member which state this node has stored for it. If that state is wrong, the
 	 * member refutes it.
 	 */
-	public void correct(long nowNanos, Address to, boolean overStream, int slot) {
+	public void correct(long nowNanos, Address to, boolean overConnection, int slot) {
 		if (!this.corrections.tryAcquire(nowNanos, this.table.id(slot))) {
 			this.node.drop(DropReason.CORRECTIONS_LIMIT);
 			return;
 		}
 		this.outbox.begin(this.table.id(slot)).markCorrection();
 		this.outbox.correction(slot);
-		this.outbox.send(to, TrafficClass.PROBE, overStream);
+		this.outbox.send(to, TrafficClass.PROBE, overConnection);
 	}
 
-	/** Like {@link #correct}, but with the whole record, and over a stream. */
+	/** Like {@link #correct}, but with the whole record, and over a connection. */
 	public void sendHeld(long nowNanos, Address to, int slot) {
 		if (!this.corrections.tryAcquire(nowNanos, this.table.id(slot) ^ to.low() ^ to.port())) {
 			this.node.drop(DropReason.CORRECTIONS_LIMIT);
@@ -128,7 +128,7 @@ public final class PeerExchange {
 
 	/**
 	 * Tells a peer that a member has failed, although this node has no record of the
-	 * member any more. The report is not marked as hearsay, so the peer suspects the
+	 * member any more. The report is not marked as second-hand, so the peer suspects the
 	 * member. Otherwise, it would only ask witnesses, which may have no record either.
 	 * @param record the peer's record of the member, which it believes to be live
 	 */
@@ -147,9 +147,9 @@ public final class PeerExchange {
 	}
 
 	/**
-	 * Answers a node of another cluster that has opened a stream to this node. Without an
-	 * answer, that node would believe that its seed is down, and its user would not
-	 * notice the wrong cluster name.
+	 * Answers a node of another cluster that has opened a connection to this node.
+	 * Without an answer, that node would believe that its seed is down, and its user
+	 * would not notice the wrong cluster name.
 	 */
 	public void tellOtherCluster(long nowNanos, Address to, long stranger) {
 		if (!this.corrections.tryAcquire(nowNanos, stranger)) {
@@ -165,7 +165,7 @@ public final class PeerExchange {
 
 	/**
 	 * Answers a frame of this node itself, which a load balancer has sent back. Only the
-	 * end that has opened the stream knows which seed that was.
+	 * end that has opened the connection knows which seed that was.
 	 */
 	public void tellItself(Address to) {
 		PacketEncoder packet = this.outbox.beginFrame(0);
@@ -175,10 +175,10 @@ public final class PeerExchange {
 	}
 
 	/** Requests the record of a member from a peer. */
-	public void askFor(long nowNanos, Address to, boolean overStream, long peer, long subject) {
+	public void askFor(long nowNanos, Address to, boolean overConnection, long peer, long subject) {
 		if (mayAsk(nowNanos, subject)) {
 			this.outbox.begin(peer).recordRequest(subject);
-			this.outbox.sendBulk(nowNanos, to, overStream);
+			this.outbox.sendBulk(nowNanos, to, overConnection);
 		}
 	}
 
@@ -196,7 +196,7 @@ public final class PeerExchange {
 		return may;
 	}
 
-	/** Asks a member for its own record over a stream. */
+	/** Asks a member for its own record over a connection. */
 	public void askItself(long nowNanos, Address address, long subject) {
 		if (mayAsk(nowNanos, ~subject)) {
 			this.outbox.begin(subject).recordRequest(subject);
@@ -232,7 +232,7 @@ public final class PeerExchange {
 	}
 
 	/** Sends the records that the received packet has requested to its sender. */
-	public void flushAnswers(long nowNanos, Address to, boolean overStream, long peer) {
+	public void flushAnswers(long nowNanos, Address to, boolean overConnection, long peer) {
 		int count = this.answersDue.size();
 		for (int first = 0; first < count;) {
 			if (!this.answers.tryAcquire(nowNanos, peer)) {
@@ -242,13 +242,13 @@ public final class PeerExchange {
 			if (!this.budgets.grantsBulk(nowNanos)) {
 				break;
 			}
-			first = answerFrom(nowNanos, first, to, overStream, peer);
+			first = answerFrom(nowNanos, first, to, overConnection, peer);
 		}
 		this.answersDue.clear();
 	}
 
-	private int answerFrom(long nowNanos, int first, Address to, boolean overStream, long peer) {
-		PacketEncoder packet = overStream ? this.outbox.beginFrame(peer) : this.outbox.beginRepair(peer);
+	private int answerFrom(long nowNanos, int first, Address to, boolean overConnection, long peer) {
+		PacketEncoder packet = overConnection ? this.outbox.beginFrame(peer) : this.outbox.beginRepair(peer);
 		int next = first;
 		int slot = MembershipTable.NO_SLOT;
 		boolean fits = true;
@@ -258,11 +258,11 @@ public final class PeerExchange {
 			next += fits ? 1 : 0;
 		}
 		if (packet.messages() > 0) {
-			this.outbox.sendBulk(nowNanos, to, overStream);
+			this.outbox.sendBulk(nowNanos, to, overConnection);
 		}
 		else if (!fits) {
 			// Not even one record fitted the packet. Send this record alone, over a
-			// stream if necessary.
+			// connection if necessary.
 			this.outbox.sendRecord(nowNanos, to, peer, slot, false);
 			next++;
 		}
@@ -416,20 +416,21 @@ public final class PeerExchange {
 	 */
 	public void pingSeed(Address seed) {
 		this.outbox.beginWithHash(0).ping(this.refutationSequence);
-		sendOnNewStream(seed);
+		sendOnNewConnection(seed);
 	}
 
-	/** Like {@link #askToRefute}, but on a new stream. */
-	public void askToRefuteOnNewStream(int slot) {
+	/** Like {@link #askToRefute}, but on a new connection. */
+	public void askToRefuteOnNewConnection(int slot) {
 		beginPing(slot, this.refutationSequence, RingNeighbours.NO_RING);
-		sendOnNewStream(this.table.member(slot).address());
+		sendOnNewConnection(this.table.member(slot).address());
 	}
 
 	/**
-	 * A new stream passes where UDP does not. Behind a virtual address, it may also reach
-	 * another member each time, whereas connection tracking pins all datagrams to one.
+	 * A new connection passes where UDP does not. Behind a virtual address, it may also
+	 * reach another member each time, whereas connection tracking pins all datagrams to
+	 * one.
 	 */
-	private void sendOnNewStream(Address to) {
+	private void sendOnNewConnection(Address to) {
 		this.node.effects().disconnect(to);
 		this.outbox.sendFrame(to, TrafficClass.BULK);
 	}

@@ -12,7 +12,7 @@ import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.broadcast.UserMessages;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.send.PeerExchange;
-import io.gossip.internal.protocol.suspicion.AskingDelay;
+import io.gossip.internal.protocol.suspicion.RequestJitter;
 
 /**
  * Compares this node's view with the views of some chosen members, the sentinels. After
@@ -124,7 +124,7 @@ public final class Sentinels {
 		if (!this.awaited.isEmpty() && !this.askTimer.isArmed()) {
 			this.silent.or(this.awaited);
 			this.askTimer.arm(nowNanos + PATIENCE_NANOS
-					+ AskingDelay.nanos(this.table.sizeIn(), ASKING_NANOS, this.node.random().nextDouble()));
+					+ RequestJitter.nanos(this.table.sizeIn(), ASKING_NANOS, this.node.random().nextDouble()));
 		}
 	}
 

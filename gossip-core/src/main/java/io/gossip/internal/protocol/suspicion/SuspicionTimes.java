@@ -43,7 +43,7 @@ public final class SuspicionTimes {
 	 * @param uniform a random number, 0 to less than 1
 	 */
 	long turnNanos(int members, double uniform) {
-		return AskingDelay.nanos(members, 4 * this.config.get(AdvancedSettings.PROBE_TIMEOUT).toNanos(), uniform);
+		return RequestJitter.nanos(members, 4 * this.config.get(AdvancedSettings.PROBE_TIMEOUT).toNanos(), uniform);
 	}
 
 	/** Returns the suspicion timeout if no other member confirms. */

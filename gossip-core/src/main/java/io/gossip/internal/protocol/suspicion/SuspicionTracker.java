@@ -4,7 +4,7 @@ import io.gossip.MemberState;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.protocol.NodeContext;
-import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.Suspicions;
@@ -83,7 +83,7 @@ public final class SuspicionTracker {
 	 * @param detector probes suspects
 	 * @param peers asks witnesses and suspects
 	 */
-	public SuspicionTracker(NodeContext node, MemberFacts facts, ToleratedPauses pauses, FlapDamping damping,
+	public SuspicionTracker(NodeContext node, MembershipState facts, ToleratedPauses pauses, FlapDamping damping,
 			MemberDeadlines deadlines, FailureDetector detector, PeerExchange peers) {
 		this.node = node;
 		this.table = facts.table();
@@ -163,10 +163,10 @@ public final class SuspicionTracker {
 	/**
 	 * Handles a peer's report that a suspect has failed. The peer has already waited
 	 * until its own suspicion ended, so this node waits only for the minimum timeout.
-	 * @param teller the peer that sent the report
+	 * @param reporter the peer that sent the report
 	 */
-	public void onFailedElsewhere(long nowNanos, int slot, long teller) {
-		beginIfNoneRuns(nowNanos, slot, teller);
+	public void onFailedElsewhere(long nowNanos, int slot, long reporter) {
+		beginIfNoneRuns(nowNanos, slot, reporter);
 		if (this.suspicions.isRunning(slot)) {
 			this.suspicions.hastenToMin(slot);
 			if (this.suspicions.asks(slot) == 0) {

@@ -1,6 +1,6 @@
 package io.gossip.internal.protocol.suspicion;
 
-import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.Suspicions;
@@ -24,7 +24,7 @@ public final class ToleratedPauses {
 
 	private final AnnouncedPauses announced;
 
-	public ToleratedPauses(MemberFacts facts, AnnouncedPauses announced) {
+	public ToleratedPauses(MembershipState facts, AnnouncedPauses announced) {
 		this.table = facts.table();
 		this.times = facts.times();
 		this.suspicions = facts.suspicions();

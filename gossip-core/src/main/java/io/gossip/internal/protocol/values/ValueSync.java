@@ -18,8 +18,8 @@ import io.gossip.internal.protocol.wire.WireReader;
 /**
  * Compares the values of this node with those of its peers. If there are values, each
  * ping and ack has the hash of those that have not changed lately. If a peer keeps to
- * another hash, this node asks it for all values over a stream, and answers with its own
- * if they still differ. A joiner gets all values before it is a member.
+ * another hash, this node asks it for all values over a connection, and answers with its
+ * own if they still differ. A joiner gets all values before it is a member.
  */
 public final class ValueSync implements ProbePiggyback {
 
@@ -144,7 +144,8 @@ public final class ValueSync implements ProbePiggyback {
 			onHash(nowNanos, slot, hash);
 		}
 		else if (!isFrame) {
-			// Answer only questions that come over a stream. The source of a datagram can
+			// Answer only questions that come over a connection. The source of a datagram
+			// can
 			// be forged, and the long answer would then flood a victim.
 			this.node.drop(DropReason.IMPLAUSIBLE);
 		}
@@ -197,7 +198,7 @@ public final class ValueSync implements ProbePiggyback {
 
 	/**
 	 * Sends all values and tombstones to a joiner. Its snapshot must follow on the same
-	 * stream, so that the joiner has the values when it becomes a member.
+	 * connection, so that the joiner has the values when it becomes a member.
 	 * @return the number of bytes sent
 	 */
 	public int tellJoiner(long nowNanos, Address to, long joiner) {

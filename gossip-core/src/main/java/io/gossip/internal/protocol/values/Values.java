@@ -245,7 +245,7 @@ public final class Values extends MessagePiggyback {
 
 	/**
 	 * Merges a received change. If it is new, this node passes it on. A joiner does not
-	 * pass on what it gets over a stream, because all others know it.
+	 * pass on what it gets over a connection, because all others know it.
 	 */
 	@Override
 	public void take(long now, PacketHeader header, boolean isFrame, WireReader body) {

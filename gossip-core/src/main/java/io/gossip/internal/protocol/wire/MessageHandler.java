@@ -80,7 +80,7 @@ public interface MessageHandler {
 
 	/**
 	 * Handles a NOTICE: the sender has this version of a member's content, which is too
-	 * large for a datagram. It sends the content over a stream on request.
+	 * large for a datagram. It sends the content over a connection on request.
 	 */
 	default void onNotice(PacketHeader header, long subject, int contentInstance, int contentVersion) {
 	}

@@ -19,7 +19,7 @@ public interface MessageReader {
 
 	/**
 	 * Handles a received message that has passed {@link #check}.
-	 * @param isFrame whether the message has come over a stream
+	 * @param isFrame whether the message has come over a connection
 	 */
 	void take(long nowNanos, PacketHeader header, boolean isFrame, WireReader body);
 

@@ -69,7 +69,7 @@ public enum MessageType {
 	/** Carries an application message to all members. */
 	BROADCAST(20),
 
-	/** Carries an application message to the receiver. It is sent on streams only. */
+	/** Carries an application message to the receiver. It is sent on connections only. */
 	DIRECT(21),
 
 	/** Carries the record hashes of all members in some leaves of the digest tree. */

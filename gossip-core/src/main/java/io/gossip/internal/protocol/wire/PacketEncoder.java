@@ -121,8 +121,8 @@ public final class PacketEncoder {
 	 * Marks the packet as part of a sync or as an answer to a joiner. The receiver checks
 	 * the packet's claims about other members before it believes them.
 	 */
-	public void markHearsay() {
-		mark(PacketHeader.FLAG_HEARSAY);
+	public void markSecondHand() {
+		mark(PacketHeader.FLAG_SECOND_HAND);
 	}
 
 	/**

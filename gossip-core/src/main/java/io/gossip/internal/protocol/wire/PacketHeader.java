@@ -22,7 +22,7 @@ public final class PacketHeader {
 	 * The flag for a packet of a sync or an answer to a joiner. Its claims about other
 	 * members may be old, so the receiver must check them.
 	 */
-	static final int FLAG_HEARSAY = 4;
+	static final int FLAG_SECOND_HAND = 4;
 
 	/**
 	 * The flag for a header that names the receiver's instance. Only encrypted datagrams
@@ -203,8 +203,8 @@ public final class PacketHeader {
 	 * Returns whether this packet is part of a sync or answers a joiner, so that its
 	 * claims about other members must be checked.
 	 */
-	public boolean isHearsay() {
-		return (this.flags & FLAG_HEARSAY) != 0;
+	public boolean isSecondHand() {
+		return (this.flags & FLAG_SECOND_HAND) != 0;
 	}
 
 	/**

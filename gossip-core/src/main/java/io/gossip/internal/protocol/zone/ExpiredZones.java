@@ -6,7 +6,7 @@ import io.gossip.config.Settings;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.claim.MemberStates;
-import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.UnreachableZones;
 import io.gossip.internal.protocol.membership.ZoneIndex;
@@ -58,7 +58,7 @@ public final class ExpiredZones {
 	 * @param peers pings members
 	 * @param timer the timer for all work on zones
 	 */
-	public ExpiredZones(NodeContext node, MemberFacts facts, MemberStates states, PeerExchange peers, Timer timer) {
+	public ExpiredZones(NodeContext node, MembershipState facts, MemberStates states, PeerExchange peers, Timer timer) {
 		this.node = node;
 		this.table = facts.table();
 		this.zones = facts.zones();

@@ -6,7 +6,7 @@ import io.gossip.MemberState;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
-import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.PerZone;
 import io.gossip.internal.protocol.membership.ScatteredSlots;
@@ -51,7 +51,7 @@ public final class ZoneProbes {
 
 	private final Timer timer;
 
-	private final ZoneGuard guard;
+	private final ZoneLastHeard guard;
 
 	/** How long a test of a zone waits for answers. */
 	private final long patienceNanos;
@@ -72,7 +72,7 @@ public final class ZoneProbes {
 	 * @param timer the timer for all work on zones
 	 * @param sequence the sequence number of all test pings
 	 */
-	public ZoneProbes(NodeContext node, MemberFacts facts, ZoneGuard guard, PeerExchange peers, Timer timer,
+	public ZoneProbes(NodeContext node, MembershipState facts, ZoneLastHeard guard, PeerExchange peers, Timer timer,
 			int sequence) {
 		this.node = node;
 		this.table = facts.table();

@@ -12,15 +12,15 @@ public enum EventKind {
 
 	/**
 	 * A frame arrives. Target: host. Argument: how often its delivery has failed. Value:
-	 * stream and direction.
+	 * connection and direction.
 	 */
 	FRAME,
 
 	/**
-	 * A stream is being opened, or may have become idle. Argument: step and attempt.
-	 * Value: stream.
+	 * A connection is being opened, or may have become idle. Argument: step and attempt.
+	 * Value: connection.
 	 */
-	STREAM,
+	CONNECTION,
 
 	/**
 	 * A process learns that it could not deliver a frame. Target: node. Argument: epoch

@@ -180,7 +180,7 @@ class BadPacketTests {
 		}, this.other::record)) {
 			int sent = this.node.sent().size();
 			int drops = this.node.drops(DropReason.MALFORMED);
-			this.peer.tellByStream(this.node, join.andThen(records));
+			this.peer.tellByConnection(this.node, join.andThen(records));
 			this.harness.run(100 * EngineHarness.MILLI);
 			assertThat(this.node.drops(DropReason.MALFORMED)).isEqualTo(drops + 1);
 			assertThat(this.node.sent().subList(sent, this.node.sent().size()))

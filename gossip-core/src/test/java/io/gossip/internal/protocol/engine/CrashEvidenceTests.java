@@ -84,15 +84,15 @@ class CrashEvidenceTests {
 	void aProbeOpensAtMostThreeConnections() {
 		Node prober = probing(UnreachableReason.BROKEN, UnreachableReason.CLOSED, UnreachableReason.CLOSED,
 				UnreachableReason.BROKEN);
-		assertThat(streamPings(prober)).isEqualTo(3);
+		assertThat(connectionPings(prober)).isEqualTo(3);
 	}
 
-	/** Returns a node whose stream to the silent target of its probe has failed. */
+	/** Returns a node whose connection to the silent target of its probe has failed. */
 	private Node probing(UnreachableReason... failures) {
 		Node prober = this.harness.node("prober");
 		start(prober);
 		pinged(prober);
-		streamPing(prober);
+		connectionPing(prober);
 		for (UnreachableReason why : failures) {
 			prober.engine.onUnreachable(this.harness.now, this.subject.address, why);
 		}
@@ -141,11 +141,11 @@ class CrashEvidenceTests {
 		assertThat(prober.stateOf(this.subject.id)).isEqualTo(MemberState.ALIVE);
 	}
 
-	private void streamPing(Node prober) {
-		assertThat(this.harness.runUntil(() -> streamPings(prober) > 0, 60 * EngineHarness.SECOND)).isTrue();
+	private void connectionPing(Node prober) {
+		assertThat(this.harness.runUntil(() -> connectionPings(prober) > 0, 60 * EngineHarness.SECOND)).isTrue();
 	}
 
-	private long streamPings(Node prober) {
+	private long connectionPings(Node prober) {
 		return prober.sent()
 			.stream()
 			.filter((packet) -> packet.isFrame() && packet.to().equals(this.subject.address) && packet.tells("ping "))

@@ -180,7 +180,7 @@ public final class FuzzedEngine {
 
 	private void answerJoin(int sequence) {
 		if (this.input.flag()) {
-			this.packet.markHearsay();
+			this.packet.markSecondHand();
 			this.packet.snapshot(sequence, this.input.flag() ? SnapshotShare.WHOLE : this.messages.share());
 			if (this.input.flag()) {
 				this.packet.markLast();
@@ -272,7 +272,7 @@ public final class FuzzedEngine {
 			this.packet.viewHash(this.input.flag() ? this.node.engine.viewHash() : this.input.identity());
 		}
 		if (this.input.flag()) {
-			this.packet.markHearsay();
+			this.packet.markSecondHand();
 		}
 		else if (this.input.flag()) {
 			this.packet.markCorrection();

@@ -33,7 +33,7 @@ class GoldenPiggybacksTests {
 		this.harness.run(EngineHarness.SECOND / 4);
 		this.harness.sent.clear();
 		this.peer.tell(this.node, (packet) -> packet.ping(1));
-		this.peer.tellByStream(this.node, (packet) -> {
+		this.peer.tellByConnection(this.node, (packet) -> {
 			packet.beginOther(MessageType.VALUE_SYNC).writeByte(1).writeInt(0);
 			packet.endOther();
 		});

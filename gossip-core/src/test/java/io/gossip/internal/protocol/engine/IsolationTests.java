@@ -54,9 +54,9 @@ class IsolationTests {
 		TestPeer subject = peers(node, 8).get(3);
 		cutOff(node);
 		this.harness.delivers = (packet) -> true;
-		TestPeer teller = this.harness.peer("teller");
-		teller.introduce(node);
-		teller.claim(node, subject, MemberState.ALIVE, 1, 0);
+		TestPeer reporter = this.harness.peer("reporter");
+		reporter.introduce(node);
+		reporter.claim(node, subject, MemberState.ALIVE, 1, 0);
 		this.harness.run(3 * this.harness.latency);
 		assertThat(node.stateOf(subject.id)).isEqualTo(MemberState.ALIVE);
 	}
@@ -66,10 +66,10 @@ class IsolationTests {
 		Node node = this.harness.node("node", (config) -> config.set(AdvancedSettings.MAX_CORRECTIONS_PER_SECOND, 4));
 		List<TestPeer> peers = peers(node, 8);
 		cutOff(node);
-		TestPeer teller = this.harness.peer("teller");
-		teller.introduce(node);
+		TestPeer reporter = this.harness.peer("reporter");
+		reporter.introduce(node);
 		int before = node.sent().size();
-		teller.tell(node, (packet) -> peers.forEach((peer) -> peer.record(packet)));
+		reporter.tell(node, (packet) -> peers.forEach((peer) -> peer.record(packet)));
 		assertThat(node.sent().stream().skip(before)).hasSize(4).allMatch((packet) -> packet.tells("ping "));
 	}
 

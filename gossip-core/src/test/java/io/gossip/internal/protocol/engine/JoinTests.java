@@ -147,8 +147,8 @@ class JoinTests {
 		joiner.join(List.of(busy.address));
 		this.harness.run(2 * this.harness.latency);
 		int sequence = Integer.parseInt(busy.hear("join").get(0).split(" ", -1)[1]);
-		busy.tellByStream(joiner, (packet) -> {
-			packet.markHearsay();
+		busy.tellByConnection(joiner, (packet) -> {
+			packet.markSecondHand();
 			packet.busy(sequence);
 			packet.record(nodes.get(1).engine.self(), MemberState.ALIVE, 1, 0, 0);
 		});
@@ -167,8 +167,8 @@ class JoinTests {
 		Node joiner = this.harness.node("joiner");
 		joiner.join(List.of(busy.address));
 		int sequence = Integer.parseInt(busy.hear("join").get(0).split(" ", -1)[1]);
-		busy.tellByStream(joiner, (packet) -> {
-			packet.markHearsay();
+		busy.tellByConnection(joiner, (packet) -> {
+			packet.markSecondHand();
 			packet.busy(sequence);
 			named.forEach((peer) -> peer.record(packet));
 		});
@@ -190,8 +190,8 @@ class JoinTests {
 		joiner.join(List.of(busy.address));
 		this.harness.run(2 * this.harness.latency);
 		int sequence = Integer.parseInt(busy.hear("join").get(0).split(" ", -1)[1]);
-		busy.tellByStream(joiner, (packet) -> {
-			packet.markHearsay();
+		busy.tellByConnection(joiner, (packet) -> {
+			packet.markSecondHand();
 			packet.busy(sequence);
 			for (Node node : nodes) {
 				packet.record(node.engine.self(), MemberState.ALIVE, 1, 0, 0);
@@ -221,8 +221,8 @@ class JoinTests {
 		joiner.join(List.of(seed.address));
 		this.harness.run(2 * this.harness.latency);
 		int sequence = Integer.parseInt(seed.hear("join").get(0).split(" ", -1)[1]);
-		stranger.tellByStream(joiner, (packet) -> {
-			packet.markHearsay();
+		stranger.tellByConnection(joiner, (packet) -> {
+			packet.markSecondHand();
 			packet.busy(sequence + 1);
 			stranger.record(packet);
 		});
@@ -269,14 +269,14 @@ class JoinTests {
 	void afterADifferentViewHashANewMemberRequestsASnapshotAndAnOldOneADigest() {
 		List<Node> nodes = this.harness.cluster(2, (config) -> config);
 		Node node = nodes.get(1);
-		TestPeer teller = this.harness.peer("teller");
-		teller.introduce(node);
-		assertThat(heardOfAnotherView(teller, node)).anyMatch((line) -> line.startsWith("join"))
+		TestPeer reporter = this.harness.peer("reporter");
+		reporter.introduce(node);
+		assertThat(heardOfAnotherView(reporter, node)).anyMatch((line) -> line.startsWith("join"))
 			.filteredOn((line) -> line.startsWith("join"))
 			.hasSizeLessThanOrEqualTo(4);
 		this.harness.run(31 * EngineHarness.SECOND);
-		teller.hear();
-		assertThat(heardOfAnotherView(teller, node)).anyMatch((line) -> line.startsWith("digest"))
+		reporter.hear();
+		assertThat(heardOfAnotherView(reporter, node)).anyMatch((line) -> line.startsWith("digest"))
 			.noneMatch((line) -> line.startsWith("join"));
 	}
 

@@ -15,7 +15,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.TrafficClass;
 import io.gossip.internal.protocol.MemberRecord;
-import io.gossip.internal.protocol.membership.Plausibility;
+import io.gossip.internal.protocol.membership.VersionWindow;
 import io.gossip.internal.protocol.suspicion.SuspicionTimes;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
@@ -117,7 +117,7 @@ class LiesTests {
 	}
 
 	@Test
-	void anUnusuallyHighVersionIsBelievedOnlyFromTheMemberItselfOverAStream() {
+	void anUnusuallyHighVersionIsBelievedOnlyFromTheMemberItselfOverAConnection() {
 		int far = (1 << 28) + 1;
 		this.liar.claim(this.node, this.victim, MemberState.SUSPECT, far, 99);
 		this.victim.claim(this.node, this.victim, MemberState.ALIVE, far, 0);
@@ -125,7 +125,7 @@ class LiesTests {
 		assertThat(this.node.incarnationOf(this.victim.id)).isOne();
 		assertThat(this.victim.hear()).contains("recordRequest " + this.victim.id.value());
 		this.victim.incarnation = far;
-		this.victim.tellByStream(this.node, this.victim::record);
+		this.victim.tellByConnection(this.node, this.victim::record);
 		assertThat(this.node.incarnationOf(this.victim.id)).isEqualTo(far);
 	}
 
@@ -148,12 +148,12 @@ class LiesTests {
 			this.liar.tell(this.node, (packet) -> packet.correction(MemberState.FAILED, ahead, instance + 1, ahead));
 		}
 		assertThat(this.node.engine.incarnation()).isOne();
-		assertThat(this.node.engine.self().contentVersion()).isLessThan(Plausibility.DISTANCE_MAX);
+		assertThat(this.node.engine.self().contentVersion()).isLessThan(VersionWindow.DISTANCE_MAX);
 		assertThat(this.node.drops(DropReason.IMPLAUSIBLE)).isEqualTo(200);
 	}
 
 	@Test
-	void anotherAddressOfARunningMemberIsBelievedOnlyFromTheMemberItselfOverAStream() {
+	void anotherAddressOfARunningMemberIsBelievedOnlyFromTheMemberItselfOverAConnection() {
 		Member forged = new MemberRecord(this.victim.id, this.victim.instance, this.victim.name,
 				this.harness.nextAddress(), Zone.NONE, new TreeMap<>(), 2, 1, 1);
 		this.liar.tell(this.node, (packet) -> packet.record(forged, MemberState.ALIVE, 1, 0, 0));
@@ -173,7 +173,7 @@ class LiesTests {
 		MemberRecord self = (MemberRecord) owner.engine.self();
 		Member forged = new MemberRecord(self.id(), self.instance(), self.name(), harness.nextAddress(), self.zone(),
 				self.metadata(), self.contentVersion(), self.protocolMin(), self.protocolMax());
-		// The liar answers streams at the wrong address, in the name of the owner.
+		// The liar answers connections at the wrong address, in the name of the owner.
 		PacketEncoder encoder = new PacketEncoder(new PacketScratch(65536),
 				PacketHeader.clusterIdOf(EngineHarness.CLUSTER));
 		for (Node node : others) {

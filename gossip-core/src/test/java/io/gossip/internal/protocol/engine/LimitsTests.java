@@ -13,7 +13,7 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.DropReason;
-import io.gossip.internal.crypto.DatagramSealer;
+import io.gossip.internal.crypto.DatagramEncryptor;
 import io.gossip.internal.protocol.membership.ViewHash;
 import io.gossip.internal.protocol.wire.SnapshotShare;
 import org.junit.jupiter.api.Test;
@@ -37,7 +37,7 @@ class LimitsTests {
 	}
 
 	@Test
-	void aDatagramWithItsSealHasAtMost1232Bytes() {
+	void anEncryptedDatagramHasAtMost1232Bytes() {
 		String key = "AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=";
 		Node node = this.harness.node("node", (config) -> config.set(Settings.KEY, key));
 		node.join();
@@ -46,7 +46,7 @@ class LimitsTests {
 		int largest = node.sent()
 			.stream()
 			.filter((packet) -> !packet.isFrame())
-			.mapToInt((packet) -> packet.bytes().length + DatagramSealer.OVERHEAD_BYTES)
+			.mapToInt((packet) -> packet.bytes().length + DatagramEncryptor.OVERHEAD_BYTES)
 			.max()
 			.orElseThrow();
 		assertThat(largest).isBetween(1100, 1232);
@@ -190,7 +190,7 @@ class LimitsTests {
 		Node node = this.harness.node("node", LimitsTests::withRoomForRepair);
 		node.join();
 		List<TestPeer> peers = peers(node, 2);
-		peers.get(0).tellByStream(node, (packet) -> {
+		peers.get(0).tellByConnection(node, (packet) -> {
 			for (int i = 0; i < 3000; i++) {
 				packet.recordRequest(peers.get(1).id.value());
 			}
@@ -205,7 +205,7 @@ class LimitsTests {
 		Node node = this.harness.node("node", LimitsTests::withRoomForRepair);
 		node.join();
 		TestPeer peer = peers(node, 1).get(0);
-		peer.tellByStream(node, (packet) -> {
+		peer.tellByConnection(node, (packet) -> {
 			for (int i = 1; i <= 1000; i++) {
 				packet.liveness(i, MemberState.ALIVE, 1, 1, 0, 0);
 			}
@@ -221,7 +221,7 @@ class LimitsTests {
 		node.join();
 		TestPeer peer = peers(node, 200).get(0);
 		peer.tell(node, (packet) -> {
-			packet.markHearsay();
+			packet.markSecondHand();
 			for (int i = 0; i < 15; i++) {
 				packet.digest(1, i);
 				for (int hash = 0; hash < 16; hash++) {
@@ -232,7 +232,7 @@ class LimitsTests {
 		assertThat(node.sent()).as("answers to many digests in one packet").hasSizeLessThanOrEqualTo(16);
 		int before = node.sent().size();
 		peer.tell(node, (packet) -> {
-			packet.markHearsay();
+			packet.markSecondHand();
 			for (int leaf = 0; leaf < 128; leaf++) {
 				packet.leaves(leaf / 16, 1 << leaf % 16, true, 0);
 			}
@@ -250,21 +250,21 @@ class LimitsTests {
 	void aMemberThatIsForgottenBeforeItsRequestIsAnsweredCausesNoError(boolean isAskedFor) {
 		Node node = this.harness.node("node", (config) -> config.set(AdvancedSettings.MAX_TOMBSTONES, 10));
 		node.join();
-		TestPeer teller = this.harness.peer("teller");
-		teller.introduce(node);
+		TestPeer reporter = this.harness.peer("reporter");
+		reporter.introduce(node);
 		List<TestPeer> gone = new ArrayList<>();
 		for (int i = 0; i < 200; i++) {
 			gone.add(this.harness.peer("gone" + i));
 		}
 		for (int i = 0; i < 10; i++) {
-			bury(teller, node, gone.get(i));
+			bury(reporter, node, gone.get(i));
 		}
 		for (int i = 10; i < 190; i += 10) {
 			List<TestPeer> held = gone.subList(i - 10, i);
 			List<TestPeer> next = gone.subList(i, i + 10);
 			this.harness.run(2 * EngineHarness.SECOND);
-			teller.tell(node, (packet) -> {
-				packet.markHearsay();
+			reporter.tell(node, (packet) -> {
+				packet.markSecondHand();
 				for (TestPeer peer : held) {
 					if (isAskedFor) {
 						packet.recordRequest(peer.id.value());
@@ -282,8 +282,8 @@ class LimitsTests {
 		assertThat(node.engine.count(MemberState.LEFT)).isEqualTo(10);
 	}
 
-	private static void bury(TestPeer teller, Node node, TestPeer gone) {
-		teller.tell(node, (packet) -> packet.record(gone.member(), MemberState.LEFT, 1, 0, 0));
+	private static void bury(TestPeer reporter, Node node, TestPeer gone) {
+		reporter.tell(node, (packet) -> packet.record(gone.member(), MemberState.LEFT, 1, 0, 0));
 	}
 
 	/**
@@ -356,7 +356,7 @@ class LimitsTests {
 		node.join();
 		List<TestPeer> peers = peers(node, 51);
 		peers.get(50).tell(node, (packet) -> {
-			packet.markHearsay();
+			packet.markSecondHand();
 			for (TestPeer dead : peers.subList(0, 50)) {
 				packet.liveness(dead.id.value(), MemberState.FAILED, 1, dead.instance, 0, 9);
 			}
@@ -383,11 +383,11 @@ class LimitsTests {
 	void returnsOfFailedMembersBeyondTheLimitAreCounted() {
 		Node node = this.harness.node("node", LimitsTests::withRoomForRepair);
 		node.join();
-		TestPeer teller = peers(node, 1).get(0);
+		TestPeer reporter = peers(node, 1).get(0);
 		List<TestPeer> dead = new ArrayList<>();
 		for (int i = 0; i < 130; i++) {
 			TestPeer peer = this.harness.peer("dead" + i);
-			teller.tell(node, (packet) -> packet.record(peer.member(), MemberState.FAILED, 1, 0, 9));
+			reporter.tell(node, (packet) -> packet.record(peer.member(), MemberState.FAILED, 1, 0, 9));
 			dead.add(peer);
 		}
 		assertThat(node.engine.count(MemberState.FAILED)).isEqualTo(130);
@@ -410,7 +410,7 @@ class LimitsTests {
 			joiner.metadata.put("key", "x".repeat(3500));
 			joiners.add(joiner);
 			for (int times = 0; times < 3; times++) {
-				joiner.tellByStream(node, (packet) -> {
+				joiner.tellByConnection(node, (packet) -> {
 					packet.join(3, false, 1, SnapshotShare.ANY);
 					joiner.record(packet);
 				});
@@ -429,7 +429,7 @@ class LimitsTests {
 		Node node = this.harness.node("node");
 		node.join();
 		TestPeer joiner = this.harness.peer("joiner");
-		joiner.tellByStream(node, (packet) -> {
+		joiner.tellByConnection(node, (packet) -> {
 			for (int share = 0; share < 64; share++) {
 				packet.join(share, false, 1, new SnapshotShare(share, 64));
 			}
@@ -448,7 +448,7 @@ class LimitsTests {
 		for (int i = 0; i < 5000; i++) {
 			TestPeer joiner = this.harness.peer("j" + i);
 			joiners.add(joiner);
-			joiner.tellByStream(node, (packet) -> {
+			joiner.tellByConnection(node, (packet) -> {
 				packet.join(3, false, 1, SnapshotShare.ANY);
 				joiner.record(packet);
 			});

@@ -140,8 +140,8 @@ class NameConflictTests {
 		rival.join(List.of(busy.address));
 		this.harness.run(2 * this.harness.latency);
 		int sequence = Integer.parseInt(busy.hear("join").get(0).split(" ", -1)[1]);
-		busy.tellByStream(rival, (packet) -> {
-			packet.markHearsay();
+		busy.tellByConnection(rival, (packet) -> {
+			packet.markSecondHand();
 			packet.busy(sequence);
 			packet.record(holder.engine.self(), MemberState.ALIVE, 1, 0, 0);
 		});

@@ -10,7 +10,7 @@ import io.gossip.internal.protocol.CompositeObserver;
 import io.gossip.internal.protocol.claim.Retention;
 import io.gossip.internal.protocol.claim.SelfRecord;
 import io.gossip.internal.protocol.claim.StateClaims;
-import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.send.MemberMessages;
 import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.suspicion.FlapDamping;
@@ -29,7 +29,7 @@ public final class PlantedFaults {
 		return new GossipEngine(setup, new EngineParts(setup) {
 
 			@Override
-			StateClaims stateClaims(MemberFacts facts, FlapDamping damping, MemberDeadlines deadlines,
+			StateClaims stateClaims(MembershipState facts, FlapDamping damping, MemberDeadlines deadlines,
 					SuspicionTracker tracker, Retention retention) {
 				return new StateClaims(this.node, facts, damping, deadlines, tracker, retention, this.states,
 						this.updates, this.detector) {
@@ -75,7 +75,7 @@ public final class PlantedFaults {
 		return new GossipEngine(setup, new EngineParts(setup) {
 
 			@Override
-			SelfRecord self(MemberFacts facts, EngineSetup parts) {
+			SelfRecord self(MembershipState facts, EngineSetup parts) {
 				return new SelfRecord(this.node, facts, this.updates, this.health, this.backlog, parts.name(),
 						parts.address(), parts.versions()) {
 

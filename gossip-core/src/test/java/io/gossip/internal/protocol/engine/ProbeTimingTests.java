@@ -24,7 +24,7 @@ class ProbeTimingTests {
 	private final EngineHarness harness = new EngineHarness(81);
 
 	@Test
-	void withFastRoundTripsASilentMemberIsPingedOverAStreamSooner() {
+	void withFastRoundTripsASilentMemberIsPingedOverAConnectionSooner() {
 		Node node = this.harness.node("node");
 		List<TestPeer> peers = peers(node, 5);
 		peers.forEach((peer) -> peer.answersPings = false);
@@ -36,7 +36,7 @@ class ProbeTimingTests {
 	}
 
 	@Test
-	void lateAnswersMakeTheNodeWaitLongerUnlessTheyCameOverAStream() {
+	void lateAnswersMakeTheNodeWaitLongerUnlessTheyCameOverAConnection() {
 		Node node = this.harness.node("node");
 		List<TestPeer> peers = peers(node, 5);
 		this.harness.run(30 * EngineHarness.SECOND);
@@ -44,7 +44,7 @@ class ProbeTimingTests {
 		this.harness.run(10 * EngineHarness.SECOND);
 		this.harness.delivers = (packet) -> true;
 		peers.get(1).answersPings = false;
-		assertThat(patienceMillis(node, peers.get(1))).as("after answers over streams").isEqualTo(100);
+		assertThat(patienceMillis(node, peers.get(1))).as("after answers over connections").isEqualTo(100);
 		peers.get(1).answersPings = true;
 		this.harness.latency = 75 * EngineHarness.MILLI;
 		this.harness.run(20 * EngineHarness.SECOND);
@@ -198,7 +198,7 @@ class ProbeTimingTests {
 
 	/**
 	 * Returns how many milliseconds the node waits for a silent peer before it also pings
-	 * it over a stream.
+	 * it over a connection.
 	 */
 	private long patienceMillis(Node node, TestPeer target) {
 		int before = this.harness.sent.size();

@@ -75,7 +75,7 @@ class RepairTests {
 					Address.ofIpv4(0x0B000000 + i, 7946), Zone.NONE, Collections.emptySortedMap(), 1, 1, 1);
 			for (Node node : (i == 199) ? List.of(two) : List.of(one, two)) {
 				source.tell(node, (packet) -> {
-					packet.markHearsay();
+					packet.markSecondHand();
 					packet.record(member, MemberState.ALIVE, 1, 0, 0);
 				});
 			}
@@ -104,7 +104,7 @@ class RepairTests {
 			for (Node node : List.of(one, two)) {
 				boolean differs = i == 1234 && node == two;
 				source.tell(node, (packet) -> {
-					packet.markHearsay();
+					packet.markSecondHand();
 					packet.record(differs ? member(1234, 2) : member, MemberState.ALIVE, 1, 0, 0);
 				});
 			}
@@ -147,14 +147,14 @@ class RepairTests {
 				(config) -> noRumors(config).set(AdvancedSettings.ANTI_ENTROPY_INTERVAL, Duration.ZERO)
 					.set(AdvancedSettings.DIVERGENCE_DELAY, Duration.ofHours(1)));
 		acquaint(one, two);
-		TestPeer teller = this.harness.peer("teller");
+		TestPeer reporter = this.harness.peer("reporter");
 		TestPeer gone = this.harness.peer("gone");
 		gone.metadata.put("k", "v".repeat(metadataBytes));
 		for (Node node : List.of(one, two)) {
-			teller.introduce(node);
+			reporter.introduce(node);
 			gone.introduce(node);
 		}
-		teller.claim(two, gone, MemberState.LEFT, incarnation, 0);
+		reporter.claim(two, gone, MemberState.LEFT, incarnation, 0);
 		assertThat(one.stateOf(gone.id)).isEqualTo(MemberState.ALIVE);
 		this.harness.run(30 * EngineHarness.SECOND);
 		assertThat(one.stateOf(gone.id)).isEqualTo(MemberState.LEFT);
@@ -218,7 +218,7 @@ class RepairTests {
 			for (Node node : List.of(one, two)) {
 				Member member = member(i, (node == two && differs) ? 2 : 1);
 				source.tell(node, (packet) -> {
-					packet.markHearsay();
+					packet.markSecondHand();
 					packet.record(member, MemberState.ALIVE, 1, 0, 0);
 				});
 			}
@@ -257,7 +257,7 @@ class RepairTests {
 			if (DigestTree.leafOf(id(i)) / 16 == 3) {
 				Member member = member(i, 1);
 				peer.tell(node, (packet) -> {
-					packet.markHearsay();
+					packet.markSecondHand();
 					packet.record(member, isIn ? MemberState.ALIVE : MemberState.LEFT, 1, 0, 0);
 				});
 				if (!isIn) {

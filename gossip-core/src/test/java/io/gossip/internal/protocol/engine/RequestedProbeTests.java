@@ -25,7 +25,7 @@ class RequestedProbeTests {
 		start();
 		this.subject.answersPings = false;
 		doubt(this.subject.id);
-		assertThat(pings()).as("by datagram and by stream").isEqualTo(2);
+		assertThat(pings()).as("by datagram and by connection").isEqualTo(2);
 		this.node.engine.onUnreachable(this.harness.now, this.subject.address, UnreachableReason.CLOSED);
 		this.node.engine.onUnreachable(this.harness.now, this.subject.address, UnreachableReason.REFUSED);
 		assertThat(this.harness.runUntil(() -> this.node.stateOf(this.subject.id) == MemberState.SUSPECT,

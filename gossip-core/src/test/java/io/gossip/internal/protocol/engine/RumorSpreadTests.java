@@ -54,7 +54,7 @@ class RumorSpreadTests {
 	}
 
 	@Test
-	void metadataThatFitsNoDatagramReachesAllMembersOverStreams() {
+	void metadataThatFitsNoDatagramReachesAllMembersOverConnections() {
 		List<Node> nodes = this.harness.cluster(6, (config) -> config);
 		SortedMap<String, String> metadata = new TreeMap<>();
 		for (int i = 0; i < 8; i++) {
@@ -73,7 +73,7 @@ class RumorSpreadTests {
 	}
 
 	@Test
-	void aLargeRecordIsStreamedToTheAddressOfTheMemberNotToTheSourceOfItsRequest() {
+	void aLargeRecordIsSentOverTcpToTheAddressOfTheMemberNotToTheSourceOfItsRequest() {
 		Node node = this.harness.node("node");
 		node.join();
 		TestPeer asker = this.harness.peer("asker");

@@ -35,8 +35,8 @@ class SharedSnapshotTests {
 		Node joiner = this.harness.node("joiner");
 		join(joiner, nodes.get(0));
 		assertThat(joiner.engine.view().size()).isEqualTo(NODES + 1);
-		List<Node> tellers = nodes.stream().filter((node) -> bytesTold(node) > 0).toList();
-		assertThat(tellers).hasSizeGreaterThanOrEqualTo(5);
+		List<Node> reporters = nodes.stream().filter((node) -> bytesTold(node) > 0).toList();
+		assertThat(reporters).hasSizeGreaterThanOrEqualTo(5);
 		assertThat(nodes).as("no member sends half of the table")
 			.allSatisfy((node) -> assertThat(bytesTold(node)).isLessThan(NODES * METADATA_BYTES / 2));
 		assertThat(nodes.stream().mapToInt(SharedSnapshotTests::bytesTold).sum()).as("each record is sent once")
@@ -120,8 +120,8 @@ class SharedSnapshotTests {
 			members.add(this.harness.peer("member" + i));
 			members.get(i).metadata.put("k", "v".repeat(900));
 		}
-		seed.tellByStream(joiner, (packet) -> {
-			packet.markHearsay();
+		seed.tellByConnection(joiner, (packet) -> {
+			packet.markSecondHand();
 			packet.snapshot(sequence, new SnapshotShare(0, 4));
 			members.subList(0, 40).forEach((member) -> packet.record(member.member(), MemberState.ALIVE, 1, 60_000, 0));
 		});
@@ -208,7 +208,7 @@ class SharedSnapshotTests {
 		int sequence = sequenceAskedOf(seed);
 		tellShare(joiner, seed, sequence, 0, silent);
 		silent.hear();
-		rival.tellByStream(joiner, (packet) -> {
+		rival.tellByConnection(joiner, (packet) -> {
 			packet.snapshot(sequence, SnapshotShare.WHOLE);
 			packet.markLast();
 		});
@@ -222,9 +222,9 @@ class SharedSnapshotTests {
 		return Integer.parseInt(peer.hear("join").get(0).split(" ", -1)[1]);
 	}
 
-	private void goOn(Node joiner, TestPeer teller, int sequence, SnapshotShare share) {
-		teller.tellByStream(joiner, (packet) -> {
-			packet.markHearsay();
+	private void goOn(Node joiner, TestPeer reporter, int sequence, SnapshotShare share) {
+		reporter.tellByConnection(joiner, (packet) -> {
+			packet.markSecondHand();
 			packet.snapshot(sequence, share);
 		});
 	}
@@ -236,8 +236,8 @@ class SharedSnapshotTests {
 	private static int joinAlone(Node joiner, TestPeer seed) {
 		joiner.join(List.of(seed.address));
 		int sequence = sequenceAskedOf(seed);
-		seed.tellByStream(joiner, (packet) -> {
-			packet.markHearsay();
+		seed.tellByConnection(joiner, (packet) -> {
+			packet.markSecondHand();
 			packet.snapshot(sequence, SnapshotShare.WHOLE);
 			packet.markLast();
 			seed.record(packet);
@@ -253,9 +253,9 @@ class SharedSnapshotTests {
 			.isTrue();
 	}
 
-	private void tellShare(Node joiner, TestPeer teller, int sequence, int share, TestPeer told) {
-		teller.tellByStream(joiner, (packet) -> {
-			packet.markHearsay();
+	private void tellShare(Node joiner, TestPeer reporter, int sequence, int share, TestPeer told) {
+		reporter.tellByConnection(joiner, (packet) -> {
+			packet.markSecondHand();
 			packet.snapshot(sequence, new SnapshotShare(share, 4));
 			packet.markLast();
 			packet.record(told.member(), MemberState.ALIVE, 1, 0, 0);

@@ -38,7 +38,7 @@ class SharedStateTests {
 
 	private void tellValue(String key, String value) {
 		byte[] name = key.getBytes(StandardCharsets.UTF_8);
-		this.peer.tellByStream(this.node, (packet) -> {
+		this.peer.tellByConnection(this.node, (packet) -> {
 			packet.beginOther(VALUE)
 				.writeLong(7)
 				.writeByte(0)
@@ -70,16 +70,16 @@ class SharedStateTests {
 	}
 
 	@Test
-	void allValuesAreSentOnlyToMembersThatAskOverAStream() {
+	void allValuesAreSentOnlyToMembersThatAskOverAConnection() {
 		tellValue("key", "value");
 		this.harness.run(EngineHarness.SECOND);
 		this.peer.hear();
 		this.peer.tell(this.node, SharedStateTests::question);
 		assertThat(this.node.drops(DropReason.IMPLAUSIBLE)).isOne();
 		TestPeer stranger = this.harness.peer("stranger");
-		stranger.tellByStream(this.node, SharedStateTests::question);
+		stranger.tellByConnection(this.node, SharedStateTests::question);
 		assertThat(frames()).noneMatch((packet) -> text(packet).contains("key\0value"));
-		this.peer.tellByStream(this.node, SharedStateTests::question);
+		this.peer.tellByConnection(this.node, SharedStateTests::question);
 		assertThat(frames()).filteredOn((packet) -> text(packet).contains("key\0value")).hasSize(1);
 	}
 
@@ -89,7 +89,7 @@ class SharedStateTests {
 			tellValue("key-" + i, "v".repeat(400));
 		}
 		for (int i = 0; i < 20; i++) {
-			this.peer.tellByStream(this.node, SharedStateTests::question);
+			this.peer.tellByConnection(this.node, SharedStateTests::question);
 		}
 		// An answer has 43 KB.
 		assertThat(this.node.drops(DropReason.RATE_LIMIT)).isEqualTo(20 - 7);

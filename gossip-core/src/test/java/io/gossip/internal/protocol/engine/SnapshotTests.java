@@ -34,7 +34,7 @@ class SnapshotTests {
 			joiners.add(this.harness.peer((i < 2) ? "fresh" + i : "known"));
 		}
 		for (TestPeer joiner : joiners) {
-			joiner.tellByStream(seed, joining(joiner));
+			joiner.tellByConnection(seed, joining(joiner));
 		}
 		this.harness.run(20 * EngineHarness.MILLI);
 		assertThat(joiners.get(1).inbox).filteredOn((packet) -> packet.tells("busy"))
@@ -52,7 +52,7 @@ class SnapshotTests {
 		joiner.introduce(nodes.get(0));
 		assertThat(this.harness.runUntil(() -> EngineHarness.agree(nodes, 21), 10 * EngineHarness.SECOND)).isTrue();
 		joiner.inbox.clear();
-		joiner.tellByStream(nodes.get(0), (packet) -> {
+		joiner.tellByConnection(nodes.get(0), (packet) -> {
 			packet.viewHash(nodes.get(0).engine.viewHash());
 			packet.join(5, false, 21, SnapshotShare.ANY);
 			joiner.record(packet);
@@ -80,7 +80,7 @@ class SnapshotTests {
 		this.harness.run(EngineHarness.SECOND);
 		TestPeer asker = peers.get(0);
 		asker.inbox.clear();
-		asker.tellByStream(node, (packet) -> {
+		asker.tellByConnection(node, (packet) -> {
 			packet.viewHash(1);
 			packet.join(5, isReferred, members, SnapshotShare.ANY);
 			asker.record(packet);
@@ -102,7 +102,7 @@ class SnapshotTests {
 		asker.introduce(node);
 		for (boolean isReferred : new boolean[] { false, true }) {
 			asker.hear();
-			asker.tellByStream(node, (packet) -> {
+			asker.tellByConnection(node, (packet) -> {
 				packet.viewHash(1);
 				packet.join(5, isReferred, 7, SnapshotShare.ANY);
 				asker.record(packet);
@@ -119,7 +119,7 @@ class SnapshotTests {
 		Node seed = seedThatKnows(12, (i) -> 4000, SnapshotTests::withSmallFrames);
 		TestPeer joiner = this.harness.peer("joiner");
 		joiner.metadata.put("k", "v".repeat(4000));
-		joiner.tellByStream(seed, joining(joiner));
+		joiner.tellByConnection(seed, joining(joiner));
 		this.harness.run(2 * EngineHarness.SECOND);
 		List<String> told = joiner.inbox.stream()
 			.filter((packet) -> packet.tells("snapshot"))

@@ -92,7 +92,7 @@ final class TestPeer {
 	}
 
 	/** Sends a frame, which arrives at once. */
-	void tellByStream(Node node, Consumer<PacketEncoder> content) {
+	void tellByConnection(Node node, Consumer<PacketEncoder> content) {
 		deliver(node, packet(node.id().value(), content), true);
 	}
 

@@ -94,10 +94,10 @@ class UpdateAgeTests {
 	}
 
 	@Test
-	void anUpdateThatIsTooLargeForADatagramComesOverAStream() {
+	void anUpdateThatIsTooLargeForADatagramComesOverAConnection() {
 		update("x".repeat(2000));
 		assertThat(this.harness.runUntil(this::isLateUpToDate, 10 * EngineHarness.SECOND)).isTrue();
-		assertThat(this.late.ways).containsExactly(UpdateSource.STREAM);
+		assertThat(this.late.ways).containsExactly(UpdateSource.CONNECTION);
 		assertThat(this.late.rumorAges).singleElement()
 			.satisfies((age) -> assertThat(age).isBetween(1L, EngineHarness.SECOND));
 	}

@@ -226,7 +226,7 @@ class UserMessagesTests {
 	}
 
 	@Test
-	void aDirectMessageReachesOnlyItsReceiverAndOnlyOverAStream() {
+	void aDirectMessageReachesOnlyItsReceiverAndOnlyOverAConnection() {
 		List<Node> cluster = this.harness.cluster(3, (config) -> config);
 		Node receiver = cluster.get(1);
 		assertThat(cluster.get(0).engine.send(this.harness.now, receiver.id(), body("big", 20_000))).isNull();
@@ -240,7 +240,7 @@ class UserMessagesTests {
 					&& message.kind() == GossipMessage.Kind.DIRECT);
 		assertThat(cluster.get(2).messages).isEmpty();
 		TestPeer peer = this.harness.peer("peer");
-		peer.tellByStream(receiver, (packet) -> packet.direct(body("stranger", 1)));
+		peer.tellByConnection(receiver, (packet) -> packet.direct(body("stranger", 1)));
 		assertThat(receiver.drops(DropReason.UNKNOWN_MEMBER)).isOne();
 		peer.introduce(receiver);
 		peer.tell(receiver, (packet) -> packet.direct(body("datagram", 1)));

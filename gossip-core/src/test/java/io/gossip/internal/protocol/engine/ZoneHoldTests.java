@@ -115,11 +115,11 @@ class ZoneHoldTests {
 		TestPeer disputed = dead(1).get(0);
 		this.harness.run(30 * EngineHarness.SECOND);
 		cutOff();
-		TestPeer teller = this.near.get(1);
+		TestPeer reporter = this.near.get(1);
 		for (int incarnation : new int[] { 1, 5 }) {
 			assertThat(this.node.stateOf(disputed.id)).isEqualTo(MemberState.FAILED);
-			teller.tell(this.node, (packet) -> {
-				packet.markHearsay();
+			reporter.tell(this.node, (packet) -> {
+				packet.markSecondHand();
 				packet.liveness(disputed.id.value(), MemberState.ALIVE, incarnation, disputed.instance, 0, 0);
 			});
 		}
@@ -131,13 +131,13 @@ class ZoneHoldTests {
 		start(4096);
 		cutOff();
 		TestPeer subject = this.far.get(0);
-		TestPeer teller = this.near.get(1);
-		teller.hear();
-		teller.tell(this.node, (packet) -> {
-			packet.markHearsay();
+		TestPeer reporter = this.near.get(1);
+		reporter.hear();
+		reporter.tell(this.node, (packet) -> {
+			packet.markSecondHand();
 			packet.liveness(subject.id.value(), MemberState.FAILED, 5, subject.instance, 0, 9);
 		});
-		assertThat(teller.hear("liveness")).singleElement()
+		assertThat(reporter.hear("liveness")).singleElement()
 			.satisfies((line) -> assertThat(line).startsWith("liveness " + subject.id.value() + " ALIVE 5 "));
 		assertThat(this.node.stateOf(subject.id)).as("the report alone does not make the member suspect")
 			.isEqualTo(MemberState.ALIVE);

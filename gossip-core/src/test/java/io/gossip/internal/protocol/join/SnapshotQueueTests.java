@@ -82,8 +82,8 @@ class SnapshotQueueTests {
 		return new SnapshotTransfer(question(joiner, share), share, bytes, bytes);
 	}
 
-	private static JoinQuestion question(int joiner, SnapshotShare share) {
-		return new JoinQuestion(Address.ofIpv4(joiner, 7946), joiner, 1, 1, true, 1, 0, share);
+	private static JoinRequest question(int joiner, SnapshotShare share) {
+		return new JoinRequest(Address.ofIpv4(joiner, 7946), joiner, 1, 1, true, 1, 0, share);
 	}
 
 }

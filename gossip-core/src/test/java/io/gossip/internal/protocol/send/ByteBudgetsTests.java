@@ -88,14 +88,14 @@ class ByteBudgetsTests {
 	}
 
 	@Test
-	void theSealsOfProbesArePaidFromTheBudgetForUpdates() {
-		ByteBudgets sealed = new ByteBudgets(GossipConfig.builder()
+	void theEncryptionOverheadOfProbesIsPaidFromTheBudgetForUpdates() {
+		ByteBudgets encrypted = new ByteBudgets(GossipConfig.builder()
 			.set(AdvancedSettings.MAX_RUMOR_TRAFFIC, 100_000)
 			.set(Settings.KEY, "AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=")
 			.build(), ProtocolObserver.NONE, this.lifecycle);
-		int seals = 10_000 / 25 * 35;
-		assertThat(newsBesideProbes(this.budgets, 40) - newsBesideProbes(sealed, 40)).isBetween(seals - 1_000,
-				seals + 1_000);
+		int encryption = 10_000 / 25 * 35;
+		assertThat(newsBesideProbes(this.budgets, 40) - newsBesideProbes(encrypted, 40)).isBetween(encryption - 1_000,
+				encryption + 1_000);
 	}
 
 	private int newsBesideProbes(int probesPerSecond) {

@@ -18,7 +18,7 @@ import io.gossip.internal.protocol.Lifecycle;
 import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timers;
-import io.gossip.internal.protocol.membership.MemberFacts;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.RecordListener;
@@ -66,7 +66,7 @@ class AnnouncedPausesTests {
 		}
 		ByteBudgets budgets = new ByteBudgets(config, observer, node.lifecycle());
 		PacketEncoder encoder = new PacketEncoder(new PacketScratch(2048), 1);
-		MemberMessages messages = new MemberMessages(new MemberFacts(this.table, new MemberTimes(this.table),
+		MemberMessages messages = new MemberMessages(new MembershipState(this.table, new MemberTimes(this.table),
 				new UnreachableZones(this.table), new Suspicions(1)), encoder);
 		Outbox outbox = new Outbox(node, this.table, new Updates(node, this.table, messages, budgets), budgets, encoder,
 				messages, new Tunnels(this.table), new PeerVersions(VersionRange.CURRENT, this.table));

@@ -86,7 +86,7 @@ class GoldenPacketsTests {
 		header("view-hash", (header) -> header.viewHash(SUBJECT));
 		header("receiver", (header) -> header.receiver(INSTANCE));
 		header("correction", PacketEncoder::markCorrection);
-		header("hearsay", PacketEncoder::markHearsay);
+		header("second-hand", PacketEncoder::markSecondHand);
 		header("watch", PacketEncoder::markWatch);
 		header("push", PacketEncoder::markPush);
 		header("shift", (header) -> header.shift(11));
@@ -162,12 +162,12 @@ class GoldenPacketsTests {
 	@Test
 	void everyFlagKeepsItsMeaning() {
 		assertThat(read("plain")).matches((header) -> !header.hasViewHash() && !header.isCorrection()
-				&& !header.isHearsay() && !header.isWatch() && !header.isPush() && !header.isForAnotherStart(1));
+				&& !header.isSecondHand() && !header.isWatch() && !header.isPush() && !header.isForAnotherStart(1));
 		assertThat(read("view-hash").viewHash()).isEqualTo(SUBJECT);
 		assertThat(read("receiver"))
 			.matches((header) -> header.isForAnotherStart(1) && !header.isForAnotherStart(INSTANCE));
 		assertThat(read("correction").isCorrection()).isTrue();
-		assertThat(read("hearsay").isHearsay()).isTrue();
+		assertThat(read("second-hand").isSecondHand()).isTrue();
 		assertThat(read("watch").isWatch()).isTrue();
 		assertThat(read("push").isPush()).isTrue();
 		assertThat(read("shift").shift()).isEqualTo(11);

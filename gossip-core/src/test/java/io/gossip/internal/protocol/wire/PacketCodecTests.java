@@ -64,7 +64,7 @@ class PacketCodecTests {
 	void theHeaderIsDecodedAsItWasEncoded() {
 		this.encoder.start(100, -5, 77, 0xCAFEBABE, WireLimits.VERSION_MAX);
 		this.encoder.viewHash(Long.MIN_VALUE);
-		this.encoder.markHearsay();
+		this.encoder.markSecondHand();
 		this.encoder.ping(1);
 		dispatch(PacketSamples.bytes(this.encoder));
 		PacketHeader header = this.decoder.header();
@@ -75,7 +75,7 @@ class PacketCodecTests {
 		assertThat(header.incarnation()).isEqualTo(WireLimits.VERSION_MAX);
 		assertThat(header.hasViewHash()).isTrue();
 		assertThat(header.viewHash()).isEqualTo(Long.MIN_VALUE);
-		assertThat(header.isHearsay()).isTrue();
+		assertThat(header.isSecondHand()).isTrue();
 		assertThat(header.isCorrection()).isFalse();
 	}
 
@@ -96,9 +96,9 @@ class PacketCodecTests {
 	@Test
 	void theCopyForNodesWithoutAKeyIsThePacketWithoutTheReceiversInstance() {
 		for (int incarnation : new int[] { 0, 127, 128, 70_000, WireLimits.VERSION_MAX }) {
-			for (boolean isSealed : new boolean[] { true, false }) {
+			for (boolean isEncrypted : new boolean[] { true, false }) {
 				this.encoder.start(100, 5, 6, 7, incarnation);
-				if (isSealed) {
+				if (isEncrypted) {
 					this.encoder.receiver(12345);
 				}
 				this.encoder.viewHash(-9);

@@ -1,0 +1,78 @@
+package io.gossip.internal.crypto;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The first bytes that each side of an encrypted connection sends: a mark, the ids of its
+ * keys, and fresh random bytes. The side that opened the connection speaks first.
+ */
+public final class ConnectionHello {
+
+	/** The length of a hello. */
+	public static final int BYTES = 37;
+
+	/**
+	 * The first byte of a hello. Unencrypted connections begin with the length of a
+	 * frame, whose first byte is never that high.
+	 */
+	public static final int MARK = DatagramEncryptor.MARK;
+
+	private static final int KEYS_MAX = 2;
+
+	private ConnectionHello() {
+	}
+
+	/**
+	 * Creates the hello of one side of a new connection.
+	 * @param keys the one or two keys of this side
+	 * @param random the source of the random bytes
+	 */
+	public static byte[] of(List<ClusterKey> keys, RandomGenerator random) {
+		byte[] hello = new byte[BYTES];
+		random.nextBytes(hello);
+		hello[0] = (byte) MARK;
+		for (int i = 0; i < KEYS_MAX; i++) {
+			// A side with one key names it twice.
+			int id = keys.get(Math.min(i, keys.size() - 1)).id();
+			hello[1 + 2 * i] = (byte) (id >>> 8);
+			hello[2 + 2 * i] = (byte) id;
+		}
+		return hello;
+	}
+
+	/** Returns the key ids in a hello. */
+	public static List<Integer> keyIds(byte[] hello) {
+		int first = DatagramDecryptor.keyId(hello, 0);
+		int second = DatagramDecryptor.keyId(hello, 2);
+		return (first == second) ? List.of(first) : List.of(first, second);
+	}
+
+	/**
+	 * Derives the cipher for the frames of a connection, from the hellos of both sides.
+	 * @param keys the keys of this side
+	 * @param opener the hello of the side that opened the connection
+	 * @param acceptor the hello of the other side
+	 * @param isOpener whether this side opened the connection
+	 * @return the cipher, or null if the sides have no key in common
+	 */
+	public static @Nullable ConnectionCipher agree(List<ClusterKey> keys, byte[] opener, byte[] acceptor,
+			boolean isOpener) {
+		List<Integer> others = keyIds(acceptor);
+		for (int id : keyIds(opener)) {
+			for (ClusterKey key : keys) {
+				if (key.id() == id && others.contains(id)) {
+					byte[] hellos = Arrays.copyOf(opener, 2 * BYTES);
+					System.arraycopy(acceptor, 0, hellos, BYTES, BYTES);
+					return new ConnectionCipher(key.ofConnection(isOpener, hellos),
+							key.ofConnection(!isOpener, hellos));
+				}
+			}
+		}
+		return null;
+	}
+
+}

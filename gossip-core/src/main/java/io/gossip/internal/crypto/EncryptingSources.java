@@ -1,0 +1,46 @@
+package io.gossip.internal.crypto;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * The sources that have recently sent encrypted (encrypted) datagrams. While a running
+ * cluster introduces a shared key, its members send each packet twice: encrypted and in
+ * plaintext. A receiver that can decrypt the encrypted copies does not need the others,
+ * so it ignores plaintext from a source for a second after each encrypted datagram. This
+ * is shorter than a restart, after which the source may send only plaintext.
+ *
+ * @param <S> the type of a source
+ */
+public final class EncryptingSources<S> {
+
+	private static final long PAUSE_NANOS = 1_000_000_000L;
+
+	private final int sourcesMax;
+
+	private final Map<S, Long> encryptedNanos = new HashMap<>();
+
+	/**
+	 * Creates an empty set of sources.
+	 * @param sourcesMax the maximum number of sources. If there are more, all are
+	 * forgotten.
+	 */
+	public EncryptingSources(int sourcesMax) {
+		this.sourcesMax = sourcesMax;
+	}
+
+	/** Records an encrypted datagram. */
+	public void onEncrypted(S source, long nowNanos) {
+		if (this.encryptedNanos.size() >= this.sourcesMax) {
+			this.encryptedNanos.clear();
+		}
+		this.encryptedNanos.put(source, nowNanos);
+	}
+
+	/** Returns whether to accept a plaintext datagram from a source. */
+	public boolean acceptsPlaintext(S source, long nowNanos) {
+		Long encrypted = this.encryptedNanos.isEmpty() ? null : this.encryptedNanos.get(source);
+		return encrypted == null || nowNanos - encrypted >= PAUSE_NANOS;
+	}
+
+}

@@ -1,0 +1,168 @@
+package io.gossip.internal.protocol.zone;
+
+import io.gossip.NodeEvent.ZoneReachable;
+import io.gossip.NodeEvent.ZoneUnreachable;
+import io.gossip.Zone;
+import io.gossip.config.Settings;
+import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.Timer;
+import io.gossip.internal.protocol.antientropy.SyncSchedule;
+import io.gossip.internal.protocol.claim.HeldMembers;
+import io.gossip.internal.protocol.membership.MembershipState;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.UnreachableZones;
+import io.gossip.internal.protocol.membership.ZoneIndex;
+import io.gossip.internal.protocol.peer.RingNeighbours;
+import io.gossip.internal.protocol.probe.FailureDetector;
+
+/**
+ * Finds out which other zones are unreachable. This node does not accuse the members of
+ * such a zone, and declares them failed only after a timeout.
+ */
+public final class ZoneFailureDetector {
+
+	private final NodeContext node;
+
+	private final MembershipTable table;
+
+	private final UnreachableZones zones;
+
+	private final ZoneLastHeard guard;
+
+	private final ZoneProbes probes;
+
+	private final ExpiredZones expired;
+
+	private final HeldMembers held;
+
+	private final RingNeighbours rings;
+
+	private final FailureDetector detector;
+
+	private final SyncSchedule syncs;
+
+	private final Timer timer;
+
+	private final long timeoutNanos;
+
+	/**
+	 * Starts with all zones reachable.
+	 * @param node the node
+	 * @param facts the member table, suspicions and unreachable zones
+	 * @param guard collects evidence that zones are unreachable
+	 * @param probes tests zones with pings
+	 * @param expired marks members of a zone as failed if it is unreachable for too long
+	 * @param held keeps members of unreachable zones from being declared failed
+	 * @param rings the members to which this node sends new updates
+	 * @param detector probes members, and ends its probes when a zone is reachable again
+	 * @param syncs compares member tables, and does so sooner when a zone is reachable
+	 * again
+	 * @param timer the timer for all work on zones
+	 */
+	@SuppressWarnings("checkstyle:ParameterNumber")
+	public ZoneFailureDetector(NodeContext node, MembershipState facts, ZoneLastHeard guard, ZoneProbes probes,
+			ExpiredZones expired, HeldMembers held, RingNeighbours rings, FailureDetector detector, SyncSchedule syncs,
+			Timer timer) {
+		this.node = node;
+		this.table = facts.table();
+		this.zones = facts.zones();
+		this.guard = guard;
+		this.probes = probes;
+		this.expired = expired;
+		this.held = held;
+		this.rings = rings;
+		this.detector = detector;
+		this.syncs = syncs;
+		this.timer = timer;
+		this.timeoutNanos = node.config().get(Settings.ZONE_UNREACHABLE_TIMEOUT).toNanos();
+	}
+
+	/**
+	 * Tests the zone of a member that did not answer, because the whole zone may be
+	 * unreachable.
+	 */
+	public void onUnanswered(long nowNanos, int slot) {
+		testIfReachable(nowNanos, this.table.zone(slot));
+	}
+
+	/** Tests a zone that a peer reports as unreachable. */
+	public void onClaim(long nowNanos, long zoneHash) {
+		testIfReachable(nowNanos, this.table.zones().ofHash(zoneHash));
+	}
+
+	private void testIfReachable(long nowNanos, int zone) {
+		if (isForeign(zone) && !this.zones.contains(zone)) {
+			this.probes.begin(nowNanos, zone);
+		}
+	}
+
+	/**
+	 * Records a packet from a member. If the member's zone was unreachable, the packet
+	 * may show that the zone is reachable again.
+	 */
+	public void onHeard(long nowNanos, int slot) {
+		int zone = this.table.zone(slot);
+		this.probes.onHeard(zone);
+		if (zone == ZoneIndex.NONE) {
+			return;
+		}
+		if (this.guard.onHeard(nowNanos, zone)) {
+			setReachable(nowNanos, zone);
+		}
+		else if (this.zones.contains(zone)) {
+			// This packet may have been sent before the partition and delayed, so ping
+			// the zone to make sure.
+			this.probes.begin(nowNanos, zone);
+		}
+	}
+
+	/**
+	 * Returns whether this node tests a zone and may call it unreachable. This holds for
+	 * all zones except its own. If this node has no zone, or the setting {@code
+	 * zone-unreachable-timeout} is zero, it holds for none.
+	 */
+	private boolean isForeign(int zone) {
+		int own = this.table.zone(MembershipTable.SELF);
+		return zone != ZoneIndex.NONE && zone != own && own != ZoneIndex.NONE && this.timeoutNanos > 0;
+	}
+
+	private void setUnreachable(long nowNanos, int zone) {
+		this.zones.add(nowNanos, zone);
+		this.guard.onUnreachable(zone);
+		this.expired.onUnreachable(zone);
+		Zone unreachable = this.table.zones().zone(zone);
+		this.node.observer().onZoneUnreachable(unreachable);
+		this.node.effects().emit(new ZoneUnreachable(unreachable));
+		this.rings.onManyChanged();
+		this.held.holdZone(nowNanos, zone);
+		this.timer.armBy(nowNanos + this.timeoutNanos);
+	}
+
+	private void setReachable(long nowNanos, int zone) {
+		this.zones.remove(zone);
+		Zone reachable = this.table.zones().zone(zone);
+		this.node.observer().onZoneReachable(reachable);
+		this.node.effects().emit(new ZoneReachable(reachable));
+		this.rings.onManyChanged();
+		// Cancel all running probes. Their targets may be silent only because the zone
+		// was unreachable.
+		this.detector.voidRounds();
+		this.held.releaseZone(nowNanos, zone);
+		this.syncs.lookCloser(nowNanos);
+		this.expired.onReachable(nowNanos, zone);
+	}
+
+	/**
+	 * Ends the tests that have lasted long enough. Marks the members of a zone as failed
+	 * if the zone has been unreachable for too long.
+	 */
+	public void onTimer(long nowNanos) {
+		for (int zone = 1; zone <= this.table.zones().count(); zone++) {
+			if (this.probes.end(nowNanos, zone) && this.probes.findsUnreachable(zone)) {
+				setUnreachable(nowNanos, zone);
+			}
+			this.expired.onTimer(nowNanos, zone);
+		}
+	}
+
+}

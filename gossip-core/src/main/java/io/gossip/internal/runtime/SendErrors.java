@@ -1,0 +1,58 @@
+package io.gossip.internal.runtime;
+
+import java.util.concurrent.CompletableFuture;
+
+import io.gossip.GossipException;
+import io.gossip.NodePhase;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.Setting;
+import io.gossip.diagnostics.DropReason;
+import org.jspecify.annotations.Nullable;
+
+/** The exceptions with which a node rejects or loses a message or a write. */
+public final class SendErrors {
+
+	private SendErrors() {
+	}
+
+	/**
+	 * Returns the exception for a request that the node has rejected.
+	 * @param action what the caller wanted, such as "publish on topic 'prices'"
+	 * @param phase the phase of the node
+	 */
+	static RuntimeException rejected(String action, DropReason reason, NodePhase phase) {
+		String cannot = "Cannot " + action + ": ";
+		return switch (reason) {
+			case NOT_READY -> notJoined(action, phase);
+			case UNKNOWN_MEMBER -> new GossipException(cannot + "the receiver is not a member in this node's view");
+			case MESSAGE_RATE_LIMIT ->
+				limit(AdvancedSettings.MAX_BROADCASTS_PER_SECOND, cannot + "this node has reached ");
+			case VALUES_LIMIT -> new GossipException.LimitReached("cluster values", cannot
+					+ "all values together would exceed 64 KB. Remove some, or keep larger content in a database");
+			default -> new GossipException(cannot + reason.label());
+		};
+	}
+
+	private static GossipException limit(Setting<?> setting, String problem) {
+		return new GossipException.LimitReached(setting.name(), problem + setting + ". Slow down, or raise the limit");
+	}
+
+	/** Returns the exception for a request that needs a member of a cluster. */
+	static IllegalStateException notJoined(String action, NodePhase phase) {
+		return new IllegalStateException("Cannot " + action + ": " + switch (phase) {
+			case JOINING -> "the node has not joined the cluster yet. Wait for GossipNode.joined()";
+			// A node that is being halted rejects requests before its phase changes.
+			case STOPPED, JOINED -> "the node is not running. Wait until its phase changes to JOINED";
+			case LEAVING, LEFT -> "the node has left the cluster";
+			default -> "the node is in phase " + phase;
+		});
+	}
+
+	/** Fails a direct message that the node had accepted, if there is one. */
+	public static void lose(@Nullable CompletableFuture<Void> written, String why) {
+		if (written != null) {
+			written.completeExceptionally(new GossipException("The message was not delivered: " + why));
+		}
+	}
+
+}

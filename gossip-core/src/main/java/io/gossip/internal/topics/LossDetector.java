@@ -1,0 +1,221 @@
+package io.gossip.internal.topics;
+
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+import io.gossip.Member;
+import io.gossip.MemberEvent;
+import io.gossip.MessagesMissed;
+import io.gossip.NodeId;
+import io.gossip.ServiceMetadata;
+import io.gossip.internal.support.Scheduler;
+
+/**
+ * Decides whether a member that is gone may have taken messages with it. Only the node
+ * thread calls the methods.
+ *
+ * <p>
+ * One that has left has not, if this node had all of them when its last summary arrived.
+ * One that has failed may have, and it may even go on publishing behind a partition. If
+ * others return from that partition without it, it is therefore reported a second time.
+ */
+final class LossDetector {
+
+	/** The news of a leave may overtake the last messages by this much. */
+	private static final long LEAVE_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	/** The members of one side of a partition return within this time of each other. */
+	private static final long RETURN_GRACE_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+	/** One partition makes members fail within this time of each other. */
+	private static final long INCIDENT_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+	/** An unknown member that is older than this has been out of sight. */
+	private static final Duration HIDDEN_AGE = Duration.ofSeconds(30);
+
+	private static final int REMEMBERED_MAX = 10_000;
+
+	private final Scheduler scheduler;
+
+	private final Collection<TopicChannel> channels;
+
+	private final long joinedNanos;
+
+	private final Instant joined;
+
+	/** The topics for which a report about unknown members is due. */
+	private final Set<String> inDoubt = new HashSet<>();
+
+	/**
+	 * The instances whose last summary has arrived, the oldest first.
+	 */
+	private final Map<NodeId, Integer> finished = new LinkedHashMap<>();
+
+	/** The failed members, the oldest first. */
+	private final Map<NodeId, Failure> failed = new LinkedHashMap<>();
+
+	private boolean hasStartedAlone;
+
+	LossDetector(Scheduler scheduler, Collection<TopicChannel> channels, boolean isAlone) {
+		this.hasStartedAlone = isAlone;
+		this.scheduler = scheduler;
+		this.channels = channels;
+		this.joinedNanos = scheduler.nanoTime();
+		this.joined = scheduler.now();
+	}
+
+	/** Records that this node has all messages that a member will ever publish. */
+	void onFinished(Member member) {
+		this.finished.remove(member.id());
+		this.finished.put(member.id(), member.instance());
+		if (this.finished.size() > REMEMBERED_MAX) {
+			this.finished.remove(this.finished.keySet().iterator().next());
+		}
+	}
+
+	/** Records that a member still publishes, whatever an earlier summary has claimed. */
+	void onUnfinished(Member member) {
+		this.finished.remove(member.id());
+	}
+
+	void onEvent(MemberEvent event) {
+		Member member = event.member();
+		if (event instanceof MemberEvent.Left) {
+			this.scheduler.schedule(LEAVE_GRACE_NANOS, () -> onEnded(member));
+		}
+		else if (event instanceof MemberEvent.Updated updated && updated.isRestart()) {
+			onEnded(updated.previous());
+		}
+		else if (event instanceof MemberEvent.Failed) {
+			onFailed(member);
+		}
+		else if (event instanceof MemberEvent.Joined) {
+			onJoined(member);
+		}
+	}
+
+	private void onEnded(Member member) {
+		reportUnlessFinished(member);
+		forget(member);
+	}
+
+	private boolean isFinished(Member member) {
+		return Objects.equals(this.finished.get(member.id()), member.instance());
+	}
+
+	private boolean reportUnlessFinished(Member member) {
+		boolean isFinished = isFinished(member);
+		if (!isFinished) {
+			report(MessagesMissed.Cause.GONE, member);
+		}
+		return !isFinished;
+	}
+
+	private void onFailed(Member member) {
+		if (!reportUnlessFinished(member)) {
+			forget(member);
+			return;
+		}
+		this.failed.put(member.id(), new Failure(member, this.scheduler.nanoTime()));
+		if (this.failed.size() > REMEMBERED_MAX) {
+			Member oldest = this.failed.values().iterator().next().member;
+			this.failed.remove(oldest.id());
+			forget(oldest);
+		}
+	}
+
+	private void onJoined(Member member) {
+		if (isFinished(member)) {
+			return;
+		}
+		if (this.scheduler.nanoTime() - this.joinedNanos < RETURN_GRACE_NANOS) {
+			// A seed that has restarted is alone for a moment, until the others find it.
+			this.hasStartedAlone = false;
+			return;
+		}
+		Failure earlier = this.failed.get(member.id());
+		if (earlier != null && earlier.member.instance() == member.instance()) {
+			this.failed.remove(member.id());
+			onHealed(earlier.failedNanos - INCIDENT_NANOS);
+		}
+		else if (hasStartedBefore(member, this.scheduler.now().minus(HIDDEN_AGE))) {
+			onHealed(this.joinedNanos);
+			onHiddenMember(member);
+		}
+	}
+
+	/** The side on which it was may also have had members that this node never knew. */
+	private void onHiddenMember(Member member) {
+		boolean hasJoinedOneSide = this.hasStartedAlone && hasStartedBefore(member, this.joined);
+		for (TopicChannel channel : this.channels) {
+			if ((hasJoinedOneSide || channel.concerns(member)) && this.inDoubt.add(channel.name())) {
+				this.scheduler.schedule(RETURN_GRACE_NANOS, () -> {
+					this.inDoubt.remove(channel.name());
+					channel.report(MessagesMissed.Cause.PARTITION, null);
+				});
+			}
+		}
+	}
+
+	private static boolean hasStartedBefore(Member member, Instant time) {
+		try {
+			String started = member.metadata().get(ServiceMetadata.STARTED);
+			return started != null && Instant.parse(started).isBefore(time);
+		}
+		catch (DateTimeException ex) {
+			return false;
+		}
+	}
+
+	/** Reports the members that have failed since a time, unless they return soon. */
+	private void onHealed(long sinceNanos) {
+		for (Failure failure : this.failed.values()) {
+			if (!failure.isInDoubt && failure.failedNanos - sinceNanos >= 0) {
+				failure.isInDoubt = true;
+				this.scheduler.schedule(RETURN_GRACE_NANOS, () -> {
+					// Another part of the cluster may return later.
+					failure.isInDoubt = false;
+					if (failure.equals(this.failed.get(failure.member.id()))) {
+						report(MessagesMissed.Cause.PARTITION, failure.member);
+					}
+				});
+			}
+		}
+	}
+
+	private void report(MessagesMissed.Cause cause, Member member) {
+		for (TopicChannel channel : this.channels) {
+			if (channel.concerns(member)) {
+				channel.report(cause, member);
+			}
+		}
+	}
+
+	private void forget(Member member) {
+		this.channels.forEach((channel) -> channel.forget(member));
+	}
+
+	private static final class Failure {
+
+		private final Member member;
+
+		private final long failedNanos;
+
+		private boolean isInDoubt;
+
+		private Failure(Member member, long failedNanos) {
+			this.member = member;
+			this.failedNanos = failedNanos;
+		}
+
+	}
+
+}

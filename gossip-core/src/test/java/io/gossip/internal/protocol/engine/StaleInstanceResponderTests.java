@@ -1,0 +1,116 @@
+package io.gossip.internal.protocol.engine;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.UnaryOperator;
+
+import io.gossip.ClusterView;
+import io.gossip.Member;
+import io.gossip.MemberState;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
+import io.gossip.diagnostics.DropReason;
+import io.gossip.diagnostics.TrafficClass;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Encrypted datagrams name the start of their receiver. These engines have a key, but the
+ * harness does not encrypt.
+ */
+class StaleInstanceResponderTests {
+
+	private static final UnaryOperator<GossipConfig.Builder> ENCRYPTED = (config) -> config.set(Settings.KEY,
+			"AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=");
+
+	private final EngineHarness harness = new EngineHarness(1);
+
+	private List<EngineHarness.Packet> datagramsTo(Node node) {
+		return List.copyOf(this.harness.sent.stream()
+			.filter((packet) -> packet.to().equals(node.address) && !packet.isFrame())
+			.toList());
+	}
+
+	private Node restart(Node node, int instance) {
+		this.harness.crash(node);
+		return this.harness.node(node.engine.self().name(), node.address, instance, ENCRYPTED);
+	}
+
+	@Test
+	void aRestartedNodeBelievesNoRepeatedDatagramAndAnswersOnlyPings() {
+		List<Node> cluster = new ArrayList<>(this.harness.cluster(5, ENCRYPTED));
+		cluster.get(1).engine.updateMetadata(this.harness.now, new java.util.TreeMap<>(java.util.Map.of("k", "v")));
+		this.harness.run(10 * EngineHarness.SECOND);
+		List<EngineHarness.Packet> captured = datagramsTo(cluster.get(4));
+		Node restarted = restart(cluster.get(4), 4711);
+		restarted.join(cluster.get(0));
+		cluster.set(4, restarted);
+		assertThat(this.harness.runUntil(() -> EngineHarness.agree(cluster, 5), 10 * EngineHarness.SECOND)).isTrue();
+		ClusterView view = restarted.engine.view();
+		int pings = 0;
+		assertThat(captured).hasSizeGreaterThan(20);
+		for (EngineHarness.Packet packet : captured) {
+			int drops = restarted.drops(DropReason.EARLIER_START);
+			int sent = restarted.sent().size();
+			restarted.receive(packet);
+			assertThat(restarted.drops(DropReason.EARLIER_START)).isEqualTo(drops + 1);
+			assertThat(restarted.engine.view()).isSameAs(view);
+			List<EngineHarness.Packet> answers = restarted.sent().subList(sent, restarted.sent().size());
+			assertThat(answers).hasSize(packet.tells("ping") ? 1 : 0).allSatisfy((answer) -> {
+				assertThat(answer.lines()).singleElement().asString().startsWith("ack ");
+				assertThat(answer.bytes().length).isLessThanOrEqualTo(packet.bytes().length);
+			});
+			pings += answers.size();
+		}
+		assertThat(pings).isPositive();
+	}
+
+	@Test
+	void repeatedDatagramsOfACrashedMemberDoNotHideItsCrash() {
+		List<Node> cluster = this.harness.cluster(5, ENCRYPTED);
+		this.harness.run(10 * EngineHarness.SECOND);
+		Node crashed = cluster.get(1);
+		Node restarted = restart(cluster.get(4), 4711);
+		List<EngineHarness.Packet> captured = datagramsTo(restarted).stream()
+			.filter((packet) -> packet.from().equals(crashed.address))
+			.toList();
+		assertThat(captured).isNotEmpty();
+		restarted.join(cluster.get(0));
+		this.harness.run(5 * EngineHarness.SECOND);
+		this.harness.crash(crashed);
+		boolean isFound = false;
+		for (int i = 0; i < 200 && !isFound; i++) {
+			restarted.receive(captured.get(i % captured.size()));
+			this.harness.run(100 * EngineHarness.MILLI);
+			isFound = restarted.stateOf(crashed.id()) == MemberState.FAILED;
+		}
+		assertThat(isFound).as("the crash is found within 20 s").isTrue();
+	}
+
+	@Test
+	void twoNodesThatKnowOnlyEarlierStartsOfEachOtherFindTheirPresentOnes() {
+		List<Node> old = this.harness.cluster(2, ENCRYPTED);
+		List<Member> members = old.stream().map((node) -> node.engine.self()).toList();
+		Node first = restart(old.get(0), 4711);
+		Node second = restart(old.get(1), 4712);
+		first.engine.startConverged(this.harness.now, List.of(), members.subList(1, 2));
+		second.engine.startConverged(this.harness.now, List.of(), members.subList(0, 1));
+		assertThat(this.harness.runUntil(
+				() -> first.memberOf(second.id()).instance() == 4712 && second.memberOf(first.id()).instance() == 4711,
+				10 * EngineHarness.SECOND))
+			.isTrue();
+		assertThat(EngineHarness.agree(List.of(first, second), 2)).isTrue();
+	}
+
+	@Test
+	void aDatagramHasRoomForTheEncryptionOverheadWithinItsLimit() {
+		List<Node> cluster = this.harness.cluster(30, ENCRYPTED);
+		this.harness.run(10 * EngineHarness.SECOND);
+		assertThat(cluster.get(0).drops(DropReason.MALFORMED)).isZero();
+		assertThat(this.harness.sent).filteredOn((packet) -> !packet.isFrame())
+			.allMatch((packet) -> packet.bytes().length <= 1400 - 35)
+			.anyMatch((packet) -> packet.trafficClass() != TrafficClass.PROBE);
+	}
+
+}

@@ -1,0 +1,67 @@
+package io.gossip.internal.seeds;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+class UncachedResolverIT {
+
+	private final DnsResponder server;
+
+	@TempDir
+	private Path folder;
+
+	UncachedResolverIT() throws IOException {
+		this.server = new DnsResponder();
+	}
+
+	@AfterEach
+	void close() {
+		this.server.close();
+	}
+
+	private String lookUp(String host, String configuration) throws IOException {
+		UncachedResolver hosts = new UncachedResolver(new DnsServices(this.server.url()),
+				Files.writeString(this.folder.resolve("resolv.conf"), configuration),
+				Files.writeString(this.folder.resolve("hosts"), "127.0.0.1 pinned.invalid # a comment"));
+		return hosts.addresses(host)[0].getHostAddress();
+	}
+
+	@Test
+	void everyLookupSeesTheCurrentRecord() throws IOException {
+		this.server.hosts.put("orders.", 1);
+		assertThat(lookUp("orders", "")).isEqualTo("10.0.0.1");
+		this.server.hosts.put("orders.", 2);
+		assertThat(lookUp("orders", "")).isEqualTo("10.0.0.2");
+	}
+
+	@Test
+	void searchDomainsComeFirstIfTheNameHasTooFewDots() throws IOException {
+		this.server.hosts.putAll(Map.of("orders.shop.", 1, "orders.shop.svc.local.", 2));
+		String search = "search shop.svc.local svc.local\n";
+		assertThat(lookUp("orders.shop", search)).isEqualTo("10.0.0.1");
+		assertThat(lookUp("orders.shop", search + "options timeout:1 ndots:5")).isEqualTo("10.0.0.2");
+		assertThat(lookUp("orders.shop.", search + "options ndots:5")).isEqualTo("10.0.0.1");
+		assertThat(lookUp("orders", search)).isEqualTo("10.0.0.2");
+	}
+
+	@Test
+	void addressesAndNamesInTheHostsFileAreLeftToTheJvm() throws IOException {
+		assertThat(lookUp("10.0.0.7", "")).isEqualTo("10.0.0.7");
+		assertThat(InetAddress.getByName(lookUp("localhost", "")).isLoopbackAddress()).isTrue();
+		this.server.hosts.put("pinned.invalid.", 1);
+		assertThatExceptionOfType(UnknownHostException.class).isThrownBy(() -> lookUp("pinned.invalid", ""));
+		assertThat(this.server.questions).hasValue(0);
+	}
+
+}
