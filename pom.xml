@@ -62,9 +62,10 @@
 		<!-- `mvn spring-boot:run` at the root runs in every module; only sample-app says yes. -->
 		<spring-boot.run.skip>true</spring-boot.run.skip>
 
-		<!-- Surefire: tests tagged `gate` or `slow` run with -Pgates only. -->
-		<test.tags.excluded>gate,slow</test.tags.excluded>
+		<!-- The tests to run, as a JUnit tag expression. Each tier after `verify` has a tag and a profile. -->
+		<test.tier>none()</test.tier>
 		<maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
+		<test.forks>2</test.forks>
 		<test.heap>768m</test.heap>
 		<test.jvm/>
 		<test.arguments>-Xmx${test.heap} ${test.jvm} -XX:+UseSerialGC -Xshare:off -XX:+EnableDynamicAgentLoading -Dfile.encoding=UTF-8</test.arguments>
@@ -313,14 +314,33 @@
 					<parameters>true</parameters>
 				</configuration>
 			</plugin>
+			<!-- Test support that several modules use. Each compiles it with its tests, so no test jar is published. -->
+			<plugin>
+				<groupId>org.codehaus.mojo</groupId>
+				<artifactId>build-helper-maven-plugin</artifactId>
+				<version>3.6.1</version>
+				<executions>
+					<execution>
+						<id>test-fixtures</id>
+						<goals>
+							<goal>add-test-source</goal>
+						</goals>
+						<configuration>
+							<sources>
+								<source>${project.basedir}/../gossip-core/src/testFixtures/java</source>
+							</sources>
+						</configuration>
+					</execution>
+				</executions>
+			</plugin>
 			<!-- Classes named ...Tests use neither sockets nor real time. Their output goes to target/surefire-reports. -->
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
-					<forkCount>2</forkCount>
+					<forkCount>${test.forks}</forkCount>
 					<argLine>${test.arguments}</argLine>
-					<excludedGroups>${test.tags.excluded}</excludedGroups>
+					<groups>${test.tier}</groups>
 					<trimStackTrace>false</trimStackTrace>
 				</configuration>
 			</plugin>
@@ -330,10 +350,14 @@
 				<artifactId>maven-failsafe-plugin</artifactId>
 				<version>3.5.6</version>
 				<configuration>
-					<forkCount>2</forkCount>
+					<forkCount>${test.forks}</forkCount>
 					<argLine>${test.arguments}</argLine>
-					<excludedGroups>${test.tags.excluded}</excludedGroups>
+					<groups>${test.tier}</groups>
 					<trimStackTrace>false</trimStackTrace>
+					<includes>
+						<include>**/*IT.java</include>
+						<include>**/*Benchmark.java</include>
+					</includes>
 					<!-- The jar of the sample is repackaged, and cannot be put on a class path. -->
 					<classesDirectory>${project.build.outputDirectory}</classesDirectory>
 				</configuration>
@@ -448,16 +472,32 @@
 				</plugins>
 			</build>
 		</profile>
-		<!-- Everything, the long tests too. -->
+		<!-- Tests that need other processes, a browser, a database or network namespaces. -->
 		<profile>
-			<id>gates</id>
+			<id>system</id>
 			<properties>
-				<test.tags.excluded/>
-				<!-- These tests print what they measure. -->
+				<test.tier>system</test.tier>
+			</properties>
+		</profile>
+		<!-- Long simulations with limits. They are deterministic, and print what they measure. -->
+		<profile>
+			<id>scale</id>
+			<properties>
+				<test.tier>scale</test.tier>
 				<maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
 				<test.heap>6g</test.heap>
-				<!-- Worlds of gigabytes are played a third faster so; a JVM that lacks an option goes without it. -->
+				<!-- These options speed up large simulations by a third. A JVM that lacks one ignores it. -->
 				<test.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UseCompactObjectHeaders</test.jvm>
+			</properties>
+		</profile>
+		<!-- Measurements in real time, one at a time. They print their figures and have no limits. -->
+		<profile>
+			<id>benchmark</id>
+			<properties>
+				<test.tier>benchmark</test.tier>
+				<maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
+				<test.forks>1</test.forks>
+				<test.heap>2g</test.heap>
 			</properties>
 		</profile>
 		<!-- What Maven Central requires besides signatures: sources, Javadoc and complete POMs. -->
