@@ -13,8 +13,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Compares bytes and computed values with the files in {@code src/test/resources/golden}.
- * Released nodes send, read or compute exactly these, so lines may be added to the files
- * but never changed or removed. There is deliberately no way to regenerate them.
+ * Nodes of different versions must agree on these, so a line that is part of a release
+ * may never be changed or removed, which {@code .ci/check-golden} enforces. Other lines
+ * may be changed by hand. There is deliberately no way to regenerate the files.
  */
 public final class Golden {
 

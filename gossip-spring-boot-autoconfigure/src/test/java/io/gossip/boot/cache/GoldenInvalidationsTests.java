@@ -1,41 +1,33 @@
 package io.gossip.boot.cache;
 
-import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
-import java.nio.charset.StandardCharsets;
 import java.time.DayOfWeek;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.util.HexFormat;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 import io.gossip.ServiceMetadata;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.simulator.Simulation;
+import io.gossip.testing.Golden;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.cache.interceptor.SimpleKey;
-import org.springframework.core.io.ClassPathResource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/**
- * The bytes of cache invalidations. Released instances send and read exactly these, so
- * lines may be added to the golden file but never changed or removed.
- */
+/** The bytes of cache invalidations, on which instances of all versions must agree. */
 class GoldenInvalidationsTests {
 
-	private final Map<String, String> actual = new TreeMap<>();
+	private final Golden golden = new Golden();
 
 	private void add(String name, Invalidation invalidation) {
 		byte[] bytes = Invalidation.CODEC.encode(invalidation);
 		assertThat(Invalidation.CODEC.decode(bytes)).isEqualTo(invalidation);
-		this.actual.put(name, HexFormat.of().formatHex(bytes));
+		this.golden.add(name, bytes);
 	}
 
 	private void addKeys(String name, Object... keys) {
@@ -43,7 +35,7 @@ class GoldenInvalidationsTests {
 	}
 
 	@Test
-	void invalidationsKeysAndTheIdsOfCachesKeepTheirBytes() throws IOException {
+	void invalidationsKeysAndTheIdsOfCachesKeepTheirBytes() {
 		for (ClearCause cause : List.of(ClearCause.REQUESTED, ClearCause.KEY, ClearCause.OVERLOAD)) {
 			add("clear." + cause, Invalidation.of(cause));
 		}
@@ -57,14 +49,9 @@ class GoldenInvalidationsTests {
 			.node(0);
 		new CacheInstance(node, true);
 		node.start();
-		this.actual.put("metadata", node.cluster().localMember().metadata().get("caches"));
-		this.actual.put("topic-prefix", CacheChannel.TOPIC_PREFIX);
-		assertThat(
-				new ClassPathResource("golden/invalidations-v1.properties").getContentAsString(StandardCharsets.UTF_8)
-					.lines()
-					.filter((line) -> !line.startsWith("#")))
-			.containsExactlyInAnyOrderElementsOf(
-					this.actual.entrySet().stream().map((entry) -> entry.getKey() + "=" + entry.getValue()).toList());
+		this.golden.add("metadata", node.cluster().localMember().metadata().get("caches"));
+		this.golden.add("topic-prefix", CacheChannel.TOPIC_PREFIX);
+		this.golden.assertMatches("invalidations-v1");
 	}
 
 	private record Product(String name) {
