@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests calls while instances stop. This process steadily calls two other processes of
  * the sample. One of them is killed with {@code kill -9}, the other one shuts down
- * gracefully. {@link CallsGateIT} has the exact limits.
+ * gracefully. {@link CallsBenchmark} has the exact limits.
  */
 class LoadUnderFailureIT {
 

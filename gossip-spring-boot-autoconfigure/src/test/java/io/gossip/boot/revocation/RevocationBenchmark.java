@@ -34,10 +34,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Limits for revocations with a PostgreSQL server and twenty real nodes. Each node has a
  * connection pool of its own, like an application.
  */
-@Tag("gate")
+@Tag("benchmark")
 @EnabledIf(value = "io.gossip.boot.revocation.PostgresServer#isInstalled",
 		disabledReason = "PostgreSQL is not installed, or this is not Linux")
-class RevocationGateIT {
+class RevocationBenchmark {
 
 	private static final int NODES = 20;
 

@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Three nodes cache the values of one database, and change them. Packets are lost, the
  * network is partitioned for a minute, and one node restarts.
  */
-class CacheTheoremsTests {
+class CacheStalenessTests {
 
 	private static final int KEYS = 500;
 

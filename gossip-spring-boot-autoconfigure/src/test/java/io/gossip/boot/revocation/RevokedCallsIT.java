@@ -39,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * revocation. Several threads call as fast as the load balancer can choose.
  */
 @Tag("gate")
-class RevokedCallsGateIT {
+class RevokedCallsIT {
 
 	private static final int INSTANCES = 4;
 

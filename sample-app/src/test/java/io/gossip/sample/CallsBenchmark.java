@@ -29,8 +29,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * to three processes, with the default settings. Prints the figures. Needs a machine with
  * two idle cores.
  */
-@Tag("gate")
-class CallsGateIT {
+@Tag("benchmark")
+class CallsBenchmark {
 
 	private static final List<String> NAMES = List.of("one", "two", "three");
 

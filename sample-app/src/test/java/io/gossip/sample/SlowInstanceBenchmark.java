@@ -30,8 +30,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * four servers, with {@code gossip.discovery.balancing: latency} and with round robin.
  * Prints the figures. Needs a machine with two idle cores.
  */
-@Tag("gate")
-class SlowInstanceGateIT {
+@Tag("benchmark")
+class SlowInstanceBenchmark {
 
 	private static final int SERVERS = 4;
 
@@ -39,7 +39,7 @@ class SlowInstanceGateIT {
 
 	private final List<Server> servers = new ArrayList<>();
 
-	SlowInstanceGateIT() throws IOException {
+	SlowInstanceBenchmark() throws IOException {
 		for (int i = 0; i < SERVERS; i++) {
 			this.servers.add(new Server());
 		}

@@ -19,8 +19,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Measures cache invalidation during a rolling deployment. Three processes with Caffeine
  * each evict 1,000 keys a second, and are replaced one after the other.
  */
-@Tag("gate")
-class CacheGateIT {
+@Tag("benchmark")
+class CacheBenchmark {
 
 	private static final Pattern RESULT = Pattern.compile("(\\S+): sent .* (\\d+) clears, (\\d+) extra loads");
 

@@ -23,9 +23,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  * run with and without the starter in turn, from the start of the JVM to its end. The
  * median of the differences counts.
  */
-@Tag("slow")
+@Tag("benchmark")
 @EnabledOnOs(OS.LINUX)
-class StartupCostIT {
+class StartupCostBenchmark {
 
 	private static final int PAIRS = 15;
 

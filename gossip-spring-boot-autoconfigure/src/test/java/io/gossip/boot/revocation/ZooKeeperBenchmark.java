@@ -18,8 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Limits for revocations while the servers of a ZooKeeper ensemble are killed. */
-@Tag("gate")
-class ZooKeeperGateIT {
+@Tag("benchmark")
+class ZooKeeperBenchmark {
 
 	private static final int NODES = 20;
 
