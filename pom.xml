@@ -260,6 +260,7 @@
 							<breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
 							<excludes>
 								<exclude>io.gossip.internal</exclude>
+								<exclude>io.gossip.spi</exclude>
 								<exclude>io.gossip.simulator.internal</exclude>
 								<!-- Tuning knobs may change. Properties are kept by name, not by their Java signature. -->
 								<exclude>io.gossip.config.AdvancedSettings</exclude>

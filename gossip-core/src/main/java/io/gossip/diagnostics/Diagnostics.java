@@ -5,7 +5,6 @@ import java.util.concurrent.CompletionStage;
 
 import io.gossip.GossipException;
 import io.gossip.Member;
-import io.gossip.Subscription;
 
 /**
  * What a node reports about itself, for health checks, metrics and troubleshooting. All
@@ -48,8 +47,5 @@ public interface Diagnostics {
 	 * answer within three seconds
 	 */
 	CompletionStage<ViewComparison> compareWith(Member member);
-
-	/** Adds an observer of the protocol, for example to collect metrics. */
-	Subscription observe(ProtocolObserver observer);
 
 }

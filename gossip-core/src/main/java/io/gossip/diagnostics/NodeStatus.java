@@ -81,8 +81,9 @@ public interface NodeStatus {
 	long failuresRefuted();
 
 	/**
-	 * Returns how often the node dropped a packet or skipped work, by
-	 * {@link DropReason#label()}. Reasons that never occurred are absent.
+	 * Returns how often the node dropped a packet or skipped work, by reason, such as
+	 * {@code wrong-cluster}. Reasons that never occurred are absent, and later releases
+	 * may add or remove reasons.
 	 */
 	SortedMap<String, Long> drops();
 

@@ -15,13 +15,14 @@ import io.gossip.Address;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
-import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.NodeStatus;
-import io.gossip.diagnostics.ProbeOutcome;
-import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.diagnostics.SentinelStatus;
-import io.gossip.diagnostics.TrafficClass;
-import io.gossip.diagnostics.UpdateSource;
+import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.observer.ObservableNode;
+import io.gossip.internal.observer.ProbeOutcome;
+import io.gossip.internal.observer.ProtocolObserver;
+import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.observer.UpdateSource;
 import io.gossip.node.GossipNode;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -124,7 +125,7 @@ public final class GossipMetrics implements MeterBinder {
 		this.node = node;
 		this.tags = Tags.of(tags);
 		this.reasons.addAll(ALERTED);
-		node.diagnostics().observe(new Observer());
+		ObservableNode.of(node.diagnostics()).observe(new Observer());
 		node.services().subscribe((event) -> describe());
 		describe();
 	}

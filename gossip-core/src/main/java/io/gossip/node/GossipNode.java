@@ -28,7 +28,8 @@ import io.gossip.internal.runtime.Transport;
 import io.gossip.internal.seeds.SeedSource;
 import io.gossip.internal.transport.EventLoopScheduler;
 import io.gossip.internal.transport.NettyTransport;
-import io.netty.channel.EventLoopGroup;
+import io.gossip.spi.NodeServices;
+import io.gossip.spi.SharedEventLoop;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,10 +89,11 @@ public final class GossipNode implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the services for framework integrations, which applications rarely need.
+	 * Returns the services for framework integrations, which are
+	 * {@linkplain io.gossip.spi unstable}.
 	 */
 	public NodeServices services() {
-		return new NodeServices(this.runtime);
+		return new RuntimeServices(this.runtime);
 	}
 
 	/** Returns the current phase of the lifecycle. */
@@ -133,19 +135,6 @@ public final class GossipNode implements AutoCloseable {
 	 */
 	public boolean awaitJoined(Duration timeout) {
 		return this.runtime.awaitJoined(timeout);
-	}
-
-	/**
-	 * Waits until the node has joined or its first attempt has failed, but no longer than
-	 * {@link Settings#JOIN_TIMEOUT}. The attempt fails at once if no seed can be resolved
-	 * or all refuse the connection, and after
-	 * {@link AdvancedSettings#JOIN_ATTEMPT_TIMEOUT} if they do not respond.
-	 * @return whether the node has joined, in which case it knows the members and values
-	 * @throws IllegalStateException if the node has never been started
-	 * @throws GossipException for the reasons that {@link #joined()} lists
-	 */
-	public boolean awaitJoinAttempt() {
-		return this.runtime.awaitJoinAttempt();
 	}
 
 	/**
@@ -229,7 +218,7 @@ public final class GossipNode implements AutoCloseable {
 
 		private @Nullable SeedProvider seeds;
 
-		private @Nullable EventLoopGroup group;
+		private @Nullable SharedEventLoop eventLoop;
 
 		private @Nullable ThreadFactory threadFactory;
 
@@ -299,12 +288,12 @@ public final class GossipNode implements AutoCloseable {
 		}
 
 		/**
-		 * Runs the protocol on an event loop of a shared NIO group instead of a dedicated
-		 * thread. The node does not shut the group down. Code that runs on that loop must
-		 * use the {@code Async} methods.
+		 * Runs the protocol on a shared event loop instead of a dedicated thread. The
+		 * parameter's type is {@linkplain io.gossip.spi unstable}, because it depends on
+		 * Netty.
 		 */
-		public Builder eventLoopGroup(EventLoopGroup shared) {
-			this.group = Objects.requireNonNull(shared, "shared");
+		public Builder eventLoop(SharedEventLoop shared) {
+			this.eventLoop = Objects.requireNonNull(shared, "shared");
 			return this;
 		}
 
@@ -328,16 +317,15 @@ public final class GossipNode implements AutoCloseable {
 				settings.set(Settings.STATE_DIRECTORY, null).set(Settings.QUORUM, null);
 			}
 			GossipConfig built = settings.build();
-			EventLoopScheduler scheduler = new EventLoopScheduler("gossip-" + NodeRuntime.label(built), this.group,
-					!this.isStandalone, this.threadFactory);
+			EventLoopScheduler scheduler = new EventLoopScheduler("gossip-" + NodeRuntime.label(built),
+					(this.eventLoop != null) ? this.eventLoop.group() : null, !this.isStandalone, this.threadFactory);
 			Transport transport = this.isStandalone ? new StandaloneTransport() : new NettyTransport(scheduler);
 			return new GossipNode(new NodeRuntime(built, this.isStandalone ? null : this.seeds, scheduler, transport,
 					GossipEngine::new));
 		}
 
 		/**
-		 * Builds and starts a node, and waits for its
-		 * {@linkplain GossipNode#awaitJoinAttempt() first attempt to join}. If that
+		 * Builds and starts a node, and waits for its first attempt to join. If that
 		 * fails, the node is returned anyway, and keeps trying. With
 		 * {@link Settings#JOIN_REQUIRED}, this method waits for up to
 		 * {@link Settings#JOIN_TIMEOUT} instead, and then throws. Listeners that
@@ -353,7 +341,7 @@ public final class GossipNode implements AutoCloseable {
 				node.start();
 				Duration timeout = node.config().get(Settings.JOIN_TIMEOUT);
 				if (!node.config().get(Settings.JOIN_REQUIRED)) {
-					node.awaitJoinAttempt();
+					node.runtime.awaitJoinAttempt();
 				}
 				else if (!node.awaitJoined(timeout)) {
 					throw new GossipException("The node must join, but no seed has answered within "

@@ -2,7 +2,7 @@ package io.gossip.simulator;
 
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
-import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.observer.DropReason;
 import io.gossip.internal.protocol.membership.VersionWindow;
 import io.gossip.internal.protocol.wire.MessageHandler;
 import io.gossip.internal.protocol.wire.PacketDecoder;

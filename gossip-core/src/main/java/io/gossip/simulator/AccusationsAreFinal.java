@@ -9,7 +9,7 @@ import io.gossip.ClusterEvent;
 import io.gossip.MemberEvent;
 import io.gossip.NodeEvent;
 import io.gossip.config.AdvancedSettings;
-import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.observer.DropReason;
 import org.jspecify.annotations.Nullable;
 
 /**

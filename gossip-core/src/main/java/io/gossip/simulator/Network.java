@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.gossip.Address;
-import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.simulator.internal.network.EventHeap;
 import io.gossip.simulator.internal.network.EventKind;
 import io.gossip.simulator.internal.network.PacketSlab;

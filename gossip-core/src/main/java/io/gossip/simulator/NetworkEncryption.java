@@ -7,10 +7,10 @@ import java.util.List;
 
 import io.gossip.Address;
 import io.gossip.config.AdvancedSettings;
-import io.gossip.diagnostics.DropReason;
-import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.internal.crypto.DatagramEncryptor;
 import io.gossip.internal.crypto.DecryptResult;
+import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.internal.security.DatagramCipher;
 import io.gossip.internal.security.NodeKeys;
 import io.gossip.simulator.internal.network.PacketSlab;

@@ -5,7 +5,7 @@ import java.time.Instant;
 import io.gossip.Address;
 import io.gossip.ClusterEvent;
 import io.gossip.ClusterValueChanged;
-import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.observer.TrafficClass;
 import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.GossipMessage;
 import org.jspecify.annotations.Nullable;

@@ -14,7 +14,7 @@ import io.gossip.Zone;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.UnreachableReason;

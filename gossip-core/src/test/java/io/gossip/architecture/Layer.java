@@ -14,11 +14,12 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 record Layer(String name, List<String> uses, List<String> libraries) {
 
 	/** What every layer of the protocol may use. */
-	private static final String[] BASE = { "", "config", "diagnostics", "internal.protocol", "internal.protocol.wire",
-			"internal.protocol.membership", "internal.protocol.peer", "internal.protocol.rumor" };
+	private static final String[] BASE = { "", "config", "internal.observer", "diagnostics", "internal.protocol",
+			"internal.protocol.wire", "internal.protocol.membership", "internal.protocol.peer",
+			"internal.protocol.rumor" };
 
-	private static final String[] ABOVE_THE_ENGINE = { "", "config", "diagnostics", "internal.protocol..",
-			"internal.support", "internal.text" };
+	private static final String[] ABOVE_THE_ENGINE = { "", "config", "internal.observer", "diagnostics",
+			"internal.protocol..", "internal.support", "internal.text" };
 
 	private static final String LOGGING = "org.slf4j..";
 
@@ -26,14 +27,17 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 	static final List<Layer> ALL = List.of(layer("internal.crypto").with("javax.crypto.."), layer("internal.text"),
 			layer("").with("com.fasterxml.jackson.annotation.."),
 			layer("config").uses("", "internal.crypto", "internal.text").with("javax.net.ssl.."),
-			layer("diagnostics").uses(""),
-			layer("internal.protocol").uses("", "config", "diagnostics").with("com.fasterxml.jackson.annotation.."),
-			layer("internal.protocol.wire").uses("", "internal.text", "config", "diagnostics", "internal.protocol"),
-			layer("internal.protocol.membership").uses("", "config", "diagnostics", "internal.protocol",
-					"internal.protocol.wire"),
-			layer("internal.protocol.peer").uses("", "config", "diagnostics", "internal.protocol",
+			layer("diagnostics").uses(""), layer("internal.observer").uses("", "diagnostics"),
+			layer("spi").uses("").with("io.netty.channel"),
+			layer("internal.protocol").uses("", "config", "internal.observer", "diagnostics")
+				.with("com.fasterxml.jackson.annotation.."),
+			layer("internal.protocol.wire").uses("", "internal.text", "config", "internal.observer", "diagnostics",
+					"internal.protocol"),
+			layer("internal.protocol.membership").uses("", "config", "internal.observer", "diagnostics",
+					"internal.protocol", "internal.protocol.wire"),
+			layer("internal.protocol.peer").uses("", "config", "internal.observer", "diagnostics", "internal.protocol",
 					"internal.protocol.wire", "internal.protocol.membership"),
-			layer("internal.protocol.rumor").uses("", "config", "diagnostics", "internal.protocol",
+			layer("internal.protocol.rumor").uses("", "config", "internal.observer", "diagnostics", "internal.protocol",
 					"internal.protocol.wire", "internal.protocol.membership"),
 			layer("internal.protocol.send").uses(BASE),
 			layer("internal.protocol.probe").uses(BASE).and("internal.protocol.send"),
@@ -53,13 +57,15 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 			layer("internal.protocol.join").uses(BASE)
 				.and("internal.protocol.send", "internal.protocol.probe", "internal.protocol.antientropy",
 						"internal.protocol.suspicion", "internal.protocol.claim"),
-			layer("internal.protocol.engine").uses("", "config", "diagnostics", "internal.protocol.."),
+			layer("internal.protocol.engine").uses("", "config", "internal.observer", "diagnostics",
+					"internal.protocol.."),
 			layer("internal.support").uses("").with(LOGGING),
 			layer("internal.events").uses(ABOVE_THE_ENGINE).with(LOGGING),
 			layer("internal.seeds").uses("", "config", "internal.support").with(LOGGING, "javax.naming.."),
 			layer("internal.security").uses(ABOVE_THE_ENGINE).and("internal.crypto").with("javax.net.ssl.."),
 			layer("internal.topics").uses(ABOVE_THE_ENGINE).and("internal.events"),
-			layer("internal.ownership").uses("", "config", "diagnostics", "internal.support", "internal.events"),
+			layer("internal.ownership").uses("", "config", "internal.observer", "diagnostics", "internal.support",
+					"internal.events"),
 			layer("internal.runtime").uses(ABOVE_THE_ENGINE)
 				.and("internal.crypto", "internal.events", "internal.seeds", "internal.security", "internal.topics",
 						"internal.ownership")
@@ -67,11 +73,12 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 			layer("internal.transport").uses(ABOVE_THE_ENGINE)
 				.and("internal.crypto", "internal.seeds", "internal.security", "internal.runtime")
 				.with("io.netty..", LOGGING, "javax.net.ssl.."),
-			layer("node").uses("", "config", "diagnostics", "internal..").with("io.netty.channel"),
-			layer("revocation").uses("", "config", "node", "internal.support", "internal.text").with(LOGGING),
-			layer("micrometer").uses("", "diagnostics", "node").with("io.micrometer.."),
+			layer("node").uses("", "config", "internal.observer", "diagnostics", "spi", "internal..")
+				.with("io.netty.channel"),
+			layer("revocation").uses("", "config", "node", "spi", "internal.support", "internal.text").with(LOGGING),
+			layer("micrometer").uses("", "internal.observer", "diagnostics", "node", "spi").with("io.micrometer.."),
 			layer("simulator..").uses(ABOVE_THE_ENGINE)
-				.and("internal.crypto", "internal.seeds", "internal.security", "internal.runtime", "node"));
+				.and("internal.crypto", "internal.seeds", "internal.security", "internal.runtime", "node", "spi"));
 
 	private static Layer layer(String name) {
 		return new Layer(name, List.of(), List.of());

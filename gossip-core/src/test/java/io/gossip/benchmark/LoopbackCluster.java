@@ -14,7 +14,9 @@ import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
+import io.gossip.internal.observer.ObservableNode;
 import io.gossip.node.GossipNode;
+import io.gossip.spi.SharedEventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -93,9 +95,9 @@ final class LoopbackCluster implements AutoCloseable {
 					.set(Settings.PORT, 0))
 				.build())
 			.seeds(this.seeds)
-			.eventLoopGroup(loops)
+			.eventLoop(new SharedEventLoop(loops))
 			.build();
-		node.diagnostics().observe(this.traffic);
+		ObservableNode.of(node.diagnostics()).observe(this.traffic);
 		node.start();
 		if (this.seeds.length == 0) {
 			this.seeds = new String[] { node.cluster().localMember().address().toString() };

@@ -6,8 +6,8 @@ import java.util.concurrent.atomic.LongAdder;
 
 import io.gossip.Member;
 import io.gossip.NodeId;
-import io.gossip.diagnostics.ProtocolObserver;
-import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.observer.ProtocolObserver;
+import io.gossip.internal.observer.TrafficClass;
 
 /** Counts the bytes, suspicions and false failures of all nodes of one cluster. */
 final class LoopbackTraffic implements ProtocolObserver {

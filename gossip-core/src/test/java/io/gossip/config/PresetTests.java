@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.gossip.MemberState;
-import io.gossip.diagnostics.ProbeOutcome;
+import io.gossip.internal.observer.ProbeOutcome;
 import io.gossip.simulator.LinkProfile;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.simulator.Simulation;

@@ -8,11 +8,11 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 import io.gossip.config.SeedProvider;
-import io.gossip.diagnostics.DropReason;
-import io.gossip.diagnostics.ProbeOutcome;
-import io.gossip.diagnostics.ProtocolObserver;
-import io.gossip.diagnostics.TrafficClass;
-import io.gossip.diagnostics.UpdateSource;
+import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.observer.ProbeOutcome;
+import io.gossip.internal.observer.ProtocolObserver;
+import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.observer.UpdateSource;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.node.GossipNode;
 import io.gossip.testing.VirtualNodes;

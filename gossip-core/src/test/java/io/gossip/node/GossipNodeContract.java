@@ -41,9 +41,11 @@ import io.gossip.Subscription;
 import io.gossip.Topic;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
-import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.Observations;
-import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.observer.ObservableNode;
+import io.gossip.internal.observer.ProtocolObserver;
+import io.gossip.spi.NodeServices;
 import io.gossip.testing.CapturedLog;
 import io.gossip.testing.Contents;
 import io.gossip.testing.Eventually;
@@ -322,7 +324,7 @@ abstract class GossipNodeContract {
 				() -> cluster.gauges().readings("a", null), () -> ownership.owns(null), () -> ownership.watch(null),
 				() -> ownership.watch(null, throwing()), () -> ownership.watch("a", null),
 				() -> ownership.subscribe(null), () -> node.awaitJoined(null), () -> node.announcePause(null),
-				() -> node.diagnostics().observe(null), () -> node.diagnostics().compareWith(null),
+				() -> ObservableNode.of(node.diagnostics()).observe(null), () -> node.diagnostics().compareWith(null),
 				() -> node.services().subscribe(null),
 				() -> node.services().reservedTopic(null, Codec.string(), (member) -> true),
 				() -> node.services().newTaskQueue().execute(null),
@@ -679,8 +681,8 @@ abstract class GossipNodeContract {
 	void anObserverThatThrowsIsCountedAndAffectsNeitherTheNodeNorOtherObservers() {
 		GossipNode node = join(node());
 		AtomicInteger drops = new AtomicInteger();
-		node.diagnostics().observe(onDrop(() -> Undeclared.raise(new IOException("planted"))));
-		node.diagnostics().observe(onDrop(drops::incrementAndGet));
+		ObservableNode.of(node.diagnostics()).observe(onDrop(() -> Undeclared.raise(new IOException("planted"))));
+		ObservableNode.of(node.diagnostics()).observe(onDrop(drops::incrementAndGet));
 		causeADrop(node);
 		causeADrop(node);
 		assertThat(drops.get()).isGreaterThanOrEqualTo(2);
@@ -711,7 +713,7 @@ abstract class GossipNodeContract {
 		ClusterValues values = node.cluster().values();
 		Queue<Object> outcomes = new ConcurrentLinkedQueue<>();
 		AtomicBoolean isFirst = new AtomicBoolean(true);
-		node.diagnostics().observe(onDrop(() -> {
+		ObservableNode.of(node.diagnostics()).observe(onDrop(() -> {
 			if (isFirst.getAndSet(false)) {
 				List.<ThrowingCallable>of(() -> topic.publish("a"), () -> topic.send(STRANGER, "a"),
 						() -> values.put("a", "1"), () -> values.remove("a"), node::leave,
@@ -733,7 +735,7 @@ abstract class GossipNodeContract {
 	void aNodeMayBeStoppedOnItsOwnThread(Absence absence) {
 		GossipNode node = join(node());
 		Queue<NodePhase> phases = phasesOf(node);
-		node.diagnostics().observe(onDrop((absence == Absence.HALTED) ? node::halt : node::close));
+		ObservableNode.of(node.diagnostics()).observe(onDrop((absence == Absence.HALTED) ? node::halt : node::close));
 		causeADrop(node);
 		eventually("the node stops", () -> phases.contains(STOPPED));
 		assertThat(errorsOf(node)).isZero();
@@ -765,7 +767,7 @@ abstract class GossipNodeContract {
 		List<Subscription> closed = List.of(cluster.subscribe(listener), cluster.values().subscribe(listener),
 				topicOf(node).onMissed(listener), cluster.ownership().watch("key", listener),
 				cluster.ownership().subscribe(listener), node.services().subscribe(listener),
-				node.diagnostics().observe(onDrop(() -> heard.add("observed"))));
+				ObservableNode.of(node.diagnostics()).observe(onDrop(() -> heard.add("observed"))));
 		cluster.values().subscribe(listener);
 		cluster.ownership().watch("key");
 		closed.forEach(Subscription::close);

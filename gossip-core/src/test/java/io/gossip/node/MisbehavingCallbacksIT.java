@@ -11,6 +11,7 @@ import io.gossip.GossipCluster;
 import io.gossip.NodeEvent;
 import io.gossip.NodePhase;
 import io.gossip.config.Settings;
+import io.gossip.spi.SharedEventLoop;
 import io.netty.channel.DefaultEventLoop;
 import io.netty.channel.EventLoopGroup;
 import org.junit.jupiter.api.Test;
@@ -27,7 +28,7 @@ class MisbehavingCallbacksIT {
 	@Test
 	void continuationsThatWaitForFurtherStagesDoNotStarveThem() throws Exception {
 		EventLoopGroup loop = new DefaultEventLoop();
-		try (GossipNode node = GossipNode.builder().standalone().eventLoopGroup(loop).start()) {
+		try (GossipNode node = GossipNode.builder().standalone().eventLoop(new SharedEventLoop(loop)).start()) {
 			ClusterValues values = node.cluster().values();
 			// Holding the node thread keeps the stages incomplete until they are chained.
 			CompletableFuture<Void> chained = new CompletableFuture<>();

@@ -17,11 +17,12 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
-import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.internal.protocol.engine.PlantedFaults;
 import io.gossip.internal.runtime.NodeRuntime;
 import io.gossip.internal.transport.EventLoopScheduler;
 import io.gossip.internal.transport.NettyTransport;
+import io.gossip.spi.SharedEventLoop;
 import io.gossip.testing.Eventually;
 import io.gossip.testing.TestNodes;
 import io.gossip.testing.VirtualNodes;
@@ -71,7 +72,8 @@ class NodeLifecycleIT {
 				}
 			}
 		};
-		GossipNode node = this.nodes.node(TestNodes.fast(CLUSTER, "fast"), (builder) -> builder.eventLoopGroup(fast));
+		GossipNode node = this.nodes.node(TestNodes.fast(CLUSTER, "fast"),
+				(builder) -> builder.eventLoop(new SharedEventLoop(fast)));
 		CompletionStage<String> name = node.joined().thenApply((nothing) -> node.cluster().localMember().name());
 		node.start();
 		assertThat(result(name)).isEqualTo("fast");
@@ -87,7 +89,7 @@ class NodeLifecycleIT {
 		GossipConfig config = TestNodes.fast(CLUSTER, "phoenix").set(Settings.PORT, port).build();
 		GossipNode.Builder builder = GossipNode.builder().config(config).seeds("127.0.0.1:" + port);
 		if (group != null) {
-			builder.eventLoopGroup(group);
+			builder.eventLoop(new SharedEventLoop(group));
 		}
 		GossipNode node = builder.build();
 		node.cluster().subscribe((event) -> {
@@ -223,7 +225,8 @@ class NodeLifecycleIT {
 		try (TestNodes sharing = new TestNodes()) {
 			GossipNode[] all = new GossipNode[8];
 			for (int i = 0; i < all.length; i++) {
-				all[i] = sharing.node(TestNodes.fast(CLUSTER, "node-" + i), (builder) -> builder.eventLoopGroup(group),
+				all[i] = sharing.node(TestNodes.fast(CLUSTER, "node-" + i),
+						(builder) -> builder.eventLoop(new SharedEventLoop(group)),
 						(i == 0) ? new GossipNode[0] : new GossipNode[] { all[0] });
 				all[i].start();
 			}
@@ -237,7 +240,8 @@ class NodeLifecycleIT {
 	void aNodeDoesNotStartOnAGroupThatIsShutDown() throws Exception {
 		EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
 		group.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
-		GossipNode node = this.nodes.node(TestNodes.fast(CLUSTER, "late"), (builder) -> builder.eventLoopGroup(group));
+		GossipNode node = this.nodes.node(TestNodes.fast(CLUSTER, "late"),
+				(builder) -> builder.eventLoop(new SharedEventLoop(group)));
 		assertThatIllegalStateException().isThrownBy(node::start).withMessageContaining("shut down");
 	}
 
@@ -245,7 +249,7 @@ class NodeLifecycleIT {
 	void aNodeWhoseSharedGroupWasShutDownCanStillBeStopped() throws Exception {
 		EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
 		GossipNode node = this.nodes.node(TestNodes.fast(CLUSTER, "orphan"),
-				(builder) -> builder.eventLoopGroup(group));
+				(builder) -> builder.eventLoop(new SharedEventLoop(group)));
 		node.start();
 		int port = addressOf(node).port();
 		group.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();

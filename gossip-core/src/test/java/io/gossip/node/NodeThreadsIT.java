@@ -29,6 +29,8 @@ import io.gossip.NodePhase;
 import io.gossip.SharedGauge;
 import io.gossip.Topic;
 import io.gossip.config.Settings;
+import io.gossip.internal.observer.ObservableNode;
+import io.gossip.spi.SharedEventLoop;
 import io.gossip.testing.Eventually;
 import io.gossip.testing.SlowListener;
 import io.gossip.testing.TestNodes;
@@ -150,7 +152,7 @@ class NodeThreadsIT {
 		GossipNode second = joined("second", first);
 		topicOf(second).send(first.cluster().localMember(), "a");
 		// The continuation is attached while the event loop is kept from completing it.
-		first.diagnostics().observe(GossipNodeContract.onDrop(this.slow::block));
+		ObservableNode.of(first.diagnostics()).observe(GossipNodeContract.onDrop(this.slow::block));
 		CompletionStage<Void> refused = topicOf(first).sendAsync(Member.of("stranger", "127.0.0.1:1"), "b")
 			.handle((nothing, failure) -> failure)
 			.thenAccept(record);
@@ -274,7 +276,8 @@ class NodeThreadsIT {
 	@Test
 	void blockingMethodsThrowOnASharedEventLoop() throws Exception {
 		EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-		GossipNode node = this.nodes.node(TestNodes.fast(CLUSTER, "guest"), (builder) -> builder.eventLoopGroup(group));
+		GossipNode node = this.nodes.node(TestNodes.fast(CLUSTER, "guest"),
+				(builder) -> builder.eventLoop(new SharedEventLoop(group)));
 		group.submit(node::start).sync();
 		assertThat(group.submit(() -> catchThrowable(() -> node.cluster().values().put("flag", "on"))).get())
 			.isInstanceOf(IllegalStateException.class)

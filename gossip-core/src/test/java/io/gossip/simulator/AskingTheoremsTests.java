@@ -7,7 +7,7 @@ import io.gossip.MemberState;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.observer.TrafficClass;
 import io.gossip.internal.protocol.suspicion.SuspicionTimes;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;

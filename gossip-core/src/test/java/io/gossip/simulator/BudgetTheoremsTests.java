@@ -10,8 +10,8 @@ import io.gossip.MemberState;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.diagnostics.DropReason;
-import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.observer.TrafficClass;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

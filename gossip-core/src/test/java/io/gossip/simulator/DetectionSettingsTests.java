@@ -9,8 +9,8 @@ import io.gossip.MemberState;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.diagnostics.ProbeOutcome;
-import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.observer.ProbeOutcome;
+import io.gossip.internal.observer.TrafficClass;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -13,7 +13,7 @@ import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.internal.protocol.CompositeObserver;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;

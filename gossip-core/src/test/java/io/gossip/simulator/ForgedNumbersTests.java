@@ -10,8 +10,9 @@ import io.gossip.Codec;
 import io.gossip.MemberState;
 import io.gossip.MessagesMissed;
 import io.gossip.Topic;
-import io.gossip.diagnostics.DropReason;
-import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.observer.ObservableNode;
+import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.membership.VersionWindow;
 import io.gossip.internal.protocol.wire.MessageBody;
@@ -59,7 +60,7 @@ class ForgedNumbersTests {
 		this.forger = new Forger(this.world, this.world.node(HONEST), this.victim);
 		topic(this.world.node(0)).subscribe((message) -> this.heard.add(message.payload()));
 		topic(this.world.node(0)).onMissed(this.missed::add);
-		this.world.node(0).gossipNode().diagnostics().observe(new ProtocolObserver() {
+		ObservableNode.of(this.world.node(0).gossipNode().diagnostics()).observe(new ProtocolObserver() {
 
 			@Override
 			public void onMessageReceived(int bytes) {

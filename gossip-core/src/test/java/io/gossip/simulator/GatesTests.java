@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 
 import io.gossip.MemberEvent;
 import io.gossip.NodeId;
-import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.observer.TrafficClass;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

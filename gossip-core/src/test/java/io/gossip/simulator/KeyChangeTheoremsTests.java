@@ -11,8 +11,8 @@ import io.gossip.MemberEvent;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.Diagnostics;
-import io.gossip.diagnostics.DropReason;
-import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.observer.TrafficClass;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

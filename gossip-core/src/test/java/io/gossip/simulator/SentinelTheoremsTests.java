@@ -6,7 +6,7 @@ import java.util.Map;
 
 import io.gossip.NodeId;
 import io.gossip.config.Settings;
-import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.observer.TrafficClass;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -9,11 +9,11 @@ import io.gossip.Address;
 import io.gossip.Member;
 import io.gossip.Subscription;
 import io.gossip.Zone;
-import io.gossip.diagnostics.DropReason;
-import io.gossip.diagnostics.ProbeOutcome;
-import io.gossip.diagnostics.ProtocolObserver;
-import io.gossip.diagnostics.TrafficClass;
-import io.gossip.diagnostics.UpdateSource;
+import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.observer.ProbeOutcome;
+import io.gossip.internal.observer.ProtocolObserver;
+import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.observer.UpdateSource;
 import org.jspecify.annotations.Nullable;
 
 /** Passes each call to a list of observers. One thread at a time calls it. */

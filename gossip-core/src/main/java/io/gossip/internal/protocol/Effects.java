@@ -5,7 +5,7 @@ import java.time.Instant;
 import io.gossip.Address;
 import io.gossip.ClusterEvent;
 import io.gossip.ClusterValueChanged;
-import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.observer.TrafficClass;
 
 /**
  * The actions that the engine performs through its driver, which has the sockets and the

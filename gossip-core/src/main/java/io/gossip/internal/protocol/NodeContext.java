@@ -5,8 +5,8 @@ import java.util.random.RandomGenerator;
 
 import io.gossip.NodePhase;
 import io.gossip.config.GossipConfig;
-import io.gossip.diagnostics.DropReason;
-import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.observer.ProtocolObserver;
 
 /**
  * What every part of a node may use: settings, identity, randomness, timers and effects.

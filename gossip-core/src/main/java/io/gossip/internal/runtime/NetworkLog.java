@@ -7,9 +7,9 @@ import java.util.function.LongSupplier;
 
 import io.gossip.Address;
 import io.gossip.Member;
-import io.gossip.diagnostics.DropReason;
-import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.internal.events.MembershipLog;
+import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.observer.ProtocolObserver;
 
 /**
  * Turns what the engine finds out about the network into warnings. Each names only a

@@ -20,11 +20,12 @@ import io.gossip.diagnostics.Diagnostics;
 import io.gossip.diagnostics.NodeStatus;
 import io.gossip.diagnostics.Observations;
 import io.gossip.diagnostics.OwnershipStatus;
-import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.diagnostics.SecurityStatus;
 import io.gossip.diagnostics.SentinelStatus;
 import io.gossip.diagnostics.ViewComparison;
 import io.gossip.internal.events.EventQueue;
+import io.gossip.internal.observer.ObservableNode;
+import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.internal.protocol.CompositeObserver;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.sentinel.SentinelView;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /** The diagnostics of a node, and the observers that feed them. */
-final class NodeDiagnostics implements Diagnostics {
+final class NodeDiagnostics implements Diagnostics, ObservableNode {
 
 	private final NodeRuntime node;
 

@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.LongSupplier;
 
 import io.gossip.Member;
-import io.gossip.diagnostics.DropReason;
-import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.observer.ProtocolObserver;
 
 /**
  * Counts suspicions, failures and dropped packets during the life of a node, for

@@ -1,6 +1,5 @@
 package io.gossip.internal.runtime;
 
-import io.gossip.internal.protocol.values.Values;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -8,8 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-import io.gossip.diagnostics.DropReason;
-import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.observer.ProtocolObserver;
+import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.runtime.StateFile.Versions;
 import io.gossip.internal.support.LimitedExecutor;
 import io.gossip.internal.support.Scheduler;

@@ -14,7 +14,7 @@ import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.diagnostics.SecurityStatus;
-import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.observer.TrafficClass;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketScratch;
 import io.gossip.internal.seeds.OwnAddresses;

@@ -9,8 +9,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Collectors;
 
 import io.gossip.Address;
-import io.gossip.diagnostics.DropReason;
 import io.gossip.internal.crypto.ClusterKey;
+import io.gossip.internal.observer.DropReason;
 
 /**
  * Describes, for the log, the peers whose packets this node refuses, because their keys

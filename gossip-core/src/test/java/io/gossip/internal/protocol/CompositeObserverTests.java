@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 
 import io.gossip.Subscription;
-import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.testing.Undeclared;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -13,7 +13,7 @@ import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.membership.TestMembers;
 import io.gossip.internal.protocol.wire.MessageBody;

@@ -68,17 +68,17 @@ class StartAndStopTests {
 		this.nodes.joined("other", seed).cluster().values().put("flag", "on");
 		this.time.run(Duration.ofSeconds(1));
 		GossipNode node = this.nodes.started(named("node"), through(seed));
-		assertThat(node.awaitJoinAttempt()).isTrue();
+		assertThat(node.services().awaitJoinAttempt()).isTrue();
 		assertThat(node.cluster().view().size()).isEqualTo(3);
 		assertThat(node.cluster().values().get("flag")).contains("on");
 	}
 
 	@Test
 	void theFirstAttemptFindsTheOneSeedAmongManyThatRefuse() {
-		startTheOnlySeed("seed").awaitJoinAttempt();
+		startTheOnlySeed("seed").services().awaitJoinAttempt();
 		List<String> seeds = IntStream.range(0, 12).mapToObj((i) -> "127.0.0.1:" + (SEED_PORT + i)).toList();
 		for (int i = 0; i < 10; i++) {
-			assertThat(this.nodes.started(named("node-" + i), () -> seeds).awaitJoinAttempt()).isTrue();
+			assertThat(this.nodes.started(named("node-" + i), () -> seeds).services().awaitJoinAttempt()).isTrue();
 		}
 	}
 
@@ -86,7 +86,7 @@ class StartAndStopTests {
 	@CsvSource({ "127.0.0.1:7946,true", "127.0.0.1:1,false", "0.0.0.0:1,false" })
 	void aFirstInstanceDoesNotWaitForSeedsThatAreItselfOrRefuseOrHaveNoAddress(String seed, boolean joins) {
 		GossipNode node = this.nodes.started(named("node").set(Settings.PORT, SEED_PORT), () -> List.of(seed));
-		assertThat(timeOf(() -> assertThat(node.awaitJoinAttempt()).isEqualTo(joins)))
+		assertThat(timeOf(() -> assertThat(node.services().awaitJoinAttempt()).isEqualTo(joins)))
 			.isLessThan(Duration.ofMillis(10));
 	}
 
@@ -100,7 +100,7 @@ class StartAndStopTests {
 		world.node(0).start();
 		world.node(0).pause();
 		world.node(1).gossipNode().start();
-		assertThat(world.node(1).gossipNode().awaitJoinAttempt()).isFalse();
+		assertThat(world.node(1).gossipNode().services().awaitJoinAttempt()).isFalse();
 		assertThat(world.now()).hasMillis(waitMillis);
 	}
 

@@ -20,6 +20,7 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
+import io.gossip.spi.SharedEventLoop;
 import io.gossip.testing.Eventually;
 import io.gossip.testing.TestNodes;
 import io.netty.channel.Channel;
@@ -150,7 +151,8 @@ class NodeSocketsIT {
 		GossipConfig config = TestNodes.fast(CLUSTER, "joiner")
 			.set(AdvancedSettings.CONNECT_TIMEOUT, Duration.ofMillis(4711))
 			.build();
-		GossipNode joiner = this.nodes.node(config.toBuilder(), (builder) -> builder.eventLoopGroup(loop), seed);
+		GossipNode joiner = this.nodes.node(config.toBuilder(),
+				(builder) -> builder.eventLoop(new SharedEventLoop(loop)), seed);
 		joiner.start();
 		result(joiner.joined());
 		assertThat(loop.connectors()).isNotEmpty()

@@ -5,7 +5,7 @@ import java.util.Collection;
 import java.util.ConcurrentModificationException;
 import java.util.List;
 
-import io.gossip.node.NodeServices;
+import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationContext;

@@ -12,7 +12,6 @@ import io.gossip.boot.MemberMetadataContributor;
 import io.gossip.boot.ReadinessCheck;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
-import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.node.GossipNode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -126,16 +125,12 @@ public final class GossipAutoConfiguration {
 		return new NodeShutdown(node);
 	}
 
-	/** Registers these beans late, so that they can depend on the cluster themselves. */
+	/** Shares the gauges late, so that they can depend on the cluster themselves. */
 	@Bean
-	@ConditionalOnMissingBean(name = "gossipCallbackRegistrar")
+	@ConditionalOnMissingBean(name = "gossipGaugeRegistrar")
 	@ConditionalOnSingleCandidate(GossipNode.class)
-	SmartInitializingSingleton gossipCallbackRegistrar(GossipNode node, ObjectProvider<ProtocolObserver> observers,
-			ObjectProvider<SharedGauge> gauges) {
-		return () -> {
-			observers.orderedStream().forEach(node.diagnostics()::observe);
-			gauges.orderedStream().forEach(node.cluster().gauges()::share);
-		};
+	SmartInitializingSingleton gossipGaugeRegistrar(GossipNode node, ObjectProvider<SharedGauge> gauges) {
+		return () -> gauges.orderedStream().forEach(node.cluster().gauges()::share);
 	}
 
 	@Bean

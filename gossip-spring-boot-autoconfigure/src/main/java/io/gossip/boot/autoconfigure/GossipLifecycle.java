@@ -18,7 +18,7 @@ import io.gossip.boot.MemberMetadataContributor;
 import io.gossip.config.Settings;
 import io.gossip.internal.protocol.Lifecycle;
 import io.gossip.node.GossipNode;
-import io.gossip.node.NodeServices;
+import io.gossip.spi.NodeServices;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.ApplicationContext;
@@ -106,7 +106,7 @@ public final class GossipLifecycle
 		}
 		else if (this.node.phase() == NodePhase.JOINING) {
 			try {
-				this.node.awaitJoinAttempt();
+				this.node.services().awaitJoinAttempt();
 			}
 			catch (GossipException ex) {
 				// The node has logged why it was rejected, and health shows it.

@@ -11,7 +11,7 @@ import io.gossip.ServiceMetadata;
 import io.gossip.boot.MemberMetadataContributor;
 import io.gossip.boot.ReadinessCheck;
 import io.gossip.node.GossipNode;
-import io.gossip.node.NodeServices;
+import io.gossip.spi.NodeServices;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -16,7 +16,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
-import org.slf4j.event.Level;
 
 import io.gossip.Member;
 import io.gossip.MessagesMissed;
@@ -25,10 +24,11 @@ import io.gossip.ServiceMetadata;
 import io.gossip.Topic;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
-import io.gossip.node.NodeServices;
+import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 import org.springframework.cache.Cache;
 

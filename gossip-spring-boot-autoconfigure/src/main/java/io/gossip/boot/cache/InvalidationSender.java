@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 import io.gossip.Topic;
-import io.gossip.node.NodeServices;
+import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -16,7 +16,7 @@ import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.node.GossipNode;
-import io.gossip.node.NodeServices;
+import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.BeanDefinition;

@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import io.gossip.node.GossipNode;
-import io.gossip.node.NodeServices;
+import io.gossip.spi.NodeServices;
 
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
 

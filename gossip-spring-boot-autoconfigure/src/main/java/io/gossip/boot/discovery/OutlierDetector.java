@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 
 import io.gossip.Member;
 import io.gossip.NodeId;
-import io.gossip.node.NodeServices;
+import io.gossip.spi.NodeServices;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -4,7 +4,6 @@ import java.util.List;
 
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
-import io.gossip.diagnostics.DropReason;
 import io.gossip.diagnostics.NodeStatus;
 
 /**
@@ -26,17 +25,17 @@ record BudgetDescriptor(String traffic, long bytesPerSecond, long postponed) {
 	static List<BudgetDescriptor> of(NodeStatus status, GossipConfig config) {
 		return List.of(
 				new BudgetDescriptor("rumor", config.get(AdvancedSettings.MAX_RUMOR_TRAFFIC),
-						drops(status, DropReason.RUMOR_BUDGET)),
+						drops(status, "rumor-budget")),
 				new BudgetDescriptor("message", MESSAGES_FACTOR * config.get(AdvancedSettings.MAX_RUMOR_TRAFFIC),
-						drops(status, DropReason.MESSAGE_BUDGET)),
+						drops(status, "message-budget")),
 				new BudgetDescriptor("bulk", config.get(AdvancedSettings.MAX_SYNC_TRAFFIC),
-						drops(status, DropReason.BULK_BUDGET)),
+						drops(status, "bulk-budget")),
 				new BudgetDescriptor("snapshot", config.get(AdvancedSettings.MAX_SNAPSHOT_TRAFFIC),
-						drops(status, DropReason.SNAPSHOTS_LIMIT)));
+						drops(status, "snapshots-limit")));
 	}
 
-	private static long drops(NodeStatus status, DropReason reason) {
-		return status.drops().getOrDefault(reason.label(), 0L);
+	private static long drops(NodeStatus status, String reason) {
+		return status.drops().getOrDefault(reason, 0L);
 	}
 
 }

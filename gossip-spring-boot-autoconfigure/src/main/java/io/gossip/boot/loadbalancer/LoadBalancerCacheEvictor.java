@@ -13,7 +13,7 @@ import io.gossip.MemberStatus;
 import io.gossip.ServiceMetadata;
 import io.gossip.boot.discovery.OutlierDetector;
 import io.gossip.node.GossipNode;
-import io.gossip.node.NodeServices;
+import io.gossip.spi.NodeServices;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;

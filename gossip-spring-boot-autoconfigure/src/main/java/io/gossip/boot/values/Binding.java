@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import io.gossip.ClusterValue;
 import io.gossip.ClusterValues;
 import io.gossip.node.GossipNode;
-import io.gossip.node.NodeServices;
+import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the latest valid settings that the cluster values below one prefix result in. */

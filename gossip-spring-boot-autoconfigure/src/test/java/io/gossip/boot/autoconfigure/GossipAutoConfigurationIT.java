@@ -24,8 +24,6 @@ import io.gossip.boot.health.GossipHealthAutoConfiguration;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
 import io.gossip.config.Settings;
-import io.gossip.diagnostics.ProbeOutcome;
-import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.node.GossipNode;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -152,12 +150,11 @@ class GossipAutoConfigurationIT {
 	}
 
 	@Test
-	void observersAndSharedGaugesMayInjectTheCluster() {
+	void sharedGaugesMayInjectTheCluster() {
 		this.runner.withUserConfiguration(UsingTheCluster.class).run((context) -> {
 			GossipCluster cluster = context.getBean(GossipCluster.class);
 			try (ConfigurableApplicationContext two = TestNode.run(Object.class, TestNode.seed(context))) {
 				TestNode.awaitAlive(two, 2);
-				TestNode.await("a probe", () -> context.getBean(UsingTheCluster.class).sizeAtProbe == 2);
 				TestNode.await("a reading", () -> !cluster.gauges().readings("members").all().isEmpty());
 			}
 		});
@@ -322,20 +319,6 @@ class GossipAutoConfigurationIT {
 
 	@Configuration(proxyBeanMethods = false)
 	static class UsingTheCluster {
-
-		private volatile int sizeAtProbe;
-
-		@Bean
-		ProtocolObserver probes(GossipCluster cluster) {
-			return new ProtocolObserver() {
-
-				@Override
-				public void onProbe(ProbeOutcome outcome, long roundTripNanos) {
-					UsingTheCluster.this.sizeAtProbe = cluster.view().size();
-				}
-
-			};
-		}
 
 		@Bean
 		SharedGauge members(GossipCluster cluster) {

@@ -13,7 +13,8 @@ import io.gossip.MemberState;
 import io.gossip.NodePhase;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.TestNode;
-import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.observer.ObservableNode;
+import io.gossip.internal.observer.ProtocolObserver;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -211,7 +212,7 @@ class GossipEndpointIT {
 			assertThat(json(one).get("members").get(0).has("accusers")).isFalse();
 			// A crashed member would be a suspect for too short a time, so freeze it.
 			CompletableFuture<Void> thawed = new CompletableFuture<>();
-			TestNode.node(two).diagnostics().observe(new ProtocolObserver() {
+			ObservableNode.of(TestNode.node(two).diagnostics()).observe(new ProtocolObserver() {
 
 				@Override
 				public void onDatagramReceived(int bytes) {

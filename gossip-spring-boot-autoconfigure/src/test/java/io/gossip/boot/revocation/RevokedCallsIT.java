@@ -17,6 +17,7 @@ import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import io.gossip.revocation.RevocationEvent;
 import io.gossip.revocation.Revocations;
+import io.gossip.spi.SharedEventLoop;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
@@ -74,7 +75,7 @@ class RevokedCallsIT {
 			.set(Settings.PORT, 0)
 			.set(Settings.TOLERATED_PAUSE, LONG_PAUSE)
 			.build();
-		GossipNode instance = GossipNode.builder().config(config).eventLoopGroup(group).seeds(seed).build();
+		GossipNode instance = GossipNode.builder().config(config).eventLoop(new SharedEventLoop(group)).seeds(seed).build();
 		this.instances.add(instance);
 		instance.cluster().putMetadata("service", "quotes");
 		instance.cluster().putMetadata("http.port", Integer.toString(1000 + number));

@@ -80,7 +80,7 @@ class BareApplicationIT {
 				.toList();
 			assertThat(names).containsExactlyInAnyOrder("gossipPropertiesConfigCustomizer", "gossipConfig",
 					"gossipConnectionDetails", "gossipSeedProvider", "gossipNode", "gossipCluster", "gossipLifecycle",
-					"gossipEventPublisher", "gossipCustomNodeNotice", "gossipCallbackRegistrar",
+					"gossipEventPublisher", "gossipCustomNodeNotice", "gossipGaugeRegistrar",
 					"gossipUnknownProperties", "gossipReadiness", "gossipClusterValues", "gossipGauges",
 					"gossipOwnership", "gossipNodeShutdown", "gossipTypedValues");
 		}

@@ -2,7 +2,7 @@ package io.gossip.internal.protocol.antientropy;
 
 import io.gossip.Address;
 import io.gossip.config.AdvancedSettings;
-import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.observer.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MembershipTable;

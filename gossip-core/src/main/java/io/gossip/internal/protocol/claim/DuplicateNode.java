@@ -4,7 +4,7 @@ import io.gossip.Address;
 import io.gossip.NodeEvent;
 import io.gossip.NodePhase;
 import io.gossip.config.Settings;
-import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.observer.TrafficClass;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.send.Outbox;

@@ -1,11 +1,11 @@
 package io.gossip.internal.protocol.claim;
 
 import io.gossip.Address;
-import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.observer.UpdateSource;
 import io.gossip.internal.protocol.NodeContext;
-import io.gossip.diagnostics.UpdateSource;
-import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MemberTimes;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.RecentAges;
 import io.gossip.internal.protocol.probe.RoundTripTimes;

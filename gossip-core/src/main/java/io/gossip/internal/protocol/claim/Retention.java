@@ -6,11 +6,11 @@ import java.util.TreeMap;
 
 import io.gossip.MemberState;
 import io.gossip.config.AdvancedSettings;
-import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.observer.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.ForgottenMembers;
-import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MemberTimes;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.Tombstones;
 import io.gossip.internal.protocol.membership.UnreachableZones;

@@ -6,7 +6,7 @@ import java.util.List;
 import io.gossip.Address;
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
-import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.observer.TrafficClass;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.UnreachableReason;

@@ -2,8 +2,8 @@ package io.gossip.internal.protocol.probe;
 
 import io.gossip.Address;
 import io.gossip.config.Settings;
-import io.gossip.diagnostics.DropReason;
-import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.observer.TrafficClass;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.membership.MembershipTable;

@@ -2,7 +2,7 @@ package io.gossip.internal.protocol.probe;
 
 import java.util.random.RandomGenerator;
 
-import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.observer.ProtocolObserver;
 
 /**
  * This node's estimate of its own health. Score 0 is healthy. If several members do not

@@ -2,9 +2,9 @@ package io.gossip.internal.protocol.send;
 
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
-import io.gossip.diagnostics.DropReason;
-import io.gossip.diagnostics.ProtocolObserver;
 import io.gossip.internal.crypto.DatagramEncryptor;
+import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.internal.protocol.Lifecycle;
 
 /**

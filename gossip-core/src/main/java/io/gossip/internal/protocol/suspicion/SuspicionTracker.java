@@ -2,10 +2,10 @@ package io.gossip.internal.protocol.suspicion;
 
 import io.gossip.MemberState;
 import io.gossip.config.Settings;
-import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.observer.DropReason;
 import io.gossip.internal.protocol.NodeContext;
-import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MemberTimes;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.Suspicions;
 import io.gossip.internal.protocol.membership.UnreachableZones;

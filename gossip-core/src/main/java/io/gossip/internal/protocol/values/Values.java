@@ -13,7 +13,7 @@ import io.gossip.ClusterValue;
 import io.gossip.ClusterValueChanged;
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
-import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.observer.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.rumor.MessageQueue;
 import io.gossip.internal.protocol.send.ByteBudgets;

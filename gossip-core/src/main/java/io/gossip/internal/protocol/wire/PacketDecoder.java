@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.gossip.MemberState;
-import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.observer.DropReason;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -11,7 +11,7 @@ import io.gossip.Address;
 import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.observer.TrafficClass;
 import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketHeader;

@@ -8,7 +8,7 @@ import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
 import io.gossip.config.Settings;
-import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.observer.DropReason;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.testing.Contents;
 import org.junit.jupiter.api.Test;

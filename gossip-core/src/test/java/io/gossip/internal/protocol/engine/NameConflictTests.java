@@ -7,7 +7,7 @@ import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.NodeEvent;
 import io.gossip.NodePhase;
-import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.observer.DropReason;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.wire.VersionRange;
 import org.junit.jupiter.api.Test;

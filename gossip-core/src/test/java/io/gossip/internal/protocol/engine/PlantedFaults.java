@@ -5,7 +5,7 @@ import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
 import io.gossip.MemberState;
-import io.gossip.diagnostics.ProtocolObserver;
+import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.internal.protocol.CompositeObserver;
 import io.gossip.internal.protocol.claim.Retention;
 import io.gossip.internal.protocol.claim.SelfRecord;

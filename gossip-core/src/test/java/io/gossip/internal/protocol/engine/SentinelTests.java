@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 
 import io.gossip.config.AdvancedSettings;
-import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.observer.DropReason;
 import io.gossip.internal.protocol.wire.MessageBody;
 import org.junit.jupiter.api.Test;
 

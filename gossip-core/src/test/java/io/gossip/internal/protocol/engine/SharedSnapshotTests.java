@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
 import io.gossip.config.Settings;
-import io.gossip.diagnostics.TrafficClass;
+import io.gossip.internal.observer.TrafficClass;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.wire.SnapshotShare;
 import org.assertj.core.api.InstanceOfAssertFactories;

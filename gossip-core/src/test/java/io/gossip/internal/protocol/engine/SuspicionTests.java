@@ -13,7 +13,7 @@ import io.gossip.MemberState;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.diagnostics.ProbeOutcome;
+import io.gossip.internal.observer.ProbeOutcome;
 import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.membership.SuspicionTimeout;
 import io.gossip.internal.protocol.suspicion.SuspicionTimes;

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import io.gossip.MemberState;
-import io.gossip.diagnostics.UpdateSource;
+import io.gossip.internal.observer.UpdateSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

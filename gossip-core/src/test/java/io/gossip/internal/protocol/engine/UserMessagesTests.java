@@ -4,11 +4,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.NodeId;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Settings;
-import io.gossip.diagnostics.DropReason;
+import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.protocol.wire.WireLimits;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package io.gossip.diagnostics;
+package io.gossip.internal.observer;
 
 /** How a membership update first reached this node. */
 public enum UpdateSource {

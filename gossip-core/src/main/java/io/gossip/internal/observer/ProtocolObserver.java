@@ -1,4 +1,4 @@
-package io.gossip.diagnostics;
+package io.gossip.internal.observer;
 
 import java.util.List;
 
@@ -7,10 +7,12 @@ import io.gossip.Member;
 import io.gossip.Zone;
 
 /**
- * Callbacks for protocol activity, intended for metrics and tracing. All methods are
- * called on the node thread, so they must be quick and must not block: a slow observer
- * makes this node miss its probes. An exception is logged and has no other effect.
- * Register an observer with {@link Diagnostics#observe}, or make it a Spring bean.
+ * Callbacks for protocol activity, which feed the counters, meters and log. All methods
+ * are called on the node thread, so they must be quick and must not block: a slow
+ * observer makes this node miss its probes. An exception is logged and has no other
+ * effect.
+ *
+ * @see ObservableNode
  */
 public interface ProtocolObserver {
 

@@ -1,8 +1,7 @@
-package io.gossip.node;
+package io.gossip.spi;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -15,76 +14,55 @@ import java.util.random.RandomGenerator;
 import io.gossip.ClusterEvent;
 import io.gossip.Codec;
 import io.gossip.GossipCluster;
+import io.gossip.GossipException;
 import io.gossip.Member;
 import io.gossip.Subscription;
 import io.gossip.Topic;
-import io.gossip.internal.events.Callbacks;
-import io.gossip.internal.runtime.NodeRuntime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The SPI for integrations, such as the Spring Boot starter and revocations. Code that
- * obtains its time, randomness and threads from these services stops with the node, and
- * runs in virtual time on a simulated node. The services are available from the moment
- * the node is built until it is closed, whether or not it is running.
+ * What a node offers to integrations, such as the Spring Boot starter and revocations.
+ * Code that obtains its time, randomness and threads from these services stops with the
+ * node, and runs in virtual time on a simulated node. The services are available from the
+ * moment the node is built until it is closed, whether or not it is running.
  */
-public final class NodeServices {
-
-	private final NodeRuntime runtime;
-
-	NodeServices(NodeRuntime runtime) {
-		this.runtime = runtime;
-	}
+public interface NodeServices {
 
 	/** Returns the node's monotonic time, like {@link System#nanoTime()}. */
-	public long nanoTime() {
-		return this.runtime.scheduler().nanoTime();
-	}
+	long nanoTime();
 
 	/** Returns the node's wall-clock time. */
-	public Instant now() {
-		return this.runtime.scheduler().now();
-	}
+	Instant now();
 
 	/** Returns a thread-safe random number generator. */
-	public RandomGenerator random() {
-		return this.runtime.scheduler().random();
-	}
+	RandomGenerator random();
 
 	/** Creates a queue of background tasks. It holds a thread only while it is busy. */
-	public TaskQueue newTaskQueue() {
-		Callbacks.Lane lane = this.runtime.callbacks().newLane();
-		return new TaskQueue() {
-
-			@Override
-			public void execute(Runnable task) {
-				lane.execute(Objects.requireNonNull(task, "task"));
-			}
-
-			@Override
-			public Subscription schedule(Duration delay, Runnable task) {
-				return lane.schedule(delay.toNanos(), Objects.requireNonNull(task, "task"));
-			}
-
-		};
-	}
+	TaskQueue newTaskQueue();
 
 	/**
 	 * Waits for a future like {@link Future#get}, but measures the timeout with the
 	 * node's clock.
 	 */
-	public <T> T await(Future<T> future, Duration timeout)
-			throws InterruptedException, ExecutionException, TimeoutException {
-		return this.runtime.scheduler().await(future, timeout);
-	}
+	<T> T await(Future<T> future, Duration timeout) throws InterruptedException, ExecutionException, TimeoutException;
+
+	/**
+	 * Waits until the node has joined or its first attempt has failed, but no longer than
+	 * the join timeout. The attempt fails at once if no seed can be resolved or all
+	 * refuse the connection, and after {@code advanced.join.attempt-timeout} if they do
+	 * not respond.
+	 * @return whether the node has joined, in which case it knows the members and values
+	 * @throws IllegalStateException if the node has never been started
+	 * @throws GossipException if the cluster has rejected the node, or the node has
+	 * stopped
+	 */
+	boolean awaitJoinAttempt();
 
 	/**
 	 * Adds a listener for cluster events with a queue of its own, so that it never waits
 	 * for the listeners of the application.
 	 */
-	public Subscription subscribe(Consumer<? super ClusterEvent> listener) {
-		return this.runtime.events().subscribeSeparately(Objects.requireNonNull(listener, "listener"));
-	}
+	Subscription subscribe(Consumer<? super ClusterEvent> listener);
 
 	/**
 	 * Returns a topic that applications cannot reach through {@link GossipCluster#topic}.
@@ -94,9 +72,7 @@ public final class NodeServices {
 	 * messages. The predicate runs on the node thread, so it must neither block nor
 	 * throw.
 	 */
-	public <T> Topic<T> reservedTopic(String name, Codec<T> codec, Predicate<Member> audience) {
-		return this.runtime.topics().reserved(name, codec, Objects.requireNonNull(audience, "audience"));
-	}
+	<T> Topic<T> reservedTopic(String name, Codec<T> codec, Predicate<Member> audience);
 
 	/**
 	 * Adds a warning to the node's status, which health checks show, and logs it unless
@@ -105,9 +81,7 @@ public final class NodeServices {
 	 * it
 	 * @param problem the problem and what to do, or null to remove the warning
 	 */
-	public void warn(String subject, @Nullable String problem) {
-		this.runtime.warn(Objects.requireNonNull(subject, "subject"), problem);
-	}
+	void warn(String subject, @Nullable String problem);
 
 	/**
 	 * Excludes the holders of the named certificates from the cluster: the node refuses
@@ -115,25 +89,21 @@ public final class NodeServices {
 	 * method has no effect.
 	 * @param names all revoked names, which replace those of the last call
 	 */
-	public void refuseCertificates(Set<String> names) {
-		this.runtime.revoked(names);
-	}
+	void refuseCertificates(Set<String> names);
 
 	/**
 	 * Logs and counts an exception of an application's listener, as the node does for its
 	 * own listeners.
 	 * @param event what the listener was handling
 	 */
-	public void reportFailure(Object event, Throwable failure) {
-		this.runtime.callbacks().failed(event, failure);
-	}
+	void reportFailure(Object event, Throwable failure);
 
 	/**
 	 * Runs tasks in order, one at a time, on the node's background threads. A task may
 	 * block, and its exceptions are logged. Once the node is closed, a running task is
 	 * interrupted and further tasks are dropped.
 	 */
-	public interface TaskQueue extends Executor {
+	interface TaskQueue extends Executor {
 
 		/**
 		 * Adds a task to the queue after a delay. Close the returned subscription to

@@ -1,4 +1,4 @@
-package io.gossip.diagnostics;
+package io.gossip.internal.observer;
 
 /**
  * The outcome of a probe, in which this node checks whether a member (the target)

@@ -1,4 +1,4 @@
-package io.gossip.diagnostics;
+package io.gossip.internal.observer;
 
 import java.util.Locale;
 

@@ -1,0 +1,8 @@
+/**
+ * The vocabulary in which the engine reports its activity to counters, meters and the
+ * log.
+ */
+@NullMarked
+package io.gossip.internal.observer;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,102 @@
+package io.gossip.node;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.random.RandomGenerator;
+
+import io.gossip.ClusterEvent;
+import io.gossip.Codec;
+import io.gossip.Member;
+import io.gossip.Subscription;
+import io.gossip.Topic;
+import io.gossip.internal.events.Callbacks;
+import io.gossip.internal.runtime.NodeRuntime;
+import io.gossip.spi.NodeServices;
+import org.jspecify.annotations.Nullable;
+
+/** The services of a node, which its runtime provides. */
+final class RuntimeServices implements NodeServices {
+
+	private final NodeRuntime runtime;
+
+	RuntimeServices(NodeRuntime runtime) {
+		this.runtime = runtime;
+	}
+
+	@Override
+	public long nanoTime() {
+		return this.runtime.scheduler().nanoTime();
+	}
+
+	@Override
+	public Instant now() {
+		return this.runtime.scheduler().now();
+	}
+
+	@Override
+	public RandomGenerator random() {
+		return this.runtime.scheduler().random();
+	}
+
+	@Override
+	public TaskQueue newTaskQueue() {
+		Callbacks.Lane lane = this.runtime.callbacks().newLane();
+		return new TaskQueue() {
+
+			@Override
+			public void execute(Runnable task) {
+				lane.execute(Objects.requireNonNull(task, "task"));
+			}
+
+			@Override
+			public Subscription schedule(Duration delay, Runnable task) {
+				return lane.schedule(delay.toNanos(), Objects.requireNonNull(task, "task"));
+			}
+
+		};
+	}
+
+	@Override
+	public <T> T await(Future<T> future, Duration timeout)
+			throws InterruptedException, ExecutionException, TimeoutException {
+		return this.runtime.scheduler().await(future, timeout);
+	}
+
+	@Override
+	public boolean awaitJoinAttempt() {
+		return this.runtime.awaitJoinAttempt();
+	}
+
+	@Override
+	public Subscription subscribe(Consumer<? super ClusterEvent> listener) {
+		return this.runtime.events().subscribeSeparately(Objects.requireNonNull(listener, "listener"));
+	}
+
+	@Override
+	public <T> Topic<T> reservedTopic(String name, Codec<T> codec, Predicate<Member> audience) {
+		return this.runtime.topics().reserved(name, codec, Objects.requireNonNull(audience, "audience"));
+	}
+
+	@Override
+	public void warn(String subject, @Nullable String problem) {
+		this.runtime.warn(Objects.requireNonNull(subject, "subject"), problem);
+	}
+
+	@Override
+	public void refuseCertificates(Set<String> names) {
+		this.runtime.revoked(names);
+	}
+
+	@Override
+	public void reportFailure(Object event, Throwable failure) {
+		this.runtime.callbacks().failed(event, failure);
+	}
+
+}
