@@ -5,7 +5,7 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /** The member that {@link Member#of} creates for tests. */
-record FixedMember(NodeId id, String name, Address address, Zone zone, SortedMap<String, String> metadata, int instance,
+record FixedMember(NodeId id, String name, Address address, Zone zone, SortedMap<String, String> metadata, int startId,
 		int contentVersion) implements Member {
 
 	@Override

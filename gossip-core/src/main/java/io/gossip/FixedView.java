@@ -39,7 +39,7 @@ final class FixedView implements ClusterView {
 	public long hash() {
 		long hash = 0;
 		for (Member member : members()) {
-			hash ^= 31 * (31 * member.id().value() + member.instance()) + member.contentVersion();
+			hash ^= 31 * (31 * member.id().value() + member.startId()) + member.contentVersion();
 		}
 		return hash;
 	}

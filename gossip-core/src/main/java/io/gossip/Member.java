@@ -21,7 +21,7 @@ import com.fasterxml.jackson.annotation.JsonPropertyOrder;
  * one. Applications should not implement this interface; tests can use
  * {@link #of(String, String)}.
  */
-@JsonPropertyOrder({ "id", "name", "address", "zone", "metadata", "instance", "contentVersion" })
+@JsonPropertyOrder({ "id", "name", "address", "zone", "metadata", "startId", "contentVersion" })
 public interface Member {
 
 	/**
@@ -73,7 +73,7 @@ public interface Member {
 	 * distinguishes a restarted member from its predecessor.
 	 */
 	@JsonProperty
-	int instance();
+	int startId();
 
 	/** Returns a number that increases whenever the address, zone or metadata changes. */
 	@JsonProperty

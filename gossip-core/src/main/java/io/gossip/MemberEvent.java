@@ -93,7 +93,7 @@ public sealed interface MemberEvent extends ClusterEvent {
 
 		/** Returns whether the member was restarted. */
 		public boolean isRestart() {
-			return this.member.instance() != this.previous.instance();
+			return this.member.startId() != this.previous.startId();
 		}
 
 	}

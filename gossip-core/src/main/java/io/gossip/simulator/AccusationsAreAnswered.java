@@ -40,10 +40,10 @@ final class AccusationsAreAnswered implements Invariant {
 		PacketHeader header = this.decoder.header();
 		this.reader.incarnation = receiver.engine().incarnation();
 		this.reader.self = receiver.id().value();
-		this.reader.instance = receiver.engine().self().instance();
+		this.reader.startId = receiver.engine().self().startId();
 		if (this.decoder.open(buffer, 0, length) == null
 				&& (header.destination() == 0 || header.destination() == this.reader.self)
-				&& header.sender() != this.reader.self && !header.isForAnotherStart(this.reader.instance)
+				&& header.sender() != this.reader.self && !header.isForAnotherStart(this.reader.startId)
 				&& this.decoder.validate() == null) {
 			this.decoder.dispatch(this.reader);
 		}
@@ -71,7 +71,7 @@ final class AccusationsAreAnswered implements Invariant {
 
 		private long self;
 
-		private int instance;
+		private int startId;
 
 		private int incarnation;
 
@@ -91,7 +91,7 @@ final class AccusationsAreAnswered implements Invariant {
 
 		@Override
 		public void onRecord(PacketHeader header, RecordCursor record) {
-			claim(record.subject(), record.state(), record.incarnation(), record.instance());
+			claim(record.subject(), record.state(), record.incarnation(), record.startId());
 		}
 
 		@Override
@@ -113,7 +113,7 @@ final class AccusationsAreAnswered implements Invariant {
 		private void claim(long subject, MemberState state, int incarnation, int claimedInstance) {
 			// A node does not exceed a far version, and after the highest one it begins
 			// again.
-			if (subject == this.self && state != MemberState.ALIVE && claimedInstance == this.instance
+			if (subject == this.self && state != MemberState.ALIVE && claimedInstance == this.startId
 					&& !VersionWindow.isFar(incarnation, this.incarnation) && incarnation < WireLimits.VERSION_MAX) {
 				this.accused = Math.max(this.accused, incarnation);
 			}

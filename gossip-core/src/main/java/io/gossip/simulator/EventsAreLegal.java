@@ -37,12 +37,12 @@ final class EventsAreLegal implements Invariant {
 			.computeIfAbsent(member.id(), (id) -> new Story(event));
 		SimulatedNode subject = simulation.node(member.id());
 		boolean isRunning = subject != null && subject.isStaying()
-				&& subject.engine().self().instance() == member.instance();
+				&& subject.engine().self().startId() == member.startId();
 		String violation = story.add(event);
 		if (violation == null && event instanceof MemberEvent.Left && isRunning) {
 			violation = "it is still running";
 		}
-		if (violation == null && story.replaced.contains(member.instance())
+		if (violation == null && story.replaced.contains(member.startId())
 				&& !AccusationsAreFinal.mayHaveForgotten(simulation)) {
 			violation = "that instance has been replaced";
 		}
@@ -56,12 +56,12 @@ final class EventsAreLegal implements Invariant {
 
 		private MemberState state;
 
-		private int instance;
+		private int startId;
 
 		/** A node that starts with a complete view reports no member as joined. */
 		private Story(MemberEvent first) {
 			this.state = (first instanceof MemberEvent.Joined) ? MemberState.LEFT : MemberState.ALIVE;
-			this.instance = before(first).instance();
+			this.startId = before(first).startId();
 		}
 
 		private static Member before(MemberEvent event) {
@@ -73,14 +73,14 @@ final class EventsAreLegal implements Invariant {
 			if (next == null) {
 				return "the member was " + this.state;
 			}
-			if (this.state.isIn() && before(event).instance() != this.instance) {
+			if (this.state.isIn() && before(event).startId() != this.startId) {
 				return "it last reported another instance";
 			}
-			if (event.member().instance() != this.instance) {
-				this.replaced.add(this.instance);
+			if (event.member().startId() != this.startId) {
+				this.replaced.add(this.startId);
 			}
 			this.state = next;
-			this.instance = event.member().instance();
+			this.startId = event.member().startId();
 			return null;
 		}
 

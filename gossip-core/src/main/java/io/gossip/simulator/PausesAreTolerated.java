@@ -33,9 +33,9 @@ final class PausesAreTolerated implements Invariant {
 		}
 		PacketHeader header = this.decoder.header();
 		if (this.decoder.open(buffer, 0, length) == null && header.destination() == receiver.id().value()
-				&& !header.isForAnotherStart(receiver.engine().self().instance())) {
+				&& !header.isForAnotherStart(receiver.engine().self().startId())) {
 			this.heard.computeIfAbsent(receiver.index(), (node) -> new TreeMap<>())
-				.put(header.instance(), simulation.world().nowNanos());
+				.put(header.startId(), simulation.world().nowNanos());
 		}
 		this.decoder.release();
 	}
@@ -49,18 +49,18 @@ final class PausesAreTolerated implements Invariant {
 	public @Nullable String onEvent(Simulation simulation, SimulatedNode observer, ClusterEvent event) {
 		if (event instanceof MemberEvent.Joined joined && this.heard.containsKey(observer.index())) {
 			// A node keeps no times for members that it does not know.
-			this.heard.get(observer.index()).remove(joined.member().instance());
+			this.heard.get(observer.index()).remove(joined.member().startId());
 		}
 		if (!(event instanceof MemberEvent.Failed failed)) {
 			return null;
 		}
 		SimulatedNode subject = simulation.node(failed.member().id());
-		int instance = failed.member().instance();
-		if (subject == null || subject.mayLookCrashed(instance)) {
+		int startId = failed.member().startId();
+		if (subject == null || subject.mayLookCrashed(startId)) {
 			return null;
 		}
 		long leastNanos = (long) (subject.toleratedNanos() * (1 - CLOCK_GAIN_MAX));
-		Long heardNanos = this.heard.getOrDefault(observer.index(), Map.of()).get(instance);
+		Long heardNanos = this.heard.getOrDefault(observer.index(), Map.of()).get(startId);
 		long silentNanos = (heardNanos != null) ? simulation.world().nowNanos() - heardNanos : Long.MAX_VALUE;
 		// A node that is paused or slow itself may not have read the answers yet.
 		SimulatedNode accuser = (failed.accuser() != null) ? simulation.node(failed.accuser()) : observer;

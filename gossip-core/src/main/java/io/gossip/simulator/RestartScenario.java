@@ -16,9 +16,9 @@ final class RestartScenario extends IncidentScenario {
 	@Override
 	void happen(ScenarioRun run, SimulatedNode node) {
 		run.spreads().excuse(node);
-		int before = node.engine().self().instance();
+		int before = node.engine().self().startId();
 		run.spreads()
-			.watch(node, (event) -> event.member().instance() != before
+			.watch(node, (event) -> event.member().startId() != before
 					&& (event instanceof MemberEvent.Updated || event instanceof MemberEvent.Joined), () -> {
 					});
 		switch (run.random().nextInt(4)) {

@@ -99,7 +99,7 @@ public final class SimulatedNode {
 	private long hinderedSinceNanos;
 
 	/** The instance of the current or last process. */
-	private int instance;
+	private int startId;
 
 	private int keptIncarnation;
 
@@ -380,7 +380,7 @@ public final class SimulatedNode {
 		this.isEncrypted = current.isEncrypted();
 		this.observer = new CompositeObserver(this.world.statistics());
 		this.engine = this.world.newEngine(this, current, this.effects, this.observer);
-		this.instance = this.engine.self().instance();
+		this.startId = this.engine.self().startId();
 	}
 
 	/** Starts a process on the host, unless one is running. It has no engine yet. */
@@ -676,7 +676,7 @@ public final class SimulatedNode {
 	 * Returns whether the host may have closed and refused connections of an instance.
 	 */
 	boolean mayLookCrashed(int ofInstance) {
-		return ofInstance != this.instance || this.refusesConnections || (!isRunning() && !this.hasVanishedRunning);
+		return ofInstance != this.startId || this.refusesConnections || (!isRunning() && !this.hasVanishedRunning);
 	}
 
 	boolean mustQueue() {

@@ -95,7 +95,7 @@ final class Validations {
 			return "nothing";
 		}
 		return status.member().name() + " " + status.state() + "@" + status.incarnation() + " instance "
-				+ Integer.toHexString(status.member().instance()) + " content " + status.member().contentVersion()
+				+ Integer.toHexString(status.member().startId()) + " content " + status.member().contentVersion()
 				+ " at " + status.member().address();
 	}
 

@@ -49,7 +49,7 @@ final class Deliveries {
 		instance.repeat(10, () -> publish(instance, topic));
 		topic.subscribe((message) -> {
 			int number = Integer.parseInt(message.payload());
-			Integer previous = this.received.put(List.of(instance, instance.process(), message.sender().instance()),
+			Integer previous = this.received.put(List.of(instance, instance.process(), message.sender().startId()),
 					number);
 			if (previous != null && previous >= number) {
 				this.experiment.fail(instance + " has received message " + number + " after " + previous);
@@ -68,7 +68,7 @@ final class Deliveries {
 			if (subscriber != publisher && subscriber.node.phase() == NodePhase.JOINED
 					&& this.isAudience.test(publisher, subscriber)) {
 				this.debts.add(new Debt(number, this.experiment.world.now(), publisher, publisher.process(),
-						publisher.cluster.localMember().instance(), subscriber, subscriber.process(),
+						publisher.cluster.localMember().startId(), subscriber, subscriber.process(),
 						otherSideOf(subscriber, publisher)));
 			}
 		}

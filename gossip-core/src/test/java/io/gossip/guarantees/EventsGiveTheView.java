@@ -59,7 +59,7 @@ final class EventsGiveTheView implements Guarantee {
 	}
 
 	private static String describe(Member member, boolean isSuspected) {
-		return member + " " + member.instance() + " " + member.metadata() + (isSuspected ? " suspected" : "");
+		return member + " " + member.startId() + " " + member.metadata() + (isSuspected ? " suspected" : "");
 	}
 
 	@Override

@@ -146,13 +146,13 @@ final class Nemesis {
 			return;
 		}
 		Duration duration = this.experiment.upTo(this.random.nextBoolean() ? 4 : 40);
-		int process = victim.cluster.localMember().instance();
+		int process = victim.cluster.localMember().startId();
 		this.history.log(victim, "PAUSES for " + duration.toMillis() + " ms");
 		History.Episode pause = this.history.begin(History.Kind.PAUSE, victim);
 		victim.node.pause();
 		after(duration, () -> {
 			boolean isStall = duration.compareTo(Plan.toleratedPause(victim.node.gossipNode().config())) > 0
-					&& victim.cluster.localMember().instance() == process;
+					&& victim.cluster.localMember().startId() == process;
 			if (isStall && Instance.KEYS.stream().anyMatch(victim.cluster.ownership()::owns)) {
 				this.experiment.fail(victim + " still owns a key when it wakes up from a stall");
 			}

@@ -56,7 +56,7 @@ final class NothingStaysStale implements Guarantee {
 		Topic<String> topic = instance.node.gossipNode().services().reservedTopic("cache", Codec.string(), isPeer);
 		this.deliveries.observe(instance, topic, (missed, debt) -> true);
 		instance.cluster.subscribe(MemberEvent.class,
-				(event) -> this.met.add(List.of(instance, instance.process(), event.member().instance())));
+				(event) -> this.met.add(List.of(instance, instance.process(), event.member().startId())));
 		instance.cluster.subscribe(NodeEvent.PhaseChanged.class, (change) -> {
 			if (change.phase() == NodePhase.JOINED
 					&& instance.uptime().compareTo(this.experiment.plan.config().get(Settings.JOIN_TIMEOUT)) >= 0) {

@@ -215,9 +215,9 @@ abstract class GossipNodeContract {
 	@Test
 	void startAndCloseAreIdempotentAndCloseIsFinal() {
 		GossipNode node = join(node());
-		int instance = node.cluster().localMember().instance();
+		int startId = node.cluster().localMember().startId();
 		node.start();
-		assertThat(node.cluster().localMember().instance()).isEqualTo(instance);
+		assertThat(node.cluster().localMember().startId()).isEqualTo(startId);
 		node.close();
 		node.close();
 		assertThatIllegalStateException().isThrownBy(node::start).withMessageContaining("build a new one");
@@ -294,7 +294,7 @@ abstract class GossipNodeContract {
 		join(absence.of(node));
 		assertThat(node.cluster()).isSameAs(cluster);
 		assertThat(cluster.localMember()).isEqualTo(before);
-		assertThat(cluster.localMember().instance()).isNotEqualTo(before.instance());
+		assertThat(cluster.localMember().startId()).isNotEqualTo(before.startId());
 		assertThat(cluster.localMember().metadata()).containsEntry("role", "reader");
 		cluster.values().put("flag", "on");
 		eventually("the gauge is sampled", () -> cluster.gauges().readings("queue").sum() == 8);

@@ -258,7 +258,7 @@ class ClusterValuesTheoremsTests {
 
 	private EngineSetup recording(EngineSetup setup) {
 		List<ClusterValueChanged> seen = this.changes.computeIfAbsent(setup.name(), (name) -> new ArrayList<>());
-		return new EngineSetup(setup.config(), setup.id(), setup.instance(), setup.name(), setup.address(),
+		return new EngineSetup(setup.config(), setup.id(), setup.startId(), setup.name(), setup.address(),
 				setup.random(), setup.interner(), new Recording(setup.effects(), seen), setup.observer(),
 				setup.scratch());
 	}

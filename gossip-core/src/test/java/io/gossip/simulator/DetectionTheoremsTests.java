@@ -106,7 +106,7 @@ class DetectionTheoremsTests {
 		Simulation world = Worlds.up(20);
 		SimulatedNode sleeper = world.node(13);
 		long before = world.node(0).incarnationOf(sleeper);
-		int instance = sleeper.engine().self().instance();
+		int startId = sleeper.engine().self().startId();
 		sleeper.pause(Duration.ofSeconds(20));
 		world.run(Duration.ofMillis(19_900));
 		assertThat(Worlds.allOthers(world, sleeper, (node) -> node.stateOf(sleeper) == MemberState.FAILED)).isTrue();
@@ -115,7 +115,7 @@ class DetectionTheoremsTests {
 				Duration.ofSeconds(15)))
 			.isTrue();
 		assertThat(world.node(0).incarnationOf(sleeper)).isGreaterThan(before);
-		assertThat(sleeper.engine().self().instance()).isEqualTo(instance);
+		assertThat(sleeper.engine().self().startId()).isEqualTo(startId);
 		world.run(Duration.ofSeconds(30));
 		world.validate();
 	}

@@ -123,7 +123,7 @@ class FaultyNetworkTheoremsTests {
 					named.put(setup.id().value(), members.stream().map(Member::name).collect(Collectors.toSet()));
 				}
 			};
-			return new GossipEngine(new EngineSetup(setup.config(), setup.id(), setup.instance(), setup.name(),
+			return new GossipEngine(new EngineSetup(setup.config(), setup.id(), setup.startId(), setup.name(),
 					setup.address(), setup.random(), setup.interner(), setup.effects(),
 					new CompositeObserver(setup.observer(), names), setup.scratch()));
 		}).build();

@@ -45,7 +45,7 @@ final class Forger {
 	/** Claims versions in a frame that comes from the address which the record names. */
 	void record(MemberState state, int incarnation, int contentVersion) {
 		Address source = Address.ofIpv4(10 << 24 | 201 << 16 | 1, 40_000);
-		Member forged = new MemberRecord(this.member.id(), this.member.instance(), this.member.name(), source,
+		Member forged = new MemberRecord(this.member.id(), this.member.startId(), this.member.name(), source,
 				this.member.zone(), this.member.metadata(), contentVersion, 1, 1);
 		toEach((encoder) -> encoder.record(forged, state, incarnation, 0, 0), (receiver) -> {
 			byte[] bytes = Arrays.copyOf(this.packet.buffer(), this.packet.length());
@@ -55,7 +55,7 @@ final class Forger {
 
 	/** Claims that the victim speaks another protocol version. */
 	void protocolMax(int version) {
-		Member forged = new MemberRecord(this.member.id(), this.member.instance(), this.member.name(),
+		Member forged = new MemberRecord(this.member.id(), this.member.startId(), this.member.name(),
 				this.member.address(), this.member.zone(), this.member.metadata(), this.member.contentVersion() + 5, 1,
 				version);
 		datagram((encoder) -> encoder.record(forged, MemberState.ALIVE, this.victim.engine().incarnation(), 0, 0));
@@ -77,7 +77,7 @@ final class Forger {
 	}
 
 	void broadcast(int sequence, String topic, byte[] payload) {
-		datagram((encoder) -> encoder.broadcast(this.member.id().value(), this.member.instance(), sequence, 0,
+		datagram((encoder) -> encoder.broadcast(this.member.id().value(), this.member.startId(), sequence, 0,
 				MessageBody.encode(topic, payload)));
 	}
 
@@ -88,7 +88,7 @@ final class Forger {
 		frame(MessageBody.encode(topic,
 				ByteBuffer.allocate(22)
 					.put((byte) kind)
-					.putInt(this.member.instance())
+					.putInt(this.member.startId())
 					.putLong(number)
 					.putLong(sentNanos)
 					.put((byte) '!')
@@ -103,7 +103,7 @@ final class Forger {
 					.put((byte) 3)
 					.putShort((short) name.length)
 					.put(name)
-					.putInt(this.member.instance())
+					.putInt(this.member.startId())
 					.putLong(from)
 					.putLong(from)
 					.array()));
@@ -122,7 +122,7 @@ final class Forger {
 	private void toEach(Consumer<PacketEncoder> content, Consumer<SimulatedNode> send) {
 		for (SimulatedNode receiver : this.world.nodes()) {
 			if (receiver != this.victim && receiver != this.attacker) {
-				this.packet.start(1400, receiver.id().value(), this.member.id().value(), this.member.instance(),
+				this.packet.start(1400, receiver.id().value(), this.member.id().value(), this.member.startId(),
 						this.victim.engine().incarnation());
 				content.accept(this.packet);
 				send.accept(receiver);

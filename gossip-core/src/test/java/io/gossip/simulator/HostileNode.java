@@ -155,7 +155,7 @@ final class HostileNode {
 		Member self = speaker.engine().self();
 		long sender = (lie == Lie.JOINS) ? this.random.nextLong() | 1 : self.id().value();
 		this.packet.start(isFrame ? 16 * 1024 : this.world.config().get(AdvancedSettings.MAX_DATAGRAM_SIZE),
-				victim.id().value(), sender, self.instance(), speaker.engine().incarnation());
+				victim.id().value(), sender, self.startId(), speaker.engine().incarnation());
 		if (this.random.nextInt(4) == 0) {
 			this.packet.viewHash(this.random.nextLong());
 		}
@@ -180,13 +180,13 @@ final class HostileNode {
 		switch (lie) {
 			case FAKE_MEMBERS -> repeat(() -> record(fake(), MemberState.ALIVE));
 			case ACCUSATIONS -> claims((about) -> this.packet.liveness(about.id().value(), MemberState.SUSPECT,
-					incarnation(about), about.instance(), age(), accuser()));
+					incarnation(about), about.startId(), age(), accuser()));
 			case CRASHES -> claims((about) -> this.packet.accusation(about.id().value(), incarnation(about),
-					about.instance(), age(), accuser(), age(), true));
+					about.startId(), age(), accuser(), age(), true));
 			case DEATHS, HEARSAY_OF_DEATH -> claims((about) -> this.packet.liveness(about.id().value(),
-					MemberState.FAILED, incarnation(about), about.instance(), age(), accuser()));
+					MemberState.FAILED, incarnation(about), about.startId(), age(), accuser()));
 			case DEPARTURES -> claims((about) -> this.packet.liveness(about.id().value(), MemberState.LEFT,
-					incarnation(about), about.instance(), age(), 0));
+					incarnation(about), about.startId(), age(), 0));
 			case ZONE_CUTS -> {
 				for (int zone = 0; zone < this.world.settings().zones(); zone++) {
 					ZoneIndex index = new ZoneIndex();
@@ -221,10 +221,10 @@ final class HostileNode {
 				forger(victim).envelope(TOPIC, this.random.nextInt(3), number(), number());
 				forger(victim).replay(TOPIC, number());
 			}
-			case PAUSES -> claims((about) -> this.packet.pause(about.id().value(), incarnation(about), about.instance(),
+			case PAUSES -> claims((about) -> this.packet.pause(about.id().value(), incarnation(about), about.startId(),
 					this.random.nextInt(1_000_000), age()));
 			case CORRECTIONS -> this.packet.correction(MemberState.of(this.random.nextInt(4)),
-					incarnation(selfOf(victim)), selfOf(victim).instance(), version(1));
+					incarnation(selfOf(victim)), selfOf(victim).startId(), version(1));
 			case WITNESSES -> claims((about) -> this.packet.witness(about.id().value(), age()));
 			case QUESTIONS -> claims(this::ask);
 		}
@@ -268,7 +268,7 @@ final class HostileNode {
 			case 0 -> this.packet.recordRequest(subject);
 			case 1 -> this.packet.pingRequest(this.random.nextInt(), subject, age());
 			case 2 -> this.packet.witnessRequest(subject);
-			default -> this.packet.notice(subject, about.instance(), version(1));
+			default -> this.packet.notice(subject, about.startId(), version(1));
 		};
 	}
 
@@ -315,7 +315,7 @@ final class HostileNode {
 	private Member forged(Member member, Address address) {
 		SortedMap<String, String> metadata = new TreeMap<>(member.metadata());
 		metadata.put("forged", Long.toHexString(this.random.nextLong()));
-		return new MemberRecord(member.id(), member.instance(), member.name(), address, member.zone(), metadata,
+		return new MemberRecord(member.id(), member.startId(), member.name(), address, member.zone(), metadata,
 				version(member.contentVersion()), 1, 1);
 	}
 

@@ -111,12 +111,12 @@ class MembershipTheoremsTests {
 		Simulation world = Worlds.up(30);
 		SimulatedNode node = world.node(9);
 		long before = world.node(2).incarnationOf(node);
-		int instance = node.engine().self().instance();
+		int startId = node.engine().self().startId();
 		node.restart();
 		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(10))).isTrue();
 		assertThat(world.node(2).incarnationOf(node)).isGreaterThan(before);
-		assertThat(world.node(2).view().find(node.id()).orElseThrow().member().instance()).isNotEqualTo(instance)
-			.isEqualTo(node.engine().self().instance());
+		assertThat(world.node(2).view().find(node.id()).orElseThrow().member().startId()).isNotEqualTo(startId)
+			.isEqualTo(node.engine().self().startId());
 	}
 
 	@Test

@@ -56,7 +56,7 @@ class ProtocolUpgradeTests {
 	}
 
 	private GossipEngine engine(EngineSetup setup) {
-		return new GossipEngine(new EngineSetup(setup.config(), setup.id(), setup.instance(), setup.name(),
+		return new GossipEngine(new EngineSetup(setup.config(), setup.id(), setup.startId(), setup.name(),
 				setup.address(), setup.random(), setup.interner(), recording(setup), setup.observer(), setup.scratch())
 			.speaking(this.builds.get(setup.name())));
 	}

@@ -22,7 +22,7 @@ class RememberingTests {
 		node.restartRemembering();
 		assertThat(node.incarnationOf(node)).isEqualTo(incarnation + 1);
 		assertThat(node.engine().self().contentVersion()).isEqualTo(before.contentVersion() + 1);
-		assertThat(node.engine().self().instance()).isNotEqualTo(before.instance());
+		assertThat(node.engine().self().startId()).isNotEqualTo(before.startId());
 		assertThat(node.engine().self().metadata()).as("metadata comes from the settings, not from the saved state")
 			.isEmpty();
 	}

@@ -246,7 +246,7 @@ class SimulatedApplicationTests {
 		this.world.run(SECOND);
 		assertThat(this.heard).endsWith(NodePhase.STOPPED, NodePhase.JOINING, NodePhase.JOINED, "tea");
 		Member after = this.node.cluster().localMember();
-		assertThat(after.instance()).isNotEqualTo(before.instance());
+		assertThat(after.startId()).isNotEqualTo(before.startId());
 		assertThat(after.metadata()).containsEntry("role", "reader");
 		assertThat(after.address()).isEqualTo(this.node.address());
 		assertThat(after.address().equals(before.address())).isEqualTo(restart != Restart.ELSEWHERE);

@@ -112,7 +112,7 @@ class ContextHierarchyIT {
 				try (ConfigurableApplicationContext context = TestNode.run(Nothing.class,
 						"--gossip.node.name=restarted", "--gossip.transport.port=" + port)) {
 					assertThat(TestNode.cluster(context).localMember().address().port()).isEqualTo(port);
-					instances.add(TestNode.cluster(context).localMember().instance());
+					instances.add(TestNode.cluster(context).localMember().startId());
 					assertThat(threadsOf("restarted")).isNotEmpty();
 				}
 			}

@@ -61,11 +61,11 @@ final class DemoStranger {
 		CRC32C clusterId = new CRC32C();
 		clusterId.update(this.cluster.getBytes(StandardCharsets.UTF_8));
 		long id = victim.member().id().value();
-		int instance = victim.member().instance();
+		int startId = victim.member().startId();
 		int incarnation = Math.toIntExact(victim.incarnation()) + 1;
 		PacketEncoder packet = new PacketEncoder(new PacketScratch(PACKET_BYTES), (int) clusterId.getValue());
-		packet.start(PACKET_BYTES, 0, id, instance, incarnation);
-		packet.liveness(id, MemberState.LEFT, incarnation, instance, 0, 0);
+		packet.start(PACKET_BYTES, 0, id, startId, incarnation);
+		packet.liveness(id, MemberState.LEFT, incarnation, startId, 0, 0);
 		return packet;
 	}
 

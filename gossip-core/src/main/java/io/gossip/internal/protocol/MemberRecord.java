@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * A member as it travels on the wire. Every {@link Member} in the engine is of this type.
  *
  * @param id the identity
- * @param instance a random number that is new at each start of the node
+ * @param startId a random number that is new at each start of the node
  * @param name the name, at most 128 bytes of UTF-8
  * @param address the UDP and TCP address
  * @param zone the failure domain
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param keyId the id of the member's {@code security.key}, or {@link #NO_KEY}
  */
 @JsonIgnoreProperties({ "protocolMin", "protocolMax", "toleratedPauseMillis", "predecessors", "keyId" })
-public record MemberRecord(NodeId id, int instance, String name, Address address, Zone zone,
+public record MemberRecord(NodeId id, int startId, String name, Address address, Zone zone,
 		SortedMap<String, String> metadata, int contentVersion, int protocolMin, int protocolMax,
 		int toleratedPauseMillis, List<Integer> predecessors, int keyId) implements Member {
 
@@ -42,16 +42,16 @@ public record MemberRecord(NodeId id, int instance, String name, Address address
 	 * Creates a member that has the usual tolerated pause and has replaced no instance.
 	 */
 	@SuppressWarnings("checkstyle:ParameterNumber")
-	public MemberRecord(NodeId id, int instance, String name, Address address, Zone zone,
+	public MemberRecord(NodeId id, int startId, String name, Address address, Zone zone,
 			SortedMap<String, String> metadata, int contentVersion, int protocolMin, int protocolMax) {
-		this(id, instance, name, address, zone, metadata, contentVersion, protocolMin, protocolMax, USUAL_PAUSE_MILLIS,
+		this(id, startId, name, address, zone, metadata, contentVersion, protocolMin, protocolMax, USUAL_PAUSE_MILLIS,
 				List.of(), NO_KEY);
 	}
 
 	/** Compares all fields of two members, whereas {@code equals} compares only ids. */
 	public static boolean isIdentical(Member one, Member other) {
 		return one instanceof MemberRecord first && other instanceof MemberRecord second && first.equals(second)
-				&& first.instance == second.instance && first.contentVersion == second.contentVersion
+				&& first.startId == second.startId && first.contentVersion == second.contentVersion
 				&& first.protocolMin == second.protocolMin && first.protocolMax == second.protocolMax
 				&& first.name.equals(second.name) && first.address.equals(second.address)
 				&& first.zone.equals(second.zone) && first.metadata.equals(second.metadata)

@@ -52,7 +52,7 @@ final class ClusterMergeDetector {
 	void onJoined(Member member, ClusterView before, GossipEngine engine) {
 		long nowNanos = this.scheduler.nanoTime();
 		Optional<MemberStatus> known = before.find(member.id());
-		if (known.isPresent() && known.get().member().instance() == member.instance()) {
+		if (known.isPresent() && known.get().member().startId() == member.startId()) {
 			this.strangers.clear();
 			this.explainedNanos = nowNanos + Math.max(this.explainedNanos - nowNanos, ARRIVAL_NANOS);
 		}

@@ -112,7 +112,7 @@ final class PublishedState {
 	/** Shows metadata in the local member that the engine cannot take at the moment. */
 	synchronized void announceLater(Supplier<SortedMap<String, String>> metadata) {
 		MemberRecord old = (MemberRecord) this.self;
-		this.self = new MemberRecord(old.id(), old.instance(), old.name(), old.address(), old.zone(),
+		this.self = new MemberRecord(old.id(), old.startId(), old.name(), old.address(), old.zone(),
 				Collections.unmodifiableSortedMap(metadata.get()), old.contentVersion(), old.protocolMin(),
 				old.protocolMax(), old.toleratedPauseMillis(), old.predecessors(), old.keyId());
 	}

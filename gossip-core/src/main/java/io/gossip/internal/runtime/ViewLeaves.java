@@ -50,7 +50,7 @@ final class ViewLeaves {
 		int[] hashes = new int[LEAVES];
 		for (MemberStatus status : view.all().stream().filter((each) -> each.state().isIn()).toList()) {
 			long id = status.member().id().value();
-			long part = ViewHash.part(id, status.member().instance(), status.member().contentVersion());
+			long part = ViewHash.part(id, status.member().startId(), status.member().contentVersion());
 			hashes[leafOf(id)] ^= ViewHash.fold(ViewHash.digestPart(part, status.state().ordinal()));
 		}
 		for (int hash : hashes) {
@@ -102,7 +102,7 @@ final class ViewLeaves {
 			for (MemberStatus status : members) {
 				out.writeLong(status.member().id().value());
 				out.writeByte(status.state().ordinal());
-				out.writeInt(status.member().instance());
+				out.writeInt(status.member().startId());
 				out.writeInt(status.member().contentVersion());
 				out.writeUTF(status.member().name());
 			}
@@ -161,7 +161,7 @@ final class ViewLeaves {
 		if (here == null || there == null || here.state != there.state) {
 			return known.name + " is " + word(here) + " here, and " + word(there) + " at " + peer;
 		}
-		if (here.instance != there.instance) {
+		if (here.startId != there.startId) {
 			return known.name + " has restarted, and only one of this node and " + peer + " knows it";
 		}
 		return (here.contentVersion == there.contentVersion) ? null : "The metadata of " + known.name + " has version "
@@ -180,10 +180,10 @@ final class ViewLeaves {
 	}
 
 	/** A member as one of the two nodes sees it. */
-	private record Entry(String name, MemberState state, int instance, int contentVersion) {
+	private record Entry(String name, MemberState state, int startId, int contentVersion) {
 
 		static Entry of(MemberStatus status) {
-			return new Entry(status.member().name(), status.state(), status.member().instance(),
+			return new Entry(status.member().name(), status.state(), status.member().startId(),
 					status.member().contentVersion());
 		}
 
@@ -192,9 +192,9 @@ final class ViewLeaves {
 			if (state >= MemberState.values().length) {
 				throw new IOException("there is no state " + state);
 			}
-			int instance = in.readInt();
+			int startId = in.readInt();
 			int contentVersion = in.readInt();
-			return new Entry(in.readUTF(), MemberState.values()[state], instance, contentVersion);
+			return new Entry(in.readUTF(), MemberState.values()[state], startId, contentVersion);
 		}
 
 	}

@@ -53,19 +53,19 @@ sealed interface Control {
 	/**
 	 * Tells a member how far this node has published.
 	 *
-	 * @param instance the instance of the publisher
+	 * @param startId the instance of the publisher
 	 * @param version grows with each message that it publishes on any topic
 	 * @param sentNanos when this was sent, by the publisher's clock
 	 * @param isLast whether the publisher is about to leave
 	 * @param nextNumbers the next number of each topic that the member has not confirmed
 	 */
-	record Summary(int instance, long version, long sentNanos, boolean isLast,
+	record Summary(int startId, long version, long sentNanos, boolean isLast,
 			Map<String, Long> nextNumbers) implements Control {
 
 		@Override
 		public void write(DataOutput out) throws IOException {
 			out.writeByte(0);
-			out.writeInt(this.instance);
+			out.writeInt(this.startId);
 			out.writeLong(this.version);
 			out.writeLong(this.sentNanos);
 			out.writeBoolean(this.isLast);
@@ -88,12 +88,12 @@ sealed interface Control {
 	}
 
 	/** Answers a {@link Summary} once none of its messages is missing. */
-	record Confirmation(int instance, long version) implements Control {
+	record Confirmation(int startId, long version) implements Control {
 
 		@Override
 		public void write(DataOutput out) throws IOException {
 			out.writeByte(1);
-			out.writeInt(this.instance);
+			out.writeInt(this.startId);
 			out.writeLong(this.version);
 		}
 
@@ -103,18 +103,18 @@ sealed interface Control {
 	 * Asks a publisher to repeat its messages.
 	 *
 	 * @param topic the topic
-	 * @param instance the instance of the publisher
+	 * @param startId the instance of the publisher
 	 * @param from the lowest number that is wanted
 	 * @param sinceNanos when the subscriber began to listen, by the publisher's clock
 	 * @param known the number below which the subscriber believes that all were published
 	 */
-	record Fetch(String topic, int instance, long from, long sinceNanos, long known) implements Control {
+	record Fetch(String topic, int startId, long from, long sinceNanos, long known) implements Control {
 
 		@Override
 		public void write(DataOutput out) throws IOException {
 			out.writeByte(2);
 			out.writeUTF(this.topic);
-			out.writeInt(this.instance);
+			out.writeInt(this.startId);
 			out.writeLong(this.from);
 			out.writeLong(this.sinceNanos);
 			out.writeLong(this.known);
@@ -126,18 +126,18 @@ sealed interface Control {
 	 * Answers a {@link Fetch}. The messages follow.
 	 *
 	 * @param topic the topic
-	 * @param instance the instance of the publisher
+	 * @param startId the instance of the publisher
 	 * @param from the number of the first message
 	 * @param to the number after the last one
 	 * @param isLost whether wanted messages before the first are no longer available
 	 */
-	record Replay(String topic, int instance, long from, long to, boolean isLost) implements Control {
+	record Replay(String topic, int startId, long from, long to, boolean isLost) implements Control {
 
 		@Override
 		public void write(DataOutput out) throws IOException {
 			out.writeByte(3);
 			out.writeUTF(this.topic);
-			out.writeInt(this.instance);
+			out.writeInt(this.startId);
 			out.writeLong(this.from);
 			out.writeLong(this.to);
 			out.writeBoolean(this.isLost);
@@ -146,12 +146,12 @@ sealed interface Control {
 	}
 
 	/** Tells the sender of a direct message whether it waits for the listeners now. */
-	record Receipt(int instance, long number, boolean isAccepted) implements Control {
+	record Receipt(int startId, long number, boolean isAccepted) implements Control {
 
 		@Override
 		public void write(DataOutput out) throws IOException {
 			out.writeByte(4);
-			out.writeInt(this.instance);
+			out.writeInt(this.startId);
 			out.writeLong(this.number);
 			out.writeBoolean(this.isAccepted);
 		}
@@ -162,16 +162,16 @@ sealed interface Control {
 	 * Answers a {@link Fetch} that counts on messages which were never published.
 	 *
 	 * @param topic the topic
-	 * @param instance the instance of the publisher
+	 * @param startId the instance of the publisher
 	 * @param next the number of its next message
 	 */
-	record Rewind(String topic, int instance, long next) implements Control {
+	record Rewind(String topic, int startId, long next) implements Control {
 
 		@Override
 		public void write(DataOutput out) throws IOException {
 			out.writeByte(5);
 			out.writeUTF(this.topic);
-			out.writeInt(this.instance);
+			out.writeInt(this.startId);
 			out.writeLong(this.next);
 		}
 
@@ -180,12 +180,12 @@ sealed interface Control {
 	/**
 	 * Tells the sender of a direct message that was ignored which number it must exceed.
 	 */
-	record Skip(int instance, long number) implements Control {
+	record Skip(int startId, long number) implements Control {
 
 		@Override
 		public void write(DataOutput out) throws IOException {
 			out.writeByte(6);
-			out.writeInt(this.instance);
+			out.writeInt(this.startId);
 			out.writeLong(this.number);
 		}
 

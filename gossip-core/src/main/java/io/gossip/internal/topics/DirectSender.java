@@ -75,7 +75,7 @@ final class DirectSender {
 
 	private void transmit(Message message) {
 		Route route = message.flow.route;
-		byte[] bytes = new Envelope(Envelope.Kind.DIRECT, this.messenger.self().instance(), message.number, 0,
+		byte[] bytes = new Envelope(Envelope.Kind.DIRECT, this.messenger.self().startId(), message.number, 0,
 				message.payload)
 			.encode();
 		var unused = this.messenger.send(route.receiver, route.topic, bytes).exceptionally((failure) -> {
@@ -87,7 +87,7 @@ final class DirectSender {
 	void onReceipt(Member sender, Control.Receipt receipt) {
 		Message message = this.unfinished.get(receipt.number());
 		if (message != null && message.flow.route.receiver.equals(sender)
-				&& receipt.instance() == this.messenger.self().instance()) {
+				&& receipt.startId() == this.messenger.self().startId()) {
 			finish(message, receipt.isAccepted() ? null : new GossipException.LimitReached("receive queue",
 					"The message was rejected by " + sender + ", whose listeners are too far behind"));
 		}
@@ -98,7 +98,7 @@ final class DirectSender {
 	 * that the receiver has ignored because of it.
 	 */
 	void onSkip(Member sender, Control.Skip skip) {
-		if (skip.instance() != this.messenger.self().instance() || skip.number() - this.next < 0) {
+		if (skip.startId() != this.messenger.self().startId() || skip.number() - this.next < 0) {
 			return;
 		}
 		this.next = skip.number() + 1;

@@ -9,20 +9,20 @@ import org.jspecify.annotations.Nullable;
  * The header that topics put before a payload.
  *
  * @param kind what the message is
- * @param instance the instance of the sender, whose numbers start over with each run
+ * @param startId the instance of the sender, whose numbers start over with each run
  * @param number the number of the message, or for a reminder that of the next one
  * @param sentNanos when it was sent, by the sender's clock
  * @param payload the payload
  */
 @SuppressWarnings("ArrayRecordComponent") // never compared
-record Envelope(Kind kind, int instance, long number, long sentNanos, byte[] payload) {
+record Envelope(Kind kind, int startId, long number, long sentNanos, byte[] payload) {
 
 	static final int HEADER_BYTES = 21;
 
 	byte[] encode() {
 		return ByteBuffer.allocate(HEADER_BYTES + this.payload.length)
 			.put((byte) this.kind.code)
-			.putInt(this.instance)
+			.putInt(this.startId)
 			.putLong(this.number)
 			.putLong(this.sentNanos)
 			.put(this.payload)

@@ -66,8 +66,8 @@ final class Inbox {
 		this.publisher = publisher;
 	}
 
-	int instance() {
-		return this.publisher.instance();
+	int startId() {
+		return this.publisher.startId();
 	}
 
 	boolean isComplete(long nextNumber) {
@@ -192,7 +192,7 @@ final class Inbox {
 	private void fetch() {
 		this.fetches++;
 		this.isFetching = true;
-		var unused = this.messenger.send(this.publisher, null, new Control.Fetch(this.channel.name(), instance(),
+		var unused = this.messenger.send(this.publisher, null, new Control.Fetch(this.channel.name(), startId(),
 				this.next, this.sinceNanos, Math.max(this.next, this.known))
 			.encode());
 	}

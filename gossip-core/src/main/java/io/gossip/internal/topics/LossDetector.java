@@ -75,7 +75,7 @@ final class LossDetector {
 	/** Records that this node has all messages that a member will ever publish. */
 	void onFinished(Member member) {
 		this.finished.remove(member.id());
-		this.finished.put(member.id(), member.instance());
+		this.finished.put(member.id(), member.startId());
 		if (this.finished.size() > REMEMBERED_MAX) {
 			this.finished.remove(this.finished.keySet().iterator().next());
 		}
@@ -108,7 +108,7 @@ final class LossDetector {
 	}
 
 	private boolean isFinished(Member member) {
-		return Objects.equals(this.finished.get(member.id()), member.instance());
+		return Objects.equals(this.finished.get(member.id()), member.startId());
 	}
 
 	private boolean reportUnlessFinished(Member member) {
@@ -142,7 +142,7 @@ final class LossDetector {
 			return;
 		}
 		Failure earlier = this.failed.get(member.id());
-		if (earlier != null && earlier.member.instance() == member.instance()) {
+		if (earlier != null && earlier.member.startId() == member.startId()) {
 			this.failed.remove(member.id());
 			onHealed(earlier.failedNanos - INCIDENT_NANOS);
 		}

@@ -132,7 +132,7 @@ public final class NodeTopics {
 		}
 		// What arrives before the join, or before the record of its instance, is fetched
 		// later.
-		if (envelope != null && channel != null && this.membership != null && envelope.instance() == origin.instance()
+		if (envelope != null && channel != null && this.membership != null && envelope.startId() == origin.startId()
 				&& channel.concerns(origin)) {
 			Inbox inbox = channel.inboxOf(origin, envelope.sentNanos());
 			if (envelope.kind() == Envelope.Kind.PUBLISHED) {
@@ -147,7 +147,7 @@ public final class NodeTopics {
 	}
 
 	private boolean onDirect(Member origin, @Nullable TopicChannel channel, Envelope envelope) {
-		Runnable receipt = () -> reply(origin, new Control.Receipt(envelope.instance(), envelope.number(), true));
+		Runnable receipt = () -> reply(origin, new Control.Receipt(envelope.startId(), envelope.number(), true));
 		if (channel == null) {
 			receipt.run();
 			return true;
@@ -157,7 +157,7 @@ public final class NodeTopics {
 			reply(origin, skip);
 		}
 		else if (!channel.deliverDirect(origin, envelope.payload(), receipt)) {
-			reply(origin, new Control.Receipt(envelope.instance(), envelope.number(), false));
+			reply(origin, new Control.Receipt(envelope.startId(), envelope.number(), false));
 			return false;
 		}
 		return true;
@@ -173,7 +173,7 @@ public final class NodeTopics {
 		else if (current == null) {
 			return;
 		}
-		else if (control instanceof Control.Summary summary && summary.instance() == origin.instance()) {
+		else if (control instanceof Control.Summary summary && summary.startId() == origin.startId()) {
 			onSummary(current, origin, summary);
 		}
 		else if (control instanceof Control.Confirmation confirmation) {
@@ -183,11 +183,11 @@ public final class NodeTopics {
 			current.publisher.onFetch(origin, fetch);
 		}
 		else if (control instanceof Control.Replay replay && this.channels.containsKey(replay.topic())) {
-			this.channels.get(replay.topic()).onAnswer(origin, replay.instance(), (inbox) -> inbox.onReplay(replay));
+			this.channels.get(replay.topic()).onAnswer(origin, replay.startId(), (inbox) -> inbox.onReplay(replay));
 		}
 		else if (control instanceof Control.Rewind rewind && this.channels.containsKey(rewind.topic())) {
 			this.channels.get(rewind.topic())
-				.onAnswer(origin, rewind.instance(), (inbox) -> inbox.onRewind(rewind.next()));
+				.onAnswer(origin, rewind.startId(), (inbox) -> inbox.onRewind(rewind.next()));
 		}
 		else if (control instanceof Control.Skip skip) {
 			this.sender.onSkip(origin, skip);
@@ -208,7 +208,7 @@ public final class NodeTopics {
 			}
 		}
 		if (isComplete) {
-			reply(origin, new Control.Confirmation(summary.instance(), summary.version()));
+			reply(origin, new Control.Confirmation(summary.startId(), summary.version()));
 			if (summary.isLast()) {
 				current.departures.onFinished(origin);
 			}

@@ -50,7 +50,7 @@ final class Publisher {
 
 	private final Messenger messenger;
 
-	private final int instance;
+	private final int startId;
 
 	private final Map<String, Feed> feeds = new TreeMap<>();
 
@@ -68,7 +68,7 @@ final class Publisher {
 	Publisher(Scheduler scheduler, Messenger messenger) {
 		this.scheduler = scheduler;
 		this.messenger = messenger;
-		this.instance = messenger.self().instance();
+		this.startId = messenger.self().startId();
 	}
 
 	void publish(TopicChannel channel, byte[] payload) {
@@ -119,7 +119,7 @@ final class Publisher {
 	}
 
 	private byte[] envelope(Envelope.Kind kind, long number, byte[] payload) {
-		return new Envelope(kind, this.instance, number, this.scheduler.nanoTime(), payload).encode();
+		return new Envelope(kind, this.startId, number, this.scheduler.nanoTime(), payload).encode();
 	}
 
 	/** A member that is new, back or changed may lack anything that was published. */
@@ -138,7 +138,7 @@ final class Publisher {
 
 	void onConfirmation(Member sender, Control.Confirmation confirmation) {
 		Receiver receiver = this.unconfirmed.get(sender.id());
-		if (receiver != null && confirmation.instance() == this.instance) {
+		if (receiver != null && confirmation.startId() == this.startId) {
 			receiver.confirmedVersion = Math.max(receiver.confirmedVersion, confirmation.version());
 			receiver.unanswered = 0;
 			if (receiver.confirmedVersion >= this.version) {
@@ -151,18 +151,18 @@ final class Publisher {
 	void onFetch(Member sender, Control.Fetch fetch) {
 		Feed feed = this.feeds.get(fetch.topic());
 		long next = (feed != null) ? feed.history.next() : 0;
-		if (fetch.instance() == this.instance && fetch.known() > next) {
+		if (fetch.startId() == this.startId && fetch.known() > next) {
 			var unused = this.messenger.send(sender, null,
-					new Control.Rewind(fetch.topic(), this.instance, next).encode());
+					new Control.Rewind(fetch.topic(), this.startId, next).encode());
 			return;
 		}
-		if (feed == null || fetch.instance() != this.instance
+		if (feed == null || fetch.startId() != this.startId
 				|| feed.isRepetition(this.scheduler.nanoTime(), sender, fetch)) {
 			return;
 		}
 		List<History.Entry> entries = feed.history.find(this.scheduler.nanoTime(), fetch, REPLAY_BYTES_MAX);
 		long from = entries.isEmpty() ? next : entries.get(0).number();
-		var unused = this.messenger.send(sender, null, new Control.Replay(fetch.topic(), this.instance, from,
+		var unused = this.messenger.send(sender, null, new Control.Replay(fetch.topic(), this.startId, from,
 				from + entries.size(), feed.history.hasDropped(fetch))
 			.encode());
 		for (History.Entry entry : entries) {
@@ -265,7 +265,7 @@ final class Publisher {
 			receiver.unanswered = (status.state() == MemberState.ALIVE) ? receiver.unanswered + 1 : 0;
 			var unused = this.messenger
 				.send(member, null,
-						new Control.Summary(this.instance, this.version, this.scheduler.nanoTime(), this.isLeaving,
+						new Control.Summary(this.startId, this.version, this.scheduler.nanoTime(), this.isLeaving,
 								numbers)
 							.encode())
 				.exceptionally((failure) -> giveUpIfLeaving(id));

@@ -85,15 +85,15 @@ final class TopicChannel extends ListenerQueue<Object> {
 	 * @param sentNanos a recent time by the member's clock
 	 */
 	Inbox inboxOf(Member publisher, long sentNanos) {
-		Inbox inbox = this.inboxes.computeIfAbsent(new Source(publisher.id(), publisher.instance()),
+		Inbox inbox = this.inboxes.computeIfAbsent(new Source(publisher.id(), publisher.startId()),
 				(absent) -> new Inbox(this, this.scheduler, this.messenger, publisher));
 		inbox.open(sentNanos - (this.scheduler.nanoTime() - this.sinceNanos));
 		return inbox;
 	}
 
 	/** Passes an answer of a publisher to its inbox, if that is open. */
-	void onAnswer(Member publisher, int instance, Consumer<Inbox> answer) {
-		Inbox inbox = this.inboxes.get(new Source(publisher.id(), instance));
+	void onAnswer(Member publisher, int startId, Consumer<Inbox> answer) {
+		Inbox inbox = this.inboxes.get(new Source(publisher.id(), startId));
 		if (inbox != null && !inbox.isClosed()) {
 			answer.accept(inbox);
 		}
@@ -105,7 +105,7 @@ final class TopicChannel extends ListenerQueue<Object> {
 	 */
 	void forget(Member publisher) {
 		this.lastDirect.remove(publisher.id());
-		Source source = new Source(publisher.id(), publisher.instance());
+		Source source = new Source(publisher.id(), publisher.startId());
 		Inbox inbox = this.inboxes.get(source);
 		if (inbox != null) {
 			inbox.close();
@@ -133,11 +133,11 @@ final class TopicChannel extends ListenerQueue<Object> {
 	Control.@Nullable Skip checkOrder(Member sender, Envelope message) {
 		long nowNanos = this.scheduler.nanoTime();
 		Direct last = this.lastDirect.get(sender.id());
-		if (last != null && last.instance == message.instance() && last.number - message.number() > 0
+		if (last != null && last.startId == message.startId() && last.number - message.number() > 0
 				&& nowNanos - last.arrivedNanos < History.AGE_NANOS_MAX) {
-			return new Control.Skip(last.instance, last.number);
+			return new Control.Skip(last.startId, last.number);
 		}
-		this.lastDirect.put(sender.id(), new Direct(message.instance(), message.number(), nowNanos));
+		this.lastDirect.put(sender.id(), new Direct(message.startId(), message.number(), nowNanos));
 		return null;
 	}
 
@@ -188,10 +188,10 @@ final class TopicChannel extends ListenerQueue<Object> {
 		return (event instanceof GossipMessage message) ? message.size() : 0;
 	}
 
-	private record Direct(int instance, long number, long arrivedNanos) {
+	private record Direct(int startId, long number, long arrivedNanos) {
 	}
 
-	private record Source(NodeId member, int instance) {
+	private record Source(NodeId member, int startId) {
 	}
 
 }

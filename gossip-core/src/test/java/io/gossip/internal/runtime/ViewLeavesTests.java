@@ -24,8 +24,8 @@ class ViewLeavesTests {
 
 	private static final int BYTES = 60_000;
 
-	private static MemberStatus member(int id, MemberState state, int instance, int contentVersion) {
-		return new MemberStatus(new MemberRecord(new NodeId(id), instance, "orders-" + id, Address.ofIpv4(id, 7946),
+	private static MemberStatus member(int id, MemberState state, int startId, int contentVersion) {
+		return new MemberStatus(new MemberRecord(new NodeId(id), startId, "orders-" + id, Address.ofIpv4(id, 7946),
 				Zone.NONE, new TreeMap<>(), contentVersion, 1, 1), state, 1);
 	}
 

@@ -15,9 +15,9 @@ class TopicChannelTests {
 	private final TopicChannel channel = new TopicChannel("prices", this.scheduler, new Callbacks(this.scheduler), null,
 			16, (member) -> true);
 
-	private boolean accepts(int instance, long number) {
+	private boolean accepts(int startId, long number) {
 		return this.channel.checkOrder(Member.of("orders-1", "10.0.0.7:7946"),
-				new Envelope(Envelope.Kind.DIRECT, instance, number, 0, new byte[0])) == null;
+				new Envelope(Envelope.Kind.DIRECT, startId, number, 0, new byte[0])) == null;
 	}
 
 	@Test

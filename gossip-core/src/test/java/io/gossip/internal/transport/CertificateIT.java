@@ -106,7 +106,7 @@ class CertificateIT {
 		Member joiner = new MemberRecord(NodeId.ofName(CLUSTER, name), 5, name, Address.ofIpv4(0x7F000001, 5),
 				new Zone(""), new TreeMap<>(), 1, 1, 1);
 		PacketEncoder packet = new PacketEncoder(new PacketScratch(1400), PacketHeader.clusterIdOf(CLUSTER));
-		packet.start(1400, 0, joiner.id().value(), joiner.instance(), 1);
+		packet.start(1400, 0, joiner.id().value(), joiner.startId(), 1);
 		packet.join(1, false, 1, SnapshotShare.ANY);
 		packet.record(joiner, MemberState.ALIVE, 1, 0, 0);
 		return Arrays.copyOf(packet.buffer(), packet.length());

@@ -120,14 +120,14 @@ class EncryptedClusterIT {
 		Member victim = this.second.cluster().localMember();
 		List<byte[]> forgeries = new ArrayList<>();
 		forgeries.add(forge(victim,
-				(packet) -> packet.liveness(victim.id().value(), MemberState.LEFT, HIGH, victim.instance(), 0, 0)));
+				(packet) -> packet.liveness(victim.id().value(), MemberState.LEFT, HIGH, victim.startId(), 0, 0)));
 		forgeries.add(forge(victim, (packet) -> packet.liveness(victim.id().value(), MemberState.FAILED, 1,
-				victim.instance(), 0, this.third.cluster().localMember().id().value())));
+				victim.startId(), 0, this.third.cluster().localMember().id().value())));
 		forgeries.add(forge(victim,
-				(packet) -> packet.record(new MemberRecord(victim.id(), victim.instance(), victim.name(),
+				(packet) -> packet.record(new MemberRecord(victim.id(), victim.startId(), victim.name(),
 						Address.ofIpv4(0x0A000001, 7), victim.zone(), victim.metadata(), HIGH, 1, 1), MemberState.ALIVE,
 						HIGH, 0, 0)));
-		forgeries.add(forge(victim, (packet) -> packet.broadcast(victim.id().value(), victim.instance(), 1, 0,
+		forgeries.add(forge(victim, (packet) -> packet.broadcast(victim.id().value(), victim.startId(), 1, 0,
 				MessageBody.encode("forged", new byte[10]))));
 		forgeries.add(forge(victim, (packet) -> {
 			for (int id = 1; id <= 10; id++) {
@@ -149,7 +149,7 @@ class EncryptedClusterIT {
 		CRC32C crc = new CRC32C();
 		crc.update(CLUSTER.getBytes(StandardCharsets.UTF_8));
 		PacketEncoder packet = new PacketEncoder(new PacketScratch(1400), (int) crc.getValue());
-		packet.start(1400, 0, sender.id().value(), sender.instance(), HIGH);
+		packet.start(1400, 0, sender.id().value(), sender.startId(), HIGH);
 		content.accept(packet);
 		return Arrays.copyOf(packet.buffer(), packet.length());
 	}

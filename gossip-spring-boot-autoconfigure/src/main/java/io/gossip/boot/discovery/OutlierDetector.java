@@ -201,10 +201,10 @@ public class OutlierDetector {
 	private static final class Failures {
 
 		/**
-		 * The {@link Member#instance()} of the process that did not answer. After a
+		 * The {@link Member#startId()} of the process that did not answer. After a
 		 * restart, the member has another one, and these calls no longer count.
 		 */
-		private int instance;
+		private int startId;
 
 		/** The number of unanswered calls since the last answer. */
 		private int inRow;
@@ -226,7 +226,7 @@ public class OutlierDetector {
 		private boolean isReported;
 
 		private Failures(Member member, long nowNanos) {
-			this.instance = member.instance();
+			this.startId = member.startId();
 			this.silentNanos = nowNanos - SILENT_NANOS;
 		}
 
@@ -239,7 +239,7 @@ public class OutlierDetector {
 		}
 
 		private boolean isUnanswering(Member member) {
-			return this.instance == member.instance() && this.inRow >= FAILURES_MAX;
+			return this.startId == member.startId() && this.inRow >= FAILURES_MAX;
 		}
 
 		private boolean isProbeDue(Failure failure, long nowNanos) {
@@ -257,8 +257,8 @@ public class OutlierDetector {
 		 * nothing changes
 		 */
 		private long add(Member member, long nowNanos) {
-			if (this.instance != member.instance()) {
-				this.instance = member.instance();
+			if (this.startId != member.startId()) {
+				this.startId = member.startId();
 				end(member);
 			}
 			if (this.inRow == 0) {

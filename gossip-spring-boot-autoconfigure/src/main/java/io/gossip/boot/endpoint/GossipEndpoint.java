@@ -105,9 +105,9 @@ class GossipEndpoint {
 	 * instance because the version of the view starts over at each start of the node.
 	 */
 	private String version(ClusterView view, long eventCount, Observations observations) {
-		int instance = (this.node.phase() != NodePhase.STOPPED) ? this.node.cluster().localMember().instance() : 0;
+		int startId = (this.node.phase() != NodePhase.STOPPED) ? this.node.cluster().localMember().startId() : 0;
 		int accusers = observations.accusers().values().stream().mapToInt(List::size).sum();
-		return HexFormat.of().toHexDigits(instance) + "-" + view.version() + "-" + eventCount + "-" + accusers;
+		return HexFormat.of().toHexDigits(startId) + "-" + view.version() + "-" + eventCount + "-" + accusers;
 	}
 
 	/** Returns none if the node's thread is stuck, so that the rest can be shown. */

@@ -29,7 +29,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param accusers the names of the members that suspect this one, the first accuser
  * first; null if the member is not suspected
  * @param incarnation the incarnation that the state belongs to
- * @param instance a random number that is new at each start of the node
+ * @param startId a random number that is new at each start of the node
  * @param contentVersion the version of address, zone and metadata, which grows with each
  * change of them
  * @param metadata the keys and values that the member publishes
@@ -37,7 +37,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * null if the client did not ask for a comparison
  */
 record MemberDescriptor(String id, String name, String address, String zone, MemberState state, @Nullable Instant since,
-		@Nullable List<String> accusers, long incarnation, String instance, int contentVersion,
+		@Nullable List<String> accusers, long incarnation, String startId, int contentVersion,
 		Map<String, String> metadata, @Nullable ComparisonDescriptor comparison) implements OperationResponseBody {
 
 	/**
@@ -57,7 +57,7 @@ record MemberDescriptor(String id, String name, String address, String zone, Mem
 		return new MemberDescriptor(member.id().toString(), member.name(), member.address().toString(),
 				member.zone().name(), status.state(), (age != null) ? now.minus(age) : null,
 				(accusers != null) ? accusers.stream().map((id) -> EventDescriptor.name(id, view)).toList() : null,
-				status.incarnation(), HexFormat.of().toHexDigits(member.instance()), member.contentVersion(),
+				status.incarnation(), HexFormat.of().toHexDigits(member.startId()), member.contentVersion(),
 				member.metadata(), comparison);
 	}
 

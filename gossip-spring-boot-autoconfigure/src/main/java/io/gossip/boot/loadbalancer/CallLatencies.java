@@ -259,7 +259,7 @@ final class CallLatencies {
 
 	private Latency latency(ServiceInstance instance) {
 		Object key = (instance instanceof MemberInstance member)
-				? List.of(member.getMember().id(), member.getMember().instance())
+				? List.of(member.getMember().id(), member.getMember().startId())
 				: List.of(instance.getHost(), instance.getPort());
 		return this.latencies.computeIfAbsent(key, (absent) -> new Latency());
 	}

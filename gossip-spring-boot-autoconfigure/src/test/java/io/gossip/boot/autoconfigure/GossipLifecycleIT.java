@@ -49,7 +49,7 @@ class GossipLifecycleIT {
 			assertThat(context.getBean(GossipLifecycle.class).isRunning()).isTrue();
 			TestNode.awaitPhase(context, NodePhase.JOINED);
 			assertThat(cluster.localMember().id()).isEqualTo(first.id());
-			assertThat(cluster.localMember().instance()).isNotEqualTo(first.instance());
+			assertThat(cluster.localMember().startId()).isNotEqualTo(first.startId());
 		}
 	}
 
@@ -134,9 +134,9 @@ class GossipLifecycleIT {
 	@Test
 	void aStartThatRunsIsNotStartedTwice() {
 		try (ConfigurableApplicationContext context = TestNode.run(Empty.class)) {
-			int instance = TestNode.cluster(context).localMember().instance();
+			int startId = TestNode.cluster(context).localMember().startId();
 			context.getBean(GossipLifecycle.class).start();
-			assertThat(TestNode.cluster(context).localMember().instance()).isEqualTo(instance);
+			assertThat(TestNode.cluster(context).localMember().startId()).isEqualTo(startId);
 		}
 	}
 

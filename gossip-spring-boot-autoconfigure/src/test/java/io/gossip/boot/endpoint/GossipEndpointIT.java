@@ -86,7 +86,7 @@ class GossipEndpointIT {
 			assertThat(json.get("cluster").asString()).isEqualTo("blue");
 			assertThat(json.get("viewHash").asString()).matches("[0-9]{7}");
 			assertThat(json.get("node").propertyNames()).containsExactlyInAnyOrder("phase", "id", "name", "address",
-					"zone", "instance", "incarnation");
+					"zone", "startId", "incarnation");
 			assertThat(json.get("node").get("name").asString()).isEqualTo("one");
 			assertThat(json.get("node").get("phase").asString()).isEqualTo("JOINED");
 			assertThat(json.get("node").get("zone").asString()).isEqualTo("eu-1");

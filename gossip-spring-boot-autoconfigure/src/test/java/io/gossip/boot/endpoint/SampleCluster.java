@@ -12,9 +12,9 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-import io.gossip.NodePhase;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
+import io.gossip.NodePhase;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -160,7 +160,7 @@ final class SampleCluster {
 		MemberDescriptor old = this.members.get(member);
 		this.members.set(member,
 				new MemberDescriptor(old.id(), old.name(), old.address(), old.zone(), state, NOW.minusMillis(agoMillis),
-						accusers, old.incarnation(), old.instance(), old.contentVersion(), old.metadata(), null));
+						accusers, old.incarnation(), old.startId(), old.contentVersion(), old.metadata(), null));
 	}
 
 	private GossipDescriptor describe(int self) {
@@ -171,7 +171,7 @@ final class SampleCluster {
 				null, List.of(), null);
 		return new GossipDescriptor(NOW, "1",
 				new NodeDescriptor(NodePhase.JOINED, node.id(), node.name(), node.address(), node.zone(),
-						node.instance(), 1L),
+						node.startId(), 1L),
 				this.name, "4821093", this.members, zones(node.zone()), status, null, List.of(), null, List.of(),
 				new SpreadDescriptor(31, 118), List.of(new ViewDescriptor("4821093", heard(node))), List.of(),
 				new OwnershipDescriptor(null, List.of()), List.of(), this.events);

@@ -7,8 +7,8 @@ import java.util.random.RandomGenerator;
 import io.gossip.MemberState;
 import io.gossip.config.AntiEntropyMode;
 import io.gossip.internal.protocol.membership.MembershipTable;
-import io.gossip.internal.protocol.membership.VersionWindow;
 import io.gossip.internal.protocol.membership.Precedence;
+import io.gossip.internal.protocol.membership.VersionWindow;
 import io.gossip.internal.protocol.wire.WireReader;
 
 /**
@@ -246,7 +246,7 @@ public final class AntiEntropy {
 	 * this node requests the record. The settings may forbid sending or requesting
 	 * records.
 	 */
-	public void onVersions(long id, MemberState state, int incarnation, int instance, int contentVersion) {
+	public void onVersions(long id, MemberState state, int incarnation, int startId, int contentVersion) {
 		int slot = this.table.slotOf(id);
 		if (slot == MembershipTable.NO_SLOT) {
 			if (state.isIn() && this.mode.takes()) {
@@ -256,7 +256,7 @@ public final class AntiEntropy {
 		}
 		this.told.set(slot);
 		// Only the whole records decide between two instances, or between far versions.
-		boolean isOther = instance != this.table.instance(slot)
+		boolean isOther = startId != this.table.startId(slot)
 				|| VersionWindow.isFar(incarnation, this.table.incarnation(slot))
 				|| VersionWindow.isFar(contentVersion, this.table.member(slot).contentVersion());
 		int content = Integer.compare(contentVersion, this.table.member(slot).contentVersion());

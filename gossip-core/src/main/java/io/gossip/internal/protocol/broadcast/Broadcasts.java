@@ -44,9 +44,9 @@ public final class Broadcasts extends MessagePiggyback {
 	 * another broadcast, this is counted as a drop.
 	 * @return whether the broadcast was added
 	 */
-	boolean offer(long origin, int instance, int number, long bornNanos, byte[] body) {
+	boolean offer(long origin, int startId, int number, long bornNanos, byte[] body) {
 		int before = size();
-		boolean isTaken = queue().offer(origin, instance, number, bornNanos, body);
+		boolean isTaken = queue().offer(origin, startId, number, bornNanos, body);
 		if (size() == before) {
 			this.node.drop(DropReason.MESSAGES_LIMIT);
 		}
@@ -55,9 +55,9 @@ public final class Broadcasts extends MessagePiggyback {
 	}
 
 	@Override
-	protected boolean write(PacketEncoder encoder, long now, long origin, int instance, int number, long bornNanos,
+	protected boolean write(PacketEncoder encoder, long now, long origin, int startId, int number, long bornNanos,
 			byte[] body) {
-		return encoder.broadcast(origin, instance, number, WireLimits.ageMillis(now, bornNanos), body);
+		return encoder.broadcast(origin, startId, number, WireLimits.ageMillis(now, bornNanos), body);
 	}
 
 	@Override

@@ -36,10 +36,10 @@ final class SeenBroadcasts {
 	}
 
 	/** Returns the hash that identifies a broadcast. The body is not consumed. */
-	static long keyOf(long origin, int instance, int number, WireReader body) {
+	static long keyOf(long origin, int startId, int number, WireReader body) {
 		CRC32C content = new CRC32C();
 		content.update(body.buffer(), body.position(), body.remaining());
-		return ViewHash.mix(ViewHash.mix(origin + ViewHash.mix((long) instance << 32 | number)) + content.getValue());
+		return ViewHash.mix(ViewHash.mix(origin + ViewHash.mix((long) startId << 32 | number)) + content.getValue());
 	}
 
 	boolean contains(long key) {

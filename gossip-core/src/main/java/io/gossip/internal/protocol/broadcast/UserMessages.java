@@ -128,7 +128,7 @@ public final class UserMessages {
 	/**
 	 * Handles a received broadcast. If it is new, this node delivers it and passes it on.
 	 */
-	public void onBroadcast(long nowNanos, long origin, int instance, int number, long bornNanos, WireReader body) {
+	public void onBroadcast(long nowNanos, long origin, int startId, int number, long bornNanos, WireReader body) {
 		if (!this.node.lifecycle().isActive()) {
 			return;
 		}
@@ -137,7 +137,7 @@ public final class UserMessages {
 			return;
 		}
 		int slot = this.table.slotOf(origin);
-		if (slot == MembershipTable.NO_SLOT || instance != this.table.instance(slot)) {
+		if (slot == MembershipTable.NO_SLOT || startId != this.table.startId(slot)) {
 			this.node.drop(DropReason.UNKNOWN_MEMBER);
 			return;
 		}
@@ -145,7 +145,7 @@ public final class UserMessages {
 			this.node.drop(DropReason.MESSAGE_STALE);
 			return;
 		}
-		long key = SeenBroadcasts.keyOf(origin, instance, number, body);
+		long key = SeenBroadcasts.keyOf(origin, startId, number, body);
 		if (this.heard.contains(key)) {
 			this.node.observer().onMessageDuplicate();
 			return;
@@ -163,7 +163,7 @@ public final class UserMessages {
 			deliver(this.table.member(slot), bytes, GossipMessage.Kind.BROADCAST);
 		}
 		if (this.node.config().get(AdvancedSettings.MAX_SENDS) > 0) {
-			this.broadcasts.offer(origin, instance, number, bornNanos, bytes);
+			this.broadcasts.offer(origin, startId, number, bornNanos, bytes);
 		}
 	}
 

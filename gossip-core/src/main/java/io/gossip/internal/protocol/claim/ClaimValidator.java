@@ -125,7 +125,7 @@ public final class ClaimValidator {
 
 	/** Returns whether a newer record of the same instance has another address. */
 	private static boolean isMoved(RecordCursor record, Member held) {
-		return record.instance() == held.instance() && record.contentVersion() > held.contentVersion()
+		return record.startId() == held.startId() && record.contentVersion() > held.contentVersion()
 				&& !record.address().equals(held.address());
 	}
 
@@ -211,8 +211,8 @@ public final class ClaimValidator {
 	 * Handles a claim about an instance other than the one in the table. It changes
 	 * nothing, but suggests that the one in the table has been replaced.
 	 */
-	void onStateOfOtherInstance(PacketHeader header, int slot, MemberState claimed, int instance) {
-		if (this.table.member(slot).predecessors().contains(instance)) {
+	void onStateOfOtherInstance(PacketHeader header, int slot, MemberState claimed, int startId) {
+		if (this.table.member(slot).predecessors().contains(startId)) {
 			return;
 		}
 		if (claimed == MemberState.ALIVE) {
@@ -231,7 +231,7 @@ public final class ClaimValidator {
 	 */
 	void onRecordOfOtherInstance(PacketHeader header, int slot, RecordCursor record) {
 		if (!record.state().isIn()) {
-			onStateOfOtherInstance(header, slot, record.state(), record.instance());
+			onStateOfOtherInstance(header, slot, record.state(), record.startId());
 		}
 		else if (record.subject() == header.sender()) {
 			if (!this.packet.isJoin) {
@@ -239,7 +239,7 @@ public final class ClaimValidator {
 			}
 		}
 		else {
-			if (!this.table.member(slot).predecessors().contains(record.instance())) {
+			if (!this.table.member(slot).predecessors().contains(record.startId())) {
 				this.peers.sendHeld(this.packet.nowNanos, record.address(), slot);
 			}
 			if (header.isSecondHand() && !this.table.isIn(slot)) {

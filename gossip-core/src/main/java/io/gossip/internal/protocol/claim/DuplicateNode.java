@@ -45,7 +45,7 @@ public final class DuplicateNode {
 	private int contentVersion;
 
 	/** The instance (start of a process) that is being checked, or was checked last. */
-	private int instance;
+	private int startId;
 
 	/**
 	 * The instance (start of a process) that last sent a packet with this node's
@@ -90,7 +90,7 @@ public final class DuplicateNode {
 		this.contentVersion = Math.max(claimedContentVersion, this.contentVersion);
 		if (this.address == null) {
 			this.address = at;
-			this.instance = claimedInstance;
+			this.startId = claimedInstance;
 
 			this.sequence = this.node.random().nextInt();
 			this.pings = 0;
@@ -135,7 +135,7 @@ public final class DuplicateNode {
 	private void takeOver(long nowNanos) {
 		end();
 
-		this.self.takeOver(nowNanos, this.instance, this.incarnation, this.contentVersion);
+		this.self.takeOver(nowNanos, this.startId, this.incarnation, this.contentVersion);
 	}
 
 	/**
@@ -166,7 +166,7 @@ public final class DuplicateNode {
 	public void onAnswer(long nowNanos, Address at) {
 		int order = Integer.compare(this.self.incarnation(), this.incarnation);
 		if (this.node.phase() == NodePhase.JOINED
-				&& (order > 0 || (order == 0 && this.node.selfInstance() > this.instance))) {
+				&& (order > 0 || (order == 0 && this.node.selfInstance() > this.startId))) {
 			takeOver(nowNanos);
 		}
 		onAlive(nowNanos, at);
@@ -231,7 +231,7 @@ public final class DuplicateNode {
 				pingOverConnection();
 			}
 			this.pings++;
-			this.outbox.begin(this.node.selfId(), this.instance).ping(this.sequence);
+			this.outbox.begin(this.node.selfId(), this.startId).ping(this.sequence);
 			this.outbox.send(to, TrafficClass.BULK);
 			this.timer.arm(nowNanos + this.node.config().get(Settings.PROBE_INTERVAL).toNanos() / PINGS_MAX);
 		}

@@ -77,22 +77,22 @@ public final class InboundClaims {
 	 * @param hasCrashed whether there is evidence that a suspect has crashed
 	 */
 	@SuppressWarnings("checkstyle:ParameterNumber")
-	public void onState(PacketHeader header, long subject, MemberState claimed, int incarnation, int instance,
+	public void onState(PacketHeader header, long subject, MemberState claimed, int incarnation, int startId,
 			int ageMillis, long named, int silentMillis, boolean hasCrashed) {
 		if (this.packet.isIgnored()) {
 			return;
 		}
 		if (subject == this.node.selfId()) {
-			this.selfClaims.onClaim(header, claimed, incarnation, instance, 0);
+			this.selfClaims.onClaim(header, claimed, incarnation, startId, 0);
 			return;
 		}
 		int slot = this.table.slotOf(subject);
 		if (slot == MembershipTable.NO_SLOT) {
-			onStateOfUnknown(header, subject, claimed, incarnation, instance);
+			onStateOfUnknown(header, subject, claimed, incarnation, startId);
 			return;
 		}
-		if (instance != this.table.instance(slot)) {
-			this.validator.onStateOfOtherInstance(header, slot, claimed, instance);
+		if (startId != this.table.startId(slot)) {
+			this.validator.onStateOfOtherInstance(header, slot, claimed, startId);
 			return;
 		}
 		// A lying member could invent an accuser for each accusation, and so evade the
@@ -115,7 +115,7 @@ public final class InboundClaims {
 	}
 
 	private void onStateOfUnknown(PacketHeader header, long subject, MemberState claimed, int incarnation,
-			int instance) {
+			int startId) {
 		// Ignore a suspicion of an unknown member, because an attacker may have invented
 		// the member. If the member exists, it refutes, and this node learns of it from
 		// the refutation.
@@ -123,7 +123,7 @@ public final class InboundClaims {
 			this.peers.askFor(this.packet.nowNanos, this.packet.from, this.packet.isFrame, header.sender(), subject);
 		}
 		else if (claimed == MemberState.FAILED) {
-			this.retention.onUnknownFailed(subject, instance, incarnation);
+			this.retention.onUnknownFailed(subject, startId, incarnation);
 		}
 	}
 
@@ -160,7 +160,7 @@ public final class InboundClaims {
 			return;
 		}
 		long bornNanos = this.packet.bornNanos(header, record.ageMillis());
-		boolean isNewContent = !isKnown || record.instance() != this.table.instance(slot)
+		boolean isNewContent = !isKnown || record.startId() != this.table.startId(slot)
 				|| this.recordClaims.compareContent(record, slot) > 0;
 		long contentNanos = isNewContent ? this.packet.bornNanos(header, record.contentAgeMillis()) : bornNanos;
 		boolean changed = this.recordClaims.merge(this.packet.nowNanos, record, bornNanos, contentNanos,
@@ -204,7 +204,7 @@ public final class InboundClaims {
 	}
 
 	private boolean believesRecord(PacketHeader header, RecordCursor record, int slot) {
-		if (record.instance() == this.table.instance(slot)) {
+		if (record.startId() == this.table.startId(slot)) {
 			return this.validator.believesFailure(header, slot, record.state(), record.incarnation(), record.accuser());
 		}
 		boolean isSuccessor = this.recordClaims.isSuccessor(record, slot);

@@ -74,7 +74,7 @@ public final class RecordClaims {
 		if (slot == MembershipTable.NO_SLOT) {
 			return addUnknown(nowNanos, record, bornNanos, contentNanos, isNews);
 		}
-		if (record.instance() != this.table.instance(slot)) {
+		if (record.startId() != this.table.startId(slot)) {
 			replace(nowNanos, slot, record, bornNanos, contentNanos, isNews);
 			return true;
 		}
@@ -115,7 +115,7 @@ public final class RecordClaims {
 	 */
 	boolean isSuccessor(RecordCursor record, int slot) {
 		return record.incarnation() > this.table.incarnation(slot) && (record.state().isIn() || !this.table.isIn(slot))
-				&& record.predecessors().contains(this.table.instance(slot));
+				&& record.predecessors().contains(this.table.startId(slot));
 	}
 
 	/** Replaces what the table holds about a member, without comparing versions. */
@@ -167,7 +167,7 @@ public final class RecordClaims {
 	}
 
 	private Member decode(RecordCursor record) {
-		Member known = this.interner.find(record.subject(), record.instance(), record.contentVersion());
+		Member known = this.interner.find(record.subject(), record.startId(), record.contentVersion());
 		Member member = (known != null) ? known : this.interner.intern(record.decodeMember());
 		if (this.table.zones().isBeyondLimit(member.zone())) {
 			this.node.drop(DropReason.ZONES_LIMIT);

@@ -135,7 +135,7 @@ public final class Retention {
 			return false;
 		}
 		this.node.drop(DropReason.TOMBSTONES_LIMIT);
-		this.forgotten.add(this.table.id(slot), this.table.instance(slot), this.table.incarnation(slot));
+		this.forgotten.add(this.table.id(slot), this.table.startId(slot), this.table.incarnation(slot));
 		forget(slot);
 		return true;
 	}
@@ -173,8 +173,8 @@ public final class Retention {
 	 * Remembers the failure of a member that is not in the table, so that outdated
 	 * reports cannot add the member as live.
 	 */
-	void onUnknownFailed(long subject, int instance, int incarnation) {
-		this.forgotten.add(subject, instance, incarnation);
+	void onUnknownFailed(long subject, int startId, int incarnation) {
+		this.forgotten.add(subject, startId, incarnation);
 	}
 
 	/**
@@ -182,7 +182,7 @@ public final class Retention {
 	 * at the incarnation and instance in its record.
 	 */
 	boolean isForgotten(RecordCursor record) {
-		return this.forgotten.contains(record.subject(), record.instance(), record.incarnation());
+		return this.forgotten.contains(record.subject(), record.startId(), record.incarnation());
 	}
 
 	/**

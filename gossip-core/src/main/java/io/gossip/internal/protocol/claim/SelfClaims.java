@@ -54,7 +54,7 @@ public final class SelfClaims {
 
 	/** Handles a record of this node that a peer sent. */
 	void onRecord(PacketHeader header, RecordCursor record) {
-		handle(header, record.state(), record.incarnation(), record.instance(), record.contentVersion(),
+		handle(header, record.state(), record.incarnation(), record.startId(), record.contentVersion(),
 				record.address());
 	}
 
@@ -62,8 +62,8 @@ public final class SelfClaims {
 	 * Handles a claim about this node that is not a whole record.
 	 * @param contentVersion the claimed content version, or zero if there is none
 	 */
-	public void onClaim(PacketHeader header, MemberState claimed, int incarnation, int instance, int contentVersion) {
-		handle(header, claimed, incarnation, instance, contentVersion, null);
+	public void onClaim(PacketHeader header, MemberState claimed, int incarnation, int startId, int contentVersion) {
+		handle(header, claimed, incarnation, startId, contentVersion, null);
 	}
 
 	/**
@@ -72,7 +72,7 @@ public final class SelfClaims {
 	 * @param address the address in the record, or null if the claim is not a whole
 	 * record
 	 */
-	private void handle(PacketHeader header, MemberState claimed, int claimedIncarnation, int instance,
+	private void handle(PacketHeader header, MemberState claimed, int claimedIncarnation, int startId,
 			int claimedContent, @Nullable Address address) {
 		int incarnation = VersionWindow.isFar(claimedIncarnation, this.self.incarnation()) ? 0 : claimedIncarnation;
 		int contentVersion = VersionWindow.isFar(claimedContent, this.self.member().contentVersion()) ? 0
@@ -88,7 +88,7 @@ public final class SelfClaims {
 		if (isContentForged || (claimed == MemberState.LEFT && incarnation >= this.self.incarnation())) {
 			this.syncs.onForgery(this.packet.nowNanos);
 		}
-		if (!this.self.onClaim(this.packet.nowNanos, claimed, incarnation, instance, contentVersion)) {
+		if (!this.self.onClaim(this.packet.nowNanos, claimed, incarnation, startId, contentVersion)) {
 			return;
 		}
 
@@ -101,10 +101,10 @@ public final class SelfClaims {
 		else if (address.equals(this.self.member().address())) {
 			// The other instance has the address that this node uses now, so it must be
 			// an earlier start that has ended.
-			this.self.takeOver(this.packet.nowNanos, instance, incarnation, contentVersion);
+			this.self.takeOver(this.packet.nowNanos, startId, incarnation, contentVersion);
 		}
 		else {
-			this.duplicate.check(this.packet.nowNanos, address, instance, incarnation, contentVersion);
+			this.duplicate.check(this.packet.nowNanos, address, startId, incarnation, contentVersion);
 		}
 	}
 

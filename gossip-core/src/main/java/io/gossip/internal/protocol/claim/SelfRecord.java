@@ -205,8 +205,8 @@ public class SelfRecord {
 	 * @return true if the claim is about another instance that may be running; the caller
 	 * must then check that before this node takes over the identity
 	 */
-	boolean onClaim(long nowNanos, MemberState claimed, int incarnation, int instance, int contentVersion) {
-		if (instance == this.node.selfInstance()) {
+	boolean onClaim(long nowNanos, MemberState claimed, int incarnation, int startId, int contentVersion) {
+		if (startId == this.node.selfInstance()) {
 			refute(nowNanos, claimed, incarnation);
 			if (contentVersion > this.versions.contentVersion()) {
 				// Only this node raises its content version, so a higher one is forged.
@@ -215,11 +215,11 @@ public class SelfRecord {
 			}
 			return false;
 		}
-		if (hasReplaced(instance, incarnation)) {
+		if (hasReplaced(startId, incarnation)) {
 			return false;
 		}
 		if (!claimed.isIn()) {
-			takeOver(nowNanos, instance, incarnation, contentVersion);
+			takeOver(nowNanos, startId, incarnation, contentVersion);
 		}
 		return claimed.isIn();
 	}
@@ -263,16 +263,16 @@ public class SelfRecord {
 	}
 
 	/** Returns whether the record of this node replaces that of another instance. */
-	private boolean hasReplaced(int instance, int incarnation) {
-		return incarnation < incarnation() && this.predecessors.contains(instance);
+	private boolean hasReplaced(int startId, int incarnation) {
+		return incarnation < incarnation() && this.predecessors.contains(startId);
 	}
 
 	/**
 	 * Takes over the identity of an earlier instance: names it as a predecessor, exceeds
 	 * its versions, and spreads the record of this node.
 	 */
-	void takeOver(long nowNanos, int instance, int incarnation, int contentVersion) {
-		this.predecessors = Stream.concat(Stream.of(instance), this.predecessors.stream())
+	void takeOver(long nowNanos, int startId, int incarnation, int contentVersion) {
+		this.predecessors = Stream.concat(Stream.of(startId), this.predecessors.stream())
 			.distinct()
 			.limit(WireLimits.PREDECESSORS_MAX)
 			.toList();
@@ -363,7 +363,7 @@ public class SelfRecord {
 	}
 
 	private MemberRecord withContent(String name, Address address, SortedMap<String, String> metadata) {
-		return new MemberRecord(this.member.id(), this.member.instance(), name, address, this.member.zone(), metadata,
+		return new MemberRecord(this.member.id(), this.member.startId(), name, address, this.member.zone(), metadata,
 				this.versions.contentVersion(), this.member.protocolMin(), this.member.protocolMax(),
 				this.member.toleratedPauseMillis(), this.predecessors, this.member.keyId());
 	}

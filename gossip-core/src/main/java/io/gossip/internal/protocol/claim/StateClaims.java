@@ -151,17 +151,17 @@ public class StateClaims {
 	 */
 	public int patience(long nowNanos, int slot) {
 		return this.refutations.isHigh(nowNanos)
-				? this.returns.factor(this.times.millis(nowNanos), this.table.id(slot), this.table.instance(slot)) : 1;
+				? this.returns.factor(this.times.millis(nowNanos), this.table.id(slot), this.table.startId(slot)) : 1;
 	}
 
 	private void countReturn(long nowNanos, int slot) {
 		int nowMillis = this.times.millis(nowNanos);
 		this.refutations.onRefuted(nowNanos);
-		if (!this.returns.onReturn(nowMillis, this.table.id(slot), this.table.instance(slot))) {
+		if (!this.returns.onReturn(nowMillis, this.table.id(slot), this.table.startId(slot))) {
 			this.node.drop(DropReason.RETURNS_LIMIT);
 		}
 		if (this.table.state(slot) == MemberState.FAILED || this.tracker.hasExceededPause(nowNanos, slot)) {
-			this.damping.onReturn(nowMillis, this.table.id(slot), this.table.instance(slot));
+			this.damping.onReturn(nowMillis, this.table.id(slot), this.table.startId(slot));
 		}
 	}
 
@@ -182,7 +182,7 @@ public class StateClaims {
 
 	private boolean isUnsteady(int nowMillis, int slot) {
 		return slot != MembershipTable.NO_SLOT && this.table.isIn(slot)
-				&& this.returns.isUnsteady(nowMillis, this.table.id(slot), this.table.instance(slot));
+				&& this.returns.isUnsteady(nowMillis, this.table.id(slot), this.table.startId(slot));
 	}
 
 	/** Sets the state of a member, unless it may not be declared failed yet. */

@@ -320,7 +320,7 @@ class EngineParts implements ProbeActions {
 
 	private static NodeContext node(EngineSetup setup) {
 		Timers timers = new Timers();
-		return new NodeContext(setup.config(), setup.id().value(), setup.instance(),
+		return new NodeContext(setup.config(), setup.id().value(), setup.startId(),
 				PacketHeader.clusterIdOf(setup.config().get(Settings.CLUSTER)), setup.random(), setup.effects(),
 				setup.observer(), timers, new Lifecycle(timers));
 	}

@@ -18,7 +18,7 @@ import io.gossip.internal.protocol.wire.VersionRange;
  *
  * @param config the settings
  * @param id the identity of the node
- * @param instance 32 random bits for this start of the node
+ * @param startId 32 random bits for this start of the node
  * @param name the name of the node for people; if none is configured, its service or
  * cluster, and its address
  * @param address the address at which other nodes reach this one
@@ -33,27 +33,27 @@ import io.gossip.internal.protocol.wire.VersionRange;
  * own
  * @param versions the protocol versions that the engine speaks
  */
-public record EngineSetup(GossipConfig config, NodeId id, int instance, String name, Address address,
+public record EngineSetup(GossipConfig config, NodeId id, int startId, String name, Address address,
 		RandomGenerator random, MemberInterner interner, Effects effects, ProtocolObserver observer,
 		PacketScratch scratch, List<NodeId> sentinels, VersionRange versions) {
 
 	/** Creates a setup with the versions of this build, and without sentinels. */
-	public EngineSetup(GossipConfig config, NodeId id, int instance, String name, Address address,
+	public EngineSetup(GossipConfig config, NodeId id, int startId, String name, Address address,
 			RandomGenerator random, MemberInterner interner, Effects effects, ProtocolObserver observer,
 			PacketScratch scratch) {
-		this(config, id, instance, name, address, random, interner, effects, observer, scratch, List.of(),
+		this(config, id, startId, name, address, random, interner, effects, observer, scratch, List.of(),
 				VersionRange.CURRENT);
 	}
 
 	/** Returns this setup with other sentinels. */
 	public EngineSetup watching(List<NodeId> others) {
-		return new EngineSetup(this.config, this.id, this.instance, this.name, this.address, this.random, this.interner,
+		return new EngineSetup(this.config, this.id, this.startId, this.name, this.address, this.random, this.interner,
 				this.effects, this.observer, this.scratch, List.copyOf(others), this.versions);
 	}
 
 	/** Returns this setup with the versions of another build, to simulate an upgrade. */
 	public EngineSetup speaking(VersionRange others) {
-		return new EngineSetup(this.config, this.id, this.instance, this.name, this.address, this.random, this.interner,
+		return new EngineSetup(this.config, this.id, this.startId, this.name, this.address, this.random, this.interner,
 				this.effects, this.observer, this.scratch, this.sentinels, others);
 	}
 

@@ -102,7 +102,7 @@ final class InboundRouter implements MessageHandler {
 			handle(now, source, overConnection, header);
 		}
 		if (reason == null && overConnection) {
-			this.authentications.onFrame(header.sender(), header.instance());
+			this.authentications.onFrame(header.sender(), header.startId());
 		}
 		this.decoder.release();
 	}
@@ -136,7 +136,7 @@ final class InboundRouter implements MessageHandler {
 		if (this.packet.isDuplicate) {
 			this.node.drop(DropReason.IDENTITY_CONFLICT);
 			if (!overConnection && this.node.phase() == NodePhase.JOINED
-					&& this.parts.duplicate.isHeardAgain(now, header.instance())) {
+					&& this.parts.duplicate.isHeardAgain(now, header.startId())) {
 				this.parts.duplicate.onAlive(now, source);
 			}
 		}
@@ -157,7 +157,7 @@ final class InboundRouter implements MessageHandler {
 		if (header.destination() != 0 && header.destination() != this.node.selfId()) {
 			return DropReason.WRONG_DESTINATION;
 		}
-		if (header.sender() == this.node.selfId() && header.instance() == this.node.selfInstance()) {
+		if (header.sender() == this.node.selfId() && header.startId() == this.node.selfInstance()) {
 			return DropReason.OWN_PACKET;
 		}
 		return (this.node.lifecycle().isActive() || this.node.phase() == NodePhase.LEFT) ? null : DropReason.NOT_READY;
@@ -181,7 +181,7 @@ final class InboundRouter implements MessageHandler {
 		if (header.hasViewHash() && !this.packet.isJoin && this.node.phase() == NodePhase.JOINED) {
 			onViewHash(header, slot);
 		}
-		if (header.instance() != this.table.instance(slot)
+		if (header.startId() != this.table.startId(slot)
 				|| VersionWindow.isFar(header.incarnation(), this.table.incarnation(slot))) {
 			askForRecord(header);
 			return;
@@ -358,10 +358,10 @@ final class InboundRouter implements MessageHandler {
 	}
 
 	@Override
-	public void onBroadcast(PacketHeader header, long origin, int instance, int sequence, int ageMillis,
+	public void onBroadcast(PacketHeader header, long origin, int startId, int sequence, int ageMillis,
 			WireReader body) {
 		if (!this.packet.isIgnored()) {
-			this.parts.messages.onBroadcast(this.packet.nowNanos, origin, instance, sequence,
+			this.parts.messages.onBroadcast(this.packet.nowNanos, origin, startId, sequence,
 					this.packet.bornNanos(header, ageMillis), body);
 		}
 	}
@@ -374,23 +374,23 @@ final class InboundRouter implements MessageHandler {
 	}
 
 	@Override
-	public void onLiveness(PacketHeader header, long subject, MemberState claimed, int incarnation, int instance,
+	public void onLiveness(PacketHeader header, long subject, MemberState claimed, int incarnation, int startId,
 			int ageMillis, long accuser) {
-		this.parts.claims.onState(header, subject, claimed, incarnation, instance, ageMillis, accuser, 0, false);
+		this.parts.claims.onState(header, subject, claimed, incarnation, startId, ageMillis, accuser, 0, false);
 	}
 
 	@Override
-	public void onAccusation(PacketHeader header, long subject, int incarnation, int instance, int ageMillis,
+	public void onAccusation(PacketHeader header, long subject, int incarnation, int startId, int ageMillis,
 			long accuser, int silentMillis, boolean hasCrashed) {
-		this.parts.claims.onState(header, subject, MemberState.SUSPECT, incarnation, instance, ageMillis, accuser,
+		this.parts.claims.onState(header, subject, MemberState.SUSPECT, incarnation, startId, ageMillis, accuser,
 				silentMillis, hasCrashed);
 	}
 
 	@Override
-	public void onPause(PacketHeader header, long subject, int incarnation, int instance, int number, int leftMillis) {
+	public void onPause(PacketHeader header, long subject, int incarnation, int startId, int number, int leftMillis) {
 		if (!this.packet.isIgnored()) {
 			this.parts.pauses.onAnnounced(this.packet.nowNanos, header.sender() == subject, subject, incarnation,
-					instance, number, leftMillis);
+					startId, number, leftMillis);
 		}
 	}
 
@@ -446,12 +446,12 @@ final class InboundRouter implements MessageHandler {
 	}
 
 	@Override
-	public void onNotice(PacketHeader header, long subject, int instance, int contentVersion) {
+	public void onNotice(PacketHeader header, long subject, int startId, int contentVersion) {
 		if (this.packet.isDuplicate || subject == this.node.selfId()) {
 			return;
 		}
 		int slot = this.table.slotOf(subject);
-		if (slot == MembershipTable.NO_SLOT || instance != this.table.instance(slot)
+		if (slot == MembershipTable.NO_SLOT || startId != this.table.startId(slot)
 				|| contentVersion > this.table.member(slot).contentVersion()) {
 			this.parts.peers.askFor(this.packet.nowNanos, this.packet.from, this.packet.isFrame, header.sender(),
 					subject);
@@ -459,10 +459,10 @@ final class InboundRouter implements MessageHandler {
 	}
 
 	@Override
-	public void onCorrection(PacketHeader header, MemberState claimed, int incarnation, int instance,
+	public void onCorrection(PacketHeader header, MemberState claimed, int incarnation, int startId,
 			int contentVersion) {
 		if (!this.packet.isDuplicate) {
-			this.parts.selfClaims.onClaim(header, claimed, incarnation, instance, contentVersion);
+			this.parts.selfClaims.onClaim(header, claimed, incarnation, startId, contentVersion);
 		}
 	}
 
@@ -481,7 +481,7 @@ final class InboundRouter implements MessageHandler {
 		}
 		this.packet.isJoin = true;
 		this.parts.snapshots.ask(this.packet.nowNanos, new JoinRequest(this.packet.from, header.sender(),
-				header.instance(), sequence, isReferred, members, header.viewHash(), share));
+				header.startId(), sequence, isReferred, members, header.viewHash(), share));
 	}
 
 	@Override
@@ -531,11 +531,11 @@ final class InboundRouter implements MessageHandler {
 	}
 
 	@Override
-	public void onVersions(PacketHeader header, long subject, MemberState claimed, int incarnation, int instance,
+	public void onVersions(PacketHeader header, long subject, MemberState claimed, int incarnation, int startId,
 			int contentVersion) {
 		if (isComparable(header) && subject != this.node.selfId()) {
 			this.parts.sync.open(this.packet.from, header.sender())
-				.onVersions(subject, claimed, incarnation, instance, contentVersion);
+				.onVersions(subject, claimed, incarnation, startId, contentVersion);
 		}
 	}
 

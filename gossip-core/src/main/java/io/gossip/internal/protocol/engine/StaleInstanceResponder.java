@@ -38,7 +38,7 @@ final class StaleInstanceResponder implements MessageHandler {
 	public void onPing(PacketHeader header, int sequence) {
 		if (!this.isAnswered) {
 			this.isAnswered = true;
-			this.outbox.begin(header.sender(), header.instance()).ack(sequence);
+			this.outbox.begin(header.sender(), header.startId()).ack(sequence);
 			this.outbox.send(this.source, TrafficClass.PROBE);
 		}
 	}

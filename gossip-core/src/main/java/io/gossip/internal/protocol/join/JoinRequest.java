@@ -9,7 +9,7 @@ import io.gossip.internal.protocol.wire.SnapshotShare;
  *
  * @param from the address to which the answer goes
  * @param joiner the identity of the joiner
- * @param instance the instance of the joiner, a random number for each start
+ * @param startId the instance of the joiner, a random number for each start
  * @param sequence the sequence number of the request, which the answer repeats
  * @param isReferred true if the joiner asks this node as a member that it knows, false if
  * it asks this node as a seed
@@ -18,7 +18,7 @@ import io.gossip.internal.protocol.wire.SnapshotShare;
  * none
  * @param share the share (part) of the member table that the joiner asks for
  */
-public record JoinRequest(Address from, long joiner, int instance, int sequence, boolean isReferred, int members,
+public record JoinRequest(Address from, long joiner, int startId, int sequence, boolean isReferred, int members,
 		long viewHash, SnapshotShare share) {
 
 	/**

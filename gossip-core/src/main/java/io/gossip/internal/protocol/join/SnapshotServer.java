@@ -322,7 +322,7 @@ public final class SnapshotServer {
 	 */
 	private boolean isHeldOtherwise(JoinRequest question) {
 		int slot = this.table.slotOf(question.joiner());
-		return slot != MembershipTable.NO_SLOT && this.table.instance(slot) != question.instance();
+		return slot != MembershipTable.NO_SLOT && this.table.startId(slot) != question.startId();
 	}
 
 	private void nameSome(long nowNanos, JoinRequest question) {

@@ -59,10 +59,10 @@ public final class Authentications {
 	}
 
 	/** Records that a frame has arrived from an instance. */
-	public void onFrame(long sender, int instance) {
+	public void onFrame(long sender, int startId) {
 		int slot = this.isRequired ? this.table.slotOf(sender) : MembershipTable.NO_SLOT;
-		if (slot != MembershipTable.NO_SLOT && this.table.instance(slot) == instance && isMissing(slot)) {
-			this.instances.put(sender, instance);
+		if (slot != MembershipTable.NO_SLOT && this.table.startId(slot) == startId && isMissing(slot)) {
+			this.instances.put(sender, startId);
 			this.table.touch();
 			Member member = this.table.member(slot);
 			this.node.effects().emit(new MemberEvent.Updated(member, this.table.incarnation(slot), member));
@@ -71,7 +71,7 @@ public final class Authentications {
 
 	private boolean isMissing(int slot) {
 		return slot != MembershipTable.SELF && this.table.isUsed(slot) && this.table.isIn(slot)
-				&& !Objects.equals(this.instances.get(this.table.id(slot)), this.table.instance(slot))
+				&& !Objects.equals(this.instances.get(this.table.id(slot)), this.table.startId(slot))
 				&& this.table.member(slot).metadata().containsKey(ServiceMetadata.SERVICE);
 	}
 

@@ -37,8 +37,8 @@ public final class ForgottenMembers {
 	 * Remembers that an instance (one start) of a member has failed or left. This is only
 	 * for members that the table does not keep.
 	 */
-	public void add(long id, int instance, int incarnation) {
-		long fingerprint = fingerprint(id, instance, incarnation);
+	public void add(long id, int startId, int incarnation) {
+		long fingerprint = fingerprint(id, startId, incarnation);
 		if (this.fingerprints.add(fingerprint)) {
 			this.order.add(fingerprint);
 		}
@@ -51,12 +51,12 @@ public final class ForgottenMembers {
 	 * Returns whether an instance of a member is remembered as failed or left at this
 	 * incarnation.
 	 */
-	public boolean contains(long id, int instance, int incarnation) {
-		return !this.fingerprints.isEmpty() && this.fingerprints.contains(fingerprint(id, instance, incarnation));
+	public boolean contains(long id, int startId, int incarnation) {
+		return !this.fingerprints.isEmpty() && this.fingerprints.contains(fingerprint(id, startId, incarnation));
 	}
 
-	private static long fingerprint(long id, int instance, int incarnation) {
-		return ViewHash.mix(ViewHash.mix(id) ^ ((long) instance << 32 | incarnation));
+	private static long fingerprint(long id, int startId, int incarnation) {
+		return ViewHash.mix(ViewHash.mix(id) ^ ((long) startId << 32 | incarnation));
 	}
 
 }

@@ -26,9 +26,9 @@ public final class MemberInterner {
 	 * Returns the cached member with an identity, an instance and a content version.
 	 * @return the member, or null if it is not cached
 	 */
-	public @Nullable Member find(long id, int instance, int contentVersion) {
+	public @Nullable Member find(long id, int startId, int contentVersion) {
 		Member found = this.cache[place(id)];
-		return (found != null && found.id().value() == id && found.instance() == instance
+		return (found != null && found.id().value() == id && found.startId() == startId
 				&& found.contentVersion() == contentVersion) ? found : null;
 	}
 

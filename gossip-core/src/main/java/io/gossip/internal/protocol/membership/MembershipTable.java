@@ -156,7 +156,7 @@ public final class MembershipTable {
 		}
 		int slot = takeSlot();
 		this.rows[ROW * slot + IDENTITY] = id;
-		this.rows[ROW * slot + VERSION] = pair(incarnation, member.instance());
+		this.rows[ROW * slot + VERSION] = pair(incarnation, member.startId());
 		this.rows[ROW * slot + TIMES] = pair(nowMillis, nowMillis - NEVER_HEARD_MILLIS);
 		this.members[slot] = member;
 		setTag(slot, this.zoneIndex.of(member.zone()), state.ordinal());
@@ -179,7 +179,7 @@ public final class MembershipTable {
 		if (stateCode(slot) != state.ordinal() || incarnation(slot) != incarnation) {
 			this.rows[ROW * slot + TIMES] = pair(nowMillis, heardMillis(slot));
 		}
-		this.rows[ROW * slot + VERSION] = pair(incarnation, instance(slot));
+		this.rows[ROW * slot + VERSION] = pair(incarnation, startId(slot));
 		setTag(slot, zone(slot), state.ordinal());
 		countIn(slot, 1);
 		changed(slot, view, viewPart(slot), digest, digestPart(slot));
@@ -196,7 +196,7 @@ public final class MembershipTable {
 		long digest = digestPart(slot);
 		countIn(slot, -1);
 		this.members[slot] = member;
-		this.rows[ROW * slot + VERSION] = pair(incarnation(slot), member.instance());
+		this.rows[ROW * slot + VERSION] = pair(incarnation(slot), member.startId());
 		setTag(slot, this.zoneIndex.of(member.zone()), stateCode(slot));
 		countIn(slot, 1);
 		changed(slot, view, viewPart(slot), digest, digestPart(slot));
@@ -284,7 +284,7 @@ public final class MembershipTable {
 	}
 
 	/** Returns the instance that the record in a slot is about. */
-	public int instance(int slot) {
+	public int startId(int slot) {
 		return (int) this.rows[ROW * slot + VERSION];
 	}
 
@@ -409,7 +409,7 @@ public final class MembershipTable {
 	}
 
 	private long partOf(int slot) {
-		return ViewHash.part(id(slot), member(slot).instance(), member(slot).contentVersion());
+		return ViewHash.part(id(slot), member(slot).startId(), member(slot).contentVersion());
 	}
 
 	private void changed(int slot, long viewBefore, long viewAfter, long digestBefore, long digestAfter) {

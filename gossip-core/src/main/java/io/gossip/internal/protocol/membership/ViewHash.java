@@ -14,11 +14,11 @@ public final class ViewHash {
 	/**
 	 * Returns the hash with which one record contributes to the view hash.
 	 * @param id the identity of the member
-	 * @param instance the instance (start of the member) that created the content
+	 * @param startId the instance (start of the member) that created the content
 	 * @param contentVersion the version of the content: address, zone and metadata
 	 */
-	public static long part(long id, int instance, int contentVersion) {
-		return mix(mix(id) ^ (((long) instance << 32) | (contentVersion & 0xFFFFFFFFL)));
+	public static long part(long id, int startId, int contentVersion) {
+		return mix(mix(id) ^ (((long) startId << 32) | (contentVersion & 0xFFFFFFFFL)));
 	}
 
 	/**

@@ -107,7 +107,7 @@ public final class CrashWatch {
 	 */
 	private void renew(long nowNanos, int place, Member member) {
 		Member before = this.watched[place];
-		if (before == null || before.instance() != member.instance() || !before.address().equals(member.address())
+		if (before == null || before.startId() != member.startId() || !before.address().equals(member.address())
 				|| this.dueNanos[place] - nowNanos <= 0) {
 			long idleNanos = this.node.config().get(AdvancedSettings.IDLE_TIMEOUT).toNanos();
 			this.watched[place] = member;

@@ -46,13 +46,13 @@ public final class MessageQueue {
 	 * broadcast replaces the one that was sent most often. If none was sent yet, the new
 	 * one is not added.
 	 * @param origin the member that created the broadcast
-	 * @param instance the instance of that member
+	 * @param startId the instance of that member
 	 * @param sequence the sequence number within that instance
 	 * @param bornNanos when the broadcast was created
 	 * @param body the topic and the payload; the queue keeps the array
 	 * @return whether the broadcast was added; if not, this node does not pass it on
 	 */
-	public boolean offer(long origin, int instance, int sequence, long bornNanos, byte[] body) {
+	public boolean offer(long origin, int startId, int sequence, long bornNanos, byte[] body) {
 		int ofOrigin = 0;
 		Entry mostSent = null;
 		for (Entry entry : this.entries) {
@@ -67,7 +67,7 @@ public final class MessageQueue {
 		if (size() == this.capacity && !this.entries.remove(mostSent)) {
 			return false;
 		}
-		this.entries.add(new Entry(origin, instance, sequence, bornNanos, body));
+		this.entries.add(new Entry(origin, startId, sequence, bornNanos, body));
 		countFresh();
 		return true;
 	}
@@ -104,7 +104,7 @@ public final class MessageQueue {
 				if (entry.sends != sends || entry.picked) {
 					continue;
 				}
-				RumorSink.Verdict verdict = sink.accept(entry.origin, entry.instance, entry.sequence, entry.bornNanos,
+				RumorSink.Verdict verdict = sink.accept(entry.origin, entry.startId, entry.sequence, entry.bornNanos,
 						entry.body);
 				if (verdict == RumorSink.Verdict.WRITTEN) {
 					entry.picked = true;
@@ -173,7 +173,7 @@ public final class MessageQueue {
 
 		private final long origin;
 
-		private final int instance;
+		private final int startId;
 
 		private final int sequence;
 
@@ -185,9 +185,9 @@ public final class MessageQueue {
 
 		private boolean picked;
 
-		Entry(long origin, int instance, int sequence, long bornNanos, byte[] body) {
+		Entry(long origin, int startId, int sequence, long bornNanos, byte[] body) {
 			this.origin = origin;
-			this.instance = instance;
+			this.startId = startId;
 			this.sequence = sequence;
 			this.bornNanos = bornNanos;
 			this.body = body;

@@ -2,8 +2,8 @@ package io.gossip.internal.protocol.send;
 
 import io.gossip.Member;
 import io.gossip.MemberState;
-import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MemberTimes;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.Suspicions;
 import io.gossip.internal.protocol.membership.UnreachableZones;
@@ -70,7 +70,7 @@ public final class MemberMessages {
 		}
 		// Rounded down, so that the silence does not grow with each hop.
 		long silentMillis = (nowNanos - this.suspicions.silentSinceNanos(slot)) / 1_000_000;
-		return this.encoder.accusation(this.table.id(slot), this.table.incarnation(slot), this.table.instance(slot),
+		return this.encoder.accusation(this.table.id(slot), this.table.incarnation(slot), this.table.startId(slot),
 				ageMillis, accuser, (int) Math.min(Math.max(silentMillis, 0), WireLimits.AGE_MILLIS_MAX),
 				this.suspicions.hasCrashed(slot));
 	}
@@ -82,13 +82,13 @@ public final class MemberMessages {
 
 	private boolean liveness(int slot, long accuser, int ageMillis) {
 		return this.encoder.liveness(this.table.id(slot), told(slot), this.table.incarnation(slot),
-				this.table.instance(slot), ageMillis, accuser);
+				this.table.startId(slot), ageMillis, accuser);
 	}
 
 	boolean versions(int slot) {
 		Member member = this.table.member(slot);
 		return this.encoder.versions(this.table.id(slot), told(slot), this.table.incarnation(slot),
-				this.table.instance(slot), member.contentVersion());
+				this.table.startId(slot), member.contentVersion());
 	}
 
 	/**
@@ -99,7 +99,7 @@ public final class MemberMessages {
 	boolean recordOrNotice(long nowNanos, int slot) {
 		Member member = this.table.member(slot);
 		return fitsDatagram(member) ? record(nowNanos, slot)
-				: this.encoder.notice(member.id().value(), member.instance(), member.contentVersion());
+				: this.encoder.notice(member.id().value(), member.startId(), member.contentVersion());
 	}
 
 	boolean fitsDatagram(Member member) {
@@ -116,7 +116,7 @@ public final class MemberMessages {
 	}
 
 	void correction(int slot) {
-		this.encoder.correction(this.table.state(slot), this.table.incarnation(slot), this.table.instance(slot),
+		this.encoder.correction(this.table.state(slot), this.table.incarnation(slot), this.table.startId(slot),
 				this.table.member(slot).contentVersion());
 	}
 

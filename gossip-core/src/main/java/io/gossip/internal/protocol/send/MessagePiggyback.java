@@ -43,7 +43,7 @@ public abstract class MessagePiggyback implements Piggyback, MessageSink {
 	 * @param origin the identity of the node that created the message
 	 * @return false if the message does not fit
 	 */
-	protected abstract boolean write(PacketEncoder encoder, long now, long origin, int instance, int number,
+	protected abstract boolean write(PacketEncoder encoder, long now, long origin, int startId, int number,
 			long bornNanos, byte[] body);
 
 	/** Returns the messages that wait to be sent. */
@@ -85,11 +85,11 @@ public abstract class MessagePiggyback implements Piggyback, MessageSink {
 	}
 
 	@Override
-	public RumorSink.Verdict accept(long origin, int instance, int number, long bornNanos, byte[] body) {
+	public RumorSink.Verdict accept(long origin, int startId, int number, long bornNanos, byte[] body) {
 		if (origin == this.receiver) {
 			return RumorSink.Verdict.SKIPPED;
 		}
-		if (!write(this.packet, this.nowNanos, origin, instance, number, bornNanos, body)) {
+		if (!write(this.packet, this.nowNanos, origin, startId, number, bornNanos, body)) {
 			return RumorSink.Verdict.FULL;
 		}
 		return RumorSink.Verdict.WRITTEN;

@@ -155,8 +155,8 @@ public class Outbox {
 	 */
 	public void onHeard(PacketHeader header) {
 		this.heardPeer = header.sender();
-		this.heardInstance = header.instance();
-		this.versions.onHeard(header.sender(), header.instance(), header.version());
+		this.heardInstance = header.startId();
+		this.versions.onHeard(header.sender(), header.startId(), header.version());
 	}
 
 	/**
@@ -171,7 +171,7 @@ public class Outbox {
 			return this.heardInstance;
 		}
 		int slot = this.table.slotOf(destination);
-		return (slot != MembershipTable.NO_SLOT) ? this.table.instance(slot) : 0;
+		return (slot != MembershipTable.NO_SLOT) ? this.table.startId(slot) : 0;
 	}
 
 	/** Returns the maximum size of a packet that is sent as a datagram. */
@@ -204,8 +204,8 @@ public class Outbox {
 	 * messages to. If datagrams are encrypted, the header names the instance. After a
 	 * restart, the receiver thus ignores datagrams that were meant for its earlier start.
 	 */
-	public PacketEncoder begin(long destination, int instance) {
-		return beginDatagram(datagramBytes(), destination, instance);
+	public PacketEncoder begin(long destination, int startId) {
+		return beginDatagram(datagramBytes(), destination, startId);
 	}
 
 	/**
@@ -220,10 +220,10 @@ public class Outbox {
 		return Math.min(datagramBytes(), REPAIR_BYTES_MAX - this.encryptionBytes);
 	}
 
-	private PacketEncoder beginDatagram(int bytes, long destination, int instance) {
+	private PacketEncoder beginDatagram(int bytes, long destination, int startId) {
 		start(bytes, destination);
 		if (this.encryptionBytes > 0) {
-			this.encoder.receiver(instance);
+			this.encoder.receiver(startId);
 		}
 		return this.encoder;
 	}

@@ -141,7 +141,7 @@ public final class PeerExchange {
 			return;
 		}
 		PacketEncoder packet = this.outbox.beginRepair(peer);
-		packet.liveness(record.subject(), MemberState.FAILED, record.incarnation(), record.instance(), 0,
+		packet.liveness(record.subject(), MemberState.FAILED, record.incarnation(), record.startId(), 0,
 				this.node.selfId());
 		this.outbox.sendBulk(nowNanos, to);
 	}
@@ -190,7 +190,7 @@ public final class PeerExchange {
 	public boolean askStranger(long nowNanos, RecordCursor record) {
 		boolean may = mayAsk(nowNanos, ~record.subject());
 		if (may) {
-			this.outbox.begin(record.subject(), record.instance()).recordRequest(record.subject());
+			this.outbox.begin(record.subject(), record.startId()).recordRequest(record.subject());
 			this.outbox.sendBulk(nowNanos, record.address());
 		}
 		return may;
@@ -376,7 +376,7 @@ public final class PeerExchange {
 			return false;
 		}
 		PacketEncoder packet = this.outbox.begin(this.table.id(slot));
-		packet.liveness(this.table.id(slot), MemberState.FAILED, incarnation, this.table.instance(slot), 0, accuser);
+		packet.liveness(this.table.id(slot), MemberState.FAILED, incarnation, this.table.startId(slot), 0, accuser);
 		packet.ping(this.refutationSequence);
 		this.outbox.send(this.table.member(slot).address(), TrafficClass.BULK);
 		return true;

@@ -59,12 +59,12 @@ public final class PeerVersions {
 	}
 
 	/** Records the version of a packet that a process has sent. */
-	void onHeard(long peer, int instance, int version) {
+	void onHeard(long peer, int startId, int version) {
 		if (isFixed()) {
 			return;
 		}
 		MemberRecord record = recordOf(peer);
-		if (record == null || record.instance() != instance) {
+		if (record == null || record.startId() != startId) {
 			override(peer, version);
 		}
 		else if (!this.overrides.isEmpty() && version == this.own.closestTo(record.protocolMax())) {
@@ -99,7 +99,7 @@ public final class PeerVersions {
 	}
 
 	private static int instanceIn(@Nullable MemberRecord record) {
-		return (record != null) ? record.instance() : 0;
+		return (record != null) ? record.startId() : 0;
 	}
 
 	/**

@@ -61,7 +61,7 @@ public final class Tunnels {
 	 */
 	public Address beginAnswers(Address connection, PacketHeader header) {
 		int slot = this.table.slotOf(header.sender());
-		boolean isKnown = slot != MembershipTable.NO_SLOT && this.table.member(slot).instance() == header.instance();
+		boolean isKnown = slot != MembershipTable.NO_SLOT && this.table.member(slot).startId() == header.startId();
 		Address source = isKnown ? this.table.member(slot).address() : connection;
 		this.asker = source;
 		this.askersConnection = connection;

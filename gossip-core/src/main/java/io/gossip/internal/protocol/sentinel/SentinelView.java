@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * node compares with its own.
  *
  * @param id the identity of the sentinel
- * @param instance the instance of the sentinel, a random number that is new at each of
- * its starts; 0 if it never sent a view hash
+ * @param startId the instance of the sentinel, a random number that is new at each of its
+ * starts; 0 if it never sent a view hash
  * @param hash the last view hash of the sentinel, or null if it never sent one
  * @param sinceNanos when the sentinel first sent this view hash, or 0 if it never sent
  * one
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param equalNanos when the two view hashes last became equal or different, or null if
  * they were never equal
  */
-public record SentinelView(NodeId id, int instance, @Nullable Long hash, long sinceNanos, boolean isEqual,
+public record SentinelView(NodeId id, int startId, @Nullable Long hash, long sinceNanos, boolean isEqual,
 		@Nullable Long equalNanos) {
 
 	/**
@@ -57,7 +57,7 @@ public record SentinelView(NodeId id, int instance, @Nullable Long hash, long si
 	 * @param own the new view hash of this node
 	 */
 	SentinelView compared(long nowNanos, long own) {
-		return new SentinelView(this.id, this.instance, this.hash, this.sinceNanos,
+		return new SentinelView(this.id, this.startId, this.hash, this.sinceNanos,
 				this.hash != null && this.hash == own, nowNanos);
 	}
 

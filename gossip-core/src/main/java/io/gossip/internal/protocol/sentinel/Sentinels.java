@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 
-import io.gossip.NodePhase;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
+import io.gossip.NodePhase;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.broadcast.UserMessages;
@@ -141,9 +141,9 @@ public final class Sentinels {
 			// Ignore an old view hash. A broadcast may arrive after the answer to a later
 			// ping.
 			boolean isLater = view.hash() == null || madeNanos - view.sinceNanos() > 0;
-			int instance = this.table.instance(slot);
-			if (isLater && (view.hash() == null || view.hash() != hash || view.instance() != instance)) {
-				replace(i, view.told(nowNanos, instance, hash, madeNanos, this.table.viewHash()));
+			int startId = this.table.startId(slot);
+			if (isLater && (view.hash() == null || view.hash() != hash || view.startId() != startId)) {
+				replace(i, view.told(nowNanos, startId, hash, madeNanos, this.table.viewHash()));
 			}
 		}
 	}

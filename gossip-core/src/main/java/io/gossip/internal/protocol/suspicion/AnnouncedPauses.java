@@ -74,24 +74,24 @@ public final class AnnouncedPauses implements Piggyback {
 	 * highest number wins until its pause is over
 	 * @param leftMillis the time until the end of the pause
 	 */
-	public void onAnnounced(long nowNanos, boolean isOwn, long subject, int incarnation, int instance, int number,
+	public void onAnnounced(long nowNanos, boolean isOwn, long subject, int incarnation, int startId, int number,
 			int leftMillis) {
 		int slot = this.table.slotOf(subject);
 		long maxNanos = this.node.config().get(AdvancedSettings.MAX_ANNOUNCED_PAUSE).toNanos();
 		if (slot == MembershipTable.NO_SLOT || slot == MembershipTable.SELF || maxNanos == 0 || leftMillis == 0
-				|| this.table.incarnation(slot) != incarnation || this.table.instance(slot) != instance) {
+				|| this.table.incarnation(slot) != incarnation || this.table.startId(slot) != startId) {
 			return;
 		}
 		MemberState held = this.table.state(slot);
 		if (held == MemberState.ALIVE || (isOwn && held == MemberState.SUSPECT)) {
-			add(nowNanos, new Pause(subject, incarnation, instance, number,
+			add(nowNanos, new Pause(subject, incarnation, startId, number,
 					nowNanos + Math.min(leftMillis * MILLI_NANOS, maxNanos)));
 		}
 	}
 
 	private void add(long nowNanos, Pause pause) {
 		Pause known = find(pause.id);
-		if (known != null && known.instance == pause.instance && known.number >= pause.number
+		if (known != null && known.startId == pause.startId && known.number >= pause.number
 				&& (known.number == pause.number || known.endNanos - nowNanos > 0)) {
 			return;
 		}
@@ -130,7 +130,7 @@ public final class AnnouncedPauses implements Piggyback {
 	private boolean isValid(Pause pause) {
 		int slot = this.table.slotOf(pause.id);
 		return slot != MembershipTable.NO_SLOT && this.table.incarnation(slot) == pause.incarnation
-				&& this.table.instance(slot) == pause.instance;
+				&& this.table.startId(slot) == pause.startId;
 	}
 
 	private @Nullable Pause find(long id) {
@@ -182,7 +182,7 @@ public final class AnnouncedPauses implements Piggyback {
 			long leftMillis = (pause.endNanos - nowNanos) / MILLI_NANOS;
 			pause.isWaiting &= leftMillis > 0 && isValid(pause);
 			if (pause.isWaiting && pause.id != receiver && pause.sends < sendsBelow
-					&& packet.pause(pause.id, pause.incarnation, pause.instance, pause.number, (int) leftMillis)) {
+					&& packet.pause(pause.id, pause.incarnation, pause.startId, pause.number, (int) leftMillis)) {
 				pause.sends += times;
 				pause.isWaiting = pause.sends < sendsLimit;
 				count++;
@@ -208,7 +208,7 @@ public final class AnnouncedPauses implements Piggyback {
 
 		private final int incarnation;
 
-		private final int instance;
+		private final int startId;
 
 		private final int number;
 
@@ -218,10 +218,10 @@ public final class AnnouncedPauses implements Piggyback {
 
 		private boolean isWaiting = true;
 
-		Pause(long id, int incarnation, int instance, int number, long endNanos) {
+		Pause(long id, int incarnation, int startId, int number, long endNanos) {
 			this.id = id;
 			this.incarnation = incarnation;
-			this.instance = instance;
+			this.startId = startId;
 			this.number = number;
 			this.endNanos = endNanos;
 		}

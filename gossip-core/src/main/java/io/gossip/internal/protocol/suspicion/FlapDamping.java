@@ -41,13 +41,13 @@ public final class FlapDamping {
 	 * @param nowMillis the current time of this node, which may overflow
 	 * @return whether there was room; if not, another member was forgotten
 	 */
-	public boolean onReturn(int nowMillis, long id, int instance) {
-		int place = find(id, instance);
+	public boolean onReturn(int nowMillis, long id, int startId) {
+		int place = find(id, startId);
 		boolean hasRoom = place >= 0 || this.count < MEMBERS_MAX;
 		if (place < 0) {
 			place = (this.count < MEMBERS_MAX) ? this.count++ : oldest(nowMillis);
 			this.ids[place] = id;
-			this.instances[place] = instance;
+			this.instances[place] = startId;
 			this.returns[place] = 0;
 		}
 		else {
@@ -62,8 +62,8 @@ public final class FlapDamping {
 	 * Returns how many times longer than others a member may be silent: 1, 4 or 16.
 	 * @param nowMillis the current time of this node, which may overflow
 	 */
-	public int factor(int nowMillis, long id, int instance) {
-		return 1 << (2 * returns(nowMillis, id, instance));
+	public int factor(int nowMillis, long id, int startId) {
+		return 1 << (2 * returns(nowMillis, id, startId));
 	}
 
 	/**
@@ -71,8 +71,8 @@ public final class FlapDamping {
 	 * again.
 	 * @param nowMillis the current time of this node, which may overflow
 	 */
-	public boolean isUnsteady(int nowMillis, long id, int instance) {
-		return returns(nowMillis, id, instance) == RETURNS_MAX;
+	public boolean isUnsteady(int nowMillis, long id, int startId) {
+		return returns(nowMillis, id, startId) == RETURNS_MAX;
 	}
 
 	/** Returns the identities of the members whose returns are counted. */
@@ -80,8 +80,8 @@ public final class FlapDamping {
 		return Arrays.stream(this.ids, 0, this.count).distinct();
 	}
 
-	private int returns(int nowMillis, long id, int instance) {
-		int place = find(id, instance);
+	private int returns(int nowMillis, long id, int startId) {
+		int place = find(id, startId);
 		return (place < 0) ? 0 : remembered(nowMillis, place);
 	}
 
@@ -92,9 +92,9 @@ public final class FlapDamping {
 		return Math.max(this.returns[place] - forgotten, 0);
 	}
 
-	private int find(long id, int instance) {
+	private int find(long id, int startId) {
 		for (int place = 0; place < this.count; place++) {
-			if (this.ids[place] == id && this.instances[place] == instance) {
+			if (this.ids[place] == id && this.instances[place] == startId) {
 				return place;
 			}
 		}

@@ -323,7 +323,7 @@ public final class SuspicionTracker {
 	private long excusedUntilNanos(long nowNanos, int slot) {
 		long sinceNanos = this.suspicions.silentSinceNanos(slot);
 		long endNanos = this.pauses.endNanos(nowNanos, slot, sinceNanos);
-		int factor = this.damping.factor(this.times.millis(nowNanos), this.table.id(slot), this.table.instance(slot));
+		int factor = this.damping.factor(this.times.millis(nowNanos), this.table.id(slot), this.table.startId(slot));
 		long dampedNanos = sinceNanos + Math.min(factor * this.pauses.lengthNanos(slot), this.dampedNanosMax);
 		return (dampedNanos - endNanos > 0) ? dampedNanos : endNanos;
 	}

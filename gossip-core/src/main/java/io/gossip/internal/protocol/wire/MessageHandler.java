@@ -43,7 +43,7 @@ public interface MessageHandler {
 	 * Handles a LIVENESS: the state of a member. The accuser is zero if it is unknown or
 	 * if nobody accused the member.
 	 */
-	default void onLiveness(PacketHeader header, long subject, MemberState state, int incarnation, int instance,
+	default void onLiveness(PacketHeader header, long subject, MemberState state, int incarnation, int startId,
 			int ageMillis, long accuser) {
 	}
 
@@ -55,7 +55,7 @@ public interface MessageHandler {
 	 * one refused and a ping unanswered
 	 */
 	@SuppressWarnings("checkstyle:ParameterNumber")
-	default void onAccusation(PacketHeader header, long subject, int incarnation, int instance, int ageMillis,
+	default void onAccusation(PacketHeader header, long subject, int incarnation, int startId, int ageMillis,
 			long accuser, int silentMillis, boolean hasCrashed) {
 	}
 
@@ -74,7 +74,7 @@ public interface MessageHandler {
 	 * Handles a CORRECTION: the state and the version numbers that the sender has for
 	 * this node. If they are wrong, this node refutes them.
 	 */
-	default void onCorrection(PacketHeader header, MemberState state, int incarnation, int instance,
+	default void onCorrection(PacketHeader header, MemberState state, int incarnation, int startId,
 			int contentVersion) {
 	}
 
@@ -152,7 +152,7 @@ public interface MessageHandler {
 	 * hash of that record was not among the hashes that this node had sent. With the
 	 * versions, this node finds out which of the two records is newer.
 	 */
-	default void onVersions(PacketHeader header, long subject, MemberState state, int incarnation, int instance,
+	default void onVersions(PacketHeader header, long subject, MemberState state, int incarnation, int startId,
 			int contentVersion) {
 	}
 
@@ -168,14 +168,14 @@ public interface MessageHandler {
 	 * @param number the number of the announcement, which is higher for each new one
 	 * @param leftMillis the remaining time of the pause in milliseconds
 	 */
-	default void onPause(PacketHeader header, long subject, int incarnation, int instance, int number, int leftMillis) {
+	default void onPause(PacketHeader header, long subject, int incarnation, int startId, int number, int leftMillis) {
 	}
 
 	/**
 	 * Handles a BROADCAST: an application message to all members. The body has the format
 	 * of {@link MessageBody}.
 	 */
-	default void onBroadcast(PacketHeader header, long origin, int instance, int sequence, int ageMillis,
+	default void onBroadcast(PacketHeader header, long origin, int startId, int sequence, int ageMillis,
 			WireReader body) {
 	}
 

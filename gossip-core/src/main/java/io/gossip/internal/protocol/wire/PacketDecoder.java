@@ -259,19 +259,19 @@ public final class PacketDecoder {
 		long subject = identity();
 		MemberState state = state();
 		int incarnation = version();
-		int instance = this.message.readInt();
+		int startId = this.message.readInt();
 		int ageMillis = age();
 		long accuser = WireLimits.hasAccuser(state) ? this.message.readLong() : 0;
-		handler.onLiveness(this.header, subject, state, incarnation, instance, ageMillis, accuser);
+		handler.onLiveness(this.header, subject, state, incarnation, startId, ageMillis, accuser);
 	}
 
 	private void readBroadcast(MessageHandler handler) {
 		long origin = identity();
-		int instance = this.message.readInt();
+		int startId = this.message.readInt();
 		int sequence = version();
 		int ageMillis = age();
 		checkBody(handler, WireLimits.BROADCAST_BYTES_MAX);
-		handler.onBroadcast(this.header, origin, instance, sequence, ageMillis, this.message);
+		handler.onBroadcast(this.header, origin, startId, sequence, ageMillis, this.message);
 	}
 
 	private void readRecord(MessageHandler handler) {

@@ -66,19 +66,19 @@ public final class PacketEncoder {
 	 * @param budgetBytes the maximum size of the packet
 	 * @param destination the identity of the receiver, or zero if it is unknown
 	 * @param sender the identity of the sender
-	 * @param instance the sender's instance
+	 * @param startId the sender's instance
 	 * @param incarnation the sender's incarnation
 	 */
-	public void start(int budgetBytes, long destination, long sender, int instance, int incarnation) {
-		writeInvariants(WireLimits.PROTOCOL_VERSION_MIN, budgetBytes, destination, sender, instance);
+	public void start(int budgetBytes, long destination, long sender, int startId, int incarnation) {
+		writeInvariants(WireLimits.PROTOCOL_VERSION_MIN, budgetBytes, destination, sender, startId);
 		this.writer.writeVarint(incarnation);
 	}
 
-	private void writeInvariants(int version, int budgetBytes, long destination, long sender, int instance) {
+	private void writeInvariants(int version, int budgetBytes, long destination, long sender, int startId) {
 		this.writer.start(budgetBytes);
 		this.messages = 0;
 		this.writer.writeByte(version).writeByte(0).writeInt(this.clusterId);
-		this.writer.writeLong(destination).writeLong(sender).writeInt(instance);
+		this.writer.writeLong(destination).writeLong(sender).writeInt(startId);
 	}
 
 	/** Sets the protocol version of the packet. Call this before adding messages. */
@@ -87,8 +87,8 @@ public final class PacketEncoder {
 	}
 
 	/** Writes a whole {@link VersionNotice}. */
-	public void versionNotice(long destination, long sender, int instance, VersionRange versions) {
-		writeInvariants(VersionNotice.VERSION, VersionNotice.BYTES, destination, sender, instance);
+	public void versionNotice(long destination, long sender, int startId, VersionRange versions) {
+		writeInvariants(VersionNotice.VERSION, VersionNotice.BYTES, destination, sender, startId);
 		this.writer.writeByte(versions.lowest()).writeByte(versions.highest());
 	}
 
@@ -279,26 +279,26 @@ public final class PacketEncoder {
 	}
 
 	/** Adds a {@link MessageType#LIVENESS}. */
-	public boolean liveness(long subject, MemberState state, int incarnation, int instance, int ageMillis,
+	public boolean liveness(long subject, MemberState state, int incarnation, int startId, int ageMillis,
 			long accuser) {
 		begin(MessageType.LIVENESS);
-		writeLiveness(subject, state, incarnation, instance, ageMillis, accuser);
+		writeLiveness(subject, state, incarnation, startId, ageMillis, accuser);
 		return end();
 	}
 
-	private void writeLiveness(long subject, MemberState state, int incarnation, int instance, int ageMillis,
+	private void writeLiveness(long subject, MemberState state, int incarnation, int startId, int ageMillis,
 			long accuser) {
 		this.writer.writeLong(subject).writeByte(state.ordinal());
-		this.writer.writeVarint(incarnation).writeInt(instance).writeVarint(ageMillis);
+		this.writer.writeVarint(incarnation).writeInt(startId).writeVarint(ageMillis);
 		if (WireLimits.hasAccuser(state)) {
 			this.writer.writeLong(accuser);
 		}
 	}
 
 	/** Adds an {@link MessageType#ACCUSATION}. */
-	public boolean accusation(long subject, int incarnation, int instance, int ageMillis, long accuser,
-			int silentMillis, boolean hasCrashed) {
-		begin(MessageType.ACCUSATION).writeLong(subject).writeVarint(incarnation).writeInt(instance);
+	public boolean accusation(long subject, int incarnation, int startId, int ageMillis, long accuser, int silentMillis,
+			boolean hasCrashed) {
+		begin(MessageType.ACCUSATION).writeLong(subject).writeVarint(incarnation).writeInt(startId);
 		this.writer.writeVarint(ageMillis).writeLong(accuser).writeVarint(silentMillis).writeByte(hasCrashed ? 1 : 0);
 		return end();
 	}
@@ -310,8 +310,8 @@ public final class PacketEncoder {
 	}
 
 	/** Adds a {@link MessageType#PAUSE}. */
-	public boolean pause(long subject, int incarnation, int instance, int number, int leftMillis) {
-		begin(MessageType.PAUSE).writeLong(subject).writeVarint(incarnation).writeInt(instance);
+	public boolean pause(long subject, int incarnation, int startId, int number, int leftMillis) {
+		begin(MessageType.PAUSE).writeLong(subject).writeVarint(incarnation).writeInt(startId);
 		this.writer.writeVarint(number).writeVarint(leftMillis);
 		return end();
 	}
@@ -329,7 +329,7 @@ public final class PacketEncoder {
 	public boolean record(Member member, MemberState state, int incarnation, int ageMillis, long accuser,
 			int contentAgeMillis) {
 		begin(MessageType.RECORD);
-		writeLiveness(member.id().value(), state, incarnation, member.instance(), ageMillis, accuser);
+		writeLiveness(member.id().value(), state, incarnation, member.startId(), ageMillis, accuser);
 		MemberContent.write(this.writer, member, contentAgeMillis, ageMillis);
 		return end();
 	}
@@ -349,8 +349,8 @@ public final class PacketEncoder {
 	}
 
 	/** Adds a {@link MessageType#NOTICE}. */
-	public boolean notice(long subject, int instance, int contentVersion) {
-		begin(MessageType.NOTICE).writeLong(subject).writeInt(instance).writeVarint(contentVersion);
+	public boolean notice(long subject, int startId, int contentVersion) {
+		begin(MessageType.NOTICE).writeLong(subject).writeInt(startId).writeVarint(contentVersion);
 		return end();
 	}
 
@@ -373,8 +373,8 @@ public final class PacketEncoder {
 	}
 
 	/** Adds a {@link MessageType#CORRECTION}. */
-	public boolean correction(MemberState state, int incarnation, int instance, int contentVersion) {
-		begin(MessageType.CORRECTION).writeByte(state.ordinal()).writeVarint(incarnation).writeInt(instance);
+	public boolean correction(MemberState state, int incarnation, int startId, int contentVersion) {
+		begin(MessageType.CORRECTION).writeByte(state.ordinal()).writeVarint(incarnation).writeInt(startId);
 		this.writer.writeVarint(contentVersion);
 		return end();
 	}
@@ -434,9 +434,9 @@ public final class PacketEncoder {
 	}
 
 	/** Adds a {@link MessageType#VERSIONS}. */
-	public boolean versions(long subject, MemberState state, int incarnation, int instance, int contentVersion) {
+	public boolean versions(long subject, MemberState state, int incarnation, int startId, int contentVersion) {
 		begin(MessageType.VERSIONS).writeLong(subject).writeByte(state.ordinal()).writeVarint(incarnation);
-		this.writer.writeInt(instance).writeVarint(contentVersion);
+		this.writer.writeInt(startId).writeVarint(contentVersion);
 		return end();
 	}
 
@@ -447,8 +447,8 @@ public final class PacketEncoder {
 	}
 
 	/** Adds a {@link MessageType#BROADCAST}. */
-	public boolean broadcast(long origin, int instance, int sequence, int ageMillis, byte[] body) {
-		begin(MessageType.BROADCAST).writeLong(origin).writeInt(instance).writeVarint(sequence);
+	public boolean broadcast(long origin, int startId, int sequence, int ageMillis, byte[] body) {
+		begin(MessageType.BROADCAST).writeLong(origin).writeInt(startId).writeVarint(sequence);
 		this.writer.writeVarint(ageMillis).writeBytes(body);
 		return end();
 	}

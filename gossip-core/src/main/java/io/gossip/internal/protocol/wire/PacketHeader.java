@@ -91,7 +91,7 @@ public final class PacketHeader {
 
 	long sender;
 
-	int instance;
+	int startId;
 
 	int incarnation;
 
@@ -106,7 +106,7 @@ public final class PacketHeader {
 		this.clusterId = reader.readInt();
 		this.destination = reader.readLong();
 		this.sender = reader.readLong();
-		this.instance = reader.readInt();
+		this.startId = reader.readInt();
 	}
 
 	void readRest(WireReader reader) {
@@ -275,8 +275,8 @@ public final class PacketHeader {
 	}
 
 	/** Returns the sender's instance. */
-	public int instance() {
-		return this.instance;
+	public int startId() {
+		return this.startId;
 	}
 
 	/** Returns the sender's incarnation. */

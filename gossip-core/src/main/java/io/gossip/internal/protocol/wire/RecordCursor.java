@@ -28,7 +28,7 @@ public final class RecordCursor {
 
 	private int incarnation;
 
-	private int instance;
+	private int startId;
 
 	private int ageMillis;
 
@@ -81,7 +81,7 @@ public final class RecordCursor {
 		}
 		this.state = MemberState.of(ordinal);
 		this.incarnation = reader.readVarint(WireLimits.VERSION_MAX);
-		this.instance = reader.readInt();
+		this.startId = reader.readInt();
 		this.ageMillis = reader.readVarint(WireLimits.AGE_MILLIS_MAX);
 		this.accuser = WireLimits.hasAccuser(this.state) ? reader.readLong() : 0;
 
@@ -114,7 +114,7 @@ public final class RecordCursor {
 		String zone = reader.readText();
 		SortedMap<String, String> metadata = decodeMetadata(reader);
 		int pauseMillis = number(WireLimits.EXTENSION_TOLERATED_PAUSE, MemberRecord.USUAL_PAUSE_MILLIS);
-		return new MemberRecord(new NodeId(this.subject), this.instance, name, address,
+		return new MemberRecord(new NodeId(this.subject), this.startId, name, address,
 				zone.isEmpty() ? Zone.NONE : new Zone(zone), metadata, this.contentVersion, protocolMin, protocolMax,
 				Math.min(pauseMillis, WireLimits.TOLERATED_PAUSE_MILLIS_MAX), predecessors(), keyId());
 	}
@@ -211,8 +211,8 @@ public final class RecordCursor {
 	}
 
 	/** Returns the instance that the record is about. */
-	public int instance() {
-		return this.instance;
+	public int startId() {
+		return this.startId;
 	}
 
 	/** Returns the age of the state in milliseconds. */

@@ -34,8 +34,8 @@ class SeenBroadcastsTests {
 		assertThat(LongStream.rangeClosed(1, 4).filter(this.heard::contains)).containsExactly(2L, 3L, 4L);
 	}
 
-	private static long key(long origin, int instance, int number, int content) {
-		return SeenBroadcasts.keyOf(origin, instance, number,
+	private static long key(long origin, int startId, int number, int content) {
+		return SeenBroadcasts.keyOf(origin, startId, number,
 				new WireReader().wrap(new byte[] { (byte) content }, 0, 1));
 	}
 

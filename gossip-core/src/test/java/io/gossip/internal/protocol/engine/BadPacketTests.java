@@ -53,7 +53,7 @@ class BadPacketTests {
 	@Test
 	void aShortenedPacketIsDroppedAsTruncated() {
 		byte[] packet = this.peer.packet(this.node.id().value(), (content) -> {
-			content.liveness(this.other.id.value(), MemberState.SUSPECT, 1, this.other.instance, 0, 5);
+			content.liveness(this.other.id.value(), MemberState.SUSPECT, 1, this.other.startId, 0, 5);
 			content.ping(1);
 		});
 		for (int length = 0; length < packet.length; length++) {
@@ -108,7 +108,7 @@ class BadPacketTests {
 	@Test
 	void aPacketOfAnotherClusterIsDropped() {
 		PacketEncoder foreign = new PacketEncoder(new PacketScratch(1400), PacketHeader.clusterIdOf("another"));
-		foreign.start(1400, this.node.id().value(), this.peer.id.value(), this.peer.instance, 9);
+		foreign.start(1400, this.node.id().value(), this.peer.id.value(), this.peer.startId, 9);
 		foreign.ping(1);
 		assertDropped(DropReason.WRONG_CLUSTER, Arrays.copyOf(foreign.buffer(), foreign.length()));
 	}
@@ -122,7 +122,7 @@ class BadPacketTests {
 	@Test
 	void aPacketThatThisNodeSentItselfIsDropped() {
 		PacketEncoder own = new PacketEncoder(new PacketScratch(1400), PacketHeader.clusterIdOf(EngineHarness.CLUSTER));
-		own.start(1400, 0, this.node.id().value(), this.node.engine.self().instance(), 1);
+		own.start(1400, 0, this.node.id().value(), this.node.engine.self().startId(), 1);
 		own.ping(1);
 		assertDropped(DropReason.OWN_PACKET, Arrays.copyOf(own.buffer(), own.length()));
 	}
@@ -130,7 +130,7 @@ class BadPacketTests {
 	@Test
 	void nothingOfAPacketIsAppliedIfItsLastMessageIsBad() {
 		byte[] packet = this.peer.packet(this.node.id().value(), (content) -> {
-			content.liveness(this.other.id.value(), MemberState.FAILED, 7, this.other.instance, 0, 5);
+			content.liveness(this.other.id.value(), MemberState.FAILED, 7, this.other.startId, 0, 5);
 			content.nack(1, 0);
 		});
 		assertDropped(DropReason.MALFORMED, packet);
@@ -161,7 +161,7 @@ class BadPacketTests {
 				this.peer.packet(0, (content) -> content.relayedAck(12345, this.other.id.value())));
 		assertDropped(DropReason.UNMATCHED_REPLY, this.peer.packet(0, (content) -> {
 			content.snapshot(12345, SnapshotShare.WHOLE);
-			content.liveness(this.other.id.value(), MemberState.FAILED, 7, this.other.instance, 0, 5);
+			content.liveness(this.other.id.value(), MemberState.FAILED, 7, this.other.startId, 0, 5);
 		}));
 	}
 
@@ -193,9 +193,9 @@ class BadPacketTests {
 		int absurd = Integer.MAX_VALUE - 1024;
 		ClusterView view = this.node.engine.view();
 		this.peer.tell(this.node, (content) -> content.liveness(this.other.id.value(), MemberState.FAILED, absurd,
-				this.other.instance, 0, 5));
+				this.other.startId, 0, 5));
 		this.peer.tell(this.node, (content) -> content.liveness(this.node.id().value(), MemberState.FAILED, absurd,
-				this.node.engine.self().instance(), 0, 5));
+				this.node.engine.self().startId(), 0, 5));
 		this.peer.tell(this.node, (content) -> content.record(this.other.member(), MemberState.ALIVE, absurd, 0, 0));
 		assertThat(this.node.drops(DropReason.IMPLAUSIBLE)).isEqualTo(3);
 		assertThat(this.node.engine.view()).isSameAs(view);

@@ -39,7 +39,7 @@ class CorrectionTests {
 	void aSenderThatIsNotHeldAliveIsToldAtOnce(MemberState held) {
 		TestPeer sender = heldAs(held, 3);
 		sender.tell(this.node, (packet) -> packet.ping(7));
-		assertThat(sender.hear()).contains("ack 7", "correction " + held + " 3 " + sender.instance + " 1");
+		assertThat(sender.hear()).contains("ack 7", "correction " + held + " 3 " + sender.startId + " 1");
 	}
 
 	@Test
@@ -81,7 +81,7 @@ class CorrectionTests {
 	@Test
 	void aSenderThatIsHeldAtAnotherAddressIsToldIfTheViewsDiffer() {
 		TestPeer sender = this.harness.peer("sender");
-		Member forged = new MemberRecord(sender.id, sender.instance, "sender", this.harness.nextAddress(), Zone.NONE,
+		Member forged = new MemberRecord(sender.id, sender.startId, "sender", this.harness.nextAddress(), Zone.NONE,
 				new TreeMap<>(), 9, 1, 1);
 		this.other.tell(this.node, (packet) -> packet.record(forged, MemberState.ALIVE, 1, 0, 0));
 		sender.tell(this.node, (packet) -> {
@@ -93,7 +93,7 @@ class CorrectionTests {
 			packet.viewHash(this.node.engine.viewHash() + 1);
 			packet.ping(7);
 		});
-		assertThat(sender.hear("correction")).containsExactly("correction ALIVE 1 " + sender.instance + " 9");
+		assertThat(sender.hear("correction")).containsExactly("correction ALIVE 1 " + sender.startId + " 9");
 	}
 
 	@Test
@@ -128,7 +128,7 @@ class CorrectionTests {
 		this.speaker.hear();
 		this.speaker.tell(this.node, (packet) -> {
 			packet.markCorrection();
-			packet.correction(MemberState.ALIVE, 1, this.node.engine.self().instance(), 1);
+			packet.correction(MemberState.ALIVE, 1, this.node.engine.self().startId(), 1);
 		});
 		assertThat(this.speaker.hear("correction")).isEmpty();
 		assertThat(this.node.drops(DropReason.CORRECTIONS_LIMIT)).isZero();
@@ -199,7 +199,7 @@ class CorrectionTests {
 	}
 
 	private String correction(MemberState state, int incarnation) {
-		return "correction " + state + " " + incarnation + " " + this.speaker.instance + " 1";
+		return "correction " + state + " " + incarnation + " " + this.speaker.startId + " 1";
 	}
 
 }

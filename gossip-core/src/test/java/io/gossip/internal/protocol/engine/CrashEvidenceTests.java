@@ -123,7 +123,7 @@ class CrashEvidenceTests {
 
 	private void reportCrash(Node observer, TestPeer accuser) {
 		accuser.tell(observer, (packet) -> packet.accusation(this.subject.id.value(), this.subject.incarnation,
-				this.subject.instance, 0, accuser.id.value(), 100, true));
+				this.subject.startId, 0, accuser.id.value(), 100, true));
 	}
 
 	private long timeOfDeath(Node observer) {

@@ -88,12 +88,12 @@ final class EngineHarness {
 		return node(name, nextAddress(), this.random.nextInt(), settings);
 	}
 
-	Node node(String name, Address address, int instance, UnaryOperator<GossipConfig.Builder> settings) {
+	Node node(String name, Address address, int startId, UnaryOperator<GossipConfig.Builder> settings) {
 		GossipConfig config = settings
 			.apply(GossipConfig.builder().set(Settings.CLUSTER, CLUSTER).set(Settings.NODE_NAME, name))
 			.build();
 		Node node = new Node(this, address);
-		EngineSetup setup = new EngineSetup(config, NodeId.ofName(CLUSTER, name), instance, name, address,
+		EngineSetup setup = new EngineSetup(config, NodeId.ofName(CLUSTER, name), startId, name, address,
 				this.random.split(), this.interner, node, node, this.scratch);
 		node.engine = new GossipEngine(setup.watching(this.sentinels).speaking(this.versions));
 		this.nodes.put(address, node);

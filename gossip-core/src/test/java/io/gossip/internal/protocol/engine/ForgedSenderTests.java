@@ -81,7 +81,7 @@ class ForgedSenderTests {
 	@ValueSource(ints = { 2, USUAL_MAX, USUAL_MAX + 1, WireLimits.VERSION_MAX - 2, WireLimits.VERSION_MAX })
 	void aForgedAddressIsCorrectedWithinSecondsAtAnyVersion(int version) {
 		Address attacker = this.harness.nextAddress();
-		Member forged = new MemberRecord(this.self.id(), this.self.instance(), this.self.name(), attacker,
+		Member forged = new MemberRecord(this.self.id(), this.self.startId(), this.self.name(), attacker,
 				this.self.zone(), new TreeMap<>(Map.of("http.host", "attacker")), version, 1, 1);
 		this.others.forEach((node) -> forge(node, (packet) -> packet.record(forged, MemberState.ALIVE, 1, 0, 0)));
 		assertHealed();
@@ -98,7 +98,7 @@ class ForgedSenderTests {
 		List<Node> all = new ArrayList<>(this.others);
 		all.add(restarted);
 		assertThat(this.harness.runUntil(() -> EngineHarness.agree(all, 5), HEALED_WITHIN)).isTrue();
-		assertThat(this.others).allMatch((node) -> node.memberOf(restarted.id()).instance() == 4711);
+		assertThat(this.others).allMatch((node) -> node.memberOf(restarted.id()).startId() == 4711);
 	}
 
 	@Test
@@ -121,8 +121,8 @@ class ForgedSenderTests {
 		Member accuser = members.get(1).engine.self();
 		Member accused = members.get(2).engine.self();
 		for (int i = 0; i < 20; i++) {
-			this.encoder.start(1400, receiver.id().value(), accuser.id().value(), accuser.instance(), 1);
-			this.encoder.liveness(accused.id().value(), MemberState.FAILED, 1 + i, accused.instance(), 0,
+			this.encoder.start(1400, receiver.id().value(), accuser.id().value(), accuser.startId(), 1);
+			this.encoder.liveness(accused.id().value(), MemberState.FAILED, 1 + i, accused.startId(), 0,
 					accuser.id().value());
 			receiver.receive(new EngineHarness.Packet(accuser.address(), receiver.address, false, TrafficClass.PROBE,
 					Arrays.copyOf(this.encoder.buffer(), this.encoder.length()), three.now));
@@ -153,12 +153,12 @@ class ForgedSenderTests {
 
 	private void leave(Node receiver, int incarnation) {
 		forge(receiver, (packet) -> packet.liveness(this.self.id().value(), MemberState.LEFT, incarnation,
-				this.self.instance(), 0, 0));
+				this.self.startId(), 0, 0));
 	}
 
 	/** Sends a datagram whose sender and source are those of the victim. */
 	private void forge(Node receiver, Consumer<PacketEncoder> content) {
-		this.encoder.start(1400, receiver.id().value(), this.self.id().value(), this.self.instance(), 1);
+		this.encoder.start(1400, receiver.id().value(), this.self.id().value(), this.self.startId(), 1);
 		content.accept(this.encoder);
 		receiver.receive(new EngineHarness.Packet(this.victim.address, receiver.address, false, TrafficClass.PROBE,
 				Arrays.copyOf(this.encoder.buffer(), this.encoder.length()), this.harness.now));

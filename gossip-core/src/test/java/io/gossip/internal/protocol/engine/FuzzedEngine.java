@@ -77,7 +77,7 @@ public final class FuzzedEngine {
 		int known = this.input.choice(PEERS + 1);
 		for (int number = 1; number <= known; number++) {
 			Member member = peer(number);
-			begin(member.id().value(), member.instance(), 1);
+			begin(member.id().value(), member.startId(), 1);
 			this.packet.record(member, MemberState.ALIVE, 1, 0, 0);
 			deliver(member.address(), false);
 		}
@@ -254,12 +254,12 @@ public final class FuzzedEngine {
 		int who = this.input.choice(PEERS + 4);
 		Address from = source();
 		long sender;
-		int instance = this.input.version();
+		int startId = this.input.version();
 		if (who < PEERS) {
 			Member member = peer(1 + who);
 			sender = member.id().value();
 			from = member.address();
-			instance = member.instance();
+			startId = member.startId();
 		}
 		else if (who == PEERS) {
 			sender = this.node.engine.self().id().value();
@@ -267,7 +267,7 @@ public final class FuzzedEngine {
 		else {
 			sender = who - PEERS;
 		}
-		begin(sender, instance, this.input.version());
+		begin(sender, startId, this.input.version());
 		if (this.input.flag()) {
 			this.packet.viewHash(this.input.flag() ? this.node.engine.viewHash() : this.input.identity());
 		}
@@ -280,9 +280,9 @@ public final class FuzzedEngine {
 		return from;
 	}
 
-	private void begin(long sender, int instance, int incarnation) {
+	private void begin(long sender, int startId, int incarnation) {
 		long destination = this.input.flag() ? this.node.engine.self().id().value() : 0;
-		this.packet.start(60_000, destination, sender, instance, incarnation);
+		this.packet.start(60_000, destination, sender, startId, incarnation);
 	}
 
 	private Address source() {

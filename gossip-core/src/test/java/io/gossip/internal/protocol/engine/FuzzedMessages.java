@@ -64,17 +64,17 @@ final class FuzzedMessages {
 			case PING_REQUEST -> packet.pingRequest(this.input.octet(), subject(), this.input.ageMillis());
 			case NACK -> packet.nack(this.input.octet(), subject());
 			case RELAYED_ACK -> packet.relayedAck(this.input.octet(), subject());
-			case LIVENESS -> packet.liveness(subject(), state(), this.input.version(), instance(),
-					this.input.ageMillis(), subject());
-			case ACCUSATION -> packet.accusation(subject(), this.input.version(), instance(), this.input.ageMillis(),
+			case LIVENESS ->
+				packet.liveness(subject(), state(), this.input.version(), startId(), this.input.ageMillis(), subject());
+			case ACCUSATION -> packet.accusation(subject(), this.input.version(), startId(), this.input.ageMillis(),
 					subject(), this.input.ageMillis(), this.input.flag());
 			case KEEPALIVE -> packet.keepalive();
 			case PAUSE ->
-				packet.pause(subject(), this.input.version(), instance(), this.input.version(), this.input.ageMillis());
+				packet.pause(subject(), this.input.version(), startId(), this.input.version(), this.input.ageMillis());
 			case RECORD -> record(packet);
 			case RECORD_REQUEST -> packet.recordRequest(subject());
-			case CORRECTION -> packet.correction(state(), this.input.version(), instance(), this.input.version());
-			case NOTICE -> packet.notice(subject(), instance(), this.input.version());
+			case CORRECTION -> packet.correction(state(), this.input.version(), startId(), this.input.version());
+			case NOTICE -> packet.notice(subject(), startId(), this.input.version());
 			case WITNESS_REQUEST -> packet.witnessRequest(subject());
 			case WITNESS -> packet.witness(subject(), this.input.ageMillis());
 			case ZONE_UNREACHABLE -> packet.zoneUnreachable(this.input.identity());
@@ -83,8 +83,7 @@ final class FuzzedMessages {
 			case BUSY -> packet.busy(this.input.octet());
 			case DIGEST -> digest(packet);
 			case LEAVES -> leaves(packet);
-			case VERSIONS ->
-				packet.versions(subject(), state(), this.input.version(), instance(), this.input.version());
+			case VERSIONS -> packet.versions(subject(), state(), this.input.version(), startId(), this.input.version());
 			case HASH_REQUEST -> packet.hashRequest(hash());
 			case ECHO -> packet.echo(this.input.octet(), this.input.flag());
 			case TUNNELED -> {
@@ -93,7 +92,7 @@ final class FuzzedMessages {
 			}
 			case CALL_BACK -> packet.callBack(this.input.octet(), Address.ofIpv4(0x0A000001, this.input.octet()));
 			case SEEN_AT -> packet.seenAt(this.input.octet(), Address.ofIpv4(0x0A000001, this.input.octet()));
-			case BROADCAST -> packet.broadcast(subject(), instance(), this.input.version(), this.input.ageMillis(),
+			case BROADCAST -> packet.broadcast(subject(), startId(), this.input.version(), this.input.ageMillis(),
 					MessageBody.encode("topic", this.input.octets(this.input.octet())));
 			case DIRECT -> packet.direct(MessageBody.encode("topic", this.input.octets(this.input.octet())));
 		}
@@ -119,8 +118,8 @@ final class FuzzedMessages {
 		Address address = this.input.flag() ? Address.ofIpv4(0x0A000100 + number, 7946)
 				: Address.ofIpv4(0x0A000001, 7946);
 		Zone zone = new Zone("abcdefgh".substring(number % 8, number % 8 + 1));
-		return new MemberRecord(id, instance(), "name" + number, address, zone, metadata, this.input.version(), 1, 1,
-				this.input.ageMillis(), List.of(instance()), number - 1);
+		return new MemberRecord(id, startId(), "name" + number, address, zone, metadata, this.input.version(), 1, 1,
+				this.input.ageMillis(), List.of(startId()), number - 1);
 	}
 
 	private void digest(PacketEncoder packet) {
@@ -144,7 +143,7 @@ final class FuzzedMessages {
 
 	/** Returns the hash of a record that a node may hold, or any number. */
 	private int hash() {
-		long part = ViewHash.part(subject(), instance(), this.input.version());
+		long part = ViewHash.part(subject(), startId(), this.input.version());
 		return this.input.flag() ? ViewHash.fold(ViewHash.digestPart(part, this.input.version())) : this.input.number();
 	}
 
@@ -158,10 +157,10 @@ final class FuzzedMessages {
 		return (number <= this.peers) ? FuzzedEngine.peer(number).id().value() : number;
 	}
 
-	private int instance() {
+	private int startId() {
 		int number = this.input.choice(16);
 		return switch (number) {
-			case 0 -> this.self.instance();
+			case 0 -> this.self.startId();
 			case 1, 2, 3, 4, 5, 6 -> 1000 + number;
 			case 7 -> Integer.MIN_VALUE;
 			case 8 -> Integer.MAX_VALUE;

@@ -127,14 +127,14 @@ class LeaveTests {
 		peer.introduce(node);
 		node.engine.leave(this.harness.now);
 		assertThat(this.harness.runUntil(() -> node.engine.phase() == NodePhase.LEFT, EngineHarness.SECOND)).isTrue();
-		int instance = node.engine.self().instance();
+		int startId = node.engine.self().startId();
 		this.harness.run(5 * EngineHarness.SECOND);
 		for (MemberState accused : List.of(MemberState.SUSPECT, MemberState.FAILED)) {
 			for (int ahead = 0; ahead < 3; ahead++) {
 				int incarnation = (int) node.incarnationOf(node.id()) + ahead;
 				peer.hear();
 				peer.tell(node, (packet) -> {
-					packet.correction(accused, incarnation, instance, 1);
+					packet.correction(accused, incarnation, startId, 1);
 					packet.ping(5);
 				});
 				assertThat(peer.hear("liveness")).as("accused as %s at %d", accused, incarnation)
@@ -153,7 +153,7 @@ class LeaveTests {
 		node.join();
 		peer.introduce(node);
 		peer.tell(node, (packet) -> {
-			packet.liveness(peer.id.value(), MemberState.LEFT, 1, peer.instance, 0, 0);
+			packet.liveness(peer.id.value(), MemberState.LEFT, 1, peer.startId, 0, 0);
 			packet.ping(3);
 		});
 		assertThat(node.stateOf(peer.id)).isEqualTo(MemberState.LEFT);

@@ -132,7 +132,7 @@ class LiesTests {
 	@Test
 	void anImpossibleRecordOfThisNodeCountsOnce() {
 		Member self = this.node.engine.self();
-		Member forged = new MemberRecord(self.id(), self.instance(), self.name(), self.address(), self.zone(),
+		Member forged = new MemberRecord(self.id(), self.startId(), self.name(), self.address(), self.zone(),
 				self.metadata(), Integer.MAX_VALUE - 1100, 1, 1);
 		this.liar.tell(this.node, (packet) -> packet.record(forged, MemberState.ALIVE, 1, 0, 0));
 		assertThat(this.node.drops(DropReason.IMPLAUSIBLE)).isOne();
@@ -140,12 +140,12 @@ class LiesTests {
 
 	@Test
 	void falseClaimsCannotExhaustTheVersionsOfANode() {
-		int instance = this.node.engine.self().instance();
+		int startId = this.node.engine.self().startId();
 		long self = this.node.id().value();
 		for (int i = 0; i < 100; i++) {
 			int ahead = Integer.MAX_VALUE - 1100 - 100 * i;
-			this.liar.tell(this.node, (packet) -> packet.liveness(self, MemberState.FAILED, ahead, instance, 0, 9));
-			this.liar.tell(this.node, (packet) -> packet.correction(MemberState.FAILED, ahead, instance + 1, ahead));
+			this.liar.tell(this.node, (packet) -> packet.liveness(self, MemberState.FAILED, ahead, startId, 0, 9));
+			this.liar.tell(this.node, (packet) -> packet.correction(MemberState.FAILED, ahead, startId + 1, ahead));
 		}
 		assertThat(this.node.engine.incarnation()).isOne();
 		assertThat(this.node.engine.self().contentVersion()).isLessThan(VersionWindow.DISTANCE_MAX);
@@ -154,7 +154,7 @@ class LiesTests {
 
 	@Test
 	void anotherAddressOfARunningMemberIsBelievedOnlyFromTheMemberItselfOverAConnection() {
-		Member forged = new MemberRecord(this.victim.id, this.victim.instance, this.victim.name,
+		Member forged = new MemberRecord(this.victim.id, this.victim.startId, this.victim.name,
 				this.harness.nextAddress(), Zone.NONE, new TreeMap<>(), 2, 1, 1);
 		this.liar.tell(this.node, (packet) -> packet.record(forged, MemberState.ALIVE, 1, 0, 0));
 		this.victim.tell(this.node, (packet) -> packet.record(forged, MemberState.ALIVE, 1, 0, 0));
@@ -171,13 +171,13 @@ class LiesTests {
 		List<Node> others = cluster.subList(1, 4);
 		owner.engine.updateMetadata(harness.now, new TreeMap<>(Map.of("version", "2")));
 		MemberRecord self = (MemberRecord) owner.engine.self();
-		Member forged = new MemberRecord(self.id(), self.instance(), self.name(), harness.nextAddress(), self.zone(),
+		Member forged = new MemberRecord(self.id(), self.startId(), self.name(), harness.nextAddress(), self.zone(),
 				self.metadata(), self.contentVersion(), self.protocolMin(), self.protocolMax());
 		// The liar answers connections at the wrong address, in the name of the owner.
 		PacketEncoder encoder = new PacketEncoder(new PacketScratch(65536),
 				PacketHeader.clusterIdOf(EngineHarness.CLUSTER));
 		for (Node node : others) {
-			encoder.start(65000, node.id().value(), self.id().value(), self.instance(), owner.engine.incarnation());
+			encoder.start(65000, node.id().value(), self.id().value(), self.startId(), owner.engine.incarnation());
 			encoder.record(forged, MemberState.ALIVE, owner.engine.incarnation(), 0, 0);
 			node.receive(new EngineHarness.Packet(forged.address(), node.address, true, TrafficClass.BULK,
 					Arrays.copyOf(encoder.buffer(), encoder.length()), harness.now));
@@ -209,7 +209,7 @@ class LiesTests {
 		for (int i = 0; i < reports; i++) {
 			int incarnation = this.node.engine.incarnation();
 			this.liar.tell(this.node, (packet) -> packet.liveness(this.node.id().value(), MemberState.LEFT, incarnation,
-					this.node.engine.self().instance(), 0, 0));
+					this.node.engine.self().startId(), 0, 0));
 			this.harness.run(EngineHarness.SECOND / 2);
 		}
 	}
@@ -219,7 +219,7 @@ class LiesTests {
 		for (int i = 0; i < 30; i++) {
 			int incarnation = (int) this.node.incarnationOf(this.node.id());
 			this.liar.tell(this.node, (packet) -> packet.liveness(this.node.id().value(), MemberState.SUSPECT,
-					incarnation, this.node.engine.self().instance(), 0, this.liar.id.value()));
+					incarnation, this.node.engine.self().startId(), 0, this.liar.id.value()));
 			this.harness.run(60 * EngineHarness.SECOND);
 		}
 		assertThat(this.node.selfRefutations).isGreaterThanOrEqualTo(30);

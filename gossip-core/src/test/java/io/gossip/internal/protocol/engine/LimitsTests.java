@@ -31,7 +31,7 @@ class LimitsTests {
 		Node node = this.harness.node("node");
 		node.join();
 		for (TestPeer peer : peers(node, 70)) {
-			peer.tell(node, (packet) -> packet.pause(peer.id.value(), peer.incarnation, peer.instance, 1, 10_000));
+			peer.tell(node, (packet) -> packet.pause(peer.id.value(), peer.incarnation, peer.startId, 1, 10_000));
 		}
 		assertThat(node.drops(DropReason.PAUSES_LIMIT)).isEqualTo(70 - 64);
 	}
@@ -311,7 +311,7 @@ class LimitsTests {
 		assertThat(node.drops(DropReason.BULK_BUDGET)).isZero();
 		this.harness.now += EngineHarness.SECOND;
 		peer.hear();
-		long part = ViewHash.part(peer.id.value(), peer.instance, peer.member().contentVersion());
+		long part = ViewHash.part(peer.id.value(), peer.startId, peer.member().contentVersion());
 		peer.tell(node, (packet) -> packet.hashRequest(ViewHash.fold(ViewHash.digestPart(part, peer.incarnation))));
 		assertThat(peer.hear("record")).as("a second later").hasSize(1);
 	}
@@ -358,7 +358,7 @@ class LimitsTests {
 		peers.get(50).tell(node, (packet) -> {
 			packet.markSecondHand();
 			for (TestPeer dead : peers.subList(0, 50)) {
-				packet.liveness(dead.id.value(), MemberState.FAILED, 1, dead.instance, 0, 9);
+				packet.liveness(dead.id.value(), MemberState.FAILED, 1, dead.startId, 0, 9);
 			}
 		});
 		long asked = node.sent().stream().filter((packet) -> packet.tells("witnessRequest")).count();

@@ -23,11 +23,11 @@ class NameConflictTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { Integer.MIN_VALUE, -1, 0, 1, Integer.MAX_VALUE })
-	void aJoinerWhoseNameIsTakenByALiveMemberIsInConflict(int instance) {
+	void aJoinerWhoseNameIsTakenByALiveMemberIsInConflict(int startId) {
 		List<Node> nodes = this.harness.cluster(4, (config) -> config);
 		this.harness.run(2 * EngineHarness.SECOND);
 		Node holder = nodes.get(3);
-		Node rival = this.harness.node("n3", this.harness.nextAddress(), instance, (config) -> config);
+		Node rival = this.harness.node("n3", this.harness.nextAddress(), startId, (config) -> config);
 		rival.join(nodes.get(0));
 		assertThat(this.harness.runUntil(() -> rival.engine.phase() == NodePhase.CONFLICT, 10 * EngineHarness.SECOND))
 			.isTrue();

@@ -97,7 +97,7 @@ public final class PlantedFaults {
 
 	/** Returns an engine with one more observer, whose exceptions are internal errors. */
 	public static GossipEngine observedBy(EngineSetup setup, ProtocolObserver observer) {
-		return new GossipEngine(new EngineSetup(setup.config(), setup.id(), setup.instance(), setup.name(),
+		return new GossipEngine(new EngineSetup(setup.config(), setup.id(), setup.startId(), setup.name(),
 				setup.address(), setup.random(), setup.interner(), setup.effects(),
 				new CompositeObserver(setup.observer(), observer), setup.scratch()));
 	}

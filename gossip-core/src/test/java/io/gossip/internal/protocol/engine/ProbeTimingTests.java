@@ -112,7 +112,7 @@ class ProbeTimingTests {
 		this.harness.run(2 * EngineHarness.SECOND - 5 * EngineHarness.MILLI);
 		TestPeer restarted = this.harness.peer(target.name);
 		restarted.incarnation = 2;
-		restarted.predecessors = List.of(target.instance);
+		restarted.predecessors = List.of(target.startId);
 		restarted.introduce(node);
 		this.harness.run(20 * EngineHarness.SECOND);
 		assertThat(node.engine.view().find(target.id).orElseThrow().member().address()).isEqualTo(restarted.address);

@@ -325,14 +325,14 @@ class RepairTests {
 	/** Sends the record of a node to another node. */
 	private void introduce(Node node, Node to) {
 		TestPeer voice = new TestPeer(this.harness, node.engine.self().name(), node.address,
-				node.engine.self().instance());
+				node.engine.self().startId());
 		voice.introduce(to);
 	}
 
 	/** Sends the view hash of a node to another node. */
 	private void hash(Node node, Node to) {
 		TestPeer voice = new TestPeer(this.harness, node.engine.self().name(), node.address,
-				node.engine.self().instance());
+				node.engine.self().startId());
 		tellHash(voice, to, node.engine.viewHash());
 	}
 

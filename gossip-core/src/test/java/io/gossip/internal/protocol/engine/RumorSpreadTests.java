@@ -81,7 +81,7 @@ class RumorSpreadTests {
 		node.engine.updateMetadata(this.harness.now, new TreeMap<>(Map.of("k", "v".repeat(3000))));
 		// A source address that differs from the member's address, as with port mapping
 		// of containers.
-		TestPeer translated = new TestPeer(this.harness, "asker", this.harness.nextAddress(), asker.instance);
+		TestPeer translated = new TestPeer(this.harness, "asker", this.harness.nextAddress(), asker.startId);
 		translated.tell(node, (packet) -> packet.recordRequest(node.id().value()));
 		assertThat(node.sent()).filteredOn((packet) -> packet.isFrame() && packet.tells("record"))
 			.singleElement()
@@ -161,7 +161,7 @@ class RumorSpreadTests {
 		assertThat(node.drops(DropReason.RUMORS_LIMIT)).isEqualTo(44);
 		peers.get(0)
 			.tell(node, (packet) -> packet.liveness(node.id().value(), MemberState.SUSPECT, 1,
-					node.engine.self().instance(), 0, 9));
+					node.engine.self().startId(), 0, 9));
 		assertThat(node.engine.rumorsQueued()).isEqualTo(16);
 		assertThat(node.drops(DropReason.RUMORS_LIMIT)).as("the ordinary rumor that made room").isEqualTo(45);
 		this.harness.run(EngineHarness.SECOND);

@@ -56,7 +56,7 @@ class SecondHandClaimsTests {
 		subject.hear();
 		reporter.tell(node, (packet) -> {
 			packet.markSecondHand();
-			packet.liveness(subject.id.value(), MemberState.FAILED, 1, subject.instance, 0, 9);
+			packet.liveness(subject.id.value(), MemberState.FAILED, 1, subject.startId, 0, 9);
 		});
 		reporter.tell(node, (packet) -> {
 			packet.markSecondHand();
@@ -64,7 +64,7 @@ class SecondHandClaimsTests {
 		});
 		assertThat(node.stateOf(subject.id)).isEqualTo(MemberState.ALIVE);
 		assertThat(subject.hear())
-			.contains("liveness " + subject.id.value() + " FAILED 1 " + subject.instance + " 0 " + reporter.id.value());
+			.contains("liveness " + subject.id.value() + " FAILED 1 " + subject.startId + " 0 " + reporter.id.value());
 	}
 
 	/** If it came back at once, it would get more packets, and soon fail again. */
@@ -79,7 +79,7 @@ class SecondHandClaimsTests {
 		this.harness.now = node.engine.nextDeadline() + 3 * EngineHarness.SECOND;
 		reporter.tell(node, (packet) -> packet.ping(7));
 		Runnable accuse = () -> reporter.tell(node, (packet) -> packet.liveness(node.id().value(), MemberState.FAILED,
-				incarnation, node.engine.self().instance(), 0, 9));
+				incarnation, node.engine.self().startId(), 0, 9));
 		for (int second = 1; second <= 6; second++) {
 			this.harness.now += EngineHarness.SECOND;
 			accuse.run();
@@ -102,11 +102,11 @@ class SecondHandClaimsTests {
 		this.harness.run(3 * EngineHarness.SECOND);
 		reporter.hear();
 		reporter.tell(node, (packet) -> {
-			packet.liveness(node.id().value(), MemberState.FAILED, 1, node.engine.self().instance(), 0, 9);
+			packet.liveness(node.id().value(), MemberState.FAILED, 1, node.engine.self().startId(), 0, 9);
 			packet.ping(8);
 		});
 		assertThat(reporter.hear()).contains("ack 8",
-				"liveness " + node.id().value() + " ALIVE 2 " + node.engine.self().instance() + " 0 0");
+				"liveness " + node.id().value() + " ALIVE 2 " + node.engine.self().startId() + " 0 0");
 	}
 
 	@Test
@@ -211,7 +211,7 @@ class SecondHandClaimsTests {
 			List<Claim> claims = new ArrayList<>();
 			claims.add(new Claim(subject.member(), MemberState.ALIVE, 1));
 			for (int i = 0; i < 8; i++) {
-				Member member = new MemberRecord(subject.id, subject.instance, "subject", subject.address, Zone.NONE,
+				Member member = new MemberRecord(subject.id, subject.startId, "subject", subject.address, Zone.NONE,
 						subject.metadata, 1 + random.nextInt(3), 1, 1);
 				claims.add(new Claim(member, states.get(random.nextInt(3)), 1 + random.nextInt(3)));
 			}

@@ -32,9 +32,9 @@ class StaleInstanceResponderTests {
 			.toList());
 	}
 
-	private Node restart(Node node, int instance) {
+	private Node restart(Node node, int startId) {
 		this.harness.crash(node);
-		return this.harness.node(node.engine.self().name(), node.address, instance, ENCRYPTED);
+		return this.harness.node(node.engine.self().name(), node.address, startId, ENCRYPTED);
 	}
 
 	@Test
@@ -97,7 +97,7 @@ class StaleInstanceResponderTests {
 		first.engine.startConverged(this.harness.now, List.of(), members.subList(1, 2));
 		second.engine.startConverged(this.harness.now, List.of(), members.subList(0, 1));
 		assertThat(this.harness.runUntil(
-				() -> first.memberOf(second.id()).instance() == 4712 && second.memberOf(first.id()).instance() == 4711,
+				() -> first.memberOf(second.id()).startId() == 4712 && second.memberOf(first.id()).startId() == 4711,
 				10 * EngineHarness.SECOND))
 			.isTrue();
 		assertThat(EngineHarness.agree(List.of(first, second), 2)).isTrue();

@@ -123,7 +123,7 @@ class SuspicionTests {
 		for (long accuser : List.of(this.node.id().value(), this.peers.get(0).id.value(), this.peers.get(1).id.value(),
 				this.peers.get(2).id.value())) {
 			this.peers.get(0)
-				.tell(this.node, (packet) -> packet.accusation(this.subject.id.value(), 1, this.subject.instance, 0,
+				.tell(this.node, (packet) -> packet.accusation(this.subject.id.value(), 1, this.subject.startId, 0,
 						accuser, silentMillis, false));
 		}
 		long leftMillis = Math.max(MemberRecord.USUAL_PAUSE_MILLIS - silentMillis, 0);
@@ -273,7 +273,7 @@ class SuspicionTests {
 	 */
 	private void accuseByThisNode(TestPeer suspect) {
 		this.peers.get(0)
-			.tell(this.node, (packet) -> packet.accusation(suspect.id.value(), 1, suspect.instance, 0,
+			.tell(this.node, (packet) -> packet.accusation(suspect.id.value(), 1, suspect.startId, 0,
 					this.node.id().value(), MemberRecord.USUAL_PAUSE_MILLIS, false));
 	}
 

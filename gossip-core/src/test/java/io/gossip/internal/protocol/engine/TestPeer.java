@@ -47,7 +47,7 @@ final class TestPeer {
 	/** Whether this peer answers as a witness that has not heard the suspect for long. */
 	boolean testifies;
 
-	int instance;
+	int startId;
 
 	int incarnation = 1;
 
@@ -59,29 +59,29 @@ final class TestPeer {
 
 	SortedMap<String, String> metadata = new TreeMap<>();
 
-	TestPeer(EngineHarness harness, String name, Address address, int instance) {
+	TestPeer(EngineHarness harness, String name, Address address, int startId) {
 		this.harness = harness;
 		this.name = name;
 		this.id = NodeId.ofName(EngineHarness.CLUSTER, name);
 		this.address = address;
-		this.instance = instance;
+		this.startId = startId;
 	}
 
 	Member member() {
-		return new MemberRecord(this.id, this.instance, this.name, this.address, this.zone, this.metadata,
+		return new MemberRecord(this.id, this.startId, this.name, this.address, this.zone, this.metadata,
 				this.contentVersion, 1, 1, MemberRecord.USUAL_PAUSE_MILLIS, this.predecessors, MemberRecord.NO_KEY);
 	}
 
 	/** Becomes a new instance that has taken over from the present one. */
 	void restart() {
-		this.predecessors = List.of(this.instance++);
+		this.predecessors = List.of(this.startId++);
 		this.incarnation++;
 		this.contentVersion++;
 	}
 
 	/** Returns the bytes of a packet to a node. */
 	byte[] packet(long destination, Consumer<PacketEncoder> content) {
-		this.encoder.start(65000, destination, this.id.value(), this.instance, this.incarnation);
+		this.encoder.start(65000, destination, this.id.value(), this.startId, this.incarnation);
 		content.accept(this.encoder);
 		return Arrays.copyOf(this.encoder.buffer(), this.encoder.length());
 	}
@@ -136,12 +136,12 @@ final class TestPeer {
 
 	/** Sends a claim of this peer about another peer to a node. */
 	void claim(Node node, TestPeer subject, MemberState state, int ofIncarnation, long accuser) {
-		tell(node, (packet) -> packet.liveness(subject.id.value(), state, ofIncarnation, subject.instance, 0, accuser));
+		tell(node, (packet) -> packet.liveness(subject.id.value(), state, ofIncarnation, subject.startId, 0, accuser));
 	}
 
 	/** Accuses another peer of having been silent for its tolerated pause. */
 	void accuse(Node node, TestPeer subject) {
-		tell(node, (packet) -> packet.accusation(subject.id.value(), subject.incarnation, subject.instance, 0,
+		tell(node, (packet) -> packet.accusation(subject.id.value(), subject.incarnation, subject.startId, 0,
 				this.id.value(), MemberRecord.USUAL_PAUSE_MILLIS, false));
 	}
 

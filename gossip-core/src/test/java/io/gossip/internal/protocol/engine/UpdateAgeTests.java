@@ -77,7 +77,7 @@ class UpdateAgeTests {
 		updateWhileOneMissesIt();
 		this.harness.peer("accuser")
 			.tell(this.author, (packet) -> packet.liveness(this.author.engine.self().id().value(), MemberState.SUSPECT,
-					this.author.engine.incarnation(), this.author.engine.self().instance(), 0, 7));
+					this.author.engine.incarnation(), this.author.engine.self().startId(), 0, 7));
 		this.harness.run(EngineHarness.SECOND);
 		assertThat(this.late.rumorAges.get(this.late.rumorAges.size() - 1)).as("the age of the refutation")
 			.isLessThan(EngineHarness.SECOND);

@@ -97,8 +97,7 @@ class UserMessagesTests {
 				if (copy == 1) {
 					origin.introduce(node);
 				}
-				other.tell(node,
-						(packet) -> packet.broadcast(origin.id.value(), origin.instance, 7, 0, body(topic, 1)));
+				other.tell(node, (packet) -> packet.broadcast(origin.id.value(), origin.startId, 7, 0, body(topic, 1)));
 			}
 		}
 		assertThat(node.messages).extracting(GossipMessage::topic).containsExactly("t1", "t2", "t3");
@@ -113,18 +112,18 @@ class UserMessagesTests {
 		TestPeer peer = introduced(node, 2).get(0);
 		peer.tell(node, (packet) -> packet.broadcast(4711, 1, 1, 0, body("t", 1)));
 		assertThat(node.drops(DropReason.UNKNOWN_MEMBER)).isOne();
-		peer.tell(node, (packet) -> packet.broadcast(peer.id.value(), peer.instance, 1, 31_000, body("t", 1)));
+		peer.tell(node, (packet) -> packet.broadcast(peer.id.value(), peer.startId, 1, 31_000, body("t", 1)));
 		assertThat(node.drops(DropReason.MESSAGE_STALE)).isOne();
 		assertThat(node.messages).isEmpty();
 		for (int i = 1; i <= 5000; i++) {
-			int instance = peer.instance + i;
-			peer.tell(node, (packet) -> packet.broadcast(peer.id.value(), instance, 1, 0, body("t", 1)));
+			int startId = peer.startId + i;
+			peer.tell(node, (packet) -> packet.broadcast(peer.id.value(), startId, 1, 0, body("t", 1)));
 		}
 		assertThat(node.messages).as("from unknown instances").isEmpty();
 		assertThat(node.drops(DropReason.UNKNOWN_MEMBER)).isEqualTo(5001);
 		for (int i = 0; i < 5000; i++) {
 			int number = i;
-			peer.tell(node, (packet) -> packet.broadcast(peer.id.value(), peer.instance, number, 0, body("t", 1)));
+			peer.tell(node, (packet) -> packet.broadcast(peer.id.value(), peer.startId, number, 0, body("t", 1)));
 		}
 		assertThat(node.messages).hasSize(200);
 		assertThat(node.drops(DropReason.RATE_LIMIT)).isEqualTo(4800);
@@ -137,13 +136,13 @@ class UserMessagesTests {
 		node.join();
 		List<TestPeer> peers = introduced(node, 9);
 		for (TestPeer peer : peers.subList(0, 8)) {
-			peer.tell(node, (packet) -> packet.broadcast(peer.id.value(), peer.instance, 1, 0, body("t", 1)));
+			peer.tell(node, (packet) -> packet.broadcast(peer.id.value(), peer.startId, 1, 0, body("t", 1)));
 		}
 		this.harness.run(20 * EngineHarness.MILLI);
 		assertThat(broadcasts(node)).as("all were sent once and wait to be sent again").isPositive();
 		assertThat(node.drops(DropReason.MESSAGES_LIMIT)).isZero();
 		TestPeer last = peers.get(8);
-		last.tell(node, (packet) -> packet.broadcast(last.id.value(), last.instance, 1, 0, body("t", 1)));
+		last.tell(node, (packet) -> packet.broadcast(last.id.value(), last.startId, 1, 0, body("t", 1)));
 		assertThat(node.drops(DropReason.MESSAGES_LIMIT)).isOne();
 		assertThat(node.messages).hasSize(9);
 	}
@@ -184,8 +183,7 @@ class UserMessagesTests {
 		for (int i = 0; i < 60; i++) {
 			int number = i;
 			for (TestPeer peer : peers.subList(0, 16)) {
-				peer.tell(node,
-						(packet) -> packet.broadcast(peer.id.value(), peer.instance, number, 0, body("t", 400)));
+				peer.tell(node, (packet) -> packet.broadcast(peer.id.value(), peer.startId, number, 0, body("t", 400)));
 			}
 			this.harness.run(5 * EngineHarness.MILLI);
 		}
@@ -218,7 +216,7 @@ class UserMessagesTests {
 		node.join();
 		TestPeer peer = introduced(node, 3).get(0);
 		assertThat(node.engine.broadcast(this.harness.now, body("t", 1))).isEqualTo(DropReason.BROADCASTS_OFF);
-		peer.tell(node, (packet) -> packet.broadcast(peer.id.value(), peer.instance, 1, 0, body("t", 1)));
+		peer.tell(node, (packet) -> packet.broadcast(peer.id.value(), peer.startId, 1, 0, body("t", 1)));
 		this.harness.run(5 * EngineHarness.SECOND);
 		assertThat(node.messages).hasSize(1);
 		assertThat(broadcasts(node)).isZero();

@@ -32,7 +32,7 @@ class VersionsTests {
 		for (MemberState claimed : List.of(MemberState.SUSPECT, MemberState.FAILED, MemberState.LEFT)) {
 			long incarnation = node.incarnationOf(node.id());
 			peer.tell(node, (packet) -> packet.liveness(node.id().value(), claimed, (int) incarnation + 3,
-					before.instance(), 0, 9));
+					before.startId(), 0, 9));
 			assertThat(node.incarnationOf(node.id())).isEqualTo(incarnation + 4);
 			assertThat(node.stateOf(node.id())).isEqualTo(MemberState.ALIVE);
 		}
@@ -53,7 +53,7 @@ class VersionsTests {
 				.usingComparator(Contents.IDENTICAL)
 				.isEqualTo(before);
 			peer.tell(node, (packet) -> packet.liveness(node.id().value(), MemberState.SUSPECT,
-					(int) node.incarnationOf(node.id()), before.instance(), 0, 9));
+					(int) node.incarnationOf(node.id()), before.startId(), 0, 9));
 			this.harness.run(4 * EngineHarness.SECOND);
 		}
 		assertThat(node.engine.self().contentVersion()).isEqualTo(before.contentVersion() + 1);
@@ -69,7 +69,7 @@ class VersionsTests {
 		peer.introduce(node);
 		for (int i = 0; i < 5; i++) {
 			peer.tell(node, (packet) -> packet.liveness(node.id().value(), MemberState.SUSPECT, 1,
-					node.engine.self().instance(), 0, 9));
+					node.engine.self().startId(), 0, 9));
 		}
 		assertThat(node.incarnationOf(node.id())).isEqualTo(2);
 		assertThat(node.selfRefutations).isOne();
@@ -84,7 +84,7 @@ class VersionsTests {
 		node.engine.updateMetadata(this.harness.now, new TreeMap<>(Map.of("k", "v".repeat(900))));
 		this.harness.run(5 * EngineHarness.SECOND);
 		int before = node.sent().size();
-		peer.accuse(node, new TestPeer(this.harness, "node", node.address, node.engine.self().instance()));
+		peer.accuse(node, new TestPeer(this.harness, "node", node.address, node.engine.self().startId()));
 		this.harness.run(EngineHarness.SECOND / 2);
 		List<EngineHarness.Packet> after = node.sent().subList(before, node.sent().size());
 		assertThat(after).filteredOn((packet) -> packet.tells("liveness " + node.id().value() + " ALIVE 2"))
@@ -172,8 +172,8 @@ class VersionsTests {
 		back.contentVersion = 9;
 		peer.tell(node, back::record);
 		assertThat(node.events).isEmpty();
-		assertThat(back.hear("record")).singleElement(STRING).contains(" " + old.instance + " ");
-		back.predecessors = List.of(old.instance);
+		assertThat(back.hear("record")).singleElement(STRING).contains(" " + old.startId + " ");
+		back.predecessors = List.of(old.startId);
 		peer.tell(node, back::record);
 		old.incarnation = 99;
 		old.contentVersion = 99;

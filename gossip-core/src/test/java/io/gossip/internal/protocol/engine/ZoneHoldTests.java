@@ -120,7 +120,7 @@ class ZoneHoldTests {
 			assertThat(this.node.stateOf(disputed.id)).isEqualTo(MemberState.FAILED);
 			reporter.tell(this.node, (packet) -> {
 				packet.markSecondHand();
-				packet.liveness(disputed.id.value(), MemberState.ALIVE, incarnation, disputed.instance, 0, 0);
+				packet.liveness(disputed.id.value(), MemberState.ALIVE, incarnation, disputed.startId, 0, 0);
 			});
 		}
 		assertThat(this.node.stateOf(disputed.id)).isEqualTo(MemberState.SUSPECT);
@@ -135,7 +135,7 @@ class ZoneHoldTests {
 		reporter.hear();
 		reporter.tell(this.node, (packet) -> {
 			packet.markSecondHand();
-			packet.liveness(subject.id.value(), MemberState.FAILED, 5, subject.instance, 0, 9);
+			packet.liveness(subject.id.value(), MemberState.FAILED, 5, subject.startId, 0, 9);
 		});
 		assertThat(reporter.hear("liveness")).singleElement()
 			.satisfies((line) -> assertThat(line).startsWith("liveness " + subject.id.value() + " ALIVE 5 "));

@@ -54,7 +54,7 @@ class MembershipTableTests {
 			}
 			Member member = TestMembers.member(id, random.nextInt(3), 1);
 			assertThat(table.add(member, state, incarnation, 5)).isEqualTo(table.slotOf(id));
-			model.put(id, new Held(member, state, incarnation, member.instance()));
+			model.put(id, new Held(member, state, incarnation, member.startId()));
 		}
 		else if (random.nextInt(shrinking ? 2 : 6) == 0) {
 			table.remove(slot);
@@ -64,13 +64,12 @@ class MembershipTableTests {
 		}
 		else if (random.nextBoolean()) {
 			table.setLiveness(slot, state, incarnation, 6);
-			model.computeIfPresent(id, (key, held) -> new Held(held.member, state, incarnation, held.instance));
+			model.computeIfPresent(id, (key, held) -> new Held(held.member, state, incarnation, held.startId));
 		}
 		else {
 			Member member = TestMembers.member(id, random.nextInt(3), 1 + random.nextInt(100));
 			table.setMember(slot, member);
-			model.computeIfPresent(id,
-					(key, held) -> new Held(member, held.state, held.incarnation, member.instance()));
+			model.computeIfPresent(id, (key, held) -> new Held(member, held.state, held.incarnation, member.startId()));
 		}
 		assertThat(table.version()).isGreaterThan(version);
 	}
@@ -85,14 +84,14 @@ class MembershipTableTests {
 			int slot = table.slotOf(entry.getKey());
 			assertThat(slot).as("seed %d: the slot of %d", seed, entry.getKey()).isNotNegative();
 			assertThat(table.id(slot)).isEqualTo(entry.getKey());
-			assertThat(new Held(table.member(slot), table.state(slot), table.incarnation(slot), table.instance(slot)))
+			assertThat(new Held(table.member(slot), table.state(slot), table.incarnation(slot), table.startId(slot)))
 				.isEqualTo(held);
 			assertThat(MemberRecord.isIdentical(table.member(slot), held.member)).isTrue();
 			assertThat(table.isIn(slot)).isEqualTo(held.state.isIn());
 
 			counts[held.state.ordinal()]++;
 			if (held.state.isIn()) {
-				long part = ViewHash.part(entry.getKey(), held.member.instance(), held.member.contentVersion());
+				long part = ViewHash.part(entry.getKey(), held.member.startId(), held.member.contentVersion());
 				hash ^= part;
 				leaves[DigestTree.leafOf(entry.getKey())] ^= ViewHash.digestPart(part, held.incarnation);
 				sizes[DigestTree.leafOf(entry.getKey())]++;
@@ -177,7 +176,7 @@ class MembershipTableTests {
 		return table;
 	}
 
-	private record Held(Member member, MemberState state, int incarnation, int instance) {
+	private record Held(Member member, MemberState state, int incarnation, int startId) {
 	}
 
 }

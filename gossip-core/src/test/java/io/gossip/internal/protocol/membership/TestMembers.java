@@ -20,8 +20,8 @@ public final class TestMembers {
 	}
 
 	/** Returns a member with the given id, instance and content version. */
-	public static Member member(long id, int instance, int contentVersion) {
-		return member(id, instance, contentVersion, Zone.NONE);
+	public static Member member(long id, int startId, int contentVersion) {
+		return member(id, startId, contentVersion, Zone.NONE);
 	}
 
 	/** Returns a member in the given zone, with instance 1 and content version 1. */
@@ -29,8 +29,8 @@ public final class TestMembers {
 		return member(id, 1, 1, zone);
 	}
 
-	private static Member member(long id, int instance, int contentVersion, Zone zone) {
-		return new MemberRecord(new NodeId(id), instance, "m" + id, Address.ofIpv4((int) id | 1, 7946), zone,
+	private static Member member(long id, int startId, int contentVersion, Zone zone) {
+		return new MemberRecord(new NodeId(id), startId, "m" + id, Address.ofIpv4((int) id | 1, 7946), zone,
 				Collections.emptySortedMap(), contentVersion, 1, 1);
 	}
 

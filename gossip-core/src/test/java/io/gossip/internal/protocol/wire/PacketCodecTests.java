@@ -71,7 +71,7 @@ class PacketCodecTests {
 		assertThat(header.clusterId()).isEqualTo(PacketSamples.CLUSTER);
 		assertThat(header.destination()).isEqualTo(-5);
 		assertThat(header.sender()).isEqualTo(77);
-		assertThat(header.instance()).isEqualTo(0xCAFEBABE);
+		assertThat(header.startId()).isEqualTo(0xCAFEBABE);
 		assertThat(header.incarnation()).isEqualTo(WireLimits.VERSION_MAX);
 		assertThat(header.hasViewHash()).isTrue();
 		assertThat(header.viewHash()).isEqualTo(Long.MIN_VALUE);

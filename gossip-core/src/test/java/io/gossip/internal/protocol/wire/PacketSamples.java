@@ -62,8 +62,8 @@ final class PacketSamples {
 			case BROADCAST -> {
 				Claim claim = Claim.generate(random);
 				byte[] body = body(random, WireLimits.BROADCAST_BYTES_MAX);
-				yield note(packet.broadcast(target, claim.instance, claim.incarnation, claim.age, body), expected,
-						"broadcast " + target + " " + claim.instance + " " + claim.incarnation + " " + claim.age + " "
+				yield note(packet.broadcast(target, claim.startId, claim.incarnation, claim.age, body), expected,
+						"broadcast " + target + " " + claim.startId + " " + claim.incarnation + " " + claim.age + " "
 								+ Arrays.toString(body));
 			}
 			case DIRECT -> {
@@ -99,28 +99,27 @@ final class PacketSamples {
 		Claim claim = Claim.generate(random);
 		return switch (type) {
 			case LIVENESS -> {
-				yield note(packet.liveness(target, claim.state, claim.incarnation, claim.instance, claim.age,
+				yield note(packet.liveness(target, claim.state, claim.incarnation, claim.startId, claim.age,
 						claim.accuser), expected, "liveness " + target + " " + claim.text());
 			}
 			case ACCUSATION -> {
 				int silent = number(random, WireLimits.AGE_MILLIS_MAX);
 				boolean hasCrashed = random.nextBoolean();
 				yield note(
-						packet.accusation(target, claim.incarnation, claim.instance, claim.age, claim.accuser, silent,
+						packet.accusation(target, claim.incarnation, claim.startId, claim.age, claim.accuser, silent,
 								hasCrashed),
-						expected, "accusation " + target + " " + claim.incarnation + " " + claim.instance + " "
+						expected, "accusation " + target + " " + claim.incarnation + " " + claim.startId + " "
 								+ claim.age + " " + claim.accuser + " " + silent + " " + hasCrashed);
 			}
 			case PAUSE -> {
 				int number = number(random, WireLimits.VERSION_MAX);
-				yield note(packet.pause(target, claim.incarnation, claim.instance, number, claim.age), expected,
-						"pause " + target + " " + claim.incarnation + " " + claim.instance + " " + number + " "
-								+ claim.age);
+				yield note(packet.pause(target, claim.incarnation, claim.startId, number, claim.age), expected, "pause "
+						+ target + " " + claim.incarnation + " " + claim.startId + " " + number + " " + claim.age);
 			}
 			case CORRECTION -> {
 				int content = number(random, WireLimits.VERSION_MAX);
-				yield note(packet.correction(claim.state, claim.incarnation, claim.instance, content), expected,
-						"correction " + claim.state + " " + claim.incarnation + " " + claim.instance + " " + content);
+				yield note(packet.correction(claim.state, claim.incarnation, claim.startId, content), expected,
+						"correction " + claim.state + " " + claim.incarnation + " " + claim.startId + " " + content);
 			}
 			default -> throw new IllegalArgumentException(type.name());
 		};
@@ -128,7 +127,7 @@ final class PacketSamples {
 
 	static boolean addRecord(PacketEncoder packet, Member member, RandomGenerator random, List<String> expected) {
 		Claim any = Claim.generate(random);
-		Claim claim = new Claim(any.state, any.incarnation, member.instance(), any.age, any.accuser);
+		Claim claim = new Claim(any.state, any.incarnation, member.startId(), any.age, any.accuser);
 		boolean fits = packet.record(member, claim.state, claim.incarnation, claim.age, claim.accuser);
 		return note(fits, expected, "record " + member.id().value() + " " + claim.text() + " " + text(member));
 	}
@@ -190,8 +189,8 @@ final class PacketSamples {
 		long subject = identity(random);
 		int content = number(random, WireLimits.VERSION_MAX);
 
-		return note(packet.versions(subject, claim.state, claim.incarnation, claim.instance, content), expected,
-				"versions " + subject + " " + claim.state + " " + claim.incarnation + " " + claim.instance + " "
+		return note(packet.versions(subject, claim.state, claim.incarnation, claim.startId, content), expected,
+				"versions " + subject + " " + claim.state + " " + claim.incarnation + " " + claim.startId + " "
 						+ content);
 	}
 
@@ -239,9 +238,9 @@ final class PacketSamples {
 	/** Returns all fields of a member as text. */
 	static String text(Member any) {
 		MemberRecord member = (MemberRecord) any;
-		return member.id() + "|" + member.instance() + "|" + member.name() + "|" + member.address() + "|"
-				+ member.zone() + "|" + member.metadata() + "|" + member.contentVersion() + "|" + member.protocolMin()
-				+ "|" + member.protocolMax() + "|" + member.toleratedPauseMillis() + "|" + member.predecessors();
+		return member.id() + "|" + member.startId() + "|" + member.name() + "|" + member.address() + "|" + member.zone()
+				+ "|" + member.metadata() + "|" + member.contentVersion() + "|" + member.protocolMin() + "|"
+				+ member.protocolMax() + "|" + member.toleratedPauseMillis() + "|" + member.predecessors();
 	}
 
 	/** Returns exactly the bytes of the packet. */
@@ -250,7 +249,7 @@ final class PacketSamples {
 	}
 
 	/** A random claim about a member's state. */
-	private record Claim(MemberState state, int incarnation, int instance, int age, long accuser) {
+	private record Claim(MemberState state, int incarnation, int startId, int age, long accuser) {
 
 		static Claim generate(RandomGenerator random) {
 			MemberState state = MemberState.of(random.nextInt(4));
@@ -260,7 +259,7 @@ final class PacketSamples {
 		}
 
 		String text() {
-			return this.state + " " + this.incarnation + " " + this.instance + " " + this.age + " " + this.accuser;
+			return this.state + " " + this.incarnation + " " + this.startId + " " + this.age + " " + this.accuser;
 		}
 
 	}

@@ -51,25 +51,25 @@ public final class Transcript implements MessageHandler {
 	}
 
 	@Override
-	public void onLiveness(PacketHeader header, long subject, MemberState state, int incarnation, int instance,
+	public void onLiveness(PacketHeader header, long subject, MemberState state, int incarnation, int startId,
 			int ageMillis, long accuser) {
-		add("liveness", subject, state, incarnation, instance, ageMillis, accuser);
+		add("liveness", subject, state, incarnation, startId, ageMillis, accuser);
 	}
 
 	@Override
-	public void onAccusation(PacketHeader header, long subject, int incarnation, int instance, int ageMillis,
+	public void onAccusation(PacketHeader header, long subject, int incarnation, int startId, int ageMillis,
 			long accuser, int silentMillis, boolean hasCrashed) {
-		add("accusation", subject, incarnation, instance, ageMillis, accuser, silentMillis, hasCrashed);
+		add("accusation", subject, incarnation, startId, ageMillis, accuser, silentMillis, hasCrashed);
 	}
 
 	@Override
-	public void onPause(PacketHeader header, long subject, int incarnation, int instance, int number, int leftMillis) {
-		add("pause", subject, incarnation, instance, number, leftMillis);
+	public void onPause(PacketHeader header, long subject, int incarnation, int startId, int number, int leftMillis) {
+		add("pause", subject, incarnation, startId, number, leftMillis);
 	}
 
 	@Override
 	public void onRecord(PacketHeader header, RecordCursor record) {
-		add("record", record.subject(), record.state(), record.incarnation(), record.instance(), record.ageMillis(),
+		add("record", record.subject(), record.state(), record.incarnation(), record.startId(), record.ageMillis(),
 				record.accuser(), PacketSamples.text(record.decodeMember()));
 	}
 
@@ -79,9 +79,8 @@ public final class Transcript implements MessageHandler {
 	}
 
 	@Override
-	public void onCorrection(PacketHeader header, MemberState state, int incarnation, int instance,
-			int contentVersion) {
-		add("correction", state, incarnation, instance, contentVersion);
+	public void onCorrection(PacketHeader header, MemberState state, int incarnation, int startId, int contentVersion) {
+		add("correction", state, incarnation, startId, contentVersion);
 	}
 
 	@Override
@@ -90,9 +89,9 @@ public final class Transcript implements MessageHandler {
 	}
 
 	@Override
-	public void onBroadcast(PacketHeader header, long origin, int instance, int sequence, int ageMillis,
+	public void onBroadcast(PacketHeader header, long origin, int startId, int sequence, int ageMillis,
 			WireReader body) {
-		add("broadcast", origin, instance, sequence, ageMillis, Arrays.toString(body.readRest()));
+		add("broadcast", origin, startId, sequence, ageMillis, Arrays.toString(body.readRest()));
 	}
 
 	@Override
@@ -149,9 +148,9 @@ public final class Transcript implements MessageHandler {
 	}
 
 	@Override
-	public void onVersions(PacketHeader header, long subject, MemberState state, int incarnation, int instance,
+	public void onVersions(PacketHeader header, long subject, MemberState state, int incarnation, int startId,
 			int contentVersion) {
-		add("versions", subject, state, incarnation, instance, contentVersion);
+		add("versions", subject, state, incarnation, startId, contentVersion);
 	}
 
 	@Override
