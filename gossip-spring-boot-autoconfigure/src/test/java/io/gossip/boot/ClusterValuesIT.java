@@ -11,6 +11,7 @@ import io.gossip.ClusterValueChanged;
 import io.gossip.ClusterValues;
 import io.gossip.NodePhase;
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.testing.TestKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -32,7 +33,7 @@ import static org.assertj.core.api.Assertions.tuple;
 
 class ClusterValuesIT {
 
-	private static final String KEY = "--gossip.security.key=AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=";
+	private static final String KEY = "--gossip.security.key=" + TestKeys.KEY;
 
 	/** A setting that once turned values into properties. It must have no effect. */
 	private static final String PREFIX = "--gossip.values.property-prefixes=checkout";

@@ -17,25 +17,23 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
+import static io.gossip.testing.TestKeys.KEY;
+import static io.gossip.testing.TestKeys.OTHER_KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests applications whose nodes have a shared key. */
 @ExtendWith(OutputCaptureExtension.class)
 class SharedKeyIT {
 
-	private static final String KEY = "AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=";
-
-	private static final String NEXT_KEY = "BAsSGSAnLjU8Q0pRWF9mbXR7gomQl56lrLO6wcjP1t0=";
-
 	/** The first letters of the keys, to find also parts of them. */
-	private static final List<String> SECRETS = List.of(KEY.substring(0, 10), NEXT_KEY.substring(0, 10));
+	private static final List<String> SECRETS = List.of(KEY.substring(0, 10), OTHER_KEY.substring(0, 10));
 
 	private static final String CHANGING = "--gossip.security.previous-key=" + KEY;
 
 	@Test
 	void endpointAndHealthNameTheMembersThatLackTheNewKey() throws Exception {
 		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.node.name=one",
-				"--gossip.security.key=" + NEXT_KEY, CHANGING)) {
+				"--gossip.security.key=" + OTHER_KEY, CHANGING)) {
 			try (ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one),
 					"--gossip.node.name=two", "--gossip.security.key=" + KEY)) {
 				TestNode.awaitAlive(one, 2);
@@ -44,7 +42,7 @@ class SharedKeyIT {
 				assertThatTwoIsLacking(json(one, "/actuator/health").at("/components/gossip/details/security"));
 			}
 			try (ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one),
-					"--gossip.node.name=two", "--gossip.security.key=" + NEXT_KEY, CHANGING)) {
+					"--gossip.node.name=two", "--gossip.security.key=" + OTHER_KEY, CHANGING)) {
 				TestNode.awaitAlive(two, 2);
 				TestNode.awaitAlive(one, 2);
 				TestNode.await("no member that lacks the key",
@@ -68,9 +66,9 @@ class SharedKeyIT {
 		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--logging.level.io.gossip=trace",
 				"--logging.level.org.springframework.core.env=debug", "--management.endpoints.web.exposure.include=*",
 				"--management.endpoint.env.show-values=always", "--management.endpoint.configprops.show-values=always",
-				"--vault.key=" + NEXT_KEY, "--gossip.security.key=${vault.key}", CHANGING);
+				"--vault.key=" + OTHER_KEY, "--gossip.security.key=${vault.key}", CHANGING);
 				ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one),
-						"--gossip.security.key=" + NEXT_KEY);
+						"--gossip.security.key=" + OTHER_KEY);
 				ConfigurableApplicationContext stranger = TestNode.run(Nothing.class, TestNode.seed(one),
 						"--gossip.cluster=other", "--gossip.security.key=" + KEY)) {
 			TestNode.awaitAlive(one, 2);

@@ -51,6 +51,7 @@ import io.gossip.revocation.InMemoryStore;
 import io.gossip.revocation.RevocationStore;
 import io.gossip.revocation.Revocations;
 import io.gossip.testing.Eventually;
+import io.gossip.testing.TestAuthority;
 import io.gossip.testing.TestNodes;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;

@@ -39,6 +39,7 @@ import io.gossip.internal.protocol.wire.PacketScratch;
 import io.gossip.internal.protocol.wire.SnapshotShare;
 import io.gossip.node.GossipNode;
 import io.gossip.testing.Eventually;
+import io.gossip.testing.TestAuthority;
 import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

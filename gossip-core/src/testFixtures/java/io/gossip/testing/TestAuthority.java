@@ -1,4 +1,4 @@
-package io.gossip.internal.transport;
+package io.gossip.testing;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -16,6 +16,7 @@ import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HexFormat;
 
 import javax.net.ssl.KeyManagerFactory;
@@ -26,7 +27,7 @@ import javax.net.ssl.TrustManagerFactory;
  * An authority that issues certificates for tests. It encodes them itself (RFC 5280),
  * because Java has no method for that and the keytool takes a second for each.
  */
-final class TestAuthority {
+public final class TestAuthority {
 
 	private static final char[] PASSWORD = "password".toCharArray();
 
@@ -36,6 +37,9 @@ final class TestAuthority {
 
 	private static final byte[] IS_AUTHORITY = extension("551d13", der(0x01, new byte[] { -1 }));
 
+	/** The age of a new certificate, which allows for a clock that steps back. */
+	private static final Duration FRESH = Duration.ofMinutes(1);
+
 	private final String name;
 
 	private final KeyPair keys = newKeys();
@@ -44,30 +48,30 @@ final class TestAuthority {
 
 	private byte serialNumber;
 
-	TestAuthority(String name) {
+	public TestAuthority(String name) {
 		this.name = name + "-authority";
-		this.certificate = sign(this.name, this.keys, Duration.ofDays(30), IS_AUTHORITY);
+		this.certificate = sign(this.name, this.keys, FRESH, Duration.ofDays(30), IS_AUTHORITY);
 	}
 
 	/** Issues a certificate that is valid for 30 days. */
-	SSLContext issue(String dnsName) throws GeneralSecurityException, IOException {
+	public SSLContext issue(String dnsName) throws GeneralSecurityException, IOException {
 		return issue(dnsName, Duration.ofDays(30));
 	}
 
 	/** Issues a certificate, and returns a context with it that trusts this authority. */
-	SSLContext issue(String dnsName, Duration validity) throws GeneralSecurityException, IOException {
+	public SSLContext issue(String dnsName, Duration validity) throws GeneralSecurityException, IOException {
 		return issue(dnsName, validity, new byte[0]);
 	}
 
 	/** Issues a certificate that a web server could have. */
-	SSLContext issueForServer(String dnsName) throws GeneralSecurityException, IOException {
+	public SSLContext issueForServer(String dnsName) throws GeneralSecurityException, IOException {
 		return issue(dnsName, Duration.ofDays(30), extension("551d25", oid("2b06010505070301")));
 	}
 
 	private SSLContext issue(String dnsName, Duration validity, byte[] usage)
 			throws GeneralSecurityException, IOException {
 		KeyPair own = newKeys();
-		Certificate issued = sign("node", own, validity, extension("551d11", der(0x82, ascii(dnsName))), usage);
+		Certificate issued = sign("node", own, FRESH, validity, alternativeName(dnsName), usage);
 		KeyStore store = KeyStore.getInstance("JKS");
 		store.load(null, null);
 		store.setCertificateEntry("authority", this.certificate);
@@ -81,6 +85,22 @@ final class TestAuthority {
 		return context;
 	}
 
+	/**
+	 * Issues a certificate as the texts of PEM files.
+	 * @param age how long ago the certificate became valid
+	 * @param validity how long it remains valid, negative if it has expired
+	 */
+	public Pem issuePem(String dnsName, Duration age, Duration validity) throws GeneralSecurityException {
+		KeyPair own = newKeys();
+		Certificate issued = sign("node", own, age, validity, alternativeName(dnsName));
+		return new Pem(pem("CERTIFICATE", issued.getEncoded()), pem("PRIVATE KEY", own.getPrivate().getEncoded()),
+				pem("CERTIFICATE", this.certificate.getEncoded()));
+	}
+
+	private static String pem(String type, byte[] content) {
+		return "-----BEGIN %s-----\n%s\n-----END %1$s-----\n".formatted(type, Base64.getMimeEncoder().encodeToString(content));
+	}
+
 	private static KeyPair newKeys() {
 		try {
 			KeyPairGenerator generator = KeyPairGenerator.getInstance("EC");
@@ -92,11 +112,11 @@ final class TestAuthority {
 		}
 	}
 
-	private Certificate sign(String subject, KeyPair subjectKeys, Duration validity, byte[]... extension) {
+	private Certificate sign(String subject, KeyPair subjectKeys, Duration age, Duration validity, byte[]... extension) {
 		Instant now = Instant.now();
 		byte[] version3 = der(0xA0, der(0x02, new byte[] { 2 }));
 		byte[] content = der(SEQUENCE, version3, der(0x02, new byte[] { ++this.serialNumber }), ECDSA_WITH_SHA_256,
-				commonName(this.name), der(SEQUENCE, time(now.minusSeconds(60)), time(now.plus(validity))),
+				commonName(this.name), der(SEQUENCE, time(now.minus(age)), time(now.plus(validity))),
 				commonName(subject), subjectKeys.getPublic().getEncoded(), der(0xA3, der(SEQUENCE, extension)));
 		try {
 			Signature signature = Signature.getInstance("SHA256withECDSA");
@@ -108,6 +128,10 @@ final class TestAuthority {
 		catch (GeneralSecurityException ex) {
 			throw new IllegalStateException(ex);
 		}
+	}
+
+	private static byte[] alternativeName(String dnsName) {
+		return extension("551d11", der(0x82, ascii(dnsName)));
 	}
 
 	private static byte[] extension(String id, byte[] value) {
@@ -146,6 +170,10 @@ final class TestAuthority {
 		out.write(length);
 		Arrays.stream(parts).forEach(out::writeBytes);
 		return out.toByteArray();
+	}
+
+	/** A certificate, its private key, and the certificate of its authority. */
+	public record Pem(String certificate, String privateKey, String authority) {
 	}
 
 }
