@@ -9,8 +9,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.gossip.ClusterValueChanged;
 import io.gossip.ClusterValues;
-import io.gossip.NodePhase;
+import io.gossip.boot.autoconfigure.SimulatedApplications;
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.testing.TestKeys;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -39,16 +41,16 @@ class ClusterValuesIT {
 	private static final String PREFIX = "--gossip.values.property-prefixes=checkout";
 
 	@Test
-	void aValueIsAnEventInTheOtherApplicationAndIsNeverEvaluated() throws Exception {
+	void aValueIsAnEventInTheOtherApplicationAndIsNeverEvaluated() {
 		String expression = "#{T(java.lang.System).setProperty('gossip-test.evaluated','true')}";
-		try (ConfigurableApplicationContext one = TestNode.run(Flags.class, KEY);
-				ConfigurableApplicationContext two = TestNode.run(Flags.class, KEY, PREFIX, "--checkout.flow=old",
-						TestNode.seed(one), "--gossip.join.required=true")) {
-			TestNode.awaitPhase(one, NodePhase.JOINED);
+		GossipConfig encrypted = GossipConfig.builder().set(Settings.KEY, TestKeys.KEY).build();
+		try (SimulatedApplications applications = new SimulatedApplications(encrypted)) {
+			ConfigurableApplicationContext one = applications.start(Object.class);
+			ConfigurableApplicationContext two = applications.start(Flags.class, KEY, PREFIX, "--checkout.flow=old");
 			one.getBean(ClusterValues.class).put("checkout.flow", expression);
-			Flags flags = two.getBean(Flags.class);
-			TestNode.await("the event", () -> !flags.changes.isEmpty());
-			assertThat(flags.changes).extracting(ClusterValueChanged::newValue).containsExactly(expression);
+			applications.run(1);
+			assertThat(two.getBean(Flags.class).changes).extracting(ClusterValueChanged::newValue).containsExactly(expression);
+
 			two.getBean(ContextRefresher.class).refresh();
 			assertThat(two.getBean(Flow.class).name()).as("a bean in the refresh scope").isEqualTo("old");
 			assertThat(System.getProperty("gossip-test.evaluated")).isNull();

@@ -1,12 +1,10 @@
 package io.gossip.boot;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -104,14 +102,16 @@ class ContextHierarchyIT {
 	/** Restarts the application like Spring Boot's DevTools after a change of a class. */
 	@Test
 	void aRestartInAnotherClassLoaderBindsTheSamePortAtOnceAndLeavesNoThreadBehind() throws Exception {
-		int port = freePort();
+		int port = 0;
+		Set<Integer> ports = new HashSet<>();
 		List<Integer> instances = new ArrayList<>();
 		for (int i = 0; i < 3; i++) {
 			try (URLClassLoader loader = new URLClassLoader(new URL[0], getClass().getClassLoader())) {
 				Thread.currentThread().setContextClassLoader(loader);
 				try (ConfigurableApplicationContext context = TestNode.run(Nothing.class,
 						"--gossip.node.name=restarted", "--gossip.transport.port=" + port)) {
-					assertThat(TestNode.cluster(context).localMember().address().port()).isEqualTo(port);
+					port = TestNode.cluster(context).localMember().address().port();
+					ports.add(port);
 					instances.add(TestNode.cluster(context).localMember().startId());
 					assertThat(threadsOf("restarted")).isNotEmpty();
 				}
@@ -121,6 +121,7 @@ class ContextHierarchyIT {
 			}
 			TestNode.await("the end of all threads", () -> threadsOf("restarted").isEmpty());
 		}
+		assertThat(ports).hasSize(1);
 		assertThat(instances).doesNotHaveDuplicates();
 	}
 
@@ -139,10 +140,11 @@ class ContextHierarchyIT {
 			context.getBean(Revocations.class).revoke("other", "a test");
 			assertThat(threadsOf("everything")).isNotEmpty();
 		}
+		// Idle pool threads end by themselves after ten seconds, so a longer deadline
+		// would hide a pool that was not shut down.
 		Awaitility.await()
 			.pollInSameThread()
-			.atMost(Duration.ofSeconds(8)) // idle threads would end by themselves after
-											// ten
+			.atMost(Duration.ofSeconds(8))
 			.untilAsserted(() -> assertThat(Thread.getAllStackTraces().keySet())
 				.filteredOn((thread) -> !before.contains(thread) && !thread.getName().matches(SHARED_THREADS))
 				.isEmpty());
@@ -156,12 +158,6 @@ class ContextHierarchyIT {
 			.map(Thread::getName)
 			.filter((name) -> name.startsWith("gossip-") && name.contains(node))
 			.toList();
-	}
-
-	private static int freePort() throws IOException {
-		try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-			return socket.getLocalPort();
-		}
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -70,7 +70,7 @@ class SharedKeyIT {
 				ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one),
 						"--gossip.security.key=" + OTHER_KEY);
 				ConfigurableApplicationContext stranger = TestNode.run(Nothing.class, TestNode.seed(one),
-						"--gossip.cluster=other", "--gossip.security.key=" + KEY)) {
+						"--gossip.cluster=other", TestNode.SHORT_JOIN_ATTEMPTS, "--gossip.security.key=" + KEY)) {
 			TestNode.awaitAlive(one, 2);
 			TestNode.await("the rejection of the stranger", () -> output.getAll().contains("Cannot decrypt packets"));
 			List<String> read = new ArrayList<>();

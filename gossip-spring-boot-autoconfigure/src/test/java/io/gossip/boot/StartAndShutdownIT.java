@@ -64,7 +64,7 @@ class StartAndShutdownIT {
 		ConfigurableApplicationContext context = TestNode.web(Shop.class,
 				Stream
 					.concat(Stream.of(arguments), Stream.of("--spring.application.name=" + service,
-							"--gossip.cache.names=prices", "--gossip.failure-detection.tolerated-pause=1m"))
+							"--gossip.cache.names=prices", "--spring.lifecycle.timeout-per-shutdown-phase=2m"))
 					.toArray(String[]::new));
 		this.contexts.push(context);
 		return context;
@@ -89,7 +89,7 @@ class StartAndShutdownIT {
 	@Test
 	void anInstanceWhoseSeedIsDownStartsAndThenWorksAlone() throws Exception {
 		ConfigurableApplicationContext alone = start("orders", "--gossip.seeds=127.0.0.1:1",
-				"--gossip.join.timeout=300ms");
+				"--gossip.join.timeout=300ms", "--gossip.ownership.settling-time=0s");
 		TestNode.await("the import", () -> shop(alone).imports.equals(List.of(true)));
 		TestNode.cluster(alone).values().put("flag", "on");
 		TestNode.await("a warning", () -> !TestNode.status(alone).warnings().isEmpty());
@@ -104,7 +104,8 @@ class StartAndShutdownIT {
 		String port = first.getEnvironment().getRequiredProperty("local.gossip.port");
 		String[] common = { "--gossip.seeds=localhost:" + port, "--gossip.advanced.healing.interval=1h" };
 		ConfigurableApplicationContext other = start("quotes", common);
-		// With company, the others do not count as isolated, and so do not try to rejoin.
+		// A third member keeps the second one from being isolated when the seed stops.
+		// An isolated node would contact the seed by itself.
 		this.contexts.push(TestNode.run(Nothing.class, common));
 		TestNode.awaitAlive(other, 3);
 		TestNode.cluster(other).values().put("flag", "on");
@@ -174,10 +175,10 @@ class StartAndShutdownIT {
 
 	@Test
 	void aShutdownWaitsForAScheduledJobOfTheOwnerBeforeItConfirms() throws Exception {
-		ConfigurableApplicationContext observer = start("quotes");
-		ConfigurableApplicationContext owner = TestNode.run(Report.class, TestNode.seed(observer),
-				"--gossip.failure-detection.tolerated-pause=1m", "--gossip.ownership.settling-time=1s");
+		ConfigurableApplicationContext owner = TestNode.run(Report.class, "--gossip.ownership.settling-time=1m");
 		this.contexts.push(owner);
+		ConfigurableApplicationContext observer = TestNode.run(Nothing.class, TestNode.seed(owner), "--spring.application.name=quotes");
+		this.contexts.push(observer);
 		Report report = owner.getBean(Report.class);
 		assertThat(report.running.await(30, TimeUnit.SECONDS)).isTrue();
 		Member member = TestNode.cluster(owner).localMember();

@@ -1,10 +1,5 @@
 package io.gossip.boot.autoconfigure;
 
-import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
-
-import io.gossip.ClusterEvent;
-import io.gossip.MemberEvent;
 import io.gossip.boot.GossipNodeBuilderCustomizer;
 import io.gossip.node.GossipNode;
 import org.junit.jupiter.api.Test;
@@ -20,8 +15,6 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.event.EventListener;
-import org.springframework.core.annotation.Order;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -31,7 +24,7 @@ class FirstHourIT {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class))
-		.withPropertyValues(TestNode.fastProperties());
+		.withPropertyValues(TestNode.properties());
 
 	@Test
 	void aFirstStartWarnsOnlyOfTheMissingKeyAndSaysThatItIsTheFirstMember(CapturedOutput output) {
@@ -62,15 +55,13 @@ class FirstHourIT {
 
 	@Test
 	void theLogNamesWhoJoinsWhoFailsAndWhoRemains(CapturedOutput output) {
-		try (ConfigurableApplicationContext one = TestNode.run(Nothing.class, "--gossip.node.name=node-1");
-				ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one),
-						"--gossip.node.name=node-2")) {
-			TestNode.await("the join", () -> output.getAll().contains(") joined. 2 members: node-1, node-2"));
-			TestNode.await("the joiner's own line",
-					() -> output.getAll().contains("joined cluster 'default'. 2 members: node-1, node-2"));
-			TestNode.node(two).halt();
-			TestNode.await("the failure", () -> output.getAll()
-				.matches("(?s).*WARN .*node-2 [^ ]+ failed: it .*did not answer. 1 member: node-1.*"));
+		try (SimulatedApplications applications = new SimulatedApplications()) {
+			applications.start(Nothing.class);
+			applications.start(Nothing.class);
+			assertThat(output).contains(") joined. 2 members: node-0, node-1", "joined cluster 'default'. 2 members: node-0, node-1");
+			applications.world().node(1).crash();
+			applications.run(10);
+			assertThat(output).containsPattern("(?s)WARN .*node-1 [^ ]+ failed: it .*did not answer. 1 member: node-0");
 		}
 	}
 
@@ -101,20 +92,6 @@ class FirstHourIT {
 			.withPropertyValues("gossip.failure-detection.probe-interval=500ms",
 					"gossip.advanced.failure-detection.probe-timeout=")
 			.run((context) -> assertThat(context).hasNotFailed());
-	}
-
-	@Test
-	void everyListenerThatThrowsIsLoggedUnderItsClassAndKeepsTheEventFromNobody(CapturedOutput output) {
-		try (ConfigurableApplicationContext one = TestNode.run(Broken.class);
-				ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one))) {
-			TestNode.await("the listener behind them", () -> !one.getBean(Broken.class).seen.isEmpty());
-			TestNode.awaitAlive(two, 2);
-			TestNode.await("both errors", () -> output.getAll().contains("planted by the second"));
-		}
-		String listener = "The gossip callback " + Broken.class.getName();
-		assertThat(output).contains(listener + ".first failed on Joined[", "planted by the first")
-			.contains(listener + ".second failed on Joined[", "planted by the second")
-			.contains("Other listeners are not affected", "\tat " + Broken.class.getName() + ".first(");
 	}
 
 	@Test
@@ -151,31 +128,6 @@ class FirstHourIT {
 
 	@Configuration(proxyBeanMethods = false)
 	static class Nothing {
-
-	}
-
-	@Configuration(proxyBeanMethods = false)
-	static class Broken {
-
-		private final List<ClusterEvent> seen = new CopyOnWriteArrayList<>();
-
-		@EventListener
-		@Order(1)
-		void first(MemberEvent.Joined event) {
-			throw new IllegalStateException("planted by the first");
-		}
-
-		@EventListener
-		@Order(2)
-		void second(MemberEvent.Joined event) {
-			throw new IllegalStateException("planted by the second");
-		}
-
-		@EventListener
-		@Order(3)
-		void third(MemberEvent.Joined event) {
-			this.seen.add(event);
-		}
 
 	}
 

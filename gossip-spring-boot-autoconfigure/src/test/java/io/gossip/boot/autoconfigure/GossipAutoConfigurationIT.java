@@ -49,7 +49,7 @@ class GossipAutoConfigurationIT {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class))
-		.withPropertyValues(TestNode.fastProperties());
+		.withPropertyValues(TestNode.properties());
 
 	@ParameterizedTest
 	@ValueSource(strings = { "gossip.enabled=false", "gossip.enabled=true" })

@@ -44,7 +44,8 @@ public final class SimulatedApplications implements AutoCloseable {
 					services[node.index() % services.length])));
 	}
 
-	private SimulatedApplications(SimulationBuilder builder) {
+	/** Creates a cluster of four nodes from a builder with further settings. */
+	public SimulatedApplications(SimulationBuilder builder) {
 		this.world = builder.nodes(4).seeds(1).build();
 	}
 
@@ -64,17 +65,30 @@ public final class SimulatedApplications implements AutoCloseable {
 		ConfigurableApplicationContext context = application.web(WebApplicationType.NONE)
 			.initializers((GenericApplicationContext starting) -> starting.registerBean(GossipNode.class, () -> node))
 			.run(arguments);
-		// Spring would stop the node in the background and wait, while no virtual time
-		// passes.
 		context.addApplicationListener((event) -> {
 			if (event instanceof ContextClosedEvent && event.getSource() == context) {
-				context.getBean(GossipLifecycle.class).stop();
-				context.getBean(NodeShutdown.class).stop();
+				stopNode(context);
 			}
 		});
 		this.contexts.add(context);
 		run(10);
 		return context;
+	}
+
+	/** Stops an application, which can be started again, and lets ten seconds pass. */
+	public void stop(ConfigurableApplicationContext context) {
+		stopNode(context);
+		context.stop();
+		run(10);
+	}
+
+	/**
+	 * Stops the node on the test's thread. Spring would stop it in the background and then
+	 * wait in vain, because no virtual time passes meanwhile.
+	 */
+	private static void stopNode(ConfigurableApplicationContext context) {
+		context.getBean(GossipLifecycle.class).stop();
+		context.getBean(NodeShutdown.class).stop();
 	}
 
 	/** Lets virtual time pass. */

@@ -9,11 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 
+import io.gossip.Codec;
 import io.gossip.GossipCluster;
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
 import io.gossip.diagnostics.NodeStatus;
 import io.gossip.node.GossipNode;
+import io.gossip.testing.Eventually;
 import org.awaitility.Awaitility;
 
 import org.springframework.boot.WebApplicationType;
@@ -24,22 +26,27 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
 /**
- * Starts applications with a node on the loopback interface that detects failures
- * quickly.
+ * Starts applications with a real node on the loopback interface. No node is suspected or
+ * declared failed because the machine is busy. Timeouts and failure detection are tested
+ * with {@link SimulatedApplications}.
  */
 public final class TestNode {
 
 	/** A client for all tests, because each new one takes time and keeps threads. */
 	public static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
-	private static final Duration DEADLINE = Duration.ofSeconds(30);
+	/**
+	 * The argument for a node whose seeds never answer, so that its start does not wait
+	 * for them.
+	 */
+	public static final String SHORT_JOIN_ATTEMPTS = "--gossip.advanced.join.attempt-timeout=200ms";
 
-	private static final String[] FAST = { "gossip.transport.bind-address=127.0.0.1", "gossip.transport.port=0",
-			"gossip.failure-detection.probe-interval=100ms", "gossip.advanced.failure-detection.probe-timeout=50ms",
-			"gossip.failure-detection.tolerated-pause=200ms", "gossip.advanced.dissemination.gossip-interval=20ms",
+	private static final String[] PROPERTIES = { "gossip.transport.bind-address=127.0.0.1", "gossip.transport.port=0",
+			"gossip.failure-detection.probe-interval=10s", "gossip.advanced.failure-detection.probe-timeout=100ms",
+			"gossip.failure-detection.tolerated-pause=10m", "gossip.advanced.dissemination.gossip-interval=20ms",
 			"gossip.advanced.join.initial-retry-interval=50ms", "gossip.advanced.join.max-retry-interval=200ms",
-			"gossip.leave.timeout=2s", "spring.main.banner-mode=off", "spring.main.log-startup-info=false",
-			"spring.jmx.enabled=false" };
+			"gossip.advanced.join.attempt-timeout=30s", "gossip.leave.timeout=30s", "gossip.leave.drain-delay=0",
+			"spring.main.banner-mode=off", "spring.main.log-startup-info=false", "spring.jmx.enabled=false" };
 
 	private TestNode() {
 	}
@@ -52,8 +59,7 @@ public final class TestNode {
 	/** Runs an application with a web server, health and the gossip endpoint. */
 	public static ConfigurableApplicationContext web(Class<?> source, String... arguments) {
 		return application(source).web(WebApplicationType.SERVLET)
-			.properties("server.port=0", "server.address=127.0.0.1", "gossip.leave.drain-delay=0",
-					"management.endpoints.web.exposure.include=health,gossip",
+			.properties("server.port=0", "server.address=127.0.0.1", "management.endpoints.web.exposure.include=health,gossip",
 					"management.endpoint.health.show-details=always")
 			.run(arguments);
 	}
@@ -68,12 +74,12 @@ public final class TestNode {
 
 	/** Returns an application that does not run yet. */
 	public static SpringApplicationBuilder application(Class<?> source) {
-		return new SpringApplicationBuilder(Application.class, source).properties(FAST);
+		return new SpringApplicationBuilder(Application.class, source).properties(PROPERTIES);
 	}
 
 	/** Returns the properties of such a node for a context runner. */
-	public static String[] fastProperties() {
-		return FAST.clone();
+	public static String[] properties() {
+		return PROPERTIES.clone();
 	}
 
 	/** Returns the argument with which another node joins through this one. */
@@ -96,6 +102,15 @@ public final class TestNode {
 		return node(context).diagnostics().status();
 	}
 
+	/**
+	 * Ends a node like a killed process. The observer first opens a connection to it,
+	 * because only a closed connection reveals a crash before the tolerated pause is over.
+	 */
+	public static void crash(ApplicationContext victim, ApplicationContext observer) {
+		cluster(observer).topic("connection", Codec.string()).send(cluster(victim).localMember(), "");
+		node(victim).halt();
+	}
+
 	/** Waits until the node of an application is in a phase. */
 	public static void awaitPhase(ApplicationContext context, NodePhase phase) {
 		await(phase.name(), () -> node(context).phase() == phase);
@@ -113,7 +128,7 @@ public final class TestNode {
 	 */
 	public static void await(String what, Callable<Boolean> condition) {
 		Awaitility.await(what)
-			.atMost(DEADLINE)
+			.atMost(Eventually.LIMIT)
 			.pollDelay(Duration.ZERO)
 			.pollInterval(Duration.ofMillis(10))
 			.until(condition);

@@ -11,6 +11,7 @@ import io.gossip.ServiceMetadata;
 import io.gossip.simulator.LinkProfile;
 import io.gossip.simulator.Partition;
 import io.gossip.simulator.Simulation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,13 +49,20 @@ class CacheStalenessTests {
 	private int misses;
 
 	@ParameterizedTest
-	@CsvSource({ "1, 0.02, 5", "2, 0.02, 5", "3, 0.02, 5", "1, 0.2, 20", "2, 0.2, 20", "3, 0.2, 20" })
+	@CsvSource({ "1, 0.02, 5", "1, 0.2, 20" })
 	void noOldValueOutlivesItsBoundAfterTheViewsAgree(long seed, double loss, int seconds) {
 		play(seed, loss, true);
 		System.out.printf("seed %d, loss %.2f: %.0f %% hits, oldest value %.2f s%n", seed, loss,
 				100.0 * this.hits / (this.hits + this.misses), this.oldestNanos / 1e9);
 		assertThat(this.oldestNanos).isLessThan(TimeUnit.SECONDS.toNanos(seconds));
 		assertThat(this.hits).isGreaterThan(this.misses);
+	}
+
+	@Tag("scale")
+	@ParameterizedTest
+	@CsvSource({ "2, 0.02, 5", "3, 0.02, 5", "2, 0.2, 20", "3, 0.2, 20" })
+	void theBoundHoldsWithOtherSeeds(long seed, double loss, int seconds) {
+		noOldValueOutlivesItsBoundAfterTheViewsAgree(seed, loss, seconds);
 	}
 
 	@Test

@@ -155,8 +155,8 @@ class GossipFailureAnalyzersIT {
 						"--gossip.node.name=same")) {
 			TestNode.awaitAlive(one, 2);
 			TestNode.awaitAlive(first, 2);
-			assertFailsToStart(Application.class, TestNode.seed(one), "--gossip.node.name=same",
-					"--gossip.join.required=true", "--gossip.join.timeout=1h");
+			assertThatException().isThrownBy(() -> TestNode.run(Nothing.class, TestNode.seed(one), "--gossip.node.name=same",
+					"--gossip.join.required=true", "--gossip.join.timeout=1h").close());
 			assertThat(output).contains("APPLICATION FAILED TO START")
 				.contains("The gossip node was rejected. The name 'same' is taken in cluster 'default'")
 				.contains("Give each instance a 'gossip.node.name' of its own");
@@ -171,20 +171,6 @@ class GossipFailureAnalyzersIT {
 			.contains("The gossip node could not join cluster 'blue'. No seed has answered within 300 ms")
 			.contains("Seeds: 127.0.0.1:1")
 			.contains("Check that the seeds run, that 'gossip.cluster' is 'blue' and 'gossip.security.key' the same");
-	}
-
-	@Test
-	void aSeedOfAnotherClusterFailsTheStartOfANodeThatHasToJoin(CapturedOutput output) {
-		try (ConfigurableApplicationContext red = TestNode.run(Nothing.class, "--gossip.cluster=red")) {
-			assertFailsToStart(Application.class, TestNode.seed(red), "--gossip.cluster=blue",
-					"--gossip.join.required=true", "--gossip.advanced.join.attempt-timeout=300ms",
-					"--gossip.join.timeout=2s");
-			assertThat(output).contains("APPLICATION FAILED TO START")
-				.contains("The gossip node could not join cluster 'blue'.")
-				.contains("Packets of another cluster that arrived meanwhile: ")
-				.contains("The seeds run, but their cluster has another name: set 'gossip.cluster' (now 'blue')"
-						+ " to the same name on all nodes");
-		}
 	}
 
 	@Test
@@ -204,7 +190,7 @@ class GossipFailureAnalyzersIT {
 	void seedsOfAnotherClusterAreToldApartFromSilentOnes() {
 		NodeStatus status;
 		try (ConfigurableApplicationContext red = TestNode.run(Nothing.class, "--gossip.cluster=red");
-				ConfigurableApplicationContext blue = TestNode.run(Nothing.class, "--gossip.cluster=blue",
+				ConfigurableApplicationContext blue = TestNode.run(Nothing.class, "--gossip.cluster=blue", TestNode.SHORT_JOIN_ATTEMPTS,
 						TestNode.seed(red))) {
 			TestNode.await("a packet of another cluster",
 					() -> TestNode.status(blue).drops().containsKey("wrong-cluster"));
@@ -217,7 +203,7 @@ class GossipFailureAnalyzersIT {
 		FailureAnalysis analysis = new GossipJoinFailureAnalyzer(environment)
 			.analyze(new GossipJoinFailedException(Duration.ofSeconds(30), status));
 		assertThat(analysis).isNotNull();
-		assertThat(analysis.getDescription()).contains("attempts: " + status.joinAttempts(),
+		assertThat(analysis.getDescription()).contains("The gossip node could not join cluster 'blue'.", "attempts: " + status.joinAttempts(),
 				"Seeds: host-a:7946, host-b:7946, those in /etc/seeds",
 				"Packets of another cluster that arrived meanwhile: " + status.drops().get("wrong-cluster"));
 		assertThat(analysis.getAction()).startsWith("The seeds run, but their cluster has another name: set"

@@ -35,7 +35,7 @@ class GossipCloudAutoConfigurationIT {
 		.withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class, GossipDiscoveryAutoConfiguration.class,
 				GossipLoadBalancerAutoConfiguration.class, GossipServiceRegistryAutoConfiguration.class,
 				AutoServiceRegistrationAutoConfiguration.class, LoadBalancerCacheAutoConfiguration.class))
-		.withPropertyValues(TestNode.fastProperties());
+		.withPropertyValues(TestNode.properties());
 
 	@Test
 	void allAreThereByDefault() {
@@ -167,7 +167,7 @@ class GossipCloudAutoConfigurationIT {
 			.withConfiguration(
 					AutoConfigurations.of(GossipAutoConfiguration.class, GossipDiscoveryAutoConfiguration.class,
 							GossipLoadBalancerAutoConfiguration.class, GossipServiceRegistryAutoConfiguration.class))
-			.withPropertyValues(TestNode.fastProperties())
+			.withPropertyValues(TestNode.properties())
 			.withPropertyValues("spring.cloud.service-registry.auto-registration.enabled="
 					+ (absent == WebServerInitializedEvent.class))
 			.withClassLoader(new FilteredClassLoader(absent))

@@ -57,7 +57,7 @@ class GossipCloudIT {
 				ConfigurableApplicationContext two = web("two", TestNode.seed(one))) {
 			TestNode.awaitAlive(one, 2);
 			TestNode.await("both are chosen", () -> chosen(one).equals(Set.of("one", "two")));
-			TestNode.node(two).halt();
+			TestNode.crash(two, one);
 			TestNode.await("only the living one is chosen", () -> chosen(one).equals(Set.of("one")));
 			assertThat(one.getBean(Recorder.class).versions).isNotEmpty().doesNotHaveDuplicates();
 		}
@@ -103,7 +103,7 @@ class GossipCloudIT {
 			try (ConfigurableApplicationContext two = web("two", TestNode.seed(one))) {
 				TestNode.await("the blocked listener", () -> recorder.blocked.get() == 1);
 				TestNode.await("both are chosen", () -> chosen(one).equals(Set.of("one", "two")));
-				TestNode.node(two).halt();
+				TestNode.crash(two, one);
 				TestNode.await("only the living one is chosen", () -> chosen(one).equals(Set.of("one")));
 				int heartbeats = recorder.versions.size();
 				TestNode.node(two).start();
@@ -147,8 +147,7 @@ class GossipCloudIT {
 	private static ConfigurableApplicationContext web(String name, String... arguments) {
 		return TestNode.application(Web.class)
 			.web(WebApplicationType.SERVLET)
-			.properties("server.port=0", "server.address=127.0.0.1", "spring.application.name=quotes",
-					"gossip.leave.drain-delay=0", "gossip.node.name=" + name,
+			.properties("server.port=0", "server.address=127.0.0.1", "spring.application.name=quotes", "gossip.node.name=" + name,
 					"management.endpoints.web.exposure.include=serviceregistry",
 					"spring.cloud.loadbalancer.cache.ttl=1h")
 			.run(arguments);

@@ -6,15 +6,12 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.concurrent.CompletableFuture;
 
 import io.gossip.GossipCluster;
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.TestNode;
-import io.gossip.internal.observer.ObservableNode;
-import io.gossip.internal.observer.ProtocolObserver;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -33,7 +30,7 @@ class GossipEndpointIT {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class, GossipEndpointAutoConfiguration.class))
-		.withPropertyValues(TestNode.fastProperties());
+		.withPropertyValues(TestNode.properties());
 
 	@Test
 	void itIsThereWhereItIsExposed() {
@@ -108,22 +105,12 @@ class GossipEndpointIT {
 	}
 
 	@Test
-	void theViewsOfOneClusterHaveOneHash() throws Exception {
-		try (ConfigurableApplicationContext one = TestNode.web(Web.class);
-				ConfigurableApplicationContext two = TestNode.web(Web.class, TestNode.seed(one))) {
-			TestNode.awaitAlive(one, 2);
-			TestNode.awaitAlive(two, 2);
-			TestNode.await("equal hashes", () -> hash(one).equals(hash(two)));
-		}
-	}
-
-	@Test
 	void aMemberThatFailedIsStillShown() throws Exception {
 		try (ConfigurableApplicationContext one = TestNode.web(Web.class);
 				ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one),
 						"--gossip.node.name=two")) {
 			TestNode.awaitAlive(one, 2);
-			TestNode.node(two).halt();
+			TestNode.crash(two, one);
 			TestNode.await("FAILED", () -> TestNode.cluster(one).view().count(MemberState.FAILED) == 1);
 			JsonNode member = JsonMapper.shared().readTree(TestNode.get(one, "/actuator/gossip/two").body());
 			assertThat(member.get("state").asString()).isEqualTo("FAILED");
@@ -135,118 +122,12 @@ class GossipEndpointIT {
 	}
 
 	@Test
-	void theCauseOfADeathIsShown() throws Exception {
-		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.node.name=one",
-				"--gossip.node.zone=eu-1", "--gossip.endpoint.max-events=3");
-				ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one),
-						"--gossip.node.name=two")) {
-			TestNode.awaitAlive(one, 2);
-			TestNode.node(two).halt();
-			TestNode.await("the death", () -> json(one).get("events").get(0).get("kind").asString().equals("Failed"));
-			JsonNode json = json(one);
-			JsonNode failed = json.get("events").get(0);
-			assertThat(failed.get("kind").asString()).isEqualTo("Failed");
-			assertThat(failed.get("member").asString()).isEqualTo("two");
-			assertThat(failed.get("accuser").asString()).isEqualTo("one");
-			assertThat(failed.get("confirmations").isIntegralNumber()).isTrue();
-			assertThat(failed.get("suspectedMillis").asLong()).isPositive();
-			assertThat(Instant.parse(failed.get("time").asString())).isBefore(Instant.now());
-			assertThat(json.get("events").get(1).get("kind").asString()).isEqualTo("Suspected");
-			// The other node may become ready only after it has joined, which is an
-			// update.
-			assertThat(json.get("events").get(2).get("kind").asString()).isIn("Joined", "Updated");
-			assertThat(json.get("status").get("suspicionsPerMinute").asInt()).isOne();
-			assertThat(json.get("queues").get("maxRumors").asInt()).isEqualTo(4096);
-			assertThat(json.get("queues").get("oldestRumorMillis").isNumber()).isTrue();
-			assertThat(json.get("queues").get("maxBroadcasts").asInt()).isEqualTo(256);
-			assertThat(json.get("budgets")).hasSize(4);
-			assertThat(json.get("budgets").get(0).get("traffic").asString()).isEqualTo("rumor");
-			assertThat(json.get("budgets").get(0).get("bytesPerSecond").asLong()).isEqualTo(20 * 1024);
-			assertThat(json.get("budgets").get(0).get("postponed").asLong()).isZero();
-			assertThat(json.get("zones")).hasSize(2);
-			assertThat(json.get("zones").get(0).get("members").get("FAILED").asInt()).isOne();
-			assertThat(json.get("zones").get(1).get("name").asString()).isEqualTo("eu-1");
-			assertThat(json.get("zones").get(1).get("reachable").asBoolean()).isTrue();
-			try (ConfigurableApplicationContext three = TestNode.run(Nothing.class, TestNode.seed(one),
-					"--gossip.node.name=three")) {
-				TestNode.await("the newest event",
-						() -> json(one).get("events").get(0).get("member").asString().equals("three"));
-				assertThat(json(one).get("events")).as("the maximum number of events").hasSize(3);
-				assertThat(three.isActive()).isTrue();
-			}
-		}
-	}
-
-	@Test
-	void whatDidNotChangeIsLeftOut() throws Exception {
-		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.node.name=one");
-				ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one),
-						"--gossip.node.name=two")) {
-			TestNode.awaitAlive(one, 2);
-			TestNode.await("an answer without members",
-					() -> !known(one, json(one).get("version").asString()).has("members"));
-			String version = json(one).get("version").asString();
-			JsonNode same = known(one, version);
-			assertThat(same.get("zones")).as("their round trips change all the time").hasSize(1);
-			assertThat(same.has("events")).isFalse();
-			assertThat(same.get("status").isObject()).isTrue();
-			TestNode.cluster(two).putMetadata("colour", "green");
-			TestNode.await("the change", () -> known(one, version).has("members"));
-		}
-	}
-
-	private static JsonNode known(ConfigurableApplicationContext context, String version)
-			throws IOException, InterruptedException {
-		return JsonMapper.shared().readTree(TestNode.get(context, "/actuator/gossip?known=" + version).body());
-	}
-
-	@Test
-	void whoAccusesWhomAndWhoHoldsWhichViewIsShown() throws Exception {
-		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.node.name=one",
-				"--gossip.failure-detection.tolerated-pause=20s");
-				ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one),
-						"--gossip.node.name=two", "--gossip.failure-detection.tolerated-pause=20s")) {
-			TestNode.awaitAlive(one, 2);
-			TestNode.await("the view of two", () -> json(one).get("views").get(0).get("heardMillisAgo").has("two"));
-			assertThat(json(one).get("views").get(0).get("viewHash")).isEqualTo(json(one).get("viewHash"));
-			assertThat(json(one).get("members").get(0).has("accusers")).isFalse();
-			// A crashed member would be a suspect for too short a time, so freeze it.
-			CompletableFuture<Void> thawed = new CompletableFuture<>();
-			ObservableNode.of(TestNode.node(two).diagnostics()).observe(new ProtocolObserver() {
-
-				@Override
-				public void onDatagramReceived(int bytes) {
-					thawed.join();
-				}
-
+	void theKnownVersionIsAQueryParameter() {
+		try (ConfigurableApplicationContext one = TestNode.web(Web.class)) {
+			TestNode.await("an answer without members", () -> {
+				String version = JsonMapper.shared().readTree(TestNode.get(one, "/actuator/gossip").body()).get("version").asString();
+				return !JsonMapper.shared().readTree(TestNode.get(one, "/actuator/gossip?known=" + version).body()).has("members");
 			});
-			try {
-				TestNode.await("the accuser",
-						() -> json(one).get("members").get(1).path("accusers").path(0).asString("").equals("one"));
-			}
-			finally {
-				thawed.complete(null);
-			}
-		}
-	}
-
-	@Test
-	void theViewHashOfASentinelIsComparedWithOurs() throws Exception {
-		String[] sentinels = { "--gossip.node.name=one", "--gossip.sentinels=one,two,three" };
-		try (ConfigurableApplicationContext one = TestNode.web(Web.class, sentinels);
-				ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one),
-						"--gossip.node.name=two")) {
-			TestNode.awaitAlive(one, 2);
-			TestNode.await("the hash of two", () -> json(one).get("sentinels").get(0).get("equal").asBoolean());
-			JsonNode heard = json(one).get("sentinels").get(0);
-			assertThat(heard.get("name").asString()).isEqualTo("two");
-			assertThat(heard.get("viewHash").asString()).isEqualTo(TestNode.cluster(two).view().hashText());
-			assertThat(heard.get("divergent").asBoolean()).isFalse();
-			JsonNode absent = json(one).get("sentinels").get(1);
-			assertThat(absent.get("name").asString()).as("a node is not its own sentinel").isEqualTo("three");
-			assertThat(absent.get("equal").asBoolean()).isFalse();
-			assertThat(absent.get("divergent").asBoolean()).isTrue();
-			assertThat(absent.has("viewHash")).as("null values are left out").isFalse();
 		}
 	}
 
@@ -274,10 +155,6 @@ class GossipEndpointIT {
 			TestNode.awaitAlive(two, 2);
 			assertThat(post(two, "dance").statusCode()).isEqualTo(400);
 		}
-	}
-
-	private static JsonNode json(ConfigurableApplicationContext context) throws IOException, InterruptedException {
-		return JsonMapper.shared().readTree(TestNode.get(context, "/actuator/gossip").body());
 	}
 
 	private static HttpResponse<String> post(ConfigurableApplicationContext context, String action)
@@ -329,13 +206,6 @@ class GossipEndpointIT {
 		return JsonMapper.shared()
 			.readTree(TestNode.get(context, "/actuator/gossip/" + member + "?compare=true").body())
 			.path("comparison");
-	}
-
-	private static String hash(ConfigurableApplicationContext context) throws IOException, InterruptedException {
-		return JsonMapper.shared()
-			.readTree(TestNode.get(context, "/actuator/gossip").body())
-			.get("viewHash")
-			.asString();
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -69,7 +69,7 @@ class GossipPageInBrowserIT {
 							window.noticedAt ??= Date.now();
 						}
 					}).observe(document.body, { subtree: true, childList: true, characterData: true })""");
-			TestNode.node(three).halt();
+			TestNode.crash(three, one);
 			TestNode.await("the failure", () -> TestNode.cluster(one).view().count(MemberState.FAILED) == 1);
 			browser.await("#headline", "three failed");
 			assertThat(browser.text("#headline")).containsPattern("suspected by (one|two)");
@@ -128,7 +128,7 @@ class GossipPageInBrowserIT {
 			assertThatNothingHasRun();
 			browser.evaluate("document.querySelector('[data-view=table]').click()");
 			browser.await("#table", image);
-			TestNode.node(two).halt();
+			TestNode.crash(two, one);
 			browser.await("#headline", image + " failed");
 			assertThatNothingHasRun();
 		}

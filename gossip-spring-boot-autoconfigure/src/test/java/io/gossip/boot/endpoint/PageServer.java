@@ -20,6 +20,11 @@ import org.springframework.core.io.Resource;
  */
 final class PageServer implements AutoCloseable {
 
+	/** Leaves out null values, as Actuator does. */
+	static final JsonMapper MAPPER = JsonMapper.builder()
+		.changeDefaultPropertyInclusion((inclusion) -> inclusion.withValueInclusion(JsonInclude.Include.NON_NULL))
+		.build();
+
 	private final GossipPage page = new GossipPage("gossip");
 
 	private final Map<String, byte[]> answers = new ConcurrentHashMap<>();
@@ -34,10 +39,7 @@ final class PageServer implements AutoCloseable {
 
 	/** Adds an answer, and returns the address at which the page shows it. */
 	String add(String name, GossipDescriptor answer) {
-		JsonMapper mapper = JsonMapper.builder()
-			.changeDefaultPropertyInclusion((inclusion) -> inclusion.withValueInclusion(JsonInclude.Include.NON_NULL))
-			.build();
-		this.answers.put(name, mapper.writeValueAsBytes(answer));
+		this.answers.put(name, MAPPER.writeValueAsBytes(answer));
 		return "http://127.0.0.1:" + this.server.getAddress().getPort() + "/" + name + "/gossip";
 	}
 

@@ -1,8 +1,5 @@
 package io.gossip.boot.health;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -13,24 +10,27 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.gossip.GossipCluster;
-import io.gossip.MemberState;
 import io.gossip.NodePhase;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
+import io.gossip.boot.autoconfigure.SimulatedApplications;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.boot.autoconfigure.UnknownProperties;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.runtime.NodeRuntime;
 import io.gossip.internal.runtime.StandaloneTransport;
 import io.gossip.internal.transport.EventLoopScheduler;
 import io.gossip.node.GossipNode;
+import io.gossip.simulator.Simulation;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.health.autoconfigure.contributor.HealthContributorAutoConfiguration;
 import org.springframework.boot.health.autoconfigure.registry.HealthContributorRegistryAutoConfiguration;
@@ -55,7 +55,7 @@ class GossipHealthIndicatorIT {
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class, GossipHealthAutoConfiguration.class,
 				HealthContributorAutoConfiguration.class, HealthContributorRegistryAutoConfiguration.class))
-		.withPropertyValues(TestNode.fastProperties());
+		.withPropertyValues(TestNode.properties());
 
 	@Test
 	void aNodeThatHasJoinedIsUp() {
@@ -91,17 +91,18 @@ class GossipHealthIndicatorIT {
 	}
 
 	@Test
-	void aNodeThatHasJustBegunToJoinIsOutOfServiceUntilTheFirstAttemptIsOver() throws IOException {
-		// This server accepts connections but never answers.
-		try (ServerSocket silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-			this.runner
-				.withPropertyValues("gossip.seeds=127.0.0.1:" + silent.getLocalPort(),
-						"gossip.advanced.join.attempt-timeout=1h")
-				.run((context) -> {
-					TestNode.await("the first attempt", () -> TestNode.status(context).joinAttempts() == 1);
-					assertThat(health(context).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
-				});
-		}
+	void aNodeThatHasJustBegunToJoinIsOutOfServiceUntilTheFirstAttemptIsOver() {
+		Simulation world = Simulation.builder().nodes(2).seeds(1).build();
+		world.node(0).start();
+		world.node(0).pause();
+		GossipHealthIndicator indicator = new GossipHealthIndicator(world.node(1).gossipNode(), PROPERTIES, List.of());
+		world.node(1).start();
+		Duration attempt = world.config().get(AdvancedSettings.JOIN_ATTEMPT_TIMEOUT);
+
+		world.run(attempt.dividedBy(2));
+		assertThat(indicator.health().getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
+		world.run(attempt.multipliedBy(2));
+		assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
 	}
 
 	@Test
@@ -167,19 +168,16 @@ class GossipHealthIndicatorIT {
 
 	@Test
 	void aMemberThatWasKilledIsNamed() {
-		this.runner.run((context) -> {
-			String seed = "--gossip.seeds=" + context.getBean(GossipCluster.class).localMember().address();
-			try (ConfigurableApplicationContext two = TestNode.run(Nothing.class, seed, "--gossip.node.name=two")) {
-				GossipCluster cluster = context.getBean(GossipCluster.class);
-				TestNode.await("two members", () -> cluster.view().count(MemberState.ALIVE) == 2);
-				TestNode.node(two).halt();
-				TestNode.await("a failed member", () -> cluster.view().count(MemberState.FAILED) == 1);
-				Health health = health(context);
-				assertThat(health.getStatus()).isEqualTo(Status.UP);
-				assertThat(health.getDetails()).containsEntry("failed", List.of("two"))
-					.containsEntry("members", Map.of("alive", 1, "suspect", 0, "failed", 1, "left", 0));
-			}
-		});
+		try (SimulatedApplications applications = new SimulatedApplications()) {
+			ConfigurableApplicationContext one = applications.start(WithHealth.class);
+			applications.start(Nothing.class);
+			applications.world().node(1).crash();
+			applications.run(10);
+			Health health = health(one);
+			assertThat(health.getStatus()).isEqualTo(Status.UP);
+			assertThat(health.getDetails()).containsEntry("failed", List.of("node-1"))
+				.containsEntry("members", Map.of("alive", 1, "suspect", 0, "failed", 1, "left", 0));
+		}
 	}
 
 	@Test
@@ -295,6 +293,12 @@ class GossipHealthIndicatorIT {
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	static class Web {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ImportAutoConfiguration(GossipHealthAutoConfiguration.class)
+	static class WithHealth {
 
 	}
 

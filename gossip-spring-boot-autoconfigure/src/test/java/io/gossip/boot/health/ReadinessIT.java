@@ -76,7 +76,7 @@ class ReadinessIT {
 	@Test
 	void aContextThatNoSpringApplicationHasStartedIsReady() {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class))
-			.withPropertyValues(TestNode.fastProperties())
+			.withPropertyValues(TestNode.properties())
 			.run((context) -> assertThat(context.getBean(GossipCluster.class).localMember().metadata())
 				.doesNotContainKey("service.ready"));
 	}

@@ -2,6 +2,7 @@ package io.gossip.boot.metrics;
 
 import io.gossip.GossipCluster;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
+import io.gossip.boot.autoconfigure.SimulatedApplications;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.micrometer.GossipMeters;
 import io.gossip.micrometer.GossipMetrics;
@@ -13,12 +14,12 @@ import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.export.simple.SimpleMetricsExportAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -30,7 +31,7 @@ class GossipMetricsAutoConfigurationIT {
 		.withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class, GossipMetricsAutoConfiguration.class,
 				MetricsAutoConfiguration.class, CompositeMeterRegistryAutoConfiguration.class,
 				SimpleMetricsExportAutoConfiguration.class))
-		.withPropertyValues(TestNode.fastProperties());
+		.withPropertyValues(TestNode.properties());
 
 	@Test
 	void everyDocumentedMeterIsInTheRegistry() {
@@ -45,17 +46,16 @@ class GossipMetricsAutoConfigurationIT {
 
 	@Test
 	void theMetersCountWhatTheNodeDoes() {
-		this.runner.run((context) -> {
-			MeterRegistry registry = context.getBean(MeterRegistry.class);
-			awaitAlive(registry, 1);
-			String seed = "--gossip.seeds=" + context.getBean(GossipCluster.class).localMember().address();
-			try (ConfigurableApplicationContext two = TestNode.run(Nothing.class, seed)) {
-				awaitAlive(registry, 2);
-				TestNode.await("a probe that was answered", () -> registry.get("gossip.probe").timer().count() > 0);
-				TestNode.node(two).halt();
-				TestNode.await("a failure", () -> registry.get("gossip.failures").functionCounter().count() == 1);
-			}
-		});
+		try (SimulatedApplications applications = new SimulatedApplications()) {
+			MeterRegistry registry = applications.start(WithMetrics.class).getBean(MeterRegistry.class);
+			assertThat(alive(registry)).isOne();
+			applications.start(Object.class);
+			assertThat(alive(registry)).isEqualTo(2);
+			assertThat(registry.get("gossip.probe").timer().count()).isPositive();
+			applications.world().node(1).crash();
+			applications.run(10);
+			assertThat(registry.get("gossip.failures").functionCounter().count()).isOne();
+		}
 	}
 
 	@Test
@@ -81,7 +81,7 @@ class GossipMetricsAutoConfigurationIT {
 		new ApplicationContextRunner()
 			.withConfiguration(
 					AutoConfigurations.of(GossipAutoConfiguration.class, GossipMetricsAutoConfiguration.class))
-			.withPropertyValues(TestNode.fastProperties())
+			.withPropertyValues(TestNode.properties())
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(GossipMetrics.class));
 	}
 
@@ -91,7 +91,7 @@ class GossipMetricsAutoConfigurationIT {
 		new ApplicationContextRunner()
 			.withConfiguration(
 					AutoConfigurations.of(GossipAutoConfiguration.class, GossipMetricsAutoConfiguration.class))
-			.withPropertyValues(TestNode.fastProperties())
+			.withPropertyValues(TestNode.properties())
 			.withClassLoader(new FilteredClassLoader(MeterRegistry.class))
 			.run((context) -> assertThat(context).hasNotFailed()
 				.hasSingleBean(GossipCluster.class)
@@ -105,12 +105,17 @@ class GossipMetricsAutoConfigurationIT {
 	}
 
 	private static void awaitAlive(MeterRegistry registry, int members) {
-		TestNode.await(members + " living members",
-				() -> registry.get("gossip.members").tag("state", "alive").gauge().value() == members);
+		TestNode.await(members + " living members", () -> alive(registry) == members);
+	}
+
+	private static double alive(MeterRegistry registry) {
+		return registry.get("gossip.members").tag("state", "alive").gauge().value();
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	static class Nothing {
+	@ImportAutoConfiguration({ GossipMetricsAutoConfiguration.class, MetricsAutoConfiguration.class,
+			CompositeMeterRegistryAutoConfiguration.class, SimpleMetricsExportAutoConfiguration.class })
+	static class WithMetrics {
 
 	}
 

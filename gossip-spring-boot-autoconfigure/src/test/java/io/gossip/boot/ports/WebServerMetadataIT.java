@@ -178,7 +178,7 @@ class WebServerMetadataIT {
 	@Test
 	void contributorsOfTheApplicationAreAskedAsWell() {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class))
-			.withPropertyValues(TestNode.fastProperties())
+			.withPropertyValues(TestNode.properties())
 			.withUserConfiguration(OwnContributor.class)
 			.run((context) -> assertThat(context.getBean(GossipCluster.class).localMember().metadata())
 				.containsEntry("commit", "abc")
@@ -189,7 +189,7 @@ class WebServerMetadataIT {
 	void withoutAWebServerOnTheClassPathThereIsNoPort() {
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class, GossipPortsAutoConfiguration.class))
-			.withPropertyValues(TestNode.fastProperties())
+			.withPropertyValues(TestNode.properties())
 			.withClassLoader(new FilteredClassLoader(WebServerInitializedEvent.class))
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(WebServerPorts.class));
 	}
@@ -198,7 +198,7 @@ class WebServerMetadataIT {
 	void withoutARunningWebServerThereIsNoPort() {
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class, GossipPortsAutoConfiguration.class))
-			.withPropertyValues(TestNode.fastProperties())
+			.withPropertyValues(TestNode.properties())
 			.run((context) -> assertThat(context.getBean(GossipCluster.class).localMember().metadata())
 				.containsOnlyKeys("service", "started"));
 	}

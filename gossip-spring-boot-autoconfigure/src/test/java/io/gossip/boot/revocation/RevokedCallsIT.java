@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import javax.sql.DataSource;
 
+import io.gossip.ClusterView;
 import io.gossip.MemberState;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.config.GossipConfig;
@@ -23,7 +24,6 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -39,7 +39,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Counts the calls to a revoked instance that begin after the caller was told of the
  * revocation. Several threads call as fast as the load balancer can choose.
  */
-@Tag("gate")
 class RevokedCallsIT {
 
 	private static final int INSTANCES = 4;
@@ -58,6 +57,9 @@ class RevokedCallsIT {
 	private final AtomicLong calls = new AtomicLong();
 
 	private final AtomicLong wrongCalls = new AtomicLong();
+
+	/** The instance that got the latest call. */
+	private volatile String last = "";
 
 	@AfterEach
 	void closeAll() {
@@ -86,7 +88,7 @@ class RevokedCallsIT {
 	void noCallBeginsAfterTheEventAlsoWhileMostInstancesAreSuspected() throws Exception {
 		try (ConfigurableApplicationContext caller = TestNode.run(Caller.class, "--gossip.node.name=caller",
 				"--gossip.revocation.store=jdbc", "--gossip.revocation.jdbc.initialize-schema=true",
-				"--gossip.failure-detection.tolerated-pause=" + LONG_PAUSE)) {
+				"--gossip.failure-detection.probe-interval=200ms")) {
 			String seed = TestNode.cluster(caller).localMember().address().toString();
 			for (int i = 0; i < INSTANCES; i++) {
 				start(i, seed);
@@ -96,14 +98,19 @@ class RevokedCallsIT {
 			for (int i = 0; i < INSTANCES - 1; i++) {
 				this.groups.get(i).next().execute(this::pause);
 			}
-			TestNode.await("most instances are suspected",
-					() -> TestNode.cluster(caller).view().count(MemberState.SUSPECT) == INSTANCES - 1);
+			TestNode.await("the paused instances are suspected", () -> arePausedInstancesSuspected(caller));
 			callWhile(caller, () -> revokeAndReinstate(caller, 50));
-			assertThat(TestNode.cluster(caller).view().count(MemberState.SUSPECT)).isEqualTo(INSTANCES - 1);
+			assertThat(arePausedInstancesSuspected(caller)).isTrue();
 			System.out.printf(Locale.ROOT, "%d calls, %d of them wrong%n", this.calls.get(), this.wrongCalls.get());
 			assertThat(this.calls.get()).isGreaterThan(10_000);
 			assertThat(this.wrongCalls.get()).isZero();
 		}
+	}
+
+	private boolean arePausedInstancesSuspected(ConfigurableApplicationContext caller) {
+		ClusterView view = TestNode.cluster(caller).view();
+		return this.instances.subList(0, INSTANCES - 1).stream()
+			.allMatch((paused) -> view.find(paused.cluster().localMember().id()).orElseThrow().state() == MemberState.SUSPECT);
 	}
 
 	/** Calls as fast as possible, on several threads, until a task has ended. */
@@ -148,8 +155,6 @@ class RevokedCallsIT {
 			TestNode.await("calls to the reinstated instance", () -> VICTIM.equals(this.last));
 		}
 	}
-
-	private volatile String last = "";
 
 	private void callUntilInterrupted(ConfigurableApplicationContext context) {
 		LoadBalancerClient balancer = context.getBean(LoadBalancerClient.class);

@@ -104,7 +104,7 @@ class GossipTestIsolationIT {
 	@Nested
 	@SpringBootTest(classes = Application.class, webEnvironment = SpringBootTest.WebEnvironment.NONE,
 			properties = { "gossip.test.isolated=false", "gossip.transport.bind-address=127.0.0.1",
-					"gossip.node.state-directory=" })
+					"gossip.transport.port=0", "gossip.node.state-directory=" })
 	@ActiveProfiles("production")
 	class ATestThatIsNotIsolated {
 

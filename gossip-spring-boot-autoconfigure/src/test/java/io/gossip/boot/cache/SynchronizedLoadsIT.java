@@ -17,7 +17,7 @@ import org.springframework.cache.Cache;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-class SynchronizedLoadsTests {
+class SynchronizedLoadsIT {
 
 	private final CacheInstance instance = new CacheInstance(Simulation.builder().nodes(1).build().node(0), false);
 
