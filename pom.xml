@@ -478,6 +478,7 @@
 			<id>system</id>
 			<properties>
 				<test.tier>system</test.tier>
+				<surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
 			</properties>
 		</profile>
 		<!-- Long simulations with limits. They are deterministic, and print what they measure. -->
@@ -485,6 +486,7 @@
 			<id>scale</id>
 			<properties>
 				<test.tier>scale</test.tier>
+				<surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
 				<maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
 				<test.heap>6g</test.heap>
 				<!-- These options speed up large simulations by a third. A JVM that lacks one ignores it. -->
@@ -496,6 +498,7 @@
 			<id>benchmark</id>
 			<properties>
 				<test.tier>benchmark</test.tier>
+				<surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
 				<maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
 				<test.forks>1</test.forks>
 				<test.heap>2g</test.heap>

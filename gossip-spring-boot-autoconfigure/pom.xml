@@ -264,9 +264,10 @@
 	</build>
 
 	<profiles>
-		<!-- Generates the configuration metadata of the core's settings, and the tables in settings.md. -->
+		<!-- Generates the configuration metadata of the core's settings, the tables in settings.md, and the
+			pictures of the page. The pictures need Chromium. -->
 		<profile>
-			<id>settings</id>
+			<id>docs</id>
 			<build>
 				<plugins>
 					<plugin>
@@ -289,20 +290,6 @@
 									</arguments>
 								</configuration>
 							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-		<!-- Draws the pictures of the page in the documents, in a browser. -->
-		<profile>
-			<id>pictures</id>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.codehaus.mojo</groupId>
-						<artifactId>exec-maven-plugin</artifactId>
-						<executions>
 							<execution>
 								<id>pictures</id>
 								<phase>process-test-classes</phase>

@@ -76,7 +76,7 @@
 		</profile>
 		<!-- Builds src/it/readme, a project with every code block of the documents, against installed artifacts. -->
 		<profile>
-			<id>invoker</id>
+			<id>system</id>
 			<build>
 				<plugins>
 					<plugin>
@@ -116,9 +116,9 @@
 				</plugins>
 			</build>
 		</profile>
-		<!-- Together with the profile invoker: builds that project with the other supported versions, too. -->
+		<!-- Together with the profile system: builds that project with the other supported versions, too. -->
 		<profile>
-			<id>versions</id>
+			<id>ecosystem</id>
 			<build>
 				<plugins>
 					<plugin>

@@ -141,7 +141,7 @@
 				</plugins>
 			</build>
 		</profile>
-		<!-- Tests and a benchmark with the real Eureka, gateway, config client and Spring Boot Admin. -->
+		<!-- With the profile system or benchmark: the real Eureka, gateway, config client and Spring Boot Admin. -->
 		<profile>
 			<id>ecosystem</id>
 			<properties>
@@ -206,6 +206,16 @@
 								</configuration>
 							</execution>
 						</executions>
+					</plugin>
+					<!-- These libraries would configure themselves in the sample, so its own tests do not run. -->
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-failsafe-plugin</artifactId>
+						<configuration>
+							<includes combine.self="override">
+								<include>io/gossip/ecosystem/*</include>
+							</includes>
+						</configuration>
 					</plugin>
 				</plugins>
 			</build>

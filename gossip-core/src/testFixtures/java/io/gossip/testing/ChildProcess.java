@@ -82,12 +82,17 @@ public final class ChildProcess implements AutoCloseable {
 		return System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
 	}
 
-	/** Fails the test unless a program is installed. */
-	public static void require(String program) {
+	/** Returns whether a program exists, which is a path or a name on the {@code PATH}. */
+	public static boolean isInstalled(String program) {
 		Stream<Path> candidates = program.contains(File.separator) ? Stream.of(Path.of(program))
 				: Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
 					.map((folder) -> Path.of(folder, program));
-		if (candidates.noneMatch((file) -> Files.isExecutable(file) || Files.isExecutable(Path.of(file + ".exe")))) {
+		return candidates.anyMatch((file) -> Files.isExecutable(file) || Files.isExecutable(Path.of(file + ".exe")));
+	}
+
+	/** Fails the test unless a program is installed. */
+	public static void require(String program) {
+		if (!isInstalled(program)) {
 			throw new AssertionError(
 					"This test needs the program '" + program + "'. Install it, and make sure that it is on the PATH.");
 		}

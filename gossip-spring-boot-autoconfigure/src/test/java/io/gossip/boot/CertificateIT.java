@@ -34,7 +34,8 @@ class CertificateIT {
 		return certificate(this.authority, name, 1, 90);
 	}
 
-	private static String[] certificate(TestAuthority issuer, String name, int ageDays, int remainingDays) throws Exception {
+	private static String[] certificate(TestAuthority issuer, String name, int ageDays, int remainingDays)
+			throws Exception {
 		TestAuthority.Pem pem = issuer.issuePem(name, Duration.ofDays(ageDays), Duration.ofDays(remainingDays));
 		String prefix = "--spring.ssl.bundle.pem.gossip.";
 		return new String[] { "--gossip.security.ssl.bundle=gossip", "--gossip.node.name=" + name,
@@ -89,8 +90,7 @@ class CertificateIT {
 
 	@Test
 	void aKeyBesideABundleFailsTheStart(CapturedOutput output) throws Exception {
-		assertThatTheStartFails(output,
-				with(certificate("one"), "--gossip.security.key=" + TestKeys.KEY),
+		assertThatTheStartFails(output, with(certificate("one"), "--gossip.security.key=" + TestKeys.KEY),
 				"The property 'gossip.security.ssl.bundle' is set, which is not valid: it must not be set together with"
 						+ " security.key");
 	}
@@ -136,8 +136,8 @@ class CertificateIT {
 	void aSeedOfAnotherAuthorityFailsTheStartOfANodeThatHasToJoin(CapturedOutput output) throws Exception {
 		try (ConfigurableApplicationContext seed = TestNode.run(WithBundles.class, certificate("one"))) {
 			assertThatTheStartFails(output,
-					with(certificate(new TestAuthority("other"), "two", 1, 90), TestNode.seed(seed), "--gossip.join.required=true",
-							"--gossip.join.timeout=1h"),
+					with(certificate(new TestAuthority("other"), "two", 1, 90), TestNode.seed(seed),
+							"--gossip.join.required=true", "--gossip.join.timeout=1h"),
 					"The gossip node could not join, because its seeds do not trust it. 127.0.0.1:",
 					" has a certificate that this node does not trust (");
 		}

@@ -49,7 +49,8 @@ class ClusterValuesIT {
 			ConfigurableApplicationContext two = applications.start(Flags.class, KEY, PREFIX, "--checkout.flow=old");
 			one.getBean(ClusterValues.class).put("checkout.flow", expression);
 			applications.run(1);
-			assertThat(two.getBean(Flags.class).changes).extracting(ClusterValueChanged::newValue).containsExactly(expression);
+			assertThat(two.getBean(Flags.class).changes).extracting(ClusterValueChanged::newValue)
+				.containsExactly(expression);
 
 			two.getBean(ContextRefresher.class).refresh();
 			assertThat(two.getBean(Flow.class).name()).as("a bean in the refresh scope").isEqualTo("old");

@@ -177,7 +177,8 @@ class StartAndShutdownIT {
 	void aShutdownWaitsForAScheduledJobOfTheOwnerBeforeItConfirms() throws Exception {
 		ConfigurableApplicationContext owner = TestNode.run(Report.class, "--gossip.ownership.settling-time=1m");
 		this.contexts.push(owner);
-		ConfigurableApplicationContext observer = TestNode.run(Nothing.class, TestNode.seed(owner), "--spring.application.name=quotes");
+		ConfigurableApplicationContext observer = TestNode.run(Nothing.class, TestNode.seed(owner),
+				"--spring.application.name=quotes");
 		this.contexts.push(observer);
 		Report report = owner.getBean(Report.class);
 		assertThat(report.running.await(30, TimeUnit.SECONDS)).isTrue();

@@ -6,13 +6,15 @@ import java.util.Set;
 import io.gossip.Member;
 import io.gossip.ServiceMetadata;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-/** The traps on the way from Eureka that depend on other libraries. */
+/** Tests the library with the real gateway, config client and Spring Boot Admin. */
+@Tag("system")
 class EcosystemIT {
 
 	private static final String ROUTE = "--spring.cloud.gateway.server.webflux.routes[0].";
@@ -54,7 +56,7 @@ class EcosystemIT {
 		Fleet.Instance admin = this.fleet.start("admin", "admin", Applications.Admin.class, Set.of(Library.ADMIN, Library.GOSSIP),
 				"--spring.boot.admin.discovery.ignored-services=admin").ready();
 		awaitStatuses(admin, "UP", "UP");
-		crashing.process().destroyForcibly();
+		crashing.process().kill();
 		await().atMost(Fleet.PATIENCE).until(() -> admin.log().contains(" failed: "));
 		leaving.stop();
 		awaitStatuses(admin, "OFFLINE");

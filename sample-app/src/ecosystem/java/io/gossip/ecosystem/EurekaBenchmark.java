@@ -1,6 +1,5 @@
 package io.gossip.ecosystem;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -10,6 +9,7 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.awaitility.Awaitility.await;
@@ -18,6 +18,7 @@ import static org.awaitility.Awaitility.await;
  * Prints how many of 100 calls a second to three instances are lost, without retries, when
  * one instance stops, freezes or is killed. Each figure is one trial.
  */
+@Tag("benchmark")
 class EurekaBenchmark {
 
 	private static final Duration CAP = Duration.ofSeconds(60);
@@ -26,7 +27,7 @@ class EurekaBenchmark {
 	private static final int CALM = 600;
 
 	@Test
-	void compare() throws IOException {
+	void compare() {
 		String table = String.join("\n", "| | graceful stop | kill -9 | frozen process | ready until first call |",
 				"|---|---|---|---|---|", row("this library, defaults", Library.GOSSIP, List.of()),
 				row("Eureka, defaults", Library.EUREKA_CLIENT, List.of()),
@@ -34,7 +35,7 @@ class EurekaBenchmark {
 		System.out.println(table);
 	}
 
-	private static String row(String title, Library registry, List<String> settings) throws IOException {
+	private static String row(String title, Library registry, List<String> settings) {
 		try (Fleet fleet = new Fleet()) {
 			if (registry == Library.EUREKA_CLIENT) {
 				fleet.startEureka(settings);
@@ -45,7 +46,7 @@ class EurekaBenchmark {
 				load.awaitCallees(callees);
 				load.next(CALM);
 				int start = load.count();
-				callees.remove(0).process().destroy();
+				callees.remove(0).process().signal("TERM");
 				String stopped = lost(load, start);
 
 				Fleet.Instance fresh = fleet.callee("quotes-4", Set.of(registry)).ready();
@@ -54,15 +55,15 @@ class EurekaBenchmark {
 				load.awaitCallees(callees);
 
 				start = load.count();
-				callees.get(0).signal("STOP");
+				callees.get(0).process().freeze();
 				String frozen = lost(load, start);
-				callees.get(0).signal("CONT");
+				callees.get(0).process().resume();
 				load.awaitCallees(callees);
 				load.next(CALM);
 
 				// This comes last, because Eureka may offer the instance for ever.
 				start = load.count();
-				callees.get(1).signal("KILL");
+				callees.get(1).process().kill();
 				return "| " + String.join(" | ", title, stopped, lost(load, start), frozen, ready) + " |";
 			}
 		}

@@ -16,11 +16,10 @@ import java.util.regex.Pattern;
 import io.gossip.GossipCluster;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
+import io.gossip.testing.ChildProcess;
 
 import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
-
-import static org.awaitility.Awaitility.await;
 
 /** The processes of one test, on the loopback interface, and a node as their seed. */
 final class Fleet implements AutoCloseable {
@@ -41,7 +40,7 @@ final class Fleet implements AutoCloseable {
 
 	private final List<String> common = new ArrayList<>();
 
-	private final List<Process> processes = new ArrayList<>();
+	private final List<ChildProcess> processes = new ArrayList<>();
 
 	private final GossipNode seed = GossipNode.builder().set(Settings.BIND_ADDRESS, "127.0.0.1").set(Settings.PORT, 0).start();
 
@@ -86,54 +85,40 @@ final class Fleet implements AutoCloseable {
 
 	/** Starts a process, without waiting for it. */
 	Instance start(String name, String service, Class<?> main, Set<Library> libraries, String... arguments) {
-		List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-				"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m", "-cp", Library.classPathWith(libraries), main.getName(),
-				"--instance=" + name, "--eureka.instance.instance-id=" + name, "--spring.application.name=" + service));
-		command.addAll(this.common);
-		command.addAll(List.of(arguments));
-		Path log = this.logs.resolve(name + ".log");
-		try {
-			Process process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
-			this.processes.add(process);
-			return new Instance(name, process, log);
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+		ChildProcess process = ChildProcess.java("-cp", Library.classPathWith(libraries), main.getName())
+			.arguments("--instance=" + name, "--eureka.instance.instance-id=" + name, "--spring.application.name=" + service)
+			.arguments(this.common)
+			.arguments(arguments)
+			.log(this.logs.resolve(name + ".log"))
+			.start();
+		this.processes.add(process);
+		return new Instance(name, process);
 	}
 
 	@Override
 	public void close() {
-		// For a process that has ended, onExit() waits for whichever has its number now.
-		this.processes.stream().filter(Process::isAlive).forEach((process) -> process.destroyForcibly().onExit().join());
+		this.processes.forEach(ChildProcess::kill);
 		this.seed.halt();
 		this.seed.close();
 	}
 
-	record Instance(String name, Process process, Path file) {
+	record Instance(String name, ChildProcess process) {
 
 		/** Waits until the application has started. */
 		Instance ready() {
-			await(this.name + " has started, see " + this.file).atMost(PATIENCE)
-				.pollInterval(Duration.ofMillis(20))
-				.failFast(() -> !this.process.isAlive())
-				.until(() -> log().contains(": Started ") && PORT.matcher(log()).find());
+			this.process.awaitOutput(": Started ");
+			this.process.awaitOutput(PORT);
 			return this;
 		}
 
 		/** Waits until the start has failed, and returns the log. */
 		String failure() {
-			await().atMost(PATIENCE).until(() -> !this.process.isAlive());
+			this.process.awaitExit();
 			return log();
 		}
 
 		String log() {
-			try {
-				return Files.readString(this.file);
-			}
-			catch (IOException ex) {
-				throw new UncheckedIOException(ex);
-			}
+			return this.process.output();
 		}
 
 		URI uri(String path) {
@@ -149,12 +134,7 @@ final class Fleet implements AutoCloseable {
 		}
 
 		void stop() {
-			this.process.destroy();
-			this.process.onExit().join();
-		}
-
-		void signal(String signal) throws IOException {
-			new ProcessBuilder("sh", "-c", "kill -" + signal + " " + this.process.pid()).start().onExit().join();
+			this.process.stop();
 		}
 
 	}

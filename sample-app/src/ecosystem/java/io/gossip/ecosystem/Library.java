@@ -8,6 +8,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.gossip.testing.ChildProcess;
+
 /** What an application may have on its class path besides Spring Boot and Spring Cloud. */
 enum Library {
 
@@ -36,9 +38,8 @@ enum Library {
 
 	/** Returns the class path of the tests without all other libraries. */
 	static String classPathWith(Set<Library> wanted) {
-		String all = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
 		return Pattern.compile(File.pathSeparator)
-			.splitAsStream(all)
+			.splitAsStream(ChildProcess.classPath())
 			.filter((entry) -> Stream.of(values()).noneMatch((library) -> !wanted.contains(library) && library.has(Path.of(entry))))
 			.collect(Collectors.joining(File.pathSeparator));
 	}

@@ -6,11 +6,13 @@ import java.util.Map;
 import java.util.Set;
 
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Follows the guide "Migrating from Eureka" under load, forwards and back. */
+@Tag("system")
 class MigrationIT {
 
 	private static final Set<Library> EUREKA = Set.of(Library.EUREKA_CLIENT);

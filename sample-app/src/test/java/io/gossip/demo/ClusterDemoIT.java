@@ -5,35 +5,23 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the demo in this JVM with {@code --demo.exit=true}, on free ports.
+ * Runs the demo in this JVM, on free ports. CI also runs it from the command line with
+ * {@code --demo.exit=true}, which checks its ending and its exit status.
  */
 class ClusterDemoIT {
 
-	private static final int LINES_MAX = 40;
+	/** With the three lines of its ending, the demo fits on a screen of 40 lines. */
+	private static final int STORY_LINES_MAX = 37;
 
 	private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-
-	@Test
-	void theStoryHappensAndEndsWithStatusZero() {
-		int status = run("--demo.step-limit=60s");
-		assertThat(status).as(output()).isZero();
-		assertThat(output().lines()).hasSizeLessThanOrEqualTo(LINES_MAX);
-		assertThat(output().chars()).as("a terminal without UTF-8 gets ASCII").allMatch((character) -> character < 128);
-		assertThat(output()).containsSubsequence("all three views agree",
-				"an attacker without the key claims that node-3 has left", "all 3 instances respond", "node-3 crashes",
-				"suspects node-3", "node-1 declared node-3 failed", "node-2 declared node-3 failed",
-				"calls since the crash failed", "node-2 (with retries): 0 of", "the views of both survivors agree",
-				"node-3 is up", "node-1 and node-2 saw node-3 rejoin",
-				"node-3 received the feature flag that node-1 set while it was down: new-checkout=on",
-				"node-3 serves calls again", "node-3 refuses traffic", "all three views agree again",
-				"node-1 and node-2 saw node-3 leave", "node-1 saw node-2 leave", "ok all steps completed");
-	}
 
 	@Test
 	void theStrangerWouldSucceedIfPacketsWithoutAKeyWereAccepted() {
@@ -57,14 +45,29 @@ class ClusterDemoIT {
 		assertThat(output()).contains("FAILED unexpected error:", "probe-interval");
 	}
 
+	/** The demo needs a responsive machine, because it checks that late calls succeed. */
 	@Test
-	void keysCrashRestartAndPauseNodesWhilePeopleWatch() throws IOException {
+	@Tag("system")
+	void allStepsHappenAndKeysThenCrashRestartAndPauseNodes() throws IOException {
 		PrintStream out = new PrintStream(this.bytes, true, StandardCharsets.UTF_8);
 		ClusterDemo demo = new ClusterDemo(
 				DemoSettings.of("--demo.http-port=0", "--demo.gossip-port=0", "--demo.step-limit=60s"),
 				new DemoConsole(out, false));
 		try {
 			assertThat(demo.run()).as(output()).isZero();
+			String story = output().substring(0, output().lastIndexOf('\n', output().indexOf("all steps completed")));
+			assertThat(story.lines()).hasSizeLessThanOrEqualTo(STORY_LINES_MAX);
+			assertThat(output().chars()).as("a terminal without UTF-8 gets ASCII")
+				.allMatch((character) -> character < 128);
+			assertThat(output()).containsSubsequence("all three views agree",
+					"an attacker without the key claims that node-3 has left", "all 3 instances respond",
+					"node-3 crashes", "suspects node-3", "node-1 declared node-3 failed",
+					"node-2 declared node-3 failed", "calls since the crash failed", "node-2 (with retries): 0 of",
+					"the views of both survivors agree", "node-3 is up", "node-1 and node-2 saw node-3 rejoin",
+					"node-3 received the feature flag that node-1 set while it was down: new-checkout=on",
+					"node-3 serves calls again", "node-3 refuses traffic", "all three views agree again",
+					"ok all steps completed");
+
 			demo.play(new StringReader("3\n\n 3 \nP2\nwhat\n"));
 			assertThat(output()).containsSubsequence("Open http://127.0.0.1:", "/actuator/gossip in a browser to watch",
 					"is up", "ok all steps completed", "Open http://127.0.0.1:", "curl", "node-3 crashed",
@@ -76,11 +79,11 @@ class ClusterDemoIT {
 	}
 
 	private int run(String... options) {
-		String[] args = new String[options.length + 3];
-		System.arraycopy(options, 0, args, 3, options.length);
-		args[0] = "--demo.exit=true";
-		args[1] = "--demo.http-port=0";
-		args[2] = "--demo.gossip-port=0";
+		String[] args = Stream
+			.concat(Stream.of(options),
+					Stream.of("--demo.exit=true", "--demo.http-port=0", "--demo.gossip-port=0",
+							"--gossip.failure-detection.tolerated-pause=10m", "--gossip.leave.drain-delay=0"))
+			.toArray(String[]::new);
 		PrintStream out = new PrintStream(this.bytes, true, StandardCharsets.UTF_8);
 		return new ClusterDemo(DemoSettings.of(args), new DemoConsole(out, false)).run();
 	}

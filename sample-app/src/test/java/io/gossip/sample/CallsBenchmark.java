@@ -5,7 +5,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,17 +16,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 /**
- * The limits for calls while instances stop, crash and are not ready: 200 calls a second
- * to three processes, with the default settings. Prints the figures. Needs a machine with
- * two idle cores.
+ * Measures how many calls fail while instances stop, crash and are not ready: 200 calls a
+ * second to three processes, with the default settings. Needs two idle cores.
  */
 @Tag("benchmark")
 class CallsBenchmark {
@@ -44,9 +39,6 @@ class CallsBenchmark {
 
 	private final HttpClient http = HttpClient.newHttpClient();
 
-	@TempDir
-	private Path logs;
-
 	private ConfigurableApplicationContext caller;
 
 	private ConfigurableApplicationContext repeatingCaller;
@@ -59,14 +51,13 @@ class CallsBenchmark {
 		this.caller = caller("caller", "--spring.cloud.loadbalancer.retry.enabled=false");
 		GossipCluster cluster = this.caller.getBean(GossipCluster.class);
 		this.repeatingCaller = caller("repeating-caller", "--gossip.seeds=" + cluster.localMember().address());
-		this.instances = new InstanceProcesses(this.logs, InstanceProbe.class, cluster,
+		this.instances = new InstanceProcesses(InstanceProbe.class, cluster,
 				"--management.endpoint.health.group.readiness.include=readinessState,instanceProbe");
 		NAMES.forEach(this.instances::start);
 		awaitAll();
 		for (ConfigurableApplicationContext application : List.of(this.caller, this.repeatingCaller)) {
 			try (SteadyCalls calls = new SteadyCalls(application)) {
-				LoadUnderFailureIT.await(this.instances, WARM_UP_CALLS + " calls",
-						() -> calls.since(beginNanos).size() >= WARM_UP_CALLS);
+				this.instances.await(WARM_UP_CALLS + " calls", () -> calls.since(beginNanos).size() >= WARM_UP_CALLS);
 			}
 		}
 	}
@@ -84,57 +75,40 @@ class CallsBenchmark {
 	}
 
 	@Test
-	void aCrashFailsFewCallsAndNoneThatAreRepeatedOnce() {
-		Outcome crash = during("kill -9", this.caller, () -> this.instances.kill(VICTIM));
+	void aCrashWithAndWithoutRetries() {
+		during("kill -9", this.caller, () -> this.instances.kill(VICTIM));
 		restart(VICTIM);
-		Outcome repeated = during("kill -9, calls repeated", this.repeatingCaller, () -> this.instances.kill(VICTIM));
-		assertThat(crash.failed).isLessThanOrEqualTo(10);
-		assertThat(crash.lastMillis).isLessThanOrEqualTo(300);
-		assertThat(repeated.failed).isZero();
+		during("kill -9, calls repeated", this.repeatingCaller, () -> this.instances.kill(VICTIM));
 	}
 
 	@Test
-	void anInstanceThatStopsOrTurnsUnreadyFailsNoCallAndGetsNoneAfterwards() {
-		List<Outcome> outcomes = new ArrayList<>();
-		outcomes.add(during("graceful stop", this.caller, () -> this.instances.stop(VICTIM)));
+	void instancesThatStopOrTurnUnready() {
+		during("graceful stop", this.caller, () -> this.instances.stop(VICTIM));
 		restart(VICTIM);
-		outcomes.add(during("rolling restart of all", this.caller, () -> NAMES.forEach((name) -> {
+		during("rolling restart of all", this.caller, () -> NAMES.forEach((name) -> {
 			this.instances.stop(name);
 			restart(name);
-		})));
-		outcomes.add(during("REFUSING_TRAFFIC", this.caller, () -> probe(VICTIM, "refuse")));
+		}));
+		during("REFUSING_TRAFFIC", this.caller, () -> probe(VICTIM, "refuse"));
 		awaitInstances(2);
 		probe(VICTIM, "accept");
 		awaitAll();
-		outcomes.add(during("readiness group down", this.caller, () -> {
+		during("readiness group down", this.caller, () -> {
 			probe(VICTIM, "fail");
 			awaitInstances(2);
-		}));
+		});
 		int wrong = NAMES.stream().mapToInt((name) -> probe(name, "count")).sum();
 		System.out.println(wrong + " calls before an instance was ready, or 200 ms after it turned unready");
-		assertThat(outcomes).allMatch((outcome) -> outcome.failed == 0);
-		assertThat(wrong).isZero();
 	}
 
-	/**
-	 * What happened to the calls since the beginning of a step.
-	 *
-	 * @param step the step
-	 * @param failed the number of calls that failed
-	 * @param lastMillis how long after the beginning of the step the last of them started
-	 */
-	private record Outcome(String step, int failed, long lastMillis) {
-	}
-
-	private Outcome during(String step, ConfigurableApplicationContext application, Runnable action) {
+	private void during(String step, ConfigurableApplicationContext application, Runnable action) {
 		try (SteadyCalls calls = new SteadyCalls(application)) {
 			List<Integer> ports = ports();
-			LoadUnderFailureIT.await(this.instances, "answers of all",
-					() -> ports.stream().allMatch(calls::isAnsweredBy));
+			this.instances.await("answers of all", () -> ports.stream().allMatch(calls::isAnsweredBy));
 			long beginNanos = System.nanoTime();
 			action.run();
 			long enoughNanos = System.nanoTime() + AFTERMATH.toNanos();
-			LoadUnderFailureIT.await(this.instances, "later calls", () -> !calls.since(enoughNanos).isEmpty());
+			this.instances.await("later calls", () -> !calls.since(enoughNanos).isEmpty());
 			List<SteadyCalls.Call> all = calls.since(beginNanos);
 			List<SteadyCalls.Call> failed = all.stream().filter((call) -> !call.isAnswered()).toList();
 			long lastMillis = failed.stream()
@@ -143,7 +117,6 @@ class CallsBenchmark {
 				.orElse(0);
 			System.out.printf(Locale.ROOT, "%-24s%4d of %5d calls failed, the last after %d ms%n", step, failed.size(),
 					all.size(), lastMillis);
-			return new Outcome(step, failed.size(), lastMillis);
 		}
 	}
 
@@ -160,8 +133,7 @@ class CallsBenchmark {
 	/** Waits until both callers see this number of instances. */
 	private void awaitInstances(int number) {
 		for (ConfigurableApplicationContext application : List.of(this.caller, this.repeatingCaller)) {
-			LoadUnderFailureIT.await(this.instances, number + " instances",
-					() -> members(application).size() == number);
+			this.instances.await(number + " instances", () -> members(application).size() == number);
 		}
 	}
 

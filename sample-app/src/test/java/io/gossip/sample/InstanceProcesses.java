@@ -1,26 +1,20 @@
 package io.gossip.sample;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Callable;
 
 import io.gossip.GossipCluster;
-
-import static org.assertj.core.api.Assertions.assertThat;
+import io.gossip.testing.ChildProcess;
+import org.awaitility.Awaitility;
 
 /** Instances of the sample, each in a process of its own on the loopback interface. */
 final class InstanceProcesses implements AutoCloseable {
 
-	private static final Duration STOP_LIMIT = Duration.ofSeconds(60);
-
-	private final Path logs;
+	private static final Duration DEADLINE = Duration.ofMinutes(3);
 
 	private final Class<?> application;
 
@@ -28,17 +22,15 @@ final class InstanceProcesses implements AutoCloseable {
 
 	private final List<String> settings;
 
-	private final Map<String, Process> running = new TreeMap<>();
+	private final Map<String, ChildProcess> running = new TreeMap<>();
 
 	/**
 	 * Creates no process yet.
-	 * @param logs the directory for their output
 	 * @param application the main class
 	 * @param seed the node through which they join
 	 * @param settings the arguments of all processes
 	 */
-	InstanceProcesses(Path logs, Class<?> application, GossipCluster seed, String... settings) {
-		this.logs = logs;
+	InstanceProcesses(Class<?> application, GossipCluster seed, String... settings) {
 		this.application = application;
 		this.seed = seed;
 		this.settings = List.of(settings);
@@ -56,67 +48,43 @@ final class InstanceProcesses implements AutoCloseable {
 
 	/** Starts an instance. Returns before it has joined. */
 	void start(String name) {
-		List<String> command = new ArrayList<>(List.of(ProcessHandle.current().info().command().orElse("java"),
-				"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx128m", "-cp",
-				System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-				this.application.getName()));
-		String cluster = "--gossip.seeds=" + this.seed.localMember().address();
-		command.addAll(List.of(arguments("calls", name, cluster)));
-		command.addAll(this.settings);
-		try {
-			this.running.put(name,
-					new ProcessBuilder(command).redirectErrorStream(true)
-						.redirectOutput(this.logs.resolve(name + ".log").toFile())
-						.start());
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+		ChildProcess.Command command = ChildProcess.java("-Xmx128m", this.application.getName())
+			.arguments(arguments("calls", name, "--gossip.seeds=" + this.seed.localMember().address()))
+			.arguments(this.settings);
+		this.running.put(name, command.start());
 	}
 
 	/** Kills an instance like {@code kill -9}. */
 	void kill(String name) {
-		process(name).destroyForcibly();
+		this.running.get(name).kill();
 	}
 
 	/** Lets an instance shut down gracefully, and waits until it has ended. */
 	void stop(String name) {
-		Process process = process(name);
-		process.destroy();
-		try {
-			assertThat(process.waitFor(STOP_LIMIT.toSeconds(), TimeUnit.SECONDS)).as(name + " has ended").isTrue();
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
-	}
-
-	private Process process(String name) {
-		Process process = this.running.get(name);
-		assertThat(process).as(name).isNotNull();
-		return process;
+		this.running.get(name).stop();
 	}
 
 	/** Returns what the instances have printed. */
 	String output() {
 		StringBuilder text = new StringBuilder();
-		for (String name : this.running.keySet()) {
-			try {
-				text.append(name)
-					.append(" said: ")
-					.append(Files.readString(this.logs.resolve(name + ".log")))
-					.append('\n');
-			}
-			catch (IOException ex) {
-				throw new UncheckedIOException(ex);
-			}
-		}
+		this.running
+			.forEach((name, process) -> text.append(name).append(" said: ").append(process.output()).append('\n'));
 		return text.toString();
+	}
+
+	/** Waits until a condition holds. A failure quotes the output of the instances. */
+	void await(String what, Callable<Boolean> condition) {
+		try {
+			Awaitility.await(what).atMost(DEADLINE).pollInterval(Duration.ofMillis(20)).until(condition);
+		}
+		catch (RuntimeException ex) {
+			throw new AssertionError(what + " did not happen; " + output(), ex);
+		}
 	}
 
 	@Override
 	public void close() {
-		this.running.values().forEach(Process::destroyForcibly);
+		this.running.values().forEach(ChildProcess::kill);
 	}
 
 }

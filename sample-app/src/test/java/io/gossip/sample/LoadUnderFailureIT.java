@@ -1,17 +1,15 @@
 package io.gossip.sample;
 
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 
+import io.gossip.Codec;
 import io.gossip.GossipCluster;
-import io.gossip.MemberEvent;
+import io.gossip.Member;
+import io.gossip.MemberState;
 import io.gossip.node.GossipNode;
-import org.awaitility.Awaitility;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -19,87 +17,81 @@ import org.springframework.context.ConfigurableApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests calls while instances stop. This process steadily calls two other processes of
- * the sample. One of them is killed with {@code kill -9}, the other one shuts down
- * gracefully. {@link CallsBenchmark} has the exact limits.
+ * Tests calls while instances stop. Two applications, one with and one without retries,
+ * steadily call two other processes of the sample. One of them is killed with
+ * {@code kill -9}, the other one shuts down gracefully. {@link CallsBenchmark} measures
+ * how many calls fail.
  */
+@Tag("system")
 class LoadUnderFailureIT {
 
-	private static final Duration DEADLINE = Duration.ofSeconds(60);
+	/** In so many calls, each instance that the load balancer offers gets several. */
+	private static final int ENOUGH_CALLS = 100;
 
-	private static final long LATE_NANOS = Duration.ofMillis(500).toNanos();
+	private static final String PATIENT = "--gossip.failure-detection.tolerated-pause=10m";
 
-	private static final String[] FAST = { "--gossip.failure-detection.probe-interval=400ms",
-			"--gossip.advanced.failure-detection.probe-timeout=200ms", "--gossip.failure-detection.tolerated-pause=1s",
-			"--spring.cloud.loadbalancer.cache.ttl=1h", "--spring.cloud.loadbalancer.retry.enabled=false" };
+	@AutoClose
+	private final ConfigurableApplicationContext caller = caller("caller",
+			"--spring.cloud.loadbalancer.retry.enabled=false");
 
-	@TempDir
-	private Path logs;
+	private final GossipCluster cluster = this.caller.getBean(GossipCluster.class);
+
+	@AutoClose
+	private final ConfigurableApplicationContext retryingCaller = caller("retrying",
+			"--gossip.seeds=" + this.cluster.localMember().address());
+
+	private static ConfigurableApplicationContext caller(String name, String setting) {
+		return new SpringApplicationBuilder(SampleApplication.class).run(InstanceProcesses.arguments("calls", name,
+				setting, PATIENT, "--spring.cloud.loadbalancer.cache.ttl=1h", "--gossip.leave.drain-delay=0"));
+	}
 
 	@Test
-	void noCallStartsToADeadInstanceAndAGracefulStopLosesNone() {
-		try (ConfigurableApplicationContext caller = new SpringApplicationBuilder(SampleApplication.class)
-			.run(InstanceProcesses.arguments("calls", "caller", FAST));
-				InstanceProcesses instances = new InstanceProcesses(this.logs, SampleApplication.class,
-						caller.getBean(GossipCluster.class), FAST)) {
-			GossipCluster cluster = caller.getBean(GossipCluster.class);
+	void aCrashedInstanceGetsNoMoreCallsAndNeitherRetriedCallsNorAGracefulStopLoseAny() {
+		try (InstanceProcesses instances = new InstanceProcesses(SampleApplication.class, this.cluster, PATIENT,
+				"--gossip.leave.drain-delay=5s")) {
 			instances.start("victim");
 			instances.start("leaver");
-			await(instances, "three instances", () -> cluster.view().instancesOf("quotes").size() == 3);
-			int victimPort = port(cluster, "victim");
-			int leaverPort = port(cluster, "leaver");
-			try (SteadyCalls calls = new SteadyCalls(caller)) {
-				await(instances, "calls to both",
-						() -> calls.isAnsweredBy(victimPort) && calls.isAnsweredBy(leaverPort));
+			instances.await("four instances", () -> this.cluster.view().instancesOf("quotes").size() == 4);
+			Member victim = member("victim");
+			List<Integer> ports = List.of(victim.uri().getPort(), member("leaver").uri().getPort());
+			try (SteadyCalls calls = new SteadyCalls(this.caller);
+					SteadyCalls retried = new SteadyCalls(this.retryingCaller)) {
+				instances.await("calls to both", () -> ports.stream()
+					.allMatch((port) -> calls.isAnsweredBy(port) && retried.isAnsweredBy(port)));
+				// Only a closed connection reveals a crash within the tolerated pause.
+				this.cluster.topic("connection", Codec.string()).send(victim, "");
 
-				CompletableFuture<Long> failure = new CompletableFuture<>();
-				cluster.subscribe(MemberEvent.Failed.class, (event) -> {
-					if (event.member().name().equals("victim")) {
-						failure.complete(System.nanoTime());
-					}
-				});
 				long killNanos = System.nanoTime();
 				instances.kill("victim");
-				await(instances, "Failed", failure::isDone);
-				long failedNanos = failure.join();
-				awaitCallsAfter(instances, calls, failedNanos + 2 * LATE_NANOS);
-				assertThat(calls.since(killNanos)).filteredOn((call) -> call.port() == victimPort)
-					.as("calls to the failed instance")
-					.noneMatch((call) -> call.startNanos() - failedNanos > LATE_NANOS);
+				instances.await("the failure", () -> this.cluster.view().count(MemberState.FAILED) == 1);
+				long failedNanos = System.nanoTime();
+				instances.await("no more calls to the failed instance", () -> {
+					List<SteadyCalls.Call> all = calls.since(failedNanos);
+					return all.size() >= ENOUGH_CALLS && all.subList(all.size() - ENOUGH_CALLS, all.size())
+						.stream()
+						.noneMatch((call) -> call.port() == ports.get(0));
+				});
+				assertThat(retried.since(killNanos)).isNotEmpty().allMatch(SteadyCalls.Call::isAnswered);
 
 				long stopNanos = System.nanoTime();
 				instances.stop("leaver");
-				awaitCallsAfter(instances, calls, System.nanoTime() + LATE_NANOS);
-				List<SteadyCalls.Call> sinceStop = calls.since(stopNanos);
-				assertThat(sinceStop).hasSizeGreaterThan(20).allMatch(SteadyCalls.Call::isAnswered);
-				assertThat(caller.getBean(GossipNode.class).diagnostics().status().failures())
+				long stoppedNanos = System.nanoTime();
+				instances.await("calls after the stop", () -> calls.since(stoppedNanos).size() >= ENOUGH_CALLS);
+				assertThat(calls.since(stopNanos)).allMatch(SteadyCalls.Call::isAnswered);
+				assertThat(this.caller.getBean(GossipNode.class).diagnostics().status().failures())
 					.as("only the killed instance failed")
 					.isOne();
 			}
 		}
 	}
 
-	private static void awaitCallsAfter(InstanceProcesses instances, SteadyCalls calls, long nanos) {
-		await(instances, "calls", () -> !calls.since(nanos).isEmpty());
-	}
-
-	private static int port(GossipCluster cluster, String name) {
-		return cluster.view()
+	private Member member(String name) {
+		return this.cluster.view()
 			.instancesOf("quotes")
 			.stream()
 			.filter((member) -> member.name().equals(name))
-			.mapToInt((member) -> member.uri().getPort())
 			.findFirst()
 			.orElseThrow();
-	}
-
-	static void await(InstanceProcesses instances, String what, Callable<Boolean> condition) {
-		try {
-			Awaitility.await(what).atMost(DEADLINE).pollInterval(Duration.ofMillis(20)).until(condition);
-		}
-		catch (RuntimeException ex) {
-			throw new AssertionError(what + " did not happen; " + instances.output(), ex);
-		}
 	}
 
 }

@@ -1,15 +1,12 @@
 package io.gossip.sample;
 
-import java.io.File;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -17,13 +14,13 @@ import java.util.stream.Stream;
 
 import io.gossip.revocation.RevocationList;
 import io.gossip.revocation.RevocationStore;
+import io.gossip.testing.ChildProcess;
+import io.gossip.testing.Eventually;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.yaml.snakeyaml.Yaml;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -40,24 +37,23 @@ class MonitoringIT {
 
 	private static final Path DASHBOARD = Path.of("monitoring/grafana-dashboard.json");
 
-	private static final String NO_PROMTOOL = "No promtool: install Debian's package prometheus";
-
 	private static final Pattern SERIES = Pattern.compile("\\bgossip_[a-z_]+");
 
 	private static final Pattern TAG_VALUE = Pattern
 		.compile("(state|outcome|reason|direction)=\\\\?\"([a-z-]+)\\\\?\"");
 
-	@ParameterizedTest
-	@ValueSource(strings = { "monitoring/prometheus-rules.yml", "monitoring/grafana-dashboard.json" })
-	void everySeriesAndTagValueExists(String file) throws IOException {
-		String text = Files.readString(Path.of(file));
+	@Test
+	void everySeriesAndTagValueExists() throws IOException {
 		String scraped = scrape(EmptyStore.class);
-		Set<String> used = SERIES.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
 		Set<String> known = SERIES.matcher(scraped).results().map(MatchResult::group).collect(Collectors.toSet());
-		assertThat(used).hasSizeGreaterThan(5).isSubsetOf(known);
-		TAG_VALUE.matcher(text)
-			.results()
-			.forEach((tag) -> assertThat(scraped).contains(tag.group(1) + "=\"" + tag.group(2) + "\""));
+		for (Path file : List.of(RULES, DASHBOARD)) {
+			String text = Files.readString(file);
+			Set<String> used = SERIES.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
+			assertThat(used).as(file.toString()).hasSizeGreaterThan(5).isSubsetOf(known);
+			TAG_VALUE.matcher(text)
+				.results()
+				.forEach((tag) -> assertThat(scraped).contains(tag.group(1) + "=\"" + tag.group(2) + "\""));
+		}
 	}
 
 	@Test
@@ -96,14 +92,14 @@ class MonitoringIT {
 	}
 
 	@Test
-	@EnabledIf(value = "isPromtoolInstalled", disabledReason = NO_PROMTOOL)
-	void theAlertsFireWhenTheyShouldAndOnlyThen() throws Exception {
+	@Tag("system")
+	void theAlertsFireWhenTheyShouldAndOnlyThen() {
 		promtool("check", RULES);
 		promtool("test", Path.of("monitoring/prometheus-rules-test.yml"));
 	}
 
 	@Test
-	@EnabledIf(value = "isPromtoolInstalled", disabledReason = NO_PROMTOOL)
+	@Tag("system")
 	void prometheusUnderstandsEveryQueryOfTheDashboard(@TempDir Path folder) throws Exception {
 		JsonNode dashboard = JsonMapper.shared().readTree(DASHBOARD);
 		List<Map<String, String>> rules = Stream
@@ -120,7 +116,7 @@ class MonitoringIT {
 	}
 
 	@Test
-	@EnabledIf(value = "isPromtoolInstalled", disabledReason = NO_PROMTOOL)
+	@Tag("system")
 	void theDashboardNamesAnInstanceThatNoLongerAnswers(@TempDir Path folder) throws Exception {
 		String query = JsonMapper.shared()
 			.readTree(DASHBOARD)
@@ -149,19 +145,8 @@ class MonitoringIT {
 		promtool("test", file);
 	}
 
-	private static void promtool(String what, Path file) throws Exception {
-		Process promtool = new ProcessBuilder("promtool", what, "rules", file.toString()).redirectErrorStream(true)
-			.start();
-		String output = new String(promtool.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-		assertThat(promtool.waitFor(30, TimeUnit.SECONDS)).isTrue();
-		assertThat(promtool.exitValue()).as(output).isZero();
-	}
-
-	static boolean isPromtoolInstalled() {
-		String path = System.getenv().getOrDefault("PATH", "");
-		return Pattern.compile(File.pathSeparator)
-			.splitAsStream(path)
-			.anyMatch((folder) -> Files.isExecutable(Path.of(folder, "promtool")));
+	private static void promtool(String what, Path file) {
+		ChildProcess.command("promtool", what, "rules", file.toString()).run();
 	}
 
 	/** Returns the Prometheus export of a small application with these further beans. */
@@ -171,7 +156,9 @@ class MonitoringIT {
 			.run("--server.port=0", "--server.address=127.0.0.1", "--gossip.node.name=one", "--gossip.transport.port=0",
 					"--gossip.transport.bind-address=127.0.0.1")) {
 			PrometheusMeterRegistry registry = context.getBean(PrometheusMeterRegistry.class);
-			Awaitility.await("the name").until(() -> registry.find("gossip.node").gauge() != null);
+			Awaitility.await("the name")
+				.atMost(Eventually.LIMIT)
+				.until(() -> registry.find("gossip.node").gauge() != null);
 			return registry.scrape();
 		}
 	}

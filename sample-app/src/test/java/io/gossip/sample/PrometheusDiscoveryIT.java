@@ -12,9 +12,10 @@ import java.util.stream.Stream;
 
 import io.gossip.GossipCluster;
 import io.gossip.Member;
+import io.gossip.testing.ChildProcess;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
@@ -26,8 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /** A real Prometheus finds the instances through one of them. */
-@EnabledIf(value = "io.gossip.sample.MonitoringIT#isPromtoolInstalled",
-		disabledReason = "Install Debian's package prometheus")
+@Tag("system")
 class PrometheusDiscoveryIT {
 
 	private static final Pattern LISTENING = Pattern.compile("Listening on\" address=(\\S+)");
@@ -37,19 +37,15 @@ class PrometheusDiscoveryIT {
 	@TempDir
 	private Path folder;
 
-	private Process prometheus;
-
 	@AfterEach
 	void stop() {
-		if (this.prometheus != null) {
-			this.prometheus.destroyForcibly().onExit().join();
-		}
 		this.instances.forEach(ConfigurableApplicationContext::close);
 	}
 
 	private Member start(String name, String... arguments) {
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(SampleApplication.class)
-			.properties("gossip.node.zone=zone-" + name)
+			.properties("gossip.node.zone=zone-" + name, "gossip.failure-detection.tolerated-pause=10m",
+					"gossip.leave.drain-delay=0")
 			.run(InstanceProcesses.arguments("targets", name, arguments));
 		this.instances.add(context);
 		return context.getBean(GossipCluster.class).localMember();
@@ -60,7 +56,7 @@ class PrometheusDiscoveryIT {
 		Member first = start("a");
 		String seed = "--gossip.seeds=" + first.address();
 		start("b", seed, "--management.server.port=0", "--management.endpoints.web.base-path=/manage");
-		start("c", seed, "--server.servlet.context-path=/shop", "--gossip.leave.drain-delay=0");
+		start("c", seed, "--server.servlet.context-path=/shop");
 		Path config = Files.writeString(this.folder.resolve("prometheus.yml"), """
 				scrape_configs:
 				  - job_name: gossip
@@ -69,19 +65,16 @@ class PrometheusDiscoveryIT {
 				      - url: %s/actuator/gossiptargets
 				        refresh_interval: 1s
 				""".formatted(first.uri()));
-		Path log = this.folder.resolve("log");
-		this.prometheus = new ProcessBuilder("prometheus", "--config.file=" + config,
-				"--web.listen-address=127.0.0.1:0", "--storage.tsdb.path=" + this.folder.resolve("data"))
-			.redirectErrorStream(true)
-			.redirectOutput(log.toFile())
-			.start();
-		await().atMost(Duration.ofMinutes(1))
-			.until(() -> Files.readString(log).contains("Server is ready")
-					&& LISTENING.matcher(Files.readString(log)).find());
-		String address = LISTENING.matcher(Files.readString(log)).results().findFirst().orElseThrow().group(1);
-		awaitTargets(address, "quotes zone-a 1 up", "quotes zone-b 1 up", "quotes zone-c 1 up");
-		this.instances.remove(2).close();
-		awaitTargets(address, "quotes zone-a 1 up", "quotes zone-b 1 up");
+		try (ChildProcess prometheus = ChildProcess
+			.command("prometheus", "--config.file=" + config, "--web.listen-address=127.0.0.1:0",
+					"--storage.tsdb.path=" + this.folder.resolve("data"))
+			.start()) {
+			prometheus.awaitOutput("Server is ready");
+			String address = prometheus.awaitOutput(LISTENING).group(1);
+			awaitTargets(address, "quotes zone-a 1 up", "quotes zone-b 1 up", "quotes zone-c 1 up");
+			this.instances.remove(2).close();
+			awaitTargets(address, "quotes zone-a 1 up", "quotes zone-b 1 up");
+		}
 	}
 
 	/** Waits for the service, the zone, the metadata "version" and the health of each. */

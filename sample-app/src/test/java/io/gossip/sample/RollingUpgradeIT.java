@@ -2,25 +2,23 @@ package io.gossip.sample;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import javax.tools.ToolProvider;
 
 import io.gossip.internal.protocol.wire.WireLimits;
+import io.gossip.testing.ChildProcess;
+import io.gossip.testing.TestKeys;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,6 +29,7 @@ import static org.awaitility.Awaitility.await;
  * Upgrades three processes one by one to the next build, and rolls them back. The next
  * build is the current code, compiled with a protocol version that is one higher.
  */
+@Tag("system")
 class RollingUpgradeIT {
 
 	private static final Path WIRE = Path.of("../gossip-core/src/main/java/io/gossip/internal/protocol/wire");
@@ -39,9 +38,7 @@ class RollingUpgradeIT {
 	 * The instances need few of the sample's libraries, and start faster without the
 	 * rest.
 	 */
-	private static final String CLASS_PATH = Stream
-		.of(System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"))
-			.split(File.pathSeparator))
+	private static final String CLASS_PATH = Stream.of(ChildProcess.classPath().split(File.pathSeparator))
 		.filter((entry) -> !new File(entry).getName()
 			.matches(".*(cloud|web|servlet|tomcat|http|client|actuator|health|metrics|boot-micrometer"
 					+ "|jackson|reactor).*jar"))
@@ -62,7 +59,7 @@ class RollingUpgradeIT {
 
 	@AfterEach
 	void killInstances() {
-		this.instances.values().forEach((instance) -> instance.process.destroyForcibly().onExit().join());
+		this.instances.values().forEach((instance) -> instance.process.kill());
 	}
 
 	@Test
@@ -96,27 +93,24 @@ class RollingUpgradeIT {
 			.isZero();
 	}
 
-	private Instance start(String name, int version) throws IOException {
+	private Instance start(String name, int version) {
 		String classPath = (version == NEXT) ? this.directory.resolve("next") + File.pathSeparator + CLASS_PATH
 				: CLASS_PATH;
-		List<String> command = new ArrayList<>(
-				List.of(ProcessHandle.current().info().command().orElse("java"), "-XX:TieredStopAtLevel=1",
-						"-XX:+UseSerialGC", "-Xmx128m", "-cp", classPath, UpgradeProbe.class.getName()));
 		String seeds = this.instances.values()
 			.stream()
 			.map((instance) -> instance.ask("address"))
 			.collect(Collectors.joining(","));
-		command.addAll(List.of("--spring.config.name=none", "--spring.application.name=orders",
+		ChildProcess.Command command = ChildProcess.java("-cp", classPath, UpgradeProbe.class.getName())
+			.arguments("--spring.config.name=none", "--spring.application.name=orders",
 
-				"--spring.main.banner-mode=off", "--logging.console.enabled=false",
-				"--logging.file.name=" + this.directory.resolve(name + ".log"), "--probe.locks=" + this.directory,
-				"--gossip.seeds=" + seeds, "--gossip.node.name=" + name,
-				"--gossip.node.state-directory=" + this.directory,
-				"--gossip.security.key=q3Jk0b5m8VnXc2PzR7tYw1LsD9fGh4AeU6iO0xNvBjM=", "--gossip.cache.names=prices",
-				"--gossip.transport.bind-address=127.0.0.1", "--gossip.transport.port=0",
-				"--gossip.failure-detection.tolerated-pause=20s", "--gossip.ownership.settling-time=2s"));
-		Instance instance = new Instance(name, version,
-				new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start());
+					"--spring.main.banner-mode=off", "--logging.console.enabled=false",
+					"--logging.file.name=" + this.directory.resolve(name + ".log"), "--probe.locks=" + this.directory,
+					"--gossip.seeds=" + seeds, "--gossip.node.name=" + name,
+					"--gossip.node.state-directory=" + this.directory, "--gossip.security.key=" + TestKeys.KEY,
+					"--gossip.cache.names=prices", "--gossip.transport.bind-address=127.0.0.1",
+					"--gossip.transport.port=0", "--gossip.failure-detection.tolerated-pause=20s",
+					"--gossip.ownership.settling-time=2s");
+		Instance instance = new Instance(name, version, command.startInteractive());
 		this.instances.put(name, instance);
 		instance.ask("address");
 		return instance;
@@ -159,24 +153,16 @@ class RollingUpgradeIT {
 			.untilAsserted(assertion::run);
 	}
 
-	private record Instance(String name, int version, Process process) {
+	private record Instance(String name, int version, ChildProcess process) {
 
 		String ask(String command) {
-			try {
-				Writer input = this.process.outputWriter();
-				input.write(command + "\n");
-				input.flush();
-				return Objects.requireNonNull(this.process.inputReader().readLine(), this.name + " has ended");
-			}
-			catch (IOException ex) {
-				throw new UncheckedIOException(ex);
-			}
+			return this.process.ask(command);
 		}
 
 		/** The end of its input makes the instance shut down gracefully. */
-		void stop() throws IOException, InterruptedException {
-			this.process.outputWriter().close();
-			assertThat(this.process.waitFor(60, TimeUnit.SECONDS)).as(this.name + " has ended").isTrue();
+		void stop() {
+			this.process.closeInput();
+			this.process.awaitSuccess();
 		}
 
 	}

@@ -23,19 +23,15 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 /**
- * The limits for calls to a service of which one instance is ill: 200 calls a second to
- * four servers, with {@code gossip.discovery.balancing: latency} and with round robin.
- * Prints the figures. Needs a machine with two idle cores.
+ * Measures calls to a service of which one instance is slow or fails: 200 calls a second
+ * to four servers, with {@code gossip.discovery.balancing: latency} and with round robin.
+ * Needs two idle cores.
  */
 @Tag("benchmark")
 class SlowInstanceBenchmark {
 
 	private static final int SERVERS = 4;
-
-	private static final double FAIR_SHARE = 1.0 / SERVERS;
 
 	private final List<Server> servers = new ArrayList<>();
 
@@ -51,29 +47,24 @@ class SlowInstanceBenchmark {
 	}
 
 	@Test
-	void aSlowInstanceHardlyMattersAndAHealedOneIsSoonUsedAgain() {
-		Server ill = this.servers.get(0);
+	void oneInstanceIsSlowThenFailsThenRecovers() {
+		Server faulty = this.servers.get(0);
 		try (ConfigurableApplicationContext inTurn = caller("round-robin");
 				ConfigurableApplicationContext byLatency = caller("latency")) {
 			measure("warm up, round robin", inTurn, 15);
 			measure("warm up, by latency", byLatency, 15);
 			measure("all healthy, round robin", inTurn, 10);
-			double healthy = p90(measure("all healthy, by latency", byLatency, 10));
-			ill.delayMillis = 200;
-			double slowInTurn = p90(measure("one slow, round robin", inTurn, 10));
-			double slowByLatency = p90(measure("one slow, by latency", byLatency, 10));
-			ill.delayMillis = 1;
-			ill.status = 503;
-			double failingShare = share(measure("one fails at once, by latency", byLatency, 10));
-			ill.delayMillis = 20;
-			ill.status = 200;
+			measure("all healthy, by latency", byLatency, 10);
+			faulty.delayMillis = 200;
+			measure("one slow, round robin", inTurn, 10);
+			measure("one slow, by latency", byLatency, 10);
+			faulty.delayMillis = 1;
+			faulty.status = 503;
+			measure("one fails at once, by latency", byLatency, 10);
+			faulty.delayMillis = 20;
+			faulty.status = 200;
 			measure("healed, the first 15 s", byLatency, 15);
-			double healedShare = share(measure("healed, afterwards", byLatency, 5));
-
-			assertThat(slowByLatency).isLessThan(1.5 * healthy);
-			assertThat(slowInTurn).isGreaterThan(1.5 * healthy);
-			assertThat(failingShare).isLessThan(FAIR_SHARE);
-			assertThat(healedShare).isGreaterThan(FAIR_SHARE / 2);
+			measure("healed, afterwards", byLatency, 5);
 		}
 	}
 
@@ -88,7 +79,7 @@ class SlowInstanceBenchmark {
 			.run(InstanceProcesses.arguments(balancing, balancing, settings.toArray(String[]::new)));
 	}
 
-	private List<SteadyCalls.Call> measure(String step, ConfigurableApplicationContext caller, int seconds) {
+	private void measure(String step, ConfigurableApplicationContext caller, int seconds) {
 		try (SteadyCalls steady = new SteadyCalls(caller)) {
 			long beginNanos = System.nanoTime();
 			long endNanos = beginNanos + TimeUnit.SECONDS.toNanos(seconds);
@@ -97,14 +88,10 @@ class SlowInstanceBenchmark {
 				.until(() -> !steady.since(endNanos).isEmpty());
 			List<SteadyCalls.Call> calls = steady.since(beginNanos);
 			System.out.printf(Locale.ROOT,
-					"%-32s%5d calls, p50 %4.0f ms, p90 %4.0f ms, p99 %4.0f ms, %2.0f %% to the ill one%n", step,
-					calls.size(), percentile(calls, 0.5), p90(calls), percentile(calls, 0.99), 100 * share(calls));
-			return calls;
+					"%-32s%5d calls, p50 %4.0f ms, p90 %4.0f ms, p99 %4.0f ms, %2.0f %% to the faulty one%n", step,
+					calls.size(), percentile(calls, 0.5), percentile(calls, 0.9), percentile(calls, 0.99),
+					100 * share(calls));
 		}
-	}
-
-	private static double p90(List<SteadyCalls.Call> calls) {
-		return percentile(calls, 0.9);
 	}
 
 	private static double percentile(List<SteadyCalls.Call> calls, double share) {

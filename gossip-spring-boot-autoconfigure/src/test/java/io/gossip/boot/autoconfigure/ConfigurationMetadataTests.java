@@ -18,8 +18,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 class ConfigurationMetadataTests {
 
-	private static final String GENERATE = "Run: mvn -q process-test-classes -Psettings"
-			+ " -pl gossip-spring-boot-autoconfigure -am";
+	private static final String GENERATE = "Run: mvn -q process-test-classes -Pdocs";
 
 	private static final List<String> SETTINGS = Setting.all()
 		.stream()

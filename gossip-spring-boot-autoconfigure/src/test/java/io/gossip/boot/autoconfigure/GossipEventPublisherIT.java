@@ -29,8 +29,8 @@ class GossipEventPublisherIT {
 	@Test
 	void contextsOfDifferentClustersDoNotSeeEachOther() {
 		try (ConfigurableApplicationContext one = TestNode.run(Recorder.class, "--gossip.cluster=blue");
-				ConfigurableApplicationContext two = TestNode.run(Recorder.class, "--gossip.cluster=green", TestNode.SHORT_JOIN_ATTEMPTS,
-						TestNode.seed(one))) {
+				ConfigurableApplicationContext two = TestNode.run(Recorder.class, "--gossip.cluster=green",
+						TestNode.SHORT_JOIN_ATTEMPTS, TestNode.seed(one))) {
 			TestNode.await("a packet dropped as one of another cluster",
 					() -> TestNode.status(one).drops().containsKey("wrong-cluster"));
 			TestNode.await("isolated", () -> TestNode.status(two).isolated());
@@ -79,7 +79,8 @@ class GossipEventPublisherIT {
 	@ValueSource(booleans = { false, true })
 	void listenersRunOnAThreadOfTheNodeWhichIsVirtualIfEnabledAndSupported(boolean isEnabled) {
 		boolean isVirtual = isEnabled && Runtime.version().feature() >= 21;
-		try (ConfigurableApplicationContext one = TestNode.run(Recorder.class, "--spring.threads.virtual.enabled=" + isEnabled);
+		try (ConfigurableApplicationContext one = TestNode.run(Recorder.class,
+				"--spring.threads.virtual.enabled=" + isEnabled);
 				ConfigurableApplicationContext two = TestNode.run(Empty.class, TestNode.seed(one))) {
 			List<Thread> threads = one.getBean(Recorder.class).threads;
 			TestNode.await("an event", () -> !threads.isEmpty());

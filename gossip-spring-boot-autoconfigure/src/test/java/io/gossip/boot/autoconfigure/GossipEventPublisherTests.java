@@ -44,7 +44,8 @@ class GossipEventPublisherTests {
 
 		this.applications.world().node(1).crash();
 		this.applications.run(10);
-		assertThat(recorder.formsOf("Failed node-1")).containsExactlyInAnyOrder("record", "sealed", "event<?>", "classes");
+		assertThat(recorder.formsOf("Failed node-1")).containsExactlyInAnyOrder("record", "sealed", "event<?>",
+				"classes");
 	}
 
 	@Test
@@ -129,7 +130,10 @@ class GossipEventPublisherTests {
 
 		/** Returns the forms in which the listeners received an event. */
 		private List<String> formsOf(String event) {
-			return this.forms.stream().filter((form) -> form.endsWith(event)).map((form) -> form.substring(0, form.indexOf(' '))).toList();
+			return this.forms.stream()
+				.filter((form) -> form.endsWith(event))
+				.map((form) -> form.substring(0, form.indexOf(' ')))
+				.toList();
 		}
 
 		@EventListener

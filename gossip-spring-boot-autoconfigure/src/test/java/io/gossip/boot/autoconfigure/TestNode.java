@@ -59,7 +59,8 @@ public final class TestNode {
 	/** Runs an application with a web server, health and the gossip endpoint. */
 	public static ConfigurableApplicationContext web(Class<?> source, String... arguments) {
 		return application(source).web(WebApplicationType.SERVLET)
-			.properties("server.port=0", "server.address=127.0.0.1", "management.endpoints.web.exposure.include=health,gossip",
+			.properties("server.port=0", "server.address=127.0.0.1",
+					"management.endpoints.web.exposure.include=health,gossip",
 					"management.endpoint.health.show-details=always")
 			.run(arguments);
 	}
@@ -104,7 +105,8 @@ public final class TestNode {
 
 	/**
 	 * Ends a node like a killed process. The observer first opens a connection to it,
-	 * because only a closed connection reveals a crash before the tolerated pause is over.
+	 * because only a closed connection reveals a crash before the tolerated pause is
+	 * over.
 	 */
 	public static void crash(ApplicationContext victim, ApplicationContext observer) {
 		cluster(observer).topic("connection", Codec.string()).send(cluster(victim).localMember(), "");

@@ -155,8 +155,11 @@ class GossipFailureAnalyzersIT {
 						"--gossip.node.name=same")) {
 			TestNode.awaitAlive(one, 2);
 			TestNode.awaitAlive(first, 2);
-			assertThatException().isThrownBy(() -> TestNode.run(Nothing.class, TestNode.seed(one), "--gossip.node.name=same",
-					"--gossip.join.required=true", "--gossip.join.timeout=1h").close());
+			assertThatException().isThrownBy(
+					() -> TestNode
+						.run(Nothing.class, TestNode.seed(one), "--gossip.node.name=same",
+								"--gossip.join.required=true", "--gossip.join.timeout=1h")
+						.close());
 			assertThat(output).contains("APPLICATION FAILED TO START")
 				.contains("The gossip node was rejected. The name 'same' is taken in cluster 'default'")
 				.contains("Give each instance a 'gossip.node.name' of its own");
@@ -190,8 +193,8 @@ class GossipFailureAnalyzersIT {
 	void seedsOfAnotherClusterAreToldApartFromSilentOnes() {
 		NodeStatus status;
 		try (ConfigurableApplicationContext red = TestNode.run(Nothing.class, "--gossip.cluster=red");
-				ConfigurableApplicationContext blue = TestNode.run(Nothing.class, "--gossip.cluster=blue", TestNode.SHORT_JOIN_ATTEMPTS,
-						TestNode.seed(red))) {
+				ConfigurableApplicationContext blue = TestNode.run(Nothing.class, "--gossip.cluster=blue",
+						TestNode.SHORT_JOIN_ATTEMPTS, TestNode.seed(red))) {
 			TestNode.await("a packet of another cluster",
 					() -> TestNode.status(blue).drops().containsKey("wrong-cluster"));
 			status = TestNode.status(blue);
@@ -203,8 +206,8 @@ class GossipFailureAnalyzersIT {
 		FailureAnalysis analysis = new GossipJoinFailureAnalyzer(environment)
 			.analyze(new GossipJoinFailedException(Duration.ofSeconds(30), status));
 		assertThat(analysis).isNotNull();
-		assertThat(analysis.getDescription()).contains("The gossip node could not join cluster 'blue'.", "attempts: " + status.joinAttempts(),
-				"Seeds: host-a:7946, host-b:7946, those in /etc/seeds",
+		assertThat(analysis.getDescription()).contains("The gossip node could not join cluster 'blue'.",
+				"attempts: " + status.joinAttempts(), "Seeds: host-a:7946, host-b:7946, those in /etc/seeds",
 				"Packets of another cluster that arrived meanwhile: " + status.drops().get("wrong-cluster"));
 		assertThat(analysis.getAction()).startsWith("The seeds run, but their cluster has another name: set"
 				+ " 'gossip.cluster' (now 'blue') to the same name on all nodes");

@@ -147,8 +147,8 @@ class GossipCloudIT {
 	private static ConfigurableApplicationContext web(String name, String... arguments) {
 		return TestNode.application(Web.class)
 			.web(WebApplicationType.SERVLET)
-			.properties("server.port=0", "server.address=127.0.0.1", "spring.application.name=quotes", "gossip.node.name=" + name,
-					"management.endpoints.web.exposure.include=serviceregistry",
+			.properties("server.port=0", "server.address=127.0.0.1", "spring.application.name=quotes",
+					"gossip.node.name=" + name, "management.endpoints.web.exposure.include=serviceregistry",
 					"spring.cloud.loadbalancer.cache.ttl=1h")
 			.run(arguments);
 	}

@@ -1,6 +1,5 @@
 package io.gossip.boot.endpoint;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -12,16 +11,16 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.testing.ChildProcess;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -36,11 +35,13 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
 
 	private static final List<String> PROGRAMS = List.of("chromium", "chromium-browser", "google-chrome");
 
+	private static final Pattern ADDRESS = Pattern.compile("DevTools listening on (ws://\\S+)\\R");
+
 	private static final int DEADLINE_SECONDS = 60;
 
 	private final Path profile;
 
-	private final Process process;
+	private final ChildProcess process;
 
 	private final WebSocket socket;
 
@@ -57,31 +58,20 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
 
 	private final List<URI> requests = new CopyOnWriteArrayList<>();
 
-	/** Starts a browser. */
-	Browser(Path program) throws IOException {
+	/** Starts a browser, and fails if none is installed. */
+	Browser() throws IOException {
 		this.profile = Files.createTempDirectory("gossip-browser");
 		// As root, Chromium runs only without its sandbox. It opens only our own page.
-		this.process = new ProcessBuilder(program.toString(), "--headless=new", "--no-sandbox", "--disable-gpu",
-				"--hide-scrollbars", "--remote-debugging-port=0", "--user-data-dir=" + this.profile, "about:blank")
-			.redirectErrorStream(true)
-			.redirectOutput(this.profile.resolve("log").toFile())
+		this.process = ChildProcess
+			.command(program(), "--headless=new", "--no-sandbox", "--disable-gpu", "--hide-scrollbars",
+					"--remote-debugging-port=0", "--user-data-dir=" + this.profile, "about:blank")
 			.start();
-		Path port = this.profile.resolve("DevToolsActivePort");
-		TestNode.await("the port of the browser", () -> Files.exists(port) && Files.readAllLines(port).size() == 2);
-		List<String> address = Files.readAllLines(port);
-		this.socket = HttpClient.newHttpClient()
-			.newWebSocketBuilder()
-			.buildAsync(URI.create("ws://127.0.0.1:" + address.get(0) + address.get(1)), this)
-			.join();
+		String address = this.process.awaitOutput(ADDRESS).group(1);
+		this.socket = HttpClient.newHttpClient().newWebSocketBuilder().buildAsync(URI.create(address), this).join();
 	}
 
-	/** Returns the browser that is installed, or nothing. */
-	static Optional<Path> find() {
-		String path = System.getenv().getOrDefault("PATH", "");
-		return PROGRAMS.stream()
-			.flatMap((name) -> Stream.of(path.split(File.pathSeparator)).map((folder) -> Path.of(folder, name)))
-			.filter(Files::isExecutable)
-			.findFirst();
+	private static String program() {
+		return PROGRAMS.stream().filter(ChildProcess::isInstalled).findFirst().orElse(PROGRAMS.get(0));
 	}
 
 	/** Calls a method of the DevTools protocol for the tab. */
@@ -213,8 +203,7 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
 	@Override
 	public void close() throws IOException {
 		this.socket.abort();
-		this.process.descendants().forEach(ProcessHandle::destroyForcibly);
-		this.process.destroyForcibly().onExit().join();
+		this.process.kill();
 		TestNode.await("the end of the browser's writes",
 				() -> FileSystemUtils.deleteRecursively(this.profile) || !Files.exists(this.profile));
 	}

@@ -125,8 +125,13 @@ class GossipEndpointIT {
 	void theKnownVersionIsAQueryParameter() {
 		try (ConfigurableApplicationContext one = TestNode.web(Web.class)) {
 			TestNode.await("an answer without members", () -> {
-				String version = JsonMapper.shared().readTree(TestNode.get(one, "/actuator/gossip").body()).get("version").asString();
-				return !JsonMapper.shared().readTree(TestNode.get(one, "/actuator/gossip?known=" + version).body()).has("members");
+				String version = JsonMapper.shared()
+					.readTree(TestNode.get(one, "/actuator/gossip").body())
+					.get("version")
+					.asString();
+				return !JsonMapper.shared()
+					.readTree(TestNode.get(one, "/actuator/gossip?known=" + version).body())
+					.has("members");
 			});
 		}
 	}

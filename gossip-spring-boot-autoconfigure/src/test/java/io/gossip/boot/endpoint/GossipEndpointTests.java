@@ -25,14 +25,16 @@ class GossipEndpointTests {
 	private static final String EXPOSED = "--management.endpoints.web.exposure.include=gossip";
 
 	@AutoClose
-	private final SimulatedApplications applications = new SimulatedApplications(Simulation.builder().configure((node, config) -> {
-		if (node.index() == 0) {
-			config.set(Settings.ZONE, "eu-1").set(Settings.SENTINELS, List.of("node-0", "node-1", "node-2"));
-		}
-		config.set(Settings.TOLERATED_PAUSE, Duration.ofMinutes(1));
-	}));
+	private final SimulatedApplications applications = new SimulatedApplications(
+			Simulation.builder().configure((node, config) -> {
+				if (node.index() == 0) {
+					config.set(Settings.ZONE, "eu-1").set(Settings.SENTINELS, List.of("node-0", "node-1", "node-2"));
+				}
+				config.set(Settings.TOLERATED_PAUSE, Duration.ofMinutes(1));
+			}));
 
-	private final ConfigurableApplicationContext one = this.applications.start(WithEndpoint.class, EXPOSED, "--gossip.endpoint.max-events=3");
+	private final ConfigurableApplicationContext one = this.applications.start(WithEndpoint.class, EXPOSED,
+			"--gossip.endpoint.max-events=3");
 
 	private final ConfigurableApplicationContext two = this.applications.start(WithEndpoint.class, EXPOSED);
 
@@ -53,29 +55,29 @@ class GossipEndpointTests {
 	void theCauseOfAFailureIsShown() {
 		this.applications.world().node(1).crash();
 		this.applications.run(10);
-			JsonNode json = json(this.one);
-			JsonNode failed = json.get("events").get(0);
-			assertThat(failed.get("kind").asString()).isEqualTo("Failed");
-			assertThat(failed.get("member").asString()).isEqualTo("node-1");
-			assertThat(failed.get("accuser").asString()).isEqualTo("node-0");
-			assertThat(failed.get("confirmations").isIntegralNumber()).isTrue();
-			assertThat(failed.get("suspectedMillis").asLong()).isPositive();
-			assertThat(Instant.parse(failed.get("time").asString())).isBefore(TestNode.node(this.one).services().now());
-			assertThat(json.get("events").get(1).get("kind").asString()).isEqualTo("Suspected");
+		JsonNode json = json(this.one);
+		JsonNode failed = json.get("events").get(0);
+		assertThat(failed.get("kind").asString()).isEqualTo("Failed");
+		assertThat(failed.get("member").asString()).isEqualTo("node-1");
+		assertThat(failed.get("accuser").asString()).isEqualTo("node-0");
+		assertThat(failed.get("confirmations").isIntegralNumber()).isTrue();
+		assertThat(failed.get("suspectedMillis").asLong()).isPositive();
+		assertThat(Instant.parse(failed.get("time").asString())).isBefore(TestNode.node(this.one).services().now());
+		assertThat(json.get("events").get(1).get("kind").asString()).isEqualTo("Suspected");
 		// A node that becomes ready after it has joined causes an update.
-			assertThat(json.get("events").get(2).get("kind").asString()).isIn("Joined", "Updated");
-			assertThat(json.get("status").get("suspicionsPerMinute").asInt()).isOne();
-			assertThat(json.get("queues").get("maxRumors").asInt()).isEqualTo(4096);
-			assertThat(json.get("queues").get("oldestRumorMillis").isNumber()).isTrue();
-			assertThat(json.get("queues").get("maxBroadcasts").asInt()).isEqualTo(256);
-			assertThat(json.get("budgets")).hasSize(4);
-			assertThat(json.get("budgets").get(0).get("traffic").asString()).isEqualTo("rumor");
-			assertThat(json.get("budgets").get(0).get("bytesPerSecond").asLong()).isEqualTo(20 * 1024);
-			assertThat(json.get("budgets").get(0).get("postponed").asLong()).isZero();
-			assertThat(json.get("zones")).hasSize(2);
-			assertThat(json.get("zones").get(0).get("members").get("FAILED").asInt()).isOne();
-			assertThat(json.get("zones").get(1).get("name").asString()).isEqualTo("eu-1");
-			assertThat(json.get("zones").get(1).get("reachable").asBoolean()).isTrue();
+		assertThat(json.get("events").get(2).get("kind").asString()).isIn("Joined", "Updated");
+		assertThat(json.get("status").get("suspicionsPerMinute").asInt()).isOne();
+		assertThat(json.get("queues").get("maxRumors").asInt()).isEqualTo(4096);
+		assertThat(json.get("queues").get("oldestRumorMillis").isNumber()).isTrue();
+		assertThat(json.get("queues").get("maxBroadcasts").asInt()).isEqualTo(256);
+		assertThat(json.get("budgets")).hasSize(4);
+		assertThat(json.get("budgets").get(0).get("traffic").asString()).isEqualTo("rumor");
+		assertThat(json.get("budgets").get(0).get("bytesPerSecond").asLong()).isEqualTo(20 * 1024);
+		assertThat(json.get("budgets").get(0).get("postponed").asLong()).isZero();
+		assertThat(json.get("zones")).hasSize(2);
+		assertThat(json.get("zones").get(0).get("members").get("FAILED").asInt()).isOne();
+		assertThat(json.get("zones").get(1).get("name").asString()).isEqualTo("eu-1");
+		assertThat(json.get("zones").get(1).get("reachable").asBoolean()).isTrue();
 
 		this.applications.start(Object.class);
 		JsonNode events = json(this.one).get("events");

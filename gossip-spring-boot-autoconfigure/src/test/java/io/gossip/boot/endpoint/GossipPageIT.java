@@ -35,8 +35,7 @@ class GossipPageIT {
 	private static ConfigurableApplicationContext run(WebApplicationType type, String... arguments) {
 		return TestNode.application(Web.class)
 			.web(type)
-			.properties("server.port=0", "server.address=127.0.0.1",
-					"management.endpoints.web.exposure.include=gossip")
+			.properties("server.port=0", "server.address=127.0.0.1", "management.endpoints.web.exposure.include=gossip")
 			.run(arguments);
 	}
 

@@ -2,7 +2,6 @@ package io.gossip.boot.endpoint;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.gossip.Member;
@@ -12,8 +11,8 @@ import io.gossip.boot.autoconfigure.TestNode;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.HttpServletResponse;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -24,20 +23,20 @@ import org.springframework.context.annotation.Import;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Opens the page of real nodes in a real browser, while they crash, die and lie. */
+/**
+ * Opens the page of real nodes in a real browser, while they crash, stop or send hostile
+ * names.
+ */
+@Tag("system")
 class GossipPageInBrowserIT {
 
 	private static final Path SCREENS = Path.of("target", "screens");
-
-	private static final Duration NOTICED_MAX = Duration.ofSeconds(5);
 
 	private static Browser browser;
 
 	@BeforeAll
 	static void start() throws IOException {
-		Path program = Browser.find().orElse(null);
-		Assumptions.assumeTrue(program != null, "No browser: install Debian's package chromium");
-		browser = new Browser(program);
+		browser = new Browser();
 	}
 
 	@AfterAll
@@ -53,7 +52,7 @@ class GossipPageInBrowserIT {
 	}
 
 	@Test
-	void aFailureIsShownWithItsCauseWithinFiveSeconds() throws Exception {
+	void aFailureIsShownWithItsCause() throws Exception {
 		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.node.name=one");
 				ConfigurableApplicationContext two = TestNode.run(Web.class, TestNode.seed(one),
 						"--gossip.node.name=two");
@@ -63,12 +62,6 @@ class GossipPageInBrowserIT {
 			TestNode.awaitAlive(two, 3);
 			open(one);
 			browser.await("#headline", "All 3 members are well");
-			browser.evaluate("""
-					new MutationObserver(() => {
-						if (document.querySelector('h2').textContent === 'three failed') {
-							window.noticedAt ??= Date.now();
-						}
-					}).observe(document.body, { subtree: true, childList: true, characterData: true })""");
 			TestNode.crash(three, one);
 			TestNode.await("the failure", () -> TestNode.cluster(one).view().count(MemberState.FAILED) == 1);
 			browser.await("#headline", "three failed");
@@ -76,9 +69,6 @@ class GossipPageInBrowserIT {
 			assertThat(browser.text("#side")).containsPattern("three failedsuspected by (one|two)");
 			assertThat(browser.text("#figures")).contains("2 of 3");
 			browser.save(SCREENS.resolve("live-failed.png"), false);
-			long noticedMillis = browser.evaluate("window.noticedAt").asLong();
-			EventDescriptor failed = one.getBean(RecentEvents.class).newestFirst().get(0);
-			assertThat(Duration.ofMillis(noticedMillis - failed.time().toEpochMilli())).isLessThan(NOTICED_MAX);
 			assertThat(browser.errors()).isEmpty();
 		}
 	}

@@ -1,11 +1,10 @@
 package io.gossip.boot.endpoint;
 
 import java.io.IOException;
-import java.nio.file.Path;
 
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Calls the functions of the page in a real browser, with answers in which single members
  * differ.
  */
+@Tag("system")
 class PageModelIT {
 
 	/** Reads the answer about twelve members, and can change members before that. */
@@ -37,9 +37,7 @@ class PageModelIT {
 
 	@BeforeAll
 	static void start() throws IOException {
-		Path program = Browser.find().orElse(null);
-		Assumptions.assumeTrue(program != null, "No browser: install Debian's package chromium");
-		browser = new Browser(program);
+		browser = new Browser();
 		server = new PageServer();
 		url = server.add("12", SampleCluster.ofTwelve());
 		browser.open(url, 1440, 900, false);

@@ -35,9 +35,7 @@ final class PagePictures {
 	 */
 	public static void main(String[] args) throws IOException {
 		Path folder = Path.of(args[0]);
-		Path program = Browser.find()
-			.orElseThrow(() -> new IllegalStateException("No browser: install Debian's package chromium"));
-		try (Browser browser = new Browser(program); PageServer server = new PageServer()) {
+		try (Browser browser = new Browser(); PageServer server = new PageServer()) {
 			draw(browser, server.add("few", SampleCluster.ofTwelve()), folder.resolve("cluster.png"));
 			draw(browser, server.add("many", SampleCluster.deadRack(2000, SampleCluster.ZONES)),
 					folder.resolve("cluster-2000.png"));

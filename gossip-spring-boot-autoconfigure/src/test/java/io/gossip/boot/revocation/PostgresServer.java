@@ -4,21 +4,21 @@ import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.boot.revocation.jdbc.JdbcRevocationStore;
+import io.gossip.revocation.RevocationStore;
+import io.gossip.testing.ChildProcess;
 import org.postgresql.ds.PGSimpleDataSource;
 
 import org.springframework.util.FileSystemUtils;
@@ -37,45 +37,24 @@ final class PostgresServer implements AutoCloseable {
 
 	private final int port;
 
-	private Process process;
+	private final List<JdbcRevocationStore> stores = new ArrayList<>();
 
-	private PostgresServer(Path folder, int port) throws IOException {
+	private ChildProcess process;
+
+	private PostgresServer(Path folder, int port) {
 		this.folder = folder;
 		this.port = port;
 		this.process = launch();
 	}
 
-	/** Returns whether the programs are there. */
-	static boolean isInstalled() {
-		return programs().isPresent();
-	}
-
-	/**
-	 * Returns the folder with the programs: the first on the path, or Debian's newest.
-	 */
-	private static Optional<Path> programs() {
-		return Stream.concat(path(), versions().sorted(Comparator.reverseOrder()))
-			.filter((folder) -> Files.isExecutable(folder.resolve("initdb")))
-			.findFirst();
-	}
-
-	private static Stream<Path> path() {
-		return Stream.of(System.getenv("PATH").split(File.pathSeparator)).map(Path::of);
-	}
-
-	private static Stream<Path> versions() {
-		File[] versions = VERSIONS.toFile().listFiles();
-		return (versions != null) ? Stream.of(versions).map((version) -> version.toPath().resolve("bin"))
-				: Stream.empty();
-	}
-
 	/** Starts a server with an empty database. */
-	static PostgresServer start() throws Exception {
-		Path folder = Path.of(run("mktemp", "-d", "-t", "gossip-postgres-XXXXXX").strip());
-		run(program("initdb"), "-D", folder.resolve("data").toString(), "-U", "test", "-A", "trust", "-E", "UTF8",
-				"--no-sync", "--locale=C");
+	static PostgresServer start() throws IOException {
+		Path folder = Path.of(command("mktemp", "-d", "-t", "gossip-postgres-XXXXXX").run().strip());
+		command("initdb", "-D", folder.resolve("data").toString(), "-U", "test", "-A", "trust", "-E", "UTF8",
+				"--no-sync", "--locale=C")
+			.run();
 		PostgresServer server = new PostgresServer(folder, freePort());
-		server.awaitAnswer();
+		TestNode.await("an answer of PostgreSQL", server::isAnswering);
 		return server;
 	}
 
@@ -85,39 +64,34 @@ final class PostgresServer implements AutoCloseable {
 		}
 	}
 
+	/** Returns a program on the path, or else that of Debian's newest version. */
 	private static String program(String name) {
-		return programs().orElseThrow().resolve(name).toString();
-	}
-
-	private static ProcessBuilder command(String... arguments) {
-		List<String> command = new ArrayList<>();
-		if (System.getProperty("user.name").equals("root")) {
-			command.addAll(List.of("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups"));
+		File[] versions = VERSIONS.toFile().listFiles();
+		if (versions == null || ChildProcess.isInstalled(name)) {
+			return name;
 		}
-		command.addAll(List.of(arguments));
-		return new ProcessBuilder(command).directory(new File("/")).redirectErrorStream(true);
+		return Stream.of(versions)
+			.map((version) -> version + "/bin/" + name)
+			.filter(ChildProcess::isInstalled)
+			.max(Comparator.naturalOrder())
+			.orElse(name);
 	}
 
-	private static String run(String... arguments) throws Exception {
-		Process process = command(arguments).start();
-		String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-		if (!process.waitFor(60, TimeUnit.SECONDS) || process.exitValue() != 0) {
-			throw new IllegalStateException(String.join(" ", arguments) + " failed: " + output);
-		}
-		return output;
+	private static ChildProcess.Command command(String name, String... arguments) {
+		ChildProcess.Command command = ChildProcess.command(program(name), arguments).directory(Path.of("/"));
+		boolean isRoot = System.getProperty("user.name").equals("root");
+		return isRoot ? command.through("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups") : command;
 	}
 
-	private Process launch() throws IOException {
-		return command(program("postgres"), "-D", this.folder.resolve("data").toString(), "-p",
-				Integer.toString(this.port), "-c", "listen_addresses=127.0.0.1", "-c", "unix_socket_directories=", "-c",
-				"max_connections=200")
-			.redirectOutput(ProcessBuilder.Redirect.DISCARD)
+	private ChildProcess launch() {
+		return command("postgres", "-D", this.folder.resolve("data").toString(), "-p", Integer.toString(this.port),
+				"-c", "listen_addresses=127.0.0.1", "-c", "unix_socket_directories=", "-c", "max_connections=200")
 			.start();
 	}
 
 	/** Kills the server without a warning. */
 	void kill() {
-		this.process.destroyForcibly().onExit().join();
+		this.process.kill();
 	}
 
 	/** Starts the server again, on the same port and with its data. */
@@ -129,10 +103,6 @@ final class PostgresServer implements AutoCloseable {
 			}
 			return isAnswering();
 		});
-	}
-
-	private void awaitAnswer() {
-		TestNode.await("an answer of PostgreSQL", this::isAnswering);
 	}
 
 	private boolean isAnswering() {
@@ -155,8 +125,20 @@ final class PostgresServer implements AutoCloseable {
 		return source;
 	}
 
+	/** Returns a store with a connection pool of its own, as an application has. */
+	RevocationStore newStore() {
+		HikariDataSource pool = new HikariDataSource();
+		pool.setJdbcUrl(url());
+		JdbcRevocationStore store = new JdbcRevocationStore(pool, "fleet", true);
+		this.stores.add(store);
+		return store;
+	}
+
 	@Override
-	public void close() throws IOException {
+	public void close() throws Exception {
+		for (JdbcRevocationStore store : this.stores) {
+			store.close();
+		}
 		kill();
 		FileSystemUtils.deleteRecursively(this.folder);
 	}

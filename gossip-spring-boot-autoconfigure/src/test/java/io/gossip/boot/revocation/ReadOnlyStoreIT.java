@@ -1,7 +1,6 @@
 package io.gossip.boot.revocation;
 
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Statement;
 import java.util.ArrayList;
@@ -13,13 +12,13 @@ import io.gossip.boot.revocation.zookeeper.ZooKeeperRevocationStore;
 import io.gossip.revocation.RevocationList;
 import io.gossip.revocation.RevocationStore;
 import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.test.TestingServer;
 import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.apache.zookeeper.server.auth.DigestAuthenticationProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
-import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.ds.PGSimpleDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,8 +38,7 @@ class ReadOnlyStoreIT {
 	}
 
 	@Test
-	@EnabledIf(value = "io.gossip.boot.revocation.PostgresServer#isInstalled",
-			disabledReason = "PostgreSQL is not installed, or this is not Linux")
+	@Tag("system")
 	void aPostgresRoleWithSelectAloneReadsButCannotWrite() throws Exception {
 		try (PostgresServer server = PostgresServer.start();
 				JdbcRevocationStore admin = new JdbcRevocationStore(server.dataSource(), "default", true);
@@ -58,13 +56,13 @@ class ReadOnlyStoreIT {
 	}
 
 	@Test
-	void aZooKeeperClientWithoutCredentialsReadsButCannotWrite(@TempDir Path folder) throws Exception {
+	void aZooKeeperClientWithoutCredentialsReadsButCannotWrite() throws Exception {
 		List<ACL> acl = new ArrayList<>(ZooDefs.Ids.READ_ACL_UNSAFE);
 		acl.add(new ACL(ZooDefs.Perms.ALL,
 				new Id("digest", DigestAuthenticationProvider.generateDigest("admin:secret"))));
-		try (ZooKeeperEnsemble ensemble = new ZooKeeperEnsemble(folder);
-				CuratorFramework admin = ZooKeeperRevocationStore.client(ensemble.connectString());
-				CuratorFramework instance = ZooKeeperRevocationStore.client(ensemble.connectString())) {
+		try (TestingServer server = new TestingServer();
+				CuratorFramework admin = ZooKeeperRevocationStore.client(server.getConnectString());
+				CuratorFramework instance = ZooKeeperRevocationStore.client(server.getConnectString())) {
 			admin.start();
 			instance.start();
 			admin.blockUntilConnected();

@@ -7,14 +7,13 @@ import java.sql.Statement;
 
 import io.gossip.boot.revocation.jdbc.JdbcRevocationStore;
 import io.gossip.revocation.RevocationList;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests the SQL that the documentation has for people on call. */
-@EnabledIf(value = "io.gossip.boot.revocation.PostgresServer#isInstalled",
-		disabledReason = "PostgreSQL is not installed, or this is not Linux")
+@Tag("system")
 class RevocationByHandIT {
 
 	private static String documentedSql() throws Exception {

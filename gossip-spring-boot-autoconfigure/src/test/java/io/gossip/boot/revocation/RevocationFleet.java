@@ -74,6 +74,7 @@ final class RevocationFleet implements AutoCloseable {
 			.set(Settings.STATE_DIRECTORY, this.folder)
 			.set(Settings.BIND_ADDRESS, "127.0.0.1")
 			.set(Settings.PORT, 0)
+			.set(Settings.TOLERATED_PAUSE, Duration.ofMinutes(10))
 			.set(Settings.REVOCATION_INTERVAL, this.interval)
 			.set(Settings.REVOCATION_MAX_AGE, this.maxAge)
 			.set(Settings.WHEN_UNCONFIRMED, whenUnconfirmed)

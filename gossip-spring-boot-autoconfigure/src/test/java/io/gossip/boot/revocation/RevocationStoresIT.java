@@ -1,10 +1,12 @@
 package io.gossip.boot.revocation;
 
+import java.sql.Connection;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 import javax.sql.DataSource;
 
+import com.zaxxer.hikari.HikariDataSource;
 import io.gossip.Subscription;
 import io.gossip.boot.revocation.jdbc.JdbcRevocationStore;
 import io.gossip.boot.revocation.zookeeper.ZooKeeperRevocationStore;
@@ -15,7 +17,6 @@ import org.apache.curator.test.TestingServer;
 import org.h2.jdbcx.JdbcConnectionPool;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,9 +51,20 @@ class RevocationStoresIT {
 	}
 
 	@Test
-	@Tag("gate")
-	@EnabledIf(value = "io.gossip.boot.revocation.PostgresServer#isInstalled",
-			disabledReason = "PostgreSQL is not installed, or this is not Linux")
+	void aDatabaseStoreWorksWhileThePoolOfTheApplicationIsExhausted() throws Exception {
+		try (HikariDataSource pool = new HikariDataSource()) {
+			pool.setJdbcUrl("jdbc:h2:mem:exhausted");
+			pool.setMaximumPoolSize(1);
+			try (Connection only = pool.getConnection();
+					JdbcRevocationStore store = new JdbcRevocationStore(pool, "test", true)) {
+				assertThat(store.read()).isEqualTo(RevocationList.NONE);
+				assertThat(only.isClosed()).isFalse();
+			}
+		}
+	}
+
+	@Test
+	@Tag("system")
 	void postgresKeepsTheContract() throws Exception {
 		try (PostgresServer server = PostgresServer.start()) {
 			DataSource source = server.dataSource();

@@ -1,10 +1,8 @@
 package io.gossip.boot.revocation;
 
-import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
+import io.gossip.testing.ChildProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -20,11 +18,11 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Starts an application without a store in a process of its own, which prints its threads
  * and every class that it loads.
  */
-@Tag("gate")
+@Tag("system")
 class RevocationsOffIT {
 
 	@Test
-	void withoutAStoreNoClassOfRevocationsOrOfCuratorIsLoaded() throws Exception {
+	void withoutAStoreNoClassOfRevocationsOrOfCuratorIsLoaded() {
 		String output = run();
 		assertThat(output).contains("io.gossip.internal.runtime.NodeRuntime ", "thread gossip-");
 		assertThat(output.lines()).noneMatch((line) -> line.contains("org.apache.curator."))
@@ -35,17 +33,8 @@ class RevocationsOffIT {
 				"io.gossip.revocation.Revocations ");
 	}
 
-	private static String run(String... arguments) throws Exception {
-		ProcessBuilder builder = new ProcessBuilder(ProcessHandle.current().info().command().orElse("java"),
-				"-XX:TieredStopAtLevel=1", "-Xshare:off", "-Xlog:class+load", "-cp",
-				System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-				Empty.class.getName());
-		builder.command().addAll(List.of(arguments));
-		Process process = builder.redirectErrorStream(true).start();
-		String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-		assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
-		assertThat(process.exitValue()).as(output).isZero();
-		return output;
+	private static String run(String... arguments) {
+		return ChildProcess.java("-Xshare:off", "-Xlog:class+load", Empty.class.getName()).arguments(arguments).run();
 	}
 
 	/** An application that prints its threads and ends. */

@@ -57,7 +57,8 @@ class RevokedApplicationIT {
 		all.add("--test.database=" + this.database);
 		ConfigurableApplicationContext context = TestNode.application(Shop.class)
 			.web(type)
-			.properties("spring.application.name=shop", "server.port=0", "server.address=127.0.0.1", "management.endpoints.web.exposure.include=health,gossip,revocations",
+			.properties("spring.application.name=shop", "server.port=0", "server.address=127.0.0.1",
+					"management.endpoints.web.exposure.include=health,gossip,revocations",
 					"management.endpoint.revocations.access=unrestricted",
 					"management.endpoint.health.show-details=always", "gossip.revocation.store=jdbc",
 					"gossip.revocation.jdbc.initialize-schema=true", "gossip.revocation.interval=1h",

@@ -77,7 +77,11 @@ class RevokedCallsIT {
 			.set(Settings.PORT, 0)
 			.set(Settings.TOLERATED_PAUSE, LONG_PAUSE)
 			.build();
-		GossipNode instance = GossipNode.builder().config(config).eventLoop(new SharedEventLoop(group)).seeds(seed).build();
+		GossipNode instance = GossipNode.builder()
+			.config(config)
+			.eventLoop(new SharedEventLoop(group))
+			.seeds(seed)
+			.build();
 		this.instances.add(instance);
 		instance.cluster().putMetadata("service", "quotes");
 		instance.cluster().putMetadata("http.port", Integer.toString(1000 + number));
@@ -109,8 +113,11 @@ class RevokedCallsIT {
 
 	private boolean arePausedInstancesSuspected(ConfigurableApplicationContext caller) {
 		ClusterView view = TestNode.cluster(caller).view();
-		return this.instances.subList(0, INSTANCES - 1).stream()
-			.allMatch((paused) -> view.find(paused.cluster().localMember().id()).orElseThrow().state() == MemberState.SUSPECT);
+		return this.instances.subList(0, INSTANCES - 1)
+			.stream()
+			.allMatch((paused) -> view.find(paused.cluster().localMember().id())
+				.orElseThrow()
+				.state() == MemberState.SUSPECT);
 	}
 
 	/** Calls as fast as possible, on several threads, until a task has ended. */

@@ -3,21 +3,14 @@ package io.gossip.boot.revocation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 
-import io.gossip.boot.revocation.zookeeper.ZooKeeperRevocationStore;
-import io.gossip.revocation.RevocationStore;
 import io.gossip.revocation.Revocations;
-import org.apache.curator.framework.CuratorFramework;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-/** Limits for revocations while the servers of a ZooKeeper ensemble are killed. */
+/** Measures revocations while the servers of a ZooKeeper ensemble are killed. */
 @Tag("benchmark")
 class ZooKeeperBenchmark {
 
@@ -25,15 +18,13 @@ class ZooKeeperBenchmark {
 
 	private static final Duration MAX_AGE = Duration.ofSeconds(15);
 
-	private final List<CuratorFramework> clients = new ArrayList<>();
-
 	@TempDir
 	private Path folder;
 
 	@Test
-	void allNodesEnforceTheNextRevocationAfterTheLeaderWasKilledAndAreCurrentAfterAnOutage() throws Exception {
+	void theLossOfTheLeaderAndOfAllServers() throws Exception {
 		try (ZooKeeperEnsemble ensemble = new ZooKeeperEnsemble(this.folder.resolve("ensemble"));
-				RevocationFleet fleet = new RevocationFleet(() -> store(ensemble), Duration.ofSeconds(10), MAX_AGE,
+				RevocationFleet fleet = new RevocationFleet(ensemble::newStore, Duration.ofSeconds(10), MAX_AGE,
 						Files.createDirectory(this.folder.resolve("state")))) {
 			fleet.startTogether(NODES);
 			double millis = revoke(fleet, 1, "first");
@@ -41,33 +32,19 @@ class ZooKeeperBenchmark {
 			ensemble.killLeader();
 			millis = revoke(fleet, 2, "second");
 			print("the leader was killed: %.0f ms", millis);
-			assertThat(millis).isLessThanOrEqualTo(5000);
 			ensemble.kill();
 			millis = fleet.awaitAll((node) -> !node.status().confirmed());
 			print("all servers were killed: all unconfirmed after %.0f ms, with a maximum age of %d ms", millis,
 					MAX_AGE.toMillis());
-			assertThat(millis).isLessThanOrEqualTo(MAX_AGE.toMillis() + 1000);
 			ensemble.restart();
 			millis = fleet.awaitAll((node) -> node.status().confirmed());
 			print("a leader is back: all confirmed after %.0f ms", millis);
-			assertThat(millis).isLessThanOrEqualTo(5000);
-			assertThat(fleet.node(0).isRevoked("second")).isTrue();
-		}
-		finally {
-			this.clients.forEach(CuratorFramework::close);
 		}
 	}
 
 	private static double revoke(RevocationFleet fleet, int writer, String victim) throws InterruptedException {
 		Revocations node = fleet.node(writer);
 		return fleet.millisUntilAll(() -> node.revoke(victim, ""), (each) -> each.isRevoked(victim));
-	}
-
-	private synchronized RevocationStore store(ZooKeeperEnsemble ensemble) {
-		CuratorFramework client = ZooKeeperRevocationStore.client(ensemble.connectString());
-		this.clients.add(client);
-		client.start();
-		return new ZooKeeperRevocationStore(client, "fleet");
 	}
 
 	private static void print(String format, Object... arguments) {

@@ -13,6 +13,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.boot.revocation.zookeeper.ZooKeeperRevocationStore;
+import io.gossip.revocation.RevocationStore;
+import io.gossip.testing.ChildProcess;
+import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.server.quorum.QuorumPeerMain;
 
 /** Three ZooKeeper servers, each in a process of its own, on the loopback interface. */
@@ -24,7 +28,9 @@ final class ZooKeeperEnsemble implements AutoCloseable {
 
 	private final List<Integer> ports = new ArrayList<>();
 
-	private final List<Process> processes = new ArrayList<>();
+	private final List<ChildProcess> processes = new ArrayList<>();
+
+	private final List<CuratorFramework> clients = new ArrayList<>();
 
 	/**
 	 * Starts the servers and waits for a leader.
@@ -64,13 +70,10 @@ final class ZooKeeperEnsemble implements AutoCloseable {
 		return this.folder.resolve("server-" + server);
 	}
 
-	private Process launch(int server) throws IOException {
-		return new ProcessBuilder(ProcessHandle.current().info().command().orElse("java"), "-Xmx128m",
-				"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Dlogback.statusListenerClass=", "-cp",
-				System.getProperty("surefire.test.class.path", System.getProperty("java.class.path")),
-				QuorumPeerMain.class.getName(), data(server).resolve("zoo.cfg").toString())
-			.redirectErrorStream(true)
-			.redirectOutput(ProcessBuilder.Redirect.DISCARD)
+	private ChildProcess launch(int server) {
+		return ChildProcess
+			.java("-Dlogback.statusListenerClass=", QuorumPeerMain.class.getName(),
+					data(server).resolve("zoo.cfg").toString())
 			.start();
 	}
 
@@ -97,7 +100,15 @@ final class ZooKeeperEnsemble implements AutoCloseable {
 		}
 	}
 
-	String connectString() {
+	/** Returns a store with a client of its own. */
+	RevocationStore newStore() {
+		CuratorFramework client = ZooKeeperRevocationStore.client(connectString());
+		this.clients.add(client);
+		client.start();
+		return new ZooKeeperRevocationStore(client, "fleet");
+	}
+
+	private String connectString() {
 		return IntStream.range(0, SERVERS)
 			.mapToObj((server) -> "127.0.0.1:" + this.ports.get(server))
 			.collect(Collectors.joining(","));
@@ -109,18 +120,16 @@ final class ZooKeeperEnsemble implements AutoCloseable {
 			.filter((server) -> mode(server).equals("leader"))
 			.findFirst()
 			.orElseThrow();
-		this.processes.get(leader).destroyForcibly().onExit().join();
+		this.processes.get(leader).kill();
 	}
 
 	/** Kills all servers without a warning. */
 	void kill() {
-		for (Process process : this.processes) {
-			process.destroyForcibly().onExit().join();
-		}
+		this.processes.forEach(ChildProcess::kill);
 	}
 
 	/** Starts the servers that do not run, and waits for a leader. */
-	void restart() throws IOException {
+	void restart() {
 		for (int i = 0; i < SERVERS; i++) {
 			if (!this.processes.get(i).isAlive()) {
 				this.processes.set(i, launch(i));
@@ -131,6 +140,7 @@ final class ZooKeeperEnsemble implements AutoCloseable {
 
 	@Override
 	public void close() {
+		this.clients.forEach(CuratorFramework::close);
 		kill();
 	}
 

@@ -80,9 +80,9 @@ class BareApplicationIT {
 				.toList();
 			assertThat(names).containsExactlyInAnyOrder("gossipPropertiesConfigCustomizer", "gossipConfig",
 					"gossipConnectionDetails", "gossipSeedProvider", "gossipNode", "gossipCluster", "gossipLifecycle",
-					"gossipEventPublisher", "gossipCustomNodeNotice", "gossipGaugeRegistrar",
-					"gossipUnknownProperties", "gossipReadiness", "gossipClusterValues", "gossipGauges",
-					"gossipOwnership", "gossipNodeShutdown", "gossipTypedValues");
+					"gossipEventPublisher", "gossipCustomNodeNotice", "gossipGaugeRegistrar", "gossipUnknownProperties",
+					"gossipReadiness", "gossipClusterValues", "gossipGauges", "gossipOwnership", "gossipNodeShutdown",
+					"gossipTypedValues");
 		}
 	}
 

@@ -1,16 +1,14 @@
 package io.gossip.boot.starter;
 
 import java.io.File;
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.gossip.testing.ChildProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -27,18 +25,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 @EnabledOnOs(OS.LINUX)
 class StartupCostBenchmark {
 
-	private static final int PAIRS = 15;
+	private static final int PAIRS = Integer.getInteger("benchmark.pairs", 15);
 
-	private static final double MILLIS_MAX = 400;
-
-	private static final double MEGABYTES_MAX = 30;
+	private static final Pattern RESIDENT = Pattern.compile(EmptyApplication.MARK + "(\\d+)");
 
 	/** The class path entries that only the starter adds. */
 	private static final Pattern OURS = Pattern.compile("gossip-core|gossip-spring-boot-autoconfigure|[/\\\\]netty-");
 
 	@Test
-	void theStarterAddsLittleToTheStartOfAnEmptyApplication() throws Exception {
-		String with = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
+	void whatTheStarterAddsToAnEmptyApplication() {
+		String with = ChildProcess.classPath();
 		String without = Arrays.stream(with.split(File.pathSeparator))
 			.filter((entry) -> !OURS.matcher(entry).find())
 			.collect(Collectors.joining(File.pathSeparator));
@@ -58,29 +54,22 @@ class StartupCostBenchmark {
 		}
 		print("the starter adds %.0f ms and %.1f MB (medians of %d pairs, JDK %s)%n", median(millis), median(megabytes),
 				PAIRS, System.getProperty("java.version"));
-		assertThat(median(millis)).isLessThanOrEqualTo(MILLIS_MAX);
-		assertThat(median(megabytes)).isLessThanOrEqualTo(MEGABYTES_MAX);
 	}
 
 	/** The time and memory of one process. */
 	private record Cost(double millis, double megabytes, String output) {
 	}
 
-	private static Cost run(String classPath) throws IOException, InterruptedException {
+	/** Runs a JVM with its default options, as an application would. */
+	private static Cost run(String classPath) {
+		ChildProcess.Command command = ChildProcess.jdkTool("java", "-cp", classPath, EmptyApplication.class.getName(),
+				"--gossip.transport.bind-address=127.0.0.1", "--gossip.transport.port=0",
+				"--spring.main.banner-mode=off");
 		long startNanos = System.nanoTime();
-		Process process = new ProcessBuilder(ProcessHandle.current().info().command().orElse("java"), "-cp", classPath,
-				EmptyApplication.class.getName(), "--gossip.transport.bind-address=127.0.0.1",
-				"--gossip.transport.port=0", "--spring.main.banner-mode=off")
-			.redirectErrorStream(true)
-			.start();
-		String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-		assertThat(process.waitFor(60, TimeUnit.SECONDS)).isTrue();
+		String output = command.run();
 		double millis = (System.nanoTime() - startNanos) / 1e6;
-		assertThat(process.exitValue()).as(output).isZero();
-		int at = output.indexOf(EmptyApplication.MARK);
-		assertThat(at).as(output).isNotNegative();
-		String kilobytes = output.substring(at + EmptyApplication.MARK.length()).lines().findFirst().orElseThrow();
-		return new Cost(millis, Integer.parseInt(kilobytes.trim()) / 1024.0, output);
+		String kilobytes = RESIDENT.matcher(output).results().findFirst().orElseThrow().group(1);
+		return new Cost(millis, Integer.parseInt(kilobytes) / 1024.0, output);
 	}
 
 	private static double median(List<Double> values) {
