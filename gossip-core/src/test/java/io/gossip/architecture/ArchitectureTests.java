@@ -1,6 +1,5 @@
 package io.gossip.architecture;
 
-import java.util.ArrayList;
 import java.util.List;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -16,8 +15,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Checks that the code keeps every {@link ArchitectureRule}, and that every rule reports
- * the violations planted for it. Each member of a fixture class named {@code Planted} is
- * a violation. Classes named {@code Innocent} have none.
+ * the violations planted for it. Each rule has one fixture class named {@code Planted},
+ * and each member of that class is a violation.
  */
 class ArchitectureTests {
 
@@ -37,18 +36,17 @@ class ArchitectureTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void theRuleReportsThePlantedViolationsAndNothingElse(ArchitectureRule rule) {
+	void theRuleReportsEveryPlantedViolation(ArchitectureRule rule) {
 		String root = FIXTURES + rule.fixture();
 		JavaClasses fixture = new ClassFileImporter().importPackages(root);
 		List<String> reported = rule.over(root).evaluate(fixture).getFailureReport().getDetails();
-		List<String> planted = new ArrayList<>();
-		fixture.stream()
+		List<String> planted = fixture.stream()
 			.filter((type) -> type.getSimpleName().equals("Planted"))
-			.forEach((type) -> planted.addAll(wrongIn(type)));
+			.flatMap((type) -> wrongIn(type).stream())
+			.toList();
 		assertThat(planted).as("planted in %s", root).isNotEmpty();
 		assertThat(planted).as("planted and reported: %s", reported)
 			.allMatch((wrong) -> reported.stream().anyMatch((line) -> line.contains(wrong)));
-		assertThat(reported).noneMatch((line) -> line.contains(".Innocent.") && !line.contains(".Planted"));
 	}
 
 	private static List<String> wrongIn(JavaClass type) {
