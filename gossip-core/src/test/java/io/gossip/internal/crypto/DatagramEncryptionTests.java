@@ -171,16 +171,16 @@ class DatagramEncryptionTests {
 
 	@Test
 	void aChangedDatagramIsNeverDecrypted() {
-		openChanged(100_000);
+		decryptChanged(100_000);
 	}
 
 	@Test
-	@Tag("slow")
+	@Tag("scale")
 	void noneOfTenMillionChangedDatagramsIsDecrypted() {
-		openChanged(10_000_000);
+		decryptChanged(10_000_000);
 	}
 
-	private void openChanged(int count) {
+	private void decryptChanged(int count) {
 		SplittableRandom random = new SplittableRandom(7);
 		DatagramEncryptor encryptor = encryptor(1, Keys.FIRST, Keys.SECOND);
 		DatagramDecryptor decryptor = decryptor(100, Keys.FIRST, Keys.SECOND);

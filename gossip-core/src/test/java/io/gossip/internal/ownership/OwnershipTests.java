@@ -187,10 +187,13 @@ class OwnershipTests {
 		run(5);
 		assertThatEachKeyHasOneOwner();
 		List<String> keys = keysOf(node(0));
-		assertThat(this.world.runUntil((now) -> !keysOf(node(0)).equals(keys) || now.now().toMinutes() >= 8,
-				Duration.ofMinutes(10)))
-			.isTrue();
-		assertThat(this.world.now()).as("the later failure of its members moves no key").hasMinutes(8);
+		KEYS.forEach((key) -> ownership(node(0)).watch(key, this.events::add));
+		run(1);
+		this.events.clear();
+		this.world.run(Duration.ofMinutes(8).minus(this.world.now()));
+		assertThat(node(0).view().size()).isEqualTo(10);
+		assertThat(this.events).as("the later failure of its members moves no key").isEmpty();
+		assertThat(keysOf(node(0))).isEqualTo(keys);
 	}
 
 	@ParameterizedTest
