@@ -795,14 +795,12 @@ abstract class GossipNodeContract {
 		GossipNode node = node();
 		NodeServices.TaskQueue queue = node.services().newTaskQueue();
 		Queue<String> done = new ConcurrentLinkedQueue<>();
-		long startNanos = node.services().nanoTime();
 		queue.execute(() -> done.add("first"));
 		queue.execute(() -> Undeclared.raise(new IOException("planted")));
 		queue.execute(() -> done.add("second"));
 		queue.schedule(Duration.ofHours(1), () -> done.add("cancelled")).close();
 		queue.schedule(Duration.ofMillis(20), () -> done.add("delayed"));
 		eventually("the delayed task runs", () -> done.contains("delayed"));
-		assertThat(node.services().nanoTime() - startNanos).isGreaterThanOrEqualTo(Duration.ofMillis(20).toNanos());
 		node.close();
 		queue.execute(() -> done.add("too late"));
 		assertThat(done).containsExactly("first", "second", "delayed");

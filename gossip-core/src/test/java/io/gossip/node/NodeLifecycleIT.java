@@ -1,10 +1,10 @@
 package io.gossip.node;
 
-import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -25,7 +25,6 @@ import io.gossip.internal.transport.NettyTransport;
 import io.gossip.spi.SharedEventLoop;
 import io.gossip.testing.Eventually;
 import io.gossip.testing.TestNodes;
-import io.gossip.testing.VirtualNodes;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SingleThreadIoEventLoop;
@@ -72,7 +71,7 @@ class NodeLifecycleIT {
 				}
 			}
 		};
-		GossipNode node = this.nodes.node(TestNodes.fast(CLUSTER, "fast"),
+		GossipNode node = this.nodes.node(TestNodes.patient(CLUSTER, "fast"),
 				(builder) -> builder.eventLoop(new SharedEventLoop(fast)));
 		CompletionStage<String> name = node.joined().thenApply((nothing) -> node.cluster().localMember().name());
 		node.start();
@@ -85,8 +84,8 @@ class NodeLifecycleIT {
 	@ValueSource(booleans = { false, true })
 	void twentyStartsAndStopsLeaveNoThreadAndNoPort(boolean isGroupShared) throws Exception {
 		EventLoopGroup group = (isGroupShared) ? new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory()) : null;
-		int port = freePort();
-		GossipConfig config = TestNodes.fast(CLUSTER, "phoenix").set(Settings.PORT, port).build();
+		int port = TestNodes.unusedPort();
+		GossipConfig config = TestNodes.patient(CLUSTER, "phoenix").set(Settings.PORT, port).build();
 		GossipNode.Builder builder = GossipNode.builder().config(config).seeds("127.0.0.1:" + port);
 		if (group != null) {
 			builder.eventLoop(new SharedEventLoop(group));
@@ -111,8 +110,8 @@ class NodeLifecycleIT {
 
 	@Test
 	void aFailedStartReleasesThePort() throws Exception {
-		int port = freePort();
-		GossipConfig config = TestNodes.fast(CLUSTER, "stillborn")
+		int port = TestNodes.unusedPort();
+		GossipConfig config = TestNodes.patient(CLUSTER, "stillborn")
 			.set(Settings.PORT, port)
 			.set(Settings.ADVERTISE_ADDRESS, "0.0.0.0")
 			.build();
@@ -125,7 +124,7 @@ class NodeLifecycleIT {
 
 	@Test
 	void anInternalErrorStopsOnlyTheNodeThatHasItAndFreesItsPort() {
-		GossipNode first = this.nodes.started(TestNodes.fast(CLUSTER, "first"));
+		GossipNode first = this.nodes.started(TestNodes.patient(CLUSTER, "first"));
 		AtomicBoolean isBroken = new AtomicBoolean(true);
 		ProtocolObserver bug = new ProtocolObserver() {
 
@@ -138,17 +137,16 @@ class NodeLifecycleIT {
 
 		};
 		EventLoopScheduler scheduler = new EventLoopScheduler("gossip-second", null, true, null);
-		try (GossipNode second = GossipNode
-			.of(new NodeRuntime(TestNodes.fast(CLUSTER, "second").build(), VirtualNodes.through(first), scheduler,
-					new NettyTransport(scheduler), (setup) -> PlantedFaults.observedBy(setup, bug)))) {
+		GossipConfig config = TestNodes.patient(CLUSTER, "second").set(Settings.PORT, TestNodes.unusedPort()).build();
+		try (GossipNode second = GossipNode.of(new NodeRuntime(config, () -> List.of(addressOf(first).toString()),
+				scheduler, new NettyTransport(scheduler), (setup) -> PlantedFaults.observedBy(setup, bug)))) {
 			second.start();
-			int port = addressOf(second).port();
 			eventually("the node stops", () -> second.phase() == NodePhase.BROKEN);
 			assertThat(second.diagnostics().status().failure()).hasMessage("planted");
 			assertThat(first.phase()).isEqualTo(NodePhase.JOINED);
 			isBroken.set(false);
+			// This start binds the same port again.
 			second.start();
-			assertPortIsFree(port);
 			eventually("one view again", () -> isOneView(first, second));
 			assertThat(second.diagnostics().status().failure()).isNull();
 		}
@@ -171,16 +169,17 @@ class NodeLifecycleIT {
 
 	@Test
 	void theBuilderOverridesItsConfigurationAndReturnsANodeThatHasJoined() {
-		GossipNode seed = this.nodes.started(TestNodes.fast(CLUSTER, "seed"));
+		GossipNode seed = this.nodes.started(TestNodes.patient(CLUSTER, "seed"));
 		try (GossipNode node = GossipNode.builder()
 			.cluster(CLUSTER)
 			.name("built")
 			.metadata("role", "reader")
 			.set(AdvancedSettings.JOIN_ATTEMPT_TIMEOUT, Eventually.LIMIT)
-			.config(TestNodes.fast("other", "other").metadata("version", "1").build())
+			.config(TestNodes.patient("other", "other").metadata("version", "1").build())
 			.seeds(addressOf(seed).toString())
 			.start()) {
 			assertThat(node.phase()).isEqualTo(NodePhase.JOINED);
+			TestNodes.awaitStep(seed);
 			assertThat(TestNodes.statusOf(seed, "built").member().metadata()).containsKeys("role", "version");
 		}
 	}
@@ -188,7 +187,7 @@ class NodeLifecycleIT {
 	@Test
 	void theBuilderReturnsANodeThatKeepsTryingIfItsSeedProviderThrows() {
 		try (GossipNode node = GossipNode.builder()
-			.config(TestNodes.fast(CLUSTER, "lonely").build())
+			.config(TestNodes.patient(CLUSTER, "lonely").build())
 			.seedProvider(() -> {
 				throw new IllegalStateException("planted");
 			})
@@ -201,8 +200,8 @@ class NodeLifecycleIT {
 
 	@Test
 	void theBuilderClosesANodeThatTheClusterRejects() {
-		GossipNode seed = this.nodes.started(TestNodes.fast(CLUSTER, "twin"));
-		int port = freePort();
+		GossipNode seed = this.nodes.started(TestNodes.patient(CLUSTER, "twin"));
+		int port = TestNodes.unusedPort();
 		GossipNode.Builder builder = GossipNode.builder()
 			.config(seed.config())
 			.set(Settings.PORT, port)
@@ -225,7 +224,7 @@ class NodeLifecycleIT {
 		try (TestNodes sharing = new TestNodes()) {
 			GossipNode[] all = new GossipNode[8];
 			for (int i = 0; i < all.length; i++) {
-				all[i] = sharing.node(TestNodes.fast(CLUSTER, "node-" + i),
+				all[i] = sharing.node(TestNodes.patient(CLUSTER, "node-" + i),
 						(builder) -> builder.eventLoop(new SharedEventLoop(group)),
 						(i == 0) ? new GossipNode[0] : new GossipNode[] { all[0] });
 				all[i].start();
@@ -240,7 +239,7 @@ class NodeLifecycleIT {
 	void aNodeDoesNotStartOnAGroupThatIsShutDown() throws Exception {
 		EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
 		group.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
-		GossipNode node = this.nodes.node(TestNodes.fast(CLUSTER, "late"),
+		GossipNode node = this.nodes.node(TestNodes.patient(CLUSTER, "late"),
 				(builder) -> builder.eventLoop(new SharedEventLoop(group)));
 		assertThatIllegalStateException().isThrownBy(node::start).withMessageContaining("shut down");
 	}
@@ -248,23 +247,14 @@ class NodeLifecycleIT {
 	@Test
 	void aNodeWhoseSharedGroupWasShutDownCanStillBeStopped() throws Exception {
 		EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-		GossipNode node = this.nodes.node(TestNodes.fast(CLUSTER, "orphan"),
+		int port = TestNodes.unusedPort();
+		GossipNode node = this.nodes.node(TestNodes.patient(CLUSTER, "orphan").set(Settings.PORT, port),
 				(builder) -> builder.eventLoop(new SharedEventLoop(group)));
 		node.start();
-		int port = addressOf(node).port();
 		group.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
 		node.halt();
 		assertThat(node.phase()).isEqualTo(NodePhase.STOPPED);
 		assertPortIsFree(port);
-	}
-
-	private static int freePort() {
-		try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-			return socket.getLocalPort();
-		}
-		catch (IOException ex) {
-			throw new IllegalStateException(ex);
-		}
 	}
 
 	private static void assertPortIsFree(int port) {

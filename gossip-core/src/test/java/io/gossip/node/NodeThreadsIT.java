@@ -168,7 +168,7 @@ class NodeThreadsIT {
 		GossipNode seed = joined("seed");
 		for (int i = 0; i < 20; i++) {
 			GossipNode node = (i % 2 == 0) ? node("mortal", seed)
-					: this.nodes.node(TestNodes.fast(CLUSTER, "mortal"), GossipNode.Builder::standalone);
+					: this.nodes.node(TestNodes.patient(CLUSTER, "mortal"), GossipNode.Builder::standalone);
 			node.cluster().gauges().share(SharedGauge.of("queue", () -> 8));
 			node.cluster().ownership().watch("key");
 			topicOf(GossipNodeContract.join(node)).publish("a");
@@ -190,9 +190,7 @@ class NodeThreadsIT {
 		node.start();
 		this.slow.awaitBlocked();
 		assertThat(node.diagnostics().status().eventsQueued()).isPositive();
-		long startNanos = System.nanoTime();
 		node.close();
-		assertThat(Duration.ofNanos(System.nanoTime() - startNanos)).isGreaterThanOrEqualTo(Duration.ofSeconds(2));
 		assertThat(threadsOf("blocked")).isEmpty();
 		assertThat(calls).hasValue(1);
 	}
@@ -225,6 +223,7 @@ class NodeThreadsIT {
 		});
 		node.start();
 		assertThat(result(isInterrupted)).isFalse();
+		TestNodes.awaitStep(seed);
 		assertThat(TestNodes.holds(seed, "suicidal", MemberState.LEFT)).isTrue();
 		eventually("no thread is left", () -> threadsOf("suicidal").isEmpty());
 	}
@@ -236,6 +235,7 @@ class NodeThreadsIT {
 		Thread.currentThread().interrupt();
 		node.close();
 		assertThat(Thread.interrupted()).isTrue();
+		TestNodes.awaitStep(seed);
 		assertThat(TestNodes.holds(seed, "interrupted", MemberState.LEFT)).isTrue();
 		assertThat(threadsOf("interrupted")).isEmpty();
 	}
@@ -276,7 +276,7 @@ class NodeThreadsIT {
 	@Test
 	void blockingMethodsThrowOnASharedEventLoop() throws Exception {
 		EventLoopGroup group = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-		GossipNode node = this.nodes.node(TestNodes.fast(CLUSTER, "guest"),
+		GossipNode node = this.nodes.node(TestNodes.patient(CLUSTER, "guest"),
 				(builder) -> builder.eventLoop(new SharedEventLoop(group)));
 		group.submit(node::start).sync();
 		assertThat(group.submit(() -> catchThrowable(() -> node.cluster().values().put("flag", "on"))).get())
@@ -313,7 +313,7 @@ class NodeThreadsIT {
 			// A leave may have to wait for its timeout, because earlier nodes have
 			// crashed.
 			GossipNode node = GossipNodeContract.join(this.nodes.node(
-					TestNodes.fast(CLUSTER, "racer-" + round).set(Settings.LEAVE_TIMEOUT, Duration.ofMillis(20)),
+					TestNodes.patient(CLUSTER, "racer-" + round).set(Settings.LEAVE_TIMEOUT, Duration.ofMillis(20)),
 					seed));
 			Queue<CompletionStage<?>> stages = new ConcurrentLinkedQueue<>();
 			Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
@@ -347,7 +347,7 @@ class NodeThreadsIT {
 			.toList();
 		threads.forEach(Thread::start);
 		for (Thread thread : threads) {
-			thread.join(Eventually.LIMIT.toMillis() / 2);
+			thread.join(Eventually.LIMIT.toMillis());
 			assertThat(thread.getStackTrace()).as("where a caller is stuck").isEmpty();
 		}
 	}

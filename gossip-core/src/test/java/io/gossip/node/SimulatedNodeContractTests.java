@@ -1,11 +1,14 @@
 package io.gossip.node;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 import io.gossip.config.GossipConfig;
 import io.gossip.simulator.Simulation;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -27,6 +30,14 @@ class SimulatedNodeContractTests extends MultiNodeContract {
 	@Override
 	void eventually(String claim, BooleanSupplier condition) {
 		assertThat(this.world.runUntil((now) -> condition.getAsBoolean(), Duration.ofMinutes(1))).as(claim).isTrue();
+	}
+
+	@Test
+	void aDelayedTaskRunsAfterItsDelay() {
+		List<Duration> times = new ArrayList<>();
+		node().services().newTaskQueue().schedule(Duration.ofMillis(20), () -> times.add(this.world.now()));
+		this.world.run(Duration.ofSeconds(1));
+		assertThat(times).containsExactly(Duration.ofMillis(20));
 	}
 
 }

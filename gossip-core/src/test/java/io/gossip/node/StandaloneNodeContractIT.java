@@ -2,6 +2,7 @@ package io.gossip.node;
 
 import java.io.IOException;
 import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
@@ -16,7 +17,8 @@ class StandaloneNodeContractIT extends GossipNodeContract {
 	@Override
 	GossipNode build(int number, UnaryOperator<GossipConfig.Builder> settings) {
 		return GossipNode.builder()
-			.config(settings.apply(GossipConfig.builder()).build())
+			.config(settings.apply(GossipConfig.builder().set(Settings.TOLERATED_PAUSE, Duration.ofMinutes(10)))
+				.build())
 			.name("node-" + number)
 			.seeds("ignored.invalid")
 			.standalone()

@@ -27,7 +27,7 @@ class RevocationsIT {
 	}
 
 	private Revocations started(String name) {
-		GossipNode node = this.nodes.node(TestNodes.fast("revocations", name), GossipNode.Builder::standalone);
+		GossipNode node = this.nodes.node(TestNodes.patient("revocations", name), GossipNode.Builder::standalone);
 		node.start();
 		Revocations revocations = new Revocations(node, this.store);
 		revocations.start();

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 
 import io.gossip.Address;
@@ -23,7 +24,10 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.seeds.OwnAddresses;
+import io.gossip.internal.transport.BoundPort;
 import io.gossip.node.GossipNode;
+
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /** Creates nodes on loopback with fast settings, and stops all of them together. */
 public final class TestNodes implements AutoCloseable {
@@ -32,9 +36,16 @@ public final class TestNodes implements AutoCloseable {
 	public static final OwnAddresses NO_OWN_ADDRESSES = new OwnAddresses(InetAddress.getLoopbackAddress(), 0,
 			Address.ofIpv4(0xC0000207, 1));
 
+	private static final int PORTS_PER_PROCESS = 20;
+
+	private static final AtomicInteger PORTS_TAKEN = new AtomicInteger();
+
 	private final List<GossipNode> nodes = new ArrayList<>();
 
-	/** Returns settings with which nodes find each other and a crash within a second. */
+	/**
+	 * Returns settings with which nodes find each other and a crash within a second. A
+	 * busy machine can make such a node fail, so most tests need {@link #patient}.
+	 */
 	public static GossipConfig.Builder fast(String cluster, String name) {
 		return GossipConfig.builder()
 			.set(Settings.CLUSTER, cluster)
@@ -61,6 +72,7 @@ public final class TestNodes implements AutoCloseable {
 	 */
 	public static GossipConfig.Builder patient(String cluster, String name) {
 		return fast(cluster, name).set(Settings.TOLERATED_PAUSE, Duration.ofMinutes(10))
+			.set(Settings.JOIN_TIMEOUT, Duration.ofMinutes(10))
 			.set(Settings.LEAVE_TIMEOUT, Eventually.LIMIT);
 	}
 
@@ -74,8 +86,23 @@ public final class TestNodes implements AutoCloseable {
 			.set(AdvancedSettings.MAX_SUSPICION_FACTOR, null);
 	}
 
+	/**
+	 * Returns a port that is free for UDP and TCP, for tests that cannot use port 0. It
+	 * is below the ephemeral ports, because any process can get one of those at any time.
+	 */
+	public static int unusedPort() {
+		int first = 10_000 + (int) (ProcessHandle.current().pid() % 1000) * PORTS_PER_PROCESS;
+		BoundPort bound = BoundPort.bind(InetAddress.getLoopbackAddress(),
+				GossipConfig.builder()
+					.set(Settings.PORT, first + PORTS_TAKEN.getAndIncrement() % PORTS_PER_PROCESS)
+					.set(Settings.PORT_RANGE, PORTS_PER_PROCESS)
+					.build());
+		bound.close();
+		return bound.port();
+	}
+
 	public GossipNode node(String cluster, String name, GossipNode... seeds) {
-		return node(fast(cluster, name), seeds);
+		return node(patient(cluster, name), seeds);
 	}
 
 	public GossipNode node(GossipConfig.Builder config, GossipNode... seeds) {
@@ -124,6 +151,21 @@ public final class TestNodes implements AutoCloseable {
 		return Arrays.stream(nodes)
 			.allMatch((node) -> node.phase() == NodePhase.JOINED && node.cluster().view().size() == nodes.length
 					&& node.cluster().view().hash() == hash);
+	}
+
+	/** Returns whether the nodes have one view, and none of them suspects another. */
+	public static boolean isHealthy(GossipNode... nodes) {
+		return isOneView(nodes) && Arrays.stream(nodes)
+			.allMatch((node) -> node.cluster().view().count(MemberState.ALIVE) == nodes.length);
+	}
+
+	/**
+	 * Waits until a node has finished its current step. A node sends its answers before
+	 * it publishes its new view, so a peer that has an answer may still see the old view.
+	 */
+	public static void awaitStep(GossipNode node) {
+		assertThatNoException().isThrownBy(
+				() -> node.services().await(node.diagnostics().observations().toCompletableFuture(), Eventually.LIMIT));
 	}
 
 	public static MemberStatus statusOf(GossipNode observer, String name) {

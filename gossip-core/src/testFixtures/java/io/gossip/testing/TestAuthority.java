@@ -60,18 +60,23 @@ public final class TestAuthority {
 
 	/** Issues a certificate, and returns a context with it that trusts this authority. */
 	public SSLContext issue(String dnsName, Duration validity) throws GeneralSecurityException, IOException {
-		return issue(dnsName, validity, new byte[0]);
+		return issue(dnsName, FRESH, validity, new byte[0]);
+	}
+
+	/** Issues a certificate that has been valid for a day, and expires in an hour. */
+	public SSLContext issueNearlyExpired(String dnsName) throws GeneralSecurityException, IOException {
+		return issue(dnsName, Duration.ofDays(1), Duration.ofHours(1), new byte[0]);
 	}
 
 	/** Issues a certificate that a web server could have. */
 	public SSLContext issueForServer(String dnsName) throws GeneralSecurityException, IOException {
-		return issue(dnsName, Duration.ofDays(30), extension("551d25", oid("2b06010505070301")));
+		return issue(dnsName, FRESH, Duration.ofDays(30), extension("551d25", oid("2b06010505070301")));
 	}
 
-	private SSLContext issue(String dnsName, Duration validity, byte[] usage)
+	private SSLContext issue(String dnsName, Duration age, Duration validity, byte[] usage)
 			throws GeneralSecurityException, IOException {
 		KeyPair own = newKeys();
-		Certificate issued = sign("node", own, FRESH, validity, alternativeName(dnsName), usage);
+		Certificate issued = sign("node", own, age, validity, alternativeName(dnsName), usage);
 		KeyStore store = KeyStore.getInstance("JKS");
 		store.load(null, null);
 		store.setCertificateEntry("authority", this.certificate);

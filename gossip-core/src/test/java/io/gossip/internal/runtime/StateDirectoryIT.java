@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Stream;
 
 import io.gossip.GossipException;
 import io.gossip.Member;
@@ -19,6 +18,7 @@ import io.gossip.node.GossipNode;
 import io.gossip.testing.CapturedLog;
 import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -39,8 +39,12 @@ class StateDirectoryIT {
 
 	private final TestNodes nodes = new TestNodes();
 
-	@TempDir
 	private Path directory;
+
+	@BeforeEach
+	void createDirectory(@TempDir Path folder) throws IOException {
+		this.directory = Files.createDirectory(folder.resolve("state"));
+	}
 
 	@AfterEach
 	void closeNodes() {
@@ -48,7 +52,7 @@ class StateDirectoryIT {
 	}
 
 	private GossipConfig config(String name) {
-		return TestNodes.fast(CLUSTER, name).set(Settings.STATE_DIRECTORY, this.directory).build();
+		return TestNodes.patient(CLUSTER, name).set(Settings.STATE_DIRECTORY, this.directory).build();
 	}
 
 	private GossipNode node(String name, GossipNode... seeds) {
@@ -164,7 +168,7 @@ class StateDirectoryIT {
 	@Test
 	void aDirectoryThatCannotBeWrittenFailsTheStart() throws Exception {
 		Path occupied = Files.writeString(this.directory.resolve("file"), "");
-		GossipConfig config = TestNodes.fast(CLUSTER, "n").set(Settings.STATE_DIRECTORY, occupied).build();
+		GossipConfig config = TestNodes.patient(CLUSTER, "n").set(Settings.STATE_DIRECTORY, occupied).build();
 		GossipNode node = this.nodes.node(config.toBuilder());
 		assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(node::start)
 			.matches((ex) -> ex.setting().equals("node.state-directory"));
@@ -177,7 +181,8 @@ class StateDirectoryIT {
 			node.start();
 			result(node.joined());
 			eventually("the versions are saved", () -> readOf("n").incarnation() == 1);
-			remove(this.directory);
+			// Unlike deleting the files one by one, a move cannot race with a write.
+			Files.move(this.directory, this.directory.resolveSibling("moved"));
 			for (int i = 0; i < 20; i++) {
 				node.cluster().putMetadata("k", "" + i);
 			}
@@ -213,15 +218,6 @@ class StateDirectoryIT {
 		catch (IOException ex) {
 			return Versions.NONE;
 		}
-	}
-
-	private static void remove(Path directory) throws IOException {
-		try (Stream<Path> files = Files.list(directory)) {
-			for (Path file : files.toList()) {
-				Files.deleteIfExists(file);
-			}
-		}
-		Files.delete(directory);
 	}
 
 	/** Returns what is logged during a step, with one line for each message. */

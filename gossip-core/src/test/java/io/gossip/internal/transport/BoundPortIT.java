@@ -9,6 +9,7 @@ import java.nio.channels.ServerSocketChannel;
 import io.gossip.GossipException.PortInUse;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
+import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,7 +34,7 @@ class BoundPortIT {
 
 	@Test
 	void aPortInUseForUdpIsRefusedAndReleasedForTcp() throws Exception {
-		try (DatagramSocket taken = new DatagramSocket(0, this.host)) {
+		try (DatagramSocket taken = new DatagramSocket(TestNodes.unusedPort(), this.host)) {
 			int port = taken.getLocalPort();
 			assertThatExceptionOfType(PortInUse.class)
 				.isThrownBy(() -> BoundPort.bind(this.host, GossipConfig.builder().set(Settings.PORT, port).build()))
@@ -67,7 +68,8 @@ class BoundPortIT {
 
 	@Test
 	void theErrorNamesTheWholeRangeWhenNoPortIsFree() throws Exception {
-		BoundPort first = BoundPort.bind(this.host, GossipConfig.builder().set(Settings.PORT, 0).build());
+		BoundPort first = BoundPort.bind(this.host,
+				GossipConfig.builder().set(Settings.PORT, TestNodes.unusedPort()).build());
 		int next = first.port() + 1;
 		try (DatagramSocket second = new DatagramSocket(null)) {
 			try {

@@ -18,13 +18,11 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
@@ -38,6 +36,7 @@ import io.gossip.NodeId;
 import io.gossip.ServiceMetadata;
 import io.gossip.Zone;
 import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.crypto.ClusterKey;
 import io.gossip.internal.crypto.DatagramEncryptor;
@@ -56,9 +55,10 @@ import io.gossip.testing.TestNodes;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.gossip.testing.Eventually.eventually;
 import static io.gossip.testing.TestNodes.addressOf;
@@ -66,7 +66,6 @@ import static io.gossip.testing.TestNodes.dropsOf;
 import static io.gossip.testing.TestNodes.holds;
 import static io.gossip.testing.TestNodes.isOneView;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThatCode;
 
 /** What the holder of a certificate cannot do, and when its access ends. */
 class CertificateAccessIT {
@@ -78,6 +77,14 @@ class CertificateAccessIT {
 	private static final Map<String, String> QUOTES = Map.of(ServiceMetadata.SERVICE, "quotes",
 			ServiceMetadata.HTTP_PORT, "8080");
 
+	private static final int FIRST_QUESTION = 0;
+
+	private static final int REPLY = 3;
+
+	private static final int RING_OFFSET = 26;
+
+	private static final byte[] OLD_KEY = new byte[ClusterKey.SECRET_BYTES];
+
 	private final TestNodes nodes = new TestNodes();
 
 	private final TestAuthority authority = new TestAuthority("own");
@@ -87,17 +94,13 @@ class CertificateAccessIT {
 		this.nodes.close();
 	}
 
-	private GossipNode start(String name, Supplier<SSLContext> context, GossipNode... seeds) {
+	private GossipNode start(String name, GossipNode... seeds) throws Exception {
+		SSLContext context = this.authority.issue(name);
 		return this.nodes.started(TestNodes.patient(CLUSTER, name)
-			.sslContext(context)
+			.sslContext(() -> context)
 			.set(Settings.METADATA, QUOTES)
 			// Keys spread fast, but do not grow old while a test waits.
 			.set(AdvancedSettings.KEY_LIFETIME, Duration.ofSeconds(30)), seeds);
-	}
-
-	private GossipNode start(String name, GossipNode... seeds) throws Exception {
-		SSLContext context = this.authority.issue(name);
-		return start(name, () -> context, seeds);
 	}
 
 	private static Socket connect(GossipNode node, SSLContext context) throws IOException {
@@ -126,21 +129,38 @@ class CertificateAccessIT {
 		}
 	}
 
-	private static boolean getsKeys(Socket socket, String name) throws IOException {
+	/** Returns a frame of the key exchange with the given ring of keys. */
+	private static byte[] aboutKeys(int kind, String sender, byte[] ring) {
+		return ByteBuffer.allocate(RING_OFFSET + ring.length)
+			.put((byte) 0x82)
+			.put((byte) kind)
+			.putInt(PacketHeader.clusterIdOf(CLUSTER))
+			.putLong(0)
+			.putLong(NodeId.ofName(CLUSTER, sender).value())
+			.putInt(0)
+			.put(ring)
+			.array();
+	}
+
+	/** Returns the newest key of a node, or null if the node closes the connection. */
+	private static byte @Nullable [] newestKey(Socket socket, String name) {
 		try {
-			send(socket,
-					ByteBuffer.allocate(27)
-						.put((byte) 0x82)
-						.put((byte) 0)
-						.putInt(PacketHeader.clusterIdOf(CLUSTER))
-						.putLong(0)
-						.putLong(NodeId.ofName(CLUSTER, name).value())
-						.array());
+			send(socket, aboutKeys(FIRST_QUESTION, name, new byte[1]));
+			byte[] answer = receive(socket);
+			// The ring begins with the number of keys and the age of the first.
+			int from = RING_OFFSET + 1 + Integer.BYTES;
+			return (answer != null) ? Arrays.copyOfRange(answer, from, from + ClusterKey.SECRET_BYTES) : null;
 		}
 		catch (SocketException | SSLException ex) {
-			return false;
+			return null;
 		}
-		return receive(socket) != null;
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+	}
+
+	private static boolean getsKeys(Socket socket, String name) {
+		return newestKey(socket, name) != null;
 	}
 
 	private static byte[] records(String sender, Member... members) {
@@ -193,7 +213,7 @@ class CertificateAccessIT {
 		try (ServerSocket server = listen(
 				isForServer ? this.authority.issueForServer(name) : this.authority.issue(name))) {
 			this.nodes
-				.node(TestNodes.fast(CLUSTER, "first").sslContext(() -> own),
+				.node(TestNodes.patient(CLUSTER, "first").sslContext(() -> own),
 						(builder) -> builder.seeds("127.0.0.1:" + server.getLocalPort()))
 				.start();
 			try (Socket socket = server.accept()) {
@@ -226,32 +246,52 @@ class CertificateAccessIT {
 		}
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "expiry", "trust", "revocation" })
-	void anOpenConnectionEndsAndTheKeyChangesAfter(String cause) throws Exception {
-		AtomicReference<SSLContext> bundle = new AtomicReference<>(this.authority.issue("first"));
-		GossipNode first = start("first", bundle::get);
-		try (Socket socket = connect(first,
-				this.authority.issue("peer", Duration.ofSeconds(cause.equals("expiry") ? 8 : 600)))) {
-			assertThat(getsKeys(socket, "peer")).isTrue();
-			String key = first.diagnostics().security().key();
-			if (cause.equals("trust")) {
-				bundle.set(new TestAuthority("next").issue("first"));
-			}
-			else if (cause.equals("revocation")) {
-				first.services().refuseCertificates(Set.of("peer"));
-			}
-			eventually("no more keys", () -> !getsKeysUnchecked(socket));
-			eventually("another key", () -> !Objects.equals(key, first.diagnostics().security().key()));
+	/** Each of the three causes has its own node, so that they wait at the same time. */
+	@Test
+	void anOpenConnectionEndsAndANewKeyIsDrawnAfterARevocationALossOfTrustOrAnExpiry() throws Exception {
+		TestAuthority next = new TestAuthority("next");
+		AtomicReference<SSLContext> bundle = new AtomicReference<>(this.authority.issue("distrusting"));
+		GossipNode revoking = startWithoutRotation("revoking", this.authority.issue("revoking"));
+		GossipNode distrusting = this.nodes.started(TestNodes.patient(CLUSTER, "distrusting").sslContext(bundle::get));
+		GossipNode outliving = startWithoutRotation("outliving", this.authority.issue("outliving"));
+		try (Socket revoked = shareOldKey(revoking, Duration.ofHours(1));
+				Socket distrusted = shareOldKey(distrusting, Duration.ofHours(1));
+				Socket expired = shareOldKey(outliving, Duration.ofSeconds(5))) {
+			revoking.services().refuseCertificates(Set.of("peer"));
+			bundle.set(next.issue("distrusting"));
+			eventually("a revoked peer gets no keys", () -> !getsKeys(revoked, "peer"));
+			eventually("a distrusted peer gets no keys", () -> !getsKeys(distrusted, "peer"));
+			eventually("an expired peer gets no keys", () -> !getsKeys(expired, "peer"));
 		}
+		awaitNewKey(revoking, this.authority);
+		awaitNewKey(distrusting, next);
+		awaitNewKey(outliving, this.authority);
 	}
 
-	private static boolean getsKeysUnchecked(Socket socket) {
-		try {
-			return getsKeys(socket, "peer");
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
+	/** Starts a node whose keys have the default lifetime of a day. */
+	private GossipNode startWithoutRotation(String name, SSLContext context) {
+		return this.nodes.started(TestNodes.patient(CLUSTER, name).sslContext(() -> context));
+	}
+
+	/**
+	 * Connects as "peer", and gives the node a key that is a minute old. A key of its own
+	 * could be replaced only after it has spread for ten seconds.
+	 */
+	private Socket shareOldKey(GossipNode node, Duration validity) throws Exception {
+		Socket socket = connect(node, this.authority.issue("peer", validity));
+		ByteBuffer ring = ByteBuffer.allocate(1 + Integer.BYTES + OLD_KEY.length)
+			.put((byte) 1)
+			.putInt(60_000)
+			.put(OLD_KEY);
+		send(socket, aboutKeys(REPLY, "peer", ring.array()));
+		assertThat(newestKey(socket, "peer")).isEqualTo(OLD_KEY);
+		return socket;
+	}
+
+	private static void awaitNewKey(GossipNode node, TestAuthority trusted) throws Exception {
+		try (Socket socket = connect(node, trusted.issue("witness"))) {
+			eventually(node + " draws a new key", () -> !Arrays.equals(newestKey(socket, "witness"), OLD_KEY));
+			assertThat(getsKeys(socket, "witness")).isTrue();
 		}
 	}
 
@@ -260,8 +300,10 @@ class CertificateAccessIT {
 		List<GossipNode> all = new ArrayList<>();
 		for (String name : List.of("first", "second", "revoked")) {
 			SSLContext context = this.authority.issue(name);
-			all.add(this.nodes.started(TestNodes.fast(CLUSTER, name)
+			all.add(this.nodes.started(TestNodes.patient(CLUSTER, name)
 				.sslContext(() -> context)
+				// A member that is shut out fails only after this time.
+				.set(Settings.TOLERATED_PAUSE, Duration.ofSeconds(1))
 				.set(Settings.REVOCATION_INTERVAL, Duration.ofSeconds(1))
 				.set(AdvancedSettings.KEY_LIFETIME, Duration.ofSeconds(2)), all.toArray(GossipNode[]::new)));
 		}
@@ -274,6 +316,7 @@ class CertificateAccessIT {
 		List<Revocations> lists = all.stream().map((node) -> new Revocations(node, store)).toList();
 		lists.forEach(Revocations::start);
 		lists.get(0).revoke("revoked", "key leaked");
+		eventually("the second node knows", () -> lists.get(1).isRevoked("revoked"));
 		eventually("it is out",
 				() -> holds(first, "revoked", MemberState.FAILED) && holds(all.get(1), "revoked", MemberState.FAILED));
 		revoked.cluster().values().put("mode", "after");
@@ -287,11 +330,13 @@ class CertificateAccessIT {
 	@Test
 	void anOutsiderThatProvokesAConnectionDoesNotEndAJoin() throws Exception {
 		SSLContext context = this.authority.issue("joiner");
+		BoundPort port = BoundPort.bind(LOOPBACK, GossipConfig.builder().set(Settings.PORT, 0).build());
 		try (ServerSocket seed = new ServerSocket(0, 50, LOOPBACK);
-				ServerSocket outsider = new ServerSocket(0, 1, LOOPBACK);
-				DatagramSocket datagrams = new DatagramSocket(outsider.getLocalPort(), LOOPBACK)) {
+				ServerSocket outsider = port.connections().socket();
+				DatagramSocket datagrams = port.datagrams().socket()) {
+			outsider.setSoTimeout((int) Eventually.LIMIT.toMillis());
 			GossipNode joiner = this.nodes.node(
-					TestNodes.fast(CLUSTER, "joiner").sslContext(() -> context).set(Settings.JOIN_REQUIRED, true),
+					TestNodes.patient(CLUSTER, "joiner").sslContext(() -> context).set(Settings.JOIN_REQUIRED, true),
 					(builder) -> builder.seeds("127.0.0.1:" + seed.getLocalPort()));
 			joiner.start();
 			DatagramEncryptor encryptor = new DatagramEncryptor(List.of(ClusterKey.of(new byte[32], CLUSTER)),
@@ -311,11 +356,11 @@ class CertificateAccessIT {
 	}
 
 	@Test
+	@EnabledOnOs(value = { OS.LINUX, OS.WINDOWS }, disabledReason = "127.0.0.2 is not a loopback address there")
 	void manyConnectionsFromOneHostDoNotDisplaceAnother() throws Exception {
 		GossipNode first = start("first");
 		int port = first.diagnostics().boundPort();
 		InetAddress other = InetAddress.getByName("127.0.0.2");
-		assumeThatCode(() -> new ServerSocket(0, 1, other).close()).doesNotThrowAnyException();
 		List<Socket> flood = new ArrayList<>();
 		try (Socket newcomer = connect(first, this.authority.issue("newcomer"))) {
 			for (int i = 0; i < 2 * TcpEndpoint.STRANGERS_MAX; i++) {
@@ -334,7 +379,7 @@ class CertificateAccessIT {
 	@Test
 	void aShortLivedCertificateIsNoReasonToWarn() throws Exception {
 		SSLContext context = this.authority.issue("first", Duration.ofHours(1));
-		NodeCertificate certificate = NodeCertificate.of(context, TestNodes.fast(CLUSTER, "first").build(),
+		NodeCertificate certificate = NodeCertificate.of(context, TestNodes.patient(CLUSTER, "first").build(),
 				Instant.now());
 		assertThat(certificate.endsSoon(certificate.end().minus(Duration.ofMinutes(15)))).isFalse();
 		assertThat(certificate.endsSoon(certificate.end().minus(Duration.ofMinutes(10)))).isTrue();

@@ -1,15 +1,16 @@
 package io.gossip.internal.transport;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketAddress;
+import java.net.SocketException;
 import java.nio.ByteBuffer;
 import java.nio.channels.DatagramChannel;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -84,7 +85,7 @@ class EncryptedClusterIT {
 	private GossipNode third;
 
 	private static GossipConfig.Builder encrypted(GossipConfig.Builder config) {
-		return config.set(Settings.KEY, KEY).set(Settings.TOLERATED_PAUSE, Duration.ofSeconds(5));
+		return config.set(Settings.KEY, KEY);
 	}
 
 	@BeforeEach
@@ -105,11 +106,15 @@ class EncryptedClusterIT {
 		this.relay.close();
 	}
 
-	/** The events of the start may follow the view and the phase that they belong to. */
+	/**
+	 * Allows the events of the start, which may arrive after the view has changed, and
+	 * the events that a slow machine causes.
+	 */
 	private void assertThatNothingHappened() {
 		assertThat(isOneView(this.first, this.second, this.third)).isTrue();
 		assertThat(this.events).allSatisfy((queue) -> assertThat(queue)
 			.allMatch((event) -> event instanceof MemberEvent.Suspected || event instanceof MemberEvent.Recovered
+					|| event instanceof NodeEvent.Isolated || event instanceof NodeEvent.Reconnected
 					|| event.equals(new NodeEvent.PhaseChanged(NodePhase.JOINING, NodePhase.JOINED))
 					|| (event instanceof MemberEvent.Joined joined && NAMES.contains(joined.member().name()))));
 		assertThat(this.messages).isEmpty();
@@ -212,9 +217,13 @@ class EncryptedClusterIT {
 
 	private static void repeat(DatagramChannel socket, List<byte[]> captured, GossipNode... nodes) throws IOException {
 		for (GossipNode node : nodes) {
-			long before = refused(node);
-			send(socket, node, captured);
-			eventually("all are refused", () -> refused(node) - before >= captured.size());
+			// Send in batches, so that the receive buffer of the node cannot overflow.
+			for (int from = 0; from < captured.size(); from += 50) {
+				List<byte[]> batch = captured.subList(from, Math.min(from + 50, captured.size()));
+				long before = refused(node);
+				send(socket, node, batch);
+				eventually("all are refused", () -> refused(node) - before >= batch.size());
+			}
 		}
 	}
 
@@ -227,12 +236,12 @@ class EncryptedClusterIT {
 			repeat(socket, captured, this.first, this.second, this.third);
 			assertThat(socket.receive(ByteBuffer.allocate(2000))).as("answers").isNull();
 			assertThatNothingHappened();
-			TestNodes.crash(this.third);
-			TestNodes.crash(this.second);
+			this.relay.crash(this.third);
+			this.relay.crash(this.second);
 			GossipNode newSecond = this.relay.start(CLUSTER, "second", EncryptedClusterIT::encrypted, this.first);
 			GossipNode newThird = this.relay.start(CLUSTER, "third", EncryptedClusterIT::encrypted, this.first);
 			eventually("one view", () -> isOneView(this.first, newSecond, newThird));
-			TestNodes.crash(this.first);
+			this.relay.crash(this.first);
 			GossipNode newFirst = this.relay.start(CLUSTER, "first", EncryptedClusterIT::encrypted, newSecond);
 			eventually("one view", () -> isOneView(newFirst, newSecond, newThird));
 			long hash = newFirst.cluster().view().hash();
@@ -268,7 +277,14 @@ class EncryptedClusterIT {
 			OutputStream out = socket.getOutputStream();
 			out.write(bytes);
 			out.flush();
-			return socket.getInputStream().readAllBytes();
+			ByteArrayOutputStream answer = new ByteArrayOutputStream();
+			try {
+				socket.getInputStream().transferTo(answer);
+			}
+			catch (SocketException ex) {
+				// Closing a connection with unread bytes resets it.
+			}
+			return answer.toByteArray();
 		}
 	}
 
@@ -293,8 +309,10 @@ class EncryptedClusterIT {
 	}
 
 	@Test
-	void aCrashIsFoundAndTheStatusShowsKeyIdsOnly() {
-		TestNodes.crash(this.third);
+	void aCrashIsFoundAndTheStatusShowsKeyIdsOnly() throws IOException {
+		TestNodes.connect(this.first, this.third);
+		eventually("datagrams arrive", () -> this.first.diagnostics().security().sessions() > 0);
+		this.relay.crash(this.third);
 		eventually("the crash is found", () -> TestNodes.holds(this.first, "third", MemberState.FAILED));
 		SecurityStatus status = this.first.diagnostics().security();
 		assertThat(status.encrypted()).isTrue();

@@ -3,6 +3,7 @@ package io.gossip.internal.transport;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -14,7 +15,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.UnaryOperator;
 
@@ -75,17 +78,23 @@ class EndpointIT {
 		this.loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
 	}
 
-	private <T> T onLoop(Callable<T> task) throws Exception {
-		return this.loop.submit(task).get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
+	private <T> T onLoop(Callable<T> task) {
+		try {
+			return this.loop.submit(task).get(Eventually.LIMIT.toSeconds(), TimeUnit.SECONDS);
+		}
+		catch (InterruptedException | ExecutionException | TimeoutException ex) {
+			throw new IllegalStateException(ex);
+		}
 	}
 
-	private Node node(UnaryOperator<GossipConfig.Builder> change) throws Exception {
+	private Node node(UnaryOperator<GossipConfig.Builder> change) {
 		return node(change, NioSocketChannel::new);
 	}
 
-	private Node node(UnaryOperator<GossipConfig.Builder> change, ChannelFactory<SocketChannel> sockets)
-			throws Exception {
-		GossipConfig transport = change.apply(GossipConfig.builder().set(Settings.PORT, 0)).build();
+	private Node node(UnaryOperator<GossipConfig.Builder> change, ChannelFactory<SocketChannel> sockets) {
+		GossipConfig.Builder patient = TestNodes.patient("endpoints", "node")
+			.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofMinutes(10));
+		GossipConfig transport = change.apply(patient).build();
 		InetAddress host = InetAddress.getLoopbackAddress();
 		BoundPort port = BoundPort.bind(host, transport);
 		RecordingInbound inbound = new RecordingInbound();
@@ -99,11 +108,11 @@ class EndpointIT {
 		});
 	}
 
-	private Node node() throws Exception {
+	private Node node() {
 		return node(UnaryOperator.identity());
 	}
 
-	private void sendFrame(Node node, Address to, byte[] bytes) throws Exception {
+	private void sendFrame(Node node, Address to, byte[] bytes) {
 		onLoop(() -> {
 			node.connections.send(to, bytes, 0, bytes.length);
 			node.connections.flush();
@@ -157,7 +166,7 @@ class EndpointIT {
 			assertThat(frame.text()).isEqualTo("frame-" + expected++);
 		}
 		assertThat(onLoop(first.connections::openConnections)).isOne();
-		eventually("no unsent bytes are left", () -> first.connections.unsentBytes() == 0);
+		eventually("no unsent bytes are left", () -> unsentBytes(first) == 0);
 	}
 
 	@Test
@@ -177,14 +186,14 @@ class EndpointIT {
 	@Test
 	void aRefusedConnectionIsReported() throws Exception {
 		Node node = node();
-		int port;
-		try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-			port = socket.getLocalPort();
+		// A socket that does not listen keeps other processes from taking the port.
+		try (Socket reserved = new Socket()) {
+			reserved.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+			Address nobody = node.address.withPort(reserved.getLocalPort());
+			sendFrame(node, nobody, bytes("x"));
+			eventually("it is reported", () -> !node.inbound.unreachable.isEmpty());
+			assertThat(node.inbound.unreachable).containsExactly(nobody + " REFUSED");
 		}
-		Address nobody = node.address.withPort(port);
-		sendFrame(node, nobody, bytes("x"));
-		eventually("it is reported", () -> !node.inbound.unreachable.isEmpty());
-		assertThat(node.inbound.unreachable).containsExactly(nobody + " REFUSED");
 		assertThat(onLoop(node.connections::openConnections)).isZero();
 		assertThat(onLoop(node.connections::unsentBytes)).isZero();
 	}
@@ -205,7 +214,7 @@ class EndpointIT {
 	 * endpoint. The connection must be open before that: frames that wait for it would
 	 * all fit into the buffers of the kernel.
 	 */
-	private void fillTheKernelsBuffers(Node node, Address to) throws Exception {
+	private void fillTheKernelsBuffers(Node node, Address to) {
 		sendFrame(node, to, new byte[8192]);
 		eventually("it is connected", () -> unsentBytes(node) == 0);
 		for (int i = 0; i < 4000 && unsentBytes(node) < 100_000; i++) {
@@ -214,12 +223,7 @@ class EndpointIT {
 	}
 
 	private long unsentBytes(Node node) {
-		try {
-			return onLoop(node.connections::unsentBytes);
-		}
-		catch (Exception ex) {
-			throw new IllegalStateException(ex);
-		}
+		return onLoop(node.connections::unsentBytes);
 	}
 
 	@Test
@@ -252,7 +256,7 @@ class EndpointIT {
 
 	@Test
 	void theUnsentBytesOfAConnectionAreLimited() throws Exception {
-		Node node = node((transport) -> transport.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofMinutes(1)));
+		Node node = node();
 		try (ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			Address to = node.address.withPort(deaf.getLocalPort());
 			for (int i = 0; i < 4000 && node.inbound.drops.isEmpty(); i++) {
@@ -281,7 +285,7 @@ class EndpointIT {
 	@Test
 	void aConnectionOnWhichNothingComesBackIsGivenUpAlthoughWritesSucceed() throws Exception {
 		Node node = node((transport) -> transport.set(Settings.TOLERATED_PAUSE, Duration.ZERO)
-			.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofHours(1)));
+			.set(AdvancedSettings.CONNECT_TIMEOUT, Duration.ofMillis(400)));
 		try (ServerSocket mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			Address to = node.address.withPort(mute.getLocalPort());
 			sendFrame(node, to, bytes("x"));
@@ -309,6 +313,7 @@ class EndpointIT {
 	void framesWithoutAnAnswerAreAcknowledged() throws Exception {
 		Node node = node();
 		try (Socket sender = new Socket(InetAddress.getLoopbackAddress(), node.address.port())) {
+			sender.setSoTimeout((int) Eventually.LIMIT.toMillis());
 			sender.getOutputStream().write(new byte[] { 0, 0, 0, 1, 'x' });
 			assertThat(sender.getInputStream().readNBytes(4)).containsExactly(0, 0, 0, 0);
 		}
@@ -319,33 +324,31 @@ class EndpointIT {
 	@ValueSource(booleans = { true, false })
 	void eitherEndClosesAnIdleConnectionWithoutReportingIt(boolean isOpener) throws Exception {
 		Node impatient = node((transport) -> transport.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofMillis(100)));
-		Node patient = node((transport) -> transport.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofMinutes(5)));
+		Node patient = node();
 		Node receiver = isOpener ? patient : impatient;
 		sendFrame(isOpener ? impatient : patient, receiver.address, bytes("x"));
-		eventually("it arrives", () -> !receiver.inbound.frames.isEmpty());
-		eventually("both are closed",
-				() -> impatient.connections.openConnections() == 0 && patient.connections.openConnections() == 0);
+		eventually("both are closed", () -> onLoop(
+				() -> impatient.connections.openConnections() + patient.connections.openConnections()) == 0);
 		assertThat(impatient.inbound.unreachable).isEmpty();
 	}
 
 	@Test
 	void atTheConnectionLimitANewConnectionIsRefusedUntilAnotherIsQuiet() throws Exception {
-		Node first = node((transport) -> transport.set(AdvancedSettings.MAX_CONNECTIONS, 2)
-			.set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofMinutes(1)));
+		Node first = node((transport) -> transport.set(AdvancedSettings.MAX_CONNECTIONS, 2));
 		Node[] others = { node(), node(), node() };
-		for (Node other : others) {
-			sendFrame(first, other.address, bytes("x"));
-		}
+		// In one task of the event loop, so that no connection becomes quiet in between.
+		onLoop(() -> {
+			for (Node other : others) {
+				first.connections.send(other.address, bytes("x"), 0, 1);
+			}
+			first.connections.flush();
+			return true;
+		});
 		assertThat(first.inbound.drops).containsExactly(DropReason.CONNECTIONS_LIMIT);
 		assertThat(first.inbound.unreachable).containsExactly(others[2].address + " OVERLOAD");
 		eventually("a quiet connection makes room", () -> {
-			try {
-				sendFrame(first, others[2].address, bytes("again"));
-				return !others[2].inbound.frames.isEmpty();
-			}
-			catch (Exception ex) {
-				throw new IllegalStateException(ex);
-			}
+			sendFrame(first, others[2].address, bytes("again"));
+			return !others[2].inbound.frames.isEmpty();
 		});
 		assertThat(onLoop(first.connections::openConnections)).isEqualTo(2);
 	}
@@ -367,14 +370,7 @@ class EndpointIT {
 			assertThat(node.inbound.drops).containsExactly(DropReason.SEND_QUEUE_FULL);
 			return true;
 		});
-		eventually("all connections fail and no unsent bytes are left", () -> {
-			try {
-				return onLoop(node.connections::unsentBytes) == 0;
-			}
-			catch (Exception ex) {
-				throw new IllegalStateException(ex);
-			}
-		});
+		eventually("all connections fail and no unsent bytes are left", () -> unsentBytes(node) == 0);
 	}
 
 	/** The process has no free file descriptor for a while. */

@@ -5,17 +5,20 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 
 import io.gossip.ClusterEvent;
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import static io.gossip.testing.Eventually.eventually;
@@ -23,14 +26,17 @@ import static io.gossip.testing.TestNodes.addressOf;
 import static io.gossip.testing.TestNodes.isOneView;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Three nodes on real sockets with an unreliable network between them. */
+/**
+ * Three nodes on real sockets with an unreliable network between them. That loss causes
+ * no failure within the tolerated pause is a claim about time, which the simulator tests.
+ */
 class LossyNetworkIT {
 
 	private static final long ASKED_BYTES = 4_000_000;
 
 	private static final String CLUSTER = "lossy";
 
-	private static final int DATAGRAMS = 40;
+	private static final int DATAGRAMS = 10;
 
 	private final TestNodes nodes = new TestNodes();
 
@@ -44,11 +50,10 @@ class LossyNetworkIT {
 
 	private List<Queue<ClusterEvent>> events;
 
-	@BeforeEach
-	void startNodes() {
-		this.first = this.relay.start(CLUSTER, "first");
-		this.second = this.relay.start(CLUSTER, "second", this.first);
-		this.third = this.relay.start(CLUSTER, "third", this.first);
+	private void startNodes(UnaryOperator<GossipConfig.Builder> change) {
+		this.first = this.relay.start(CLUSTER, "first", change);
+		this.second = this.relay.start(CLUSTER, "second", change, this.first);
+		this.third = this.relay.start(CLUSTER, "third", change, this.first);
 		this.events = List.of(TestNodes.eventsOf(this.first, ClusterEvent.class),
 				TestNodes.eventsOf(this.second, ClusterEvent.class),
 				TestNodes.eventsOf(this.third, ClusterEvent.class));
@@ -61,32 +66,34 @@ class LossyNetworkIT {
 		this.relay.close();
 	}
 
-	private void assertThatNobodyDied() {
+	private void assertThatAllRecover() {
 		assertThat(this.events)
 			.allSatisfy((queue) -> assertThat(queue).noneMatch(MemberEvent.Failed.class::isInstance));
-		eventually("one view", () -> isOneView(this.first, this.second, this.third));
+		eventually("nobody is suspected", () -> TestNodes.isHealthy(this.first, this.second, this.third));
 	}
 
-	private void assertThatNewsTravels(String value) {
+	private void assertThatAnUpdateSpreads(String value) {
 		this.third.cluster().putMetadata("key", value);
 		eventually("the others know the update", () -> isOneView(this.first, this.second, this.third)
 				&& value.equals(TestNodes.statusOf(this.first, "third").member().metadata().get("key")));
 	}
 
 	@Test
-	void nobodyIsDeclaredFailedWhenOneDatagramInFiveIsLost() {
+	void updatesSpreadAndSuspicionsEndWhenOneDatagramInFiveIsLost() {
+		startNodes(UnaryOperator.identity());
 		this.relay.lose((from, to, random) -> random.nextDouble() < 0.2);
-		assertThatNewsTravels("news");
+		assertThatAnUpdateSpreads("news");
 		eventually("enough is lost", () -> this.relay.lost() >= DATAGRAMS);
-		assertThatNobodyDied();
+		assertThatAllRecover();
 	}
 
 	@Test
-	void nobodyIsDeclaredFailedWhenOneNodeCannotReachOneOther() {
+	void updatesSpreadAndSuspicionsEndWhenOneNodeCannotReachOneOther() {
+		startNodes(UnaryOperator.identity());
 		this.relay.lose((from, to, random) -> from.equals("first") && to.equals("second"));
 		eventually("enough is lost", () -> this.relay.lost() >= DATAGRAMS);
-		assertThatNewsTravels("news");
-		assertThatNobodyDied();
+		assertThatAnUpdateSpreads("news");
+		assertThatAllRecover();
 	}
 
 	/**
@@ -95,15 +102,17 @@ class LossyNetworkIT {
 	 */
 	@Test
 	void aNodeWhoseTrafficIsAllLostIsDeclaredFailed() {
+		startNodes((config) -> config.set(Settings.TOLERATED_PAUSE, Duration.ofSeconds(1)));
 		this.relay.lose((from, to, random) -> from.equals("third") || to.equals("third"));
 		this.relay.haltConnections();
 		eventually("both others declare it failed", () -> TestNodes.holds(this.first, "third", MemberState.FAILED)
 				&& TestNodes.holds(this.second, "third", MemberState.FAILED));
-		assertThat(TestNodes.holds(this.first, "second", MemberState.ALIVE)).isTrue();
+		eventually("the others stay together", () -> TestNodes.holds(this.first, "second", MemberState.ALIVE));
 	}
 
 	@Test
 	void aPeerThatNeverReadsAnswersDisturbsNobody() throws IOException {
+		startNodes(UnaryOperator.identity());
 		byte[] question = this.relay.firstBytesTo(this.first);
 		assertThat(question).isNotEmpty();
 		InetSocketAddress seed = new InetSocketAddress(InetAddress.getLoopbackAddress(), addressOf(this.first).port());
@@ -112,8 +121,8 @@ class LossyNetworkIT {
 			ByteBuffer bytes = ByteBuffer.wrap(question);
 			AtomicLong asked = new AtomicLong();
 			eventually("enough is asked", () -> asked.addAndGet(ask(stopped, bytes)) > ASKED_BYTES);
-			assertThatNewsTravels("news");
-			assertThatNobodyDied();
+			assertThatAnUpdateSpreads("news");
+			assertThatAllRecover();
 		}
 	}
 

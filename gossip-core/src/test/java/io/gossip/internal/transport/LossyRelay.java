@@ -17,13 +17,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 
-import io.gossip.GossipException;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import io.gossip.testing.TestNodes;
-
-import static io.gossip.testing.TestNodes.addressOf;
 
 /**
  * A relay between nodes of this host that loses datagrams. Each node advertises a port of
@@ -36,8 +33,6 @@ final class LossyRelay implements Closeable {
 	private static final InetAddress HOST = InetAddress.getLoopbackAddress();
 
 	private static final int BUFFER_BYTES = 65536;
-
-	private static final int TRIES = 20;
 
 	private final Map<SocketAddress, Gate> gatesByNode = new ConcurrentHashMap<>();
 
@@ -97,44 +92,28 @@ final class LossyRelay implements Closeable {
 	GossipNode start(String cluster, String name, UnaryOperator<GossipConfig.Builder> change, GossipNode... seeds) {
 		BoundPort outer = BoundPort.bind(HOST, GossipConfig.builder().set(Settings.PORT, 0).build());
 		this.open.add(outer::close);
-		for (int i = 0;; i++) {
-			int port = freePort();
-			GossipNode node = this.nodes.node(change.apply(TestNodes.fast(cluster, name))
-				.set(Settings.PORT, port)
-				.set(Settings.ADVERTISE_PORT, outer.port()), seeds);
-			Gate gate = new Gate(name, outer, new InetSocketAddress(HOST, port));
-			this.gatesByNode.put(gate.node, gate);
-			try {
-				node.start();
-			}
-			catch (GossipException.PortInUse ex) {
-				// Another process has taken the port in the meantime.
-				this.gatesByNode.remove(gate.node);
-				if (i == TRIES) {
-					throw ex;
-				}
-				continue;
-			}
-			run(gate::carryDatagrams);
-			run(gate::carryConnections);
-			return node;
-		}
+		GossipNode node = this.nodes
+			.started(change.apply(TestNodes.patient(cluster, name)).set(Settings.ADVERTISE_PORT, outer.port()), seeds);
+		Gate gate = new Gate(name, outer, new InetSocketAddress(HOST, node.diagnostics().boundPort()));
+		this.gatesByNode.put(gate.node, gate);
+		run(gate::carryDatagrams);
+		run(gate::carryConnections);
+		return node;
+	}
+
+	/** Ends a node like a killed process, whose port refuses connections from then on. */
+	void crash(GossipNode node) throws IOException {
+		gateOf(node).outer.connections().close();
+		TestNodes.crash(node);
 	}
 
 	/** Returns all bytes of the first connection to a node. */
 	byte[] firstBytesTo(GossipNode node) {
-		return this.gatesByNode.values()
-			.stream()
-			.filter((gate) -> gate.outer.port() == addressOf(node).port())
-			.findFirst()
-			.orElseThrow()
-			.firstBytes();
+		return gateOf(node).firstBytes();
 	}
 
-	private static int freePort() {
-		BoundPort free = BoundPort.bind(HOST, GossipConfig.builder().set(Settings.PORT, 0).build());
-		free.close();
-		return free.port();
+	private Gate gateOf(GossipNode node) {
+		return this.gatesByNode.get(new InetSocketAddress(HOST, node.diagnostics().boundPort()));
 	}
 
 	@Override
@@ -198,14 +177,15 @@ final class LossyRelay implements Closeable {
 				if (sender == null) {
 					continue;
 				}
-				relay.datagrams.computeIfAbsent(this.name, (name) -> new CopyOnWriteArrayList<>())
-					.add(Arrays.copyOf(buffer.array(), buffer.position()));
 				if (relay.loss.loses(sender.name, this.name, this.random)) {
 					relay.lost.incrementAndGet();
 				}
 				else {
 					sender.outer.datagrams().send(buffer.flip(), this.node);
 				}
+				// Record it last, so that a replay cannot overtake the original.
+				relay.datagrams.computeIfAbsent(this.name, (name) -> new CopyOnWriteArrayList<>())
+					.add(Arrays.copyOf(buffer.array(), buffer.position()));
 			}
 		}
 

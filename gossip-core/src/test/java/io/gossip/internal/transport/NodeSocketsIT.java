@@ -68,14 +68,18 @@ class NodeSocketsIT {
 		long version = node.cluster().view().version();
 		Random random = new Random(42);
 		try (DatagramSocket socket = new DatagramSocket()) {
-			for (int i = 0; i < 500; i++) {
-				byte[] garbage = new byte[random.nextInt(1400)];
+			for (int i = 1; i <= 500; i++) {
+				byte[] garbage = new byte[1 + random.nextInt(1400)];
 				random.nextBytes(garbage);
 				socket.send(new DatagramPacket(garbage, garbage.length, InetAddress.getLoopbackAddress(),
 						addressOf(node).port()));
+				// Wait now and then, so that the receive buffer cannot overflow.
+				if (i % 50 == 0) {
+					int sent = i;
+					eventually("all are counted", () -> drops(node) >= sent);
+				}
 			}
 		}
-		eventually("counted", () -> drops(node) >= 100);
 		assertThat(node.phase()).isEqualTo(NodePhase.JOINED);
 		assertThat(node.cluster().view().version()).isEqualTo(version);
 		GossipNode second = started("second", node);
@@ -118,7 +122,7 @@ class NodeSocketsIT {
 
 	@Test
 	void connectionsAboveTheLimitAreRefused() throws IOException {
-		GossipConfig config = TestNodes.fast(CLUSTER, "narrow").set(AdvancedSettings.MAX_CONNECTIONS, 2).build();
+		GossipConfig config = TestNodes.patient(CLUSTER, "narrow").set(AdvancedSettings.MAX_CONNECTIONS, 2).build();
 		GossipNode node = this.nodes.node(config.toBuilder());
 		node.start();
 		InetAddress host = InetAddress.getLoopbackAddress();
@@ -135,7 +139,7 @@ class NodeSocketsIT {
 	void theErrorForAPortInUseNamesThePortAndASolution() {
 		GossipNode first = started("first");
 		int port = addressOf(first).port();
-		GossipNode second = this.nodes.node(TestNodes.fast(CLUSTER, "second").set(Settings.PORT, port));
+		GossipNode second = this.nodes.node(TestNodes.patient(CLUSTER, "second").set(Settings.PORT, port));
 		assertThatExceptionOfType(GossipException.PortInUse.class).isThrownBy(second::start)
 			.withMessageContaining("Port " + port + " on 127.0.0.1")
 			.withMessageContaining("set transport.port")
@@ -148,7 +152,7 @@ class NodeSocketsIT {
 		RecordingLoop loop = new RecordingLoop();
 		GossipNode seed = this.nodes.node(CLUSTER, "seed");
 		seed.start();
-		GossipConfig config = TestNodes.fast(CLUSTER, "joiner")
+		GossipConfig config = TestNodes.patient(CLUSTER, "joiner")
 			.set(AdvancedSettings.CONNECT_TIMEOUT, Duration.ofMillis(4711))
 			.build();
 		GossipNode joiner = this.nodes.node(config.toBuilder(),
