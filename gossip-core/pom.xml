@@ -91,15 +91,17 @@
 		<profile>
 			<id>gates</id>
 		</profile>
-		<!-- Runs the benchmarks instead of the tests. They are compiled in any case; only here
-			does JMH generate the code that runs them, to which no compiler check applies, and
-			which goes to a folder of its own. -->
+		<!-- The network tests mostly wait, so several run at once. -->
+		<profile>
+			<id>system</id>
+			<properties>
+				<test.jvm>-Djunit.jupiter.execution.parallel.enabled=true</test.jvm>
+			</properties>
+		</profile>
+		<!-- Only here does JMH generate the code that runs its benchmarks. No compiler check applies to
+			that code, so the build goes to a folder of its own. -->
 		<profile>
 			<id>benchmark</id>
-			<properties>
-				<skipTests>true</skipTests>
-				<benchmark.include>.*</benchmark.include>
-			</properties>
 			<build>
 				<directory>${project.basedir}/target/benchmark</directory>
 				<plugins>
@@ -120,30 +122,6 @@
 											<version>${jmh.version}</version>
 										</path>
 									</annotationProcessorPaths>
-								</configuration>
-							</execution>
-						</executions>
-					</plugin>
-					<plugin>
-						<groupId>org.codehaus.mojo</groupId>
-						<artifactId>exec-maven-plugin</artifactId>
-						<executions>
-							<execution>
-								<id>benchmarks</id>
-								<phase>integration-test</phase>
-								<goals>
-									<goal>exec</goal>
-								</goals>
-								<configuration>
-									<executable>${java.home}/bin/java</executable>
-									<classpathScope>test</classpathScope>
-									<arguments>
-										<argument>-classpath</argument>
-										<classpath/>
-										<argument>-Xmx2g</argument>
-										<argument>io.gossip.benchmark.Benchmarks</argument>
-										<argument>${benchmark.include}</argument>
-									</arguments>
 								</configuration>
 							</execution>
 						</executions>

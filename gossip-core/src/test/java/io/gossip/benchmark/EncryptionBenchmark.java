@@ -8,25 +8,23 @@ import io.gossip.internal.crypto.ClusterKey;
 import io.gossip.internal.crypto.DatagramDecryptor;
 import io.gossip.internal.crypto.DatagramEncryptor;
 import io.gossip.internal.crypto.DecryptResult;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.runner.RunnerException;
 
 /** Measures what a key costs for each datagram. */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Warmup(iterations = 5, time = 1)
-@Measurement(iterations = 5, time = 1)
-@Fork(1)
+@Tag("benchmark")
 public class EncryptionBenchmark {
 
 	/** The length of a packet: a ping, a ping with updates, and a full datagram. */
@@ -42,6 +40,11 @@ public class EncryptionBenchmark {
 	private byte[] encrypted;
 
 	private byte[] decrypted;
+
+	@Test
+	void measure() throws RunnerException {
+		Jmh.run(EncryptionBenchmark.class);
+	}
 
 	/** Creates the key and the buffers. */
 	@Setup

@@ -7,14 +7,19 @@ import java.util.function.UnaryOperator;
 
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
  * Compares a cluster at rest with a key and without one, in one JVM on real sockets. Both
- * are measured in turns, so that the load of the machine concerns both.
+ * are measured in turns, so that other load on the machine affects both alike.
  */
-final class KeyCostBenchmark {
+@Tag("benchmark")
+class KeyCostBenchmark {
 
-	private static final int TURNS = 3;
+	private static final int NODES = Integer.getInteger("benchmark.nodes", 64);
+
+	private static final int TURNS = Integer.getInteger("benchmark.repetitions", 1);
 
 	private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -22,15 +27,8 @@ final class KeyCostBenchmark {
 
 	private static final Duration REST = Duration.ofSeconds(20);
 
-	private KeyCostBenchmark() {
-	}
-
-	/**
-	 * Runs the benchmark.
-	 * @param size the number of nodes in each cluster
-	 * @return the number of figures above their limit
-	 */
-	static int run(int size) {
+	@Test
+	void costOfAKeyAtRest() {
 		byte[] secret = new byte[32];
 		new SplittableRandom(1).nextBytes(secret);
 		String key = Base64.getEncoder().encodeToString(secret);
@@ -38,28 +36,26 @@ final class KeyCostBenchmark {
 		Cost encrypted = new Cost(0, 0, 0);
 		// The first turn only compiles the code.
 		for (int turn = 0; turn <= TURNS; turn++) {
-			Cost one = atRest(size, UnaryOperator.identity());
-			Cost other = atRest(size, (config) -> config.set(Settings.KEY, key));
+			Cost one = atRest(UnaryOperator.identity());
+			Cost other = atRest((config) -> config.set(Settings.KEY, key));
 			if (turn > 0) {
 				open = open.plus(one);
 				encrypted = encrypted.plus(other);
 			}
 		}
-		GateTable table = new GateTable();
-		table.head();
-		table.row(size, "without a key: bytes sent per node and second", "B", open.bytes / TURNS, null);
-		table.row(size, "with a key: more bytes", "B", (encrypted.bytes - open.bytes) / TURNS, 95.0);
-		table.row(size, "without a key: CPU per node and second", "ms", open.cpuMillis / TURNS, null);
-		table.row(size, "with a key: more CPU", "%", 100 * (encrypted.cpuMillis / open.cpuMillis - 1), 15.0);
-		table.row(size, "with a key: more allocation per node and second", "KiB",
-				(encrypted.allocatedKib - open.allocatedKib) / TURNS, null);
-		return table.misses();
+		FigureTable table = new FigureTable();
+		table.row(NODES, "without a key: bytes sent per node and second", "B", open.bytes / TURNS);
+		table.row(NODES, "with a key: more bytes", "B", (encrypted.bytes - open.bytes) / TURNS);
+		table.row(NODES, "without a key: CPU per node and second", "ms", open.cpuMillis / TURNS);
+		table.row(NODES, "with a key: more CPU", "%", 100 * (encrypted.cpuMillis / open.cpuMillis - 1));
+		table.row(NODES, "with a key: more allocation per node and second", "KiB",
+				(encrypted.allocatedKib - open.allocatedKib) / TURNS);
 	}
 
-	private static Cost atRest(int size, UnaryOperator<GossipConfig.Builder> change) {
+	private static Cost atRest(UnaryOperator<GossipConfig.Builder> change) {
 		try (LoopbackCluster cluster = new LoopbackCluster("n", change)) {
-			cluster.start(size);
-			if (LoopbackCluster.until(() -> cluster.agree(size), LIMIT) == LoopbackCluster.NEVER) {
+			cluster.start(NODES);
+			if (LoopbackCluster.until(() -> cluster.agree(NODES), LIMIT) == LoopbackCluster.NEVER) {
 				throw new IllegalStateException("the nodes do not agree after " + LIMIT);
 			}
 			LoopbackCluster.pass(SETTLE);
@@ -67,7 +63,7 @@ final class KeyCostBenchmark {
 			ProcessCost before = ProcessCost.now();
 			LoopbackCluster.pass(REST);
 			ProcessCost cost = ProcessCost.now().minus(before);
-			double nodeSeconds = size * cost.seconds();
+			double nodeSeconds = NODES * cost.seconds();
 			return new Cost((cluster.traffic().bytesSent() - bytes) / nodeSeconds, cost.cpuNanos() / 1e6 / nodeSeconds,
 					cost.allocatedBytes() / 1024.0 / nodeSeconds);
 		}

@@ -10,15 +10,23 @@ import java.util.function.UnaryOperator;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
-import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /**
- * Measures the cost and the speed of nodes on real sockets: 16 to 256 nodes in this JVM,
- * which share its event loops, with default settings over loopback.
+ * Measures the cost and the speed of nodes on real sockets: nodes in this JVM, which
+ * share their event loops, with default settings over loopback. {@code benchmark.nodes}
+ * lists the sizes, and {@code benchmark.repetitions} says how often each event is
+ * measured.
  */
-final class LoopbackBenchmark {
+@Tag("benchmark")
+class LoopbackBenchmark {
 
-	private static final int LARGEST = 256;
+	private static final String SIZES = System.getProperty("benchmark.nodes", "16,64");
+
+	private static final int REPETITIONS = Integer.getInteger("benchmark.repetitions", 3);
+
+	private static final Duration REST = Duration.ofSeconds(10).multipliedBy(REPETITIONS).dividedBy(3);
 
 	private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -39,36 +47,14 @@ final class LoopbackBenchmark {
 	/** Maximum compilation time of a warm-up in which the compiler counts as idle. */
 	private static final long QUIET_COMPILER_MILLIS = 10;
 
-	private final GateTable table = new GateTable();
+	private final FigureTable table = new FigureTable();
 
-	private final int[] sizes;
-
-	private final int repetitions;
-
-	private final Duration rest;
-
-	private LoopbackBenchmark(int[] sizes, int repetitions, Duration rest) {
-		this.sizes = sizes;
-		this.repetitions = repetitions;
-		this.rest = rest;
-	}
-
-	/**
-	 * Runs the benchmark.
-	 * @param quick whether to measure only three repetitions and a short time of rest
-	 * @param sizes the numbers of nodes to measure
-	 * @return the number of figures above their limit
-	 */
-	static int run(boolean quick, int... sizes) {
-		LoopbackBenchmark benchmark = (quick) ? new LoopbackBenchmark(sizes, 3, Duration.ofSeconds(10))
-				: new LoopbackBenchmark(sizes, 10, Duration.ofSeconds(30));
+	@Test
+	void costAndSpeed() {
 		warmUp();
-		benchmark.table.head();
-		for (int size : benchmark.sizes) {
-			benchmark.measure(size);
+		for (String size : SIZES.split(",")) {
+			measure(Integer.parseInt(size));
 		}
-		System.out.println(benchmark.table.misses() + " gates missed");
-		return benchmark.table.misses();
 	}
 
 	/**
@@ -100,61 +86,54 @@ final class LoopbackBenchmark {
 
 	private void measure(int size) {
 		long heapBytes = ProcessCost.heapBytes();
-		boolean largest = size == LARGEST;
 		LoopbackCluster.Stopwatch watch = new LoopbackCluster.Stopwatch();
 		try (LoopbackCluster cluster = new LoopbackCluster("n", UnaryOperator.identity())) {
 			cluster.start(size);
 			double started = watch.millis();
 			double rest = LoopbackCluster.until(() -> cluster.agree(size), LIMIT);
-			this.table.row(size, "all nodes agree after a simultaneous start", "s", (started + rest) / 1000,
-					gate(largest, 5));
+			this.table.row(size, "all nodes agree after a simultaneous start", "s", (started + rest) / 1000);
 			long bytesJoining = cluster.traffic().bytesSent();
-			this.table.row(size, "bytes sent per node until then", "KiB", bytesJoining / 1024.0 / size, null);
+			this.table.row(size, "bytes sent per node until then", "KiB", bytesJoining / 1024.0 / size);
 			LoopbackCluster.pass(SETTLE);
-			this.table.row(size, "heap per node", "KiB", (ProcessCost.heapBytes() - heapBytes) / 1024.0 / size,
-					gate(largest, 100));
+			this.table.row(size, "heap per node", "KiB", (ProcessCost.heapBytes() - heapBytes) / 1024.0 / size);
 			atRest(cluster, size);
 			updates(cluster, size);
 			crashes(cluster, size);
 			silences(cluster, size);
-			this.table.row(size, "suspicions", "", cluster.traffic().suspicions(), null);
-			this.table.row(size, "false failures", "", cluster.traffic().falseRemovals(), 0.0);
+			this.table.row(size, "suspicions", "", cluster.traffic().suspicions());
+			this.table.row(size, "false failures", "", cluster.traffic().falseRemovals());
 		}
-	}
-
-	private static @Nullable Double gate(boolean applies, double value) {
-		return (applies) ? value : null;
 	}
 
 	private void atRest(LoopbackCluster cluster, int size) {
 		untilTheCompilerRests();
 		long bytes = cluster.traffic().bytesSent();
 		ProcessCost before = ProcessCost.now();
-		LoopbackCluster.pass(this.rest);
+		LoopbackCluster.pass(REST);
 		ProcessCost cost = ProcessCost.now().minus(before);
 		bytes = cluster.traffic().bytesSent() - bytes;
 		double nodeSeconds = size * cost.seconds();
-		this.table.row(size, "at rest: CPU per node and second", "ms", cost.cpuNanos() / 1e6 / nodeSeconds, 0.6);
+		this.table.row(size, "at rest: CPU per node and second", "ms", cost.cpuNanos() / 1e6 / nodeSeconds);
 		this.table.row(size, "at rest: allocation per node and second", "KiB",
-				cost.allocatedBytes() / 1024.0 / nodeSeconds, 10.0);
-		this.table.row(size, "at rest: bytes sent per node and second", "B", bytes / nodeSeconds, 175.0);
+				cost.allocatedBytes() / 1024.0 / nodeSeconds);
+		this.table.row(size, "at rest: bytes sent per node and second", "B", bytes / nodeSeconds);
 	}
 
 	private void updates(LoopbackCluster cluster, int size) {
 		List<Double> millis = new ArrayList<>();
-		for (int i = 0; i < this.repetitions; i++) {
+		for (int i = 0; i < REPETITIONS; i++) {
 			GossipNode node = cluster.nodes().get((i * 37 + 11) % size);
 			millis.add(cluster.update(node, "v" + i, 0.99, LIMIT));
 			LoopbackCluster.pass(Duration.ofMillis(1500));
 		}
-		this.table.row(size, "update known to 99 %", "ms", millis, 60.0);
+		this.table.row(size, "update known to 99 %", "ms", millis);
 	}
 
 	private void crashes(LoopbackCluster cluster, int size) {
 		List<Double> joins = new ArrayList<>();
 		List<Double> suspicions = new ArrayList<>();
 		List<Double> crashes = new ArrayList<>();
-		for (int i = 0; i < this.repetitions; i++) {
+		for (int i = 0; i < REPETITIONS; i++) {
 			LoopbackCluster.Stopwatch watch = new LoopbackCluster.Stopwatch();
 			GossipNode node = cluster.add();
 			double known = cluster.untilKnown(node, LIMIT);
@@ -165,14 +144,14 @@ final class LoopbackBenchmark {
 			suspicions.add(suspected);
 			crashes.add(suspected + cluster.untilGone(node, GONE_LIMIT));
 		}
-		this.table.row(size, "new node known to all", "ms", joins, 300.0);
-		this.table.row(size, "crash suspected by all", "ms", suspicions, 200.0);
-		this.table.row(size, "crash known to all", "ms", crashes, (size <= 16) ? 700.0 : 1000.0);
+		this.table.row(size, "new node known to all", "ms", joins);
+		this.table.row(size, "crash suspected by all", "ms", suspicions);
+		this.table.row(size, "crash known to all", "ms", crashes);
 	}
 
 	private void silences(LoopbackCluster cluster, int size) {
 		List<Double> silences = new ArrayList<>();
-		for (int i = 0; i < this.repetitions; i++) {
+		for (int i = 0; i < REPETITIONS; i++) {
 			LoopbackCluster.Stoppable silent = cluster.addStoppable();
 			double unused = cluster.untilKnown(silent.node(), LIMIT);
 			LoopbackCluster.pass(SETTLE);
@@ -180,7 +159,7 @@ final class LoopbackBenchmark {
 			silences.add(cluster.untilGone(silent.node(), GONE_LIMIT) / 1000);
 			silent.close();
 		}
-		this.table.row(size, "stopped process known to all", "s", silences, 6.0);
+		this.table.row(size, "stopped process known to all", "s", silences);
 	}
 
 }

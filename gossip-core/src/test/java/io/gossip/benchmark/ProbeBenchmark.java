@@ -1,11 +1,14 @@
 package io.gossip.benchmark;
 
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
+import io.gossip.config.Settings;
+import io.gossip.simulator.Simulation;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
-import org.openjdk.jmh.annotations.Fork;
-import org.openjdk.jmh.annotations.Measurement;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
@@ -13,22 +16,19 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
-import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.runner.RunnerException;
 
 /**
- * Measures one probe round trip in a cluster at rest, including its timers. One engine
- * encodes a ping, and the other one decodes and applies it. The ack goes the same way
- * back.
+ * Measures one probe interval of one node in a simulated cluster at rest: a ping, its ack
+ * and the timers. The figure includes the work of the simulated network.
  */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
-@Warmup(iterations = 5, time = 1)
-@Measurement(iterations = 5, time = 1)
-@Fork(1)
+@Tag("benchmark")
 public class ProbeBenchmark {
 
-	private static final int ROUND_TRIPS = 1000;
+	private static final int PROBES = 1000;
 
 	/**
 	 * The number of engines, each with a table of all of them. With two engines, all data
@@ -37,20 +37,24 @@ public class ProbeBenchmark {
 	@Param({ "2", "1000" })
 	public int members;
 
-	private LoopbackWorld world;
+	private Simulation world;
+
+	@Test
+	void measure() throws RunnerException {
+		Jmh.run(ProbeBenchmark.class);
+	}
 
 	/** Creates the cluster, and runs it until all arrays have grown to their size. */
 	@Setup
 	public void start() {
-		this.world = new LoopbackWorld(this.members);
-		this.world.run(100_000_000_000L);
+		this.world = SimulatorBenchmark.atRest(this.members, Duration.ofSeconds(100));
 	}
 
 	/** Runs the probes. */
 	@Benchmark
-	@OperationsPerInvocation(ROUND_TRIPS)
-	public void roundTrip() {
-		this.world.roundTrips(ROUND_TRIPS);
+	@OperationsPerInvocation(PROBES)
+	public void probeInterval() {
+		this.world.run(this.world.config().get(Settings.PROBE_INTERVAL).multipliedBy(PROBES / this.members));
 	}
 
 }

@@ -22,7 +22,7 @@ final class StarvedNodes {
 	private StarvedNodes() {
 	}
 
-	static void run(String... seeds) throws IOException {
+	public static void main(String[] seeds) throws IOException {
 		String prefix = "p" + ProcessHandle.current().pid() + "-";
 		try (LoopbackCluster cluster = new LoopbackCluster(prefix, UnaryOperator.identity())) {
 			cluster.joinThrough(seeds);
