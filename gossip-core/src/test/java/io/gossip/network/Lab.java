@@ -1,21 +1,20 @@
 package io.gossip.network;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
-import java.lang.ProcessBuilder.Redirect;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
-import static io.gossip.testing.Eventually.eventually;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
+import io.gossip.testing.ChildProcess;
+import io.gossip.testing.Eventually;
 
 /**
  * The hosts and networks of one test. Each host is an anonymous network namespace that
@@ -26,53 +25,44 @@ final class Lab implements AutoCloseable {
 
 	private static final String NAME_SERVER = "10.0.0.253";
 
-	private static final String REQUIREMENTS = "unshare --net --mount sh -ec"
-			+ " 'ip link add test type bridge; nft list ruleset'"
-			+ " && nsenter --version && prlimit --version && dnsmasq --version";
+	/** The programs that the scripts of the tests call. */
+	private static final List<String> PROGRAMS = List.of("unshare", "nsenter", "setpriv", "prlimit", "mount", "ip",
+			"ss", "nft", "dnsmasq");
 
 	private final Path folder;
 
 	private final Map<String, String> commonSettings;
 
-	private final List<Process> processes = new ArrayList<>();
+	private final List<ChildProcess> processes = new ArrayList<>();
 
 	private final Set<String> networks = new TreeSet<>();
 
 	/** The namespace that has the bridges. */
 	private final Host fabric;
 
-	private Process nameServer;
+	private ChildProcess nameServer;
 
 	private int cables;
 
-	/** Skips the test if this machine cannot create namespaces. */
+	/** Fails the test unless it runs as root on Linux, with the programs installed. */
 	Lab(Path folder, Map<String, String> commonSettings) {
 		this.folder = folder;
 		this.commonSettings = commonSettings;
-		assumeTrue(isAvailable(), "The network tests need Linux, root, and iproute2, nftables and dnsmasq-base");
+		PROGRAMS.forEach(ChildProcess::require);
 		write("resolv.conf", "nameserver " + NAME_SERVER + "\nsearch test\noptions timeout:1\n");
 		this.fabric = host("fabric");
 	}
 
-	private static boolean isAvailable() {
-		try {
-			execute(List.of("sh", "-c", REQUIREMENTS), "");
-			return true;
-		}
-		catch (IllegalStateException ex) {
-			return false;
-		}
+	/** Waits for a condition that asks another process, which may still be starting. */
+	static void eventually(String claim, BooleanSupplier condition) {
+		Eventually.eventually(claim, Duration.ofMinutes(2), Duration.ofMillis(50), condition);
 	}
 
 	/** Returns a host without a network. */
 	Host host(String name) {
-		Process holder = start(new ProcessBuilder("unshare", "--net", "sh", "-c", "ip link set lo up; echo; exec cat"));
-		try {
-			holder.getInputStream().read();
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+		ChildProcess holder = start(
+				ChildProcess.command("unshare", "--net", "sh", "-ec", "ip link set lo up; echo ready; exec cat"));
+		holder.awaitOutput("ready");
 		return new Host(name, holder.pid());
 	}
 
@@ -89,14 +79,13 @@ final class Lab implements AutoCloseable {
 		names.forEach((name, hosts) -> hosts.forEach((host) -> text.append(host.ip + " " + name + ".test\n")));
 		Path records = write("records", text.toString());
 		if (this.nameServer != null) {
-			execute(List.of("sh", "-c", "kill -HUP " + this.nameServer.pid()), "");
+			this.nameServer.signal("HUP");
 			return;
 		}
 		Host server = host("dns").plug("eth0", "lan", NAME_SERVER + "/24");
-		this.nameServer = start(server
-			.command("setpriv", "--pdeathsig", "KILL", "dnsmasq", "--no-daemon", "--conf-file=/dev/null", "--no-resolv",
-					"--no-hosts", "--local=/test/", "--local-ttl=5", "--addn-hosts=" + records)
-			.redirectError(Redirect.DISCARD));
+		this.nameServer = start(
+				server.command("setpriv", "--pdeathsig", "KILL", "dnsmasq", "--no-daemon", "--conf-file=/dev/null",
+						"--no-resolv", "--no-hosts", "--local=/test/", "--local-ttl=5", "--addn-hosts=" + records));
 		eventually("the name server listens", () -> server.run("ss -lun").contains(":53"));
 	}
 
@@ -109,37 +98,18 @@ final class Lab implements AutoCloseable {
 		}
 	}
 
-	private Process start(ProcessBuilder builder) {
-		try {
-			Process process = builder.start();
-			this.processes.add(process);
-			return process;
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+	private ChildProcess start(ChildProcess.Command command) {
+		return own(command.start());
 	}
 
-	private static String execute(List<String> command, String input) {
-		try {
-			Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
-			try (OutputStream in = process.getOutputStream()) {
-				in.write(input.getBytes(StandardCharsets.UTF_8));
-			}
-			String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-			if (process.onExit().join().exitValue() != 0) {
-				throw new IllegalStateException(command + " failed: " + output);
-			}
-			return output;
-		}
-		catch (IOException ex) {
-			throw new IllegalStateException(ex);
-		}
+	private ChildProcess own(ChildProcess process) {
+		this.processes.add(process);
+		return process;
 	}
 
 	@Override
 	public void close() {
-		this.processes.forEach((process) -> process.destroyForcibly().onExit().join());
+		this.processes.forEach(ChildProcess::close);
 	}
 
 	/** A network namespace. */
@@ -186,18 +156,21 @@ final class Lab implements AutoCloseable {
 
 		private void chain(String family, String type, String hook, String rules) {
 			String table = "table " + family + " " + type + "_" + hook;
-			execute(command("nft", "-f", "-").command(), table + "\ndelete " + table + "\n" + table
-					+ " {\nchain rules {\ntype " + type + " hook " + hook + " priority 0; " + rules + "\n}\n}\n");
+			Path file = write("rules.nft", table + "\ndelete " + table + "\n" + table + " {\nchain rules {\ntype "
+					+ type + " hook " + hook + " priority 0; " + rules + "\n}\n}\n");
+			command("nft", "-f", file.toString()).run();
 		}
 
 		String run(String script) {
-			return execute(command("sh", "-ec", script).command(), "");
+			return command("sh", "-ec", script).run();
 		}
 
-		private ProcessBuilder command(String... words) {
-			List<String> all = new ArrayList<>(List.of("nsenter", "--target", Long.toString(this.pid), "--net"));
-			all.addAll(List.of(words));
-			return new ProcessBuilder(all);
+		private ChildProcess.Command command(String program, String... arguments) {
+			return onThisHost(ChildProcess.command(program, arguments));
+		}
+
+		private ChildProcess.Command onThisHost(ChildProcess.Command command) {
+			return command.through("nsenter", "--target", Long.toString(this.pid), "--net");
 		}
 
 		/** Starts a node with the name of this host. */
@@ -210,30 +183,28 @@ final class Lab implements AutoCloseable {
 		 * @param settings each as name=value
 		 */
 		LabNode namedNode(String nodeName, String... settings) {
-			Path log = Lab.this.folder.resolve(nodeName + ".log");
-			ProcessBuilder builder = java(NodeProcess.class);
-			builder.command().add("node.name=" + nodeName);
-			Lab.this.commonSettings.forEach((key, value) -> builder.command().add(key + "=" + value));
-			builder.command().addAll(List.of(settings));
-			return new LabNode(nodeName, start(builder.redirectError(log.toFile())), log);
+			ChildProcess.Command command = java(NodeProcess.class).arguments("node.name=" + nodeName);
+			Lab.this.commonSettings.forEach((key, value) -> command.arguments(key + "=" + value));
+			return new LabNode(nodeName, own(command.arguments(settings).startInteractive()));
 		}
 
 		/**
 		 * Redirects the outgoing connections of this host to a {@link HangingUpProxy}.
 		 */
 		void proxyWithNothingBehindIt() {
-			start(java(HangingUpProxy.class).redirectOutput(Redirect.DISCARD));
+			start(java(HangingUpProxy.class));
 			nat("output", "tcp dport 7946 redirect to " + HangingUpProxy.PORT);
 			eventually("the proxy listens", () -> run("ss -ltn").contains(":" + HangingUpProxy.PORT));
 		}
 
-		private ProcessBuilder java(Class<?> main) {
-			return command("unshare", "--mount", "sh", "-ec",
-					"mount --bind \"$0\" /etc/resolv.conf; exec prlimit --nofile=512 \"$@\"",
-					Lab.this.folder.resolve("resolv.conf").toString(),
-					Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx64m", "-XX:+UseSerialGC",
-					"-XX:TieredStopAtLevel=1", "-XX:-UsePerfData", "-Dsun.net.inetaddr.ttl=-1", "-cp",
-					System.getProperty("java.class.path"), main.getName());
+		/**
+		 * Returns a JVM that uses the name server of the lab, and has few descriptors.
+		 */
+		private ChildProcess.Command java(Class<?> main) {
+			return onThisHost(ChildProcess.java("-Xmx64m", "-Dsun.net.inetaddr.ttl=-1", main.getName())
+				.through("unshare", "--mount", "sh", "-ec",
+						"mount --bind \"$0\" /etc/resolv.conf; exec prlimit --nofile=512 \"$@\"",
+						Lab.this.folder.resolve("resolv.conf").toString()));
 		}
 
 	}

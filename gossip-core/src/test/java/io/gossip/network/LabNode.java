@@ -1,14 +1,10 @@
 package io.gossip.network;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
 
-import static io.gossip.testing.Eventually.eventually;
-import static org.assertj.core.api.Assertions.assertThat;
+import io.gossip.testing.ChildProcess;
+
 import static org.assertj.core.api.Assertions.fail;
 
 /** The test's end of a {@link NodeProcess}. */
@@ -16,14 +12,11 @@ final class LabNode {
 
 	private final String name;
 
-	private final Process process;
+	private final ChildProcess process;
 
-	private final Path log;
-
-	LabNode(String name, Process process, Path log) {
+	LabNode(String name, ChildProcess process) {
 		this.name = name;
 		this.process = process;
-		this.log = log;
 	}
 
 	String name() {
@@ -32,15 +25,7 @@ final class LabNode {
 
 	/** Returns what the node says about a subject, such as its members or warnings. */
 	String ask(String subject) {
-		try {
-			this.process.outputWriter().append(subject).append('\n').flush();
-			String answer = this.process.inputReader().readLine();
-			assertThat(answer).as(() -> this.name + " has ended: " + log()).isNotNull();
-			return answer;
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(String.join("\n", log()), ex);
-		}
+		return this.process.ask(subject);
 	}
 
 	void perform(String action) {
@@ -54,7 +39,7 @@ final class LabNode {
 
 	void await(String subject, Predicate<String> condition) {
 		try {
-			eventually(subject, () -> condition.test(ask(subject)));
+			Lab.eventually(subject, () -> condition.test(ask(subject)));
 		}
 		catch (AssertionError ex) {
 			fail(this.name + " still has the " + subject + " '" + ask(subject) + "', and has logged " + log(), ex);
@@ -63,16 +48,11 @@ final class LabNode {
 
 	/** Returns the lines of the log, which has only warnings and errors. */
 	List<String> log() {
-		try {
-			return Files.readAllLines(this.log).stream().filter((line) -> !line.startsWith("WARNING:")).toList();
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+		return this.process.output().lines().filter((line) -> !line.startsWith("WARNING:")).toList();
 	}
 
 	void kill() {
-		this.process.destroyForcibly().onExit().join();
+		this.process.kill();
 	}
 
 }

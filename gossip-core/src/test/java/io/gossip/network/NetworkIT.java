@@ -13,17 +13,21 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import static io.gossip.testing.Eventually.eventually;
+import static io.gossip.network.Lab.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Runs real nodes behind firewalls, address translation and name servers, with and
- * without a key. Every build runs the tests without a tag.
+ * without a key. Each test has its own namespaces, so that they can run concurrently.
  */
+@Tag("system")
+@Execution(ExecutionMode.CONCURRENT)
 @ParameterizedClass(name = "encrypted: {0}")
 @ValueSource(booleans = { false, true })
 class NetworkIT {
@@ -104,7 +108,6 @@ class NetworkIT {
 	}
 
 	@Test
-	@Tag("slow")
 	void oneMemberWithoutUdpWorksAmongOthersAndReturnsToUdp() {
 		List<Lab.Host> hosts = this.lab.hosts(4);
 		hosts.get(3).filter("input", "udp dport 7946 drop");
@@ -117,7 +120,6 @@ class NetworkIT {
 	}
 
 	@Test
-	@Tag("slow")
 	void aKeyRotationCanBeFollowedIfOnlyTcpPasses() {
 		List<Lab.Host> hosts = this.lab.hosts(2);
 		hosts.forEach((host) -> host.filter("input", "udp dport 7946 drop"));
@@ -150,7 +152,6 @@ class NetworkIT {
 	}
 
 	@Test
-	@Tag("slow")
 	void theAddressCanBeChosenBySubnetOrInterfaceAndIsOtherwiseThatOfTheDefaultRoute() {
 		List<Lab.Host> hosts = hostsInTwoNetworks();
 		assertThat(hosts.get(0).node("transport.advertise-address=10.0.0.0/8").ask("address")).isEqualTo("10.0.0.11");
@@ -160,7 +161,6 @@ class NetworkIT {
 	}
 
 	@Test
-	@Tag("slow")
 	void twoNodesOnALaptopStayTogetherWhenItChangesItsNetwork() {
 		Lab.Host laptop = this.lab.host("laptop").plug("wlan0", "lan", "192.168.1.7/24");
 		LabNode first = laptop.namedNode("n1", "seeds=localhost");
@@ -172,7 +172,6 @@ class NetworkIT {
 	}
 
 	@Test
-	@Tag("slow")
 	void connectionsComeFromTheBoundAddress() {
 		List<LabNode> nodes = new ArrayList<>();
 		for (Lab.Host host : this.lab.hosts(2)) {
@@ -208,7 +207,6 @@ class NetworkIT {
 	}
 
 	@Test
-	@Tag("slow")
 	void runningMembersWithOneAddressAreReported() {
 		List<Lab.Host> hosts = this.lab.hosts(2);
 		List<LabNode> nodes = List.of(containerOn(hosts.get(0), "c1").node(),
@@ -217,7 +215,6 @@ class NetworkIT {
 	}
 
 	@Test
-	@Tag("slow")
 	void aNodeThatAdmitsNoConnectionsSaysSoUntilItDoes() {
 		List<Lab.Host> hosts = this.lab.hosts(2);
 		hosts.get(1).filter("input", "tcp dport 7946 drop");
@@ -228,7 +225,6 @@ class NetworkIT {
 	}
 
 	@Test
-	@Tag("slow")
 	void aSeedThatIsDownBehindASidecarIsNotSaidToLackAKey() {
 		Lab.Host host = this.lab.hosts(2).get(1);
 		host.proxyWithNothingBehindIt();
@@ -238,7 +234,6 @@ class NetworkIT {
 	}
 
 	@Test
-	@Tag("slow")
 	void runningOutOfFileDescriptorsIsOneWarning() {
 		List<LabNode> nodes = start(this.lab.hosts(3), SEED);
 		assertWorks(nodes);
@@ -253,7 +248,6 @@ class NetworkIT {
 	}
 
 	@Test
-	@Tag("slow")
 	void theAddressOfAMemberThatHasLeftIsNotContactedAlthoughDnsStillListsIt() {
 		List<Lab.Host> hosts = this.lab.hosts(4);
 		this.lab.dns(Map.of("production", hosts.subList(0, 3)));
@@ -271,7 +265,6 @@ class NetworkIT {
 	}
 
 	@Test
-	@Tag("slow")
 	void theLastInstanceOfAServiceIsNotIsolatedWhenItsPeerLeaves() {
 		List<Lab.Host> hosts = this.lab.hosts(2);
 		this.lab.dns(Map.of("orders", hosts));
@@ -284,7 +277,6 @@ class NetworkIT {
 	}
 
 	@Test
-	@Tag("slow")
 	void aConnectionThatAMiddleboxHasForgottenIsReplaced() {
 		List<Lab.Host> hosts = this.lab.hosts(2);
 		List<LabNode> nodes = start(hosts, SEED);
@@ -315,7 +307,6 @@ class NetworkIT {
 	}
 
 	@Test
-	@Tag("slow")
 	void aJoinerThatReachesItselfThroughAVirtualAddressSaysSoAndTriesANewConnection() {
 		List<Lab.Host> hosts = this.lab.hosts(2);
 		LabNode first = hosts.get(0).node();
@@ -327,7 +318,6 @@ class NetworkIT {
 	}
 
 	@Test
-	@Tag("slow")
 	void islandsBehindAVirtualAddressUnite() {
 		List<Lab.Host> hosts = this.lab.hosts(4);
 		IntStream.range(0, 4).forEach((i) -> balance(hosts.get(i), List.of(hosts.get(i ^ 1))));
@@ -339,7 +329,6 @@ class NetworkIT {
 	}
 
 	@Test
-	@Tag("slow")
 	void aChangeInDnsIsSeenAlthoughTheJvmCachesForever() {
 		List<Lab.Host> hosts = this.lab.hosts(3);
 		this.lab.dns(Map.of("orders", hosts.subList(2, 3)));

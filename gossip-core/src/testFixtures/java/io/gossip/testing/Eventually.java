@@ -17,12 +17,17 @@ public final class Eventually {
 	}
 
 	public static void eventually(String claim, BooleanSupplier condition) {
-		long end = System.nanoTime() + LIMIT.toNanos();
+		eventually(claim, LIMIT, Duration.ofMillis(5), condition);
+	}
+
+	/** Waits for a condition that is slow to come true, or expensive to check. */
+	public static void eventually(String claim, Duration limit, Duration interval, BooleanSupplier condition) {
+		long end = System.nanoTime() + limit.toNanos();
 		while (!condition.getAsBoolean()) {
 			if (System.nanoTime() - end > 0) {
-				fail("not within " + LIMIT.toSeconds() + " s: " + claim);
+				fail("not within " + limit.toSeconds() + " s: " + claim);
 			}
-			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5));
+			LockSupport.parkNanos(interval.toNanos());
 		}
 	}
 
