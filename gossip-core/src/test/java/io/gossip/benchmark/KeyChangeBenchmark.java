@@ -11,16 +11,15 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import static io.gossip.testing.TestKeys.KEY;
+import static io.gossip.testing.TestKeys.OTHER_KEY;
+
 /**
  * Counts the suspicions that each step of a key change causes with the default failure
  * detection, for comparison with a plain rolling restart.
  */
 @Tag("benchmark")
 class KeyChangeBenchmark {
-
-	private static final String KEY = "AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=";
-
-	private static final String NEW_KEY = "BAsSGSAnLjU8Q0pRWF9mbXR7gomQl56lrLO6wcjP1t0=";
 
 	private static final int NODES = 6;
 
@@ -35,9 +34,9 @@ class KeyChangeBenchmark {
 		deploy("plain rolling restart", (open) -> open);
 		deploy("key added", (both) -> both.set(Settings.KEY, KEY).set(Settings.ACCEPT_PLAINTEXT, true));
 		deploy("plaintext refused", (encrypted) -> encrypted.set(Settings.KEY, KEY));
-		deploy("new key added", (both) -> both.set(Settings.KEY, NEW_KEY).set(Settings.PREVIOUS_KEY, KEY));
-		deploy("previous key removed", (fresh) -> fresh.set(Settings.KEY, NEW_KEY));
-		deploy("plaintext accepted", (both) -> both.set(Settings.KEY, NEW_KEY).set(Settings.ACCEPT_PLAINTEXT, true));
+		deploy("new key added", (both) -> both.set(Settings.KEY, OTHER_KEY).set(Settings.PREVIOUS_KEY, KEY));
+		deploy("previous key removed", (fresh) -> fresh.set(Settings.KEY, OTHER_KEY));
+		deploy("plaintext accepted", (both) -> both.set(Settings.KEY, OTHER_KEY).set(Settings.ACCEPT_PLAINTEXT, true));
 		deploy("key removed", (open) -> open);
 		this.table.row(NODES, "failures", "", this.cluster.count(MemberEvent.Failed.class));
 	}

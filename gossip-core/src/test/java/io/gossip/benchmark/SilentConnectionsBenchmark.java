@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 import static io.gossip.testing.Eventually.eventually;
 import static io.gossip.testing.Eventually.result;
+import static io.gossip.testing.TestKeys.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -29,8 +30,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("benchmark")
 class SilentConnectionsBenchmark {
-
-	private static final String KEY = "AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=";
 
 	private static final int JOINS = Integer.getInteger("benchmark.repetitions", 6);
 

@@ -10,14 +10,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import static io.gossip.testing.TestKeys.KEY;
+import static io.gossip.testing.TestKeys.OTHER_KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 class SecuritySettingsTests {
-
-	private static final String KEY = "AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=";
-
-	private static final String OTHER = "BAsSGSAnLjU8Q0pRWF9mbXR7gomQl56lrLO6wcjP1t0=";
 
 	private static final String GARBLED = "?secret secret";
 
@@ -54,7 +52,7 @@ class SecuritySettingsTests {
 						(s) -> s.set(Settings.ACCEPT_PLAINTEXT, true)),
 				new Wrong("security.accept-plaintext", "is true", "finish introducing encryption",
 						(s) -> s.set(Settings.KEY, KEY)
-							.set(Settings.PREVIOUS_KEY, OTHER)
+							.set(Settings.PREVIOUS_KEY, OTHER_KEY)
 							.set(Settings.ACCEPT_PLAINTEXT, true)));
 	}
 
@@ -67,15 +65,16 @@ class SecuritySettingsTests {
 				assertThat(failure.setting()).isEqualTo(wrong.setting);
 				assertThat(failure).hasMessageContainingAll(wrong.problem, wrong.remedy, " must ");
 				assertThat(failure.getCause()).isNull();
-				assertThat(failure.toString()).doesNotContain(KEY, OTHER, GARBLED, SHORT, ZEROS, TEXT);
+				assertThat(failure.toString()).doesNotContain(KEY, OTHER_KEY, GARBLED, SHORT, ZEROS, TEXT);
 			});
 	}
 
 	@Test
 	void theTextOfTheSettingsMasksTheKeys() {
-		GossipConfig config = config((settings) -> settings.set(Settings.KEY, KEY).set(Settings.PREVIOUS_KEY, OTHER));
+		GossipConfig config = config(
+				(settings) -> settings.set(Settings.KEY, KEY).set(Settings.PREVIOUS_KEY, OTHER_KEY));
 		assertThat(config.toString()).contains("security.key=******", "security.previous-key=******")
-			.doesNotContain(KEY.substring(0, 8), OTHER.substring(0, 8))
+			.doesNotContain(KEY.substring(0, 8), OTHER_KEY.substring(0, 8))
 			.contains("cluster=orders", "leave.timeout=5s");
 		assertThat(GossipConfig.defaults().toString()).contains("accept-plaintext=false").doesNotContain("key=");
 	}

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Test;
 
 import static io.gossip.testing.Eventually.eventually;
 import static io.gossip.testing.Eventually.result;
+import static io.gossip.testing.TestKeys.KEY;
 import static io.gossip.testing.TestNodes.addressOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -78,7 +79,7 @@ class UndeploymentIT {
 		private static GossipNode start(String name, String... seeds) {
 			return GossipNode.builder()
 				.config(TestNodes.patient("war", name).build())
-				.set(Settings.KEY, "AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=")
+				.set(Settings.KEY, KEY)
 				.seeds(seeds)
 				.start();
 		}

@@ -50,6 +50,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 import static io.gossip.testing.Eventually.eventually;
+import static io.gossip.testing.TestKeys.KEY;
+import static io.gossip.testing.TestKeys.OTHER_KEY;
 import static io.gossip.testing.TestNodes.addressOf;
 import static io.gossip.testing.TestNodes.dropsOf;
 import static io.gossip.testing.TestNodes.isOneView;
@@ -61,10 +63,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 class EncryptedClusterIT {
 
 	private static final String CLUSTER = "orders";
-
-	private static final String KEY = "AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=";
-
-	private static final String OTHER_KEY = "BAsSGSAnLjU8Q0pRWF9mbXR7gomQl56lrLO6wcjP1t0=";
 
 	private static final List<String> NAMES = List.of("first", "second", "third");
 

@@ -10,14 +10,12 @@ import io.gossip.testing.RollingDeployment;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
+import static io.gossip.testing.TestKeys.KEY;
+import static io.gossip.testing.TestKeys.OTHER_KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Rolling deployments that change the encryption of a running cluster. */
 class KeyChangeIT {
-
-	private static final String KEY = "AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=";
-
-	private static final String NEW_KEY = "BAsSGSAnLjU8Q0pRWF9mbXR7gomQl56lrLO6wcjP1t0=";
 
 	@AutoClose
 	private final RollingDeployment cluster = new RollingDeployment(3);
@@ -39,9 +37,9 @@ class KeyChangeIT {
 	@Test
 	void theKeyOfARunningClusterChangesAndChangesBackWithoutAFailure() {
 		deploy((old) -> old.set(Settings.KEY, KEY));
-		deploy((both) -> both.set(Settings.KEY, NEW_KEY).set(Settings.PREVIOUS_KEY, KEY));
-		deploy((fresh) -> fresh.set(Settings.KEY, NEW_KEY));
-		deploy((both) -> both.set(Settings.KEY, KEY).set(Settings.PREVIOUS_KEY, NEW_KEY));
+		deploy((both) -> both.set(Settings.KEY, OTHER_KEY).set(Settings.PREVIOUS_KEY, KEY));
+		deploy((fresh) -> fresh.set(Settings.KEY, OTHER_KEY));
+		deploy((both) -> both.set(Settings.KEY, KEY).set(Settings.PREVIOUS_KEY, OTHER_KEY));
 		deploy((old) -> old.set(Settings.KEY, KEY));
 	}
 
@@ -49,7 +47,7 @@ class KeyChangeIT {
 	void membersThatWereNotDeployedYetAreLacking() {
 		deploy((old) -> old.set(Settings.KEY, KEY));
 		GossipNode changed = this.cluster
-			.replaceOldest((both) -> both.set(Settings.KEY, NEW_KEY).set(Settings.PREVIOUS_KEY, KEY));
+			.replaceOldest((both) -> both.set(Settings.KEY, OTHER_KEY).set(Settings.PREVIOUS_KEY, KEY));
 		assertThat(changed.diagnostics().security().lacking()).containsExactly("node-1", "node-2");
 		assertThat(this.cluster.oldest().diagnostics().security().lacking()).as("a node that changes nothing")
 			.isEmpty();

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import static io.gossip.testing.TestKeys.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class LimitsTests {
@@ -38,8 +39,7 @@ class LimitsTests {
 
 	@Test
 	void anEncryptedDatagramHasAtMost1232Bytes() {
-		String key = "AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=";
-		Node node = this.harness.node("node", (config) -> config.set(Settings.KEY, key));
+		Node node = this.harness.node("node", (config) -> config.set(Settings.KEY, KEY));
 		node.join();
 		peers(node, 100);
 		this.harness.run(5 * EngineHarness.SECOND);

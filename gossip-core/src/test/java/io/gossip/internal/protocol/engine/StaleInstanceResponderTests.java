@@ -13,6 +13,7 @@ import io.gossip.internal.observer.DropReason;
 import io.gossip.internal.observer.TrafficClass;
 import org.junit.jupiter.api.Test;
 
+import static io.gossip.testing.TestKeys.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -21,8 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class StaleInstanceResponderTests {
 
-	private static final UnaryOperator<GossipConfig.Builder> ENCRYPTED = (config) -> config.set(Settings.KEY,
-			"AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=");
+	private static final UnaryOperator<GossipConfig.Builder> ENCRYPTED = (config) -> config.set(Settings.KEY, KEY);
 
 	private final EngineHarness harness = new EngineHarness(1);
 

@@ -12,6 +12,7 @@ import io.gossip.internal.protocol.Lifecycle;
 import io.gossip.internal.protocol.Timers;
 import org.junit.jupiter.api.Test;
 
+import static io.gossip.testing.TestKeys.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class ByteBudgetsTests {
@@ -89,10 +90,9 @@ class ByteBudgetsTests {
 
 	@Test
 	void theEncryptionOverheadOfProbesIsPaidFromTheBudgetForUpdates() {
-		ByteBudgets encrypted = new ByteBudgets(GossipConfig.builder()
-			.set(AdvancedSettings.MAX_RUMOR_TRAFFIC, 100_000)
-			.set(Settings.KEY, "AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=")
-			.build(), ProtocolObserver.NONE, this.lifecycle);
+		ByteBudgets encrypted = new ByteBudgets(
+				GossipConfig.builder().set(AdvancedSettings.MAX_RUMOR_TRAFFIC, 100_000).set(Settings.KEY, KEY).build(),
+				ProtocolObserver.NONE, this.lifecycle);
 		int encryption = 10_000 / 25 * 35;
 		assertThat(newsBesideProbes(this.budgets, 40) - newsBesideProbes(encrypted, 40)).isBetween(encryption - 1_000,
 				encryption + 1_000);
