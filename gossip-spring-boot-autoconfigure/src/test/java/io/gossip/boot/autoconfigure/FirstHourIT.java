@@ -59,7 +59,7 @@ class FirstHourIT {
 			applications.start(Nothing.class);
 			applications.start(Nothing.class);
 			assertThat(output).contains(") joined. 2 members: node-0, node-1",
-					"joined cluster 'default'. 2 members: node-0, node-1");
+					"joined cluster 'default-1'. 2 members: node-0, node-1");
 			applications.world().node(1).crash();
 			applications.run(10);
 			assertThat(output).containsPattern("(?s)WARN .*node-1 [^ ]+ failed: it .*did not answer. 1 member: node-0");

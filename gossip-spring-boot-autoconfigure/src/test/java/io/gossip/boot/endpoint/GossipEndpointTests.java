@@ -26,12 +26,8 @@ class GossipEndpointTests {
 
 	@AutoClose
 	private final SimulatedApplications applications = new SimulatedApplications(
-			Simulation.builder().configure((node, config) -> {
-				if (node.index() == 0) {
-					config.set(Settings.ZONE, "eu-1").set(Settings.SENTINELS, List.of("node-0", "node-1", "node-2"));
-				}
-				config.set(Settings.TOLERATED_PAUSE, Duration.ofMinutes(1));
-			}));
+			Simulation.builder().zones(2).configure((node, config) -> config
+		.set(Settings.SENTINELS, List.of("node-0", "node-1", "node-2")).set(Settings.TOLERATED_PAUSE, Duration.ofMinutes(1))));
 
 	private final ConfigurableApplicationContext one = this.applications.start(WithEndpoint.class, EXPOSED,
 			"--gossip.endpoint.max-events=3");
@@ -75,9 +71,9 @@ class GossipEndpointTests {
 		assertThat(json.get("budgets").get(0).get("bytesPerSecond").asLong()).isEqualTo(20 * 1024);
 		assertThat(json.get("budgets").get(0).get("postponed").asLong()).isZero();
 		assertThat(json.get("zones")).hasSize(2);
-		assertThat(json.get("zones").get(0).get("members").get("FAILED").asInt()).isOne();
-		assertThat(json.get("zones").get(1).get("name").asString()).isEqualTo("eu-1");
-		assertThat(json.get("zones").get(1).get("reachable").asBoolean()).isTrue();
+		assertThat(json.get("zones").get(1).get("members").get("FAILED").asInt()).isOne();
+		assertThat(json.get("zones").get(0).get("name").asString()).isEqualTo("zone-0");
+		assertThat(json.get("zones").get(0).get("reachable").asBoolean()).isTrue();
 
 		this.applications.start(Object.class);
 		JsonNode events = json(this.one).get("events");

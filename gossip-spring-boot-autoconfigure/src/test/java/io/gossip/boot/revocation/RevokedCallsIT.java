@@ -24,6 +24,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -37,8 +38,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Counts the calls to a revoked instance that begin after the caller was told of the
- * revocation. Several threads call as fast as the load balancer can choose.
+ * revocation. Several threads call as fast as the load balancer can choose. That keeps
+ * all processors busy, so it runs with the system tests.
  */
+@Tag("system")
 class RevokedCallsIT {
 
 	private static final int INSTANCES = 4;
