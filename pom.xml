@@ -223,7 +223,7 @@
 						<failOnWarnings>true</failOnWarnings>
 						<quiet>true</quiet>
 						<linksource>true</linksource>
-						<excludePackageNames>*.internal:*.internal.*</excludePackageNames>
+						<excludePackageNames>*.internal:*.internal.*:*.simulator.cli:*.simulator.cli.*</excludePackageNames>
 					</configuration>
 				</plugin>
 				<plugin>
@@ -262,6 +262,8 @@
 								<exclude>io.gossip.internal</exclude>
 								<exclude>io.gossip.spi</exclude>
 								<exclude>io.gossip.simulator.internal</exclude>
+								<exclude>io.gossip.simulator.cli</exclude>
+								<exclude>io.gossip.simulator.SimulationStatistics</exclude>
 								<!-- Tuning knobs may change. Properties are kept by name, not by their Java signature. -->
 								<exclude>io.gossip.config.AdvancedSettings</exclude>
 								<exclude>io.gossip.boot.autoconfigure.GossipProperties</exclude>

@@ -133,7 +133,7 @@
 		<profile>
 			<id>pictures</id>
 			<properties>
-				<simulate>-cp "${project.build.outputDirectory}" io.gossip.simulator.Simulate</simulate>
+				<simulate>-cp "${project.build.outputDirectory}" io.gossip.simulator.cli.Simulate</simulate>
 				<images>${project.basedir}/docs/images</images>
 			</properties>
 			<build>

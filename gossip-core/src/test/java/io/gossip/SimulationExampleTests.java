@@ -45,7 +45,7 @@ class SimulationExampleTests {
 		Simulation world = Simulation.builder().nodes(9).zones(3).seed(7).build();
 		world.startConverged();
 		Departures departures = new Departures();
-		world.node(0).subscribe(departures);
+		world.node(0).cluster().subscribe(departures);
 		world.failZone(2);
 		world.run(Duration.ofMinutes(10));
 		assertThat(departures.names()).containsExactly("node-2", "node-5", "node-8");

@@ -2,54 +2,17 @@ package io.gossip.simulator;
 
 import java.time.Duration;
 
+import io.gossip.simulator.internal.network.LinkSettings;
+
 /**
- * The latency and fault characteristics of a network link in one direction. All shares
- * are fractions from 0 to 1.
- *
- * @param latencyMin the minimum latency
- * @param latencyMean the mean latency of ordinary packets. The time above the minimum is
- * exponentially distributed.
- * @param latencyTail the maximum latency. For one packet in a hundred, the latency is
- * uniformly distributed between the mean and this value.
- * @param loss the share of packets that are lost
- * @param duplication the share of datagrams that arrive twice
- * @param reordering the share of datagrams that are delayed, so that later ones overtake
- * them
- * @param reorderingDelay the maximum extra delay of a reordered datagram
- * @param replay the share of datagrams that arrive again 1 to 30 seconds later
- * @param clog the share of time in which the path between two nodes is clogged and delays
- * all datagrams
- * @param clogDuration how long a path stays clogged
- * @param bytesPerSecond the bandwidth of a TCP connection
- * @param largestDatagramBytes the maximum payload of a datagram; larger ones are lost
+ * The latency and faults of a network link in one direction. Instances are immutable.
  */
-public record LinkProfile(Duration latencyMin, Duration latencyMean, Duration latencyTail, double loss,
-		double duplication, double reordering, Duration reorderingDelay, double replay, double clog,
-		Duration clogDuration, long bytesPerSecond, int largestDatagramBytes) {
+public final class LinkProfile {
 
-	public LinkProfile {
-		if (latencyMin.isNegative() || latencyMin.compareTo(latencyMean) > 0
-				|| latencyMean.compareTo(latencyTail) > 0) {
-			throw new IllegalArgumentException("latencies must not fall from minimum " + latencyMin + " over mean "
-					+ latencyMean + " to tail " + latencyTail);
-		}
-		share("loss", loss);
-		share("duplication", duplication);
-		share("reordering", reordering);
-		share("replay", replay);
-		share("clog", clog);
-		if (reorderingDelay.isNegative() || clogDuration.isNegative() || clogDuration.isZero()) {
-			throw new IllegalArgumentException("a delay must not be negative, and a clog must last");
-		}
-		if (bytesPerSecond <= 0) {
-			throw new IllegalArgumentException("bytesPerSecond " + bytesPerSecond + " must be positive");
-		}
-	}
+	private final LinkSettings settings;
 
-	private static void share(String name, double value) {
-		if (!(value >= 0 && value <= 1)) {
-			throw new IllegalArgumentException(name + " " + value + " is not within 0 to 1");
-		}
+	private LinkProfile(LinkSettings settings) {
+		this.settings = settings;
 	}
 
 	/**
@@ -59,68 +22,27 @@ public record LinkProfile(Duration latencyMin, Duration latencyMean, Duration la
 	 * @return the profile
 	 */
 	public static LinkProfile ofLatency(Duration mean) {
-		return new LinkProfile(mean.dividedBy(2), mean, mean.multipliedBy(4), 0, 0, 0, Duration.ofMillis(20), 0, 0,
-				Duration.ofMillis(500), 125_000_000L, Integer.MAX_VALUE);
+		return new LinkProfile(LinkSettings.ofLatency(mean));
 	}
 
 	/**
-	 * Returns a copy with the given mean latency, distributed as in {@link #ofLatency}.
+	 * Returns a copy that loses packets at random.
+	 * @param share the share of packets that are lost
+	 * @throws IllegalArgumentException if the share is not within 0 to 1
 	 */
-	public LinkProfile withLatency(Duration mean) {
-		return new LinkProfile(mean.dividedBy(2), mean, mean.multipliedBy(4), this.loss, this.duplication,
-				this.reordering, this.reorderingDelay, this.replay, this.clog, this.clogDuration, this.bytesPerSecond,
-				this.largestDatagramBytes);
-	}
-
-	/** Returns a copy with the given {@link #loss()}. */
-	public LinkProfile withLoss(double newLoss) {
-		return new LinkProfile(this.latencyMin, this.latencyMean, this.latencyTail, newLoss, this.duplication,
-				this.reordering, this.reorderingDelay, this.replay, this.clog, this.clogDuration, this.bytesPerSecond,
-				this.largestDatagramBytes);
-	}
-
-	/** Returns a copy with the given {@link #duplication()}. */
-	public LinkProfile withDuplication(double newDuplication) {
-		return new LinkProfile(this.latencyMin, this.latencyMean, this.latencyTail, this.loss, newDuplication,
-				this.reordering, this.reorderingDelay, this.replay, this.clog, this.clogDuration, this.bytesPerSecond,
-				this.largestDatagramBytes);
+	public LinkProfile withLoss(double share) {
+		return new LinkProfile(this.settings.withLoss(share));
 	}
 
 	/**
-	 * Returns a copy with the given {@link #reordering()} and {@link #reorderingDelay()}.
+	 * Returns a copy that loses all datagrams with a payload of more than the given size.
 	 */
-	public LinkProfile withReordering(double newReordering, Duration newDelay) {
-		return new LinkProfile(this.latencyMin, this.latencyMean, this.latencyTail, this.loss, this.duplication,
-				newReordering, newDelay, this.replay, this.clog, this.clogDuration, this.bytesPerSecond,
-				this.largestDatagramBytes);
-	}
-
-	/** Returns a copy with the given {@link #replay()}. */
-	public LinkProfile withReplay(double newReplay) {
-		return new LinkProfile(this.latencyMin, this.latencyMean, this.latencyTail, this.loss, this.duplication,
-				this.reordering, this.reorderingDelay, newReplay, this.clog, this.clogDuration, this.bytesPerSecond,
-				this.largestDatagramBytes);
-	}
-
-	/** Returns a copy with the given {@link #clog()} and {@link #clogDuration()}. */
-	public LinkProfile withClog(double newClog, Duration newDuration) {
-		return new LinkProfile(this.latencyMin, this.latencyMean, this.latencyTail, this.loss, this.duplication,
-				this.reordering, this.reorderingDelay, this.replay, newClog, newDuration, this.bytesPerSecond,
-				this.largestDatagramBytes);
-	}
-
-	/** Returns a copy with the given {@link #bytesPerSecond()}. */
-	public LinkProfile withBytesPerSecond(long newBytesPerSecond) {
-		return new LinkProfile(this.latencyMin, this.latencyMean, this.latencyTail, this.loss, this.duplication,
-				this.reordering, this.reorderingDelay, this.replay, this.clog, this.clogDuration, newBytesPerSecond,
-				this.largestDatagramBytes);
-	}
-
-	/** Returns a copy with the given {@link #largestDatagramBytes()}. */
 	public LinkProfile withLargestDatagram(int bytes) {
-		return new LinkProfile(this.latencyMin, this.latencyMean, this.latencyTail, this.loss, this.duplication,
-				this.reordering, this.reorderingDelay, this.replay, this.clog, this.clogDuration, this.bytesPerSecond,
-				bytes);
+		return new LinkProfile(this.settings.withLargestDatagram(bytes));
+	}
+
+	LinkSettings settings() {
+		return this.settings;
 	}
 
 }

@@ -1,81 +1,22 @@
 package io.gossip.simulator;
 
-import java.util.Arrays;
-import java.util.function.ToIntFunction;
+import io.gossip.simulator.internal.network.Cut;
 
 /**
- * A simulated network partition. Each node is assigned to a side, and nodes on different
- * sides cannot reach each other. Nodes on side 0 are not affected. A one-way partition
- * blocks only packets from a lower side to a higher one.
- * {@link Simulation#partitionPairs} blocks chosen pairs of nodes instead of sides.
+ * A partition of the simulated network, such as {@link Simulation#partition} creates.
+ * This class is not thread-safe.
  */
 public final class Partition {
 
-	private final ToIntFunction<SimulatedNode> sideOf;
+	private final Cut cut;
 
-	private final Pairs pairs;
-
-	private final boolean oneWay;
-
-	private byte[] sides = new byte[0];
-
-	private boolean healed;
-
-	Partition(ToIntFunction<SimulatedNode> sideOf, boolean oneWay) {
-		this.sideOf = sideOf;
-		this.oneWay = oneWay;
-		this.pairs = (from, to) -> areOnSeparateSides(from, to);
-	}
-
-	/** Creates a partition that blocks chosen pairs of nodes instead of sides. */
-	Partition(Pairs pairs) {
-		this.sideOf = (node) -> 0;
-		this.oneWay = false;
-		this.pairs = pairs;
+	Partition(Cut cut) {
+		this.cut = cut;
 	}
 
 	/** Ends the partition, so that it no longer blocks any packets. */
 	public void heal() {
-		this.healed = true;
-	}
-
-	/** Returns whether the partition is healed. */
-	public boolean isHealed() {
-		return this.healed;
-	}
-
-	/** Assigns a node to its side. */
-	void place(SimulatedNode node) {
-		int side = this.sideOf.applyAsInt(node);
-		if (side < 0 || side > Byte.MAX_VALUE) {
-			throw new IllegalArgumentException("side " + side + " of " + node.name() + " is not within 0 to 127");
-		}
-		if (node.index() >= this.sides.length) {
-			this.sides = Arrays.copyOf(this.sides, Math.max(16, 2 * node.index()));
-		}
-		this.sides[node.index()] = (byte) side;
-	}
-
-	boolean blocks(int from, int to) {
-		return this.pairs.areCut(from, to);
-	}
-
-	private boolean areOnSeparateSides(int from, int to) {
-		int sideFrom = this.sides[from];
-		int sideTo = this.sides[to];
-		if (sideFrom == 0 || sideTo == 0 || sideFrom == sideTo) {
-			return false;
-		}
-		return !this.oneWay || sideFrom < sideTo;
-	}
-
-	/** Decides which pairs of nodes the partition separates. */
-	@FunctionalInterface
-	interface Pairs {
-
-		/** Returns whether packets from one node to another are blocked. */
-		boolean areCut(int from, int to);
-
+		this.cut.heal();
 	}
 
 }

@@ -1,210 +1,72 @@
 package io.gossip.simulator;
 
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
-import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
 
 import io.gossip.Address;
 import io.gossip.ClusterEvent;
 import io.gossip.ClusterView;
 import io.gossip.GossipCluster;
-import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;
 import io.gossip.Topic;
-import io.gossip.Zone;
-import io.gossip.config.AdvancedSettings;
-import io.gossip.config.GossipConfig;
-import io.gossip.config.Settings;
-import io.gossip.internal.protocol.CompositeObserver;
-import io.gossip.internal.protocol.engine.EngineSetup;
-import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.node.GossipNode;
-import io.gossip.simulator.internal.network.Input;
-import io.gossip.simulator.internal.network.NodeClock;
+import io.gossip.simulator.internal.world.Node;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A simulated node: a host with a process that runs the real protocol. A test injects
- * faults through its methods, and attaches application code to {@link #cluster()}.
+ * faults through its methods, and attaches application code to {@link #cluster()}. This
+ * class is not thread-safe.
  */
 public final class SimulatedNode {
 
-	private static final int EPHEMERAL_FIRST = 32768;
+	private final Node node;
 
-	private static final int EPHEMERAL_COUNT = 28000;
-
-	private final World world;
-
-	private final int index;
-
-	private final String name;
-
-	private final NodeId id;
-
-	private final int zoneIndex;
-
-	private final NodeEffects effects;
-
-	private final List<Connection> connections = new ArrayList<>(2);
-
-	private final List<Connection> inbound = new ArrayList<>(0);
-
-	private final List<RecordedEvent> recorded = new ArrayList<>(0);
-
-	private final List<Consumer<ClusterEvent>> listeners = new ArrayList<>(0);
-
-	private final ArrayDeque<Input> inputs = new ArrayDeque<>(1);
-
-	private final NodeClock clock;
-
-	private int host;
-
-	private @Nullable GossipEngine engine;
-
-	private @Nullable SimulatedRuntime runtime;
-
-	private GossipConfig config;
-
-	private boolean isEncrypted;
-
-	/** Observes the current engine. A runtime adds itself when it takes over. */
-	private CompositeObserver observer = new CompositeObserver();
-
-	private boolean isBooted;
-
-	private int epoch;
-
-	private boolean hostUp = true;
-
-	/** Whether the last process ended together with its host. */
-	private boolean hasVanishedRunning;
-
-	private boolean refusesConnections;
-
-	private boolean stopsWhenLeft;
-
-	private final ProcessHealth processHealth;
-
-	private final Disturbances disturbances;
-
-	/** Since when the process has been paused, slow or stopped, if it is. */
-	private long hinderedSinceNanos;
-
-	/** The instance of the current or last process. */
-	private int startId;
-
-	private int keptIncarnation;
-
-	private int keptContentVersion;
-
-	private long serviceNanos;
-
-	private boolean workScheduled;
-
-	private long timerNanos = Long.MAX_VALUE;
-
-	private boolean timerWaits;
-
-	private int ephemeralsUsed;
-
-	SimulatedNode(World world, int index, int zoneIndex, long clockNanos) {
-		this.world = world;
-		this.index = index;
-		this.zoneIndex = zoneIndex;
-		this.name = "node-" + index;
-		this.id = NodeId.ofName(world.settings().config().get(Settings.CLUSTER), this.name);
-		this.config = world.settings().config();
-		this.effects = new NodeEffects(world, this);
-		this.processHealth = new ProcessHealth(world, this);
-		this.disturbances = new Disturbances(world);
-		this.clock = new NodeClock(world.nowNanos(), clockNanos);
-		this.host = world.hosts().add(this);
+	SimulatedNode(Node node) {
+		this.node = node;
 	}
 
 	/** Returns the zero-based index of the node. */
 	public int index() {
-		return this.index;
+		return this.node.index();
 	}
 
 	/** Returns the name, such as {@code node-7}. */
 	public String name() {
-		return this.name;
+		return this.node.name();
 	}
 
 	/** Returns the identity, which stays the same across restarts. */
 	public NodeId id() {
-		return this.id;
+		return this.node.id();
 	}
 
 	/** Returns the zero-based index of the node's zone. */
 	public int zoneIndex() {
-		return this.zoneIndex;
-	}
-
-	/** Returns the zero-based index of the node's rack within its zone. */
-	public int rackIndex() {
-		return this.index / this.world.settings().zones() % this.world.settings().racksPerZone();
-	}
-
-	/** Returns the zone, or {@link Zone#NONE} if the simulation has only one. */
-	public Zone zone() {
-		return this.world.zone(this.zoneIndex);
+		return this.node.zoneIndex();
 	}
 
 	/** Returns the current address. */
 	public Address address() {
-		return this.world.hosts().address(this.host);
+		return this.node.address();
 	}
 
 	/** Returns whether the process is running. A paused process counts as running. */
 	public boolean isRunning() {
-		return this.engine != null;
+		return this.node.isRunning();
 	}
 
 	/** Returns whether the process is running and not paused. */
 	public boolean isResponsive() {
-		return this.engine != null && !this.processHealth.isPaused();
-	}
-
-	/**
-	 * Returns whether the process runs at normal speed and was not stopped, paused or
-	 * slowed within the last ten seconds.
-	 */
-	public boolean isHealthy() {
-		return isResponsive() && this.serviceNanos == 0 && this.processHealth.isWell();
-	}
-
-	/**
-	 * Returns whether a node that can reach this one would be wrong to declare it failed.
-	 * Unlike {@link #isHealthy()}, this stays true during a pause of at most
-	 * {@code failure-detection.tolerated-pause}.
-	 */
-	boolean mustLive() {
-		return this.engine != null && this.serviceNanos == 0 && this.processHealth.mustLive();
-	}
-
-	/** Returns whether the process is running and not leaving. */
-	public boolean isStaying() {
-		return this.engine != null && !this.stopsWhenLeft && this.engine.phase() != NodePhase.LEFT
-				&& this.engine.phase() != NodePhase.LEAVING;
-	}
-
-	/** Returns whether the host is up, even if the process is not running. */
-	public boolean isHostUp() {
-		return this.hostUp;
+		return this.node.isResponsive();
 	}
 
 	/** Returns the phase of the node in its lifecycle. */
 	public NodePhase phase() {
-		return (this.engine != null) ? this.engine.phase() : NodePhase.STOPPED;
+		return this.node.phase();
 	}
 
 	/**
@@ -212,24 +74,14 @@ public final class SimulatedNode {
 	 * @throws IllegalStateException if the process is not running
 	 */
 	public ClusterView view() {
-		return engine().view();
+		return this.node.view();
 	}
 
 	/**
 	 * Returns the state of another node as this node sees it, or null if it is unknown.
 	 */
 	public @Nullable MemberState stateOf(SimulatedNode other) {
-		return view().find(other.id()).map((status) -> status.state()).orElse(null);
-	}
-
-	/**
-	 * Returns the incarnation of a node as this node sees it.
-	 * @throws IllegalStateException if this node does not know the other one
-	 */
-	public long incarnationOf(SimulatedNode other) {
-		return view().find(other.id())
-			.orElseThrow(() -> new IllegalStateException(this.name + " does not know " + other.name()))
-			.incarnation();
+		return this.node.stateOf(other.node);
 	}
 
 	/**
@@ -248,7 +100,7 @@ public final class SimulatedNode {
 	 * assigned to it immediately, without waiting for the settling time.
 	 */
 	public GossipCluster cluster() {
-		return gossipNode().cluster();
+		return this.node.cluster();
 	}
 
 	/**
@@ -257,177 +109,33 @@ public final class SimulatedNode {
 	 * @throws IllegalStateException if the first call is made while the node is paused
 	 */
 	public GossipNode gossipNode() {
-		SimulatedRuntime existing = this.runtime;
-		if (existing != null) {
-			return existing.gossipNode();
-		}
-		if (this.processHealth.isPaused()) {
-			throw new IllegalStateException(this.name + " is paused: get its cluster before the pause begins");
-		}
-		this.config = (this.engine != null)
-				? this.config.toBuilder().set(Settings.METADATA, this.engine.self().metadata()).build()
-				: this.world.configOf(this);
-		SimulatedRuntime created = new SimulatedRuntime(this.world, this, this.effects, this.config);
-		this.runtime = created;
-		startRuntime();
-		return created.gossipNode();
-	}
-
-	/** Lets the runtime, if there is one, take over the engine, if there is one. */
-	void startRuntime() {
-		if (this.runtime != null && this.engine != null) {
-			start(this.runtime);
-			// No time passes, but the runtime completes its start.
-			this.world.runUntil(() -> false, 0);
-		}
-	}
-
-	/** Returns once the engine has begun to join, as it does without a runtime. */
-	private void start(SimulatedRuntime driver) {
-		try {
-			driver.gossipNode().start();
-		}
-		catch (IllegalStateException ex) {
-			// The runtime is closed, so nothing could drive the engine.
-			endProcess();
-			throw ex;
-		}
-		this.world.runUntil(
-				() -> !isResponsive() || phase() != NodePhase.STOPPED || driver.runtime().phase() != NodePhase.JOINING,
-				Long.MAX_VALUE);
-	}
-
-	/** Returns the engine for a run of the runtime: the existing one, or a new one. */
-	GossipEngine engineFor(EngineSetup setup) {
-		if (this.engine == null) {
-			createEngine(setup.config());
-		}
-		this.effects.runtime(setup.effects());
-		this.observer.add(setup.observer());
-		return engine();
-	}
-
-	@Nullable SimulatedRuntime runtime() {
-		return this.runtime;
-	}
-
-	/** Returns the configuration of the current or last process. */
-	GossipConfig config() {
-		return this.config;
-	}
-
-	boolean isEncrypted() {
-		return this.isEncrypted;
-	}
-
-	GossipEngine engine() {
-		if (this.engine == null) {
-			throw new IllegalStateException(this.name + " does not run");
-		}
-		return this.engine;
-	}
-
-	/** Returns all events that the node emitted, if the simulation records events. */
-	public List<RecordedEvent> events() {
-		return Collections.unmodifiableList(this.recorded);
-	}
-
-	/** Returns the events of one kind, if the simulation records events. */
-	public <E extends ClusterEvent> List<E> events(Class<E> kind) {
-		return this.recorded.stream().map(RecordedEvent::event).filter(kind::isInstance).map(kind::cast).toList();
+		return this.node.gossipNode();
 	}
 
 	/**
-	 * Adds a listener for the events of this node. The listener is called on the
-	 * simulation's thread and stays subscribed across restarts.
+	 * Returns the events of one kind that the node has emitted, in order and across
+	 * restarts, unless {@linkplain SimulationBuilder#recordsEvents recording} is turned
+	 * off.
 	 */
-	public void subscribe(Consumer<ClusterEvent> listener) {
-		this.listeners.add(listener);
+	public <E extends ClusterEvent> List<E> events(Class<E> kind) {
+		return this.node.events(kind);
 	}
 
 	/** Starts the process at the current address, unless it is already running. */
 	public void start() {
-		if (this.engine != null) {
-			return;
-		}
-		if (this.runtime != null) {
-			start(this.runtime);
-		}
-		else {
-			create();
-			this.world.joinSeeds(this);
-		}
-	}
-
-	/** Starts the created engine with a complete view, so that it need not join. */
-	void startConverged(List<Address> seeds, List<Member> members) {
-		engine().startConverged(this.clock.localNanos(this.world.nowNanos()), seeds, members);
-	}
-
-	/** Creates the engine without starting it. */
-	void create() {
-		if (this.engine != null) {
-			throw new IllegalStateException(this.name + " runs already");
-		}
-		boot();
-		createEngine((this.runtime != null)
-				? this.config.toBuilder().set(Settings.METADATA, this.runtime.runtime().metadata()).build()
-				: this.world.configOf(this));
-	}
-
-	private void createEngine(GossipConfig current) {
-		this.config = current;
-		this.isEncrypted = current.isEncrypted();
-		this.observer = new CompositeObserver(this.world.statistics());
-		this.engine = this.world.newEngine(this, current, this.effects, this.observer);
-		this.startId = this.engine.self().startId();
-	}
-
-	/** Starts a process on the host, unless one is running. It has no engine yet. */
-	void boot() {
-		if (this.isBooted) {
-			return;
-		}
-		this.isBooted = true;
-		if (this.epoch > 0) {
-			noteHindrance();
-			this.processHealth.onRecovery();
-		}
-		// Another node may have taken the address meanwhile, see restartAt.
-		if (this.world.hosts().resident(this.host) != this) {
-			this.host = this.world.hosts().add(this);
-			this.world.moved(this);
-		}
-		this.epoch++;
-		this.hostUp = true;
-		this.hasVanishedRunning = false;
-		this.stopsWhenLeft = false;
-		this.timerNanos = Long.MAX_VALUE;
+		this.node.start();
 	}
 
 	/** Kills the process. The host stays up and refuses connections. */
 	public void crash() {
-		stop();
+		this.node.crash();
 	}
 
 	/**
 	 * Powers off the host, so that connections to it time out instead of being refused.
 	 */
 	public void vanish() {
-		this.hasVanishedRunning |= isRunning();
-		stop();
-		this.hostUp = false;
-	}
-
-	/**
-	 * Sets whether a firewall refuses TCP connections to this host. UDP is not affected.
-	 */
-	public void refuseConnections(boolean refuses) {
-		this.refusesConnections = refuses;
-	}
-
-	boolean refusesConnections() {
-		return this.refusesConnections;
+		this.node.vanish();
 	}
 
 	/**
@@ -435,84 +143,17 @@ public final class SimulatedNode {
 	 * content version.
 	 */
 	public void restart() {
-		stop();
-		start();
-	}
-
-	/**
-	 * Restarts the process with its incarnation and content version preserved, as with a
-	 * state directory.
-	 */
-	public void restartRemembering() {
-		stop();
-		create();
-		engine().resumeFrom(this.keptIncarnation, this.keptContentVersion);
-		if (this.runtime != null) {
-			startRuntime();
-		}
-		else {
-			this.world.joinSeeds(this);
-		}
+		this.node.restart();
 	}
 
 	/** Restarts the process at an address that was never used before. */
 	public void restartElsewhere() {
-		stop();
-		this.world.hosts().vacate(this.host, this);
-		this.host = this.world.hosts().add(this);
-		this.world.moved(this);
-		start();
-	}
-
-	/**
-	 * Gives the host a new address while the process keeps running, as DHCP might. The
-	 * node notices that at once.
-	 */
-	public void changeAddress() {
-		// Members that miss the new address keep pinging the old one.
-		this.disturbances.add(this.world.nowNanos() - toleratedNanos(), toleratedNanos());
-		this.world.connections().closeAll(this);
-		this.world.hosts().vacate(this.host, this);
-		this.host = this.world.hosts().add(this);
-		this.world.moved(this);
-		if (this.runtime != null) {
-			this.runtime.moved();
-		}
-		else if (this.engine != null) {
-			tell((running, nowNanos) -> running.moveTo(nowNanos, address(), this.name));
-		}
-	}
-
-	/**
-	 * Restarts the process at the address of another node, whose process must have
-	 * stopped. If the other node starts again, it gets a new address.
-	 */
-	public void restartAt(SimulatedNode former) {
-		@Nullable SimulatedNode resident = this.world.hosts().resident(former.host);
-		if (resident != null && resident != this && resident.isRunning()) {
-			throw new IllegalStateException(resident.name + " still runs at " + former.address());
-		}
-		stop();
-		this.world.hosts().vacate(this.host, this);
-		this.host = former.host;
-		this.world.hosts().occupy(this.host, this);
-		this.world.moved(this);
-		start();
+		this.node.restartElsewhere();
 	}
 
 	/** Leaves the cluster gracefully. The process stops once the node has left. */
 	public void leave() {
-		this.stopsWhenLeft = true;
-		if (this.runtime == null) {
-			tell(GossipEngine::leave);
-			return;
-		}
-		int leaving = this.epoch;
-		var unused = this.runtime.gossipNode().leaveAsync().thenRun(() -> {
-			if (this.epoch == leaving) {
-				stop();
-			}
-		});
+		this.node.leave();
 	}
 
 	/**
@@ -521,34 +162,7 @@ public final class SimulatedNode {
 	 * @throws IllegalArgumentException if the metadata is too large
 	 */
 	public void replaceMetadata(Map<String, String> metadata) {
-		if (this.runtime == null) {
-			tell((engine, nowNanos) -> engine.updateMetadata(nowNanos, new TreeMap<>(metadata)));
-			return;
-		}
-		cluster().updateMetadata((current) -> {
-			current.clear();
-			current.putAll(metadata);
-		});
-	}
-
-	/** Calls the engine with the current time of the node's clock. */
-	void tell(ObjLongConsumer<GossipEngine> input) {
-		if (this.runtime != null) {
-			this.runtime.runtime().tell(input);
-		}
-		else {
-			this.world.tell(this, input);
-		}
-	}
-
-	/** Announces to the other members that the process is about to pause. */
-	public void announcePause(Duration duration) {
-		if (this.runtime != null) {
-			this.runtime.gossipNode().announcePause(duration);
-		}
-		else {
-			tell((engine, nowNanos) -> engine.announcePause(nowNanos, duration.toNanos()));
-		}
+		this.node.replaceMetadata(metadata);
 	}
 
 	/**
@@ -556,7 +170,7 @@ public final class SimulatedNode {
 	 * are lost if too many queue up in the meantime.
 	 */
 	public void pause() {
-		pauseUntil(Long.MAX_VALUE);
+		this.node.pause();
 	}
 
 	/**
@@ -564,207 +178,21 @@ public final class SimulatedNode {
 	 * that is already in effect.
 	 */
 	public void pause(Duration duration) {
-		long endNanos = this.world.nowNanos() + duration.toNanos();
-		pauseUntil(endNanos);
-		this.world.at(endNanos, () -> {
-			if (this.processHealth.isPauseOver()) {
-				resume();
-			}
-		});
-	}
-
-	private void pauseUntil(long endNanos) {
-		if (this.engine != null) {
-			noteHindrance();
-			this.processHealth.onPause(endNanos);
-		}
+		this.node.pause(duration);
 	}
 
 	/** Resumes a paused process. */
 	public void resume() {
-		if (!this.processHealth.isPaused()) {
-			return;
-		}
-		noteHindrance();
-		this.processHealth.onResume();
-		if (this.engine != null) {
-			scheduleWork();
-			this.world.arm(this);
-		}
+		this.node.resume();
 	}
 
-	/**
-	 * Sets the time that the process takes to handle each packet or timer. Zero restores
-	 * normal speed.
-	 */
-	public void slow(Duration perInput) {
-		noteHindrance();
-		this.serviceNanos = perInput.toNanos();
-		this.processHealth.onRecovery();
-	}
-
-	/**
-	 * Makes the clock run fast or slow from now on.
-	 * @param partsPerMillion how many microseconds the clock gains in a second; negative
-	 * if it runs slow
-	 */
-	public void clockGain(long partsPerMillion) {
-		this.clock.gain(this.world.nowNanos(), partsPerMillion * 1000);
-		if (this.engine != null) {
-			this.world.arm(this);
-		}
-	}
-
-	private void stop() {
-		// End the process first, so that a pause or a backlog cannot delay the halt.
-		endProcess();
-		if (this.runtime != null) {
-			this.runtime.gossipNode().halt();
-		}
-	}
-
-	/** Ends the process, but not the runtime, which outlives it. */
-	void endProcess() {
-		if (this.engine == null) {
-			return;
-		}
-		noteHindrance();
-		this.isBooted = false;
-		this.effects.runtime(null);
-		this.world.stopping(this);
-		this.keptIncarnation = this.engine.incarnation();
-		this.keptContentVersion = this.engine.self().contentVersion();
-		this.engine = null;
-		this.epoch++;
-		this.processHealth.onResume();
-		this.inbound.clear();
-		this.timerNanos = Long.MAX_VALUE;
-		this.timerWaits = false;
-		this.workScheduled = false;
-		while (!this.inputs.isEmpty()) {
-			this.world.discard(this.inputs.remove());
-		}
-		this.processHealth.onRecovery();
-	}
-
-	/** Records that a packet from or to this node was lost or late. */
-	void disturb() {
-		this.disturbances.add(this.world.nowNanos(), toleratedNanos());
-	}
-
-	/** Records a pause, slowness or stop up to now. Call it before one begins or ends. */
-	private void noteHindrance() {
-		if (!isResponsive() || isSlow() || !this.inputs.isEmpty()) {
-			this.disturbances.add(this.hinderedSinceNanos, toleratedNanos());
-		}
-		this.hinderedSinceNanos = this.world.nowNanos();
-	}
-
-	/** Returns how long the last disturbance of this node has lasted. */
-	long disturbedNanos() {
-		noteHindrance();
-		return this.disturbances.lengthNanos();
-	}
-
-	/** Returns how long the current or last process may be silent. */
-	long toleratedNanos() {
-		return Math.max(this.config.get(Settings.TOLERATED_PAUSE).toNanos(),
-				2 * this.config.get(Settings.PROBE_INTERVAL).toNanos());
-	}
-
-	/**
-	 * Returns whether the host may have closed and refused connections of an instance.
-	 */
-	boolean mayLookCrashed(int ofInstance) {
-		return ofInstance != this.startId || this.refusesConnections || (!isRunning() && !this.hasVanishedRunning);
-	}
-
-	boolean mustQueue() {
-		return this.engine != null
-				&& (this.processHealth.isPaused() || this.serviceNanos > 0 || !this.inputs.isEmpty());
-	}
-
-	ArrayDeque<Input> inputs() {
-		return this.inputs;
-	}
-
-	void scheduleWork() {
-		if (!this.workScheduled && !this.processHealth.isPaused() && !this.inputs.isEmpty()) {
-			this.workScheduled = true;
-			this.world.scheduleWork(this, this.serviceNanos);
-		}
-	}
-
-	void workStarted() {
-		this.workScheduled = false;
-	}
-
-	boolean isSlow() {
-		return this.serviceNanos > 0;
-	}
-
-	boolean stopsWhenLeft() {
-		return this.stopsWhenLeft;
-	}
-
-	List<RecordedEvent> recorded() {
-		return this.recorded;
-	}
-
-	List<Consumer<ClusterEvent>> listeners() {
-		return this.listeners;
-	}
-
-	NodeClock clock() {
-		return this.clock;
-	}
-
-	/** Returns a number that changes at every start and stop of the process. */
-	int epoch() {
-		return this.epoch;
-	}
-
-	int host() {
-		return this.host;
-	}
-
-	long timerNanos() {
-		return this.timerNanos;
-	}
-
-	void timerNanos(long atNanos) {
-		this.timerNanos = atNanos;
-	}
-
-	/** Returns whether a due timer waits until the slow process has time for it. */
-	boolean timerWaits() {
-		return this.timerWaits;
-	}
-
-	void timerWaits(boolean waits) {
-		this.timerWaits = waits;
-	}
-
-	/** Returns the connections that this process opened. */
-	List<Connection> connections() {
-		return this.connections;
-	}
-
-	List<Connection> inbound() {
-		return this.inbound;
-	}
-
-	Address nextEphemeral() {
-		return address().withPort(EPHEMERAL_FIRST + this.ephemeralsUsed++ % EPHEMERAL_COUNT);
+	Node node() {
+		return this.node;
 	}
 
 	@Override
 	public String toString() {
-		return this.name;
-	}
-
-	long idleTimeoutNanos() {
-		return this.config.get(AdvancedSettings.IDLE_TIMEOUT).toNanos();
+		return name();
 	}
 
 }

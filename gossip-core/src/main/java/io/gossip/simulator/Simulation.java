@@ -1,19 +1,18 @@
 package io.gossip.simulator;
 
 import java.time.Duration;
-import java.util.Arrays;
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 import java.util.random.RandomGenerator;
 
-import io.gossip.NodeId;
-import io.gossip.NodePhase;
 import io.gossip.config.GossipConfig;
-import io.gossip.simulator.internal.network.SeededRandom;
-import org.jspecify.annotations.Nullable;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.SimulatedClusterBuilder;
+import io.gossip.simulator.internal.world.Node;
 
 /**
  * Runs a cluster in virtual time. A test builds a simulation, attaches its code to the
@@ -34,34 +33,19 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>
  * The simulation checks the invariants of the protocol after every step, in which a node
- * handles one input such as a packet, and throws a {@link SimulationFailure} if one is
- * broken. {@link #validate()} checks the rules that must hold once all faults have ended.
- * A listener may change the simulation, including the node that it listens to.
+ * handles one input such as a packet, and throws an {@link AssertionError} with the
+ * random seed and the virtual time if one is broken. {@link #validate()} checks the rules
+ * that must hold once all faults have ended. A listener may change the simulation,
+ * including the node that it listens to.
  */
 public final class Simulation {
 
-	private static final long PREDICATE_INTERVAL_NANOS = 10_000_000L;
+	private final SimulatedCluster cluster;
 
-	private static final int PULSE_EVENTS = 4096;
+	private final List<SimulatedNode> nodes = new ArrayList<>();
 
-	private final World world;
-
-	private final SeededRandom random;
-
-	private int startsPending;
-
-	private Runnable pulse = () -> {
-	};
-
-	private int untilPulse = PULSE_EVENTS;
-
-	Simulation(SimulationSettings settings) {
-		this.world = new World(this, settings);
-		this.random = this.world.randomStream(4);
-		for (int i = 0; i < settings.nodes(); i++) {
-			this.world.addNode();
-		}
-		Invariants.standard(this).forEach(this.world.invariants()::add);
+	Simulation(SimulatedClusterBuilder builder, BiConsumer<SimulatedNode, GossipConfig.Builder> adjustment) {
+		this.cluster = builder.configure((node, config) -> adjustment.accept(wrap(node), config)).build();
 	}
 
 	/** Returns a builder with default settings. */
@@ -70,20 +54,11 @@ public final class Simulation {
 	}
 
 	/**
-	 * Starts all nodes that are not running, at random times within
-	 * {@link SimulationBuilder#startSpread}. They join through the seeds while the
-	 * simulation runs, as real nodes do.
+	 * Starts all nodes that are not running, at random times within the next 200 ms. They
+	 * join through the seeds while the simulation runs, as real nodes do.
 	 */
 	public void startAll() {
-		long spreadNanos = this.world.settings().startSpread().toNanos();
-		for (SimulatedNode node : this.world.nodes()) {
-			long delay = (node.index() == 0 || spreadNanos == 0) ? 0 : this.random.nextLong(spreadNanos);
-			this.startsPending++;
-			this.world.at(this.world.nowNanos() + delay, () -> {
-				this.startsPending--;
-				node.start();
-			});
-		}
+		this.cluster.startAll();
 	}
 
 	/**
@@ -93,30 +68,22 @@ public final class Simulation {
 	 * @throws IllegalStateException if a node is already running
 	 */
 	public void startConverged() {
-		this.world.startConverged();
+		this.cluster.startConverged();
 	}
 
 	/** Adds a node without starting it. */
 	public SimulatedNode addNode() {
-		return this.world.addNode();
+		return wrap(this.cluster.addNode());
 	}
 
-	/** Returns all nodes, including those that are not running. */
+	/** Returns the nodes that exist now, including those that are not running. */
 	public List<SimulatedNode> nodes() {
-		return Collections.unmodifiableList(this.world.nodes());
+		return this.cluster.nodes().stream().map(this::wrap).toList();
 	}
 
 	/** Returns the node with the given zero-based index. */
 	public SimulatedNode node(int index) {
-		return this.world.nodes().get(index);
-	}
-
-	/**
-	 * Returns the node with the given identity, or null if the member is not part of this
-	 * simulation.
-	 */
-	public @Nullable SimulatedNode node(NodeId id) {
-		return this.world.statistics().nodeOf(id);
+		return wrap(this.cluster.node(index));
 	}
 
 	/**
@@ -124,48 +91,20 @@ public final class Simulation {
 	 * @param zone the zero-based index of the zone
 	 */
 	public List<SimulatedNode> zone(int zone) {
-		checkIndex("zone", zone, this.world.settings().zones());
-		return nodes().stream().filter((node) -> node.zoneIndex() == zone).toList();
+		return this.cluster.zone(zone).stream().map(this::wrap).toList();
 	}
 
 	/**
-	 * Returns the nodes of a rack, in order.
-	 * @param zone the zero-based index of the zone
-	 * @param rack the zero-based index of the rack within the zone
+	 * Lets all hosts of a zone {@linkplain SimulatedNode#vanish() vanish} at the same
+	 * time.
 	 */
-	public List<SimulatedNode> rack(int zone, int rack) {
-		checkIndex("rack", rack, this.world.settings().racksPerZone());
-		return zone(zone).stream().filter((node) -> node.rackIndex() == rack).toList();
-	}
-
-	private static void checkIndex(String name, int index, int count) {
-		if (index < 0 || index >= count) {
-			throw new IllegalArgumentException(
-					name + " " + index + " does not exist; there are " + count + ", from 0 on");
-		}
-	}
-
-	/** Stops all hosts of a zone at the same time. */
 	public void failZone(int zone) {
-		zone(zone).forEach(SimulatedNode::vanish);
-	}
-
-	/** Stops all hosts of a rack at the same time. */
-	public void failRack(int zone, int rack) {
-		rack(zone, rack).forEach(SimulatedNode::vanish);
+		this.cluster.failZone(zone);
 	}
 
 	/** Runs the simulation for the given virtual time. */
 	public void run(Duration duration) {
-		long endNanos = this.world.nowNanos() + duration.toNanos();
-		boolean more = true;
-		while (more) {
-			more = this.world.step(endNanos);
-			if (--this.untilPulse == 0) {
-				this.untilPulse = PULSE_EVENTS;
-				this.pulse.run();
-			}
-		}
+		this.cluster.run(duration);
 	}
 
 	/**
@@ -176,33 +115,17 @@ public final class Simulation {
 	 * @return whether the condition holds
 	 */
 	public boolean runUntil(Predicate<Simulation> condition, Duration limit) {
-		long endNanos = this.world.nowNanos() + limit.toNanos();
-		while (!condition.test(this)) {
-			long nowNanos = this.world.nowNanos();
-			if (nowNanos >= endNanos) {
-				return false;
-			}
-			run(Duration.ofNanos(Math.min(PREDICATE_INTERVAL_NANOS, endNanos - nowNanos)));
-		}
-		return true;
-	}
-
-	/**
-	 * Sets an action that runs every few thousand events, for example to show the
-	 * progress. It must not change the simulation.
-	 */
-	void pulse(Runnable something) {
-		this.pulse = something;
+		return this.cluster.runUntil((unused) -> condition.test(this), limit);
 	}
 
 	/** Runs an action after the given virtual time. */
 	public void after(Duration delay, Runnable action) {
-		this.world.at(this.world.nowNanos() + delay.toNanos(), action);
+		this.cluster.after(delay, action);
 	}
 
 	/** Returns the virtual time since the start of the simulation. */
 	public Duration now() {
-		return Duration.ofNanos(this.world.nowNanos());
+		return this.cluster.now();
 	}
 
 	/**
@@ -210,7 +133,7 @@ public final class Simulation {
 	 * that runs stay reproducible.
 	 */
 	public RandomGenerator random() {
-		return this.random;
+		return this.cluster.random();
 	}
 
 	/**
@@ -220,7 +143,7 @@ public final class Simulation {
 	 * @return the partition, which can be healed
 	 */
 	public Partition partition(ToIntFunction<SimulatedNode> sideOf) {
-		return cut(new Partition(checkSides(sideOf), false));
+		return new Partition(this.cluster.partition((node) -> sideOf.applyAsInt(wrap(node))));
 	}
 
 	/**
@@ -231,17 +154,7 @@ public final class Simulation {
 	 * @return the partition, which can be healed
 	 */
 	public Partition partitionOneWay(ToIntFunction<SimulatedNode> sideOf) {
-		return cut(new Partition(checkSides(sideOf), true));
-	}
-
-	/** Rejects the sides 0 and 1, with which a test would pass without any partition. */
-	private ToIntFunction<SimulatedNode> checkSides(ToIntFunction<SimulatedNode> sideOf) {
-		int[] sides = nodes().stream().mapToInt(sideOf).distinct().sorted().toArray();
-		if (Arrays.equals(sides, new int[] { 0, 1 })) {
-			throw new IllegalArgumentException(
-					"The sides 0 and 1 separate nobody, because side 0 reaches all nodes: use 1 and 2");
-		}
-		return sideOf;
+		return new Partition(this.cluster.partitionOneWay((node) -> sideOf.applyAsInt(wrap(node))));
 	}
 
 	/**
@@ -251,7 +164,7 @@ public final class Simulation {
 	 * @return the partition, which can be healed
 	 */
 	public Partition partitionPairs(BiPredicate<SimulatedNode, SimulatedNode> isCut) {
-		return cut(new Partition((from, to) -> isCut.test(node(from), node(to))));
+		return new Partition(this.cluster.partitionPairs((from, to) -> isCut.test(wrap(from), wrap(to))));
 	}
 
 	/**
@@ -261,105 +174,44 @@ public final class Simulation {
 	 * @return the firewall, which can be healed
 	 */
 	public Partition blockUdp(BiPredicate<SimulatedNode, SimulatedNode> isBlocked) {
-		Partition firewall = new Partition((from, to) -> isBlocked.test(node(from), node(to)));
-		this.world.network().blockDatagrams(firewall);
-		return firewall;
+		return new Partition(this.cluster.blockUdp((from, to) -> isBlocked.test(wrap(from), wrap(to))));
 	}
 
 	/** Partitions a zone from all other zones. Its nodes still reach each other. */
 	public Partition cutZone(int zone) {
-		checkIndex("zone", zone, this.world.settings().zones());
-		return partitionZones(List.of(zone));
-	}
-
-	/**
-	 * Partitions the network by assigning each node to one of two sides at random. In a
-	 * small cluster, the sides may differ considerably in size.
-	 */
-	public Partition partitionHalves() {
-		long salt = this.random.nextLong();
-		return partition((node) -> (SeededRandom.derive(salt, node.index()) < 0) ? 1 : 2);
-	}
-
-	/** Partitions the given zones, as one group, from all other zones. */
-	public Partition partitionZones(List<Integer> zones) {
-		return partition((node) -> (zones.contains(node.zoneIndex())) ? 1 : 2);
+		return new Partition(this.cluster.cutZone(zone));
 	}
 
 	/** Partitions one node from all others. */
-	public Partition isolate(SimulatedNode lonely) {
-		return partition((node) -> (node == lonely) ? 1 : 2);
-	}
-
-	private Partition cut(Partition partition) {
-		this.world.network().cut(partition, this.world.nodes());
-		return partition;
+	public Partition isolate(SimulatedNode node) {
+		return new Partition(this.cluster.isolate(node.node()));
 	}
 
 	/** Heals all partitions. */
 	public void healAll() {
-		this.world.network().healAll();
-	}
-
-	/**
-	 * Changes the link from one zone to another, or within a zone, in this direction
-	 * only.
-	 */
-	public void link(int fromZone, int toZone, LinkProfile profile) {
-		this.world.network().links().zonePair(fromZone, toZone, profile);
-	}
-
-	/** Changes the link from one node to another, in this direction only. */
-	public void link(SimulatedNode from, SimulatedNode to, LinkProfile profile) {
-		this.world.network().links().exception(from.index(), to.index(), profile);
-	}
-
-	/** Changes the links from a node to all others. */
-	public void linkFrom(SimulatedNode from, LinkProfile profile) {
-		this.world.network().links().exception(from.index(), Links.ANY, profile);
-	}
-
-	/** Changes the links from all other nodes to a node. */
-	public void linkTo(SimulatedNode to, LinkProfile profile) {
-		this.world.network().links().exception(Links.ANY, to.index(), profile);
-	}
-
-	/**
-	 * Undoes all changes to the links from and to a node. Changes to the links of zones
-	 * and of other nodes remain in effect.
-	 */
-	public void restoreLinks(SimulatedNode node) {
-		this.world.network().links().clearExceptions(node.index());
-	}
-
-	/**
-	 * Undoes all changes to the links of individual nodes. Changes to the links of zones
-	 * remain in effect.
-	 */
-	public void restoreLinks() {
-		this.world.network().links().clearExceptions();
+		this.cluster.healAll();
 	}
 
 	/**
 	 * Changes the links of all zones: those within a zone, and those between two zones.
 	 */
 	public void links(LinkProfile within, LinkProfile between) {
-		int zones = this.world.settings().zones();
-		for (int from = 0; from < zones; from++) {
-			for (int to = 0; to < zones; to++) {
-				link(from, to, (from == to) ? within : between);
-			}
-		}
+		this.cluster.links(within.settings(), between.settings());
 	}
 
-	/** Adds a listener for the events of all nodes. */
-	public void listen(SimulationListener listener) {
-		this.world.listeners().add(listener);
+	/** Changes the links from a node to all others. */
+	public void linkFrom(SimulatedNode from, LinkProfile profile) {
+		this.cluster.linkFrom(from.node(), profile.settings());
 	}
 
-	/** Adds an invariant, which is checked after every step. */
-	public void require(Invariant invariant) {
-		this.world.invariants().add(invariant);
+	/** Changes the links from all other nodes to a node. */
+	public void linkTo(SimulatedNode to, LinkProfile profile) {
+		this.cluster.linkTo(to.node(), profile.settings());
+	}
+
+	/** Undoes all calls of {@link #linkFrom} and {@link #linkTo}. */
+	public void restoreLinks() {
+		this.cluster.restoreLinks();
 	}
 
 	/**
@@ -368,82 +220,40 @@ public final class Simulation {
 	 * false until all nodes of {@link #startAll()} have started.
 	 */
 	public boolean isConverged() {
-		SimulatedNode first = null;
-		int count = 0;
-		for (SimulatedNode node : this.world.nodes()) {
-			if (node.isStaying()) {
-				first = (first != null) ? first : node;
-				count++;
-				if (node.phase() != NodePhase.JOINED || node.engine().viewHash() != first.engine().viewHash()) {
-					return false;
-				}
-			}
-		}
-		return this.startsPending == 0 && (first == null || first.view().size() == count);
+		return this.cluster.isConverged();
 	}
 
 	/**
 	 * Checks the rules that must hold when all faults have ended and all updates have
 	 * spread: all connected nodes have the same view, no running node is considered
 	 * failed, few rumors are queued, and no suspicion is pending.
-	 * @throws SimulationFailure if a rule is broken
+	 * @throws AssertionError if a rule is broken
 	 */
 	public void validate() {
-		for (Validation validation : Validations.STANDARD) {
-			require(validation);
-		}
+		this.cluster.validate();
 	}
 
-	/** Checks one rule, and throws a failure if it is broken. */
-	void require(Validation validation) {
-		String violation = validation.check(this);
-		if (violation != null) {
-			throw failure(violation);
-		}
-	}
-
-	/**
-	 * Creates a failure that includes the random seed and the virtual time of this run.
-	 * @param violation the description of the problem
-	 * @return the failure, to be thrown by the caller
-	 */
-	public SimulationFailure failure(String violation) {
-		return this.world.failure(violation, null);
-	}
-
-	/**
-	 * Returns a hash of all events simulated so far, which can be used to check that two
-	 * runs were identical.
-	 */
-	public long traceHash() {
-		return this.world.trace().value();
-	}
-
-	/** Returns how many simulated events have been processed. */
-	public long eventsDone() {
-		return this.world.eventsDone();
-	}
-
-	/** Returns the common configuration of all nodes. */
+	/** Returns the common configuration of all nodes, which includes the cluster's name. */
 	public GossipConfig config() {
-		return this.world.settings().config();
+		return this.cluster.config();
 	}
 
-	SimulationSettings settings() {
-		return this.world.settings();
+	/**
+	 * Returns the counters for events and false positives. They are exempt from the
+	 * compatibility promise.
+	 */
+	public SimulationStatistics statistics() {
+		return new SimulationStatistics(this.cluster.statistics());
 	}
 
-	/** Returns the counters for traffic, events and false positives. */
-	public Statistics statistics() {
-		return this.world.statistics();
-	}
-
-	Network network() {
-		return this.world.network();
-	}
-
-	World world() {
-		return this.world;
+	/**
+	 * Returns the one object that stands for a node, so that tests can compare with ==.
+	 */
+	private SimulatedNode wrap(Node node) {
+		while (this.nodes.size() <= node.index()) {
+			this.nodes.add(new SimulatedNode(this.cluster.node(this.nodes.size())));
+		}
+		return this.nodes.get(node.index());
 	}
 
 }

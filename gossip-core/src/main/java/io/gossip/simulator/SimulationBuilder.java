@@ -1,13 +1,10 @@
 package io.gossip.simulator;
 
-import java.time.Duration;
 import java.util.function.BiConsumer;
-import java.util.function.Function;
 
 import io.gossip.config.GossipConfig;
-import io.gossip.config.Settings;
-import io.gossip.internal.protocol.engine.EngineSetup;
-import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.SimulatedClusterBuilder;
 
 /**
  * Builds a {@link Simulation}. By default, it has three nodes in one zone, connected by a
@@ -15,53 +12,17 @@ import io.gossip.internal.protocol.engine.GossipEngine;
  */
 public final class SimulationBuilder {
 
-	private String scenario = "world";
+	private final SimulatedClusterBuilder builder = SimulatedCluster.builder();
 
-	private String command = "";
-
-	private int nodes = 3;
-
-	private int zones = 1;
-
-	private int racksPerZone = 1;
-
-	private int seeds = 3;
-
-	private long seed = 1;
-
-	private Duration startSpread = Duration.ofMillis(200);
-
-	private GossipConfig config = GossipConfig.defaults();
-
-	private LinkProfile withinZone = LinkProfile.ofLatency(Duration.ofNanos(500_000));
-
-	private LinkProfile betweenZones = LinkProfile.ofLatency(Duration.ofMillis(2));
-
-	private boolean recordsEvents = true;
-
-	private boolean encryptsDatagrams;
-
-	private BiConsumer<SimulatedNode, GossipConfig.Builder> nodeConfig = (node, builder) -> {
+	private BiConsumer<SimulatedNode, GossipConfig.Builder> adjustment = (node, config) -> {
 	};
-
-	private Function<EngineSetup, GossipEngine> engines = GossipEngine::new;
 
 	SimulationBuilder() {
 	}
 
-	/**
-	 * Sets the name of the scenario and the command that reproduces the run. Both appear
-	 * in failure messages.
-	 */
-	public SimulationBuilder scenario(String name, String reproducingCommand) {
-		this.scenario = name;
-		this.command = reproducingCommand;
-		return this;
-	}
-
 	/** Sets the number of nodes, which must be at least 1. The default is 3. */
 	public SimulationBuilder nodes(int count) {
-		this.nodes = atLeastOne("nodes", count);
+		this.builder.nodes(count);
 		return this;
 	}
 
@@ -70,16 +31,7 @@ public final class SimulationBuilder {
 	 * round-robin.
 	 */
 	public SimulationBuilder zones(int count) {
-		this.zones = atLeastOne("zones", count);
-		return this;
-	}
-
-	/**
-	 * Sets the number of racks in each zone, which must be at least 1 (the default). The
-	 * nodes of a zone are assigned to its racks round-robin.
-	 */
-	public SimulationBuilder racksPerZone(int count) {
-		this.racksPerZone = atLeastOne("racksPerZone", count);
+		this.builder.zones(count);
 		return this;
 	}
 
@@ -88,7 +40,7 @@ public final class SimulationBuilder {
 	 * must be at least one, and the default is 3.
 	 */
 	public SimulationBuilder seeds(int count) {
-		this.seeds = atLeastOne("seeds", count);
+		this.builder.seeds(count);
 		return this;
 	}
 
@@ -98,53 +50,13 @@ public final class SimulationBuilder {
 	 * name and therefore the identities of the members.
 	 */
 	public SimulationBuilder seed(long value) {
-		this.seed = value;
-		return this;
-	}
-
-	/**
-	 * Sets the period in which the nodes start at random times, 200 ms by default. The
-	 * first node starts as soon as the simulation runs.
-	 */
-	public SimulationBuilder startSpread(Duration spread) {
-		this.startSpread = spread;
+		this.builder.seed(value);
 		return this;
 	}
 
 	/** Sets the common configuration of all nodes. */
 	public SimulationBuilder config(GossipConfig common) {
-		this.config = common;
-		return this;
-	}
-
-	/** Sets the link between nodes of the same zone. */
-	public SimulationBuilder withinZone(LinkProfile profile) {
-		this.withinZone = profile;
-		return this;
-	}
-
-	/** Sets the link between nodes of different zones. */
-	public SimulationBuilder betweenZones(LinkProfile profile) {
-		this.betweenZones = profile;
-		return this;
-	}
-
-	/**
-	 * Sets whether the nodes record their events, which they do by default. Recording
-	 * uses a lot of memory in large simulations.
-	 */
-	public SimulationBuilder recordsEvents(boolean records) {
-		this.recordsEvents = records;
-		return this;
-	}
-
-	/**
-	 * Sets whether datagrams are actually encrypted with the configured key. By default,
-	 * the simulation only accounts for the bytes that encryption would add, which is
-	 * faster.
-	 */
-	public SimulationBuilder encryptsDatagrams(boolean encryption) {
-		this.encryptsDatagrams = encryption;
+		this.builder.config(common);
 		return this;
 	}
 
@@ -158,43 +70,38 @@ public final class SimulationBuilder {
 	 * {@link SimulatedNode#cluster()} is used
 	 */
 	public SimulationBuilder configure(BiConsumer<SimulatedNode, GossipConfig.Builder> adjustment) {
-		this.nodeConfig = adjustment;
+		this.adjustment = adjustment;
 		return this;
 	}
 
 	/**
-	 * Replaces the protocol engine of all nodes. Tests pass an engine with a bug, to
-	 * check that the simulator finds the bug.
+	 * Sets the link between nodes of the same zone, by default with a latency of 0.5 ms.
 	 */
-	SimulationBuilder engines(Function<EngineSetup, GossipEngine> factory) {
-		this.engines = factory;
+	public SimulationBuilder withinZone(LinkProfile profile) {
+		this.builder.withinZone(profile.settings());
+		return this;
+	}
+
+	/**
+	 * Sets the link between nodes of different zones, by default with a latency of 2 ms.
+	 */
+	public SimulationBuilder betweenZones(LinkProfile profile) {
+		this.builder.betweenZones(profile.settings());
+		return this;
+	}
+
+	/**
+	 * Sets whether the nodes record their events, which they do by default. Recording
+	 * uses a lot of memory in large simulations.
+	 */
+	public SimulationBuilder recordsEvents(boolean records) {
+		this.builder.recordsEvents(records);
 		return this;
 	}
 
 	/** Creates the simulation. Its nodes are not started yet. */
 	public Simulation build() {
-		if (this.zones > 64) {
-			throw new IllegalArgumentException("zones " + this.zones + " must not exceed 64");
-		}
-		return new Simulation(new SimulationSettings(this.scenario, this.command, this.nodes, this.zones,
-				this.racksPerZone, Math.min(this.seeds, this.nodes), this.seed, this.startSpread, withClusterName(),
-				this.withinZone, this.betweenZones, this.recordsEvents, this.encryptsDatagrams, this.nodeConfig,
-				this.engines));
-	}
-
-	/** The identities of members, and thus the rings, follow from the cluster's name. */
-	private GossipConfig withClusterName() {
-		String name = this.config.get(Settings.CLUSTER);
-		return name.equals(GossipConfig.defaults().get(Settings.CLUSTER))
-				? this.config.toBuilder().set(Settings.CLUSTER, name + "-" + Long.toUnsignedString(this.seed)).build()
-				: this.config;
-	}
-
-	private static int atLeastOne(String name, int value) {
-		if (value < 1) {
-			throw new IllegalArgumentException(name + " " + value + " must be 1 or more");
-		}
-		return value;
+		return new Simulation(this.builder, this.adjustment);
 	}
 
 }

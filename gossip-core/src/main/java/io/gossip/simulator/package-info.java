@@ -3,8 +3,9 @@
  * network, processes and clocks. Tests start at {@link io.gossip.simulator.Simulation},
  * attach application code to {@link io.gossip.simulator.SimulatedNode#cluster()}, and
  * inject faults through the node, a {@link io.gossip.simulator.Partition} or a
- * {@link io.gossip.simulator.LinkProfile}. The command line is
- * {@link io.gossip.simulator.Simulate}.
+ * {@link io.gossip.simulator.LinkProfile}. This package is in the jar of
+ * {@code gossip-core} with the classifier {@code simulator}, which applications add with
+ * test scope.
  *
  * <p>
  * A run depends only on its random seed and on the calls of the test, provided that the

@@ -83,7 +83,7 @@ enum ArchitectureRule {
 		.resideOutsideOfPackage(root + ".internal.transport")
 		.and()
 		// The command line runs seeds in parallel, and reports how long they take.
-		.haveNameNotMatching(root + "\\.simulator\\.(Simulate|SeedRange)")
+		.haveNameNotMatching(root + "\\.simulator\\.cli\\.(Simulate|SeedRange)")
 		.should()
 		.accessTargetWhere(Forbidden.NEW_THREADS.or(Forbidden.anyOf(Forbidden.CLOCKS)))
 		.because("everything else must also run in the virtual time of the simulator: use the Scheduler")),
@@ -91,7 +91,7 @@ enum ArchitectureRule {
 	THE_API_EXPOSES_NO_INTERNAL_TYPE((root) -> classes().that()
 		.resideInAPackage(root + "..")
 		.and()
-		.resideOutsideOfPackage("..internal..")
+		.resideOutsideOfPackages("..internal..", root + ".simulator.cli..")
 		.should(new ExposeNoInternalType(root))
 		.because("internal types may change in any release")),
 

@@ -77,8 +77,20 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 				.with("io.netty.channel"),
 			layer("revocation").uses("", "config", "node", "spi", "internal.support", "internal.text").with(LOGGING),
 			layer("micrometer").uses("", "internal.observer", "diagnostics", "node", "spi").with("io.micrometer.."),
-			layer("simulator..").uses(ABOVE_THE_ENGINE)
-				.and("internal.crypto", "internal.seeds", "internal.security", "internal.runtime", "node", "spi"));
+			layer("simulator.internal.network").uses(ABOVE_THE_ENGINE).and("internal.crypto", "internal.security"),
+			layer("simulator.internal.statistics").uses(ABOVE_THE_ENGINE).and("simulator.internal.network"),
+			layer("simulator.internal.world").uses(ABOVE_THE_ENGINE)
+				.and("internal.seeds", "internal.runtime", "node", "simulator.internal.network",
+						"simulator.internal.statistics"),
+			layer("simulator.internal.invariant").uses(ABOVE_THE_ENGINE)
+				.and("simulator.internal.network", "simulator.internal.statistics", "simulator.internal.world"),
+			layer("simulator.internal").uses(ABOVE_THE_ENGINE).and("simulator.internal.."),
+			layer("simulator").uses("", "config", "node", "simulator.internal.."),
+			layer("simulator.cli.report").uses("simulator.internal.statistics"),
+			layer("simulator.cli.picture").uses("simulator.internal.statistics", "simulator.cli.report"),
+			layer("simulator.cli.scenario").uses(ABOVE_THE_ENGINE)
+				.and("simulator.internal..", "simulator.cli.report", "simulator.cli.picture"),
+			layer("simulator.cli").uses(ABOVE_THE_ENGINE).and("simulator.internal..", "simulator.cli.."));
 
 	private static Layer layer(String name) {
 		return new Layer(name, List.of(), List.of());

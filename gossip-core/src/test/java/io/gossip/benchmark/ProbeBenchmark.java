@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 import io.gossip.config.Settings;
-import io.gossip.simulator.Simulation;
+import io.gossip.simulator.internal.SimulatedCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -37,7 +37,7 @@ public class ProbeBenchmark {
 	@Param({ "2", "1000" })
 	public int members;
 
-	private Simulation world;
+	private SimulatedCluster world;
 
 	@Test
 	void measure() throws RunnerException {

@@ -4,7 +4,7 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
 import com.sun.management.ThreadMXBean;
-import io.gossip.simulator.Simulation;
+import io.gossip.simulator.internal.SimulatedCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,8 +20,8 @@ class SimulatorBenchmark {
 	private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
 	/** Returns a converged cluster that has run for a while. */
-	static Simulation atRest(int nodes, Duration warmUp) {
-		Simulation world = Simulation.builder().nodes(nodes).recordsEvents(false).build();
+	static SimulatedCluster atRest(int nodes, Duration warmUp) {
+		SimulatedCluster world = SimulatedCluster.builder().nodes(nodes).recordsEvents(false).build();
 		world.startConverged();
 		world.run(warmUp);
 		return world;
@@ -31,7 +31,7 @@ class SimulatorBenchmark {
 	@ParameterizedTest
 	@CsvSource({ "100, PT20M", "1000, PT2M" })
 	void timePerEvent(int nodes, Duration duration) {
-		Simulation world = atRest(nodes, Duration.ofSeconds(30));
+		SimulatedCluster world = atRest(nodes, Duration.ofSeconds(30));
 		long events = world.eventsDone();
 		long startNanos = THREADS.getCurrentThreadCpuTime();
 		world.run(duration);
@@ -50,7 +50,7 @@ class SimulatorBenchmark {
 	@ValueSource(ints = { 2000, 4000 })
 	void memoryPerNodeAndMember(int nodes) {
 		long before = ProcessCost.heapBytes();
-		Simulation world = atRest(nodes, Duration.ofSeconds(5));
+		SimulatedCluster world = atRest(nodes, Duration.ofSeconds(5));
 		double bytes = ProcessCost.heapBytes() - before;
 		System.out.printf("%,7d nodes that know all: %,6.0f MB, %.1f B for each node and member%n",
 				world.nodes().size(), bytes / (1 << 20), bytes / nodes / nodes);

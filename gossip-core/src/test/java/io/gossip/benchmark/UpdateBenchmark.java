@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-import io.gossip.simulator.Simulation;
+import io.gossip.simulator.internal.SimulatedCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -30,7 +30,7 @@ public class UpdateBenchmark {
 
 	private static final int NODES = 100;
 
-	private Simulation world;
+	private SimulatedCluster world;
 
 	private int updates;
 

@@ -5,10 +5,10 @@ import java.util.List;
 
 import io.gossip.MemberState;
 import io.gossip.internal.observer.ProbeOutcome;
-import io.gossip.simulator.LinkProfile;
-import io.gossip.simulator.SimulatedNode;
-import io.gossip.simulator.Simulation;
-import io.gossip.simulator.SimulationBuilder;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.SimulatedClusterBuilder;
+import io.gossip.simulator.internal.network.LinkSettings;
+import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,25 +19,25 @@ import static org.assertj.core.api.Assertions.assertThat;
 class PresetTests {
 
 	/** One way takes 75 to 600 ms, and one packet in twenty is lost. */
-	private static final LinkProfile INTERNET = LinkProfile.ofLatency(Duration.ofMillis(150)).withLoss(0.05);
+	private static final LinkSettings INTERNET = LinkSettings.ofLatency(Duration.ofMillis(150)).withLoss(0.05);
 
 	private static GossipConfig.Builder preset(Preset preset) {
 		return GossipConfig.builder().set(Settings.PRESET, preset);
 	}
 
-	private static Simulation joined(Preset preset, SimulationBuilder builder) {
-		Simulation world = builder.config(preset(preset).build()).build();
+	private static SimulatedCluster joined(Preset preset, SimulatedClusterBuilder builder) {
+		SimulatedCluster world = builder.config(preset(preset).build()).build();
 		world.startAll();
 		world.run(Duration.ofMinutes(1));
 		assertThat(world.isConverged()).isTrue();
 		return world;
 	}
 
-	private static Simulation overTheInternet(Preset preset, int nodes, long seed) {
-		return joined(preset, Simulation.builder().nodes(nodes).seed(seed).withinZone(INTERNET));
+	private static SimulatedCluster overTheInternet(Preset preset, int nodes, long seed) {
+		return joined(preset, SimulatedCluster.builder().nodes(nodes).seed(seed).withinZone(INTERNET));
 	}
 
-	private static boolean isFailedEverywhere(Simulation world, SimulatedNode subject) {
+	private static boolean isFailedEverywhere(SimulatedCluster world, Node subject) {
 		return world.nodes()
 			.stream()
 			.allMatch((node) -> node == subject || node.stateOf(subject) == MemberState.FAILED);
@@ -51,10 +51,10 @@ class PresetTests {
 	@ParameterizedTest
 	@CsvSource({ "2, 1", "3, 2", "20, 3" })
 	void aWanClusterDeclaresNobodyFailedOverTheInternetButFindsAHostThatVanishes(int nodes, long seed) {
-		Simulation world = overTheInternet(Preset.WAN, nodes, seed);
+		SimulatedCluster world = overTheInternet(Preset.WAN, nodes, seed);
 		world.run(Duration.ofMinutes(20));
 		assertThat(world.statistics().failures()).isZero();
-		SimulatedNode victim = world.node(1);
+		Node victim = world.node(1);
 		victim.vanish();
 		assertThat(world.runUntil((now) -> isFailedEverywhere(now, victim), Duration.ofMinutes(3))).isTrue();
 	}
@@ -67,10 +67,10 @@ class PresetTests {
 
 	@Test
 	void aLanClusterDoesNotTolerateFifteenSecondsOfSilence() {
-		assertThat(failuresAfterPauses(joined(Preset.LAN, Simulation.builder().nodes(20)))).isPositive();
+		assertThat(failuresAfterPauses(joined(Preset.LAN, SimulatedCluster.builder().nodes(20)))).isPositive();
 	}
 
-	private static long failuresAfterPauses(Simulation world) {
+	private static long failuresAfterPauses(SimulatedCluster world) {
 		for (int i = 0; i < 10; i++) {
 			world.node(i % world.nodes().size()).pause(Duration.ofSeconds(15));
 			world.run(Duration.ofSeconds(121));
@@ -80,7 +80,7 @@ class PresetTests {
 
 	@Test
 	void aWanNodeProbesEveryThreeSeconds() {
-		Simulation world = joined(Preset.WAN, Simulation.builder().nodes(10));
+		SimulatedCluster world = joined(Preset.WAN, SimulatedCluster.builder().nodes(10));
 		long before = world.statistics().probes(ProbeOutcome.DIRECT);
 		world.run(Duration.ofMinutes(5));
 		assertThat((world.statistics().probes(ProbeOutcome.DIRECT) - before) / 10).isBetween(95L, 105L);
@@ -102,7 +102,7 @@ class PresetTests {
 	@ParameterizedTest
 	@CsvSource({ "2, 0", "2, 1", "3, 0", "3, 2" })
 	void aLocalClusterToleratesAPauseOfTenMinutes(int nodes, int paused) {
-		Simulation world = joined(Preset.LOCAL, Simulation.builder().nodes(nodes).seeds(1));
+		SimulatedCluster world = joined(Preset.LOCAL, SimulatedCluster.builder().nodes(nodes).seeds(1));
 		world.node(paused).pause(Duration.ofMinutes(10));
 		world.run(Duration.ofMinutes(11));
 		assertThat(world.statistics().failures()).isZero();
@@ -113,8 +113,8 @@ class PresetTests {
 	@CsvSource({ "2, 0", "2, 1", "3, 0", "3, 2" })
 	void aLocalClusterDetectsAKilledProcessWithinSeconds(int nodes, int killed) {
 		for (long seed = 1; seed <= 10; seed++) {
-			Simulation world = joined(Preset.LOCAL, Simulation.builder().nodes(nodes).seeds(1).seed(seed));
-			SimulatedNode victim = world.node(killed);
+			SimulatedCluster world = joined(Preset.LOCAL, SimulatedCluster.builder().nodes(nodes).seeds(1).seed(seed));
+			Node victim = world.node(killed);
 			victim.crash();
 			assertThat(world.runUntil((now) -> isFailedEverywhere(now, victim), Duration.ofSeconds(10))).isTrue();
 		}
@@ -130,12 +130,12 @@ class PresetTests {
 	private static Duration untilARestartedSeedIsFound(Preset preset) {
 		Duration sum = Duration.ZERO;
 		for (long seed = 1; seed <= 10; seed++) {
-			Simulation world = joined(preset, Simulation.builder().nodes(2).seeds(1).seed(seed));
+			SimulatedCluster world = joined(preset, SimulatedCluster.builder().nodes(2).seeds(1).seed(seed));
 			world.node(0).crash();
 			world.run(Duration.ofMinutes(5));
 			world.node(0).start();
 			Duration start = world.now();
-			assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(2))).isTrue();
+			assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofMinutes(2))).isTrue();
 			sum = sum.plus(world.now().minus(start));
 		}
 		return sum;

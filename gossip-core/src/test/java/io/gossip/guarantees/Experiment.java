@@ -19,7 +19,7 @@ import io.gossip.config.Settings;
 import io.gossip.simulator.LinkProfile;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.simulator.Simulation;
-import io.gossip.simulator.SimulationFailure;
+import io.gossip.simulator.internal.world.SimulationFailure;
 import org.jspecify.annotations.Nullable;
 
 /** One run of the randomized test: a cluster, its incidents and the checks. */

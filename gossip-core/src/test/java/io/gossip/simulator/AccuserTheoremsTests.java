@@ -4,6 +4,9 @@ import java.time.Duration;
 
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.LinkSettings;
+import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,13 +19,13 @@ class AccuserTheoremsTests {
 
 	@Test
 	void aSingleAccuserCannotMakeOthersDeclareAMemberFailed() {
-		Simulation world = Worlds.up(6);
-		SimulatedNode accuser = world.node(1);
+		SimulatedCluster world = Worlds.up(6);
+		Node accuser = world.node(1);
 		// The accuser receives almost nothing, but the others receive its packets. All
 		// members that it accuses are healthy.
-		world.linkTo(accuser, LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss(0.999));
+		world.linkTo(accuser, LinkSettings.ofLatency(Duration.ofMillis(1)).withLoss(0.999));
 		world.run(Duration.ofMinutes(5));
-		for (SimulatedNode subject : world.nodes()) {
+		for (Node subject : world.nodes()) {
 			long byOthers = world.nodes()
 				.stream()
 				.filter((node) -> node != accuser && subject != accuser)
@@ -36,8 +39,8 @@ class AccuserTheoremsTests {
 	@Test
 	void aSmallClusterDeclaresAFailedMemberInTime() {
 		for (int nodes = 4; nodes < 9; nodes++) {
-			Simulation world = Worlds.up(nodes);
-			SimulatedNode victim = world.node(nodes - 1);
+			SimulatedCluster world = Worlds.up(nodes);
+			Node victim = world.node(nodes - 1);
 			victim.vanish();
 			assertThat(world.runUntil(
 					(all) -> Worlds.allOthers(all, victim, (node) -> node.stateOf(victim) == MemberState.FAILED),
@@ -49,16 +52,16 @@ class AccuserTheoremsTests {
 
 	@Test
 	void theLastRunningNodeDeclaresAllOthersFailed() {
-		Simulation world = Worlds.up(6);
-		world.nodes().stream().skip(1).forEach(SimulatedNode::vanish);
+		SimulatedCluster world = Worlds.up(6);
+		world.nodes().stream().skip(1).forEach(Node::vanish);
 		world.run(Duration.ofMinutes(2));
 		assertThat(world.node(0).view().count(MemberState.FAILED)).isEqualTo(5);
 	}
 
 	@Test
 	void aMemberThatPausesAgainAndAgainIsGivenMoreTime() {
-		Simulation world = Worlds.up(20);
-		SimulatedNode flapping = world.node(7);
+		SimulatedCluster world = Worlds.up(20);
+		Node flapping = world.node(7);
 		long failedFirst = 0;
 		long failedLater = 0;
 		for (int i = 0; i < 12; i++) {

@@ -6,6 +6,8 @@ import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,8 +24,8 @@ class AnnouncedPauseTheoremsTests {
 
 	@Test
 	void aMemberThatAnnouncedItsPauseIsNotDeclaredFailed() {
-		Simulation world = Worlds.up(NODES);
-		SimulatedNode sleeper = world.node(7);
+		SimulatedCluster world = Worlds.up(NODES);
+		Node sleeper = world.node(7);
 		sleeper.announcePause(PAUSE);
 		sleeper.pause(PAUSE);
 		world.run(Duration.ofSeconds(60));
@@ -34,7 +36,7 @@ class AnnouncedPauseTheoremsTests {
 
 	@Test
 	void aMemberThatDidNotAnnounceItsPauseIsDeclaredFailed() {
-		Simulation world = Worlds.up(NODES);
+		SimulatedCluster world = Worlds.up(NODES);
 		world.node(7).pause(PAUSE);
 		world.run(Duration.ofSeconds(60));
 		assertThat(Worlds.count(world, MemberEvent.Failed.class, world.node(7))).isEqualTo(NODES - 1);
@@ -42,8 +44,8 @@ class AnnouncedPauseTheoremsTests {
 
 	@Test
 	void aMaxAnnouncedPauseOfZeroIgnoresAnnouncements() {
-		Simulation world = Worlds.up(NODES, withMax(Duration.ZERO));
-		SimulatedNode sleeper = world.node(7);
+		SimulatedCluster world = Worlds.up(NODES, withMax(Duration.ZERO));
+		Node sleeper = world.node(7);
 		sleeper.announcePause(PAUSE);
 		sleeper.pause(PAUSE);
 		world.run(Duration.ofSeconds(60));
@@ -52,8 +54,8 @@ class AnnouncedPauseTheoremsTests {
 
 	@Test
 	void anAnnouncedPauseCountsOnlyUpToTheConfiguredMaximum() {
-		Simulation world = Worlds.up(NODES, withMax(Duration.ofSeconds(10)));
-		SimulatedNode sleeper = world.node(7);
+		SimulatedCluster world = Worlds.up(NODES, withMax(Duration.ofSeconds(10)));
+		Node sleeper = world.node(7);
 		sleeper.announcePause(Duration.ofMinutes(50));
 		sleeper.pause();
 		world.run(Duration.ofSeconds(10));
@@ -63,8 +65,8 @@ class AnnouncedPauseTheoremsTests {
 
 	@Test
 	void aHostThatVanishesInItsAnnouncedPauseIsDeclaredFailedAfterIt() {
-		Simulation world = Worlds.up(NODES);
-		SimulatedNode sleeper = world.node(7);
+		SimulatedCluster world = Worlds.up(NODES);
+		Node sleeper = world.node(7);
 		sleeper.announcePause(PAUSE);
 		world.run(Duration.ofSeconds(1));
 		sleeper.vanish();
@@ -75,8 +77,8 @@ class AnnouncedPauseTheoremsTests {
 
 	@Test
 	void aProcessThatCrashesInItsAnnouncedPauseIsDeclaredFailedBeforeItsEnd() {
-		Simulation world = Worlds.up(NODES);
-		SimulatedNode sleeper = world.node(7);
+		SimulatedCluster world = Worlds.up(NODES);
+		Node sleeper = world.node(7);
 		sleeper.announcePause(PAUSE);
 		world.run(Duration.ofSeconds(1));
 		sleeper.crash();
@@ -87,8 +89,8 @@ class AnnouncedPauseTheoremsTests {
 
 	@Test
 	void aMemberThatResumesEarlyLosesTheRestOfItsAnnouncedPause() {
-		Simulation world = Worlds.up(NODES);
-		SimulatedNode sleeper = world.node(7);
+		SimulatedCluster world = Worlds.up(NODES);
+		Node sleeper = world.node(7);
 		sleeper.announcePause(Duration.ofSeconds(55));
 		sleeper.pause(Duration.ofSeconds(10));
 		world.run(Duration.ofSeconds(20));
@@ -97,7 +99,7 @@ class AnnouncedPauseTheoremsTests {
 		assertThat(world.runUntil((all) -> isDeadEverywhere(all, sleeper), Duration.ofSeconds(15))).isTrue();
 	}
 
-	private static boolean isDeadEverywhere(Simulation world, SimulatedNode subject) {
+	private static boolean isDeadEverywhere(SimulatedCluster world, Node subject) {
 		return Worlds.allOthers(world, subject, (node) -> node.stateOf(subject) == MemberState.FAILED);
 	}
 

@@ -9,6 +9,9 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.observer.TrafficClass;
 import io.gossip.internal.protocol.suspicion.SuspicionTimes;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.Cut;
+import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,7 +42,7 @@ class AskingTheoremsTests {
 	void aLiveMemberThatAllSuspectIsAskedByOnlyAFew(long seed) {
 		// More confirmations than will arrive, so that the suspicions last until all are
 		// about to ask.
-		Simulation world = Simulation.builder()
+		SimulatedCluster world = SimulatedCluster.builder()
 			.nodes(NODES)
 			.seed(seed)
 			.config(GossipConfig.builder()
@@ -49,8 +52,8 @@ class AskingTheoremsTests {
 			.build();
 		world.startConverged();
 		world.run(Duration.ofSeconds(3));
-		SimulatedNode subject = world.node(500);
-		Partition cut = world.isolate(subject);
+		Node subject = world.node(500);
+		Cut cut = world.isolate(subject);
 		assertThat(world.runUntil(
 				(all) -> all.nodes().stream().anyMatch((node) -> node != subject && isSuspected(node, subject)),
 				Duration.ofSeconds(25)))
@@ -80,7 +83,7 @@ class AskingTheoremsTests {
 		aLiveMemberThatAllSuspectIsAskedByOnlyAFew(seed);
 	}
 
-	private static boolean isSuspected(SimulatedNode node, SimulatedNode subject) {
+	private static boolean isSuspected(Node node, Node subject) {
 		return node.stateOf(subject) == MemberState.SUSPECT;
 	}
 

@@ -12,6 +12,9 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.observer.DropReason;
 import io.gossip.internal.observer.TrafficClass;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.Cut;
+import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -49,40 +52,40 @@ class BudgetTheoremsTests {
 	@Test
 	void updatesBeyondTheBudgetAreDelayedButArrive() {
 		int rate = 4096;
-		Simulation world = Worlds.up(NODES,
+		SimulatedCluster world = Worlds.up(NODES,
 				GossipConfig.builder().set(AdvancedSettings.MAX_RUMOR_TRAFFIC, rate).build());
 		// A node that has just joined has a larger budget.
 		world.run(Duration.ofSeconds(30));
 		long before = world.statistics().drops(DropReason.RUMOR_BUDGET);
 		// Each node forwards 30 updates of 700 bytes to six peers, which exceeds its
 		// budget for a second.
-		for (SimulatedNode node : world.nodes()) {
+		for (Node node : world.nodes()) {
 			node.replaceMetadata(metadata("v".repeat(700)));
 		}
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(1))).isFalse();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofSeconds(1))).isFalse();
 		for (int second = 0; second < 20; second++) {
 			world.statistics().reset();
 			world.run(Duration.ofSeconds(1));
-			for (SimulatedNode node : world.nodes()) {
+			for (Node node : world.nodes()) {
 				assertThat(world.statistics().bytesSent(node.index(), TrafficClass.RUMOR))
 					.isLessThanOrEqualTo(mostInASecond(rate));
 			}
 		}
 		assertThat(world.statistics().drops(DropReason.RUMOR_BUDGET)).isGreaterThan(before);
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(60))).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofSeconds(60))).isTrue();
 		assertThat(Worlds.count(world, MemberEvent.Suspected.class)).as("probes are never delayed").isZero();
 	}
 
 	@Test
 	void antiEntropyStaysWithinItsBudgetAndStillConverges() {
 		int rate = 2048;
-		Simulation world = Worlds.up(NODES,
+		SimulatedCluster world = Worlds.up(NODES,
 				GossipConfig.builder()
 					.set(AdvancedSettings.MAX_SYNC_TRAFFIC, rate)
 					.set(Settings.TOLERATED_PAUSE, Duration.ofMinutes(2))
 					.build());
-		Partition cut = world.partition((node) -> (node.index() < 4) ? 1 : 2);
-		for (SimulatedNode node : world.nodes().subList(4, NODES)) {
+		Cut cut = world.partition((node) -> (node.index() < 4) ? 1 : 2);
+		for (Node node : world.nodes().subList(4, NODES)) {
 			node.replaceMetadata(metadata("v".repeat(500)));
 		}
 		world.run(Duration.ofSeconds(20));
@@ -91,25 +94,25 @@ class BudgetTheoremsTests {
 		for (int second = 0; second < 30; second++) {
 			world.statistics().reset();
 			world.run(Duration.ofSeconds(1));
-			for (SimulatedNode node : world.nodes()) {
+			for (Node node : world.nodes()) {
 				assertThat(world.statistics().bytesSent(node.index(), TrafficClass.BULK))
 					.isLessThanOrEqualTo(mostInASecond(rate));
 			}
 		}
 		assertThat(world.statistics().drops(DropReason.BULK_BUDGET)).isGreaterThan(before);
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(3))).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofMinutes(3))).isTrue();
 	}
 
 	@Test
 	void aNodeThatFloodsUpdatesDoesNotDelayThoseOfOthers() {
-		Simulation world = Worlds.up(NODES);
-		SimulatedNode flooder = world.node(0);
+		SimulatedCluster world = Worlds.up(NODES);
+		Node flooder = world.node(0);
 		world.statistics().reset();
 		for (int update = 0; update < 1000; update++) {
 			flooder.replaceMetadata(metadata(update + "v".repeat(1000)));
 			world.run(Duration.ofMillis(10));
 			if (update % 100 == 99) {
-				SimulatedNode quiet = world.node(1 + update / 100);
+				Node quiet = world.node(1 + update / 100);
 				quiet.replaceMetadata(metadata("mine " + update));
 				long version = quiet.engine().self().contentVersion();
 				assertThat(world.runUntil((all) -> Worlds.allOthers(all, quiet, (node) -> knows(node, quiet, version)),
@@ -120,10 +123,10 @@ class BudgetTheoremsTests {
 		double ticks = 10 * world.config().get(AdvancedSettings.GOSSIP_FANOUT) * 5;
 		assertThat(world.statistics().messagesSent(7, TrafficClass.RUMOR)).as("a flood is not forwarded at once")
 			.isLessThan((long) (3 * ticks));
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(5))).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofSeconds(5))).isTrue();
 	}
 
-	private static boolean knows(SimulatedNode node, SimulatedNode subject, long version) {
+	private static boolean knows(Node node, Node subject, long version) {
 		return node.view()
 			.members()
 			.stream()
@@ -132,8 +135,8 @@ class BudgetTheoremsTests {
 
 	@Test
 	void aNodeWhoseSendQueueIsFullSendsOnlyProbes() {
-		Simulation world = Worlds.up(NODES);
-		SimulatedNode stuck = world.node(3);
+		SimulatedCluster world = Worlds.up(NODES);
+		Node stuck = world.node(3);
 		stuck.tell((engine, nowNanos) -> engine.onWritable(nowNanos, false));
 		world.node(4).replaceMetadata(metadata("x"));
 		world.run(Duration.ofMillis(300));

@@ -17,6 +17,11 @@ import io.gossip.internal.observer.TrafficClass;
 import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.Cut;
+import io.gossip.simulator.internal.network.LinkSettings;
+import io.gossip.simulator.internal.statistics.Statistics;
+import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -56,7 +61,7 @@ class ClusterValuesTheoremsTests {
 	 * seconds.
 	 */
 	private void spread(int nodes, long seed, int count) {
-		Simulation world = world(nodes, seed, 0.05);
+		SimulatedCluster world = world(nodes, seed, 0.05);
 		int soon = 0;
 		for (int i = 0; i < count; i++) {
 			String value = "value-" + i;
@@ -91,10 +96,10 @@ class ClusterValuesTheoremsTests {
 	}
 
 	private void agreeAfterAPartition(int nodes, long seed, boolean isRestless) {
-		Simulation world = world(nodes, seed, 0);
+		SimulatedCluster world = world(nodes, seed, 0);
 		put(world.node(0), "flag", "before");
 		world.run(FIVE_SECONDS);
-		Partition cut = world.partition((node) -> 1 + node.index() % 2);
+		Cut cut = world.partition((node) -> 1 + node.index() % 2);
 		world.run(Duration.ofSeconds(30));
 		put(world.node(0), "flag", "even");
 		put(world.node(1), "flag", "odd");
@@ -108,7 +113,7 @@ class ClusterValuesTheoremsTests {
 			world.run(Duration.ofSeconds(30));
 		}
 		cut.heal();
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(5))).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofMinutes(5))).isTrue();
 		world.run(FIVE_SECONDS);
 		String winner = world.node(0).engine().values().get("flag");
 		String loser = "odd".equals(winner) ? "even" : "odd";
@@ -121,7 +126,7 @@ class ClusterValuesTheoremsTests {
 	}
 
 	/** Changes a value now, and again after every 400 ms. */
-	private static void change(Simulation world, int times) {
+	private static void change(SimulatedCluster world, int times) {
 		put(world.node(0), "counter", Integer.toString(times));
 		world.after(Duration.ofMillis(400), () -> change(world, times + 1));
 	}
@@ -139,13 +144,13 @@ class ClusterValuesTheoremsTests {
 	}
 
 	private void joinWithValues(int nodes, int count, long seed) {
-		Simulation world = world(nodes, seed, 0);
+		SimulatedCluster world = world(nodes, seed, 0);
 		for (int i = 0; i < count; i++) {
 			put(world.node(i % nodes), "key-" + i, "v".repeat(350));
 		}
 		world.run(Duration.ofSeconds(10));
 		assertThat(world.nodes()).allMatch((node) -> node.engine().values().hash() == hash(world));
-		SimulatedNode joiner = world.addNode();
+		Node joiner = world.addNode();
 		joiner.start();
 		assertThat(world.runUntil((all) -> joiner.phase() == NodePhase.JOINED, Duration.ofMinutes(1))).isTrue();
 		assertThat(joiner.engine().values().hash()).isEqualTo(hash(world));
@@ -155,8 +160,8 @@ class ClusterValuesTheoremsTests {
 
 	@Test
 	void aNodeThatMissesAllRumorsGetsTheValuesByComparison() {
-		Simulation world = world(20, 1, 0);
-		world.linkTo(world.node(7), LinkProfile.ofLatency(Duration.ofMillis(1)).withLargestDatagram(60));
+		SimulatedCluster world = world(20, 1, 0);
+		world.linkTo(world.node(7), LinkSettings.ofLatency(Duration.ofMillis(1)).withLargestDatagram(60));
 		put(world.node(0), "flag", "on");
 		world.run(FIVE_SECONDS);
 		assertThat(has(world.node(7), "flag", "on")).isTrue();
@@ -164,28 +169,28 @@ class ClusterValuesTheoremsTests {
 
 	@Test
 	void aRemovedValueDoesNotComeBackWithANodeThatMissedIt() {
-		Simulation world = world(20, 1, 0);
+		SimulatedCluster world = world(20, 1, 0);
 		put(world.node(0), "flag", "on");
 		world.run(FIVE_SECONDS);
-		Partition cut = world.isolate(world.node(7));
+		Cut cut = world.isolate(world.node(7));
 		put(world.node(3), "flag", null);
 		world.run(Duration.ofMinutes(2));
 		assertThat(has(world.node(7), "flag", "on")).isTrue();
 		cut.heal();
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(5))).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofMinutes(5))).isTrue();
 		world.run(FIVE_SECONDS);
 		assertThat(world.nodes()).allMatch((node) -> node.engine().values().get("flag") == null);
 	}
 
 	@Test
 	void aClusterWithoutValuesSendsNoByteForThem() {
-		Simulation world = world(10, 1, 0);
+		SimulatedCluster world = world(10, 1, 0);
 		put(world.node(0), "flag", "on");
 		put(world.node(0), "flag", null);
 		world.run(Duration.ofSeconds(30));
 		world.statistics().reset();
 		world.run(Duration.ofMinutes(1));
-		Simulation unused = world(10, 1, 0);
+		SimulatedCluster unused = world(10, 1, 0);
 		unused.run(Duration.ofSeconds(30));
 		unused.statistics().reset();
 		unused.run(Duration.ofMinutes(1));
@@ -195,21 +200,21 @@ class ClusterValuesTheoremsTests {
 			.isCloseTo(probeMessages(unused), within(4L));
 	}
 
-	private static long probeMessages(Simulation world) {
+	private static long probeMessages(SimulatedCluster world) {
 		return world.nodes()
 			.stream()
 			.mapToLong((node) -> world.statistics().messagesSent(node.index(), TrafficClass.PROBE))
 			.sum();
 	}
 
-	private static double bytesPerProbeMessage(Simulation world) {
+	private static double bytesPerProbeMessage(SimulatedCluster world) {
 		Statistics statistics = world.statistics();
 		return statistics.bytesSent(1, TrafficClass.PROBE) / (double) statistics.messagesSent(1, TrafficClass.PROBE);
 	}
 
 	@Test
 	void theLimitsOfOneNodeAreReported() {
-		Simulation world = world(2, 1, 0);
+		SimulatedCluster world = world(2, 1, 0);
 		List<DropReason> reasons = new ArrayList<>();
 		for (int i = 0; i < 300; i++) {
 			String key = "key-" + i;
@@ -229,26 +234,26 @@ class ClusterValuesTheoremsTests {
 		assertThat(reasons.indexOf(DropReason.MESSAGE_RATE_LIMIT)).isEqualTo(200);
 	}
 
-	private static int hash(Simulation world) {
+	private static int hash(SimulatedCluster world) {
 		return world.node(0).engine().values().hash();
 	}
 
-	private static boolean has(SimulatedNode node, String key, String value) {
+	private static boolean has(Node node, String key, String value) {
 		return value.equals(node.engine().values().get(key));
 	}
 
-	private static void put(SimulatedNode node, String key, String value) {
+	private static void put(Node node, String key, String value) {
 		node.tell((engine, nowNanos) -> assertThat(engine.putValue(nowNanos, Instant.EPOCH, key, value)).isNull());
 	}
 
-	private Simulation world(int nodes, long seed, double loss) {
+	private SimulatedCluster world(int nodes, long seed, double loss) {
 		GossipConfig config = GossipConfig.defaults();
-		Simulation world = Simulation.builder()
+		SimulatedCluster world = SimulatedCluster.builder()
 			.nodes(nodes)
 			.seed(seed)
 			.config(config)
 			.recordsEvents(false)
-			.withinZone(LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss(loss))
+			.withinZone(LinkSettings.ofLatency(Duration.ofMillis(1)).withLoss(loss))
 			.engines((setup) -> new GossipEngine(recording(setup)))
 			.build();
 		world.startConverged();

@@ -10,6 +10,10 @@ import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.Cut;
+import io.gossip.simulator.internal.network.LinkSettings;
+import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -22,15 +26,15 @@ class CrashTheoremsTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 2, 3, 5, 40 })
 	void aCrashedProcessIsDetectedWithinASecondAndASilentHostWithinSix(int nodes) {
-		assertThat(medianMillis(nodes, SimulatedNode::crash)).isLessThanOrEqualTo(800);
-		assertThat(medianMillis(nodes, SimulatedNode::vanish)).isBetween(2000L, 6000L);
+		assertThat(medianMillis(nodes, Node::crash)).isLessThanOrEqualTo(800);
+		assertThat(medianMillis(nodes, Node::vanish)).isBetween(2000L, 6000L);
 	}
 
-	private static long medianMillis(int nodes, Consumer<SimulatedNode> end) {
+	private static long medianMillis(int nodes, Consumer<Node> end) {
 		List<Long> millis = new ArrayList<>();
-		Simulation world = Worlds.up(nodes);
+		SimulatedCluster world = Worlds.up(nodes);
 		for (int i = 0; i < 15; i++) {
-			SimulatedNode victim = world.node(world.random().nextInt(nodes));
+			Node victim = world.node(world.random().nextInt(nodes));
 			world.run(Duration.ofMillis(world.random().nextInt(1000)));
 			Duration start = world.now();
 			end.accept(victim);
@@ -50,9 +54,9 @@ class CrashTheoremsTests {
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3 })
 	void aPausedProcessRefusesNoConnectionsAndIsNotEvenSuspected(long seed) {
-		Simulation world = Worlds.up(Simulation.builder().nodes(20).seed(seed));
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(20).seed(seed));
 		for (int i = 0; i < 10; i++) {
-			SimulatedNode sleeper = world.node(world.random().nextInt(20));
+			Node sleeper = world.node(world.random().nextInt(20));
 			sleeper.pause(Duration.ofMillis(1990));
 			world.run(Duration.ofSeconds(10));
 		}
@@ -63,8 +67,8 @@ class CrashTheoremsTests {
 	@ParameterizedTest
 	@CsvSource({ "1,0", "2,300", "3,700", "4,1500", "5,3000" })
 	void aProcessIsNotDeclaredFailedAfterItRestartsAtItsAddress(long seed, long downMillis) {
-		Simulation world = Worlds.up(Simulation.builder().nodes(20).seed(seed));
-		SimulatedNode phoenix = world.node(9);
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(20).seed(seed));
+		Node phoenix = world.node(9);
 		phoenix.crash();
 		world.run(Duration.ofMillis(downMillis));
 		long before = Worlds.count(world, MemberEvent.Failed.class, phoenix);
@@ -78,10 +82,10 @@ class CrashTheoremsTests {
 	@ParameterizedTest
 	@CsvSource({ "3,0,1", "40,0,2", "40,0.2,3", "40,0.2,4", "10,0.2,5" })
 	void aMemberWhoseConnectionsAreAllRefusedIsNeverDeclaredFailed(int nodes, double loss, long seed) {
-		LinkProfile lossy = LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss(loss);
-		Simulation world = Worlds.up(Simulation.builder().nodes(nodes).seed(seed));
+		LinkSettings lossy = LinkSettings.ofLatency(Duration.ofMillis(1)).withLoss(loss);
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(nodes).seed(seed));
 		world.links(lossy, lossy);
-		SimulatedNode filtered = world.node(nodes - 1);
+		Node filtered = world.node(nodes - 1);
 		filtered.refuseConnections(true);
 		world.run(Duration.ofMinutes(10));
 		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
@@ -90,11 +94,11 @@ class CrashTheoremsTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 2, 5, 20 })
 	void aFirewallThatRejectsBrieflyFailsNobody(int nodes) {
-		Simulation world = Worlds.up(nodes);
+		SimulatedCluster world = Worlds.up(nodes);
 		for (int i = 0; i < 20; i++) {
-			SimulatedNode filtered = world.node(i % nodes);
+			Node filtered = world.node(i % nodes);
 			filtered.refuseConnections(true);
-			Partition firewall = world.blockUdp((from, to) -> to == filtered);
+			Cut firewall = world.blockUdp((from, to) -> to == filtered);
 			filtered.pause(Duration.ofMillis(1500));
 			world.run(Duration.ofMillis(1500));
 			filtered.refuseConnections(false);
@@ -106,10 +110,10 @@ class CrashTheoremsTests {
 
 	@Test
 	void aCrashIsKnownAtOnceWhateverPauseTheMemberTolerates() {
-		Simulation world = Worlds.up(5,
+		SimulatedCluster world = Worlds.up(5,
 				GossipConfig.builder().set(Settings.TOLERATED_PAUSE, Duration.ofMinutes(1)).build());
 		world.run(Duration.ofMinutes(10));
-		SimulatedNode victim = world.node(3);
+		Node victim = world.node(3);
 		victim.crash();
 		world.run(Duration.ofMillis(200));
 		assertThat(Worlds.count(world, MemberEvent.Suspected.class, victim)).isEqualTo(4);
@@ -119,7 +123,7 @@ class CrashTheoremsTests {
 
 	@Test
 	void connectionsThatAProxyClosesCostOnlyProbes() {
-		Simulation world = Worlds.up(8);
+		SimulatedCluster world = Worlds.up(8);
 		world.statistics().reset();
 		for (int i = 0; i < 6000; i++) {
 			world.nodes().forEach((node) -> world.world().connections().closeAccepted(world.now().toNanos(), node));

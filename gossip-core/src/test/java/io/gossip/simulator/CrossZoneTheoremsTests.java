@@ -6,6 +6,9 @@ import java.util.Map;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.internal.observer.TrafficClass;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.LinkSettings;
+import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -30,14 +33,14 @@ class CrossZoneTheoremsTests {
 
 	@Test
 	void updatesOfASmallZoneAreNotDelayedByATinyShare() {
-		Simulation world = world(9, 1);
+		SimulatedCluster world = world(9, 1);
 		assertThat(slowestMillis(world)).isLessThan(1500);
 	}
 
 	@Test
 	void updatesLeaveAZoneWhoseOtherMembersHaveFailedOrLeft() {
-		Simulation world = world(60, 5);
-		SimulatedNode origin = world.node(0);
+		SimulatedCluster world = world(60, 5);
+		Node origin = world.node(0);
 		// Every second member of the zone vanishes, and no other node has noticed it yet.
 		for (int i = 3; i < 60; i += 6) {
 			world.node(i).vanish();
@@ -55,11 +58,11 @@ class CrossZoneTheoremsTests {
 	@Test
 	void updatesReachEachOfManyZones() {
 		GossipConfig config = GossipConfig.builder().set(AdvancedSettings.CROSS_ZONE_SHARE, 0.05).build();
-		Simulation world = Worlds.up(Simulation.builder().nodes(80).zones(16).config(config));
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(80).zones(16).config(config));
 		assertThat(slowestMillis(world)).isLessThan(1500);
 	}
 
-	private static boolean reachesOtherZones(Simulation world, SimulatedNode origin) {
+	private static boolean reachesOtherZones(SimulatedCluster world, Node origin) {
 		origin.replaceMetadata(Map.of("key", "value " + world.now()));
 		long version = origin.engine().self().contentVersion();
 		return world.runUntil(
@@ -68,33 +71,33 @@ class CrossZoneTheoremsTests {
 				Duration.ofSeconds(1));
 	}
 
-	private static Simulation world(int nodes, int percent) {
+	private static SimulatedCluster world(int nodes, int percent) {
 		GossipConfig config = GossipConfig.builder().set(AdvancedSettings.CROSS_ZONE_SHARE, percent / 100.0).build();
-		return Worlds.up(Simulation.builder()
+		return Worlds.up(SimulatedCluster.builder()
 			.nodes(nodes)
 			.zones(3)
 			.config(config)
-			.betweenZones(LinkProfile.ofLatency(Duration.ofMillis(20))));
+			.betweenZones(LinkSettings.ofLatency(Duration.ofMillis(20))));
 	}
 
 	private static double shareOfNewsThatCrosses(int percent) {
-		Simulation world = world(60, percent);
+		SimulatedCluster world = world(60, percent);
 		world.statistics().reset();
 		for (int i = 0; i < UPDATES; i++) {
 			world.node(i).replaceMetadata(Map.of("key", "value " + i));
 			world.run(Duration.ofSeconds(3));
 		}
 		double sent = 0;
-		for (SimulatedNode node : world.nodes()) {
+		for (Node node : world.nodes()) {
 			sent += world.statistics().bytesSent(node.index(), TrafficClass.RUMOR);
 		}
 		return world.statistics().bytesBetweenZones(TrafficClass.RUMOR) / sent;
 	}
 
-	private static long slowestMillis(Simulation world) {
+	private static long slowestMillis(SimulatedCluster world) {
 		long slowest = 0;
 		for (int i = 0; i < UPDATES; i++) {
-			SimulatedNode origin = world.node(i % world.nodes().size());
+			Node origin = world.node(i % world.nodes().size());
 			Duration start = world.now();
 			origin.replaceMetadata(Map.of("key", "value " + i));
 			long version = origin.engine().self().contentVersion();
@@ -108,7 +111,7 @@ class CrossZoneTheoremsTests {
 		return slowest;
 	}
 
-	private static long versionOf(SimulatedNode node, SimulatedNode subject) {
+	private static long versionOf(Node node, Node subject) {
 		return node.view().find(subject.id()).orElseThrow().member().contentVersion();
 	}
 

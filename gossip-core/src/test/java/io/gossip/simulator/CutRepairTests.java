@@ -5,6 +5,8 @@ import java.util.Map;
 
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.Cut;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,7 +22,7 @@ class CutRepairTests {
 
 	@Test
 	void inTheFirstMinuteAfterAJoinAMissedUpdateIsRepairedAtOnce() {
-		Simulation world = joined();
+		SimulatedCluster world = joined();
 		world.run(Duration.ofSeconds(30));
 		assertThatAMissedUpdateIsRepairedAtOnce(world);
 	}
@@ -32,20 +34,20 @@ class CutRepairTests {
 
 	@Test
 	void laterAMissedUpdateIsRepairedOnlyAfterTheDivergenceDelay() {
-		Simulation world = afterCut(Duration.ofSeconds(90));
+		SimulatedCluster world = afterCut(Duration.ofSeconds(90));
 		world.node(5).replaceMetadata(Map.of("key", "value"));
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(60))).isFalse();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofSeconds(60))).isFalse();
 	}
 
-	private static void assertThatAMissedUpdateIsRepairedAtOnce(Simulation world) {
+	private static void assertThatAMissedUpdateIsRepairedAtOnce(SimulatedCluster world) {
 		world.node(5).replaceMetadata(Map.of("key", "value"));
 		world.run(Duration.ofSeconds(1));
 		assertThat(world.isConverged()).as("converged by rumors alone").isFalse();
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(10))).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofSeconds(10))).isTrue();
 	}
 
-	private static Simulation joined() {
-		return Worlds.up(Simulation.builder()
+	private static SimulatedCluster joined() {
+		return Worlds.up(SimulatedCluster.builder()
 			.nodes(30)
 			.zones(2)
 			.config(GossipConfig.builder()
@@ -56,13 +58,13 @@ class CutRepairTests {
 				.build()));
 	}
 
-	private static Simulation afterCut(Duration pause) {
-		Simulation world = joined();
-		Partition cut = world.cutZone(0);
+	private static SimulatedCluster afterCut(Duration pause) {
+		SimulatedCluster world = joined();
+		Cut cut = world.cutZone(0);
 		world.run(Duration.ofSeconds(60));
 		assertThat(world.nodes()).allMatch((node) -> !node.view().unreachableZones().isEmpty());
 		cut.heal();
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(10))).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofSeconds(10))).isTrue();
 		world.run(pause);
 		return world;
 	}

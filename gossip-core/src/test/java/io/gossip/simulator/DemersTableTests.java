@@ -1,5 +1,6 @@
 package io.gossip.simulator;
 
+import io.gossip.simulator.internal.SimulatedCluster;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,7 +26,7 @@ class DemersTableTests {
 
 	private static final double STANDARD_ERRORS = 4;
 
-	private static final Simulation HOSTS = Simulation.builder().nodes(SITES).build();
+	private static final SimulatedCluster HOSTS = SimulatedCluster.builder().nodes(SITES).build();
 
 	private final Sampled residue = new Sampled();
 

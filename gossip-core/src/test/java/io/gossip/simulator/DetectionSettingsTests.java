@@ -11,6 +11,10 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.observer.ProbeOutcome;
 import io.gossip.internal.observer.TrafficClass;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.LinkSettings;
+import io.gossip.simulator.internal.world.Node;
+import io.gossip.simulator.internal.world.RecordedEvent;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -76,7 +80,7 @@ class DetectionSettingsTests {
 		assertThat(accusationsByADeafNode(8)).isLessThan(accusationsByADeafNode(0) / 2);
 	}
 
-	private static Simulation world(UnaryOperator<GossipConfig.Builder> change) {
+	private static SimulatedCluster world(UnaryOperator<GossipConfig.Builder> change) {
 		return Worlds.up(NODES, change.apply(GossipConfig.builder()).build());
 	}
 
@@ -85,10 +89,10 @@ class DetectionSettingsTests {
 	 * failed.
 	 */
 	private static long meanMillisOfDetection(UnaryOperator<GossipConfig.Builder> change) {
-		Simulation world = world(change);
+		SimulatedCluster world = world(change);
 		long millis = 0;
 		for (int i = 0; i < 6; i++) {
-			SimulatedNode victim = world.node(i);
+			Node victim = world.node(i);
 			Duration start = world.now();
 			victim.vanish();
 			assertThat(world.runUntil(
@@ -103,15 +107,15 @@ class DetectionSettingsTests {
 	}
 
 	private static long probeMessages(UnaryOperator<GossipConfig.Builder> change) {
-		Simulation world = world(change);
+		SimulatedCluster world = world(change);
 		world.statistics().reset();
 		world.run(Duration.ofMinutes(1));
 		return world.statistics().messagesSent(0, TrafficClass.PROBE);
 	}
 
 	private static long indirect(Duration latency, UnaryOperator<GossipConfig.Builder> change) {
-		Simulation world = world(change);
-		LinkProfile slow = LinkProfile.ofLatency(latency);
+		SimulatedCluster world = world(change);
+		LinkSettings slow = LinkSettings.ofLatency(latency);
 		world.links(slow, slow);
 		long before = world.statistics().probes(ProbeOutcome.INDIRECT);
 		world.run(Duration.ofMinutes(2));
@@ -119,15 +123,15 @@ class DetectionSettingsTests {
 	}
 
 	private static long suspicionsUnderLoss(UnaryOperator<GossipConfig.Builder> change) {
-		Simulation world = world(change);
-		LinkProfile lossy = LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss(0.25);
+		SimulatedCluster world = world(change);
+		LinkSettings lossy = LinkSettings.ofLatency(Duration.ofMillis(1)).withLoss(0.25);
 		world.links(lossy, lossy);
 		world.run(Duration.ofMinutes(4));
 		return world.statistics().falsePositives().suspicions();
 	}
 
 	private static long deathsByPauses(Duration tolerated, Duration pause) {
-		Simulation world = world((old) -> old.set(Settings.TOLERATED_PAUSE, tolerated));
+		SimulatedCluster world = world((old) -> old.set(Settings.TOLERATED_PAUSE, tolerated));
 		for (int i = 0; i < 5; i++) {
 			world.node(i).pause(pause);
 			world.run(Duration.ofSeconds(40));
@@ -139,14 +143,14 @@ class DetectionSettingsTests {
 	private static long accusationsByADeafNode(int maxLocalHealth) {
 		GossipConfig config = GossipConfig.builder().set(AdvancedSettings.MAX_LOCAL_HEALTH, maxLocalHealth).build();
 		return IntStream.range(0, 10)
-			.mapToObj((seed) -> Worlds.up(Simulation.builder().nodes(NODES).config(config).seed(seed)))
+			.mapToObj((seed) -> Worlds.up(SimulatedCluster.builder().nodes(NODES).config(config).seed(seed)))
 			.mapToLong(DetectionSettingsTests::accusationsByADeafNode)
 			.sum();
 	}
 
-	private static long accusationsByADeafNode(Simulation world) {
-		SimulatedNode deaf = world.node(0);
-		world.linkTo(deaf, LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss(0.9));
+	private static long accusationsByADeafNode(SimulatedCluster world) {
+		Node deaf = world.node(0);
+		world.linkTo(deaf, LinkSettings.ofLatency(Duration.ofMillis(1)).withLoss(0.9));
 		world.run(Duration.ofMinutes(2));
 		return world.nodes()
 			.stream()

@@ -7,6 +7,10 @@ import io.gossip.MemberState;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.LinkSettings;
+import io.gossip.simulator.internal.world.Node;
+import io.gossip.simulator.internal.world.RecordedEvent;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,8 +22,8 @@ class DetectionTheoremsTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 2, 3, 10, 100 })
 	void aCrashIsDetectedByAllAndNobodyElseIsDeclaredFailed(int nodes) {
-		Simulation world = Worlds.up(nodes);
-		SimulatedNode victim = world.node(nodes - 1);
+		SimulatedCluster world = Worlds.up(nodes);
+		Node victim = world.node(nodes - 1);
 		victim.vanish();
 		assertThat(world.runUntil(
 				(all) -> Worlds.allOthers(all, victim, (node) -> node.stateOf(victim) == MemberState.FAILED),
@@ -32,11 +36,11 @@ class DetectionTheoremsTests {
 
 	@Test
 	void everyFailureIsPrecededByASuspicion() {
-		Simulation world = Worlds.up(10);
-		SimulatedNode victim = world.node(3);
+		SimulatedCluster world = Worlds.up(10);
+		Node victim = world.node(3);
 		victim.crash();
 		world.run(Duration.ofSeconds(40));
-		for (SimulatedNode node : world.nodes()) {
+		for (Node node : world.nodes()) {
 			if (node != victim) {
 				assertThat(node.events(MemberEvent.class))
 					.filteredOn((event) -> event.member().id().equals(victim.id()))
@@ -50,8 +54,8 @@ class DetectionTheoremsTests {
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3, 4, 5 })
 	void aMemberThatReturnsIsNotDeclaredFailedByNodesThatRestartedMeanwhile(long seed) {
-		Simulation world = Worlds.up(Simulation.builder().nodes(30).seed(seed));
-		SimulatedNode phoenix = world.node(29);
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(30).seed(seed));
+		Node phoenix = world.node(29);
 		phoenix.vanish();
 		assertThat(world.runUntil(
 				(all) -> Worlds.allOthers(all, phoenix, (node) -> node.stateOf(phoenix) == MemberState.FAILED),
@@ -71,8 +75,8 @@ class DetectionTheoremsTests {
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3 })
 	void noHealthyMemberIsDeclaredFailedAtFivePercentLoss(long seed) {
-		LinkProfile lossy = LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss(0.05);
-		Simulation world = Worlds.up(Simulation.builder().nodes(40).seed(seed).withinZone(lossy));
+		LinkSettings lossy = LinkSettings.ofLatency(Duration.ofMillis(1)).withLoss(0.05);
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(40).seed(seed).withinZone(lossy));
 		world.run(Duration.ofMinutes(10));
 		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
 	}
@@ -80,7 +84,7 @@ class DetectionTheoremsTests {
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3 })
 	void aMemberIsNotDeclaredFailedForAToleratedPause(long seed) {
-		Simulation world = Worlds.up(Simulation.builder().nodes(20).seed(seed));
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(20).seed(seed));
 		for (int i = 0; i < 40; i++) {
 			world.node(world.random().nextInt(20)).pause(Duration.ofMillis(1990));
 			world.run(Duration.ofSeconds(8));
@@ -93,7 +97,7 @@ class DetectionTheoremsTests {
 	@Test
 	void aHigherToleratedPauseAllowsLongerPauses() {
 		GossipConfig patient = GossipConfig.builder().set(Settings.TOLERATED_PAUSE, Duration.ofSeconds(10)).build();
-		Simulation world = Worlds.up(10, patient);
+		SimulatedCluster world = Worlds.up(10, patient);
 		for (int i = 0; i < 10; i++) {
 			world.node(i).pause(Duration.ofMillis(9900));
 			world.run(Duration.ofSeconds(30));
@@ -103,8 +107,8 @@ class DetectionTheoremsTests {
 
 	@Test
 	void aProcessThatFailedByALongPauseReturnsWithAHigherIncarnation() {
-		Simulation world = Worlds.up(20);
-		SimulatedNode sleeper = world.node(13);
+		SimulatedCluster world = Worlds.up(20);
+		Node sleeper = world.node(13);
 		long before = world.node(0).incarnationOf(sleeper);
 		int startId = sleeper.engine().self().startId();
 		sleeper.pause(Duration.ofSeconds(20));
@@ -122,8 +126,8 @@ class DetectionTheoremsTests {
 
 	@Test
 	void aNodeThatPausedDoesNotDeclareTheOthersFailed() {
-		Simulation world = Worlds.up(20);
-		SimulatedNode sleeper = world.node(13);
+		SimulatedCluster world = Worlds.up(20);
+		Node sleeper = world.node(13);
 		sleeper.pause(Duration.ofSeconds(20));
 		world.run(Duration.ofMinutes(2));
 		assertThat(sleeper.events()).extracting(RecordedEvent::event).noneMatch(MemberEvent.Failed.class::isInstance);
@@ -137,8 +141,8 @@ class DetectionTheoremsTests {
 			.set(AdvancedSettings.DIVERGENCE_DELAY, Duration.ofHours(1))
 			.set(AdvancedSettings.HEALING_INTERVAL, Duration.ofHours(2))
 			.build();
-		Simulation world = Worlds.up(10, noRepair);
-		SimulatedNode sleeper = world.node(4);
+		SimulatedCluster world = Worlds.up(10, noRepair);
+		Node sleeper = world.node(4);
 		sleeper.pause(Duration.ofSeconds(30));
 		world.run(Duration.ofMillis(29_990));
 		assertThat(Worlds.allOthers(world, sleeper, (node) -> node.stateOf(sleeper) == MemberState.FAILED)).isTrue();
@@ -150,7 +154,7 @@ class DetectionTheoremsTests {
 
 	@Test
 	void aSlowNodeAndClocksThatDriftAreTolerated() {
-		Simulation world = Worlds.up(20);
+		SimulatedCluster world = Worlds.up(20);
 		world.node(3).slow(Duration.ofMillis(10));
 		world.node(5).clockGain(2_000);
 		world.node(6).clockGain(-2_000);
@@ -160,8 +164,8 @@ class DetectionTheoremsTests {
 
 	@Test
 	void aFlappingNodeSettlesWhenItStopsFlapping() {
-		Simulation world = Worlds.up(10);
-		SimulatedNode flapper = world.node(6);
+		SimulatedCluster world = Worlds.up(10);
+		Node flapper = world.node(6);
 		for (int i = 0; i < 10; i++) {
 			flapper.pause(Duration.ofSeconds(15));
 			world.run(Duration.ofSeconds(20));

@@ -17,6 +17,13 @@ import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.internal.protocol.CompositeObserver;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.Cut;
+import io.gossip.simulator.internal.network.LinkSettings;
+import io.gossip.simulator.internal.world.Invariant;
+import io.gossip.simulator.internal.world.Node;
+import io.gossip.simulator.internal.world.SimulationFailure;
+import io.gossip.simulator.internal.world.World;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,31 +34,31 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 class FaultyNetworkTheoremsTests {
 
-	private static final LinkProfile PLAIN = LinkProfile.ofLatency(Duration.ofMillis(1));
+	private static final LinkSettings PLAIN = LinkSettings.ofLatency(Duration.ofMillis(1));
 
 	@Test
 	void aMemberThatWasTooBusyToRefuteComesBackByItself() {
-		Simulation world = Worlds.up(30);
-		SimulatedNode busy = world.node(7);
+		SimulatedCluster world = Worlds.up(30);
+		Node busy = world.node(7);
 		busy.slow(Duration.ofSeconds(3));
 		assertThat(world.runUntil((all) -> all.node(8).stateOf(busy) == MemberState.FAILED, Duration.ofMinutes(2)))
 			.isTrue();
 		world.run(Duration.ofSeconds(30));
 		busy.slow(Duration.ZERO);
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(30))).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofSeconds(30))).isTrue();
 	}
 
 	@Test
 	void withoutAZoneTimeoutBothSidesOfAPartitionFailEachOtherAndHealToOneHash() {
 		GossipConfig unguarded = GossipConfig.builder().set(Settings.ZONE_UNREACHABLE_TIMEOUT, Duration.ZERO).build();
-		Simulation world = Worlds.up(Simulation.builder().nodes(30).zones(3).config(unguarded));
-		Partition cut = world.partitionZones(List.of(0));
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(30).zones(3).config(unguarded));
+		Cut cut = world.partitionZones(List.of(0));
 		world.run(Duration.ofMinutes(2));
 		assertThat(world.node(0).view().size()).isEqualTo(10);
 		assertThat(world.node(1).view().size()).isEqualTo(20);
 		world.validate();
 		cut.heal();
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(1))).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofMinutes(1))).isTrue();
 		world.run(Duration.ofSeconds(30));
 		world.validate();
 		assertThat(world.node(0).view().size()).isEqualTo(30);
@@ -59,28 +66,28 @@ class FaultyNetworkTheoremsTests {
 
 	@Test
 	void twoPartitionedHalvesHealToOneHash() {
-		Simulation world = Worlds.up(40);
-		Partition cut = world.partition((node) -> 1 + node.index() % 2);
+		SimulatedCluster world = Worlds.up(40);
+		Cut cut = world.partition((node) -> 1 + node.index() % 2);
 		world.run(Duration.ofMinutes(2));
 		world.validate();
 		cut.heal();
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(1))).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofMinutes(1))).isTrue();
 	}
 
 	@Test
 	void anIsolatedNodeRejoinsAfterThePartition() {
-		Simulation world = Worlds.up(10);
-		SimulatedNode lonely = world.node(7);
-		Partition cut = world.isolate(lonely);
+		SimulatedCluster world = Worlds.up(10);
+		Node lonely = world.node(7);
+		Cut cut = world.isolate(lonely);
 		world.run(Duration.ofMinutes(2));
 		assertThat(lonely.view().size()).isEqualTo(1);
 		cut.heal();
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(1))).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofMinutes(1))).isTrue();
 	}
 
 	@Test
 	void nobodyFailsWhenOneNodeCannotReachOneOther() {
-		Simulation world = Worlds.up(10);
+		SimulatedCluster world = Worlds.up(10);
 		world.link(world.node(2), world.node(5), PLAIN.withLoss(1));
 		world.run(Duration.ofMinutes(5));
 		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
@@ -88,23 +95,23 @@ class FaultyNetworkTheoremsTests {
 
 	@Test
 	void aNodeWhosePacketsAreAllLostIsFailedUntilTheyArriveAgain() {
-		Simulation world = Worlds.up(10);
-		SimulatedNode mute = world.node(5);
+		SimulatedCluster world = Worlds.up(10);
+		Node mute = world.node(5);
 		world.linkFrom(mute, PLAIN.withLoss(1));
 		world.run(Duration.ofMinutes(1));
 		assertThat(Worlds.allOthers(world, mute, (node) -> node.stateOf(mute) == MemberState.FAILED)).isTrue();
 		world.restoreLinks();
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(1))).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofMinutes(1))).isTrue();
 	}
 
 	@Test
 	void aNodeThatReceivesNothingDoesNotMakeOthersFail() {
-		Simulation world = Worlds.up(20);
-		SimulatedNode deaf = world.node(5);
+		SimulatedCluster world = Worlds.up(20);
+		Node deaf = world.node(5);
 		world.linkTo(deaf, PLAIN.withLoss(1));
 		world.run(Duration.ofMinutes(1));
 		world.restoreLinks();
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(1))).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofMinutes(1))).isTrue();
 		assertThat(world.nodes()).filteredOn((node) -> node != deaf)
 			.allMatch((node) -> node.events()
 				.stream()
@@ -116,17 +123,22 @@ class FaultyNetworkTheoremsTests {
 	@ValueSource(ints = { 1, 2, 3, 4, 5, 6, 7, 8 })
 	void mostNodesNameTheMembersThatLoseMostPacketsAndNobodyElse(int seed) {
 		Map<Long, Set<String>> named = new HashMap<>();
-		Simulation world = Simulation.builder().nodes(60).seed(seed).recordsEvents(false).engines((setup) -> {
-			ProtocolObserver names = new ProtocolObserver() {
-				@Override
-				public void onUnsteadyMembers(List<Member> members) {
-					named.put(setup.id().value(), members.stream().map(Member::name).collect(Collectors.toSet()));
-				}
-			};
-			return new GossipEngine(new EngineSetup(setup.config(), setup.id(), setup.startId(), setup.name(),
-					setup.address(), setup.random(), setup.interner(), setup.effects(),
-					new CompositeObserver(setup.observer(), names), setup.scratch()));
-		}).build();
+		SimulatedCluster world = SimulatedCluster.builder()
+			.nodes(60)
+			.seed(seed)
+			.recordsEvents(false)
+			.engines((setup) -> {
+				ProtocolObserver names = new ProtocolObserver() {
+					@Override
+					public void onUnsteadyMembers(List<Member> members) {
+						named.put(setup.id().value(), members.stream().map(Member::name).collect(Collectors.toSet()));
+					}
+				};
+				return new GossipEngine(new EngineSetup(setup.config(), setup.id(), setup.startId(), setup.name(),
+						setup.address(), setup.random(), setup.interner(), setup.effects(),
+						new CompositeObserver(setup.observer(), names), setup.scratch()));
+			})
+			.build();
 		world.startConverged();
 		world.linkFrom(world.node(1), PLAIN.withLoss(0.8));
 		world.linkTo(world.node(2), PLAIN.withLoss(0.8));
@@ -143,8 +155,8 @@ class FaultyNetworkTheoremsTests {
 
 	@Test
 	void duplicatesReorderingAndReplayAreHarmless() {
-		LinkProfile messy = PLAIN.withDuplication(0.3).withReordering(0.3, Duration.ofMillis(100)).withReplay(0.1);
-		Simulation world = Worlds.up(Simulation.builder().nodes(20).withinZone(messy));
+		LinkSettings messy = PLAIN.withDuplication(0.3).withReordering(0.3, Duration.ofMillis(100)).withReplay(0.1);
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(20).withinZone(messy));
 		world.node(3).restart();
 		world.node(4).crash();
 		world.run(Duration.ofMinutes(5));
@@ -155,23 +167,25 @@ class FaultyNetworkTheoremsTests {
 
 	@Test
 	void nobodyFailsWhenPathsStallForHalfASecond() {
-		Simulation world = Worlds
-			.up(Simulation.builder().nodes(20).withinZone(PLAIN.withClog(0.05, Duration.ofMillis(500))));
+		SimulatedCluster world = Worlds
+			.up(SimulatedCluster.builder().nodes(20).withinZone(PLAIN.withClog(0.05, Duration.ofMillis(500))));
 		world.run(Duration.ofMinutes(5));
 		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
 	}
 
 	@Test
 	void nobodyFailsBecauseOfSlowLinksBetweenZones() {
-		Simulation world = Worlds
-			.up(Simulation.builder().nodes(30).zones(3).betweenZones(LinkProfile.ofLatency(Duration.ofMillis(90))));
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder()
+			.nodes(30)
+			.zones(3)
+			.betweenZones(LinkSettings.ofLatency(Duration.ofMillis(90))));
 		world.run(Duration.ofMinutes(5));
 		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
 	}
 
 	@Test
 	void validationFailsWhileViewsDiffer() {
-		Simulation world = Worlds.up(6);
+		SimulatedCluster world = Worlds.up(6);
 		world.isolate(world.node(2));
 		world.run(Duration.ofMinutes(1));
 		world.healAll();
@@ -182,11 +196,15 @@ class FaultyNetworkTheoremsTests {
 
 	@Test
 	void aViolationNamesSeedScenarioTimeAndTheCommandToReproduceIt() {
-		Simulation world = Simulation.builder().nodes(3).seed(99).scenario("planted", "mvn test -Dseed=99").build();
+		SimulatedCluster world = SimulatedCluster.builder()
+			.nodes(3)
+			.seed(99)
+			.scenario("planted", "mvn test -Dseed=99")
+			.build();
 		world.require(new Invariant() {
 			@Override
-			public @Nullable String afterStep(Simulation simulation, SimulatedNode node) {
-				return (simulation.now().toSeconds() >= 5) ? node.name() + " is a planted violation" : null;
+			public @Nullable String afterStep(World simulation, Node node) {
+				return (simulation.nowNanos() >= 5_000_000_000L) ? node.name() + " is a planted violation" : null;
 			}
 		});
 		world.startAll();

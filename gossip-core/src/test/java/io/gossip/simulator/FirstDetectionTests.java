@@ -5,6 +5,7 @@ import java.time.Duration;
 import io.gossip.MemberEvent;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
+import io.gossip.simulator.internal.SimulatedCluster;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,7 +41,7 @@ class FirstDetectionTests {
 
 	/** Returns the number of intervals from a crash to the first accusation. */
 	private static double crashOnce(long seed) {
-		Simulation world = Simulation.builder().nodes(NODES).seed(seed).recordsEvents(false).build();
+		SimulatedCluster world = SimulatedCluster.builder().nodes(NODES).seed(seed).recordsEvents(false).build();
 		long[] accusedNanos = new long[1];
 		world.listen((observer, nowNanos, event) -> {
 			if (event instanceof MemberEvent.Suspected && accusedNanos[0] == 0) {

@@ -17,6 +17,8 @@ import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.membership.VersionWindow;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.protocol.wire.WireLimits;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,9 +39,9 @@ class ForgedNumbersTests {
 
 	private final List<MessagesMissed> missed = new ArrayList<>();
 
-	private Simulation world;
+	private SimulatedCluster world;
 
-	private SimulatedNode victim;
+	private Node victim;
 
 	private Forger forger;
 
@@ -51,7 +53,7 @@ class ForgedNumbersTests {
 	}
 
 	private void start(long seed) {
-		this.world = Simulation.builder().nodes(HONEST + 1).seed(seed).build();
+		this.world = SimulatedCluster.builder().nodes(HONEST + 1).seed(seed).build();
 		this.world.nodes().forEach(ForgedNumbersTests::topic);
 		this.world.startAll();
 		run(20);
@@ -70,7 +72,7 @@ class ForgedNumbersTests {
 		});
 	}
 
-	private static Topic<String> topic(SimulatedNode node) {
+	private static Topic<String> topic(Node node) {
 		return node.cluster().topic(HostileNode.TOPIC, Codec.string());
 	}
 
@@ -115,8 +117,8 @@ class ForgedNumbersTests {
 	}
 
 	private void assertThatAllRecordsAreTrue() {
-		for (SimulatedNode observer : honest()) {
-			for (SimulatedNode subject : honest()) {
+		for (Node observer : honest()) {
+			for (Node subject : honest()) {
 				assertThat(observer.view().find(subject.id())).as("%s at %s", subject, observer)
 					.hasValueSatisfying((status) -> {
 						assertThat(status.state()).isEqualTo(MemberState.ALIVE);
@@ -126,7 +128,7 @@ class ForgedNumbersTests {
 		}
 	}
 
-	private List<SimulatedNode> honest() {
+	private List<Node> honest() {
 		return this.world.nodes().subList(0, HONEST);
 	}
 
@@ -198,7 +200,7 @@ class ForgedNumbersTests {
 		hostile.stop();
 		run(seconds);
 		assertThatAllRecordsAreTrue();
-		for (SimulatedNode node : honest().subList(1, HONEST)) {
+		for (Node node : honest().subList(1, HONEST)) {
 			this.heard.clear();
 			node.cluster().values().put(HostileNode.KEY, node.name());
 			// Forged messages take the place of as many real ones, here of up to three.
@@ -227,7 +229,7 @@ class ForgedNumbersTests {
 		run(10);
 		assertThat(this.world.node(0).stateOf(this.victim)).isEqualTo(MemberState.FAILED);
 		run(20);
-		assertThat(honest()).filteredOn(SimulatedNode::isRunning).allMatch((node) -> node.view().size() == HONEST);
+		assertThat(honest()).filteredOn(Node::isRunning).allMatch((node) -> node.view().size() == HONEST);
 	}
 
 }

@@ -18,22 +18,24 @@ import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.wire.PacketScratch;
 import io.gossip.internal.protocol.wire.WireWriter;
 import io.gossip.internal.topics.NodeTopics;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.world.Node;
 import org.jspecify.annotations.Nullable;
 
 /** Sends packets in the name of a member to all other nodes. */
 final class Forger {
 
-	private final Simulation world;
+	private final SimulatedCluster world;
 
-	private final SimulatedNode attacker;
+	private final Node attacker;
 
-	private final SimulatedNode victim;
+	private final Node victim;
 
 	private final Member member;
 
 	private final PacketEncoder packet;
 
-	Forger(Simulation world, SimulatedNode attacker, SimulatedNode victim) {
+	Forger(SimulatedCluster world, Node attacker, Node victim) {
 		this.world = world;
 		this.attacker = attacker;
 		this.victim = victim;
@@ -119,8 +121,8 @@ final class Forger {
 			.sendFrame(this.attacker, receiver.address(), this.packet.buffer(), 0, this.packet.length()));
 	}
 
-	private void toEach(Consumer<PacketEncoder> content, Consumer<SimulatedNode> send) {
-		for (SimulatedNode receiver : this.world.nodes()) {
+	private void toEach(Consumer<PacketEncoder> content, Consumer<Node> send) {
+		for (Node receiver : this.world.nodes()) {
 			if (receiver != this.victim && receiver != this.attacker) {
 				this.packet.start(1400, receiver.id().value(), this.member.id().value(), this.member.startId(),
 						this.victim.engine().incarnation());

@@ -11,6 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
+import io.gossip.simulator.cli.Simulate;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**

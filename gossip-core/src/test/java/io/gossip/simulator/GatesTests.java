@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 import io.gossip.MemberEvent;
 import io.gossip.NodeId;
 import io.gossip.internal.observer.TrafficClass;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.Cut;
+import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -145,7 +148,7 @@ class GatesTests {
 	}
 
 	private static int wellHeldDeadByWell(int members, int cutMillis, int intervalMillis) {
-		Simulation world = Simulation.builder().nodes(128).recordsEvents(false).build();
+		SimulatedCluster world = SimulatedCluster.builder().nodes(128).recordsEvents(false).build();
 		world.startConverged();
 		Set<NodeId> well = new HashSet<>();
 		world.nodes().subList(members, 128).forEach((node) -> well.add(node.id()));
@@ -158,7 +161,7 @@ class GatesTests {
 		});
 		Duration end = world.now().plusMinutes(2);
 		while (world.now().compareTo(end) < 0) {
-			Partition cut = world.partition((node) -> (node.index() < members) ? 2 + node.index() : 1);
+			Cut cut = world.partition((node) -> (node.index() < members) ? 2 + node.index() : 1);
 			world.run(Duration.ofMillis(cutMillis));
 			cut.heal();
 			world.run(Duration.ofMillis(intervalMillis));
@@ -170,7 +173,7 @@ class GatesTests {
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void aClusterOfSlowNodesDeclaresNobodyFailedAndSoonReturnsToIdleTraffic(int seed) throws IOException {
-		Simulation world = Simulation.builder().nodes(1000).seed(seed).recordsEvents(false).build();
+		SimulatedCluster world = SimulatedCluster.builder().nodes(1000).seed(seed).recordsEvents(false).build();
 		AtomicInteger failures = new AtomicInteger();
 		world.listen((observer, atNanos, event) -> {
 			if (event instanceof MemberEvent.Failed) {
@@ -192,11 +195,11 @@ class GatesTests {
 		assertThat(failures).hasValue(0);
 	}
 
-	private static double bytesPerSecond(Simulation world, int seconds) {
+	private static double bytesPerSecond(SimulatedCluster world, int seconds) {
 		world.statistics().reset();
 		world.run(Duration.ofSeconds(seconds));
 		double bytes = 0;
-		for (SimulatedNode node : world.nodes()) {
+		for (Node node : world.nodes()) {
 			for (TrafficClass trafficClass : TrafficClass.values()) {
 				bytes += world.statistics().bytesSent(node.index(), trafficClass);
 			}

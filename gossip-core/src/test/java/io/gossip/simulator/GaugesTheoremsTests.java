@@ -15,7 +15,10 @@ import io.gossip.MemberState;
 import io.gossip.Reading;
 import io.gossip.Readings;
 import io.gossip.internal.protocol.gauges.SharedReadings;
-import io.gossip.simulator.internal.report.Samples;
+import io.gossip.simulator.cli.report.Samples;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.LinkSettings;
+import io.gossip.simulator.internal.world.Node;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -37,7 +40,7 @@ class GaugesTheoremsTests {
 	@Test
 	void aSmallClusterKnowsAllReadingsAndTheyAreFresh() {
 		double without = bytesWithoutGauges(100, 30);
-		Simulation world = sharing(100, 40);
+		SimulatedCluster world = sharing(100, 40);
 		Samples ages = ages(world, 100);
 		assertThat(ages.size()).as("readings that 100 nodes know").isEqualTo(100 * 100);
 		assertThat(ages.quantile(0.99)).isLessThan(10_000_000_000L);
@@ -50,7 +53,7 @@ class GaugesTheoremsTests {
 	void readingsCostLittleInAClusterOfAnySize(int nodes, int seconds) {
 		// Two worlds of 10,000 nodes do not fit into the memory at the same time.
 		double without = bytesWithoutGauges(nodes, Math.min(seconds, 30));
-		Simulation world = sharing(nodes, seconds);
+		SimulatedCluster world = sharing(nodes, seconds);
 		double bytesPerSecond = bytesPerSecond(world, seconds) - without;
 		Samples ages = ages(world, Math.min(nodes, 200));
 		System.out.printf("%d nodes: %.0f bytes per second and node; age median %.1f s, 99 %% %.1f s; coverage %.2f%n",
@@ -64,7 +67,7 @@ class GaugesTheoremsTests {
 
 	@Test
 	void aLargeClusterKnowsASampleThatTellsTheMean() {
-		Simulation world = sharing(600, 40);
+		SimulatedCluster world = sharing(600, 40);
 		for (int i = 0; i < 600; i += 100) {
 			Readings readings = readings(world.node(i), world);
 			assertThat(readings.coverage()).isGreaterThan(0.3);
@@ -88,13 +91,13 @@ class GaugesTheoremsTests {
 	 * The readings are spread evenly from 0 to 100, until three of them rise to 5,000.
 	 */
 	private static void findHotMembers(int nodes) {
-		Simulation world = Simulation.builder().nodes(nodes).seed(1).recordsEvents(false).build();
+		SimulatedCluster world = SimulatedCluster.builder().nodes(nodes).seed(1).recordsEvents(false).build();
 		world.startConverged();
 		double[] values = world.random().doubles(nodes, 0, 100).toArray();
 		share(world, (node) -> values[node.index()]);
 		world.run(Duration.ofSeconds(30));
 		checkSum(world, values, "even");
-		List<SimulatedNode> hot = List.of(world.node(7), world.node(nodes / 2), world.node(nodes - 1));
+		List<Node> hot = List.of(world.node(7), world.node(nodes / 2), world.node(nodes - 1));
 		hot.forEach((node) -> values[node.index()] = 5000);
 		int seconds = 0;
 		for (; seconds <= 30
@@ -106,13 +109,13 @@ class GaugesTheoremsTests {
 		checkSum(world, values, "hot");
 	}
 
-	private static boolean sees(SimulatedNode observer, Simulation world, List<SimulatedNode> hot) {
+	private static boolean sees(Node observer, SimulatedCluster world, List<Node> hot) {
 		return readings(observer, world).top(3)
 			.stream()
 			.allMatch((reading) -> hot.contains(world.node(reading.member().id())));
 	}
 
-	private static void checkSum(Simulation world, double[] values, String kind) {
+	private static void checkSum(SimulatedCluster world, double[] values, String kind) {
 		double sum = Arrays.stream(values).sum();
 		List<Readings> all = world.nodes().subList(0, 200).stream().map((node) -> readings(node, world)).toList();
 		DoubleSummaryStatistics errors = all.stream()
@@ -132,7 +135,7 @@ class GaugesTheoremsTests {
 
 	@Test
 	void aReadingIsForgottenWhenItsMemberFailsOrNoLongerShares() {
-		Simulation world = sharing(10, 40);
+		SimulatedCluster world = sharing(10, 40);
 		Member victim = world.node(7).engine().self();
 		world.node(7).crash();
 		world.run(Duration.ofSeconds(20));
@@ -142,8 +145,8 @@ class GaugesTheoremsTests {
 
 	@Test
 	void gaugesChangeNeitherTheViewNorItsEvents() {
-		Simulation world = sharing(30, 40);
-		Simulation unused = Simulation.builder().nodes(30).seed(1).build();
+		SimulatedCluster world = sharing(30, 40);
+		SimulatedCluster unused = SimulatedCluster.builder().nodes(30).seed(1).build();
 		unused.startConverged();
 		assertThat(world.node(0).engine().viewHash()).isNotZero();
 		assertThat(world.isConverged()).isTrue();
@@ -156,9 +159,9 @@ class GaugesTheoremsTests {
 	 */
 	@Test
 	void noMemberFailsOnPathsThatDropLargeDatagrams() {
-		Simulation world = Simulation.builder()
+		SimulatedCluster world = SimulatedCluster.builder()
 			.nodes(100)
-			.withinZone(LinkProfile.ofLatency(Duration.ofMillis(1)).withLargestDatagram(576))
+			.withinZone(LinkSettings.ofLatency(Duration.ofMillis(1)).withLargestDatagram(576))
 			.build();
 		world.startConverged();
 		share(world);
@@ -188,33 +191,33 @@ class GaugesTheoremsTests {
 	 * packet loss.
 	 */
 	private static void incidents(long seed, boolean isSharing, double[] millis) {
-		Simulation world = Simulation.builder()
+		SimulatedCluster world = SimulatedCluster.builder()
 			.nodes(150)
 			.seed(seed)
-			.withinZone(LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss(0.05))
+			.withinZone(LinkSettings.ofLatency(Duration.ofMillis(1)).withLoss(0.05))
 			.build();
 		world.startConverged();
 		if (isSharing) {
 			share(world);
 		}
 		world.run(Duration.ofSeconds(20));
-		SimulatedNode victim = world.node(7);
+		Node victim = world.node(7);
 		victim.crash();
 		millis[0] += millisUntil(world, victim, (node) -> node.stateOf(victim) == MemberState.FAILED);
-		SimulatedNode writer = world.node(9);
+		Node writer = world.node(9);
 		writer.replaceMetadata(Map.of("version", "2"));
 		millis[1] += millisUntil(world, writer,
 				(node) -> "2".equals(node.view().find(writer.id()).orElseThrow().member().metadata().get("version")));
 	}
 
-	private static long millisUntil(Simulation world, SimulatedNode subject, Predicate<SimulatedNode> condition) {
+	private static long millisUntil(SimulatedCluster world, Node subject, Predicate<Node> condition) {
 		long startMillis = world.now().toMillis();
 		assertThat(world.runUntil((all) -> Worlds.allOthers(all, subject, condition), Duration.ofMinutes(2))).isTrue();
 		return world.now().toMillis() - startMillis;
 	}
 
-	private static Simulation sharing(int nodes, int seconds) {
-		Simulation world = Simulation.builder().nodes(nodes).seed(1).build();
+	private static SimulatedCluster sharing(int nodes, int seconds) {
+		SimulatedCluster world = SimulatedCluster.builder().nodes(nodes).seed(1).build();
 		world.startConverged();
 		share(world);
 		world.run(Duration.ofSeconds(seconds));
@@ -222,17 +225,17 @@ class GaugesTheoremsTests {
 	}
 
 	/** Lets each node read its gauge every second. The value is its number. */
-	private static void share(Simulation world) {
-		share(world, SimulatedNode::index);
+	private static void share(SimulatedCluster world) {
+		share(world, Node::index);
 	}
 
-	private static void share(Simulation world, ToDoubleFunction<SimulatedNode> gauge) {
-		for (SimulatedNode node : world.nodes()) {
+	private static void share(SimulatedCluster world, ToDoubleFunction<Node> gauge) {
+		for (Node node : world.nodes()) {
 			world.after(Duration.ofMillis(world.random().nextInt(1000)), () -> read(world, node, gauge));
 		}
 	}
 
-	private static void read(Simulation world, SimulatedNode node, ToDoubleFunction<SimulatedNode> gauge) {
+	private static void read(SimulatedCluster world, Node node, ToDoubleFunction<Node> gauge) {
 		if (node.isRunning()) {
 			node.engine()
 				.readings()
@@ -242,15 +245,15 @@ class GaugesTheoremsTests {
 		}
 	}
 
-	private static Readings readings(SimulatedNode node, Simulation world) {
+	private static Readings readings(Node node, SimulatedCluster world) {
 		return node.engine()
 			.readings()
 			.readings(node.clock().localNanos(world.now().toNanos()), null, "queue", SharedReadings.RETENTION_NANOS);
 	}
 
-	private static Samples ages(Simulation world, int observers) {
+	private static Samples ages(SimulatedCluster world, int observers) {
 		Samples ages = new Samples();
-		for (SimulatedNode node : world.nodes().subList(0, observers)) {
+		for (Node node : world.nodes().subList(0, observers)) {
 			List<Reading> readings = readings(node, world).all();
 			readings.forEach((reading) -> ages.add(reading.age().toNanos()));
 		}
@@ -258,17 +261,17 @@ class GaugesTheoremsTests {
 	}
 
 	private static double bytesWithoutGauges(int nodes, int seconds) {
-		Simulation world = Simulation.builder().nodes(nodes).seed(1).recordsEvents(false).build();
+		SimulatedCluster world = SimulatedCluster.builder().nodes(nodes).seed(1).recordsEvents(false).build();
 		world.startConverged();
 		world.run(Duration.ofSeconds(5));
 		return bytesPerSecond(world, seconds);
 	}
 
-	private static double bytesPerSecond(Simulation world, int seconds) {
+	private static double bytesPerSecond(SimulatedCluster world, int seconds) {
 		world.statistics().reset();
 		world.run(Duration.ofSeconds(seconds));
 		double bytes = 0;
-		for (SimulatedNode node : world.nodes()) {
+		for (Node node : world.nodes()) {
 			bytes += world.statistics().bytesSent(node.index());
 		}
 		return bytes / world.nodes().size() / seconds;

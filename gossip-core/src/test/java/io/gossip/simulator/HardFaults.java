@@ -16,7 +16,11 @@ import io.gossip.MemberEvent;
 import io.gossip.NodeEvent;
 import io.gossip.NodePhase;
 import io.gossip.config.Settings;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.Cut;
+import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.network.SeededRandom;
+import io.gossip.simulator.internal.world.Node;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,18 +70,23 @@ final class HardFaults {
 		};
 	}
 
-	static Simulation world(int nodes, int zones, int seed) {
-		Simulation world = Simulation.builder().nodes(nodes).zones(zones).seed(seed).recordsEvents(false).build();
+	static SimulatedCluster world(int nodes, int zones, int seed) {
+		SimulatedCluster world = SimulatedCluster.builder()
+			.nodes(nodes)
+			.zones(zones)
+			.seed(seed)
+			.recordsEvents(false)
+			.build();
 		world.startConverged();
 		return world;
 	}
 
-	private static double bytesPerNode(Simulation world, Duration duration, IntPredicate counted) {
+	private static double bytesPerNode(SimulatedCluster world, Duration duration, IntPredicate counted) {
 		world.statistics().reset();
 		world.run(duration);
 		long bytes = 0;
 		int count = 0;
-		for (SimulatedNode node : world.nodes()) {
+		for (Node node : world.nodes()) {
 			if (node.isRunning() && counted.test(node.index())) {
 				bytes += world.statistics().bytesSent(node.index());
 				count++;
@@ -90,7 +99,7 @@ final class HardFaults {
 	 * A tenth of the nodes takes a while for each packet, and two ordinary nodes vanish.
 	 */
 	static Map<String, Double> storm(int nodes, int seed, Duration perPacket) {
-		Simulation world = world(nodes, 1, seed);
+		SimulatedCluster world = world(nodes, 1, seed);
 		int slow = nodes / 10;
 		world.run(Duration.ofSeconds(5));
 		double idle = bytesPerNode(world, Duration.ofSeconds(20), (node) -> true);
@@ -115,7 +124,7 @@ final class HardFaults {
 
 	/** Hosts vanish one after the other: the time until the first node says so. */
 	static Map<String, Double> tail(int nodes, int seed, int crashes) {
-		Simulation world = world(nodes, 1, seed);
+		SimulatedCluster world = world(nodes, 1, seed);
 		List<Double> seconds = secondsUntilNoticed(world, crashes);
 		Map<String, Double> figures = new LinkedHashMap<>();
 		figures.put("p50", seconds.get(seconds.size() / 2));
@@ -130,18 +139,18 @@ final class HardFaults {
 	 * @return the seconds until the first node has declared each of them failed, sorted;
 	 * infinity if no node has done so
 	 */
-	static List<Double> secondsUntilNoticed(Simulation world, int crashes) {
-		Map<SimulatedNode, Long> down = new HashMap<>();
+	static List<Double> secondsUntilNoticed(SimulatedCluster world, int crashes) {
+		Map<Node, Long> down = new HashMap<>();
 		List<Double> seconds = new ArrayList<>();
 		world.listen((observer, atNanos, event) -> {
-			SimulatedNode subject = subjectOf(world, event);
+			Node subject = subjectOf(world, event);
 			if (event instanceof MemberEvent.Failed && subject != null && down.containsKey(subject)) {
 				seconds.add((atNanos - down.remove(subject)) / 1e9);
 			}
 		});
 		for (int i = 0; i < crashes; i++) {
 			world.run(Duration.ofMillis(4000 + world.random().nextInt(1000)));
-			SimulatedNode victim = world.node(world.random().nextInt(world.nodes().size()));
+			Node victim = world.node(world.random().nextInt(world.nodes().size()));
 			if (victim.isRunning()) {
 				down.put(victim, world.now().toNanos());
 				victim.vanish();
@@ -156,11 +165,11 @@ final class HardFaults {
 
 	/** Single nodes pause for the tolerated pause, one after the other. */
 	static Map<String, Double> pauses(int nodes, int seed) {
-		Simulation world = world(nodes, 1, seed);
+		SimulatedCluster world = world(nodes, 1, seed);
 		Duration pause = world.config().get(Settings.TOLERATED_PAUSE);
 		for (int i = 0; i < 100; i++) {
 			world.run(Duration.ofMillis(500 + world.random().nextInt(1000)));
-			SimulatedNode node = world.node(world.random().nextInt(nodes));
+			Node node = world.node(world.random().nextInt(nodes));
 			if (node.isHealthy()) {
 				node.pause(pause);
 			}
@@ -173,13 +182,13 @@ final class HardFaults {
 
 	/** A share of the nodes vanishes: the time until no survivor lists any of them. */
 	static Map<String, Double> massFailure(int nodes, int seed, int percent) {
-		Simulation world = world(nodes, 1, seed);
+		SimulatedCluster world = world(nodes, 1, seed);
 		world.run(Duration.ofSeconds(10));
 		int gone = nodes * percent / 100;
-		world.nodes().subList(0, gone).forEach(SimulatedNode::vanish);
+		world.nodes().subList(0, gone).forEach(Node::vanish);
 		Map<String, Double> figures = new LinkedHashMap<>();
 		figures.put("seconds", secondsUntil(world, 400, () -> {
-			for (SimulatedNode node : world.nodes().subList(gone, nodes)) {
+			for (Node node : world.nodes().subList(gone, nodes)) {
 				if (node.engine().view().size() > nodes - gone) {
 					return false;
 				}
@@ -191,7 +200,7 @@ final class HardFaults {
 		return figures;
 	}
 
-	private static double secondsUntil(Simulation world, int limit, BooleanSupplier condition) {
+	private static double secondsUntil(SimulatedCluster world, int limit, BooleanSupplier condition) {
 		long startNanos = world.now().toNanos();
 		world.runUntil((all) -> condition.getAsBoolean(), Duration.ofSeconds(limit));
 		return (world.now().toNanos() - startNanos) / 1e9;
@@ -199,7 +208,7 @@ final class HardFaults {
 
 	/** A few nodes are cut off from all others, and return after five minutes. */
 	static Map<String, Double> isolation(int nodes, int seed, int group) {
-		Simulation world = world(nodes, 1, seed);
+		SimulatedCluster world = world(nodes, 1, seed);
 		world.run(Duration.ofSeconds(10));
 		BitSet told = new BitSet();
 		world.listen((observer, atNanos, event) -> {
@@ -207,7 +216,7 @@ final class HardFaults {
 				told.set(observer.index());
 			}
 		});
-		Partition cut = world.partition((node) -> (node.index() < group) ? 1 : 2);
+		Cut cut = world.partition((node) -> (node.index() < group) ? 1 : 2);
 		Map<String, Double> figures = new LinkedHashMap<>();
 		if (group == 1) {
 			figures.put("toldAfter", secondsUntil(world, 60, () -> told.cardinality() == group));
@@ -222,16 +231,16 @@ final class HardFaults {
 
 	/** A share of all pairs of nodes cannot reach each other for three minutes. */
 	static Map<String, Double> brokenPairs(int nodes, int seed, int percent) {
-		Simulation world = world(nodes, 1, seed);
+		SimulatedCluster world = world(nodes, 1, seed);
 		world.run(Duration.ofSeconds(10));
 		BitSet failed = new BitSet();
 		world.listen((observer, atNanos, event) -> {
-			SimulatedNode subject = subjectOf(world, event);
+			Node subject = subjectOf(world, event);
 			if (event instanceof MemberEvent.Failed && subject != null) {
 				failed.set(subject.index());
 			}
 		});
-		Partition cut = world
+		Cut cut = world
 			.partitionPairs((from,
 					to) -> Math.floorMod(SeededRandom.derive(seed,
 							Math.min(from.index(), to.index()) * (long) nodes + Math.max(from.index(), to.index())),
@@ -246,8 +255,8 @@ final class HardFaults {
 
 	/** Datagrams above 600 bytes vanish between two zones, and large metadata changes. */
 	static Map<String, Double> blackHole(int nodes, int seed) {
-		Simulation world = world(nodes, 2, seed);
-		LinkProfile narrow = LinkProfile.ofLatency(Duration.ofMillis(1)).withLargestDatagram(600);
+		SimulatedCluster world = world(nodes, 2, seed);
+		LinkSettings narrow = LinkSettings.ofLatency(Duration.ofMillis(1)).withLargestDatagram(600);
 		world.link(0, 1, narrow);
 		world.link(1, 0, narrow);
 		world.run(Duration.ofSeconds(10));
@@ -259,11 +268,11 @@ final class HardFaults {
 
 	/** One node in a hundred loses 80 % of what it sends or receives. */
 	static Map<String, Double> lossy(int nodes, int seed) {
-		Simulation world = world(nodes, 1, seed);
+		SimulatedCluster world = world(nodes, 1, seed);
 		world.run(Duration.ofSeconds(5));
 		double idle = bytesPerNode(world, Duration.ofSeconds(30), (node) -> true);
 		int bad = Math.max(1, nodes / 100);
-		LinkProfile profile = LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss(0.8);
+		LinkSettings profile = LinkSettings.ofLatency(Duration.ofMillis(1)).withLoss(0.8);
 		for (int i = 0; i < bad; i++) {
 			if (i % 2 == 0) {
 				world.linkFrom(world.node(i), profile);
@@ -284,19 +293,19 @@ final class HardFaults {
 
 	/** Some nodes hear nothing for 20 s, are well for 20 s, and so on for ten minutes. */
 	static Map<String, Double> flipFlop(int nodes, int seed) {
-		Simulation world = world(nodes, 1, seed);
+		SimulatedCluster world = world(nodes, 1, seed);
 		world.run(Duration.ofSeconds(10));
 		int bad = Math.max(1, nodes / 50);
 		Map<Integer, Map<Integer, Integer>> changes = new TreeMap<>();
 		world.listen((observer, atNanos, event) -> {
-			SimulatedNode subject = subjectOf(world, event);
+			Node subject = subjectOf(world, event);
 			boolean isChange = event instanceof MemberEvent.Failed || event instanceof MemberEvent.Joined;
 			if (subject != null && subject.index() < bad && observer.index() >= bad && isChange) {
 				changes.computeIfAbsent(observer.index(), (key) -> new TreeMap<>())
 					.merge(subject.index(), 1, Integer::sum);
 			}
 		});
-		LinkProfile deaf = LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss(1);
+		LinkSettings deaf = LinkSettings.ofLatency(Duration.ofMillis(1)).withLoss(1);
 		int differs = 0;
 		int looks = 0;
 		for (int cycle = 0; cycle < 15; cycle++) {
@@ -338,12 +347,12 @@ final class HardFaults {
 	 * @param isDeaf whether instead these nodes do not hear the others, but are heard
 	 */
 	static Map<String, Double> oneWay(int nodes, int seed, boolean isDeaf) {
-		Simulation world = world(nodes, 1, seed);
+		SimulatedCluster world = world(nodes, 1, seed);
 		world.run(Duration.ofSeconds(10));
 		int faulty = nodes / 10;
 		BitSet wronged = new BitSet();
 		world.listen((observer, atNanos, event) -> {
-			SimulatedNode subject = subjectOf(world, event);
+			Node subject = subjectOf(world, event);
 			if (event instanceof MemberEvent.Failed && subject != null
 					&& (observer.index() < faulty) == (subject.index() < faulty)) {
 				wronged.set(subject.index());
@@ -352,7 +361,7 @@ final class HardFaults {
 		world.partitionOneWay((node) -> ((node.index() < faulty) == isDeaf) ? 2 : 1);
 		Map<String, Double> figures = new LinkedHashMap<>();
 		figures.put("outAfter", secondsUntil(world, 120, () -> {
-			for (SimulatedNode node : world.nodes().subList(faulty, nodes)) {
+			for (Node node : world.nodes().subList(faulty, nodes)) {
 				if (node.engine().view().size() > nodes - faulty) {
 					return false;
 				}
@@ -364,9 +373,9 @@ final class HardFaults {
 		return figures;
 	}
 
-	private static double bytesMax(Simulation world) {
+	private static double bytesMax(SimulatedCluster world) {
 		int max = 0;
-		for (SimulatedNode node : world.nodes()) {
+		for (Node node : world.nodes()) {
 			max = (node.index() < world.settings().seeds()) ? max
 					: Math.max(max, world.statistics().bytesInOneSecondMax(node.index()));
 		}
@@ -375,13 +384,13 @@ final class HardFaults {
 
 	/** Half of the nodes has long failed, and comes back at the same time. */
 	static Map<String, Double> massReturn(int nodes, int seed) {
-		Simulation world = world(nodes, 1, seed);
+		SimulatedCluster world = world(nodes, 1, seed);
 		world.run(Duration.ofSeconds(5));
-		List<SimulatedNode> half = world.nodes().subList(nodes / 2, nodes);
-		half.forEach(SimulatedNode::crash);
+		List<Node> half = world.nodes().subList(nodes / 2, nodes);
+		half.forEach(Node::crash);
 		world.run(Duration.ofSeconds(60));
 		world.statistics().reset();
-		half.forEach(SimulatedNode::start);
+		half.forEach(Node::start);
 		Map<String, Double> figures = new LinkedHashMap<>();
 		figures.put("joined",
 				secondsUntil(world, 60, () -> half.stream().allMatch((node) -> node.phase() == NodePhase.JOINED)));
@@ -393,16 +402,16 @@ final class HardFaults {
 
 	/** All nodes restart in groups of a twentieth, one group every ten seconds. */
 	static Map<String, Double> rollingRestart(int nodes, int seed) {
-		Simulation world = world(nodes, 1, seed);
+		SimulatedCluster world = world(nodes, 1, seed);
 		world.run(Duration.ofSeconds(5));
 		world.statistics().reset();
 		double slowest = 0;
 		int group = Math.max(1, nodes / 20);
 		for (int start = 0; start < nodes; start += group) {
-			List<SimulatedNode> some = world.nodes().subList(start, Math.min(start + group, nodes));
-			some.forEach(SimulatedNode::leave);
+			List<Node> some = world.nodes().subList(start, Math.min(start + group, nodes));
+			some.forEach(Node::leave);
 			world.run(Duration.ofSeconds(5));
-			some.forEach(SimulatedNode::start);
+			some.forEach(Node::start);
 			slowest = Math.max(slowest,
 					secondsUntil(world, 60, () -> some.stream().allMatch((node) -> node.phase() == NodePhase.JOINED)));
 			world.run(Duration.ofSeconds(5));
@@ -415,7 +424,7 @@ final class HardFaults {
 
 	/** A fifth of the nodes stalls for 30 s. */
 	static Map<String, Double> stall(int nodes, int seed) {
-		Simulation world = world(nodes, 1, seed);
+		SimulatedCluster world = world(nodes, 1, seed);
 		world.run(Duration.ofSeconds(5));
 		world.statistics().reset();
 		world.nodes().subList(nodes - nodes / 5, nodes).forEach((node) -> node.pause(Duration.ofSeconds(30)));
@@ -429,7 +438,7 @@ final class HardFaults {
 	}
 
 	/** Returns the node that an event is about, or null if it is about no other node. */
-	private static @Nullable SimulatedNode subjectOf(Simulation world, ClusterEvent event) {
+	private static @Nullable Node subjectOf(SimulatedCluster world, ClusterEvent event) {
 		return (event instanceof MemberEvent change) ? world.node(change.member().id()) : null;
 	}
 

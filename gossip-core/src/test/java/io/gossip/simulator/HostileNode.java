@@ -22,7 +22,9 @@ import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketScratch;
 import io.gossip.internal.protocol.wire.SnapshotShare;
 import io.gossip.internal.protocol.wire.WireLimits;
+import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.SeededRandom;
+import io.gossip.simulator.internal.world.Node;
 
 /**
  * A member that sends false information. Its engine is an honest one, so it answers pings
@@ -52,9 +54,9 @@ final class HostileNode {
 
 	private static final int[] AHEAD = { 0, 1, 2, 100, 1_000, 100_000 };
 
-	private final Simulation world;
+	private final SimulatedCluster world;
 
-	private final SimulatedNode node;
+	private final Node node;
 
 	private final List<Lie> repertoire;
 
@@ -72,7 +74,7 @@ final class HostileNode {
 
 	private long packets;
 
-	HostileNode(Simulation world, SimulatedNode node, List<Lie> repertoire) {
+	HostileNode(SimulatedCluster world, Node node, List<Lie> repertoire) {
 		this(world, node, repertoire, false);
 	}
 
@@ -80,7 +82,7 @@ final class HostileNode {
 	 * Creates a hostile node.
 	 * @param impersonates whether its packets name other members as their senders
 	 */
-	HostileNode(Simulation world, SimulatedNode node, List<Lie> repertoire, boolean impersonates) {
+	HostileNode(SimulatedCluster world, Node node, List<Lie> repertoire, boolean impersonates) {
 		this.world = world;
 		this.impersonates = impersonates;
 		this.node = node;
@@ -136,22 +138,22 @@ final class HostileNode {
 		this.world.after(TICK, this::tick);
 	}
 
-	private SimulatedNode other() {
+	private Node other() {
 		int index = this.random.nextInt(this.world.nodes().size() - 1);
 		return this.world.node((index < this.node.index()) ? index : index + 1);
 	}
 
-	private SimulatedNode otherThan(SimulatedNode victim) {
-		SimulatedNode speaker = victim;
+	private Node otherThan(Node victim) {
+		Node speaker = victim;
 		while (speaker == victim) {
 			speaker = other();
 		}
 		return speaker;
 	}
 
-	private void tell(SimulatedNode victim, Lie lie) {
+	private void tell(Node victim, Lie lie) {
 		boolean isFrame = lie == Lie.SNAPSHOTS || lie == Lie.JOINS;
-		SimulatedNode speaker = this.impersonates ? otherThan(victim) : this.node;
+		Node speaker = this.impersonates ? otherThan(victim) : this.node;
 		Member self = speaker.engine().self();
 		long sender = (lie == Lie.JOINS) ? this.random.nextLong() | 1 : self.id().value();
 		this.packet.start(isFrame ? 16 * 1024 : this.world.config().get(AdvancedSettings.MAX_DATAGRAM_SIZE),
@@ -176,7 +178,7 @@ final class HostileNode {
 		}
 	}
 
-	private void fill(Lie lie, SimulatedNode victim, long sender) {
+	private void fill(Lie lie, Node victim, long sender) {
 		switch (lie) {
 			case FAKE_MEMBERS -> repeat(() -> record(fake(), MemberState.ALIVE));
 			case ACCUSATIONS -> claims((about) -> this.packet.liveness(about.id().value(), MemberState.SUSPECT,
@@ -230,7 +232,7 @@ final class HostileNode {
 		}
 	}
 
-	private Forger forger(SimulatedNode victim) {
+	private Forger forger(Node victim) {
 		return new Forger(this.world, this.node, victim);
 	}
 
@@ -297,7 +299,7 @@ final class HostileNode {
 		return fits;
 	}
 
-	private Member selfOf(SimulatedNode victim) {
+	private Member selfOf(Node victim) {
 		return victim.engine().self();
 	}
 

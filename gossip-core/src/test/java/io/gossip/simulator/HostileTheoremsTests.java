@@ -13,6 +13,9 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.internal.observer.DropReason;
 import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.invariant.Invariants;
+import io.gossip.simulator.internal.world.Node;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -75,7 +78,7 @@ class HostileTheoremsTests {
 	@ParameterizedTest
 	@CsvSource({ "12, 3", "2, 1" })
 	void fiveSecondsAfterAnImpersonatorFallsSilentAllRecordsAreTrue(int nodes, long seed) {
-		Simulation world = world(nodes, seed);
+		SimulatedCluster world = world(nodes, seed);
 		List<Lie> lies = List.of(Lie.DEPARTURES, Lie.DEATHS, Lie.FORGED_CONTENT, Lie.FUTURE);
 		HostileNode hostile = new HostileNode(world, world.node(nodes), lies, true);
 		hostile.begin();
@@ -93,7 +96,7 @@ class HostileTheoremsTests {
 		fiveSecondsAfterAnImpersonatorFallsSilentAllRecordsAreTrue(12, seed);
 	}
 
-	private static boolean isEveryRecordTrue(Simulation world) {
+	private static boolean isEveryRecordTrue(SimulatedCluster world) {
 		return world.nodes()
 			.stream()
 			.allMatch((observer) -> world.nodes()
@@ -133,7 +136,7 @@ class HostileTheoremsTests {
 	 */
 	private static void hardlyAnybodyIsDeclaredDead(int nodes, long seed, Duration duration, int pairsMax,
 			List<ClusterEvent> suspicions, List<ClusterEvent> deaths) {
-		Simulation world = world(nodes, seed);
+		SimulatedCluster world = world(nodes, seed);
 		HostileNode hostile = new HostileNode(world, world.node(nodes), List.copyOf(NO_DEPARTURES));
 		hostile.begin();
 		for (int second = 0; second < duration.toSeconds(); second++) {
@@ -157,7 +160,7 @@ class HostileTheoremsTests {
 	}
 
 	private static void nothingLasts(int nodes, long seed, Duration duration) {
-		Simulation world = world(nodes, seed);
+		SimulatedCluster world = world(nodes, seed);
 		HostileNode hostile = new HostileNode(world, world.node(nodes), List.copyOf(ALL));
 		hostile.begin();
 		for (int second = 0; second < duration.toSeconds(); second++) {
@@ -172,7 +175,7 @@ class HostileTheoremsTests {
 	 * Creates a cluster of the given number of healthy nodes and one hostile node. The
 	 * member tables have room for twice as many.
 	 */
-	private static Simulation world(int nodes, long seed) {
+	private static SimulatedCluster world(int nodes, long seed) {
 		GossipConfig config = GossipConfig.builder()
 			.set(AdvancedSettings.MAX_MEMBERS, 2 * nodes)
 			.set(AdvancedSettings.MAX_TOMBSTONES, nodes)
@@ -180,22 +183,23 @@ class HostileTheoremsTests {
 			.set(AdvancedSettings.MAX_SUSPICIONS, 64)
 			.set(AdvancedSettings.MAX_QUEUED_BROADCASTS, 64)
 			.build();
-		Simulation world = Worlds.up(Simulation.builder().nodes(nodes + 1).zones(3).seed(seed).config(config));
+		SimulatedCluster world = Worlds
+			.up(SimulatedCluster.builder().nodes(nodes + 1).zones(3).seed(seed).config(config));
 		// For the first half minute, the traffic budgets are larger.
 		world.run(Duration.ofSeconds(40));
 		// A lying member breaks some invariants, such as to speak only of members that
 		// exist. Check only those that hold nevertheless.
 		world.world().invariants().clear();
-		world.require(new Invariants.PacketsWithinBudget(world));
+		world.require(new Invariants.PacketsWithinBudget(world.world()));
 		world.require(new Invariants.StepsAreBounded());
-		world.require(new Invariants.QueuesWithinLimits(world));
+		world.require(new Invariants.QueuesWithinLimits(world.world()));
 		world.statistics().reset();
 		return world;
 	}
 
-	private static void assertNobodyIs(Simulation world, int nodes, Set<MemberState> states) {
-		for (SimulatedNode observer : world.nodes().subList(0, nodes)) {
-			for (SimulatedNode subject : world.nodes().subList(0, nodes)) {
+	private static void assertNobodyIs(SimulatedCluster world, int nodes, Set<MemberState> states) {
+		for (Node observer : world.nodes().subList(0, nodes)) {
+			for (Node subject : world.nodes().subList(0, nodes)) {
 				assertThat(observer.stateOf(subject)).as("%s at %s after %s", subject, observer, world.now())
 					.isNotNull()
 					.isNotIn(states);
@@ -203,8 +207,8 @@ class HostileTheoremsTests {
 		}
 	}
 
-	private static void assertTablesAreWithinLimits(Simulation world, int nodes) {
-		for (SimulatedNode node : world.nodes().subList(0, nodes)) {
+	private static void assertTablesAreWithinLimits(SimulatedCluster world, int nodes) {
+		for (Node node : world.nodes().subList(0, nodes)) {
 			assertThat(node.view().all().size()).as("members at %s", node)
 				.isLessThanOrEqualTo(world.config().get(AdvancedSettings.MAX_MEMBERS));
 		}
@@ -214,10 +218,10 @@ class HostileTheoremsTests {
 	 * Returns the number of pairs in which one healthy node sees another in a state. Null
 	 * means that it does not know the other.
 	 */
-	private static int pairs(Simulation world, int nodes, @Nullable MemberState state) {
+	private static int pairs(SimulatedCluster world, int nodes, @Nullable MemberState state) {
 		int pairs = 0;
-		for (SimulatedNode observer : world.nodes().subList(0, nodes)) {
-			for (SimulatedNode subject : world.nodes().subList(0, nodes)) {
+		for (Node observer : world.nodes().subList(0, nodes)) {
+			for (Node subject : world.nodes().subList(0, nodes)) {
 				pairs += (observer.stateOf(subject) == state) ? 1 : 0;
 			}
 		}
@@ -225,11 +229,11 @@ class HostileTheoremsTests {
 	}
 
 	/** Returns the events of healthy nodes about healthy nodes. */
-	private static List<MemberEvent> events(Simulation world, int nodes, Class<? extends MemberEvent> kind) {
+	private static List<MemberEvent> events(SimulatedCluster world, int nodes, Class<? extends MemberEvent> kind) {
 		List<MemberEvent> events = new ArrayList<>();
-		for (SimulatedNode observer : world.nodes().subList(0, nodes)) {
+		for (Node observer : world.nodes().subList(0, nodes)) {
 			for (MemberEvent event : observer.events(kind)) {
-				SimulatedNode subject = world.statistics().nodeOf(event.member().id());
+				Node subject = world.node(event.member().id());
 				if (subject != null && subject.index() < nodes) {
 					events.add(event);
 				}
@@ -238,7 +242,7 @@ class HostileTheoremsTests {
 		return events;
 	}
 
-	private static void assertItTriedHard(Simulation world, HostileNode hostile, long seconds) {
+	private static void assertItTriedHard(SimulatedCluster world, HostileNode hostile, long seconds) {
 		assertThat(hostile.packets()).as("hostile packets").isGreaterThan(100 * seconds);
 		// At least a million in ten minutes.
 		assertThat(hostile.fakes()).as("fake members").isGreaterThan(1_000_000 / 600 * seconds);
@@ -250,7 +254,7 @@ class HostileTheoremsTests {
 		}
 	}
 
-	private static void comeToRest(Simulation world, int nodes, HostileNode hostile) {
+	private static void comeToRest(SimulatedCluster world, int nodes, HostileNode hostile) {
 		hostile.stop();
 		boolean isCalm = false;
 		for (int halfMinutes = 0; halfMinutes < 30 && !isCalm; halfMinutes++) {

@@ -13,6 +13,11 @@ import io.gossip.config.Settings;
 import io.gossip.diagnostics.Diagnostics;
 import io.gossip.internal.observer.DropReason;
 import io.gossip.internal.observer.TrafficClass;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.SimulatedClusterBuilder;
+import io.gossip.simulator.internal.network.LinkSettings;
+import io.gossip.simulator.internal.network.NetworkEncryption;
+import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -58,10 +63,10 @@ class KeyChangeTheoremsTests {
 	@Test
 	void aKeyPerNodeCountsAsManyBytesAsACommonKey() {
 
-		Simulation common = twoZones(Simulation.builder()
+		SimulatedCluster common = twoZones(SimulatedCluster.builder()
 			.config(GossipConfig.builder().set(Settings.KEY, KEY).build())
 			.encryptsDatagrams(true));
-		Simulation single = twoZones(Simulation.builder()
+		SimulatedCluster single = twoZones(SimulatedCluster.builder()
 			.configure((node, config) -> config.set(Settings.KEY, KEY))
 			.encryptsDatagrams(true));
 		assertThat(single.network().datagramsLost()).isEqualTo(common.network().datagramsLost()).isPositive();
@@ -69,9 +74,9 @@ class KeyChangeTheoremsTests {
 			.isEqualTo(common.statistics().bytesBetweenZones(TrafficClass.PROBE));
 	}
 
-	private static Simulation twoZones(SimulationBuilder builder) {
-		LinkProfile narrow = LinkProfile.ofLatency(Duration.ofMillis(1)).withLargestDatagram(100);
-		Simulation world = builder.nodes(6).zones(2).betweenZones(narrow).build();
+	private static SimulatedCluster twoZones(SimulatedClusterBuilder builder) {
+		LinkSettings narrow = LinkSettings.ofLatency(Duration.ofMillis(1)).withLargestDatagram(100);
+		SimulatedCluster world = builder.nodes(6).zones(2).betweenZones(narrow).build();
 		world.startConverged();
 		world.run(Duration.ofSeconds(30));
 		return world;
@@ -104,14 +109,14 @@ class KeyChangeTheoremsTests {
 
 		private final Consumer<GossipConfig.Builder> first;
 
-		private final Simulation world;
+		private final SimulatedCluster world;
 
 		private long usualSuspicions;
 
 		Deployments(int nodes, Consumer<GossipConfig.Builder> first) {
 			this.first = first;
-			LinkProfile lossy = LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss(0.05);
-			this.world = Worlds.up(Simulation.builder()
+			LinkSettings lossy = LinkSettings.ofLatency(Duration.ofMillis(1)).withLoss(0.05);
+			this.world = Worlds.up(SimulatedCluster.builder()
 				.nodes(nodes)
 				.withinZone(lossy)
 				.configure((node, config) -> this.deployed.getOrDefault(node.name(), first).accept(config))
@@ -133,14 +138,14 @@ class KeyChangeTheoremsTests {
 
 		private long restartAll(Consumer<GossipConfig.Builder> security) {
 			long before = Worlds.count(this.world, MemberEvent.Suspected.class);
-			for (SimulatedNode node : this.world.nodes()) {
+			for (Node node : this.world.nodes()) {
 				this.deployed.put(node.name(), security);
 				node.leave();
 				assertThat(this.world.runUntil((now) -> !node.isRunning(), Duration.ofSeconds(30))).isTrue();
 				node.start();
 				this.world.run(Duration.ofSeconds(2));
 			}
-			assertThat(this.world.runUntil(Simulation::isConverged, Duration.ofMinutes(1))).isTrue();
+			assertThat(this.world.runUntil(SimulatedCluster::isConverged, Duration.ofMinutes(1))).isTrue();
 			assertThat(Worlds.count(this.world, MemberEvent.Failed.class)).as("failures").isZero();
 			return Worlds.count(this.world, MemberEvent.Suspected.class) - before;
 		}
@@ -151,7 +156,7 @@ class KeyChangeTheoremsTests {
 	void lackingIsExactWithinSecondsAmongSixtyMembers() {
 		String old = "AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=";
 		String next = "BwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=";
-		Simulation world = Simulation.builder()
+		SimulatedCluster world = SimulatedCluster.builder()
 			.nodes(60)
 			.config(GossipConfig.builder().set(Settings.KEY, old).build())
 			.configure((node, config) -> {

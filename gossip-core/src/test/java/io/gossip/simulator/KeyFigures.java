@@ -16,6 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.gossip.MemberState;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.world.Node;
 
 /**
  * Measures the figures at the top of {@code benchmarks.md} for several cluster sizes,
@@ -30,14 +32,14 @@ final class KeyFigures {
 	private static final Duration LIMIT = Duration.ofSeconds(30);
 
 	private static final List<Incident> INCIDENTS = List.of(
-			new Incident("An instance shuts down", SimulatedNode::leave, KeyFigures::isGone),
+			new Incident("An instance shuts down", Node::leave, KeyFigures::isGone),
 			new Incident("Metadata changes", (node) -> node.replaceMetadata(Map.of("version", "2")),
 					(observer, node) -> observer.view()
 						.find(node.id())
 						.filter((status) -> status.member().metadata().containsKey("version"))
 						.isPresent()),
-			new Incident("A process is killed", SimulatedNode::crash, KeyFigures::isGone),
-			new Incident("A host vanishes or freezes", SimulatedNode::vanish, KeyFigures::isGone));
+			new Incident("A process is killed", Node::crash, KeyFigures::isGone),
+			new Incident("A host vanishes or freezes", Node::vanish, KeyFigures::isGone));
 
 	private static final List<String> COLORS = List.of("#9cc3ee", "#5b9bdd", "#2f6fc0", "#173f73");
 
@@ -80,7 +82,7 @@ final class KeyFigures {
 		Files.writeString(Path.of(args[0], "images", "figures.svg"), chart(bars.toString()));
 	}
 
-	private static boolean isGone(SimulatedNode observer, SimulatedNode node) {
+	private static boolean isGone(Node observer, Node node) {
 		MemberState state = observer.stateOf(node);
 		return state == null || !state.isIn();
 	}
@@ -88,10 +90,10 @@ final class KeyFigures {
 	/** Returns the sorted times of the trials, each of which has a cluster of its own. */
 	private static double[] secondsUntilAllKnow(Incident incident, int nodes) {
 		return IntStream.rangeClosed(1, TRIALS).mapToDouble((seed) -> {
-			Simulation world = HardFaults.world(nodes, 1, seed);
+			SimulatedCluster world = HardFaults.world(nodes, 1, seed);
 			world.run(Duration.ofMillis(20_000 + world.random().nextInt(9000)));
-			SimulatedNode victim = world.node(world.random().nextInt(nodes));
-			Deque<SimulatedNode> unaware = new ArrayDeque<>(world.nodes());
+			Node victim = world.node(world.random().nextInt(nodes));
+			Deque<Node> unaware = new ArrayDeque<>(world.nodes());
 			unaware.remove(victim);
 			Duration start = world.now();
 			incident.cause.accept(victim);
@@ -148,8 +150,7 @@ final class KeyFigures {
 		return String.format(Locale.ROOT, pattern, values);
 	}
 
-	private record Incident(String name, Consumer<SimulatedNode> cause,
-			BiPredicate<SimulatedNode, SimulatedNode> isKnown) {
+	private record Incident(String name, Consumer<Node> cause, BiPredicate<Node, Node> isKnown) {
 	}
 
 }

@@ -11,6 +11,9 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
 import io.gossip.internal.observer.DropReason;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.Cut;
+import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -61,7 +64,7 @@ class LifeSettingsTests {
 
 	@Test
 	void failedMembersAreForgottenAfterTheRetention() {
-		Simulation world = up((config) -> config.set(AdvancedSettings.RETENTION, Duration.ofMinutes(2)));
+		SimulatedCluster world = up((config) -> config.set(AdvancedSettings.RETENTION, Duration.ofMinutes(2)));
 		world.node(5).crash();
 		world.run(Duration.ofSeconds(60));
 		assertThat(world.node(1).stateOf(world.node(5))).isEqualTo(MemberState.FAILED);
@@ -72,8 +75,8 @@ class LifeSettingsTests {
 	@Test
 	void aNodeWhoseLeaveReachesNobodyStopsAfterTheTimeout() {
 		for (int seconds : new int[] { 1, 10 }) {
-			Simulation world = up((config) -> config.set(Settings.LEAVE_TIMEOUT, Duration.ofSeconds(seconds)));
-			SimulatedNode lonely = world.node(5);
+			SimulatedCluster world = up((config) -> config.set(Settings.LEAVE_TIMEOUT, Duration.ofSeconds(seconds)));
+			Node lonely = world.node(5);
 			world.isolate(lonely);
 			lonely.leave();
 			world.run(Duration.ofMillis(seconds * 1000 - 300));
@@ -86,7 +89,7 @@ class LifeSettingsTests {
 
 	@Test
 	void noNodeKnowsMoreThanMaxMembers() {
-		Simulation world = started((old) -> old.set(AdvancedSettings.MAX_MEMBERS, 7));
+		SimulatedCluster world = started((old) -> old.set(AdvancedSettings.MAX_MEMBERS, 7));
 		assertThat(world.nodes()).allSatisfy((node) -> assertThat(node.view().size()).isLessThanOrEqualTo(7));
 		assertThat(world.statistics().drops(DropReason.MEMBERS_LIMIT)).isPositive();
 		assertThat(started(UnaryOperator.identity()).statistics().drops(DropReason.MEMBERS_LIMIT)).isZero();
@@ -94,9 +97,9 @@ class LifeSettingsTests {
 
 	@Test
 	void rumorsBeyondTheLimitAreDroppedAndRepaired() {
-		Simulation small = up((config) -> config.set(AdvancedSettings.MAX_RUMORS, 16), 30);
-		Simulation large = up((config) -> config, 30);
-		for (Simulation world : new Simulation[] { small, large }) {
+		SimulatedCluster small = up((config) -> config.set(AdvancedSettings.MAX_RUMORS, 16), 30);
+		SimulatedCluster large = up((config) -> config, 30);
+		for (SimulatedCluster world : new SimulatedCluster[] { small, large }) {
 			world.nodes().forEach((node) -> node.replaceMetadata(Map.of("key", "value")));
 			world.run(Duration.ofSeconds(60));
 			assertThat(world.isConverged()).as("anti-entropy repairs dropped rumors").isTrue();
@@ -107,7 +110,7 @@ class LifeSettingsTests {
 
 	@Test
 	void noMoreThanMaxTombstonesAreKept() {
-		Simulation world = up((config) -> config.set(AdvancedSettings.MAX_TOMBSTONES, 2));
+		SimulatedCluster world = up((config) -> config.set(AdvancedSettings.MAX_TOMBSTONES, 2));
 		for (int i = 3; i < 8; i++) {
 			world.node(i).crash();
 		}
@@ -117,7 +120,7 @@ class LifeSettingsTests {
 
 	@Test
 	void metadataAboveTheMaximumSizeIsRefused() {
-		Simulation world = up((config) -> config.set(AdvancedSettings.MAX_METADATA_SIZE, 100));
+		SimulatedCluster world = up((config) -> config.set(AdvancedSettings.MAX_METADATA_SIZE, 100));
 		world.node(1).replaceMetadata(Map.of("key", "v".repeat(93)));
 		assertThatExceptionOfType(InvalidSettingException.class)
 			.isThrownBy(() -> world.node(1).replaceMetadata(Map.of("key", "v".repeat(94))));
@@ -125,12 +128,12 @@ class LifeSettingsTests {
 
 	@Test
 	void noMoreThanMaxSuspicionsRun() {
-		Simulation few = up((config) -> config.set(AdvancedSettings.MAX_SUSPICIONS, 1));
+		SimulatedCluster few = up((config) -> config.set(AdvancedSettings.MAX_SUSPICIONS, 1));
 		for (int i = 3; i < 8; i++) {
 			few.node(i).vanish();
 		}
 		few.run(Duration.ofSeconds(6));
-		assertThat(few.nodes().stream().filter(SimulatedNode::isRunning))
+		assertThat(few.nodes().stream().filter(Node::isRunning))
 			.allSatisfy((node) -> assertThat(node.engine().suspicionsRunning()).isLessThanOrEqualTo(1));
 		assertThat(few.statistics().drops(DropReason.SUSPICIONS_LIMIT)).isPositive();
 	}
@@ -141,16 +144,16 @@ class LifeSettingsTests {
 			.isGreaterThan(correctionsDropped(UnaryOperator.identity()));
 	}
 
-	private static Simulation up(UnaryOperator<GossipConfig.Builder> change) {
+	private static SimulatedCluster up(UnaryOperator<GossipConfig.Builder> change) {
 		return up(change, NODES);
 	}
 
-	private static Simulation up(UnaryOperator<GossipConfig.Builder> change, int nodes) {
+	private static SimulatedCluster up(UnaryOperator<GossipConfig.Builder> change, int nodes) {
 		return Worlds.up(nodes, change.apply(GossipConfig.builder()).build());
 	}
 
-	private static Simulation started(UnaryOperator<GossipConfig.Builder> change) {
-		Simulation world = Simulation.builder()
+	private static SimulatedCluster started(UnaryOperator<GossipConfig.Builder> change) {
+		SimulatedCluster world = SimulatedCluster.builder()
 			.nodes(NODES)
 			.config(change.apply(GossipConfig.builder()).build())
 			.build();
@@ -161,7 +164,7 @@ class LifeSettingsTests {
 
 	/** Returns how often a node tries to join through a seed that does not answer. */
 	private static int attempts(UnaryOperator<GossipConfig.Builder> change, Duration within) {
-		Simulation world = Simulation.builder()
+		SimulatedCluster world = SimulatedCluster.builder()
 			.nodes(2)
 			.seeds(1)
 			.config(change.apply(GossipConfig.builder()).build())
@@ -174,18 +177,19 @@ class LifeSettingsTests {
 
 	/** Returns the time from the end of a long partition until all nodes agree again. */
 	private static long healingMillis(UnaryOperator<GossipConfig.Builder> change) {
-		Simulation world = up((config) -> change.apply(config).set(Settings.ZONE_UNREACHABLE_TIMEOUT, Duration.ZERO));
-		Partition cut = world.partition((node) -> 1 + node.index() % 2);
+		SimulatedCluster world = up(
+				(config) -> change.apply(config).set(Settings.ZONE_UNREACHABLE_TIMEOUT, Duration.ZERO));
+		Cut cut = world.partition((node) -> 1 + node.index() % 2);
 		world.run(Duration.ofMinutes(2));
 		cut.heal();
 		Duration start = world.now();
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(20))).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofMinutes(20))).isTrue();
 		return world.now().minus(start).toMillis();
 	}
 
 	private static long correctionsDropped(UnaryOperator<GossipConfig.Builder> change) {
-		Simulation world = up(change);
-		Partition cut = world.partition((node) -> 1 + node.index() % 2);
+		SimulatedCluster world = up(change);
+		Cut cut = world.partition((node) -> 1 + node.index() % 2);
 		world.run(Duration.ofMinutes(1));
 		cut.heal();
 		world.run(Duration.ofSeconds(30));

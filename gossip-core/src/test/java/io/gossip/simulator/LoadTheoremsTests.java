@@ -3,6 +3,10 @@ package io.gossip.simulator;
 import java.time.Duration;
 
 import io.gossip.internal.observer.TrafficClass;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.invariant.Validations;
+import io.gossip.simulator.internal.world.Node;
+import io.gossip.simulator.internal.world.SimulationFailure;
 import org.assertj.core.data.Percentage;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +24,7 @@ class LoadTheoremsTests {
 
 	@Test
 	void aNodeThatSendsMuchMoreThanTheOthersIsReported() {
-		Simulation world = atRest(30);
+		SimulatedCluster world = atRest(30);
 		for (int i = 0; i < 60; i++) {
 			world.statistics().stepping(world.node(7));
 			world.statistics().onDatagramSent(TrafficClass.BULK, 1000);
@@ -30,17 +34,17 @@ class LoadTheoremsTests {
 	}
 
 	private static double bytesPerNode(int nodes) {
-		Simulation world = atRest(nodes);
+		SimulatedCluster world = atRest(nodes);
 		world.require(Validations.LOAD_IS_FLAT);
 		double bytes = 0;
-		for (SimulatedNode node : world.nodes()) {
+		for (Node node : world.nodes()) {
 			bytes += world.statistics().bytesSent(node.index());
 		}
 		return bytes / nodes;
 	}
 
-	private static Simulation atRest(int nodes) {
-		Simulation world = Simulation.builder().nodes(nodes).recordsEvents(false).build();
+	private static SimulatedCluster atRest(int nodes) {
+		SimulatedCluster world = SimulatedCluster.builder().nodes(nodes).recordsEvents(false).build();
 		world.startConverged();
 		world.run(Duration.ofMinutes(1));
 		return world;

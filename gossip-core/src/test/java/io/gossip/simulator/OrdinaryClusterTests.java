@@ -10,6 +10,11 @@ import io.gossip.MemberEvent;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.Cut;
+import io.gossip.simulator.internal.network.LinkSettings;
+import io.gossip.simulator.internal.world.Node;
+import io.gossip.simulator.internal.world.RecordedEvent;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,9 +31,9 @@ class OrdinaryClusterTests {
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void namedMembersThatScaleBackUpJoinOnce(long seed) {
-		Simulation world = Worlds.up(Simulation.builder().nodes(12).seed(seed));
-		List<SimulatedNode> scaled = world.nodes().stream().filter((node) -> node.index() != seed % 3).toList();
-		for (SimulatedNode node : scaled) {
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(12).seed(seed));
+		List<Node> scaled = world.nodes().stream().filter((node) -> node.index() != seed % 3).toList();
+		for (Node node : scaled) {
 			node.replaceMetadata(Map.of("version", "old"));
 			world.run(Duration.ofSeconds(1));
 			node.leave();
@@ -51,18 +56,18 @@ class OrdinaryClusterTests {
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void aStaleInstanceWithAHigherIncarnationDoesNotReplaceItsSuccessor(long seed) {
-		Simulation world = Worlds.up(Simulation.builder().nodes(5).seed(seed));
-		SimulatedNode member = world.node(3);
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(5).seed(seed));
+		Node member = world.node(3);
 		for (int i = 0; i < 3; i++) {
 			member.replaceMetadata(Map.of("version", "old"));
 			member.pause(Duration.ofSeconds(5));
 			world.run(Duration.ofSeconds(20));
 		}
 		world.node(4).pause();
-		List<SimulatedNode> others = world.nodes().subList(0, 4);
-		others.forEach(SimulatedNode::crash);
+		List<Node> others = world.nodes().subList(0, 4);
+		others.forEach(Node::crash);
 		world.node(0).start();
-		others.forEach(SimulatedNode::start);
+		others.forEach(Node::start);
 		world.run(Duration.ofSeconds(30));
 		int known = world.node(0).events().size();
 		world.node(4).resume();
@@ -75,8 +80,8 @@ class OrdinaryClusterTests {
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void aNodeThatMissesTwoRestartsOfAMemberLearnsItsLatestInstance(long seed) {
-		Simulation world = Worlds.up(Simulation.builder().nodes(11).seeds(2).seed(seed));
-		SimulatedNode sleeper = world.node(9);
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(11).seeds(2).seed(seed));
+		Node sleeper = world.node(9);
 		sleeper.pause();
 		world.isolate(sleeper);
 		for (int i = 0; i < 2; i++) {
@@ -86,13 +91,13 @@ class OrdinaryClusterTests {
 		world.run(Duration.ofSeconds(10));
 		world.healAll();
 		sleeper.resume();
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(20))).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofSeconds(20))).isTrue();
 	}
 
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void aKillIsNoticedAtOnceAlthoughTheMembersCloseIdleConnectionsAtDifferentTimes(long seed) {
-		Simulation world = Worlds.up(Simulation.builder()
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder()
 			.nodes(2)
 			.seed(seed)
 			.configure((node, config) -> config.set(Settings.TOLERATED_PAUSE, Duration.ofMinutes(1))
@@ -107,9 +112,9 @@ class OrdinaryClusterTests {
 	@MethodSource("seeds")
 	void membersThatLeaveTogetherAreNotReportedAsFailed(long seed) {
 		int nodes = (seed % 4 == 0) ? 40 : 12;
-		LinkProfile link = LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss((seed % 3 == 0) ? 0.02 : 0);
-		Simulation world = Worlds.up(Simulation.builder().nodes(nodes).seed(seed).withinZone(link));
-		for (SimulatedNode node : world.nodes().subList(1, nodes)) {
+		LinkSettings link = LinkSettings.ofLatency(Duration.ofMillis(1)).withLoss((seed % 3 == 0) ? 0.02 : 0);
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(nodes).seed(seed).withinZone(link));
+		for (Node node : world.nodes().subList(1, nodes)) {
 			world.after(Duration.ofNanos(world.random().nextLong(1 + seed % 5 * 2_000_000)), node::leave);
 		}
 		world.run(Duration.ofSeconds(30));
@@ -125,9 +130,9 @@ class OrdinaryClusterTests {
 	@ParameterizedTest
 	@CsvSource({ "1,true", "2,true", "3,true", "4,false", "5,false", "6,false" })
 	void aNodeThatWasAwayDoesNotReintroduceAMemberThatHasLeft(long seed, boolean isPaused) {
-		Simulation world = Worlds.up(Simulation.builder().nodes(8).seed(seed));
-		SimulatedNode sleeper = world.node(7);
-		SimulatedNode gone = world.node(6);
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(8).seed(seed));
+		Node sleeper = world.node(7);
+		Node gone = world.node(6);
 		if (isPaused) {
 			sleeper.pause();
 		}
@@ -136,8 +141,8 @@ class OrdinaryClusterTests {
 		gone.leave();
 		world.run(Duration.ofMinutes(1));
 		// A deployment, after which nobody remembers that it has left.
-		world.nodes().subList(0, 6).forEach(SimulatedNode::crash);
-		world.nodes().subList(0, 6).forEach(SimulatedNode::start);
+		world.nodes().subList(0, 6).forEach(Node::crash);
+		world.nodes().subList(0, 6).forEach(Node::start);
 		world.run(Duration.ofHours(2));
 		long joins = Worlds.count(world, MemberEvent.Joined.class, gone);
 		world.healAll();
@@ -160,13 +165,13 @@ class OrdinaryClusterTests {
 		if (hasKey) {
 			config.set(Settings.KEY, "AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=");
 		}
-		Simulation world = Simulation.builder().nodes(nodes).seeds(4).config(config.build()).build();
+		SimulatedCluster world = SimulatedCluster.builder().nodes(nodes).seeds(4).config(config.build()).build();
 		world.blockUdp((from, to) -> blocksUdp);
-		Partition cut = world.partition((node) -> 1 + node.index() % 2);
+		Cut cut = world.partition((node) -> 1 + node.index() % 2);
 		world.startAll();
 		world.run(Duration.ofMinutes(5));
 		cut.heal();
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(30))).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofSeconds(30))).isTrue();
 		world.run(Duration.ofSeconds(30));
 		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
 

@@ -5,6 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 import io.gossip.NodeId;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,18 +15,18 @@ class OwnersTheoremsTests {
 
 	@Test
 	void allNodesWithTheSameViewNameTheSameOwnerWhileMembersComeAndGo() {
-		Simulation world = Simulation.builder().nodes(20).seed(3).build();
+		SimulatedCluster world = SimulatedCluster.builder().nodes(20).seed(3).build();
 		world.startConverged();
 		Map<Long, NodeId> owners = new HashMap<>();
 		int comparisons = 0;
 		for (int second = 0; second < 120; second++) {
-			SimulatedNode node = world.node(second % 20);
+			Node node = world.node(second % 20);
 			if (second % 7 == 0) {
 				node.vanish();
 				world.after(Duration.ofSeconds(20), node::start);
 			}
 			world.run(Duration.ofSeconds(1));
-			for (SimulatedNode each : world.nodes()) {
+			for (Node each : world.nodes()) {
 				if (each.isRunning()) {
 					NodeId owner = each.view().ownerOf("report", (member) -> true).orElseThrow().id();
 					NodeId known = owners.putIfAbsent(each.view().hash(), owner);

@@ -6,6 +6,7 @@ import java.util.List;
 
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.protocol.engine.Greeting;
+import io.gossip.simulator.internal.SimulatedCluster;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,7 +17,7 @@ class PiggybackTests {
 	@Test
 	void aNewKindOfMessageReachesAllNodes() {
 		List<Greeting> handshakes = new ArrayList<>();
-		Simulation world = Simulation.builder().nodes(50).seed(1).engines((setup) -> {
+		SimulatedCluster world = SimulatedCluster.builder().nodes(50).seed(1).engines((setup) -> {
 			handshakes.add(new Greeting());
 			return handshakes.get(handshakes.size() - 1).engine(setup);
 		}).build();
@@ -29,7 +30,7 @@ class PiggybackTests {
 	@Test
 	void nodesThatDoNotKnowTheCodeSkipTheMessage() {
 		List<Greeting> handshakes = new ArrayList<>();
-		Simulation world = Simulation.builder().nodes(20).seed(1).engines((setup) -> {
+		SimulatedCluster world = SimulatedCluster.builder().nodes(20).seed(1).engines((setup) -> {
 			handshakes.add(new Greeting());
 			return (handshakes.size() % 5 == 0) ? new GossipEngine(setup)
 					: handshakes.get(handshakes.size() - 1).engine(setup);

@@ -10,6 +10,9 @@ import io.gossip.config.Settings;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.protocol.engine.PlantedFaults;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.LinkSettings;
+import io.gossip.simulator.internal.world.SimulationFailure;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -64,8 +67,8 @@ class PlantedFaultsTests {
 	 * Runs a lossy network in which nodes pause too long, are declared failed and return.
 	 */
 	private static void play(long seed, Function<EngineSetup, GossipEngine> engines) {
-		LinkProfile lossy = LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss(0.05).withReplay(0.05);
-		Simulation world = Simulation.builder()
+		LinkSettings lossy = LinkSettings.ofLatency(Duration.ofMillis(1)).withLoss(0.05).withReplay(0.05);
+		SimulatedCluster world = SimulatedCluster.builder()
 			.scenario("soak", COMMAND)
 			.nodes(40)
 			.seed(seed)

@@ -16,6 +16,9 @@ import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.protocol.wire.VersionRange;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.SimulatedClusterBuilder;
+import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,21 +39,24 @@ class ProtocolUpgradeTests {
 	/** The versions of all packets between two nodes, 0 for notices. */
 	private final Map<Route, Set<Integer>> sent = new HashMap<>();
 
-	private Simulation world;
+	private SimulatedCluster world;
 
 	private void create(boolean isEncrypted, String... versions) {
-		SimulationBuilder builder = Simulation.builder().nodes(versions.length).seeds(1).recordsEvents(true);
+		SimulatedClusterBuilder builder = SimulatedCluster.builder()
+			.nodes(versions.length)
+			.seeds(1)
+			.recordsEvents(true);
 		if (isEncrypted) {
 			builder.encryptsDatagrams(true).config(GossipConfig.builder().set(Settings.KEY, KEY).build());
 		}
 		this.world = builder.engines(this::engine).build();
-		for (SimulatedNode node : this.world.nodes()) {
+		for (Node node : this.world.nodes()) {
 			install(node, versions[node.index()]);
 			node.cluster();
 		}
 	}
 
-	private void install(SimulatedNode node, String versions) {
+	private void install(Node node, String versions) {
 		String[] ends = versions.split("-");
 		this.builds.put(node.name(), new VersionRange(Integer.parseInt(ends[0]), Integer.parseInt(ends[1])));
 	}
@@ -84,12 +90,12 @@ class ProtocolUpgradeTests {
 		this.world.run(LIMIT);
 	}
 
-	private static List<String> warnings(SimulatedNode node) {
+	private static List<String> warnings(Node node) {
 		return node.gossipNode().diagnostics().status().warnings();
 	}
 
 	private void assertOneCluster(Duration limit) {
-		assertThat(this.world.runUntil(Simulation::isConverged, limit)).as("one view").isTrue();
+		assertThat(this.world.runUntil(SimulatedCluster::isConverged, limit)).as("one view").isTrue();
 		assertThat(this.world.nodes()).allSatisfy((node) -> {
 			assertThat(node.view().size()).isEqualTo(this.world.nodes().size());
 			assertThat(warnings(node)).isEmpty();
@@ -132,7 +138,7 @@ class ProtocolUpgradeTests {
 		create(isEncrypted, older, older, older, older, older);
 		start();
 		for (String build : List.of(newer, older)) {
-			for (SimulatedNode node : this.world.nodes()) {
+			for (Node node : this.world.nodes()) {
 				node.cluster().values().put("last", build + node.name());
 				node.leave();
 				this.world.run(Duration.ofSeconds(5));
@@ -165,8 +171,8 @@ class ProtocolUpgradeTests {
 	void withoutACommonVersionBothSidesSayWhoIsTooOldUntilThatIsMended(boolean isEncrypted) {
 		create(isEncrypted, "1-1", "2-3");
 		start();
-		SimulatedNode seed = this.world.node(0);
-		SimulatedNode joiner = this.world.node(1);
+		Node seed = this.world.node(0);
+		Node joiner = this.world.node(1);
 		this.world.run(Duration.ofMinutes(10));
 		assertThat(warnings(joiner)).noneMatch((warning) -> warning.contains("gossip.security.key"))
 			.anySatisfy((warning) -> assertThat(warning).contains(seed.address().toString(),
@@ -198,7 +204,7 @@ class ProtocolUpgradeTests {
 	void aForgedRangeInARecordDoesNotCutItsMemberOff() {
 		create(false, "1-2", "1-1", "1-2", "1-2");
 		start();
-		SimulatedNode attacker = this.world.node(3);
+		Node attacker = this.world.node(3);
 		new Forger(this.world, attacker, this.world.node(1)).protocolMax(2);
 		attacker.leave();
 		this.world.run(Duration.ofSeconds(1));

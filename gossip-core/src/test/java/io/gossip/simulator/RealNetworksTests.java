@@ -14,6 +14,11 @@ import io.gossip.MemberState;
 import io.gossip.ServiceMetadata;
 import io.gossip.SharedGauge;
 import io.gossip.Topic;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.SimulatedClusterBuilder;
+import io.gossip.simulator.internal.network.Cut;
+import io.gossip.simulator.internal.network.LinkSettings;
+import io.gossip.simulator.internal.world.Node;
 import io.gossip.testing.CapturedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,13 +32,13 @@ class RealNetworksTests {
 
 	private static final Duration LIMIT = Duration.ofSeconds(30);
 
-	private final Map<SimulatedNode, List<String>> received = new HashMap<>();
+	private final Map<Node, List<String>> received = new HashMap<>();
 
-	private Simulation world;
+	private SimulatedCluster world;
 
-	private void create(SimulationBuilder builder) {
+	private void create(SimulatedClusterBuilder builder) {
 		this.world = builder.configure((node, config) -> config.metadata(ServiceMetadata.SERVICE, "orders")).build();
-		for (SimulatedNode node : this.world.nodes()) {
+		for (Node node : this.world.nodes()) {
 			List<String> messages = this.received.computeIfAbsent(node, (key) -> new ArrayList<>());
 			topic(node).subscribe((message) -> messages.add(message.payload()));
 			node.cluster().gauges().share(SharedGauge.of("one", () -> 1));
@@ -46,22 +51,22 @@ class RealNetworksTests {
 		assertThat(this.world.isConverged()).isTrue();
 	}
 
-	private static Topic<String> topic(SimulatedNode node) {
+	private static Topic<String> topic(Node node) {
 		return node.cluster().topic("news", Codec.string());
 	}
 
-	private static String warnings(SimulatedNode node) {
+	private static String warnings(Node node) {
 		return String.join(" ", node.gossipNode().diagnostics().status().warnings());
 	}
 
-	private void assertSoonAtAll(String claim, Duration limit, Predicate<SimulatedNode> condition) {
-		this.world.runUntil((now) -> now.nodes().stream().filter(SimulatedNode::isRunning).allMatch(condition), limit);
-		assertThat(this.world.nodes()).as(claim).filteredOn(SimulatedNode::isRunning).allMatch(condition);
+	private void assertSoonAtAll(String claim, Duration limit, Predicate<Node> condition) {
+		this.world.runUntil((now) -> now.nodes().stream().filter(Node::isRunning).allMatch(condition), limit);
+		assertThat(this.world.nodes()).as(claim).filteredOn(Node::isRunning).allMatch(condition);
 	}
 
-	private void assertEveryFeatureWorks(SimulatedNode origin) {
+	private void assertEveryFeatureWorks(Node origin) {
 		Duration soon = Duration.ofSeconds(2);
-		SimulatedNode other = this.world.node(origin.index() ^ 1);
+		Node other = this.world.node(origin.index() ^ 1);
 		origin.cluster().putMetadata("version", "2");
 		assertSoonAtAll("metadata", soon,
 				(node) -> node.view().find(origin.id()).orElseThrow().member().metadata().containsKey("version"));
@@ -84,7 +89,7 @@ class RealNetworksTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 4, 50 })
 	void everyFeatureWorksIfOnlyTcpPasses(int nodes) {
-		create(Simulation.builder().nodes(nodes));
+		create(SimulatedCluster.builder().nodes(nodes));
 		this.world.blockUdp((from, to) -> true);
 		start();
 		assertThat(this.world.nodes()).allMatch((node) -> warnings(node).startsWith("UDP does not pass"));
@@ -94,9 +99,9 @@ class RealNetworksTests {
 	@ParameterizedTest
 	@CsvSource({ "true, false", "false, true", "true, true" })
 	void everyFeatureWorksIfOneMemberLosesUdpAmongOthers(boolean isIncoming, boolean isOutgoing) {
-		create(Simulation.builder().nodes(50));
+		create(SimulatedCluster.builder().nodes(50));
 		start();
-		SimulatedNode walled = this.world.node(7);
+		Node walled = this.world.node(7);
 		this.world.blockUdp((from, to) -> (isIncoming && to == walled) || (isOutgoing && from == walled));
 		assertSoonAtAll("warning", Duration.ofSeconds(10),
 				(node) -> node == walled || warnings(node).contains("and node-7, so"));
@@ -106,8 +111,8 @@ class RealNetworksTests {
 	@Test
 	void trafficReturnsToUdpAndTheLogHasOneWarningForEachNode() {
 		try (CapturedLog log = new CapturedLog()) {
-			create(Simulation.builder().nodes(5));
-			Partition firewall = this.world.blockUdp((from, to) -> true);
+			create(SimulatedCluster.builder().nodes(5));
+			Cut firewall = this.world.blockUdp((from, to) -> true);
 			start();
 			firewall.heal();
 			assertSoonAtAll("no warning", Duration.ofSeconds(12), (node) -> warnings(node).isEmpty());
@@ -120,10 +125,10 @@ class RealNetworksTests {
 
 	@Test
 	void aToleratedPauseLosesNoDirectMessageIfOnlyTcpPasses() {
-		create(Simulation.builder().nodes(3));
+		create(SimulatedCluster.builder().nodes(3));
 		this.world.blockUdp((from, to) -> true);
 		start();
-		SimulatedNode paused = this.world.node(2);
+		Node paused = this.world.node(2);
 		paused.pause(Duration.ofMillis(1900));
 		List<String> sent = IntStream.range(0, 60).mapToObj(Integer::toString).toList();
 		for (String message : sent) {
@@ -135,11 +140,11 @@ class RealNetworksTests {
 
 	@Test
 	void aPartitionHealsIfOnlyTcpPasses() {
-		create(Simulation.builder().nodes(8));
+		create(SimulatedCluster.builder().nodes(8));
 		this.world.blockUdp((from, to) -> true);
 		start();
 		this.world.node(0).leave();
-		Partition partition = this.world.partitionHalves();
+		Cut partition = this.world.partitionHalves();
 		this.world.run(Duration.ofMinutes(3));
 		partition.heal();
 		assertSoonAtAll("healed", LIMIT, (node) -> node.view().size() == 7);
@@ -148,9 +153,9 @@ class RealNetworksTests {
 	@Test
 	void packetLossIsBlamedNeitherOnUdpNorOnTheAddress() {
 		try (CapturedLog log = new CapturedLog()) {
-			create(Simulation.builder()
+			create(SimulatedCluster.builder()
 				.nodes(12)
-				.withinZone(LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss(0.1)));
+				.withinZone(LinkSettings.ofLatency(Duration.ofMillis(1)).withLoss(0.1)));
 			start();
 			this.world.run(Duration.ofMinutes(10));
 			assertThat(log.text()).doesNotContain("UDP").doesNotContain("advertised address");
@@ -160,9 +165,9 @@ class RealNetworksTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 2, 12, 100 })
 	void aMemberChangesItsAddressWithoutBeingSuspected(int nodes) {
-		create(Simulation.builder().nodes(nodes));
+		create(SimulatedCluster.builder().nodes(nodes));
 		start();
-		SimulatedNode moving = this.world.node(1);
+		Node moving = this.world.node(1);
 		moving.changeAddress();
 		assertSoonAtAll("new address", Duration.ofSeconds((nodes < 100) ? 1 : 5),
 				(node) -> node.view().find(moving.id()).orElseThrow().member().address().equals(moving.address()));
@@ -173,8 +178,8 @@ class RealNetworksTests {
 
 	@Test
 	void aNodeThatAdmitsNoConnectionsWarnsWithinSecondsOfItsStart() {
-		create(Simulation.builder().nodes(3));
-		SimulatedNode walled = this.world.node(2);
+		create(SimulatedCluster.builder().nodes(3));
+		Node walled = this.world.node(2);
 		walled.refuseConnections(true);
 		this.world.node(0).start();
 		walled.start();
@@ -188,9 +193,9 @@ class RealNetworksTests {
 	@Test
 	void aSuccessorAtTheAddressOfACrashedMemberIsNotReportedAsSharingIt() {
 		try (CapturedLog log = new CapturedLog()) {
-			create(Simulation.builder().nodes(4));
+			create(SimulatedCluster.builder().nodes(4));
 			start();
-			SimulatedNode successor = this.world.addNode();
+			Node successor = this.world.addNode();
 			successor.cluster();
 			this.world.node(3).crash();
 			successor.restartAt(this.world.node(3));
@@ -204,11 +209,11 @@ class RealNetworksTests {
 	@CsvSource({ "true, 300, true", "true, 40, false", "false, 300, false" })
 	void onlyEstablishedClustersWithoutACommonMemberWarnWhenTheyMerge(boolean isFromTheStart, int seconds,
 			boolean warns) {
-		create(Simulation.builder().nodes(6).seeds(6));
+		create(SimulatedCluster.builder().nodes(6).seeds(6));
 		if (!isFromTheStart) {
 			start();
 		}
-		Partition partition = this.world.partitionHalves();
+		Cut partition = this.world.partitionHalves();
 		this.world.startAll();
 		this.world.run(Duration.ofSeconds(seconds));
 		partition.heal();
@@ -220,13 +225,13 @@ class RealNetworksTests {
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3, 4, 5 })
 	void aSplitHealsInOneIntervalAlthoughTheSeedAndManyOthersHaveFailedLongAgo(long seed) {
-		Simulation bare = Worlds.up(Simulation.builder().nodes(40).seed(seed));
-		for (SimulatedNode node : bare.nodes().subList(0, 36)) {
+		SimulatedCluster bare = Worlds.up(SimulatedCluster.builder().nodes(40).seed(seed));
+		for (Node node : bare.nodes().subList(0, 36)) {
 			node.vanish();
 			bare.run(Duration.ofSeconds(10));
 		}
 		bare.run(Duration.ofHours(1));
-		Partition partition = bare.partition((node) -> 1 + node.index() % 2);
+		Cut partition = bare.partition((node) -> 1 + node.index() % 2);
 		bare.run(LIMIT);
 		partition.heal();
 		assertThat(bare.runUntil((now) -> now.node(39).view().size() > 2, Duration.ofSeconds(11))).isTrue();
@@ -238,9 +243,9 @@ class RealNetworksTests {
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3, 4, 5, 6 })
 	void aMemberThatRestartsElsewhereIsFoundThereAlthoughItsSeedMissedItsLastUpdate(long seed) {
-		Simulation bare = Worlds.up(Simulation.builder().nodes(6).seeds(1).seed(seed));
-		SimulatedNode moving = bare.node(5);
-		Partition deaf = bare.partitionPairs((from, to) -> to == bare.node(0));
+		SimulatedCluster bare = Worlds.up(SimulatedCluster.builder().nodes(6).seeds(1).seed(seed));
+		Node moving = bare.node(5);
+		Cut deaf = bare.partitionPairs((from, to) -> to == bare.node(0));
 		moving.replaceMetadata(Map.of("ready", "false"));
 		bare.run(Duration.ofMillis(900));
 		deaf.heal();

@@ -5,6 +5,8 @@ import java.util.Map;
 
 import io.gossip.Member;
 import io.gossip.MemberEvent;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -13,8 +15,8 @@ class RememberingTests {
 
 	@Test
 	void aRestartWithSavedStateContinuesAboveTheOldVersions() {
-		Simulation world = Worlds.up(5);
-		SimulatedNode node = world.node(2);
+		SimulatedCluster world = Worlds.up(5);
+		Node node = world.node(2);
 		node.replaceMetadata(Map.of("k", "1"));
 		node.replaceMetadata(Map.of("k", "2"));
 		long incarnation = node.incarnationOf(node);
@@ -29,8 +31,8 @@ class RememberingTests {
 
 	@Test
 	void theOthersAcceptTheSavedIncarnationWithoutARefutation() {
-		Simulation world = Worlds.up(5);
-		SimulatedNode node = world.node(2);
+		SimulatedCluster world = Worlds.up(5);
+		Node node = world.node(2);
 		long incarnation = node.incarnationOf(node);
 		node.restartRemembering();
 		world.run(Duration.ofSeconds(10));

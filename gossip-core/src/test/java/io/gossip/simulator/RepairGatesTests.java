@@ -15,6 +15,10 @@ import io.gossip.MemberState;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.Cut;
+import io.gossip.simulator.internal.network.LinkSettings;
+import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -78,8 +82,8 @@ class RepairGatesTests {
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void aNodeThatJoinsTenThousandSeesAllAndIsSeenByAll(int seed) throws IOException {
-		Simulation world = warm(10_000, 1, seed);
-		SimulatedNode newcomer = world.addNode();
+		SimulatedCluster world = warm(10_000, 1, seed);
+		Node newcomer = world.addNode();
 		long startNanos = world.world().nowNanos();
 		List<Long> seen = new ArrayList<>();
 		world.listen((observer, atNanos, event) -> {
@@ -118,10 +122,10 @@ class RepairGatesTests {
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void twoHalvesFindEachOtherWithoutARunningSeed(int seed) throws IOException {
-		Simulation world = warm(1000, 1, seed);
-		Partition cut = world.partitionHalves();
+		SimulatedCluster world = warm(1000, 1, seed);
+		Cut cut = world.partitionHalves();
 		world.run(Duration.ofSeconds(5));
-		world.nodes().subList(0, 3).forEach(SimulatedNode::vanish);
+		world.nodes().subList(0, 3).forEach(Node::vanish);
 		world.run(Duration.ofMinutes(3));
 		cut.heal();
 		double seconds = secondsUntil(world, (all) -> agree(all, 1) && all.node(5).view().size() == 997, 120);
@@ -132,9 +136,9 @@ class RepairGatesTests {
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void aZoneThatRestartsAtOtherAddressesIsFoundThere(int seed) throws IOException {
-		Simulation world = warm(1500, 3, seed);
-		List<SimulatedNode> zone = world.zone(1);
-		zone.forEach(SimulatedNode::restartElsewhere);
+		SimulatedCluster world = warm(1500, 3, seed);
+		List<Node> zone = world.zone(1);
+		zone.forEach(Node::restartElsewhere);
 		double seconds = secondsUntil(world, (all) -> areSeenAtTheirAddresses(all, zone), 60);
 		row("restart of 500 of 1,500 at other addresses", seed, "all seen there by all after %.1f s (10)", seconds);
 		assertThat(seconds).isLessThanOrEqualTo(10);
@@ -143,8 +147,8 @@ class RepairGatesTests {
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void aRollingRestartMakesNobodyFailAndLeavesNoRumorsOrOldMembers(int seed) throws IOException {
-		Simulation world = warm(500, 1, seed);
-		for (SimulatedNode node : world.nodes()) {
+		SimulatedCluster world = warm(500, 1, seed);
+		for (Node node : world.nodes()) {
 			node.restartElsewhere();
 			world.run(Duration.ofSeconds(2));
 		}
@@ -184,11 +188,11 @@ class RepairGatesTests {
 	void antiEntropyAloneConvergesWithoutRumors(int seed, boolean hashes) throws IOException {
 		Duration delay = hashes ? GossipConfig.builder().build().get(AdvancedSettings.DIVERGENCE_DELAY)
 				: Duration.ofHours(20);
-		Simulation world = Simulation.builder()
+		SimulatedCluster world = SimulatedCluster.builder()
 			.nodes(1000)
 			.seed(seed)
 			.recordsEvents(false)
-			.withinZone(LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss(0.05))
+			.withinZone(LinkSettings.ofLatency(Duration.ofMillis(1)).withLoss(0.05))
 			.config(GossipConfig.builder()
 				.set(AdvancedSettings.MAX_SENDS, 0)
 				.set(AdvancedSettings.DIVERGENCE_DELAY, delay)
@@ -205,13 +209,13 @@ class RepairGatesTests {
 		assertThat(seconds).isLessThanOrEqualTo(hashes ? 30 : 12 * period);
 	}
 
-	private static Simulation warm(int nodes, int zones, int seed) {
-		Simulation world = Simulation.builder()
+	private static SimulatedCluster warm(int nodes, int zones, int seed) {
+		SimulatedCluster world = SimulatedCluster.builder()
 			.nodes(nodes)
 			.zones(zones)
 			.seed(seed)
 			.recordsEvents(false)
-			.betweenZones(LinkProfile.ofLatency(Duration.ofMillis(40)))
+			.betweenZones(LinkSettings.ofLatency(Duration.ofMillis(40)))
 			.config(GossipConfig.builder()
 				.set(Settings.METADATA, new java.util.TreeMap<>(Map.of("m", "x".repeat(60))))
 				.build())
@@ -221,7 +225,8 @@ class RepairGatesTests {
 		return world;
 	}
 
-	private static double secondsUntil(Simulation world, Predicate<Simulation> condition, int limitSeconds) {
+	private static double secondsUntil(SimulatedCluster world, Predicate<SimulatedCluster> condition,
+			int limitSeconds) {
 		Duration start = world.now();
 		while (!condition.test(world) && world.now().minus(start).toSeconds() < limitSeconds) {
 			world.run(STEP);
@@ -232,11 +237,11 @@ class RepairGatesTests {
 	/**
 	 * Returns whether at least this share of the running nodes has the same view hash.
 	 */
-	static boolean agree(Simulation world, double share) {
+	static boolean agree(SimulatedCluster world, double share) {
 		Map<Long, Integer> holders = new HashMap<>();
 		int all = 0;
 		int most = 0;
-		for (SimulatedNode node : world.nodes()) {
+		for (Node node : world.nodes()) {
 			if (node.isRunning()) {
 				all++;
 				most = Math.max(most, holders.merge(node.engine().viewHash(), 1, Integer::sum));
@@ -245,7 +250,7 @@ class RepairGatesTests {
 		return most >= share * all;
 	}
 
-	private static boolean areSeenAtTheirAddresses(Simulation world, List<SimulatedNode> moved) {
+	private static boolean areSeenAtTheirAddresses(SimulatedCluster world, List<Node> moved) {
 		return world.nodes()
 			.stream()
 			.allMatch((observer) -> observer.view().size() == world.nodes().size() && moved.stream()

@@ -7,6 +7,10 @@ import io.gossip.MemberState;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.observer.DropReason;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.LinkSettings;
+import io.gossip.simulator.internal.network.NetworkEncryption;
+import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -18,15 +22,15 @@ class ReplayTheoremsTests {
 
 	/** Returns how long all others need to find a crashed member. */
 	private static Duration crash(long seed, double replay) {
-		Simulation world = Worlds.up(Simulation.builder()
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder()
 			.nodes(12)
 			.seed(seed)
-			.withinZone(LinkProfile.ofLatency(Duration.ofMillis(1)).withReplay(replay))
+			.withinZone(LinkSettings.ofLatency(Duration.ofMillis(1)).withReplay(replay))
 			.config(GossipConfig.builder().set(Settings.KEY, NetworkEncryption.KEY).build())
 			.encryptsDatagrams(true));
 		world.run(Duration.ofSeconds(35));
 		assertThat(Worlds.count(world, MemberEvent.Suspected.class)).isZero();
-		SimulatedNode subject = world.node(5);
+		Node subject = world.node(5);
 		subject.crash();
 		Duration before = world.now();
 		assertThat(world.runUntil(

@@ -3,7 +3,12 @@ package io.gossip.simulator;
 import java.time.Duration;
 import java.util.Arrays;
 
+import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.EventHeap;
+import io.gossip.simulator.internal.network.LinkSettings;
+import io.gossip.simulator.internal.network.Links;
+import io.gossip.simulator.internal.network.Network;
+import io.gossip.simulator.internal.network.NetworkEncryption;
 import io.gossip.simulator.internal.network.PacketSlab;
 import io.gossip.simulator.internal.network.SeededRandom;
 
@@ -33,7 +38,7 @@ final class RumorMongering {
 
 	private final int interestMax;
 
-	private final Simulation hosts;
+	private final SimulatedCluster hosts;
 
 	private final EventHeap events = new EventHeap();
 
@@ -55,13 +60,13 @@ final class RumorMongering {
 
 	private long cycle;
 
-	RumorMongering(Simulation hosts, int interestMax, long seed) {
+	RumorMongering(SimulatedCluster hosts, int interestMax, long seed) {
 		this.hosts = hosts;
 		this.sites = hosts.nodes().size();
 		this.interestMax = interestMax;
-		LinkProfile link = LinkProfile.ofLatency(Duration.ofMillis(1));
+		LinkSettings link = LinkSettings.ofLatency(Duration.ofMillis(1));
 		this.network = new Network(this.events, this.packets, hosts.world().hosts(), new Links(1, link, link),
-				new NetworkEncryption(hosts.world().settings(), this.packets, 0), SeededRandom.derive(seed, 1));
+				new NetworkEncryption(false, this.packets, 0), SeededRandom.derive(seed, 1));
 		this.random = new SeededRandom(SeededRandom.derive(seed, 2));
 		this.heardIn = new int[this.sites];
 		this.interest = new int[this.sites];

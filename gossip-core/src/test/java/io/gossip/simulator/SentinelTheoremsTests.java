@@ -8,6 +8,9 @@ import io.gossip.NodeId;
 import io.gossip.config.Settings;
 import io.gossip.internal.observer.TrafficClass;
 import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.SimulatedClusterBuilder;
+import io.gossip.simulator.internal.network.Cut;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,12 +26,12 @@ class SentinelTheoremsTests {
 
 	private static final Duration FIVE_SECONDS = Duration.ofSeconds(5);
 
-	private static Simulation watching(int nodes, long seed) {
-		return watching(Simulation.builder().nodes(nodes).seed(seed));
+	private static SimulatedCluster watching(int nodes, long seed) {
+		return watching(SimulatedCluster.builder().nodes(nodes).seed(seed));
 	}
 
-	private static Simulation watching(SimulationBuilder builder) {
-		Simulation world = builder
+	private static SimulatedCluster watching(SimulatedClusterBuilder builder) {
+		SimulatedCluster world = builder
 			.engines((setup) -> new GossipEngine(
 					setup.watching(List.of(NodeId.ofName(setup.config().get(Settings.CLUSTER), "node-0")))))
 			.build();
@@ -37,14 +40,14 @@ class SentinelTheoremsTests {
 	}
 
 	/** Returns how many nodes say that the sentinel has another view than they have. */
-	private static long divergent(Simulation world) {
+	private static long divergent(SimulatedCluster world) {
 		return world.nodes().stream().filter((node) -> {
 			long nowNanos = node.clock().localNanos(world.now().toNanos());
 			return node.index() != 0 && node.engine().sentinels().get(0).isDivergent(nowNanos);
 		}).count();
 	}
 
-	private static long bytesOfSentinel(Simulation world) {
+	private static long bytesOfSentinel(SimulatedCluster world) {
 		long bytes = 0;
 		for (TrafficClass trafficClass : TrafficClass.values()) {
 			bytes += world.statistics().bytesSent(0, trafficClass);
@@ -53,7 +56,7 @@ class SentinelTheoremsTests {
 	}
 
 	private static void allAreRightWithinFiveSeconds(int nodes, long seed) {
-		Simulation world = watching(nodes, seed);
+		SimulatedCluster world = watching(nodes, seed);
 		world.run(FIVE_SECONDS);
 		assertThat(divergent(world)).as("after the start").isZero();
 
@@ -64,13 +67,13 @@ class SentinelTheoremsTests {
 		assertThat(bytesOfSentinel(world) - bytesBefore).as("bytes that the sentinel sent in five seconds")
 			.isLessThan(5 * 2048);
 
-		Partition cut = world.isolate(world.node(0));
+		Cut cut = world.isolate(world.node(0));
 		world.node(1).replaceMetadata(Map.of("version", "3"));
 		world.run(FIVE_SECONDS);
 		assertThat(divergent(world)).as("after an update that the sentinel missed").isEqualTo(nodes - 1);
 
 		cut.heal();
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(1))).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofMinutes(1))).isTrue();
 		world.run(FIVE_SECONDS);
 		assertThat(divergent(world)).as("after the sentinel has the update").isZero();
 	}
@@ -94,40 +97,40 @@ class SentinelTheoremsTests {
 	@ParameterizedTest
 	@CsvSource({ "20, 6", "100, 7" })
 	void aZoneThatWasCutOffKnowsTheViewOfTheSentinelSoonAfterTheHeal(int nodes, long seed) {
-		Simulation world = watching(Simulation.builder().nodes(nodes).zones(2).seed(seed));
+		SimulatedCluster world = watching(SimulatedCluster.builder().nodes(nodes).zones(2).seed(seed));
 		world.run(FIVE_SECONDS);
-		Partition cut = world.partitionZones(List.of(1));
+		Cut cut = world.partitionZones(List.of(1));
 		world.run(Duration.ofSeconds(20));
 		world.node(2).replaceMetadata(Map.of("version", "2"));
 		world.run(FIVE_SECONDS);
 		cut.heal();
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(1))).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofMinutes(1))).isTrue();
 		world.run(FIVE_SECONDS);
 		assertThat(divergent(world)).isZero();
 	}
 
 	@Test
 	void aNodeThatMissedABroadcastOfTheSentinelAsksIt() {
-		Simulation world = watching(60, 8);
+		SimulatedCluster world = watching(60, 8);
 		world.run(FIVE_SECONDS);
-		Partition cut = world.isolate(world.node(7));
+		Cut cut = world.isolate(world.node(7));
 		world.node(2).replaceMetadata(Map.of("version", "2"));
 		world.run(Duration.ofSeconds(3));
 		cut.heal();
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(1))).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofMinutes(1))).isTrue();
 		world.run(FIVE_SECONDS);
 		assertThat(divergent(world)).isZero();
 	}
 
 	@Test
 	void aSentinelThatIsStartedAgainIsAskedAgain() {
-		Simulation world = watching(20, 4);
+		SimulatedCluster world = watching(20, 4);
 		world.run(FIVE_SECONDS);
 		world.node(0).crash();
 		world.run(Duration.ofSeconds(10));
 		assertThat(divergent(world)).as("while the sentinel is down").isEqualTo(19);
 		world.node(0).restart();
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(1))).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofMinutes(1))).isTrue();
 		world.run(FIVE_SECONDS);
 		assertThat(divergent(world)).isZero();
 		world.node(1).replaceMetadata(Map.of("version", "2"));
@@ -137,10 +140,10 @@ class SentinelTheoremsTests {
 
 	@Test
 	void aClusterWhoseViewDoesNotChangePaysNothingForItsSentinels() {
-		Simulation watched = watching(20, 5);
-		Simulation unwatched = Simulation.builder().nodes(20).seed(5).build();
+		SimulatedCluster watched = watching(20, 5);
+		SimulatedCluster unwatched = SimulatedCluster.builder().nodes(20).seed(5).build();
 		unwatched.startConverged();
-		for (Simulation world : List.of(watched, unwatched)) {
+		for (SimulatedCluster world : List.of(watched, unwatched)) {
 			world.run(Duration.ofSeconds(10));
 			world.statistics().reset();
 			world.run(Duration.ofMinutes(20));

@@ -7,6 +7,7 @@ import io.gossip.GossipException;
 import io.gossip.Readings;
 import io.gossip.ServiceMetadata;
 import io.gossip.SharedGauge;
+import io.gossip.simulator.internal.SimulatedCluster;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /** Two instances of each of two services share gauges. */
 class ServiceGaugesTests {
 
-	private final Simulation world = Simulation.builder()
+	private final SimulatedCluster world = SimulatedCluster.builder()
 		.nodes(4)
 		.configure((node, config) -> config.metadata(ServiceMetadata.SERVICE, (node.index() < 2) ? "orders" : "quotes"))
 		.build();

@@ -32,6 +32,14 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.internal.protocol.engine.PlantedFaults;
 import io.gossip.node.GossipNode;
+import io.gossip.simulator.cli.OptionParser;
+import io.gossip.simulator.cli.scenario.ScenarioRun;
+import io.gossip.simulator.cli.scenario.Scenarios;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.world.Invariant;
+import io.gossip.simulator.internal.world.Node;
+import io.gossip.simulator.internal.world.SimulationFailure;
+import io.gossip.simulator.internal.world.World;
 import io.gossip.spi.NodeServices;
 import io.gossip.testing.CapturedLog;
 import io.gossip.testing.Contents;
@@ -56,13 +64,13 @@ class SimulatedApplicationTests {
 
 	private static final Duration MINUTE = Duration.ofMinutes(1);
 
-	private Simulation world = Simulation.builder().nodes(4).build();
+	private SimulatedCluster world = SimulatedCluster.builder().nodes(4).build();
 
-	private final SimulatedNode node = this.world.node(3);
+	private final Node node = this.world.node(3);
 
 	private final List<Object> heard = new ArrayList<>();
 
-	private static Topic<String> topicOf(SimulatedNode node) {
+	private static Topic<String> topicOf(Node node) {
 		return node.cluster().topic("prices", Codec.string());
 	}
 
@@ -72,9 +80,9 @@ class SimulatedApplicationTests {
 	}
 
 	/** Gives every node an application that uses all features, and logs what it sees. */
-	private static List<String> deploy(Simulation world) {
+	private static List<String> deploy(SimulatedCluster world) {
 		List<String> history = new ArrayList<>();
-		for (SimulatedNode node : world.nodes()) {
+		for (Node node : world.nodes()) {
 			GossipCluster cluster = node.cluster();
 			NodeServices services = node.gossipNode().services();
 			Consumer<Object> log = (event) -> history.add(world.now() + " " + node + " " + Contents.of(event));
@@ -108,8 +116,8 @@ class SimulatedApplicationTests {
 	/** Runs applications through random faults, and returns what they have seen. */
 	private static List<String> soak(long seed) {
 		ScenarioRun run = new ScenarioRun(
-				SimulateOptions.parse(("soak --nodes 6 --zones 2 --duration 60s --seed " + seed).split(" ")));
-		Simulation world = run.simulation();
+				OptionParser.parse(("soak --nodes 6 --zones 2 --duration 60s --seed " + seed).split(" ")));
+		SimulatedCluster world = run.simulation();
 		List<String> history = deploy(world);
 		Scenarios.named("soak").play(run);
 		world.run(MINUTE);
@@ -165,7 +173,7 @@ class SimulatedApplicationTests {
 	@ValueSource(booleans = { true, false })
 	void theNodesOfAConvergedClusterAreMembersAndOwnersAtOnce(boolean isTakenBefore) {
 		if (isTakenBefore) {
-			this.world.nodes().forEach(SimulatedNode::cluster);
+			this.world.nodes().forEach(Node::cluster);
 		}
 		this.world.startConverged();
 		assertThat(this.world.nodes()).allMatch((each) -> each.cluster().view().size() == 4);
@@ -342,14 +350,14 @@ class SimulatedApplicationTests {
 	@Test
 	void aPreviousOwnerStopsBeforeTheNextOneBeginsAndBothSidesOfAPartitionHaveOne() {
 		this.world.startConverged();
-		Set<SimulatedNode> owners = new HashSet<>();
+		Set<Node> owners = new HashSet<>();
 		this.world.nodes().forEach((each) -> each.cluster().ownership().watch("job", (change) -> {
 			if (change.isLocal() ? owners.add(each) : owners.remove(each)) {
 				this.heard.add(owners.size());
 			}
 		}));
 		this.world.run(SECOND);
-		SimulatedNode first = owners.iterator().next();
+		Node first = owners.iterator().next();
 		first.leave();
 		this.world.run(SECOND);
 		assertThat(owners).hasSize(1).doesNotContain(first);
@@ -364,14 +372,14 @@ class SimulatedApplicationTests {
 
 	@Test
 	void aRollingDeploymentOfOneServiceGivesNoKeyTwoOwnersAndLeavesTheOtherServiceAlone() {
-		this.world = Simulation.builder()
+		this.world = SimulatedCluster.builder()
 			.nodes(6)
 			.configure((each, config) -> config.metadata("service", (each.index() < 3) ? "billing" : "orders"))
 			.build();
 		this.world.startConverged();
-		List<SimulatedNode> orders = this.world.nodes().subList(3, 6);
+		List<Node> orders = this.world.nodes().subList(3, 6);
 		List<OwnerChanged> atBilling = new ArrayList<>();
-		Set<SimulatedNode> owners = new HashSet<>();
+		Set<Node> owners = new HashSet<>();
 		this.world.nodes().subList(0, 3).forEach((each) -> each.cluster().ownership().watch("job", atBilling::add));
 		orders.forEach((each) -> each.cluster().ownership().watch("job", (change) -> {
 			if (change.isLocal() ? owners.add(each) : owners.remove(each)) {
@@ -379,7 +387,7 @@ class SimulatedApplicationTests {
 			}
 		}));
 		this.world.run(SECOND);
-		for (SimulatedNode each : orders) {
+		for (Node each : orders) {
 			each.leave();
 			this.world.run(Duration.ofSeconds(10));
 			each.restartElsewhere();
@@ -401,9 +409,9 @@ class SimulatedApplicationTests {
 
 	@Test
 	void manyListenersMayBlockAtTheSameTime() {
-		this.world = Simulation.builder().nodes(100).build();
+		this.world = SimulatedCluster.builder().nodes(100).build();
 		this.world.startConverged();
-		for (SimulatedNode each : this.world.nodes()) {
+		for (Node each : this.world.nodes()) {
 			topicOf(each).subscribe((message) -> {
 				if (message.isDirect()) {
 					this.heard.add(message.sender());
@@ -429,12 +437,12 @@ class SimulatedApplicationTests {
 	@ValueSource(booleans = { true, false })
 	void aBrokenInvariantFailsTheRunEvenIfARuntimeOrAListenerCatchesIt(boolean isBlocked) {
 		this.world.startConverged();
-		this.world.nodes().forEach(SimulatedNode::cluster);
+		this.world.nodes().forEach(Node::cluster);
 		this.world.require(new Invariant() {
 
 			@Override
-			public String onSend(Simulation simulation, SimulatedNode sender, boolean datagram, int length) {
-				return (simulation.now().compareTo(SECOND) > 0) ? "planted" : null;
+			public String onSend(World simulation, Node sender, boolean datagram, int length) {
+				return (simulation.nowNanos() > SECOND.toNanos()) ? "planted" : null;
 			}
 
 		});
@@ -458,16 +466,18 @@ class SimulatedApplicationTests {
 
 	@Test
 	void anInternalErrorOfARuntimeFailsTheRun() {
-		this.world = Simulation.builder().engines((setup) -> PlantedFaults.observedBy(setup, new ProtocolObserver() {
+		this.world = SimulatedCluster.builder()
+			.engines((setup) -> PlantedFaults.observedBy(setup, new ProtocolObserver() {
 
-			@Override
-			public void onDatagramReceived(int bytes) {
-				throw new ArithmeticException("planted");
-			}
+				@Override
+				public void onDatagramReceived(int bytes) {
+					throw new ArithmeticException("planted");
+				}
 
-		})).build();
+			}))
+			.build();
 		this.world.startConverged();
-		this.world.nodes().forEach(SimulatedNode::cluster);
+		this.world.nodes().forEach(Node::cluster);
 		assertThatExceptionOfType(SimulationFailure.class).isThrownBy(() -> this.world.run(MINUTE))
 			.withMessageContainingAll("internal error", "planted");
 	}
@@ -476,13 +486,13 @@ class SimulatedApplicationTests {
 	@ValueSource(booleans = { true, false })
 	void aMemberWithAnInvalidHostIsSkippedWithOneWarningUntilItIsGoneOrCorrected(boolean isCorrected) {
 		Map<String, ObjLongConsumer<SortedMap<String, String>>> setters = new HashMap<>();
-		this.world = Simulation.builder()
+		this.world = SimulatedCluster.builder()
 			.configure((each, config) -> config.metadata("service", "quotes").metadata("http.port", "80"))
 			.engines((setup) -> PlantedFaults.metadataUnchecked(setup, (setter) -> setters.put(setup.name(), setter)))
 			.build();
 		this.world.startConverged();
 		GossipNode caller = this.world.node(0).gossipNode();
-		SimulatedNode broken = this.world.node(2);
+		Node broken = this.world.node(2);
 		try (CapturedLog log = new CapturedLog()) {
 			for (String version : List.of("1", "2")) {
 				broken.tell((engine, nowNanos) -> setters.get(broken.name())
@@ -512,7 +522,7 @@ class SimulatedApplicationTests {
 
 		AT_ONCE, ELSEWHERE, REMEMBERING, AFTER_A_CRASH, AFTER_LEAVING;
 
-		void apply(Simulation world, SimulatedNode node) {
+		void apply(SimulatedCluster world, Node node) {
 			switch (this) {
 				case AT_ONCE -> node.restart();
 				case ELSEWHERE -> node.restartElsewhere();
@@ -522,7 +532,7 @@ class SimulatedApplicationTests {
 			}
 		}
 
-		private static void startOnceItIs(MemberState state, Simulation world, SimulatedNode node, Runnable stop) {
+		private static void startOnceItIs(MemberState state, SimulatedCluster world, Node node, Runnable stop) {
 			stop.run();
 			world.run(MINUTE);
 			assertThat(node.isRunning()).isFalse();

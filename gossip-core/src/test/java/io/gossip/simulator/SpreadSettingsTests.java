@@ -7,6 +7,8 @@ import java.util.function.UnaryOperator;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.internal.observer.TrafficClass;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -73,7 +75,7 @@ class SpreadSettingsTests {
 		assertThat(soon).isLessThan(late - 10_000);
 	}
 
-	private static Simulation world(UnaryOperator<GossipConfig.Builder> change) {
+	private static SimulatedCluster world(UnaryOperator<GossipConfig.Builder> change) {
 		return Worlds.up(NODES, change.apply(GossipConfig.builder()).build());
 	}
 
@@ -82,9 +84,9 @@ class SpreadSettingsTests {
 	 * it. Each node makes one update.
 	 */
 	private static long spreadMillis(UnaryOperator<GossipConfig.Builder> change) {
-		Simulation world = world(change);
+		SimulatedCluster world = world(change);
 		long millis = 0;
-		for (SimulatedNode origin : world.nodes()) {
+		for (Node origin : world.nodes()) {
 			Duration start = world.now();
 			origin.replaceMetadata(Map.of("key", "value"));
 			assertThat(world.runUntil((all) -> knowing(all, origin) >= NODES * 2 / 3, Duration.ofMinutes(1))).isTrue();
@@ -94,7 +96,7 @@ class SpreadSettingsTests {
 		return millis / NODES;
 	}
 
-	private static long knowing(Simulation world, SimulatedNode origin) {
+	private static long knowing(SimulatedCluster world, Node origin) {
 		return world.nodes()
 			.stream()
 			.filter((node) -> node.view().find(origin.id()).orElseThrow().member().metadata().containsKey("key"))
@@ -102,7 +104,7 @@ class SpreadSettingsTests {
 	}
 
 	private static long packetsOfManyUpdates(UnaryOperator<GossipConfig.Builder> change) {
-		Simulation world = world(change);
+		SimulatedCluster world = world(change);
 		world.statistics().reset();
 		for (int i = 0; i < 20; i++) {
 			world.node(i).replaceMetadata(Map.of("key", "value"));
@@ -113,7 +115,7 @@ class SpreadSettingsTests {
 	}
 
 	private static double copies(UnaryOperator<GossipConfig.Builder> change) {
-		Simulation world = world(change);
+		SimulatedCluster world = world(change);
 		world.statistics().reset();
 		for (int i = 0; i < 10; i++) {
 			world.node(i).replaceMetadata(Map.of("key", "value"));
@@ -127,7 +129,7 @@ class SpreadSettingsTests {
 	 * only once, so some nodes miss it and need a sync.
 	 */
 	private static long repairMillis(UnaryOperator<GossipConfig.Builder> change) {
-		Simulation world = Worlds.up(NODES,
+		SimulatedCluster world = Worlds.up(NODES,
 				change.apply(GossipConfig.builder())
 					.set(AdvancedSettings.EAGER_FANOUT, 0)
 					.set(AdvancedSettings.MAX_SENDS, 1)
@@ -136,7 +138,7 @@ class SpreadSettingsTests {
 		world.run(Duration.ofSeconds(70));
 		Duration start = world.now();
 		world.node(5).replaceMetadata(Map.of("key", "value"));
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(10))).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofMinutes(10))).isTrue();
 		return world.now().minus(start).toMillis();
 	}
 

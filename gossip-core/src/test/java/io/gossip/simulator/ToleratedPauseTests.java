@@ -8,6 +8,9 @@ import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.Cut;
+import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,8 +26,8 @@ class ToleratedPauseTests {
 		return LongStream.rangeClosed(1, 20);
 	}
 
-	private static Simulation up(int nodes, long seed, Predicate<SimulatedNode> isPatient) {
-		return Worlds.up(Simulation.builder().nodes(nodes).seed(seed).configure((node, config) -> {
+	private static SimulatedCluster up(int nodes, long seed, Predicate<Node> isPatient) {
+		return Worlds.up(SimulatedCluster.builder().nodes(nodes).seed(seed).configure((node, config) -> {
 			if (isPatient.test(node)) {
 				config.set(Settings.TOLERATED_PAUSE, PATIENT);
 			}
@@ -34,7 +37,7 @@ class ToleratedPauseTests {
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void nobodyFailsWhileThreeOfFourPause(long seed) {
-		Simulation world = up(4, seed, (node) -> true);
+		SimulatedCluster world = up(4, seed, (node) -> true);
 		world.nodes().subList(1, 4).forEach((node) -> node.pause(PATIENT.minusMillis(100)));
 		world.run(Duration.ofMinutes(1));
 		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
@@ -44,8 +47,8 @@ class ToleratedPauseTests {
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void nobodyFailsWhileOneLosesItsNetwork(long seed) {
-		Simulation world = up((seed % 2 == 0) ? 4 : 12, seed, (node) -> true);
-		Partition cut = world.isolate(world.node(2));
+		SimulatedCluster world = up((seed % 2 == 0) ? 4 : 12, seed, (node) -> true);
+		Cut cut = world.isolate(world.node(2));
 		world.run(PATIENT.minusMillis(100));
 		cut.heal();
 		world.run(Duration.ofMinutes(1));
@@ -56,8 +59,8 @@ class ToleratedPauseTests {
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void eachMemberDecidesItsOwnToleratedPause(long seed) {
-		Simulation world = up(2 + (int) seed % 7, seed, (node) -> node.index() == 1);
-		SimulatedNode patient = world.node(1);
+		SimulatedCluster world = up(2 + (int) seed % 7, seed, (node) -> node.index() == 1);
+		Node patient = world.node(1);
 		patient.pause(Duration.ofSeconds(25));
 		world.run(Duration.ofSeconds(20));
 		assertThat(world.node(0).stateOf(patient)).isEqualTo(MemberState.SUSPECT);
@@ -70,7 +73,7 @@ class ToleratedPauseTests {
 
 	@Test
 	void aPatientMemberThatVanishesFailsSoonAfterItsToleratedPause() {
-		Simulation world = up(6, 1, (node) -> node.index() == 1);
+		SimulatedCluster world = up(6, 1, (node) -> node.index() == 1);
 		world.node(1).vanish();
 		world.run(PATIENT.plusSeconds(4));
 		assertThat(Worlds.count(world, MemberEvent.Failed.class, world.node(1))).isEqualTo(5);
@@ -82,7 +85,7 @@ class ToleratedPauseTests {
 			.set(Settings.TOLERATED_PAUSE, PATIENT)
 			.set(Settings.ZONE_UNREACHABLE_TIMEOUT, Duration.ofSeconds(5))
 			.build();
-		Simulation world = Worlds.up(Simulation.builder().nodes(12).zones(2).config(config));
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(12).zones(2).config(config));
 		world.cutZone(1);
 		world.run(PATIENT);
 		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
@@ -93,9 +96,9 @@ class ToleratedPauseTests {
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void aShortGapBetweenTwoNodesFailsNeither(long seed) {
-		Simulation world = up(2, seed, (node) -> false);
+		SimulatedCluster world = up(2, seed, (node) -> false);
 		for (int i = 0; i < 20; i++) {
-			Partition cut = world.isolate(world.node(0));
+			Cut cut = world.isolate(world.node(0));
 			world.run(Duration.ofMillis(1000 + world.random().nextInt(990)));
 			cut.heal();
 			world.run(Duration.ofMillis(20_000 + world.random().nextInt(1000)));
@@ -106,9 +109,9 @@ class ToleratedPauseTests {
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void oneOfTwoNodesDoesNotFailOnceItHasRestarted(long seed) {
-		Simulation world = Worlds.up(Simulation.builder().nodes(2).seeds(1).seed(seed));
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(2).seeds(1).seed(seed));
 		for (int i = 0; i < 10; i++) {
-			SimulatedNode node = world.node(i % 2);
+			Node node = world.node(i % 2);
 			node.vanish();
 			world.run(Duration.ofSeconds(2));
 			node.start();
@@ -121,8 +124,8 @@ class ToleratedPauseTests {
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void aMemberThatHasFlappedIsSuspectedAsSoonAsAnyOther(long seed) {
-		Simulation world = up(6, seed, (node) -> false);
-		SimulatedNode flapper = pauseTwiceAndVanish(world, Duration.ofSeconds(10));
+		SimulatedCluster world = up(6, seed, (node) -> false);
+		Node flapper = pauseTwiceAndVanish(world, Duration.ofSeconds(10));
 		world.run(Duration.ofSeconds(4));
 		assertThat(Worlds.allOthers(world, flapper, (node) -> node.stateOf(flapper) == MemberState.SUSPECT)).isTrue();
 		world.run(Duration.ofSeconds(32));
@@ -131,15 +134,15 @@ class ToleratedPauseTests {
 
 	@Test
 	void toleratedPausesDoNotCountAsFlapping() {
-		Simulation world = Worlds.up(6,
+		SimulatedCluster world = Worlds.up(6,
 				GossipConfig.builder().set(Settings.TOLERATED_PAUSE, Duration.ofSeconds(6)).build());
-		SimulatedNode sleeper = pauseTwiceAndVanish(world, Duration.ofSeconds(5));
+		Node sleeper = pauseTwiceAndVanish(world, Duration.ofSeconds(5));
 		world.run(Duration.ofSeconds(9));
 		assertThat(Worlds.allOthers(world, sleeper, (node) -> node.stateOf(sleeper) == MemberState.FAILED)).isTrue();
 	}
 
-	private static SimulatedNode pauseTwiceAndVanish(Simulation world, Duration pause) {
-		SimulatedNode node = world.node(4);
+	private static Node pauseTwiceAndVanish(SimulatedCluster world, Duration pause) {
+		Node node = world.node(4);
 		for (int i = 0; i < 2; i++) {
 			node.pause(pause);
 			world.run(Duration.ofSeconds(30));

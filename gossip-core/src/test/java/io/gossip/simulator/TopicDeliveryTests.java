@@ -11,6 +11,9 @@ import io.gossip.Codec;
 import io.gossip.Member;
 import io.gossip.MessagesMissed;
 import io.gossip.Topic;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.Cut;
+import io.gossip.simulator.internal.network.LinkSettings;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,13 +32,13 @@ class TopicDeliveryTests {
 
 	private final List<MessagesMissed> missed = new ArrayList<>();
 
-	private Simulation world;
+	private SimulatedCluster world;
 
 	/** Starts a cluster, in which the test listens on the first node. */
 	private void start(int nodes, double loss) {
-		this.world = Simulation.builder()
+		this.world = SimulatedCluster.builder()
 			.nodes(nodes)
-			.withinZone(LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss(loss))
+			.withinZone(LinkSettings.ofLatency(Duration.ofMillis(1)).withLoss(loss))
 			.recordsEvents(false)
 			.build();
 		for (int i = 0; i < nodes; i++) {
@@ -74,7 +77,7 @@ class TopicDeliveryTests {
 	@ValueSource(ints = { 3, 80 })
 	void aFirstAndOnlyMessageThatIsLostIsFetched(int nodes) {
 		start(nodes, 0);
-		Partition cut = this.world.isolate(this.world.node(0));
+		Cut cut = this.world.isolate(this.world.node(0));
 		topic(1).publish("first");
 		run(1.2);
 		assertThat(this.heard).isEmpty();
@@ -106,7 +109,7 @@ class TopicDeliveryTests {
 	@Test
 	void theMessagesOfALongPartitionArriveInOrderWhenItHeals() {
 		start(3, 0);
-		Partition cut = this.world.isolate(this.world.node(0));
+		Cut cut = this.world.isolate(this.world.node(0));
 		for (String number : numbers(100)) {
 			topic(1).publish(number);
 			run(1);
@@ -120,7 +123,7 @@ class TopicDeliveryTests {
 	@Test
 	void messagesThatHaveLeftTheHistoryAreReportedOnceAndTheRestArrives() {
 		start(3, 0);
-		Partition cut = this.world.isolate(this.world.node(0));
+		Cut cut = this.world.isolate(this.world.node(0));
 		run(60);
 		this.missed.clear();
 		numbers(400).forEach((number) -> topic(1).publish(number + " ".repeat(16 * 1024)));

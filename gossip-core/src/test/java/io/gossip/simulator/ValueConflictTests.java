@@ -12,6 +12,9 @@ import io.gossip.ClusterValues;
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.Cut;
+import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,7 +27,7 @@ class ValueConflictTests {
 
 	private static final Duration RETENTION = Duration.ofMinutes(10);
 
-	private final Simulation world = Simulation.builder()
+	private final SimulatedCluster world = SimulatedCluster.builder()
 		.nodes(3)
 		.seeds(1)
 		.config(GossipConfig.builder().set(AdvancedSettings.RETENTION, RETENTION).build())
@@ -32,7 +35,7 @@ class ValueConflictTests {
 
 	@BeforeEach
 	void start() {
-		this.world.nodes().forEach(SimulatedNode::cluster);
+		this.world.nodes().forEach(Node::cluster);
 		this.world.startAll();
 		run(15);
 	}
@@ -54,7 +57,7 @@ class ValueConflictTests {
 		values(0).put("flag", "old");
 		values(0).remove("flag");
 		run(10);
-		SimulatedNode joiner = this.world.addNode();
+		Node joiner = this.world.addNode();
 		joiner.cluster();
 		joiner.start();
 		this.world.runUntil((now) -> joiner.phase() == NodePhase.JOINED, Duration.ofMinutes(1));
@@ -67,7 +70,7 @@ class ValueConflictTests {
 	void aWriteOnASeedThatHasJustRestartedBeatsOlderOnes() {
 		IntStream.range(0, 5).forEach((i) -> values(1).put("flag", "old " + i));
 		run(10);
-		Partition cut = this.world.isolate(this.world.node(0));
+		Cut cut = this.world.isolate(this.world.node(0));
 		this.world.node(0).restart();
 		this.world.runUntil((now) -> now.node(0).phase() == NodePhase.JOINED, Duration.ofMinutes(1));
 		assertThat(values(0).all()).isEmpty();
@@ -82,7 +85,7 @@ class ValueConflictTests {
 	void afterAPartitionTheLaterWriteWinsEvenIfItChangedNothingOnItsSide(String last) {
 		values(0).put("rollout", "0 %");
 		run(5);
-		Partition cut = this.world.isolate(this.world.node(2));
+		Cut cut = this.world.isolate(this.world.node(2));
 		values(2).put("rollout", "50 %");
 		values(2).put("rollout", "100 %");
 		run(10);
@@ -121,7 +124,7 @@ class ValueConflictTests {
 
 	@Test
 	void aNodeThatGetsNoRumorsCatchesUpWhileNewValuesKeepComing() {
-		Simulation silent = Simulation.builder()
+		SimulatedCluster silent = SimulatedCluster.builder()
 			.nodes(2)
 			.config(GossipConfig.builder().set(AdvancedSettings.MAX_SENDS, 0).build())
 			.build();
@@ -142,7 +145,7 @@ class ValueConflictTests {
 		values(0).put("removed", "1");
 		run(5);
 		List<ClusterValueChanged> changes = new ArrayList<>();
-		Partition cut = this.world.isolate(this.world.node(2));
+		Cut cut = this.world.isolate(this.world.node(2));
 		values(0).remove("removed");
 		run(2 * RETENTION.toSeconds());
 		values(0).subscribe(changes::add);

@@ -4,7 +4,10 @@ import java.time.Duration;
 import java.util.Map;
 
 import io.gossip.MemberEvent;
-import io.gossip.simulator.internal.network.BurstMeter;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.Cut;
+import io.gossip.simulator.internal.statistics.BurstMeter;
+import io.gossip.simulator.internal.world.Node;
 
 /**
  * Partitions one zone from the others, and heals the partition. Meanwhile some nodes
@@ -16,7 +19,7 @@ final class ZoneHeal {
 
 	private static final int FIRST_TO_CRASH = 3;
 
-	private final Simulation world;
+	private final SimulatedCluster world;
 
 	private final Duration length;
 
@@ -42,7 +45,7 @@ final class ZoneHeal {
 	 * @param length the duration of the partition
 	 * @param changes the maximum number of crashes, and of changes of metadata
 	 */
-	ZoneHeal(Simulation world, Duration length, int changes) {
+	ZoneHeal(SimulatedCluster world, Duration length, int changes) {
 		this.world = world;
 		this.length = length;
 		this.changes = changes;
@@ -56,7 +59,7 @@ final class ZoneHeal {
 		});
 		BurstMeter bursts = this.world.statistics().bursts();
 		bursts.reset();
-		Partition cut = this.world.cutZone(0);
+		Cut cut = this.world.cutZone(0);
 		this.isCut = true;
 		change();
 		this.bytesInTheCut = bursts.max();
@@ -73,18 +76,18 @@ final class ZoneHeal {
 		Duration pause = this.length.dividedBy(this.changes);
 		for (int i = 0; i < this.changes; i++) {
 			this.world.run(pause);
-			SimulatedNode victim = any();
+			Node victim = any();
 			if (victim.isRunning() && victim.index() >= FIRST_TO_CRASH) {
 				victim.vanish();
 			}
-			SimulatedNode other = any();
+			Node other = any();
 			if (other.isRunning()) {
 				other.replaceMetadata(Map.of("m", "changed " + i));
 			}
 		}
 	}
 
-	private SimulatedNode any() {
+	private Node any() {
 		return this.world.node(this.world.random().nextInt(this.world.nodes().size()));
 	}
 
@@ -106,7 +109,7 @@ final class ZoneHeal {
 		return Integer.parseInt(name.substring(name.lastIndexOf('-') + 1));
 	}
 
-	private void onFailed(SimulatedNode observer, SimulatedNode subject) {
+	private void onFailed(Node observer, Node subject) {
 		boolean reaches = !this.isCut || (observer.zoneIndex() == 0) == (subject.zoneIndex() == 0);
 		if (subject.isRunning() && (reaches || this.isHealed)) {
 			this.wrongFailures++;

@@ -9,6 +9,11 @@ import io.gossip.MemberState;
 import io.gossip.Zone;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.SimulatedClusterBuilder;
+import io.gossip.simulator.internal.network.Cut;
+import io.gossip.simulator.internal.network.LinkSettings;
+import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,7 +26,7 @@ class ZoneTheoremsTests {
 
 	private static final Zone CUT = new Zone("zone-0");
 
-	private static Simulation zones(int nodes, int zones, long seed) {
+	private static SimulatedCluster zones(int nodes, int zones, long seed) {
 		return Worlds.up(farApart(nodes, zones, seed));
 	}
 
@@ -29,40 +34,40 @@ class ZoneTheoremsTests {
 	 * Creates three zones whose members know each other but have not measured any round
 	 * trip.
 	 */
-	private static Simulation justStarted(long seed) {
-		Simulation world = farApart(300, 3, seed).build();
+	private static SimulatedCluster justStarted(long seed) {
+		SimulatedCluster world = farApart(300, 3, seed).build();
 		world.startConverged();
 		return world;
 	}
 
-	private static SimulationBuilder farApart(int nodes, int zones, long seed) {
-		return Simulation.builder()
+	private static SimulatedClusterBuilder farApart(int nodes, int zones, long seed) {
+		return SimulatedCluster.builder()
 			.nodes(nodes)
 			.zones(zones)
 			.seed(seed)
-			.betweenZones(LinkProfile.ofLatency(Duration.ofMillis(40)));
+			.betweenZones(LinkSettings.ofLatency(Duration.ofMillis(40)));
 	}
 
 	/**
 	 * Returns whether all nodes outside see zone 0 as unreachable, and all nodes inside
 	 * see the two other zones as unreachable.
 	 */
-	private static boolean allSeeTheCut(Simulation world) {
+	private static boolean allSeeTheCut(SimulatedCluster world) {
 		return world.nodes().stream().allMatch((node) -> {
 			List<Zone> unreachable = node.view().unreachableZones();
 			return (node.zoneIndex() == 0) ? unreachable.size() == 2 : unreachable.equals(List.of(CUT));
 		});
 	}
 
-	private static boolean nobodySeesACut(Simulation world) {
+	private static boolean nobodySeesACut(SimulatedCluster world) {
 		return world.nodes().stream().allMatch((node) -> node.view().unreachableZones().isEmpty());
 	}
 
 	@ParameterizedTest
 	@ValueSource(longs = 1)
 	void aPartitionedZoneIsUnreachableWithin15SecondsAndNoMemberFails(long seed) {
-		Simulation world = zones(90, 3, seed);
-		Partition cut = world.partitionZones(List.of(0));
+		SimulatedCluster world = zones(90, 3, seed);
+		Cut cut = world.partitionZones(List.of(0));
 		assertThat(world.runUntil(ZoneTheoremsTests::allSeeTheCut, Duration.ofSeconds(15))).isTrue();
 		world.run(Duration.ofMinutes(5));
 		cut.heal();
@@ -77,7 +82,7 @@ class ZoneTheoremsTests {
 	void membersOfAnUnreachableZoneAreNotSuspectedOneByOne(long seed) {
 		// Round trips are not measured yet, so the probe and the test of the zone end at
 		// the same time.
-		Simulation world = justStarted(seed);
+		SimulatedCluster world = justStarted(seed);
 		world.partitionZones(List.of(0));
 		world.run(Duration.ofSeconds(30));
 		assertThat(allSeeTheCut(world)).isTrue();
@@ -92,15 +97,15 @@ class ZoneTheoremsTests {
 	@ParameterizedTest
 	@ValueSource(longs = 1)
 	void allNodesAgreeOnMembersThatFailedJustBeforeAPartition(long seed) {
-		Simulation world = justStarted(seed);
+		SimulatedCluster world = justStarted(seed);
 		world.run(Duration.ofSeconds(30));
-		List<SimulatedNode> outside = world.nodes().stream().filter((node) -> node.zoneIndex() != 0).toList();
-		List<SimulatedNode> victims = world.zone(0).subList(20, 40);
-		for (SimulatedNode node : victims) {
+		List<Node> outside = world.nodes().stream().filter((node) -> node.zoneIndex() != 0).toList();
+		List<Node> victims = world.zone(0).subList(20, 40);
+		for (Node node : victims) {
 			node.vanish();
 			world.run(Duration.ofMillis(200));
 		}
-		Partition cut = world.partitionZones(List.of(0));
+		Cut cut = world.partitionZones(List.of(0));
 		world.run(Duration.ofSeconds(20));
 		assertThat(outside.stream().map((node) -> node.engine().viewHash()).distinct()).hasSize(1);
 		cut.heal();
@@ -113,14 +118,14 @@ class ZoneTheoremsTests {
 
 	@Test
 	void aMemberThatFailsInAnUnreachableZoneIsDeclaredFailedAfterTheHeal() {
-		Simulation world = zones(60, 3, 3);
-		Partition cut = world.partitionZones(List.of(0));
+		SimulatedCluster world = zones(60, 3, 3);
+		Cut cut = world.partitionZones(List.of(0));
 		world.run(Duration.ofMinutes(1));
-		SimulatedNode victim = Worlds.zone(world, 0).get(3);
+		Node victim = Worlds.zone(world, 0).get(3);
 		victim.vanish();
 		// Most probes in a small zone go to unreachable members, so detection takes
 		// longer.
-		SimulatedNode neighbour = Worlds.zone(world, 0).get(1);
+		Node neighbour = Worlds.zone(world, 0).get(1);
 		assertThat(world.runUntil((all) -> neighbour.stateOf(victim) == MemberState.FAILED, Duration.ofMinutes(2)))
 			.isTrue();
 		assertThat(Worlds.zone(world, 1).get(1).stateOf(victim)).isNotEqualTo(MemberState.FAILED);
@@ -134,11 +139,11 @@ class ZoneTheoremsTests {
 
 	@Test
 	void aZoneThatStaysUnreachableFailsAfterTheTimeoutAndReturnsAfterTheHeal() {
-		Simulation world = Worlds.up(Simulation.builder()
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder()
 			.nodes(60)
 			.zones(3)
 			.config(GossipConfig.builder().set(Settings.ZONE_UNREACHABLE_TIMEOUT, Duration.ofMinutes(2)).build()));
-		Partition cut = world.partitionZones(List.of(0));
+		Cut cut = world.partitionZones(List.of(0));
 		world.run(Duration.ofSeconds(110));
 		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
 		world.run(Duration.ofSeconds(60));
@@ -146,7 +151,7 @@ class ZoneTheoremsTests {
 		assertThat(Worlds.zone(world, 0)).allSatisfy((node) -> assertThat(node.view().size()).isEqualTo(20));
 		long failed = Worlds.count(world, MemberEvent.Failed.class);
 		cut.heal();
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofSeconds(20))).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofSeconds(20))).isTrue();
 		world.run(Duration.ofMinutes(1));
 		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isEqualTo(failed);
 		world.validate();
@@ -154,7 +159,7 @@ class ZoneTheoremsTests {
 
 	@Test
 	void theOnlyZoneIsNeverUnreachable() {
-		Simulation world = zones(40, 1, 1);
+		SimulatedCluster world = zones(40, 1, 1);
 		world.partition((node) -> 1 + node.index() % 2);
 		world.run(Duration.ofMinutes(1));
 		assertThat(world.nodes()).allSatisfy((node) -> assertThat(node.view().unreachableZones()).isEmpty());
@@ -163,20 +168,20 @@ class ZoneTheoremsTests {
 
 	@Test
 	void aFailedRackInAReachableZoneIsDeclaredFailed() {
-		Simulation world = zones(90, 3, 1);
-		List<SimulatedNode> rack = Worlds.zone(world, 0).subList(0, 10);
-		rack.forEach(SimulatedNode::vanish);
+		SimulatedCluster world = zones(90, 3, 1);
+		List<Node> rack = Worlds.zone(world, 0).subList(0, 10);
+		rack.forEach(Node::vanish);
 		world.run(Duration.ofMinutes(1));
-		for (SimulatedNode victim : rack) {
+		for (Node victim : rack) {
 			assertThat(Worlds.allOthers(world, victim, (node) -> node.stateOf(victim) == MemberState.FAILED)).isTrue();
 		}
-		assertThat(world.nodes().stream().filter(SimulatedNode::isRunning))
+		assertThat(world.nodes().stream().filter(Node::isRunning))
 			.allSatisfy((node) -> assertThat(node.view().unreachableZones()).isEmpty());
 	}
 
 	@Test
 	void withoutAZoneTimeoutTheMembersOfAPartitionedZoneFailOneByOne() {
-		Simulation world = Worlds.up(Simulation.builder()
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder()
 			.nodes(30)
 			.zones(3)
 			.config(GossipConfig.builder().set(Settings.ZONE_UNREACHABLE_TIMEOUT, Duration.ZERO).build()));
@@ -188,27 +193,27 @@ class ZoneTheoremsTests {
 	@ParameterizedTest
 	@ValueSource(longs = 1)
 	void aZoneThatReturnsDoesNotReportMembersWithNewMetadataAsFailed(long seed) {
-		Simulation world = zones(60, 3, seed);
-		Partition cut = world.partitionZones(List.of(0));
+		SimulatedCluster world = zones(60, 3, seed);
+		Cut cut = world.partitionZones(List.of(0));
 		world.run(Duration.ofMinutes(8));
 		assertThat(world.zone(0).get(0).stateOf(world.zone(1).get(0)))
 			.as("declared failed after the timeout of the zone")
 			.isEqualTo(MemberState.FAILED);
-		List<SimulatedNode> others = world.nodes().stream().filter((node) -> node.zoneIndex() != 0).toList();
+		List<Node> others = world.nodes().stream().filter((node) -> node.zoneIndex() != 0).toList();
 		others.forEach((node) -> node.replaceMetadata(Map.of("key", "value")));
 		cut.heal();
 		long before = Worlds.count(world, MemberEvent.Failed.class);
-		assertThat(world.runUntil(Simulation::isConverged, Duration.ofMinutes(2))).isTrue();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofMinutes(2))).isTrue();
 		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isEqualTo(before);
 	}
 
 	@ParameterizedTest
 	@ValueSource(longs = 1)
 	void aZoneThatRestartsAtOtherAddressesIsFoundThereWithinTenSeconds(long seed) {
-		Simulation world = justStarted(seed);
+		SimulatedCluster world = justStarted(seed);
 		world.run(Duration.ofSeconds(10));
-		List<SimulatedNode> zone = world.zone(1);
-		zone.forEach(SimulatedNode::restartElsewhere);
+		List<Node> zone = world.zone(1);
+		zone.forEach(Node::restartElsewhere);
 		// Check only every half second, because the check costs more than the simulation.
 		boolean seen = false;
 		for (int i = 0; i < 20 && !seen; i++) {
@@ -229,7 +234,7 @@ class ZoneTheoremsTests {
 		aZoneThatRestartsAtOtherAddressesIsFoundThereWithinTenSeconds(seed);
 	}
 
-	private static boolean seesAll(SimulatedNode observer, List<SimulatedNode> moved) {
+	private static boolean seesAll(Node observer, List<Node> moved) {
 		return moved.stream()
 			.allMatch((subject) -> observer.view()
 				.find(subject.id())

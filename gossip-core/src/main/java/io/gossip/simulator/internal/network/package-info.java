@@ -1,6 +1,6 @@
 /**
- * The basic parts of a simulation: the queue of future events, packets on their way,
- * clocks and random numbers. Uses the JDK only.
+ * The network model: hosts, links, partitions, datagrams and connections, together with
+ * the queue of future events, the clocks and the random numbers on which it is built.
  */
 @NullMarked
 package io.gossip.simulator.internal.network;

@@ -1,0 +1,61 @@
+package io.gossip.simulator.cli.report;
+
+import java.io.Console;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds out whether standard error is a terminal, so that progress can be shown on it.
+ */
+public final class Terminal {
+
+	private static final Path STANDARD_ERROR = Path.of("/proc/self/fd/2");
+
+	private static final List<String> DEVICES = List.of("/dev/pts/", "/dev/tty", "/dev/console");
+
+	private Terminal() {
+	}
+
+	/**
+	 * Returns whether standard error is a terminal. Linux can tell this directly. On
+	 * other systems the JDK is asked, which only checks standard input and output.
+	 */
+	public static boolean isStandardError() {
+		try {
+			return isTerminal(Files.readSymbolicLink(STANDARD_ERROR).toString());
+		}
+		catch (IOException | UnsupportedOperationException ex) {
+			return isConsole(System.console());
+		}
+	}
+
+	/** Returns whether a device path belongs to a terminal. */
+	public static boolean isTerminal(String device) {
+		return DEVICES.stream().anyMatch(device::startsWith);
+	}
+
+	/**
+	 * Returns whether a console is a terminal. If there is no terminal,
+	 * {@link System#console()} returns null in most JDKs. JDK 22 to 24 return a console
+	 * even then, and only {@code Console.isTerminal()} can tell.
+	 */
+	private static boolean isConsole(@Nullable Console console) {
+		if (console == null) {
+			return false;
+		}
+		try {
+			return (boolean) Console.class.getMethod("isTerminal").invoke(console);
+		}
+		catch (NoSuchMethodException ex) {
+			return true;
+		}
+		catch (ReflectiveOperationException ex) {
+			return false;
+		}
+	}
+
+}

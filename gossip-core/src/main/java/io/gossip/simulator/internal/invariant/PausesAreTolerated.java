@@ -1,0 +1,82 @@
+package io.gossip.simulator.internal.invariant;
+
+import java.util.Map;
+import java.util.TreeMap;
+
+import io.gossip.ClusterEvent;
+import io.gossip.MemberEvent;
+import io.gossip.NodePhase;
+import io.gossip.internal.protocol.wire.PacketDecoder;
+import io.gossip.internal.protocol.wire.PacketHeader;
+import io.gossip.simulator.internal.world.Invariant;
+import io.gossip.simulator.internal.world.Node;
+import io.gossip.simulator.internal.world.World;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Checks the promise of failure detection: no member is declared failed before it has
+ * been silent for its tolerated pause, unless its process has ended on a running host, or
+ * a firewall imitates that. The node must not have heard the member within that time, and
+ * the simulation must really have disturbed the member for as long.
+ */
+final class PausesAreTolerated implements Invariant {
+
+	/** The clocks of nodes may run this much faster than the simulation. */
+	private static final double CLOCK_GAIN_MAX = 0.01;
+
+	private final PacketDecoder decoder = new PacketDecoder();
+
+	/** By node: when its current process last received a packet from each instance. */
+	private final Map<Integer, Map<Integer, Long>> heard = new TreeMap<>();
+
+	@Override
+	public void onReceive(World world, Node receiver, byte[] buffer, int length) {
+		if (!Watched.includes(world, receiver) || receiver.phase() != NodePhase.JOINED) {
+			return;
+		}
+		PacketHeader header = this.decoder.header();
+		if (this.decoder.open(buffer, 0, length) == null && header.destination() == receiver.id().value()
+				&& !header.isForAnotherStart(receiver.engine().self().startId())) {
+			this.heard.computeIfAbsent(receiver.index(), (node) -> new TreeMap<>())
+				.put(header.startId(), world.nowNanos());
+		}
+		this.decoder.release();
+	}
+
+	@Override
+	public void beforeStop(World world, Node node) {
+		this.heard.remove(node.index());
+	}
+
+	@Override
+	public @Nullable String onEvent(World world, Node observer, ClusterEvent event) {
+		if (event instanceof MemberEvent.Joined joined && this.heard.containsKey(observer.index())) {
+			// A node keeps no times for members that it does not know.
+			this.heard.get(observer.index()).remove(joined.member().startId());
+		}
+		if (!(event instanceof MemberEvent.Failed failed)) {
+			return null;
+		}
+		Node subject = world.node(failed.member().id());
+		int startId = failed.member().startId();
+		if (subject == null || subject.mayLookCrashed(startId)) {
+			return null;
+		}
+		long leastNanos = (long) (subject.toleratedNanos() * (1 - CLOCK_GAIN_MAX));
+		Long heardNanos = this.heard.getOrDefault(observer.index(), Map.of()).get(startId);
+		long silentNanos = (heardNanos != null) ? world.nowNanos() - heardNanos : Long.MAX_VALUE;
+		// A node that is paused or slow itself may not have read the answers yet.
+		Node accuser = (failed.accuser() != null) ? world.node(failed.accuser()) : observer;
+		if (observer.isHealthy() && accuser != null && accuser.isHealthy()) {
+			long disturbedNanos = Math.max(subject.disturbedNanos(),
+					(failed.accuser() == null) ? observer.disturbedNanos() : 0);
+			silentNanos = Math.min(silentNanos, disturbedNanos);
+		}
+		if (silentNanos >= leastNanos) {
+			return null;
+		}
+		return observer.name() + " declares " + subject.name() + " failed after a silence of " + silentNanos / 1_000_000
+				+ " ms, although its tolerated pause is " + subject.toleratedNanos() / 1_000_000 + " ms";
+	}
+
+}

@@ -1,0 +1,501 @@
+package io.gossip.simulator.internal.statistics;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntConsumer;
+import java.util.function.LongSupplier;
+
+import io.gossip.Address;
+import io.gossip.ClusterEvent;
+import io.gossip.Member;
+import io.gossip.MemberEvent;
+import io.gossip.NodeId;
+import io.gossip.Zone;
+import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.observer.ProbeOutcome;
+import io.gossip.internal.observer.ProtocolObserver;
+import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.observer.UpdateSource;
+import io.gossip.simulator.internal.network.Hosts;
+import io.gossip.simulator.internal.network.Network;
+import io.gossip.simulator.internal.network.NetworkNode;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counters for the traffic, probes and events of all nodes in a simulation. To keep large
+ * simulations within memory, figures are kept per node but not per pair of nodes.
+ */
+public final class Statistics implements ProtocolObserver {
+
+	/** The size of the IP and UDP headers of a datagram. */
+	public static final int DATAGRAM_OVERHEAD_BYTES = 28;
+
+	/**
+	 * The approximate size of what IP and TCP add to a frame: headers, length and
+	 * acknowledgement.
+	 */
+	public static final int FRAME_OVERHEAD_BYTES = 96;
+
+	private static final int CLASSES = TrafficClass.values().length;
+
+	private final LongSupplier clock;
+
+	private final Hosts hosts;
+
+	private final List<Zone> zones;
+
+	private final Map<NodeId, ObservedNode> byId = new TreeMap<>();
+
+	private final long[] drops = new long[DropReason.values().length];
+
+	private final long[] probes = new long[ProbeOutcome.values().length];
+
+	private Histogram updateAges = new Histogram();
+
+	private final BurstMeter bursts = new BurstMeter();
+
+	/**
+	 * Like {@link #bursts}, but without the frames of joins and anti-entropy, which
+	 * contain snapshots and large records.
+	 */
+	private final BurstMeter talk = new BurstMeter();
+
+	/** Like {@link #talk}, but second by second, from the start of the simulation. */
+	private final Traffic traffic;
+
+	private final FalsePositives falsePositives;
+
+	/** The figures of each node, by its number. */
+	private final List<NodeFigures> figures = new ArrayList<>();
+
+	/** By traffic class: the bytes that all nodes sent to other zones. */
+	private final long[] bytesBetweenZones = new long[CLASSES];
+
+	private IntConsumer onUnreachable = (node) -> {
+	};
+
+	private int current;
+
+	private long rumorsHeard;
+
+	private long rumorDuplicates;
+
+	private long hashesCompared;
+
+	private long hashesDivergent;
+
+	private long events;
+
+	private long suspicions;
+
+	private long failures;
+
+	private long syncs;
+
+	private long conflicts;
+
+	private long sinceNanos;
+
+	private @Nullable String violation;
+
+	public Statistics(LongSupplier clock, Hosts hosts, Network network, List<Zone> zones, int nodes) {
+		this.clock = clock;
+		this.hosts = hosts;
+		this.zones = zones;
+		this.falsePositives = new FalsePositives(network);
+		this.traffic = new Traffic(nodes);
+	}
+
+	public void register(ObservedNode node) {
+		this.byId.put(node.id(), node);
+		this.figures.add(new NodeFigures(node.name()));
+	}
+
+	/**
+	 * Resets the counters of sent bytes and packets, events, rumors and view hashes. All
+	 * other counters continue, and so does {@link #traffic()}.
+	 */
+	public void reset() {
+		for (NodeFigures node : this.figures) {
+			Arrays.fill(node.bytesSent, 0);
+			Arrays.fill(node.messagesSent, 0);
+		}
+		Arrays.fill(this.bytesBetweenZones, 0);
+		this.bursts.reset();
+		this.talk.reset();
+		this.events = 0;
+		this.suspicions = 0;
+		this.failures = 0;
+		this.updateAges = new Histogram();
+		this.rumorsHeard = 0;
+		this.rumorDuplicates = 0;
+		this.hashesCompared = 0;
+		this.hashesDivergent = 0;
+		this.sinceNanos = this.clock.getAsLong();
+	}
+
+	public void stepping(ObservedNode node) {
+		this.current = node.index();
+	}
+
+	public void starting(ObservedNode node) {
+		NodeFigures of = this.figures.get(node.index());
+		of.membersIn = 0;
+		of.selfIncarnation = 0;
+		of.zonesCut = 0;
+		of.zonesUnreachable = 0;
+	}
+
+	/**
+	 * Sets the number of members that a node already knows when it starts. There are no
+	 * events for these members.
+	 */
+	public void knowsAll(ObservedNode node, int others) {
+		this.figures.get(node.index()).membersIn = others;
+	}
+
+	public void stopping(ObservedNode node) {
+		this.figures.get(node.index()).membersIn = 0;
+	}
+
+	/**
+	 * Returns whether no seed has answered repeated attempts of the node to join. The
+	 * addresses of the seeds must then be looked up again. This method also resets the
+	 * flag.
+	 */
+	public boolean takeJoinAttempt(ObservedNode node) {
+		boolean attempt = this.figures.get(node.index()).triesToJoin;
+		this.figures.get(node.index()).triesToJoin = false;
+		return attempt;
+	}
+
+	/**
+	 * Returns the node with the given identity, or null if it is not part of this
+	 * simulation.
+	 */
+	public @Nullable ObservedNode nodeOf(NodeId id) {
+		return this.byId.get(id);
+	}
+
+	public void onEvent(ObservedNode observer, ClusterEvent any) {
+		if (!(any instanceof MemberEvent event)) {
+			this.events++;
+			return;
+		}
+		ObservedNode subject = nodeOf(event.member().id());
+		if (subject == null) {
+			return;
+		}
+		this.events++;
+		if (event instanceof MemberEvent.Joined) {
+			this.figures.get(observer.index()).membersIn++;
+		}
+		else if (event instanceof MemberEvent.Left) {
+			this.figures.get(observer.index()).membersIn--;
+		}
+		else if (event instanceof MemberEvent.Failed failed) {
+			this.figures.get(observer.index()).membersIn--;
+			this.failures++;
+			ObservedNode accuser = (failed.accuser() != null) ? this.byId.get(failed.accuser()) : null;
+			this.falsePositives.onFailed(observer, subject, event, (accuser != null) ? accuser : observer);
+		}
+		else if (event instanceof MemberEvent.Suspected) {
+			this.suspicions++;
+			this.falsePositives.onSuspected(observer, subject, event);
+		}
+	}
+
+	@Override
+	public void onDatagramSent(TrafficClass trafficClass, int bytes) {
+		sent(trafficClass, bytes + DATAGRAM_OVERHEAD_BYTES);
+		addTalk(bytes + DATAGRAM_OVERHEAD_BYTES);
+	}
+
+	@Override
+	public void onFrameSent(TrafficClass trafficClass, int bytes) {
+		sent(trafficClass, bytes + FRAME_OVERHEAD_BYTES);
+		if (trafficClass != TrafficClass.BULK) {
+			addTalk(bytes + FRAME_OVERHEAD_BYTES);
+		}
+	}
+
+	/** Counts bytes that are not part of a snapshot or a large record. */
+	private void addTalk(int bytes) {
+		this.talk.add(this.current, this.clock.getAsLong(), bytes);
+		this.traffic.add(this.current, this.clock.getAsLong(), bytes);
+	}
+
+	private void sent(TrafficClass trafficClass, int bytes) {
+		this.figures.get(this.current).bytesSent[trafficClass.ordinal()] += bytes;
+		this.figures.get(this.current).messagesSent[trafficClass.ordinal()]++;
+		this.bursts.add(this.current, this.clock.getAsLong(), bytes);
+	}
+
+	/** Counts the bytes of a packet if its receiver is in another zone. */
+	public void sentTo(ObservedNode from, Address to, TrafficClass trafficClass, int bytes) {
+		NetworkNode receiver = this.hosts.resident(this.hosts.host(to));
+		if (receiver != null && receiver.zoneIndex() != from.zoneIndex()) {
+			this.bytesBetweenZones[trafficClass.ordinal()] += bytes;
+		}
+	}
+
+	/** Returns the bytes that all nodes sent to other zones. */
+	public long bytesBetweenZones(TrafficClass trafficClass) {
+		return this.bytesBetweenZones[trafficClass.ordinal()];
+	}
+
+	@Override
+	public void onDropped(DropReason reason) {
+		this.drops[reason.ordinal()]++;
+	}
+
+	@Override
+	public void onProbe(ProbeOutcome outcome, long roundTripNanos) {
+		this.probes[outcome.ordinal()]++;
+	}
+
+	@Override
+	public void onSelfRefuted(int incarnation) {
+		long previous = this.figures.get(this.current).selfIncarnation;
+		if (incarnation <= previous && this.violation == null) {
+			this.violation = this.figures.get(this.current).name + " refuted with incarnation " + incarnation
+					+ " after it had " + previous;
+		}
+		this.figures.get(this.current).selfIncarnation = incarnation;
+	}
+
+	@Override
+	public void onUpdateHeard(UpdateSource source, long ageNanos) {
+		if (source != UpdateSource.SNAPSHOT) {
+			this.updateAges.add(ageNanos);
+			this.rumorsHeard += (source != UpdateSource.SYNC) ? 1 : 0;
+		}
+	}
+
+	@Override
+	public void onRumorDuplicate() {
+		this.rumorDuplicates++;
+	}
+
+	@Override
+	public void onViewHashCompared(long sender, long viewHash, boolean divergent) {
+		this.hashesCompared++;
+		this.hashesDivergent += divergent ? 1 : 0;
+	}
+
+	@Override
+	public void onJoinAttempt(int attempt, long retryDelayNanos) {
+		this.figures.get(this.current).triesToJoin = attempt > 1;
+	}
+
+	@Override
+	public void onIdentityConflict(Member self, Address duplicate) {
+		this.conflicts++;
+	}
+
+	@Override
+	public void onZoneUnreachable(Zone zone) {
+		this.figures.get(this.current).zonesCut |= bit(zone);
+		this.figures.get(this.current).zonesUnreachable |= bit(zone);
+		this.onUnreachable.accept(this.current);
+	}
+
+	@Override
+	public void onZoneReachable(Zone zone) {
+		this.figures.get(this.current).zonesUnreachable &= ~bit(zone);
+	}
+
+	private long bit(Zone zone) {
+		long bit = 0;
+		for (int i = 0; i < this.zones.size(); i++) {
+			bit |= this.zones.get(i).equals(zone) ? 1L << i : 0;
+		}
+		return bit;
+	}
+
+	/**
+	 * Returns how many zones a node cannot reach now. Its view also tells this, but the
+	 * views of all nodes would need too much memory.
+	 */
+	public int zonesUnreachable(ObservedNode node) {
+		return Long.bitCount(this.figures.get(node.index()).zonesUnreachable);
+	}
+
+	/** Returns whether a node has found a zone unreachable since it started. */
+	public boolean hasCut(ObservedNode node, int zoneIndex) {
+		return (this.figures.get(node.index()).zonesCut & (1L << zoneIndex)) != 0;
+	}
+
+	/**
+	 * Sets a listener. When a node finds a zone unreachable, the listener receives the
+	 * number of that node.
+	 */
+	public void onUnreachable(IntConsumer listener) {
+		this.onUnreachable = listener;
+	}
+
+	@Override
+	public void onSyncStarted() {
+		this.syncs++;
+	}
+
+	/**
+	 * Returns the description of the first refutation that did not raise the incarnation,
+	 * or null if there was none. Then forgets it.
+	 */
+	public @Nullable String takeViolation() {
+		String found = this.violation;
+		this.violation = null;
+		return found;
+	}
+
+	public long bytesSent(int node, TrafficClass trafficClass) {
+		return this.figures.get(node).bytesSent[trafficClass.ordinal()];
+	}
+
+	/** Returns the bytes that a node sent in all traffic classes. */
+	public long bytesSent(int node) {
+		return Arrays.stream(this.figures.get(node).bytesSent).sum();
+	}
+
+	/** Returns the number of packets that a node sent in all traffic classes. */
+	public long messagesSent(int node) {
+		return Arrays.stream(this.figures.get(node).messagesSent).sum();
+	}
+
+	public long messagesSent(int node, TrafficClass trafficClass) {
+		return this.figures.get(node).messagesSent[trafficClass.ordinal()];
+	}
+
+	/** Returns how many other members a node sees, according to its events. */
+	public int membersIn(int node) {
+		return this.figures.get(node).membersIn;
+	}
+
+	/**
+	 * Returns the average number of times that a node receives the same rumor, ideally 1,
+	 * or 0 if no node has received any.
+	 */
+	public double copiesPerRumor() {
+		return (this.rumorsHeard == 0) ? 0 : (double) (this.rumorsHeard + this.rumorDuplicates) / this.rumorsHeard;
+	}
+
+	public Histogram updateAges() {
+		return this.updateAges;
+	}
+
+	/**
+	 * Returns the share of received view hashes that differed from the current and the
+	 * recent hashes of the receiver.
+	 */
+	public double divergence() {
+		return (this.hashesCompared == 0) ? 0 : (double) this.hashesDivergent / this.hashesCompared;
+	}
+
+	public long drops(DropReason reason) {
+		return this.drops[reason.ordinal()];
+	}
+
+	public long probes(ProbeOutcome outcome) {
+		return this.probes[outcome.ordinal()];
+	}
+
+	/**
+	 * Returns the number of false positives, in which a healthy node declared another
+	 * healthy node failed.
+	 */
+	public long wrongFailures() {
+		return this.falsePositives.deathsByHealthy();
+	}
+
+	public FalsePositives falsePositives() {
+		return this.falsePositives;
+	}
+
+	/** Returns the maximum traffic of the nodes within a second. */
+	public BurstMeter bursts() {
+		return this.bursts;
+	}
+
+	/**
+	 * Returns the maximum traffic of the nodes within a second, without snapshots and
+	 * large records.
+	 */
+	public BurstMeter talk() {
+		return this.talk;
+	}
+
+	/**
+	 * Returns the traffic of each second, without snapshots and large records. A reset
+	 * does not clear it.
+	 */
+	public Traffic traffic() {
+		return this.traffic;
+	}
+
+	/** Returns how many membership events all nodes emitted. */
+	public long events() {
+		return this.events;
+	}
+
+	/** Returns how many {@code Suspected} events all nodes emitted. */
+	public long suspicions() {
+		return this.suspicions;
+	}
+
+	/** Returns how many {@code Failed} events all nodes emitted. */
+	public long failures() {
+		return this.failures;
+	}
+
+	public long syncs() {
+		return this.syncs;
+	}
+
+	public long conflicts() {
+		return this.conflicts;
+	}
+
+	/** Returns the maximum number of bytes that a node sent within one second. */
+	public int bytesInOneSecondMax(int node) {
+		return this.bursts.max(node);
+	}
+
+	/** Returns the virtual time of the last reset. */
+	public long sinceNanos() {
+		return this.sinceNanos;
+	}
+
+	/** The figures of one node. */
+	private static final class NodeFigures {
+
+		private final String name;
+
+		private final long[] bytesSent = new long[CLASSES];
+
+		private final long[] messagesSent = new long[CLASSES];
+
+		/** How many other members the node sees. */
+		private int membersIn;
+
+		private long selfIncarnation;
+
+		/** Whether no seed has answered repeated attempts of the node to join. */
+		private boolean triesToJoin;
+
+		/** One bit for each zone that the node has found unreachable since it started. */
+		private long zonesCut;
+
+		/** One bit for each zone that the node cannot reach now. */
+		private long zonesUnreachable;
+
+		private NodeFigures(String name) {
+			this.name = name;
+		}
+
+	}
+
+}

@@ -1,0 +1,65 @@
+package io.gossip.simulator.cli;
+
+import java.util.stream.LongStream;
+
+import io.gossip.simulator.cli.scenario.ScenarioRun;
+import io.gossip.simulator.cli.scenario.Scenarios;
+import io.gossip.simulator.cli.scenario.SimulateOptions;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class SoakTests {
+
+	static LongStream fiftySeeds() {
+		return LongStream.rangeClosed(1, 50);
+	}
+
+	static LongStream fiveHundredSeeds() {
+		return LongStream.rangeClosed(1001, 1500);
+	}
+
+	@ParameterizedTest
+	@MethodSource("fiftySeeds")
+	void aSmallClusterRecoversFromRandomFaults(long seed) {
+		soak("soak", "--nodes", "12", "--zones", "3", "--duration", "60s", "--seed", Long.toString(seed));
+	}
+
+	/**
+	 * These seeds once failed: a sign of life extended suspicions in an unreachable zone.
+	 */
+	@ParameterizedTest
+	@ValueSource(longs = { 72, 98 })
+	void aClusterRecoversWithSeedsThatOnceFailed(long seed) {
+		soak("soak", "--nodes", "50", "--zones", "3", "--seed", Long.toString(seed));
+	}
+
+	@Tag("slow")
+	@ParameterizedTest
+	@MethodSource("fiveHundredSeeds")
+	void aLargerClusterRecoversFromRandomFaults(long seed) {
+		soak("soak", "--nodes", "50", "--zones", "3", "--duration", "3m", "--seed", Long.toString(seed));
+	}
+
+	/**
+	 * Seed 2025 once failed: a suspicion that ended while its zone was unreachable kept a
+	 * node busy forever.
+	 */
+	@Tag("slow")
+	@ParameterizedTest
+	@ValueSource(longs = 2025)
+	void aClusterRecoversWithALongerRunThatOnceFailed(long seed) {
+		soak("soak", "--nodes", "50", "--zones", "3", "--duration", "3m", "--seed", Long.toString(seed));
+	}
+
+	/**
+	 * Runs the scenario. A violation throws an error with the seed, the time and the
+	 * command to reproduce it.
+	 */
+	private static void soak(String... arguments) {
+		SimulateOptions options = OptionParser.parse(arguments);
+		Scenarios.named(options.scenario()).play(new ScenarioRun(options));
+	}
+
+}
