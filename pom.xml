@@ -53,6 +53,7 @@
 		<axe-core.version>4.11.0</axe-core.version>
 		<spring-cloud-openfeign.version>5.0.4</spring-cloud-openfeign.version>
 		<archunit.version>1.5.0</archunit.version>
+		<picocli.version>4.7.7</picocli.version>
 		<jmh.version>1.37</jmh.version>
 		<jazzer.version>0.24.0</jazzer.version>
 		<checkstyle.version>12.3.1</checkstyle.version>
@@ -136,6 +137,11 @@
 						<artifactId>netty-tcnative-boringssl-static</artifactId>
 					</exclusion>
 				</exclusions>
+			</dependency>
+			<dependency>
+				<groupId>info.picocli</groupId>
+				<artifactId>picocli</artifactId>
+				<version>${picocli.version}</version>
 			</dependency>
 			<dependency>
 				<groupId>com.tngtech.archunit</groupId>

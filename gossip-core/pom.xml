@@ -42,6 +42,13 @@
 			<optional>true</optional>
 		</dependency>
 
+		<!-- Only the simulator's command line needs it. -->
+		<dependency>
+			<groupId>info.picocli</groupId>
+			<artifactId>picocli</artifactId>
+			<optional>true</optional>
+		</dependency>
+
 		<!-- Only annotations, so that members and views are readable as JSON. -->
 		<dependency>
 			<groupId>com.fasterxml.jackson.core</groupId>
@@ -74,6 +81,28 @@
 			<scope>test</scope>
 		</dependency>
 	</dependencies>
+
+	<build>
+		<pluginManagement>
+			<plugins>
+				<!-- Tells the script `simulate` where picocli is. -->
+				<plugin>
+					<groupId>org.apache.maven.plugins</groupId>
+					<artifactId>maven-dependency-plugin</artifactId>
+					<version>3.9.0</version>
+					<executions>
+						<execution>
+							<id>simulate</id>
+							<configuration>
+								<includeArtifactIds>picocli</includeArtifactIds>
+								<outputFile>${project.build.directory}/simulate.classpath</outputFile>
+							</configuration>
+						</execution>
+					</executions>
+				</plugin>
+			</plugins>
+		</pluginManagement>
+	</build>
 
 	<profiles>
 		<!-- The JIT compiler would take more CPU time than the short simulations of the everyday tests,
@@ -133,7 +162,7 @@
 		<profile>
 			<id>pictures</id>
 			<properties>
-				<simulate>-cp "${project.build.outputDirectory}" io.gossip.simulator.cli.Simulate</simulate>
+				<simulate>-cp %classpath io.gossip.simulator.cli.Simulate</simulate>
 				<images>${project.basedir}/docs/images</images>
 			</properties>
 			<build>

@@ -90,7 +90,9 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 			layer("simulator.cli.picture").uses("simulator.internal.statistics", "simulator.cli.report"),
 			layer("simulator.cli.scenario").uses(ABOVE_THE_ENGINE)
 				.and("simulator.internal..", "simulator.cli.report", "simulator.cli.picture"),
-			layer("simulator.cli").uses(ABOVE_THE_ENGINE).and("simulator.internal..", "simulator.cli.."));
+			layer("simulator.cli").uses(ABOVE_THE_ENGINE)
+				.and("simulator.internal..", "simulator.cli..")
+				.with("picocli"));
 
 	private static Layer layer(String name) {
 		return new Layer(name, List.of(), List.of());

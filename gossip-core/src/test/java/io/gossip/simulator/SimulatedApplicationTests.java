@@ -32,7 +32,7 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.internal.protocol.engine.PlantedFaults;
 import io.gossip.node.GossipNode;
-import io.gossip.simulator.cli.OptionParser;
+import io.gossip.simulator.cli.SimulateCommand;
 import io.gossip.simulator.cli.scenario.ScenarioRun;
 import io.gossip.simulator.cli.scenario.Scenarios;
 import io.gossip.simulator.internal.SimulatedCluster;
@@ -116,7 +116,7 @@ class SimulatedApplicationTests {
 	/** Runs applications through random faults, and returns what they have seen. */
 	private static List<String> soak(long seed) {
 		ScenarioRun run = new ScenarioRun(
-				OptionParser.parse(("soak --nodes 6 --zones 2 --duration 60s --seed " + seed).split(" ")));
+				SimulateCommand.parse(("soak --nodes 6 --zones 2 --duration 60s --seed " + seed).split(" ")));
 		SimulatedCluster world = run.simulation();
 		List<String> history = deploy(world);
 		Scenarios.named("soak").play(run);

@@ -55,7 +55,12 @@ public final class Simulate {
 	static int run(String[] arguments, PrintStream out, PrintStream err, StatusLine line) {
 		SimulateOptions options;
 		try {
-			options = OptionParser.parse(arguments);
+			SimulateCommand command = new SimulateCommand(arguments);
+			if (command.wantsHelp()) {
+				command.printHelp(out);
+				return OK;
+			}
+			options = command.options();
 		}
 		catch (IllegalArgumentException ex) {
 			err.println("simulate: " + ex.getMessage());

@@ -74,7 +74,7 @@ class SeedRangeTests {
 	}
 
 	private boolean range(String arguments, Function<SimulateOptions, @Nullable SimulationFailure> play) {
-		SimulateOptions options = OptionParser.parse(("soak " + arguments).split(" "));
+		SimulateOptions options = SimulateCommand.parse(("soak " + arguments).split(" "));
 		PrintStream errors = new PrintStream(this.err, true, StandardCharsets.UTF_8);
 		return new SeedRange(options, play).run(new PrintStream(this.out, true, StandardCharsets.UTF_8), errors,
 				new StatusLine(errors, false, System::nanoTime));

@@ -29,33 +29,32 @@ class SimulateTests {
 	private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|',
-			value = { "|the first argument must be a scenario: steady, ", "--nodes 5|the first argument must be",
-					"dance|scenario 'dance' is unknown; choose one of steady, ",
-					"steady --tempo 3|option '--tempo' is unknown", "steady --nodes|option --nodes needs a value",
-					"steady --nodes 0|option --nodes is '0': it must be",
-					"steady --nodes many|option --nodes is 'many': it must be a whole number from 1",
-					"steady --zones 9 --nodes 3|option --zones is 9: it must not exceed --nodes, which is 3",
-					"steady --seed x|option --seed is 'x': it must be a whole number",
-					"steady --duration long|option --duration is 'long' is not a duration",
-					"steady --duration 0s|option --duration is '0s': it must be more than zero",
-					"steady --loss 1|option --loss is '1': it must be 0 or more and less than 1",
-					"steady --format xml|option --format is 'xml': it must be text or json",
-					"steady --picture no/such.svg|option --picture is 'no/such.svg': there is no such folder",
-					"steady --picture a.svg --runs 2|option --picture needs a single run, but --runs is 2",
-					"steady --encrypt no|option --encrypt is 'no': it must be size or real",
-					"steady --nodes 101 --encrypt real|--nodes must not exceed 100, but is 101; use --encrypt size",
-					"steady --start hot|option --start is 'hot': it must be cold or warm",
-					"steady --jobs 0|option --jobs is '0': it must be a whole number from 1",
-					"steady --anomalies 3|option --anomalies has no effect in steady, only in flap, anomalies",
-					"anomalies --anomalies 0|option --anomalies is '0': it must be",
-					"anomalies --nodes 8 --anomalies 8|option --anomalies is 8: it must be less than --nodes",
-					"anomalies --blocked now|option --blocked is 'now' is not a duration",
-					"flap --interval 0s|option --interval is '0s': it must be more than zero",
-					"steady --config no/such.properties|option --config is 'no/such.properties': there is no such file",
-					"steady --set x|option --set is 'x': it must be name=value",
-					"steady --set no.such=1|setting 'no.such' is unknown",
-					"steady --set failure-detection.probe-interval=1ms|failure-detection.probe-interval" })
+	@CsvSource(delimiter = '|', value = { "|the first argument must be a scenario: steady, ",
+			"--nodes 5|the first argument must be", "dance|scenario 'dance' is unknown; choose one of steady, ",
+			"steady --tempo 3|option '--tempo' is unknown", "steady --nodes|option --nodes needs a value",
+			"steady --nodes 0|option --nodes is '0': it must be",
+			"steady --nodes many|option --nodes is 'many': it must be a whole number from 1",
+			"steady --zones 9 --nodes 3|option --zones is 9: it must not exceed --nodes, which is 3",
+			"steady --seed x|option --seed is 'x': it must be a whole number",
+			"steady --duration long|option --duration is 'long': it must be more than zero and at most 365d, such as",
+			"steady --duration 0s|option --duration is '0s': it must be more than zero",
+			"steady --loss 1|option --loss is '1': it must be 0 or more and less than 1",
+			"steady --format xml|option --format is 'xml': it must be text or json",
+			"steady --picture no/such.svg|option --picture is 'no/such.svg': there is no such folder",
+			"steady --picture a.svg --runs 2|option --picture needs a single run, but --runs is 2",
+			"steady --encrypt no|option --encrypt is 'no': it must be size or real",
+			"steady --nodes 101 --encrypt real|--nodes must not exceed 100, but is 101; use --encrypt size",
+			"steady --start hot|option --start is 'hot': it must be cold or warm",
+			"steady --jobs 0|option --jobs is '0': it must be a whole number from 1",
+			"steady --anomalies 3|option --anomalies has no effect in steady, only in flap, anomalies",
+			"anomalies --anomalies 0|option --anomalies is '0': it must be",
+			"anomalies --nodes 8 --anomalies 8|option --anomalies is 8: it must be less than --nodes",
+			"anomalies --blocked now|option --blocked is 'now': it must be more than zero and at most 365d, such as",
+			"flap --interval 0s|option --interval is '0s': it must be more than zero",
+			"steady --config no/such.properties|option --config is 'no/such.properties': there is no such file",
+			"steady --set x|option --set is 'x': it must be name=value",
+			"steady --set no.such=1|setting 'no.such' is unknown",
+			"steady --set failure-detection.probe-interval=1ms|failure-detection.probe-interval" })
 	void invalidArgumentsPrintOneLineAndExitWithStatusTwo(String arguments, String complaint) {
 		assertThat(run((arguments != null) ? arguments : "")).isEqualTo(2);
 		assertThat(errors()).startsWith("simulate: ").contains(complaint).hasLineCount(1);
@@ -128,7 +127,7 @@ class SimulateTests {
 		assertThat(output()).matches("(?s)Each node sends [0-9]+ B a second\\.\\s+steady: nothing happens: .*")
 			.contains("3 nodes in 1 zone, seed 1, warm start", "latency 500 us, loss 0 %",
 					"settings  advanced.dissemination.gossip-interval=100ms, else the defaults",
-					"io.gossip.simulator.cli.Simulate steady --nodes 3 --duration 10s --set ")
+					"gossip-core/simulate steady --nodes 3 --duration 10s --set ")
 			.containsPattern("  different views at the end +1\n")
 			.containsPattern("  bytes sent a second, over the nodes +[0-9]+ B ");
 	}
@@ -187,7 +186,7 @@ class SimulateTests {
 		Path file = Files.writeString(folder.resolve("mine.properties"),
 				"gossip.advanced.dissemination.gossip-interval=300ms\nfailure-detection.probe-interval = 2s\n"
 						+ "gossip.advanced.transport.max-frame-size=32KB\nleave.timeout=PT3S\n");
-		SimulateOptions options = OptionParser.parse(
+		SimulateOptions options = SimulateCommand.parse(
 				new String[] { "steady", "--set", "failure-detection.probe-interval=3s", "--config", file.toString() });
 		assertThat(options.config().get(AdvancedSettings.GOSSIP_INTERVAL)).isEqualTo(Duration.ofMillis(300));
 		assertThat(options.config().get(Settings.PROBE_INTERVAL)).isEqualTo(Duration.ofSeconds(3));
@@ -213,7 +212,7 @@ class SimulateTests {
 		assertThat(run(command + " --format json")).isEqualTo(1);
 		assertThat(output()).contains("\"invariantViolations\": 1");
 		assertThat(errors()).startsWith("simulate: scenario steady, seed 3, at ")
-			.contains("s: ", "\nreproduce: java -cp gossip-core/target/classes io.gossip.simulator.cli.Simulate "
+			.contains("s: ", "\nreproduce: gossip-core/simulate "
 					+ "steady --nodes 5 --loss 0.99 --start cold --format json --seed 3\n");
 	}
 
@@ -235,8 +234,34 @@ class SimulateTests {
 	@Test
 	void theCommandToReproduceAFailureHasTheSeedAndNotTheRange() {
 		String[] arguments = "soak --seed 5 --runs 3 --nodes 4".split(" ");
-		assertThat(OptionParser.parse(arguments).withSeed(7).command())
-			.isEqualTo("java -cp gossip-core/target/classes io.gossip.simulator.cli.Simulate soak --nodes 4 --seed 7");
+		assertThat(SimulateCommand.parse(arguments).withSeed(7).command())
+			.isEqualTo("gossip-core/simulate soak --nodes 4 --seed 7");
+	}
+
+	@Test
+	void theCommandToReproduceAFailureRepeatsOptionsAndQuotesValuesForTheShell(@TempDir Path folder)
+			throws IOException {
+		Path file = Files.createFile(folder.resolve("it's.properties"));
+		assertThat(SimulateCommand
+			.parse("soak", "--set=leave.timeout=3s", "--set", "failure-detection.probe-interval = 2s", "--config",
+					file.toString(), "--seed", "-4")
+			.command())
+			.startsWith(
+					"gossip-core/simulate soak --set leave.timeout=3s --set 'failure-detection.probe-interval = 2s'")
+			.endsWith("it'\\''s.properties' --seed -4");
+	}
+
+	@Test
+	void anOptionOverridesTheDefaultOfTheScenarioWhichOverridesTheCommonDefault() {
+		assertThat(SimulateCommand.parse("steady").nodes()).isEqualTo(100);
+		assertThat(SimulateCommand.parse("anomalies").nodes()).isEqualTo(128);
+		assertThat(SimulateCommand.parse("anomalies", "--nodes", "7", "--nodes", "9").nodes()).isEqualTo(9);
+	}
+
+	@Test
+	void theHelpListsTheScenariosAndTheOptions() {
+		assertThat(run("--help")).isZero();
+		assertThat(output()).startsWith("Usage: gossip-core/simulate SCENARIO").contains("steady, crash", "--nodes=N");
 	}
 
 	private int run(String line) {

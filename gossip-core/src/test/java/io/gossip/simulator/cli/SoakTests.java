@@ -58,7 +58,7 @@ class SoakTests {
 	 * command to reproduce it.
 	 */
 	private static void soak(String... arguments) {
-		SimulateOptions options = OptionParser.parse(arguments);
+		SimulateOptions options = SimulateCommand.parse(arguments);
 		Scenarios.named(options.scenario()).play(new ScenarioRun(options));
 	}
 

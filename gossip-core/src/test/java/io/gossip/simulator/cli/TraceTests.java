@@ -34,7 +34,7 @@ class TraceTests {
 			1a7e99deb52c1eca, soak --nodes 16 --zones 2 --seed 32 --duration 20s --encrypt size
 			""")
 	void theTraceIsUnchanged(String hash, String command) {
-		ScenarioRun run = new ScenarioRun(OptionParser.parse(command.split(" ")));
+		ScenarioRun run = new ScenarioRun(SimulateCommand.parse(command.split(" ")));
 		Scenarios.named(run.options().scenario()).play(run);
 		assertThat(HexFormat.of().toHexDigits(run.simulation().traceHash())).isEqualTo(hash);
 	}

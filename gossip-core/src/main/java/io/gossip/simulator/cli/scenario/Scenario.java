@@ -1,5 +1,9 @@
 package io.gossip.simulator.cli.scenario;
 
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
 /** An experiment that can be run from the command line. */
 public abstract class Scenario {
 
@@ -7,7 +11,7 @@ public abstract class Scenario {
 
 	private final String summary;
 
-	private final String defaults;
+	private final List<String> defaults;
 
 	/**
 	 * Creates a scenario.
@@ -20,7 +24,7 @@ public abstract class Scenario {
 	Scenario(String name, String summary, String defaults) {
 		this.name = name;
 		this.summary = summary;
-		this.defaults = defaults;
+		this.defaults = List.of(defaults.split(" "));
 	}
 
 	public String name() {
@@ -31,8 +35,10 @@ public abstract class Scenario {
 		return this.summary;
 	}
 
-	public String defaults() {
-		return this.defaults;
+	/** Returns this scenario's own default for an option, or null if it has none. */
+	public @Nullable String defaultOf(String option) {
+		int index = this.defaults.indexOf(option);
+		return (index >= 0) ? this.defaults.get(index + 1) : null;
 	}
 
 	/**

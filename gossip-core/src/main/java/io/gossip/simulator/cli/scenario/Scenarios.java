@@ -30,7 +30,7 @@ public final class Scenarios {
 	/** Returns the names of the scenarios that have the given option. */
 	public static String namesWith(String option) {
 		return ALL.stream()
-			.filter((scenario) -> scenario.defaults().contains(option))
+			.filter((scenario) -> scenario.defaultOf(option) != null)
 			.map(Scenario::name)
 			.collect(Collectors.joining(", "));
 	}
