@@ -84,6 +84,12 @@
 			</dependency>
 			<dependency>
 				<groupId>io.gossip</groupId>
+				<artifactId>gossip-core</artifactId>
+				<version>${project.version}</version>
+				<classifier>simulator</classifier>
+			</dependency>
+			<dependency>
+				<groupId>io.gossip</groupId>
 				<artifactId>gossip-spring-boot-autoconfigure</artifactId>
 				<version>${project.version}</version>
 			</dependency>

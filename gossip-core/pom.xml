@@ -100,8 +100,71 @@
 						</execution>
 					</executions>
 				</plugin>
+				<!-- By default, only the main jar is compared with the latest release. -->
+				<plugin>
+					<groupId>com.github.siom79.japicmp</groupId>
+					<artifactId>japicmp-maven-plugin</artifactId>
+					<executions>
+						<execution>
+							<id>test-kit</id>
+							<goals>
+								<goal>cmp</goal>
+							</goals>
+							<configuration>
+								<oldVersion>
+									<dependency>
+										<groupId>${project.groupId}</groupId>
+										<artifactId>${project.artifactId}</artifactId>
+										<version>RELEASE</version>
+										<classifier>simulator</classifier>
+									</dependency>
+								</oldVersion>
+								<newVersion>
+									<file>
+										<path>${project.build.directory}/${project.build.finalName}-simulator.jar</path>
+									</file>
+								</newVersion>
+							</configuration>
+						</execution>
+					</executions>
+				</plugin>
 			</plugins>
 		</pluginManagement>
+		<plugins>
+			<!-- The simulator has a jar of its own, so that it stays out of production. -->
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-jar-plugin</artifactId>
+				<executions>
+					<execution>
+						<id>default-jar</id>
+						<configuration>
+							<excludes>
+								<exclude>io/gossip/simulator/**</exclude>
+							</excludes>
+						</configuration>
+					</execution>
+					<execution>
+						<id>simulator</id>
+						<goals>
+							<goal>jar</goal>
+						</goals>
+						<configuration>
+							<classifier>simulator</classifier>
+							<includes>
+								<include>io/gossip/simulator/**</include>
+								<include>META-INF/LICENSE</include>
+							</includes>
+							<archive>
+								<manifestEntries>
+									<Automatic-Module-Name>io.gossip.simulator</Automatic-Module-Name>
+								</manifestEntries>
+							</archive>
+						</configuration>
+					</execution>
+				</executions>
+			</plugin>
+		</plugins>
 	</build>
 
 	<profiles>

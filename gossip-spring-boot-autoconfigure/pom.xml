@@ -136,6 +136,12 @@
 		</dependency>
 
 		<dependency>
+			<groupId>io.gossip</groupId>
+			<artifactId>gossip-core</artifactId>
+			<classifier>simulator</classifier>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-test</artifactId>
 			<scope>test</scope>

@@ -27,6 +27,7 @@
 		<!-- docs: spring-boot-starter-restclient -->
 		<!-- docs: spring-boot-starter-cache -->
 		<!-- docs: spring-retry -->
+		<!-- docs: <classifier>simulator -->
 		<!-- For the examples of locks. -->
 		<dependency>
 			<groupId>net.javacrumbs.shedlock</groupId>

@@ -55,7 +55,7 @@ class WorkerTests {
 		List<URL> urls = new ArrayList<>();
 		for (String entry : System.getProperty("java.class.path").split(File.pathSeparator)) {
 			Path path = Path.of(entry);
-			if (path.endsWith("classes") || path.getFileName().toString().matches("(gossip-core|netty|slf4j-api)-.*")) {
+			if (path.endsWith("classes") || path.getFileName().toString().matches("(gossip-core|netty|slf4j-api)-(?!.*simulator).*")) {
 				urls.add(path.toUri().toURL());
 			}
 		}
