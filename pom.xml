@@ -71,8 +71,9 @@
 		<test.jvm/>
 		<test.arguments>-Xmx${test.heap} ${test.jvm} -XX:+UseSerialGC -Xshare:off -XX:+EnableDynamicAgentLoading -Dfile.encoding=UTF-8</test.arguments>
 
-		<!-- Checks of Error Prone that are matters of style here: ordinals index arrays, and brackets help. -->
-		<error-prone.args>-Xep:BadImport:OFF -Xep:EnumOrdinal:OFF -Xep:RedundantControlFlow:OFF -Xep:UnnecessaryParentheses:OFF</error-prone.args>
+		<!-- Checks of Error Prone that are matters of style here: ordinals index arrays, and brackets help.
+			It does not know the Javadoc tag @hidden, and the Javadoc tool checks the tags anyway. -->
+		<error-prone.args>-Xep:BadImport:OFF -Xep:EnumOrdinal:OFF -Xep:InvalidBlockTag:OFF -Xep:RedundantControlFlow:OFF -Xep:UnnecessaryParentheses:OFF</error-prone.args>
 	</properties>
 
 	<dependencyManagement>
@@ -273,6 +274,7 @@
 							<excludes>
 								<exclude>io.gossip.internal</exclude>
 								<exclude>io.gossip.spi</exclude>
+								<exclude>@io.gossip.Internal</exclude>
 								<exclude>io.gossip.simulator.internal</exclude>
 								<exclude>io.gossip.simulator.cli</exclude>
 								<exclude>io.gossip.simulator.SimulationStatistics</exclude>

@@ -7,19 +7,15 @@ import java.util.regex.Pattern;
 
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An IP address and a port. It never contains a host name, so comparing two addresses
  * needs no name lookup. An IPv4 address equals its IPv6-mapped form ({@code
  * ::ffff:a.b.c.d}).
- *
- * @param high the first eight octets of the IPv6 address, or of the mapped form of an
- * IPv4 address
- * @param low the last eight octets of that address
- * @param port the port, from 0 to 65535
  */
 @JsonIncludeProperties({ "host", "port" })
-public record Address(long high, long low, int port) {
+public final class Address {
 
 	private static final long MAPPED_PREFIX = 0xFFFFL << 32;
 
@@ -30,17 +26,58 @@ public record Address(long high, long low, int port) {
 	private static final Pattern TEXT = Pattern
 		.compile("(?:(\\d{1,3}(?:\\.\\d{1,3}){3})|\\[([0-9a-fA-F:.]*:[0-9a-fA-F:.]*)]):(\\d{1,5})");
 
-	public Address {
+	private final long high;
+
+	private final long low;
+
+	private final int port;
+
+	/**
+	 * Creates an address from the two halves of its IPv6 form.
+	 * @hidden
+	 */
+	@Internal
+	public Address(long high, long low, int port) {
 		if (port < 0 || port > 0xFFFF) {
 			throw new IllegalArgumentException("port " + port + " is not within 0 to 65535");
 		}
+		this.high = high;
+		this.low = low;
+		this.port = port;
+	}
+
+	/**
+	 * Returns the first eight octets of the IPv6 address, or of the mapped form of an
+	 * IPv4 address.
+	 * @hidden
+	 */
+	@Internal
+	public long high() {
+		return this.high;
+	}
+
+	/**
+	 * Returns the last eight octets of that form.
+	 * @hidden
+	 */
+	@Internal
+	public long low() {
+		return this.low;
+	}
+
+	/** Returns the port, from 0 to 65535. */
+	@JsonProperty("port")
+	public int port() {
+		return this.port;
 	}
 
 	/**
 	 * Creates an IPv4 address.
 	 * @param ip the four octets, most significant first
 	 * @param port the port, 0 to 65535
+	 * @hidden
 	 */
+	@Internal
 	public static Address ofIpv4(int ip, int port) {
 		return new Address(0, MAPPED_PREFIX | (ip & 0xFFFFFFFFL), port);
 	}
@@ -50,7 +87,9 @@ public record Address(long high, long low, int port) {
 	 * @param octets four or sixteen octets
 	 * @param port the port, 0 to 65535
 	 * @throws IllegalArgumentException if the number of octets or the port is invalid
+	 * @hidden
 	 */
+	@Internal
 	public static Address ofOctets(byte[] octets, int port) {
 		if (octets.length == 4) {
 			return ofIpv4((int) bigEndian(octets, 0, 4), port);
@@ -98,7 +137,9 @@ public record Address(long high, long low, int port) {
 	/**
 	 * Returns whether this is the wildcard address, which stands for all addresses of a
 	 * host and cannot be used as a destination.
+	 * @hidden
 	 */
+	@Internal
 	public boolean isWildcard() {
 		return (isIpv4()) ? (int) this.low == 0 : this.high == 0 && this.low == 0;
 	}
@@ -111,7 +152,9 @@ public record Address(long high, long low, int port) {
 	/**
 	 * Returns whether this is a link-local address, which only hosts on the same network
 	 * segment can reach.
+	 * @hidden
 	 */
+	@Internal
 	public boolean isLinkLocal() {
 		return (isIpv4()) ? ((this.low >>> 16) & 0xFFFF) == 0xA9FE : (this.high >>> 54) == 0xFE80 >>> 6;
 	}
@@ -129,7 +172,9 @@ public record Address(long high, long low, int port) {
 	/**
 	 * Returns an address with the same host and the given port.
 	 * @param newPort the port, 0 to 65535
+	 * @hidden
 	 */
+	@Internal
 	public Address withPort(int newPort) {
 		return new Address(this.high, this.low, newPort);
 	}
@@ -161,6 +206,17 @@ public record Address(long high, long low, int port) {
 	@Override
 	public String toString() {
 		return ((isIpv4()) ? host() : "[" + host() + "]") + ":" + this.port;
+	}
+
+	@Override
+	public boolean equals(@Nullable Object other) {
+		return other instanceof Address that && this.high == that.high && this.low == that.low
+				&& this.port == that.port;
+	}
+
+	@Override
+	public int hashCode() {
+		return 31 * (31 * Long.hashCode(this.high) + Long.hashCode(this.low)) + this.port;
 	}
 
 }

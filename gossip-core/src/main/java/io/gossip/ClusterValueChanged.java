@@ -1,22 +1,84 @@
 package io.gossip;
 
 import java.time.Instant;
+import java.util.Objects;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Signals that one of the {@link ClusterValues} has changed on this node. If several
  * members write a key concurrently, a node may see only the winning write.
- *
- * @param key the key
- * @param oldValue the previous value, or null if there was none
- * @param newValue the new value, or null if the key was removed
- * @param writer the name of the member that made the change, truncated to 64 bytes. If
- * the cluster no longer remembers who removed a value, this is the member that noticed
- * the removal.
- * @param time when the change was made, according to the writer's clock
  */
-public record ClusterValueChanged(String key, @Nullable String oldValue, @Nullable String newValue, String writer,
-		Instant time) {
+@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
+public final class ClusterValueChanged {
+
+	private final String key;
+
+	private final @Nullable String oldValue;
+
+	private final @Nullable String newValue;
+
+	private final String writer;
+
+	private final Instant time;
+
+	/** Creates an event, for example to test a listener. */
+	public ClusterValueChanged(String key, @Nullable String oldValue, @Nullable String newValue, String writer,
+			Instant time) {
+		this.key = key;
+		this.oldValue = oldValue;
+		this.newValue = newValue;
+		this.writer = writer;
+		this.time = time;
+	}
+
+	/** Returns the key. */
+	public String key() {
+		return this.key;
+	}
+
+	/** Returns the previous value, or null if there was none. */
+	public @Nullable String oldValue() {
+		return this.oldValue;
+	}
+
+	/** Returns the new value, or null if the key was removed. */
+	public @Nullable String newValue() {
+		return this.newValue;
+	}
+
+	/**
+	 * Returns the name of the member that made the change, truncated to 64 bytes. If the
+	 * cluster no longer remembers who removed a value, this is the member that noticed
+	 * the removal.
+	 */
+	public String writer() {
+		return this.writer;
+	}
+
+	/** Returns when the change was made, according to the writer's clock. */
+	public Instant time() {
+		return this.time;
+	}
+
+	@Override
+	public boolean equals(@Nullable Object other) {
+		return other instanceof ClusterValueChanged that && this.key.equals(that.key)
+				&& Objects.equals(this.oldValue, that.oldValue) && Objects.equals(this.newValue, that.newValue)
+				&& this.writer.equals(that.writer) && this.time.equals(that.time);
+	}
+
+	@Override
+	public int hashCode() {
+		return Objects.hash(this.key, this.oldValue, this.newValue, this.writer, this.time);
+	}
+
+	@Override
+	public String toString() {
+		return "ClusterValueChanged[key=" + this.key + ", oldValue=" + this.oldValue + ", newValue=" + this.newValue
+				+ ", writer=" + this.writer + ", time=" + this.time + "]";
+	}
 
 }

@@ -1,7 +1,10 @@
 package io.gossip;
 
 import java.time.Duration;
+import java.util.Objects;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,72 +31,313 @@ public sealed interface MemberEvent extends ClusterEvent {
 	/** Returns the {@linkplain MemberStatus#incarnation() incarnation} of the member. */
 	long incarnation();
 
-	/**
-	 * A member is new to this node, or is back after it failed or left.
-	 *
-	 * @param member the member
-	 * @param incarnation its incarnation
-	 */
-	record Joined(Member member, long incarnation) implements MemberEvent {
+	/** A member is new to this node, or is back after it failed or left. */
+	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
+	final class Joined implements MemberEvent {
+
+		private final Member member;
+
+		private final long incarnation;
+
+		/** Creates an event, for example to test a listener. */
+		public Joined(Member member, long incarnation) {
+			this.member = member;
+			this.incarnation = incarnation;
+		}
+
+		@Override
+		public Member member() {
+			return this.member;
+		}
+
+		@Override
+		public long incarnation() {
+			return this.incarnation;
+		}
+
+		@Override
+		public boolean equals(@Nullable Object other) {
+			return other instanceof Joined that && this.member.equals(that.member)
+					&& this.incarnation == that.incarnation;
+		}
+
+		@Override
+		public int hashCode() {
+			return Objects.hash(this.member, this.incarnation);
+		}
+
+		@Override
+		public String toString() {
+			return "Joined[member=" + this.member + ", incarnation=" + this.incarnation + "]";
+		}
+
 	}
 
 	/**
 	 * A member did not answer a probe. It remains a member until it has failed.
-	 *
-	 * @param member the member
-	 * @param incarnation its incarnation
-	 * @param accuser the member whose probe went unanswered
 	 */
-	record Suspected(Member member, long incarnation, NodeId accuser) implements MemberEvent {
+	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
+	final class Suspected implements MemberEvent {
+
+		private final Member member;
+
+		private final long incarnation;
+
+		private final NodeId accuser;
+
+		/** Creates an event, for example to test a listener. */
+		public Suspected(Member member, long incarnation, NodeId accuser) {
+			this.member = member;
+			this.incarnation = incarnation;
+			this.accuser = accuser;
+		}
+
+		@Override
+		public Member member() {
+			return this.member;
+		}
+
+		@Override
+		public long incarnation() {
+			return this.incarnation;
+		}
+
+		/** Returns the member whose probe went unanswered. */
+		public NodeId accuser() {
+			return this.accuser;
+		}
+
+		@Override
+		public boolean equals(@Nullable Object other) {
+			return other instanceof Suspected that && this.member.equals(that.member)
+					&& this.incarnation == that.incarnation && this.accuser.equals(that.accuser);
+		}
+
+		@Override
+		public int hashCode() {
+			return Objects.hash(this.member, this.incarnation, this.accuser);
+		}
+
+		@Override
+		public String toString() {
+			return "Suspected[member=" + this.member + ", incarnation=" + this.incarnation + ", accuser=" + this.accuser
+					+ "]";
+		}
+
 	}
 
-	/**
-	 * A suspected member has refuted the suspicion.
-	 *
-	 * @param member the member
-	 * @param incarnation its incarnation
-	 */
-	record Recovered(Member member, long incarnation) implements MemberEvent {
+	/** A suspected member has refuted the suspicion. */
+	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
+	final class Recovered implements MemberEvent {
+
+		private final Member member;
+
+		private final long incarnation;
+
+		/** Creates an event, for example to test a listener. */
+		public Recovered(Member member, long incarnation) {
+			this.member = member;
+			this.incarnation = incarnation;
+		}
+
+		@Override
+		public Member member() {
+			return this.member;
+		}
+
+		@Override
+		public long incarnation() {
+			return this.incarnation;
+		}
+
+		@Override
+		public boolean equals(@Nullable Object other) {
+			return other instanceof Recovered that && this.member.equals(that.member)
+					&& this.incarnation == that.incarnation;
+		}
+
+		@Override
+		public int hashCode() {
+			return Objects.hash(this.member, this.incarnation);
+		}
+
+		@Override
+		public String toString() {
+			return "Recovered[member=" + this.member + ", incarnation=" + this.incarnation + "]";
+		}
+
 	}
 
 	/**
 	 * A member was declared failed. It may have crashed, but it may also be paused,
 	 * overloaded or behind a network partition.
-	 *
-	 * @param member the member
-	 * @param incarnation its incarnation
-	 * @param accuser the member that suspected it first, or null if that is unknown
-	 * @param confirmations how many other members are known to have confirmed the
-	 * suspicion
-	 * @param suspectedFor how long this node suspected the member, or zero if it did not
 	 */
-	record Failed(Member member, long incarnation, @Nullable NodeId accuser, int confirmations,
-			Duration suspectedFor) implements MemberEvent {
+	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
+	final class Failed implements MemberEvent {
+
+		private final Member member;
+
+		private final long incarnation;
+
+		private final @Nullable NodeId accuser;
+
+		private final int confirmations;
+
+		private final Duration suspectedFor;
+
+		/** Creates an event, for example to test a listener. */
+		public Failed(Member member, long incarnation, @Nullable NodeId accuser, int confirmations,
+				Duration suspectedFor) {
+			this.member = member;
+			this.incarnation = incarnation;
+			this.accuser = accuser;
+			this.confirmations = confirmations;
+			this.suspectedFor = suspectedFor;
+		}
+
+		@Override
+		public Member member() {
+			return this.member;
+		}
+
+		@Override
+		public long incarnation() {
+			return this.incarnation;
+		}
+
+		/** Returns the member that suspected it first, or null if that is unknown. */
+		public @Nullable NodeId accuser() {
+			return this.accuser;
+		}
+
+		/** Returns how many other members are known to have confirmed the suspicion. */
+		public int confirmations() {
+			return this.confirmations;
+		}
+
+		/** Returns how long this node suspected the member, or zero if it did not. */
+		public Duration suspectedFor() {
+			return this.suspectedFor;
+		}
+
+		@Override
+		public boolean equals(@Nullable Object other) {
+			return other instanceof Failed that && this.member.equals(that.member)
+					&& this.incarnation == that.incarnation && Objects.equals(this.accuser, that.accuser)
+					&& this.confirmations == that.confirmations && this.suspectedFor.equals(that.suspectedFor);
+		}
+
+		@Override
+		public int hashCode() {
+			return Objects.hash(this.member, this.incarnation, this.accuser, this.confirmations, this.suspectedFor);
+		}
+
+		@Override
+		public String toString() {
+			return "Failed[member=" + this.member + ", incarnation=" + this.incarnation + ", accuser=" + this.accuser
+					+ ", confirmations=" + this.confirmations + ", suspectedFor=" + this.suspectedFor + "]";
+		}
+
 	}
 
-	/**
-	 * A member shut down gracefully.
-	 *
-	 * @param member the member
-	 * @param incarnation its incarnation
-	 */
-	record Left(Member member, long incarnation) implements MemberEvent {
+	/** A member shut down gracefully. */
+	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
+	final class Left implements MemberEvent {
+
+		private final Member member;
+
+		private final long incarnation;
+
+		/** Creates an event, for example to test a listener. */
+		public Left(Member member, long incarnation) {
+			this.member = member;
+			this.incarnation = incarnation;
+		}
+
+		@Override
+		public Member member() {
+			return this.member;
+		}
+
+		@Override
+		public long incarnation() {
+			return this.incarnation;
+		}
+
+		@Override
+		public boolean equals(@Nullable Object other) {
+			return other instanceof Left that && this.member.equals(that.member)
+					&& this.incarnation == that.incarnation;
+		}
+
+		@Override
+		public int hashCode() {
+			return Objects.hash(this.member, this.incarnation);
+		}
+
+		@Override
+		public String toString() {
+			return "Left[member=" + this.member + ", incarnation=" + this.incarnation + "]";
+		}
+
 	}
 
 	/**
 	 * A member has new metadata or a new address, restarted before it was declared
 	 * failed, or {@linkplain ClusterView#awaitsCertificate has presented its
 	 * certificate}.
-	 *
-	 * @param member the member as it is now
-	 * @param incarnation its incarnation
-	 * @param previous the member as it was before
 	 */
-	record Updated(Member member, long incarnation, Member previous) implements MemberEvent {
+	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
+	final class Updated implements MemberEvent {
+
+		private final Member member;
+
+		private final long incarnation;
+
+		private final Member previous;
+
+		/** Creates an event, for example to test a listener. */
+		public Updated(Member member, long incarnation, Member previous) {
+			this.member = member;
+			this.incarnation = incarnation;
+			this.previous = previous;
+		}
+
+		@Override
+		public Member member() {
+			return this.member;
+		}
+
+		@Override
+		public long incarnation() {
+			return this.incarnation;
+		}
+
+		/** Returns the member as it was before. */
+		public Member previous() {
+			return this.previous;
+		}
 
 		/** Returns whether the member was restarted. */
 		public boolean isRestart() {
 			return this.member.startId() != this.previous.startId();
+		}
+
+		@Override
+		public boolean equals(@Nullable Object other) {
+			return other instanceof Updated that && this.member.equals(that.member)
+					&& this.incarnation == that.incarnation && this.previous.equals(that.previous);
+		}
+
+		@Override
+		public int hashCode() {
+			return Objects.hash(this.member, this.incarnation, this.previous);
+		}
+
+		@Override
+		public String toString() {
+			return "Updated[member=" + this.member + ", incarnation=" + this.incarnation + ", previous=" + this.previous
+					+ "]";
 		}
 
 	}

@@ -33,7 +33,9 @@ public enum MemberState {
 	 * Returns the state with the given ordinal. Unlike {@code values()}, this method does
 	 * not copy an array.
 	 * @param ordinal 0 to 3
+	 * @hidden
 	 */
+	@Internal
 	public static MemberState of(int ordinal) {
 		return STATES[ordinal];
 	}

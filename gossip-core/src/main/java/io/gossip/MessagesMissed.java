@@ -1,17 +1,64 @@
 package io.gossip;
 
+import java.util.Objects;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Signals that this node may have missed messages of a {@link Topic}. Whatever the
  * application derived from earlier messages may be stale, so it should reload the current
  * state from the source of truth, such as a database.
- *
- * @param topic the name of the topic
- * @param cause why messages may be missing
- * @param sender the member whose messages may be missing, or null if it can be any member
  */
-public record MessagesMissed(String topic, Cause cause, @Nullable Member sender) {
+@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
+public final class MessagesMissed {
+
+	private final String topic;
+
+	private final Cause cause;
+
+	private final @Nullable Member sender;
+
+	/** Creates an event, for example to test a listener. */
+	public MessagesMissed(String topic, Cause cause, @Nullable Member sender) {
+		this.topic = topic;
+		this.cause = cause;
+		this.sender = sender;
+	}
+
+	/** Returns the name of the topic. */
+	public String topic() {
+		return this.topic;
+	}
+
+	/** Returns why messages may be missing. */
+	public Cause cause() {
+		return this.cause;
+	}
+
+	/**
+	 * Returns the member whose messages may be missing, or null if it can be any member.
+	 */
+	public @Nullable Member sender() {
+		return this.sender;
+	}
+
+	@Override
+	public boolean equals(@Nullable Object other) {
+		return other instanceof MessagesMissed that && this.topic.equals(that.topic) && this.cause == that.cause
+				&& Objects.equals(this.sender, that.sender);
+	}
+
+	@Override
+	public int hashCode() {
+		return Objects.hash(this.topic, this.cause, this.sender);
+	}
+
+	@Override
+	public String toString() {
+		return "MessagesMissed[topic=" + this.topic + ", cause=" + this.cause + ", sender=" + this.sender + "]";
+	}
 
 	/** Why messages may be missing. */
 	public enum Cause {

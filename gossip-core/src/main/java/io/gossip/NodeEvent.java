@@ -1,5 +1,11 @@
 package io.gossip;
 
+import java.util.Objects;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import org.jspecify.annotations.Nullable;
+
 /** An event that concerns this node itself rather than another member. */
 public sealed interface NodeEvent extends ClusterEvent {
 
@@ -7,48 +13,201 @@ public sealed interface NodeEvent extends ClusterEvent {
 	 * This node has entered a new phase of its lifecycle. An application that builds its
 	 * own set of members from {@link MemberEvent}s should clear it at
 	 * {@link NodePhase#JOINING}, which is the first phase after every start.
-	 *
-	 * @param previous the previous phase
-	 * @param phase the new phase
 	 */
-	record PhaseChanged(NodePhase previous, NodePhase phase) implements NodeEvent {
+	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
+	final class PhaseChanged implements NodeEvent {
+
+		private final NodePhase previous;
+
+		private final NodePhase phase;
+
+		/** Creates an event, for example to test a listener. */
+		public PhaseChanged(NodePhase previous, NodePhase phase) {
+			this.previous = previous;
+			this.phase = phase;
+		}
+
+		/** Returns the previous phase. */
+		public NodePhase previous() {
+			return this.previous;
+		}
+
+		/** Returns the new phase. */
+		public NodePhase phase() {
+			return this.phase;
+		}
+
+		@Override
+		public boolean equals(@Nullable Object other) {
+			return other instanceof PhaseChanged that && this.previous == that.previous && this.phase == that.phase;
+		}
+
+		@Override
+		public int hashCode() {
+			return Objects.hash(this.previous, this.phase);
+		}
+
+		@Override
+		public String toString() {
+			return "PhaseChanged[previous=" + this.previous + ", phase=" + this.phase + "]";
+		}
+
 	}
 
 	/**
 	 * This node sees no other member, although it has seeds or has lost several members
 	 * at once.
 	 */
-	record Isolated() implements NodeEvent {
+	final class Isolated implements NodeEvent {
+
+		/** Creates an event, for example to test a listener. */
+		public Isolated() {
+		}
+
+		@Override
+		public boolean equals(@Nullable Object other) {
+			return other instanceof Isolated;
+		}
+
+		@Override
+		public int hashCode() {
+			return "Isolated".hashCode();
+		}
+
+		@Override
+		public String toString() {
+			return "Isolated";
+		}
+
 	}
 
 	/** This node was isolated and sees another member again. */
-	record Reconnected() implements NodeEvent {
+	final class Reconnected implements NodeEvent {
+
+		/** Creates an event, for example to test a listener. */
+		public Reconnected() {
+		}
+
+		@Override
+		public boolean equals(@Nullable Object other) {
+			return other instanceof Reconnected;
+		}
+
+		@Override
+		public int hashCode() {
+			return "Reconnected".hashCode();
+		}
+
+		@Override
+		public String toString() {
+			return "Reconnected";
+		}
+
 	}
 
 	/**
 	 * No member of a zone answers. They are not declared failed yet, because the link
 	 * between the zones may be at fault, but they should not receive requests.
-	 *
-	 * @param zone the zone
 	 */
-	record ZoneUnreachable(Zone zone) implements NodeEvent {
+	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
+	final class ZoneUnreachable implements NodeEvent {
+
+		private final Zone zone;
+
+		/** Creates an event, for example to test a listener. */
+		public ZoneUnreachable(Zone zone) {
+			this.zone = zone;
+		}
+
+		/** Returns the zone. */
+		public Zone zone() {
+			return this.zone;
+		}
+
+		@Override
+		public boolean equals(@Nullable Object other) {
+			return other instanceof ZoneUnreachable that && this.zone.equals(that.zone);
+		}
+
+		@Override
+		public int hashCode() {
+			return this.zone.hashCode();
+		}
+
+		@Override
+		public String toString() {
+			return "ZoneUnreachable[zone=" + this.zone + "]";
+		}
+
 	}
 
-	/**
-	 * Members of an unreachable zone answer again.
-	 *
-	 * @param zone the zone
-	 */
-	record ZoneReachable(Zone zone) implements NodeEvent {
+	/** Members of an unreachable zone answer again. */
+	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
+	final class ZoneReachable implements NodeEvent {
+
+		private final Zone zone;
+
+		/** Creates an event, for example to test a listener. */
+		public ZoneReachable(Zone zone) {
+			this.zone = zone;
+		}
+
+		/** Returns the zone. */
+		public Zone zone() {
+			return this.zone;
+		}
+
+		@Override
+		public boolean equals(@Nullable Object other) {
+			return other instanceof ZoneReachable that && this.zone.equals(that.zone);
+		}
+
+		@Override
+		public int hashCode() {
+			return this.zone.hashCode();
+		}
+
+		@Override
+		public String toString() {
+			return "ZoneReachable[zone=" + this.zone + "]";
+		}
+
 	}
 
 	/**
 	 * Another live process uses this node's name, so one of them must stop or be renamed.
 	 * The event is repeated once a minute while the conflict lasts.
-	 *
-	 * @param duplicate the address of the other process
 	 */
-	record NameConflict(Address duplicate) implements NodeEvent {
+	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
+	final class NameConflict implements NodeEvent {
+
+		private final Address duplicate;
+
+		/** Creates an event, for example to test a listener. */
+		public NameConflict(Address duplicate) {
+			this.duplicate = duplicate;
+		}
+
+		/** Returns the address of the other process. */
+		public Address duplicate() {
+			return this.duplicate;
+		}
+
+		@Override
+		public boolean equals(@Nullable Object other) {
+			return other instanceof NameConflict that && this.duplicate.equals(that.duplicate);
+		}
+
+		@Override
+		public int hashCode() {
+			return this.duplicate.hashCode();
+		}
+
+		@Override
+		public String toString() {
+			return "NameConflict[duplicate=" + this.duplicate + "]";
+		}
+
 	}
 
 }

@@ -45,7 +45,11 @@ public record NodeId(long value) implements Comparable<NodeId> {
 		}
 	}
 
-	/** Returns a random identity, as used by nodes without a name. */
+	/**
+	 * Returns a random identity, as used by nodes without a name.
+	 * @hidden
+	 */
+	@Internal
 	public static NodeId random(RandomGenerator random) {
 		long value = random.nextLong();
 		return new NodeId((value != 0) ? value : 1);

@@ -1,13 +1,58 @@
 package io.gossip;
 
 import java.time.Duration;
+import java.util.Objects;
 
-/**
- * One member's value of a shared gauge.
- *
- * @param member the member that took the reading
- * @param value the value, rounded to three significant digits
- * @param age how long ago the reading was taken
- */
-public record Reading(Member member, double value, Duration age) {
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import org.jspecify.annotations.Nullable;
+
+/** One member's value of a shared gauge. */
+@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
+public final class Reading {
+
+	private final Member member;
+
+	private final double value;
+
+	private final Duration age;
+
+	/** Creates a reading, for example for use in tests. */
+	public Reading(Member member, double value, Duration age) {
+		this.member = member;
+		this.value = value;
+		this.age = age;
+	}
+
+	/** Returns the member that took the reading. */
+	public Member member() {
+		return this.member;
+	}
+
+	/** Returns the value, rounded to three significant digits. */
+	public double value() {
+		return this.value;
+	}
+
+	/** Returns how long ago the reading was taken. */
+	public Duration age() {
+		return this.age;
+	}
+
+	@Override
+	public boolean equals(@Nullable Object other) {
+		return other instanceof Reading that && this.member.equals(that.member)
+				&& Double.compare(this.value, that.value) == 0 && this.age.equals(that.age);
+	}
+
+	@Override
+	public int hashCode() {
+		return Objects.hash(this.member, this.value, this.age);
+	}
+
+	@Override
+	public String toString() {
+		return "Reading[member=" + this.member + ", value=" + this.value + ", age=" + this.age + "]";
+	}
+
 }

@@ -43,7 +43,9 @@ public final class Readings {
 	 * @param readings the readings, at most one per member
 	 * @param instances the total number of instances of the service
 	 * @param unsampled the number of instances that the sample does not include
+	 * @hidden
 	 */
+	@Internal
 	public Readings(List<Reading> readings, int instances, int unsampled) {
 		this.readings = readings.stream().sorted(Comparator.comparingDouble(Reading::value).reversed()).toList();
 		this.readings.forEach((reading) -> this.byMember.put(reading.member().id(), reading));

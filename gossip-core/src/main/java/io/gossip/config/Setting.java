@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
+import io.gossip.Internal;
 import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +60,11 @@ public final class Setting<T> {
 		return this.type;
 	}
 
-	/** Returns whether the value is a number of bytes. */
+	/**
+	 * Returns whether the value is a number of bytes.
+	 * @hidden
+	 */
+	@Internal
 	public boolean isSize() {
 		return this.isSize;
 	}

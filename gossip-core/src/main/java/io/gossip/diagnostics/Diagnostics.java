@@ -8,8 +8,7 @@ import io.gossip.Member;
 
 /**
  * What a node reports about itself, for health checks, metrics and troubleshooting. All
- * methods are thread-safe and return without blocking. The records of this package may
- * gain components in later releases, so do not rely on their constructors.
+ * methods are thread-safe and return without blocking.
  */
 public interface Diagnostics {
 
@@ -36,7 +35,7 @@ public interface Diagnostics {
 
 	/**
 	 * Collects what the node knows beyond its view, such as who suspects whom. The result
-	 * is {@link Observations#NONE} if the node is not running.
+	 * is empty if the node is not running.
 	 */
 	CompletionStage<Observations> observations();
 

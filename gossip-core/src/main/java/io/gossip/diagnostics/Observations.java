@@ -4,48 +4,181 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import io.gossip.Internal;
 import io.gossip.NodeId;
 import io.gossip.Zone;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A snapshot of what a node has observed about other members, beyond its view.
- *
- * @param stateAges how long each known member has been in its current state
- * @param accusers for each suspected member, the members whose probes it did not answer,
- * starting with the first accuser
- * @param heard the latest view hash of each member that sent one recently, newest first
- * @param roundTrips the mean round-trip time of pings to the members of each zone
- * @param updateAges how long recent updates took to reach this node, or null if there
- * were none
  */
-public record Observations(Map<NodeId, Duration> stateAges, Map<NodeId, List<NodeId>> accusers, List<HeardView> heard,
-		Map<Zone, Duration> roundTrips, @Nullable UpdateAges updateAges) {
+@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
+public final class Observations {
 
-	/** The observations of a node that is not running. */
+	/**
+	 * The observations of a node that is not running.
+	 * @hidden
+	 */
+	@Internal
 	public static final Observations NONE = new Observations(Map.of(), Map.of(), List.of(), Map.of(), null);
+
+	private final Map<NodeId, Duration> stateAges;
+
+	private final Map<NodeId, List<NodeId>> accusers;
+
+	private final List<HeardView> heard;
+
+	private final Map<Zone, Duration> roundTrips;
+
+	private final @Nullable UpdateAges updateAges;
+
+	/**
+	 * Only the library creates this type.
+	 * @hidden
+	 */
+	@Internal
+	public Observations(Map<NodeId, Duration> stateAges, Map<NodeId, List<NodeId>> accusers, List<HeardView> heard,
+			Map<Zone, Duration> roundTrips, @Nullable UpdateAges updateAges) {
+		this.stateAges = stateAges;
+		this.accusers = accusers;
+		this.heard = heard;
+		this.roundTrips = roundTrips;
+		this.updateAges = updateAges;
+	}
+
+	/** Returns how long each known member has been in its current state. */
+	public Map<NodeId, Duration> stateAges() {
+		return this.stateAges;
+	}
+
+	/**
+	 * Returns for each suspected member, the members whose probes it did not answer,
+	 * starting with the first accuser.
+	 */
+	public Map<NodeId, List<NodeId>> accusers() {
+		return this.accusers;
+	}
+
+	/**
+	 * Returns the latest view hash of each member that sent one recently, newest first.
+	 */
+	public List<HeardView> heard() {
+		return this.heard;
+	}
+
+	/** Returns the mean round-trip time of pings to the members of each zone. */
+	public Map<Zone, Duration> roundTrips() {
+		return this.roundTrips;
+	}
+
+	/**
+	 * Returns how long recent updates took to reach this node, or null if there were
+	 * none.
+	 */
+	public @Nullable UpdateAges updateAges() {
+		return this.updateAges;
+	}
+
+	@Override
+	public String toString() {
+		return "Observations[stateAges=" + this.stateAges + ", accusers=" + this.accusers + ", heard=" + this.heard
+				+ ", roundTrips=" + this.roundTrips + ", updateAges=" + this.updateAges + "]";
+	}
 
 	/**
 	 * The latest view hash received from a member. Nodes that see the same live members
 	 * have the same view hash.
-	 *
-	 * @param member the member that sent the view hash
-	 * @param viewHash the view hash
-	 * @param divergent true if this node did not have the same view hash at any time
-	 * within five seconds before or after it arrived. Until this is known, the value is
-	 * that of the member's previous view hash
-	 * @param ago the time since this node received the view hash
 	 */
-	public record HeardView(NodeId member, long viewHash, boolean divergent, Duration ago) {
+	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
+	public final class HeardView {
+
+		private final NodeId member;
+
+		private final long viewHash;
+
+		private final boolean divergent;
+
+		private final Duration ago;
+
+		/**
+		 * Only the library creates this type.
+		 * @hidden
+		 */
+		@Internal
+		public HeardView(NodeId member, long viewHash, boolean divergent, Duration ago) {
+			this.member = member;
+			this.viewHash = viewHash;
+			this.divergent = divergent;
+			this.ago = ago;
+		}
+
+		/** Returns the member that sent the view hash. */
+		public NodeId member() {
+			return this.member;
+		}
+
+		/** Returns the view hash. */
+		public long viewHash() {
+			return this.viewHash;
+		}
+
+		/**
+		 * Returns whether this node did not have the same view hash at any time within
+		 * five seconds before or after it arrived. Until this is known, the value is that
+		 * of the member's previous view hash.
+		 */
+		public boolean divergent() {
+			return this.divergent;
+		}
+
+		/** Returns the time since this node received the view hash. */
+		public Duration ago() {
+			return this.ago;
+		}
+
+		@Override
+		public String toString() {
+			return "HeardView[member=" + this.member + ", viewHash=" + this.viewHash + ", divergent=" + this.divergent
+					+ ", ago=" + this.ago + "]";
+		}
+
 	}
 
-	/**
-	 * How long membership updates took to reach this node.
-	 *
-	 * @param median the median
-	 * @param slow the 99th percentile
-	 */
-	public record UpdateAges(Duration median, Duration slow) {
+	/** How long membership updates took to reach this node. */
+	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
+	public final class UpdateAges {
+
+		private final Duration median;
+
+		private final Duration slow;
+
+		/**
+		 * Only the library creates this type.
+		 * @hidden
+		 */
+		@Internal
+		public UpdateAges(Duration median, Duration slow) {
+			this.median = median;
+			this.slow = slow;
+		}
+
+		/** Returns the median. */
+		public Duration median() {
+			return this.median;
+		}
+
+		/** Returns the 99th percentile. */
+		public Duration slow() {
+			return this.slow;
+		}
+
+		@Override
+		public String toString() {
+			return "UpdateAges[median=" + this.median + ", slow=" + this.slow + "]";
+		}
+
 	}
 
 }

@@ -5,6 +5,9 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import io.gossip.Internal;
 import io.gossip.Member;
 import io.gossip.OwnerChanged;
 import io.gossip.Ownership;
@@ -12,18 +15,44 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The owners of the keys that the application uses, as this node sees it.
- *
- * @param ineligibleReason why this node currently cannot own any key, such as "it is
- * shutting down", or null if it can own keys. The text is intended for display and may
- * change.
- * @param owners the owner of each watched key, and of the first 100 keys passed to
- * {@link Ownership#runIfOwner}. An owner is empty if there is none or this node does not
- * know it, as in {@link OwnerChanged#owner()}.
  */
-public record OwnershipStatus(@Nullable String ineligibleReason, SortedMap<String, Optional<Member>> owners) {
+@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
+public final class OwnershipStatus {
 
-	public OwnershipStatus {
-		owners = Collections.unmodifiableSortedMap(new TreeMap<>(owners));
+	private final @Nullable String ineligibleReason;
+
+	private final SortedMap<String, Optional<Member>> owners;
+
+	/**
+	 * Only the library creates this type.
+	 * @hidden
+	 */
+	@Internal
+	public OwnershipStatus(@Nullable String ineligibleReason, SortedMap<String, Optional<Member>> owners) {
+		this.ineligibleReason = ineligibleReason;
+		this.owners = Collections.unmodifiableSortedMap(new TreeMap<>(owners));
+	}
+
+	/**
+	 * Returns why this node currently cannot own any key, such as "it is shutting down",
+	 * or null if it can own keys. The text is intended for display and may change.
+	 */
+	public @Nullable String ineligibleReason() {
+		return this.ineligibleReason;
+	}
+
+	/**
+	 * Returns the owner of each watched key, and of the first 100 keys passed to
+	 * {@link Ownership#runIfOwner}. An owner is empty if there is none or this node does
+	 * not know it, as in {@link OwnerChanged#owner()}.
+	 */
+	public SortedMap<String, Optional<Member>> owners() {
+		return this.owners;
+	}
+
+	@Override
+	public String toString() {
+		return "OwnershipStatus[ineligibleReason=" + this.ineligibleReason + ", owners=" + this.owners + "]";
 	}
 
 }

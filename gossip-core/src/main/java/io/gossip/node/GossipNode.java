@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 
 import io.gossip.GossipCluster;
 import io.gossip.GossipException;
+import io.gossip.Internal;
 import io.gossip.MemberEvent;
 import io.gossip.NodePhase;
 import io.gossip.Ownership;
@@ -65,10 +66,10 @@ public final class GossipNode implements AutoCloseable {
 	}
 
 	/**
-	 * Wraps the runtime of a simulated node. This method is not part of the API.
+	 * Wraps the runtime of a simulated node.
 	 * @hidden
 	 */
-	@SuppressWarnings("InvalidBlockTag") // Error Prone does not know @hidden
+	@Internal
 	public static GossipNode of(NodeRuntime runtime) {
 		return new GossipNode(runtime);
 	}

@@ -1,33 +1,82 @@
 package io.gossip.revocation;
 
 import java.time.Instant;
+import java.util.Objects;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An entry of the {@link RevocationList}, which names a node that must not serve
  * requests.
- *
- * @param node the name of the node
- * @param since when it was revoked, or null if the {@link RevocationStore} has no record
- * of that
- * @param by the person or node that revoked it, or empty if unknown
- * @param reason why it was revoked, or empty if unknown
  */
-public record Revocation(String node, @Nullable Instant since, String by, String reason) {
+@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
+public final class Revocation {
+
+	private final String node;
+
+	private final @Nullable Instant since;
+
+	private final String by;
+
+	private final String reason;
 
 	/**
-	 * Removes control characters, because the store keeps each revocation on one line.
+	 * Creates an entry. Control characters are removed from the texts, because the store
+	 * keeps each revocation on one line.
 	 * @throws IllegalArgumentException if the name of the node is blank or invalid
 	 */
-	public Revocation {
+	public Revocation(String node, @Nullable Instant since, String by, String reason) {
 		if (node.isEmpty() || !Names.isValid(node)) {
 			throw new IllegalArgumentException(
 					"The name of a node must not be blank, and have " + Names.RULE + ": '" + node + "'");
 		}
-		by = Names.clean(by);
-		reason = Names.clean(reason);
+		this.node = node;
+		this.since = since;
+		this.by = Names.clean(by);
+		this.reason = Names.clean(reason);
+	}
+
+	/** Returns the name of the node. */
+	public String node() {
+		return this.node;
+	}
+
+	/**
+	 * Returns when it was revoked, or null if the {@link RevocationStore} has no record
+	 * of that.
+	 */
+	public @Nullable Instant since() {
+		return this.since;
+	}
+
+	/** Returns the person or node that revoked it, or empty if unknown. */
+	public String by() {
+		return this.by;
+	}
+
+	/** Returns why it was revoked, or empty if unknown. */
+	public String reason() {
+		return this.reason;
+	}
+
+	@Override
+	public boolean equals(@Nullable Object other) {
+		return other instanceof Revocation that && this.node.equals(that.node) && Objects.equals(this.since, that.since)
+				&& this.by.equals(that.by) && this.reason.equals(that.reason);
+	}
+
+	@Override
+	public int hashCode() {
+		return Objects.hash(this.node, this.since, this.by, this.reason);
+	}
+
+	@Override
+	public String toString() {
+		return "Revocation[node=" + this.node + ", since=" + this.since + ", by=" + this.by + ", reason=" + this.reason
+				+ "]";
 	}
 
 }

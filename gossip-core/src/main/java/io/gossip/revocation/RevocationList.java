@@ -5,22 +5,23 @@ import java.time.DateTimeException;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import io.gossip.GossipException;
+import io.gossip.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The revoked nodes of a cluster. The store keeps the list as a single text document, so
  * that every read is consistent. Writers use optimistic locking:
  * {@link RevocationStore#replace} fails if the version has changed.
- *
- * @param version the version, which increases by one with each replacement, or 0 if no
- * list has been stored yet
- * @param revocations an unmodifiable map of the revocations by node name
  */
-public record RevocationList(long version, SortedMap<String, Revocation> revocations) {
+@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
+public final class RevocationList {
 
 	/**
 	 * The maximum size of the text in bytes, which is the capacity of a MySQL TEXT
@@ -33,8 +34,31 @@ public record RevocationList(long version, SortedMap<String, Revocation> revocat
 
 	private static final int FIELDS = 4;
 
-	public RevocationList {
-		revocations = Collections.unmodifiableSortedMap(new TreeMap<>((Map<String, Revocation>) revocations));
+	private final long version;
+
+	private final SortedMap<String, Revocation> revocations;
+
+	/**
+	 * Only the library creates this type.
+	 * @hidden
+	 */
+	@Internal
+	public RevocationList(long version, SortedMap<String, Revocation> revocations) {
+		this.version = version;
+		this.revocations = Collections.unmodifiableSortedMap(new TreeMap<>((Map<String, Revocation>) revocations));
+	}
+
+	/**
+	 * Returns the version, which increases by one with each replacement, or 0 if no list
+	 * has been stored yet.
+	 */
+	public long version() {
+		return this.version;
+	}
+
+	/** Returns an unmodifiable map of the revocations by node name. */
+	public SortedMap<String, Revocation> revocations() {
+		return this.revocations;
 	}
 
 	/**
@@ -129,6 +153,22 @@ public record RevocationList(long version, SortedMap<String, Revocation> revocat
 		SortedMap<String, Revocation> changed = new TreeMap<>((Map<String, Revocation>) this.revocations);
 		changed.remove(node);
 		return new RevocationList(this.version + 1, changed);
+	}
+
+	@Override
+	public boolean equals(@Nullable Object other) {
+		return other instanceof RevocationList that && this.version == that.version
+				&& this.revocations.equals(that.revocations);
+	}
+
+	@Override
+	public int hashCode() {
+		return Objects.hash(this.version, this.revocations);
+	}
+
+	@Override
+	public String toString() {
+		return "RevocationList[version=" + this.version + ", revocations=" + this.revocations + "]";
 	}
 
 }

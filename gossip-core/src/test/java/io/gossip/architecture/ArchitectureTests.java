@@ -24,7 +24,7 @@ class ArchitectureTests {
 
 	private static final String FIXTURES = ROOT + ".architecture.fixture.";
 
-	private static final JavaClasses CODE = new ClassFileImporter()
+	static final JavaClasses CODE = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
 		.importPackages(ROOT);
 

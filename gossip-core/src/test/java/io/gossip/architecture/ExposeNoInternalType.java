@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.domain.JavaType;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
+import io.gossip.Internal;
 
 /** Finds internal types in the signatures and supertypes that applications can see. */
 final class ExposeNoInternalType extends ArchCondition<JavaClass> {
@@ -32,18 +33,13 @@ final class ExposeNoInternalType extends ArchCondition<JavaClass> {
 			.map(JavaType::getAllInvolvedRawTypes)
 			.forEach((involved) -> report(type.getFullName(), involved, events));
 		for (JavaMember member : type.getMembers()) {
-			if (isVisible(member.getModifiers()) && !isHidden(member)) {
+			if (isVisible(member.getModifiers()) && !member.isAnnotatedWith(Internal.class)) {
 				report(member.getFullName(), member.getAllInvolvedRawTypes(), events);
 				if (member instanceof JavaCodeUnit code) {
 					report(member.getFullName(), code.getExceptionTypes(), events);
 				}
 			}
 		}
-	}
-
-	/** The simulator creates its nodes through this method, which the Javadoc hides. */
-	private boolean isHidden(JavaMember member) {
-		return member.getFullName().startsWith(this.root + ".node.GossipNode.of(");
 	}
 
 	private static boolean isVisible(JavaClass type) {

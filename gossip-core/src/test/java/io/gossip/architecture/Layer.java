@@ -21,16 +21,16 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 	private static final String[] ABOVE_THE_ENGINE = { "", "config", "internal.observer", "diagnostics",
 			"internal.protocol..", "internal.support", "internal.text" };
 
+	private static final String JSON = "com.fasterxml.jackson.annotation..";
+
 	private static final String LOGGING = "org.slf4j..";
 
 	/** The layers. Each uses those that it names, never one above it. */
 	static final List<Layer> ALL = List.of(layer("internal.crypto").with("javax.crypto.."), layer("internal.text"),
-			layer("").with("com.fasterxml.jackson.annotation.."),
-			layer("config").uses("", "internal.crypto", "internal.text").with("javax.net.ssl.."),
-			layer("diagnostics").uses(""), layer("internal.observer").uses("", "diagnostics"),
+			layer("").with(JSON), layer("config").uses("", "internal.crypto", "internal.text").with("javax.net.ssl.."),
+			layer("diagnostics").uses("").with(JSON), layer("internal.observer").uses("", "diagnostics"),
 			layer("spi").uses("").with("io.netty.channel"),
-			layer("internal.protocol").uses("", "config", "internal.observer", "diagnostics")
-				.with("com.fasterxml.jackson.annotation.."),
+			layer("internal.protocol").uses("", "config", "internal.observer", "diagnostics").with(JSON),
 			layer("internal.protocol.wire").uses("", "internal.text", "config", "internal.observer", "diagnostics",
 					"internal.protocol"),
 			layer("internal.protocol.membership").uses("", "config", "internal.observer", "diagnostics",
@@ -75,7 +75,8 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 				.with("io.netty..", LOGGING, "javax.net.ssl.."),
 			layer("node").uses("", "config", "internal.observer", "diagnostics", "spi", "internal..")
 				.with("io.netty.channel"),
-			layer("revocation").uses("", "config", "node", "spi", "internal.support", "internal.text").with(LOGGING),
+			layer("revocation").uses("", "config", "node", "spi", "internal.support", "internal.text")
+				.with(LOGGING, JSON),
 			layer("micrometer").uses("", "internal.observer", "diagnostics", "node", "spi").with("io.micrometer.."),
 			layer("simulator.internal.network").uses(ABOVE_THE_ENGINE).and("internal.crypto", "internal.security"),
 			layer("simulator.internal.statistics").uses(ABOVE_THE_ENGINE).and("simulator.internal.network"),

@@ -6,6 +6,7 @@ import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
+import io.gossip.OwnerChanged;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -35,6 +36,13 @@ class MembersAsJsonTests {
 		assertThat(json.get("viewHash").asString()).isEqualTo(view.hashText());
 		assertThat(json.get("members").get(0).get("name").asString()).isEqualTo("node-3");
 		assertThat(json.size()).isEqualTo(2);
+	}
+
+	@Test
+	void anEventHasAllItsProperties() {
+		JsonNode json = JsonMapper.shared().valueToTree(new OwnerChanged("report", null, this.member, true));
+		assertThat(json.propertyNames()).containsExactlyInAnyOrder("key", "previous", "owner", "isLocal");
+		assertThat(json.get("owner").get("name").asString()).isEqualTo("node-3");
 	}
 
 	@Test
