@@ -7,13 +7,15 @@ import java.util.function.Predicate;
 
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
 import com.fasterxml.jackson.annotation.JsonProperty;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable snapshot of the members that this node knows. Call
  * {@link GossipCluster#view()} again to see later changes. Views are eventually
  * consistent, so two nodes may disagree briefly, or for the duration of a network
  * partition.
+ *
+ * <p>
+ * To find the owner of a key, use {@link Ownership}. Applications should not implement this interface; tests can use {@link #of}.
  */
 @JsonIncludeProperties({ "viewHash", "members" })
 public interface ClusterView {
@@ -58,21 +60,10 @@ public interface ClusterView {
 	}
 
 	/**
-	 * Returns whether this node is still waiting for a service instance to present its
-	 * certificate, which usually takes a fraction of a second. Until then,
-	 * {@link #instancesOf(String)} omits the instance; afterwards, a
-	 * {@link MemberEvent.Updated} event is emitted. Always false in a cluster without
-	 * certificates.
-	 */
-	default boolean awaitsCertificate(Member member) {
-		return false;
-	}
-
-	/**
 	 * Returns the instances of a service that can take requests, ordered by name. They
 	 * are {@linkplain #isAvailable available}, publish a valid HTTP address and are not
 	 * suspected. If more than half of them are suspected, this node's own network is the
-	 * likelier culprit, so the suspects are returned as well.
+	 * likelier culprit, so the suspects are returned as well. In a cluster with certificates, an instance is returned only once it has presented its certificate, which usually takes a fraction of a second.
 	 * @param service the {@link ServiceMetadata#SERVICE} of the instances
 	 */
 	default List<Member> instancesOf(String service) {
@@ -95,38 +86,6 @@ public interface ClusterView {
 	}
 
 	/**
-	 * Returns the instance of a service to which a key is assigned, for example to route
-	 * a request to it. The candidates are the {@linkplain #isAvailable available}
-	 * instances that take part in ownership. To decide whether this node may act as the
-	 * owner, use {@link Ownership#owns(String)}, which also waits for the previous owner.
-	 * @param service the {@link ServiceMetadata#SERVICE} of the candidates, or null for
-	 * the members that have none
-	 * @return the owner, or empty if there is no candidate
-	 */
-	default Optional<Member> ownerOf(String key, @Nullable String service) {
-		return ownerOf(key, (member) -> ServiceMembers.belongsTo(member, service) && isAvailable(member)
-				&& !member.metadata().containsKey(ServiceMetadata.OWNERSHIP));
-	}
-
-	/**
-	 * Returns the candidate to which a key is assigned by rendezvous hashing (Thaler and
-	 * Ravishankar, 1998). Nodes with the same {@link #hash()} and the same candidates
-	 * name the same owner, and when a member leaves, only its own keys move.
-	 * @return the owner, or empty if no member is a candidate
-	 */
-	default Optional<Member> ownerOf(String key, Predicate<Member> candidates) {
-		return KeyOwner.of(this, key, candidates);
-	}
-
-	/**
-	 * Returns the members, the oldest first. Nodes with the same {@link #hash()} return
-	 * the same order. Each member takes its start time from its own clock.
-	 */
-	default List<Member> byAge() {
-		return members().stream().sorted(KeyOwner.BY_AGE).toList();
-	}
-
-	/**
 	 * Returns the zones in which no member answers. Their members are declared failed
 	 * only after a long timeout, and should not receive requests in the meantime.
 	 */
@@ -137,24 +96,9 @@ public interface ClusterView {
 	/**
 	 * Returns the view hash. Nodes with equal hashes have the same members. It changes
 	 * when a member joins, fails, leaves, restarts or changes its metadata, but not when
-	 * one is suspected.
+	 * one is suspected. Logs, health and metrics show it shortened to seven digits.
 	 */
 	long hash();
-
-	/** Returns the view hash as endpoints, health checks, logs and metrics show it. */
-	@JsonProperty("viewHash")
-	default String hashText() {
-		return hashText(hash());
-	}
-
-	/**
-	 * Shortens a view hash to seven digits, so that it fits into a gauge. Two different
-	 * views then collide with a probability of one in nine million, so code should
-	 * compare {@link #hash()} instead.
-	 */
-	static String hashText(long hash) {
-		return Long.toString(1_000_000 + Long.remainderUnsigned(hash, 9_000_000));
-	}
 
 	/**
 	 * Returns a number that increases with every change of this node's view. It starts

@@ -4,6 +4,9 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.gossip.internal.text.ViewHashes;
+
 /**
  * A view with a fixed list of members, for tests and for a node that has not joined yet.
  */
@@ -49,9 +52,14 @@ final class FixedView implements ClusterView {
 		return 0;
 	}
 
+	@JsonProperty
+	String viewHash() {
+		return ViewHashes.format(hash());
+	}
+
 	@Override
 	public String toString() {
-		return members().size() + " members, view hash " + hashText() + ": "
+		return members().size() + " members, view hash " + viewHash() + ": "
 				+ members().stream().map(Member::name).toList();
 	}
 

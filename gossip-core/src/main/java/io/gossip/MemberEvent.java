@@ -284,8 +284,7 @@ public sealed interface MemberEvent extends ClusterEvent {
 
 	/**
 	 * A member has new metadata or a new address, restarted before it was declared
-	 * failed, or {@linkplain ClusterView#awaitsCertificate has presented its
-	 * certificate}.
+	 * failed, or has presented its certificate.
 	 */
 	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 	final class Updated implements MemberEvent {

@@ -1,11 +1,13 @@
 package io.gossip;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
  * Assigns each key to one instance of this node's service, for singleton jobs, leader
  * election and sharding. A key is any string, such as the name of a job or the number of
- * a partition. The candidates are the {@linkplain ClusterView#isAvailable available}
+ * a partition. Keys are spread by rendezvous hashing (Thaler and Ravishankar, 1998), so
+ * when an instance leaves, only its own keys move. The candidates are the {@linkplain ClusterView#isAvailable available}
  * members with the same {@link ServiceMetadata#SERVICE} as this node, or without one if
  * this node has none, unless they decline ownership. A suspected member keeps its keys
  * until it has failed.
@@ -26,8 +28,6 @@ import java.util.function.Consumer;
  *
  * <p>
  * All methods are thread-safe.
- *
- * @see ClusterView#ownerOf(String, String)
  */
 public interface Ownership {
 
@@ -38,6 +38,26 @@ public interface Ownership {
 	 * that is guarded only by this method, so prefer {@link #runIfOwner} for jobs.
 	 */
 	boolean owns(String key);
+
+	/**
+	 * Returns the owner of a key in this node's service, without blocking. It is this
+	 * node exactly if {@link #owns} returns true. Another instance is named as soon as
+	 * the key is assigned to it, although it may still be waiting for the previous owner.
+	 * @return the owner, or empty if no instance can own the key, or while this node is
+	 * not a member, lacks its quorum or waits for the previous owner to stop
+	 */
+	Optional<Member> ownerOf(String key);
+
+	/**
+	 * Returns the owner of a key in any service, without blocking, for example to route a
+	 * request to it. Instances that lack their quorum are not named. Because the owner
+	 * may still be waiting for its predecessor, it must check {@link #owns} before it
+	 * acts. For this node's own service, the result is that of {@link #ownerOf(String)}.
+	 * @param service the name of the service, in any case
+	 * @return the owner, or empty if no instance can own the key, or while this node is
+	 * not a member
+	 */
+	Optional<Member> ownerOf(String key, String service);
 
 	/**
 	 * Runs a job on the calling thread if this node {@linkplain #owns owns} its key, and

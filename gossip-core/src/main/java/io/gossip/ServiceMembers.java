@@ -9,8 +9,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
 /**
  * Finds the members that serve requests for a service. Members publish their services in
  * their metadata, see {@link ServiceMetadata}.
@@ -46,7 +44,7 @@ final class ServiceMembers {
 		return List.copyOf(names);
 	}
 
-	static boolean belongsTo(Member member, @Nullable String service) {
+	private static boolean belongsTo(Member member, String service) {
 		return Objects.equals(ServiceMetadata.normalize(service),
 				ServiceMetadata.normalize(member.metadata().get(ServiceMetadata.SERVICE)));
 	}
@@ -54,7 +52,7 @@ final class ServiceMembers {
 	private static Stream<MemberStatus> serving(ClusterView view) {
 		return view.all()
 			.stream()
-			.filter((status) -> status.state().isIn() && !view.awaitsCertificate(status.member()))
+			.filter((status) -> status.state().isIn())
 			.filter((status) -> isAvailable(view, status.member()) && isCallable(status.member().metadata()));
 	}
 

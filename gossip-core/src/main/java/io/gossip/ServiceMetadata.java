@@ -88,8 +88,7 @@ public final class ServiceMetadata {
 
 	/**
 	 * Start time of the node, such as {@code 2026-05-01T12:00:00Z}. Every node publishes
-	 * it, unless the metadata has no room for it. {@link ClusterView#byAge()} sorts the
-	 * members by it.
+	 * it, unless the metadata has no room for it.
 	 */
 	public static final String STARTED = "started";
 

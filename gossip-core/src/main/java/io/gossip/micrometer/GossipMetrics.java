@@ -23,6 +23,7 @@ import io.gossip.internal.observer.ProbeOutcome;
 import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.internal.observer.TrafficClass;
 import io.gossip.internal.observer.UpdateSource;
+import io.gossip.internal.text.ViewHashes;
 import io.gossip.node.GossipNode;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
@@ -219,7 +220,7 @@ public final class GossipMetrics implements MeterBinder {
 		gauge(registry, GossipMeters.RUMORS_OLDEST, Tags.empty(), (node) -> status().oldestRumorAge().toNanos() / 1e9);
 		gauge(registry, GossipMeters.LOCAL_HEALTH, Tags.empty(), (node) -> status().localHealth());
 		gauge(registry, GossipMeters.VIEW_HASH, Tags.empty(),
-				(node) -> Double.parseDouble(node.cluster().view().hashText()));
+				(node) -> Double.parseDouble(ViewHashes.format(node.cluster().view().hash())));
 		gauge(registry, GossipMeters.VIEW_DIVERGENCE, Tags.empty(), (node) -> status().divergence());
 		gauge(registry, GossipMeters.ZONES_UNREACHABLE, Tags.empty(),
 				(node) -> node.cluster().view().unreachableZones().size());

@@ -14,6 +14,7 @@ import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.internal.observer.TrafficClass;
 import io.gossip.internal.observer.UpdateSource;
 import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.internal.text.ViewHashes;
 import io.gossip.node.GossipNode;
 import io.gossip.testing.VirtualNodes;
 import io.gossip.testing.VirtualTime;
@@ -179,7 +180,7 @@ class GossipMetricsTests {
 			assertThat(members()).isOne();
 			double hash = this.registry.get("gossip.view.hash").gauge().value();
 			assertThat(Double.toString(hash)).as("the digits that people see elsewhere")
-				.isEqualTo(this.node.cluster().view().hashText() + ".0");
+				.isEqualTo(ViewHashes.format(this.node.cluster().view().hash()) + ".0");
 			assertThat(this.registry.get("gossip.rumors.oldest").gauge().value()).as("there is no other node to inform")
 				.isZero();
 			assertThat(this.registry.get("gossip.suspicions").functionCounter().count()).isEqualTo(run);

@@ -37,6 +37,7 @@ import io.gossip.TopicMessage;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
+import io.gossip.internal.ownership.KeyOwner;
 import io.gossip.testing.Contents;
 import io.gossip.testing.TestNodes;
 import io.gossip.testing.Undeclared;
@@ -398,9 +399,8 @@ abstract class MultiNodeContract extends GossipNodeContract {
 		awaitOneView(first, join(second));
 		String key = IntStream.range(0, 1000)
 			.mapToObj((i) -> "key-" + i)
-			.filter((each) -> first.cluster()
-				.view()
-				.ownerOf(each, (member) -> true)
+			.filter((each) -> KeyOwner.among(first.cluster()
+				.view(), each, (member) -> true)
 				.orElseThrow()
 				.equals(memberOf(second)))
 			.findFirst()

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 import io.gossip.NodeId;
+import io.gossip.internal.ownership.KeyOwner;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,7 @@ class OwnersTheoremsTests {
 			world.run(Duration.ofSeconds(1));
 			for (Node each : world.nodes()) {
 				if (each.isRunning()) {
-					NodeId owner = each.view().ownerOf("report", (member) -> true).orElseThrow().id();
+					NodeId owner = KeyOwner.among(each.view(), "report", (member) -> true).orElseThrow().id();
 					NodeId known = owners.putIfAbsent(each.view().hash(), owner);
 					assertThat(owner).isEqualTo((known != null) ? known : owner);
 					comparisons += (known != null) ? 1 : 0;

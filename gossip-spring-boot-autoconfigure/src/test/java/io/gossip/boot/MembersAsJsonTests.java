@@ -7,6 +7,7 @@ import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.OwnerChanged;
+import io.gossip.spi.Formats;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -33,7 +34,7 @@ class MembersAsJsonTests {
 	void aViewHasItsMembersAndItsHash() {
 		ClusterView view = ClusterView.of(new MemberStatus(this.member, MemberState.ALIVE, 1));
 		JsonNode json = JsonMapper.shared().valueToTree(view);
-		assertThat(json.get("viewHash").asString()).isEqualTo(view.hashText());
+		assertThat(json.get("viewHash").asString()).isEqualTo(Formats.viewHash(view.hash()));
 		assertThat(json.get("members").get(0).get("name").asString()).isEqualTo("node-3");
 		assertThat(json.size()).isEqualTo(2);
 	}

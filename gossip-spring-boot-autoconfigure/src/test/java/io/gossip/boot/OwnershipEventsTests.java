@@ -10,6 +10,7 @@ import io.gossip.Ownership;
 import io.gossip.ServiceMetadata;
 import io.gossip.boot.autoconfigure.SimulatedApplications;
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.internal.ownership.KeyOwner;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +39,6 @@ class OwnershipEventsTests {
 		String key = keyOf(TestNode.cluster(one), owner);
 		assertThat(first.owns(key)).isFalse();
 		assertThat(second.owns(key)).isTrue();
-		assertThat(TestNode.cluster(one).view().byAge()).isEqualTo(TestNode.cluster(two).view().byAge());
 
 		first.watch(key);
 		second.watch(key);
@@ -68,7 +68,7 @@ class OwnershipEventsTests {
 
 	private static String keyOf(GossipCluster cluster, Member owner) {
 		int number = 0;
-		while (!cluster.view().ownerOf("key-" + number, "application").orElseThrow().equals(owner)) {
+		while (!KeyOwner.of(cluster.view(), "key-" + number, "application").orElseThrow().equals(owner)) {
 			number++;
 		}
 		return "key-" + number;

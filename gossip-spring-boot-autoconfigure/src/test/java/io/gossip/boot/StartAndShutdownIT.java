@@ -123,7 +123,7 @@ class StartAndShutdownIT {
 		TestNode.await("the import", () -> shop(old).imports.equals(List.of(true)));
 		ConfigurableApplicationContext next = start("orders", TestNode.seed(old), "--gossip.node.name=a",
 				"--gossip.ownership.settling-time=0s");
-		assertThat(TestNode.cluster(next).view().ownerOf("importer", "orders")).map(Member::name).contains("b");
+		assertThat(TestNode.cluster(next).ownership().ownerOf("importer")).map(Member::name).contains("b");
 		Shop shop = shop(old);
 		Member member = TestNode.cluster(old).localMember();
 		shop.mayStop = new CountDownLatch(1);

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
+import io.gossip.spi.Formats;
 
 import org.springframework.boot.ansi.AnsiColor;
 import org.springframework.boot.ansi.AnsiElement;
@@ -108,7 +109,7 @@ final class DemoConsole {
 		for (DemoNode observer : observers) {
 			StringBuilder row = new StringBuilder(String.format(Locale.ROOT, "%-10s", observer.name()));
 			nodes.forEach((node) -> row.append(observer.statusOf(node).map(DemoConsole::cell).orElse("?           ")));
-			this.out.println(INDENT + row + observer.view().hashText());
+			this.out.println(INDENT + row + Formats.viewHash(observer.view().hash()));
 		}
 	}
 

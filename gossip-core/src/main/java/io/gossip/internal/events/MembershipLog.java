@@ -20,6 +20,7 @@ import io.gossip.NodeEvent.Isolated;
 import io.gossip.NodeEvent.Reconnected;
 import io.gossip.NodeEvent.ZoneReachable;
 import io.gossip.NodeEvent.ZoneUnreachable;
+import io.gossip.internal.text.ViewHashes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -131,7 +132,7 @@ public final class MembershipLog {
 	public static String members(ClusterView view) {
 		List<String> names = view.members().stream().map(Member::name).toList();
 		return ((names.size() == 1) ? "1 member: " : names.size() + " members: ") + names(names) + " (view hash "
-				+ view.hashText() + ")";
+				+ ViewHashes.format(view.hash()) + ")";
 	}
 
 	/** Returns the names of a few members, and the number of the others. */

@@ -46,10 +46,19 @@ record Assignment(ClusterView view, Member self, @Nullable IneligibleReason inel
 		if (this.ineligibleReason == IneligibleReason.NO_QUORUM) {
 			return null;
 		}
-		Member owner = this.view.ownerOf(key, serviceOf(this.self)).orElse(null);
+		Member owner = KeyOwner.of(this.view, key, serviceOf(this.self)).orElse(null);
 		boolean mustWait = this.self.equals(owner)
 				&& (ineligibleReasonAt(nowNanos) != null || this.predecessors.mayHold(nowNanos, key));
 		return mustWait ? null : owner;
+	}
+
+	/**
+	 * Returns the owner of a key in any service. The instances of another service publish
+	 * whether they have their quorum, but not whether they still wait for a handover.
+	 */
+	@Nullable Member ownerOf(long nowNanos, String key, String service) {
+		return Objects.equals(ServiceMetadata.normalize(service), serviceOf(this.self)) ? ownerOf(nowNanos, key)
+				: KeyOwner.of(this.view, key, service).orElse(null);
 	}
 
 	boolean owns(long nowNanos, String key) {

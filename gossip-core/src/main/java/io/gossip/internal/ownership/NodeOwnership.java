@@ -123,6 +123,20 @@ public final class NodeOwnership implements Ownership {
 	}
 
 	@Override
+	public Optional<Member> ownerOf(String key) {
+		Objects.requireNonNull(key, "key");
+		return Optional.ofNullable(this.assignment).map((current) -> current.ownerOf(this.scheduler.nanoTime(), key));
+	}
+
+	@Override
+	public Optional<Member> ownerOf(String key, String service) {
+		Objects.requireNonNull(key, "key");
+		Objects.requireNonNull(service, "service");
+		return Optional.ofNullable(this.assignment)
+			.map((current) -> current.ownerOf(this.scheduler.nanoTime(), key, service));
+	}
+
+	@Override
 	public boolean runIfOwner(String key, Runnable job) {
 		Objects.requireNonNull(job, "job");
 		if (this.jobKeys.size() < JOB_KEYS_MAX) {

@@ -53,8 +53,7 @@ final class PreviousOwners {
 	}
 
 	private static boolean isCandidate(ClusterView view, Member self, Member member) {
-		return Assignment.isPeer(self, member) && view.isAvailable(member)
-				&& !member.metadata().containsKey(ServiceMetadata.OWNERSHIP);
+		return !member.equals(self) && KeyOwner.isCandidate(view, member, Assignment.serviceOf(self));
 	}
 
 	/** A member leaves only after it has released its keys, so both confirm the same. */
@@ -103,7 +102,7 @@ final class PreviousOwners {
 
 		/** Returns whether one of them may still be working on a key. */
 		boolean mayHold(long nowNanos, String key) {
-			return !this.byId.isEmpty() && this.withSelf.ownerOf(key, (member) -> {
+			return !this.byId.isEmpty() && KeyOwner.among(this.withSelf, key, (member) -> {
 				Predecessor predecessor = this.byId.get(member.id());
 				return predecessor == null || !predecessor.isSettled(nowNanos);
 			}).filter((owner) -> this.byId.containsKey(owner.id())).isPresent();

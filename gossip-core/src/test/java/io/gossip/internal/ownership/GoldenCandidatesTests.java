@@ -14,8 +14,7 @@ import io.gossip.testing.Golden;
 import org.junit.jupiter.api.Test;
 
 /**
- * The metadata from which all nodes must conclude alike who may own keys, and who is
- * oldest.
+ * The metadata from which all nodes must conclude alike who may own keys.
  */
 class GoldenCandidatesTests {
 
@@ -32,15 +31,12 @@ class GoldenCandidatesTests {
 				"service.status:UP", "service.status:OUT_OF_SERVICE", "service.revoked:true", "version:2")) {
 			String[] parts = entry.split(":");
 			golden.add("may-own." + parts[0] + "." + parts[1],
-					ClusterView.of(member("a", parts[0], parts[1])).ownerOf("job", "orders").isPresent());
+					KeyOwner.of(ClusterView.of(member("a", parts[0], parts[1])), "job", "orders").isPresent());
 		}
-		ClusterView view = ClusterView.of(member("a", "version", "2"), member("b", "started", "2026-01-02T03:04:06Z"),
-				member("c", "started", "2026-01-02T03:04:05Z"), member("d", "started", "2026-01-02T03:04:05Z"));
 		SimulatedNode node = Simulation.builder().nodes(1).build().node(0);
 		GossipCluster cluster = node.cluster();
 		node.start();
-		golden.add("by-age", view.byAge().stream().map(Member::name).toList())
-			.add("started", cluster.localMember().metadata().get("started").replaceAll("\\d", "0"))
+		golden.add("started", cluster.localMember().metadata().get("started").replaceAll("\\d", "0"))
 			.assertMatches("candidates");
 	}
 

@@ -208,7 +208,7 @@ class OwnershipTests {
 		this.world.run(MOMENT);
 		assertThatEachKeyHasOneOwner();
 		assertThat(node(0).view().instancesOf("orders")).hasSize(2).doesNotContain(member);
-		assertThat(KEYS).noneMatch((key) -> node(0).view().ownerOf(key, "orders").orElseThrow().equals(member));
+		assertThat(KEYS).noneMatch((key) -> KeyOwner.of(node(0).view(), key, "orders").orElseThrow().equals(member));
 		node(1).cluster().updateMetadata((metadata) -> metadata.remove(entry));
 		run(5.1);
 		assertThat(keysOf(node(1))).isEqualTo(keys);
@@ -355,8 +355,7 @@ class OwnershipTests {
 		start(1);
 		SimulatedNode fresh = this.world.addNode();
 		String key = KEYS.stream()
-			.filter((each) -> ClusterView.of(alive(node(0)), alive(fresh))
-				.ownerOf(each, (member) -> true)
+			.filter((each) -> KeyOwner.among(ClusterView.of(alive(node(0)), alive(fresh)), each, (member) -> true)
 				.orElseThrow()
 				.id()
 				.equals(fresh.id()))
@@ -437,6 +436,40 @@ class OwnershipTests {
 		node(3).leave();
 		this.world.run(MOMENT);
 		assertThat(ownedKeys()).isEmpty();
+	}
+
+	@Test
+	void anInstanceNamesItselfAsTheOwnerOnlyAfterTheHandover() {
+		start(2);
+		String key = keysOf(node(1)).get(0);
+		assertThat(ownership(node(0)).ownerOf(key)).contains(node(1).cluster().localMember());
+		node(1).crash();
+		runUntilSeenAs(MemberState.FAILED, node(1), node(0));
+		assertThat(ownership(node(0)).ownerOf(key)).isEmpty();
+		assertThat(ownership(node(0)).ownerOf(key, "ORDERS")).isEmpty();
+		assertThat(ownership(node(1)).ownerOf(key, "orders")).as("at a stopped node").isEmpty();
+		run(5.1);
+		assertThat(ownership(node(0)).ownerOf(key)).contains(node(0).cluster().localMember());
+	}
+
+	@Test
+	void anotherServiceFindsTheOwnerOfEachKeyButNoneWithoutAQuorum() {
+		this.config.set(Settings.QUORUM, 2);
+		this.builder.configure((node, settings) -> {
+			if (node.index() == 2) {
+				settings.metadata("service", "gateway").set(Settings.QUORUM, 1);
+			}
+		});
+		start(3);
+		Ownership gateway = ownership(node(2));
+		for (SimulatedNode owner : List.of(node(0), node(1))) {
+			assertThat(keysOf(owner)).isNotEmpty()
+				.allSatisfy((key) -> assertThat(gateway.ownerOf(key, "Orders")).contains(owner.cluster().localMember()));
+		}
+		assertThat(gateway.ownerOf("key-0", "unknown")).isEmpty();
+		node(1).leave();
+		run(1);
+		assertThat(KEYS).allSatisfy((key) -> assertThat(gateway.ownerOf(key, "orders")).isEmpty());
 	}
 
 	@Test

@@ -198,8 +198,7 @@ class CertificateAccessIT {
 			eventually("the invented member is known", () -> first.cluster().view().size() == 5);
 			assertThat(first.cluster().view().members()).extracting(Member::name)
 				.containsExactlyInAnyOrder("first", "second", "third", "evil", "invented");
-			assertThat(first.cluster().view().members()).filteredOn((member) -> member.name().equals("invented"))
-				.allMatch(first.cluster().view()::awaitsCertificate);
+			assertThat(callable(first)).doesNotContain("invented");
 			for (GossipNode node : List.of(second, third)) {
 				eventually("the real ones get calls", () -> callable(node).equals(List.of("first", "second", "third")));
 			}

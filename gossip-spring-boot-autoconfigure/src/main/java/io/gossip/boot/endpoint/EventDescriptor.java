@@ -9,6 +9,7 @@ import io.gossip.MemberEvent;
 import io.gossip.MemberStatus;
 import io.gossip.NodeEvent;
 import io.gossip.NodeId;
+import io.gossip.spi.Formats;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,7 +66,7 @@ record EventDescriptor(Instant time, String kind, String member, String id, long
 			incarnation = other.incarnation();
 		}
 		return new EventDescriptor(time, event.getClass().getSimpleName(), subject.name(), subject.id().toString(),
-				incarnation, accuser, confirmations, suspectedMillis, change, view.hashText());
+				incarnation, accuser, confirmations, suspectedMillis, change, Formats.viewHash(view.hash()));
 	}
 
 	/** Returns the name of a member, or its identity if it is unknown. */

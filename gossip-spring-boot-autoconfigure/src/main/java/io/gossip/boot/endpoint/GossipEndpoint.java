@@ -23,6 +23,7 @@ import io.gossip.diagnostics.Diagnostics;
 import io.gossip.diagnostics.NodeStatus;
 import io.gossip.diagnostics.Observations;
 import io.gossip.node.GossipNode;
+import io.gossip.spi.Formats;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;
@@ -81,7 +82,7 @@ class GossipEndpoint {
 		Diagnostics diagnostics = this.node.diagnostics();
 		NodeStatus status = diagnostics.status();
 		GossipConfig config = this.node.config();
-		return new GossipDescriptor(now, version, describeNode(view), config.get(Settings.CLUSTER), view.hashText(),
+		return new GossipDescriptor(now, version, describeNode(view), config.get(Settings.CLUSTER), Formats.viewHash(view.hash()),
 				isKnown ? null : members(view, observations, now), ZoneDescriptor.of(view, observations),
 				StatusDescriptor.of(status, config), QueuesDescriptor.of(status, config),
 				BudgetDescriptor.of(status, config), diagnostics.security(),

@@ -1,7 +1,7 @@
 package io.gossip.boot.endpoint;
 
-import io.gossip.ClusterView;
 import io.gossip.diagnostics.SentinelStatus;
+import io.gossip.spi.Formats;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,7 +25,7 @@ record SentinelDescriptor(String name, @Nullable String viewHash, boolean equal,
 
 	static SentinelDescriptor of(SentinelStatus status, long ownHash) {
 		Long hash = status.viewHash();
-		return new SentinelDescriptor(status.name(), (hash != null) ? ClusterView.hashText(hash) : null,
+		return new SentinelDescriptor(status.name(), (hash != null) ? Formats.viewHash(hash) : null,
 				hash != null && hash == ownHash, status.divergent(),
 				(status.heardAgo() != null) ? status.heardAgo().toMillis() : null,
 				(status.matchedAgo() != null) ? status.matchedAgo().toMillis() : null);

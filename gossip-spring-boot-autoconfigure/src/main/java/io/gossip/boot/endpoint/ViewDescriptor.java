@@ -7,6 +7,7 @@ import java.util.Map;
 
 import io.gossip.ClusterView;
 import io.gossip.diagnostics.Observations;
+import io.gossip.spi.Formats;
 
 /**
  * A view of the cluster, and the members that have this view.
@@ -25,10 +26,10 @@ record ViewDescriptor(String viewHash, Map<String, Long> heardMillisAgo) {
 	 */
 	static List<ViewDescriptor> of(ClusterView view, Observations observations) {
 		Map<String, Map<String, Long>> views = new LinkedHashMap<>();
-		views.put(view.hashText(), new LinkedHashMap<>());
+		views.put(Formats.viewHash(view.hash()), new LinkedHashMap<>());
 		for (Observations.HeardView heard : observations.heard()) {
 			view.find(heard.member()).filter((status) -> status.state().isIn()).ifPresent((status) -> {
-				String hash = heard.divergent() ? ClusterView.hashText(heard.viewHash()) : view.hashText();
+				String hash = heard.divergent() ? Formats.viewHash(heard.viewHash()) : Formats.viewHash(view.hash());
 				views.computeIfAbsent(hash, (other) -> new LinkedHashMap<>())
 					.put(status.member().name(), heard.ago().toMillis());
 			});

@@ -17,6 +17,7 @@ import io.gossip.config.Settings;
 import io.gossip.diagnostics.NodeStatus;
 import io.gossip.diagnostics.SecurityStatus;
 import io.gossip.node.GossipNode;
+import io.gossip.spi.Formats;
 
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
 import org.springframework.boot.health.contributor.Health;
@@ -134,7 +135,7 @@ class GossipHealthIndicator extends AbstractHealthIndicator {
 			builder.withDetail("unreachableZones",
 					view.unreachableZones().stream().map(Zone::name).sorted().limit(NAMES_MAX).toList());
 		}
-		builder.withDetail("viewHash", view.hashText());
+		builder.withDetail("viewHash", Formats.viewHash(view.hash()));
 	}
 
 	private static void withNames(Health.Builder builder, String detail, ClusterView view, MemberState state) {

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.gossip.Address;
 import io.gossip.ClusterView;
 import io.gossip.Member;
@@ -16,6 +18,7 @@ import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.NodeId;
 import io.gossip.Zone;
+import io.gossip.internal.text.ViewHashes;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +42,7 @@ final class TableView implements ClusterView {
 
 	private final List<Zone> unreachableZones;
 
+	/** The members that have yet to present their certificate, and get no calls. */
 	private final Set<NodeId> unauthenticated;
 
 	private final long hash;
@@ -158,8 +162,16 @@ final class TableView implements ClusterView {
 	}
 
 	@Override
-	public boolean awaitsCertificate(Member member) {
-		return this.unauthenticated.contains(member.id());
+	public List<Member> instancesOf(String service, Predicate<Member> filter) {
+		return ClusterView.super.instancesOf(service,
+				(member) -> !this.unauthenticated.contains(member.id()) && filter.test(member));
+	}
+
+	@Override
+	public List<String> services() {
+		List<String> all = ClusterView.super.services();
+		return this.unauthenticated.isEmpty() ? all
+				: all.stream().filter((service) -> !instancesOf(service).isEmpty()).toList();
 	}
 
 	private MemberStatus[] sorted() {
@@ -181,9 +193,14 @@ final class TableView implements ClusterView {
 		return known;
 	}
 
+	@JsonProperty
+	String viewHash() {
+		return ViewHashes.format(hash());
+	}
+
 	@Override
 	public String toString() {
-		return size() + " members, view hash " + hashText();
+		return size() + " members, view hash " + viewHash();
 	}
 
 }

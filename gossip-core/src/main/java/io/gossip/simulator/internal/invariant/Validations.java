@@ -3,11 +3,11 @@ package io.gossip.simulator.internal.invariant;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.gossip.ClusterView;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.NodePhase;
 import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.text.ViewHashes;
 import io.gossip.simulator.internal.statistics.Statistics;
 import io.gossip.simulator.internal.world.Node;
 import io.gossip.simulator.internal.world.World;
@@ -73,7 +73,7 @@ public final class Validations {
 
 	private static String describe(Node node) {
 		return node.name() + " holds " + node.view().size() + " members, view hash "
-				+ ClusterView.hashText(node.engine().viewHash());
+				+ ViewHashes.format(node.engine().viewHash());
 	}
 
 	private static String difference(Node one, Node other) {

@@ -15,6 +15,7 @@ import io.gossip.MemberStatus;
 import io.gossip.NodeId;
 import io.gossip.ServiceMetadata;
 import io.gossip.Zone;
+import io.gossip.internal.ownership.KeyOwner;
 import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.antientropy.DigestTree;
 import io.gossip.internal.protocol.gauges.GaugeScale;
@@ -24,6 +25,7 @@ import io.gossip.internal.protocol.membership.ZoneIndex;
 import io.gossip.internal.protocol.peer.RingNeighbours;
 import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.wire.SnapshotShare;
+import io.gossip.internal.text.ViewHashes;
 import io.gossip.testing.Golden;
 import org.junit.jupiter.api.Test;
 
@@ -51,7 +53,7 @@ class GoldenComputationsTests {
 		this.golden.add("node-id", NodeId.ofName("orders", "b\u00fccher-1"))
 			.add("cluster-id", PacketHeader.clusterIdOf("b\u00fccher"))
 			.add("view-hash", this.table.viewHash())
-			.add("view-hash.text", ClusterView.hashText(this.table.viewHash()));
+			.add("view-hash.text", ViewHashes.format(this.table.viewHash()));
 		addDigest();
 		addRings();
 		addOwners();
@@ -76,9 +78,9 @@ class GoldenComputationsTests {
 
 	private void addOwners() {
 		ClusterView view = ClusterView.of(this.members.toArray(MemberStatus[]::new));
-		IntFunction<Object> owner = (i) -> view.ownerOf("shard-" + i, "orders").orElseThrow().name();
+		IntFunction<Object> owner = (i) -> KeyOwner.of(view, "shard-" + i, "orders").orElseThrow().name();
 		this.golden.add("owners", list(30, owner))
-			.add("owners.unicode", view.ownerOf("b\u00fccher \ud83d\ude42", "orders").orElseThrow().name());
+			.add("owners.unicode", KeyOwner.of(view, "b\u00fccher \ud83d\ude42", "orders").orElseThrow().name());
 	}
 
 	private void addCodes() {

@@ -1,4 +1,4 @@
-package io.gossip;
+package io.gossip.internal.ownership;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -8,12 +8,16 @@ import java.util.Random;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
+import io.gossip.ClusterView;
+import io.gossip.Member;
+import io.gossip.MemberState;
+import io.gossip.MemberStatus;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
-/** Tests which member owns a key, and which member is the oldest. */
+/** Tests which member owns a key. */
 class KeyOwnerTests {
 
 	private static final int KEYS = 100_000;
@@ -35,7 +39,7 @@ class KeyOwnerTests {
 	}
 
 	private static Member owner(ClusterView view, int key) {
-		return view.ownerOf("key-" + key, ANY).orElseThrow();
+		return KeyOwner.among(view, "key-" + key, ANY).orElseThrow();
 	}
 
 	@Test
@@ -74,9 +78,9 @@ class KeyOwnerTests {
 	@Test
 	void aFailedMemberOwnsNothingAndAnEmptyViewHasNoOwner() {
 		Member only = members(1).get(0);
-		assertThat(view(List.of(only)).ownerOf("a", ANY)).contains(only);
-		assertThat(ClusterView.of(new MemberStatus(only, MemberState.FAILED, 1)).ownerOf("a", ANY)).isEmpty();
-		assertThat(ClusterView.of().ownerOf("a", ANY)).isEmpty();
+		assertThat(KeyOwner.among(view(List.of(only)), "a", ANY)).contains(only);
+		assertThat(KeyOwner.among(ClusterView.of(new MemberStatus(only, MemberState.FAILED, 1)), "a", ANY)).isEmpty();
+		assertThat(KeyOwner.among(ClusterView.of(), "a", ANY)).isEmpty();
 	}
 
 	@Test
@@ -85,24 +89,9 @@ class KeyOwnerTests {
 		ClusterView view = view(List.of(order, Member.of("b", "10.0.0.7:2", Map.of("service", "quotes")),
 				Member.of("c", "10.0.0.7:3")));
 		for (int key = 0; key < 20; key++) {
-			assertThat(view.ownerOf("key-" + key, "orders")).contains(order);
+			assertThat(KeyOwner.of(view, "key-" + key, "orders")).contains(order);
 		}
-		assertThat(view.ownerOf("a", "other")).isEmpty();
-	}
-
-	@Test
-	void theOldestComesFirstThenTheIdentityDecides() {
-		Member old = started("z", "2026-05-01T12:00:00Z");
-		Member young = started("y", "2026-05-01T12:00:01Z");
-		Member twin = started("x", "2026-05-01T12:00:01Z");
-		Member unknown = Member.of("a", "10.0.0.7:7946");
-		List<Member> twins = (young.id().compareTo(twin.id()) < 0) ? List.of(young, twin) : List.of(twin, young);
-		assertThat(view(List.of(unknown, twin, young, old)).byAge()).containsExactly(old, twins.get(0), twins.get(1),
-				unknown);
-	}
-
-	private static Member started(String name, String time) {
-		return Member.of(name, "10.0.0.7:7946", Map.of("started", time));
+		assertThat(KeyOwner.of(view, "a", "other")).isEmpty();
 	}
 
 }

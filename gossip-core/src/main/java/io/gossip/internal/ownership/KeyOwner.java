@@ -1,38 +1,40 @@
-package io.gossip;
+package io.gossip.internal.ownership;
 
-import java.util.Comparator;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
+import io.gossip.ClusterView;
+import io.gossip.Member;
+import io.gossip.ServiceMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the owner of a key by rendezvous hashing: each pair of a key and a member has a
+ * Finds the owner of a key by rendezvous hashing (Thaler and Ravishankar, 1998): each pair of a key and a member has a
  * score, and the member with the highest score owns the key. When a member leaves, only
  * its own keys move.
  */
-final class KeyOwner {
-
-	/**
-	 * Orders members by their start time. Members that publish no start time come last.
-	 * If two members have the same start time, the identity decides.
-	 */
-	static final Comparator<Member> BY_AGE = Comparator
-		.comparing(KeyOwner::started, Comparator.nullsLast(Comparator.naturalOrder()))
-		.thenComparing(Member::id);
+public final class KeyOwner {
 
 	private KeyOwner() {
 	}
 
 	/**
-	 * Returns the start time as text. All start times have the same format, so they can
-	 * be compared as texts.
+	 * Returns the candidate of a service to which a key is assigned, regardless of any
+	 * handover.
+	 * @param service the service, or null for the members that have none
 	 */
-	private static @Nullable String started(Member member) {
-		return member.metadata().get(ServiceMetadata.STARTED);
+	public static Optional<Member> of(ClusterView view, String key, @Nullable String service) {
+		return among(view, key, (member) -> isCandidate(view, member, service));
 	}
 
-	static Optional<Member> of(ClusterView view, String key, Predicate<Member> candidates) {
+	static boolean isCandidate(ClusterView view, Member member, @Nullable String service) {
+		return Objects.equals(ServiceMetadata.normalize(service), Assignment.serviceOf(member))
+				&& view.isAvailable(member) && !member.metadata().containsKey(ServiceMetadata.OWNERSHIP);
+	}
+
+	/** Returns the member with the highest score among those that pass a test. */
+	public static Optional<Member> among(ClusterView view, String key, Predicate<Member> candidates) {
 		long hash = hash(key);
 		Member owner = null;
 		long highest = 0;

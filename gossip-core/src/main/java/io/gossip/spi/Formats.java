@@ -1,0 +1,20 @@
+package io.gossip.spi;
+
+import io.gossip.ClusterView;
+import io.gossip.internal.text.ViewHashes;
+
+/** Textual forms on which integrations must agree with the node. */
+public final class Formats {
+
+	private Formats() {
+	}
+
+	/**
+	 * Returns the seven digits with which logs and metrics show a
+	 * {@linkplain ClusterView#hash() view hash}.
+	 */
+	public static String viewHash(long hash) {
+		return ViewHashes.format(hash);
+	}
+
+}
