@@ -2,7 +2,7 @@ gossip:
   cluster: production
   seeds:
     - 127.0.0.1:4
-  seeds-file: target/no-such-seeds
+    - file:target/no-such-seeds
   node:
     name: production-1
     state-directory: target/state-of-production

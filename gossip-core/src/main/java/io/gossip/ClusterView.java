@@ -15,7 +15,8 @@ import com.fasterxml.jackson.annotation.JsonProperty;
  * partition.
  *
  * <p>
- * To find the owner of a key, use {@link Ownership}. Applications should not implement this interface; tests can use {@link #of}.
+ * To find the owner of a key, use {@link Ownership}. Applications should not implement
+ * this interface; tests can use {@link #of}.
  */
 @JsonIncludeProperties({ "viewHash", "members" })
 public interface ClusterView {
@@ -63,7 +64,9 @@ public interface ClusterView {
 	 * Returns the instances of a service that can take requests, ordered by name. They
 	 * are {@linkplain #isAvailable available}, publish a valid HTTP address and are not
 	 * suspected. If more than half of them are suspected, this node's own network is the
-	 * likelier culprit, so the suspects are returned as well. In a cluster with certificates, an instance is returned only once it has presented its certificate, which usually takes a fraction of a second.
+	 * likelier culprit, so the suspects are returned as well. In a cluster with
+	 * certificates, an instance is returned only once it has presented its certificate,
+	 * which usually takes a fraction of a second.
 	 * @param service the {@link ServiceMetadata#SERVICE} of the instances
 	 */
 	default List<Member> instancesOf(String service) {

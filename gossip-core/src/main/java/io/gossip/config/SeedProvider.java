@@ -1,6 +1,5 @@
 package io.gossip.config;
 
-import java.nio.file.Path;
 import java.util.List;
 
 /**
@@ -31,15 +30,5 @@ public interface SeedProvider {
 	 * Returns the current seeds, or an empty list if there are none.
 	 */
 	List<String> seeds();
-
-	/**
-	 * Returns a provider that reads the seeds from a file on every poll, so that an
-	 * orchestrator can update them.
-	 * @param file the file, which need not exist yet
-	 */
-	static SeedProvider ofFile(Path file) {
-		List<String> seeds = List.of("file:" + file.toAbsolutePath());
-		return () -> seeds;
-	}
 
 }

@@ -92,7 +92,7 @@ public final class Observations {
 	 * have the same view hash.
 	 */
 	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
-	public final class HeardView {
+	public static final class HeardView {
 
 		private final NodeId member;
 
@@ -148,7 +148,7 @@ public final class Observations {
 
 	/** How long membership updates took to reach this node. */
 	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
-	public final class UpdateAges {
+	public static final class UpdateAges {
 
 		private final Duration median;
 

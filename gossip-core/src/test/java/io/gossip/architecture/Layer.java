@@ -27,14 +27,17 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 
 	/** The layers. Each uses those that it names, never one above it. */
 	static final List<Layer> ALL = List.of(layer("internal.crypto").with("javax.crypto.."), layer("internal.text"),
-			layer("").uses("internal.text").with(JSON), layer("config").uses("", "internal.crypto", "internal.text").with("javax.net.ssl.."),
+			layer("").uses("internal.text").with(JSON),
+			layer("config").uses("", "internal.crypto", "internal.text").with("javax.net.ssl.."),
 			layer("diagnostics").uses("").with(JSON), layer("internal.observer").uses("", "diagnostics"),
 			layer("spi").uses("", "internal.text").with("io.netty.channel"),
 			layer("internal.protocol").uses("", "config", "internal.observer", "diagnostics").with(JSON),
 			layer("internal.protocol.wire").uses("", "internal.text", "config", "internal.observer", "diagnostics",
 					"internal.protocol"),
-			layer("internal.protocol.membership").uses("", "config", "internal.observer", "diagnostics",
-					"internal.protocol", "internal.protocol.wire").and("internal.text").with(JSON),
+			layer("internal.protocol.membership")
+				.uses("", "config", "internal.observer", "diagnostics", "internal.protocol", "internal.protocol.wire")
+				.and("internal.text")
+				.with(JSON),
 			layer("internal.protocol.peer").uses("", "config", "internal.observer", "diagnostics", "internal.protocol",
 					"internal.protocol.wire", "internal.protocol.membership"),
 			layer("internal.protocol.rumor").uses("", "config", "internal.observer", "diagnostics", "internal.protocol",

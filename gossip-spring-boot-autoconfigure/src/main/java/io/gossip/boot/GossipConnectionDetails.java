@@ -8,8 +8,8 @@ import org.springframework.boot.autoconfigure.service.connection.ConnectionDetai
 
 /**
  * Provides the seeds through which the node joins. A bean of this type replaces the
- * {@code gossip.seeds} and {@code gossip.seeds-file} properties. Tests ignore it unless
- * {@code gossip.test.seed-beans} is true, so that they never join a real cluster.
+ * {@code gossip.seeds} property. Tests ignore it unless {@code gossip.test.seed-beans} is
+ * true, so that they never join a real cluster.
  */
 @FunctionalInterface
 public interface GossipConnectionDetails extends ConnectionDetails {

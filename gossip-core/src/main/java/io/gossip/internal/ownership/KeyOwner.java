@@ -10,9 +10,9 @@ import io.gossip.ServiceMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the owner of a key by rendezvous hashing (Thaler and Ravishankar, 1998): each pair of a key and a member has a
- * score, and the member with the highest score owns the key. When a member leaves, only
- * its own keys move.
+ * Finds the owner of a key by rendezvous hashing (Thaler and Ravishankar, 1998): each
+ * pair of a key and a member has a score, and the member with the highest score owns the
+ * key. When a member leaves, only its own keys move.
  */
 public final class KeyOwner {
 

@@ -464,7 +464,8 @@ class OwnershipTests {
 		Ownership gateway = ownership(node(2));
 		for (SimulatedNode owner : List.of(node(0), node(1))) {
 			assertThat(keysOf(owner)).isNotEmpty()
-				.allSatisfy((key) -> assertThat(gateway.ownerOf(key, "Orders")).contains(owner.cluster().localMember()));
+				.allSatisfy(
+						(key) -> assertThat(gateway.ownerOf(key, "Orders")).contains(owner.cluster().localMember()));
 		}
 		assertThat(gateway.ownerOf("key-0", "unknown")).isEmpty();
 		node(1).leave();

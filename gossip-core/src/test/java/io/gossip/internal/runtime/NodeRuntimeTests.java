@@ -179,7 +179,7 @@ class NodeRuntimeTests {
 	void aNodeFormsNoClusterOfItsOwnUntilItsSeedFileIsWritten(@TempDir Path directory) throws IOException {
 		GossipNode first = this.nodes.first("first");
 		Path file = directory.resolve("seeds");
-		GossipNode second = this.nodes.started(named("second"), SeedProvider.ofFile(file));
+		GossipNode second = this.nodes.started(named("second"), () -> List.of("file:" + file));
 		this.time.until("attempts", () -> statusOf(second).joinAttempts() >= 2);
 		assertThat(second.phase()).isEqualTo(NodePhase.JOINING);
 		assertThat(second.joined().toCompletableFuture()).isNotDone();

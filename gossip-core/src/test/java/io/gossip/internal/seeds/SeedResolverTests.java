@@ -92,7 +92,7 @@ class SeedResolverTests {
 	@Test
 	void readsTheSeedFileForEveryLookup() throws Exception {
 		Path file = this.directory.resolve("seeds");
-		SeedResolver ofFile = resolver(SeedProvider.ofFile(file));
+		SeedResolver ofFile = resolver(() -> List.of("file:" + file));
 		assertThat(ofFile.resolve().problems()).containsExactly("'file:" + file + "' does not exist");
 		assertThat(ofFile.resolve().isNone()).isFalse();
 		Files.writeString(file, "# nobody yet\n\n");

@@ -17,11 +17,10 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  *
  * @param enabled Whether to take part in a cluster. If false, the application is the only
  * member of its cluster and opens no gossip sockets.
- * @param seeds Members to join through: host, host:port, [ipv6]:port, or
- * srv:_gossip._udp.example.org for the SRV records of a fully qualified name. Without
- * seeds, a node waits for others to join it.
- * @param seedsFile File with further seeds, one per line. It is read at every attempt to
- * join, so it may be created later.
+ * @param seeds Members to join through: host, host:port, [ipv6]:port,
+ * srv:_gossip._udp.example.org for the SRV records of a fully qualified name, or
+ * file:/etc/gossip/seeds for a file with one seed per line, which is read at every
+ * attempt to join. Without seeds, a node waits for others to join it.
  * @param leave Graceful shutdown.
  * @param security Encryption.
  * @param discovery Service discovery, and the integration with Spring Cloud.
@@ -33,9 +32,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 @ConfigurationProperties("gossip")
 public record GossipProperties(@DefaultValue("true") boolean enabled, @DefaultValue List<String> seeds,
-		@Nullable String seedsFile, @DefaultValue Leave leave, @DefaultValue Security security,
-		@DefaultValue Discovery discovery, @DefaultValue Health health, @DefaultValue Endpoint endpoint,
-		@DefaultValue Gauges gauges, @DefaultValue Cache cache, @DefaultValue Revocation revocation) {
+		@DefaultValue Leave leave, @DefaultValue Security security, @DefaultValue Discovery discovery,
+		@DefaultValue Health health, @DefaultValue Endpoint endpoint, @DefaultValue Gauges gauges,
+		@DefaultValue Cache cache, @DefaultValue Revocation revocation) {
 
 	/**
 	 * Graceful shutdown.

@@ -1,5 +1,6 @@
 package io.gossip.boot.autoconfigure;
 
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -105,8 +106,8 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 			return bind(setting, Bindable.listOf(String.class));
 		}
 		if (setting.type() == Path.class) {
-			return bind(setting, Bindable.of(String.class))
-				.map((path) -> PathSetting.parse(setting.name(), path, "a directory"));
+			return bind(setting, Bindable.of(String.class)).filter(StringUtils::hasText)
+				.map((text) -> directory(setting, text));
 		}
 		if (UNSET_IF_BLANK.contains(setting)) {
 			return bind(setting, Bindable.of(String.class)).filter(StringUtils::hasText);
@@ -116,6 +117,16 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 
 	private <T> Optional<T> bind(Setting<?> setting, Bindable<T> target) {
 		return Optional.ofNullable(this.binder.bind("gossip." + setting.name(), target).orElse(null));
+	}
+
+	private static Path directory(Setting<?> setting, String text) {
+		try {
+			return Path.of(text);
+		}
+		catch (InvalidPathException ex) {
+			throw new InvalidSettingException(setting.name(), "'" + text + "'",
+					"must be the path of a directory: " + ex.getMessage());
+		}
 	}
 
 	private static int bytes(Setting<?> setting, DataSize size) {

@@ -1,6 +1,5 @@
 package io.gossip.boot.diagnostics;
 
-import java.util.ArrayList;
 import java.util.List;
 
 import io.gossip.boot.GossipJoinFailedException;
@@ -51,20 +50,13 @@ final class GossipJoinFailureAnalyzer extends AbstractFailureAnalyzer<GossipJoin
 	}
 
 	/**
-	 * Returns the configured seeds and the name of the seeds file, as text. The seeds are
-	 * read with a {@link Binder}, because a YAML list becomes several properties.
+	 * Returns the configured seeds as text. They are read with a {@link Binder}, because
+	 * a YAML list becomes several properties.
 	 */
 	private String seeds() {
-		List<String> known = new ArrayList<>();
-		if (this.environment != null) {
-			known.addAll(Binder.get(this.environment)
-				.bind("gossip.seeds", Bindable.listOf(String.class))
-				.orElseGet(List::of));
-			String file = this.environment.getProperty("gossip.seeds-file", "");
-			if (!file.isBlank()) {
-				known.add("those in " + file);
-			}
-		}
+		List<String> known = (this.environment != null)
+				? Binder.get(this.environment).bind("gossip.seeds", Bindable.listOf(String.class)).orElseGet(List::of)
+				: List.of();
 		return known.isEmpty() ? "defined by a bean" : String.join(", ", known);
 	}
 

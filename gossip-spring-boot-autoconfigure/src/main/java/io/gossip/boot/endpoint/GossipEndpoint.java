@@ -82,10 +82,10 @@ class GossipEndpoint {
 		Diagnostics diagnostics = this.node.diagnostics();
 		NodeStatus status = diagnostics.status();
 		GossipConfig config = this.node.config();
-		return new GossipDescriptor(now, version, describeNode(view), config.get(Settings.CLUSTER), Formats.viewHash(view.hash()),
-				isKnown ? null : members(view, observations, now), ZoneDescriptor.of(view, observations),
-				StatusDescriptor.of(status, config), QueuesDescriptor.of(status, config),
-				BudgetDescriptor.of(status, config), diagnostics.security(),
+		return new GossipDescriptor(now, version, describeNode(view), config.get(Settings.CLUSTER),
+				Formats.viewHash(view.hash()), isKnown ? null : members(view, observations, now),
+				ZoneDescriptor.of(view, observations), StatusDescriptor.of(status, config),
+				QueuesDescriptor.of(status, config), BudgetDescriptor.of(status, config), diagnostics.security(),
 				diagnostics.sentinels().stream().map((each) -> SentinelDescriptor.of(each, view.hash())).toList(),
 				SpreadDescriptor.of(observations), ViewDescriptor.of(view, observations),
 				view.members().stream().filter(this.mayCall.negate()).map(Member::name).sorted().toList(),

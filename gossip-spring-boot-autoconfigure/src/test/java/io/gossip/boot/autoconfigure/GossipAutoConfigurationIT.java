@@ -3,7 +3,6 @@ package io.gossip.boot.autoconfigure;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.stream.IntStream;
@@ -232,12 +231,10 @@ class GossipAutoConfigurationIT {
 	}
 
 	@Test
-	void theSeedsOfTheFileComeAfterThoseOfTheProperty() {
-		this.runner.withPropertyValues("gossip.seeds=srv:_gossip._udp.example.org", "gossip.seeds-file=/etc/seeds")
+	void theSeedsMayBeSrvRecordsAndFiles() {
+		this.runner.withPropertyValues("gossip.seeds=srv:_gossip._udp.example.org,file:/etc/seeds")
 			.run((context) -> assertThat(context.getBean(SeedProvider.class).seeds())
-				.containsExactly("srv:_gossip._udp.example.org", "file:" + Path.of("/etc/seeds").toAbsolutePath()));
-		this.runner.withPropertyValues("gossip.seeds-file=")
-			.run((context) -> assertThat(context.getBean(SeedProvider.class).seeds()).isEmpty());
+				.containsExactly("srv:_gossip._udp.example.org", "file:/etc/seeds"));
 	}
 
 	@Test

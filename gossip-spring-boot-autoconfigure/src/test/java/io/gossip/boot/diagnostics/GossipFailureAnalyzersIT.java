@@ -202,12 +202,12 @@ class GossipFailureAnalyzersIT {
 		MockEnvironment environment = new MockEnvironment().withProperty("gossip.cluster", "blue")
 			.withProperty("gossip.seeds[0]", "host-a:7946")
 			.withProperty("gossip.seeds[1]", "host-b:7946")
-			.withProperty("gossip.seeds-file", "/etc/seeds");
+			.withProperty("gossip.seeds[2]", "file:/etc/seeds");
 		FailureAnalysis analysis = new GossipJoinFailureAnalyzer(environment)
 			.analyze(new GossipJoinFailedException(Duration.ofSeconds(30), status));
 		assertThat(analysis).isNotNull();
 		assertThat(analysis.getDescription()).contains("The gossip node could not join cluster 'blue'.",
-				"attempts: " + status.joinAttempts(), "Seeds: host-a:7946, host-b:7946, those in /etc/seeds",
+				"attempts: " + status.joinAttempts(), "Seeds: host-a:7946, host-b:7946, file:/etc/seeds",
 				"Packets of another cluster that arrived meanwhile: " + status.drops().get("wrong-cluster"));
 		assertThat(analysis.getAction()).startsWith("The seeds run, but their cluster has another name: set"
 				+ " 'gossip.cluster' (now 'blue') to the same name on all nodes");
