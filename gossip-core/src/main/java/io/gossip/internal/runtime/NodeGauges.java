@@ -67,7 +67,7 @@ final class NodeGauges implements Gauges {
 		// The copy equals no other gauge, so that an old subscription cannot end a new
 		// one.
 		@SuppressWarnings("UnnecessaryMethodReference")
-		SharedGauge copy = new SharedGauge(gauge.name(), gauge.value()::getAsDouble);
+		SharedGauge copy = SharedGauge.of(gauge.name(), gauge.value()::getAsDouble);
 		this.shared.put(copy.name(), copy);
 		planRound(0);
 		return () -> {
