@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
-import io.gossip.config.SeedProvider;
+import io.gossip.config.GossipConfig;
 import io.gossip.internal.observer.DropReason;
 import io.gossip.internal.observer.ProbeOutcome;
 import io.gossip.internal.observer.ProtocolObserver;
@@ -16,13 +16,12 @@ import io.gossip.internal.observer.UpdateSource;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.text.ViewHashes;
 import io.gossip.node.GossipNode;
-import io.gossip.testing.VirtualNodes;
+import io.gossip.simulator.Simulation;
 import io.gossip.testing.VirtualTime;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,19 +30,17 @@ class GossipMetricsTests {
 
 	private final VirtualTime time = new VirtualTime();
 
-	private final VirtualNodes nodes = new VirtualNodes(this.time);
-
 	private final MeterRegistry registry = new SimpleMeterRegistry();
 
 	/** What the engine that was started last reports to. */
 	private ProtocolObserver engine;
 
-	private final GossipNode node = node(null);
+	private final GossipNode node = node();
 
 	private final GossipMetrics metrics = new GossipMetrics(this.node);
 
-	private GossipNode node(@Nullable SeedProvider seeds) {
-		return this.nodes.node(VirtualNodes.named(null), seeds, (setup) -> {
+	private GossipNode node() {
+		return this.time.standalone(GossipConfig.defaults(), (setup) -> {
 			this.engine = setup.observer();
 			return new GossipEngine(setup);
 		});
@@ -106,10 +103,11 @@ class GossipMetricsTests {
 
 	@Test
 	void aNodeThatCannotJoinHasTheMeterWithItsName() {
-		GossipNode lonely = node(() -> List.of("127.0.0.1:1"));
+		Simulation world = Simulation.builder().seeds(1).build();
+		GossipNode lonely = world.node(1).gossipNode();
 		new GossipMetrics(lonely).bindTo(this.registry);
 		lonely.start();
-		this.time.run(Duration.ofSeconds(10));
+		world.run(Duration.ofSeconds(10));
 		assertThat(this.registry.get("gossip.phase").tag("phase", "joining").gauge().value()).isOne();
 		assertThat(this.registry.get("gossip.node").tag("name", lonely.cluster().localMember().name()).gauge().value())
 			.isOne();
@@ -195,7 +193,7 @@ class GossipMetricsTests {
 	@Test
 	void nodesThatShareARegistryHaveDifferentTags() {
 		new GossipMetrics(this.node, Tags.of("node", "first")).bindTo(this.registry);
-		GossipNode second = node(null);
+		GossipNode second = node();
 		new GossipMetrics(second, Tags.of("node", "second")).bindTo(this.registry);
 		second.start();
 		this.node.start();

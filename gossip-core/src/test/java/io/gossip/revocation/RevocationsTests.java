@@ -25,7 +25,6 @@ import io.gossip.node.GossipNode;
 import io.gossip.simulator.Partition;
 import io.gossip.simulator.Simulation;
 import io.gossip.testing.Undeclared;
-import io.gossip.testing.VirtualNodes;
 import io.gossip.testing.VirtualTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -293,14 +292,17 @@ class RevocationsTests {
 
 	@Test
 	void aRevokedNodeThatRestartsDuringAnOutageIsStillRevoked(@TempDir Path folder) {
-		VirtualNodes nodes = new VirtualNodes(new VirtualTime());
-		GossipConfig.Builder config = VirtualNodes.named("one").set(Settings.STATE_DIRECTORY, folder);
-		try (Revocations one = new Revocations(nodes.node(config, null), this.store)) {
+		VirtualTime time = new VirtualTime();
+		GossipConfig config = GossipConfig.builder()
+			.set(Settings.NODE_NAME, "one")
+			.set(Settings.STATE_DIRECTORY, folder)
+			.build();
+		try (Revocations one = new Revocations(time.standalone(config), this.store)) {
 			one.start();
 			one.revoke("one", "");
 		}
 		this.store.setDown(true);
-		Revocations again = new Revocations(nodes.node(config, null), this.store);
+		Revocations again = new Revocations(time.standalone(config), this.store);
 		again.start();
 		assertThat(again.isRefusing()).isTrue();
 		assertThat(again.status().confirmed()).isFalse();
@@ -355,7 +357,7 @@ class RevocationsTests {
 
 	@Test
 	void aNodeWithoutANameCannotBeRevoked() {
-		GossipNode node = new VirtualNodes(new VirtualTime()).node(VirtualNodes.named(null), null);
+		GossipNode node = new VirtualTime().standalone(GossipConfig.defaults());
 		assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(() -> new Revocations(node, this.store))
 			.withMessageContainingAll("node.name", "escape by a restart");
 	}

@@ -12,10 +12,17 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 import io.gossip.Subscription;
+import io.gossip.config.GossipConfig;
+import io.gossip.internal.protocol.engine.EngineSetup;
+import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.internal.runtime.NodeRuntime;
+import io.gossip.internal.runtime.StandaloneTransport;
 import io.gossip.internal.support.Scheduler;
+import io.gossip.node.GossipNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,6 +46,15 @@ public final class VirtualTime {
 	/** Returns the scheduler of one more node. */
 	public Scheduler newScheduler() {
 		return new VirtualScheduler();
+	}
+
+	/** Returns a node on this clock that has no network. It is not started. */
+	public GossipNode standalone(GossipConfig config, Function<EngineSetup, GossipEngine> engines) {
+		return GossipNode.of(new NodeRuntime(config, null, newScheduler(), new StandaloneTransport(), engines));
+	}
+
+	public GossipNode standalone(GossipConfig config) {
+		return standalone(config, GossipEngine::new);
 	}
 
 	/** Returns the number of tasks that wait, including those that are not due. */

@@ -25,19 +25,19 @@ import io.gossip.internal.observer.DropReason;
 import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.internal.protocol.engine.PlantedFaults;
 import io.gossip.node.GossipNode;
+import io.gossip.simulator.internal.world.Node;
 import io.gossip.testing.CapturedLog;
 import io.gossip.testing.TestNodes;
-import io.gossip.testing.VirtualNodes;
 import io.gossip.testing.VirtualTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import static io.gossip.internal.runtime.SimulatedHosts.named;
+import static io.gossip.internal.runtime.SimulatedHosts.through;
 import static io.gossip.testing.TestNodes.addressOf;
 import static io.gossip.testing.TestNodes.dropsOf;
 import static io.gossip.testing.TestNodes.isOneView;
 import static io.gossip.testing.TestNodes.warningsOf;
-import static io.gossip.testing.VirtualNodes.named;
-import static io.gossip.testing.VirtualNodes.through;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -46,18 +46,17 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
 /** How a runtime finds its cluster, and what it reports if something is wrong. */
 class NodeRuntimeTests {
 
-	private static final String SILENT = "127.0.0.1:1";
+	private final SimulatedHosts hosts = new SimulatedHosts();
 
-	private final VirtualTime time = new VirtualTime();
-
-	private final VirtualNodes nodes = new VirtualNodes(this.time);
+	/** A host on which no node runs at first. */
+	private final Node spare = this.hosts.host();
 
 	private void awaitOneView(GossipNode... all) {
-		this.time.until("one view", () -> isOneView(all));
+		this.hosts.until("one view", () -> isOneView(all));
 	}
 
 	private String awaitWarning(GossipNode node) {
-		this.time.until("a warning", () -> !warningsOf(node).isEmpty());
+		this.hosts.until("a warning", () -> !warningsOf(node).isEmpty());
 		assertThat(warningsOf(node)).hasSize(1);
 		return warningsOf(node).get(0);
 	}
@@ -68,7 +67,7 @@ class NodeRuntimeTests {
 
 	@Test
 	void aNodeWithoutANameKeepsItsIdentityOverRestarts() {
-		GossipNode node = this.nodes.started(named(null), null);
+		GossipNode node = this.hosts.started(named(null), null);
 		Member before = node.cluster().localMember();
 		node.halt();
 		node.start();
@@ -79,12 +78,12 @@ class NodeRuntimeTests {
 
 	@Test
 	void aProcessWithoutANameReplacesItsPredecessorAtTheSameAddress() {
-		GossipNode first = this.nodes.first("first");
-		GossipNode before = this.nodes.started(named(null).set(Settings.PORT, 7946), through(first));
+		GossipNode first = this.hosts.first("first");
+		GossipNode before = this.hosts.started(this.spare, named(null).set(Settings.PORT, 7946), through(first));
 		awaitOneView(first, before);
 		before.halt();
-		this.time.until("failed", () -> first.cluster().view().count(MemberState.FAILED) == 1);
-		awaitOneView(first, this.nodes.started(named(null).set(Settings.PORT, 7946), through(first)));
+		this.hosts.until("failed", () -> first.cluster().view().count(MemberState.FAILED) == 1);
+		awaitOneView(first, this.hosts.started(this.spare, named(null).set(Settings.PORT, 7946), through(first)));
 		ClusterView view = first.cluster().view();
 		assertThat(view.count(MemberState.FAILED)).isZero();
 		assertThat(view.all()).hasSize(2);
@@ -93,23 +92,23 @@ class NodeRuntimeTests {
 
 	@Test
 	void aNodeIsInItsViewAsSoonAsItIsStarted() {
-		GossipNode node = this.nodes.started(named("first"), () -> List.of(SILENT));
+		GossipNode node = this.hosts.started(named("first"), through(this.spare));
 		assertThat(node.cluster().view().members()).extracting(Member::name).containsExactly("first");
 		assertThat(node).hasToString(node.cluster().localMember() + " of cluster 'virtual': joining, 1 members");
 	}
 
 	@Test
 	void aNodeThatLeavesDuringItsFirstLookupNeverJoins() {
-		GossipNode first = this.nodes.first("first");
+		GossipNode first = this.hosts.first("first");
 		AtomicReference<GossipNode> self = new AtomicReference<>();
-		self.set(this.nodes.node(named("second"), () -> {
+		self.set(this.hosts.node(named("second"), () -> {
 			self.get().leave();
 			Thread.interrupted();
 			return through(first).seeds();
 		}));
 		GossipNode second = self.get();
 		second.start();
-		this.time.run(Duration.ofMinutes(1));
+		this.hosts.run(Duration.ofMinutes(1));
 		assertThat(second.phase()).isEqualTo(NodePhase.LEFT);
 		assertThat(second.joined().toCompletableFuture()).isCompletedExceptionally();
 		assertThatIllegalStateException().isThrownBy(() -> second.cluster().values().put("a", "1"))
@@ -119,11 +118,11 @@ class NodeRuntimeTests {
 
 	@Test
 	void clustersWithDifferentNamesDoNotMergeAndTheJoinerWarns() {
-		GossipNode other = this.nodes.started(named("seed").set(Settings.CLUSTER, "blue"), null);
-		GossipNode node = this.nodes.started(named("first"), through(other));
+		GossipNode other = this.hosts.started(named("seed").set(Settings.CLUSTER, "blue"), null);
+		GossipNode node = this.hosts.started(named("first"), through(other));
 		assertThat(awaitWarning(node)).contains(addressOf(other).toString(), "belongs to another cluster",
 				"gossip.cluster is 'virtual'");
-		this.time.run(Duration.ofMinutes(1));
+		this.hosts.run(Duration.ofMinutes(1));
 		assertThat(dropsOf(other, "wrong-cluster")).isGreaterThanOrEqualTo(3);
 		assertThat(other.cluster().view().all()).hasSize(1);
 		assertThat(node.cluster().view().all()).hasSize(1);
@@ -132,55 +131,46 @@ class NodeRuntimeTests {
 
 	@Test
 	void aSeedThatDoesNotAnswerCausesAWarningUntilAnotherMemberJoins() {
-		GossipNode node = this.nodes.started(named("first"), () -> List.of(SILENT));
-		assertThat(awaitWarning(node)).contains(SILENT, "gossip.seeds");
-		this.nodes.joined("second", node);
-		this.time.run(Duration.ofSeconds(1));
+		GossipNode node = this.hosts.started(named("first"), through(this.spare));
+		assertThat(awaitWarning(node)).contains(this.spare.address().toString(), "gossip.seeds");
+		this.hosts.joined("second", node);
+		this.hosts.run(Duration.ofSeconds(1));
 		assertThat(warningsOf(node)).isEmpty();
 	}
 
 	@Test
-	void anUnreachableAdvertisedAddressCausesAWarning() {
-		GossipNode first = this.nodes.started(TestNodes.fast("virtual", "first"), null);
-		GossipNode second = this.nodes.started(TestNodes.fast("virtual", "second").set(Settings.ADVERTISE_PORT, 1),
-				through(first));
-		assertThat(awaitWarning(second)).contains("127.0.0.1:1", "gossip.transport.advertise-address");
-	}
-
-	@Test
 	void aNodeWithANameInUseCannotJoin() {
-		GossipNode first = this.nodes.first("first");
-		GossipNode second = this.nodes.joined("second", first);
-		GossipNode impostor = this.nodes.started(named("second"), through(first));
+		GossipNode first = this.hosts.first("first");
+		GossipNode second = this.hosts.joined("second", first);
+		GossipNode impostor = this.hosts.started(named("second"), through(first));
 		assertThatExceptionOfType(GossipException.NameConflict.class)
 			.isThrownBy(() -> impostor.awaitJoined(Duration.ofMinutes(1)))
 			.withMessageContainingAll("'second'", addressOf(second).toString());
 		assertThat(impostor.phase()).isEqualTo(NodePhase.CONFLICT);
 		impostor.close();
-		this.time.run(Duration.ofMinutes(1));
+		this.hosts.run(Duration.ofMinutes(1));
 		assertThat(isOneView(first, second)).as("the others still agree").isTrue();
 	}
 
 	@Test
 	void aNodeThatMustJoinKeepsTryingAndJoinsLater() {
-		GossipNode second = this.nodes.started(named("second").set(Settings.JOIN_REQUIRED, true),
-				() -> List.of("127.0.0.1:7946"));
+		GossipNode second = this.hosts.started(named("second").set(Settings.JOIN_REQUIRED, true), through(this.spare));
 		assertThat(second.awaitJoined(Duration.ofMinutes(5))).isFalse();
 		assertThat(statusOf(second).joinAttempts()).isGreaterThanOrEqualTo(3);
 		assertThat(second.phase()).isEqualTo(NodePhase.JOINING);
 		assertThat(statusOf(second).isolated()).isTrue();
 		assertThat(second.cluster().view().size()).isOne();
-		GossipNode late = this.nodes.started(named("late").set(Settings.PORT, 7946), null);
+		GossipNode late = this.hosts.started(this.spare, named("late").set(Settings.PORT, 7946), null);
 		assertThat(second.awaitJoined(Duration.ofMinutes(1))).isTrue();
 		awaitOneView(second, late);
 	}
 
 	@Test
 	void aNodeFormsNoClusterOfItsOwnUntilItsSeedFileIsWritten(@TempDir Path directory) throws IOException {
-		GossipNode first = this.nodes.first("first");
+		GossipNode first = this.hosts.first("first");
 		Path file = directory.resolve("seeds");
-		GossipNode second = this.nodes.started(named("second"), () -> List.of("file:" + file));
-		this.time.until("attempts", () -> statusOf(second).joinAttempts() >= 2);
+		GossipNode second = this.hosts.started(named("second"), () -> List.of("file:" + file));
+		this.hosts.until("attempts", () -> statusOf(second).joinAttempts() >= 2);
 		assertThat(second.phase()).isEqualTo(NodePhase.JOINING);
 		assertThat(second.joined().toCompletableFuture()).isNotDone();
 		Files.writeString(file, "# just written\n" + addressOf(first) + "\n");
@@ -189,11 +179,11 @@ class NodeRuntimeTests {
 
 	@Test
 	void aSeedProviderThatThrowsIsNamedInAWarningAndAskedAgain() {
-		GossipNode first = this.nodes.first("first");
+		GossipNode first = this.hosts.first("first");
 		AtomicReference<SeedProvider> provider = new AtomicReference<>(() -> {
 			throw new NoClassDefFoundError("planted");
 		});
-		GossipNode second = this.nodes.started(named("second"), () -> provider.get().seeds());
+		GossipNode second = this.hosts.started(named("second"), () -> provider.get().seeds());
 		assertThat(awaitWarning(second)).contains("seed provider", "planted");
 		provider.set(through(first));
 		awaitOneView(first, second);
@@ -201,9 +191,9 @@ class NodeRuntimeTests {
 
 	@Test
 	void aSeedProviderThatReturnsNoSeedsIsAskedAgain() {
-		GossipNode first = this.nodes.first("first");
+		GossipNode first = this.hosts.first("first");
 		AtomicReference<List<String>> seeds = new AtomicReference<>(List.of());
-		GossipNode second = this.nodes.started(named("second"), seeds::get);
+		GossipNode second = this.hosts.started(named("second"), seeds::get);
 		awaitOneView(second);
 		seeds.set(through(first).seeds());
 		awaitOneView(first, second);
@@ -211,28 +201,28 @@ class NodeRuntimeTests {
 
 	@Test
 	void aLonelyNodeIsNoLongerIsolatedWhenItsSeedsAreRemoved() {
-		GossipNode first = this.nodes.first("first");
+		GossipNode first = this.hosts.first("first");
 		AtomicReference<List<String>> seeds = new AtomicReference<>(through(first).seeds());
-		GossipNode second = this.nodes.started(named("second"), seeds::get);
+		GossipNode second = this.hosts.started(named("second"), seeds::get);
 		awaitOneView(first, second);
 		first.close();
-		this.time.until("it is alone and looks for its seed",
+		this.hosts.until("it is alone and looks for its seed",
 				() -> statusOf(second).isolated() && statusOf(second).joinAttempts() > 0);
 		seeds.set(List.of());
-		this.time.until("it forms a cluster of its own",
+		this.hosts.until("it forms a cluster of its own",
 				() -> !statusOf(second).isolated() && second.phase() == NodePhase.JOINED);
-		this.time.until("it no longer tries to join", () -> statusOf(second).joinAttempts() == 0);
+		this.hosts.until("it no longer tries to join", () -> statusOf(second).joinAttempts() == 0);
 	}
 
 	@Test
 	void aNodeMayHaveItsOwnAddressAmongItsSeeds() {
-		awaitOneView(this.nodes.started(named("own").set(Settings.PORT, 7946), () -> List.of("127.0.0.1:7946")));
+		awaitOneView(this.hosts.started(this.spare, named("own").set(Settings.PORT, 7946), through(this.spare)));
 	}
 
 	@Test
 	void metadataThatChangesWhileANodeLeavesDoesNotBringItBack() {
-		GossipNode first = this.nodes.first("first");
-		GossipNode second = this.nodes.joined("second", first);
+		GossipNode first = this.hosts.first("first");
+		GossipNode second = this.hosts.joined("second", first);
 		List<NodePhase> changedIn = new ArrayList<>();
 		second.cluster().subscribe(NodeEvent.PhaseChanged.class, (change) -> {
 			if (change.phase() == NodePhase.LEAVING) {
@@ -240,16 +230,16 @@ class NodeRuntimeTests {
 				changedIn.add(second.phase());
 			}
 		});
-		this.time.completed(second.leaveAsync());
+		this.hosts.until("it has left", second.leaveAsync().toCompletableFuture()::isDone);
 		assertThat(changedIn).containsExactly(NodePhase.LEAVING);
 		assertThat(second.cluster().localMember().metadata()).containsKey("role");
-		this.time.run(Duration.ofMinutes(1));
+		this.hosts.run(Duration.ofMinutes(1));
 		assertThat(TestNodes.holds(first, "second", MemberState.LEFT)).isTrue();
 	}
 
 	@Test
 	void anInternalErrorBreaksTheNodeUntilItIsStartedAgain() {
-		GossipNode node = this.nodes.node(named("first"), null,
+		GossipNode node = new VirtualTime().standalone(named("first").build(),
 				(setup) -> PlantedFaults.observedBy(setup, new ProtocolObserver() {
 
 					@Override
@@ -275,23 +265,23 @@ class NodeRuntimeTests {
 	@Test
 	void eventsAboveTheQueueLimitAreMergedAndCounted() {
 		int eventsMax = 17;
-		GossipNode limited = this.nodes.started(named("limited").set(AdvancedSettings.MAX_QUEUED_EVENTS, eventsMax),
+		GossipNode limited = this.hosts.started(named("limited").set(AdvancedSettings.MAX_QUEUED_EVENTS, eventsMax),
 				null);
-		GossipNode changing = this.nodes.node(named("changing"), through(limited));
+		GossipNode changing = this.hosts.node(named("changing"), through(limited));
 		List<MemberEvent> events = new ArrayList<>();
 		List<NodeStatus> statuses = new ArrayList<>();
 		limited.cluster().subscribe(MemberEvent.class, (event) -> {
 			events.add(event);
 			for (int change = 1; events.size() == 1 && change <= eventsMax + 1; change++) {
-				this.time.run(Duration.ofSeconds(1));
+				this.hosts.run(Duration.ofSeconds(1));
 				changing.cluster().putMetadata("change", "" + change);
-				this.time.run(Duration.ofSeconds(1));
+				this.hosts.run(Duration.ofSeconds(1));
 				statuses.add(statusOf(limited));
 			}
 		});
 		try (CapturedLog log = new CapturedLog()) {
 			changing.start();
-			this.time.until("the listener catches up", () -> events.size() == 3);
+			this.hosts.until("the listener catches up", () -> events.size() == 3);
 			assertThat(log.linesWith("max-queued-events")).hasSize(1);
 			assertThat(log.linesWith("has been running for")).hasSize(1);
 		}

@@ -3,33 +3,30 @@ package io.gossip.internal.runtime;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.gossip.Codec;
 import io.gossip.NodePhase;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
 import io.gossip.config.Settings;
-import io.gossip.internal.support.Scheduler;
 import io.gossip.node.GossipNode;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.simulator.Simulation;
+import io.gossip.simulator.internal.world.Node;
 import io.gossip.testing.CapturedLog;
-import io.gossip.testing.VirtualNodes;
-import io.gossip.testing.VirtualTime;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import static io.gossip.internal.runtime.SimulatedHosts.named;
+import static io.gossip.internal.runtime.SimulatedHosts.through;
 import static io.gossip.testing.TestNodes.addressOf;
 import static io.gossip.testing.TestNodes.warningsOf;
-import static io.gossip.testing.VirtualNodes.named;
-import static io.gossip.testing.VirtualNodes.through;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What a node knows when it starts, and what the others learn before it stops. */
@@ -37,25 +34,19 @@ class StartAndStopTests {
 
 	private static final int SEED_PORT = 7946;
 
-	private static final SeedProvider SEED = () -> List.of("127.0.0.1:" + SEED_PORT);
+	private static final String WILDCARD = "0.0.0.0:1";
 
-	private final VirtualTime time = new VirtualTime();
+	private final SimulatedHosts hosts = new SimulatedHosts();
 
-	private final VirtualNodes nodes = new VirtualNodes(this.time);
+	private final Node seedHost = this.hosts.host();
 
-	private final Scheduler clock = this.time.newScheduler();
+	private final SeedProvider seeds = through(this.seedHost);
 
 	private final List<NodePhase> phases = new ArrayList<>();
 
-	private Duration timeOf(Runnable action) {
-		long startNanos = this.clock.nanoTime();
-		action.run();
-		return Duration.ofNanos(this.clock.nanoTime() - startNanos);
-	}
-
 	/** Like {@code seeds: localhost}, where the seed finds only itself in the list. */
 	private GossipNode startTheOnlySeed(@Nullable String name) {
-		return this.nodes.started(named(name).set(Settings.PORT, SEED_PORT), SEED);
+		return this.hosts.started(this.seedHost, named(name).set(Settings.PORT, SEED_PORT), this.seeds);
 	}
 
 	private static boolean ownsAnyKey(GossipNode node) {
@@ -64,10 +55,10 @@ class StartAndStopTests {
 
 	@Test
 	void afterItsFirstAttemptANodeKnowsTheMembersAndTheValues() {
-		GossipNode seed = this.nodes.first("seed");
-		this.nodes.joined("other", seed).cluster().values().put("flag", "on");
-		this.time.run(Duration.ofSeconds(1));
-		GossipNode node = this.nodes.started(named("node"), through(seed));
+		GossipNode seed = this.hosts.first("seed");
+		this.hosts.joined("other", seed).cluster().values().put("flag", "on");
+		this.hosts.run(Duration.ofSeconds(1));
+		GossipNode node = this.hosts.started(named("node"), through(seed));
 		assertThat(node.services().awaitJoinAttempt()).isTrue();
 		assertThat(node.cluster().view().size()).isEqualTo(3);
 		assertThat(node.cluster().values().get("flag")).contains("on");
@@ -76,17 +67,25 @@ class StartAndStopTests {
 	@Test
 	void theFirstAttemptFindsTheOneSeedAmongManyThatRefuse() {
 		startTheOnlySeed("seed").services().awaitJoinAttempt();
-		List<String> seeds = IntStream.range(0, 12).mapToObj((i) -> "127.0.0.1:" + (SEED_PORT + i)).toList();
+		List<String> twelve = Stream.concat(Stream.of(this.seedHost), Stream.generate(this.hosts::host).limit(11))
+			.map((host) -> host.address().toString())
+			.toList();
 		for (int i = 0; i < 10; i++) {
-			assertThat(this.nodes.started(named("node-" + i), () -> seeds).services().awaitJoinAttempt()).isTrue();
+			assertThat(this.hosts.started(named("node-" + i), () -> twelve).services().awaitJoinAttempt()).isTrue();
 		}
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "127.0.0.1:7946,true", "127.0.0.1:1,false", "0.0.0.0:1,false" })
-	void aFirstInstanceDoesNotWaitForSeedsThatAreItselfOrRefuseOrHaveNoAddress(String seed, boolean joins) {
-		GossipNode node = this.nodes.started(named("node").set(Settings.PORT, SEED_PORT), () -> List.of(seed));
-		assertThat(timeOf(() -> assertThat(node.services().awaitJoinAttempt()).isEqualTo(joins)))
+	@CsvSource({ "itself,true", "refusing,false", "wildcard,false" })
+	void aFirstInstanceDoesNotWaitForSeedsThatAreItselfOrRefuseOrHaveNoAddress(String kind, boolean joins) {
+		String seed = switch (kind) {
+			case "itself" -> this.seedHost.address().toString();
+			case "refusing" -> this.hosts.host().address().toString();
+			default -> WILDCARD;
+		};
+		GossipNode node = this.hosts.started(this.seedHost, named("node").set(Settings.PORT, SEED_PORT),
+				() -> List.of(seed));
+		assertThat(this.hosts.timeOf(() -> assertThat(node.services().awaitJoinAttempt()).isEqualTo(joins)))
 			.isLessThan(Duration.ofMillis(10));
 	}
 
@@ -110,39 +109,40 @@ class StartAndStopTests {
 			boolean isGraceful, int survivors) {
 		GossipNode seed = startTheOnlySeed(name);
 		List<GossipNode> others = IntStream.range(0, survivors)
-			.mapToObj((i) -> this.nodes.started(named("other-" + i), SEED))
+			.mapToObj((i) -> this.hosts.started(named("other-" + i), this.seeds))
 			.toList();
-		this.time.run(Duration.ofSeconds(30));
+		this.hosts.run(Duration.ofSeconds(30));
 		others.get(0).cluster().values().put("flag", "on");
-		this.time.run(Duration.ofSeconds(30));
+		this.hosts.run(Duration.ofSeconds(30));
 		if (isGraceful) {
 			seed.leave();
 		}
 		seed.halt();
-		this.time.run(Duration.ofSeconds(downSeconds));
+		this.hosts.run(Duration.ofSeconds(downSeconds));
 		GossipNode restarted = startTheOnlySeed(name);
-		this.time.run(Duration.ofSeconds(1));
+		this.hosts.run(Duration.ofSeconds(1));
 		assertThat(restarted.cluster().view().size()).isEqualTo(survivors + 1);
 		assertThat(restarted.cluster().values().get("flag")).contains("on");
 		assertThat(others).allSatisfy(
 				(other) -> assertThat(other.cluster().view().members()).contains(restarted.cluster().localMember()));
 		assertThat(ownsAnyKey(restarted)).isFalse();
-		this.time.run(Duration.ofSeconds(5));
+		this.hosts.run(Duration.ofSeconds(5));
 		assertThat(ownsAnyKey(restarted)).isTrue();
 	}
 
 	@Test
 	void theOnlySeedIsFoundAtANewAddress() {
-		AtomicInteger port = new AtomicInteger(SEED_PORT);
+		AtomicReference<Node> host = new AtomicReference<>(this.seedHost);
 		GossipNode seed = startTheOnlySeed(null);
 		for (int i = 0; i < 2; i++) {
-			this.nodes.started(named(null), () -> List.of("127.0.0.1:" + port));
+			this.hosts.started(named(null), () -> through(host.get()).seeds());
 		}
-		this.time.run(Duration.ofSeconds(65));
+		this.hosts.run(Duration.ofSeconds(65));
 		seed.close();
-		this.time.run(Duration.ofSeconds(10));
-		GossipNode moved = this.nodes.started(named(null).set(Settings.PORT, port.incrementAndGet()), null);
-		this.time.run(Duration.ofSeconds(2));
+		this.hosts.run(Duration.ofSeconds(10));
+		host.set(this.hosts.host());
+		GossipNode moved = this.hosts.started(host.get(), named(null).set(Settings.PORT, SEED_PORT), null);
+		this.hosts.run(Duration.ofSeconds(2));
 		assertThat(moved.cluster().view().size()).isEqualTo(3);
 	}
 
@@ -150,14 +150,14 @@ class StartAndStopTests {
 	@ValueSource(ints = { 70, 73, 76, 79, 600 })
 	void aSeedThatWasDownForLongerOwnsNothingUntilTheOthersHaveMadeWay(int downSeconds) {
 		GossipNode seed = startTheOnlySeed(null);
-		GossipNode other = this.nodes.started(named("other"), SEED);
-		this.nodes.started(named("third").set(Settings.OWNERSHIP_ENABLED, false), SEED);
-		this.time.run(Duration.ofSeconds(30));
+		GossipNode other = this.hosts.started(named("other"), this.seeds);
+		this.hosts.started(named("third").set(Settings.OWNERSHIP_ENABLED, false), this.seeds);
+		this.hosts.run(Duration.ofSeconds(30));
 		seed.close();
-		this.time.run(Duration.ofSeconds(downSeconds));
+		this.hosts.run(Duration.ofSeconds(downSeconds));
 		GossipNode restarted = startTheOnlySeed(null);
-		this.time.until("found", () -> ownsAnyKey(restarted) || other.cluster().view().size() == 3);
-		assertThat(timeOf(() -> this.time.until("it owns keys", () -> ownsAnyKey(restarted))))
+		this.hosts.until("found", () -> ownsAnyKey(restarted) || other.cluster().view().size() == 3);
+		assertThat(this.hosts.timeOf(() -> this.hosts.until("it owns keys", () -> ownsAnyKey(restarted))))
 			.isGreaterThan(Duration.ofMillis(4900));
 	}
 
@@ -165,60 +165,61 @@ class StartAndStopTests {
 	@ValueSource(ints = { 70, 73, 76, 79 })
 	void anInstanceThatJoinsSuchASeedWaitsAsWell(int downSeconds) {
 		GossipNode seed = startTheOnlySeed(null);
-		GossipNode other = this.nodes.started(named("other"), SEED);
-		this.nodes.started(named("third").set(Settings.OWNERSHIP_ENABLED, false), SEED);
-		this.time.run(Duration.ofSeconds(30));
+		GossipNode other = this.hosts.started(named("other"), this.seeds);
+		this.hosts.started(named("third").set(Settings.OWNERSHIP_ENABLED, false), this.seeds);
+		this.hosts.run(Duration.ofSeconds(30));
 		seed.close();
-		this.time.run(Duration.ofSeconds(downSeconds));
+		this.hosts.run(Duration.ofSeconds(downSeconds));
 		startTheOnlySeed(null);
-		GossipNode fresh = this.nodes.started(named("fresh").set(Settings.PORT, 7000), SEED);
-		this.time.until("found", () -> ownsAnyKey(fresh) || other.cluster().view().size() == 4);
-		assertThat(timeOf(() -> this.time.until("it owns keys", () -> ownsAnyKey(fresh))))
+		GossipNode fresh = this.hosts.started(named("fresh").set(Settings.PORT, SEED_PORT), this.seeds);
+		this.hosts.until("found", () -> ownsAnyKey(fresh) || other.cluster().view().size() == 4);
+		assertThat(this.hosts.timeOf(() -> this.hosts.until("it owns keys", () -> ownsAnyKey(fresh))))
 			.isGreaterThan(Duration.ofMillis(4500));
 	}
 
 	@Test
 	void aSeedThatIsStillLookingUpItsOwnSeedsAnswersAsSoonAsItHasThem() {
-		this.nodes.started(named("seed").set(Settings.PORT, SEED_PORT), () -> {
-			GossipNode node = this.nodes.started(named("node"), SEED);
-			this.time.run(Duration.ofMillis(100));
-			this.clock.schedule(TimeUnit.MILLISECONDS.toNanos(50), () -> this.phases.add(node.phase()));
+		this.hosts.started(this.seedHost, named("seed").set(Settings.PORT, SEED_PORT), () -> {
+			GossipNode node = this.hosts.started(named("node"), this.seeds);
+			this.hosts.run(Duration.ofMillis(100));
+			this.hosts.after(Duration.ofMillis(50), () -> this.phases.add(node.phase()));
 			return List.of();
 		});
-		this.time.run(Duration.ofSeconds(1));
+		this.hosts.run(Duration.ofSeconds(1));
 		assertThat(this.phases).containsExactly(NodePhase.JOINED);
 	}
 
 	@Test
 	void aFirstInstanceOwnsKeysOnceARunningClusterWouldHaveFoundItOrAtOnceOnARandomPort() {
 		GossipNode seed = startTheOnlySeed("seed");
-		assertThat(ownsAnyKey(this.nodes.first("test"))).isTrue();
-		this.time.run(Duration.ofMillis(10_999));
+		assertThat(ownsAnyKey(this.hosts.first("test"))).isTrue();
+		this.hosts.run(Duration.ofMillis(10_999));
 		assertThat(ownsAnyKey(seed)).isFalse();
-		this.time.run(Duration.ofMillis(1));
+		this.hosts.run(Duration.ofMillis(1));
 		assertThat(ownsAnyKey(seed)).isTrue();
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "127.0.0.1:7946,20", "0.0.0.0:1,20", "127.0.0.1:7946,45" })
-	void aNodeWhoseSeedsAreDownWorksAloneAfterTheTimeoutAndKeepsLooking(String firstSeed, int timeoutSeconds) {
+	@CsvSource({ "true,20", "false,20", "true,45" })
+	void aNodeWhoseSeedsAreDownWorksAloneAfterTheTimeoutAndKeepsLooking(boolean hasAddress, int timeoutSeconds) {
+		String firstSeed = hasAddress ? this.seedHost.address().toString() : WILDCARD;
 		AtomicReference<String> seed = new AtomicReference<>(firstSeed);
-		GossipNode node = this.nodes.started(
-				named("node").set(Settings.PORT, 7000)
+		GossipNode node = this.hosts.started(
+				named("node").set(Settings.PORT, SEED_PORT)
 					.set(Settings.JOIN_TIMEOUT, (timeoutSeconds != 20) ? Duration.ofSeconds(timeoutSeconds) : null),
 				() -> List.of(seed.get()));
 		try (CapturedLog log = new CapturedLog()) {
-			assertThat(timeOf(() -> node.awaitJoined(Duration.ofMinutes(5)))).hasSeconds(timeoutSeconds);
+			assertThat(this.hosts.timeOf(() -> node.awaitJoined(Duration.ofMinutes(5)))).hasSeconds(timeoutSeconds);
 			assertThat(ownsAnyKey(node)).isTrue();
 			node.cluster().values().put("flag", "on");
-			this.time.run(Duration.ofMinutes(5));
+			this.hosts.run(Duration.ofMinutes(5));
 			assertThat(log.linesWith("cluster of one")).singleElement().asString().contains("WARN", firstSeed);
 		}
 		assertThat(warningsOf(node)).singleElement().asString().contains("No seed");
 		assertThat(node.diagnostics().status().isolated()).isTrue();
 		GossipNode late = startTheOnlySeed("seed");
 		seed.set(addressOf(late).toString());
-		this.time.run(Duration.ofSeconds(45));
+		this.hosts.run(Duration.ofSeconds(45));
 		assertThat(late.cluster().values().get("flag")).contains("on");
 		assertThat(node.cluster().view().size()).isEqualTo(2);
 		assertThat(warningsOf(node)).isEmpty();
@@ -227,9 +228,10 @@ class StartAndStopTests {
 	@Test
 	void aRequiredJoinOrAQuorumForbidsWorkingAlone() {
 		try (CapturedLog log = new CapturedLog()) {
-			List<GossipNode> waiting = List.of(this.nodes.started(named("a").set(Settings.JOIN_REQUIRED, true), SEED),
-					this.nodes.started(named("b").set(Settings.QUORUM, 2), SEED));
-			this.time.run(Duration.ofMinutes(5));
+			List<GossipNode> waiting = List.of(
+					this.hosts.started(named("a").set(Settings.JOIN_REQUIRED, true), this.seeds),
+					this.hosts.started(named("b").set(Settings.QUORUM, 2), this.seeds));
+			this.hosts.run(Duration.ofMinutes(5));
 			assertThat(waiting).allMatch((node) -> node.phase() == NodePhase.JOINING && !ownsAnyKey(node));
 			assertThat(log.linesWith("gossip.ownership.quorum is 2")).hasSize(1);
 		}

@@ -148,6 +148,18 @@ class NodeSocketsIT {
 	}
 
 	@Test
+	void anUnreachableAdvertisedAddressCausesAWarning() {
+		GossipNode first = started("first");
+		GossipNode second = this.nodes.started(TestNodes.patient(CLUSTER, "second").set(Settings.ADVERTISE_PORT, 1),
+				first);
+		eventually("a warning",
+				() -> TestNodes.warningsOf(second)
+					.stream()
+					.anyMatch((warning) -> warning.contains("127.0.0.1:1")
+							&& warning.contains("gossip.transport.advertise-address")));
+	}
+
+	@Test
 	void connectionsHaveTheConfiguredConnectTimeout() throws Exception {
 		RecordingLoop loop = new RecordingLoop();
 		GossipNode seed = this.nodes.node(CLUSTER, "seed");

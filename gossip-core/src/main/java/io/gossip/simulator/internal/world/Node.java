@@ -21,6 +21,7 @@ import io.gossip.NodePhase;
 import io.gossip.Zone;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
+import io.gossip.config.SeedProvider;
 import io.gossip.config.Settings;
 import io.gossip.internal.protocol.CompositeObserver;
 import io.gossip.internal.protocol.engine.EngineSetup;
@@ -248,10 +249,29 @@ public final class Node implements ObservedNode {
 		this.config = (this.engine != null)
 				? this.config.toBuilder().set(Settings.METADATA, this.engine.self().metadata()).build()
 				: this.world.configOf(this);
-		SimulatedRuntime created = new SimulatedRuntime(this.world, this, this.effects, this.config);
+		SeedProvider seeds = () -> this.world.seedsOf(this).stream().map(Address::toString).toList();
+		boolean isOnlySeed = this.index == 0 && this.world.settings().seeds() == 1;
+		SimulatedRuntime created = new SimulatedRuntime(this.world, this, this.effects, this.config,
+				isOnlySeed ? null : seeds, (setup) -> engineFor(setup, this.id, this.name));
 		this.runtime = created;
 		startRuntime();
 		return created.gossipNode();
+	}
+
+	/**
+	 * Replaces the stopped process with one that has its own name, cluster and seeds. The
+	 * standard invariants assume that each node has the identity that the simulation gave
+	 * it, so the caller must remove them.
+	 * @return the new node, which is not started
+	 */
+	public GossipNode install(GossipConfig ownConfig, @Nullable SeedProvider seeds) {
+		if (this.engine != null) {
+			throw new IllegalStateException(this.name + " runs already");
+		}
+		this.config = ownConfig;
+		this.runtime = new SimulatedRuntime(this.world, this, this.effects, ownConfig, seeds,
+				(setup) -> engineFor(setup, setup.id(), setup.name()));
+		return this.runtime.gossipNode();
 	}
 
 	/** Lets the runtime, if there is one, take over the engine, if there is one. */
@@ -279,9 +299,9 @@ public final class Node implements ObservedNode {
 	}
 
 	/** Returns the engine for a run of the runtime: the existing one, or a new one. */
-	GossipEngine engineFor(EngineSetup setup) {
+	private GossipEngine engineFor(EngineSetup setup, NodeId memberId, String memberName) {
 		if (this.engine == null) {
-			createEngine(setup.config());
+			createEngine(setup.config(), memberId, memberName);
 		}
 		this.effects.runtime(setup.effects());
 		this.observer.add(setup.observer());
@@ -354,14 +374,14 @@ public final class Node implements ObservedNode {
 		boot();
 		createEngine((this.runtime != null)
 				? this.config.toBuilder().set(Settings.METADATA, this.runtime.runtime().metadata()).build()
-				: this.world.configOf(this));
+				: this.world.configOf(this), this.id, this.name);
 	}
 
-	private void createEngine(GossipConfig current) {
+	private void createEngine(GossipConfig current, NodeId memberId, String memberName) {
 		this.config = current;
 		this.isEncrypted = current.isEncrypted();
 		this.observer = new CompositeObserver(this.world.statistics());
-		this.engine = this.world.newEngine(this, current, this.effects, this.observer);
+		this.engine = this.world.newEngine(this, memberId, memberName, current, this.effects, this.observer);
 		this.startId = this.engine.self().startId();
 	}
 

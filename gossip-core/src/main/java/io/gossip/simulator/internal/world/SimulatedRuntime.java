@@ -8,6 +8,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.random.RandomGenerator;
 
 import io.gossip.Address;
@@ -16,6 +17,8 @@ import io.gossip.Subscription;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
 import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.protocol.engine.EngineSetup;
+import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.runtime.Inbound;
 import io.gossip.internal.runtime.NodeRuntime;
 import io.gossip.internal.runtime.SendErrors;
@@ -54,14 +57,13 @@ final class SimulatedRuntime implements Scheduler, Transport {
 
 	private boolean isClosed;
 
-	SimulatedRuntime(World world, Node node, NodeEffects effects, GossipConfig config) {
+	SimulatedRuntime(World world, Node node, NodeEffects effects, GossipConfig config, @Nullable SeedProvider seeds,
+			Function<EngineSetup, GossipEngine> engines) {
 		this.world = world;
 		this.node = node;
 		this.effects = effects;
 		this.random = world.randomStream(-1L - node.index());
-		SeedProvider seeds = () -> world.seedsOf(node).stream().map(Address::toString).toList();
-		boolean isOnlySeed = node.index() == 0 && world.settings().seeds() == 1;
-		this.runtime = new NodeRuntime(config, isOnlySeed ? null : seeds, this, this, node::engineFor);
+		this.runtime = new NodeRuntime(config, seeds, this, this, engines);
 		this.gossipNode = GossipNode.of(this.runtime);
 	}
 

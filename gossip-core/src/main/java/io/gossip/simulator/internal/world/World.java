@@ -410,13 +410,14 @@ public final class World {
 		return builder.set(Settings.NODE_NAME, node.name()).set(Settings.ZONE, node.zone().name()).build();
 	}
 
-	GossipEngine newEngine(Node node, GossipConfig config, Effects effects, ProtocolObserver observer) {
+	GossipEngine newEngine(Node node, NodeId id, String name, GossipConfig config, Effects effects,
+			ProtocolObserver observer) {
 		SeededRandom random = new SeededRandom(stream((long) node.epoch() << 32 | node.index() + 16L));
 		this.statistics.stepping(node);
 		this.statistics.starting(node);
 		return this.settings.engines()
-			.apply(new EngineSetup(config, node.id(), this.instances.nextInt(), node.name(), node.address(), random,
-					this.interner, effects, observer, this.scratch)
+			.apply(new EngineSetup(config, id, this.instances.nextInt(), name, node.address(), random, this.interner,
+					effects, observer, this.scratch)
 				.watchingConfiguredSentinels());
 	}
 
