@@ -129,8 +129,8 @@ class ContextHierarchyIT {
 	@ValueSource(booleans = { true, false })
 	void noThreadIsLeftAfterAnApplicationThatUsesEveryFeatureHasClosed(boolean isEnabled) {
 		Set<Thread> before = Thread.getAllStackTraces().keySet();
-		try (ConfigurableApplicationContext context = TestNode.run(Everything.class, "--gossip.enabled=" + isEnabled,
-				"--gossip.node.name=everything", "--gossip.cache.names=prices",
+		try (ConfigurableApplicationContext context = TestNode.run(Everything.class, TestNode.ALL_AUTO_CONFIGURATIONS,
+				"--gossip.enabled=" + isEnabled, "--gossip.node.name=everything", "--gossip.cache.names=prices",
 				"--gossip.gauges.meters=jvm.threads.live", "--gossip.revocation.store=jdbc",
 				"--gossip.revocation.jdbc.initialize-schema=true", "--management.endpoints.web.exposure.include=*")) {
 			TestNode.awaitPhase(context, NodePhase.JOINED);

@@ -63,10 +63,11 @@ class SharedKeyIT {
 
 	@Test
 	void noLogTextFormEndpointOrMeterContainsAKey(CapturedOutput output) throws Exception {
-		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--logging.level.io.gossip=trace",
-				"--logging.level.org.springframework.core.env=debug", "--management.endpoints.web.exposure.include=*",
-				"--management.endpoint.env.show-values=always", "--management.endpoint.configprops.show-values=always",
-				"--vault.key=" + OTHER_KEY, "--gossip.security.key=${vault.key}", CHANGING);
+		try (ConfigurableApplicationContext one = TestNode.web(Web.class, TestNode.ALL_AUTO_CONFIGURATIONS,
+				"--logging.level.io.gossip=trace", "--logging.level.org.springframework.core.env=debug",
+				"--management.endpoints.web.exposure.include=*", "--management.endpoint.env.show-values=always",
+				"--management.endpoint.configprops.show-values=always", "--vault.key=" + OTHER_KEY,
+				"--gossip.security.key=${vault.key}", CHANGING);
 				ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one),
 						"--gossip.security.key=" + OTHER_KEY);
 				ConfigurableApplicationContext stranger = TestNode.run(Nothing.class, TestNode.seed(one),

@@ -24,6 +24,7 @@ class ClusterDemoIT {
 	private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
 	@Test
+	@Tag("system")
 	void theStrangerWouldSucceedIfPacketsWithoutAKeyWereAccepted() {
 		int status = run("--demo.step-limit=60s", "--gossip.security.accept-plaintext=true");
 		assertThat(status).as(output()).isOne();

@@ -8,6 +8,8 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import io.gossip.Codec;
 import io.gossip.GossipCluster;
@@ -19,8 +21,10 @@ import io.gossip.testing.Eventually;
 import org.awaitility.Awaitility;
 
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
@@ -40,6 +44,27 @@ public final class TestNode {
 	 * for them.
 	 */
 	public static final String SHORT_JOIN_ATTEMPTS = "--gossip.advanced.join.attempt-timeout=200ms";
+
+	/**
+	 * The argument for an application that needs the unrelated auto-configurations, too.
+	 */
+	public static final String ALL_AUTO_CONFIGURATIONS = "--spring.autoconfigure.exclude=";
+
+	/**
+	 * Auto-configurations on the test class path that few tests need. They account for a
+	 * quarter of the beans of a web application, and thus of the time that it takes to
+	 * start.
+	 */
+	private static final Pattern UNRELATED = Pattern
+		.compile("\\.(rsocket|restclient|http\\.client|openfeign|observation)\\."
+				+ "|\\.metrics\\.autoconfigure\\.(jvm|system|logging|ssl|startup|task)\\."
+				+ "|TomcatMetrics|Multipart|DiskSpace|SslHealth|CompatibilityVerifier");
+
+	private static final String EXCLUSIONS = ImportCandidates.load(AutoConfiguration.class, null)
+		.getCandidates()
+		.stream()
+		.filter(UNRELATED.asPredicate())
+		.collect(Collectors.joining(",", "spring.autoconfigure.exclude=", ""));
 
 	private static final String[] PROPERTIES = { "gossip.transport.bind-address=127.0.0.1", "gossip.transport.port=0",
 			"gossip.failure-detection.probe-interval=10s", "gossip.advanced.failure-detection.probe-timeout=100ms",
@@ -75,7 +100,7 @@ public final class TestNode {
 
 	/** Returns an application that does not run yet. */
 	public static SpringApplicationBuilder application(Class<?> source) {
-		return new SpringApplicationBuilder(Application.class, source).properties(PROPERTIES);
+		return new SpringApplicationBuilder(Application.class, source).properties(PROPERTIES).properties(EXCLUSIONS);
 	}
 
 	/** Returns the properties of such a node for a context runner. */

@@ -25,9 +25,10 @@ class GossipEndpointTests {
 	private static final String EXPOSED = "--management.endpoints.web.exposure.include=gossip";
 
 	@AutoClose
-	private final SimulatedApplications applications = new SimulatedApplications(
-			Simulation.builder().zones(2).configure((node, config) -> config
-		.set(Settings.SENTINELS, List.of("node-0", "node-1", "node-2")).set(Settings.TOLERATED_PAUSE, Duration.ofMinutes(1))));
+	private final SimulatedApplications applications = new SimulatedApplications(Simulation.builder()
+		.zones(2)
+		.configure((node, config) -> config.set(Settings.SENTINELS, List.of("node-0", "node-1", "node-2"))
+			.set(Settings.TOLERATED_PAUSE, Duration.ofMinutes(1))));
 
 	private final ConfigurableApplicationContext one = this.applications.start(WithEndpoint.class, EXPOSED,
 			"--gossip.endpoint.max-events=3");

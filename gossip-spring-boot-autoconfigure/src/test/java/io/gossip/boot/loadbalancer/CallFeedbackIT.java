@@ -100,7 +100,8 @@ class CallFeedbackIT {
 	void anInstanceThatRefusesThreeCallsGetsNoOthersThoughItsNodeIsAlive() throws IOException {
 		try (ConfigurableApplicationContext shop = TestNode.web(Shop.class, "--spring.application.name=shop",
 				"--gossip.node.name=open");
-				ConfigurableApplicationContext caller = TestNode.run(Caller.class, TestNode.seed(shop))) {
+				ConfigurableApplicationContext caller = TestNode.run(Caller.class, TestNode.ALL_AUTO_CONFIGURATIONS,
+						TestNode.seed(shop))) {
 			for (Client client : Client.values()) {
 				String name = "closed-" + client;
 				try (ConfigurableApplicationContext closed = TestNode.run(Nothing.class, TestNode.seed(shop),
@@ -123,7 +124,7 @@ class CallFeedbackIT {
 
 	@Test
 	void anErrorIsAnAnswerButAnInstanceThatSendsErrorsIsNotQuick() {
-		try (ConfigurableApplicationContext caller = TestNode.run(Caller.class)) {
+		try (ConfigurableApplicationContext caller = TestNode.run(Caller.class, TestNode.ALL_AUTO_CONFIGURATIONS)) {
 			List<Member> ejected = new ArrayList<>();
 			caller.getBean(OutlierDetector.class).onChange(ejected::add);
 			CallLatencies latencies = new CallLatencies(() -> 0);
@@ -172,8 +173,9 @@ class CallFeedbackIT {
 				ConfigurableApplicationContext far = TestNode.run(Nothing.class, TestNode.seed(near),
 						"--gossip.node.name=far", "--gossip.node.zone=eu-2", "--spring.application.name=shop",
 						"--gossip.node.metadata.http.port=80");
-				ConfigurableApplicationContext caller = TestNode.run(Caller.class, TestNode.seed(near),
-						"--gossip.node.zone=eu-1", "--spring.cloud.loadbalancer.configurations=zone-preference")) {
+				ConfigurableApplicationContext caller = TestNode.run(Caller.class, TestNode.ALL_AUTO_CONFIGURATIONS,
+						TestNode.seed(near), "--gossip.node.zone=eu-1",
+						"--spring.cloud.loadbalancer.configurations=zone-preference")) {
 			TestNode.await("two instances", () -> instances(caller).size() == 2);
 			LoadBalancerClient client = caller.getBean(LoadBalancerClient.class);
 			for (int i = 0; i < 10; i++) {

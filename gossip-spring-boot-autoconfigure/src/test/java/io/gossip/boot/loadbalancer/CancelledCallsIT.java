@@ -14,6 +14,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -37,6 +38,8 @@ class CancelledCallsIT {
 			DiscoveryClient discovery = caller.getBean(DiscoveryClient.class);
 			TestNode.await("the instance", () -> discovery.getInstances("shop").size() == 1);
 			ServiceInstance instance = discovery.getInstances("shop").get(0);
+			assertThat(caller.getBean(LoadBalancerClientFactory.class).getInstance("shop"))
+				.isInstanceOf(LatencyLoadBalancer.class);
 			CallLatencies latencies = caller.getBean(CallLatencies.class);
 			WebClient client = caller.getBean(WebClient.Builder.class).build();
 			for (int i = 0; i < CALLS; i++) {

@@ -11,8 +11,8 @@ class RSocketServerPortIT {
 
 	@Test
 	void theOthersLearnThePortOfTheRSocketServer() {
-		try (ConfigurableApplicationContext one = TestNode.run(RSocket.class, "--spring.rsocket.server.port=0",
-				"--spring.rsocket.server.address=127.0.0.1");
+		try (ConfigurableApplicationContext one = TestNode.run(RSocket.class, TestNode.ALL_AUTO_CONFIGURATIONS,
+				"--spring.rsocket.server.port=0", "--spring.rsocket.server.address=127.0.0.1");
 				ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one))) {
 			String port = one.getEnvironment().getRequiredProperty("local.rsocket.server.port");
 			TestNode.await("the port",
