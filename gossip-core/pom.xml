@@ -223,7 +223,7 @@
 		</profile>
 		<!-- Draws the pictures of simulated clusters in the documents. -->
 		<profile>
-			<id>pictures</id>
+			<id>docs</id>
 			<properties>
 				<simulate>-cp %classpath io.gossip.simulator.cli.Simulate</simulate>
 				<images>${project.basedir}/docs/images</images>
