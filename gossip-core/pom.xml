@@ -179,9 +179,13 @@
 				<test.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:FreqInlineSize=35 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=4 -Xms512m</test.jvm>
 			</properties>
 		</profile>
-		<!-- The long tests keep the options that the parent's profile of this name gives them. -->
+		<!-- A simulation of 10,000 nodes needs most of this heap, so only one runs at a time. -->
 		<profile>
-			<id>gates</id>
+			<id>scale</id>
+			<properties>
+				<test.heap>19g</test.heap>
+				<test.forks>1</test.forks>
+			</properties>
 		</profile>
 		<!-- The network tests mostly wait, so several run at once. -->
 		<profile>

@@ -50,24 +50,24 @@ class HardFaultsTests {
 	}
 
 	static IntStream fewSeeds() {
-		return Gates.seeds(3);
+		return ScaleRuns.seeds(3);
 	}
 
 	static Stream<Arguments> gates() {
 		return Stream.of(LIMITS)
 			.map((line) -> line.split(" ")[0])
-			.flatMap((fault) -> Stream.concat(Gates.seeds(20).mapToObj((seed) -> Arguments.of(fault, 200, seed)),
-					Gates.seeds(3).mapToObj((seed) -> Arguments.of(fault, 1000, seed))));
+			.flatMap((fault) -> Stream.concat(ScaleRuns.seeds(20).mapToObj((seed) -> Arguments.of(fault, 200, seed)),
+					ScaleRuns.seeds(3).mapToObj((seed) -> Arguments.of(fault, 1000, seed))));
 	}
 
-	@Tag("gate")
+	@Tag("scale")
 	@ParameterizedTest
 	@MethodSource("gates")
 	void theClusterKeepsTheLimitsOfEachFault(String fault, int nodes, int seed) throws IOException {
-		Gates.print("| `" + fault + "`, " + nodes + " nodes | " + seed + " | " + check(fault, nodes, seed) + " |");
+		ScaleRuns.print("| `" + fault + "`, " + nodes + " nodes | " + seed + " | " + check(fault, nodes, seed) + " |");
 	}
 
-	@Tag("gate")
+	@Tag("scale")
 	@ParameterizedTest
 	@MethodSource("fewSeeds")
 	void sixThousandNodesNoticeAVanishedHostAtMostATenthLater(int seed) throws IOException {
@@ -75,7 +75,7 @@ class HardFaultsTests {
 	}
 
 	/** With the usual settings, a host may stand still for two seconds. */
-	@Tag("gate")
+	@Tag("scale")
 	@Test
 	void aVanishedHostIsNoticedWithinFiveAndAHalfSeconds() throws IOException {
 		List<Double> seconds = IntStream.rangeClosed(1, 20)
@@ -86,7 +86,7 @@ class HardFaultsTests {
 		double median = seconds.get(seconds.size() / 2);
 		double rare = seconds.get(seconds.size() * 99 / 100);
 		double longest = seconds.get(seconds.size() - 1);
-		Gates.print(("| %,d vanished hosts, 100 nodes, s until noticed | 1 to 20 | p50 **%.2f** (3.2),"
+		ScaleRuns.print(("| %,d vanished hosts, 100 nodes, s until noticed | 1 to 20 | p50 **%.2f** (3.2),"
 				+ " p99 **%.2f** (4.5), longest **%.2f** (5.5) |")
 			.formatted(seconds.size(), median, rare, longest));
 		assertThat(median).isLessThan(3.2);

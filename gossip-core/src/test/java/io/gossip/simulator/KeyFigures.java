@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import io.gossip.MemberState;
+import io.gossip.simulator.cli.Reports;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.world.Node;
 
@@ -78,7 +79,7 @@ final class KeyFigures {
 			.append('\n');
 		System.out.print(table);
 		Path document = Path.of(args[0], "benchmarks.md");
-		Files.writeString(document, GatesTable.replaced(Files.readString(document), "figures", table.toString()));
+		Files.writeString(document, ScaleTable.replaced(Files.readString(document), "figures", table.toString()));
 		Files.writeString(Path.of(args[0], "images", "figures.svg"), chart(bars.toString()));
 	}
 
@@ -111,8 +112,8 @@ final class KeyFigures {
 	}
 
 	private static String idleBytes(int nodes) {
-		String report = Gates.simulate("steady --duration 60s --nodes " + nodes);
-		return format("%.0f", Gates.figure(report, "bytesPerNodePerSecond.mean"));
+		String report = Reports.simulate("steady --duration 60s --nodes " + nodes);
+		return format("%.0f", Reports.figure(report, "bytesPerNodePerSecond.mean"));
 	}
 
 	private static String chart(String bars) {

@@ -142,7 +142,7 @@ class SimulatedApplicationTests {
 	}
 
 	@ParameterizedTest
-	@Tag("slow")
+	@Tag("scale")
 	@MethodSource("moreSeeds")
 	void applicationsRecoverWithMoreSeeds(long seed) {
 		soak(seed);

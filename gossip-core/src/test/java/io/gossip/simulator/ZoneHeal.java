@@ -96,10 +96,10 @@ final class ZoneHeal {
 		while (this.allSeconds == Double.POSITIVE_INFINITY && this.world.now().minus(start).toSeconds() < 120) {
 			this.world.run(STEP);
 			double seconds = this.world.now().minus(start).toMillis() / 1000.0;
-			if (this.mostSeconds == Double.POSITIVE_INFINITY && RepairGatesTests.agree(this.world, 0.99)) {
+			if (this.mostSeconds == Double.POSITIVE_INFINITY && RepairScaleTests.agree(this.world, 0.99)) {
 				this.mostSeconds = seconds;
 			}
-			if (RepairGatesTests.agree(this.world, 1)) {
+			if (RepairScaleTests.agree(this.world, 1)) {
 				this.allSeconds = seconds;
 			}
 		}

@@ -48,7 +48,7 @@ public final class Simulate {
 	 * @param err receives the errors
 	 * @return the exit status
 	 */
-	public static int run(String[] arguments, PrintStream out, PrintStream err) {
+	static int run(String[] arguments, PrintStream out, PrintStream err) {
 		return run(arguments, out, err, new StatusLine(err, false, System::nanoTime));
 	}
 

@@ -35,7 +35,7 @@ class SoakTests {
 		soak("soak", "--nodes", "50", "--zones", "3", "--seed", Long.toString(seed));
 	}
 
-	@Tag("slow")
+	@Tag("scale")
 	@ParameterizedTest
 	@MethodSource("fiveHundredSeeds")
 	void aLargerClusterRecoversFromRandomFaults(long seed) {
@@ -46,7 +46,7 @@ class SoakTests {
 	 * Seed 2025 once failed: a suspicion that ended while its zone was unreachable kept a
 	 * node busy forever.
 	 */
-	@Tag("slow")
+	@Tag("scale")
 	@ParameterizedTest
 	@ValueSource(longs = 2025)
 	void aClusterRecoversWithALongerRunThatOnceFailed(long seed) {

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A member that announces a pause gets this time before it is declared failed, up to a
  * configured maximum.
  */
-class AnnouncedPauseTheoremsTests {
+class AnnouncedPauseTests {
 
 	private static final int NODES = 20;
 

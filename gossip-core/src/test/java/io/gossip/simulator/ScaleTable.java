@@ -14,27 +14,27 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Writes the table of gate results into a document: one row for each scenario, with the
+ * Writes the results of the scale tests into a document: one row for each scenario, with the
  * worst result of its seeds. Every figure has an upper bound, so the worst result is the
  * largest.
  */
-final class GatesTable {
+final class ScaleTable {
 
 	private static final Pattern FIGURE = Pattern.compile("\\*\\*([-0-9.,]+)\\*\\*");
 
-	private GatesTable() {
+	private ScaleTable() {
 	}
 
 	/**
 	 * Replaces the table in a document.
-	 * @param args the file with the rows that the gate tests have written, and the
+	 * @param args the file with the rows that the scale tests have written, and the
 	 * document
 	 * @throws IOException if one of them cannot be read or written
 	 */
 	public static void main(String[] args) throws IOException {
 		Path document = Path.of(args[1]);
 		Files.writeString(document,
-				replaced(Files.readString(document), "gates", markdown(Files.readAllLines(Path.of(args[0])))));
+				replaced(Files.readString(document), "scale", markdown(Files.readAllLines(Path.of(args[0])))));
 	}
 
 	/** Returns the text with another table between the marks of the given name. */
@@ -59,7 +59,7 @@ final class GatesTable {
 			String[] cells = row.split("\\|");
 			String scenario = cells[1].trim();
 			seeds.computeIfAbsent(scenario, (key) -> new TreeSet<>()).addAll(seeds(cells[2].trim()));
-			figures.merge(scenario, List.of(cells[3].trim()), GatesTable::appended);
+			figures.merge(scenario, List.of(cells[3].trim()), ScaleTable::appended);
 		}
 		StringBuilder table = new StringBuilder("| scenario | the worst of the seeds | seeds |\n|---|---|---|\n");
 		figures.forEach((scenario, each) -> table
@@ -103,7 +103,7 @@ final class GatesTable {
 			return Matcher.quoteReplacement("**" + figures.stream()
 				.map((each) -> each.get(index))
 				.max((one, other) -> Double.compare(number(one), number(other)))
-				.map(GatesTable::rounded)
+				.map(ScaleTable::rounded)
 				.orElseThrow() + "**");
 		});
 	}

@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Rolling deployments that change the keys of a cluster, while one datagram in twenty is
  * lost.
  */
-class KeyChangeTheoremsTests {
+class KeyRotationTests {
 
 	private static final String KEY = NetworkEncryption.KEY;
 
@@ -45,13 +45,13 @@ class KeyChangeTheoremsTests {
 	}
 
 	@Test
-	@Tag("slow")
+	@Tag("scale")
 	void turningEncryptionOnAndOffAmongFiftyNodesCausesNoFailure() {
 		encryptAndDecrypt(50);
 	}
 
 	@Test
-	@Tag("slow")
+	@Tag("scale")
 	void changingTheKeyOfFiftyNodesAndBackCausesNoFailure() {
 		changeKeyAndBack(50);
 	}

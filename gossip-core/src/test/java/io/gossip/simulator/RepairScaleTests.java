@@ -15,6 +15,7 @@ import io.gossip.MemberState;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
+import io.gossip.simulator.cli.Reports;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.network.LinkSettings;
@@ -29,17 +30,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Limits that anti-entropy, joining and healing must keep, at default settings and for
  * five seeds. Each run prints one row of a table and appends it to
- * {@code target/gates.md}.
+ * {@code target/scale.md}.
  */
-@Tag("gate")
-class RepairGatesTests {
+@Tag("scale")
+class RepairScaleTests {
 
 	private static final int BYTES_MAX = 50_000;
 
 	private static final Duration STEP = Duration.ofMillis(100);
 
 	static IntStream seeds() {
-		return Gates.seeds(5);
+		return ScaleRuns.seeds(5);
 	}
 
 	static Stream<Arguments> minutes() {
@@ -54,10 +55,10 @@ class RepairGatesTests {
 	@MethodSource("seeds")
 	void twoThousandNodesJoinThroughOneSeed(int seed) throws IOException {
 		String command = "join --nodes 2000 --seeds 1 --metadata 60 --duration 1s";
-		String json = Gates.simulate(command + " --seed " + seed);
-		double seconds = Gates.figure(json, "joinMillis.max") / 1000;
-		double seedBytes = Gates.figure(json, "seedBytesInOneSecondMax");
-		double otherBytes = Gates.figure(json, "otherBytesInOneSecondMax");
+		String json = Reports.simulate(command + " --seed " + seed);
+		double seconds = Reports.figure(json, "joinMillis.max") / 1000;
+		double seedBytes = Reports.figure(json, "seedBytesInOneSecondMax");
+		double otherBytes = Reports.figure(json, "otherBytesInOneSecondMax");
 		row("`" + command + "`", seed,
 				"all know all after %.1f s (10); seed %,.0f B/s (2,000,000), others %,.0f B/s (500,000)", seconds,
 				seedBytes, otherBytes);
@@ -70,9 +71,9 @@ class RepairGatesTests {
 	@MethodSource("seeds")
 	void tenThousandNodesJoinThroughThreeSeeds(int seed) throws IOException {
 		String command = "join --nodes 10000 --seeds 3 --metadata 60 --duration 1s";
-		String json = Gates.simulate(command + " --seed " + seed);
-		double seconds = Gates.figure(json, "joinMillis.max") / 1000;
-		double seedBytes = Gates.figure(json, "seedBytesInOneSecondMax");
+		String json = Reports.simulate(command + " --seed " + seed);
+		double seconds = Reports.figure(json, "joinMillis.max") / 1000;
+		double seedBytes = Reports.figure(json, "seedBytesInOneSecondMax");
 		row("`" + command + "`", seed, "all know all after %.1f s (30); a seed %,.0f B/s (4,000,000)", seconds,
 				seedBytes);
 		assertThat(seconds).isLessThanOrEqualTo(30);
@@ -168,11 +169,11 @@ class RepairGatesTests {
 	@MethodSource("seeds")
 	void theMissionScenarioStaysWithinItsLimits(int seed) throws IOException {
 		String command = "mission --nodes 6000";
-		String json = Gates.simulate(command + " --seed " + seed);
-		double news = Gates.figure(json, "spread99Millis.max") / 1000;
-		double deaths = Gates.figure(json, "deathsOfHealthy");
-		double bytes = Gates.figure(json, "bytesInOneSecondMax");
-		double heal = Gates.figure(json, "healMillis.max") / 1000;
+		String json = Reports.simulate(command + " --seed " + seed);
+		double news = Reports.figure(json, "spread99Millis.max") / 1000;
+		double deaths = Reports.figure(json, "deathsOfHealthy");
+		double bytes = Reports.figure(json, "bytesInOneSecondMax");
+		double heal = Reports.figure(json, "healMillis.max") / 1000;
 		row("`" + command + "`", seed,
 				"an update at 99 %% of the reachable after %.2f s (10), one hash %.1f s"
 						+ " after the heal (30), at most %,.0f B/s (50,000); healthy dead %.0f (0)",
@@ -264,7 +265,7 @@ class RepairGatesTests {
 
 	private static void row(String what, int seed, String figures, Object... values) throws IOException {
 		String measured = figures.replaceAll("%[,.0-9]*[df]", "**$0**");
-		Gates.print("| " + what + " | " + seed + " | " + measured.formatted(values) + " |");
+		ScaleRuns.print("| " + what + " | " + seed + " | " + measured.formatted(values) + " |");
 	}
 
 }

@@ -26,12 +26,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * How many readings the nodes of a cluster know, how old these are, and what they cost.
  */
-class GaugesTheoremsTests {
+class GaugePropagationTests {
 
 	private static final int QUEUE = SharedReadings.gauge(null, "queue");
 
@@ -48,7 +47,7 @@ class GaugesTheoremsTests {
 	}
 
 	@ParameterizedTest
-	@Tag("gate")
+	@Tag("scale")
 	@CsvSource({ "20, 60", "100, 60", "1000, 60", "10000, 10" })
 	void readingsCostLittleInAClusterOfAnySize(int nodes, int seconds) {
 		// Two worlds of 10,000 nodes do not fit into the memory at the same time.
@@ -81,9 +80,8 @@ class GaugesTheoremsTests {
 	}
 
 	@Test
-	@Tag("gate")
+	@Tag("scale")
 	void hotMembersAreFoundAndTheSumIsEstimatedAmongTenThousand() {
-		assumeTrue(Runtime.getRuntime().maxMemory() > 13L << 30, "needs -Dtest.heap=15g");
 		findHotMembers(10_000);
 	}
 
@@ -171,7 +169,7 @@ class GaugesTheoremsTests {
 	}
 
 	@Test
-	@Tag("gate")
+	@Tag("scale")
 	void readingsDelayNeitherFailuresNorUpdates() {
 		int runs = 40;
 		double[] with = new double[2];

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class DetectionTheoremsTests {
+class FailureDetectionTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 2, 3, 10, 100 })

@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /** The table shows the worst result of each scenario and replaces the old table. */
-class GatesTableTests {
+class ScaleTableTests {
 
 	@Test
 	void aScenarioHasOneRowWithTheWorstOfEachFigure() {
-		String table = GatesTable
+		String table = ScaleTable
 			.markdown(List.of("| `crash` | 2 | p50 <= 5000: **3576.6**<br>p99 <= 9000: **8219.2** |",
 					"| join | 1 | seed **1,300,000** B/s (2,000,000), **8.3** s |",
 					"| `crash` | 1 | p50 <= 5000: **3630.9**<br>p99 <= 9000: **8049.2** |"));
@@ -26,18 +26,18 @@ class GatesTableTests {
 
 	@Test
 	void onlyConsecutiveSeedsAreShownAsARange() {
-		assertThat(GatesTable.markdown(List.of("| tail | 1 to 3 | **3** |", "| tail | 4 | **4** |",
+		assertThat(ScaleTable.markdown(List.of("| tail | 1 to 3 | **3** |", "| tail | 4 | **4** |",
 				"| loss | 1 to 2 | **0** |", "| loss | 4 | **0** |")))
 			.contains("| tail | **4** | 1 to 4 |", "| loss | **0** | 1, 2, 4 |");
 	}
 
 	@Test
 	void theTableReplacesTheOneBetweenTheMarks() {
-		String text = "before\n<!-- gates: begin -->\nold\n<!-- gates: end -->\nafter\n";
-		assertThat(GatesTable.replaced(text, "gates", "new\n"))
-			.isEqualTo("before\n<!-- gates: begin -->\nnew\n<!-- gates: end -->\nafter\n");
-		assertThatIllegalArgumentException().isThrownBy(() -> GatesTable.replaced("nothing", "gates", "new\n"))
-			.withMessageContaining("gates: begin");
+		String text = "before\n<!-- scale: begin -->\nold\n<!-- scale: end -->\nafter\n";
+		assertThat(ScaleTable.replaced(text, "scale", "new\n"))
+			.isEqualTo("before\n<!-- scale: begin -->\nnew\n<!-- scale: end -->\nafter\n");
+		assertThatIllegalArgumentException().isThrownBy(() -> ScaleTable.replaced("nothing", "scale", "new\n"))
+			.withMessageContaining("scale: begin");
 	}
 
 }

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * In a cluster of three, a node asks the only other member before it declares anybody
  * failed.
  */
-class ThreeMembersTheoremsTests {
+class ThreeMemberClusterTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3, 4, 5 })

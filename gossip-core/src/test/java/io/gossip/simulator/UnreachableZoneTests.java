@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The rules of "Unreachable zones" in PROTOCOL.md. */
-class ZoneTheoremsTests {
+class UnreachableZoneTests {
 
 	private static final Zone CUT = new Zone("zone-0");
 
@@ -68,7 +68,7 @@ class ZoneTheoremsTests {
 	void aPartitionedZoneIsUnreachableWithin15SecondsAndNoMemberFails(long seed) {
 		SimulatedCluster world = zones(90, 3, seed);
 		Cut cut = world.partitionZones(List.of(0));
-		assertThat(world.runUntil(ZoneTheoremsTests::allSeeTheCut, Duration.ofSeconds(15))).isTrue();
+		assertThat(world.runUntil(UnreachableZoneTests::allSeeTheCut, Duration.ofSeconds(15))).isTrue();
 		world.run(Duration.ofMinutes(5));
 		cut.heal();
 		assertThat(world.runUntil((all) -> nobodySeesACut(all) && all.isConverged(), Duration.ofSeconds(15))).isTrue();
@@ -224,9 +224,9 @@ class ZoneTheoremsTests {
 	}
 
 	@ParameterizedTest
-	@Tag("slow")
+	@Tag("scale")
 	@ValueSource(longs = { 2, 3, 4, 5 })
-	void theTheoremsHoldWithMoreSeeds(long seed) {
+	void theRulesHoldWithMoreSeeds(long seed) {
 		aPartitionedZoneIsUnreachableWithin15SecondsAndNoMemberFails(seed);
 		membersOfAnUnreachableZoneAreNotSuspectedOneByOne(seed);
 		allNodesAgreeOnMembersThatFailedJustBeforeAPartition(seed);

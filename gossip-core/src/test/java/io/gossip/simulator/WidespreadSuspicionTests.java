@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * When many nodes suspect a live member, only a few of them ask it whether it is alive.
  */
-class AskingTheoremsTests {
+class WidespreadSuspicionTests {
 
 	private static final int NODES = 1000;
 
@@ -77,9 +77,9 @@ class AskingTheoremsTests {
 	}
 
 	@ParameterizedTest
-	@Tag("slow")
+	@Tag("scale")
 	@ValueSource(longs = { 2, 3, 4, 5 })
-	void theTheoremHoldsWithMoreSeeds(long seed) {
+	void onlyAFewAskWithMoreSeeds(long seed) {
 		aLiveMemberThatAllSuspectIsAskedByOnlyAFew(seed);
 	}
 

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import io.gossip.MemberEvent;
 import io.gossip.NodeId;
 import io.gossip.internal.observer.TrafficClass;
+import io.gossip.simulator.cli.Reports;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.world.Node;
@@ -29,15 +30,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Limits that failure detection and dissemination must keep, at default settings and for
  * three seeds. Each run prints one row of a table and appends it to
- * {@code target/gates.md}.
+ * {@code target/scale.md}.
  */
-@Tag("gate")
-class GatesTests {
+@Tag("scale")
+class DetectionScaleTests {
 
 	private static final String THREE_ZONES = " --zones 3 --zone-latency 40ms";
 
 	static IntStream seeds() {
-		return Gates.seeds(3);
+		return ScaleRuns.seeds(3);
 	}
 
 	static Stream<Arguments> gates() {
@@ -64,15 +65,15 @@ class GatesTests {
 	@ParameterizedTest
 	@MethodSource("gates")
 	void theFiguresAreWithinTheirBounds(Gate gate, int seed) throws IOException {
-		String json = Gates.simulate(gate.command() + " --seed " + seed);
+		String json = Reports.simulate(gate.command() + " --seed " + seed);
 		String cells = gate.bounds()
 			.stream()
-			.map((bound) -> bound.replace(" ", " <= ") + ": **" + Gates.figure(json, bound.split(" ")[0]) + "**")
+			.map((bound) -> bound.replace(" ", " <= ") + ": **" + Reports.figure(json, bound.split(" ")[0]) + "**")
 			.collect(Collectors.joining("<br>"));
-		Gates.print("| `" + gate.command() + "` | " + seed + " | " + cells + " |");
+		ScaleRuns.print("| `" + gate.command() + "` | " + seed + " | " + cells + " |");
 		for (String bound : gate.bounds()) {
 			String[] parts = bound.split(" ");
-			assertThat(Gates.figure(json, parts[0])).as("%s, seed %d: %s", gate.command(), seed, bound)
+			assertThat(Reports.figure(json, parts[0])).as("%s, seed %d: %s", gate.command(), seed, bound)
 				.isLessThanOrEqualTo(Double.parseDouble(parts[1]));
 		}
 	}
@@ -83,8 +84,8 @@ class GatesTests {
 		List<Double> sent = new ArrayList<>();
 		for (int nodes : new int[] { 100, 1000, 10_000 }) {
 			String command = "steady --nodes " + nodes + " --duration 60s";
-			sent.add(Gates.figure(Gates.simulate(command + " --seed " + seed), "bytesPerNodePerSecond.mean"));
-			Gates.print("| `%s` | %d | bytesPerNodePerSecond.mean <= 175: **%.1f** |".formatted(command, seed,
+			sent.add(Reports.figure(Reports.simulate(command + " --seed " + seed), "bytesPerNodePerSecond.mean"));
+			ScaleRuns.print("| `%s` | %d | bytesPerNodePerSecond.mean <= 175: **%.1f** |".formatted(command, seed,
 					sent.get(sent.size() - 1)));
 		}
 		assertThat(sent).allMatch((bytes) -> bytes <= 175);
@@ -105,7 +106,7 @@ class GatesTests {
 				+ " --set advanced.failure-detection.suspicion-confirmations=0";
 		double[] with = grid(" --seed " + seed);
 		double[] plain = grid(without + " --seed " + seed);
-		Gates.print(("| `anomalies`, the grid | %d | deaths of healthy: **%.0f**, without Lifeguard %.0f"
+		ScaleRuns.print(("| `anomalies`, the grid | %d | deaths of healthy: **%.0f**, without Lifeguard %.0f"
 				+ "<br>by healthy: **%.0f**, without %.0f |")
 			.formatted(seed, with[0], plain[0], with[1], plain[1]));
 		assertThat(with[0]).isLessThanOrEqualTo(0.015 * plain[0]);
@@ -117,10 +118,10 @@ class GatesTests {
 		for (int members : new int[] { 1, 4, 8, 16, 32 }) {
 			for (int blocked : new int[] { 128, 512, 2048, 8192, 32768 }) {
 				for (int interval : new int[] { 1, 4, 16, 64, 256, 1024, 4096, 16384 }) {
-					String json = Gates.simulate("anomalies --duration 2m --anomalies " + members + " --blocked "
+					String json = Reports.simulate("anomalies --duration 2m --anomalies " + members + " --blocked "
 							+ blocked + "ms --interval " + interval + "ms" + settings);
-					sums[0] += Gates.figure(json, "deathsOfHealthy");
-					sums[1] += Gates.figure(json, "deathsOfHealthyByHealthy");
+					sums[0] += Reports.figure(json, "deathsOfHealthy");
+					sums[1] += Reports.figure(json, "deathsOfHealthyByHealthy");
 				}
 			}
 		}
@@ -142,7 +143,7 @@ class GatesTests {
 				}
 			}
 		}
-		Gates.print("| the grid, but members are cut off, not blocked | 1 | deaths of healthy at healthy: **" + deaths
+		ScaleRuns.print("| the grid, but members are cut off, not blocked | 1 | deaths of healthy at healthy: **" + deaths
 				+ "** |");
 		assertThat(deaths).isZero();
 	}
@@ -190,7 +191,7 @@ class GatesTests {
 		double afterwards = bytesPerSecond(world, 20);
 		String row = "| 1,000 nodes slowed to 3 ms an input for 5 min | %d | Failed: **%d**"
 				+ "<br>traffic 10 s later, of idle: **%.2f** |";
-		Gates.print(row.formatted(seed, failures.get(), afterwards / idle));
+		ScaleRuns.print(row.formatted(seed, failures.get(), afterwards / idle));
 		assertThat(afterwards).isLessThan(1.1 * idle);
 		assertThat(failures).hasValue(0);
 	}

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-class FaultyNetworkTheoremsTests {
+class FaultyNetworkTests {
 
 	private static final LinkSettings PLAIN = LinkSettings.ofLatency(Duration.ofMillis(1));
 

@@ -29,7 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Limits of the damage that one lying member can do. It sends 150 valid packets per
  * second in its own name.
  */
-class HostileTheoremsTests {
+class HostileMemberTests {
 
 	/**
 	 * Maximum bytes that a node sends in one second: the budgets of updates, application
@@ -50,7 +50,7 @@ class HostileTheoremsTests {
 	}
 
 	@Test
-	@Tag("slow")
+	@Tag("scale")
 	void hardlyAnyHealthyMemberFailsWithMoreSeeds() {
 		hardlyAnyOfTwelveFails(1, 4, 6, 14);
 	}
@@ -86,11 +86,11 @@ class HostileTheoremsTests {
 		assertThat(hostile.packets()).isGreaterThan(2_000);
 		assertThat(world.runUntil((all) -> !isEveryRecordTrue(all), Duration.ofSeconds(5))).isTrue();
 		hostile.fallSilent();
-		assertThat(world.runUntil(HostileTheoremsTests::isEveryRecordTrue, Duration.ofSeconds(5))).isTrue();
+		assertThat(world.runUntil(HostileMemberTests::isEveryRecordTrue, Duration.ofSeconds(5))).isTrue();
 	}
 
 	@ParameterizedTest
-	@Tag("slow")
+	@Tag("scale")
 	@ValueSource(longs = { 8, 11, 29 })
 	void allRecordsBecomeTrueWithMoreSeeds(long seed) {
 		fiveSecondsAfterAnImpersonatorFallsSilentAllRecordsAreTrue(12, seed);
@@ -109,7 +109,7 @@ class HostileTheoremsTests {
 	}
 
 	@ParameterizedTest
-	@Tag("slow")
+	@Tag("scale")
 	@ValueSource(longs = { 1, 2 })
 	void hardlyAnyOfSixtyHealthyMembersFailsInTenMinutes(long seed) {
 		List<ClusterEvent> suspicions = new ArrayList<>();
@@ -120,7 +120,7 @@ class HostileTheoremsTests {
 	}
 
 	@ParameterizedTest
-	@Tag("slow")
+	@Tag("scale")
 	@ValueSource(longs = { 1, 2 })
 	void sixtyMembersRecoverFromTenMinutesOfLies(long seed) {
 		nothingLasts(60, seed, Duration.ofMinutes(10));

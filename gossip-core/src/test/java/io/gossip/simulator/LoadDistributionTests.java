@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-class LoadTheoremsTests {
+class LoadDistributionTests {
 
 	@Test
 	void theTrafficOfAnIdleNodeDoesNotDependOnTheClusterSize() {

@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * What nodes know of the view of a sentinel. Node 0 is the sentinel, and all others watch
  * it.
  */
-class SentinelTheoremsTests {
+class SentinelViewTests {
 
 	private static final Duration FIVE_SECONDS = Duration.ofSeconds(5);
 
@@ -85,7 +85,7 @@ class SentinelTheoremsTests {
 	}
 
 	@Test
-	@Tag("gate")
+	@Tag("scale")
 	void theViewOfASentinelIsKnownWithinFiveSecondsByThreeThousandNodes() {
 		allAreRightWithinFiveSeconds(3000, 1);
 	}

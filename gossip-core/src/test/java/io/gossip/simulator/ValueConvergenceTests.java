@@ -32,7 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 /** How soon the nodes of a cluster agree on its values. */
-class ClusterValuesTheoremsTests {
+class ValueConvergenceTests {
 
 	private static final Duration SOON = Duration.ofMillis(300);
 
@@ -48,7 +48,7 @@ class ClusterValuesTheoremsTests {
 	}
 
 	@Test
-	@Tag("gate")
+	@Tag("scale")
 	void aChangeReachesAThousandNodes() {
 		for (long seed = 1; seed <= 2; seed++) {
 			spread(1000, seed, 10);
@@ -90,7 +90,7 @@ class ClusterValuesTheoremsTests {
 	}
 
 	@Test
-	@Tag("gate")
+	@Tag("scale")
 	void bothSidesOfAPartitionAgreeInAThousandNodes() {
 		agreeAfterAPartition(1000, 1, false);
 	}

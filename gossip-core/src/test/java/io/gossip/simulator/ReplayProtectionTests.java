@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Nodes with a key, whose datagrams all arrive again up to 30 seconds later. */
-class ReplayTheoremsTests {
+class ReplayProtectionTests {
 
 	private static final int SEEDS = 8;
 

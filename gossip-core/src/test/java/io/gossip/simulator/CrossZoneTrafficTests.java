@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Only a share of the updates is sent to other zones, but every update arrives there. */
-class CrossZoneTheoremsTests {
+class CrossZoneTrafficTests {
 
 	private static final int UPDATES = 20;
 

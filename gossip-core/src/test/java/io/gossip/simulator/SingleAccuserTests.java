@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * One accuser alone cannot make the others declare a member failed. A member that fails
  * again and again is given more time.
  */
-class AccuserTheoremsTests {
+class SingleAccuserTests {
 
 	@Test
 	void aSingleAccuserCannotMakeOthersDeclareAMemberFailed() {

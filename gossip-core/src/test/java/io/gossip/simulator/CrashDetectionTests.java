@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class CrashTheoremsTests {
+class CrashDetectionTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 2, 3, 5, 40 })

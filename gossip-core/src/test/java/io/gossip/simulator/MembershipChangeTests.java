@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class MembershipTheoremsTests {
+class MembershipChangeTests {
 
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3, 10, 50, 300 })

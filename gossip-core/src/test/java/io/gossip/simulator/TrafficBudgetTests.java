@@ -12,6 +12,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.observer.DropReason;
 import io.gossip.internal.observer.TrafficClass;
+import io.gossip.simulator.cli.Reports;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.world.Node;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The budgets of the traffic classes, and which traffic is delayed first. */
-class BudgetTheoremsTests {
+class TrafficBudgetTests {
 
 	private static final int NODES = 30;
 
@@ -37,16 +38,16 @@ class BudgetTheoremsTests {
 	 */
 	@Test
 	void snapshotsDoNotDelayUpdatesWhileTheClusterForms() {
-		String json = Gates.simulate("join --nodes 400 --metadata 60 --duration 1s --seed 1"
+		String json = Reports.simulate("join --nodes 400 --metadata 60 --duration 1s --seed 1"
 				+ " --set advanced.dissemination.max-traffic-per-second=1024"
 				+ " --set advanced.anti-entropy.max-traffic-per-second=1024");
-		assertThat(Gates.figure(json, "joinMillis.max")).isLessThan(6500);
+		assertThat(Reports.figure(json, "joinMillis.max")).isLessThan(6500);
 	}
 
 	@Test
 	void aNodeAtRestWithAKeySendsAtMost255BytesPerSecond() {
-		String json = Gates.simulate("steady --nodes 100 --seed 1 --encrypt size");
-		assertThat(Gates.figure(json, "bytesPerNodePerSecond.mean")).isLessThanOrEqualTo(255);
+		String json = Reports.simulate("steady --nodes 100 --seed 1 --encrypt size");
+		assertThat(Reports.figure(json, "bytesPerNodePerSecond.mean")).isLessThanOrEqualTo(255);
 	}
 
 	@Test
