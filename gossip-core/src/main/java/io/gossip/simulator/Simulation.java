@@ -233,7 +233,9 @@ public final class Simulation {
 		this.cluster.validate();
 	}
 
-	/** Returns the common configuration of all nodes, which includes the cluster's name. */
+	/**
+	 * Returns the common configuration of all nodes, which includes the cluster's name.
+	 */
 	public GossipConfig config() {
 		return this.cluster.config();
 	}

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import static io.gossip.simulator.Limit.atMost;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -41,41 +43,39 @@ class DetectionScaleTests {
 		return ScaleRuns.seeds(3);
 	}
 
-	static Stream<Arguments> gates() {
-		List<Gate> gates = List.of(
-				gate("crash --nodes 1000 --loss 0.001", "detectAllMillis.p50 5000", "detectAllMillis.p99 9000",
-						"deathsOfHealthy 0"),
-				gate("crash --nodes 6000 --loss 0.01" + THREE_ZONES, "detectAllMillis.p50 6000",
-						"detectAllMillis.p99 12000", "deathsOfHealthy 0"),
-				gate("pause --nodes 1000 --duration 10m", "deathsOfHealthy 0"),
-				gate("loss --nodes 1000 --loss 0.2 --duration 10m", "deathsOfHealthy 0"),
-				gate("update --nodes 1000", "spread99Millis.max 150", "spreadMillis.max 1000",
-						"copiesPerRumorPerNode 8"),
-				gate("update --nodes 6000" + THREE_ZONES, "spread99Millis.max 1000", "spreadMillis.max 2500",
-						"copiesPerRumorPerNode 8"),
-				gate("partition --nodes 6000 --duration 5m" + THREE_ZONES, "unreachableMillis.max 15000",
-						"nodesThatSawNoCut 0", "deathsOfHealthy 0", "bytesInOneSecondMax 50000"));
-		return seeds().boxed().flatMap((seed) -> gates.stream().map((gate) -> Arguments.of(gate, seed)));
+	static Stream<Arguments> runs() {
+		List<Run> runs = List.of(
+				run("crash --nodes 1000 --loss 0.001", atMost("detectAllMillis.p50", 5000),
+						atMost("detectAllMillis.p99", 9000), atMost("deathsOfHealthy", 0)),
+				run("crash --nodes 6000 --loss 0.01" + THREE_ZONES, atMost("detectAllMillis.p50", 6000),
+						atMost("detectAllMillis.p99", 12000), atMost("deathsOfHealthy", 0)),
+				run("pause --nodes 1000 --duration 10m", atMost("deathsOfHealthy", 0)),
+				run("loss --nodes 1000 --loss 0.2 --duration 10m", atMost("deathsOfHealthy", 0)),
+				run("update --nodes 1000", atMost("spread99Millis.max", 150), atMost("spreadMillis.max", 1000),
+						atMost("copiesPerRumorPerNode", 8)),
+				run("update --nodes 6000" + THREE_ZONES, atMost("spread99Millis.max", 1000),
+						atMost("spreadMillis.max", 2500), atMost("copiesPerRumorPerNode", 8)),
+				run("partition --nodes 6000 --duration 5m" + THREE_ZONES, atMost("unreachableMillis.max", 15000),
+						atMost("nodesThatSawNoCut", 0), atMost("deathsOfHealthy", 0),
+						atMost("bytesInOneSecondMax", 50000)));
+		return seeds().boxed().flatMap((seed) -> runs.stream().map((run) -> Arguments.of(run, seed)));
 	}
 
-	private static Gate gate(String command, String... bounds) {
-		return new Gate(command, List.of(bounds));
+	private static Run run(String command, Limit... limits) {
+		return new Run(command, List.of(limits));
 	}
 
 	@ParameterizedTest
-	@MethodSource("gates")
-	void theFiguresAreWithinTheirBounds(Gate gate, int seed) throws IOException {
-		String json = Reports.simulate(gate.command() + " --seed " + seed);
-		String cells = gate.bounds()
+	@MethodSource("runs")
+	void theFiguresAreWithinTheirLimits(Run run, int seed) throws IOException {
+		String json = Reports.simulate(run.command() + " --seed " + seed);
+		ToDoubleFunction<Limit> measured = (limit) -> Reports.figure(json, limit.figure());
+		String cells = run.limits()
 			.stream()
-			.map((bound) -> bound.replace(" ", " <= ") + ": **" + Reports.figure(json, bound.split(" ")[0]) + "**")
+			.map((limit) -> limit + ": **" + measured.applyAsDouble(limit) + "**")
 			.collect(Collectors.joining("<br>"));
-		ScaleRuns.print("| `" + gate.command() + "` | " + seed + " | " + cells + " |");
-		for (String bound : gate.bounds()) {
-			String[] parts = bound.split(" ");
-			assertThat(Reports.figure(json, parts[0])).as("%s, seed %d: %s", gate.command(), seed, bound)
-				.isLessThanOrEqualTo(Double.parseDouble(parts[1]));
-		}
+		ScaleRuns.print("| `" + run + "` | " + seed + " | " + cells + " |");
+		run.limits().forEach((limit) -> limit.check(measured.applyAsDouble(limit), run + ", seed " + seed));
 	}
 
 	@ParameterizedTest
@@ -95,8 +95,8 @@ class DetectionScaleTests {
 	/**
 	 * The grid of experiments in the Lifeguard paper (section V), with one repetition for
 	 * each cell. The protections that cannot be switched off may already prevent every
-	 * false failure: the pause guard, and the question to a member before it is declared
-	 * failed.
+	 * false failure: the guard against pauses of the node itself, and the direct ping of
+	 * a suspected member before it is declared failed.
 	 */
 	@ParameterizedTest
 	@MethodSource("seeds")
@@ -139,24 +139,24 @@ class DetectionScaleTests {
 		for (int members : new int[] { 1, 4, 8, 16, 32 }) {
 			for (int cut : new int[] { 512, 2048, 8192, 32768 }) {
 				for (int interval : new int[] { 1, 64, 1024, 16384 }) {
-					deaths += wellHeldDeadByWell(members, cut, interval);
+					deaths += failuresAmongHealthyMembers(members, cut, interval);
 				}
 			}
 		}
-		ScaleRuns.print("| the grid, but members are cut off, not blocked | 1 | deaths of healthy at healthy: **" + deaths
-				+ "** |");
+		ScaleRuns.print("| the grid, but members are cut off, not blocked | 1 | deaths of healthy at healthy: **"
+				+ deaths + "** |");
 		assertThat(deaths).isZero();
 	}
 
-	private static int wellHeldDeadByWell(int members, int cutMillis, int intervalMillis) {
+	private static int failuresAmongHealthyMembers(int members, int cutMillis, int intervalMillis) {
 		SimulatedCluster world = SimulatedCluster.builder().nodes(128).recordsEvents(false).build();
 		world.startConverged();
-		Set<NodeId> well = new HashSet<>();
-		world.nodes().subList(members, 128).forEach((node) -> well.add(node.id()));
+		Set<NodeId> healthy = new HashSet<>();
+		world.nodes().subList(members, 128).forEach((node) -> healthy.add(node.id()));
 		AtomicInteger deaths = new AtomicInteger();
 		world.listen((observer, atNanos, event) -> {
-			if (event instanceof MemberEvent.Failed failed && well.contains(observer.id())
-					&& well.contains(failed.member().id())) {
+			if (event instanceof MemberEvent.Failed failed && healthy.contains(observer.id())
+					&& healthy.contains(failed.member().id())) {
 				deaths.incrementAndGet();
 			}
 		});
@@ -209,7 +209,7 @@ class DetectionScaleTests {
 	}
 
 	/** A simulator command and the upper bounds of its figures. */
-	record Gate(String command, List<String> bounds) {
+	record Run(String command, List<Limit> limits) {
 
 		@Override
 		public String toString() {

@@ -35,41 +35,6 @@ final class HardFaults {
 	private HardFaults() {
 	}
 
-	/**
-	 * Prints the figures of a fault, for example {@code storm 200 1 5} for 200 nodes and
-	 * the seeds 1 to 5.
-	 */
-	public static void main(String[] args) {
-		int nodes = Integer.parseInt(args[1]);
-		int first = Integer.parseInt(args[2]);
-		int last = (args.length > 3) ? Integer.parseInt(args[3]) : first;
-		for (int seed = first; seed <= last; seed++) {
-			System.out.println(args[0] + " " + nodes + " seed " + seed + ": " + play(args[0], nodes, seed));
-		}
-	}
-
-	static Map<String, Double> play(String fault, int nodes, int seed) {
-		String[] parts = fault.split(":");
-		int value = (parts.length > 1) ? Integer.parseInt(parts[1]) : 0;
-		return switch (parts[0]) {
-			case "storm" -> storm(nodes, seed, Duration.ofMillis((value > 0) ? value : 50));
-			case "tail" -> tail(nodes, seed, (value > 0) ? value : 40);
-			case "pauses" -> pauses(nodes, seed);
-			case "mass" -> massFailure(nodes, seed, (value > 0) ? value : 90);
-			case "alone" -> isolation(nodes, seed, (value > 0) ? value : 1);
-			case "pairs" -> brokenPairs(nodes, seed, (value > 0) ? value : 30);
-			case "mtu" -> blackHole(nodes, seed);
-			case "lossy" -> lossy(nodes, seed);
-			case "flip" -> flipFlop(nodes, seed);
-			case "oneway" -> oneWay(nodes, seed, false);
-			case "deaf" -> oneWay(nodes, seed, true);
-			case "return" -> massReturn(nodes, seed);
-			case "rolling" -> rollingRestart(nodes, seed);
-			case "stall" -> stall(nodes, seed);
-			default -> throw new IllegalArgumentException("unknown fault " + fault);
-		};
-	}
-
 	static SimulatedCluster world(int nodes, int zones, int seed) {
 		SimulatedCluster world = SimulatedCluster.builder()
 			.nodes(nodes)

@@ -17,53 +17,41 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The limits that the cluster keeps during each of the {@link HardFaults}. Every build
- * plays them once with few nodes. The gates play them with 20 seeds at 200 nodes, and
- * three at 1,000. A fault may have a parameter, such as the milliseconds that slow
- * members need for a packet.
+ * The limits that the cluster keeps during each {@link HardFault}. Every build plays most
+ * of them once with few nodes. The scale tests play all with 20 seeds at 200 nodes, and
+ * with three at 1,000.
  */
 class HardFaultsTests {
 
-	private static final String[] LIMITS = { "storm:50 timesIdleBefore 3 timesIdleAfter30s 3 healthyFailed 0",
-			"storm:100 timesIdleAfter30s 3 healthyFailed 0", "storm:150 timesIdleAfter30s 3 healthyFailed 0",
-			"storm:200 timesIdleAfter60s 3 healthyFailed 0", "storm:400 timesIdleAfter60s 3 healthyFailed 0",
-			"storm:1000 timesIdleAfter60s 3 healthyFailed 0", "tail:40 p50 3.5 p99 4.95 max 5.5 healthyFailed 0",
-			"pauses failed 0", "mass:90 seconds 25 healthyFailed 0", "mass:50 seconds 15 healthyFailed 0",
-			"alone:1 toldAfter 10 viewAfter 0 healed 5", "alone:5 viewAfter 30 healed 5",
-			"alone:20 viewAfter 30 healed 5", "pairs:30 failed 0", "mtu crossed 15", "lossy timesIdle 4",
-			"flip changesMax 4 differPercent 10 oneViewAfter 15", "oneway outAfter 30 wronged 0",
-			"deaf outAfter 30 wronged 0", "return joined 5 kBMax 100", "rolling joined 5 kBMax 100",
-			"stall healthyFailed 0 kBMax 100" };
-
 	@ParameterizedTest
-	@CsvSource({ "storm:50, 60", "storm:400, 60", "tail:40, 100", "pauses, 40", "mass:90, 60", "alone:1, 40",
-			"alone:5, 40", "mtu, 20", "lossy, 60", "flip, 40", "oneway, 100", "deaf, 100", "return, 60", "rolling, 60",
-			"stall, 60", "mass:50, 60" })
-	void theClusterKeepsTheLimitsOfEachFaultWithFewNodes(String fault, int nodes) {
+	@CsvSource({ "STORM_50_MS, 60", "STORM_400_MS, 60", "VANISHING_HOSTS, 100", "PAUSES, 40",
+			"MASS_FAILURE_90_PERCENT, 60", "ISLAND_OF_1, 40", "ISLAND_OF_5, 40", "BLACK_HOLE, 20", "LOSSY_MEMBERS, 60",
+			"FLIP_FLOP, 40", "UNHEARD_MEMBERS, 100", "DEAF_MEMBERS, 100", "MASS_RETURN, 60", "ROLLING_RESTART, 60",
+			"STALL, 60", "MASS_FAILURE_50_PERCENT, 60" })
+	void theClusterKeepsTheLimitsOfEachFaultWithFewNodes(HardFault fault, int nodes) {
 		check(fault, nodes, 1);
 	}
 
 	/** Such a node once began a ping sweep while 21 of its probes were overdue. */
 	@Test
 	void aSlowNodeDoesNotTakeItsOwnDelayForTheSilenceOfOthers() {
-		check("storm:200", 200, 6);
+		check(HardFault.STORM_200_MS, 200, 6);
 	}
 
 	static IntStream fewSeeds() {
 		return ScaleRuns.seeds(3);
 	}
 
-	static Stream<Arguments> gates() {
-		return Stream.of(LIMITS)
-			.map((line) -> line.split(" ")[0])
+	static Stream<Arguments> allFaultsAndSeeds() {
+		return Stream.of(HardFault.values())
 			.flatMap((fault) -> Stream.concat(ScaleRuns.seeds(20).mapToObj((seed) -> Arguments.of(fault, 200, seed)),
 					ScaleRuns.seeds(3).mapToObj((seed) -> Arguments.of(fault, 1000, seed))));
 	}
 
 	@Tag("scale")
 	@ParameterizedTest
-	@MethodSource("gates")
-	void theClusterKeepsTheLimitsOfEachFault(String fault, int nodes, int seed) throws IOException {
+	@MethodSource("allFaultsAndSeeds")
+	void theClusterKeepsTheLimitsOfEachFault(HardFault fault, int nodes, int seed) throws IOException {
 		ScaleRuns.print("| `" + fault + "`, " + nodes + " nodes | " + seed + " | " + check(fault, nodes, seed) + " |");
 	}
 
@@ -71,7 +59,7 @@ class HardFaultsTests {
 	@ParameterizedTest
 	@MethodSource("fewSeeds")
 	void sixThousandNodesNoticeAVanishedHostAtMostATenthLater(int seed) throws IOException {
-		theClusterKeepsTheLimitsOfEachFault("tail:40", 6000, seed);
+		theClusterKeepsTheLimitsOfEachFault(HardFault.VANISHING_HOSTS, 6000, seed);
 	}
 
 	/** With the usual settings, a host may stand still for two seconds. */
@@ -95,21 +83,14 @@ class HardFaultsTests {
 	}
 
 	/**
-	 * Plays a fault, checks its limits, and returns its figures for the table of gates.
+	 * Plays a fault, checks its limits, and returns its figures for the table of results.
 	 */
-	private static String check(String fault, int nodes, int seed) {
-		Map<String, Double> figures = HardFaults.play(fault, nodes, seed);
-		String kind = fault.split(":")[0];
-		String line = Stream.of(LIMITS)
-			.filter((limits) -> limits.startsWith(fault + " "))
-			.findFirst()
-			.orElseGet(() -> Stream.of(LIMITS).filter((limits) -> limits.startsWith(kind)).findFirst().orElseThrow());
-		String[] words = line.split(" ");
+	private static String check(HardFault fault, int nodes, int seed) {
+		Map<String, Double> figures = fault.play(nodes, seed);
 		StringJoiner cell = new StringJoiner("<br>");
-		for (int i = 1; i < words.length; i += 2) {
-			assertThat(figures.get(words[i])).as("%s of %s, %d nodes, seed %d", words[i], fault, nodes, seed)
-				.isLessThanOrEqualTo(Double.parseDouble(words[i + 1]));
-			cell.add("%s <= %s: **%.2f**".formatted(words[i], words[i + 1], figures.get(words[i])));
+		for (Limit limit : fault.limits()) {
+			limit.check(figures.get(limit.figure()), "%s, %d nodes, seed %d".formatted(fault, nodes, seed));
+			cell.add("%s: **%.2f**".formatted(limit, figures.get(limit.figure())));
 		}
 		return cell.toString();
 	}

@@ -124,7 +124,7 @@ class OrdinaryClusterTests {
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void anIslandOfFiveDropsTheOtherMembersWithinThirtySeconds(long seed) {
-		assertThat(HardFaults.play("alone:5", 30, (int) seed).get("viewAfter")).isLessThan(30);
+		assertThat(HardFault.ISLAND_OF_5.play(30, (int) seed).get("viewAfter")).isLessThan(30);
 	}
 
 	@ParameterizedTest
@@ -155,7 +155,7 @@ class OrdinaryClusterTests {
 	@ParameterizedTest
 	@CsvSource({ "12,1", "12,2", "30,1", "30,2", "100,1", "100,2" })
 	void nobodyFailsWhileAThirdOfThePairsCannotReachEachOther(int nodes, int seed) {
-		assertThat(HardFaults.play("pairs:30", nodes, seed)).containsEntry("failed", 0.0);
+		assertThat(HardFault.BROKEN_PAIRS.play(nodes, seed)).containsEntry("failed", 0.0);
 	}
 
 	@ParameterizedTest

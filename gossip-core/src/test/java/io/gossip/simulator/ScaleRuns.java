@@ -22,7 +22,9 @@ final class ScaleRuns {
 		return IntStream.rangeClosed(1, Math.min(count, Integer.getInteger("scale.seeds", count)));
 	}
 
-	/** Prints a row of results, and appends it to the file that {@link ScaleTable} reads. */
+	/**
+	 * Prints a row of results, and appends it to the file that {@link ScaleTable} reads.
+	 */
 	static void print(String line) throws IOException {
 		System.out.println(line);
 		Files.writeString(TABLE, line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);

@@ -14,9 +14,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Writes the results of the scale tests into a document: one row for each scenario, with the
- * worst result of its seeds. Every figure has an upper bound, so the worst result is the
- * largest.
+ * Writes the results of the scale tests into a document: one row for each scenario, with
+ * the worst result of its seeds. Every figure has an upper bound, so the worst result is
+ * the largest.
  */
 final class ScaleTable {
 
