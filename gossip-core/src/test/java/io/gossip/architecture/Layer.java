@@ -80,7 +80,8 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 				.with("io.netty.channel"),
 			layer("revocation").uses("", "config", "node", "spi", "internal.support", "internal.text")
 				.with(LOGGING, JSON),
-			layer("micrometer").uses("", "internal.observer", "diagnostics", "node", "spi", "internal.text").with("io.micrometer.."),
+			layer("micrometer").uses("", "internal.observer", "diagnostics", "node", "spi", "internal.text")
+				.with("io.micrometer.."),
 			layer("simulator.internal.network").uses(ABOVE_THE_ENGINE).and("internal.crypto", "internal.security"),
 			layer("simulator.internal.statistics").uses(ABOVE_THE_ENGINE).and("simulator.internal.network"),
 			layer("simulator.internal.world").uses(ABOVE_THE_ENGINE)

@@ -2,6 +2,7 @@ package io.gossip.guarantees;
 
 import java.util.stream.LongStream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -14,15 +15,27 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class GuaranteesTests {
 
+	/** Seed 1 runs in {@link #theSameSeedGivesTheSameHistory}. */
 	static LongStream seeds() {
-		String[] range = System.getProperty("guarantees.seeds", "1-40").split("-", -1);
+		String[] range = System.getProperty("guarantees.seeds", "2-3").split("-", -1);
 		return LongStream.rangeClosed(Long.parseLong(range[0]), Long.parseLong(range[range.length - 1]));
+	}
+
+	static LongStream moreSeeds() {
+		return LongStream.rangeClosed(4, 40);
 	}
 
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void theGuaranteesHoldThroughDeploymentsAndFaults(long seed) {
 		new Experiment(seed).run();
+	}
+
+	@Tag("scale")
+	@ParameterizedTest
+	@MethodSource("moreSeeds")
+	void theGuaranteesHoldWithMoreSeeds(long seed) {
+		theGuaranteesHoldThroughDeploymentsAndFaults(seed);
 	}
 
 	@Test

@@ -25,6 +25,7 @@ import io.gossip.simulator.internal.world.Node;
 import io.gossip.simulator.internal.world.SimulationFailure;
 import io.gossip.simulator.internal.world.World;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -120,7 +121,7 @@ class FaultyNetworkTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 2, 3, 4, 5, 6, 7, 8 })
+	@ValueSource(ints = 1)
 	void mostNodesNameTheMembersThatLoseMostPacketsAndNobodyElse(int seed) {
 		Map<Long, Set<String>> named = new HashMap<>();
 		SimulatedCluster world = SimulatedCluster.builder()
@@ -151,6 +152,13 @@ class FaultyNetworkTests {
 		assertThat(names).containsOnly("node-1", "node-2");
 		assertThat(Collections.frequency(names, "node-1")).isGreaterThan(57 / 2);
 		assertThat(Collections.frequency(names, "node-2")).isGreaterThan(57 / 2);
+	}
+
+	@Tag("scale")
+	@ParameterizedTest
+	@ValueSource(ints = { 2, 3, 4, 5, 6, 7, 8 })
+	void lossyMembersAreNamedWithMoreSeeds(int seed) {
+		mostNodesNameTheMembersThatLoseMostPacketsAndNobodyElse(seed);
 	}
 
 	@Test

@@ -20,6 +20,7 @@ import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -189,7 +190,7 @@ class ForgedNumbersTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "1,false,30", "2,false,30", "3,false,30", "1,true,180", "2,true,180" })
+	@CsvSource("1,false,30")
 	void everyOperationWorksAgainAfterAnAttack(long seed, boolean inventsThousandsOfMembers, int seconds) {
 		start(seed);
 		List<Lie> lies = inventsThousandsOfMembers ? List.of(Lie.values())
@@ -217,6 +218,13 @@ class ForgedNumbersTests {
 		this.world.node(3).crash();
 		run(10);
 		assertThat(this.world.node(0).view().size()).isEqualTo(HONEST - 2);
+	}
+
+	@Tag("scale")
+	@ParameterizedTest
+	@CsvSource({ "2,false,30", "3,false,30", "1,true,180", "2,true,180" })
+	void everyOperationWorksAgainAfterMoreAndLargerAttacks(long seed, boolean inventsThousandsOfMembers, int seconds) {
+		everyOperationWorksAgainAfterAnAttack(seed, inventsThousandsOfMembers, seconds);
 	}
 
 	@Test

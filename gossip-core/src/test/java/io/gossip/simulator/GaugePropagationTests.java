@@ -64,37 +64,58 @@ class GaugePropagationTests {
 		}
 	}
 
-	@Test
-	void aLargeClusterKnowsASampleThatTellsTheMean() {
-		SimulatedCluster world = sharing(600, 40);
-		for (int i = 0; i < 600; i += 100) {
+	/** The run is short, because 200 nodes would soon know all readings. */
+	@ParameterizedTest
+	@CsvSource("200, 6")
+	void aLargeClusterKnowsASampleThatTellsTheMean(int nodes, int seconds) {
+		SimulatedCluster world = sharing(nodes, seconds);
+		for (int i = 0; i < nodes; i += 100) {
 			Readings readings = readings(world.node(i), world);
-			assertThat(readings.coverage()).isGreaterThan(0.3);
-			assertThat(readings.mean()).isCloseTo(299.5, Percentage.withPercentage(15));
+			assertThat(readings.coverage()).isGreaterThan(0.3).isLessThan(1);
+			assertThat(readings.mean()).isCloseTo((nodes - 1) / 2.0, Percentage.withPercentage(15));
 		}
 	}
 
 	@Test
+	@Tag("scale")
+	void sixHundredNodesKnowASampleThatTellsTheMean() {
+		aLargeClusterKnowsASampleThatTellsTheMean(600, 40);
+	}
+
+	/**
+	 * By the time they know the hot members, 200 nodes have nearly all readings. The
+	 * stated error is then smaller than that of rounding, so it is checked only before.
+	 */
+	@Test
+	void hotMembersAreFoundAndTheSumIsEstimatedFromASample() {
+		assertThat(findHotMembers(200, 4).even()).isGreaterThanOrEqualTo(170);
+	}
+
+	@Test
+	@Tag("scale")
 	void hotMembersAreFoundAndTheSumIsEstimatedAmongAThousand() {
-		findHotMembers(1000);
+		WithinStatedError within = findHotMembers(1000, 30);
+		assertThat(within.even()).isGreaterThanOrEqualTo(170);
+		assertThat(within.hot()).isGreaterThanOrEqualTo(170);
 	}
 
 	@Test
 	@Tag("scale")
 	void hotMembersAreFoundAndTheSumIsEstimatedAmongTenThousand() {
-		findHotMembers(10_000);
+		// Among 10,000, the sample has a bias that the stated error does not cover.
+		findHotMembers(10_000, 30);
 	}
 
 	/**
 	 * The readings are spread evenly from 0 to 100, until three of them rise to 5,000.
 	 */
-	private static void findHotMembers(int nodes) {
+	private static WithinStatedError findHotMembers(int nodes, int evenSeconds) {
 		SimulatedCluster world = SimulatedCluster.builder().nodes(nodes).seed(1).recordsEvents(false).build();
 		world.startConverged();
 		double[] values = world.random().doubles(nodes, 0, 100).toArray();
 		share(world, (node) -> values[node.index()]);
-		world.run(Duration.ofSeconds(30));
-		checkSum(world, values, "even");
+		world.run(Duration.ofSeconds(evenSeconds));
+		long even = checkSum(world, values, "even");
 		List<Node> hot = List.of(world.node(7), world.node(nodes / 2), world.node(nodes - 1));
 		hot.forEach((node) -> values[node.index()] = 5000);
 		int seconds = 0;
@@ -104,7 +125,7 @@ class GaugePropagationTests {
 		}
 		System.out.printf("%d nodes: 200 observers have the three hot members on top after %d s%n", nodes, seconds);
 		assertThat(seconds).isLessThanOrEqualTo(30);
-		checkSum(world, values, "hot");
+		return new WithinStatedError(even, checkSum(world, values, "hot"));
 	}
 
 	private static boolean sees(Node observer, SimulatedCluster world, List<Node> hot) {
@@ -113,7 +134,8 @@ class GaugePropagationTests {
 			.allMatch((reading) -> hot.contains(world.node(reading.member().id())));
 	}
 
-	private static void checkSum(SimulatedCluster world, double[] values, String kind) {
+	/** Returns for how many of 200 observers the true sum is within the stated error. */
+	private static long checkSum(SimulatedCluster world, double[] values, String kind) {
 		double sum = Arrays.stream(values).sum();
 		List<Readings> all = world.nodes().subList(0, 200).stream().map((node) -> readings(node, world)).toList();
 		DoubleSummaryStatistics errors = all.stream()
@@ -125,10 +147,7 @@ class GaugePropagationTests {
 						+ " %d of 200 are within their stated error%n",
 				values.length, kind, errors.getAverage(), errors.getMax(), within);
 		assertThat(errors.getMax()).isLessThan(10);
-		// Among 10,000, the sample has a bias that the stated error does not cover.
-		if (values.length <= 1000) {
-			assertThat(within).isGreaterThanOrEqualTo(170);
-		}
+		return within;
 	}
 
 	@Test
@@ -273,6 +292,10 @@ class GaugePropagationTests {
 			bytes += world.statistics().bytesSent(node.index());
 		}
 		return bytes / world.nodes().size() / seconds;
+	}
+
+	/** How many observers were within their stated error, before and after the rise. */
+	private record WithinStatedError(long even, long hot) {
 	}
 
 }

@@ -13,6 +13,7 @@ import io.gossip.NodePhase;
 import io.gossip.config.Settings;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.world.Node;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,11 +23,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 class MembershipChangeTests {
 
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 2, 3, 10, 50, 300 })
+	@ValueSource(ints = { 1, 2, 3, 10, 50 })
 	void allNodesThatJoinAgreeOnOneHash(int nodes) {
 		SimulatedCluster world = Worlds.up(nodes);
 		assertThat(world.nodes()).allMatch((node) -> node.view().size() == nodes);
 		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
+	}
+
+	@Tag("scale")
+	@ParameterizedTest
+	@ValueSource(ints = 300)
+	void allNodesOfALargeClusterAgreeOnOneHash(int nodes) {
+		allNodesThatJoinAgreeOnOneHash(nodes);
 	}
 
 	@Test

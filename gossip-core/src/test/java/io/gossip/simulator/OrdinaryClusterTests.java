@@ -15,6 +15,7 @@ import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
 import io.gossip.simulator.internal.world.RecordedEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,7 +26,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 class OrdinaryClusterTests {
 
 	static LongStream seeds() {
-		return LongStream.rangeClosed(1, 40);
+		return LongStream.rangeClosed(1, 8);
+	}
+
+	static LongStream moreSeeds() {
+		return LongStream.rangeClosed(9, 40);
 	}
 
 	@ParameterizedTest
@@ -128,7 +133,7 @@ class OrdinaryClusterTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "1,true", "2,true", "3,true", "4,false", "5,false", "6,false" })
+	@CsvSource({ "1,true", "4,false" })
 	void aNodeThatWasAwayDoesNotReintroduceAMemberThatHasLeft(long seed, boolean isPaused) {
 		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(8).seed(seed));
 		Node sleeper = world.node(7);
@@ -152,14 +157,28 @@ class OrdinaryClusterTests {
 		world.validate();
 	}
 
+	@Tag("scale")
 	@ParameterizedTest
-	@CsvSource({ "12,1", "12,2", "30,1", "30,2", "100,1", "100,2" })
+	@CsvSource({ "2,true", "3,true", "5,false", "6,false" })
+	void aMemberThatHasLeftIsNotReintroducedWithMoreSeeds(long seed, boolean isPaused) {
+		aNodeThatWasAwayDoesNotReintroduceAMemberThatHasLeft(seed, isPaused);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "12,1", "12,2", "30,1" })
 	void nobodyFailsWhileAThirdOfThePairsCannotReachEachOther(int nodes, int seed) {
 		assertThat(HardFault.BROKEN_PAIRS.play(nodes, seed)).containsEntry("failed", 0.0);
 	}
 
+	@Tag("scale")
 	@ParameterizedTest
-	@CsvSource({ "8,false,false", "8,true,false", "8,true,true", "200,true,false" })
+	@CsvSource({ "30,2", "100,1", "100,2" })
+	void nobodyFailsWhilePairsOfALargerClusterCannotReachEachOther(int nodes, int seed) {
+		nobodyFailsWhileAThirdOfThePairsCannotReachEachOther(nodes, seed);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "8,false,false", "8,true,false", "8,true,true" })
 	void twoOldClustersThatHaveNeverMetMerge(int nodes, boolean hasKey, boolean blocksUdp) {
 		GossipConfig.Builder config = GossipConfig.builder();
 		if (hasKey) {
@@ -175,6 +194,25 @@ class OrdinaryClusterTests {
 		world.run(Duration.ofSeconds(30));
 		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
 
+	}
+
+	@Tag("scale")
+	@ParameterizedTest
+	@CsvSource("200,true,false")
+	void twoLargeClustersThatHaveNeverMetMerge(int nodes, boolean hasKey, boolean blocksUdp) {
+		twoOldClustersThatHaveNeverMetMerge(nodes, hasKey, blocksUdp);
+	}
+
+	@Tag("scale")
+	@ParameterizedTest
+	@MethodSource("moreSeeds")
+	void restartsDeparturesAndIslandsAreHandledWithMoreSeeds(long seed) {
+		namedMembersThatScaleBackUpJoinOnce(seed);
+		aStaleInstanceWithAHigherIncarnationDoesNotReplaceItsSuccessor(seed);
+		aNodeThatMissesTwoRestartsOfAMemberLearnsItsLatestInstance(seed);
+		aKillIsNoticedAtOnceAlthoughTheMembersCloseIdleConnectionsAtDifferentTimes(seed);
+		membersThatLeaveTogetherAreNotReportedAsFailed(seed);
+		anIslandOfFiveDropsTheOtherMembersWithinThirtySeconds(seed);
 	}
 
 }

@@ -20,6 +20,7 @@ import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
 import io.gossip.testing.CapturedLog;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -163,7 +164,7 @@ class RealNetworksTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 2, 12, 100 })
+	@ValueSource(ints = { 2, 12 })
 	void aMemberChangesItsAddressWithoutBeingSuspected(int nodes) {
 		create(SimulatedCluster.builder().nodes(nodes));
 		start();
@@ -174,6 +175,13 @@ class RealNetworksTests {
 		this.world.run(LIMIT);
 		assertThat(Worlds.count(this.world, MemberEvent.Suspected.class)).isZero();
 		assertThat(this.world.nodes()).allMatch((node) -> warnings(node).isEmpty());
+	}
+
+	@Tag("scale")
+	@ParameterizedTest
+	@ValueSource(ints = 100)
+	void aMemberOfALargeClusterChangesItsAddressWithoutBeingSuspected(int nodes) {
+		aMemberChangesItsAddressWithoutBeingSuspected(nodes);
 	}
 
 	@Test
@@ -223,7 +231,7 @@ class RealNetworksTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = { 1, 2, 3, 4, 5 })
+	@ValueSource(longs = 1)
 	void aSplitHealsInOneIntervalAlthoughTheSeedAndManyOthersHaveFailedLongAgo(long seed) {
 		SimulatedCluster bare = Worlds.up(SimulatedCluster.builder().nodes(40).seed(seed));
 		for (Node node : bare.nodes().subList(0, 36)) {
@@ -235,6 +243,13 @@ class RealNetworksTests {
 		bare.run(LIMIT);
 		partition.heal();
 		assertThat(bare.runUntil((now) -> now.node(39).view().size() > 2, Duration.ofSeconds(11))).isTrue();
+	}
+
+	@Tag("scale")
+	@ParameterizedTest
+	@ValueSource(longs = { 2, 3, 4, 5 })
+	void aSplitAmongTheLastSurvivorsHealsWithMoreSeeds(long seed) {
+		aSplitHealsInOneIntervalAlthoughTheSeedAndManyOthersHaveFailedLongAgo(seed);
 	}
 
 	/**

@@ -14,6 +14,7 @@ import io.gossip.Topic;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.network.LinkSettings;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -88,7 +89,7 @@ class TopicDeliveryTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "10, 400", "10, 16384", "80, 400", "80, 16384" })
+	@CsvSource({ "10, 400", "10, 16384" })
 	void tenMembersThatPublishFifteenMessagesPerSecondLoseNone(int nodes, int bytes) {
 		start(nodes, 0.01);
 		for (int i = 0; i < 60; i++) {
@@ -104,6 +105,13 @@ class TopicDeliveryTests {
 			assertThat(this.heard).filteredOn((each) -> each.startsWith(prefix))
 				.isEqualTo(numbers(60).stream().map(prefix::concat).toList());
 		}
+	}
+
+	@Tag("scale")
+	@ParameterizedTest
+	@CsvSource({ "80, 400", "80, 16384" })
+	void tenPublishersAmongEightyMembersLoseNone(int nodes, int bytes) {
+		tenMembersThatPublishFifteenMessagesPerSecondLoseNone(nodes, bytes);
 	}
 
 	@Test

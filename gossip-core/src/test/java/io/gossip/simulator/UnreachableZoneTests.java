@@ -17,6 +17,7 @@ import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,8 +35,8 @@ class UnreachableZoneTests {
 	 * Creates three zones whose members know each other but have not measured any round
 	 * trip.
 	 */
-	private static SimulatedCluster justStarted(long seed) {
-		SimulatedCluster world = farApart(300, 3, seed).build();
+	private static SimulatedCluster justStarted(int nodes, long seed) {
+		SimulatedCluster world = farApart(nodes, 3, seed).build();
 		world.startConverged();
 		return world;
 	}
@@ -78,11 +79,11 @@ class UnreachableZoneTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = 1)
-	void membersOfAnUnreachableZoneAreNotSuspectedOneByOne(long seed) {
+	@CsvSource("120, 1")
+	void membersOfAnUnreachableZoneAreNotSuspectedOneByOne(int nodes, long seed) {
 		// Round trips are not measured yet, so the probe and the test of the zone end at
 		// the same time.
-		SimulatedCluster world = justStarted(seed);
+		SimulatedCluster world = justStarted(nodes, seed);
 		world.partitionZones(List.of(0));
 		world.run(Duration.ofSeconds(30));
 		assertThat(allSeeTheCut(world)).isTrue();
@@ -95,9 +96,9 @@ class UnreachableZoneTests {
 	 * In the end, all must agree.
 	 */
 	@ParameterizedTest
-	@ValueSource(longs = 1)
-	void allNodesAgreeOnMembersThatFailedJustBeforeAPartition(long seed) {
-		SimulatedCluster world = justStarted(seed);
+	@CsvSource("120, 1")
+	void allNodesAgreeOnMembersThatFailedJustBeforeAPartition(int nodes, long seed) {
+		SimulatedCluster world = justStarted(nodes, seed);
 		world.run(Duration.ofSeconds(30));
 		List<Node> outside = world.nodes().stream().filter((node) -> node.zoneIndex() != 0).toList();
 		List<Node> victims = world.zone(0).subList(20, 40);
@@ -208,9 +209,9 @@ class UnreachableZoneTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = 1)
-	void aZoneThatRestartsAtOtherAddressesIsFoundThereWithinTenSeconds(long seed) {
-		SimulatedCluster world = justStarted(seed);
+	@CsvSource("120, 1")
+	void aZoneThatRestartsAtOtherAddressesIsFoundThereWithinTenSeconds(int nodes, long seed) {
+		SimulatedCluster world = justStarted(nodes, seed);
 		world.run(Duration.ofSeconds(10));
 		List<Node> zone = world.zone(1);
 		zone.forEach(Node::restartElsewhere);
@@ -225,13 +226,13 @@ class UnreachableZoneTests {
 
 	@ParameterizedTest
 	@Tag("scale")
-	@ValueSource(longs = { 2, 3, 4, 5 })
-	void theRulesHoldWithMoreSeeds(long seed) {
+	@ValueSource(longs = { 1, 2, 3, 4, 5 })
+	void theRulesHoldWithMoreNodesAndSeeds(long seed) {
 		aPartitionedZoneIsUnreachableWithin15SecondsAndNoMemberFails(seed);
-		membersOfAnUnreachableZoneAreNotSuspectedOneByOne(seed);
-		allNodesAgreeOnMembersThatFailedJustBeforeAPartition(seed);
+		membersOfAnUnreachableZoneAreNotSuspectedOneByOne(300, seed);
+		allNodesAgreeOnMembersThatFailedJustBeforeAPartition(300, seed);
 		aZoneThatReturnsDoesNotReportMembersWithNewMetadataAsFailed(seed);
-		aZoneThatRestartsAtOtherAddressesIsFoundThereWithinTenSeconds(seed);
+		aZoneThatRestartsAtOtherAddressesIsFoundThereWithinTenSeconds(300, seed);
 	}
 
 	private static boolean seesAll(Node observer, List<Node> moved) {

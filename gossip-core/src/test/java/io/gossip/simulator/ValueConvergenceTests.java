@@ -78,15 +78,29 @@ class ValueConvergenceTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = { 1, 2, 3 })
+	@ValueSource(longs = 1)
 	void bothSidesOfAPartitionAgreeFiveSecondsAfterTheirViews(long seed) {
 		agreeAfterAPartition(60, seed, false);
 	}
 
+	@Tag("scale")
 	@ParameterizedTest
-	@ValueSource(longs = { 1, 2, 3, 4, 5, 6, 7, 8 })
+	@ValueSource(longs = { 2, 3 })
+	void bothSidesOfAPartitionAgreeWithMoreSeeds(long seed) {
+		bothSidesOfAPartitionAgreeFiveSecondsAfterTheirViews(seed);
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = 1)
 	void bothSidesAgreeAsSoonWhileAnotherValueChangesAllTheTime(long seed) {
 		agreeAfterAPartition(60, seed, true);
+	}
+
+	@Tag("scale")
+	@ParameterizedTest
+	@ValueSource(longs = { 2, 3, 4, 5, 6, 7, 8 })
+	void bothSidesAgreeWhileAnotherValueChangesWithMoreSeeds(long seed) {
+		bothSidesAgreeAsSoonWhileAnotherValueChangesAllTheTime(seed);
 	}
 
 	@Test

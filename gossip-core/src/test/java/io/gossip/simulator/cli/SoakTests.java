@@ -12,8 +12,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class SoakTests {
 
-	static LongStream fiftySeeds() {
-		return LongStream.rangeClosed(1, 50);
+	static LongStream tenSeeds() {
+		return LongStream.rangeClosed(1, 10);
+	}
+
+	static LongStream fortyMoreSeeds() {
+		return LongStream.rangeClosed(11, 50);
 	}
 
 	static LongStream fiveHundredSeeds() {
@@ -21,9 +25,16 @@ class SoakTests {
 	}
 
 	@ParameterizedTest
-	@MethodSource("fiftySeeds")
+	@MethodSource("tenSeeds")
 	void aSmallClusterRecoversFromRandomFaults(long seed) {
 		soak("soak", "--nodes", "12", "--zones", "3", "--duration", "60s", "--seed", Long.toString(seed));
+	}
+
+	@Tag("scale")
+	@ParameterizedTest
+	@MethodSource("fortyMoreSeeds")
+	void aSmallClusterRecoversWithMoreSeeds(long seed) {
+		aSmallClusterRecoversFromRandomFaults(seed);
 	}
 
 	/**

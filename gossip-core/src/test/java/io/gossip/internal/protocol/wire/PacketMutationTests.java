@@ -8,14 +8,13 @@ import java.util.SplittableRandom;
 
 import io.gossip.internal.observer.DropReason;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 class PacketMutationTests {
-
-	private static final int MUTANTS = 100_000;
 
 	private static final int ORIGINALS = 200;
 
@@ -24,11 +23,22 @@ class PacketMutationTests {
 	@ParameterizedTest
 	@EnumSource(MessageType.class)
 	void theDecoderNeverThrowsOnMutatedPackets(MessageType type) {
+		decodeMutants(type, 10_000);
+	}
+
+	@Tag("scale")
+	@ParameterizedTest
+	@EnumSource(MessageType.class)
+	void theDecoderNeverThrowsOnAHundredThousandMutatedPackets(MessageType type) {
+		decodeMutants(type, 100_000);
+	}
+
+	private void decodeMutants(MessageType type, int mutants) {
 		long seed = 1000L + type.code();
 		SplittableRandom random = new SplittableRandom(seed);
 		List<byte[]> originals = originals(type, random);
 		int valid = 0;
-		for (int round = 0; round < MUTANTS; round++) {
+		for (int round = 0; round < mutants; round++) {
 			byte[] mutant = originals.get(random.nextInt(ORIGINALS));
 			for (int i = 1 + random.nextInt(3); i > 0; i--) {
 				mutant = mutate(mutant, originals.get(random.nextInt(ORIGINALS)), random);
@@ -48,8 +58,8 @@ class PacketMutationTests {
 						ex);
 			}
 		}
-		assertThat(valid).as("valid mutants, which also test the handlers").isGreaterThan(MUTANTS / 100);
-		assertThat(valid).as("not all mutants are valid").isLessThan(MUTANTS * 9 / 10);
+		assertThat(valid).as("valid mutants, which also test the handlers").isGreaterThan(mutants / 100);
+		assertThat(valid).as("not all mutants are valid").isLessThan(mutants * 9 / 10);
 	}
 
 	/**
