@@ -87,6 +87,10 @@
 							<projectsDirectory>src/it</projectsDirectory>
 							<cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
 							<localRepositoryPath>${project.build.directory}/it-repository</localRepositoryPath>
+							<!-- The starter does not depend on the simulator, so it would not be installed. -->
+							<extraArtifacts>
+								<extraArtifact>io.gossip:gossip-core:${project.version}:jar:simulator</extraArtifact>
+							</extraArtifacts>
 							<settingsFile>src/it/settings.xml</settingsFile>
 							<!-- Uses the mirrors and proxies of the user. -->
 							<mergeUserSettings>true</mergeUserSettings>
