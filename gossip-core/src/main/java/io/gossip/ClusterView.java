@@ -67,7 +67,7 @@ public interface ClusterView {
 	 * likelier culprit, so the suspects are returned as well. In a cluster with
 	 * certificates, an instance is returned only once it has presented its certificate,
 	 * which usually takes a fraction of a second.
-	 * @param service the {@link ServiceMetadata#SERVICE} of the instances
+	 * @param service the {@linkplain Member#service() service} of the instances
 	 */
 	default List<Member> instancesOf(String service) {
 		return instancesOf(service, (member) -> true);

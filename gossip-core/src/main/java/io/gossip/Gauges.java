@@ -42,7 +42,7 @@ public interface Gauges {
 
 	/**
 	 * Like {@link #readings(String)}, but for any service.
-	 * @param service the {@link ServiceMetadata#SERVICE} of the instances
+	 * @param service the {@linkplain Member#service() service} of the instances
 	 */
 	Readings readingsOf(String service, String name);
 

@@ -50,7 +50,7 @@ public interface GossipCluster {
 	}
 
 	/**
-	 * Changes the metadata of this node atomically, for example with
+	 * Changes the labels in the metadata of this node atomically, for example with
 	 * {@code updateMetadata((metadata) -> metadata.remove("role"))}. When this method
 	 * returns, {@link #localMember()} shows the change. A node that is not running
 	 * publishes it at its next start.
@@ -58,17 +58,18 @@ public interface GossipCluster {
 	 * <p>
 	 * Every member stores the metadata of all members, so use it for small facts that
 	 * seldom change, such as a version or a role, and use {@link #gauges()} for
-	 * measurements.
-	 * @param change receives a copy of the current metadata and modifies it
-	 * @throws IllegalArgumentException if the metadata exceeds its limit (4 KB by
-	 * default), or has an invalid {@link ServiceMetadata#HTTP_HOST} or
-	 * {@link ServiceMetadata#HTTP_PORT}; nothing is changed in that case
+	 * measurements. No label has any effect on membership, discovery or ownership.
+	 * @param change receives a copy of the application's current labels, without the
+	 * {@linkplain ServiceMetadata library's entries}, and modifies it
+	 * @throws IllegalArgumentException if the labels exceed their limit (4 KB by
+	 * default), or if a key begins with the reserved prefix {@code gossip.}; nothing is
+	 * changed in that case
 	 * @throws IllegalStateException if it is called from within another change
 	 */
 	void updateMetadata(Consumer<Map<String, String>> change);
 
 	/**
-	 * Sets one metadata entry of this node and keeps all others.
+	 * Sets one label of this node and keeps all others.
 	 * @see #updateMetadata(Consumer)
 	 */
 	default void putMetadata(String key, String value) {

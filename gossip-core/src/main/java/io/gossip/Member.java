@@ -9,6 +9,7 @@ import java.util.TreeMap;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
+import io.gossip.internal.text.HttpAddresses;
 
 /**
  * An immutable snapshot of what a node publishes about itself. Its state, such as alive
@@ -34,7 +35,9 @@ public interface Member {
 	}
 
 	/**
-	 * Creates a member with metadata for use in tests.
+	 * Creates a member with metadata for use in tests. To make it an instance of a
+	 * service, include {@link ServiceMetadata#SERVICE} and
+	 * {@link ServiceMetadata#HTTP_PORT}.
 	 * @see #of(String, String)
 	 */
 	static Member of(String name, String address, Map<String, String> metadata) {
@@ -62,11 +65,20 @@ public interface Member {
 	Zone zone();
 
 	/**
-	 * Returns the unmodifiable keys and values that the member publishes.
-	 * @see ServiceMetadata
+	 * Returns the unmodifiable entries that the member publishes: the labels of its
+	 * application, and the {@linkplain ServiceMetadata entries of the library}, whose
+	 * keys begin with {@code gossip.}.
 	 */
 	@JsonProperty
 	SortedMap<String, String> metadata();
+
+	/**
+	 * Returns the name of the member's service, which with Spring Boot is by default its
+	 * {@code spring.application.name}, or empty if it has declared none.
+	 */
+	default Optional<String> service() {
+		return Optional.ofNullable(metadata().get(ServiceMetadata.SERVICE));
+	}
 
 	/**
 	 * Returns a random number that is chosen at each start of the node, and so
@@ -87,14 +99,15 @@ public interface Member {
 	 */
 	default URI uri() {
 		String port = metadata().get(ServiceMetadata.HTTP_PORT);
-		Optional<String> problem = (port != null) ? ServiceMetadata.findProblem(metadata())
-				: Optional.of("'" + ServiceMetadata.HTTP_PORT + "' is missing");
+		Optional<String> problem = (port != null)
+				? HttpAddresses.findProblem(metadata().get(ServiceMetadata.HTTP_HOST), port)
+				: Optional.of("it publishes no HTTP port");
 		if (problem.isPresent()) {
-			throw new IllegalStateException(this + " cannot be called: its metadata " + problem.get());
+			throw new IllegalStateException(this + " cannot be called: " + problem.get());
 		}
 		String host = metadata().getOrDefault(ServiceMetadata.HTTP_HOST, address().host());
 		String scheme = Boolean.parseBoolean(metadata().get(ServiceMetadata.SECURE)) ? "https://" : "http://";
-		return URI.create(scheme + ServiceMetadata.inUriForm(host) + ":" + port);
+		return URI.create(scheme + HttpAddresses.inUriForm(host) + ":" + port);
 	}
 
 }

@@ -9,8 +9,9 @@ import java.util.function.Consumer;
  * a partition. Keys are spread by rendezvous hashing (Thaler and Ravishankar, 1998), so
  * when an instance leaves, only its own keys move. The candidates are the
  * {@linkplain ClusterView#isAvailable available} members with the same
- * {@link ServiceMetadata#SERVICE} as this node, or without one if this node has none,
- * unless they decline ownership. A suspected member keeps its keys until it has failed.
+ * {@linkplain Member#service() service} as this node, or without one if this node has
+ * none, unless they decline ownership. A suspected member keeps its keys until it has
+ * failed.
  *
  * <p>
  * An instance that shuts down or stops being ready gives up its keys, waits for its

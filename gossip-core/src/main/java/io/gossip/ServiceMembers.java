@@ -9,6 +9,9 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import io.gossip.internal.text.HttpAddresses;
+import io.gossip.internal.text.Names;
+
 /**
  * Finds the members that serve requests for a service. Members publish their services in
  * their metadata, see {@link ServiceMetadata}.
@@ -45,8 +48,8 @@ final class ServiceMembers {
 	}
 
 	private static boolean belongsTo(Member member, String service) {
-		return Objects.equals(ServiceMetadata.normalize(service),
-				ServiceMetadata.normalize(member.metadata().get(ServiceMetadata.SERVICE)));
+		return Objects.equals(Names.normalizeService(service),
+				Names.normalizeService(member.metadata().get(ServiceMetadata.SERVICE)));
 	}
 
 	private static Stream<MemberStatus> serving(ClusterView view) {
@@ -60,12 +63,15 @@ final class ServiceMembers {
 		Map<String, String> metadata = member.metadata();
 		return !"false".equalsIgnoreCase(metadata.get(ServiceMetadata.READY))
 				&& metadata.getOrDefault(ServiceMetadata.STATUS, UP).equalsIgnoreCase(UP)
-				&& !metadata.containsKey(ServiceMetadata.REVOKED) && !view.unreachableZones().contains(member.zone());
+				&& !metadata.containsKey(ServiceMetadata.UNREGISTERED) && !metadata.containsKey(ServiceMetadata.REVOKED)
+				&& !view.unreachableZones().contains(member.zone());
 	}
 
 	private static boolean isCallable(Map<String, String> metadata) {
 		return metadata.containsKey(ServiceMetadata.SERVICE) && metadata.containsKey(ServiceMetadata.HTTP_PORT)
-				&& ServiceMetadata.findProblem(metadata).isEmpty();
+				&& HttpAddresses
+					.findProblem(metadata.get(ServiceMetadata.HTTP_HOST), metadata.get(ServiceMetadata.HTTP_PORT))
+					.isEmpty();
 	}
 
 }

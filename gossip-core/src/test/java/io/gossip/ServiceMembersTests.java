@@ -24,8 +24,8 @@ class ServiceMembersTests {
 
 	@Test
 	void aMemberWithAServiceAndAPortIsReturnedInTheOrderOfNames() {
-		ClusterView view = ClusterView.of(quotes("b", MemberState.ALIVE), quotes("a", MemberState.ALIVE),
-				status("c", MemberState.ALIVE, Map.of("service", "orders", "http.port", "8083")));
+		ClusterView view = ClusterView.of(quotes("b", MemberState.ALIVE), quotes("a", MemberState.ALIVE), status("c",
+				MemberState.ALIVE, Map.of(ServiceMetadata.SERVICE, "orders", ServiceMetadata.HTTP_PORT, "8083")));
 		assertThat(view.instancesOf("quotes")).extracting(Member::name).containsExactly("a", "b");
 		assertThat(view.instancesOf("quotes").get(0).uri()).hasToString("http://10.0.0.7:80");
 		assertThat(view.services()).containsExactly("orders", "quotes");
@@ -35,39 +35,41 @@ class ServiceMembersTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", "0", "65536", "-1", "http", "99999999999" })
 	void aMemberWithoutAUsablePortCannotBeCalled(String port) {
-		MemberStatus broken = status("a", MemberState.ALIVE, Map.of("service", "quotes", "http.port", port));
-		ClusterView view = ClusterView.of(broken, status("b", MemberState.ALIVE, Map.of("service", "quotes")));
+		MemberStatus broken = status("a", MemberState.ALIVE,
+				Map.of(ServiceMetadata.SERVICE, "quotes", ServiceMetadata.HTTP_PORT, port));
+		ClusterView view = ClusterView.of(broken,
+				status("b", MemberState.ALIVE, Map.of(ServiceMetadata.SERVICE, "quotes")));
 		assertThat(view.services()).isEmpty();
 		assertThat(view.instancesOf("quotes")).isEmpty();
 		assertThatIllegalStateException().isThrownBy(broken.member()::uri)
-			.withMessageContainingAll("a (10.0.0.7:7946)", "'http.port' is '" + port + "'");
+			.withMessageContainingAll("a (10.0.0.7:7946)", "HTTP port is '" + port + "'");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "${POD_IP}", "host ", "http://host", "host:8080", "", "a/b", "user@host", "[::1",
 			"[::1]:80", "::1]/[", "a\nb" })
 	void anInvalidHostIsRejectedWhereItIsSetAndSkippedByOtherMembers(String host) {
-		MemberStatus broken = with("a", "http.host", host);
+		MemberStatus broken = with("a", ServiceMetadata.HTTP_HOST, host);
 		ClusterView view = ClusterView.of(broken, quotes("b", MemberState.ALIVE));
 		assertThat(view.instancesOf("quotes")).extracting(Member::uri)
 			.containsExactly(URI.create("http://10.0.0.7:80"));
 		assertThatExceptionOfType(InvalidSettingException.class)
-			.isThrownBy(() -> GossipConfig.builder().set(Settings.METADATA, broken.member().metadata()).build())
-			.withMessageContainingAll("'http.host'", "without scheme, port or spaces");
+			.isThrownBy(() -> GossipConfig.builder().set(Settings.HTTP_HOST, host).build())
+			.withMessageContainingAll("'discovery.host'", "without scheme, port or spaces");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "2001:db8::1", "[2001:db8::1]" })
 	void anIpv6HostNeedsNoBrackets(String host) {
-		assertThat(ClusterView.of(with("a", "http.host", host)).instancesOf("quotes").get(0).uri())
+		assertThat(ClusterView.of(with("a", ServiceMetadata.HTTP_HOST, host)).instancesOf("quotes").get(0).uri())
 			.hasToString("http://[2001:db8::1]:80");
 	}
 
 	@Test
 	void aMemberThatIsNotReadyOrOutOfServiceIsLeftOut() {
-		ClusterView view = ClusterView.of(with("a", "service.status", "OUT_OF_SERVICE"),
-				with("b", "service.status", "up"), with("c", "service.ready", "false"),
-				with("d", "service.ready", "true"));
+		ClusterView view = ClusterView.of(with("a", ServiceMetadata.STATUS, "OUT_OF_SERVICE"),
+				with("b", ServiceMetadata.STATUS, "up"), with("c", ServiceMetadata.READY, "false"),
+				with("d", ServiceMetadata.READY, "true"));
 		assertThat(view.instancesOf("quotes")).extracting(Member::name).containsExactly("b", "d");
 	}
 
@@ -82,7 +84,7 @@ class ServiceMembersTests {
 
 	@Test
 	void theMembersOfAnUnreachableZoneAreLeftOut() {
-		Map<String, String> metadata = Map.of("service", "quotes", "http.port", "80");
+		Map<String, String> metadata = Map.of(ServiceMetadata.SERVICE, "quotes", ServiceMetadata.HTTP_PORT, "80");
 		MemberStatus near = new MemberStatus(member("a", new Zone("eu-1"), metadata), MemberState.SUSPECT, 1);
 		MemberStatus far = new MemberStatus(member("b", new Zone("eu-2"), metadata), MemberState.ALIVE, 1);
 		ClusterView view = new ViewOfZones(ClusterView.of(near, far), List.of(new Zone("eu-1")));
@@ -91,18 +93,20 @@ class ServiceMembersTests {
 
 	@Test
 	void theUriFollowsTheMetadata() {
-		Map<String, String> metadata = new TreeMap<>(Map.of("http.port", "8443", "http.secure", "true"));
+		Map<String, String> metadata = new TreeMap<>(
+				Map.of(ServiceMetadata.HTTP_PORT, "8443", ServiceMetadata.SECURE, "true"));
 		assertThat(Member.of("a", "[::1]:7946", metadata).uri()).hasToString("https://[0:0:0:0:0:0:0:1]:8443");
-		metadata.put("http.host", "a.example.org");
+		metadata.put(ServiceMetadata.HTTP_HOST, "a.example.org");
 		assertThat(Member.of("a", "[::1]:7946", metadata).uri()).hasToString("https://a.example.org:8443");
 	}
 
 	private static MemberStatus quotes(String name, MemberState state) {
-		return status(name, state, Map.of("service", "quotes", "http.port", "80"));
+		return status(name, state, Map.of(ServiceMetadata.SERVICE, "quotes", ServiceMetadata.HTTP_PORT, "80"));
 	}
 
 	private static MemberStatus with(String name, String key, String value) {
-		return status(name, MemberState.ALIVE, Map.of("service", "quotes", "http.port", "80", key, value));
+		return status(name, MemberState.ALIVE,
+				Map.of(ServiceMetadata.SERVICE, "quotes", ServiceMetadata.HTTP_PORT, "80", key, value));
 	}
 
 	private static MemberStatus status(String name, MemberState state, Map<String, String> metadata) {

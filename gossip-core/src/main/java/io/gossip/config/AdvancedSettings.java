@@ -240,8 +240,8 @@ public final class AdvancedSettings {
 			Setting.number("advanced.limits.max-tombstones", 10_000, 1, 1_000_000));
 
 	/**
-	 * Maximum encoded size of this node's own metadata. Metadata from other members is
-	 * always accepted up to 6KB.
+	 * Maximum encoded size of this node's own labels. The entries of the library do not
+	 * count.
 	 */
 	public static final Setting<Integer> MAX_METADATA_SIZE = add(
 			Setting.size("advanced.limits.max-metadata-size", 4096, 0, 6144));

@@ -132,7 +132,7 @@ public final class GossipConfig {
 			return this;
 		}
 
-		/** Adds one entry to {@link Settings#METADATA}, and keeps the others. */
+		/** Adds one label to {@link Settings#METADATA}, and keeps the others. */
 		public Builder metadata(String key, String value) {
 			Map<String, String> metadata = new TreeMap<>(new GossipConfig(this).get(Settings.METADATA));
 			metadata.put(key, value);

@@ -53,6 +53,12 @@ final class GossipConfigRules {
 		int bytes = 0;
 		for (Map.Entry<String, String> entry : metadata.entrySet()) {
 			String key = Setting.checkText(setting, entry.getKey(), 1, 255);
+			if (key.startsWith(ServiceMetadata.PREFIX)) {
+				throw new InvalidSettingException(setting, "a map with the key '" + key + "'",
+						"must not have keys that begin with '" + ServiceMetadata.PREFIX
+								+ "', which are reserved for the library; choose another key, or use settings such as "
+								+ Settings.SERVICE + " and " + Settings.HTTP_PORT);
+			}
 			String value = Objects.requireNonNull(entry.getValue(), () -> "The metadata '" + key + "' is null");
 			bytes += 4 + (key + value).getBytes(StandardCharsets.UTF_8).length;
 		}
@@ -60,9 +66,6 @@ final class GossipConfigRules {
 			throw new InvalidSettingException(setting, bytes + " bytes",
 					"must not exceed " + AdvancedSettings.MAX_METADATA_SIZE + ", which is " + bytesMax);
 		}
-		ServiceMetadata.findProblem(metadata).ifPresent((problem) -> {
-			throw new InvalidSettingException(setting, "unusable", "must let other members call this one: " + problem);
-		});
 	}
 
 	private static void checkTimes(GossipConfig config) {

@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import io.gossip.Internal;
+import io.gossip.internal.text.HttpAddresses;
 import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
@@ -94,6 +96,24 @@ public final class Setting<T> {
 	static Setting<String> text(String name, @Nullable String defaultValue, int bytesMin, int bytesMax) {
 		return new Setting<>(name, String.class, false, (config) -> defaultValue,
 				(value) -> checkText(name, value, bytesMin, bytesMax));
+	}
+
+	static Setting<String> host(String name) {
+		return matching(name, HttpAddresses::isHost, "must be " + HttpAddresses.HOST_RULE);
+	}
+
+	static Setting<String> uriPath(String name) {
+		return matching(name, (value) -> value.matches("/[!-~&&[^?#]]{0,254}"),
+				"must be a path of at most 255 ASCII characters that begins with a slash, such as /shop/actuator");
+	}
+
+	private static Setting<String> matching(String name, Predicate<String> isValid, String rule) {
+		return new Setting<>(name, String.class, false, (config) -> null, (value) -> {
+			if (!isValid.test(value)) {
+				throw new InvalidSettingException(name, "'" + value + "'", rule);
+			}
+			return value;
+		});
 	}
 
 	static Setting<List<String>> list(String name) {

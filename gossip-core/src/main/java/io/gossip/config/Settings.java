@@ -43,7 +43,15 @@ public final class Settings {
 	public static final Setting<String> ZONE = add(Setting.text("node.zone", "", 0, 64));
 
 	/**
-	 * Keys and values that the node publishes to all other members.
+	 * Name of the service of which this node is an instance, in any case. The instances
+	 * of a service share its calls, keys and caches. With Spring Boot, the default is
+	 * spring.application.name.
+	 */
+	public static final Setting<String> SERVICE = add(Setting.text("node.service", null, 1, 255));
+
+	/**
+	 * Labels that the node publishes to all other members, such as its version. They have
+	 * no effect on the library. Keys must not begin with 'gossip.'.
 	 */
 	public static final Setting<Map<String, String>> METADATA = add(Setting.map("node.metadata"));
 
@@ -123,6 +131,58 @@ public final class Settings {
 	 */
 	public static final Setting<Duration> LEAVE_TIMEOUT = add(
 			Setting.duration("leave.timeout", Duration.ofSeconds(5), Duration.ZERO, Duration.ofMinutes(10)));
+
+	/**
+	 * Host at which other instances call this one, such as the name in its TLS
+	 * certificate. By default server.address with Spring Boot, or else the advertised
+	 * gossip address.
+	 */
+	public static final Setting<String> HTTP_HOST = add(Setting.host("discovery.host"));
+
+	/**
+	 * Port at which other instances call this one, such as the one that a container
+	 * publishes. With Spring Boot, the default is the port of the web server.
+	 */
+	public static final Setting<Integer> HTTP_PORT = add(Setting.number("discovery.port", null, 1, 65535));
+
+	/**
+	 * Whether other instances call this one over HTTPS. With Spring Boot, the default is
+	 * whether the web server uses TLS.
+	 */
+	public static final Setting<Boolean> HTTP_SECURE = add(Setting.of("discovery.secure", Boolean.class, null));
+
+	/**
+	 * Status with which this instance starts. Unless it is up, the instance gets no calls
+	 * and owns no keys until its status is changed.
+	 */
+	public static final Setting<InstanceStatus> INITIAL_STATUS = add(
+			Setting.of("discovery.initial-status", InstanceStatus.class, InstanceStatus.UP));
+
+	/**
+	 * Host at which Prometheus and Spring Boot Admin reach the Actuator endpoints. By
+	 * default management.server.address, or else the host for calls.
+	 */
+	public static final Setting<String> MANAGEMENT_ADDRESS = add(Setting.host("discovery.management.address"));
+
+	/**
+	 * Port at which the Actuator endpoints are reached. By default the port of the
+	 * management server, or else the port for calls.
+	 */
+	public static final Setting<Integer> MANAGEMENT_PORT = add(
+			Setting.number("discovery.management.port", null, 1, 65535));
+
+	/**
+	 * Whether the Actuator endpoints are reached over HTTPS. By default whether their
+	 * server uses TLS.
+	 */
+	public static final Setting<Boolean> MANAGEMENT_SECURE = add(
+			Setting.of("discovery.management.secure", Boolean.class, null));
+
+	/**
+	 * Full path at which the Actuator endpoints are reached, such as /shop/actuator. By
+	 * default the path at which the application serves them.
+	 */
+	public static final Setting<String> MANAGEMENT_PATH = add(Setting.uriPath("discovery.management.path"));
 
 	/**
 	 * Whether this instance can own keys for singleton jobs and sharding. Set it to false

@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 
+import io.gossip.ClusterView;
 import io.gossip.GossipCluster;
 import io.gossip.GossipException;
 import io.gossip.Internal;
@@ -17,11 +18,13 @@ import io.gossip.Ownership;
 import io.gossip.ServiceMetadata;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
+import io.gossip.config.InstanceStatus;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.SeedProvider;
 import io.gossip.config.Setting;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.Diagnostics;
+import io.gossip.internal.protocol.MemberMetadata;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.runtime.NodeRuntime;
 import io.gossip.internal.runtime.StandaloneTransport;
@@ -139,6 +142,24 @@ public final class GossipNode implements AutoCloseable {
 	}
 
 	/**
+	 * Returns the status, which is {@link Settings#INITIAL_STATUS} until it is changed.
+	 */
+	public InstanceStatus instanceStatus() {
+		return InstanceStatus
+			.valueOf(this.runtime.libraryMetadata().getOrDefault(ServiceMetadata.STATUS, InstanceStatus.UP.name()));
+	}
+
+	/**
+	 * Takes this instance out of service or puts it back, for example while it warms up.
+	 * Unless its status is {@link InstanceStatus#UP}, it gets no calls and hands over its
+	 * keys. A node that is not running publishes the status at its next start.
+	 */
+	public void setInstanceStatus(InstanceStatus status) {
+		Objects.requireNonNull(status, "status");
+		this.runtime.updateLibraryMetadata((entries) -> MemberMetadata.putStatus(entries, status));
+	}
+
+	/**
 	 * Tells the other members that this process is about to pause, for example for a heap
 	 * dump, so that they do not declare it failed meanwhile. They wait no longer than
 	 * their {@link AdvancedSettings#MAX_ANNOUNCED_PAUSE}. The pause may begin when this
@@ -252,7 +273,26 @@ public final class GossipNode implements AutoCloseable {
 			return set(Settings.NODE_NAME, name);
 		}
 
-		/** Adds an entry to the metadata, such as {@link ServiceMetadata#SERVICE}. */
+		/**
+		 * Sets {@link Settings#SERVICE}. The instances of a service share its keys and
+		 * gauges, but can only be called if they also declare a port.
+		 */
+		public Builder service(String name) {
+			return set(Settings.SERVICE, name);
+		}
+
+		/**
+		 * Sets {@link Settings#SERVICE} and {@link Settings#HTTP_PORT}, so that other
+		 * members find this node with {@link ClusterView#instancesOf(String)}.
+		 */
+		public Builder service(String name, int port) {
+			return service(name).set(Settings.HTTP_PORT, port);
+		}
+
+		/**
+		 * Adds a label to {@link Settings#METADATA}. Its key must not begin with
+		 * {@code gossip.}.
+		 */
 		public Builder metadata(String key, String value) {
 			this.overrides.add((builder) -> builder.metadata(key, value));
 			return this;

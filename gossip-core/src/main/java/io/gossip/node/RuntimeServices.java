@@ -2,6 +2,7 @@ package io.gossip.node;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
@@ -82,6 +83,16 @@ final class RuntimeServices implements NodeServices {
 	@Override
 	public <T> Topic<T> reservedTopic(String name, Codec<T> codec, Predicate<Member> audience) {
 		return this.runtime.topics().reserved(name, codec, Objects.requireNonNull(audience, "audience"));
+	}
+
+	@Override
+	public Map<String, String> libraryMetadata() {
+		return this.runtime.libraryMetadata();
+	}
+
+	@Override
+	public void updateLibraryMetadata(Consumer<Map<String, String>> change) {
+		this.runtime.updateLibraryMetadata(Objects.requireNonNull(change, "change"));
 	}
 
 	@Override

@@ -445,13 +445,8 @@ public final class Revocations implements AutoCloseable {
 	 */
 	private void enforce() {
 		this.services.refuseCertificates(this.known.list().revocations().keySet());
-		try {
-			this.cluster.updateMetadata((metadata) -> metadata.compute(ServiceMetadata.REVOKED,
-					(key, old) -> isRefusing() ? "true" : null));
-		}
-		catch (InvalidSettingException ex) {
-			this.services.reportFailure("a change of the revocations", ex);
-		}
+		this.services.updateLibraryMetadata(
+				(entries) -> entries.compute(ServiceMetadata.REVOKED, (key, old) -> isRefusing() ? "true" : null));
 	}
 
 	/** Plans to tell observers and listeners when the list becomes unconfirmed. */

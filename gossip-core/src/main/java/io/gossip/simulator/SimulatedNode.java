@@ -157,9 +157,10 @@ public final class SimulatedNode {
 	}
 
 	/**
-	 * Replaces all metadata of the node. {@link GossipCluster#putMetadata} changes one
-	 * entry.
-	 * @throws IllegalArgumentException if the metadata is too large
+	 * Replaces all labels in the metadata of the node. {@link GossipCluster#putMetadata}
+	 * changes one.
+	 * @throws IllegalArgumentException if the labels are too large, or a key begins with
+	 * {@code gossip.}
 	 */
 	public void replaceMetadata(Map<String, String> metadata) {
 		this.node.replaceMetadata(metadata);

@@ -1,6 +1,7 @@
 package io.gossip.spi;
 
 import io.gossip.ClusterView;
+import io.gossip.internal.text.HttpAddresses;
 import io.gossip.internal.text.ViewHashes;
 
 /** Textual forms on which integrations must agree with the node. */
@@ -15,6 +16,13 @@ public final class Formats {
 	 */
 	public static String viewHash(long hash) {
 		return ViewHashes.format(hash);
+	}
+
+	/**
+	 * Returns whether a host and port that a member has published can be put into a URI.
+	 */
+	public static boolean isHttpAddress(String host, String port) {
+		return HttpAddresses.findProblem(host, port).isEmpty();
 	}
 
 }

@@ -2,6 +2,7 @@ package io.gossip.spi;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
@@ -16,6 +17,7 @@ import io.gossip.Codec;
 import io.gossip.GossipCluster;
 import io.gossip.GossipException;
 import io.gossip.Member;
+import io.gossip.ServiceMetadata;
 import io.gossip.Subscription;
 import io.gossip.Topic;
 import org.jspecify.annotations.Nullable;
@@ -73,6 +75,26 @@ public interface NodeServices {
 	 * throw.
 	 */
 	<T> Topic<T> reservedTopic(String name, Codec<T> codec, Predicate<Member> audience);
+
+	/**
+	 * Returns the {@linkplain ServiceMetadata library's entries} in this node's metadata,
+	 * even before its first start. The start time, ownership and the readiness of a
+	 * draining node belong to a run, and are only in {@link GossipCluster#localMember()}.
+	 */
+	Map<String, String> libraryMetadata();
+
+	/**
+	 * Changes the library's entries, as {@link GossipCluster#updateMetadata} changes the
+	 * application's labels.
+	 * @throws IllegalArgumentException if a key lacks the {@link ServiceMetadata#PREFIX}
+	 * @throws GossipException.LimitReached if the entries exceed about 4 KB
+	 */
+	void updateLibraryMetadata(Consumer<Map<String, String>> change);
+
+	/** Sets one of the library's entries, or removes it if the value is null. */
+	default void putLibraryMetadata(String key, @Nullable String value) {
+		updateLibraryMetadata((entries) -> entries.compute(key, (same, old) -> value));
+	}
 
 	/**
 	 * Adds a warning to the node's status, which health checks show, and logs it unless

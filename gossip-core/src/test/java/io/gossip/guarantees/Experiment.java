@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 
 import io.gossip.ClusterView;
 import io.gossip.NodePhase;
-import io.gossip.ServiceMetadata;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.simulator.LinkProfile;
@@ -80,7 +79,7 @@ final class Experiment {
 
 	private void configure(SimulatedNode node, GossipConfig.Builder config) {
 		String service = this.services.get(node.index());
-		config.metadata(ServiceMetadata.SERVICE, service).set(Settings.QUORUM, this.plan.quorum(service));
+		config.set(Settings.SERVICE, service).set(Settings.QUORUM, this.plan.quorum(service));
 		this.plan.vary(node.index(), service, config);
 	}
 

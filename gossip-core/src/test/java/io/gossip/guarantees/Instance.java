@@ -68,7 +68,7 @@ final class Instance {
 		this.isStopping = false;
 		this.isReady = false;
 		this.started = this.experiment.world.now();
-		this.cluster.putMetadata(ServiceMetadata.READY, "false");
+		this.node.gossipNode().services().putLibraryMetadata(ServiceMetadata.READY, "false");
 		this.watches = KEYS.stream().map((key) -> this.cluster.ownership().watch(key, this::onOwner)).toList();
 		if (isElsewhere) {
 			this.node.restartElsewhere();
@@ -84,8 +84,7 @@ final class Instance {
 			this.history.log(this, ready ? "is ready" : "is NOT READY");
 			this.history.record(ready ? History.Kind.ARRIVAL : History.Kind.RELEASE, this);
 			this.isReady = ready;
-			this.cluster.updateMetadata(
-					(metadata) -> metadata.compute(ServiceMetadata.READY, (key, old) -> ready ? null : "false"));
+			this.node.gossipNode().services().putLibraryMetadata(ServiceMetadata.READY, ready ? null : "false");
 		}
 	}
 

@@ -10,15 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 import io.gossip.Codec;
 import io.gossip.GossipCluster;
 import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.NodePhase;
-import io.gossip.ServiceMetadata;
 import io.gossip.SharedGauge;
 import io.gossip.Topic;
 import io.gossip.config.Setting;
@@ -44,7 +43,7 @@ public final class NodeProcess {
 	private final List<FileInputStream> hoard = new ArrayList<>();
 
 	private NodeProcess(String[] settings) {
-		GossipNode.Builder builder = GossipNode.builder().metadata(ServiceMetadata.SERVICE, "orders");
+		GossipNode.Builder builder = GossipNode.builder().set(Settings.SERVICE, "orders");
 		for (String argument : settings) {
 			String[] parts = argument.split("=", 2);
 			if (parts[0].equals("seeds")) {

@@ -504,8 +504,6 @@ abstract class GossipNodeContract {
 		cluster.putMetadata("role", "reader");
 		cluster.updateMetadata((metadata) -> metadata.remove("count"));
 		assertThat(cluster.localMember().metadata()).containsOnlyKeys("role", ServiceMetadata.STARTED);
-		cluster.putMetadata(ServiceMetadata.STARTED, "2020-01-01T00:00:00Z");
-		assertThat(cluster.localMember().metadata()).containsEntry(ServiceMetadata.STARTED, "2020-01-01T00:00:00Z");
 	}
 
 	@ParameterizedTest
@@ -527,10 +525,14 @@ abstract class GossipNodeContract {
 		GossipCluster cluster = node.cluster();
 		Map<String, String> before = cluster.localMember().metadata();
 		for (String host : List.of("${POD_IP}", "host ", "http://host")) {
-			assertThatIllegalArgumentException().isThrownBy(() -> cluster.putMetadata(ServiceMetadata.HTTP_HOST, host))
-				.withMessageContainingAll("http.host", host);
+			assertThatIllegalArgumentException()
+				.isThrownBy(() -> node.services().putLibraryMetadata(ServiceMetadata.HTTP_HOST, host))
+				.withMessageContainingAll("HTTP host", host);
 		}
-		assertThatIllegalArgumentException().isThrownBy(() -> cluster.putMetadata(ServiceMetadata.HTTP_PORT, "0"));
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> node.services().putLibraryMetadata(ServiceMetadata.HTTP_PORT, "0"));
+		assertThatIllegalArgumentException().isThrownBy(() -> node.services().putLibraryMetadata("label", "a"));
+		assertThatIllegalArgumentException().isThrownBy(() -> cluster.putMetadata(ServiceMetadata.READY, "false"));
 		assertThatIllegalArgumentException().isThrownBy(() -> cluster.putMetadata("", "a"));
 		assertThatIllegalArgumentException().isThrownBy(() -> cluster.putMetadata("key", "x".repeat(10_000)))
 			.withMessageContainingAll("node.metadata", "advanced.limits.max-metadata-size");

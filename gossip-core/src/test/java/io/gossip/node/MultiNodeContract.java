@@ -163,7 +163,7 @@ abstract class MultiNodeContract extends GossipNodeContract {
 		first.cluster().subscribe(MemberEvent.Left.class, (event) -> members.remove(event.member()));
 		Queue<MemberEvent.Updated> updates = TestNodes.eventsOf(first, MemberEvent.Updated.class);
 		GossipNode second = beside(join(first));
-		second.cluster().putMetadata(ServiceMetadata.READY, "false");
+		second.services().putLibraryMetadata(ServiceMetadata.READY, "false");
 		eventually("the update arrives", () -> !updates.isEmpty());
 		assertThat(updates.element().member().metadata()).containsEntry(ServiceMetadata.READY, "false");
 		assertThat(updates.element().previous().metadata()).doesNotContainKey(ServiceMetadata.READY);
@@ -181,10 +181,11 @@ abstract class MultiNodeContract extends GossipNodeContract {
 			seen.add(first.cluster().view().find(event.member().id()).orElseThrow().member());
 		});
 		GossipNode second = node();
-		second.cluster().putMetadata(ServiceMetadata.HTTP_PORT, "8080");
+		second.services().putLibraryMetadata(ServiceMetadata.HTTP_PORT, "8080");
 		second.start();
 		eventually("the event arrives", () -> seen.size() == 2);
-		assertThat(seen).allSatisfy((member) -> assertThat(member.metadata()).containsEntry("http.port", "8080"));
+		assertThat(seen)
+			.allSatisfy((member) -> assertThat(member.metadata()).containsEntry(ServiceMetadata.HTTP_PORT, "8080"));
 	}
 
 	@Test

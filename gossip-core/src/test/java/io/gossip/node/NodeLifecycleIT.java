@@ -56,6 +56,14 @@ class NodeLifecycleIT {
 		this.nodes.close();
 	}
 
+	@Test
+	void aNodeInPlainJavaDeclaresItsServiceAndPort() {
+		try (GossipNode node = GossipNode.builder().standalone().service("orders", 8080).start()) {
+			assertThat(node.cluster().view().instancesOf("orders")).singleElement()
+				.satisfies((member) -> assertThat(member.uri()).hasPort(8080));
+		}
+	}
+
 	/** The node may have joined before {@code start} returns. */
 	@Test
 	void aNodeKnowsItselfAsSoonAsItHasJoined() throws Exception {

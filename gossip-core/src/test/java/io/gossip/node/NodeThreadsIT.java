@@ -291,7 +291,7 @@ class NodeThreadsIT {
 	@Test
 	void concurrentChangesOfMetadataEntriesDoNotOverwriteEachOther() throws Exception {
 		GossipCluster cluster = joined("first").cluster();
-		cluster.putMetadata("http.port", "8080");
+		cluster.putMetadata("role", "reader");
 		Queue<String> stale = new ConcurrentLinkedQueue<>();
 		inParallel(4, (thread) -> {
 			for (int value = 0; value < 100; value++) {
@@ -302,7 +302,7 @@ class NodeThreadsIT {
 			}
 		});
 		assertThat(stale).isEmpty();
-		assertThat(cluster.localMember().metadata()).containsEntry("http.port", "8080").hasSize(2 + 4);
+		assertThat(cluster.localMember().metadata()).containsEntry("role", "reader").hasSize(2 + 4);
 		assertThat(cluster.localMember().metadata().subMap("key-", "key-9").values()).containsOnly("99");
 	}
 

@@ -11,9 +11,9 @@ import java.util.stream.IntStream;
 import io.gossip.Codec;
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
-import io.gossip.ServiceMetadata;
 import io.gossip.SharedGauge;
 import io.gossip.Topic;
+import io.gossip.config.Settings;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.SimulatedClusterBuilder;
 import io.gossip.simulator.internal.network.Cut;
@@ -38,7 +38,7 @@ class RealNetworksTests {
 	private SimulatedCluster world;
 
 	private void create(SimulatedClusterBuilder builder) {
-		this.world = builder.configure((node, config) -> config.metadata(ServiceMetadata.SERVICE, "orders")).build();
+		this.world = builder.configure((node, config) -> config.set(Settings.SERVICE, "orders")).build();
 		for (Node node : this.world.nodes()) {
 			List<String> messages = this.received.computeIfAbsent(node, (key) -> new ArrayList<>());
 			topic(node).subscribe((message) -> messages.add(message.payload()));

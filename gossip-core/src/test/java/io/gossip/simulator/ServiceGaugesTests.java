@@ -7,6 +7,7 @@ import io.gossip.GossipException;
 import io.gossip.Readings;
 import io.gossip.ServiceMetadata;
 import io.gossip.SharedGauge;
+import io.gossip.config.Settings;
 import io.gossip.simulator.internal.SimulatedCluster;
 import org.junit.jupiter.api.Test;
 
@@ -18,7 +19,7 @@ class ServiceGaugesTests {
 
 	private final SimulatedCluster world = SimulatedCluster.builder()
 		.nodes(4)
-		.configure((node, config) -> config.metadata(ServiceMetadata.SERVICE, (node.index() < 2) ? "orders" : "quotes"))
+		.configure((node, config) -> config.set(Settings.SERVICE, (node.index() < 2) ? "orders" : "quotes"))
 		.build();
 
 	private Gauges gauges(int node) {
@@ -46,7 +47,7 @@ class ServiceGaugesTests {
 
 	@Test
 	void serviceNamesThatDifferOnlyInCaseShareGaugesAndKeys() {
-		this.world.node(1).cluster().putMetadata(ServiceMetadata.SERVICE, "ORDERS");
+		this.world.node(1).gossipNode().services().putLibraryMetadata(ServiceMetadata.SERVICE, "ORDERS");
 		this.world.nodes().forEach((node) -> node.cluster().gauges().share(SharedGauge.of("queue", () -> 1)));
 		start();
 		assertThat(gauges(2).readingsOf("Orders", "queue").sum()).isEqualTo(2);

@@ -26,9 +26,11 @@ import io.gossip.MessagesMissed;
 import io.gossip.NodeEvent;
 import io.gossip.NodePhase;
 import io.gossip.OwnerChanged;
+import io.gossip.ServiceMetadata;
 import io.gossip.SharedGauge;
 import io.gossip.Topic;
 import io.gossip.config.AdvancedSettings;
+import io.gossip.config.Settings;
 import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.internal.protocol.engine.PlantedFaults;
 import io.gossip.node.GossipNode;
@@ -374,7 +376,7 @@ class SimulatedApplicationTests {
 	void aRollingDeploymentOfOneServiceGivesNoKeyTwoOwnersAndLeavesTheOtherServiceAlone() {
 		this.world = SimulatedCluster.builder()
 			.nodes(6)
-			.configure((each, config) -> config.metadata("service", (each.index() < 3) ? "billing" : "orders"))
+			.configure((each, config) -> config.set(Settings.SERVICE, (each.index() < 3) ? "billing" : "orders"))
 			.build();
 		this.world.startConverged();
 		List<Node> orders = this.world.nodes().subList(3, 6);
@@ -487,7 +489,7 @@ class SimulatedApplicationTests {
 	void aMemberWithAnInvalidHostIsSkippedWithOneWarningUntilItIsGoneOrCorrected(boolean isCorrected) {
 		Map<String, ObjLongConsumer<SortedMap<String, String>>> setters = new HashMap<>();
 		this.world = SimulatedCluster.builder()
-			.configure((each, config) -> config.metadata("service", "quotes").metadata("http.port", "80"))
+			.configure((each, config) -> config.set(Settings.SERVICE, "quotes").set(Settings.HTTP_PORT, 80))
 			.engines((setup) -> PlantedFaults.metadataUnchecked(setup, (setter) -> setters.put(setup.name(), setter)))
 			.build();
 		this.world.startConverged();
@@ -496,16 +498,16 @@ class SimulatedApplicationTests {
 		try (CapturedLog log = new CapturedLog()) {
 			for (String version : List.of("1", "2")) {
 				broken.tell((engine, nowNanos) -> setters.get(broken.name())
-					.accept(new TreeMap<>(Map.of("service", "quotes", "http.port", "80", "http.host", "${POD_IP}",
-							"version", version)), nowNanos));
+					.accept(new TreeMap<>(Map.of(ServiceMetadata.SERVICE, "quotes", ServiceMetadata.HTTP_PORT, "80",
+							ServiceMetadata.HTTP_HOST, "${POD_IP}", "version", version)), nowNanos));
 				this.world.run(MINUTE);
 			}
 			assertThat(caller.cluster().view().size()).isEqualTo(3);
 			assertThat(caller.cluster().view().instancesOf("quotes")).extracting(Member::name)
 				.containsExactly("node-0", "node-1");
-			assertThat(warningsOf(caller)).singleElement().asString().contains("node-2", "'http.host' is '${POD_IP}'");
+			assertThat(warningsOf(caller)).singleElement().asString().contains("node-2", "HTTP host is '${POD_IP}'");
 			if (isCorrected) {
-				broken.replaceMetadata(Map.of("service", "quotes", "http.port", "80", "http.host", "pod"));
+				broken.replaceMetadata(Map.of("version", "3"));
 			}
 			else {
 				broken.crash();

@@ -5,15 +5,17 @@ import java.util.Map;
 import io.gossip.GossipCluster;
 
 /**
- * Callback for contributing node metadata that is known only at runtime. Beans of this
- * type are called in {@code @Order} before every start of the node, and an exception
- * fails that start. Use {@link GossipCluster#updateMetadata} for changes while it runs.
+ * Callback for contributing labels to the node's metadata that are known only at runtime.
+ * Beans of this type are called in {@code @Order} before every start of the node, and an
+ * exception fails that start. Use {@link GossipCluster#updateMetadata} for changes while
+ * it runs.
  */
 @FunctionalInterface
 public interface MemberMetadataContributor {
 
 	/**
-	 * Adds entries to the metadata, which already contains those of earlier contributors.
+	 * Adds labels, whose keys must not begin with {@code gossip.}.
+	 * @param metadata the labels from the properties and from earlier contributors
 	 */
 	void contribute(Map<String, String> metadata);
 

@@ -7,7 +7,6 @@ import io.gossip.GossipCluster;
 import io.gossip.Member;
 import io.gossip.OwnerChanged;
 import io.gossip.Ownership;
-import io.gossip.ServiceMetadata;
 import io.gossip.boot.autoconfigure.SimulatedApplications;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.internal.ownership.KeyOwner;
@@ -15,7 +14,6 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 
@@ -25,7 +23,7 @@ import static org.assertj.core.api.Assertions.tuple;
 class OwnershipEventsTests {
 
 	@AutoClose
-	private final SimulatedApplications applications = new SimulatedApplications();
+	private final SimulatedApplications applications = new SimulatedApplications("application");
 
 	@Test
 	void aKeyMovesToTheOtherApplicationWhenItsOwnerStops() {
@@ -78,11 +76,6 @@ class OwnershipEventsTests {
 	static class Jobs {
 
 		private final List<OwnerChanged> changes = new ArrayList<>();
-
-		@Bean
-		MemberMetadataContributor service() {
-			return (metadata) -> metadata.put(ServiceMetadata.SERVICE, "application");
-		}
 
 		@EventListener
 		void changed(OwnerChanged change) {

@@ -25,6 +25,7 @@ import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.OwnerChanged;
 import io.gossip.Ownership;
+import io.gossip.ServiceMetadata;
 import io.gossip.boot.autoconfigure.TestNode;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -133,9 +134,10 @@ class StartAndShutdownIT {
 		TestNode.await("no more calls", () -> TestNode.cluster(next).view().instancesOf("orders").size() == 1);
 		assertThat(TestNode.get(old, "/actuator/gossip").body()).as("the web server waits for the listener")
 			.contains("it is shutting down");
-		assertThat(metadataOf(member, next).get("ownership")).isNull();
+		assertThat(metadataOf(member, next).get(ServiceMetadata.OWNERSHIP)).isNull();
 		shop.mayStop.countDown();
-		TestNode.await("the confirmation", () -> "released".equals(metadataOf(member, next).get("ownership")));
+		TestNode.await("the confirmation",
+				() -> "released".equals(metadataOf(member, next).get(ServiceMetadata.OWNERSHIP)));
 		TestNode.await("the successor", () -> shop(next).imports.equals(List.of(true)));
 		assertThat(shop.imports).containsExactly(true, false);
 
@@ -184,10 +186,10 @@ class StartAndShutdownIT {
 		assertThat(report.running.await(30, TimeUnit.SECONDS)).isTrue();
 		Member member = TestNode.cluster(owner).localMember();
 
-		TestNode.await("ready", () -> !metadataOf(member, observer).containsKey("service.ready"));
+		TestNode.await("ready", () -> !metadataOf(member, observer).containsKey(ServiceMetadata.READY));
 		CompletableFuture<Void> closed = closeInBackground(owner);
-		TestNode.await("not ready", () -> metadataOf(member, observer).containsKey("service.ready"));
-		assertThat(metadataOf(member, observer)).doesNotContainKey("ownership");
+		TestNode.await("not ready", () -> metadataOf(member, observer).containsKey(ServiceMetadata.READY));
+		assertThat(metadataOf(member, observer)).doesNotContainKey(ServiceMetadata.OWNERSHIP);
 		report.mayReturn.countDown();
 		closed.get(30, TimeUnit.SECONDS);
 		assertThat(report.runs).hasValue(1);

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 
 import javax.tools.ToolProvider;
 
+import io.gossip.ServiceMetadata;
 import io.gossip.testing.ChildProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,7 +62,7 @@ class AheadOfTimeIT {
 			assertThat(application.output()).contains("Starting AOT-processed SampleApplication");
 			JsonNode gossip = get(url + "/actuator/gossip");
 			assertThat(gossip.path("node").path("phase").asString()).isEqualTo("JOINED");
-			assertThat(gossip.path("members").get(0).path("metadata").path("service").asString()).isEqualTo("quotes");
+			assertThat(gossip.path("members").get(0).path("metadata").path(ServiceMetadata.SERVICE).asString()).isEqualTo("quotes");
 			assertThat(get(url + "/actuator/health").path("components").path("gossip").path("status").asString())
 				.isEqualTo("UP");
 			assertThat(get(url + "/ask").path("by").asString()).isEqualTo("aot");

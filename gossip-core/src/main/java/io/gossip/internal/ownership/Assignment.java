@@ -8,6 +8,7 @@ import java.util.stream.LongStream;
 import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.ServiceMetadata;
+import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,7 @@ record Assignment(ClusterView view, Member self, @Nullable IneligibleReason inel
 	private static final long RENEWAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
 	static @Nullable String serviceOf(Member member) {
-		return ServiceMetadata.normalize(member.metadata().get(ServiceMetadata.SERVICE));
+		return Names.normalizeService(member.metadata().get(ServiceMetadata.SERVICE));
 	}
 
 	/** Returns whether a member is another instance of this node's service. */
@@ -57,7 +58,7 @@ record Assignment(ClusterView view, Member self, @Nullable IneligibleReason inel
 	 * whether they have their quorum, but not whether they still wait for a handover.
 	 */
 	@Nullable Member ownerOf(long nowNanos, String key, String service) {
-		return Objects.equals(ServiceMetadata.normalize(service), serviceOf(this.self)) ? ownerOf(nowNanos, key)
+		return Objects.equals(Names.normalizeService(service), serviceOf(this.self)) ? ownerOf(nowNanos, key)
 				: KeyOwner.of(this.view, key, service).orElse(null);
 	}
 

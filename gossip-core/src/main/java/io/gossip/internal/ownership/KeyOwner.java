@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.ServiceMetadata;
+import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,8 +30,8 @@ public final class KeyOwner {
 	}
 
 	static boolean isCandidate(ClusterView view, Member member, @Nullable String service) {
-		return Objects.equals(ServiceMetadata.normalize(service), Assignment.serviceOf(member))
-				&& view.isAvailable(member) && !member.metadata().containsKey(ServiceMetadata.OWNERSHIP);
+		return Objects.equals(Names.normalizeService(service), Assignment.serviceOf(member)) && view.isAvailable(member)
+				&& !member.metadata().containsKey(ServiceMetadata.OWNERSHIP);
 	}
 
 	/** Returns the member with the highest score among those that pass a test. */

@@ -109,7 +109,7 @@ public final class OwnershipEligibility {
 	private boolean isWarning;
 
 	/**
-	 * Creates the candidacy of a node that has not joined yet.
+	 * Creates the eligibility of a node that has not joined yet.
 	 * @param isFindable whether other nodes can have this node's address among their
 	 * seeds
 	 */
@@ -136,13 +136,12 @@ public final class OwnershipEligibility {
 	}
 
 	static boolean declines(Member member) {
-		String ownership = member.metadata().get(ServiceMetadata.OWNERSHIP);
-		return ownership != null && !ownership.equals(RELEASED);
+		return DECLINED.equals(member.metadata().get(ServiceMetadata.OWNERSHIP));
 	}
 
 	/**
-	 * Adds what the other members must know to the metadata of the application. Any
-	 * thread may call this method.
+	 * Adds what the other members must know to the metadata. Any thread may call this
+	 * method.
 	 */
 	public void describe(Map<String, String> metadata) {
 		if (this.isOutOfService) {
@@ -152,7 +151,7 @@ public final class OwnershipEligibility {
 			metadata.put(ServiceMetadata.OWNERSHIP, DECLINED);
 		}
 		else if (this.isReleased) {
-			metadata.putIfAbsent(ServiceMetadata.OWNERSHIP, RELEASED);
+			metadata.put(ServiceMetadata.OWNERSHIP, RELEASED);
 		}
 	}
 
@@ -298,7 +297,8 @@ public final class OwnershipEligibility {
 
 	/**
 	 * Gossip may miss a member for seconds if others have just crashed, which is too long
-	 * for the settling time. A change of candidacy therefore also goes to each instance.
+	 * for the settling time. A change of eligibility therefore also goes to each
+	 * instance.
 	 */
 	private void notifyPeers() {
 		if (this.noticesDue > 0) {
@@ -337,7 +337,7 @@ public final class OwnershipEligibility {
 	}
 
 	private @Nullable IneligibleReason findIneligibleReason(boolean hasQuorum) {
-		if (!this.config.get(Settings.OWNERSHIP_ENABLED) || declines(this.node.self())) {
+		if (!this.config.get(Settings.OWNERSHIP_ENABLED)) {
 			return IneligibleReason.DECLINED;
 		}
 		if (this.isDraining) {

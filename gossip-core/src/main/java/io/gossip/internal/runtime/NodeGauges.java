@@ -96,7 +96,7 @@ final class NodeGauges implements Gauges {
 	}
 
 	private @Nullable String service() {
-		return this.node.metadata.current().get(ServiceMetadata.SERVICE);
+		return this.node.libraryMetadata().get(ServiceMetadata.SERVICE);
 	}
 
 	private Readings readings(Query query) {

@@ -18,7 +18,6 @@ import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.NodeId;
 import io.gossip.ServiceMetadata;
-import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.crypto.ClusterKey;
@@ -29,6 +28,7 @@ import io.gossip.internal.protocol.wire.VersionRange;
 import io.gossip.internal.security.NodeKeys;
 import io.gossip.internal.security.RejectedPeers;
 import io.gossip.internal.seeds.SeedResolver;
+import io.gossip.internal.text.HttpAddresses;
 import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -231,14 +231,6 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 	}
 
 	/** Any thread may call this method. */
-	void metadataFull() {
-		warnOnce(NodeWarnings.Kind.METADATA_FULL,
-				"The metadata has no room to tell other members that this instance"
-						+ " takes no keys or is shutting down. Remove some of gossip.node.metadata, or raise gossip."
-						+ AdvancedSettings.MAX_METADATA_SIZE + " on all nodes.",
-				PEER_MILLIS);
-	}
-
 	/** Sets a warning, and logs it unless there already is one of its kind. */
 	void warnOnce(NodeWarnings.Kind kind, String problem, long validMillis) {
 		if (this.warnings.set(kind, problem, validMillis)) {
@@ -277,10 +269,12 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 	void checkMetadata(MemberEvent event) {
 		Member member = event.member();
 		boolean isGone = event instanceof MemberEvent.Failed || event instanceof MemberEvent.Left;
-		String problem = ServiceMetadata.findProblem(member.metadata())
+		String problem = HttpAddresses
+			.findProblem(member.metadata().get(ServiceMetadata.HTTP_HOST),
+					member.metadata().get(ServiceMetadata.HTTP_PORT))
 			.filter((found) -> !isGone)
-			.map((found) -> member + " gets no calls, because its metadata " + Names.clean(found)
-					+ ". Correct gossip.node.metadata there.")
+			.map((found) -> member + " gets no calls, because " + Names.clean(found)
+					+ ". Correct server.address or gossip.discovery.host there.")
 			.orElse(null);
 		if (Objects.equals(problem, this.uncallable.get(member.id()))) {
 			return;

@@ -1,71 +1,112 @@
 package io.gossip.internal.runtime;
 
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
-import java.util.List;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
+import io.gossip.GossipException;
 import io.gossip.ServiceMetadata;
 import io.gossip.config.GossipConfig;
-import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
+import io.gossip.internal.protocol.MemberMetadata;
+import io.gossip.internal.text.HttpAddresses;
+import io.gossip.internal.text.Names;
 
-/** The metadata that the application has set. It outlives restarts of the node. */
+/**
+ * The metadata that outlives restarts of the node. The application's labels and the
+ * library's entries each have their own lock and their own share of the size limit, so
+ * that neither can delay or displace the other.
+ */
 final class NodeMetadata {
 
-	private volatile GossipConfig config;
+	/**
+	 * The library has 32 entries and 4,096 bytes of a record. These limits leave room for
+	 * the three entries that each run adds: start time, readiness and ownership.
+	 */
+	private static final int LIBRARY_ENTRIES_MAX = 29;
 
-	private boolean isChanging;
+	private static final int LIBRARY_BYTES_MAX = 3968;
+
+	final Part labels;
+
+	final Part library;
 
 	NodeMetadata(GossipConfig config) {
-		this.config = config;
+		this.labels = new Part(config.get(Settings.METADATA),
+				(changed) -> config.toBuilder().set(Settings.METADATA, changed).build());
+		this.library = new Part(MemberMetadata.declaredIn(config), NodeMetadata::checkLibraryEntries);
 	}
 
-	Map<String, String> current() {
-		return this.config.get(Settings.METADATA);
+	/** Returns a modifiable copy of both parts. */
+	SortedMap<String, String> all() {
+		SortedMap<String, String> all = new TreeMap<>(this.labels.current());
+		all.putAll(this.library.current());
+		return all;
 	}
 
-	/** Applies a change atomically, unless the result breaks a rule of the settings. */
-	synchronized void update(Consumer<Map<String, String>> change) {
-		Map<String, String> changed = new TreeMap<>(current());
-		if (this.isChanging) {
-			throw new IllegalStateException("The metadata cannot be changed from within another change, which would"
-					+ " overwrite it: modify the map that the outer change has received");
+	private static void checkLibraryEntries(Map<String, String> entries) {
+		int bytes = 0;
+		for (Map.Entry<String, String> entry : entries.entrySet()) {
+			String key = entry.getKey();
+			if (!key.startsWith(ServiceMetadata.PREFIX) || !Names.isValid(key) || key.length() > 64) {
+				throw new IllegalArgumentException("The key '" + key + "' of the library's metadata must begin with '"
+						+ ServiceMetadata.PREFIX + "', and have at most 64 characters and " + Names.RULE);
+			}
+			bytes += 4 + key.concat(entry.getValue()).getBytes(StandardCharsets.UTF_8).length;
 		}
-		this.isChanging = true;
-		try {
-			change.accept(changed);
+		HttpAddresses.findProblem(entries.get(ServiceMetadata.HTTP_HOST), entries.get(ServiceMetadata.HTTP_PORT))
+			.ifPresent((problem) -> {
+				throw new IllegalArgumentException("Other members could not call this one, because " + problem);
+			});
+		if (entries.size() > LIBRARY_ENTRIES_MAX || bytes > LIBRARY_BYTES_MAX) {
+			throw new GossipException.LimitReached("library-metadata",
+					"The library's metadata would have " + entries.size() + " entries with " + bytes
+							+ " bytes, and the limits are " + LIBRARY_ENTRIES_MAX + " and " + LIBRARY_BYTES_MAX
+							+ ". Each shared cache takes 13 or 26 bytes, so share fewer caches");
 		}
-		finally {
-			this.isChanging = false;
-		}
-		this.config = this.config.toBuilder().set(Settings.METADATA, changed).build();
 	}
 
-	/**
-	 * Returns the settings for the engine, whose metadata also has the entries of the
-	 * runtime. If there is no room for all, the start time is omitted first.
-	 * @param additions adds the entries other than the start time
-	 * @param onFull called if there is no room for those either
-	 */
-	GossipConfig published(Instant started, Consumer<Map<String, String>> additions, Runnable onFull) {
-		GossipConfig current = this.config;
-		Map<String, String> needed = new TreeMap<>(current.get(Settings.METADATA));
-		additions.accept(needed);
-		Map<String, String> all = new TreeMap<>(needed);
-		all.putIfAbsent(ServiceMetadata.STARTED, started.truncatedTo(ChronoUnit.SECONDS).toString());
-		for (Map<String, String> metadata : List.of(all, needed)) {
+	/** A map that any thread may read, and change atomically. */
+	static final class Part {
+
+		private final Consumer<Map<String, String>> rules;
+
+		private volatile Map<String, String> entries;
+
+		private boolean isChanging;
+
+		private Part(Map<String, String> entries, Consumer<Map<String, String>> rules) {
+			this.entries = Collections.unmodifiableMap(entries);
+			this.rules = rules;
+		}
+
+		Map<String, String> current() {
+			return this.entries;
+		}
+
+		/** Applies a change, unless it throws or its result breaks a rule. */
+		synchronized void update(Consumer<Map<String, String>> change) {
+			if (this.isChanging) {
+				throw new IllegalStateException("The metadata cannot be changed from within another change, which"
+						+ " would overwrite it: modify the map that the outer change has received");
+			}
+			Map<String, String> draft = new TreeMap<>(this.entries);
+			this.isChanging = true;
 			try {
-				return current.toBuilder().set(Settings.METADATA, metadata).build();
+				change.accept(draft);
 			}
-			catch (InvalidSettingException ex) {
-				// Try with fewer entries.
+			finally {
+				this.isChanging = false;
 			}
+			// Copy the result, because the caller may have kept the draft.
+			Map<String, String> changed = Collections.unmodifiableMap(new TreeMap<>(draft));
+			this.rules.accept(changed);
+			this.entries = changed;
 		}
-		onFull.run();
-		return current;
+
 	}
 
 }

@@ -2,6 +2,7 @@ package io.gossip.internal.runtime;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -49,9 +50,9 @@ import io.gossip.internal.topics.NodeTopics;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of a node, from its start to its stop, with its own endpoint, engine and
- * instance number. It passes what the engine reports to the features of the
- * {@link NodeRuntime}. Only the node thread calls the methods, unless noted.
+ * One run of a node, from its start to its stop, with its own endpoint, engine and start
+ * id. It passes what the engine reports to the features of the {@link NodeRuntime}. Only
+ * the node thread calls the methods, unless noted.
  */
 final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, OwnershipEligibility.Node, ProtocolObserver {
 
@@ -184,15 +185,18 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 	}
 
 	private void open(Versions kept, List<byte[]> values, Consumer<NodeRun> onOpen) {
-		GossipConfig config = publishedConfig();
+		GossipConfig config = this.node.config;
 		RandomGenerator random = this.node.scheduler.random();
 		GossipEngine engine = this.node.engines.apply(new EngineSetup(config, this.node.id, random.nextInt(), this.name,
 				this.endpoint.addresses().advertised(), new SplittableRandom(random.nextLong()),
 				this.endpoint.interner(), this.driver, this.observer,
 				this.endpoint.scratch(config.get(AdvancedSettings.MAX_FRAME_SIZE)))
 			.watchingConfiguredSentinels());
-		if (!kept.equals(Versions.NONE) && engine.phase() == NodePhase.STOPPED) {
-			engine.resumeFrom(kept.incarnation(), kept.contentVersion());
+		if (engine.phase() == NodePhase.STOPPED) {
+			engine.startWith(metadata());
+			if (!kept.equals(Versions.NONE)) {
+				engine.resumeFrom(kept.incarnation(), kept.contentVersion());
+			}
 		}
 		this.state = new PublishedState(engine);
 		this.endpoint.open(new Transport.Host(this.node.id, this.driver, () -> state().view(), this.log, this::onMoved,
@@ -309,9 +313,8 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 	}
 
 	/**
-	 * Passes the application's metadata to the engine, if it has changed. Once the run
-	 * has ended, any thread may call this method, which then only updates the local
-	 * member.
+	 * Passes the metadata to the engine, if it has changed. Once the run has ended, any
+	 * thread may call this method, which then only updates the local member.
 	 */
 	@Override
 	public void publishMetadata() {
@@ -332,11 +335,10 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 	}
 
 	private SortedMap<String, String> metadata() {
-		return new TreeMap<>(publishedConfig().get(Settings.METADATA));
-	}
-
-	private GossipConfig publishedConfig() {
-		return this.node.metadata.published(this.started, this.eligibility::describe, this.log::metadataFull);
+		SortedMap<String, String> metadata = this.node.metadata.all();
+		metadata.put(ServiceMetadata.STARTED, this.started.truncatedTo(ChronoUnit.SECONDS).toString());
+		this.eligibility.describe(metadata);
+		return metadata;
 	}
 
 	/** An engine that the simulator started by itself has published no start time. */

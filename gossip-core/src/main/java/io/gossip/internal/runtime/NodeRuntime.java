@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 
@@ -17,7 +18,6 @@ import io.gossip.GossipCluster;
 import io.gossip.GossipException;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;
-import io.gossip.ServiceMetadata;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
@@ -29,9 +29,9 @@ import io.gossip.internal.events.MembershipLog;
 import io.gossip.internal.ownership.NodeOwnership;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
-import io.gossip.internal.text.Names;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.text.Names;
 import io.gossip.internal.topics.NodeTopics;
 import org.jspecify.annotations.Nullable;
 
@@ -125,8 +125,7 @@ public final class NodeRuntime {
 	 * else its service or cluster.
 	 */
 	public static String label(GossipConfig config) {
-		String service = config.get(Settings.METADATA)
-			.getOrDefault(ServiceMetadata.SERVICE, config.get(Settings.CLUSTER));
+		String service = config.find(Settings.SERVICE).orElse(config.get(Settings.CLUSTER));
 		return config.find(Settings.NODE_NAME)
 			.orElse(Names.clean(service.substring(0, Math.min(service.length(), LABEL_CHARS_MAX))));
 	}
@@ -172,9 +171,35 @@ public final class NodeRuntime {
 		return this.topics;
 	}
 
-	/** Returns the metadata that the application has set. */
-	public Map<String, String> metadata() {
-		return this.metadata.current();
+	/** Returns the labels that the application has set. */
+	public Map<String, String> labels() {
+		return this.metadata.labels.current();
+	}
+
+	/** Returns the library's entries, without those that each run adds. */
+	public Map<String, String> libraryMetadata() {
+		return this.metadata.library.current();
+	}
+
+	public void updateLibraryMetadata(Consumer<Map<String, String>> change) {
+		updateMetadata(this.metadata.library, change);
+	}
+
+	/** Changes one part of the metadata, and waits until the local member shows it. */
+	void updateMetadata(NodeMetadata.Part part, Consumer<Map<String, String>> change) {
+		part.update(change);
+		// A run that is just being opened picks the change up when it begins to join.
+		NodeRun current = this.run;
+		if (current == null) {
+			return;
+		}
+		if (this.scheduler.isNodeThread() || !current.driver().isOpen()) {
+			current.publishMetadata();
+		}
+		else {
+			this.scheduler.awaitQuietly(this.calls.submit(NodeCalls.Call.of(current::publishMetadata)),
+					NodeCalls.TIMEOUT);
+		}
 	}
 
 	public NodePhase phase() {

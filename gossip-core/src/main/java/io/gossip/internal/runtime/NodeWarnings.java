@@ -69,9 +69,6 @@ final class NodeWarnings {
 		/** A member publishes an invalid HTTP host or port. */
 		INVALID_METADATA,
 
-		/** The metadata of this node has no room for the entries of the library. */
-		METADATA_FULL,
-
 		/** This node owns no keys, for a reason that nobody has chosen. */
 		OWNS_NOTHING,
 

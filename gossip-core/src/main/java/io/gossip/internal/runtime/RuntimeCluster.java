@@ -14,7 +14,6 @@ import io.gossip.NodeId;
 import io.gossip.Ownership;
 import io.gossip.Subscription;
 import io.gossip.Topic;
-import io.gossip.internal.support.NodeCalls;
 
 /** The one implementation of {@link GossipCluster}. */
 final class RuntimeCluster implements GossipCluster {
@@ -43,19 +42,7 @@ final class RuntimeCluster implements GossipCluster {
 
 	@Override
 	public void updateMetadata(Consumer<Map<String, String>> change) {
-		this.node.metadata.update(change);
-		// A run that is just being opened picks the change up when it begins to join.
-		NodeRun run = this.node.lastRun();
-		if (run == null) {
-			return;
-		}
-		if (this.node.scheduler.isNodeThread() || !run.driver().isOpen()) {
-			run.publishMetadata();
-		}
-		else {
-			this.node.scheduler.awaitQuietly(this.node.calls.submit(NodeCalls.Call.of(run::publishMetadata)),
-					NodeCalls.TIMEOUT);
-		}
+		this.node.updateMetadata(this.node.metadata.labels, change);
 	}
 
 	@Override

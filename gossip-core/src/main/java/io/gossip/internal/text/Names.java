@@ -1,6 +1,9 @@
 package io.gossip.internal.text;
 
+import java.util.Locale;
 import java.util.regex.Pattern;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rule for the names of members, zones and metadata keys, in settings, on the wire
@@ -19,6 +22,14 @@ public final class Names {
 
 	public static boolean isValid(String name) {
 		return clean(name).equals(name);
+	}
+
+	/**
+	 * Converts a service name to lower case, the form in which such names are compared.
+	 * @return the normalized name, or null for no service
+	 */
+	public static @Nullable String normalizeService(@Nullable String service) {
+		return (service != null) ? service.toLowerCase(Locale.ROOT) : null;
 	}
 
 	/** Makes any text a valid name, which may be empty. */

@@ -8,6 +8,7 @@ import io.gossip.GossipCluster;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
+import io.gossip.ServiceMetadata;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.simulator.Simulation;
 import io.gossip.testing.Golden;
@@ -19,16 +20,17 @@ import org.junit.jupiter.api.Test;
 class GoldenCandidatesTests {
 
 	private static MemberStatus member(String name, String key, String value) {
-		Map<String, String> metadata = Map.of("service", "orders", key, value);
+		Map<String, String> metadata = Map.of(ServiceMetadata.SERVICE, "orders", key, value);
 		return new MemberStatus(Member.of(name, "10.0.0.7:7946", metadata), MemberState.ALIVE, 1);
 	}
 
 	@Test
-	void candidatesAndTheirAgeKeepTheirMeaning() {
+	void candidatesAndTheStartTimeKeepTheirMeaning() {
 		Golden golden = new Golden().add("declined", OwnershipEligibility.DECLINED)
 			.add("released", OwnershipEligibility.RELEASED);
-		for (String entry : List.of("ownership:declined", "ownership:released", "service.ready:false",
-				"service.status:UP", "service.status:OUT_OF_SERVICE", "service.revoked:true", "version:2")) {
+		for (String entry : List.of("gossip.ownership:declined", "gossip.ownership:released", "gossip.ready:false",
+				"gossip.status:UP", "gossip.status:OUT_OF_SERVICE", "gossip.revoked:true", "gossip.unregistered:true",
+				"version:2")) {
 			String[] parts = entry.split(":");
 			golden.add("may-own." + parts[0] + "." + parts[1],
 					KeyOwner.of(ClusterView.of(member("a", parts[0], parts[1])), "job", "orders").isPresent());
@@ -36,7 +38,9 @@ class GoldenCandidatesTests {
 		SimulatedNode node = Simulation.builder().nodes(1).build().node(0);
 		GossipCluster cluster = node.cluster();
 		node.start();
-		golden.add("started", cluster.localMember().metadata().get("started").replaceAll("\\d", "0"))
+		golden
+			.add(ServiceMetadata.STARTED,
+					cluster.localMember().metadata().get(ServiceMetadata.STARTED).replaceAll("\\d", "0"))
 			.assertMatches("candidates");
 	}
 

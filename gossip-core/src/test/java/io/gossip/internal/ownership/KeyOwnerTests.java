@@ -12,6 +12,7 @@ import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
+import io.gossip.ServiceMetadata;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -85,8 +86,8 @@ class KeyOwnerTests {
 
 	@Test
 	void anInstanceOfAServiceOwnsItsKeys() {
-		Member order = Member.of("a", "10.0.0.7:1", Map.of("service", "orders"));
-		ClusterView view = view(List.of(order, Member.of("b", "10.0.0.7:2", Map.of("service", "quotes")),
+		Member order = Member.of("a", "10.0.0.7:1", Map.of(ServiceMetadata.SERVICE, "orders"));
+		ClusterView view = view(List.of(order, Member.of("b", "10.0.0.7:2", Map.of(ServiceMetadata.SERVICE, "quotes")),
 				Member.of("c", "10.0.0.7:3")));
 		for (int key = 0; key < 20; key++) {
 			assertThat(KeyOwner.of(view, "key-" + key, "orders")).contains(order);

@@ -46,7 +46,7 @@ class OwnershipFiguresTests {
 			.nodes(instances + 1)
 			.seeds(1)
 			.config(GossipConfig.builder().set(Settings.SETTLING_TIME, Duration.ofSeconds(settlingSeconds)).build())
-			.configure((node, config) -> config.metadata("service", (node.index() == 0) ? "gateway" : "orders"))
+			.configure((node, config) -> config.set(Settings.SERVICE, (node.index() == 0) ? "gateway" : "orders"))
 			.build();
 		this.world.startConverged();
 		for (int i = 1; i <= instances; i++) {
@@ -77,10 +77,10 @@ class OwnershipFiguresTests {
 	private void replace(SimulatedNode old) {
 		SimulatedNode fresh = this.world.addNode();
 		watch(fresh);
-		fresh.cluster().putMetadata(ServiceMetadata.READY, "false");
+		fresh.gossipNode().services().putLibraryMetadata(ServiceMetadata.READY, "false");
 		fresh.start();
 		this.world.after(Duration.ofSeconds(1), () -> {
-			fresh.cluster().updateMetadata((metadata) -> metadata.remove(ServiceMetadata.READY));
+			fresh.gossipNode().services().putLibraryMetadata(ServiceMetadata.READY, null);
 			old.gossipNode().drain();
 			this.world.after(Duration.ofSeconds(2), old::leave);
 		});

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 import io.gossip.ClusterView;
@@ -16,6 +17,7 @@ import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.OwnerChanged;
 import io.gossip.Ownership;
+import io.gossip.ServiceMetadata;
 import io.gossip.Subscription;
 import io.gossip.Zone;
 import io.gossip.config.GossipConfig;
@@ -48,17 +50,27 @@ class OwnershipTests {
 
 	private final List<OwnerChanged> events = new ArrayList<>();
 
-	private final GossipConfig.Builder config = GossipConfig.builder().metadata("service", "orders");
+	private final GossipConfig.Builder config = GossipConfig.builder().set(Settings.SERVICE, "orders");
 
 	private SimulationBuilder builder = Simulation.builder();
 
 	private Simulation world;
 
 	private void start(int nodes) {
+		start(nodes, (node) -> {
+		});
+	}
+
+	private void start(int nodes, Consumer<SimulatedNode> beforeStart) {
 		this.world = this.builder.nodes(nodes).config(this.config.build()).build();
 		this.world.nodes().forEach(SimulatedNode::cluster);
+		this.world.nodes().forEach(beforeStart);
 		this.world.startAll();
 		this.world.run(Duration.ofSeconds(20));
+	}
+
+	private static void makeNotReady(SimulatedNode node) {
+		node.gossipNode().services().putLibraryMetadata(ServiceMetadata.READY, "false");
 	}
 
 	private SimulatedNode node(int index) {
@@ -197,19 +209,20 @@ class OwnershipTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "service.ready,false", "service.status,OUT_OF_SERVICE", "service.revoked,true" })
+	@CsvSource({ "gossip.ready,false", "gossip.status,OUT_OF_SERVICE", "gossip.revoked,true",
+			"gossip.unregistered,true" })
 	void anInstanceThatGetsNoCallsHandsOverItsKeysAtOnceAndGetsThemBackLater(String entry, String value) {
-		this.config.metadata("http.port", "80");
+		this.config.set(Settings.HTTP_PORT, 80);
 		start(3);
 		List<String> keys = keysOf(node(1));
 		Member member = node(1).cluster().localMember();
-		node(1).cluster().putMetadata(entry, value);
+		node(1).gossipNode().services().putLibraryMetadata(entry, value);
 		assertThat(keysOf(node(1))).isEmpty();
 		this.world.run(MOMENT);
 		assertThatEachKeyHasOneOwner();
 		assertThat(node(0).view().instancesOf("orders")).hasSize(2).doesNotContain(member);
 		assertThat(KEYS).noneMatch((key) -> KeyOwner.of(node(0).view(), key, "orders").orElseThrow().equals(member));
-		node(1).cluster().updateMetadata((metadata) -> metadata.remove(entry));
+		node(1).gossipNode().services().putLibraryMetadata(entry, null);
 		run(5.1);
 		assertThat(keysOf(node(1))).isEqualTo(keys);
 		assertThatEachKeyHasOneOwner();
@@ -235,15 +248,14 @@ class OwnershipTests {
 
 	@Test
 	void anInstanceThatNeverBecomesReadySaysOnceWhyItOwnsNothing() {
-		this.config.metadata("service.ready", "false");
 		try (CapturedLog log = new CapturedLog()) {
-			start(2);
+			start(2, OwnershipTests::makeNotReady);
 			assertThat(keysOf(node(0))).isEmpty();
 			run(300);
 			assertThat(log.linesWith("has not become ready")).singleElement().asString().contains("node-0");
 		}
 		assertThat(warningsOf(node(0).gossipNode())).singleElement().asString().contains("runners");
-		node(0).cluster().updateMetadata((metadata) -> metadata.remove("service.ready"));
+		node(0).gossipNode().services().putLibraryMetadata(ServiceMetadata.READY, null);
 		run(1);
 		assertThat(warningsOf(node(0).gossipNode())).isEmpty();
 	}
@@ -380,7 +392,7 @@ class OwnershipTests {
 
 	@Test
 	void aDrainedNodeGetsNoCallsButStillSendsAndReceives() {
-		this.config.metadata("http.port", "80");
+		this.config.set(Settings.HTTP_PORT, 80);
 		start(2);
 		node(1).gossipNode().drain();
 		node(1).cluster().values().put("from", "one");
@@ -425,13 +437,16 @@ class OwnershipTests {
 		this.config.set(Settings.QUORUM, 2);
 		this.builder.configure((node, settings) -> {
 			switch (node.index()) {
-				case 1 -> settings.metadata("service", "quotes");
+				case 1 -> settings.set(Settings.SERVICE, "quotes");
 				case 2 -> settings.set(Settings.OWNERSHIP_ENABLED, false);
-				case 3 -> settings.metadata("service.ready", "false");
 				default -> settings.metadata("version", "1");
 			}
 		});
-		start(4);
+		start(4, (node) -> {
+			if (node.index() == 3) {
+				makeNotReady(node);
+			}
+		});
 		assertThat(keysOf(node(0))).isEqualTo(KEYS);
 		node(3).leave();
 		this.world.run(MOMENT);
@@ -457,7 +472,7 @@ class OwnershipTests {
 		this.config.set(Settings.QUORUM, 2);
 		this.builder.configure((node, settings) -> {
 			if (node.index() == 2) {
-				settings.metadata("service", "gateway").set(Settings.QUORUM, 1);
+				settings.set(Settings.SERVICE, "gateway").set(Settings.QUORUM, 1);
 			}
 		});
 		start(3);
@@ -475,7 +490,7 @@ class OwnershipTests {
 
 	@Test
 	void membersOfOtherServicesOwnNoneOfOurKeys() {
-		this.builder.configure((node, settings) -> settings.metadata("service", "service-" + node.index()));
+		this.builder.configure((node, settings) -> settings.set(Settings.SERVICE, "service-" + node.index()));
 		start(3);
 		node(2).crash();
 		for (int i = 0; i < 20; i++) {

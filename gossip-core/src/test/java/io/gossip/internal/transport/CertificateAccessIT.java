@@ -98,7 +98,8 @@ class CertificateAccessIT {
 		SSLContext context = this.authority.issue(name);
 		return this.nodes.started(TestNodes.patient(CLUSTER, name)
 			.sslContext(() -> context)
-			.set(Settings.METADATA, QUOTES)
+			.set(Settings.SERVICE, "quotes")
+			.set(Settings.HTTP_PORT, 8080)
 			// Keys spread fast, but do not grow old while a test waits.
 			.set(AdvancedSettings.KEY_LIFETIME, Duration.ofSeconds(30)), seeds);
 	}

@@ -141,6 +141,7 @@ public final class GossipAutoConfiguration {
 	}
 
 	@Bean
+	@Lazy(false)
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
 	@ConditionalOnBooleanProperty(name = "gossip.discovery.readiness", matchIfMissing = true)

@@ -78,16 +78,9 @@ public record GossipProperties(@DefaultValue("true") boolean enabled, @DefaultVa
 	 * another registry is authoritative for the instances registered there, and gossip
 	 * adds the rest. Registries with a higher order value are asked only if gossip knows
 	 * no instance.
-	 * @param host Host at which other instances call this one, such as the name in its
-	 * TLS certificate. By default server.address, or else the advertised gossip address.
-	 * @param port Port at which other instances call this one, such as the one that a
-	 * container publishes. By default the port of the web server.
-	 * @param secure Whether other instances call this one over HTTPS. By default whether
-	 * the web server uses TLS.
 	 */
 	public record Discovery(@DefaultValue("true") boolean enabled, @DefaultValue("true") boolean readiness,
-			@DefaultValue("round-robin") Balancing balancing, @Nullable Integer order, @Nullable String host,
-			@Nullable Integer port, @Nullable Boolean secure) {
+			@DefaultValue("round-robin") Balancing balancing, @Nullable Integer order) {
 
 		/** How the load balancer chooses an instance of a service. */
 		public enum Balancing {

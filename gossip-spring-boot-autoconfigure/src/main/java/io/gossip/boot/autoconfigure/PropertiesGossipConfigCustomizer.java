@@ -3,12 +3,9 @@ package io.gossip.boot.autoconfigure;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-import io.gossip.ServiceMetadata;
 import io.gossip.boot.GossipConfigCustomizer;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
@@ -35,13 +32,12 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 	 * blank key, in contrast, must stay an error, or a missing secret would silently turn
 	 * encryption off.
 	 */
-	private static final Set<Setting<?>> UNSET_IF_BLANK = Set.of(Settings.NODE_NAME, Settings.ADVERTISE_ADDRESS);
+	private static final Set<Setting<?>> UNSET_IF_BLANK = Set.of(Settings.NODE_NAME, Settings.ADVERTISE_ADDRESS,
+			Settings.SERVICE, Settings.HTTP_HOST, Settings.MANAGEMENT_ADDRESS, Settings.MANAGEMENT_PATH);
 
 	private final Binder binder;
 
 	private final String applicationName;
-
-	private final GossipProperties.Discovery discovery;
 
 	private final @Nullable String sslBundle;
 
@@ -52,7 +48,6 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 		this.binder = Binder.get(environment);
 		this.applicationName = environment.getProperty("spring.application.name", "");
 		this.sslBundle = properties.security().ssl().bundle();
-		this.discovery = properties.discovery();
 		this.bundles = bundles;
 	}
 
@@ -63,8 +58,7 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 
 	@Override
 	public void customize(GossipConfig.Builder builder) {
-		builder.metadata(ServiceMetadata.SERVICE,
-				this.applicationName.isBlank() ? "application" : this.applicationName);
+		builder.set(Settings.SERVICE, this.applicationName.isBlank() ? "application" : this.applicationName.strip());
 		for (Setting<?> setting : Setting.all()) {
 			if (setting.equals(Settings.METADATA)) {
 				bind(setting, Bindable.mapOf(String.class, String.class))
@@ -74,22 +68,8 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 				apply(setting, builder);
 			}
 		}
-		publish(builder, "host", ServiceMetadata.HTTP_HOST, this.discovery.host());
-		publish(builder, "port", ServiceMetadata.HTTP_PORT, this.discovery.port());
-		publish(builder, "secure", ServiceMetadata.SECURE, this.discovery.secure());
 		if (StringUtils.hasText(this.sslBundle)) {
 			builder.sslContext(SslBundleContext.of(this.sslBundle, this.bundles));
-		}
-	}
-
-	private static void publish(GossipConfig.Builder builder, String name, String key, @Nullable Object value) {
-		String text = Objects.toString(value, "").strip();
-		if (!text.isEmpty()) {
-			ServiceMetadata.findProblem(Map.of(key, text)).ifPresent((problem) -> {
-				throw new InvalidSettingException("discovery." + name, "'" + text + "'",
-						problem.substring(problem.lastIndexOf("must be")));
-			});
-			builder.metadata(key, text);
 		}
 	}
 
@@ -110,7 +90,7 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 				.map((text) -> directory(setting, text));
 		}
 		if (UNSET_IF_BLANK.contains(setting)) {
-			return bind(setting, Bindable.of(String.class)).filter(StringUtils::hasText);
+			return bind(setting, Bindable.of(String.class)).filter(StringUtils::hasText).map(String::strip);
 		}
 		return bind(setting, Bindable.of(setting.type()));
 	}

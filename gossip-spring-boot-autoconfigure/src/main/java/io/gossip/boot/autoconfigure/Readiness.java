@@ -8,7 +8,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.gossip.ServiceMetadata;
-import io.gossip.boot.MemberMetadataContributor;
 import io.gossip.boot.ReadinessCheck;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.NodeServices;
@@ -26,8 +25,7 @@ import org.springframework.context.ApplicationListener;
  * is while its {@link ReadinessState} accepts traffic and the {@link ReadinessCheck}
  * passes. The node joins before the application is ready, so it starts out as not ready.
  */
-final class Readiness
-		implements MemberMetadataContributor, ApplicationListener<AvailabilityChangeEvent<?>>, DisposableBean {
+final class Readiness implements ApplicationListener<AvailabilityChangeEvent<?>>, DisposableBean {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger(Readiness.class);
 
@@ -62,6 +60,7 @@ final class Readiness
 		this.checker = node.services().newTaskQueue();
 		this.isAccepting = isReadyFromStart;
 		this.isCheckPassed = isReadyFromStart;
+		publish();
 	}
 
 	@Override
@@ -129,12 +128,11 @@ final class Readiness
 	/** Updates the node's metadata, which sends nothing if the readiness is unchanged. */
 	private void publish() {
 		if (!this.isClosed) {
-			this.node.cluster().updateMetadata(this::contribute);
+			this.node.services().updateLibraryMetadata(this::describe);
 		}
 	}
 
-	@Override
-	public void contribute(Map<String, String> metadata) {
+	private void describe(Map<String, String> metadata) {
 		if (this.isAccepting && this.isCheckPassed) {
 			metadata.remove(ServiceMetadata.READY);
 		}

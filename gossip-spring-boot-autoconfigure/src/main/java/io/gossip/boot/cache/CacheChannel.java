@@ -40,7 +40,7 @@ import org.springframework.cache.Cache;
 final class CacheChannel {
 
 	/** The metadata key with the comma-separated ids of the caches of a member. */
-	static final String METADATA_KEY = "caches";
+	static final String METADATA_KEY = ServiceMetadata.PREFIX + "caches";
 
 	static final String TOPIC_PREFIX = "cache.";
 
@@ -87,7 +87,7 @@ final class CacheChannel {
 		for (ClearCause cause : ClearCause.values()) {
 			this.clears.put(cause, new ClearCount());
 		}
-		String service = node.config().get(Settings.METADATA).getOrDefault(ServiceMetadata.SERVICE, "");
+		String service = node.config().find(Settings.SERVICE).orElse("");
 		String own = idOf("service " + service.toLowerCase(Locale.ROOT), name);
 		String common = idOf("cluster", name);
 		// While a deployment changes the scope, the instances of a service stay in touch.

@@ -12,7 +12,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-import io.gossip.boot.MemberMetadataContributor;
 import io.gossip.boot.autoconfigure.GossipLifecycle;
 import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.node.GossipNode;
@@ -33,7 +32,7 @@ import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.context.SmartLifecycle;
 
 /** The caches whose invalidations this instance shares with the others. */
-final class SharedCaches implements SmartLifecycle, MemberMetadataContributor {
+final class SharedCaches implements SmartLifecycle {
 
 	/** The last evictions are sent just before the node leaves. */
 	private static final int PHASE = GossipLifecycle.LEAVE_PHASE + 1;
@@ -89,9 +88,9 @@ final class SharedCaches implements SmartLifecycle, MemberMetadataContributor {
 				&& property.test(this.beans.getMergedBeanDefinition(beanName));
 	}
 
-	@Override
-	public void contribute(Map<String, String> metadata) {
-		metadata.put(CacheChannel.METADATA_KEY,
+	/** Tells the other members which invalidations this instance wants to receive. */
+	void publishIds() {
+		this.services.putLibraryMetadata(CacheChannel.METADATA_KEY,
 				String.join(",", channels().stream().flatMap((channel) -> channel.ids().stream()).toList()));
 	}
 
@@ -105,6 +104,7 @@ final class SharedCaches implements SmartLifecycle, MemberMetadataContributor {
 		this.isRunning = true;
 		if (!this.isConnected) {
 			this.isConnected = true;
+			publishIds();
 			// With lazy initialization, this creates the managers.
 			this.beans.getBeansOfType(CacheManager.class, false, true);
 			this.beans.getBeansOfType(CacheAspectSupport.class).values().forEach(this::connect);

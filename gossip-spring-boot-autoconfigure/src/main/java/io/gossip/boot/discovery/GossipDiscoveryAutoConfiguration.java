@@ -71,8 +71,9 @@ public final class GossipDiscoveryAutoConfiguration {
 	}
 
 	@Bean
-	OtherRegistries.Marker gossipOtherRegistryMarker(ListableBeanFactory beans, Environment environment) {
-		return new OtherRegistries.Marker(beans, Binder.get(environment));
+	OtherRegistries.Marker gossipOtherRegistryMarker(GossipNode node, ListableBeanFactory beans,
+			Environment environment) {
+		return new OtherRegistries.Marker(node.services(), beans, Binder.get(environment));
 	}
 
 	@Bean

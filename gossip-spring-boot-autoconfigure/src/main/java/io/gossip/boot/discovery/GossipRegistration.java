@@ -4,8 +4,10 @@ import java.net.URI;
 import java.util.Map;
 import java.util.TreeMap;
 
+import io.gossip.Member;
 import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
+import io.gossip.Zone;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 
@@ -72,8 +74,13 @@ class GossipRegistration implements Registration {
 
 	@Override
 	public Map<String, String> getMetadata() {
-		return new TreeMap<>(
-				isStarted() ? this.node.cluster().localMember().metadata() : this.node.config().get(Settings.METADATA));
+		if (isStarted()) {
+			Member self = this.node.cluster().localMember();
+			return MemberInstance.metadata(self.metadata(), self.zone());
+		}
+		Map<String, String> metadata = new TreeMap<>(this.node.config().get(Settings.METADATA));
+		metadata.putAll(this.node.services().libraryMetadata());
+		return MemberInstance.metadata(metadata, new Zone(this.node.config().get(Settings.ZONE)));
 	}
 
 	private boolean isStarted() {

@@ -1,27 +1,21 @@
 package io.gossip.boot.discovery;
 
+import java.util.Arrays;
 import java.util.Locale;
-import java.util.Map;
-import java.util.Set;
 
-import io.gossip.GossipCluster;
 import io.gossip.ServiceMetadata;
-import io.gossip.boot.MemberMetadataContributor;
+import io.gossip.config.InstanceStatus;
+import io.gossip.node.GossipNode;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cloud.client.serviceregistry.ServiceRegistry;
 
 /**
- * A {@link ServiceRegistry} with one entry: this node. The status in this registry tells
- * other members whether to send requests to this node. The node publishes it as metadata.
+ * A {@link ServiceRegistry} with one entry: this node. It keeps the registration and the
+ * status in the node's metadata, where they tell other members whether to send requests.
  * A node that is deregistered or {@code DOWN} here is still a member of the cluster.
  */
-class GossipServiceRegistry implements ServiceRegistry<GossipRegistration>, MemberMetadataContributor {
-
-	/** The status of an instance that accepts requests. */
-	static final String UP = "UP";
-
-	private static final String UNREGISTERED = "UNREGISTERED";
+final class GossipServiceRegistry implements ServiceRegistry<GossipRegistration> {
 
 	/**
 	 * A status that Spring Cloud's Eureka client understands as "remove the status that
@@ -29,40 +23,34 @@ class GossipServiceRegistry implements ServiceRegistry<GossipRegistration>, Memb
 	 */
 	private static final String CANCEL_OVERRIDE = "CANCEL_OVERRIDE";
 
-	private static final Set<String> STATUSES = Set.of(UP, "DOWN", "OUT_OF_SERVICE", "STARTING", "UNKNOWN");
+	private final GossipNode node;
 
-	private final GossipCluster cluster;
-
-	private volatile boolean registered;
-
-	private volatile String status = UP;
-
-	GossipServiceRegistry(GossipCluster cluster, boolean registered) {
-		this.cluster = cluster;
-		this.registered = registered;
+	GossipServiceRegistry(GossipNode node, boolean isRegistered) {
+		this.node = node;
+		if (!isRegistered) {
+			deregister(null);
+		}
 	}
 
 	@Override
 	public void register(@Nullable GossipRegistration registration) {
-		this.registered = true;
-		publish();
+		this.node.services().putLibraryMetadata(ServiceMetadata.UNREGISTERED, null);
 	}
 
 	@Override
 	public void deregister(@Nullable GossipRegistration registration) {
-		this.registered = false;
-		publish();
+		this.node.services().putLibraryMetadata(ServiceMetadata.UNREGISTERED, "true");
 	}
 
 	@Override
-	public void setStatus(GossipRegistration registration, String newStatus) {
-		String upperCase = newStatus.trim().toUpperCase(Locale.ROOT);
-		String wanted = (upperCase.equals(CANCEL_OVERRIDE)) ? UP : upperCase;
-		if (!STATUSES.contains(wanted)) {
-			throw new IllegalArgumentException("The status '" + newStatus + "' must be one of " + STATUSES);
-		}
-		this.status = wanted;
-		publish();
+	public void setStatus(GossipRegistration registration, String status) {
+		String upperCase = status.trim().toUpperCase(Locale.ROOT);
+		String wanted = upperCase.equals(CANCEL_OVERRIDE) ? InstanceStatus.UP.name() : upperCase;
+		this.node.setInstanceStatus(Arrays.stream(InstanceStatus.values())
+			.filter((known) -> known.name().equals(wanted))
+			.findFirst()
+			.orElseThrow(() -> new IllegalArgumentException(
+					"The status '" + status + "' must be one of " + Arrays.toString(InstanceStatus.values()))));
 	}
 
 	/**
@@ -72,31 +60,13 @@ class GossipServiceRegistry implements ServiceRegistry<GossipRegistration>, Memb
 	@Override
 	@SuppressWarnings({ "unchecked", "TypeParameterUnusedInFormals" })
 	public <T> T getStatus(GossipRegistration registration) {
-		return (T) effectiveStatus();
+		boolean isUnregistered = this.node.services().libraryMetadata().containsKey(ServiceMetadata.UNREGISTERED);
+		return (T) (isUnregistered ? "UNREGISTERED" : this.node.instanceStatus().name());
 	}
 
 	@Override
 	public void close() {
 		// The registry holds no resources. The node has a lifecycle of its own.
-	}
-
-	private String effectiveStatus() {
-		return (this.registered) ? this.status : UNREGISTERED;
-	}
-
-	private void publish() {
-		this.cluster.updateMetadata(this::contribute);
-	}
-
-	@Override
-	public void contribute(Map<String, String> metadata) {
-		String effective = effectiveStatus();
-		if (effective.equals(UP)) {
-			metadata.remove(ServiceMetadata.STATUS);
-		}
-		else {
-			metadata.put(ServiceMetadata.STATUS, effective);
-		}
 	}
 
 }

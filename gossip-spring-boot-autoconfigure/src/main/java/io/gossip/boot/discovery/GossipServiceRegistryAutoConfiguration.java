@@ -18,6 +18,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
 /**
@@ -41,10 +42,10 @@ public final class GossipServiceRegistryAutoConfiguration {
 
 	@Bean
 	@Fallback
+	@Lazy(false)
 	@ConditionalOnMissingBean
 	GossipServiceRegistry gossipServiceRegistry(GossipNode node, Environment environment) {
-		return new GossipServiceRegistry(node.cluster(),
-				environment.getProperty(AUTO_REGISTRATION, Boolean.class, true));
+		return new GossipServiceRegistry(node, environment.getProperty(AUTO_REGISTRATION, Boolean.class, true));
 	}
 
 	@Bean

@@ -1,7 +1,8 @@
 package io.gossip.boot.discovery;
 
-import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 import io.gossip.Member;
 import io.gossip.ServiceMetadata;
@@ -12,11 +13,19 @@ import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * A {@link ServiceInstance} backed by a member of the cluster. To access the
- * {@link Member}, cast an instance returned by the discovery client to this type.
+ * {@link Member}, cast an instance returned by the discovery client to this type. Its
+ * metadata has the member's labels, the library's entries, and the keys that Spring Cloud
+ * and Spring Boot Admin read, such as {@code zone} and {@code management.port}.
  */
-public class MemberInstance extends DefaultServiceInstance {
+public final class MemberInstance extends DefaultServiceInstance {
 
+	/** The key from which Spring Cloud's load balancer reads the zone. */
 	private static final String ZONE_KEY = "zone";
+
+	/** The entries that Spring Boot Admin and RPC clients look up without our prefix. */
+	private static final List<String> READ_WITHOUT_PREFIX = List.of(ServiceMetadata.MANAGEMENT_ADDRESS,
+			ServiceMetadata.MANAGEMENT_PORT, ServiceMetadata.MANAGEMENT_SCHEME, ServiceMetadata.MANAGEMENT_PATH,
+			ServiceMetadata.GRPC_PORT, ServiceMetadata.RSOCKET_PORT);
 
 	private final Member member;
 
@@ -27,15 +36,22 @@ public class MemberInstance extends DefaultServiceInstance {
 	 */
 	public MemberInstance(String service, Member member) {
 		super(member.name(), service, host(member), port(member),
-				Boolean.parseBoolean(member.metadata().get(ServiceMetadata.SECURE)), metadata(member));
+				Boolean.parseBoolean(member.metadata().get(ServiceMetadata.SECURE)),
+				metadata(member.metadata(), member.zone()));
 		this.member = member;
 	}
 
-	private static Map<String, String> metadata(Member member) {
-		Map<String, String> metadata = new LinkedHashMap<>(member.metadata());
-		if (!member.zone().equals(Zone.NONE)) {
-			// Spring Cloud's load balancer reads the zone from this key.
-			metadata.putIfAbsent(ZONE_KEY, member.zone().name());
+	/**
+	 * Adds the keys that other libraries read to the metadata of a member. A label with
+	 * the same key is kept, because the application has set it for those libraries.
+	 */
+	static Map<String, String> metadata(Map<String, String> published, Zone zone) {
+		Map<String, String> metadata = new TreeMap<>(published);
+		for (String key : READ_WITHOUT_PREFIX) {
+			metadata.computeIfAbsent(key.substring(ServiceMetadata.PREFIX.length()), (plain) -> published.get(key));
+		}
+		if (!zone.equals(Zone.NONE)) {
+			metadata.putIfAbsent(ZONE_KEY, zone.name());
 		}
 		return metadata;
 	}

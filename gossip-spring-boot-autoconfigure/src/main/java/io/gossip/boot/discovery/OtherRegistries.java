@@ -7,11 +7,12 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.gossip.ServiceMetadata;
-import io.gossip.boot.MemberMetadataContributor;
+import io.gossip.spi.NodeServices;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.serviceregistry.Registration;
@@ -107,19 +108,20 @@ final class OtherRegistries {
 	}
 
 	/** Tells callers if another registry speaks for this instance. */
-	record Marker(ListableBeanFactory beans, Binder properties) implements MemberMetadataContributor {
+	record Marker(NodeServices services, ListableBeanFactory beans,
+			Binder properties) implements SmartInitializingSingleton {
 
 		/** Eureka has a registration even if it is told not to register. */
 		private static final List<String> SWITCHES = List.of("spring.cloud.service-registry.auto-registration.enabled",
 				"eureka.client.register-with-eureka");
 
 		@Override
-		public void contribute(Map<String, String> metadata) {
+		public void afterSingletonsInstantiated() {
 			int others = this.beans.getBeanNamesForType(Registration.class).length
 					- this.beans.getBeanNamesForType(GossipRegistration.class).length;
 			if (others > 0
 					&& SWITCHES.stream().allMatch((name) -> this.properties.bind(name, Boolean.class).orElse(true))) {
-				metadata.put(ServiceMetadata.OTHER_REGISTRY, "true");
+				this.services.putLibraryMetadata(ServiceMetadata.OTHER_REGISTRY, "true");
 			}
 		}
 

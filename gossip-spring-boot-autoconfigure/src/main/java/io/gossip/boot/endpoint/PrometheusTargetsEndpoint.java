@@ -12,6 +12,7 @@ import io.gossip.ClusterView;
 import io.gossip.GossipCluster;
 import io.gossip.Member;
 import io.gossip.ServiceMetadata;
+import io.gossip.spi.Formats;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
@@ -48,11 +49,19 @@ class PrometheusTargetsEndpoint {
 			.stream()
 			.filter((member) -> service == null
 					|| service.equalsIgnoreCase(member.metadata().get(ServiceMetadata.SERVICE)))
-			.filter((member) -> port(member) != null && ServiceMetadata.findProblem(member.metadata()).isEmpty())
+			.filter(PrometheusTargetsEndpoint::canBeScraped)
 			.sorted(Comparator.comparing(Member::name))
 			.map((member) -> Map.of("targets", List.of(host(member) + ":" + port(member)), "labels",
 					labels(member, callable.contains(member))))
 			.toList();
+	}
+
+	private static boolean canBeScraped(Member member) {
+		String port = port(member);
+		Map<String, String> metadata = member.metadata();
+		return port != null
+				&& Formats.isHttpAddress(metadata.getOrDefault(ServiceMetadata.HTTP_HOST, member.address().host()),
+						metadata.getOrDefault(ServiceMetadata.HTTP_PORT, port));
 	}
 
 	private static String host(Member member) {

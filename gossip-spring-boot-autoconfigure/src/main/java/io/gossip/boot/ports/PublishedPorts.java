@@ -3,24 +3,25 @@ package io.gossip.boot.ports;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-import io.gossip.GossipCluster;
 import io.gossip.node.GossipNode;
+import io.gossip.spi.NodeServices;
 
 import org.springframework.beans.factory.DisposableBean;
 
 /**
  * Publishes what other members need to call a server of this application, whether it
- * starts before or after the node. An entry that the application has set itself is kept.
+ * starts before or after the node. An entry that comes from a setting, such as
+ * {@code gossip.discovery.port}, is kept.
  */
 abstract class PublishedPorts implements DisposableBean {
 
-	private final GossipCluster cluster;
+	private final NodeServices services;
 
 	/** The entries that this object has added. */
 	private final Map<String, String> published = new ConcurrentHashMap<>();
 
 	PublishedPorts(GossipNode node) {
-		this.cluster = node.cluster();
+		this.services = node.services();
 	}
 
 	/** Publishes a port, unless the server reports none because it is stopped. */
@@ -31,7 +32,7 @@ abstract class PublishedPorts implements DisposableBean {
 	}
 
 	final void publish(String key, String value) {
-		this.cluster.updateMetadata((metadata) -> {
+		this.services.updateLibraryMetadata((metadata) -> {
 			// A restarted server may have another port than the one published before.
 			String previous = this.published.remove(key);
 			if (previous != null) {
@@ -43,14 +44,14 @@ abstract class PublishedPorts implements DisposableBean {
 		});
 	}
 
-	/** Removes an entry, unless the application has set it. */
+	/** Removes an entry, unless it comes from a setting. */
 	final void withdraw(String key) {
-		this.cluster.updateMetadata((metadata) -> metadata.remove(key, this.published.remove(key)));
+		this.services.updateLibraryMetadata((metadata) -> metadata.remove(key, this.published.remove(key)));
 	}
 
 	@Override
 	public void destroy() {
-		this.cluster.updateMetadata((metadata) -> this.published.forEach(metadata::remove));
+		this.services.updateLibraryMetadata((metadata) -> this.published.forEach(metadata::remove));
 	}
 
 }

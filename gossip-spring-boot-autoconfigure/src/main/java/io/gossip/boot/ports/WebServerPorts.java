@@ -61,7 +61,7 @@ final class WebServerPorts extends PublishedPorts
 		}
 		else if (port > 0) {
 			InetAddress bound = boundAddress("server.address");
-			if (bound != null && !this.node.config().get(Settings.METADATA).containsKey(ServiceMetadata.HTTP_HOST)) {
+			if (bound != null && this.node.config().find(Settings.HTTP_HOST).isEmpty()) {
 				this.loopback = bound.isLoopbackAddress() ? bound.getHostAddress() : null;
 				publish(ServiceMetadata.HTTP_HOST, property("server.address"));
 			}
@@ -77,7 +77,7 @@ final class WebServerPorts extends PublishedPorts
 		}
 		String contextPath = ExternalContainer.contextPath(this.context);
 		ExternalContainer.Connector connector = ExternalContainer.connector();
-		if (this.node.config().get(Settings.METADATA).containsKey(ServiceMetadata.HTTP_PORT)) {
+		if (this.node.config().find(Settings.HTTP_PORT).isPresent()) {
 			publishServer(0, false, contextPath);
 		}
 		else if (connector != null) {
@@ -114,8 +114,7 @@ final class WebServerPorts extends PublishedPorts
 		boolean hasOwnSsl = Stream.of("enabled", "bundle", "key-store", "certificate")
 			.anyMatch((name) -> this.environment.containsProperty("management.server.ssl." + name));
 		boolean isSecure = isSecure(hasOwnSsl ? "management.server" : "server");
-		if (isSecure || isSecure("server")
-				|| this.node.config().get(Settings.METADATA).containsKey(ServiceMetadata.SECURE)) {
+		if (isSecure || isSecure("server") || this.node.config().find(Settings.HTTP_SECURE).isPresent()) {
 			publish(ServiceMetadata.MANAGEMENT_SCHEME, isSecure ? "https" : "http");
 		}
 		publishManagementPath(property("management.server.base-path"));

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Setting;
+import io.gossip.config.Settings;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
@@ -72,7 +73,7 @@ class ConfigurationMetadataTests {
 			.doesNotContainKeys("gossip.transport.port-range", "gossip.advanced.failure-detection.probe-timeout");
 		// Setting the port, even to its default, shortens the port range.
 		assertThat(documented.remove("gossip.transport.port")).isEqualTo("7946");
-		GossipConfig core = GossipConfig.builder().metadata("service", "a-service").build();
+		GossipConfig core = GossipConfig.builder().set(Settings.SERVICE, "a-service").build();
 		assertThat(PropertyMappingTests.differences(core, PropertyMappingTests.config(Map.of()))).isEmpty();
 		assertThat(PropertyMappingTests.differences(core, PropertyMappingTests.config(documented))).isEmpty();
 	}

@@ -14,6 +14,7 @@ import io.gossip.GossipCluster;
 import io.gossip.GossipException;
 import io.gossip.NodePhase;
 import io.gossip.Ownership;
+import io.gossip.ServiceMetadata;
 import io.gossip.SharedGauge;
 import io.gossip.Topic;
 import io.gossip.boot.GossipConfigCustomizer;
@@ -179,9 +180,9 @@ class GossipAutoConfigurationIT {
 	void theServiceIsTheNameOfTheApplication() {
 		this.runner.withPropertyValues("spring.application.name=quotes")
 			.run((context) -> assertThat(context.getBean(GossipCluster.class).localMember().metadata())
-				.containsEntry("service", "quotes"));
+				.containsEntry(ServiceMetadata.SERVICE, "quotes"));
 		this.runner.run((context) -> assertThat(context.getBean(GossipConfig.class).get(Settings.METADATA))
-			.containsEntry("service", "application"));
+			.containsEntry(ServiceMetadata.SERVICE, "application"));
 	}
 
 	@Test
@@ -201,7 +202,7 @@ class GossipAutoConfigurationIT {
 			GossipNode node = TestNode.node(context);
 			assertThat(context.getBean(GossipCluster.class)).isSameAs(node.cluster());
 			assertThat(node.cluster().localMember().name()).isEqualTo("own");
-			assertThat(node.cluster().localMember().metadata()).containsOnlyKeys("started");
+			assertThat(node.cluster().localMember().metadata()).containsOnlyKeys(ServiceMetadata.STARTED);
 			context.close();
 			assertThat(node.phase()).isEqualTo(NodePhase.STOPPED);
 		});

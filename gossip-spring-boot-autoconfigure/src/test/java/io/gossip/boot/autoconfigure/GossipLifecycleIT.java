@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import io.gossip.GossipCluster;
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
+import io.gossip.ServiceMetadata;
 import io.gossip.boot.GossipStartedEvent;
 import io.gossip.boot.MemberMetadataContributor;
 import io.gossip.node.GossipNode;
@@ -116,8 +117,9 @@ class GossipLifecycleIT {
 			context.stop();
 			cluster.putMetadata("set", "late");
 			context.start();
-			assertThat(cluster.localMember().metadata()).containsOnlyKeys("load", "service", "set", "started")
-				.containsAllEntriesOf(Map.of("load", "0", "service", "application", "set", "late"));
+			assertThat(cluster.localMember().metadata())
+				.containsOnlyKeys("load", ServiceMetadata.SERVICE, "set", ServiceMetadata.STARTED)
+				.containsAllEntriesOf(Map.of("load", "0", ServiceMetadata.SERVICE, "application", "set", "late"));
 		}
 	}
 

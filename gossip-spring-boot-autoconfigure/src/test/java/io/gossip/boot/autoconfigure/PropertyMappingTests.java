@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.AntiEntropyMode;
 import io.gossip.config.GossipConfig;
+import io.gossip.config.InstanceStatus;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Preset;
 import io.gossip.config.Setting;
@@ -50,7 +51,12 @@ class PropertyMappingTests {
 				of(Settings.SENTINELS, "lb-1,lb-2", List.of("lb-1", "lb-2")),
 				of(Settings.REVOCATION_INTERVAL, "3s", Duration.ofSeconds(3)),
 				of(Settings.REVOCATION_MAX_AGE, "5m", Duration.ofMinutes(5)),
-				of(Settings.WHEN_UNCONFIRMED, "refuse", WhenUnconfirmed.REFUSE), of(Settings.KEY, KEY, KEY));
+				of(Settings.WHEN_UNCONFIRMED, "refuse", WhenUnconfirmed.REFUSE), of(Settings.KEY, KEY, KEY),
+				of(Settings.SERVICE, "orders", "orders"), of(Settings.HTTP_HOST, "a.example.org", "a.example.org"),
+				of(Settings.HTTP_PORT, "443", 443), of(Settings.HTTP_SECURE, "true", true),
+				of(Settings.INITIAL_STATUS, "out-of-service", InstanceStatus.OUT_OF_SERVICE),
+				of(Settings.MANAGEMENT_ADDRESS, "10.0.0.2", "10.0.0.2"), of(Settings.MANAGEMENT_PORT, "9090", 9090),
+				of(Settings.MANAGEMENT_SECURE, "false", false), of(Settings.MANAGEMENT_PATH, "/ops", "/ops"));
 	}
 
 	static Stream<Arguments> advancedSettings() {
@@ -97,11 +103,17 @@ class PropertyMappingTests {
 	}
 
 	@Test
-	void metadataIsAddedToTheService() {
-		assertThat(changedBy(
-				Map.of("gossip.node.metadata.version", "2", "gossip.node.metadata.http.host", "a.example.org")))
+	void labelsAreTakenAsTheyAreAndChangeNoOtherSetting() {
+		assertThat(changedBy(Map.of("gossip.node.metadata.service", "other", "gossip.node.metadata.http.host", "a b")))
 			.containsExactly(Map.entry(Settings.METADATA,
-					Map.of("service", "a-service", "version", "2", "http.host", "a.example.org")));
+					Map.of("service", "other", "http.host", "a b")));
+	}
+
+	@Test
+	void aLabelWithThePrefixOfTheLibraryFailsTheStart() {
+		assertThatExceptionOfType(InvalidSettingException.class)
+			.isThrownBy(() -> config(Map.of("gossip.node.metadata.gossip.ready", "false")))
+			.withMessageContainingAll("node.metadata", "'gossip.ready'", "reserved");
 	}
 
 	@Test
@@ -197,8 +209,8 @@ class PropertyMappingTests {
 
 	@Test
 	void aGivenServiceWinsOverTheNameOfTheApplication() {
-		assertThat(config(Map.of("gossip.node.metadata.service", "mine")).get(Settings.METADATA))
-			.containsExactly(Map.entry("service", "mine"));
+		assertThat(config(Map.of("gossip.node.service", "mine")).get(Settings.SERVICE)).isEqualTo("mine");
+		assertThat(config(Map.of("gossip.node.service", " ")).get(Settings.SERVICE)).isEqualTo("a-service");
 	}
 
 	@Test

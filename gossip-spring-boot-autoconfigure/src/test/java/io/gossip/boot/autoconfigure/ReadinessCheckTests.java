@@ -10,12 +10,13 @@ import java.util.concurrent.TimeoutException;
 import io.gossip.GossipCluster;
 import io.gossip.Member;
 import io.gossip.ServiceMetadata;
-import io.gossip.boot.MemberMetadataContributor;
 import io.gossip.boot.ReadinessCheck;
+import io.gossip.node.GossipNode;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
@@ -128,9 +129,10 @@ class ReadinessCheckTests {
 		private boolean isDown;
 
 		@Bean
-		MemberMetadataContributor shop() {
-			return (metadata) -> metadata
-				.putAll(Map.of(ServiceMetadata.SERVICE, "shop", ServiceMetadata.HTTP_PORT, "80"));
+		InitializingBean shop(GossipNode node) {
+			return () -> node.services()
+				.updateLibraryMetadata((entries) -> entries
+					.putAll(Map.of(ServiceMetadata.SERVICE, "shop", ServiceMetadata.HTTP_PORT, "80")));
 		}
 
 		@Bean

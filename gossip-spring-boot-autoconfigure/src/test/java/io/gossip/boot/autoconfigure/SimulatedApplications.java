@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.gossip.ServiceMetadata;
 import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import io.gossip.simulator.Simulation;
 import io.gossip.simulator.SimulationBuilder;
@@ -40,8 +40,7 @@ public final class SimulatedApplications implements AutoCloseable {
 	/** Creates a cluster whose nodes are instances of these services. */
 	public SimulatedApplications(String... services) {
 		this(Simulation.builder()
-			.configure((node, config) -> config.metadata(ServiceMetadata.SERVICE,
-					services[node.index() % services.length])));
+			.configure((node, config) -> config.set(Settings.SERVICE, services[node.index() % services.length])));
 	}
 
 	/** Creates a cluster of four nodes from a builder with further settings. */

@@ -35,7 +35,7 @@ final class CacheInstance {
 		CacheManager manager = this.caches.share("manager", new CaffeineCacheManager());
 		this.prices = manager.getCache("prices");
 		this.users = manager.getCache("users");
-		node.cluster().updateMetadata(this.caches::contribute);
+		this.caches.publishIds();
 	}
 
 	/** Returns the causes for which a cache was cleared here, once for each clear. */

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-import io.gossip.ServiceMetadata;
+import io.gossip.config.Settings;
 import io.gossip.simulator.Partition;
 import io.gossip.simulator.Simulation;
 import org.junit.jupiter.api.Test;
@@ -23,7 +23,7 @@ class CacheInvalidationTests {
 	private final Simulation world = Simulation.builder()
 		.nodes(5)
 		.seeds(2)
-		.configure((node, config) -> config.metadata(ServiceMetadata.SERVICE, (node.index() < 3) ? "shop" : "other"))
+		.configure((node, config) -> config.set(Settings.SERVICE, (node.index() < 3) ? "shop" : "other"))
 		.build();
 
 	private final List<CacheInstance> all = new ArrayList<>();

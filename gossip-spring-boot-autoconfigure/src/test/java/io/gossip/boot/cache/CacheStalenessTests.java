@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-import io.gossip.ServiceMetadata;
+import io.gossip.config.Settings;
 import io.gossip.simulator.LinkProfile;
 import io.gossip.simulator.Partition;
 import io.gossip.simulator.Simulation;
@@ -75,7 +75,7 @@ class CacheStalenessTests {
 		this.world = Simulation.builder()
 			.nodes(3)
 			.seed(seed)
-			.configure((node, config) -> config.metadata(ServiceMetadata.SERVICE, isOneService ? "shop" : node.name()))
+			.configure((node, config) -> config.set(Settings.SERVICE, isOneService ? "shop" : node.name()))
 			.build();
 		LinkProfile lossy = LinkProfile.ofLatency(Duration.ofNanos(500_000)).withLoss(loss);
 		this.world.links(lossy, lossy);

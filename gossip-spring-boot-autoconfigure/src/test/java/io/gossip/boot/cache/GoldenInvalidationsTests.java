@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import io.gossip.ServiceMetadata;
+import io.gossip.config.Settings;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.simulator.Simulation;
 import io.gossip.testing.Golden;
@@ -44,12 +44,12 @@ class GoldenInvalidationsTests {
 		addKeys("composite", DayOfWeek.MONDAY, new Product("tea"), new SimpleKey("a", null), List.of(1, 2));
 		SimulatedNode node = Simulation.builder()
 			.nodes(1)
-			.configure((each, config) -> config.metadata(ServiceMetadata.SERVICE, "Orders"))
+			.configure((each, config) -> config.set(Settings.SERVICE, "Orders"))
 			.build()
 			.node(0);
 		new CacheInstance(node, true);
 		node.start();
-		this.golden.add("metadata", node.cluster().localMember().metadata().get("caches"));
+		this.golden.add("metadata", node.cluster().localMember().metadata().get("gossip.caches"));
 		this.golden.add("topic-prefix", CacheChannel.TOPIC_PREFIX);
 		this.golden.assertMatches("invalidations-v1");
 	}

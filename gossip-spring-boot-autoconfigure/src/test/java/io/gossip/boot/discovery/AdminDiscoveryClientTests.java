@@ -36,7 +36,7 @@ class AdminDiscoveryClientTests {
 
 	@BeforeEach
 	void startAnInstance() {
-		this.quotes.cluster().putMetadata(ServiceMetadata.HTTP_PORT, "80");
+		this.quotes.gossipNode().services().putLibraryMetadata(ServiceMetadata.HTTP_PORT, "80");
 		this.quotes.start();
 		this.applications.run(5);
 		assertThat(discover()).hasSize(1);

@@ -180,10 +180,27 @@ class GossipCloudAutoConfigurationIT {
 			.run((context) -> {
 				assertThat(context).doesNotHaveBean(GossipAutoServiceRegistration.class);
 				GossipCluster cluster = context.getBean(GossipCluster.class);
-				assertThat(cluster.localMember().metadata()).containsEntry("service.status", "UNREGISTERED");
-				context.getBean(GossipServiceRegistry.class).register(context.getBean(GossipRegistration.class));
-				TestNode.await("registered", () -> !cluster.localMember().metadata().containsKey("service.status"));
+				GossipServiceRegistry registry = context.getBean(GossipServiceRegistry.class);
+				GossipRegistration registration = context.getBean(GossipRegistration.class);
+				assertThat(cluster.view().isAvailable(cluster.localMember())).isFalse();
+				assertThat(registry.<String>getStatus(registration)).isEqualTo("UNREGISTERED");
+				registry.register(registration);
+				assertThat(cluster.view().isAvailable(cluster.localMember())).isTrue();
 			});
+	}
+
+	@Test
+	void theInitialStatusOutlastsTheRegistrationUntilAnOperatorChangesIt() {
+		this.runner.withPropertyValues("gossip.discovery.initial-status=OUT_OF_SERVICE").run((context) -> {
+			GossipCluster cluster = context.getBean(GossipCluster.class);
+			GossipServiceRegistry registry = context.getBean(GossipServiceRegistry.class);
+			GossipRegistration registration = context.getBean(GossipRegistration.class);
+			registry.register(registration);
+			assertThat(registry.<String>getStatus(registration)).isEqualTo("OUT_OF_SERVICE");
+			assertThat(cluster.view().isAvailable(cluster.localMember())).isFalse();
+			registry.setStatus(registration, "up");
+			assertThat(cluster.view().isAvailable(cluster.localMember())).isTrue();
+		});
 	}
 
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.gossip.MemberEvent;
+import io.gossip.ServiceMetadata;
 import io.gossip.boot.autoconfigure.TestNode;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -89,7 +90,7 @@ class GossipCloudIT {
 			two.start();
 			TestNode.awaitAlive(one, 2);
 			assertThat(TestNode.cluster(two).localMember().metadata()).as("after a restart")
-				.containsEntry("service.status", "OUT_OF_SERVICE");
+				.containsEntry(ServiceMetadata.STATUS, "OUT_OF_SERVICE");
 			status(two, "up");
 			TestNode.await("one chooses two", () -> chosen(one).equals(Set.of("one", "two")));
 		}

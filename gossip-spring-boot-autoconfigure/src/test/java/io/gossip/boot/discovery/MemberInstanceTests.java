@@ -6,6 +6,7 @@ import java.util.TreeMap;
 
 import io.gossip.Address;
 import io.gossip.NodeId;
+import io.gossip.ServiceMetadata;
 import io.gossip.Zone;
 import io.gossip.internal.protocol.MemberRecord;
 import org.junit.jupiter.api.Test;
@@ -17,7 +18,8 @@ class MemberInstanceTests {
 
 	@Test
 	void aMemberIsAnInstanceWithItsNameAddressAndMetadata() {
-		MemberInstance instance = instance("10.0.0.7:7946", Zone.NONE, Map.of("http.port", "8082", "version", "2"));
+		MemberInstance instance = instance("10.0.0.7:7946", Zone.NONE,
+				Map.of(ServiceMetadata.HTTP_PORT, "8082", "version", "2"));
 		assertThat(instance.getInstanceId()).isEqualTo("a");
 		assertThat(instance.getServiceId()).isEqualTo("quotes");
 		assertThat(instance.getUri()).hasToString("http://10.0.0.7:8082");
@@ -26,23 +28,37 @@ class MemberInstanceTests {
 
 	@Test
 	void zoneSecurityAndHostArePassedOn() {
-		MemberInstance instance = instance("10.0.0.7:7946", new Zone("eu-1"),
-				Map.of("http.port", "8443", "http.secure", "true", "http.host", "a.example.org"));
+		MemberInstance instance = instance("10.0.0.7:7946", new Zone("eu-1"), Map.of(ServiceMetadata.HTTP_PORT, "8443",
+				ServiceMetadata.SECURE, "true", ServiceMetadata.HTTP_HOST, "a.example.org"));
 		assertThat(instance.isSecure()).isTrue();
 		assertThat(instance.getUri()).hasToString("https://a.example.org:8443");
 		assertThat(instance.getMetadata()).containsEntry("zone", "eu-1");
 	}
 
 	@Test
+	void theKeysOfSpringBootAdminAreThereUnlessALabelReplacesThem() {
+		MemberInstance instance = instance("10.0.0.7:7946", Zone.NONE,
+				Map.of(ServiceMetadata.HTTP_PORT, "80", ServiceMetadata.MANAGEMENT_PORT, "9090",
+						ServiceMetadata.MANAGEMENT_SCHEME, "https", ServiceMetadata.MANAGEMENT_ADDRESS, "10.0.0.8",
+						ServiceMetadata.MANAGEMENT_PATH, "/ops", "management.context-path", "/mine",
+						"http.port", "1"));
+		assertThat(instance.getMetadata())
+			.containsAllEntriesOf(Map.of("management.port", "9090", "management.scheme", "https",
+					"management.address", "10.0.0.8", "management.context-path", "/mine"))
+			.doesNotContainKey("grpc.port");
+		assertThat(instance.getPort()).isEqualTo(80);
+	}
+
+	@Test
 	void anIpv6HostIsInBrackets() {
-		assertThat(instance("[::1]:7946", Zone.NONE, Map.of("http.port", "80")).getUri())
+		assertThat(instance("[::1]:7946", Zone.NONE, Map.of(ServiceMetadata.HTTP_PORT, "80")).getUri())
 			.hasToString("http://[0:0:0:0:0:0:0:1]:80");
 	}
 
 	@Test
 	void thePortIsFoundAlsoIfTheHostNameHasAnUnderscore() {
 		MemberInstance instance = instance("10.0.0.7:7946", Zone.NONE,
-				Map.of("http.port", "8082", "http.host", "shop_1"));
+				Map.of(ServiceMetadata.HTTP_PORT, "8082", ServiceMetadata.HTTP_HOST, "shop_1"));
 		assertThat(instance.getHost()).isEqualTo("shop_1");
 		assertThat(instance.getPort()).isEqualTo(8082);
 		assertThat(instance.getUri()).hasToString("http://shop_1:8082");

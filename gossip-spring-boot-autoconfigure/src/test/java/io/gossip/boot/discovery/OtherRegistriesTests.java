@@ -40,10 +40,18 @@ class OtherRegistriesTests {
 		this.caller = this.applications.start(Caller.class, arguments);
 		this.caller.getBean(Eureka.class).hosts.addAll(registered);
 		for (int i = 1; i <= 2; i++) {
-			this.applications.world().node(i).cluster().putMetadata(ServiceMetadata.HTTP_PORT, "80");
+			this.applications.world()
+				.node(i)
+				.gossipNode()
+				.services()
+				.putLibraryMetadata(ServiceMetadata.HTTP_PORT, "80");
 			this.applications.world().node(i).start();
 		}
-		this.applications.world().node(1).cluster().putMetadata(ServiceMetadata.OTHER_REGISTRY, "true");
+		this.applications.world()
+			.node(1)
+			.gossipNode()
+			.services()
+			.putLibraryMetadata(ServiceMetadata.OTHER_REGISTRY, "true");
 		this.applications.run(5);
 	}
 
@@ -78,7 +86,11 @@ class OtherRegistriesTests {
 	@Test
 	void gossipAnswersAloneIfTheOtherRegistryHasLostAllInstances(CapturedOutput output) {
 		start(List.of());
-		this.applications.world().node(2).cluster().putMetadata(ServiceMetadata.OTHER_REGISTRY, "true");
+		this.applications.world()
+			.node(2)
+			.gossipNode()
+			.services()
+			.putLibraryMetadata(ServiceMetadata.OTHER_REGISTRY, "true");
 		this.applications.run(5);
 		assertHosts("10.0.0.2", "10.0.0.3");
 		assertThat(output).containsOnlyOnce("The instances of service 'quotes' come from gossip");

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import io.gossip.Member;
+import io.gossip.ServiceMetadata;
 import io.gossip.boot.discovery.OutlierDetector.Failure;
 import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.simulator.Simulation;
@@ -141,7 +142,8 @@ class OutlierDetectorTests {
 	}
 
 	private static Member member(String name) {
-		return Member.of(name, "10.0.0.7:7946", Map.of("service", "quotes", "http.port", "80"));
+		return Member.of(name, "10.0.0.7:7946",
+				Map.of(ServiceMetadata.SERVICE, "quotes", ServiceMetadata.HTTP_PORT, "80"));
 	}
 
 }

@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.gossip.Member;
 import io.gossip.MemberState;
+import io.gossip.ServiceMetadata;
 import io.gossip.boot.CallFilter;
 import io.gossip.boot.autoconfigure.TestNode;
 import jakarta.servlet.Filter;
@@ -100,10 +101,12 @@ class GossipPageInBrowserIT {
 			TestNode.awaitAlive(one, 2);
 			TestNode.cluster(two).updateMetadata((metadata) -> {
 				metadata.put(image, script);
-				metadata.put("service", image);
 				metadata.put("version", script);
-				metadata.put("management.port", "evil\" onclick=\"window.hacked=1");
-				metadata.put("http.port", "1");
+			});
+			TestNode.node(two).services().updateLibraryMetadata((metadata) -> {
+				metadata.put(ServiceMetadata.SERVICE, image);
+				metadata.put(ServiceMetadata.MANAGEMENT_PORT, "evil\" onclick=\"window.hacked=1");
+				metadata.put(ServiceMetadata.HTTP_PORT, "1");
 			});
 			open(one);
 			browser.await("#side", "<script>");

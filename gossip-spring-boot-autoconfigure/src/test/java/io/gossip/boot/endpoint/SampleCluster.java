@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;
+import io.gossip.ServiceMetadata;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -121,11 +122,12 @@ final class SampleCluster {
 		int i = this.members.size();
 		String address = (this.name.equals("sample")) ? "127.0.0.1:" + (7946 + i)
 				: "10.0." + i / 250 + "." + (1 + i % 250) + ":7946";
-		this.members.add(new MemberDescriptor(NodeId.ofName(this.name, member).toString(), member, address, zone,
-				MemberState.ALIVE, NOW.minus(age), null, 1, "00c0ffee", 1,
-				new TreeMap<>(
-						Map.of("http.port", "8080", "service", service, "version", (i % 3 == 0) ? "2.14.0" : "2.14.1")),
-				null));
+		this.members.add(
+				new MemberDescriptor(
+						NodeId.ofName(this.name, member).toString(), member, address, zone, MemberState.ALIVE,
+						NOW.minus(age), null, 1, "00c0ffee", 1, new TreeMap<>(Map.of(ServiceMetadata.HTTP_PORT, "8080",
+								ServiceMetadata.SERVICE, service, "version", (i % 3 == 0) ? "2.14.0" : "2.14.1")),
+						null));
 	}
 
 	private void event(String kind, int member, long agoMillis, @Nullable String accuser, @Nullable String change) {

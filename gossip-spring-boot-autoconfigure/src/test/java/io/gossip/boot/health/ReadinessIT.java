@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.gossip.GossipCluster;
 import io.gossip.Member;
+import io.gossip.ServiceMetadata;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.TestNode;
 import org.junit.jupiter.api.Test;
@@ -40,7 +41,7 @@ class ReadinessIT {
 			try (ConfigurableApplicationContext two = starting.get(30, TimeUnit.SECONDS)) {
 				TestNode.await("the other one can be called", () -> callable(one, "slow").size() == 1);
 				assertThat(callable(one, "slow").get(0).metadata()).as("for Spring Boot Admin")
-					.containsKey("management.port");
+					.containsKey(ServiceMetadata.MANAGEMENT_PORT);
 				assertThat(two.isActive()).isTrue();
 			}
 		}
@@ -68,7 +69,7 @@ class ReadinessIT {
 				ConfigurableApplicationContext two = TestNode.web(Web.class, TestNode.seed(one),
 						"--gossip.discovery.readiness=false")) {
 			AvailabilityChangeEvent.publish(two, ReadinessState.REFUSING_TRAFFIC);
-			assertThat(TestNode.cluster(two).localMember().metadata()).doesNotContainKey("service.ready");
+			assertThat(TestNode.cluster(two).localMember().metadata()).doesNotContainKey(ServiceMetadata.READY);
 			TestNode.await("called", () -> callable(one, "application").size() == 1);
 		}
 	}
@@ -78,7 +79,7 @@ class ReadinessIT {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class))
 			.withPropertyValues(TestNode.properties())
 			.run((context) -> assertThat(context.getBean(GossipCluster.class).localMember().metadata())
-				.doesNotContainKey("service.ready"));
+				.doesNotContainKey(ServiceMetadata.READY));
 	}
 
 	private static List<Member> callable(ConfigurableApplicationContext context, String service) {

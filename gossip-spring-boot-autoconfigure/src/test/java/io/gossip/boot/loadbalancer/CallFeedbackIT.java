@@ -15,6 +15,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
 import io.gossip.Member;
+import io.gossip.ServiceMetadata;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.boot.discovery.EndlessEjections;
 import io.gossip.boot.discovery.MemberInstance;
@@ -106,7 +107,7 @@ class CallFeedbackIT {
 				String name = "closed-" + client;
 				try (ConfigurableApplicationContext closed = TestNode.run(Nothing.class, TestNode.seed(shop),
 						"--spring.application.name=shop", "--gossip.node.name=" + name,
-						"--gossip.node.metadata.http.port=" + closedPort())) {
+						"--gossip.discovery.port=" + closedPort())) {
 					TestNode.await("two instances", () -> instances(caller).equals(List.of(name, "open")));
 					int failed = 0;
 					for (int i = 0; i < 20; i++) {
@@ -131,7 +132,7 @@ class CallFeedbackIT {
 			List<LoadBalancerLifecycle<Object, Object, ServiceInstance>> lifecycles = List
 				.of(caller.getBean(CallFeedback.class), new LatencyFeedback(latencies));
 			MemberInstance instance = new MemberInstance("shop",
-					Member.of("one", "10.0.0.7:7946", Map.of("http.port", "80")));
+					Member.of("one", "10.0.0.7:7946", Map.of(ServiceMetadata.HTTP_PORT, "80")));
 			Request<Object> request = new DefaultRequest<>();
 			Response<ServiceInstance> response = new DefaultResponse(instance);
 			ResponseData error = new ResponseData(HttpStatus.SERVICE_UNAVAILABLE, new HttpHeaders(),
@@ -169,10 +170,10 @@ class CallFeedbackIT {
 	@Test
 	void callsStayInTheZoneOfTheNode() {
 		try (ConfigurableApplicationContext near = TestNode.run(Nothing.class, "--gossip.node.name=near",
-				"--gossip.node.zone=eu-1", "--spring.application.name=shop", "--gossip.node.metadata.http.port=80");
+				"--gossip.node.zone=eu-1", "--spring.application.name=shop", "--gossip.discovery.port=80");
 				ConfigurableApplicationContext far = TestNode.run(Nothing.class, TestNode.seed(near),
 						"--gossip.node.name=far", "--gossip.node.zone=eu-2", "--spring.application.name=shop",
-						"--gossip.node.metadata.http.port=80");
+						"--gossip.discovery.port=80");
 				ConfigurableApplicationContext caller = TestNode.run(Caller.class, TestNode.ALL_AUTO_CONFIGURATIONS,
 						TestNode.seed(near), "--gossip.node.zone=eu-1",
 						"--spring.cloud.loadbalancer.configurations=zone-preference")) {

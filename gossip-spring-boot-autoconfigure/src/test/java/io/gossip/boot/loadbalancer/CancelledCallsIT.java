@@ -32,7 +32,7 @@ class CancelledCallsIT {
 		// Connections to this socket succeed, but nobody answers.
 		try (ServerSocket silent = new ServerSocket(0, CALLS, InetAddress.getLoopbackAddress());
 				ConfigurableApplicationContext shop = TestNode.run(Nothing.class, "--spring.application.name=shop",
-						"--gossip.node.metadata.http.port=" + silent.getLocalPort());
+						"--gossip.discovery.port=" + silent.getLocalPort());
 				ConfigurableApplicationContext caller = TestNode.run(Caller.class, TestNode.seed(shop),
 						"--gossip.discovery.balancing=latency")) {
 			DiscoveryClient discovery = caller.getBean(DiscoveryClient.class);

@@ -3,17 +3,18 @@ package io.gossip.boot.loadbalancer;
 import java.time.Duration;
 
 import io.gossip.ServiceMetadata;
-import io.gossip.boot.MemberMetadataContributor;
 import io.gossip.boot.autoconfigure.SimulatedApplications;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.boot.discovery.GossipDiscoveryAutoConfiguration;
 import io.gossip.boot.discovery.OutlierDetector;
+import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import io.gossip.simulator.Simulation;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.cache.Cache;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
@@ -79,7 +80,7 @@ class LoadBalancerCacheEvictorTests {
 	@Test
 	void aMemberThatMovesToAnotherServiceIsEvictedFromBoth() {
 		this.cache.put("quotes", "stale");
-		TestNode.cluster(this.shop).putMetadata(ServiceMetadata.SERVICE, "quotes");
+		TestNode.node(this.shop).services().putLibraryMetadata(ServiceMetadata.SERVICE, "quotes");
 		awaitEviction();
 		assertThat(this.cache.get("quotes")).isNull();
 	}
@@ -102,7 +103,7 @@ class LoadBalancerCacheEvictorTests {
 		Simulation world = Simulation.builder()
 			.nodes(30)
 			.zones(3)
-			.configure((node, config) -> config.metadata(ServiceMetadata.SERVICE, "shop"))
+			.configure((node, config) -> config.set(Settings.SERVICE, "shop"))
 			.build();
 		GossipNode node = world.node(0).gossipNode();
 		new LoadBalancerCacheEvictor(node, this.context.getBeanProvider(LoadBalancerCacheManager.class),
@@ -133,8 +134,8 @@ class LoadBalancerCacheEvictorTests {
 	static class Shop {
 
 		@Bean
-		MemberMetadataContributor service() {
-			return (metadata) -> metadata.put(ServiceMetadata.SERVICE, "shop");
+		InitializingBean service(GossipNode node) {
+			return () -> node.services().putLibraryMetadata(ServiceMetadata.SERVICE, "shop");
 		}
 
 	}

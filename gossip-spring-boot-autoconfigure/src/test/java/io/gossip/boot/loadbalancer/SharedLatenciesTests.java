@@ -12,6 +12,7 @@ import io.gossip.Member;
 import io.gossip.NodeId;
 import io.gossip.Reading;
 import io.gossip.Readings;
+import io.gossip.ServiceMetadata;
 import io.gossip.Zone;
 import io.gossip.boot.discovery.MemberInstance;
 import io.gossip.internal.protocol.MemberRecord;
@@ -26,14 +27,15 @@ class SharedLatenciesTests {
 
 	private final List<Reading> readings = new ArrayList<>();
 
-	private final SharedLatencies shared = new SharedLatencies((service) -> new Readings(
-			this.readings.stream().filter((each) -> service.equals(each.member().metadata().get("service"))).toList(),
-			10));
+	private final SharedLatencies shared = new SharedLatencies((service) -> new Readings(this.readings.stream()
+		.filter((each) -> service.equals(each.member().metadata().get(ServiceMetadata.SERVICE)))
+		.toList(), 10));
 
 	private ServiceInstance instance(String service, String name, double seconds) {
 		Member member = new MemberRecord(NodeId.ofName("test", name), 1, name, Address.ofIpv4(1, 1), Zone.NONE,
-				Collections.unmodifiableSortedMap(new TreeMap<>(Map.of("service", service, "http.port", "80"))), 1, 1,
-				1);
+				Collections.unmodifiableSortedMap(
+						new TreeMap<>(Map.of(ServiceMetadata.SERVICE, service, ServiceMetadata.HTTP_PORT, "80"))),
+				1, 1, 1);
 		this.readings.add(new Reading(member, seconds, Duration.ZERO));
 		return new MemberInstance(service, member);
 	}

@@ -3,6 +3,7 @@ package io.gossip.boot.ports;
 import java.time.Duration;
 import java.util.List;
 
+import io.gossip.ServiceMetadata;
 import io.gossip.boot.autoconfigure.TestNode;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +27,7 @@ class GrpcServerPortIT {
 						.view()
 						.members()
 						.stream()
-						.anyMatch((member) -> port.equals(member.metadata().get("grpc.port"))));
+						.anyMatch((member) -> port.equals(member.metadata().get(ServiceMetadata.GRPC_PORT))));
 		}
 	}
 

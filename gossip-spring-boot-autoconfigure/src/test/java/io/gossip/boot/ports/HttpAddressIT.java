@@ -1,6 +1,7 @@
 package io.gossip.boot.ports;
 
 import java.time.Duration;
+import java.util.Map;
 
 import io.gossip.Member;
 import io.gossip.ServiceMetadata;
@@ -38,6 +39,19 @@ class HttpAddressIT {
 		assertThat(published("--gossip.discovery.host=quotes-1.example.org", "--gossip.discovery.port=443",
 				"--gossip.discovery.secure=true")
 			.uri()).hasToString("https://quotes-1.example.org:443");
+	}
+
+	@Test
+	void theManagementSettingsWinOverTheManagementServerAndLabelsDoNot() {
+		Member member = published("--management.server.port=0", "--management.server.base-path=/ops",
+				"--gossip.discovery.management.address=ops.example.org", "--gossip.discovery.management.port=9443",
+				"--gossip.discovery.management.secure=true", "--gossip.discovery.management.path=/shop/actuator",
+				"--gossip.node.metadata.http.host=elsewhere", "--gossip.node.metadata.service=other");
+		assertThat(member.metadata()).containsAllEntriesOf(
+				Map.of(ServiceMetadata.MANAGEMENT_ADDRESS, "ops.example.org", ServiceMetadata.MANAGEMENT_PORT, "9443",
+						ServiceMetadata.MANAGEMENT_SCHEME, "https", ServiceMetadata.MANAGEMENT_PATH, "/shop/actuator"));
+		assertThat(member.uri()).hasHost("127.0.0.1");
+		assertThat(member.service()).contains("application");
 	}
 
 	@Test

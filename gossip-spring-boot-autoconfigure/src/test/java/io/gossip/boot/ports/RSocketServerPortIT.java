@@ -1,5 +1,6 @@
 package io.gossip.boot.ports;
 
+import io.gossip.ServiceMetadata;
 import io.gossip.boot.autoconfigure.TestNode;
 import org.junit.jupiter.api.Test;
 
@@ -20,7 +21,7 @@ class RSocketServerPortIT {
 						.view()
 						.members()
 						.stream()
-						.anyMatch((member) -> port.equals(member.metadata().get("rsocket.port"))));
+						.anyMatch((member) -> port.equals(member.metadata().get(ServiceMetadata.RSOCKET_PORT))));
 		}
 	}
 

@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import io.gossip.GossipCluster;
 import io.gossip.MemberEvent;
 import io.gossip.NodePhase;
+import io.gossip.ServiceMetadata;
 import io.gossip.boot.MemberMetadataContributor;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipLifecycle;
@@ -48,8 +49,8 @@ class WebServerMetadataIT {
 			Recorder recorder = one.getBean(Recorder.class);
 			TestNode.await("Joined", () -> !recorder.events.isEmpty());
 			assertThat(recorder.events.get(0)).isInstanceOf(MemberEvent.Joined.class);
-			assertThat(recorder.events.get(0).member().metadata()).containsEntry("http.port", port(two))
-				.containsEntry("service", "application")
+			assertThat(recorder.events.get(0).member().metadata()).containsEntry(ServiceMetadata.HTTP_PORT, port(two))
+				.containsEntry(ServiceMetadata.SERVICE, "application")
 				.containsEntry("colour", "green");
 		}
 	}
@@ -59,8 +60,8 @@ class WebServerMetadataIT {
 		try (ConfigurableApplicationContext context = web("--management.server.port=0")) {
 			String management = context.getEnvironment().getRequiredProperty("local.management.port");
 			assertThat(management).isNotEqualTo(port(context));
-			TestNode.await("the management port",
-					() -> management.equals(TestNode.cluster(context).localMember().metadata().get("management.port")));
+			TestNode.await("the management port", () -> management
+				.equals(TestNode.cluster(context).localMember().metadata().get(ServiceMetadata.MANAGEMENT_PORT)));
 			assertThat(metadata(context)).isEqualTo(port(context));
 		}
 	}
@@ -70,7 +71,7 @@ class WebServerMetadataIT {
 		try (ConfigurableApplicationContext parent = TestNode.run(Nothing.class)) {
 			GossipCluster cluster = TestNode.cluster(parent);
 			TestNode.awaitPhase(parent, NodePhase.JOINED);
-			assertThat(cluster.localMember().metadata()).doesNotContainKey("http.port");
+			assertThat(cluster.localMember().metadata()).doesNotContainKey(ServiceMetadata.HTTP_PORT);
 			for (int start = 0; start < 2; start++) {
 				try (ConfigurableApplicationContext child = new SpringApplicationBuilder(Web.class).parent(parent)
 					.web(WebApplicationType.SERVLET)
@@ -78,16 +79,17 @@ class WebServerMetadataIT {
 					.run()) {
 					assertThat(child.getBean(GossipCluster.class)).isSameAs(cluster);
 					TestNode.await("the port",
-							() -> port(child).equals(cluster.localMember().metadata().get("http.port")));
+							() -> port(child).equals(cluster.localMember().metadata().get(ServiceMetadata.HTTP_PORT)));
 				}
-				TestNode.await("no port", () -> !cluster.localMember().metadata().containsKey("http.port"));
+				TestNode.await("no port",
+						() -> !cluster.localMember().metadata().containsKey(ServiceMetadata.HTTP_PORT));
 			}
 		}
 	}
 
 	@Test
 	void aPortThatTheUserGivesWins() {
-		try (ConfigurableApplicationContext context = web("--gossip.node.metadata.http.port=80")) {
+		try (ConfigurableApplicationContext context = web("--gossip.discovery.port=80")) {
 			assertThat(metadata(context)).isEqualTo("80");
 		}
 	}
@@ -139,11 +141,12 @@ class WebServerMetadataIT {
 	@Test
 	void theOthersLearnThatThePortSpeaksTls() {
 		MockEnvironment environment = new MockEnvironment().withProperty("server.ssl.bundle", "mine");
-		assertThat(published(environment, 8443)).containsOnlyKeys("http.port", "http.secure", "started")
-			.containsEntry("http.port", "8443")
-			.containsEntry("http.secure", "true");
+		assertThat(published(environment, 8443))
+			.containsOnlyKeys(ServiceMetadata.HTTP_PORT, ServiceMetadata.SECURE, ServiceMetadata.STARTED)
+			.containsEntry(ServiceMetadata.HTTP_PORT, "8443")
+			.containsEntry(ServiceMetadata.SECURE, "true");
 		assertThat(published(environment.withProperty("server.ssl.enabled", "false"), 8080))
-			.containsOnlyKeys("http.port", "started");
+			.containsOnlyKeys(ServiceMetadata.HTTP_PORT, ServiceMetadata.STARTED);
 	}
 
 	private static Map<String, String> published(MockEnvironment environment, int port) {
@@ -182,7 +185,7 @@ class WebServerMetadataIT {
 			.withUserConfiguration(OwnContributor.class)
 			.run((context) -> assertThat(context.getBean(GossipCluster.class).localMember().metadata())
 				.containsEntry("commit", "abc")
-				.containsEntry("service", "application"));
+				.containsEntry(ServiceMetadata.SERVICE, "application"));
 	}
 
 	@Test
@@ -200,7 +203,7 @@ class WebServerMetadataIT {
 			.withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class, GossipPortsAutoConfiguration.class))
 			.withPropertyValues(TestNode.properties())
 			.run((context) -> assertThat(context.getBean(GossipCluster.class).localMember().metadata())
-				.containsOnlyKeys("service", "started"));
+				.containsOnlyKeys(ServiceMetadata.SERVICE, ServiceMetadata.STARTED));
 	}
 
 	private static String port(ConfigurableApplicationContext context) {
@@ -208,7 +211,7 @@ class WebServerMetadataIT {
 	}
 
 	private static String metadata(ConfigurableApplicationContext context) {
-		return String.valueOf(TestNode.cluster(context).localMember().metadata().get("http.port"));
+		return String.valueOf(TestNode.cluster(context).localMember().metadata().get(ServiceMetadata.HTTP_PORT));
 	}
 
 	private static ConfigurableApplicationContext web(String... arguments) {

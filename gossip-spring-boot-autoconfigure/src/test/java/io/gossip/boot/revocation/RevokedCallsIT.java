@@ -12,6 +12,7 @@ import javax.sql.DataSource;
 
 import io.gossip.ClusterView;
 import io.gossip.MemberState;
+import io.gossip.ServiceMetadata;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
@@ -86,8 +87,8 @@ class RevokedCallsIT {
 			.seeds(seed)
 			.build();
 		this.instances.add(instance);
-		instance.cluster().putMetadata("service", "quotes");
-		instance.cluster().putMetadata("http.port", Integer.toString(1000 + number));
+		instance.services().putLibraryMetadata(ServiceMetadata.SERVICE, "quotes");
+		instance.services().putLibraryMetadata(ServiceMetadata.HTTP_PORT, Integer.toString(1000 + number));
 		instance.start();
 	}
 

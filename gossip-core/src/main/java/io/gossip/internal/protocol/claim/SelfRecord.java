@@ -3,7 +3,6 @@ package io.gossip.internal.protocol.claim;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 
 import io.gossip.Address;
@@ -16,6 +15,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.crypto.ClusterKey;
 import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.protocol.MemberMetadata;
 import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.LocalIncarnation;
@@ -122,9 +122,9 @@ public class SelfRecord {
 		this.backlog = backlog;
 		this.member = new MemberRecord(new NodeId(node.selfId()), node.selfInstance(), name, address,
 				new Zone(node.config().get(Settings.ZONE)),
-				Collections.unmodifiableSortedMap(new TreeMap<>(node.config().get(Settings.METADATA))),
-				this.versions.contentVersion(), protocol.lowest(), protocol.highest(),
-				toleratedPauseMillis(node.config()), this.predecessors, keyId(node.config()));
+				Collections.unmodifiableSortedMap(MemberMetadata.of(node.config())), this.versions.contentVersion(),
+				protocol.lowest(), protocol.highest(), toleratedPauseMillis(node.config()), this.predecessors,
+				keyId(node.config()));
 	}
 
 	private static int keyId(GossipConfig config) {
@@ -173,6 +173,11 @@ public class SelfRecord {
 		if (slot != MembershipTable.SELF) {
 			throw new IllegalStateException("this node must be the first in its table, not at slot " + slot);
 		}
+	}
+
+	/** Replaces the metadata of a node that has not started. */
+	public void startWith(SortedMap<String, String> metadata) {
+		this.member = withContent(metadata);
 	}
 
 	/** Replaces the address and the name of a node that has not started. */

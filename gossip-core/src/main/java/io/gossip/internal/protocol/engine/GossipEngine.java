@@ -18,6 +18,7 @@ import io.gossip.config.Settings;
 import io.gossip.diagnostics.Observations;
 import io.gossip.internal.observer.DropReason;
 import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.protocol.MemberMetadata;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.Timers;
@@ -168,6 +169,17 @@ public final class GossipEngine {
 	}
 
 	/**
+	 * Sets the metadata with which this node will join, instead of that in its settings.
+	 * @throws IllegalStateException if the node has started
+	 */
+	public void startWith(SortedMap<String, String> metadata) {
+		if (this.node.phase() != NodePhase.STOPPED) {
+			throw new IllegalStateException("call startWith before join; the phase is now " + this.node.phase());
+		}
+		this.parts.self.startWith(Collections.unmodifiableSortedMap(new TreeMap<>(metadata)));
+	}
+
+	/**
 	 * Handles a datagram.
 	 * @param nowNanos the current time
 	 * @param from the address of the sender
@@ -274,12 +286,12 @@ public final class GossipEngine {
 	 * Replaces the metadata of this node.
 	 * @param nowNanos the current time
 	 * @param metadata the new keys and values
-	 * @throws InvalidSettingException if the metadata breaks the rules of
+	 * @throws InvalidSettingException if the labels break the rules of
 	 * {@link Settings#METADATA}
 	 */
 	public void updateMetadata(long nowNanos, SortedMap<String, String> metadata) {
 		// Check the metadata now, because other members drop an invalid record.
-		this.node.config().toBuilder().set(Settings.METADATA, metadata).build();
+		this.node.config().toBuilder().set(Settings.METADATA, MemberMetadata.labelsOf(metadata)).build();
 		try (Step unused = enter(nowNanos)) {
 			if (this.node.lifecycle().isActive()) {
 				this.parts.self.updateMetadata(nowNanos, Collections.unmodifiableSortedMap(new TreeMap<>(metadata)));

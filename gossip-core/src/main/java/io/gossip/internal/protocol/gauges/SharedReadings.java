@@ -20,6 +20,7 @@ import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.wire.ProbePiggyback;
 import io.gossip.internal.protocol.wire.WireReader;
 import io.gossip.internal.protocol.wire.WireWriter;
+import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,7 +91,7 @@ public final class SharedReadings implements ProbePiggyback {
 	/** Returns the number by which packets identify a gauge of a service. */
 	public static int gauge(@Nullable String service, String name) {
 		CRC32C crc = new CRC32C();
-		crc.update((Objects.requireNonNullElse(ServiceMetadata.normalize(service), "") + "\0" + name)
+		crc.update((Objects.requireNonNullElse(Names.normalizeService(service), "") + "\0" + name)
 			.getBytes(StandardCharsets.UTF_8));
 		return (int) crc.getValue();
 	}
@@ -259,8 +260,8 @@ public final class SharedReadings implements ProbePiggyback {
 		int instances = 0;
 		int unknown = 0;
 		for (int slot = 0; slot < this.members.slots(); slot++) {
-			if (this.members.isIn(slot) && Objects.equals(ServiceMetadata.normalize(service),
-					ServiceMetadata.normalize(this.members.member(slot).metadata().get(ServiceMetadata.SERVICE)))) {
+			if (this.members.isIn(slot) && Objects.equals(Names.normalizeService(service),
+					Names.normalizeService(this.members.member(slot).metadata().get(ServiceMetadata.SERVICE)))) {
 				instances++;
 				GaugeTable.Row row = this.table.find(nowNanos, slot);
 				if (row == null || nowNanos - row.madeNanos >= maxAgeNanos) {

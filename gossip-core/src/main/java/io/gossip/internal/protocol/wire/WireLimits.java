@@ -21,12 +21,13 @@ public final class WireLimits {
 	public static final int ZONE_BYTES_MAX = 64;
 
 	/**
-	 * The maximum size of a member's encoded metadata in bytes. Settings cannot raise it.
+	 * The maximum size of a member's encoded metadata in bytes: at most 6 KB of labels,
+	 * and the 4 KB that are kept for the library's entries.
 	 */
-	public static final int METADATA_BYTES_MAX = 6144;
+	public static final int METADATA_BYTES_MAX = 10_240;
 
-	/** The maximum number of metadata entries of a member. */
-	public static final int METADATA_ENTRIES_MAX = 256;
+	/** The maximum number of metadata entries of a member: 256 labels and 32 others. */
+	public static final int METADATA_ENTRIES_MAX = 288;
 
 	/** The maximum length of a metadata key in bytes of UTF-8. */
 	public static final int METADATA_KEY_BYTES_MAX = 255;

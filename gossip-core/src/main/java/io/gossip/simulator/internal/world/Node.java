@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
@@ -24,6 +23,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
 import io.gossip.config.Settings;
 import io.gossip.internal.protocol.CompositeObserver;
+import io.gossip.internal.protocol.MemberMetadata;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.node.GossipNode;
@@ -246,9 +246,9 @@ public final class Node implements ObservedNode {
 		if (this.processHealth.isPaused()) {
 			throw new IllegalStateException(this.name + " is paused: get its cluster before the pause begins");
 		}
-		this.config = (this.engine != null)
-				? this.config.toBuilder().set(Settings.METADATA, this.engine.self().metadata()).build()
-				: this.world.configOf(this);
+		this.config = (this.engine != null) ? this.config.toBuilder()
+			.set(Settings.METADATA, MemberMetadata.labelsOf(this.engine.self().metadata()))
+			.build() : this.world.configOf(this);
 		SeedProvider seeds = () -> this.world.seedsOf(this).stream().map(Address::toString).toList();
 		boolean isOnlySeed = this.index == 0 && this.world.settings().seeds() == 1;
 		SimulatedRuntime created = new SimulatedRuntime(this.world, this, this.effects, this.config,
@@ -373,7 +373,7 @@ public final class Node implements ObservedNode {
 		}
 		boot();
 		createEngine((this.runtime != null)
-				? this.config.toBuilder().set(Settings.METADATA, this.runtime.runtime().metadata()).build()
+				? this.config.toBuilder().set(Settings.METADATA, this.runtime.runtime().labels()).build()
 				: this.world.configOf(this), this.id, this.name);
 	}
 
@@ -518,14 +518,11 @@ public final class Node implements ObservedNode {
 		});
 	}
 
-	/**
-	 * Replaces all metadata of the node. {@link GossipCluster#putMetadata} changes one
-	 * entry.
-	 * @throws IllegalArgumentException if the metadata is too large
-	 */
+	/** Replaces the labels of the node, and keeps the entries of the library. */
 	public void replaceMetadata(Map<String, String> metadata) {
 		if (this.runtime == null) {
-			tell((engine, nowNanos) -> engine.updateMetadata(nowNanos, new TreeMap<>(metadata)));
+			tell((engine, nowNanos) -> engine.updateMetadata(nowNanos,
+					MemberMetadata.of(this.config.toBuilder().set(Settings.METADATA, metadata).build())));
 			return;
 		}
 		cluster().updateMetadata((current) -> {

@@ -11,6 +11,7 @@ import io.gossip.Address;
 import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
+import io.gossip.ServiceMetadata;
 import io.gossip.internal.observer.TrafficClass;
 import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.wire.PacketEncoder;
@@ -82,7 +83,7 @@ class ForgedSenderTests {
 	void aForgedAddressIsCorrectedWithinSecondsAtAnyVersion(int version) {
 		Address attacker = this.harness.nextAddress();
 		Member forged = new MemberRecord(this.self.id(), this.self.startId(), this.self.name(), attacker,
-				this.self.zone(), new TreeMap<>(Map.of("http.host", "attacker")), version, 1, 1);
+				this.self.zone(), new TreeMap<>(Map.of(ServiceMetadata.HTTP_HOST, "attacker")), version, 1, 1);
 		this.others.forEach((node) -> forge(node, (packet) -> packet.record(forged, MemberState.ALIVE, 1, 0, 0)));
 		assertHealed();
 	}

@@ -44,8 +44,8 @@ class GoldenComputationsTests {
 	void hashesRingsAndOwnersKeepTheirValues() {
 		for (int i = 0; i < 40; i++) {
 			Member member = new MemberRecord(NodeId.ofName("orders", "node-" + i), -1000 * i, "node-" + i,
-					Address.ofIpv4(0x0A000001 + i, 7946), Zone.NONE, new TreeMap<>(Map.of("service", "orders")),
-					1 + i % 3, 1, 1);
+					Address.ofIpv4(0x0A000001 + i, 7946), Zone.NONE,
+					new TreeMap<>(Map.of(ServiceMetadata.SERVICE, "orders")), 1 + i % 3, 1, 1);
 			MemberState state = MemberState.of((i < 36) ? 0 : i - 36);
 			this.table.add(member, state, 1 + i % 5, 0);
 			this.members.add(new MemberStatus(member, state, 1 + i % 5));
@@ -95,7 +95,7 @@ class GoldenComputationsTests {
 							ServiceMetadata.MANAGEMENT_SCHEME, ServiceMetadata.MANAGEMENT_PATH,
 							ServiceMetadata.OTHER_REGISTRY, ServiceMetadata.GRPC_PORT, ServiceMetadata.RSOCKET_PORT,
 							ServiceMetadata.READY, ServiceMetadata.STATUS, ServiceMetadata.REVOKED,
-							ServiceMetadata.OWNERSHIP, ServiceMetadata.STARTED));
+							ServiceMetadata.OWNERSHIP, ServiceMetadata.STARTED, ServiceMetadata.UNREGISTERED));
 	}
 
 	/**

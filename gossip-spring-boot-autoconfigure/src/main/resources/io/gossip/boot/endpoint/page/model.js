@@ -39,12 +39,15 @@ export function read(answer) {
 
 const isRecent = ({ sinceMillis }) => !(sinceMillis > RECENT_MILLIS);
 
+/** Returns the name of a member's service, or an empty text. */
+export const serviceOf = ({ metadata }) => metadata['gossip.service'] ?? '';
+
 /** Returns whether a member has all words of a search: in its name, zone, state, address or metadata. */
 export function matches(member, query) {
 	const { name, zone, state, address, id, metadata } = member;
 	return [...query.toLowerCase().matchAll(WORDS)].every(([word, key, whole, start]) => (key === undefined
 		? [name, zone, STATES[state], address, id].some((text) => text.toLowerCase().includes(word))
-		: Object.entries({ zone, ...metadata }).some(([each, value]) => each.toLowerCase() === key
+		: Object.entries({ ...metadata, zone, service: serviceOf(member) }).some(([each, value]) => each.toLowerCase() === key
 			&& (whole ? JSON.stringify(value).toLowerCase() === whole : value.toLowerCase().startsWith(start)))));
 }
 
@@ -155,7 +158,7 @@ export function figures({ status, members, zones, heard, spread }) {
 export function services({ members }) {
 	const groups = (list, key) => [...Map.groupBy(list, ({ metadata }) => metadata[key] ?? '')]
 		.sort(([a], [b]) => byName(a, b));
-	return groups(members.filter(({ state, metadata }) => state === 'ALIVE' && metadata.service), 'service')
+	return groups(members.filter((member) => member.state === 'ALIVE' && serviceOf(member)), 'gossip.service')
 		.map(([name, all]) => ({ name, size: all.length,
 			versions: groups(all, 'version').reverse().map(([version, some]) => [version, some.length]) }));
 }

@@ -15,9 +15,10 @@ const LISTED_MAX = 9;
  * of a host and a port. Assumes that the path is the same.
  */
 function linkTo({ metadata, address }, text) {
-	const host = metadata['http.host'] ?? address.slice(0, address.lastIndexOf(':'));
-	const place = `${host}:${metadata['management.port'] ?? metadata['http.port']}`;
-	const isSecure = metadata['management.port'] ? location.protocol === 'https:' : metadata['http.secure'] === 'true';
+	const host = metadata['gossip.http.host'] ?? address.slice(0, address.lastIndexOf(':'));
+	const managementPort = metadata['gossip.management.port'];
+	const place = `${host}:${managementPort ?? metadata['gossip.http.port']}`;
+	const isSecure = managementPort ? location.protocol === 'https:' : metadata['gossip.http.secure'] === 'true';
 	const href = `http${isSecure ? 's' : ''}://${place}${location.pathname}`;
 	return HOST_AND_PORT.test(place) && html('a', { href, rel: 'noreferrer' }, text);
 }

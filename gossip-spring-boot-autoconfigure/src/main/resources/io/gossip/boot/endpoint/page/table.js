@@ -1,7 +1,7 @@
 // Shows the members as a table, worst first.
 
 import { button, html, icon } from './dom.js';
-import { byName, STATES } from './model.js';
+import { byName, serviceOf, STATES } from './model.js';
 import { ago, digits } from './words.js';
 
 /** Rows are added while people scroll, because thousands at once would be slow. */
@@ -15,7 +15,7 @@ const COLUMNS = {
 	Zone: [({ zone }) => zone],
 	Address: [({ address }) => address],
 	Since: [({ sinceMillis }) => String(sinceMillis ?? ''), ({ sinceMillis }) => ago(sinceMillis ?? 0)],
-	Service: [({ metadata }) => metadata.service ?? ''],
+	Service: [serviceOf],
 	Version: [({ metadata }) => metadata.version ?? '']
 };
 
