@@ -13,6 +13,7 @@ import io.gossip.GossipCluster;
 import io.gossip.GossipException;
 import io.gossip.Internal;
 import io.gossip.MemberEvent;
+import io.gossip.NodeEvent;
 import io.gossip.NodePhase;
 import io.gossip.Ownership;
 import io.gossip.ServiceMetadata;
@@ -119,23 +120,17 @@ public final class GossipNode implements AutoCloseable {
 	}
 
 	/**
-	 * Returns a stage that completes when the node has joined. The stage refers to the
-	 * current start, or to the first one if the node has never been started. If no seed
-	 * answers, the node forms a cluster of its own after {@link Settings#JOIN_TIMEOUT},
-	 * unless {@link Settings#JOIN_REQUIRED} or a {@link Settings#QUORUM} prevents that.
-	 * @return a stage that fails with {@link GossipException.NameConflict} if another
-	 * live process has this node's name, with {@link GossipException.NotTrusted} if a
-	 * seed uses a different key or rejects the certificate (the node still keeps trying),
-	 * and with a {@link GossipException} if the node stops first
-	 */
-	public CompletionStage<Void> joined() {
-		return this.runtime.joined();
-	}
-
-	/**
-	 * Waits until the node has joined.
+	 * Waits until the node has joined, after which it knows the members and values. This
+	 * refers to the current start, or to the first one if the node has never been started.
+	 * If no seed answers, the node forms a cluster of its own after
+	 * {@link Settings#JOIN_TIMEOUT}, unless {@link Settings#JOIN_REQUIRED} or a
+	 * {@link Settings#QUORUM} prevents that. To be notified without blocking, subscribe to
+	 * {@link NodeEvent.PhaseChanged}.
 	 * @return whether it joined within the timeout
-	 * @throws GossipException for the reasons that {@link #joined()} lists
+	 * @throws GossipException.NameConflict if another live process has this node's name
+	 * @throws GossipException.NotTrusted if a seed uses a different key or rejects the
+	 * certificate; the node still keeps trying
+	 * @throws GossipException if the node stops first
 	 */
 	public boolean awaitJoined(Duration timeout) {
 		return this.runtime.awaitJoined(timeout);
@@ -374,7 +369,7 @@ public final class GossipNode implements AutoCloseable {
 		 * those.
 		 * @throws InvalidSettingException if the settings are not valid
 		 * @throws GossipException if the node cannot start or is rejected, see
-		 * {@link GossipNode#start()} and {@link GossipNode#joined()}
+		 * {@link GossipNode#start()} and {@link GossipNode#awaitJoined}
 		 */
 		public GossipNode start() {
 			GossipNode node = build();

@@ -15,11 +15,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
+import io.gossip.testing.Eventually;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.gossip.testing.Eventually.eventually;
-import static io.gossip.testing.Eventually.result;
 import static io.gossip.testing.TestKeys.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -54,7 +54,7 @@ class SilentConnectionsBenchmark {
 				eventually("five more seconds of connections", () -> this.opened.get() >= connections);
 				LoopbackCluster.Stopwatch watch = new LoopbackCluster.Stopwatch();
 				GossipNode node = cluster.add();
-				result(node.joined());
+				assertThat(node.awaitJoined(Eventually.LIMIT)).isTrue();
 				millis.add(watch.millis());
 			}
 			new FigureTable().row(JOINS + 1, "join during 500 silent connections a second", "ms", millis);

@@ -186,7 +186,7 @@ abstract class GossipNodeContract {
 		GossipNode node = node();
 		node.start();
 		assertThat(node.phase()).isEqualTo(JOINED);
-		assertThat(node.joined().toCompletableFuture()).isCompleted();
+		assertThat(node.awaitJoined(Duration.ZERO)).isTrue();
 		assertThat(node.cluster().view().members()).usingElementComparator(Contents.IDENTICAL)
 			.containsExactly(node.cluster().localMember());
 		assertThat(node.cluster().localMember().name()).isEqualTo("node-0");
@@ -194,21 +194,17 @@ abstract class GossipNodeContract {
 	}
 
 	@Test
-	void joinedMayBeCalledBeforeTheStart() {
+	void theJoinMayBeAwaitedBeforeTheStart() {
 		GossipNode node = node();
-		CompletionStage<String> name = node.joined().thenApply((nothing) -> node.cluster().localMember().name());
 		assertThat(node.awaitJoined(Duration.ofMillis(1))).isFalse();
-		assertThat(name.toCompletableFuture()).isNotDone();
 		node.start();
-		assertThat(completed(name)).isCompletedWithValue("node-0");
+		assertThat(node.awaitJoined(Duration.ZERO)).isTrue();
 	}
 
 	@Test
 	void closingANodeThatNeverJoinedFailsTheJoin() {
 		GossipNode node = node();
-		CompletionStage<Void> joined = node.joined();
 		node.close();
-		assertThat(failureOf(joined)).isInstanceOf(GossipException.class);
 		assertThatExceptionOfType(GossipException.class).isThrownBy(() -> node.awaitJoined(Eventually.LIMIT));
 	}
 

@@ -39,6 +39,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.ownership.KeyOwner;
 import io.gossip.testing.Contents;
+import io.gossip.testing.Eventually;
 import io.gossip.testing.TestNodes;
 import io.gossip.testing.Undeclared;
 import org.junit.jupiter.api.Test;
@@ -50,6 +51,7 @@ import static io.gossip.testing.TestNodes.isOneView;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 /** The rest of the {@link GossipNodeContract}, which takes several nodes. */
@@ -140,7 +142,6 @@ abstract class MultiNodeContract extends GossipNodeContract {
 		GossipNode second = node();
 		for (Runnable stop : List.<Runnable>of(second::halt, second::leave, second::close)) {
 			second.start();
-			CompletionStage<Void> joined = second.joined();
 			assertThat(second.phase()).isEqualTo(NodePhase.JOINING);
 			assertThat(second.cluster().view().members()).containsExactly(memberOf(second));
 			assertThat(second.cluster().ownership().owns("key")).isFalse();
@@ -150,7 +151,7 @@ abstract class MultiNodeContract extends GossipNodeContract {
 			second.cluster().putMetadata("role", stop.toString());
 			assertThat(memberOf(second).metadata()).containsEntry("role", stop.toString());
 			stop.run();
-			assertThat(failureOf(joined)).isInstanceOf(GossipException.class)
+			assertThatThrownBy(() -> second.awaitJoined(Eventually.LIMIT)).isInstanceOf(GossipException.class)
 				.hasMessageContaining("before it had joined");
 		}
 	}

@@ -81,7 +81,10 @@ class NodeLifecycleIT {
 		};
 		GossipNode node = this.nodes.node(TestNodes.patient(CLUSTER, "fast"),
 				(builder) -> builder.eventLoop(new SharedEventLoop(fast)));
-		CompletionStage<String> name = node.joined().thenApply((nothing) -> node.cluster().localMember().name());
+		CompletionStage<String> name = CompletableFuture.supplyAsync(() -> {
+			assertThat(node.awaitJoined(Eventually.LIMIT)).isTrue();
+			return node.cluster().localMember().name();
+		});
 		node.start();
 		assertThat(result(name)).isEqualTo("fast");
 		node.close();
@@ -104,7 +107,7 @@ class NodeLifecycleIT {
 		for (int i = 0; i < 20; i++) {
 			node.start();
 			assertThat(addressOf(node).port()).isEqualTo(port);
-			result(node.joined());
+			assertThat(node.awaitJoined(Eventually.LIMIT)).isTrue();
 			node.halt();
 		}
 		assertPortIsFree(port);

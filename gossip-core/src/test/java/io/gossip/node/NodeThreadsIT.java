@@ -107,9 +107,8 @@ class NodeThreadsIT {
 		topicOf(first).subscribe(heard::add);
 		first.cluster().values().subscribe(heard::add);
 		GossipNode second = node("second", first);
-		CompletionStage<Void> joined = second.joined();
 		second.start();
-		awaitSuccess(joined);
+		assertThat(second.awaitJoined(Eventually.LIMIT)).isTrue();
 		awaitSuccess(topicOf(second).sendAsync(first.cluster().localMember(), "a"));
 		awaitSuccess(topicOf(second).publishAsync("b"));
 		awaitSuccess(second.cluster().values().putAsync("flag", "on"));
@@ -320,7 +319,7 @@ class NodeThreadsIT {
 			List<Runnable> calls = List.of(node::start, node::halt, node::start, node::leave, node::start,
 					() -> topicOf(node).send(seed.cluster().localMember(), "a"),
 					() -> stages.add(topicOf(node).sendAsync(seed.cluster().localMember(), "a")),
-					() -> stages.add(node.cluster().values().putAsync("a", "1")), () -> stages.add(node.joined()),
+					() -> stages.add(node.cluster().values().putAsync("a", "1")),
 					() -> stages.add(node.leaveAsync()), () -> stages.add(node.diagnostics().observations()),
 					() -> node.cluster().putMetadata("a", "1"));
 			int seedOfRound = 4 * round;

@@ -14,6 +14,7 @@ import java.util.concurrent.CompletableFuture;
 import io.gossip.Codec;
 import io.gossip.SharedGauge;
 import io.gossip.config.Settings;
+import io.gossip.testing.Eventually;
 import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.Test;
 
@@ -87,7 +88,7 @@ class UndeploymentIT {
 		@Override
 		public Void call() throws Exception {
 			try (GossipNode first = start("first"); GossipNode second = start("second", addressOf(first).toString())) {
-				result(second.joined());
+				assertThat(second.awaitJoined(Eventually.LIMIT)).isTrue();
 				CompletableFuture<ClassLoader> received = new CompletableFuture<>();
 				first.cluster()
 					.topic("prices", Codec.string())

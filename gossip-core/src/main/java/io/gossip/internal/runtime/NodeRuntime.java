@@ -238,10 +238,6 @@ public final class NodeRuntime {
 		}
 	}
 
-	public CompletionStage<Void> joined() {
-		return NodeCalls.completedBy(this.scheduler::executeInBackground, this.joined);
-	}
-
 	public boolean awaitJoined(Duration timeout) {
 		try {
 			this.calls.await(this.joined, timeout);

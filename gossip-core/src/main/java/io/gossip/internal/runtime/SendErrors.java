@@ -40,7 +40,7 @@ public final class SendErrors {
 	/** Returns the exception for a request that needs a member of a cluster. */
 	static IllegalStateException notJoined(String action, NodePhase phase) {
 		return new IllegalStateException("Cannot " + action + ": " + switch (phase) {
-			case JOINING -> "the node has not joined the cluster yet. Wait for GossipNode.joined()";
+			case JOINING -> "the node has not joined the cluster yet. Wait with GossipNode.awaitJoined";
 			// A node that is being halted rejects requests before its phase changes.
 			case STOPPED, JOINED -> "the node is not running. Wait until its phase changes to JOINED";
 			case LEAVING, LEFT -> "the node has left the cluster";

@@ -110,7 +110,7 @@ class NodeRuntimeTests {
 		second.start();
 		this.hosts.run(Duration.ofMinutes(1));
 		assertThat(second.phase()).isEqualTo(NodePhase.LEFT);
-		assertThat(second.joined().toCompletableFuture()).isCompletedExceptionally();
+		assertThatExceptionOfType(GossipException.class).isThrownBy(() -> second.awaitJoined(Duration.ZERO));
 		assertThatIllegalStateException().isThrownBy(() -> second.cluster().values().put("a", "1"))
 			.withMessageContaining("has left");
 		assertThat(first.cluster().view().all()).hasSize(1);
@@ -172,7 +172,7 @@ class NodeRuntimeTests {
 		GossipNode second = this.hosts.started(named("second"), () -> List.of("file:" + file));
 		this.hosts.until("attempts", () -> statusOf(second).joinAttempts() >= 2);
 		assertThat(second.phase()).isEqualTo(NodePhase.JOINING);
-		assertThat(second.joined().toCompletableFuture()).isNotDone();
+		assertThat(second.awaitJoined(Duration.ZERO)).isFalse();
 		Files.writeString(file, "# just written\n" + addressOf(first) + "\n");
 		awaitOneView(first, second);
 	}

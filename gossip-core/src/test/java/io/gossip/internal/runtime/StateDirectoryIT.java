@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ExecutionException;
 
 import io.gossip.GossipException;
 import io.gossip.Member;
@@ -16,6 +15,7 @@ import io.gossip.config.Settings;
 import io.gossip.internal.runtime.StateFile.Versions;
 import io.gossip.node.GossipNode;
 import io.gossip.testing.CapturedLog;
+import io.gossip.testing.Eventually;
 import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,7 +25,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.gossip.testing.Eventually.eventually;
-import static io.gossip.testing.Eventually.result;
 import static io.gossip.testing.TestNodes.addressOf;
 import static io.gossip.testing.TestNodes.isOneView;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -71,7 +70,7 @@ class StateDirectoryIT {
 	void aNewProcessContinuesAboveTheSavedVersions() throws Exception {
 		GossipNode first = node("n");
 		first.start();
-		result(first.joined());
+		assertThat(first.awaitJoined(Eventually.LIMIT)).isTrue();
 		first.cluster().putMetadata("k", "1");
 		first.cluster().putMetadata("k", "2");
 		eventually("the content version is raised", () -> first.cluster().localMember().contentVersion() >= 3);
@@ -82,7 +81,7 @@ class StateDirectoryIT {
 
 		GossipNode second = node("n");
 		second.start();
-		result(second.joined());
+		assertThat(second.awaitJoined(Eventually.LIMIT)).isTrue();
 		assertThat(incarnationOf(second)).isEqualTo(incarnation + StateKeeper.SKIP + 1);
 		assertThat(second.cluster().localMember().contentVersion())
 			.isEqualTo(before.contentVersion() + StateKeeper.SKIP + 1);
@@ -105,7 +104,7 @@ class StateDirectoryIT {
 
 		GossipNode first = node("n");
 		first.start();
-		result(first.joined());
+		assertThat(first.awaitJoined(Eventually.LIMIT)).isTrue();
 		assertThat(first.cluster().values().all()).isEqualTo(Map.of("old", "1"));
 		GossipNode second = node("seed", first);
 		second.start();
@@ -141,8 +140,7 @@ class StateDirectoryIT {
 		eventually("the versions are saved", () -> readOf("n").incarnation() > 0);
 		GossipNode second = node("n", seed);
 		second.start();
-		assertThatThrownBy(() -> result(second.joined())).isInstanceOf(ExecutionException.class)
-			.hasCauseInstanceOf(GossipException.NameConflict.class);
+		assertThatThrownBy(() -> second.awaitJoined(Eventually.LIMIT)).isInstanceOf(GossipException.NameConflict.class);
 		assertThat(TestNodes.statusOf(seed, "n").member().address()).isEqualTo(addressOf(first));
 	}
 
@@ -153,7 +151,7 @@ class StateDirectoryIT {
 		GossipNode node = node("n");
 		String log = logOf(() -> {
 			node.start();
-			result(node.joined());
+			assertThat(node.awaitJoined(Eventually.LIMIT)).isTrue();
 		});
 		assertThat(log.lines().filter((line) -> line.contains(".state"))).singleElement()
 			.asString()
@@ -179,7 +177,7 @@ class StateDirectoryIT {
 		GossipNode node = node("n");
 		String log = logOf(() -> {
 			node.start();
-			result(node.joined());
+			assertThat(node.awaitJoined(Eventually.LIMIT)).isTrue();
 			eventually("the versions are saved", () -> readOf("n").incarnation() == 1);
 			// Unlike deleting the files one by one, a move cannot race with a write.
 			Files.move(this.directory, this.directory.resolveSibling("moved"));
@@ -202,7 +200,7 @@ class StateDirectoryIT {
 	void theLastVersionsAreWrittenAtTheStop(int changes) throws Exception {
 		GossipNode node = node("n");
 		node.start();
-		result(node.joined());
+		assertThat(node.awaitJoined(Eventually.LIMIT)).isTrue();
 		for (int i = 1; i <= changes; i++) {
 			node.cluster().putMetadata("k", "" + i);
 		}

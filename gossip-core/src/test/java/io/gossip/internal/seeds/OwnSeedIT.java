@@ -1,11 +1,13 @@
 package io.gossip.internal.seeds;
 
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
+import io.gossip.testing.Eventually;
 import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -15,7 +17,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.gossip.testing.Eventually.eventually;
-import static io.gossip.testing.Eventually.result;
 import static io.gossip.testing.TestNodes.isOneView;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -59,21 +60,21 @@ class OwnSeedIT {
 	@ValueSource(strings = { "localhost", "127.0.0.1", "127.0.1.1", "[::1]" })
 	void aNodeThatIsItsOnlySeedFormsTheCluster(String seedHost) throws Exception {
 		GossipNode node = startedFirst("0.0.0.0", "127.0.0.2", seedHost);
-		result(node.joined());
+		assertThat(node.awaitJoined(Eventually.LIMIT)).isTrue();
 		assertThat(node.diagnostics().status().isolated()).isFalse();
 		assertThat(node.cluster().view().size()).isEqualTo(1);
 	}
 
 	@Test
 	void aNodeRecognizesItselfAsASeedByItsBoundAddress() throws Exception {
-		result(startedFirst("127.0.0.1", "127.0.0.2", "127.0.0.1").joined());
+		assertThat(startedFirst("127.0.0.1", "127.0.0.2", "127.0.0.1").awaitJoined(Eventually.LIMIT)).isTrue();
 	}
 
 	@Test
 	@EnabledOnOs(value = { OS.LINUX, OS.WINDOWS }, disabledReason = "127.0.0.2 is not a loopback address there")
 	void nodesWithTheFirstNodeAsTheirSeedFindEachOther() throws Exception {
 		GossipNode first = startedFirst("0.0.0.0", "127.0.0.2", "localhost");
-		result(first.joined());
+		assertThat(first.awaitJoined(Eventually.LIMIT)).isTrue();
 		GossipNode second = node("second", "0.0.0.0", "127.0.0.2", "localhost");
 		GossipNode third = node("third", "0.0.0.0", "127.0.0.2", "localhost");
 		second.start();
@@ -85,7 +86,7 @@ class OwnSeedIT {
 	void aNodeWithAnotherSeedThatDoesNotResolveFormsNoCluster() {
 		GossipNode node = startedFirst("0.0.0.0", "127.0.0.2", "localhost", UNRESOLVABLE);
 		eventually("attempts", () -> node.diagnostics().status().joinAttempts() >= 2);
-		assertThat(node.joined().toCompletableFuture()).isNotDone();
+		assertThat(node.awaitJoined(Duration.ZERO)).isFalse();
 		assertThat(node.diagnostics().status().isolated()).isTrue();
 	}
 

@@ -351,7 +351,7 @@ class CertificateAccessIT {
 			}
 			int attempts = joiner.diagnostics().status().joinAttempts();
 			eventually("further attempts", () -> joiner.diagnostics().status().joinAttempts() > attempts + 1);
-			assertThat(joiner.joined().toCompletableFuture()).isNotDone();
+			assertThat(joiner.awaitJoined(Duration.ZERO)).isFalse();
 		}
 	}
 

@@ -13,7 +13,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
@@ -41,7 +40,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import static io.gossip.testing.Eventually.eventually;
-import static io.gossip.testing.Eventually.result;
 import static io.gossip.testing.TestNodes.addressOf;
 import static io.gossip.testing.TestNodes.dropsOf;
 import static io.gossip.testing.TestNodes.isOneView;
@@ -132,8 +130,7 @@ class CertificateIT {
 		SSLContext foreign = new TestAuthority("foreign").issue("second");
 		GossipNode second = node("second", () -> foreign, first);
 		second.start();
-		assertThatExceptionOfType(ExecutionException.class).isThrownBy(() -> result(second.joined()))
-			.withCauseInstanceOf(GossipException.NotTrusted.class)
+		assertThatExceptionOfType(GossipException.NotTrusted.class).isThrownBy(() -> second.awaitJoined(Eventually.LIMIT))
 			.withMessageContaining(addressOf(first) + " has a certificate that this node does not trust");
 		assertThat(first.cluster().view().all()).hasSize(1);
 	}

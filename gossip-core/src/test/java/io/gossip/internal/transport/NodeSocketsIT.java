@@ -32,7 +32,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import static io.gossip.testing.Eventually.eventually;
-import static io.gossip.testing.Eventually.result;
 import static io.gossip.testing.TestNodes.addressOf;
 import static io.gossip.testing.TestNodes.dropsOf;
 import static io.gossip.testing.TestNodes.isOneView;
@@ -64,7 +63,7 @@ class NodeSocketsIT {
 	@Test
 	void randomDatagramsAreCountedAndChangeNothing() throws Exception {
 		GossipNode node = started("first");
-		result(node.joined());
+		assertThat(node.awaitJoined(Eventually.LIMIT)).isTrue();
 		long version = node.cluster().view().version();
 		Random random = new Random(42);
 		try (DatagramSocket socket = new DatagramSocket()) {
@@ -170,7 +169,7 @@ class NodeSocketsIT {
 		GossipNode joiner = this.nodes.node(config.toBuilder(),
 				(builder) -> builder.eventLoop(new SharedEventLoop(loop)), seed);
 		joiner.start();
-		result(joiner.joined());
+		assertThat(joiner.awaitJoined(Eventually.LIMIT)).isTrue();
 		assertThat(loop.connectors()).isNotEmpty()
 			.allMatch((channel) -> channel.config().getConnectTimeoutMillis() == 4711);
 		joiner.close();

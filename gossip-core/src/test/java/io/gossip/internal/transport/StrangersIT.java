@@ -9,12 +9,12 @@ import java.util.Queue;
 
 import io.gossip.config.AdvancedSettings;
 import io.gossip.node.GossipNode;
+import io.gossip.testing.Eventually;
 import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import static io.gossip.testing.Eventually.eventually;
-import static io.gossip.testing.Eventually.result;
 import static io.gossip.testing.TestNodes.dropsOf;
 import static io.gossip.testing.TestNodes.isOneView;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -48,7 +48,7 @@ class StrangersIT {
 				() -> dropsOf(first, "connections-limit") == connections - TcpEndpoint.STRANGERS_MAX);
 		GossipNode second = this.nodes.node(CLUSTER, "second", first);
 		second.start();
-		result(second.joined());
+		assertThat(second.awaitJoined(Eventually.LIMIT)).isTrue();
 		eventually("one view", () -> isOneView(first, second));
 		assertThat(this.sockets.element().getInputStream().read()).as("the oldest stranger is closed").isEqualTo(-1);
 	}
