@@ -54,7 +54,7 @@ public interface Ownership {
 	 * request to it. Instances that lack their quorum are not named. Because the owner
 	 * may still be waiting for its predecessor, it must check {@link #owns} before it
 	 * acts. For this node's own service, the result is that of {@link #ownerOf(String)}.
-	 * @param service the name of the service, in any case
+	 * @param service the name of the service, whose case is ignored
 	 * @return the owner, or empty if no instance can own the key, or while this node is
 	 * not a member
 	 */

@@ -121,11 +121,11 @@ public final class GossipNode implements AutoCloseable {
 
 	/**
 	 * Waits until the node has joined, after which it knows the members and values. This
-	 * refers to the current start, or to the first one if the node has never been started.
-	 * If no seed answers, the node forms a cluster of its own after
+	 * refers to the current start, or to the first one if the node has never been
+	 * started. If no seed answers, the node forms a cluster of its own after
 	 * {@link Settings#JOIN_TIMEOUT}, unless {@link Settings#JOIN_REQUIRED} or a
-	 * {@link Settings#QUORUM} prevents that. To be notified without blocking, subscribe to
-	 * {@link NodeEvent.PhaseChanged}.
+	 * {@link Settings#QUORUM} prevents that. To be notified without blocking, subscribe
+	 * to {@link NodeEvent.PhaseChanged}.
 	 * @return whether it joined within the timeout
 	 * @throws GossipException.NameConflict if another live process has this node's name
 	 * @throws GossipException.NotTrusted if a seed uses a different key or rejects the

@@ -47,7 +47,7 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 			layer("internal.protocol.antientropy").uses(BASE).and("internal.protocol.send"),
 			layer("internal.protocol.broadcast").uses(BASE).and("internal.protocol.send"),
 			layer("internal.protocol.values").uses(BASE).and("internal.protocol.send", "internal.text"),
-			layer("internal.protocol.gauges").uses(BASE).and("internal.protocol.send"),
+			layer("internal.protocol.gauges").uses(BASE).and("internal.protocol.send", "internal.text"),
 			layer("internal.protocol.suspicion").uses(BASE).and("internal.protocol.send", "internal.protocol.probe"),
 			layer("internal.protocol.sentinel").uses(BASE)
 				.and("internal.protocol.send", "internal.protocol.suspicion", "internal.protocol.broadcast"),
@@ -68,7 +68,7 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 			layer("internal.security").uses(ABOVE_THE_ENGINE).and("internal.crypto").with("javax.net.ssl.."),
 			layer("internal.topics").uses(ABOVE_THE_ENGINE).and("internal.events"),
 			layer("internal.ownership").uses("", "config", "internal.observer", "diagnostics", "internal.support",
-					"internal.events"),
+					"internal.events", "internal.text"),
 			layer("internal.runtime").uses(ABOVE_THE_ENGINE)
 				.and("internal.crypto", "internal.events", "internal.seeds", "internal.security", "internal.topics",
 						"internal.ownership")

@@ -542,10 +542,10 @@ abstract class GossipNodeContract {
 	}
 
 	@Test
-	void metadataOfTheMaximumSizeDisplacesTheStartTime() {
+	void labelsOfTheMaximumSizeLeaveRoomForTheStartTime() {
 		GossipCluster cluster = join(node()).cluster();
 		cluster.putMetadata("k", "v".repeat(4096 - 5));
-		assertThat(cluster.localMember().metadata()).containsOnlyKeys("k");
+		assertThat(cluster.localMember().metadata()).containsOnlyKeys("k", ServiceMetadata.STARTED);
 	}
 
 	@Test

@@ -319,9 +319,8 @@ class NodeThreadsIT {
 			List<Runnable> calls = List.of(node::start, node::halt, node::start, node::leave, node::start,
 					() -> topicOf(node).send(seed.cluster().localMember(), "a"),
 					() -> stages.add(topicOf(node).sendAsync(seed.cluster().localMember(), "a")),
-					() -> stages.add(node.cluster().values().putAsync("a", "1")),
-					() -> stages.add(node.leaveAsync()), () -> stages.add(node.diagnostics().observations()),
-					() -> node.cluster().putMetadata("a", "1"));
+					() -> stages.add(node.cluster().values().putAsync("a", "1")), () -> stages.add(node.leaveAsync()),
+					() -> stages.add(node.diagnostics().observations()), () -> node.cluster().putMetadata("a", "1"));
 			int seedOfRound = 4 * round;
 			inParallel(4, (thread) -> {
 				Random random = new Random(seedOfRound + thread);

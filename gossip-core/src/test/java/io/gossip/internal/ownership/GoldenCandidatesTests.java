@@ -39,7 +39,7 @@ class GoldenCandidatesTests {
 		GossipCluster cluster = node.cluster();
 		node.start();
 		golden
-			.add(ServiceMetadata.STARTED,
+			.add("started",
 					cluster.localMember().metadata().get(ServiceMetadata.STARTED).replaceAll("\\d", "0"))
 			.assertMatches("candidates");
 	}

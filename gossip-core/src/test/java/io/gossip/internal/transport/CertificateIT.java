@@ -130,7 +130,8 @@ class CertificateIT {
 		SSLContext foreign = new TestAuthority("foreign").issue("second");
 		GossipNode second = node("second", () -> foreign, first);
 		second.start();
-		assertThatExceptionOfType(GossipException.NotTrusted.class).isThrownBy(() -> second.awaitJoined(Eventually.LIMIT))
+		assertThatExceptionOfType(GossipException.NotTrusted.class)
+			.isThrownBy(() -> second.awaitJoined(Eventually.LIMIT))
 			.withMessageContaining(addressOf(first) + " has a certificate that this node does not trust");
 		assertThat(first.cluster().view().all()).hasSize(1);
 	}

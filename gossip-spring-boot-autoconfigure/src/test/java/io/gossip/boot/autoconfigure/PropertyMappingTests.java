@@ -105,8 +105,7 @@ class PropertyMappingTests {
 	@Test
 	void labelsAreTakenAsTheyAreAndChangeNoOtherSetting() {
 		assertThat(changedBy(Map.of("gossip.node.metadata.service", "other", "gossip.node.metadata.http.host", "a b")))
-			.containsExactly(Map.entry(Settings.METADATA,
-					Map.of("service", "other", "http.host", "a b")));
+			.containsExactly(Map.entry(Settings.METADATA, Map.of("service", "other", "http.host", "a b")));
 	}
 
 	@Test

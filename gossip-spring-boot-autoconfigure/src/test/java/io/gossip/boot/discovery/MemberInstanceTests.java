@@ -40,11 +40,10 @@ class MemberInstanceTests {
 		MemberInstance instance = instance("10.0.0.7:7946", Zone.NONE,
 				Map.of(ServiceMetadata.HTTP_PORT, "80", ServiceMetadata.MANAGEMENT_PORT, "9090",
 						ServiceMetadata.MANAGEMENT_SCHEME, "https", ServiceMetadata.MANAGEMENT_ADDRESS, "10.0.0.8",
-						ServiceMetadata.MANAGEMENT_PATH, "/ops", "management.context-path", "/mine",
-						"http.port", "1"));
+						ServiceMetadata.MANAGEMENT_PATH, "/ops", "management.context-path", "/mine", "http.port", "1"));
 		assertThat(instance.getMetadata())
-			.containsAllEntriesOf(Map.of("management.port", "9090", "management.scheme", "https",
-					"management.address", "10.0.0.8", "management.context-path", "/mine"))
+			.containsAllEntriesOf(Map.of("management.port", "9090", "management.scheme", "https", "management.address",
+					"10.0.0.8", "management.context-path", "/mine"))
 			.doesNotContainKey("grpc.port");
 		assertThat(instance.getPort()).isEqualTo(80);
 	}

@@ -164,7 +164,7 @@ class GossipTestIsolationIT {
 
 		/** Waits until a node has joined. Returns whether it has asked for the seeds. */
 		boolean isAskedBy(GossipNode node) {
-			assertThat(node.joined().toCompletableFuture()).succeedsWithin(Duration.ofSeconds(30));
+			assertThat(node.awaitJoined(Duration.ofSeconds(30))).isTrue();
 			return this.isAsked;
 		}
 

@@ -149,7 +149,7 @@ class PacketCodecTests {
 		Member member = new MemberRecord(new NodeId(-1), -1, "n".repeat(128), new Address(-1, -1, 65535),
 				new Zone("ä".repeat(32)), metadata, WireLimits.VERSION_MAX, 1, 255);
 		List<String> expected = new ArrayList<>();
-		start(8192);
+		start(12 * 1024);
 		assertThat(MemberContent.metadataLength(metadata)).isLessThanOrEqualTo(WireLimits.METADATA_BYTES_MAX);
 		assertThat(PacketSamples.addRecord(this.encoder, member, new Random(1), expected)).isTrue();
 		assertThat(dispatch(PacketSamples.bytes(this.encoder))).isEqualTo(expected);
