@@ -2,12 +2,18 @@ package io.gossip.micrometer;
 
 import java.util.Locale;
 
+import io.gossip.Internal;
 import io.micrometer.common.docs.KeyName;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.docs.MeterDocumentation;
 import org.jspecify.annotations.Nullable;
 
-/** The names, types, units and tags of the meters of a node. */
+/**
+ * The names, types, units and tags of the meters of a node.
+ *
+ * @hidden
+ */
+@Internal
 public enum GossipMeters implements MeterDocumentation {
 
 	MEMBERS("gossip.members", Meter.Type.GAUGE, null, "Members known to this node, by state", Tags.STATE),

@@ -4,13 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
+import io.gossip.Internal;
 import io.gossip.Member;
 
 /**
  * Decides which members this application may call. Discovery and the load balancer use
  * only the members that all beans of this type allow, and apply them before any other
  * rule. With revocations, the library adds a filter that excludes revoked members.
+ *
+ * @hidden
  */
+@Internal
 public interface CallFilter {
 
 	/**

@@ -1,10 +1,15 @@
 package io.gossip.boot;
 
+import io.gossip.Internal;
+
 /**
  * A check that decides, together with the application's {@code ReadinessState}, whether
  * other members call this instance. A bean of this type is called every five seconds. The
  * default bean checks the {@code readiness} health group.
+ *
+ * @hidden
  */
+@Internal
 @FunctionalInterface
 public interface ReadinessCheck {
 

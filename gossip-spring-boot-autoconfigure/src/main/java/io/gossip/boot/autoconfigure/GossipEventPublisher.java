@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 import io.gossip.GossipCluster;
+import io.gossip.Internal;
 import io.gossip.Subscription;
 import io.gossip.Topic;
 import io.gossip.TopicMessage;
@@ -35,7 +36,10 @@ import org.springframework.core.ResolvableType;
  * queue that delivers it. Events that occur before the context has been refreshed are
  * held back until then. When the context closes, events continue until the node is about
  * to leave.
+ *
+ * @hidden
  */
+@Internal
 public final class GossipEventPublisher implements SmartInitializingSingleton,
 		ApplicationListener<ApplicationContextEvent>, SmartLifecycle, DisposableBean {
 

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeoutException;
 
 import io.gossip.GossipCluster;
 import io.gossip.GossipException;
+import io.gossip.Internal;
 import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
 import io.gossip.boot.GossipJoinFailedException;
@@ -41,7 +42,10 @@ import org.springframework.core.Ordered;
  * <p>
  * The node can be started again after a stop, as Spring's test framework does with cached
  * contexts.
+ *
+ * @hidden
  */
+@Internal
 public final class GossipLifecycle
 		implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, Ordered, DisposableBean {
 

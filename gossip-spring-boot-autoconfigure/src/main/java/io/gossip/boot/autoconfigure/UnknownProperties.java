@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import io.gossip.Internal;
 import io.gossip.config.Setting;
 
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
@@ -22,7 +23,10 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 /**
  * Detects unknown {@code gossip.*} properties, such as {@code gossip.seed}, which Spring
  * Boot would ignore silently. Each warning suggests the property that was probably meant.
+ *
+ * @hidden
  */
+@Internal
 public final class UnknownProperties {
 
 	private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("gossip");

@@ -1,7 +1,6 @@
 /**
  * Auto-configuration of the node: its properties, its lifecycle and its application
- * events. The public classes here are shared with the other auto-configurations, and
- * applications do not need them.
+ * events. Applications configure it through properties, and need none of its classes.
  */
 @NullMarked
 package io.gossip.boot.autoconfigure;

@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
+import io.gossip.Internal;
 import io.gossip.Member;
 import io.gossip.NodeId;
 import io.gossip.spi.NodeServices;
@@ -27,7 +28,10 @@ import org.slf4j.LoggerFactory;
  * service is ever ejected, because beyond that the caller's own network is the likelier
  * culprit. The load balancer integration feeds this class, and applications do not need
  * it. It is thread-safe.
+ *
+ * @hidden
  */
+@Internal
 public class OutlierDetector {
 
 	/** The number of unanswered calls in a row after which a member is ejected. */

@@ -16,6 +16,7 @@ import java.util.Set;
 import javax.sql.DataSource;
 
 import io.gossip.GossipException;
+import io.gossip.Internal;
 import io.gossip.revocation.RevocationList;
 import io.gossip.revocation.RevocationStore;
 
@@ -29,7 +30,10 @@ import org.springframework.util.ClassUtils;
  * <p>
  * Each statement commits on its own, so a revocation is durable once {@link #replace} has
  * returned, even if the application then rolls back its transaction.
+ *
+ * @hidden
  */
+@Internal
 public final class JdbcRevocationStore implements RevocationStore, AutoCloseable {
 
 	/** The maximum time to wait for the server, if the driver supports a limit. */

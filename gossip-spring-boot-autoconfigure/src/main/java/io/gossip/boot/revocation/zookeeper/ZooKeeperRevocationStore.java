@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import io.gossip.GossipException;
+import io.gossip.Internal;
 import io.gossip.Subscription;
 import io.gossip.revocation.RevocationList;
 import io.gossip.revocation.RevocationStore;
@@ -21,7 +22,10 @@ import org.apache.zookeeper.data.Stat;
  * A {@link RevocationStore} that keeps each cluster's revocation list in one znode below
  * {@code /gossip/revocations}. The version of the list is that of the znode plus one,
  * because version 0 means that there is no list yet.
+ *
+ * @hidden
  */
+@Internal
 public final class ZooKeeperRevocationStore implements RevocationStore {
 
 	private static final String FOLDER = "/gossip/revocations/";
