@@ -135,7 +135,7 @@ final class PostgresServer implements AutoCloseable {
 	}
 
 	@Override
-	public void close() throws Exception {
+	public void close() throws IOException {
 		for (JdbcRevocationStore store : this.stores) {
 			store.close();
 		}

@@ -6,9 +6,13 @@ import java.time.Duration;
 import java.util.Locale;
 
 import io.gossip.revocation.Revocations;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
 
 /** Measures revocations while the servers of a ZooKeeper ensemble are killed. */
 @Tag("benchmark")
@@ -20,6 +24,12 @@ class ZooKeeperBenchmark {
 
 	@TempDir
 	private Path folder;
+
+	/** Without this, the figures get lost among thousands of lines from the clients. */
+	@BeforeAll
+	static void silenceClients() {
+		LoggingSystem.get(ZooKeeperBenchmark.class.getClassLoader()).setLogLevel("org.apache", LogLevel.OFF);
+	}
 
 	@Test
 	void theLossOfTheLeaderAndOfAllServers() throws Exception {
