@@ -56,7 +56,7 @@ class CallsBenchmark {
 		NAMES.forEach(this.instances::start);
 		awaitAll();
 		for (ConfigurableApplicationContext application : List.of(this.caller, this.repeatingCaller)) {
-			try (SteadyCalls calls = new SteadyCalls(application)) {
+			try (SteadyCalls calls = SteadyCalls.atFixedRate(application)) {
 				this.instances.await(WARM_UP_CALLS + " calls", () -> calls.since(beginNanos).size() >= WARM_UP_CALLS);
 			}
 		}
@@ -102,7 +102,7 @@ class CallsBenchmark {
 	}
 
 	private void during(String step, ConfigurableApplicationContext application, Runnable action) {
-		try (SteadyCalls calls = new SteadyCalls(application)) {
+		try (SteadyCalls calls = SteadyCalls.atFixedRate(application)) {
 			List<Integer> ports = ports();
 			this.instances.await("answers of all", () -> ports.stream().allMatch(calls::isAnsweredBy));
 			long beginNanos = System.nanoTime();

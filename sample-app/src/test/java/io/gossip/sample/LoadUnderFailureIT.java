@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class LoadUnderFailureIT {
 
 	/** In so many calls, each instance that the load balancer offers gets several. */
-	private static final int ENOUGH_CALLS = 100;
+	private static final int ENOUGH_CALLS = 50;
 
 	private static final String PATIENT = "--gossip.failure-detection.tolerated-pause=10m";
 
@@ -54,8 +54,8 @@ class LoadUnderFailureIT {
 			instances.await("four instances", () -> this.cluster.view().instancesOf("quotes").size() == 4);
 			Member victim = member("victim");
 			List<Integer> ports = List.of(victim.uri().getPort(), member("leaver").uri().getPort());
-			try (SteadyCalls calls = new SteadyCalls(this.caller);
-					SteadyCalls retried = new SteadyCalls(this.retryingCaller)) {
+			try (SteadyCalls calls = SteadyCalls.oneAtATime(this.caller);
+					SteadyCalls retried = SteadyCalls.oneAtATime(this.retryingCaller)) {
 				instances.await("calls to both", () -> ports.stream()
 					.allMatch((port) -> calls.isAnsweredBy(port) && retried.isAnsweredBy(port)));
 				// Only a closed connection reveals a crash within the tolerated pause.

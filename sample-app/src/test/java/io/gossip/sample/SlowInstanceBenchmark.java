@@ -80,7 +80,7 @@ class SlowInstanceBenchmark {
 	}
 
 	private void measure(String step, ConfigurableApplicationContext caller, int seconds) {
-		try (SteadyCalls steady = new SteadyCalls(caller)) {
+		try (SteadyCalls steady = SteadyCalls.atFixedRate(caller)) {
 			long beginNanos = System.nanoTime();
 			long endNanos = beginNanos + TimeUnit.SECONDS.toNanos(seconds);
 			Awaitility.await(step)

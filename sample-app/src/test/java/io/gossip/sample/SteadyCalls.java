@@ -13,13 +13,10 @@ import org.springframework.http.client.ClientHttpRequestFactory;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.web.client.RestClient;
 
-/**
- * Calls the quote service 200 times a second with the load balancer of an application,
- * however long the answers take.
- */
+/** Calls the quote service continuously with the load balancer of an application. */
 final class SteadyCalls implements AutoCloseable {
 
-	static final int PER_SECOND = 200;
+	private static final long INTERVAL_MILLIS = 5;
 
 	/** The maximum number of calls at the same time. */
 	private static final int THREADS = 64;
@@ -46,18 +43,27 @@ final class SteadyCalls implements AutoCloseable {
 	record Call(int port, long startNanos, long endNanos, boolean isAnswered) {
 	}
 
-	/**
-	 * Begins the calls.
-	 * @param caller the application that calls
-	 */
-	SteadyCalls(ApplicationContext caller) {
+	private SteadyCalls(ApplicationContext caller) {
 		ClientHttpRequestFactory factory = new JdkClientHttpRequestFactory();
 		this.client = caller.getBean(RestClient.Builder.class).clone().requestFactory((uri, method) -> {
 			this.port.set(uri.getPort());
 			return factory.createRequest(uri, method);
 		}).build();
-		this.clock.scheduleAtFixedRate(() -> this.threads.execute(this::call), 0,
-				TimeUnit.SECONDS.toNanos(1) / PER_SECOND, TimeUnit.NANOSECONDS);
+	}
+
+	/** Begins 200 calls a second, however long the answers take. */
+	static SteadyCalls atFixedRate(ApplicationContext caller) {
+		SteadyCalls calls = new SteadyCalls(caller);
+		calls.clock.scheduleAtFixedRate(() -> calls.threads.execute(calls::call), 0, INTERVAL_MILLIS,
+				TimeUnit.MILLISECONDS);
+		return calls;
+	}
+
+	/** Begins one call after the other, so that none pile up on a slow machine. */
+	static SteadyCalls oneAtATime(ApplicationContext caller) {
+		SteadyCalls calls = new SteadyCalls(caller);
+		calls.clock.scheduleWithFixedDelay(calls::call, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+		return calls;
 	}
 
 	private void call() {
