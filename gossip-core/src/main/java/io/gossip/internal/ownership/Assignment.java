@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  * @param settledNanos when the other instances have had the time to make way for this
  * node
  * @param expiryNanos when this knowledge is too old to act on
- * @param predecessors the instances that may still hold keys which are now this node's
+ * @param previousOwners the instances that may still hold keys which are now this node's
  */
 record Assignment(ClusterView view, Member self, @Nullable IneligibleReason ineligibleReason, long settledNanos,
-		long expiryNanos, PreviousOwners.Snapshot predecessors) {
+		long expiryNanos, PreviousOwners.Snapshot previousOwners) {
 
 	/** How soon to look again whether an expired assignment has been renewed. */
 	private static final long RENEWAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -49,7 +49,7 @@ record Assignment(ClusterView view, Member self, @Nullable IneligibleReason inel
 		}
 		Member owner = KeyOwner.of(this.view, key, serviceOf(this.self)).orElse(null);
 		boolean mustWait = this.self.equals(owner)
-				&& (ineligibleReasonAt(nowNanos) != null || this.predecessors.mayHold(nowNanos, key));
+				&& (ineligibleReasonAt(nowNanos) != null || this.previousOwners.mayHold(nowNanos, key));
 		return mustWait ? null : owner;
 	}
 
@@ -85,7 +85,7 @@ record Assignment(ClusterView view, Member self, @Nullable IneligibleReason inel
 		if (isExpired(nowNanos)) {
 			return OptionalLong.of(RENEWAL_NANOS);
 		}
-		return LongStream.concat(LongStream.of(this.settledNanos), this.predecessors.settledNanos())
+		return LongStream.concat(LongStream.of(this.settledNanos), this.previousOwners.settledNanos())
 			.map((dueNanos) -> dueNanos - nowNanos)
 			.filter((nanos) -> nanos > 0)
 			.min();

@@ -72,7 +72,7 @@ public final class OwnershipEligibility {
 
 	private final long startedNanos;
 
-	private final PreviousOwners predecessors;
+	private final PreviousOwners previousOwners;
 
 	private final CompletableFuture<Void> drained = new CompletableFuture<>();
 
@@ -128,7 +128,7 @@ public final class OwnershipEligibility {
 				+ ((quorum > 1) ? QuorumLease.INTERVALS * this.probeNanos : 0);
 		this.isFindable = isFindable;
 		this.discoveryNanos = config.get(AdvancedSettings.HEALING_INTERVAL).toNanos() + this.probeNanos;
-		this.predecessors = new PreviousOwners(this.takeoverNanos);
+		this.previousOwners = new PreviousOwners(this.takeoverNanos);
 		this.isReleased = quorum > 1;
 		this.settledNanos = nowNanos;
 		this.startedNanos = nowNanos;
@@ -166,7 +166,7 @@ public final class OwnershipEligibility {
 		this.members = this.node.view().size();
 		this.service = Assignment.serviceOf(this.node.self());
 		this.tickNanos = nowNanos;
-		this.predecessors.scan(nowNanos, this.node.view(), this.node.self());
+		this.previousOwners.scan(nowNanos, this.node.view(), this.node.self());
 		if (this.isFindable && !isEstablished) {
 			this.foundNanos = nowNanos + this.discoveryNanos - clusterAgeNanos(nowNanos);
 		}
@@ -194,9 +194,9 @@ public final class OwnershipEligibility {
 		}
 		this.members = view.size();
 		this.service = Assignment.serviceOf(self);
-		events.forEach((event) -> this.predecessors.onEvent(nowNanos, view, self, event));
+		events.forEach((event) -> this.previousOwners.onEvent(nowNanos, view, self, event));
 		if (isOtherService) {
-			this.predecessors.scan(nowNanos, view, self);
+			this.previousOwners.scan(nowNanos, view, self);
 		}
 		if (isFound || (isOtherService && !isAlone())) {
 			settleUntil(nowNanos + this.takeoverNanos);
@@ -330,7 +330,7 @@ public final class OwnershipEligibility {
 		long freshNanos = isSolitary() ? Long.MAX_VALUE / 2 : this.tickNanos + this.toleratedNanos - nowNanos;
 		this.ownership.assign(new Assignment(this.node.view(), this.node.self(), this.ineligibleReason,
 				(this.foundNanos - this.settledNanos > 0) ? this.foundNanos : this.settledNanos,
-				nowNanos + Math.min(leaseNanos, freshNanos), this.predecessors.snapshot(nowNanos, this.node.self())));
+				nowNanos + Math.min(leaseNanos, freshNanos), this.previousOwners.snapshot(nowNanos, this.node.self())));
 		if (this.ineligibleReason != null && before == null) {
 			release();
 		}

@@ -17,11 +17,6 @@ public final class Lifecycle {
 
 	private long stalledNanos;
 
-	/**
-	 * Creates the lifecycle of a node that has not started.
-	 * @param timers the timers of the node; some of them stop when the node leaves, and
-	 * all if another process uses the node's identity
-	 */
 	public Lifecycle(Timers timers) {
 		this.timers = timers;
 	}

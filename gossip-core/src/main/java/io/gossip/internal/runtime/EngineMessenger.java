@@ -45,7 +45,7 @@ final class EngineMessenger implements Messenger {
 		NodeRun run = this.node.startedRun();
 		byte[] body = MessageBody.encode(topic, payload);
 		run.lingerBeforeLeaving();
-		// Subscribers fetch what the engine rejects.
+		// If the engine rejects the broadcast because of a limit, the message is not lost: subscribers notice the gap and fetch it from the publisher's history.
 		run.driver().input((engine, nowNanos) -> engine.broadcast(nowNanos, body));
 	}
 

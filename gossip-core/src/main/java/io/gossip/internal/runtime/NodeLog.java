@@ -252,7 +252,7 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 
 	@Override
 	public void onMismatch(Address peer, String sentence) {
-		// Anybody can make this node contact them, but only a seed may end its start.
+		// Only a seed's answer may fail the start. Any other address could come from an attacker who wants to keep this node from starting.
 		if (this.seedAddresses.contains(peer)) {
 			this.mismatch = sentence;
 		}

@@ -71,7 +71,7 @@ final class NodeValues implements ClusterValues {
 				(key, old) -> (value != null) ? new ClusterValue(value, change.writer(), change.time()) : null);
 		changed();
 		this.listeners.publish(change);
-		// What a node learns while it starts does not count as a change.
+		// Log only changes after the join. The values that a node loads while it starts are not news.
 		if (this.node.phase() == NodePhase.JOINED) {
 			this.logged.publish(change);
 		}

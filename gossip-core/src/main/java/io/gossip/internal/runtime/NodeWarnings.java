@@ -91,7 +91,7 @@ final class NodeWarnings {
 
 	/** Sets a warning that stays until it is replaced or cleared. */
 	void set(Kind kind, String sentence) {
-		// The clock can count 292 years before this time is over.
+		// The longest validity amounts to 292 years, so the warning never expires.
 		set(kind, sentence, Long.MAX_VALUE);
 	}
 

@@ -17,10 +17,6 @@ final class SuspicionRate {
 
 	private long second;
 
-	/**
-	 * Creates a counter without any suspicions.
-	 * @param clockNanos returns the time of a monotonic clock
-	 */
 	SuspicionRate(LongSupplier clockNanos) {
 		this.clockNanos = clockNanos;
 		this.originNanos = clockNanos.getAsLong();

@@ -47,12 +47,6 @@ public final class RejectedPeers {
 	/** By address: how many datagrams from it were refused in a row. */
 	private final Map<Address, Integer> refused = new LinkedHashMap<>();
 
-	/**
-	 * Creates a log.
-	 * @param keys the keys of this node
-	 * @param clockNanos returns the current time
-	 * @param sink receives the sentences about refused peers
-	 */
 	public RejectedPeers(NodeKeys keys, LongSupplier clockNanos, Sink sink) {
 		this.own = ids(keys.all().stream().map(ClusterKey::id).toList());
 		this.hasCertificate = keys.areOfRing();

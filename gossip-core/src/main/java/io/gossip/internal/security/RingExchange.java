@@ -115,17 +115,6 @@ public final class RingExchange {
 
 	}
 
-	/**
-	 * Creates the exchange.
-	 * @param ring the keys of this node
-	 * @param spreadNanos how long this node spreads a new key before it uses the key
-	 * @param cluster the name of the cluster
-	 * @param self the identity of this node
-	 * @param view returns the current view
-	 * @param random chooses the members with which new keys are exchanged
-	 * @param nowNanos the current time
-	 * @param wire sends the frames, and puts new keys into use
-	 */
 	public RingExchange(KeyRing ring, long spreadNanos, String cluster, NodeId self, Supplier<ClusterView> view,
 			RandomGenerator random, long nowNanos, Wire wire) {
 		this.ring = ring;

@@ -130,8 +130,7 @@ public final class NodeTopics {
 		if (envelope != null && envelope.kind() == Envelope.Kind.DIRECT) {
 			return onDirect(origin, channel, envelope);
 		}
-		// What arrives before the join, or before the record of its instance, is fetched
-		// later.
+		// Ignore a message that arrives before the join, or before the record of its sender's current start. The subscriber notices the gap later, and fetches it.
 		if (envelope != null && channel != null && this.membership != null && envelope.startId() == origin.startId()
 				&& channel.concerns(origin)) {
 			Inbox inbox = channel.inboxOf(origin, envelope.sentNanos());
@@ -196,7 +195,7 @@ public final class NodeTopics {
 
 	private void onSummary(Membership current, Member origin, Control.Summary summary) {
 		if (!summary.isLast()) {
-			current.departures.onUnfinished(origin);
+			current.lossDetector.onUnfinished(origin);
 		}
 		boolean isComplete = true;
 		for (Map.Entry<String, Long> entry : summary.nextNumbers().entrySet()) {
@@ -210,7 +209,7 @@ public final class NodeTopics {
 		if (isComplete) {
 			reply(origin, new Control.Confirmation(summary.startId(), summary.version()));
 			if (summary.isLast()) {
-				current.departures.onFinished(origin);
+				current.lossDetector.onFinished(origin);
 			}
 		}
 	}
@@ -234,7 +233,7 @@ public final class NodeTopics {
 		}
 		else if (event instanceof MemberEvent change && current != null) {
 			current.publisher.onEvent(change);
-			current.departures.onEvent(change);
+			current.lossDetector.onEvent(change);
 			if (change instanceof MemberEvent.Failed || change instanceof MemberEvent.Left) {
 				this.sender.fail(change.member(), "the receiver is not a member any more");
 			}
@@ -258,7 +257,7 @@ public final class NodeTopics {
 				: CompletableFuture.completedFuture(null);
 	}
 
-	private record Membership(Publisher publisher, LossDetector departures) {
+	private record Membership(Publisher publisher, LossDetector lossDetector) {
 	}
 
 	/** A topic with a codec, which encodes on the caller's thread. */

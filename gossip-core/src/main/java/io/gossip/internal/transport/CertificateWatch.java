@@ -26,12 +26,8 @@ final class CertificateWatch {
 	private boolean hasWarned;
 
 	/**
-	 * Creates the watch.
-	 * @param certificate the source of this node's current certificate
 	 * @param executor checks new certificates, which would block the event loop for too
 	 * long
-	 * @param clock returns the current time
-	 * @param log logs new certificates and warnings
 	 */
 	CertificateWatch(CertificateSource certificate, Executor executor, Clock clock, NodeLog log) {
 		this.certificate = certificate;

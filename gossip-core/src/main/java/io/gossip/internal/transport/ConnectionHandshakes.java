@@ -28,10 +28,6 @@ public final class ConnectionHandshakes {
 	private final @Nullable TlsConnections certificates;
 
 	/**
-	 * Prepares the handshakes.
-	 * @param keys the keys of this node
-	 * @param random a secure source of random bytes
-	 * @param log describes the peers whose keys or certificates do not match
 	 * @param certificates begins each connection with a TLS handshake, or null if this
 	 * node has no certificate
 	 */

@@ -86,14 +86,6 @@ public final class AntiEntropy {
 
 	private int wantedCount;
 
-	/**
-	 * Sets up the comparison of this node's table with those of peers.
-	 * @param table this node's member table
-	 * @param tree the digest tree of that table
-	 * @param mode whether syncs that this node starts send records, request them or both
-	 * @param random chooses which records are sent first if not all of them fit
-	 * @param actions sends the messages of a sync
-	 */
 	public AntiEntropy(MembershipTable table, DigestTree tree, AntiEntropyMode mode, RandomGenerator random,
 			SyncActions actions) {
 		this.table = table;

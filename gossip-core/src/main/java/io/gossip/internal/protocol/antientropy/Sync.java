@@ -98,20 +98,11 @@ public final class Sync implements SyncActions {
 	 */
 	private long nowNanos;
 
-	/**
-	 * Creates the part of a node that sends the packets of syncs.
-	 * @param node the node
-	 * @param facts what this node knows of members
-	 * @param digest the digest tree of the member table
-	 * @param budgets the byte budgets
-	 * @param outbox sends the packets
-	 * @param own the address of this node, which stands in for a peer until there is one
-	 */
-	public Sync(NodeContext node, MembershipState facts, DigestTree digest, ByteBudgets budgets, Outbox outbox,
+	public Sync(NodeContext node, MembershipState membership, DigestTree digest, ByteBudgets budgets, Outbox outbox,
 			Address own) {
 		this.node = node;
-		this.table = facts.table();
-		this.zones = facts.zones();
+		this.table = membership.table();
+		this.zones = membership.zones();
 		this.digest = digest;
 		this.budgets = budgets;
 		this.outbox = outbox;

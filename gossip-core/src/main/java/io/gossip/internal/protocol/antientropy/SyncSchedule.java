@@ -77,12 +77,6 @@ public final class SyncSchedule {
 	private long closerUntilNanos = Long.MIN_VALUE / 2;
 
 	/**
-	 * Creates the schedule.
-	 * @param node the node
-	 * @param table the members
-	 * @param divergence measures for how long view hashes have differed
-	 * @param randomMembers chooses random members
-	 * @param sync runs the syncs
 	 * @param beforeSync called before each periodic sync, with the current time
 	 */
 	public SyncSchedule(NodeContext node, MembershipTable table, Divergence divergence, RandomMembers randomMembers,

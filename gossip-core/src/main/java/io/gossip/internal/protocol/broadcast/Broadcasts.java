@@ -26,12 +26,6 @@ public final class Broadcasts extends MessagePiggyback {
 
 	private final Outbox outbox;
 
-	/**
-	 * Creates an empty queue of broadcasts.
-	 * @param node the node
-	 * @param outbox lets this object write to packets, from the first broadcast on
-	 * @param budgets the byte budgets
-	 */
 	public Broadcasts(NodeContext node, Outbox outbox, ByteBudgets budgets) {
 		super(new MessageQueue(node.config().get(AdvancedSettings.MAX_QUEUED_BROADCASTS),
 				node.config().get(AdvancedSettings.MAX_SENDS)), budgets, outbox.encoder());

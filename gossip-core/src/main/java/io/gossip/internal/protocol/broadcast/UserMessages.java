@@ -44,14 +44,6 @@ public final class UserMessages {
 
 	private int sequence;
 
-	/**
-	 * Creates the part of a node that handles messages of the application.
-	 * @param node the node
-	 * @param table the members
-	 * @param broadcasts the broadcasts that wait to be sent
-	 * @param outbox sends direct messages
-	 * @param listener receives view hashes, which some members broadcast as well
-	 */
 	public UserMessages(NodeContext node, MembershipTable table, Broadcasts broadcasts, Outbox outbox,
 			ViewListener listener) {
 		this.node = node;

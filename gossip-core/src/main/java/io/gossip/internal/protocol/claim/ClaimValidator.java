@@ -45,21 +45,11 @@ public final class ClaimValidator {
 
 	private final Sync sync;
 
-	/**
-	 * @param node the node
-	 * @param facts the member table, suspicions and unreachable zones
-	 * @param packet the packet that is being handled
-	 * @param claims updates the states of members after believed claims
-	 * @param held keeps members of unreachable zones from being declared failed
-	 * @param peers asks members for records and refutations
-	 * @param detector probes members
-	 * @param sync tells other members which state this node has recorded for a member
-	 */
-	public ClaimValidator(NodeContext node, MembershipState facts, InboundPacket packet, StateClaims claims,
+	public ClaimValidator(NodeContext node, MembershipState membership, InboundPacket packet, StateClaims claims,
 			HeldMembers held, PeerExchange peers, FailureDetector detector, Sync sync) {
 		this.node = node;
-		this.table = facts.table();
-		this.zones = facts.zones();
+		this.table = membership.table();
+		this.zones = membership.zones();
 		this.packet = packet;
 		this.claims = claims;
 		this.held = held;

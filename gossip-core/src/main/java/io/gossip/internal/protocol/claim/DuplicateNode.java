@@ -67,12 +67,6 @@ public final class DuplicateNode {
 
 	private long toldNanos;
 
-	/**
-	 * Creates the check.
-	 * @param node the node
-	 * @param self the record of this node
-	 * @param outbox sends the pings
-	 */
 	public DuplicateNode(NodeContext node, SelfRecord self, Outbox outbox) {
 		this.node = node;
 		this.self = self;

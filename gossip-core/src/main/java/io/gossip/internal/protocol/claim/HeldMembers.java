@@ -40,16 +40,10 @@ public final class HeldMembers {
 
 	private final long timeoutNanos;
 
-	/**
-	 * One instance serves all zones.
-	 * @param node the node
-	 * @param facts the member table, suspicions and unreachable zones
-	 * @param states sets the states of members
-	 */
-	public HeldMembers(NodeContext node, MembershipState facts, MemberStates states) {
-		this.table = facts.table();
-		this.times = facts.times();
-		this.zones = facts.zones();
+	public HeldMembers(NodeContext node, MembershipState membership, MemberStates states) {
+		this.table = membership.table();
+		this.times = membership.times();
+		this.zones = membership.zones();
 		this.states = states;
 		this.timeoutNanos = node.config().get(Settings.ZONE_UNREACHABLE_TIMEOUT).toNanos();
 	}

@@ -41,16 +41,6 @@ public final class InboundClaims {
 	private final LongConsumer onReferral;
 
 	/**
-	 * Creates the handler.
-	 * @param node the node
-	 * @param table the members
-	 * @param packet the packet that is being handled
-	 * @param validator decides which claims are believed
-	 * @param selfClaims handles claims about this node
-	 * @param stateClaims updates the states of members
-	 * @param recordClaims updates the records of members
-	 * @param retention remembers failed members that are no longer in the table
-	 * @param peers requests records from peers, and corrects peers
 	 * @param onReferral called with the identity of each member that a busy peer names,
 	 * so that this node can ask it for a snapshot
 	 */

@@ -71,17 +71,10 @@ public final class InboundPacket {
 	/** The estimated transit time of the packet, negative if it was not estimated yet. */
 	private long transitNanos;
 
-	/**
-	 * One instance is reused for every packet.
-	 * @param node the node
-	 * @param facts what this node knows of members
-	 * @param roundTrips the measured round-trip times
-	 * @param from any address; the first packet replaces it
-	 */
-	public InboundPacket(NodeContext node, MembershipState facts, RoundTripTimes roundTrips, Address from) {
+	public InboundPacket(NodeContext node, MembershipState membership, RoundTripTimes roundTrips, Address from) {
 		this.node = node;
-		this.table = facts.table();
-		this.times = facts.times();
+		this.table = membership.table();
+		this.times = membership.times();
 		this.roundTrips = roundTrips;
 		this.from = from;
 	}

@@ -53,26 +53,15 @@ public final class MemberStates {
 
 	private final ToleratedPauses pauses;
 
-	/**
-	 * @param node the node
-	 * @param facts the member table, suspicions and unreachable zones
-	 * @param randomMembers chooses random members
-	 * @param rings the members to which this node sends new updates at once
-	 * @param updates the queue of updates to send
-	 * @param deadlines knows when suspicions end
-	 * @param tracker starts and ends suspicions
-	 * @param retention decides how long failed and left members stay in the table
-	 * @param pauses knows whether a member may be declared failed
-	 */
 	@SuppressWarnings("checkstyle:ParameterNumber")
-	public MemberStates(NodeContext node, MembershipState facts, RandomMembers randomMembers, RingNeighbours rings,
+	public MemberStates(NodeContext node, MembershipState membership, RandomMembers randomMembers, RingNeighbours rings,
 			Updates updates, MemberDeadlines deadlines, SuspicionTracker tracker, Retention retention,
 			ToleratedPauses pauses) {
 		this.node = node;
-		this.table = facts.table();
-		this.times = facts.times();
-		this.zones = facts.zones();
-		this.suspicions = facts.suspicions();
+		this.table = membership.table();
+		this.times = membership.times();
+		this.zones = membership.zones();
+		this.suspicions = membership.suspicions();
 		this.randomMembers = randomMembers;
 		this.rings = rings;
 		this.updates = updates;

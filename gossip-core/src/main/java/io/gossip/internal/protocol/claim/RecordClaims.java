@@ -38,21 +38,11 @@ public final class RecordClaims {
 
 	private final ByteBudgets budgets;
 
-	/**
-	 * @param node the node
-	 * @param facts the member table, suspicions and unreachable zones
-	 * @param interner the member objects that all nodes on this thread share
-	 * @param claims updates the states of known members
-	 * @param states sets the states of new members
-	 * @param retention decides how long failed and left members stay in the table
-	 * @param updates the queue of updates to send
-	 * @param budgets the byte budgets, which grow while many members join
-	 */
-	public RecordClaims(NodeContext node, MembershipState facts, MemberInterner interner, StateClaims claims,
+	public RecordClaims(NodeContext node, MembershipState membership, MemberInterner interner, StateClaims claims,
 			MemberStates states, Retention retention, Updates updates, ByteBudgets budgets) {
 		this.node = node;
-		this.table = facts.table();
-		this.times = facts.times();
+		this.table = membership.table();
+		this.times = membership.times();
 		this.interner = interner;
 		this.claims = claims;
 		this.states = states;

@@ -83,21 +83,12 @@ public final class Retention {
 
 	private final long retentionNanos;
 
-	/**
-	 * @param node the node
-	 * @param facts the member table, suspicions and unreachable zones
-	 * @param tombstones chooses which tombstone to delete first
-	 * @param deadlines knows when tombstones expire
-	 * @param tracker ends the suspicions of removed members
-	 * @param updates the queue of updates to send
-	 * @param peers asks members whether they have really left
-	 */
-	public Retention(NodeContext node, MembershipState facts, Tombstones tombstones, MemberDeadlines deadlines,
+	public Retention(NodeContext node, MembershipState membership, Tombstones tombstones, MemberDeadlines deadlines,
 			SuspicionTracker tracker, Updates updates, PeerExchange peers) {
 		this.node = node;
-		this.table = facts.table();
-		this.times = facts.times();
-		this.zones = facts.zones();
+		this.table = membership.table();
+		this.times = membership.times();
+		this.zones = membership.zones();
 		this.tombstones = tombstones;
 		this.forgotten = new ForgottenMembers(node.config().get(AdvancedSettings.MAX_MEMBERS));
 		this.deadlines = deadlines;

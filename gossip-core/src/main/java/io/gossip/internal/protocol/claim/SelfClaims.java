@@ -32,16 +32,6 @@ public final class SelfClaims {
 
 	private final SyncSchedule syncs;
 
-	/**
-	 * Creates the handler.
-	 * @param node the node
-	 * @param packet the packet that is being handled
-	 * @param self the record of this node
-	 * @param duplicate checks whether another process has this node's identity
-	 * @param peers asks peers for records
-	 * @param syncs brings the updates that this node missed while other members believed
-	 * that it had left
-	 */
 	public SelfClaims(NodeContext node, InboundPacket packet, SelfRecord self, DuplicateNode duplicate,
 			PeerExchange peers, SyncSchedule syncs) {
 		this.node = node;

@@ -72,7 +72,7 @@ public class SelfRecord {
 
 	private final LocalHealth health;
 
-	private final OverloadDetector backlog;
+	private final OverloadDetector overload;
 
 	private final LocalIncarnation versions = new LocalIncarnation();
 
@@ -100,26 +100,14 @@ public class SelfRecord {
 
 	private long nextRenewalNanos;
 
-	/**
-	 * Creates the record.
-	 * @param node the node
-	 * @param facts the member table, suspicions and unreachable zones
-	 * @param updates the queue of updates to send
-	 * @param health the local health, which gets worse when other members suspect this
-	 * node
-	 * @param backlog tells whether this node is too busy to refute accusations
-	 * @param name the human-readable name of this node
-	 * @param address the address at which other members reach this node
-	 * @param protocol the protocol versions of this node
-	 */
-	public SelfRecord(NodeContext node, MembershipState facts, Updates updates, LocalHealth health,
-			OverloadDetector backlog, String name, Address address, VersionRange protocol) {
+	public SelfRecord(NodeContext node, MembershipState membership, Updates updates, LocalHealth health,
+			OverloadDetector overload, String name, Address address, VersionRange protocol) {
 		this.node = node;
-		this.table = facts.table();
-		this.times = facts.times();
+		this.table = membership.table();
+		this.times = membership.times();
 		this.updates = updates;
 		this.health = health;
-		this.backlog = backlog;
+		this.overload = overload;
 		this.member = new MemberRecord(new NodeId(node.selfId()), node.selfInstance(), name, address,
 				new Zone(node.config().get(Settings.ZONE)),
 				Collections.unmodifiableSortedMap(MemberMetadata.of(node.config())), this.versions.contentVersion(),
@@ -303,7 +291,7 @@ public class SelfRecord {
 			this.updates.tellStateFirst(MembershipTable.SELF, 0, nowNanos);
 			return;
 		}
-		if (!gone && this.backlog.isTooLong()) {
+		if (!gone && this.overload.isTooLong()) {
 			// The others have probably declared this node failed by now. If it came back,
 			// they would send it more packets, and it would soon fail again. Later,
 			// they answer its pings with corrections, and it refutes then.

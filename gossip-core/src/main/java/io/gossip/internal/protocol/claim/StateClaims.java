@@ -64,25 +64,14 @@ public class StateClaims {
 	 */
 	private final OriginLimit accusers = new OriginLimit(2, 16);
 
-	/**
-	 * @param node the node
-	 * @param facts the member table, suspicions and unreachable zones
-	 * @param damping counts how often members fail and return
-	 * @param deadlines knows when suspicions end and tombstones expire
-	 * @param tracker decides how long suspicions last
-	 * @param retention decides how long failed and left members stay in the table
-	 * @param states sets the states of members
-	 * @param updates the queue of updates to send
-	 * @param detector probes members
-	 */
 	@SuppressWarnings("checkstyle:ParameterNumber")
-	public StateClaims(NodeContext node, MembershipState facts, FlapDamping damping, MemberDeadlines deadlines,
+	public StateClaims(NodeContext node, MembershipState membership, FlapDamping damping, MemberDeadlines deadlines,
 			SuspicionTracker tracker, Retention retention, MemberStates states, Updates updates,
 			FailureDetector detector) {
 		this.node = node;
-		this.table = facts.table();
-		this.times = facts.times();
-		this.zones = facts.zones();
+		this.table = membership.table();
+		this.times = membership.times();
+		this.zones = membership.zones();
 		this.damping = damping;
 		this.deadlines = deadlines;
 		this.tracker = tracker;

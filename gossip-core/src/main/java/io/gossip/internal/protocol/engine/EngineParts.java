@@ -110,7 +110,7 @@ class EngineParts implements ProbeActions {
 
 	final LocalHealth health;
 
-	final OverloadDetector backlog;
+	final OverloadDetector overload;
 
 	final MemberTimes times;
 
@@ -192,23 +192,23 @@ class EngineParts implements ProbeActions {
 		int refutationSequence = random.nextInt();
 		this.node = node(setup);
 		DigestTree digest = new DigestTree();
-		MembershipState facts = facts(setup, digest);
-		this.table = facts.table();
-		this.times = facts.times();
-		this.unreachableZones = facts.zones();
-		this.suspicions = facts.suspicions();
+		MembershipState membership = membership(setup, digest);
+		this.table = membership.table();
+		this.times = membership.times();
+		this.unreachableZones = membership.zones();
+		this.suspicions = membership.suspicions();
 		RandomMembers randomMembers = new RandomMembers(this.table, this::isWorthTelling, random);
 		RingNeighbours rings = rings();
 		this.budgets = new ByteBudgets(config, setup.observer(), this.node.lifecycle());
 		PacketEncoder encoder = new PacketEncoder(setup.scratch(), this.node.clusterId());
-		MemberMessages members = new MemberMessages(facts, encoder);
+		MemberMessages members = new MemberMessages(membership, encoder);
 		this.updates = new Updates(this.node, this.table, members, this.budgets);
 		this.tunnels = new Tunnels(this.table);
 		this.versions = new PeerVersions(setup.versions(), this.table);
 		this.outbox = outbox(encoder, members);
 		this.broadcasts = new Broadcasts(this.node, this.outbox, this.budgets);
-		this.peers = new PeerExchange(this.node, facts, randomMembers, this.budgets, this.outbox, refutationSequence);
-		this.backlog = new OverloadDetector(config);
+		this.peers = new PeerExchange(this.node, membership, randomMembers, this.budgets, this.outbox, refutationSequence);
+		this.overload = new OverloadDetector(config);
 		this.health = new LocalHealth(config.get(AdvancedSettings.MAX_LOCAL_HEALTH), setup.observer());
 		this.roundTrips = new RoundTripTimes(config.get(AdvancedSettings.PROBE_TIMEOUT).toNanos());
 		this.detector = detector(randomMembers, rings, probeSequence);
@@ -219,39 +219,39 @@ class EngineParts implements ProbeActions {
 		this.heartbeats = new Heartbeats(this.table, this.peers, ~refutationSequence);
 		this.paths = new PathChecks(this.node, this.table, this.tunnels, this.outbox, joinSequence);
 		this.addressCheck = addressCheck(randomMembers, zoneSequence);
-		this.sync = new Sync(this.node, facts, digest, this.budgets, this.outbox, setup.address());
+		this.sync = new Sync(this.node, membership, digest, this.budgets, this.outbox, setup.address());
 		this.syncs = syncs(randomMembers);
 		this.messages = new UserMessages(this.node, this.table, this.broadcasts, this.outbox, this::onViewHash);
 		this.sentinels = new Sentinels(this.node, this.table, setup.sentinels(), this.peers, this.messages);
 		this.values = new Values(this.node, this::name, this.budgets, this.outbox);
 		this.valueSync = new ValueSync(this.node, this.table, this.values, this.outbox);
 		this.readings = new SharedReadings(this.table, this.outbox);
-		this.self = self(facts, setup);
+		this.self = self(membership, setup);
 		this.duplicate = new DuplicateNode(this.node, this.self, this.outbox);
 		this.pauses = new AnnouncedPauses(this.node, this.table, this.budgets, this.outbox);
-		this.packet = new InboundPacket(this.node, facts, this.roundTrips, setup.address());
+		this.packet = new InboundPacket(this.node, membership, this.roundTrips, setup.address());
 		DeadlineHeap heap = new DeadlineHeap(1);
 		MemberDeadlines deadlines = deadlines(heap);
-		ToleratedPauses tolerated = new ToleratedPauses(facts, this.pauses);
-		SuspicionTracker tracker = tracker(facts, tolerated, deadlines);
-		Retention retention = retention(facts, heap, deadlines, tracker);
-		this.states = new MemberStates(this.node, facts, randomMembers, rings, this.updates, deadlines, tracker,
+		ToleratedPauses tolerated = new ToleratedPauses(membership, this.pauses);
+		SuspicionTracker tracker = tracker(membership, tolerated, deadlines);
+		Retention retention = retention(membership, heap, deadlines, tracker);
+		this.states = new MemberStates(this.node, membership, randomMembers, rings, this.updates, deadlines, tracker,
 				retention, tolerated);
-		this.stateClaims = stateClaims(facts, this.damping, deadlines, tracker, retention);
-		HeldMembers held = new HeldMembers(this.node, facts, this.states);
+		this.stateClaims = stateClaims(membership, this.damping, deadlines, tracker, retention);
+		HeldMembers held = new HeldMembers(this.node, membership, this.states);
 		this.selfClaims = selfClaims();
-		this.claims = claims(facts, setup.interner(), held, retention);
-		ZoneLastHeard guard = new ZoneLastHeard(this.unreachableZones);
+		this.claims = claims(membership, setup.interner(), held, retention);
+		ZoneLastHeard lastHeard = new ZoneLastHeard(this.unreachableZones);
 		Timer zoneTimer = this.node.timer(Timer.Kind.ZONES, this::onZonesTimer);
-		this.zoneProbes = new ZoneProbes(this.node, facts, guard, this.peers, zoneTimer, zoneSequence);
-		this.zones = zones(facts, rings, held, guard, zoneTimer);
+		this.zoneProbes = new ZoneProbes(this.node, membership, lastHeard, this.peers, zoneTimer, zoneSequence);
+		this.zones = zones(membership, rings, held, lastHeard, zoneTimer);
 
 		this.join = new JoinProtocol(this.node, this.table, randomMembers, this.self, this.outbox, joinSequence);
 		this.snapshots = snapshots(randomMembers);
 		this.leave = new LeaveProtocol(this.node, this.table, randomMembers, this.self, this.outbox);
 		this.move = new AddressChange(this.node, this.table, this.self, this.outbox, this.addressCheck);
-		this.healing = new Healing(this.node, facts, this.join, this.peers);
-		this.isolation = new Isolation(this.node, facts, this.states, this.peers, this.detector, this.join);
+		this.healing = new Healing(this.node, membership, this.join, this.peers);
+		this.isolation = new Isolation(this.node, membership, this.states, this.peers, this.detector, this.join);
 	}
 
 	private FailureDetector detector(RandomMembers randomMembers, RingNeighbours rings, int firstSequence) {
@@ -286,28 +286,28 @@ class EngineParts implements ProbeActions {
 		return new MemberDeadlines(heap, this.node.timer(Timer.Kind.MEMBERS, this::onMembersTimer));
 	}
 
-	private SuspicionTracker tracker(MembershipState facts, ToleratedPauses tolerated, MemberDeadlines deadlines) {
-		return new SuspicionTracker(this.node, facts, tolerated, this.damping, deadlines, this.detector, this.peers);
+	private SuspicionTracker tracker(MembershipState membership, ToleratedPauses tolerated, MemberDeadlines deadlines) {
+		return new SuspicionTracker(this.node, membership, tolerated, this.damping, deadlines, this.detector, this.peers);
 	}
 
-	private Retention retention(MembershipState facts, DeadlineHeap heap, MemberDeadlines deadlines,
+	private Retention retention(MembershipState membership, DeadlineHeap heap, MemberDeadlines deadlines,
 			SuspicionTracker tracker) {
-		return new Retention(this.node, facts, new Tombstones(this.table, heap), deadlines, tracker, this.updates,
+		return new Retention(this.node, membership, new Tombstones(this.table, heap), deadlines, tracker, this.updates,
 				this.peers);
 	}
 
-	private ZoneFailureDetector zones(MembershipState facts, RingNeighbours rings, HeldMembers held,
-			ZoneLastHeard guard, Timer timer) {
-		ExpiredZones expired = new ExpiredZones(this.node, facts, this.states, this.peers, timer);
-		return new ZoneFailureDetector(this.node, facts, guard, this.zoneProbes, expired, held, rings, this.detector,
+	private ZoneFailureDetector zones(MembershipState membership, RingNeighbours rings, HeldMembers held,
+			ZoneLastHeard lastHeard, Timer timer) {
+		ExpiredZones expired = new ExpiredZones(this.node, membership, this.states, this.peers, timer);
+		return new ZoneFailureDetector(this.node, membership, lastHeard, this.zoneProbes, expired, held, rings, this.detector,
 				this.syncs, timer);
 	}
 
-	private InboundClaims claims(MembershipState facts, MemberInterner interner, HeldMembers held,
+	private InboundClaims claims(MembershipState membership, MemberInterner interner, HeldMembers held,
 			Retention retention) {
-		ClaimValidator validator = new ClaimValidator(this.node, facts, this.packet, this.stateClaims, held, this.peers,
+		ClaimValidator validator = new ClaimValidator(this.node, membership, this.packet, this.stateClaims, held, this.peers,
 				this.detector, this.sync);
-		RecordClaims records = new RecordClaims(this.node, facts, interner, this.stateClaims, this.states, retention,
+		RecordClaims records = new RecordClaims(this.node, membership, interner, this.stateClaims, this.states, retention,
 				this.updates, this.budgets);
 		return new InboundClaims(this.node, this.table, this.packet, validator, this.selfClaims, this.stateClaims,
 				records, retention, this.peers, this::onReferral);
@@ -325,7 +325,7 @@ class EngineParts implements ProbeActions {
 				setup.observer(), timers, new Lifecycle(timers));
 	}
 
-	private static MembershipState facts(EngineSetup setup, DigestTree digest) {
+	private static MembershipState membership(EngineSetup setup, DigestTree digest) {
 		MembershipTable table = new MembershipTable(16, digest);
 		return new MembershipState(table, new MemberTimes(table), new UnreachableZones(table),
 				new Suspicions(setup.config().get(AdvancedSettings.MAX_SUSPICIONS)));
@@ -341,8 +341,8 @@ class EngineParts implements ProbeActions {
 	}
 
 	/** Creates the record of this node. Tests override this method to plant a bug. */
-	SelfRecord self(MembershipState facts, EngineSetup setup) {
-		return new SelfRecord(this.node, facts, this.updates, this.health, this.backlog, setup.name(), setup.address(),
+	SelfRecord self(MembershipState membership, EngineSetup setup) {
+		return new SelfRecord(this.node, membership, this.updates, this.health, this.overload, setup.name(), setup.address(),
 				setup.versions());
 	}
 
@@ -350,9 +350,9 @@ class EngineParts implements ProbeActions {
 	 * Creates the part that handles claims about the states of members. Tests override
 	 * this method to plant a bug.
 	 */
-	StateClaims stateClaims(MembershipState facts, FlapDamping damping, MemberDeadlines deadlines,
+	StateClaims stateClaims(MembershipState membership, FlapDamping damping, MemberDeadlines deadlines,
 			SuspicionTracker tracker, Retention retention) {
-		return new StateClaims(this.node, facts, damping, deadlines, tracker, retention, this.states, this.updates,
+		return new StateClaims(this.node, membership, damping, deadlines, tracker, retention, this.states, this.updates,
 				this.detector);
 	}
 
@@ -434,7 +434,7 @@ class EngineParts implements ProbeActions {
 
 	@Override
 	public boolean trustsSilenceSince(long sinceNanos) {
-		return !this.peers.hasOthersToAsk() || (this.times.hasHeardSince(sinceNanos) && !this.backlog.isTooLong());
+		return !this.peers.hasOthersToAsk() || (this.times.hasHeardSince(sinceNanos) && !this.overload.isTooLong());
 	}
 
 	@Override

@@ -83,10 +83,6 @@ public final class GossipEngine {
 
 	private long lastStepNanos;
 
-	/**
-	 * Creates a node that has not started.
-	 * @param setup the settings and everything else that the node needs
-	 */
 	public GossipEngine(EngineSetup setup) {
 		this(setup, new EngineParts(setup));
 	}
@@ -212,7 +208,7 @@ public final class GossipEngine {
 	/** Fires the timers that are due now. If none is due, nothing happens. */
 	public void onTimer(long nowNanos) {
 		try (Step unused = enter(nowNanos)) {
-			this.parts.backlog.onTimers();
+			this.parts.overload.onTimers();
 			int served = 0;
 			while (served < TIMERS_PER_STEP && this.node.timers().fireNext(nowNanos)) {
 				served++;
@@ -576,7 +572,7 @@ public final class GossipEngine {
 			// Count a pause of this process once, even if several packets arrive before
 			// the timer fires.
 			long sinceNanos = (this.lastStepNanos - deadline > 0) ? this.lastStepNanos : deadline;
-			this.parts.backlog.onStep(nowNanos, sinceNanos);
+			this.parts.overload.onStep(nowNanos, sinceNanos);
 			long stall = this.pauseGuard.stallNanos(nowNanos, sinceNanos);
 			if (stall > 0) {
 				this.parts.onStall(nowNanos, stall);

@@ -47,17 +47,10 @@ public final class Healing {
 
 	private boolean isDriverConfirmingSeeds;
 
-	/**
-	 * No ping is sent until {@link #begin} is called.
-	 * @param node the node
-	 * @param facts the member table, and when its members have failed
-	 * @param join the join protocol, which knows the seeds
-	 * @param peers sends the pings
-	 */
-	public Healing(NodeContext node, MembershipState facts, JoinProtocol join, PeerExchange peers) {
+	public Healing(NodeContext node, MembershipState membership, JoinProtocol join, PeerExchange peers) {
 		this.node = node;
-		this.table = facts.table();
-		this.times = facts.times();
+		this.table = membership.table();
+		this.times = membership.times();
 		this.join = join;
 		this.peers = peers;
 		this.timer = node.timer(Timer.Kind.HEAL, this::onTimer);

@@ -93,26 +93,17 @@ public final class Isolation {
 	/** How many times the current search has sent pings. */
 	private int pings;
 
-	/**
-	 * Nothing happens until the first {@link #update}.
-	 * @param node the node
-	 * @param facts the member table and the times at which members were heard
-	 * @param states sets the states of members
-	 * @param peers pings members
-	 * @param detector knows whether most probes had no answer
-	 * @param join the join protocol, which knows whether there are seeds
-	 */
-	public Isolation(NodeContext node, MembershipState facts, MemberStates states, PeerExchange peers,
+	public Isolation(NodeContext node, MembershipState membership, MemberStates states, PeerExchange peers,
 			FailureDetector detector, JoinProtocol join) {
 		this.node = node;
-		this.table = facts.table();
-		this.times = facts.times();
-		this.zones = facts.zones();
+		this.table = membership.table();
+		this.times = membership.times();
+		this.zones = membership.zones();
 		this.states = states;
 		this.peers = peers;
 		this.detector = detector;
 		this.join = join;
-		this.pingSweep = new PingSweep(facts, peers);
+		this.pingSweep = new PingSweep(membership, peers);
 		this.timer = node.timer(Timer.Kind.ISOLATION, this::onTimer);
 		this.intervalNanos = node.config().get(Settings.PROBE_INTERVAL).toNanos();
 		this.stepNanos = this.intervalNanos / PINGS;

@@ -99,15 +99,6 @@ public final class JoinProtocol {
 	/** Whether to ask for the whole table, because some shares never arrived. */
 	private boolean wantsWhole;
 
-	/**
-	 * Creates the protocol.
-	 * @param node the node
-	 * @param table the member table
-	 * @param randomMembers chooses random members
-	 * @param self the record of this node
-	 * @param outbox sends the requests
-	 * @param sequence the sequence number of all requests, which the answers repeat
-	 */
 	public JoinProtocol(NodeContext node, MembershipTable table, RandomMembers randomMembers, SelfRecord self,
 			Outbox outbox, int sequence) {
 		this.node = node;

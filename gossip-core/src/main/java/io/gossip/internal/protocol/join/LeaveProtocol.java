@@ -51,14 +51,6 @@ public final class LeaveProtocol {
 
 	private long endNanos;
 
-	/**
-	 * Creates the protocol.
-	 * @param node the node
-	 * @param table the member table
-	 * @param randomMembers chooses random members
-	 * @param self the record of this node
-	 * @param outbox sends the packets
-	 */
 	public LeaveProtocol(NodeContext node, MembershipTable table, RandomMembers randomMembers, SelfRecord self,
 			Outbox outbox) {
 		this.node = node;

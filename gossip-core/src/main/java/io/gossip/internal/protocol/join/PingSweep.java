@@ -38,9 +38,9 @@ final class PingSweep {
 
 	private long beganNanos;
 
-	PingSweep(MembershipState facts, PeerExchange peers) {
-		this.table = facts.table();
-		this.times = facts.times();
+	PingSweep(MembershipState membership, PeerExchange peers) {
+		this.table = membership.table();
+		this.times = membership.times();
 		this.peers = peers;
 	}
 

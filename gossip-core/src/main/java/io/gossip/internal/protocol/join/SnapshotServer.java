@@ -121,13 +121,6 @@ public final class SnapshotServer {
 	private int recordBytes = 100;
 
 	/**
-	 * Creates the server.
-	 * @param node the node
-	 * @param table the member table
-	 * @param randomMembers chooses random members
-	 * @param budgets tells whether many nodes are joining at once
-	 * @param outbox sends the packets
-	 * @param syncs starts syncs with joiners that know most members already
 	 * @param preface sends what a joiner must know besides the members, which is the
 	 * cluster values
 	 */

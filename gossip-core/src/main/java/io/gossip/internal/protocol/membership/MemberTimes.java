@@ -28,7 +28,6 @@ public final class MemberTimes {
 	 */
 	private int[] contentMillis = new int[16];
 
-	/** Creates the times of the members of a table. */
 	public MemberTimes(MembershipTable table) {
 		this.table = table;
 	}

@@ -35,10 +35,6 @@ public final class Suspicions {
 
 	private int size;
 
-	/**
-	 * Creates an empty list of suspicions.
-	 * @param capacity the maximum number of suspicions
-	 */
 	public Suspicions(int capacity) {
 		this.capacity = capacity;
 	}

@@ -25,11 +25,6 @@ public final class Tombstones {
 
 	private int next;
 
-	/**
-	 * Creates the chooser.
-	 * @param table the member table
-	 * @param deadlines when each tombstone expires and when each suspicion ends, by slot
-	 */
 	public Tombstones(MembershipTable table, DeadlineHeap deadlines) {
 		this.table = table;
 		this.deadlines = deadlines;

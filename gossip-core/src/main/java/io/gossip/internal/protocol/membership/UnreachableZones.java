@@ -24,7 +24,6 @@ public final class UnreachableZones {
 	/** The slots of the members whose failure is only deduced, see {@link #deduce}. */
 	private final BitSet deduced = new BitSet();
 
-	/** Creates an object that treats all zones of a table as reachable at first. */
 	public UnreachableZones(MembershipTable table) {
 		this.table = table;
 	}

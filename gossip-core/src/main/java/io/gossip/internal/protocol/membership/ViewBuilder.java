@@ -25,9 +25,6 @@ public final class ViewBuilder {
 	private TableView view = TableView.EMPTY;
 
 	/**
-	 * Creates a builder.
-	 * @param table the members
-	 * @param zones the unreachable zones
 	 * @param unauthenticated returns the members that still have to show their
 	 * certificates
 	 */

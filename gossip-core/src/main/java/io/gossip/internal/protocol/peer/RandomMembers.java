@@ -38,11 +38,8 @@ public final class RandomMembers {
 	private int size;
 
 	/**
-	 * Starts with no members.
-	 * @param table the member table
 	 * @param reachable tells whether this node should send updates to the member in a
 	 * slot
-	 * @param random the source of randomness
 	 */
 	public RandomMembers(MembershipTable table, IntPredicate reachable, RandomGenerator random) {
 		this.table = table;

@@ -71,18 +71,6 @@ public final class FailureDetector {
 
 	private final ProbeHistory history = new ProbeHistory();
 
-	/**
-	 * Creates a failure detector.
-	 * @param config the settings
-	 * @param table the member table
-	 * @param randomMembers chooses random members
-	 * @param rings the members that this node observes
-	 * @param health the local health of this node
-	 * @param roundTrips the measured round trips of pings
-	 * @param firstSequence the sequence number of the first ping
-	 * @param actions sends pings and makes accusations
-	 * @param observer is told the results of probes
-	 */
 	public FailureDetector(GossipConfig config, MembershipTable table, RandomMembers randomMembers,
 			RingNeighbours rings, LocalHealth health, RoundTripTimes roundTrips, int firstSequence,
 			ProbeActions actions, ProtocolObserver observer) {

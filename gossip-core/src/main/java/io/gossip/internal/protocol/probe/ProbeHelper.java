@@ -41,14 +41,6 @@ public final class ProbeHelper {
 
 	private final Timer timer;
 
-	/**
-	 * Creates the helper. At first, no prober has asked it.
-	 * @param node the node
-	 * @param table the members
-	 * @param detector provides the sequence numbers of pings
-	 * @param peers sends the pings
-	 * @param outbox sends the answers
-	 */
 	public ProbeHelper(NodeContext node, MembershipTable table, FailureDetector detector, PeerExchange peers,
 			Outbox outbox) {
 		this.node = node;

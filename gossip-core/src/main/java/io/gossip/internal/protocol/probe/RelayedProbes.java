@@ -37,10 +37,6 @@ public final class RelayedProbes {
 
 	private final DeadlineHeap deadlines;
 
-	/**
-	 * Starts with no relayed probes.
-	 * @param capacity the maximum number of relayed probes at the same time
-	 */
 	public RelayedProbes(int capacity) {
 		this.requesters = new long[capacity];
 		this.requesterAddresses = new Address[capacity];

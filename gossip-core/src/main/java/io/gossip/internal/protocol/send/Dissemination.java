@@ -51,13 +51,6 @@ public final class Dissemination {
 	private final int[] unpushed = new int[Outbox.PIGGYBACKS_MAX];
 
 	/**
-	 * Creates the dissemination of a node.
-	 * @param node the node
-	 * @param table the members
-	 * @param randomMembers chooses random members
-	 * @param rings the members that this node pushes to
-	 * @param updates decides how many times each message is sent
-	 * @param outbox sends the packets, and lists the piggybacks
 	 * @param isSlow returns whether the member in a slot answers late
 	 */
 	public Dissemination(NodeContext node, MembershipTable table, RandomMembers randomMembers, RingNeighbours rings,

@@ -34,16 +34,11 @@ public final class MemberMessages {
 
 	private int roomBytes;
 
-	/**
-	 * Creates the writer.
-	 * @param facts what this node knows of members
-	 * @param encoder writes the packets of this node
-	 */
-	public MemberMessages(MembershipState facts, PacketEncoder encoder) {
-		this.table = facts.table();
-		this.times = facts.times();
-		this.zones = facts.zones();
-		this.suspicions = facts.suspicions();
+	public MemberMessages(MembershipState membership, PacketEncoder encoder) {
+		this.table = membership.table();
+		this.times = membership.times();
+		this.zones = membership.zones();
+		this.suspicions = membership.suspicions();
 		this.encoder = encoder;
 	}
 

@@ -90,17 +90,6 @@ public class Outbox {
 	 */
 	private int heardInstance;
 
-	/**
-	 * Creates an outbox.
-	 * @param node the node
-	 * @param table the members
-	 * @param updates the queued updates, which become the first piggyback
-	 * @param budgets the byte budgets
-	 * @param encoder writes the packets
-	 * @param members writes messages about members
-	 * @param tunnels the members whose datagrams go over TCP
-	 * @param versions chooses the protocol version of each packet
-	 */
 	public Outbox(NodeContext node, MembershipTable table, Updates updates, ByteBudgets budgets, PacketEncoder encoder,
 			MemberMessages members, Tunnels tunnels, PeerVersions versions) {
 		this.node = node;

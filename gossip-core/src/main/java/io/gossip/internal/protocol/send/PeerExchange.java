@@ -75,22 +75,16 @@ public final class PeerExchange {
 	private final int refutationSequence;
 
 	/**
-	 * Creates the exchanges.
-	 * @param node the node
-	 * @param facts what this node knows of members
-	 * @param randomMembers chooses random members
-	 * @param budgets the byte budgets
-	 * @param outbox sends the packets
 	 * @param refutationSequence the sequence number of pings that ask a member to refute,
 	 * and of pings to sentinels and seeds
 	 */
-	public PeerExchange(NodeContext node, MembershipState facts, RandomMembers randomMembers, ByteBudgets budgets,
+	public PeerExchange(NodeContext node, MembershipState membership, RandomMembers randomMembers, ByteBudgets budgets,
 			Outbox outbox, int refutationSequence) {
 		int perSecond = node.config().get(AdvancedSettings.MAX_CORRECTIONS_PER_SECOND);
 		this.node = node;
-		this.table = facts.table();
-		this.times = facts.times();
-		this.zones = facts.zones();
+		this.table = membership.table();
+		this.times = membership.times();
+		this.zones = membership.zones();
 		this.randomMembers = randomMembers;
 		this.budgets = budgets;
 		this.outbox = outbox;

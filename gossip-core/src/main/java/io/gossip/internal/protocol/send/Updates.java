@@ -48,13 +48,6 @@ public final class Updates implements Piggyback, RumorSink {
 	 */
 	private long receiver;
 
-	/**
-	 * Creates a queue without updates.
-	 * @param node the node
-	 * @param table the members
-	 * @param messages writes the updates
-	 * @param budgets the byte budgets
-	 */
 	public Updates(NodeContext node, MembershipTable table, MemberMessages messages, ByteBudgets budgets) {
 		this.node = node;
 		this.table = table;

@@ -75,14 +75,6 @@ public final class Sentinels {
 	 */
 	private boolean isWatched;
 
-	/**
-	 * Creates the sentinels of a node.
-	 * @param node the node
-	 * @param table the members
-	 * @param ids the identities of the sentinels
-	 * @param peers asks sentinels for their view hash
-	 * @param messages broadcasts this node's view hash if it is a sentinel itself
-	 */
 	public Sentinels(NodeContext node, MembershipTable table, List<NodeId> ids, PeerExchange peers,
 			UserMessages messages) {
 		this.node = node;

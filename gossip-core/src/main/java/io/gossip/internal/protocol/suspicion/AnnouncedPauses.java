@@ -43,13 +43,6 @@ public final class AnnouncedPauses implements Piggyback {
 
 	private int announced;
 
-	/**
-	 * Starts with no announced pauses.
-	 * @param node the node
-	 * @param table the members
-	 * @param budgets the byte budgets, because announcements count as updates
-	 * @param outbox writes announcements to packets once there are any
-	 */
 	public AnnouncedPauses(NodeContext node, MembershipTable table, ByteBudgets budgets, Outbox outbox) {
 		this.node = node;
 		this.table = table;

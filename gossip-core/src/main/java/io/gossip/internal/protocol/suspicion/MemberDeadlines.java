@@ -14,11 +14,6 @@ public final class MemberDeadlines {
 
 	private final Timer timer;
 
-	/**
-	 * Starts with no deadlines.
-	 * @param heap stores the deadlines by slot, which is the member's row in the table
-	 * @param timer the timer to arm
-	 */
 	public MemberDeadlines(DeadlineHeap heap, Timer timer) {
 		this.heap = heap;
 		this.timer = timer;

@@ -14,7 +14,6 @@ public final class SuspicionTimes {
 
 	private final GossipConfig config;
 
-	/** Creates the times from the settings. */
 	public SuspicionTimes(GossipConfig config) {
 		this.config = config;
 	}

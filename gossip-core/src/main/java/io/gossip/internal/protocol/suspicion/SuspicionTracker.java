@@ -73,24 +73,14 @@ public final class SuspicionTracker {
 
 	private final PeerExchange peers;
 
-	/**
-	 * One instance runs all suspicions.
-	 * @param node the node
-	 * @param facts the member table, suspicions and unreachable zones
-	 * @param pauses knows how long members may be silent
-	 * @param damping counts how often members fail and return
-	 * @param deadlines knows when the next step of each suspicion is due
-	 * @param detector probes suspects
-	 * @param peers asks witnesses and suspects
-	 */
-	public SuspicionTracker(NodeContext node, MembershipState facts, ToleratedPauses pauses, FlapDamping damping,
+	public SuspicionTracker(NodeContext node, MembershipState membership, ToleratedPauses pauses, FlapDamping damping,
 			MemberDeadlines deadlines, FailureDetector detector, PeerExchange peers) {
 		this.node = node;
-		this.table = facts.table();
-		this.times = facts.times();
-		this.zones = facts.zones();
+		this.table = membership.table();
+		this.times = membership.times();
+		this.zones = membership.zones();
 		this.pauses = pauses;
-		this.suspicions = facts.suspicions();
+		this.suspicions = membership.suspicions();
 		this.suspicionTimes = new SuspicionTimes(node.config());
 		this.damping = damping;
 		this.dampedNanosMax = DAMPED_INTERVALS_MAX * node.config().get(Settings.PROBE_INTERVAL).toNanos();

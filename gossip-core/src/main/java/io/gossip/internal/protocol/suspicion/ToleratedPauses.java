@@ -24,10 +24,10 @@ public final class ToleratedPauses {
 
 	private final AnnouncedPauses announced;
 
-	public ToleratedPauses(MembershipState facts, AnnouncedPauses announced) {
-		this.table = facts.table();
-		this.times = facts.times();
-		this.suspicions = facts.suspicions();
+	public ToleratedPauses(MembershipState membership, AnnouncedPauses announced) {
+		this.table = membership.table();
+		this.times = membership.times();
+		this.suspicions = membership.suspicions();
 		this.announced = announced;
 	}
 

@@ -92,13 +92,6 @@ public final class ValueSync implements ProbePiggyback {
 
 	private long pauseNanos = PAUSE_NANOS_MIN;
 
-	/**
-	 * Adds itself to the attachments of pings and acks.
-	 * @param node the node
-	 * @param members the members
-	 * @param values the values of this node
-	 * @param outbox sends the values, and adds the hash to pings and acks
-	 */
 	public ValueSync(NodeContext node, MembershipTable members, Values values, Outbox outbox) {
 		this.node = node;
 		this.members = members;

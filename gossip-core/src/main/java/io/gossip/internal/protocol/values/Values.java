@@ -106,13 +106,6 @@ public final class Values extends MessagePiggyback {
 
 	private long probationNanos;
 
-	/**
-	 * Creates an empty map.
-	 * @param node the node
-	 * @param name returns the name of the node, which its changes carry
-	 * @param budgets the byte budgets, because changes count as broadcasts
-	 * @param outbox writes changes to packets once there are any
-	 */
 	public Values(NodeContext node, Supplier<String> name, ByteBudgets budgets, Outbox outbox) {
 		super(new MessageQueue(QUEUED_MAX, node.config().get(AdvancedSettings.MAX_SENDS)), budgets, outbox.encoder());
 		this.node = node;
@@ -272,8 +265,7 @@ public final class Values extends MessagePiggyback {
 			this.node.drop(DropReason.VALUES_LIMIT);
 		}
 		else {
-			// A tombstone that this node is about to forget must not be passed on
-			// forever.
+			// Do not forward a tombstone that has outlived its retention time. Otherwise nodes that have just deleted it would keep learning it again from each other.
 			boolean isExpired = entry.isRemoved() && now - entry.bornNanos >= this.retentionNanos;
 			adopt(entry, !isExpired && (!isFrame || this.node.phase() == NodePhase.JOINED));
 		}
@@ -293,11 +285,11 @@ public final class Values extends MessagePiggyback {
 		if (entry.isStale) {
 			this.probationNanos = PROBATION_NANOS;
 		}
-		// An unknown tombstone that has no room here would count as new again and again.
+		// Forward only entries that the table has kept. A tombstone for which there was no room would count as new each time it arrived, and circulate forever.
 		boolean isKept = old != null || this.table.find(entry.key) != null;
 		boolean fits = entry.body.length + PACKET_BYTES <= this.node.config().get(AdvancedSettings.MAX_DATAGRAM_SIZE);
 		if (old != null) {
-			// Sent late, the old value could outlive the tombstone that replaces it.
+			// Remove the old value from the send queue. Otherwise it could arrive after its tombstone has expired, and bring the key back.
 			queue().remove(old.body);
 		}
 		if (isPassedOn && isKept && fits

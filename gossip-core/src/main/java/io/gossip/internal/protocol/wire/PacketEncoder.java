@@ -31,11 +31,6 @@ public final class PacketEncoder {
 	 */
 	private int patchAt;
 
-	/**
-	 * Creates an encoder.
-	 * @param scratch has the buffer that all packets are written to
-	 * @param clusterId the CRC-32C of the cluster's name
-	 */
 	public PacketEncoder(PacketScratch scratch, int clusterId) {
 		this.writer = scratch.writer;
 		this.clusterId = clusterId;

@@ -20,10 +20,6 @@ public final class WireWriter {
 	/** Whether a value did not fit. */
 	private boolean isFull;
 
-	/**
-	 * Creates a writer.
-	 * @param buffer the buffer that all packets are written to
-	 */
 	public WireWriter(byte[] buffer) {
 		this.buffer = buffer;
 	}

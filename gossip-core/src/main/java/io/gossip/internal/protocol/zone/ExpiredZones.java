@@ -50,18 +50,10 @@ public final class ExpiredZones {
 	 */
 	private int[] cursors = {};
 
-	/**
-	 * One instance serves all zones.
-	 * @param node the node
-	 * @param facts the member table, suspicions and unreachable zones
-	 * @param states sets the states of members
-	 * @param peers pings members
-	 * @param timer the timer for all work on zones
-	 */
-	public ExpiredZones(NodeContext node, MembershipState facts, MemberStates states, PeerExchange peers, Timer timer) {
+	public ExpiredZones(NodeContext node, MembershipState membership, MemberStates states, PeerExchange peers, Timer timer) {
 		this.node = node;
-		this.table = facts.table();
-		this.zones = facts.zones();
+		this.table = membership.table();
+		this.zones = membership.zones();
 		this.states = states;
 		this.peers = peers;
 		this.timer = timer;

@@ -27,7 +27,7 @@ public final class ZoneFailureDetector {
 
 	private final UnreachableZones zones;
 
-	private final ZoneLastHeard guard;
+	private final ZoneLastHeard lastHeard;
 
 	private final ZoneProbes probes;
 
@@ -45,28 +45,14 @@ public final class ZoneFailureDetector {
 
 	private final long timeoutNanos;
 
-	/**
-	 * Starts with all zones reachable.
-	 * @param node the node
-	 * @param facts the member table, suspicions and unreachable zones
-	 * @param guard collects evidence that zones are unreachable
-	 * @param probes tests zones with pings
-	 * @param expired marks members of a zone as failed if it is unreachable for too long
-	 * @param held keeps members of unreachable zones from being declared failed
-	 * @param rings the members to which this node sends new updates
-	 * @param detector probes members, and ends its probes when a zone is reachable again
-	 * @param syncs compares member tables, and does so sooner when a zone is reachable
-	 * again
-	 * @param timer the timer for all work on zones
-	 */
 	@SuppressWarnings("checkstyle:ParameterNumber")
-	public ZoneFailureDetector(NodeContext node, MembershipState facts, ZoneLastHeard guard, ZoneProbes probes,
+	public ZoneFailureDetector(NodeContext node, MembershipState membership, ZoneLastHeard lastHeard, ZoneProbes probes,
 			ExpiredZones expired, HeldMembers held, RingNeighbours rings, FailureDetector detector, SyncSchedule syncs,
 			Timer timer) {
 		this.node = node;
-		this.table = facts.table();
-		this.zones = facts.zones();
-		this.guard = guard;
+		this.table = membership.table();
+		this.zones = membership.zones();
+		this.lastHeard = lastHeard;
 		this.probes = probes;
 		this.expired = expired;
 		this.held = held;
@@ -106,7 +92,7 @@ public final class ZoneFailureDetector {
 		if (zone == ZoneIndex.NONE) {
 			return;
 		}
-		if (this.guard.onHeard(nowNanos, zone)) {
+		if (this.lastHeard.onHeard(nowNanos, zone)) {
 			setReachable(nowNanos, zone);
 		}
 		else if (this.zones.contains(zone)) {
@@ -128,7 +114,7 @@ public final class ZoneFailureDetector {
 
 	private void setUnreachable(long nowNanos, int zone) {
 		this.zones.add(nowNanos, zone);
-		this.guard.onUnreachable(zone);
+		this.lastHeard.onUnreachable(zone);
 		this.expired.onUnreachable(zone);
 		Zone unreachable = this.table.zones().zone(zone);
 		this.node.observer().onZoneUnreachable(unreachable);

@@ -19,9 +19,6 @@ public final class ZoneLastHeard {
 
 	private final PerZone<Evidence> evidence = new PerZone<>(Evidence::new);
 
-	/**
-	 * @param zones knows which zones are unreachable
-	 */
 	public ZoneLastHeard(UnreachableZones zones) {
 		this.zones = zones;
 	}

@@ -51,7 +51,7 @@ public final class ZoneProbes {
 
 	private final Timer timer;
 
-	private final ZoneLastHeard guard;
+	private final ZoneLastHeard lastHeard;
 
 	/** How long a test of a zone waits for answers. */
 	private final long patienceNanos;
@@ -63,21 +63,12 @@ public final class ZoneProbes {
 
 	private final PerZone<Test> tests = new PerZone<>(Test::new);
 
-	/**
-	 * Starts with no test running.
-	 * @param node the node
-	 * @param facts the member table, suspicions and unreachable zones
-	 * @param guard knows when this node last received a packet from each zone
-	 * @param peers sends the pings
-	 * @param timer the timer for all work on zones
-	 * @param sequence the sequence number of all test pings
-	 */
-	public ZoneProbes(NodeContext node, MembershipState facts, ZoneLastHeard guard, PeerExchange peers, Timer timer,
+	public ZoneProbes(NodeContext node, MembershipState membership, ZoneLastHeard lastHeard, PeerExchange peers, Timer timer,
 			int sequence) {
 		this.node = node;
-		this.table = facts.table();
-		this.zones = facts.zones();
-		this.guard = guard;
+		this.table = membership.table();
+		this.zones = membership.zones();
+		this.lastHeard = lastHeard;
 		this.peers = peers;
 		this.timer = timer;
 		this.sequence = sequence;
@@ -189,7 +180,7 @@ public final class ZoneProbes {
 	}
 
 	private boolean isSilent(int zone) {
-		return !this.guard.isHeardSince(this.tests.of(zone).startNanos, zone);
+		return !this.lastHeard.isHeardSince(this.tests.of(zone).startNanos, zone);
 	}
 
 	/** The last test of a zone. */

@@ -29,15 +29,15 @@ public final class PlantedFaults {
 		return new GossipEngine(setup, new EngineParts(setup) {
 
 			@Override
-			StateClaims stateClaims(MembershipState facts, FlapDamping damping, MemberDeadlines deadlines,
+			StateClaims stateClaims(MembershipState membership, FlapDamping damping, MemberDeadlines deadlines,
 					SuspicionTracker tracker, Retention retention) {
-				return new StateClaims(this.node, facts, damping, deadlines, tracker, retention, this.states,
+				return new StateClaims(this.node, membership, damping, deadlines, tracker, retention, this.states,
 						this.updates, this.detector) {
 
 					@Override
 					protected int merge(long nowNanos, int slot, MemberState claimed, int incarnation, long accuser,
 							long bornNanos, boolean isNews) {
-						if (claimed == MemberState.ALIVE && facts.table().state(slot) == MemberState.FAILED) {
+						if (claimed == MemberState.ALIVE && membership.table().state(slot) == MemberState.FAILED) {
 							apply(nowNanos, slot, claimed, incarnation, accuser);
 							return 1;
 						}
@@ -75,8 +75,8 @@ public final class PlantedFaults {
 		return new GossipEngine(setup, new EngineParts(setup) {
 
 			@Override
-			SelfRecord self(MembershipState facts, EngineSetup parts) {
-				return new SelfRecord(this.node, facts, this.updates, this.health, this.backlog, parts.name(),
+			SelfRecord self(MembershipState membership, EngineSetup parts) {
+				return new SelfRecord(this.node, membership, this.updates, this.health, this.overload, parts.name(),
 						parts.address(), parts.versions()) {
 
 					private int refutations;

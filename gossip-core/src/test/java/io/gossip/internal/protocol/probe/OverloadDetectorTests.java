@@ -14,22 +14,22 @@ class OverloadDetectorTests {
 	private static final long START = Long.MAX_VALUE - 5 * SECOND;
 
 	/** With these settings, others tolerate a silence of two seconds. */
-	private final OverloadDetector backlog = new OverloadDetector(GossipConfig.defaults());
+	private final OverloadDetector overload = new OverloadDetector(GossipConfig.defaults());
 
 	@Test
 	void aProcessThatHandlesPacketsTooLateForAWhileIsTooBusy() {
-		this.backlog.onStep(START, START - 3 * SECOND);
-		this.backlog.onStep(START + 250 * MILLI, START);
-		assertThat(this.backlog.isTooLong()).isFalse();
-		this.backlog.onStep(START + 251 * MILLI, START + 250 * MILLI);
-		assertThat(this.backlog.isTooLong()).isTrue();
+		this.overload.onStep(START, START - 3 * SECOND);
+		this.overload.onStep(START + 250 * MILLI, START);
+		assertThat(this.overload.isTooLong()).isFalse();
+		this.overload.onStep(START + 251 * MILLI, START + 250 * MILLI);
+		assertThat(this.overload.isTooLong()).isTrue();
 	}
 
 	@Test
 	void aPauseDoesNotMakeAProcessTooBusy() {
 		for (int packet = 0; packet < 200; packet++) {
-			this.backlog.onStep(START + packet * MILLI, START - 30 * SECOND);
-			assertThat(this.backlog.isTooLong()).isFalse();
+			this.overload.onStep(START + packet * MILLI, START - 30 * SECOND);
+			assertThat(this.overload.isTooLong()).isFalse();
 		}
 	}
 
@@ -37,11 +37,11 @@ class OverloadDetectorTests {
 	void aShortDelayOrATimerWhoseDeadlineMovesIntoThePastDoesNotCount() {
 		for (int second = 0; second < 60; second++) {
 			long now = START + second * SECOND;
-			this.backlog.onStep(now, now - 2 * SECOND);
-			this.backlog.onTimers();
-			this.backlog.onStep(now + MILLI, now);
-			this.backlog.onStep(now + 2 * MILLI, now + SECOND);
-			assertThat(this.backlog.isTooLong()).isFalse();
+			this.overload.onStep(now, now - 2 * SECOND);
+			this.overload.onTimers();
+			this.overload.onStep(now + MILLI, now);
+			this.overload.onStep(now + 2 * MILLI, now + SECOND);
+			assertThat(this.overload.isTooLong()).isFalse();
 		}
 	}
 
@@ -53,14 +53,14 @@ class OverloadDetectorTests {
 
 	private int secondsUntilItTakesPart(int busySeconds) {
 		for (int second = 0; second <= busySeconds; second++) {
-			this.backlog.onStep(START + second * SECOND, START - 3 * SECOND);
+			this.overload.onStep(START + second * SECOND, START - 3 * SECOND);
 		}
-		this.backlog.onTimers();
+		this.overload.onTimers();
 		int seconds = 0;
-		while (this.backlog.isTooLong()) {
+		while (this.overload.isTooLong()) {
 			seconds++;
 			long now = START + (busySeconds + seconds) * SECOND;
-			this.backlog.onStep(now, now + 1);
+			this.overload.onStep(now, now + 1);
 		}
 		return seconds;
 	}

@@ -20,7 +20,7 @@ class ZoneLastHeardTests {
 
 	private final UnreachableZones zones = new UnreachableZones(this.table);
 
-	private final ZoneLastHeard guard = new ZoneLastHeard(this.zones);
+	private final ZoneLastHeard lastHeard = new ZoneLastHeard(this.zones);
 
 	private int zone(String name, int members) {
 		for (int i = 0; i < members; i++) {
@@ -35,10 +35,10 @@ class ZoneLastHeardTests {
 	void threePacketsMakeAZoneReachableAgain() {
 		int zone = zone("zone", 10);
 		this.zones.add(0, zone);
-		this.guard.onUnreachable(zone);
-		assertThat(this.guard.onHeard(1, zone)).isFalse();
-		assertThat(this.guard.onHeard(2, zone)).isFalse();
-		assertThat(this.guard.onHeard(3, zone)).isTrue();
+		this.lastHeard.onUnreachable(zone);
+		assertThat(this.lastHeard.onHeard(1, zone)).isFalse();
+		assertThat(this.lastHeard.onHeard(2, zone)).isFalse();
+		assertThat(this.lastHeard.onHeard(3, zone)).isTrue();
 		this.zones.remove(zone);
 		assertThat(this.zones.contains(zone)).isFalse();
 		assertThat(this.zones.isEmpty()).isTrue();
@@ -47,10 +47,10 @@ class ZoneLastHeardTests {
 	@Test
 	void aZoneThatNeverSentAPacketCountsAsSilentAtAnyTime() {
 		int zone = zone("zone", 10);
-		assertThat(this.guard.isHeardSince(Long.MIN_VALUE / 4, zone)).isFalse();
-		this.guard.onHeard(Long.MIN_VALUE / 4 + 1, zone);
-		assertThat(this.guard.isHeardSince(Long.MIN_VALUE / 4, zone)).isTrue();
-		assertThat(this.guard.isHeardSince(Long.MIN_VALUE / 4 + 1, zone)).isFalse();
+		assertThat(this.lastHeard.isHeardSince(Long.MIN_VALUE / 4, zone)).isFalse();
+		this.lastHeard.onHeard(Long.MIN_VALUE / 4 + 1, zone);
+		assertThat(this.lastHeard.isHeardSince(Long.MIN_VALUE / 4, zone)).isTrue();
+		assertThat(this.lastHeard.isHeardSince(Long.MIN_VALUE / 4 + 1, zone)).isFalse();
 	}
 
 }
