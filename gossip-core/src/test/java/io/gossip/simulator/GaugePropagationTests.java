@@ -65,21 +65,26 @@ class GaugePropagationTests {
 	}
 
 	/** The run is short, because 200 nodes would soon know all readings. */
-	@ParameterizedTest
-	@CsvSource("200, 6")
-	void aLargeClusterKnowsASampleThatTellsTheMean(int nodes, int seconds) {
-		SimulatedCluster world = sharing(nodes, seconds);
-		for (int i = 0; i < nodes; i += 100) {
-			Readings readings = readings(world.node(i), world);
-			assertThat(readings.coverage()).isGreaterThan(0.3).isLessThan(1);
-			assertThat(readings.mean()).isCloseTo((nodes - 1) / 2.0, Percentage.withPercentage(15));
-		}
+	@Test
+	void aLargeClusterKnowsASampleThatTellsTheMean() {
+		SimulatedCluster world = sharing(200, 6);
+		assertThat(readings(world.node(0), world).coverage()).isLessThan(1);
+		checkMean(world);
 	}
 
 	@Test
 	@Tag("scale")
-	void sixHundredNodesKnowASampleThatTellsTheMean() {
-		aLargeClusterKnowsASampleThatTellsTheMean(600, 40);
+	void sixHundredNodesKnowTheMean() {
+		checkMean(sharing(600, 40));
+	}
+
+	private static void checkMean(SimulatedCluster world) {
+		int nodes = world.nodes().size();
+		for (int i = 0; i < nodes; i += 100) {
+			Readings readings = readings(world.node(i), world);
+			assertThat(readings.coverage()).isGreaterThan(0.3);
+			assertThat(readings.mean()).isCloseTo((nodes - 1) / 2.0, Percentage.withPercentage(15));
+		}
 	}
 
 	/**

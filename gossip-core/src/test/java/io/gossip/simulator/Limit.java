@@ -18,7 +18,7 @@ record Limit(String figure, double max) {
 
 	/** Fails unless the figure was measured and is within the limit. */
 	void check(Double measured, String run) {
-		assertThat(measured).as("%s of %s", this.figure, run).isLessThanOrEqualTo(this.max);
+		assertThat(measured).as("%s of %s", this.figure, run).isNotNull().isLessThanOrEqualTo(this.max);
 	}
 
 	@Override

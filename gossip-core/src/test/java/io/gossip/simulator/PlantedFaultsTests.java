@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
  */
 class PlantedFaultsTests {
 
-	private static final String COMMAND = "java -cp gossip-core/target/classes io.gossip.simulator.Simulate soak";
+	private static final String COMMAND = "gossip-core/simulate soak";
 
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3 })
