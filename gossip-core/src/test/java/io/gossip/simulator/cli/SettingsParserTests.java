@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class SettingsParserTests {
 
 	private static final List<String> OF_THE_WORLD = List.of("cluster", "node.", "transport.", "security.", "sentinels",
-			"join.", "ownership.", "revocation.", "advanced.security.", "advanced.gauges.");
+			"join.", "discovery.", "ownership.", "revocation.", "advanced.security.", "advanced.gauges.");
 
 	static List<Setting<?>> settings() {
 		return Setting.all()
