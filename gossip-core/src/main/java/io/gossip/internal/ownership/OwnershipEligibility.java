@@ -35,6 +35,9 @@ public final class OwnershipEligibility {
 
 	static final String DECLINED = "declined";
 
+	/** The node has lost its quorum, but its listeners or jobs have not stopped yet. */
+	static final String RELEASING = "releasing";
+
 	static final String RELEASED = "released";
 
 	private static final int TICKS_PER_INTERVAL = 4;
@@ -88,7 +91,7 @@ public final class OwnershipEligibility {
 
 	private boolean hasBeenCandidate;
 
-	private @Nullable IneligibleReason ineligibleReason = IneligibleReason.NOT_JOINED;
+	private volatile @Nullable IneligibleReason ineligibleReason = IneligibleReason.NOT_JOINED;
 
 	private long ineligibleSinceNanos;
 
@@ -152,6 +155,9 @@ public final class OwnershipEligibility {
 		}
 		else if (this.isReleased) {
 			metadata.put(ServiceMetadata.OWNERSHIP, RELEASED);
+		}
+		else if (this.ineligibleReason == IneligibleReason.NO_QUORUM) {
+			metadata.put(ServiceMetadata.OWNERSHIP, RELEASING);
 		}
 	}
 
@@ -333,6 +339,12 @@ public final class OwnershipEligibility {
 				nowNanos + Math.min(leaseNanos, freshNanos), this.previousOwners.snapshot(nowNanos, this.node.self())));
 		if (this.ineligibleReason != null && before == null) {
 			release();
+		}
+		// The other reasons show in the metadata by themselves. If no work is running,
+		// the release follows at once, and one update is enough.
+		if (this.ineligibleReason != before && (before == IneligibleReason.NO_QUORUM
+				|| (this.ineligibleReason == IneligibleReason.NO_QUORUM && !this.stopped.isDone()))) {
+			this.node.publishMetadata();
 		}
 	}
 

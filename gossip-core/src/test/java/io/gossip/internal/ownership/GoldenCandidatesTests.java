@@ -27,7 +27,7 @@ class GoldenCandidatesTests {
 	@Test
 	void candidatesAndTheStartTimeKeepTheirMeaning() {
 		Golden golden = new Golden().add("declined", OwnershipEligibility.DECLINED)
-			.add("released", OwnershipEligibility.RELEASED);
+			.add("released", OwnershipEligibility.RELEASED).add("releasing", OwnershipEligibility.RELEASING);
 		for (String entry : List.of("gossip.ownership:declined", "gossip.ownership:released", "gossip.ready:false",
 				"gossip.status:UP", "gossip.status:OUT_OF_SERVICE", "gossip.revoked:true", "gossip.unregistered:true",
 				"version:2")) {

@@ -488,6 +488,33 @@ class OwnershipTests {
 		assertThat(KEYS).allSatisfy((key) -> assertThat(gateway.ownerOf(key, "orders")).isEmpty());
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void anotherServiceStopsNamingAnOwnerThatLosesItsQuorumDuringAJob(boolean regainsQuorum) {
+		this.config.set(Settings.QUORUM, 2);
+		this.builder.configure((node, settings) -> {
+			if (node.index() == 2) {
+				settings.set(Settings.SERVICE, "gateway").set(Settings.QUORUM, 1);
+			}
+		});
+		start(3);
+		String key = keysOf(node(0)).get(0);
+		Member owner = node(0).cluster().localMember();
+		assertThat(ownership(node(0)).runIfOwner(key, () -> {
+			node(1).crash();
+			block(node(0), 30);
+			assertThat(ownership(node(2)).ownerOf(key, "orders")).isEmpty();
+			if (regainsQuorum) {
+				node(1).start();
+				block(node(0), 30);
+				assertThat(ownership(node(2)).ownerOf(key, "orders")).contains(owner);
+			}
+		})).isTrue();
+		run(1);
+		assertThat(node(0).cluster().localMember().metadata().get(ServiceMetadata.OWNERSHIP))
+			.isEqualTo(regainsQuorum ? null : OwnershipEligibility.RELEASED);
+	}
+
 	@Test
 	void membersOfOtherServicesOwnNoneOfOurKeys() {
 		this.builder.configure((node, settings) -> settings.set(Settings.SERVICE, "service-" + node.index()));
