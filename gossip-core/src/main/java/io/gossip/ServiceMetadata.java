@@ -26,7 +26,7 @@ public final class ServiceMetadata {
 	/** Port of the web server. */
 	public static final String HTTP_PORT = "gossip.http.port";
 
-	/** {@code true} if the web server uses TLS, otherwise absent. */
+	/** {@code true} if the web server uses TLS, otherwise {@code false} or absent. */
 	public static final String SECURE = "gossip.http.secure";
 
 	/**
@@ -85,6 +85,9 @@ public final class ServiceMetadata {
 	 * take part in {@link Ownership}, {@code released} if it is temporarily ineligible and has stopped working on its former keys, or {@code releasing} if it has lost its quorum and is still stopping.
 	 */
 	public static final String OWNERSHIP = "gossip.ownership";
+
+	/** Opaque ids of the caches whose evictions the instance wants to receive. */
+	public static final String CACHES = "gossip.caches";
 
 	/**
 	 * Start time of the node, such as {@code 2026-05-01T12:00:00Z}.

@@ -56,8 +56,7 @@ final class GossipConfigRules {
 			if (key.startsWith(ServiceMetadata.PREFIX)) {
 				throw new InvalidSettingException(setting, "a map with the key '" + key + "'",
 						"must not have keys that begin with '" + ServiceMetadata.PREFIX
-								+ "', which are reserved for the library; choose another key, or use settings such as "
-								+ Settings.SERVICE + " and " + Settings.HTTP_PORT);
+								+ "', which are reserved for the library");
 			}
 			String value = Objects.requireNonNull(entry.getValue(), () -> "The metadata '" + key + "' is null");
 			bytes += 4 + (key + value).getBytes(StandardCharsets.UTF_8).length;

@@ -16,6 +16,7 @@ import io.gossip.ServiceMetadata;
 import io.gossip.boot.GossipJoinFailedException;
 import io.gossip.boot.GossipStartedEvent;
 import io.gossip.boot.MemberMetadataContributor;
+import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
 import io.gossip.internal.protocol.Lifecycle;
 import io.gossip.node.GossipNode;
@@ -129,10 +130,21 @@ public final class GossipLifecycle
 				this.node.halt();
 			}
 			this.isDrained = false;
-			this.node.cluster().updateMetadata(this::contribute);
+			addContributedLabels();
 			this.node.start();
 		}
 		this.context.publishEvent(new GossipStartedEvent(this.node));
+	}
+
+	private void addContributedLabels() {
+		try {
+			this.node.cluster().updateMetadata(this::contribute);
+		}
+		catch (InvalidSettingException ex) {
+			// Drop the cause, because its failure analyzer would blame a property.
+			throw new IllegalArgumentException("A MemberMetadataContributor bean has made the metadata " + ex.value()
+					+ ", but it " + ex.rule());
+		}
 	}
 
 	private void contribute(Map<String, String> metadata) {

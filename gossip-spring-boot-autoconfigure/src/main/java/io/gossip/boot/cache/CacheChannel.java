@@ -39,9 +39,6 @@ import org.springframework.cache.Cache;
  */
 final class CacheChannel {
 
-	/** The metadata key with the comma-separated ids of the caches of a member. */
-	static final String METADATA_KEY = ServiceMetadata.PREFIX + "caches";
-
 	static final String TOPIC_PREFIX = "cache.";
 
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.cache");
@@ -104,7 +101,7 @@ final class CacheChannel {
 	}
 
 	private static boolean lists(Member member, String id) {
-		return member.metadata().getOrDefault(METADATA_KEY, "").contains(id);
+		return member.metadata().getOrDefault(ServiceMetadata.CACHES, "").contains(id);
 	}
 
 	private Topic<Invalidation> open(String id, Predicate<Member> audience) {

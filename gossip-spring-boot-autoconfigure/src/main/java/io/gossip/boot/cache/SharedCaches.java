@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import io.gossip.ServiceMetadata;
 import io.gossip.boot.autoconfigure.GossipLifecycle;
 import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.node.GossipNode;
@@ -90,7 +91,7 @@ final class SharedCaches implements SmartLifecycle {
 
 	/** Tells the other members which invalidations this instance wants to receive. */
 	void publishIds() {
-		this.services.putLibraryMetadata(CacheChannel.METADATA_KEY,
+		this.services.putLibraryMetadata(ServiceMetadata.CACHES,
 				String.join(",", channels().stream().flatMap((channel) -> channel.ids().stream()).toList()));
 	}
 

@@ -42,16 +42,18 @@ public final class MemberInstance extends DefaultServiceInstance {
 	}
 
 	/**
-	 * Adds the keys that other libraries read to the metadata of a member. A label with
-	 * the same key is kept, because the application has set it for those libraries.
+	 * Adds the keys that other libraries read to the metadata of a member. They replace labels with the same key, so that no label can redirect a call.
 	 */
 	static Map<String, String> metadata(Map<String, String> published, Zone zone) {
 		Map<String, String> metadata = new TreeMap<>(published);
 		for (String key : READ_WITHOUT_PREFIX) {
-			metadata.computeIfAbsent(key.substring(ServiceMetadata.PREFIX.length()), (plain) -> published.get(key));
+			String value = published.get(key);
+			if (value != null) {
+				metadata.put(key.substring(ServiceMetadata.PREFIX.length()), value);
+			}
 		}
 		if (!zone.equals(Zone.NONE)) {
-			metadata.putIfAbsent(ZONE_KEY, zone.name());
+			metadata.put(ZONE_KEY, zone.name());
 		}
 		return metadata;
 	}

@@ -92,7 +92,8 @@ class PrometheusTargetsEndpoint {
 		if (metadata.containsKey(ServiceMetadata.HTTP_PORT)) {
 			labels.put(META + "uri", member.uri().toString());
 		}
-		metadata.forEach((key, value) -> labels.put(META + "metadata_" + key.replaceAll("\\W", "_"), value));
+		// The keys are sorted, so the library's gossip.ready wins over a label gossip_ready.
+		member.metadata().forEach((key, value) -> labels.putIfAbsent(META + "metadata_" + key.replaceAll("\\W", "_"), value));
 		return labels;
 	}
 

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.InitializingBean;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContextException;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -107,6 +109,16 @@ class GossipLifecycleIT {
 			lifecycle.stop(() -> callbacks.add(Thread.currentThread()));
 			assertThat(callbacks).containsExactly(Thread.currentThread());
 		}
+	}
+
+	@Test
+	void aContributorThatUsesThePrefixOfTheLibraryIsNamedAsTheCause() {
+		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class))
+			.withPropertyValues(TestNode.properties())
+			.withBean(MemberMetadataContributor.class, () -> (metadata) -> metadata.put("gossip.ready", "false"))
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContainingAll("MemberMetadataContributor", "'gossip.ready'", "reserved"));
 	}
 
 	@Test
