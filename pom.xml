@@ -274,6 +274,8 @@
 							<excludes>
 								<exclude>io.gossip.internal</exclude>
 								<exclude>io.gossip.spi</exclude>
+								<exclude>io.gossip.node.GossipNode#services()</exclude>
+								<exclude>io.gossip.node.GossipNode$Builder#eventLoop(io.gossip.spi.SharedEventLoop)</exclude>
 								<exclude>@io.gossip.Internal</exclude>
 								<exclude>io.gossip.simulator.internal</exclude>
 								<exclude>io.gossip.simulator.cli</exclude>

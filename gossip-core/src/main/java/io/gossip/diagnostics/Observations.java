@@ -54,7 +54,7 @@ public final class Observations {
 	}
 
 	/**
-	 * Returns for each suspected member, the members whose probes it did not answer,
+	 * Returns, for each suspected member, the members whose probes it did not answer,
 	 * starting with the first accuser.
 	 */
 	public Map<NodeId, List<NodeId>> accusers() {

@@ -1,6 +1,6 @@
 /**
  * The cryptography of a shared key: the key of a cluster, encrypted datagrams and
- * encrypted connections. Encrypted means encrypted and authenticated. This package uses
+ * encrypted connections. Everything that is encrypted is also authenticated. This package uses
  * only the JDK. Its callers pass the time, the source of random bytes and the buffers.
  */
 @NullMarked

@@ -230,7 +230,6 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 		warnOnce(NodeWarnings.Kind.OVERRUN, problem, PEER_MILLIS);
 	}
 
-	/** Any thread may call this method. */
 	/** Sets a warning, and logs it unless there already is one of its kind. */
 	void warnOnce(NodeWarnings.Kind kind, String problem, long validMillis) {
 		if (this.warnings.set(kind, problem, validMillis)) {
