@@ -51,9 +51,10 @@ public interface Ownership {
 
 	/**
 	 * Returns the owner of a key in any service, without blocking, for example to route a
-	 * request to it. Instances that have reported the loss of their quorum are not named. Because the owner
-	 * may still be waiting for its predecessor, it must check {@link #owns} before it
-	 * acts. For this node's own service, the result is that of {@link #ownerOf(String)}.
+	 * request to it. Instances that have reported the loss of their quorum are not named.
+	 * Because the owner may still be waiting for its predecessor, it must check
+	 * {@link #owns} before it acts. For this node's own service, the result is that of
+	 * {@link #ownerOf(String)}.
 	 * @param service the name of the service, whose case is ignored
 	 * @return the owner, or empty if no instance can own the key, or while this node is
 	 * not a member

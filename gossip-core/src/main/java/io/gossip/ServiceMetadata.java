@@ -82,7 +82,9 @@ public final class ServiceMetadata {
 
 	/**
 	 * Present if the instance owns no keys. The value is {@code declined} if it does not
-	 * take part in {@link Ownership}, {@code released} if it is temporarily ineligible and has stopped working on its former keys, or {@code releasing} if it has lost its quorum and is still stopping.
+	 * take part in {@link Ownership}, {@code released} if it is temporarily ineligible
+	 * and has stopped working on its former keys, or {@code releasing} if it has lost its
+	 * quorum and is still stopping.
 	 */
 	public static final String OWNERSHIP = "gossip.ownership";
 

@@ -43,9 +43,9 @@ public final class Settings {
 	public static final Setting<String> ZONE = add(Setting.text("node.zone", "", 0, 64));
 
 	/**
-	 * Name of the service of which this node is an instance. Case is ignored. The instances
-	 * of a service share its calls, keys and caches. With Spring Boot, the default is
-	 * spring.application.name.
+	 * Name of the service of which this node is an instance. Case is ignored. The
+	 * instances of a service share its calls, keys and caches. With Spring Boot, the
+	 * default is spring.application.name.
 	 */
 	public static final Setting<String> SERVICE = add(Setting.text("node.service", null, 1, 255));
 

@@ -76,8 +76,8 @@ class MockedClusterIT {
 		TestNode.awaitPhase(this.context, NodePhase.JOINED);
 		TestNode.cluster(this.context).values().put("flow", "real");
 		assertThat(TestNode.get(this.context, "/actuator/gossipvalues/flow").body()).isEqualTo("real");
-		assertThat(TestNode.get(this.context, "/actuator/gossip").body()).contains("\"service\":\"shop\"",
-				"\"http.port\"");
+		assertThat(TestNode.get(this.context, "/actuator/gossip").body()).contains("\"gossip.service\":\"shop\"",
+				"\"gossip.http.port\"");
 		TestNode.await("this instance",
 				() -> this.context.getBean(DiscoveryClient.class).getInstances("shop").size() == 1);
 		then(this.cluster).shouldHaveNoInteractions();

@@ -62,7 +62,8 @@ class AheadOfTimeIT {
 			assertThat(application.output()).contains("Starting AOT-processed SampleApplication");
 			JsonNode gossip = get(url + "/actuator/gossip");
 			assertThat(gossip.path("node").path("phase").asString()).isEqualTo("JOINED");
-			assertThat(gossip.path("members").get(0).path("metadata").path(ServiceMetadata.SERVICE).asString()).isEqualTo("quotes");
+			assertThat(gossip.path("members").get(0).path("metadata").path(ServiceMetadata.SERVICE).asString())
+				.isEqualTo("quotes");
 			assertThat(get(url + "/actuator/health").path("components").path("gossip").path("status").asString())
 				.isEqualTo("UP");
 			assertThat(get(url + "/ask").path("by").asString()).isEqualTo("aot");

@@ -4,8 +4,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The sources that have recently sent encrypted datagrams. While a running
- * cluster introduces a shared key, its members send each packet twice: encrypted and in
+ * The sources that have recently sent encrypted datagrams. While a running cluster
+ * introduces a shared key, its members send each packet twice: encrypted and in
  * plaintext. A receiver that can decrypt the encrypted copies does not need the others,
  * so it ignores plaintext from a source for a second after each encrypted datagram. This
  * is shorter than a restart, after which the source may send only plaintext.

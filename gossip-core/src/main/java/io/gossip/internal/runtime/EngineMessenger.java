@@ -45,7 +45,8 @@ final class EngineMessenger implements Messenger {
 		NodeRun run = this.node.startedRun();
 		byte[] body = MessageBody.encode(topic, payload);
 		run.lingerBeforeLeaving();
-		// If the engine rejects the broadcast because of a limit, the message is not lost: subscribers notice the gap and fetch it from the publisher's history.
+		// If the engine rejects the broadcast because of a limit, the message is not
+		// lost: subscribers notice the gap and fetch it from the publisher's history.
 		run.driver().input((engine, nowNanos) -> engine.broadcast(nowNanos, body));
 	}
 

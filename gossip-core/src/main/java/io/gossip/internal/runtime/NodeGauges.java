@@ -64,13 +64,15 @@ final class NodeGauges implements Gauges {
 			throw new GossipException.LimitReached("shared gauges", "The gauge '" + gauge.name()
 					+ "' cannot be shared: a node shares at most " + SharedReadings.GAUGES_MAX + " gauges");
 		}
-		// Store a copy, so that each subscription has a gauge of its own. Closing an old subscription then cannot remove a newer one of the same name.
+		// Store a copy, so that each subscription has a gauge of its own. Closing an old
+		// subscription then cannot remove a newer one of the same name.
 		SharedGauge copy = SharedGauge.of(gauge.name(), gauge.value());
 		this.shared.put(copy.name(), copy);
 		planRound(0);
 		return () -> {
 			if (this.shared.remove(copy.name(), copy)) {
-				// Sample once more to withdraw the reading. If this was the last gauge, no further round would do that.
+				// Sample once more to withdraw the reading. If this was the last gauge,
+				// no further round would do that.
 				this.lane.execute(this::sample);
 			}
 		};

@@ -251,7 +251,8 @@ public final class NodeLog implements ProtocolObserver, RejectedPeers.Sink {
 
 	@Override
 	public void onMismatch(Address peer, String sentence) {
-		// Only a seed's answer may fail the start. Any other address could come from an attacker who wants to keep this node from starting.
+		// Only a seed's answer may fail the start. Any other address could come from an
+		// attacker who wants to keep this node from starting.
 		if (this.seedAddresses.contains(peer)) {
 			this.mismatch = sentence;
 		}

@@ -71,7 +71,8 @@ final class NodeValues implements ClusterValues {
 				(key, old) -> (value != null) ? new ClusterValue(value, change.writer(), change.time()) : null);
 		changed();
 		this.listeners.publish(change);
-		// Log only changes after the join. The values that a node loads while it starts are not news.
+		// Log only changes after the join. The values that a node loads while it starts
+		// are not news.
 		if (this.node.phase() == NodePhase.JOINED) {
 			this.logged.publish(change);
 		}

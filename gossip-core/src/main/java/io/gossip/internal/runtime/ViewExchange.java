@@ -134,7 +134,8 @@ final class ViewExchange {
 		byte[] members = ViewLeaves.differing(this.view.get(), question, this.answerBytesMax - Integer.BYTES);
 		send(asker, ANSWER, ByteBuffer.allocate(Integer.BYTES + members.length).putInt(number).put(members).array(),
 				(failure) -> {
-					// Nothing to do: the member that asked gets no answer, and reports a timeout.
+					// Nothing to do: the member that asked gets no answer, and reports a
+					// timeout.
 				});
 	}
 

@@ -94,7 +94,8 @@ final class Inbox {
 	/** Handles the news that all numbers below the given one have been published. */
 	void onPublished(long nextNumber, boolean isInOrder) {
 		if (nextNumber < this.next) {
-			// This node has seen a higher number than the publisher claims. Either the claim is outdated or that number was forged, so ask the publisher.
+			// This node has seen a higher number than the publisher claims. Either the
+			// claim is outdated or that number was forged, so ask the publisher.
 			fetch();
 		}
 		this.known = Math.max(this.known, nextNumber);
@@ -173,7 +174,8 @@ final class Inbox {
 		}
 		boolean wasHeldBack = this.early.containsKey(this.next);
 		if (wasHeldBack) {
-			// The listeners' queue was full, so the next message was held back. It will not be sent again unasked, so stop waiting for the rest of the replay.
+			// The listeners' queue was full, so the next message was held back. It will
+			// not be sent again unasked, so stop waiting for the rest of the replay.
 			this.replayEnd = Math.min(this.replayEnd, this.next);
 		}
 		else if (this.next == nextBefore && this.next < this.known && this.channel.hasRoom()) {

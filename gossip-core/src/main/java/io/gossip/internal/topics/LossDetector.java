@@ -181,7 +181,8 @@ final class LossDetector {
 			if (!failure.isInDoubt && failure.failedNanos - sinceNanos >= 0) {
 				failure.isInDoubt = true;
 				this.scheduler.schedule(RETURN_GRACE_NANOS, () -> {
-					// Clear the mark, so that this failure is checked again if another part of the cluster returns later.
+					// Clear the mark, so that this failure is checked again if another
+					// part of the cluster returns later.
 					failure.isInDoubt = false;
 					if (failure.equals(this.failed.get(failure.member.id()))) {
 						report(MessagesMissed.Cause.PARTITION, failure.member);

@@ -130,7 +130,8 @@ public final class NodeTopics {
 		if (envelope != null && envelope.kind() == Envelope.Kind.DIRECT) {
 			return onDirect(origin, channel, envelope);
 		}
-		// Ignore a message that arrives before the join, or before the record of its sender's current start. The subscriber notices the gap later, and fetches it.
+		// Ignore a message that arrives before the join, or before the record of its
+		// sender's current start. The subscriber notices the gap later, and fetches it.
 		if (envelope != null && channel != null && this.membership != null && envelope.startId() == origin.startId()
 				&& channel.concerns(origin)) {
 			Inbox inbox = channel.inboxOf(origin, envelope.sentNanos());

@@ -72,7 +72,8 @@ public final class TcpEndpoint {
 
 	/**
 	 * If more bytes than this wait on a connection, it takes no further direct message,
-	 * so that the protocol always has room (see {@link #UNSENT_BYTES_PER_CONNECTION_MAX}).
+	 * so that the protocol always has room (see
+	 * {@link #UNSENT_BYTES_PER_CONNECTION_MAX}).
 	 */
 	static final int UNSENT_MESSAGE_BYTES_MAX = UNSENT_BYTES_PER_CONNECTION_MAX / 4;
 

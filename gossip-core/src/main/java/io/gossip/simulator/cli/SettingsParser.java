@@ -25,7 +25,7 @@ final class SettingsParser {
 
 	/** The settings that the simulation assigns itself, or that the engine ignores. */
 	private static final Pattern IGNORED = Pattern.compile("cluster|sentinels|"
-			+ "(node|transport|join|ownership|security|revocation|advanced\\.(security|gauges))\\..*");
+			+ "(node|transport|join|discovery|ownership|security|revocation|advanced\\.(security|gauges))\\..*");
 
 	private static final SortedMap<String, Setting<?>> SETTINGS = new TreeMap<>();
 

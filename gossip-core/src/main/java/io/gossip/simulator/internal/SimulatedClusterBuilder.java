@@ -155,8 +155,8 @@ public final class SimulatedClusterBuilder {
 	 * Adjusts the common configuration for individual nodes, for example to give them a
 	 * service with {@code builder.set(Settings.SERVICE, "orders")}. To count as
 	 * {@linkplain io.gossip.ClusterView#instancesOf instances} that can be called, they
-	 * also need {@code Settings.HTTP_PORT}. The simulation assigns names, zones and addresses
-	 * itself.
+	 * also need {@code Settings.HTTP_PORT}. The simulation assigns names, zones and
+	 * addresses itself.
 	 * @param adjustment called at each start of a node, or only once if
 	 * {@link Node#cluster()} is used
 	 */

@@ -27,7 +27,8 @@ class GoldenCandidatesTests {
 	@Test
 	void candidatesAndTheStartTimeKeepTheirMeaning() {
 		Golden golden = new Golden().add("declined", OwnershipEligibility.DECLINED)
-			.add("released", OwnershipEligibility.RELEASED).add("releasing", OwnershipEligibility.RELEASING);
+			.add("released", OwnershipEligibility.RELEASED)
+			.add("releasing", OwnershipEligibility.RELEASING);
 		for (String entry : List.of("gossip.ownership:declined", "gossip.ownership:released", "gossip.ready:false",
 				"gossip.status:UP", "gossip.status:OUT_OF_SERVICE", "gossip.revoked:true", "gossip.unregistered:true",
 				"version:2")) {
@@ -38,9 +39,7 @@ class GoldenCandidatesTests {
 		SimulatedNode node = Simulation.builder().nodes(1).build().node(0);
 		GossipCluster cluster = node.cluster();
 		node.start();
-		golden
-			.add("started",
-					cluster.localMember().metadata().get(ServiceMetadata.STARTED).replaceAll("\\d", "0"))
+		golden.add("started", cluster.localMember().metadata().get(ServiceMetadata.STARTED).replaceAll("\\d", "0"))
 			.assertMatches("candidates");
 	}
 

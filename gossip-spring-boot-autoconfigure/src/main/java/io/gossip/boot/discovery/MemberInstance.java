@@ -42,7 +42,8 @@ public final class MemberInstance extends DefaultServiceInstance {
 	}
 
 	/**
-	 * Adds the keys that other libraries read to the metadata of a member. They replace labels with the same key, so that no label can redirect a call.
+	 * Adds the keys that other libraries read to the metadata of a member. They replace
+	 * labels with the same key, so that no label can redirect a call.
 	 */
 	static Map<String, String> metadata(Map<String, String> published, Zone zone) {
 		Map<String, String> metadata = new TreeMap<>(published);

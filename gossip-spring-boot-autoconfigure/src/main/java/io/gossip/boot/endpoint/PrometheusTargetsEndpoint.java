@@ -92,8 +92,10 @@ class PrometheusTargetsEndpoint {
 		if (metadata.containsKey(ServiceMetadata.HTTP_PORT)) {
 			labels.put(META + "uri", member.uri().toString());
 		}
-		// The keys are sorted, so the library's gossip.ready wins over a label gossip_ready.
-		member.metadata().forEach((key, value) -> labels.putIfAbsent(META + "metadata_" + key.replaceAll("\\W", "_"), value));
+		// The keys are sorted, so the library's gossip.ready wins over a label
+		// gossip_ready.
+		member.metadata()
+			.forEach((key, value) -> labels.putIfAbsent(META + "metadata_" + key.replaceAll("\\W", "_"), value));
 		return labels;
 	}
 

@@ -181,8 +181,8 @@ class GossipAutoConfigurationIT {
 		this.runner.withPropertyValues("spring.application.name=quotes")
 			.run((context) -> assertThat(context.getBean(GossipCluster.class).localMember().metadata())
 				.containsEntry(ServiceMetadata.SERVICE, "quotes"));
-		this.runner.run((context) -> assertThat(context.getBean(GossipConfig.class).get(Settings.METADATA))
-			.containsEntry(ServiceMetadata.SERVICE, "application"));
+		this.runner.run((context) -> assertThat(context.getBean(GossipConfig.class).get(Settings.SERVICE))
+			.isEqualTo("application"));
 	}
 
 	@Test

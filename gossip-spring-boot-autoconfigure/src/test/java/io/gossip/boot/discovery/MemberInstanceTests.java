@@ -40,10 +40,12 @@ class MemberInstanceTests {
 		MemberInstance instance = instance("10.0.0.7:7946", new Zone("eu-1"),
 				Map.of(ServiceMetadata.HTTP_PORT, "80", ServiceMetadata.MANAGEMENT_PORT, "9090",
 						ServiceMetadata.MANAGEMENT_SCHEME, "https", ServiceMetadata.MANAGEMENT_ADDRESS, "10.0.0.8",
-						ServiceMetadata.MANAGEMENT_PATH, "/ops", "management.context-path", "/mine", "http.port", "1", "zone", "dmz", "grpc.port", "9000"));
+						ServiceMetadata.MANAGEMENT_PATH, "/ops", "management.context-path", "/mine", "http.port", "1",
+						"zone", "dmz", "grpc.port", "9000"));
 		assertThat(instance.getMetadata())
 			.containsAllEntriesOf(Map.of("management.port", "9090", "management.scheme", "https", "management.address",
-					"10.0.0.8", "management.context-path", "/ops", "zone", "eu-1", "grpc.port", "9000")).doesNotContainKey("rsocket.port");
+					"10.0.0.8", "management.context-path", "/ops", "zone", "eu-1", "grpc.port", "9000"))
+			.doesNotContainKey("rsocket.port");
 		assertThat(instance.getPort()).isEqualTo(80);
 	}
 

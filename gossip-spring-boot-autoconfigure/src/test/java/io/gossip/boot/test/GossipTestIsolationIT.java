@@ -1,6 +1,5 @@
 package io.gossip.boot.test;
 
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 
@@ -110,8 +109,7 @@ class GossipTestIsolationIT {
 
 		@Test
 		void getsTheConfigurationFiles(@Autowired SeedProvider seeds) {
-			assertThat(seeds.seeds()).containsExactly("127.0.0.1:4",
-					"file:" + Path.of("target/no-such-seeds").toAbsolutePath());
+			assertThat(seeds.seeds()).containsExactly("127.0.0.1:4", "file:target/no-such-seeds");
 		}
 
 	}

@@ -57,7 +57,7 @@ class TwoInstancesTests {
 	@Test
 	void theEndpointsShowTheClusterAndThatTheNodeIsUp() throws Exception {
 		assertThat(get(orders, "gossip").body()).contains("\"cluster\":\"default\"", "\"name\":\"quotes\"",
-				"\"service\":\"quotes\"");
+				"\"gossip.service\":\"quotes\"");
 		assertThat(get(orders, "health").body()).contains("\"gossip\":{\"details\"", "\"status\":\"UP\"");
 		assertThat(get(orders, "health/gossip").body()).contains("\"status\":\"UP\"", "\"phase\":\"joined\"");
 	}

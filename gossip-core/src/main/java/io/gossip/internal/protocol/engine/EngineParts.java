@@ -207,7 +207,8 @@ class EngineParts implements ProbeActions {
 		this.versions = new PeerVersions(setup.versions(), this.table);
 		this.outbox = outbox(encoder, members);
 		this.broadcasts = new Broadcasts(this.node, this.outbox, this.budgets);
-		this.peers = new PeerExchange(this.node, membership, randomMembers, this.budgets, this.outbox, refutationSequence);
+		this.peers = new PeerExchange(this.node, membership, randomMembers, this.budgets, this.outbox,
+				refutationSequence);
 		this.overload = new OverloadDetector(config);
 		this.health = new LocalHealth(config.get(AdvancedSettings.MAX_LOCAL_HEALTH), setup.observer());
 		this.roundTrips = new RoundTripTimes(config.get(AdvancedSettings.PROBE_TIMEOUT).toNanos());
@@ -287,7 +288,8 @@ class EngineParts implements ProbeActions {
 	}
 
 	private SuspicionTracker tracker(MembershipState membership, ToleratedPauses tolerated, MemberDeadlines deadlines) {
-		return new SuspicionTracker(this.node, membership, tolerated, this.damping, deadlines, this.detector, this.peers);
+		return new SuspicionTracker(this.node, membership, tolerated, this.damping, deadlines, this.detector,
+				this.peers);
 	}
 
 	private Retention retention(MembershipState membership, DeadlineHeap heap, MemberDeadlines deadlines,
@@ -299,16 +301,16 @@ class EngineParts implements ProbeActions {
 	private ZoneFailureDetector zones(MembershipState membership, RingNeighbours rings, HeldMembers held,
 			ZoneLastHeard lastHeard, Timer timer) {
 		ExpiredZones expired = new ExpiredZones(this.node, membership, this.states, this.peers, timer);
-		return new ZoneFailureDetector(this.node, membership, lastHeard, this.zoneProbes, expired, held, rings, this.detector,
-				this.syncs, timer);
+		return new ZoneFailureDetector(this.node, membership, lastHeard, this.zoneProbes, expired, held, rings,
+				this.detector, this.syncs, timer);
 	}
 
 	private InboundClaims claims(MembershipState membership, MemberInterner interner, HeldMembers held,
 			Retention retention) {
-		ClaimValidator validator = new ClaimValidator(this.node, membership, this.packet, this.stateClaims, held, this.peers,
-				this.detector, this.sync);
-		RecordClaims records = new RecordClaims(this.node, membership, interner, this.stateClaims, this.states, retention,
-				this.updates, this.budgets);
+		ClaimValidator validator = new ClaimValidator(this.node, membership, this.packet, this.stateClaims, held,
+				this.peers, this.detector, this.sync);
+		RecordClaims records = new RecordClaims(this.node, membership, interner, this.stateClaims, this.states,
+				retention, this.updates, this.budgets);
 		return new InboundClaims(this.node, this.table, this.packet, validator, this.selfClaims, this.stateClaims,
 				records, retention, this.peers, this::onReferral);
 	}
@@ -342,8 +344,8 @@ class EngineParts implements ProbeActions {
 
 	/** Creates the record of this node. Tests override this method to plant a bug. */
 	SelfRecord self(MembershipState membership, EngineSetup setup) {
-		return new SelfRecord(this.node, membership, this.updates, this.health, this.overload, setup.name(), setup.address(),
-				setup.versions());
+		return new SelfRecord(this.node, membership, this.updates, this.health, this.overload, setup.name(),
+				setup.address(), setup.versions());
 	}
 
 	/**

@@ -36,7 +36,9 @@ final class VersionNegotiation {
 	void onPacket(long now, Address source, boolean overConnection, PacketHeader header,
 			@Nullable VersionRange versions) {
 		if (versions == null) {
-			// Notices by datagram are rate-limited, because the source address may be forged. A peer on a connection has proven its address and is waiting for the answer, so it always gets one.
+			// Notices by datagram are rate-limited, because the source address may be
+			// forged. A peer on a connection has proven its address and is waiting for
+			// the answer, so it always gets one.
 			if (overConnection || this.notices.tryAcquire(now, header.sender())) {
 				this.parts.outbox.sendVersionNotice(source, overConnection, header.sender(), false);
 			}
@@ -72,7 +74,8 @@ final class VersionNegotiation {
 		if (header.isCorrection()) {
 			return;
 		}
-		// The peer has seen only the version of this node's last packet. Send it the whole range, so that it can report the incompatibility too.
+		// The peer has seen only the version of this node's last packet. Send it the
+		// whole range, so that it can report the incompatibility too.
 		if (this.notices.tryAcquire(now, header.sender())) {
 			this.parts.outbox.sendVersionNotice(source, overConnection, header.sender(), true);
 		}

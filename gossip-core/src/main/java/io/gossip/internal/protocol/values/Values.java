@@ -265,7 +265,9 @@ public final class Values extends MessagePiggyback {
 			this.node.drop(DropReason.VALUES_LIMIT);
 		}
 		else {
-			// Do not forward a tombstone that has outlived its retention time. Otherwise nodes that have just deleted it would keep learning it again from each other.
+			// Do not forward a tombstone that has outlived its retention time. Otherwise
+			// nodes that have just deleted it would keep learning it again from each
+			// other.
 			boolean isExpired = entry.isRemoved() && now - entry.bornNanos >= this.retentionNanos;
 			adopt(entry, !isExpired && (!isFrame || this.node.phase() == NodePhase.JOINED));
 		}
@@ -285,11 +287,13 @@ public final class Values extends MessagePiggyback {
 		if (entry.isStale) {
 			this.probationNanos = PROBATION_NANOS;
 		}
-		// Forward only entries that the table has kept. A tombstone for which there was no room would count as new each time it arrived, and circulate forever.
+		// Forward only entries that the table has kept. A tombstone for which there was
+		// no room would count as new each time it arrived, and circulate forever.
 		boolean isKept = old != null || this.table.find(entry.key) != null;
 		boolean fits = entry.body.length + PACKET_BYTES <= this.node.config().get(AdvancedSettings.MAX_DATAGRAM_SIZE);
 		if (old != null) {
-			// Remove the old value from the send queue. Otherwise it could arrive after its tombstone has expired, and bring the key back.
+			// Remove the old value from the send queue. Otherwise it could arrive after
+			// its tombstone has expired, and bring the key back.
 			queue().remove(old.body);
 		}
 		if (isPassedOn && isKept && fits

@@ -50,7 +50,8 @@ public final class ExpiredZones {
 	 */
 	private int[] cursors = {};
 
-	public ExpiredZones(NodeContext node, MembershipState membership, MemberStates states, PeerExchange peers, Timer timer) {
+	public ExpiredZones(NodeContext node, MembershipState membership, MemberStates states, PeerExchange peers,
+			Timer timer) {
 		this.node = node;
 		this.table = membership.table();
 		this.zones = membership.zones();

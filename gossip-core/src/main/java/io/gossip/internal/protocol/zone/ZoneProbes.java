@@ -63,8 +63,8 @@ public final class ZoneProbes {
 
 	private final PerZone<Test> tests = new PerZone<>(Test::new);
 
-	public ZoneProbes(NodeContext node, MembershipState membership, ZoneLastHeard lastHeard, PeerExchange peers, Timer timer,
-			int sequence) {
+	public ZoneProbes(NodeContext node, MembershipState membership, ZoneLastHeard lastHeard, PeerExchange peers,
+			Timer timer, int sequence) {
 		this.node = node;
 		this.table = membership.table();
 		this.zones = membership.zones();

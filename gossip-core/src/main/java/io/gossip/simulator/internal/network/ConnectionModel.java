@@ -279,7 +279,8 @@ public final class ConnectionModel {
 	}
 
 	/**
-	 * Handles the {@link EventKind#CONNECTION} event that was removed from the queue last.
+	 * Handles the {@link EventKind#CONNECTION} event that was removed from the queue
+	 * last.
 	 */
 	public void onConnectionEvent(long nowNanos) {
 		Connection connection = this.connections.get((int) this.events.value());
