@@ -16,6 +16,7 @@ import io.gossip.simulator.cli.Reports;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.world.Node;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,6 +38,7 @@ class TrafficBudgetTests {
 	 * All nodes start together and may send little, so the start takes several seconds.
 	 */
 	@Test
+	@Tag("scale")
 	void snapshotsDoNotDelayUpdatesWhileTheClusterForms() {
 		String json = Reports.simulate("join --nodes 400 --metadata 60 --duration 1s --seed 1"
 				+ " --set advanced.dissemination.max-traffic-per-second=1024"

@@ -83,7 +83,7 @@ class PageModelIT {
 	void aSearchFindsBeginningsAndWholeValues() {
 		String script = """
 				const member = { name: 'a-1', zone: 'eu 1', state: 'ALIVE', address: '10.0.0.1:7946', id: '1',
-					metadata: { service: 'My "Orders"', version: '2.1' } };
+					metadata: { 'gossip.service': 'My "Orders"', version: '2.1' } };
 				const service = `service=${JSON.stringify('My "Orders"')}`;
 				const queries = ['version=2', 'version="2"', 'version="2.1"', service, `${service} version="2.1"`,
 					'service="my', 'A- eu', 'zone="eu 1"', 'zone=eu alive', 'failed'];
