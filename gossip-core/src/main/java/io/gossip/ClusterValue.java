@@ -3,14 +3,12 @@ package io.gossip;
 import java.time.Instant;
 import java.util.Objects;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An entry of the {@link ClusterValues}, together with who wrote it and when.
  */
-@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 public final class ClusterValue {
 
 	private final String value;
@@ -27,16 +25,19 @@ public final class ClusterValue {
 	}
 
 	/** Returns the value. */
+	@JsonProperty
 	public String value() {
 		return this.value;
 	}
 
 	/** Returns the name of the member that set it, truncated to 64 bytes. */
+	@JsonProperty
 	public String writer() {
 		return this.writer;
 	}
 
 	/** Returns when it was set, according to the writer's clock. */
+	@JsonProperty
 	public Instant time() {
 		return this.time;
 	}

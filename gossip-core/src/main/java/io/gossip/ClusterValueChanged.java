@@ -3,15 +3,13 @@ package io.gossip;
 import java.time.Instant;
 import java.util.Objects;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Signals that one of the {@link ClusterValues} has changed on this node. If several
  * members write a key concurrently, a node may see only the winning write.
  */
-@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 public final class ClusterValueChanged {
 
 	private final String key;
@@ -35,16 +33,19 @@ public final class ClusterValueChanged {
 	}
 
 	/** Returns the key. */
+	@JsonProperty
 	public String key() {
 		return this.key;
 	}
 
 	/** Returns the previous value, or null if there was none. */
+	@JsonProperty
 	public @Nullable String oldValue() {
 		return this.oldValue;
 	}
 
 	/** Returns the new value, or null if the key was removed. */
+	@JsonProperty
 	public @Nullable String newValue() {
 		return this.newValue;
 	}
@@ -54,11 +55,13 @@ public final class ClusterValueChanged {
 	 * cluster no longer remembers who removed a value, this is the member that noticed
 	 * the removal.
 	 */
+	@JsonProperty
 	public String writer() {
 		return this.writer;
 	}
 
 	/** Returns when the change was made, according to the writer's clock. */
+	@JsonProperty
 	public Instant time() {
 		return this.time;
 	}

@@ -3,8 +3,7 @@ package io.gossip;
 import java.time.Duration;
 import java.util.Objects;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +31,6 @@ public sealed interface MemberEvent extends ClusterEvent {
 	long incarnation();
 
 	/** A member is new to this node, or is back after it failed or left. */
-	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 	final class Joined implements MemberEvent {
 
 		private final Member member;
@@ -46,11 +44,13 @@ public sealed interface MemberEvent extends ClusterEvent {
 		}
 
 		@Override
+		@JsonProperty
 		public Member member() {
 			return this.member;
 		}
 
 		@Override
+		@JsonProperty
 		public long incarnation() {
 			return this.incarnation;
 		}
@@ -76,7 +76,6 @@ public sealed interface MemberEvent extends ClusterEvent {
 	/**
 	 * A member did not answer a probe. It remains a member until it has failed.
 	 */
-	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 	final class Suspected implements MemberEvent {
 
 		private final Member member;
@@ -93,16 +92,19 @@ public sealed interface MemberEvent extends ClusterEvent {
 		}
 
 		@Override
+		@JsonProperty
 		public Member member() {
 			return this.member;
 		}
 
 		@Override
+		@JsonProperty
 		public long incarnation() {
 			return this.incarnation;
 		}
 
 		/** Returns the member whose probe went unanswered. */
+		@JsonProperty
 		public NodeId accuser() {
 			return this.accuser;
 		}
@@ -127,7 +129,6 @@ public sealed interface MemberEvent extends ClusterEvent {
 	}
 
 	/** A suspected member has refuted the suspicion. */
-	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 	final class Recovered implements MemberEvent {
 
 		private final Member member;
@@ -141,11 +142,13 @@ public sealed interface MemberEvent extends ClusterEvent {
 		}
 
 		@Override
+		@JsonProperty
 		public Member member() {
 			return this.member;
 		}
 
 		@Override
+		@JsonProperty
 		public long incarnation() {
 			return this.incarnation;
 		}
@@ -172,7 +175,6 @@ public sealed interface MemberEvent extends ClusterEvent {
 	 * A member was declared failed. It may have crashed, but it may also be paused,
 	 * overloaded or behind a network partition.
 	 */
-	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 	final class Failed implements MemberEvent {
 
 		private final Member member;
@@ -196,26 +198,31 @@ public sealed interface MemberEvent extends ClusterEvent {
 		}
 
 		@Override
+		@JsonProperty
 		public Member member() {
 			return this.member;
 		}
 
 		@Override
+		@JsonProperty
 		public long incarnation() {
 			return this.incarnation;
 		}
 
 		/** Returns the member that suspected it first, or null if that is unknown. */
+		@JsonProperty
 		public @Nullable NodeId accuser() {
 			return this.accuser;
 		}
 
 		/** Returns how many other members are known to have confirmed the suspicion. */
+		@JsonProperty
 		public int confirmations() {
 			return this.confirmations;
 		}
 
 		/** Returns how long this node suspected the member, or zero if it did not. */
+		@JsonProperty
 		public Duration suspectedFor() {
 			return this.suspectedFor;
 		}
@@ -241,7 +248,6 @@ public sealed interface MemberEvent extends ClusterEvent {
 	}
 
 	/** A member shut down gracefully. */
-	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 	final class Left implements MemberEvent {
 
 		private final Member member;
@@ -255,11 +261,13 @@ public sealed interface MemberEvent extends ClusterEvent {
 		}
 
 		@Override
+		@JsonProperty
 		public Member member() {
 			return this.member;
 		}
 
 		@Override
+		@JsonProperty
 		public long incarnation() {
 			return this.incarnation;
 		}
@@ -286,7 +294,6 @@ public sealed interface MemberEvent extends ClusterEvent {
 	 * A member has new metadata or a new address, restarted before it was declared
 	 * failed, or has presented its certificate.
 	 */
-	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 	final class Updated implements MemberEvent {
 
 		private final Member member;
@@ -303,16 +310,19 @@ public sealed interface MemberEvent extends ClusterEvent {
 		}
 
 		@Override
+		@JsonProperty
 		public Member member() {
 			return this.member;
 		}
 
 		@Override
+		@JsonProperty
 		public long incarnation() {
 			return this.incarnation;
 		}
 
 		/** Returns the member as it was before. */
+		@JsonProperty
 		public Member previous() {
 			return this.previous;
 		}

@@ -2,12 +2,10 @@ package io.gossip;
 
 import java.util.Objects;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /** A member and its state, as one node knows them. */
-@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 public final class MemberStatus {
 
 	private final Member member;
@@ -24,11 +22,13 @@ public final class MemberStatus {
 	}
 
 	/** Returns what the member publishes about itself. */
+	@JsonProperty
 	public Member member() {
 		return this.member;
 	}
 
 	/** Returns the state in which the node sees the member. */
+	@JsonProperty
 	public MemberState state() {
 		return this.state;
 	}
@@ -37,6 +37,7 @@ public final class MemberStatus {
 	 * Returns SWIM's incarnation number, which only the member itself increases, for
 	 * example to refute a suspicion.
 	 */
+	@JsonProperty
 	public long incarnation() {
 		return this.incarnation;
 	}

@@ -2,8 +2,7 @@ package io.gossip;
 
 import java.util.Objects;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * application derived from earlier messages may be stale, so it should reload the current
  * state from the source of truth, such as a database.
  */
-@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 public final class MessagesMissed {
 
 	private final String topic;
@@ -28,11 +26,13 @@ public final class MessagesMissed {
 	}
 
 	/** Returns the name of the topic. */
+	@JsonProperty
 	public String topic() {
 		return this.topic;
 	}
 
 	/** Returns why messages may be missing. */
+	@JsonProperty
 	public Cause cause() {
 		return this.cause;
 	}
@@ -40,6 +40,7 @@ public final class MessagesMissed {
 	/**
 	 * Returns the member whose messages may be missing, or null if it can be any member.
 	 */
+	@JsonProperty
 	public @Nullable Member sender() {
 		return this.sender;
 	}

@@ -2,8 +2,7 @@ package io.gossip;
 
 import java.util.Objects;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /** An event that concerns this node itself rather than another member. */
@@ -14,7 +13,6 @@ public sealed interface NodeEvent extends ClusterEvent {
 	 * own set of members from {@link MemberEvent}s should clear it at
 	 * {@link NodePhase#JOINING}, which is the first phase after every start.
 	 */
-	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 	final class PhaseChanged implements NodeEvent {
 
 		private final NodePhase previous;
@@ -28,11 +26,13 @@ public sealed interface NodeEvent extends ClusterEvent {
 		}
 
 		/** Returns the previous phase. */
+		@JsonProperty
 		public NodePhase previous() {
 			return this.previous;
 		}
 
 		/** Returns the new phase. */
+		@JsonProperty
 		public NodePhase phase() {
 			return this.phase;
 		}
@@ -109,7 +109,6 @@ public sealed interface NodeEvent extends ClusterEvent {
 	 * No member of a zone answers. They are not declared failed yet, because the link
 	 * between the zones may be at fault, but they should not receive requests.
 	 */
-	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 	final class ZoneUnreachable implements NodeEvent {
 
 		private final Zone zone;
@@ -120,6 +119,7 @@ public sealed interface NodeEvent extends ClusterEvent {
 		}
 
 		/** Returns the zone. */
+		@JsonProperty
 		public Zone zone() {
 			return this.zone;
 		}
@@ -142,7 +142,6 @@ public sealed interface NodeEvent extends ClusterEvent {
 	}
 
 	/** Members of an unreachable zone answer again. */
-	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 	final class ZoneReachable implements NodeEvent {
 
 		private final Zone zone;
@@ -153,6 +152,7 @@ public sealed interface NodeEvent extends ClusterEvent {
 		}
 
 		/** Returns the zone. */
+		@JsonProperty
 		public Zone zone() {
 			return this.zone;
 		}
@@ -178,7 +178,6 @@ public sealed interface NodeEvent extends ClusterEvent {
 	 * Another live process uses this node's name, so one of them must stop or be renamed.
 	 * The event is repeated once a minute while the conflict lasts.
 	 */
-	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 	final class NameConflict implements NodeEvent {
 
 		private final Address duplicate;
@@ -189,6 +188,7 @@ public sealed interface NodeEvent extends ClusterEvent {
 		}
 
 		/** Returns the address of the other process. */
+		@JsonProperty
 		public Address duplicate() {
 			return this.duplicate;
 		}

@@ -2,8 +2,7 @@ package io.gossip;
 
 import java.util.Objects;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @see Ownership
  */
-@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 public final class OwnerChanged {
 
 	private final String key;
@@ -31,11 +29,13 @@ public final class OwnerChanged {
 	}
 
 	/** Returns the key. */
+	@JsonProperty
 	public String key() {
 		return this.key;
 	}
 
 	/** Returns the previous owner, or null if there was none. */
+	@JsonProperty
 	public @Nullable Member previous() {
 		return this.previous;
 	}
@@ -44,6 +44,7 @@ public final class OwnerChanged {
 	 * Returns the new owner, or null if no instance can own the key, or while this node
 	 * is not a member, lacks its quorum or waits for the previous owner to stop.
 	 */
+	@JsonProperty
 	public @Nullable Member owner() {
 		return this.owner;
 	}
@@ -52,6 +53,7 @@ public final class OwnerChanged {
 	 * Returns whether this node is the new owner; if not, it must stop working on the
 	 * key.
 	 */
+	@JsonProperty("isLocal")
 	public boolean isLocal() {
 		return this.isLocal;
 	}

@@ -3,12 +3,10 @@ package io.gossip;
 import java.time.Duration;
 import java.util.Objects;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /** One member's value of a shared gauge. */
-@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 public final class Reading {
 
 	private final Member member;
@@ -25,16 +23,19 @@ public final class Reading {
 	}
 
 	/** Returns the member that took the reading. */
+	@JsonProperty
 	public Member member() {
 		return this.member;
 	}
 
 	/** Returns the value, rounded to three significant digits. */
+	@JsonProperty
 	public double value() {
 		return this.value;
 	}
 
 	/** Returns how long ago the reading was taken. */
+	@JsonProperty
 	public Duration age() {
 		return this.age;
 	}

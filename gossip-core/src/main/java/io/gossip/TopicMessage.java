@@ -2,8 +2,7 @@ package io.gossip;
 
 import java.util.Objects;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the type of the payload
  */
-@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 public final class TopicMessage<T> {
 
 	private final String topic;
@@ -31,21 +29,25 @@ public final class TopicMessage<T> {
 	}
 
 	/** Returns the name of the topic. */
+	@JsonProperty
 	public String topic() {
 		return this.topic;
 	}
 
 	/** Returns the member that sent the message. */
+	@JsonProperty
 	public Member sender() {
 		return this.sender;
 	}
 
 	/** Returns the decoded payload. */
+	@JsonProperty
 	public T payload() {
 		return this.payload;
 	}
 
 	/** Returns whether it was sent to this node alone, rather than published. */
+	@JsonProperty("isDirect")
 	public boolean isDirect() {
 		return this.isDirect;
 	}

@@ -4,8 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.gossip.Internal;
 import io.gossip.NodeId;
 import io.gossip.Zone;
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A snapshot of what a node has observed about other members, beyond its view.
  */
-@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 public final class Observations {
 
 	/**
@@ -49,6 +47,7 @@ public final class Observations {
 	}
 
 	/** Returns how long each known member has been in its current state. */
+	@JsonProperty
 	public Map<NodeId, Duration> stateAges() {
 		return this.stateAges;
 	}
@@ -57,6 +56,7 @@ public final class Observations {
 	 * Returns, for each suspected member, the members whose probes it did not answer,
 	 * starting with the first accuser.
 	 */
+	@JsonProperty
 	public Map<NodeId, List<NodeId>> accusers() {
 		return this.accusers;
 	}
@@ -64,11 +64,13 @@ public final class Observations {
 	/**
 	 * Returns the latest view hash of each member that sent one recently, newest first.
 	 */
+	@JsonProperty
 	public List<HeardView> heard() {
 		return this.heard;
 	}
 
 	/** Returns the mean round-trip time of pings to the members of each zone. */
+	@JsonProperty
 	public Map<Zone, Duration> roundTrips() {
 		return this.roundTrips;
 	}
@@ -77,6 +79,7 @@ public final class Observations {
 	 * Returns how long recent updates took to reach this node, or null if there were
 	 * none.
 	 */
+	@JsonProperty
 	public @Nullable UpdateAges updateAges() {
 		return this.updateAges;
 	}
@@ -91,7 +94,6 @@ public final class Observations {
 	 * The latest view hash received from a member. Nodes that see the same live members
 	 * have the same view hash.
 	 */
-	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 	public static final class HeardView {
 
 		private final NodeId member;
@@ -115,11 +117,13 @@ public final class Observations {
 		}
 
 		/** Returns the member that sent the view hash. */
+		@JsonProperty
 		public NodeId member() {
 			return this.member;
 		}
 
 		/** Returns the view hash. */
+		@JsonProperty
 		public long viewHash() {
 			return this.viewHash;
 		}
@@ -129,11 +133,13 @@ public final class Observations {
 		 * five seconds before or after it arrived. Until this is known, the value is that
 		 * of the member's previous view hash.
 		 */
+		@JsonProperty
 		public boolean divergent() {
 			return this.divergent;
 		}
 
 		/** Returns the time since this node received the view hash. */
+		@JsonProperty
 		public Duration ago() {
 			return this.ago;
 		}
@@ -147,7 +153,6 @@ public final class Observations {
 	}
 
 	/** How long membership updates took to reach this node. */
-	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 	public static final class UpdateAges {
 
 		private final Duration median;
@@ -165,11 +170,13 @@ public final class Observations {
 		}
 
 		/** Returns the median. */
+		@JsonProperty
 		public Duration median() {
 			return this.median;
 		}
 
 		/** Returns the 99th percentile. */
+		@JsonProperty
 		public Duration slow() {
 			return this.slow;
 		}

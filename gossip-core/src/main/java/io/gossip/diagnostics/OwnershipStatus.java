@@ -5,8 +5,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.gossip.Internal;
 import io.gossip.Member;
 import io.gossip.OwnerChanged;
@@ -16,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * The owners of the keys that the application uses, as this node sees it.
  */
-@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 public final class OwnershipStatus {
 
 	private final @Nullable String ineligibleReason;
@@ -37,6 +35,7 @@ public final class OwnershipStatus {
 	 * Returns why this node currently cannot own any key, such as "it is shutting down",
 	 * or null if it can own keys. The text is intended for display and may change.
 	 */
+	@JsonProperty
 	public @Nullable String ineligibleReason() {
 		return this.ineligibleReason;
 	}
@@ -46,6 +45,7 @@ public final class OwnershipStatus {
 	 * {@link Ownership#runIfOwner}. An owner is empty if there is none or this node does
 	 * not know it, as in {@link OwnerChanged#owner()}.
 	 */
+	@JsonProperty
 	public SortedMap<String, Optional<Member>> owners() {
 		return this.owners;
 	}

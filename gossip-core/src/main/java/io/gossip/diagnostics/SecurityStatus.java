@@ -2,8 +2,7 @@ package io.gossip.diagnostics;
 
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.gossip.Internal;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +10,6 @@ import org.jspecify.annotations.Nullable;
  * The encryption status of a node, for metrics, health checks and diagnostics. It
  * contains only key ids, never the keys themselves.
  */
-@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 public final class SecurityStatus {
 
 	private final boolean encrypted;
@@ -42,16 +40,19 @@ public final class SecurityStatus {
 	}
 
 	/** Returns whether packets are encrypted. */
+	@JsonProperty
 	public boolean encrypted() {
 		return this.encrypted;
 	}
 
 	/** Returns the id of the current key, or null if there is none. */
+	@JsonProperty
 	public @Nullable String key() {
 		return this.key;
 	}
 
 	/** Returns the id of the previous key, or null if there is none. */
+	@JsonProperty
 	public @Nullable String previousKey() {
 		return this.previousKey;
 	}
@@ -60,6 +61,7 @@ public final class SecurityStatus {
 	 * Returns whether the node also accepts plaintext packets, as it must while
 	 * encryption is being rolled out.
 	 */
+	@JsonProperty
 	public boolean acceptPlaintext() {
 		return this.acceptPlaintext;
 	}
@@ -70,6 +72,7 @@ public final class SecurityStatus {
 	 * or plaintext is accepted. Once it is empty on all nodes, {@code previous-key} or
 	 * {@code accept-plaintext} can be removed from the settings.
 	 */
+	@JsonProperty
 	public List<String> lacking() {
 		return this.lacking;
 	}
@@ -78,6 +81,7 @@ public final class SecurityStatus {
 	 * Returns the number of sessions that this node tracks for replay protection, where
 	 * each start of another node is one session.
 	 */
+	@JsonProperty
 	public int sessions() {
 		return this.sessions;
 	}

@@ -2,15 +2,13 @@ package io.gossip.diagnostics;
 
 import java.time.Duration;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.gossip.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The state of a sentinel, which is a member whose view this node compares with its own.
  */
-@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 public final class SentinelStatus {
 
 	private final String name;
@@ -38,6 +36,7 @@ public final class SentinelStatus {
 	}
 
 	/** Returns the name of the sentinel. */
+	@JsonProperty
 	public String name() {
 		return this.name;
 	}
@@ -46,6 +45,7 @@ public final class SentinelStatus {
 	 * Returns the latest view hash received from the sentinel, or null if it never sent
 	 * one.
 	 */
+	@JsonProperty
 	public @Nullable Long viewHash() {
 		return this.viewHash;
 	}
@@ -54,6 +54,7 @@ public final class SentinelStatus {
 	 * Returns how long ago the sentinel first sent this view hash, or null if it never
 	 * sent one.
 	 */
+	@JsonProperty
 	public @Nullable Duration heardAgo() {
 		return this.heardAgo;
 	}
@@ -62,6 +63,7 @@ public final class SentinelStatus {
 	 * Returns how long ago the sentinel and this node last had the same view hash: zero
 	 * if they agree now, or null if they never have.
 	 */
+	@JsonProperty
 	public @Nullable Duration matchedAgo() {
 		return this.matchedAgo;
 	}
@@ -71,6 +73,7 @@ public final class SentinelStatus {
 	 * unknown. It becomes true only two seconds after the hashes last matched, because
 	 * updates take time to spread. Suspicions do not change a view hash.
 	 */
+	@JsonProperty
 	public boolean divergent() {
 		return this.divergent;
 	}

@@ -3,13 +3,11 @@ package io.gossip.diagnostics;
 import java.util.List;
 import java.util.Objects;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.gossip.Internal;
 import org.jspecify.annotations.Nullable;
 
 /** The differences between the views of this node and of another member. */
-@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 public final class ViewComparison {
 
 	private final List<String> differences;
@@ -27,11 +25,13 @@ public final class ViewComparison {
 	}
 
 	/** Returns one sentence for each difference, or empty if the views are equal. */
+	@JsonProperty
 	public List<String> differences() {
 		return this.differences;
 	}
 
 	/** Returns whether the list contains all differences; a long list is truncated. */
+	@JsonProperty("isComplete")
 	public boolean isComplete() {
 		return this.isComplete;
 	}

@@ -3,8 +3,7 @@ package io.gossip.revocation;
 import java.time.Instant;
 import java.util.Objects;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * An entry of the {@link RevocationList}, which names a node that must not serve
  * requests.
  */
-@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 public final class Revocation {
 
 	private final String node;
@@ -40,6 +38,7 @@ public final class Revocation {
 	}
 
 	/** Returns the name of the node. */
+	@JsonProperty
 	public String node() {
 		return this.node;
 	}
@@ -48,16 +47,19 @@ public final class Revocation {
 	 * Returns when it was revoked, or null if the {@link RevocationStore} has no record
 	 * of that.
 	 */
+	@JsonProperty
 	public @Nullable Instant since() {
 		return this.since;
 	}
 
 	/** Returns the person or node that revoked it, or empty if unknown. */
+	@JsonProperty
 	public String by() {
 		return this.by;
 	}
 
 	/** Returns why it was revoked, or empty if unknown. */
+	@JsonProperty
 	public String reason() {
 		return this.reason;
 	}

@@ -2,8 +2,7 @@ package io.gossip.revocation;
 
 import java.util.Objects;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,7 +17,6 @@ public sealed interface RevocationEvent {
 	 * A node has been revoked. When this event arrives, {@link Revocations#mayCall}
 	 * already returns false for it.
 	 */
-	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 	final class Revoked implements RevocationEvent {
 
 		private final Revocation revocation;
@@ -32,11 +30,13 @@ public sealed interface RevocationEvent {
 		}
 
 		/** Returns its entry in the list. */
+		@JsonProperty
 		public Revocation revocation() {
 			return this.revocation;
 		}
 
 		/** Returns whether this node itself is revoked. */
+		@JsonProperty("isLocal")
 		public boolean isLocal() {
 			return this.isLocal;
 		}
@@ -60,7 +60,6 @@ public sealed interface RevocationEvent {
 	}
 
 	/** A node is no longer revoked. */
-	@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 	final class Reinstated implements RevocationEvent {
 
 		private final String node;
@@ -74,11 +73,13 @@ public sealed interface RevocationEvent {
 		}
 
 		/** Returns the name of the node. */
+		@JsonProperty
 		public String node() {
 			return this.node;
 		}
 
 		/** Returns whether this node itself was reinstated. */
+		@JsonProperty("isLocal")
 		public boolean isLocal() {
 			return this.isLocal;
 		}

@@ -9,8 +9,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.gossip.GossipException;
 import io.gossip.Internal;
 import org.jspecify.annotations.Nullable;
@@ -20,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  * that every read is consistent. Writers use optimistic locking:
  * {@link RevocationStore#replace} fails if the version has changed.
  */
-@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 public final class RevocationList {
 
 	/**
@@ -52,11 +50,13 @@ public final class RevocationList {
 	 * Returns the version, which increases by one with each replacement, or 0 if no list
 	 * has been stored yet.
 	 */
+	@JsonProperty
 	public long version() {
 		return this.version;
 	}
 
 	/** Returns an unmodifiable map of the revocations by node name. */
+	@JsonProperty
 	public SortedMap<String, Revocation> revocations() {
 		return this.revocations;
 	}

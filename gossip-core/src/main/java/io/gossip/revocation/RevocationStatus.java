@@ -3,8 +3,7 @@ package io.gossip.revocation;
 import java.time.Duration;
 import java.util.List;
 
-import com.fasterxml.jackson.annotation.JsonAutoDetect;
-import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.gossip.Internal;
 import io.gossip.config.WhenUnconfirmed;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A snapshot of a node's revocation state, for health checks and metrics.
  */
-@JsonAutoDetect(fieldVisibility = Visibility.ANY, isGetterVisibility = Visibility.NONE)
 public final class RevocationStatus {
 
 	private final RevocationList list;
@@ -50,11 +48,13 @@ public final class RevocationStatus {
 	}
 
 	/** Returns the revocation list that the node enforces. */
+	@JsonProperty
 	public RevocationList list() {
 		return this.list;
 	}
 
 	/** Returns whether the node has read the list within {@code max-age}. */
+	@JsonProperty
 	public boolean confirmed() {
 		return this.confirmed;
 	}
@@ -62,6 +62,7 @@ public final class RevocationStatus {
 	/**
 	 * Returns the time since the last successful read began, or null if there was none.
 	 */
+	@JsonProperty
 	public @Nullable Duration age() {
 		return this.age;
 	}
@@ -70,6 +71,7 @@ public final class RevocationStatus {
 	 * Returns whether the node must refuse requests, either because it is revoked or
 	 * because the list is unconfirmed and the policy is {@link WhenUnconfirmed#REFUSE}.
 	 */
+	@JsonProperty
 	public boolean refusing() {
 		return this.refusing;
 	}
@@ -78,21 +80,25 @@ public final class RevocationStatus {
 	 * Returns the names of revoked nodes whose entries the store has lost, reported until
 	 * they are revoked again or this node restarts.
 	 */
+	@JsonProperty
 	public List<String> lost() {
 		return this.lost;
 	}
 
 	/** Returns the number of reads since the {@link Revocations} object was created. */
+	@JsonProperty
 	public long reads() {
 		return this.reads;
 	}
 
 	/** Returns how many of those reads failed. */
+	@JsonProperty
 	public long failedReads() {
 		return this.failedReads;
 	}
 
 	/** Returns why the last read failed, or null if it succeeded. */
+	@JsonProperty
 	public @Nullable String failure() {
 		return this.failure;
 	}
