@@ -120,7 +120,8 @@ abstract class MultiNodeContract extends GossipNodeContract {
 		GossipNode first = join(node());
 		Queue<MemberEvent> events = TestNodes.eventsOf(first, MemberEvent.class);
 		Queue<MessagesMissed> missed = missedBy(first);
-		GossipNode second = beside(first);
+		GossipNode second = join(node(TestNodes::mortal));
+		awaitOneView(first, second);
 		long incarnation = TestNodes.statusOf(first, "node-1").incarnation();
 		TestNodes.connect(first, second);
 		second.halt();
@@ -235,7 +236,7 @@ abstract class MultiNodeContract extends GossipNodeContract {
 	void aDirectMessageToAMemberThatIsUnreachableOrGoneFails() {
 		GossipNode first = join(node());
 		GossipNode leaver = join(node());
-		GossipNode crashed = join(node());
+		GossipNode crashed = join(node(TestNodes::mortal));
 		awaitOneView(first, leaver, crashed);
 		Topic<String> topic = topicOf(first);
 		leaver.close();

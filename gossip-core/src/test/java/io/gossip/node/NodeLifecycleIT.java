@@ -11,7 +11,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.gossip.GossipException;
-import io.gossip.MemberState;
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
@@ -161,21 +160,6 @@ class NodeLifecycleIT {
 			eventually("one view again", () -> isOneView(first, second));
 			assertThat(second.diagnostics().status().failure()).isNull();
 		}
-	}
-
-	@Test
-	void aNodeWithClosedSocketsIsDeclaredFailedBeforeTheToleratedPause() {
-		GossipNode first = this.nodes.started(TestNodes.patient(CLUSTER, "first"));
-		GossipNode second = this.nodes.started(TestNodes.patient(CLUSTER, "second"), first);
-		GossipNode third = this.nodes.started(TestNodes.patient(CLUSTER, "third"), first);
-		eventually("one view", () -> isOneView(first, second, third));
-		TestNodes.connect(first, third);
-		TestNodes.connect(second, third);
-		third.halt();
-		// Without the closed sockets, detection would take longer than the tolerated
-		// pause of ten minutes.
-		eventually("both know", () -> TestNodes.holds(first, "third", MemberState.FAILED)
-				&& TestNodes.holds(second, "third", MemberState.FAILED));
 	}
 
 	@Test

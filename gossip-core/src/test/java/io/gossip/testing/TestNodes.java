@@ -77,6 +77,15 @@ public final class TestNodes implements AutoCloseable {
 	}
 
 	/**
+	 * Shortens the tolerated pause of a node that a test will crash. Its closed
+	 * connections usually reveal the crash at once, but not if one of its packets is
+	 * still on its way, or if its listening socket closes after its connections.
+	 */
+	public static GossipConfig.Builder mortal(GossipConfig.Builder config) {
+		return config.set(Settings.TOLERATED_PAUSE, Duration.ofSeconds(10));
+	}
+
+	/**
 	 * Restores the default failure detection, which suspects no node that is just slow.
 	 */
 	public static GossipConfig.Builder withDefaultDetection(GossipConfig.Builder config) {

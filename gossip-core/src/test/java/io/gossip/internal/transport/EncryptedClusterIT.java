@@ -90,7 +90,7 @@ class EncryptedClusterIT {
 	void startNodes() {
 		this.first = this.relay.start(CLUSTER, "first", EncryptedClusterIT::encrypted);
 		this.second = this.relay.start(CLUSTER, "second", EncryptedClusterIT::encrypted, this.first);
-		this.third = this.relay.start(CLUSTER, "third", EncryptedClusterIT::encrypted, this.first);
+		this.third = this.relay.start(CLUSTER, "third", (config) -> TestNodes.mortal(encrypted(config)), this.first);
 		eventually("one view", () -> isOneView(this.first, this.second, this.third));
 		for (GossipNode node : List.of(this.first, this.second, this.third)) {
 			this.events.add(TestNodes.eventsOf(node, ClusterEvent.class));
@@ -237,7 +237,8 @@ class EncryptedClusterIT {
 			this.relay.crash(this.third);
 			this.relay.crash(this.second);
 			GossipNode newSecond = this.relay.start(CLUSTER, "second", EncryptedClusterIT::encrypted, this.first);
-			GossipNode newThird = this.relay.start(CLUSTER, "third", EncryptedClusterIT::encrypted, this.first);
+			GossipNode newThird = this.relay.start(CLUSTER, "third", (config) -> TestNodes.mortal(encrypted(config)),
+					this.first);
 			eventually("one view", () -> isOneView(this.first, newSecond, newThird));
 			this.relay.crash(this.first);
 			GossipNode newFirst = this.relay.start(CLUSTER, "first", EncryptedClusterIT::encrypted, newSecond);

@@ -46,6 +46,12 @@ public final class TestNode {
 	public static final String SHORT_JOIN_ATTEMPTS = "--gossip.advanced.join.attempt-timeout=200ms";
 
 	/**
+	 * The argument for the nodes of a test that calls {@link #crash}, with which the
+	 * ordinary failure detection finds the crash if the closed connection has not.
+	 */
+	public static final String DETECTING_CRASHES = "--spring.profiles.active=crash";
+
+	/**
 	 * The argument for an application that needs the unrelated auto-configurations, too.
 	 */
 	public static final String ALL_AUTO_CONFIGURATIONS = "--spring.autoconfigure.exclude=";
@@ -130,8 +136,8 @@ public final class TestNode {
 
 	/**
 	 * Ends a node like a killed process. The observer first opens a connection to it,
-	 * because only a closed connection reveals a crash before the tolerated pause is
-	 * over.
+	 * because a closed connection usually reveals a crash before the tolerated pause is
+	 * over. Both nodes need {@link #DETECTING_CRASHES}.
 	 */
 	public static void crash(ApplicationContext victim, ApplicationContext observer) {
 		cluster(observer).topic("connection", Codec.string()).send(cluster(victim).localMember(), "");

@@ -54,8 +54,8 @@ class GossipCloudIT {
 
 	@Test
 	void aDeadMemberIsNotChosenAnyMoreAlthoughItWasCached() {
-		try (ConfigurableApplicationContext one = web("one");
-				ConfigurableApplicationContext two = web("two", TestNode.seed(one))) {
+		try (ConfigurableApplicationContext one = web("one", TestNode.DETECTING_CRASHES);
+				ConfigurableApplicationContext two = web("two", TestNode.DETECTING_CRASHES, TestNode.seed(one))) {
 			TestNode.awaitAlive(one, 2);
 			TestNode.await("both are chosen", () -> chosen(one).equals(Set.of("one", "two")));
 			TestNode.crash(two, one);
@@ -98,10 +98,10 @@ class GossipCloudIT {
 
 	@Test
 	void evictionsAndHeartbeatsGoOnWhileAListenerOfTheApplicationIsBlocked() {
-		try (ConfigurableApplicationContext one = web("one")) {
+		try (ConfigurableApplicationContext one = web("one", TestNode.DETECTING_CRASHES)) {
 			Recorder recorder = one.getBean(Recorder.class);
 			recorder.isBlocking = true;
-			try (ConfigurableApplicationContext two = web("two", TestNode.seed(one))) {
+			try (ConfigurableApplicationContext two = web("two", TestNode.DETECTING_CRASHES, TestNode.seed(one))) {
 				TestNode.await("the blocked listener", () -> recorder.blocked.get() == 1);
 				TestNode.await("both are chosen", () -> chosen(one).equals(Set.of("one", "two")));
 				TestNode.crash(two, one);

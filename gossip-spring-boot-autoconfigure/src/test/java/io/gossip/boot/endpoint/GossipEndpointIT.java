@@ -106,9 +106,9 @@ class GossipEndpointIT {
 
 	@Test
 	void aMemberThatFailedIsStillShown() throws Exception {
-		try (ConfigurableApplicationContext one = TestNode.web(Web.class);
-				ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one),
-						"--gossip.node.name=two")) {
+		try (ConfigurableApplicationContext one = TestNode.web(Web.class, TestNode.DETECTING_CRASHES);
+				ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.DETECTING_CRASHES,
+						TestNode.seed(one), "--gossip.node.name=two")) {
 			TestNode.awaitAlive(one, 2);
 			TestNode.crash(two, one);
 			TestNode.await("FAILED", () -> TestNode.cluster(one).view().count(MemberState.FAILED) == 1);

@@ -54,11 +54,12 @@ class GossipPageInBrowserIT {
 
 	@Test
 	void aFailureIsShownWithItsCause() throws Exception {
-		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.node.name=one");
-				ConfigurableApplicationContext two = TestNode.run(Web.class, TestNode.seed(one),
-						"--gossip.node.name=two");
-				ConfigurableApplicationContext three = TestNode.run(Web.class, TestNode.seed(one),
-						"--gossip.node.name=three")) {
+		try (ConfigurableApplicationContext one = TestNode.web(Web.class, TestNode.DETECTING_CRASHES,
+				"--gossip.node.name=one");
+				ConfigurableApplicationContext two = TestNode.run(Web.class, TestNode.DETECTING_CRASHES,
+						TestNode.seed(one), "--gossip.node.name=two");
+				ConfigurableApplicationContext three = TestNode.run(Web.class, TestNode.DETECTING_CRASHES,
+						TestNode.seed(one), "--gossip.node.name=three")) {
 			TestNode.awaitAlive(one, 3);
 			TestNode.awaitAlive(two, 3);
 			open(one);
@@ -94,10 +95,11 @@ class GossipPageInBrowserIT {
 	void hostileNamesAndMetadataAreOnlyText() throws Exception {
 		String image = "\"><img src=x onerror=window.hacked=1>";
 		String script = "</text><script>window.hacked=1</script>";
-		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.node.name=one",
-				"--gossip.cluster=" + script);
-				ConfigurableApplicationContext two = TestNode.run(Web.class, TestNode.seed(one),
-						"--gossip.cluster=" + script, "--gossip.node.name=" + image, "--gossip.node.zone=" + script)) {
+		try (ConfigurableApplicationContext one = TestNode.web(Web.class, TestNode.DETECTING_CRASHES,
+				"--gossip.node.name=one", "--gossip.cluster=" + script);
+				ConfigurableApplicationContext two = TestNode.run(Web.class, TestNode.DETECTING_CRASHES,
+						TestNode.seed(one), "--gossip.cluster=" + script, "--gossip.node.name=" + image,
+						"--gossip.node.zone=" + script)) {
 			TestNode.awaitAlive(one, 2);
 			TestNode.cluster(two).updateMetadata((metadata) -> {
 				metadata.put(image, script);

@@ -58,9 +58,10 @@ class PageBenchmark {
 	@Test
 	void showingAFailure() throws IOException {
 		try (Browser browser = new Browser();
-				ConfigurableApplicationContext one = TestNode.web(GossipPageInBrowserIT.Web.class);
-				ConfigurableApplicationContext two = TestNode.run(Object.class, TestNode.seed(one),
-						"--gossip.node.name=two")) {
+				ConfigurableApplicationContext one = TestNode.web(GossipPageInBrowserIT.Web.class,
+						TestNode.DETECTING_CRASHES);
+				ConfigurableApplicationContext two = TestNode.run(Object.class, TestNode.DETECTING_CRASHES,
+						TestNode.seed(one), "--gossip.node.name=two")) {
 			String port = one.getEnvironment().getRequiredProperty("local.server.port");
 			browser.open("http://127.0.0.1:" + port + "/actuator/gossip", 1440, 900, false);
 			browser.await("#headline", "All 2 members are well");
