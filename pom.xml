@@ -235,6 +235,8 @@
 						<doclint>all,-missing</doclint>
 						<failOnWarnings>true</failOnWarnings>
 						<quiet>true</quiet>
+						<!-- As a module, the core would lack the test kit, which is in a jar of its own. -->
+						<legacyMode>true</legacyMode>
 						<linksource>true</linksource>
 						<excludePackageNames>*.internal:*.internal.*:*.simulator.cli:*.simulator.cli.*</excludePackageNames>
 					</configuration>
