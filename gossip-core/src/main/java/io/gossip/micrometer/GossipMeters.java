@@ -185,7 +185,10 @@ public enum GossipMeters implements MeterDocumentation {
 	/**
 	 * The tags of the meters. To keep cardinality low in large clusters, no tag
 	 * identifies another member.
+	 *
+	 * @hidden
 	 */
+	@Internal
 	public enum Tags implements KeyName {
 
 		/** The name of this node. */

@@ -35,8 +35,8 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides the {@link GossipMeters} of one node to any number of Micrometer registries.
- * Create it before the node starts, so that it counts all packets.
+ * Provides the meters of one node to any number of Micrometer registries. Create it
+ * before the node starts, so that it counts all packets.
  *
  * <p>
  * All registries show the same counters, which a restart of the node does not reset.

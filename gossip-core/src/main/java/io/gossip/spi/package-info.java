@@ -1,6 +1,6 @@
 /**
- * Hooks for framework integrations, such as the Spring Boot starter. Applications do not
- * need them.
+ * Unstable hooks for framework integrations, such as the Spring Boot starter.
+ * Applications do not need them.
  *
  * <p>
  * <b>This package is unstable.</b> It is exempt from the compatibility promise, and may

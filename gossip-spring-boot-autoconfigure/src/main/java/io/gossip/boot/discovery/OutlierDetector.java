@@ -82,7 +82,12 @@ public class OutlierDetector {
 	private volatile Consumer<Member> listener = (member) -> {
 	};
 
-	/** How an unanswered call ended. */
+	/**
+	 * How an unanswered call ended.
+	 *
+	 * @hidden
+	 */
+	@Internal
 	public enum Failure {
 
 		/** The host refused the connection, so the process has probably ended. */
