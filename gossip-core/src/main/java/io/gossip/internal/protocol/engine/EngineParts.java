@@ -246,7 +246,6 @@ class EngineParts implements ProbeActions {
 		Timer zoneTimer = this.node.timer(Timer.Kind.ZONES, this::onZonesTimer);
 		this.zoneProbes = new ZoneProbes(this.node, membership, lastHeard, this.peers, zoneTimer, zoneSequence);
 		this.zones = zones(membership, rings, held, lastHeard, zoneTimer);
-
 		this.join = new JoinProtocol(this.node, this.table, randomMembers, this.self, this.outbox, joinSequence);
 		this.snapshots = snapshots(randomMembers);
 		this.leave = new LeaveProtocol(this.node, this.table, randomMembers, this.self, this.outbox);
