@@ -37,7 +37,8 @@ final class GossipInvalidSettingFailureAnalyzer extends AbstractFailureAnalyzer<
 			"security.key", SAME_KEY, "security.previous-key",
 			" It is needed only while the key is rotated. Otherwise, remove it.", "security.accept-plaintext",
 			" It is needed only while a running cluster gets its first key. Otherwise, remove it.", "node.metadata",
-			" Labels have no effect on the library. To change the service or its address, set gossip.node.service or gossip.discovery.*.",
+			" Labels have no effect on the library. To change the service or its address, set"
+					+ " gossip.node.service or gossip.discovery.*.",
 			"security.ssl.bundle", " Each instance needs a certificate of its own.");
 
 	private final @Nullable Environment environment;
