@@ -14,11 +14,13 @@ import io.gossip.config.InstanceStatus;
 import io.gossip.config.Settings;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.simulator.Simulation;
+import io.gossip.spi.NodeServices;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /**
@@ -115,6 +117,17 @@ class LabelsTests {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> GossipConfig.builder().metadata("gossip.service", "orders").build())
 			.withMessageContainingAll("node.metadata", "gossip.service", "reserved");
+	}
+
+	@Test
+	void libraryEntriesBeyondTheirLimitAreRejectedAndNothingChanges() {
+		start((config) -> config.metadata("version", "2"));
+		NodeServices services = this.world.node(1).gossipNode().services();
+		Map<String, String> before = services.libraryMetadata();
+		assertThatExceptionOfType(GossipException.LimitReached.class)
+			.isThrownBy(() -> services.putLibraryMetadata(ServiceMetadata.CACHES, "x".repeat(4096)));
+		assertThat(services.libraryMetadata()).isEqualTo(before);
+		assertThatAllAreCallableAndEachJobRunsOnce();
 	}
 
 }

@@ -25,4 +25,9 @@ public final class Formats {
 		return HttpAddresses.findProblem(host, port).isEmpty();
 	}
 
+	/** Returns a host as it is written in a URI, where an IPv6 address has brackets. */
+	public static String uriHost(String host) {
+		return HttpAddresses.inUriForm(host);
+	}
+
 }

@@ -140,7 +140,7 @@ class DatagramEncryptionTests {
 
 	/**
 	 * The nonce is the number of the datagram, and the key depends on the session and the
-	 * key id. So a pair repeats only if all three do.
+	 * key id, so a key gets the same nonce twice only if all three repeat.
 	 */
 	@Test
 	void amongAMillionDatagramsOfThreeStartsNoKeyHasTheSameNonceTwice() {

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import io.gossip.Member;
 import io.gossip.ServiceMetadata;
 import io.gossip.Zone;
+import io.gossip.spi.Formats;
 
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
@@ -61,8 +62,7 @@ public final class MemberInstance extends DefaultServiceInstance {
 
 	/** Returns the host to which requests to a member are sent, in the form of a URI. */
 	static String host(Member member) {
-		String host = member.metadata().getOrDefault(ServiceMetadata.HTTP_HOST, member.address().host());
-		return (host.contains(":") && !host.startsWith("[")) ? "[" + host + "]" : host;
+		return Formats.uriHost(member.metadata().getOrDefault(ServiceMetadata.HTTP_HOST, member.address().host()));
 	}
 
 	private static int port(Member member) {

@@ -47,8 +47,7 @@ class PrometheusTargetsEndpoint {
 			.collect(Collectors.toSet());
 		return view.members()
 			.stream()
-			.filter((member) -> service == null
-					|| service.equalsIgnoreCase(member.metadata().get(ServiceMetadata.SERVICE)))
+			.filter((member) -> service == null || service.equalsIgnoreCase(member.service().orElse(null)))
 			.filter(PrometheusTargetsEndpoint::canBeScraped)
 			.sorted(Comparator.comparing(Member::name))
 			.map((member) -> Map.of("targets", List.of(host(member) + ":" + port(member)), "labels",
@@ -66,9 +65,8 @@ class PrometheusTargetsEndpoint {
 
 	private static String host(Member member) {
 		Map<String, String> metadata = member.metadata();
-		String host = metadata.getOrDefault(ServiceMetadata.MANAGEMENT_ADDRESS,
-				metadata.getOrDefault(ServiceMetadata.HTTP_HOST, member.address().host()));
-		return (host.contains(":") && !host.startsWith("[")) ? "[" + host + "]" : host;
+		return Formats.uriHost(metadata.getOrDefault(ServiceMetadata.MANAGEMENT_ADDRESS,
+				metadata.getOrDefault(ServiceMetadata.HTTP_HOST, member.address().host())));
 	}
 
 	private static @Nullable String port(Member member) {
@@ -85,7 +83,7 @@ class PrometheusTargetsEndpoint {
 		labels.put("__metrics_path__",
 				metadata.getOrDefault(ServiceMetadata.MANAGEMENT_PATH, "/actuator").replaceAll("/$", "")
 						+ "/prometheus");
-		labels.put("service", metadata.getOrDefault(ServiceMetadata.SERVICE, ""));
+		labels.put("service", member.service().orElse(""));
 		labels.put("zone", member.zone().name());
 		labels.put(META + "name", member.name());
 		labels.put(META + "callable", Boolean.toString(isCallable));

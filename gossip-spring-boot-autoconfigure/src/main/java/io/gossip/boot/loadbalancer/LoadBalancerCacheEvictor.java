@@ -2,7 +2,6 @@ package io.gossip.boot.loadbalancer;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -10,7 +9,6 @@ import io.gossip.ClusterEvent;
 import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.MemberStatus;
-import io.gossip.ServiceMetadata;
 import io.gossip.boot.discovery.OutlierDetector;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.NodeServices;
@@ -93,8 +91,7 @@ final class LoadBalancerCacheEvictor implements SmartInitializingSingleton {
 
 	private void evictServicesOf(List<Member> members) {
 		Set<String> services = members.stream()
-			.map((member) -> member.metadata().get(ServiceMetadata.SERVICE))
-			.filter(Objects::nonNull)
+			.flatMap((member) -> member.service().stream())
 			.collect(Collectors.toSet());
 		this.timer.schedule(REPEAT_DELAY, () -> services.forEach(this::evict));
 		services.forEach(this::evict);
