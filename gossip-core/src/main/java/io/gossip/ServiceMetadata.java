@@ -91,6 +91,9 @@ public final class ServiceMetadata {
 	/** Opaque ids of the caches whose evictions the instance wants to receive. */
 	public static final String CACHES = "gossip.caches";
 
+	/** Comma-separated names of the members whose view hash the node wants to receive. */
+	public static final String SENTINELS = "gossip.sentinels";
+
 	/**
 	 * Start time of the node, such as {@code 2026-05-01T12:00:00Z}.
 	 */

@@ -40,6 +40,8 @@ final class GossipConfigRules {
 			throw invalid(config, Settings.PORT_RANGE,
 					"must not lead to ports above 65535; the first port is " + config.get(Settings.PORT));
 		}
+		// The names are published in the node's metadata.
+		Setting.checkText(Settings.SENTINELS.name(), String.join(",", config.get(Settings.SENTINELS)), 0, 1024);
 		checkTimes(config);
 		checkSecurity(config);
 	}

@@ -21,10 +21,7 @@ public interface Diagnostics {
 	/** Returns how the node encrypts its packets. */
 	SecurityStatus security();
 
-	/**
-	 * Returns the state of each configured sentinel, or an empty list before the first
-	 * start.
-	 */
+	/** Returns the state of each configured sentinel other than this node. */
 	List<SentinelStatus> sentinels();
 
 	/**

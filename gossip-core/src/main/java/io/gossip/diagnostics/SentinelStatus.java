@@ -51,8 +51,8 @@ public final class SentinelStatus {
 	}
 
 	/**
-	 * Returns how long ago the sentinel first sent this view hash, or null if it never
-	 * sent one.
+	 * Returns how long ago this view hash arrived, or null if the sentinel never sent
+	 * one.
 	 */
 	@JsonProperty
 	public @Nullable Duration heardAgo() {

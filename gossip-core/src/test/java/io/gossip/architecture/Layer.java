@@ -49,8 +49,6 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 			layer("internal.protocol.values").uses(BASE).and("internal.protocol.send", "internal.text"),
 			layer("internal.protocol.gauges").uses(BASE).and("internal.protocol.send", "internal.text"),
 			layer("internal.protocol.suspicion").uses(BASE).and("internal.protocol.send", "internal.protocol.probe"),
-			layer("internal.protocol.sentinel").uses(BASE)
-				.and("internal.protocol.send", "internal.protocol.suspicion", "internal.protocol.broadcast"),
 			layer("internal.protocol.claim").uses(BASE)
 				.and("internal.crypto", "internal.protocol.send", "internal.protocol.probe",
 						"internal.protocol.antientropy", "internal.protocol.suspicion"),

@@ -4,13 +4,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-import io.gossip.NodeId;
+import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
+import io.gossip.diagnostics.SentinelStatus;
 import io.gossip.internal.observer.TrafficClass;
-import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.SimulatedClusterBuilder;
 import io.gossip.simulator.internal.network.Cut;
+import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class SentinelViewTests {
 
+	/** Further nodes only pass the messages on, which keeps a large simulation small. */
+	private static final int RUNTIMES_MAX = 200;
+
 	private static final Duration FIVE_SECONDS = Duration.ofSeconds(5);
 
 	private static SimulatedCluster watching(int nodes, long seed) {
@@ -32,19 +36,21 @@ class SentinelViewTests {
 
 	private static SimulatedCluster watching(SimulatedClusterBuilder builder) {
 		SimulatedCluster world = builder
-			.engines((setup) -> new GossipEngine(
-					setup.watching(List.of(NodeId.ofName(setup.config().get(Settings.CLUSTER), "node-0")))))
+			.config(GossipConfig.builder().set(Settings.SENTINELS, List.of("node-0")).build())
 			.build();
 		world.startConverged();
+		world.nodes().stream().limit(RUNTIMES_MAX).forEach(Node::gossipNode);
 		return world;
 	}
 
 	/** Returns how many nodes say that the sentinel has another view than they have. */
 	private static long divergent(SimulatedCluster world) {
-		return world.nodes().stream().filter((node) -> {
-			long nowNanos = node.clock().localNanos(world.now().toNanos());
-			return node.index() != 0 && node.engine().sentinels().get(0).isDivergent(nowNanos);
-		}).count();
+		return world.nodes()
+			.stream()
+			.limit(RUNTIMES_MAX)
+			.flatMap((node) -> node.gossipNode().diagnostics().sentinels().stream())
+			.filter(SentinelStatus::divergent)
+			.count();
 	}
 
 	private static long bytesOfSentinel(SimulatedCluster world) {
@@ -60,17 +66,19 @@ class SentinelViewTests {
 		world.run(FIVE_SECONDS);
 		assertThat(divergent(world)).as("after the start").isZero();
 
+		// Up to 64 watchers get the hash directly and confirm it. More get it by gossip.
 		long bytesBefore = bytesOfSentinel(world);
 		world.node(1).replaceMetadata(Map.of("version", "2"));
 		world.run(FIVE_SECONDS);
 		assertThat(divergent(world)).as("after a harmless update").isZero();
 		assertThat(bytesOfSentinel(world) - bytesBefore).as("bytes that the sentinel sent in five seconds")
-			.isLessThan(5 * 2048);
+			.isLessThan(5 * 2048 + ((nodes <= 65) ? 400L * nodes : 0));
 
 		Cut cut = world.isolate(world.node(0));
 		world.node(1).replaceMetadata(Map.of("version", "3"));
 		world.run(FIVE_SECONDS);
-		assertThat(divergent(world)).as("after an update that the sentinel missed").isEqualTo(nodes - 1);
+		assertThat(divergent(world)).as("after an update that the sentinel missed")
+			.isEqualTo(Math.min(nodes, RUNTIMES_MAX) - 1);
 
 		cut.heal();
 		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofMinutes(1))).isTrue();
@@ -110,7 +118,7 @@ class SentinelViewTests {
 	}
 
 	@Test
-	void aNodeThatMissedABroadcastOfTheSentinelAsksIt() {
+	void aNodeThatMissedAMessageOfTheSentinelCatchesUp() {
 		SimulatedCluster world = watching(60, 8);
 		world.run(FIVE_SECONDS);
 		Cut cut = world.isolate(world.node(7));
@@ -123,7 +131,21 @@ class SentinelViewTests {
 	}
 
 	@Test
-	void aSentinelThatIsStartedAgainIsAskedAgain() {
+	void aZoneThatWasCutOffForLongerThanTheHistoryOfATopicAsksTheSentinel() {
+		SimulatedCluster world = watching(SimulatedCluster.builder().nodes(8).zones(2).seed(9));
+		world.run(FIVE_SECONDS);
+		Cut cut = world.partitionZones(List.of(1));
+		world.run(Duration.ofSeconds(20));
+		world.node(2).replaceMetadata(Map.of("version", "2"));
+		world.run(Duration.ofSeconds(320));
+		cut.heal();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofMinutes(1))).isTrue();
+		world.run(FIVE_SECONDS);
+		assertThat(divergent(world)).isZero();
+	}
+
+	@Test
+	void aSentinelThatIsStartedAgainPublishesItsViewAgain() {
 		SimulatedCluster world = watching(20, 4);
 		world.run(FIVE_SECONDS);
 		world.node(0).crash();
@@ -143,6 +165,7 @@ class SentinelViewTests {
 		SimulatedCluster watched = watching(20, 5);
 		SimulatedCluster unwatched = SimulatedCluster.builder().nodes(20).seed(5).build();
 		unwatched.startConverged();
+		unwatched.nodes().forEach(Node::gossipNode);
 		for (SimulatedCluster world : List.of(watched, unwatched)) {
 			world.run(Duration.ofSeconds(10));
 			world.statistics().reset();

@@ -39,6 +39,9 @@ public final class MemberMetadata {
 		config.find(Settings.MANAGEMENT_SECURE)
 			.ifPresent((secure) -> entries.put(ServiceMetadata.MANAGEMENT_SCHEME, secure ? "https" : "http"));
 		config.find(Settings.MANAGEMENT_PATH).ifPresent((path) -> entries.put(ServiceMetadata.MANAGEMENT_PATH, path));
+		if (!config.get(Settings.SENTINELS).isEmpty()) {
+			entries.put(ServiceMetadata.SENTINELS, String.join(",", config.get(Settings.SENTINELS)));
+		}
 		putStatus(entries, config.get(Settings.INITIAL_STATUS));
 		return entries;
 	}

@@ -115,19 +115,7 @@ public final class Timer {
 		 * Finds out which of the pinged members have not answered. If most are silent,
 		 * this node is probably cut off from the cluster.
 		 */
-		ISOLATION(false),
-
-		/**
-		 * Asks a sentinel for its view hash. A sentinel is a member whose view this node
-		 * compares with its own.
-		 */
-		SENTINEL_ASK(false),
-
-		/**
-		 * Broadcasts this node's new view hash, because other nodes compare their view
-		 * with it.
-		 */
-		SENTINEL_TELL(false);
+		ISOLATION(false);
 
 		private final boolean runsWhileLeaving;
 

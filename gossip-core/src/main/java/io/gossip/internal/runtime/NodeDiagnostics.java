@@ -8,7 +8,6 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.gossip.Address;
@@ -27,8 +26,6 @@ import io.gossip.internal.events.EventQueue;
 import io.gossip.internal.observer.ObservableNode;
 import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.internal.protocol.CompositeObserver;
-import io.gossip.internal.protocol.engine.EngineSetup;
-import io.gossip.internal.protocol.sentinel.SentinelView;
 import io.gossip.internal.security.NodeKeys;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
@@ -42,8 +39,6 @@ final class NodeDiagnostics implements Diagnostics, ObservableNode {
 
 	private final CompositeObserver observers;
 
-	private final List<String> sentinelNames;
-
 	/** The warnings of integrations, by their subject. */
 	private final Map<String, String> warnings = new ConcurrentSkipListMap<>();
 
@@ -53,7 +48,6 @@ final class NodeDiagnostics implements Diagnostics, ObservableNode {
 		this.observers = CompositeObserver
 			.guarded((failure) -> node.callbacks.failed("a protocol observation", failure));
 		this.observers.add(this.counters);
-		this.sentinelNames = EngineSetup.sentinelNames(node.config);
 	}
 
 	void warn(String subject, @Nullable String problem) {
@@ -108,22 +102,7 @@ final class NodeDiagnostics implements Diagnostics, ObservableNode {
 
 	@Override
 	public List<SentinelStatus> sentinels() {
-		NodeRun run = this.node.lastRun();
-		List<SentinelView> views = (run != null) ? run.state().sentinels() : List.of();
-		long nowNanos = this.node.scheduler.nanoTime();
-		return IntStream.range(0, views.size())
-			.mapToObj((i) -> describe(this.sentinelNames.get(i), views.get(i), nowNanos))
-			.toList();
-	}
-
-	private static SentinelStatus describe(String name, SentinelView view, long nowNanos) {
-		Long equalNanos = view.isEqual() ? (Long) nowNanos : view.equalNanos();
-		return new SentinelStatus(name, view.hash(), (view.hash() != null) ? ago(view.sinceNanos(), nowNanos) : null,
-				(equalNanos != null) ? ago(equalNanos, nowNanos) : null, view.isDivergent(nowNanos));
-	}
-
-	private static Duration ago(long thenNanos, long nowNanos) {
-		return Duration.ofNanos(Math.max(0, nowNanos - thenNanos));
+		return this.node.sentinels.status();
 	}
 
 	@Override

@@ -190,8 +190,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 		GossipEngine engine = this.node.engines.apply(new EngineSetup(config, this.node.id, random.nextInt(), this.name,
 				this.endpoint.addresses().advertised(), new SplittableRandom(random.nextLong()),
 				this.endpoint.interner(), this.driver, this.observer,
-				this.endpoint.scratch(config.get(AdvancedSettings.MAX_FRAME_SIZE)))
-			.watchingConfiguredSentinels());
+				this.endpoint.scratch(config.get(AdvancedSettings.MAX_FRAME_SIZE))));
 		if (engine.phase() == NodePhase.STOPPED) {
 			engine.startWith(metadata());
 			if (!kept.equals(Versions.NONE)) {
@@ -362,6 +361,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 		// A node that stops being a member must not announce the owners of its last view.
 		if (published.view() != view && engine.phase() == NodePhase.JOINED) {
 			this.eligibility.onView(events);
+			this.node.sentinels.onView(published.view());
 			if (view.size() <= 1 && published.view().size() > 1) {
 				this.driver.input(GossipEngine::catchUp);
 				this.driver.input(GossipEngine::checkAddress);
@@ -418,6 +418,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 		switch (phase) {
 			case JOINED -> {
 				this.node.values.joined();
+				this.node.sentinels.onView(view());
 				this.log.joined(state().view());
 				this.mergeDetector.onSelfJoined();
 				this.search.onJoined();

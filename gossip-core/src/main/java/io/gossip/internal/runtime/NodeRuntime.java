@@ -76,6 +76,8 @@ public final class NodeRuntime {
 
 	final NodeOwnership ownership;
 
+	final Sentinels sentinels;
+
 	private final Transport transport;
 
 	private final GossipCluster cluster = new RuntimeCluster(this);
@@ -115,6 +117,7 @@ public final class NodeRuntime {
 		this.events = new ClusterEvents(this.callbacks, config.get(AdvancedSettings.MAX_QUEUED_EVENTS),
 				new MembershipLog(this.cluster::view, this.cluster::localMember));
 		this.topics = new NodeTopics(scheduler, this.calls, this.callbacks, new EngineMessenger(this), config, this.id);
+		this.sentinels = new Sentinels(config, scheduler, this.cluster, this.topics);
 		this.values = new NodeValues(this);
 		this.gauges = new NodeGauges(this);
 		this.ownership = new NodeOwnership(scheduler, this.callbacks);

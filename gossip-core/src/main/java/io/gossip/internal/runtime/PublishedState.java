@@ -2,7 +2,6 @@ package io.gossip.internal.runtime;
 
 import java.time.Duration;
 import java.util.Collections;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -16,7 +15,6 @@ import io.gossip.NodePhase;
 import io.gossip.diagnostics.NodeStatus;
 import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.engine.GossipEngine;
-import io.gossip.internal.protocol.sentinel.SentinelView;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +33,6 @@ final class PublishedState {
 	private volatile Member self;
 
 	private Member engineSelf;
-
-	private volatile List<SentinelView> sentinels;
 
 	private volatile @Nullable Throwable failure;
 
@@ -68,7 +64,6 @@ final class PublishedState {
 		this.self = this.engineSelf;
 		this.view = (engine.phase() != NodePhase.STOPPED) ? engine.view()
 				: ClusterView.of(new MemberStatus(this.self, MemberState.ALIVE, engine.incarnation()));
-		this.sentinels = engine.sentinels();
 	}
 
 	/** Copies what the last step has changed, except for the phase. */
@@ -98,7 +93,6 @@ final class PublishedState {
 		this.localHealth = engine.localHealth();
 		this.rumorsQueued = engine.rumorsQueued();
 		this.oldestRumorNanos = engine.oldestRumorNanos();
-		this.sentinels = engine.sentinels();
 		this.messagesQueued = engine.messagesQueued();
 		this.duplicate = engine.duplicate();
 		this.duplicateNanos = engine.duplicateNanos();
@@ -131,10 +125,6 @@ final class PublishedState {
 
 	Member self() {
 		return this.self;
-	}
-
-	List<SentinelView> sentinels() {
-		return this.sentinels;
 	}
 
 	@Nullable Throwable failure() {

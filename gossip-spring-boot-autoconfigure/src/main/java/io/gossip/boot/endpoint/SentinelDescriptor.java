@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param divergent whether the view of the sentinel has differed from that of this node
  * for more than two seconds, or is unknown. The metric {@code gossip.sentinels.divergent}
  * counts these sentinels
- * @param heardMillisAgo the time since the view of the sentinel changed to this view
- * hash, or null if the sentinel has sent none
+ * @param heardMillisAgo the time since this view hash arrived, or null if the sentinel
+ * has sent none
  * @param matchedMillisAgo the time since the sentinel and this node last had the same
  * view hash: 0 if they have it now, or null if they never had
  */

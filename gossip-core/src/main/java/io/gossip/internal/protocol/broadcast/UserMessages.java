@@ -40,12 +40,9 @@ public final class UserMessages {
 
 	private final TokenBucket allowance;
 
-	private final ViewListener listener;
-
 	private int sequence;
 
-	public UserMessages(NodeContext node, MembershipTable table, Broadcasts broadcasts, Outbox outbox,
-			ViewListener listener) {
+	public UserMessages(NodeContext node, MembershipTable table, Broadcasts broadcasts, Outbox outbox) {
 		this.node = node;
 		this.table = table;
 		this.broadcasts = broadcasts;
@@ -54,7 +51,6 @@ public final class UserMessages {
 		this.allowance = new TokenBucket(perSecond, perSecond);
 		// Broadcasts that were delayed arrive in bursts.
 		this.origins = new OriginLimit(2 * perSecond, 10 * perSecond);
-		this.listener = listener;
 	}
 
 	/**
@@ -77,17 +73,6 @@ public final class UserMessages {
 		this.sequence++;
 		this.node.observer().onMessageSent(body.length);
 		return null;
-	}
-
-	/**
-	 * Broadcasts the view hash of this node to all members. Only a sentinel does this, a
-	 * node with whose view other members compare their own.
-	 */
-	public void tellViewHash(long nowNanos, long hash) {
-		boolean isSent = this.node.phase() == NodePhase.JOINED && this.node.config().get(AdvancedSettings.MAX_SENDS) > 0
-				&& this.sequence < WireLimits.VERSION_MAX && this.broadcasts.offer(this.node.selfId(),
-						this.node.selfInstance(), this.sequence, nowNanos, MessageBody.ofViewHash(hash));
-		this.sequence += isSent ? 1 : 0;
 	}
 
 	/**
@@ -148,10 +133,7 @@ public final class UserMessages {
 		}
 		this.heard.add(nowNanos, key);
 		byte[] bytes = body.readRest();
-		if (MessageBody.isViewHash(bytes)) {
-			this.listener.onViewHash(nowNanos, slot, MessageBody.viewHash(bytes), bornNanos);
-		}
-		else if (!MessageBody.isReserved(bytes)) {
+		if (!MessageBody.isReserved(bytes)) {
 			deliver(this.table.member(slot), bytes, GossipMessage.Kind.BROADCAST);
 		}
 		if (this.node.config().get(AdvancedSettings.MAX_SENDS) > 0) {
@@ -185,22 +167,6 @@ public final class UserMessages {
 		}
 		this.node.effects()
 			.deliver(new GossipMessage(origin, MessageBody.topic(body), MessageBody.payload(body), kind));
-	}
-
-	/**
-	 * Receives the view hashes that sentinels broadcast. A sentinel is a member with
-	 * whose view other members compare their own.
-	 */
-	@FunctionalInterface
-	public interface ViewListener {
-
-		/**
-		 * Handles the view hash that a sentinel has broadcast.
-		 * @param slot the slot of the sentinel
-		 * @param madeNanos when the sentinel had this view hash
-		 */
-		void onViewHash(long nowNanos, int slot, long hash, long madeNanos);
-
 	}
 
 }

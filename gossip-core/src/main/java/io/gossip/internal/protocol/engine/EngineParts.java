@@ -64,7 +64,6 @@ import io.gossip.internal.protocol.send.PeerExchange;
 import io.gossip.internal.protocol.send.PeerVersions;
 import io.gossip.internal.protocol.send.Tunnels;
 import io.gossip.internal.protocol.send.Updates;
-import io.gossip.internal.protocol.sentinel.Sentinels;
 import io.gossip.internal.protocol.suspicion.AnnouncedPauses;
 import io.gossip.internal.protocol.suspicion.FlapDamping;
 import io.gossip.internal.protocol.suspicion.MemberDeadlines;
@@ -174,8 +173,6 @@ class EngineParts implements ProbeActions {
 
 	final UserMessages messages;
 
-	final Sentinels sentinels;
-
 	final Values values;
 
 	final ValueSync valueSync;
@@ -222,8 +219,7 @@ class EngineParts implements ProbeActions {
 		this.addressCheck = addressCheck(randomMembers, zoneSequence);
 		this.sync = new Sync(this.node, membership, digest, this.budgets, this.outbox, setup.address());
 		this.syncs = syncs(randomMembers);
-		this.messages = new UserMessages(this.node, this.table, this.broadcasts, this.outbox, this::onViewHash);
-		this.sentinels = new Sentinels(this.node, this.table, setup.sentinels(), this.peers, this.messages);
+		this.messages = new UserMessages(this.node, this.table, this.broadcasts, this.outbox);
 		this.values = new Values(this.node, this::name, this.budgets, this.outbox);
 		this.valueSync = new ValueSync(this.node, this.table, this.values, this.outbox);
 		this.readings = new SharedReadings(this.table, this.outbox);
@@ -390,10 +386,6 @@ class EngineParts implements ProbeActions {
 
 	private void onZonesTimer(long nowNanos) {
 		this.zones.onTimer(nowNanos);
-	}
-
-	private void onViewHash(long nowNanos, int slot, long hash, long madeNanos) {
-		this.sentinels.onBroadcast(nowNanos, slot, hash, madeNanos);
 	}
 
 	private void onReferral(long id) {

@@ -1,12 +1,10 @@
 package io.gossip.internal.protocol.engine;
 
-import java.util.List;
 import java.util.random.RandomGenerator;
 
 import io.gossip.Address;
 import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
-import io.gossip.config.Settings;
 import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.membership.MemberInterner;
@@ -29,45 +27,23 @@ import io.gossip.internal.protocol.wire.VersionRange;
  * @param observer receives what metrics and traces need
  * @param scratch writes and reads packets, up to the size of the largest frame ({@code
  * advanced.transport.max-frame-size}). All nodes of a thread may share it.
- * @param sentinels the identities of the members whose view this node compares with its
- * own
  * @param versions the protocol versions that the engine speaks
  */
 public record EngineSetup(GossipConfig config, NodeId id, int startId, String name, Address address,
 		RandomGenerator random, MemberInterner interner, Effects effects, ProtocolObserver observer,
-		PacketScratch scratch, List<NodeId> sentinels, VersionRange versions) {
+		PacketScratch scratch, VersionRange versions) {
 
-	/** Creates a setup with the versions of this build, and without sentinels. */
+	/** Creates a setup with the versions of this build. */
 	public EngineSetup(GossipConfig config, NodeId id, int startId, String name, Address address,
 			RandomGenerator random, MemberInterner interner, Effects effects, ProtocolObserver observer,
 			PacketScratch scratch) {
-		this(config, id, startId, name, address, random, interner, effects, observer, scratch, List.of(),
-				VersionRange.CURRENT);
-	}
-
-	/** Returns this setup with other sentinels. */
-	public EngineSetup watching(List<NodeId> others) {
-		return new EngineSetup(this.config, this.id, this.startId, this.name, this.address, this.random, this.interner,
-				this.effects, this.observer, this.scratch, List.copyOf(others), this.versions);
+		this(config, id, startId, name, address, random, interner, effects, observer, scratch, VersionRange.CURRENT);
 	}
 
 	/** Returns this setup with the versions of another build, to simulate an upgrade. */
 	public EngineSetup speaking(VersionRange others) {
 		return new EngineSetup(this.config, this.id, this.startId, this.name, this.address, this.random, this.interner,
-				this.effects, this.observer, this.scratch, this.sentinels, others);
-	}
-
-	/** Returns this setup with the sentinels that its settings name. */
-	public EngineSetup watchingConfiguredSentinels() {
-		return watching(sentinelNames(this.config).stream()
-			.map((sentinel) -> NodeId.ofName(this.config.get(Settings.CLUSTER), sentinel))
-			.toList());
-	}
-
-	/** Returns the sentinels without the node itself, so that all can share one list. */
-	public static List<String> sentinelNames(GossipConfig config) {
-		String own = config.find(Settings.NODE_NAME).orElse(null);
-		return config.get(Settings.SENTINELS).stream().filter((sentinel) -> !sentinel.equals(own)).toList();
+				this.effects, this.observer, this.scratch, others);
 	}
 
 }

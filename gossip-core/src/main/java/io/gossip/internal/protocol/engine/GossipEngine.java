@@ -29,7 +29,6 @@ import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.ViewBuilder;
 import io.gossip.internal.protocol.probe.PauseGuard;
 import io.gossip.internal.protocol.send.Outbox;
-import io.gossip.internal.protocol.sentinel.SentinelView;
 import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.protocol.wire.MessageBody;
 import org.jspecify.annotations.Nullable;
@@ -536,15 +535,6 @@ public final class GossipEngine {
 		return this.parts.join.attempts();
 	}
 
-	/**
-	 * Returns what this node knows of the views of the sentinels, which are members that
-	 * it compares its own view with. The result is the same instance until something
-	 * changes.
-	 */
-	public List<SentinelView> sentinels() {
-		return this.parts.sentinels.views();
-	}
-
 	/** Returns the number of running suspicions. */
 	public int suspicionsRunning() {
 		return this.parts.suspicions.size();
@@ -587,7 +577,6 @@ public final class GossipEngine {
 		long hash = this.table.viewHash();
 		if (hash != this.lastViewHash) {
 			this.parts.divergence.onOwnHash(nowNanos, this.lastViewHash, hash);
-			this.parts.sentinels.onOwnHash(nowNanos, hash);
 			this.parts.crashes.onViewChanged(nowNanos);
 			this.authentications.onViewChanged(nowNanos);
 			this.lastViewHash = hash;

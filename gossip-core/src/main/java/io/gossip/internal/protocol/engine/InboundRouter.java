@@ -43,9 +43,6 @@ final class InboundRouter implements MessageHandler {
 
 	private final PacketDecoder decoder;
 
-	/** Whether this node compares its view with those of others. */
-	private final boolean hasSentinels;
-
 	private final InboundPacket packet;
 
 	private final StaleInstanceResponder staleInstances;
@@ -56,7 +53,6 @@ final class InboundRouter implements MessageHandler {
 		this.authentications = authentications;
 		this.decoder = new PacketDecoder(setup.scratch(), setup.versions());
 		this.negotiation = new VersionNegotiation(parts);
-		this.hasSentinels = !setup.sentinels().isEmpty();
 		this.node = parts.node;
 		this.table = parts.table;
 		this.parts = parts;
@@ -230,9 +226,6 @@ final class InboundRouter implements MessageHandler {
 
 	private void onViewHash(PacketHeader header, int slot) {
 		long now = this.packet.nowNanos;
-		if (this.hasSentinels) {
-			this.parts.sentinels.onViewHash(now, slot, header.viewHash(), now);
-		}
 		if (this.parts.syncs.onViewHash(now, header.sender(), header.viewHash())) {
 			// Use the address in the member's record. The source address of a datagram
 			// may not accept connections.
@@ -256,9 +249,6 @@ final class InboundRouter implements MessageHandler {
 			packets.begin(header.sender()).ack(sequence);
 			packets.send(this.packet.from, TrafficClass.PROBE);
 			return;
-		}
-		if (header.isWatch()) {
-			this.parts.sentinels.onWatched(this.packet.nowNanos);
 		}
 		packets.beginWithHash(header.sender());
 		packets.unreachableZones();
@@ -287,17 +277,12 @@ final class InboundRouter implements MessageHandler {
 			}
 			return;
 		}
-		boolean isRefutation = this.parts.peers.isRefutation(sequence);
-		if (isRefutation) {
-			// The ping of a sentinel has the same sequence number.
-			this.parts.sentinels.onAnswer(header.sender(), this.packet.nowNanos);
-		}
 		boolean endsProbe = this.parts.detector.onAck(this.packet.nowNanos, sequence, header.sender(),
 				this.packet.isFrame, header.shift());
 		if (endsProbe && this.packet.isFrame) {
 			this.parts.paths.doubt(this.packet.nowNanos, header.sender());
 		}
-		if (endsProbe || this.parts.leave.onAck(sequence, header.sender()) || isRefutation
+		if (endsProbe || this.parts.leave.onAck(sequence, header.sender()) || this.parts.peers.isRefutation(sequence)
 				|| this.parts.zoneProbes.isAnswer(sequence) || this.parts.heartbeats.onAck(sequence, header.sender())) {
 			this.packet.isAnswer = true;
 			return;

@@ -76,7 +76,7 @@ public final class PeerExchange {
 
 	/**
 	 * @param refutationSequence the sequence number of pings that ask a member to refute,
-	 * and of pings to sentinels and seeds
+	 * and of pings to seeds
 	 */
 	public PeerExchange(NodeContext node, MembershipState membership, RandomMembers randomMembers, ByteBudgets budgets,
 			Outbox outbox, int refutationSequence) {
@@ -393,18 +393,6 @@ public final class PeerExchange {
 	}
 
 	/**
-	 * Pings a sentinel, a member with whose view this node compares its own. The ACK
-	 * contains the sentinel's view hash. The ping also makes the sentinel broadcast its
-	 * view hash after each later change.
-	 */
-	public void watch(int slot) {
-		PacketEncoder packet = this.outbox.beginWithHash(this.table.id(slot));
-		packet.markWatch();
-		packet.ping(this.refutationSequence);
-		this.outbox.send(this.table.member(slot).address(), TrafficClass.PROBE);
-	}
-
-	/**
 	 * Pings the address of a seed at which this node knows no member. The seed may belong
 	 * to another part of the cluster, which a partition has separated.
 	 */
@@ -431,7 +419,7 @@ public final class PeerExchange {
 
 	/**
 	 * Returns whether an ACK answers a ping that asked a member to refute, or a ping to a
-	 * sentinel or seed.
+	 * seed.
 	 * @param sequence the sequence number in the ACK
 	 */
 	public boolean isRefutation(int sequence) {

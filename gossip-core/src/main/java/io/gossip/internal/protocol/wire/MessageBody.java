@@ -1,6 +1,5 @@
 package io.gossip.internal.protocol.wire;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /**
@@ -54,24 +53,6 @@ public final class MessageBody {
 		System.arraycopy(text, 0, body, 1, text.length);
 		System.arraycopy(payload, 0, body, 1 + text.length, payload.length);
 		return body;
-	}
-
-	/**
-	 * Encodes the view hash that a sentinel broadcasts. A sentinel is a member with whose
-	 * view other members compare their own.
-	 */
-	public static byte[] ofViewHash(long hash) {
-		return encodeReserved("", ByteBuffer.allocate(Long.BYTES).putLong(hash).array());
-	}
-
-	/** Returns whether a valid body contains a view hash. */
-	public static boolean isViewHash(byte[] body) {
-		return body.length == 2 + Long.BYTES && body[0] == 1 && body[1] == RESERVED;
-	}
-
-	/** Returns the view hash in a body. */
-	public static long viewHash(byte[] body) {
-		return ByteBuffer.wrap(body).getLong(2);
 	}
 
 	/** Returns the topic of a valid body. */

@@ -121,14 +121,6 @@ public final class PacketEncoder {
 	}
 
 	/**
-	 * Marks the ping in the packet as that of a node that compares its view with the view
-	 * of the receiver. The receiver then broadcasts its view hash after each change.
-	 */
-	public void markWatch() {
-		mark(PacketHeader.FLAG_WATCH);
-	}
-
-	/**
 	 * Marks the packet as a push: this node sends new updates at once to its successors
 	 * in the rings. Only the metrics of the receiver use this mark.
 	 */

@@ -50,13 +50,6 @@ public final class PacketHeader {
 	static final int SHIFT_POSITION = 4;
 
 	/**
-	 * The flag of a ping that makes the receiver a sentinel. A sentinel broadcasts its
-	 * view hash after each change of its view. In an observer's ping and in an ACK, this
-	 * bit has another meaning, see {@link #RING_POSITION} and {@link #SHIFT_POSITION}.
-	 */
-	static final int FLAG_WATCH = 32;
-
-	/**
 	 * The flag for a push: new updates that the sender sends at once to its successors in
 	 * the rings. Such a packet contains no ping, so it can use the same bit as
 	 * {@link #FLAG_OBSERVER}.
@@ -205,14 +198,6 @@ public final class PacketHeader {
 	 */
 	public boolean isSecondHand() {
 		return (this.flags & FLAG_SECOND_HAND) != 0;
-	}
-
-	/**
-	 * Returns whether this ping asks for the view hash of this node. The ping makes this
-	 * node a sentinel, which broadcasts its view hash after each change.
-	 */
-	public boolean isWatch() {
-		return !isOfProber() && (this.flags & FLAG_WATCH) != 0;
 	}
 
 	/**

@@ -417,8 +417,7 @@ public final class World {
 		this.statistics.starting(node);
 		return this.settings.engines()
 			.apply(new EngineSetup(config, id, this.instances.nextInt(), name, node.address(), random, this.interner,
-					effects, observer, this.scratch)
-				.watchingConfiguredSentinels());
+					effects, observer, this.scratch));
 	}
 
 	/** Returns the current addresses of the seeds, as a name lookup would. */

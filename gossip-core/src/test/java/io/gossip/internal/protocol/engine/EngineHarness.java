@@ -49,9 +49,6 @@ final class EngineHarness {
 	/** Decides which packets are delivered. */
 	Predicate<Packet> delivers = (packet) -> true;
 
-	/** The members whose view each new node compares with its own. */
-	List<NodeId> sentinels = List.of();
-
 	/** The protocol versions of each new node. */
 	VersionRange versions = VersionRange.CURRENT;
 
@@ -95,7 +92,7 @@ final class EngineHarness {
 		Node node = new Node(this, address);
 		EngineSetup setup = new EngineSetup(config, NodeId.ofName(CLUSTER, name), startId, name, address,
 				this.random.split(), this.interner, node, node, this.scratch);
-		node.engine = new GossipEngine(setup.watching(this.sentinels).speaking(this.versions));
+		node.engine = new GossipEngine(setup.speaking(this.versions));
 		this.nodes.put(address, node);
 		return node;
 	}

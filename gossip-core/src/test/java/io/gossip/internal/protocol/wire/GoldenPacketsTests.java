@@ -76,7 +76,7 @@ class GoldenPacketsTests {
 		this.golden.add("TUNNELED",
 				Arrays.copyOfRange(this.packet.buffer(), this.packet.length(), this.packet.tunneledLength()));
 		this.covered.add(MessageType.TUNNELED);
-		this.golden.add("body.view-hash", MessageBody.ofViewHash(SUBJECT)).assertMatches(FILE);
+		this.golden.assertMatches(FILE);
 		assertThat(this.covered).containsExactly(MessageType.values());
 	}
 
@@ -87,7 +87,6 @@ class GoldenPacketsTests {
 		header("receiver", (header) -> header.receiver(INSTANCE));
 		header("correction", PacketEncoder::markCorrection);
 		header("second-hand", PacketEncoder::markSecondHand);
-		header("watch", PacketEncoder::markWatch);
 		header("push", PacketEncoder::markPush);
 		header("shift", (header) -> header.shift(11));
 		header("other-cluster", PacketEncoder::hideCluster);
@@ -162,17 +161,15 @@ class GoldenPacketsTests {
 	@Test
 	void everyFlagKeepsItsMeaning() {
 		assertThat(read("plain")).matches((header) -> !header.hasViewHash() && !header.isCorrection()
-				&& !header.isSecondHand() && !header.isWatch() && !header.isPush() && !header.isForAnotherStart(1));
+				&& !header.isSecondHand() && !header.isPush() && !header.isForAnotherStart(1));
 		assertThat(read("view-hash").viewHash()).isEqualTo(SUBJECT);
 		assertThat(read("receiver"))
 			.matches((header) -> header.isForAnotherStart(1) && !header.isForAnotherStart(INSTANCE));
 		assertThat(read("correction").isCorrection()).isTrue();
 		assertThat(read("second-hand").isSecondHand()).isTrue();
-		assertThat(read("watch").isWatch()).isTrue();
 		assertThat(read("push").isPush()).isTrue();
 		assertThat(read("shift").shift()).isEqualTo(11);
-		assertThat(read("prober"))
-			.matches((header) -> header.isOfProber() && header.ring() == 5 && !header.isWatch() && !header.isPush());
+		assertThat(read("prober")).matches((header) -> header.isOfProber() && header.ring() == 5 && !header.isPush());
 		assertThat(VersionNotice.read(Golden.bytes(FILE, "version-notice"), 0)).isEqualTo(new VersionRange(2, 3));
 	}
 
