@@ -172,14 +172,16 @@ public sealed interface MemberEvent extends ClusterEvent {
 	}
 
 	/**
-	 * A member was declared failed. It may have crashed, but it may also be paused,
-	 * overloaded or behind a network partition.
+	 * A member was declared failed, either because its {@linkplain #processEnded()
+	 * process has ended} or because it has gone silent.
 	 */
 	final class Failed implements MemberEvent {
 
 		private final Member member;
 
 		private final long incarnation;
+
+		private final boolean processEnded;
 
 		private final @Nullable NodeId accuser;
 
@@ -188,10 +190,11 @@ public sealed interface MemberEvent extends ClusterEvent {
 		private final Duration suspectedFor;
 
 		/** Creates an event, for example to test a listener. */
-		public Failed(Member member, long incarnation, @Nullable NodeId accuser, int confirmations,
-				Duration suspectedFor) {
+		public Failed(Member member, long incarnation, boolean processEnded, @Nullable NodeId accuser,
+				int confirmations, Duration suspectedFor) {
 			this.member = member;
 			this.incarnation = incarnation;
+			this.processEnded = processEnded;
 			this.accuser = accuser;
 			this.confirmations = confirmations;
 			this.suspectedFor = suspectedFor;
@@ -207,6 +210,17 @@ public sealed interface MemberEvent extends ClusterEvent {
 		@JsonProperty
 		public long incarnation() {
 			return this.incarnation;
+		}
+
+		/**
+		 * Returns whether the member's process is known to have ended, because its host
+		 * closed an established connection and refused a new one. Otherwise the member
+		 * has only gone silent: its host may be down, but it may also be paused,
+		 * overloaded or still running behind a network partition.
+		 */
+		@JsonProperty
+		public boolean processEnded() {
+			return this.processEnded;
 		}
 
 		/** Returns the member that suspected it first, or null if that is unknown. */
@@ -230,19 +244,22 @@ public sealed interface MemberEvent extends ClusterEvent {
 		@Override
 		public boolean equals(@Nullable Object other) {
 			return other instanceof Failed that && this.member.equals(that.member)
-					&& this.incarnation == that.incarnation && Objects.equals(this.accuser, that.accuser)
-					&& this.confirmations == that.confirmations && this.suspectedFor.equals(that.suspectedFor);
+					&& this.incarnation == that.incarnation && this.processEnded == that.processEnded
+					&& Objects.equals(this.accuser, that.accuser) && this.confirmations == that.confirmations
+					&& this.suspectedFor.equals(that.suspectedFor);
 		}
 
 		@Override
 		public int hashCode() {
-			return Objects.hash(this.member, this.incarnation, this.accuser, this.confirmations, this.suspectedFor);
+			return Objects.hash(this.member, this.incarnation, this.processEnded, this.accuser, this.confirmations,
+					this.suspectedFor);
 		}
 
 		@Override
 		public String toString() {
-			return "Failed[member=" + this.member + ", incarnation=" + this.incarnation + ", accuser=" + this.accuser
-					+ ", confirmations=" + this.confirmations + ", suspectedFor=" + this.suspectedFor + "]";
+			return "Failed[member=" + this.member + ", incarnation=" + this.incarnation + ", processEnded="
+					+ this.processEnded + ", accuser=" + this.accuser + ", confirmations=" + this.confirmations
+					+ ", suspectedFor=" + this.suspectedFor + "]";
 		}
 
 	}

@@ -55,8 +55,9 @@ public sealed interface NodeEvent extends ClusterEvent {
 	}
 
 	/**
-	 * This node sees no other member, although it has seeds or has lost several members
-	 * at once.
+	 * The other members have gone silent and none is left, or this node has not joined
+	 * through any of its other seeds within the join timeout. It is not published if the
+	 * last other member has left or its process has ended.
 	 */
 	final class Isolated implements NodeEvent {
 
@@ -81,7 +82,7 @@ public sealed interface NodeEvent extends ClusterEvent {
 
 	}
 
-	/** This node was isolated and sees another member again. */
+	/** This node is no longer {@linkplain Isolated isolated}. */
 	final class Reconnected implements NodeEvent {
 
 		/** Creates an event, for example to test a listener. */

@@ -61,7 +61,7 @@ final class ServiceMembers {
 
 	static boolean isAvailable(ClusterView view, Member member) {
 		Map<String, String> metadata = member.metadata();
-		return !"false".equalsIgnoreCase(metadata.get(ServiceMetadata.READY))
+		return !metadata.containsKey(ServiceMetadata.READY)
 				&& metadata.getOrDefault(ServiceMetadata.STATUS, UP).equalsIgnoreCase(UP)
 				&& !metadata.containsKey(ServiceMetadata.UNREGISTERED) && !metadata.containsKey(ServiceMetadata.REVOKED)
 				&& !view.unreachableZones().contains(member.zone());

@@ -58,7 +58,9 @@ public final class ServiceMetadata {
 	public static final String RSOCKET_PORT = "gossip.rsocket.port";
 
 	/**
-	 * {@code false} while the instance is not ready for requests, otherwise absent.
+	 * Present while the instance is not ready for requests. The value is {@code starting}
+	 * before it has been ready, {@code draining} once it shuts down, and otherwise
+	 * {@code false}.
 	 */
 	public static final String READY = "gossip.ready";
 

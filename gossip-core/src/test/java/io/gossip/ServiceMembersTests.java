@@ -69,8 +69,8 @@ class ServiceMembersTests {
 	void aMemberThatIsNotReadyOrOutOfServiceIsLeftOut() {
 		ClusterView view = ClusterView.of(with("a", ServiceMetadata.STATUS, "OUT_OF_SERVICE"),
 				with("b", ServiceMetadata.STATUS, "up"), with("c", ServiceMetadata.READY, "false"),
-				with("d", ServiceMetadata.READY, "true"));
-		assertThat(view.instancesOf("quotes")).extracting(Member::name).containsExactly("b", "d");
+				with("d", ServiceMetadata.READY, "starting"));
+		assertThat(view.instancesOf("quotes")).extracting(Member::name).containsExactly("b");
 	}
 
 	@Test

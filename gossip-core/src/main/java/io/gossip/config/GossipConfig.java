@@ -1,15 +1,17 @@
 package io.gossip.config;
 
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
-import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
 import javax.net.ssl.SSLContext;
 
+import io.gossip.Internal;
+import io.gossip.internal.text.SettingTexts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,12 +101,23 @@ public final class GossipConfig {
 	/** Returns the effective values of all settings, with keys masked. */
 	@Override
 	public String toString() {
-		StringJoiner text = new StringJoiner(", ", "GossipConfig[", "]");
+		return "GossipConfig" + describe();
+	}
+
+	/**
+	 * Returns the effective value of each setting as text, by name. Keys are masked, and
+	 * a setting without a value has an empty text.
+	 * @hidden
+	 */
+	@Internal
+	public Map<String, String> describe() {
+		Map<String, String> texts = new LinkedHashMap<>();
 		for (Setting<?> setting : Setting.all()) {
 			boolean isSecret = setting.equals(Settings.KEY) || setting.equals(Settings.PREVIOUS_KEY);
-			find(setting).ifPresent((value) -> text.add(setting + "=" + (isSecret ? "******" : Setting.format(value))));
+			texts.put(setting.name(),
+					find(setting).map((value) -> isSecret ? "******" : SettingTexts.format(value)).orElse(""));
 		}
-		return text.toString();
+		return texts;
 	}
 
 	/** A builder of configurations. It is not thread-safe. */

@@ -7,6 +7,7 @@ import java.util.Objects;
 
 import io.gossip.ServiceMetadata;
 import io.gossip.internal.crypto.ClusterKey;
+import io.gossip.internal.text.SettingTexts;
 
 /**
  * The rules that go beyond the range of a single {@link Setting}. No error message
@@ -165,11 +166,11 @@ final class GossipConfigRules {
 	}
 
 	private static InvalidSettingException invalid(GossipConfig config, Setting<?> setting, String rule) {
-		return new InvalidSettingException(setting.name(), Setting.format(config.get(setting)), rule);
+		return new InvalidSettingException(setting.name(), SettingTexts.format(config.get(setting)), rule);
 	}
 
 	private static String describe(GossipConfig config, Setting<?> setting) {
-		return setting + ", which is " + Setting.format(config.get(setting));
+		return setting + ", which is " + SettingTexts.format(config.get(setting));
 	}
 
 }

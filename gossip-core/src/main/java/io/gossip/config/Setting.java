@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import io.gossip.Internal;
 import io.gossip.internal.text.HttpAddresses;
 import io.gossip.internal.text.Names;
+import io.gossip.internal.text.SettingTexts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -145,8 +146,8 @@ public final class Setting<T> {
 			@Nullable T defaultValue, T min, T max) {
 		return new Setting<>(name, type, isSize, (config) -> defaultValue, (value) -> {
 			if (value.compareTo(min) < 0 || value.compareTo(max) > 0) {
-				throw new InvalidSettingException(name, format(value),
-						"must be within " + format(min) + " to " + format(max));
+				throw new InvalidSettingException(name, SettingTexts.format(value),
+						"must be within " + SettingTexts.format(min) + " to " + SettingTexts.format(max));
 			}
 			return value;
 		});
@@ -159,21 +160,6 @@ public final class Setting<T> {
 					"must have " + bytesMin + " to " + bytesMax + " bytes of UTF-8, " + Names.RULE);
 		}
 		return value;
-	}
-
-	/** Formats a value as people write it, such as {@code 500ms} for a duration. */
-	static String format(Object value) {
-		if (!(value instanceof Duration duration) || duration.abs().toDays() > 100_000) {
-			return value.toString();
-		}
-		long nanos = duration.toNanos();
-		if (nanos % 3_600_000_000_000L == 0 && nanos != 0) {
-			return duration.toHours() + "h";
-		}
-		if (nanos % 1_000_000_000L == 0) {
-			return duration.toSeconds() + "s";
-		}
-		return (nanos % 1_000_000L == 0) ? duration.toMillis() + "ms" : nanos + "ns";
 	}
 
 }

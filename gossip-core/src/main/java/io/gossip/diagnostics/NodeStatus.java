@@ -18,10 +18,18 @@ public interface NodeStatus {
 	NodePhase phase();
 
 	/**
-	 * Returns whether the node sees no other member, although it has seeds or has lost
-	 * several members at once.
+	 * Returns whether the other members have gone silent and none is left, or the node
+	 * has not joined through any of its other seeds within the join timeout. A node is
+	 * not isolated if the last other member has left or its process has ended.
 	 */
 	boolean isolated();
+
+	/**
+	 * Returns the sorted names of the members that have gone silent together, which may
+	 * be a network partition. A member is listed while its zone is unreachable, and for
+	 * ten minutes after it was declared failed, unless it returns.
+	 */
+	List<String> silentTogether();
 
 	/** Returns the number of attempts to join since the node last saw another member. */
 	int joinAttempts();
@@ -33,12 +41,13 @@ public interface NodeStatus {
 	int localHealth();
 
 	/**
-	 * Returns the share, from 0 to 1, of recently received view hashes that differ from
-	 * this node's. Suspicions do not change a view hash.
+	 * Returns the share, from 0 to 1, of the members heard within the last three probe
+	 * intervals whose latest view hash differs from this node's. Only hashes that arrived
+	 * after this node's last change of view count, and suspicions do not change a hash.
 	 */
 	double divergence();
 
-	/** Returns how many members sent the view hashes that differ. */
+	/** Returns how many members count towards the {@link #divergence()}. */
 	int divergentPeers();
 
 	/** Returns the number of membership updates waiting to be sent. */

@@ -129,9 +129,9 @@ public final class Observations {
 		}
 
 		/**
-		 * Returns whether this node did not have the same view hash at any time within
-		 * five seconds before or after it arrived. Until this is known, the value is that
-		 * of the member's previous view hash.
+		 * Returns whether the member counts towards the divergence: the hash is recent,
+		 * and differs from those that this node has had in the five seconds before it
+		 * arrived.
 		 */
 		@JsonProperty
 		public boolean divergent() {

@@ -19,6 +19,8 @@ public final class OwnershipStatus {
 
 	private final @Nullable String ineligibleReason;
 
+	private final @Nullable Integer eligibleInstances;
+
 	private final SortedMap<String, Optional<Member>> owners;
 
 	/**
@@ -26,7 +28,9 @@ public final class OwnershipStatus {
 	 * @hidden
 	 */
 	@Internal
-	public OwnershipStatus(@Nullable String ineligibleReason, SortedMap<String, Optional<Member>> owners) {
+	public OwnershipStatus(@Nullable String ineligibleReason, @Nullable Integer eligibleInstances,
+			SortedMap<String, Optional<Member>> owners) {
+		this.eligibleInstances = eligibleInstances;
 		this.ineligibleReason = ineligibleReason;
 		this.owners = Collections.unmodifiableSortedMap(new TreeMap<>(owners));
 	}
@@ -41,6 +45,15 @@ public final class OwnershipStatus {
 	}
 
 	/**
+	 * Returns how many instances of this node's service can own keys, this one included,
+	 * or null if the application has not used ownership yet. While it is 0, no job runs.
+	 */
+	@JsonProperty
+	public @Nullable Integer eligibleInstances() {
+		return this.eligibleInstances;
+	}
+
+	/**
 	 * Returns the owner of each watched key, and of the first 100 keys passed to
 	 * {@link Ownership#runIfOwner}. An owner is empty if there is none or this node does
 	 * not know it, as in {@link OwnerChanged#owner()}.
@@ -52,7 +65,8 @@ public final class OwnershipStatus {
 
 	@Override
 	public String toString() {
-		return "OwnershipStatus[ineligibleReason=" + this.ineligibleReason + ", owners=" + this.owners + "]";
+		return "OwnershipStatus[ineligibleReason=" + this.ineligibleReason + ", eligibleInstances="
+				+ this.eligibleInstances + ", owners=" + this.owners + "]";
 	}
 
 }

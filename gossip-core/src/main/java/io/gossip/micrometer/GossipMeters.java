@@ -3,6 +3,7 @@ package io.gossip.micrometer;
 import java.util.Locale;
 
 import io.gossip.Internal;
+import io.gossip.internal.counters.Counter;
 import io.micrometer.common.docs.KeyName;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.docs.MeterDocumentation;
@@ -18,18 +19,18 @@ public enum GossipMeters implements MeterDocumentation {
 
 	MEMBERS("gossip.members", Meter.Type.GAUGE, null, "Members known to this node, by state", Tags.STATE),
 
-	SUSPICIONS("gossip.suspicions", Meter.Type.COUNTER, null, "How many times a member became suspect"),
+	SUSPICIONS("gossip.suspicions", Counter.SUSPICIONS, "How many times a member became suspect"),
 
 	SUSPICIONS_RATE("gossip.suspicions.rate", Meter.Type.GAUGE, null,
 			"How many times a member became suspect within the last minute"),
 
-	SUSPICIONS_REFUTED("gossip.suspicions.refuted", Meter.Type.COUNTER, null,
+	SUSPICIONS_REFUTED("gossip.suspicions.refuted", Counter.SUSPICIONS_REFUTED,
 			"Suspicions that the suspected member refuted"),
 
-	FAILURES("gossip.failures", Meter.Type.COUNTER, null, "Members that were declared failed"),
+	FAILURES("gossip.failures", Counter.FAILURES, "Members that were declared failed"),
 
 	/** Counts false positives and members that were cut off by a network partition. */
-	FAILURES_REFUTED("gossip.failures.refuted", Meter.Type.COUNTER, null,
+	FAILURES_REFUTED("gossip.failures.refuted", Counter.FAILURES_REFUTED,
 			"Members that were declared failed and came back without a restart"),
 
 	PROBE("gossip.probe", Meter.Type.TIMER, null, "Round trips of the probes that the member answered directly"),
@@ -90,7 +91,18 @@ public enum GossipMeters implements MeterDocumentation {
 	VIEW_HASH("gossip.view.hash", Meter.Type.GAUGE, null, "View hash, the same seven digits as everywhere else"),
 
 	VIEW_DIVERGENCE("gossip.view.divergence", Meter.Type.GAUGE, null,
-			"Share (0 to 1) of the recently received view hashes that differ from this node's, without suspicions"),
+			"Share (0 to 1) of the members heard recently whose view hash differs from this node's"),
+
+	WARNINGS("gossip.warnings", Meter.Type.GAUGE, null, "Warnings that health currently shows"),
+
+	ISOLATED("gossip.isolated", Meter.Type.GAUGE, null,
+			"1 while all other members are silent, or no seed was reached within the join timeout"),
+
+	PARTITION_SILENT("gossip.partition.silent", Meter.Type.GAUGE, null,
+			"Members that went silent together, which may be a network partition"),
+
+	OWNERSHIP_ELIGIBLE("gossip.ownership.eligible", Meter.Type.GAUGE, null,
+			"Instances of this service that can own keys, NaN until this instance uses ownership", Tags.SERVICE),
 
 	ZONES_UNREACHABLE("gossip.zones.unreachable", Meter.Type.GAUGE, null, "Zones in which no member answers"),
 
@@ -107,26 +119,26 @@ public enum GossipMeters implements MeterDocumentation {
 	SECURITY_SESSIONS("gossip.security.sessions", Meter.Type.GAUGE, null,
 			"Sessions of other nodes that the replay protection remembers"),
 
-	SELF_REFUTATIONS("gossip.self.refutations", Meter.Type.COUNTER, null,
+	SELF_REFUTATIONS("gossip.self.refutations", Counter.SELF_REFUTATIONS,
 			"False claims about this node that it has refuted"),
 
-	RUMORS_DUPLICATE("gossip.rumors.duplicate", Meter.Type.COUNTER, null,
+	RUMORS_DUPLICATE("gossip.rumors.duplicate", Counter.RUMORS_DUPLICATE,
 			"Membership updates that this node received although it knew them already"),
 
-	MESSAGES_SENT("gossip.messages.sent", Meter.Type.COUNTER, null,
+	MESSAGES_SENT("gossip.messages.sent", Counter.MESSAGES_SENT,
 			"Messages of topics that this node sent to a member, or gossiped"),
 
-	MESSAGES_RECEIVED("gossip.messages.received", Meter.Type.COUNTER, null,
+	MESSAGES_RECEIVED("gossip.messages.received", Counter.MESSAGES_RECEIVED,
 			"Messages of topics that this node received"),
 
-	MESSAGES_DUPLICATE("gossip.messages.duplicate", Meter.Type.COUNTER, null,
+	MESSAGES_DUPLICATE("gossip.messages.duplicate", Counter.MESSAGES_DUPLICATE,
 			"Broadcasts that this node received although it had received them before"),
 
-	SYNCS("gossip.syncs", Meter.Type.COUNTER, null, "Anti-entropy syncs that this node started"),
+	SYNCS("gossip.syncs", Counter.SYNCS, "Anti-entropy syncs that this node started"),
 
-	JOIN_ATTEMPTS("gossip.join.attempts", Meter.Type.COUNTER, null, "Attempts to join that no seed answered"),
+	JOIN_ATTEMPTS("gossip.join.attempts", Counter.JOIN_ATTEMPTS, "Attempts to join that no seed answered"),
 
-	IDENTITY_CONFLICTS("gossip.identity.conflicts", Meter.Type.COUNTER, null,
+	IDENTITY_CONFLICTS("gossip.identity.conflicts", Counter.IDENTITY_CONFLICTS,
 			"How often another live process was found to have the name of this node"),
 
 	STALL("gossip.stall", Meter.Type.TIMER, null, "Pauses of this process, such as long garbage collections"),
@@ -149,7 +161,20 @@ public enum GossipMeters implements MeterDocumentation {
 	@SuppressWarnings("ImmutableEnumChecker") // callers only get copies
 	private final KeyName[] tags;
 
+	private final @Nullable Counter source;
+
+	/** Declares a meter that shows one of the node's plain counters. */
+	GossipMeters(String meterName, Counter source, String description) {
+		this(meterName, Meter.Type.COUNTER, null, source, description, new KeyName[0]);
+	}
+
 	GossipMeters(String meterName, Meter.Type type, @Nullable String unit, String description, KeyName... tags) {
+		this(meterName, type, unit, null, description, tags);
+	}
+
+	GossipMeters(String meterName, Meter.Type type, @Nullable String unit, @Nullable Counter source, String description,
+			KeyName[] tags) {
+		this.source = source;
 		this.meterName = meterName;
 		this.type = type;
 		this.unit = unit;
@@ -170,6 +195,11 @@ public enum GossipMeters implements MeterDocumentation {
 	@Override
 	public @Nullable String getBaseUnit() {
 		return this.unit;
+	}
+
+	/** Returns the counter that the meter shows, or null if it shows something else. */
+	@Nullable Counter source() {
+		return this.source;
 	}
 
 	/** Returns the description that registries show. */
@@ -193,6 +223,9 @@ public enum GossipMeters implements MeterDocumentation {
 
 		/** The name of this node. */
 		NAME,
+
+		/** The service of this node, or empty if it has none. */
+		SERVICE,
 
 		/** The zone of this node, or empty if it has none. */
 		ZONE,

@@ -4,27 +4,27 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
 
-import io.gossip.Address;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.NodeStatus;
 import io.gossip.diagnostics.SentinelStatus;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.ObservableNode;
-import io.gossip.internal.observer.ProbeOutcome;
-import io.gossip.internal.observer.ProtocolObserver;
-import io.gossip.internal.observer.TrafficClass;
-import io.gossip.internal.observer.UpdateSource;
+import io.gossip.internal.counters.Counter;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.counters.ProbeOutcome;
+import io.gossip.internal.counters.TrafficClass;
+import io.gossip.internal.counters.UpdateSource;
 import io.gossip.internal.text.ViewHashes;
 import io.gossip.node.GossipNode;
+import io.gossip.spi.NodeServices;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
@@ -35,16 +35,13 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Provides the meters of one node to any number of Micrometer registries. Create it
- * before the node starts, so that it counts all packets.
+ * Provides the meters of one node to any number of Micrometer registries.
  *
  * <p>
  * All registries show the same counters, which a restart of the node does not reset.
  * Timers contain only the measurements taken after their registry was bound.
  */
 public final class GossipMetrics implements MeterBinder {
-
-	private static final TrafficClass[] CLASSES = TrafficClass.values();
 
 	/**
 	 * The drop reasons that the Prometheus alerts of this project use. Their counters
@@ -57,15 +54,6 @@ public final class GossipMetrics implements MeterBinder {
 			DropReason.SEND_FAILED, DropReason.SEND_QUEUE_FULL, DropReason.STATE_WRITE_FAILED);
 
 	/**
-	 * The counters without tags whose counts this object keeps itself. It reads the other
-	 * counters without tags from the node.
-	 */
-	private static final List<GossipMeters> PLAIN = List.of(GossipMeters.SELF_REFUTATIONS,
-			GossipMeters.RUMORS_DUPLICATE, GossipMeters.MESSAGES_SENT, GossipMeters.MESSAGES_RECEIVED,
-			GossipMeters.MESSAGES_DUPLICATE, GossipMeters.SYNCS, GossipMeters.JOIN_ATTEMPTS,
-			GossipMeters.IDENTITY_CONFLICTS, GossipMeters.PROBE_TIMEOUTS);
-
-	/**
 	 * The histogram buckets for the round trips of probes. The last one is the default
 	 * probe interval, within which an answer must arrive.
 	 */
@@ -74,33 +62,13 @@ public final class GossipMetrics implements MeterBinder {
 	private static final Duration[] CONVERGENCE_BUCKETS = millis(5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000,
 			30_000, 120_000, 600_000);
 
-	/**
-	 * The index at which {@link #packets} and {@link #bytes} count received packets. The
-	 * lower indexes count sent packets by traffic class, which is not known for received
-	 * ones.
-	 */
-	private static final int RECEIVED = CLASSES.length;
-
 	private final GossipNode node;
 
 	private final Tags tags;
 
-	private final AtomicLongArray packets = new AtomicLongArray(CLASSES.length + 1);
-
-	private final AtomicLongArray bytes = new AtomicLongArray(CLASSES.length + 1);
-
-	/**
-	 * The counts of the {@link #PLAIN} counters. The index is the ordinal of the counter
-	 * in {@link GossipMeters}.
-	 */
-	private final AtomicLongArray counts = new AtomicLongArray(GossipMeters.values().length);
+	private final Counters counters;
 
 	private final CopyOnWriteArrayList<MeterRegistry> registries = new CopyOnWriteArrayList<>();
-
-	private final AtomicLongArray updates = new AtomicLongArray(UpdateSource.values().length);
-
-	/** The drop reasons whose counters exist. */
-	private final Set<DropReason> reasons = ConcurrentHashMap.newKeySet();
 
 	private final List<Timer> convergenceTimers = new CopyOnWriteArrayList<>();
 
@@ -125,8 +93,8 @@ public final class GossipMetrics implements MeterBinder {
 	public GossipMetrics(GossipNode node, Iterable<Tag> tags) {
 		this.node = node;
 		this.tags = Tags.of(tags);
-		this.reasons.addAll(ALERTED);
-		ObservableNode.of(node.diagnostics()).observe(new Observer());
+		this.counters = Counters.of(node.diagnostics());
+		this.counters.addListener(new Recorder(node.services()));
 		node.services().subscribe((event) -> describe());
 		describe();
 	}
@@ -170,40 +138,47 @@ public final class GossipMetrics implements MeterBinder {
 	}
 
 	private void bindCounters(MeterRegistry registry) {
-		for (GossipMeters meter : PLAIN) {
-			counter(registry, meter, Tags.empty(), (self) -> self.counts.get(meter.ordinal()));
+		for (GossipMeters meter : GossipMeters.values()) {
+			Counter source = meter.source();
+			if (source != null) {
+				counter(registry, meter, Tags.empty(), (self) -> self.counters.get(source));
+			}
 		}
-		counter(registry, GossipMeters.SUSPICIONS, Tags.empty(), (self) -> self.status().suspicions());
-		counter(registry, GossipMeters.SUSPICIONS_REFUTED, Tags.empty(), (self) -> self.status().suspicionsRefuted());
-		counter(registry, GossipMeters.FAILURES, Tags.empty(), (self) -> self.status().failures());
-		counter(registry, GossipMeters.FAILURES_REFUTED, Tags.empty(), (self) -> self.status().failuresRefuted());
+		counter(registry, GossipMeters.PROBE_TIMEOUTS, Tags.empty(),
+				(self) -> self.counters.probes(ProbeOutcome.TIMEOUT));
 		counter(registry, GossipMeters.EVENTS_COALESCED, Tags.empty(), (self) -> self.status().eventsCoalesced());
 		counter(registry, GossipMeters.LISTENER_ERRORS, Tags.empty(), (self) -> self.status().listenerErrors());
 		for (UpdateSource source : UpdateSource.values()) {
 			counter(registry, GossipMeters.UPDATES, Tags.of(GossipMeters.Tags.SOURCE.asString(), source.label()),
-					(self) -> self.updates.get(source.ordinal()));
+					(self) -> self.counters.updates(source));
 		}
-		bindTraffic(registry);
-		this.reasons.forEach((reason) -> bindDrops(registry, reason));
+		for (TrafficClass each : TrafficClass.values()) {
+			Tags sent = traffic("sent", label(each));
+			counter(registry, GossipMeters.PACKETS, sent, (self) -> self.counters.packetsSent(each));
+			counter(registry, GossipMeters.DATA, sent, (self) -> self.counters.bytesSent(each));
+		}
+		Tags received = traffic("received", "any");
+		counter(registry, GossipMeters.PACKETS, received, (self) -> self.counters.get(Counter.PACKETS_RECEIVED));
+		counter(registry, GossipMeters.DATA, received, (self) -> self.counters.get(Counter.BYTES_RECEIVED));
+		for (DropReason reason : DropReason.values()) {
+			if (ALERTED.contains(reason) || this.counters.drops(reason) > 0) {
+				bindDrops(registry, reason);
+			}
+		}
 	}
 
-	private NodeStatus status() {
-		return this.node.diagnostics().status();
+	private static Tags traffic(String direction, String trafficClass) {
+		return Tags.of(GossipMeters.Tags.DIRECTION.asString(), direction, GossipMeters.Tags.CLASS.asString(),
+				trafficClass);
 	}
 
 	private void bindDrops(MeterRegistry registry, DropReason reason) {
 		counter(registry, GossipMeters.DROPS, Tags.of(GossipMeters.Tags.REASON.asString(), reason.label()),
-				(self) -> self.status().drops().getOrDefault(reason.label(), 0L));
+				(self) -> self.counters.drops(reason));
 	}
 
-	private void bindTraffic(MeterRegistry registry) {
-		for (int i = 0; i <= RECEIVED; i++) {
-			int index = i;
-			Tags direction = Tags.of(GossipMeters.Tags.DIRECTION.asString(), (i == RECEIVED) ? "received" : "sent",
-					GossipMeters.Tags.CLASS.asString(), (i == RECEIVED) ? "any" : label(CLASSES[i]));
-			counter(registry, GossipMeters.PACKETS, direction, (self) -> self.packets.get(index));
-			counter(registry, GossipMeters.DATA, direction, (self) -> self.bytes.get(index));
-		}
+	private NodeStatus status() {
+		return this.node.diagnostics().status();
 	}
 
 	private void bindGauges(MeterRegistry registry) {
@@ -222,6 +197,12 @@ public final class GossipMetrics implements MeterBinder {
 		gauge(registry, GossipMeters.VIEW_HASH, Tags.empty(),
 				(node) -> Double.parseDouble(ViewHashes.format(node.cluster().view().hash())));
 		gauge(registry, GossipMeters.VIEW_DIVERGENCE, Tags.empty(), (node) -> status().divergence());
+		gauge(registry, GossipMeters.WARNINGS, Tags.empty(), (node) -> status().warnings().size());
+		gauge(registry, GossipMeters.ISOLATED, Tags.empty(), (node) -> status().isolated() ? 1 : 0);
+		gauge(registry, GossipMeters.PARTITION_SILENT, Tags.empty(), (node) -> status().silentTogether().size());
+		gauge(registry, GossipMeters.OWNERSHIP_ELIGIBLE,
+				Tags.of(GossipMeters.Tags.SERVICE.asString(), this.node.config().find(Settings.SERVICE).orElse("")),
+				GossipMetrics::eligibleInstances);
 		gauge(registry, GossipMeters.ZONES_UNREACHABLE, Tags.empty(),
 				(node) -> node.cluster().view().unreachableZones().size());
 		gauge(registry, GossipMeters.SENTINELS_DIVERGENT, Tags.empty(),
@@ -231,6 +212,11 @@ public final class GossipMetrics implements MeterBinder {
 		gauge(registry, GossipMeters.SECURITY_SESSIONS, Tags.empty(),
 				(node) -> node.diagnostics().security().sessions());
 		gauge(registry, GossipMeters.EVENTS_QUEUED, Tags.empty(), (node) -> status().eventsQueued());
+	}
+
+	private static double eligibleInstances(GossipNode node) {
+		Integer eligible = node.diagnostics().ownership().eligibleInstances();
+		return (eligible != null) ? eligible : Double.NaN;
 	}
 
 	private void counter(MeterRegistry registry, GossipMeters meter, Tags own, ToDoubleFunction<GossipMetrics> value) {
@@ -257,67 +243,37 @@ public final class GossipMetrics implements MeterBinder {
 		return LongStream.of(values).mapToObj(Duration::ofMillis).toArray(Duration[]::new);
 	}
 
-	private void count(GossipMeters meter) {
-		this.counts.incrementAndGet(meter.ordinal());
-	}
+	/** Feeds the timers, and keeps the failures of a registry from the node thread. */
+	private final class Recorder implements Counters.Listener {
 
-	private static void record(List<Timer> timers, long nanos) {
-		for (int i = 0; i < timers.size(); i++) {
-			timers.get(i).record(Math.max(0, nanos), TimeUnit.NANOSECONDS);
-		}
-	}
+		private final NodeServices services;
 
-	private synchronized void registerFirst(DropReason reason) {
-		this.registries.forEach((registry) -> bindDrops(registry, reason));
-	}
+		/** Registering a meter runs the application's meter filters. */
+		private final Executor registrations;
 
-	/** Counts what the status of the node does not. */
-	private final class Observer implements ProtocolObserver {
-
-		@Override
-		public void onDatagramSent(TrafficClass trafficClass, int length) {
-			add(trafficClass.ordinal(), length);
+		private Recorder(NodeServices services) {
+			this.services = services;
+			this.registrations = services.newTaskQueue();
 		}
 
 		@Override
-		public void onFrameSent(TrafficClass trafficClass, int length) {
-			add(trafficClass.ordinal(), length);
-		}
-
-		@Override
-		public void onDatagramReceived(int length) {
-			add(RECEIVED, length);
-		}
-
-		@Override
-		public void onFrameReceived(int length) {
-			add(RECEIVED, length);
-		}
-
-		private void add(int index, int length) {
-			GossipMetrics.this.packets.incrementAndGet(index);
-			GossipMetrics.this.bytes.addAndGet(index, length);
-		}
-
-		@Override
-		public void onDropped(DropReason reason) {
-			if (GossipMetrics.this.reasons.add(reason)) {
-				registerFirst(reason);
+		public void onFirstDrop(DropReason reason) {
+			if (!ALERTED.contains(reason)) {
+				this.registrations
+					.execute(() -> GossipMetrics.this.registries.forEach((registry) -> bindDrops(registry, reason)));
 			}
 		}
 
 		@Override
-		public void onProbe(ProbeOutcome outcome, long roundTripNanos) {
-			switch (outcome) {
-				case DIRECT -> record(GossipMetrics.this.directProbeTimers, roundTripNanos);
-				case INDIRECT -> record(GossipMetrics.this.indirectProbeTimers, roundTripNanos);
-				case TIMEOUT -> count(GossipMeters.PROBE_TIMEOUTS);
+		public void onProbe(ProbeOutcome outcome, long nanos) {
+			if (outcome != ProbeOutcome.TIMEOUT) {
+				record((outcome == ProbeOutcome.DIRECT) ? GossipMetrics.this.directProbeTimers
+						: GossipMetrics.this.indirectProbeTimers, nanos);
 			}
 		}
 
 		@Override
-		public void onUpdateHeard(UpdateSource source, long ageNanos) {
-			GossipMetrics.this.updates.incrementAndGet(source.ordinal());
+		public void onUpdate(UpdateSource source, long ageNanos) {
 			// A joiner's snapshot says nothing about how fast updates spread.
 			if (source != UpdateSource.SNAPSHOT) {
 				record(GossipMetrics.this.convergenceTimers, ageNanos);
@@ -325,48 +281,19 @@ public final class GossipMetrics implements MeterBinder {
 		}
 
 		@Override
-		public void onSelfRefuted(int incarnation) {
-			count(GossipMeters.SELF_REFUTATIONS);
+		public void onStall(long nanos) {
+			record(GossipMetrics.this.stallTimers, nanos);
 		}
 
-		@Override
-		public void onRumorDuplicate() {
-			count(GossipMeters.RUMORS_DUPLICATE);
-		}
-
-		@Override
-		public void onMessageSent(int bytes) {
-			count(GossipMeters.MESSAGES_SENT);
-		}
-
-		@Override
-		public void onMessageReceived(int bytes) {
-			count(GossipMeters.MESSAGES_RECEIVED);
-		}
-
-		@Override
-		public void onMessageDuplicate() {
-			count(GossipMeters.MESSAGES_DUPLICATE);
-		}
-
-		@Override
-		public void onSyncStarted() {
-			count(GossipMeters.SYNCS);
-		}
-
-		@Override
-		public void onJoinAttempt(int attempt, long retryDelayNanos) {
-			count(GossipMeters.JOIN_ATTEMPTS);
-		}
-
-		@Override
-		public void onIdentityConflict(Member self, Address duplicate) {
-			count(GossipMeters.IDENTITY_CONFLICTS);
-		}
-
-		@Override
-		public void onStall(long stallNanos) {
-			record(GossipMetrics.this.stallTimers, stallNanos);
+		private void record(List<Timer> timers, long nanos) {
+			for (int i = 0; i < timers.size(); i++) {
+				try {
+					timers.get(i).record(Math.max(0, nanos), TimeUnit.NANOSECONDS);
+				}
+				catch (RuntimeException | LinkageError ex) {
+					this.services.reportFailure("a measurement", ex);
+				}
+			}
 		}
 
 	}

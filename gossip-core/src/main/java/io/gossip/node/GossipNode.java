@@ -376,10 +376,7 @@ public final class GossipNode implements AutoCloseable {
 			try {
 				node.start();
 				Duration timeout = node.config().get(Settings.JOIN_TIMEOUT);
-				if (!node.config().get(Settings.JOIN_REQUIRED)) {
-					node.runtime.awaitJoinAttempt();
-				}
-				else if (!node.awaitJoined(timeout)) {
+				if (!node.runtime.awaitJoinAttempt() && node.config().get(Settings.JOIN_REQUIRED)) {
 					throw new GossipException("The node must join, but no seed has answered within "
 							+ timeout.toMillis() + " ms. " + String.join(" ", node.diagnostics().status().warnings()));
 				}

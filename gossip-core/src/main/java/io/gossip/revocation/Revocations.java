@@ -52,6 +52,15 @@ public final class Revocations implements AutoCloseable {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger(Revocations.class);
 
+	/** The subjects of the warnings. */
+	private static final String UNREADABLE = "revocation store";
+
+	private static final String LOST = "revocations lost";
+
+	private static final String DAMAGED = "revocation file damaged";
+
+	private static final String UNWRITABLE = "revocation file";
+
 	/** How long {@link #start()} waits for the first read. */
 	private static final Duration FIRST_READ_TIMEOUT = Duration.ofSeconds(2);
 
@@ -110,6 +119,9 @@ public final class Revocations implements AutoCloseable {
 	private volatile KnownList known = KnownList.kept(RevocationList.NONE);
 
 	private volatile @Nullable String failure;
+
+	/** Whether the file lags behind the known list, because it could not be written. */
+	private volatile boolean isUnsaved;
 
 	/** Null unless this object is started. */
 	private volatile @Nullable ReadSchedule schedule;
@@ -175,8 +187,8 @@ public final class Revocations implements AutoCloseable {
 			Thread.currentThread().interrupt();
 		}
 		catch (ExecutionException | TimeoutException ex) {
-			LOGGER.warn("The revocation store has not answered within {} ms. {}", FIRST_READ_TIMEOUT.toMillis(),
-					consequence());
+			this.services.warn(UNREADABLE, "The revocation store has not answered within "
+					+ FIRST_READ_TIMEOUT.toMillis() + " ms. " + consequence());
 		}
 	}
 
@@ -186,8 +198,8 @@ public final class Revocations implements AutoCloseable {
 				this.known = KnownList.kept(this.file.read());
 			}
 			catch (IOException ex) {
-				LOGGER.warn("{} cannot be used: {}. Until the store answers, this node knows no revocations",
-						this.file.path(), ex.getMessage());
+				this.services.warn(DAMAGED, this.file.path() + " cannot be used: " + ex.getMessage()
+						+ ". Until the store answers, this node knows no revocations.");
 			}
 		}
 	}
@@ -373,9 +385,11 @@ public final class Revocations implements AutoCloseable {
 		boolean isNews = !read.equals(before.list()) || !isConfirmed();
 		KnownList after = before.after(read, beganNanos);
 		this.known = after;
-		if (this.failure != null) {
-			this.failure = null;
-			LOGGER.info("The revocation store answers again");
+		this.failure = null;
+		this.services.warn(UNREADABLE, null);
+		this.services.warn(DAMAGED, null);
+		if (this.isUnsaved || !read.equals(before.list())) {
+			save(read);
 		}
 		if (!isNews) {
 			return;
@@ -384,12 +398,12 @@ public final class Revocations implements AutoCloseable {
 		planExpiry();
 		if (!read.equals(before.list())) {
 			if (read.version() <= before.list().version()) {
-				LOGGER.error(
-						"The revocation store has lost data: its version went back from {} to {}. These nodes are no"
-								+ " longer revoked: {}. Revoke them again if they must not serve",
-						before.list().version(), read.version(), after.lost());
+				LOGGER.info("The version of the revocation store went back from {} to {}", before.list().version(),
+						read.version());
 			}
-			save(read);
+			this.services.warn(LOST,
+					after.lost().isEmpty() ? null : "The revocation store has lost data, so these nodes are no"
+							+ " longer revoked: " + after.lost() + ". Revoke them again if they must not serve.");
 		}
 	}
 
@@ -399,16 +413,16 @@ public final class Revocations implements AutoCloseable {
 		boolean isFirst = this.failure == null;
 		this.failure = cause.toString();
 		if (isFirst && this.schedule != null) {
-			LOGGER.warn("The revocation store cannot be read: {}. {}", cause.toString(), consequence());
+			this.services.warn(UNREADABLE, "The revocation store cannot be read: " + cause + ". " + consequence());
 			changed();
 		}
 	}
 
 	private String consequence() {
 		return switch (this.whenUnconfirmed) {
-			case SERVE -> "Continuing to serve with the last known revocation list";
+			case SERVE -> "Continuing to serve with the last known revocation list.";
 			case REFUSE -> "This node refuses requests once its last successful read is more than "
-					+ this.maxAge.toMillis() + " ms old";
+					+ this.maxAge.toMillis() + " ms old.";
 		};
 	}
 
@@ -416,10 +430,13 @@ public final class Revocations implements AutoCloseable {
 		if (this.file != null) {
 			try {
 				this.file.write(list);
+				this.isUnsaved = false;
+				this.services.warn(UNWRITABLE, null);
 			}
 			catch (IOException ex) {
-				LOGGER.warn("{} cannot be written. If this node restarts during an outage of the store, it forgets the"
-						+ " revocations", this.file.path(), ex);
+				this.isUnsaved = true;
+				this.services.warn(UNWRITABLE, this.file.path() + " cannot be written: " + ex + ". If this node"
+						+ " restarts during an outage of the store, it forgets the revocations.");
 			}
 		}
 	}

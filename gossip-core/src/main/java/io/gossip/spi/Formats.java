@@ -2,6 +2,7 @@ package io.gossip.spi;
 
 import io.gossip.ClusterView;
 import io.gossip.internal.text.HttpAddresses;
+import io.gossip.internal.text.SettingTexts;
 import io.gossip.internal.text.ViewHashes;
 
 /** Textual forms on which integrations must agree with the node. */
@@ -28,6 +29,11 @@ public final class Formats {
 	/** Returns a host as it is written in a URI, where an IPv6 address has brackets. */
 	public static String uriHost(String host) {
 		return HttpAddresses.inUriForm(host);
+	}
+
+	/** Returns the value of a setting as people write it, such as {@code 500ms}. */
+	public static String settingValue(Object value) {
+		return SettingTexts.format(value);
 	}
 
 }

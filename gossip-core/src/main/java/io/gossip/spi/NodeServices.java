@@ -52,7 +52,8 @@ public interface NodeServices {
 	 * Waits until the node has joined or its first attempt has failed, but no longer than
 	 * the join timeout. The attempt fails at once if no seed can be resolved or all
 	 * refuse the connection, and after {@code advanced.join.attempt-timeout} if they do
-	 * not respond.
+	 * not respond. With {@code join.required}, it waits for the whole timeout if
+	 * necessary.
 	 * @return whether the node has joined, in which case it knows the members and values
 	 * @throws IllegalStateException if the node has never been started
 	 * @throws GossipException if the cluster has rejected the node, or the node has
@@ -97,8 +98,8 @@ public interface NodeServices {
 	}
 
 	/**
-	 * Adds a warning to the node's status, which health checks show, and logs it unless
-	 * it is already present.
+	 * Adds a warning to those that health, metrics and the cluster page show, and logs it
+	 * unless it is already present. It lasts until it is removed.
 	 * @param subject identifies the warning; a later one with the same subject replaces
 	 * it
 	 * @param problem the problem and what to do, or null to remove the warning

@@ -44,7 +44,7 @@ enum ArchitectureRule {
 		.orShould()
 		.dependOnClassesThat()
 		.belongToAnyOf(System.Logger.class, Thread.class, Runtime.class)
-		.because("the protocol does no I/O: use Effects for sockets, nextDeadline for timers, and ProtocolObserver "
+		.because("the protocol does no I/O: use Effects for sockets, nextDeadline for timers, and a Finding "
 				+ "for metrics and logs")),
 
 	PROTOCOL_STEPS_DEPEND_ON_ARGUMENTS_ALONE((root) -> noClasses().that()

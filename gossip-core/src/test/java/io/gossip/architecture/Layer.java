@@ -14,11 +14,11 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 record Layer(String name, List<String> uses, List<String> libraries) {
 
 	/** What every layer of the protocol may use. */
-	private static final String[] BASE = { "", "config", "internal.observer", "diagnostics", "internal.protocol",
+	private static final String[] BASE = { "", "config", "internal.counters", "diagnostics", "internal.protocol",
 			"internal.protocol.wire", "internal.protocol.membership", "internal.protocol.peer",
 			"internal.protocol.rumor" };
 
-	private static final String[] ABOVE_THE_ENGINE = { "", "config", "internal.observer", "diagnostics",
+	private static final String[] ABOVE_THE_ENGINE = { "", "config", "internal.counters", "diagnostics",
 			"internal.protocol..", "internal.support", "internal.text" };
 
 	private static final String JSON = "com.fasterxml.jackson.annotation..";
@@ -29,18 +29,18 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 	static final List<Layer> ALL = List.of(layer("internal.crypto").with("javax.crypto.."), layer("internal.text"),
 			layer("").uses("internal.text").with(JSON),
 			layer("config").uses("", "internal.crypto", "internal.text").with("javax.net.ssl.."),
-			layer("diagnostics").uses("").with(JSON), layer("internal.observer").uses("", "diagnostics"),
+			layer("diagnostics").uses("").with(JSON), layer("internal.counters").uses("", "diagnostics"),
 			layer("spi").uses("", "internal.text").with("io.netty.channel"),
-			layer("internal.protocol").uses("", "config", "internal.observer", "diagnostics").with(JSON),
-			layer("internal.protocol.wire").uses("", "internal.text", "config", "internal.observer", "diagnostics",
+			layer("internal.protocol").uses("", "config", "internal.counters", "diagnostics").with(JSON),
+			layer("internal.protocol.wire").uses("", "internal.text", "config", "internal.counters", "diagnostics",
 					"internal.protocol"),
 			layer("internal.protocol.membership")
-				.uses("", "config", "internal.observer", "diagnostics", "internal.protocol", "internal.protocol.wire")
+				.uses("", "config", "internal.counters", "diagnostics", "internal.protocol", "internal.protocol.wire")
 				.and("internal.text")
 				.with(JSON),
-			layer("internal.protocol.peer").uses("", "config", "internal.observer", "diagnostics", "internal.protocol",
+			layer("internal.protocol.peer").uses("", "config", "internal.counters", "diagnostics", "internal.protocol",
 					"internal.protocol.wire", "internal.protocol.membership"),
-			layer("internal.protocol.rumor").uses("", "config", "internal.observer", "diagnostics", "internal.protocol",
+			layer("internal.protocol.rumor").uses("", "config", "internal.counters", "diagnostics", "internal.protocol",
 					"internal.protocol.wire", "internal.protocol.membership"),
 			layer("internal.protocol.send").uses(BASE),
 			layer("internal.protocol.probe").uses(BASE).and("internal.protocol.send"),
@@ -58,14 +58,14 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 			layer("internal.protocol.join").uses(BASE)
 				.and("internal.protocol.send", "internal.protocol.probe", "internal.protocol.antientropy",
 						"internal.protocol.suspicion", "internal.protocol.claim"),
-			layer("internal.protocol.engine").uses("", "config", "internal.observer", "diagnostics",
+			layer("internal.protocol.engine").uses("", "config", "internal.counters", "diagnostics",
 					"internal.protocol.."),
 			layer("internal.support").uses("").with(LOGGING),
 			layer("internal.events").uses(ABOVE_THE_ENGINE).with(LOGGING),
 			layer("internal.seeds").uses("", "config", "internal.support").with(LOGGING, "javax.naming.."),
 			layer("internal.security").uses(ABOVE_THE_ENGINE).and("internal.crypto").with("javax.net.ssl.."),
 			layer("internal.topics").uses(ABOVE_THE_ENGINE).and("internal.events"),
-			layer("internal.ownership").uses("", "config", "internal.observer", "diagnostics", "internal.support",
+			layer("internal.ownership").uses("", "config", "internal.counters", "diagnostics", "internal.support",
 					"internal.events", "internal.text"),
 			layer("internal.runtime").uses(ABOVE_THE_ENGINE)
 				.and("internal.crypto", "internal.events", "internal.seeds", "internal.security", "internal.topics",
@@ -74,11 +74,11 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 			layer("internal.transport").uses(ABOVE_THE_ENGINE)
 				.and("internal.crypto", "internal.seeds", "internal.security", "internal.runtime")
 				.with("io.netty..", LOGGING, "javax.net.ssl.."),
-			layer("node").uses("", "config", "internal.observer", "diagnostics", "spi", "internal..")
+			layer("node").uses("", "config", "internal.counters", "diagnostics", "spi", "internal..")
 				.with("io.netty.channel"),
 			layer("revocation").uses("", "config", "node", "spi", "internal.support", "internal.text")
 				.with(LOGGING, JSON),
-			layer("micrometer").uses("", "internal.observer", "diagnostics", "node", "spi", "internal.text")
+			layer("micrometer").uses("", "config", "internal.counters", "diagnostics", "node", "spi", "internal.text")
 				.with("io.micrometer.."),
 			layer("simulator.internal.network").uses(ABOVE_THE_ENGINE).and("internal.crypto", "internal.security"),
 			layer("simulator.internal.statistics").uses(ABOVE_THE_ENGINE).and("simulator.internal.network"),

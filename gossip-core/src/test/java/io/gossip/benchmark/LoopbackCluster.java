@@ -14,7 +14,6 @@ import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.ObservableNode;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.SharedEventLoop;
 import io.netty.channel.EventLoopGroup;
@@ -97,7 +96,7 @@ final class LoopbackCluster implements AutoCloseable {
 			.seeds(this.seeds)
 			.eventLoop(new SharedEventLoop(loops))
 			.build();
-		ObservableNode.of(node.diagnostics()).observe(this.traffic);
+		this.traffic.add(node);
 		node.start();
 		if (this.seeds.length == 0) {
 			this.seeds = new String[] { node.cluster().localMember().address().toString() };

@@ -1,50 +1,38 @@
 package io.gossip.benchmark;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
 
-import io.gossip.Member;
+import io.gossip.MemberEvent;
 import io.gossip.NodeId;
-import io.gossip.internal.observer.ProtocolObserver;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.Counter;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.TrafficClass;
+import io.gossip.node.GossipNode;
 
 /** Counts the bytes, suspicions and false failures of all nodes of one cluster. */
-final class LoopbackTraffic implements ProtocolObserver {
+final class LoopbackTraffic {
 
-	private static final int UDP_AND_IP_BYTES = 28;
+	/** The headers of UDP and IP. The few frames have 16 bytes more. */
+	private static final int HEADER_BYTES = 28;
 
-	/** The length field in front of a frame, and the headers of TCP and IP. */
-	private static final int CONNECTION_BYTES = 4 + 40;
-
-	private final LongAdder bytesSent = new LongAdder();
-
-	private final LongAdder suspicions = new LongAdder();
+	private final List<Counters> nodes = new CopyOnWriteArrayList<>();
 
 	private final LongAdder falseRemovals = new LongAdder();
 
 	private final Set<NodeId> ended = ConcurrentHashMap.newKeySet();
 
-	@Override
-	public void onDatagramSent(TrafficClass trafficClass, int bytes) {
-		this.bytesSent.add(bytes + UDP_AND_IP_BYTES);
-	}
-
-	@Override
-	public void onFrameSent(TrafficClass trafficClass, int bytes) {
-		this.bytesSent.add(bytes + CONNECTION_BYTES);
-	}
-
-	@Override
-	public void onSuspicionStarted(Member subject) {
-		this.suspicions.increment();
-	}
-
-	@Override
-	public void onFailure(Member subject) {
-		if (!this.ended.contains(subject.id())) {
-			this.falseRemovals.increment();
-		}
+	void add(GossipNode node) {
+		this.nodes.add(Counters.of(node.diagnostics()));
+		node.cluster().subscribe(MemberEvent.Failed.class, (failed) -> {
+			if (!this.ended.contains(failed.member().id())) {
+				this.falseRemovals.increment();
+			}
+		});
 	}
 
 	/** Marks a member as stopped. From now on, it is right to declare it failed. */
@@ -53,11 +41,14 @@ final class LoopbackTraffic implements ProtocolObserver {
 	}
 
 	long bytesSent() {
-		return this.bytesSent.sum();
+		return this.nodes.stream()
+			.flatMapToLong((counters) -> Stream.of(TrafficClass.values())
+				.mapToLong((each) -> counters.bytesSent(each) + HEADER_BYTES * counters.packetsSent(each)))
+			.sum();
 	}
 
 	long suspicions() {
-		return this.suspicions.sum();
+		return this.nodes.stream().mapToLong((counters) -> counters.get(Counter.SUSPICIONS)).sum();
 	}
 
 	/** Returns how often a node has declared a running member failed. */

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.gossip.MemberState;
-import io.gossip.internal.observer.ProbeOutcome;
+import io.gossip.internal.counters.ProbeOutcome;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.SimulatedClusterBuilder;
 import io.gossip.simulator.internal.network.LinkSettings;

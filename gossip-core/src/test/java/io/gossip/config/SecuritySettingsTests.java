@@ -76,7 +76,7 @@ class SecuritySettingsTests {
 		assertThat(config.toString()).contains("security.key=******", "security.previous-key=******")
 			.doesNotContain(KEY.substring(0, 8), OTHER_KEY.substring(0, 8))
 			.contains("cluster=orders", "leave.timeout=5s");
-		assertThat(GossipConfig.defaults().toString()).contains("accept-plaintext=false").doesNotContain("key=");
+		assertThat(GossipConfig.defaults().toString()).contains("accept-plaintext=false").doesNotContain("***");
 	}
 
 	@Test

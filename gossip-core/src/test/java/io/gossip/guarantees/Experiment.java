@@ -44,6 +44,8 @@ final class Experiment {
 
 	private final List<Guarantee> guarantees;
 
+	private final WarningsEnd warningsEnd;
+
 	private final Nemesis nemesis;
 
 	private History.@Nullable Episode split;
@@ -52,8 +54,9 @@ final class Experiment {
 
 	private Duration disturbed = Duration.ZERO;
 
-	Experiment(long seed) {
-		this.plan = Plan.draw(seed);
+	Experiment(Plan plan) {
+		long seed = plan.seed();
+		this.plan = plan;
 		this.random = new SplittableRandom(~seed);
 		this.plan.sizes().forEach((service, size) -> this.services.addAll(Collections.nCopies(size, service)));
 		Collections.shuffle(this.services, new Random(seed));
@@ -72,8 +75,10 @@ final class Experiment {
 			this.world.blockUdp((from, to) -> to.index() % this.plan.firewalled() == 0);
 		}
 		this.history = new History(this.world);
+		this.warningsEnd = new WarningsEnd(this);
 		this.guarantees = List.of(new OneOwner(this), new NoKeyIsOrphaned(this), new EventsGiveTheView(),
-				new NoWriteIsLost(this), new NoMessageIsLostSilently(this), new NothingStaysStale(this));
+				new NoWriteIsLost(this), new NoMessageIsLostSilently(this), new NothingStaysStale(this),
+				new NoFalseAlarm(this), this.warningsEnd);
 		this.nemesis = new Nemesis(this, this.world.nodes().stream().map(this::install).toList());
 	}
 
@@ -113,8 +118,12 @@ final class Experiment {
 			while (this.nemesis.isBusy()) {
 				pass(Duration.ofSeconds(1));
 			}
+			this.warningsEnd.onLastFault();
 			pass(this.plan.detection().plus(this.plan.healing()).plusSeconds(30));
 			checkAtRest();
+			while (this.warningsEnd.isAnyLeft()) {
+				pass(Duration.ofSeconds(10));
+			}
 		}
 		catch (SimulationFailure ex) {
 			throw new AssertionError(report(ex.getMessage()), ex);
@@ -223,6 +232,10 @@ final class Experiment {
 		Duration downtime = instance.downtime();
 		return this.plan.seeds() == 1 && instance.node.index() == 0 && downtime != null && downtime.toSeconds() < 55
 				&& !this.history.isRecent(History.Kind.PAUSE, Duration.ofMinutes(1));
+	}
+
+	List<Instance> running() {
+		return this.instances.stream().filter((each) -> each.node.isRunning()).toList();
 	}
 
 	List<Instance> running(String service) {

@@ -28,7 +28,13 @@ class GuaranteesTests {
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void theGuaranteesHoldThroughDeploymentsAndFaults(long seed) {
-		new Experiment(seed).run();
+		new Experiment(Plan.draw(seed)).run();
+	}
+
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void startsGracefulStopsAndDeploymentsCauseNoWarning(long seed) {
+		new Experiment(Plan.draw(seed).withoutFaults()).run();
 	}
 
 	@Tag("scale")
@@ -36,12 +42,13 @@ class GuaranteesTests {
 	@MethodSource("moreSeeds")
 	void theGuaranteesHoldWithMoreSeeds(long seed) {
 		theGuaranteesHoldThroughDeploymentsAndFaults(seed);
+		startsGracefulStopsAndDeploymentsCauseNoWarning(seed);
 	}
 
 	@Test
 	void theSameSeedGivesTheSameHistory() {
-		Experiment first = new Experiment(1);
-		Experiment second = new Experiment(1);
+		Experiment first = new Experiment(Plan.draw(1));
+		Experiment second = new Experiment(Plan.draw(1));
 		first.run();
 		second.run();
 		assertThat(second.history.timeline()).isNotEmpty().isEqualTo(first.history.timeline());

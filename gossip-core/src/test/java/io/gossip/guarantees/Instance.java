@@ -145,6 +145,14 @@ final class Instance {
 		});
 	}
 
+	boolean isStopping() {
+		return this.isStopping;
+	}
+
+	List<String> warnings() {
+		return this.node.gossipNode().diagnostics().status().warnings();
+	}
+
 	/** Returns a number that changes when the current process ends. */
 	int process() {
 		return this.process;

@@ -56,6 +56,7 @@ final class Nemesis {
 		Instance victim = this.desired.get(this.random.nextInt(this.desired.size()));
 		switch (incidents.get(this.random.nextInt(incidents.size()))) {
 			case DEPLOYMENT, OVERRUN -> deploy(victim.service);
+			case SCALE_DOWN -> scaleDown();
 			case NOT_READY -> loseReadiness(victim);
 			case CRASH -> crash(victim, this.random.nextBoolean());
 			case ZONE_OUTAGE -> this.desired.stream()
@@ -121,6 +122,16 @@ final class Nemesis {
 
 	private boolean isSeed(Instance instance) {
 		return instance.node.index() < this.experiment.plan.seeds();
+	}
+
+	/** Stops about half of the instances at once, and starts them again much later. */
+	private void scaleDown() {
+		for (Instance instance : this.desired) {
+			if (this.random.nextBoolean() && this.restarting.add(instance)) {
+				shutDown(instance, () -> restart(instance, this.experiment.upTo(150), () -> {
+				}));
+			}
+		}
 	}
 
 	private void loseReadiness(Instance victim) {

@@ -73,7 +73,7 @@ final class NothingStaysStale implements Guarantee {
 	private boolean isJustified(Instance instance, MessagesMissed missed, Predicate<Member> isPeer) {
 		History history = this.experiment.history;
 		Member sender = missed.sender();
-		boolean wasDivided = this.seedless.contains(instance)
+		boolean wasDivided = this.seedless.stream().anyMatch((each) -> each.service.equals(instance.service))
 				|| Stream.of(History.Kind.PARTITION, History.Kind.PARTIAL_PARTITION, History.Kind.SPLIT)
 					.anyMatch((kind) -> history.isRecent(kind, EVER));
 		boolean hadOwnFault = Stream.of(History.Kind.CRASH, History.Kind.PAUSE)

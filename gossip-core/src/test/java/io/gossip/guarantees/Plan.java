@@ -40,6 +40,7 @@ record Plan(long seed, SortedMap<String, Integer> sizes, int zones, int seeds, d
 		int orders = random.nextInt((nodes + 1) / 2, nodes);
 		boolean hasQuorum = random.nextInt(5) < 2;
 		List<Incident> incidents = Stream.of(Incident.values())
+			.filter((incident) -> incident != Incident.SCALE_DOWN)
 			.filter((incident) -> incident == Incident.DEPLOYMENT || (hasQuorum && incident == Incident.PARTITION)
 					|| random.nextInt(5) < 2)
 			.toList();
@@ -56,6 +57,16 @@ record Plan(long seed, SortedMap<String, Integer> sizes, int zones, int seeds, d
 		return new Plan(seed, new TreeMap<>(Map.of("orders", orders, "quotes", nodes - orders)), random.nextInt(1, 4),
 				random.nextInt(1, Math.min(nodes, 3) + 1), (random.nextInt(3) == 0) ? 0.01 : 0,
 				Math.max(0, random.nextInt(-6, 3)), hasQuorum, incidents, config.build());
+	}
+
+	/** Returns this plan with a sound network, and only starts and graceful stops. */
+	Plan withoutFaults() {
+		return new Plan(this.seed, this.sizes, this.zones, this.seeds, 0, 0, this.hasQuorum,
+				List.of(Incident.DEPLOYMENT, Incident.SCALE_DOWN), this.config);
+	}
+
+	boolean hasFaults() {
+		return !equals(withoutFaults());
 	}
 
 	private static void sometimes(RandomGenerator random, GossipConfig.Builder config, Setting<Duration> setting,
@@ -135,7 +146,7 @@ record Plan(long seed, SortedMap<String, Integer> sizes, int zones, int seeds, d
 
 	enum Incident {
 
-		DEPLOYMENT, NOT_READY, CRASH, ZONE_OUTAGE, PAUSE, PARTITION, PARTIAL_PARTITION, OVERRUN
+		DEPLOYMENT, NOT_READY, CRASH, ZONE_OUTAGE, PAUSE, PARTITION, PARTIAL_PARTITION, OVERRUN, SCALE_DOWN
 
 	}
 

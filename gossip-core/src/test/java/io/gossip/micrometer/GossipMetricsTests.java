@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
+import io.gossip.NodePhase;
 import io.gossip.config.GossipConfig;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.ProbeOutcome;
-import io.gossip.internal.observer.ProtocolObserver;
-import io.gossip.internal.observer.TrafficClass;
-import io.gossip.internal.observer.UpdateSource;
+import io.gossip.internal.counters.Counter;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.counters.ProbeOutcome;
+import io.gossip.internal.counters.TrafficClass;
+import io.gossip.internal.counters.UpdateSource;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.text.ViewHashes;
 import io.gossip.node.GossipNode;
@@ -20,7 +22,9 @@ import io.gossip.simulator.Simulation;
 import io.gossip.testing.VirtualTime;
 import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.MockClock;
 import io.micrometer.core.instrument.Tags;
+import io.micrometer.core.instrument.simple.SimpleConfig;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.junit.jupiter.api.Test;
 
@@ -32,8 +36,8 @@ class GossipMetricsTests {
 
 	private final MeterRegistry registry = new SimpleMeterRegistry();
 
-	/** What the engine that was started last reports to. */
-	private ProtocolObserver engine;
+	/** The counters of the engine that was started last. */
+	private Counters engine;
 
 	private final GossipNode node = node();
 
@@ -41,7 +45,7 @@ class GossipMetricsTests {
 
 	private GossipNode node() {
 		return this.time.standalone(GossipConfig.defaults(), (setup) -> {
-			this.engine = setup.observer();
+			this.engine = setup.counters();
 			return new GossipEngine(setup);
 		});
 	}
@@ -55,7 +59,7 @@ class GossipMetricsTests {
 	@Test
 	void theSnapshotOfAJoinerIsCountedButDoesNotAffectConvergence() {
 		bindAndStart();
-		this.engine.onUpdateHeard(UpdateSource.SNAPSHOT, TimeUnit.MINUTES.toNanos(1));
+		this.engine.countUpdate(UpdateSource.SNAPSHOT, TimeUnit.MINUTES.toNanos(1));
 		assertThat(this.registry.get("gossip.updates").tag("source", "snapshot").functionCounter().count()).isOne();
 		assertThat(this.registry.get("gossip.convergence").timer().count()).isZero();
 	}
@@ -116,13 +120,13 @@ class GossipMetricsTests {
 	@Test
 	void aRegistryThatIsBoundLaterHasTheSameCounts() {
 		bindAndStart();
-		this.engine.onDropped(DropReason.WRONG_CLUSTER);
-		this.engine.onDatagramSent(TrafficClass.PROBE, 66);
-		this.engine.onFrameReceived(100);
+		this.engine.countDrop(DropReason.WRONG_CLUSTER);
+		this.engine.countSent(TrafficClass.PROBE, 66);
+		this.engine.countReceived(100);
 		MeterRegistry late = new SimpleMeterRegistry();
 		this.metrics.bindTo(late);
 		this.metrics.bindTo(late);
-		this.engine.onDropped(DropReason.WRONG_CLUSTER);
+		this.engine.countDrop(DropReason.WRONG_CLUSTER);
 		for (MeterRegistry each : List.of(this.registry, late)) {
 			assertThat(each.get("gossip.drops").tag("reason", "wrong-cluster").functionCounter().count()).isEqualTo(2);
 			assertThat(each.get("gossip.data").tags("direction", "sent", "class", "probe").functionCounter().count())
@@ -135,9 +139,9 @@ class GossipMetricsTests {
 	@Test
 	void aProbeTimeoutIsCountedButIsNoRoundTrip() {
 		bindAndStart();
-		this.engine.onProbe(ProbeOutcome.DIRECT, Duration.ofMillis(3).toNanos());
-		this.engine.onProbe(ProbeOutcome.INDIRECT, Duration.ofMillis(700).toNanos());
-		this.engine.onProbe(ProbeOutcome.TIMEOUT, 0);
+		this.engine.countProbe(ProbeOutcome.DIRECT, Duration.ofMillis(3).toNanos());
+		this.engine.countProbe(ProbeOutcome.INDIRECT, Duration.ofMillis(700).toNanos());
+		this.engine.countProbe(ProbeOutcome.TIMEOUT, 0);
 		assertThat(this.registry.get("gossip.probe").timer().totalTime(TimeUnit.MILLISECONDS)).isEqualTo(3);
 		assertThat(this.registry.get("gossip.probe").timer().count()).isOne();
 		assertThat(this.registry.get("gossip.probe.indirect").timer().count()).isOne();
@@ -145,10 +149,30 @@ class GossipMetricsTests {
 	}
 
 	@Test
+	void aRegistryThatThrowsIsCountedAndDoesNotReachTheNode() {
+		this.metrics.bindTo(new SimpleMeterRegistry(SimpleConfig.DEFAULT, new MockClock() {
+
+			@Override
+			public long wallTime() {
+				if (GossipMetricsTests.this.node.phase() == NodePhase.JOINED) {
+					throw new IllegalStateException("planted");
+				}
+				return super.wallTime();
+			}
+
+		}));
+		bindAndStart();
+		long errors = this.node.diagnostics().status().listenerErrors();
+		this.engine.recordStall(1000);
+		assertThat(this.node.diagnostics().status().listenerErrors()).isEqualTo(errors + 1);
+		assertThat(this.registry.get("gossip.stall").timer().count()).isOne();
+	}
+
+	@Test
 	void theAgeOfAnUpdateIsTimedAndItsSourceIsCounted() {
 		bindAndStart();
-		this.engine.onUpdateHeard(UpdateSource.PUSH, Duration.ofMillis(31).toNanos());
-		this.engine.onUpdateHeard(UpdateSource.SYNC, Duration.ofSeconds(120).toNanos());
+		this.engine.countUpdate(UpdateSource.PUSH, Duration.ofMillis(31).toNanos());
+		this.engine.countUpdate(UpdateSource.SYNC, Duration.ofSeconds(120).toNanos());
 		assertThat(this.registry.get("gossip.convergence").timer().totalTime(TimeUnit.MILLISECONDS)).isEqualTo(120_031);
 		assertThat(List.of("push", "anti-entropy", "rumor"))
 			.map((source) -> this.registry.get("gossip.updates").tag("source", source).functionCounter().count())
@@ -159,8 +183,9 @@ class GossipMetricsTests {
 	void aDropReasonAppearsWhenItFirstOccursInRegistriesBoundBeforeAndAfter() {
 		bindAndStart();
 		assertThat(this.registry.find("gossip.drops").tag("reason", "oversize").meters()).isEmpty();
-		this.engine.onDropped(DropReason.OVERSIZE);
-		this.engine.onDropped(DropReason.OVERSIZE);
+		this.engine.countDrop(DropReason.OVERSIZE);
+		this.engine.countDrop(DropReason.OVERSIZE);
+		this.time.runDue();
 		MeterRegistry late = new SimpleMeterRegistry();
 		this.metrics.bindTo(late);
 		for (MeterRegistry each : List.of(this.registry, late)) {
@@ -174,7 +199,7 @@ class GossipMetricsTests {
 		assertThat(members()).isZero();
 		for (int run = 1; run <= 2; run++) {
 			this.node.start();
-			this.engine.onSuspicionStarted(this.node.cluster().localMember());
+			this.engine.count(Counter.SUSPICIONS);
 			assertThat(members()).isOne();
 			double hash = this.registry.get("gossip.view.hash").gauge().value();
 			assertThat(Double.toString(hash)).as("the digits that people see elsewhere")
@@ -197,7 +222,7 @@ class GossipMetricsTests {
 		new GossipMetrics(second, Tags.of("node", "second")).bindTo(this.registry);
 		second.start();
 		this.node.start();
-		this.engine.onDropped(DropReason.WRONG_CLUSTER);
+		this.engine.countDrop(DropReason.WRONG_CLUSTER);
 		assertThat(drops("first")).isOne();
 		assertThat(drops("second")).isZero();
 	}

@@ -307,12 +307,13 @@ class NetworkIT {
 	}
 
 	@Test
-	void aJoinerThatReachesItselfThroughAVirtualAddressSaysSoAndTriesANewConnection() {
+	void aJoinerThatReachesItselfThroughAVirtualAddressKeepsCalmAndTriesANewConnection() {
 		List<Lab.Host> hosts = this.lab.hosts(2);
 		LabNode first = hosts.get(0).node();
 		balance(hosts.get(1), hosts.subList(1, 2));
-		LabNode joiner = hosts.get(1).node("seeds=" + VIRTUAL);
-		joiner.await("warnings", "leads back to this node");
+		LabNode joiner = hosts.get(1).node("seeds=" + VIRTUAL, "join-timeout-ms=1000");
+		joiner.await("attempts", (attempts) -> Integer.parseInt(attempts) >= 4);
+		assertThat(joiner.ask("warnings")).as("after the join timeout").isEmpty();
 		balance(hosts.get(1), hosts);
 		assertWorks(List.of(first, joiner));
 	}

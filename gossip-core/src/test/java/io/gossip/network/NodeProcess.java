@@ -8,6 +8,7 @@ import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -48,6 +49,9 @@ public final class NodeProcess {
 			String[] parts = argument.split("=", 2);
 			if (parts[0].equals("seeds")) {
 				builder.seeds(parts[1].split(","));
+			}
+			else if (parts[0].equals("join-timeout-ms")) {
+				builder.set(Settings.JOIN_TIMEOUT, Duration.ofMillis(Long.parseLong(parts[1])));
 			}
 			else {
 				builder.set(textSetting(parts[0]), parts[1]);

@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -42,9 +41,8 @@ import io.gossip.Topic;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.diagnostics.Observations;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.ObservableNode;
-import io.gossip.internal.observer.ProtocolObserver;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.spi.NodeServices;
 import io.gossip.testing.CapturedLog;
 import io.gossip.testing.Contents;
@@ -320,8 +318,7 @@ abstract class GossipNodeContract {
 				() -> cluster.gauges().readings("a", null), () -> ownership.owns(null), () -> ownership.watch(null),
 				() -> ownership.watch(null, throwing()), () -> ownership.watch("a", null),
 				() -> ownership.subscribe(null), () -> node.awaitJoined(null), () -> node.announcePause(null),
-				() -> ObservableNode.of(node.diagnostics()).observe(null), () -> node.diagnostics().compareWith(null),
-				() -> node.services().subscribe(null),
+				() -> node.diagnostics().compareWith(null), () -> node.services().subscribe(null),
 				() -> node.services().reservedTopic(null, Codec.string(), (member) -> true),
 				() -> node.services().newTaskQueue().execute(null),
 				() -> node.services().newTaskQueue().schedule(Duration.ZERO, null));
@@ -675,33 +672,24 @@ abstract class GossipNodeContract {
 		assertThat(errorsOf(node)).isPositive();
 	}
 
-	@Test
-	void anObserverThatThrowsIsCountedAndAffectsNeitherTheNodeNorOtherObservers() {
-		GossipNode node = join(node());
-		AtomicInteger drops = new AtomicInteger();
-		ObservableNode.of(node.diagnostics()).observe(onDrop(() -> Undeclared.raise(new IOException("planted"))));
-		ObservableNode.of(node.diagnostics()).observe(onDrop(drops::incrementAndGet));
-		causeADrop(node);
-		causeADrop(node);
-		assertThat(drops.get()).isGreaterThanOrEqualTo(2);
-		assertThat(errorsOf(node)).isGreaterThanOrEqualTo(2);
-		assertThat(node.phase()).isEqualTo(JOINED);
-	}
-
 	private void causeADrop(GossipNode node) {
 		completed(topicOf(node).sendAsync(STRANGER, "a"));
 	}
 
-	/** Returns an observer that runs on the node thread when a message is dropped. */
-	static ProtocolObserver onDrop(Runnable action) {
-		return new ProtocolObserver() {
+	/**
+	 * Runs an action on the node thread when the first message to a stranger is dropped.
+	 */
+	static void onDrop(GossipNode node, Runnable action) {
+		Counters.of(node.diagnostics()).addListener(new Counters.Listener() {
 
 			@Override
-			public void onDropped(DropReason reason) {
-				action.run();
+			public void onFirstDrop(DropReason reason) {
+				if (reason == DropReason.UNKNOWN_MEMBER) {
+					action.run();
+				}
 			}
 
-		};
+		});
 	}
 
 	@Test
@@ -710,17 +698,14 @@ abstract class GossipNodeContract {
 		Topic<String> topic = topicOf(node);
 		ClusterValues values = node.cluster().values();
 		Queue<Object> outcomes = new ConcurrentLinkedQueue<>();
-		AtomicBoolean isFirst = new AtomicBoolean(true);
-		ObservableNode.of(node.diagnostics()).observe(onDrop(() -> {
-			if (isFirst.getAndSet(false)) {
-				List.<ThrowingCallable>of(() -> topic.publish("a"), () -> topic.send(STRANGER, "a"),
-						() -> values.put("a", "1"), () -> values.remove("a"), node::leave,
-						() -> node.awaitJoined(Eventually.LIMIT), () -> node.announcePause(Duration.ofSeconds(1)))
-					.forEach((call) -> outcomes.add(catchThrowable(call)));
-				node.cluster().putMetadata("role", "reader");
-				values.putAsync("async", "1");
-			}
-		}));
+		onDrop(node, () -> {
+			List.<ThrowingCallable>of(() -> topic.publish("a"), () -> topic.send(STRANGER, "a"),
+					() -> values.put("a", "1"), () -> values.remove("a"), node::leave,
+					() -> node.awaitJoined(Eventually.LIMIT), () -> node.announcePause(Duration.ofSeconds(1)))
+				.forEach((call) -> outcomes.add(catchThrowable(call)));
+			node.cluster().putMetadata("role", "reader");
+			values.putAsync("async", "1");
+		});
 		causeADrop(node);
 		assertThat(outcomes).hasSize(7).hasOnlyElementsOfType(IllegalStateException.class);
 		eventually("the other calls take effect", () -> values.all().equals(Map.of("async", "1"))
@@ -733,7 +718,7 @@ abstract class GossipNodeContract {
 	void aNodeMayBeStoppedOnItsOwnThread(Absence absence) {
 		GossipNode node = join(node());
 		Queue<NodePhase> phases = phasesOf(node);
-		ObservableNode.of(node.diagnostics()).observe(onDrop((absence == Absence.HALTED) ? node::halt : node::close));
+		onDrop(node, (absence == Absence.HALTED) ? node::halt : node::close);
 		causeADrop(node);
 		eventually("the node stops", () -> phases.contains(STOPPED));
 		assertThat(errorsOf(node)).isZero();
@@ -764,8 +749,7 @@ abstract class GossipNodeContract {
 		Consumer<Object> listener = heard::add;
 		List<Subscription> closed = List.of(cluster.subscribe(listener), cluster.values().subscribe(listener),
 				topicOf(node).onMissed(listener), cluster.ownership().watch("key", listener),
-				cluster.ownership().subscribe(listener), node.services().subscribe(listener),
-				ObservableNode.of(node.diagnostics()).observe(onDrop(() -> heard.add("observed"))));
+				cluster.ownership().subscribe(listener), node.services().subscribe(listener));
 		cluster.values().subscribe(listener);
 		cluster.ownership().watch("key");
 		closed.forEach(Subscription::close);

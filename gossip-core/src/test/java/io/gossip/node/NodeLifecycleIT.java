@@ -4,11 +4,13 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 
 import io.gossip.GossipException;
 import io.gossip.NodePhase;
@@ -16,7 +18,6 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.internal.protocol.engine.PlantedFaults;
 import io.gossip.internal.runtime.NodeRuntime;
 import io.gossip.internal.transport.EventLoopScheduler;
@@ -136,20 +137,15 @@ class NodeLifecycleIT {
 	void anInternalErrorStopsOnlyTheNodeThatHasItAndFreesItsPort() {
 		GossipNode first = this.nodes.started(TestNodes.patient(CLUSTER, "first"));
 		AtomicBoolean isBroken = new AtomicBoolean(true);
-		ProtocolObserver bug = new ProtocolObserver() {
-
-			@Override
-			public void onDatagramReceived(int bytes) {
-				if (isBroken.get()) {
-					throw new IllegalStateException("planted");
-				}
+		BiConsumer<String, Object> bug = (effect, argument) -> {
+			if (isBroken.get() && effect.equals("emit")) {
+				throw new IllegalStateException("planted");
 			}
-
 		};
 		EventLoopScheduler scheduler = new EventLoopScheduler("gossip-second", null, true, null);
 		GossipConfig config = TestNodes.patient(CLUSTER, "second").set(Settings.PORT, TestNodes.unusedPort()).build();
 		try (GossipNode second = GossipNode.of(new NodeRuntime(config, () -> List.of(addressOf(first).toString()),
-				scheduler, new NettyTransport(scheduler), (setup) -> PlantedFaults.observedBy(setup, bug)))) {
+				scheduler, new NettyTransport(scheduler), (setup) -> PlantedFaults.spiedOn(setup, bug)))) {
 			second.start();
 			eventually("the node stops", () -> second.phase() == NodePhase.BROKEN);
 			assertThat(second.diagnostics().status().failure()).hasMessage("planted");
@@ -182,7 +178,10 @@ class NodeLifecycleIT {
 	@Test
 	void theBuilderReturnsANodeThatKeepsTryingIfItsSeedProviderThrows() {
 		try (GossipNode node = GossipNode.builder()
-			.config(TestNodes.patient(CLUSTER, "lonely").build())
+			.config(TestNodes.patient(CLUSTER, "lonely")
+				.set(Settings.JOIN_TIMEOUT, Duration.ZERO)
+				.set(Settings.QUORUM, 2)
+				.build())
 			.seedProvider(() -> {
 				throw new IllegalStateException("planted");
 			})

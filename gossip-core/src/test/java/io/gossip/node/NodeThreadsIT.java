@@ -29,7 +29,6 @@ import io.gossip.NodePhase;
 import io.gossip.SharedGauge;
 import io.gossip.Topic;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.ObservableNode;
 import io.gossip.spi.SharedEventLoop;
 import io.gossip.testing.Eventually;
 import io.gossip.testing.SlowListener;
@@ -151,7 +150,7 @@ class NodeThreadsIT {
 		GossipNode second = joined("second", first);
 		topicOf(second).send(first.cluster().localMember(), "a");
 		// The continuation is attached while the event loop is kept from completing it.
-		ObservableNode.of(first.diagnostics()).observe(GossipNodeContract.onDrop(this.slow::block));
+		GossipNodeContract.onDrop(first, this.slow::block);
 		CompletionStage<Void> refused = topicOf(first).sendAsync(Member.of("stranger", "127.0.0.1:1"), "b")
 			.handle((nothing, failure) -> failure)
 			.thenAccept(record);

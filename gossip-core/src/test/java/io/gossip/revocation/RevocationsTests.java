@@ -2,6 +2,7 @@ package io.gossip.revocation;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -14,6 +15,7 @@ import java.util.stream.IntStream;
 import io.gossip.Codec;
 import io.gossip.GossipException;
 import io.gossip.Member;
+import io.gossip.NodeId;
 import io.gossip.Ownership;
 import io.gossip.Subscription;
 import io.gossip.Topic;
@@ -29,6 +31,7 @@ import io.gossip.testing.VirtualTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import static io.gossip.testing.TestNodes.warningsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
@@ -309,6 +312,24 @@ class RevocationsTests {
 	}
 
 	@Test
+	void aFileThatCouldNotBeWrittenIsWrittenOnceItCanBe(@TempDir Path folder) throws IOException {
+		VirtualTime time = new VirtualTime();
+		GossipNode node = time.standalone(
+				GossipConfig.builder().set(Settings.NODE_NAME, "one").set(Settings.STATE_DIRECTORY, folder).build());
+		RevocationFile file = new RevocationFile(folder, NodeId.ofName("default", "one"));
+		try (Revocations one = new Revocations(node, this.store)) {
+			one.start();
+			Path obstacle = Files.createDirectory(Path.of(file.path() + ".tmp"));
+			one.revoke("two", "");
+			assertThat(warningsOf(node)).singleElement().asString().contains("cannot be written");
+			Files.delete(obstacle);
+			time.run(MAX_AGE);
+			assertThat(warningsOf(node)).isEmpty();
+			assertThat(file.read()).isEqualTo(this.store.list());
+		}
+	}
+
+	@Test
 	void aDecisionThatTheStoreDoesNotConfirmThrowsAnException() {
 		Revocations one = first(RARELY);
 		this.store.setReadOnly(true);
@@ -357,7 +378,8 @@ class RevocationsTests {
 
 	@Test
 	void aNodeWithoutANameCannotBeRevoked() {
-		GossipNode node = new VirtualTime().standalone(GossipConfig.defaults());
+		VirtualTime time = new VirtualTime();
+		GossipNode node = time.standalone(GossipConfig.defaults());
 		assertThatExceptionOfType(InvalidSettingException.class).isThrownBy(() -> new Revocations(node, this.store))
 			.withMessageContainingAll("node.name", "escape by a restart");
 	}

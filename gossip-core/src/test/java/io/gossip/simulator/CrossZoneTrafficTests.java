@@ -5,7 +5,7 @@ import java.util.Map;
 
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;

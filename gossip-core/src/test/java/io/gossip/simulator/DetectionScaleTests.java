@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 import io.gossip.MemberEvent;
 import io.gossip.NodeId;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.simulator.cli.Reports;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Cut;

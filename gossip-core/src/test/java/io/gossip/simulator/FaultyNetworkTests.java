@@ -13,10 +13,8 @@ import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.ProtocolObserver;
-import io.gossip.internal.protocol.CompositeObserver;
-import io.gossip.internal.protocol.engine.EngineSetup;
-import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.internal.protocol.Finding;
+import io.gossip.internal.protocol.engine.PlantedFaults;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.network.LinkSettings;
@@ -128,17 +126,12 @@ class FaultyNetworkTests {
 			.nodes(60)
 			.seed(seed)
 			.recordsEvents(false)
-			.engines((setup) -> {
-				ProtocolObserver names = new ProtocolObserver() {
-					@Override
-					public void onUnsteadyMembers(List<Member> members) {
-						named.put(setup.id().value(), members.stream().map(Member::name).collect(Collectors.toSet()));
-					}
-				};
-				return new GossipEngine(new EngineSetup(setup.config(), setup.id(), setup.startId(), setup.name(),
-						setup.address(), setup.random(), setup.interner(), setup.effects(),
-						new CompositeObserver(setup.observer(), names), setup.scratch()));
-			})
+			.engines((setup) -> PlantedFaults.spiedOn(setup, (effect, argument) -> {
+				if (argument instanceof Finding.Flapping flapping) {
+					named.put(setup.id().value(),
+							flapping.members().stream().map(Member::name).collect(Collectors.toSet()));
+				}
+			}))
 			.build();
 		world.startConverged();
 		world.linkFrom(world.node(1), PLAIN.withLoss(0.8));

@@ -10,9 +10,8 @@ import io.gossip.Codec;
 import io.gossip.MemberState;
 import io.gossip.MessagesMissed;
 import io.gossip.Topic;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.ObservableNode;
-import io.gossip.internal.observer.ProtocolObserver;
+import io.gossip.internal.counters.Counter;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.membership.VersionWindow;
 import io.gossip.internal.protocol.wire.MessageBody;
@@ -46,8 +45,6 @@ class ForgedNumbersTests {
 
 	private Forger forger;
 
-	private long received;
-
 	@BeforeEach
 	void start() {
 		start(1);
@@ -63,14 +60,6 @@ class ForgedNumbersTests {
 		this.forger = new Forger(this.world, this.world.node(HONEST), this.victim);
 		topic(this.world.node(0)).subscribe((message) -> this.heard.add(message.payload()));
 		topic(this.world.node(0)).onMissed(this.missed::add);
-		ObservableNode.of(this.world.node(0).gossipNode().diagnostics()).observe(new ProtocolObserver() {
-
-			@Override
-			public void onMessageReceived(int bytes) {
-				ForgedNumbersTests.this.received++;
-			}
-
-		});
 	}
 
 	private static Topic<String> topic(Node node) {
@@ -148,10 +137,10 @@ class ForgedNumbersTests {
 		this.forger.broadcast(WireLimits.VERSION_MAX - 1, "other", new byte[1]);
 		this.forger.broadcast(0, "other", new byte[1]);
 		run(1);
-		long before = this.received;
+		long before = this.world.node(0).counters().get(Counter.MESSAGES_RECEIVED);
 		this.victim.tell((engine, nowNanos) -> engine.broadcast(nowNanos, MessageBody.encode("other", new byte[2])));
 		run(1);
-		assertThat(this.received).isEqualTo(before + 1);
+		assertThat(this.world.node(0).counters().get(Counter.MESSAGES_RECEIVED)).isEqualTo(before + 1);
 	}
 
 	@Test
@@ -160,7 +149,7 @@ class ForgedNumbersTests {
 			this.forger.broadcast(i, "other", new byte[1]);
 			this.world.run(Duration.ofMillis(3));
 		}
-		assertThat(this.received).isBetween(200L, 600L);
+		assertThat(this.world.node(0).counters().get(Counter.MESSAGES_RECEIVED)).isBetween(200L, 600L);
 		assertThat(this.world.statistics().drops(DropReason.RATE_LIMIT)).isPositive();
 	}
 

@@ -11,7 +11,7 @@ import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.invariant.Invariants;

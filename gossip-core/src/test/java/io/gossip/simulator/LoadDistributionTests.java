@@ -2,9 +2,10 @@ package io.gossip.simulator;
 
 import java.time.Duration;
 
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.invariant.Validations;
+import io.gossip.simulator.internal.statistics.Statistics;
 import io.gossip.simulator.internal.world.Node;
 import io.gossip.simulator.internal.world.SimulationFailure;
 import org.assertj.core.data.Percentage;
@@ -26,8 +27,9 @@ class LoadDistributionTests {
 	void aNodeThatSendsMuchMoreThanTheOthersIsReported() {
 		SimulatedCluster world = atRest(30);
 		for (int i = 0; i < 60; i++) {
-			world.statistics().stepping(world.node(7));
-			world.statistics().onDatagramSent(TrafficClass.BULK, 1000);
+			world.statistics()
+				.onSent(world.node(7), world.node(0).address(), TrafficClass.BULK, false,
+						1000 + Statistics.DATAGRAM_OVERHEAD_BYTES);
 		}
 		assertThatThrownBy(() -> world.require(Validations.LOAD_IS_FLAT)).isInstanceOf(SimulationFailure.class)
 			.hasMessageContaining("node-7 sends ");

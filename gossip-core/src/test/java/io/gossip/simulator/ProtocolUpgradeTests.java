@@ -63,7 +63,7 @@ class ProtocolUpgradeTests {
 
 	private GossipEngine engine(EngineSetup setup) {
 		return new GossipEngine(new EngineSetup(setup.config(), setup.id(), setup.startId(), setup.name(),
-				setup.address(), setup.random(), setup.interner(), recording(setup), setup.observer(), setup.scratch())
+				setup.address(), setup.random(), setup.interner(), recording(setup), setup.counters(), setup.scratch())
 			.speaking(this.builds.get(setup.name())));
 	}
 

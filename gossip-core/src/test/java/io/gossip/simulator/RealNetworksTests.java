@@ -228,6 +228,9 @@ class RealNetworksTests {
 		this.world.run(Duration.ofMinutes(1));
 		assertThat(this.world.nodes()).allMatch((node) -> node.view().size() == 6)
 			.allMatch((node) -> warnings(node).contains("has merged with another") == warns);
+		this.world.nodes().subList(1, 6).forEach(Node::leave);
+		this.world.run(Duration.ofSeconds(10));
+		assertThat(warnings(this.world.node(0))).as("once the others are gone").isEmpty();
 	}
 
 	@ParameterizedTest

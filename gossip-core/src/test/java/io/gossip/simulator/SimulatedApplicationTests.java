@@ -31,7 +31,6 @@ import io.gossip.SharedGauge;
 import io.gossip.Topic;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.internal.protocol.engine.PlantedFaults;
 import io.gossip.node.GossipNode;
 import io.gossip.simulator.cli.SimulateCommand;
@@ -468,16 +467,11 @@ class SimulatedApplicationTests {
 
 	@Test
 	void anInternalErrorOfARuntimeFailsTheRun() {
-		this.world = SimulatedCluster.builder()
-			.engines((setup) -> PlantedFaults.observedBy(setup, new ProtocolObserver() {
-
-				@Override
-				public void onDatagramReceived(int bytes) {
-					throw new ArithmeticException("planted");
-				}
-
-			}))
-			.build();
+		this.world = SimulatedCluster.builder().engines((setup) -> PlantedFaults.spiedOn(setup, (effect, argument) -> {
+			if (effect.equals("sendDatagram")) {
+				throw new ArithmeticException("planted");
+			}
+		})).build();
 		this.world.startConverged();
 		this.world.nodes().forEach(Node::cluster);
 		assertThatExceptionOfType(SimulationFailure.class).isThrownBy(() -> this.world.run(MINUTE))

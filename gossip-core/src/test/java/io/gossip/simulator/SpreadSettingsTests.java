@@ -6,7 +6,7 @@ import java.util.function.UnaryOperator;
 
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Test;

@@ -12,8 +12,8 @@ import io.gossip.ClusterEvent;
 import io.gossip.ClusterValueChanged;
 import io.gossip.NodePhase;
 import io.gossip.config.GossipConfig;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
@@ -278,7 +278,7 @@ class ValueConvergenceTests {
 	private EngineSetup recording(EngineSetup setup) {
 		List<ClusterValueChanged> seen = this.changes.computeIfAbsent(setup.name(), (name) -> new ArrayList<>());
 		return new EngineSetup(setup.config(), setup.id(), setup.startId(), setup.name(), setup.address(),
-				setup.random(), setup.interner(), new Recording(setup.effects(), seen), setup.observer(),
+				setup.random(), setup.interner(), new Recording(setup.effects(), seen), setup.counters(),
 				setup.scratch());
 	}
 

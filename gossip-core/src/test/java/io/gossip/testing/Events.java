@@ -40,7 +40,7 @@ public final class Events {
 	}
 
 	public static ClusterEvent failed(int number) {
-		return new MemberEvent.Failed(member(number), 1, new NodeId(99), 0, Duration.ZERO);
+		return new MemberEvent.Failed(member(number), 1, false, new NodeId(99), 0, Duration.ZERO);
 	}
 
 	public static ClusterEvent left(int number) {

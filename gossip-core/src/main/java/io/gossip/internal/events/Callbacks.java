@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import io.gossip.Subscription;
 import io.gossip.internal.support.LimitedExecutor;
 import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.support.Warnings;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +25,8 @@ public final class Callbacks {
 
 	private final ListenerErrorLog errors;
 
+	private final Warnings warnings;
+
 	/** The lanes that have unfinished tasks. It is also the lock for their counts. */
 	private final Set<Lane> busy = new HashSet<>();
 
@@ -36,7 +39,8 @@ public final class Callbacks {
 
 	private volatile boolean isClosed;
 
-	public Callbacks(Scheduler scheduler) {
+	public Callbacks(Scheduler scheduler, Warnings warnings) {
+		this.warnings = warnings;
 		this.scheduler = scheduler;
 		this.errors = new ListenerErrorLog(scheduler::nanoTime);
 	}
@@ -78,6 +82,10 @@ public final class Callbacks {
 
 	public long errorCount() {
 		return this.errors.count();
+	}
+
+	Warnings warnings() {
+		return this.warnings;
 	}
 
 	long nanoTime() {

@@ -3,8 +3,8 @@ package io.gossip.internal.events;
 import java.util.ArrayDeque;
 
 import io.gossip.ClusterEvent;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.gossip.internal.support.Warning;
+import io.gossip.internal.support.Warnings;
 
 /**
  * A queue of cluster events. When it is full, {@link EventCoalescer} merges them, so that
@@ -12,7 +12,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class EventQueue extends ListenerQueue<ClusterEvent> {
 
-	private static final Logger LOGGER = LoggerFactory.getLogger(EventQueue.class);
+	private final Warnings warnings;
 
 	private final int queueMax;
 
@@ -26,6 +26,7 @@ public final class EventQueue extends ListenerQueue<ClusterEvent> {
 
 	public EventQueue(Callbacks callbacks, int queueMax) {
 		super(callbacks, "cluster events");
+		this.warnings = callbacks.warnings();
 		this.queueMax = queueMax;
 	}
 
@@ -36,11 +37,10 @@ public final class EventQueue extends ListenerQueue<ClusterEvent> {
 		}
 		else if (waiting.size() >= this.coalesceAt) {
 			int merged = EventCoalescer.coalesce(waiting);
-			if (this.coalesced == 0 && merged > 0) {
-				LOGGER.warn(
-						"{} cluster events wait for slow listeners, so events about the same member are being merged."
-								+ " Make the listeners faster, or raise gossip.advanced.limits.max-queued-events.",
-						this.queueMax);
+			if (merged > 0) {
+				this.warnings.raise(Warning.EVENTS_MERGED, this.queueMax
+						+ " cluster events wait for slow listeners, so events about the same member are being merged."
+						+ " Make the listeners faster, or raise gossip.advanced.limits.max-queued-events.");
 			}
 			this.coalesced += merged;
 			this.coalesceAt = Math.max(this.queueMax, 2 * waiting.size());

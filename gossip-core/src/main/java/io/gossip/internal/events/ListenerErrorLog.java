@@ -8,7 +8,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
-import io.gossip.internal.protocol.CompositeObserver;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +34,7 @@ final class ListenerErrorLog {
 			"io.gossip.boot.autoconfigure.Readiness.");
 
 	/** The classes that call the code of the application. */
-	private static final List<String> CALLERS = List.of(Callbacks.class.getName(), CompositeObserver.class.getName(),
+	private static final List<String> CALLERS = List.of(Callbacks.class.getName(),
 			"org.springframework.context.event.SimpleApplicationEventMulticaster");
 
 	private final LongSupplier clockNanos;

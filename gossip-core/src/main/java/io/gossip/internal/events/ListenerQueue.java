@@ -6,9 +6,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.gossip.Subscription;
+import io.gossip.internal.support.Warning;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A bounded queue between the node thread and a list of listeners, which get its events
@@ -18,8 +17,6 @@ import org.slf4j.LoggerFactory;
  * @param <E> the type of the events
  */
 public abstract class ListenerQueue<E> {
-
-	private static final Logger LOGGER = LoggerFactory.getLogger(ListenerQueue.class);
 
 	private static final long BLOCKED_AFTER_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -37,7 +34,7 @@ public abstract class ListenerQueue<E> {
 
 	private long takenNanos;
 
-	private boolean isBlockageLogged;
+	private boolean isBlocked;
 
 	/**
 	 * Creates an empty queue.
@@ -98,17 +95,23 @@ public abstract class ListenerQueue<E> {
 		if (event != null) {
 			taken(event);
 		}
+		else if (this.isBlocked) {
+			this.isBlocked = false;
+			this.callbacks.warnings().clear(Warning.LISTENER_BLOCKED, this.subject);
+		}
 		return event;
 	}
 
 	private void warnIfBlocked() {
 		long nanos = this.callbacks.nanoTime() - this.takenNanos;
-		if (nanos >= BLOCKED_AFTER_NANOS && !this.isBlockageLogged) {
-			this.isBlockageLogged = true;
-			LOGGER.warn(
-					"A listener for {} has been running for {} s, and {} events wait behind it. Gossip is not"
-							+ " affected. Let the listener hand long work to another thread.",
-					this.subject, TimeUnit.NANOSECONDS.toSeconds(nanos), this.queue.size());
+		if (nanos >= BLOCKED_AFTER_NANOS && !this.isBlocked) {
+			this.isBlocked = true;
+			this.callbacks.warnings()
+				.raise(Warning.LISTENER_BLOCKED, this.subject,
+						"A listener for " + this.subject + " has been running for more than "
+								+ TimeUnit.NANOSECONDS.toSeconds(BLOCKED_AFTER_NANOS)
+								+ " s, and further events wait behind it."
+								+ " Gossip is not affected. Let the listener hand long work to another thread.");
 		}
 	}
 

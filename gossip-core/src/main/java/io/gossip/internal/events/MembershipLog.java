@@ -1,9 +1,7 @@
 package io.gossip.internal.events;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Supplier;
 
 import io.gossip.ClusterEvent;
@@ -16,10 +14,6 @@ import io.gossip.MemberEvent.Left;
 import io.gossip.MemberEvent.Recovered;
 import io.gossip.MemberEvent.Suspected;
 import io.gossip.MemberEvent.Updated;
-import io.gossip.NodeEvent.Isolated;
-import io.gossip.NodeEvent.Reconnected;
-import io.gossip.NodeEvent.ZoneReachable;
-import io.gossip.NodeEvent.ZoneUnreachable;
 import io.gossip.internal.text.ViewHashes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -54,7 +48,7 @@ public final class MembershipLog {
 	 * kind, so that one line can name the members of several events.
 	 */
 	void add(ClusterEvent event) {
-		if (!this.together.isEmpty() && this.together.get(0).getClass() != event.getClass()) {
+		if (!this.together.isEmpty() && !isAlike(this.together.get(0), event)) {
 			flush();
 		}
 		this.together.add(event);
@@ -79,6 +73,11 @@ public final class MembershipLog {
 		this.together.clear();
 	}
 
+	private static boolean isAlike(ClusterEvent one, ClusterEvent other) {
+		return (one instanceof Failed first && other instanceof Failed second)
+				? first.processEnded() == second.processEnded() : one.getClass() == other.getClass();
+	}
+
 	private Member subjectOf(ClusterEvent event) {
 		return (event instanceof MemberEvent change) ? change.member() : this.self.get();
 	}
@@ -91,26 +90,13 @@ public final class MembershipLog {
 			LOGGER.info("{} left. {}", who, members(this.view.get()));
 		}
 		else if (event instanceof Failed failed) {
-			LOGGER.warn("{} failed: it{} did not answer. {}", who, duration(failed.suspectedFor()),
-					members(this.view.get()));
+			LOGGER.warn("{} failed: {}. {}", who, cause(failed), members(this.view.get()));
 		}
 		else if (event instanceof Recovered) {
 			LOGGER.info("{} recovered: it was suspected, and answers again", who);
 		}
 		else if (event instanceof Updated updated && updated.isRestart()) {
 			LOGGER.info("{} restarted", who);
-		}
-		else if (event instanceof Isolated) {
-			LOGGER.warn("{} is isolated: it sees no other member", who);
-		}
-		else if (event instanceof Reconnected) {
-			LOGGER.info("{} is no longer isolated. {}", who, members(this.view.get()));
-		}
-		else if (event instanceof ZoneUnreachable unreachable) {
-			LOGGER.warn("Zone '{}' is unreachable: none of its members answers {}", unreachable.zone(), who);
-		}
-		else if (event instanceof ZoneReachable reachable) {
-			LOGGER.info("Zone '{}' is reachable again", reachable.zone());
 		}
 		else if (event instanceof Suspected) {
 			LOGGER.debug("{} is suspected: it does not answer", who);
@@ -120,9 +106,9 @@ public final class MembershipLog {
 		}
 	}
 
-	private static String duration(Duration suspectedFor) {
-		return (suspectedFor.toMillis() < 100) ? ""
-				: String.format(Locale.ROOT, " was suspected for %.1f s and", suspectedFor.toMillis() / 1000.0);
+	private static String cause(Failed failed) {
+		return failed.processEnded() ? "the process has ended without leaving the cluster"
+				: "the process has gone silent, so it may be paused or cut off, or its host may be down";
 	}
 
 	/**

@@ -62,6 +62,11 @@ record Assignment(ClusterView view, Member self, @Nullable IneligibleReason inel
 				: KeyOwner.of(this.view, key, service).orElse(null);
 	}
 
+	/** Returns how many instances of this node's service can own keys. */
+	int eligibleInstances() {
+		return KeyOwner.countCandidates(this.view, serviceOf(this.self));
+	}
+
 	boolean owns(long nowNanos, String key) {
 		return this.self.equals(ownerOf(nowNanos, key));
 	}

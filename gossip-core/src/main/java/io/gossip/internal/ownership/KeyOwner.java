@@ -29,6 +29,10 @@ public final class KeyOwner {
 		return among(view, key, (member) -> isCandidate(view, member, service));
 	}
 
+	static int countCandidates(ClusterView view, @Nullable String service) {
+		return (int) view.members().stream().filter((member) -> isCandidate(view, member, service)).count();
+	}
+
 	static boolean isCandidate(ClusterView view, Member member, @Nullable String service) {
 		return Objects.equals(Names.normalizeService(service), Assignment.serviceOf(member)) && view.isAvailable(member)
 				&& !member.metadata().containsKey(ServiceMetadata.OWNERSHIP);

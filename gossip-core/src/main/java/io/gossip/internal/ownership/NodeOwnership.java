@@ -199,7 +199,9 @@ public final class NodeOwnership implements Ownership {
 		SortedMap<String, Optional<Member>> owners = new TreeMap<>();
 		Stream.concat(this.watches.stream().map((watch) -> watch.key), this.jobKeys.stream())
 			.forEach((key) -> owners.put(key, Optional.ofNullable(current).map((each) -> each.ownerOf(nowNanos, key))));
-		return new OwnershipStatus((ineligibleReason != null) ? ineligibleReason.description() : null, owners);
+		int eligible = (current != null) ? current.eligibleInstances() : 0;
+		return new OwnershipStatus((ineligibleReason != null) ? ineligibleReason.description() : null,
+				isUsed() ? (Integer) eligible : null, owners);
 	}
 
 	/** Tells the listeners about the owners that have changed. */

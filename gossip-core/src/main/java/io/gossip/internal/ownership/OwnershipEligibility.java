@@ -109,7 +109,8 @@ public final class OwnershipEligibility {
 
 	private int noticesDue;
 
-	private boolean isWarning;
+	/** When the service last had an instance that could own keys, or needed none. */
+	private long ownableNanos;
 
 	/**
 	 * Creates the eligibility of a node that has not joined yet.
@@ -148,7 +149,7 @@ public final class OwnershipEligibility {
 	 */
 	public void describe(Map<String, String> metadata) {
 		if (this.isOutOfService) {
-			metadata.put(ServiceMetadata.READY, "false");
+			metadata.put(ServiceMetadata.READY, "draining");
 		}
 		if (!this.config.get(Settings.OWNERSHIP_ENABLED)) {
 			metadata.put(ServiceMetadata.OWNERSHIP, DECLINED);
@@ -171,6 +172,7 @@ public final class OwnershipEligibility {
 		this.isMember = true;
 		this.members = this.node.view().size();
 		this.service = Assignment.serviceOf(this.node.self());
+		this.ownableNanos = nowNanos;
 		this.tickNanos = nowNanos;
 		this.previousOwners.scan(nowNanos, this.node.view(), this.node.self());
 		if (this.isFindable && !isEstablished) {
@@ -428,6 +430,10 @@ public final class OwnershipEligibility {
 	}
 
 	private void warnIfNeeded(long nowNanos) {
+		if (this.ineligibleReason == null || this.isDraining || !this.ownership.isUsed()
+				|| KeyOwner.countCandidates(this.node.view(), this.service) > 0) {
+			this.ownableNanos = nowNanos;
+		}
 		boolean isLasting = nowNanos - this.ineligibleSinceNanos >= PATIENCE_NANOS;
 		boolean lacksQuorum = this.ineligibleReason == IneligibleReason.NO_QUORUM
 				&& (this.hasBeenCandidate || isLasting);
@@ -443,10 +449,14 @@ public final class OwnershipEligibility {
 			this.node.warn("This instance owns no keys, because it has not become ready. A Spring Boot application"
 					+ " is ready once all its runners have returned and its readiness checks pass.");
 		}
-		else if (this.isWarning) {
+		else if (nowNanos - this.ownableNanos >= PATIENCE_NANOS) {
+			this.node.warn("No instance of this service can own keys, so its singleton jobs do not run."
+					+ " This instance cannot, because " + Objects.requireNonNull(this.ineligibleReason).description()
+					+ ". Bring an instance into service.");
+		}
+		else {
 			this.node.warn(null);
 		}
-		this.isWarning = lacksQuorum || isNeverReady;
 	}
 
 	/** The node that stands as a candidate. */

@@ -5,7 +5,7 @@ import java.time.Instant;
 import io.gossip.Address;
 import io.gossip.ClusterEvent;
 import io.gossip.ClusterValueChanged;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.TrafficClass;
 
 /**
  * The actions that the engine performs through its driver, which has the sockets and the
@@ -55,6 +55,12 @@ public interface Effects {
 	 * Publishes an event. Listeners receive it after the engine has handled the input.
 	 */
 	void emit(ClusterEvent event);
+
+	/**
+	 * Reports a finding, which the driver handles after the engine has handled the input.
+	 */
+	default void report(Finding finding) {
+	}
 
 	/**
 	 * Delivers an application message. Listeners receive it after the engine has handled

@@ -5,8 +5,9 @@ import java.util.random.RandomGenerator;
 
 import io.gossip.NodePhase;
 import io.gossip.config.GossipConfig;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.ProtocolObserver;
+import io.gossip.internal.counters.Counter;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.DropReason;
 
 /**
  * What every part of a node may use: settings, identity, randomness, timers and effects.
@@ -18,12 +19,12 @@ import io.gossip.internal.observer.ProtocolObserver;
  * @param clusterId the CRC-32C of the cluster's name
  * @param random the source of randomness
  * @param effects sends packets and publishes events
- * @param observer receives what metrics and logs need
+ * @param counters the counters of this node
  * @param timers the timers of this node
  * @param lifecycle the phase of this node
  */
 public record NodeContext(GossipConfig config, long selfId, int selfInstance, int clusterId, RandomGenerator random,
-		Effects effects, ProtocolObserver observer, Timers timers, Lifecycle lifecycle) {
+		Effects effects, Counters counters, Timers timers, Lifecycle lifecycle) {
 
 	/** Returns the phase of this node. */
 	public NodePhase phase() {
@@ -35,9 +36,17 @@ public record NodeContext(GossipConfig config, long selfId, int selfInstance, in
 		return this.timers.create(kind, action);
 	}
 
+	public void count(Counter counter) {
+		this.counters.count(counter);
+	}
+
+	public void report(Finding finding) {
+		this.effects.report(finding);
+	}
+
 	/** Counts an input that was dropped, or an action that was skipped. */
 	public void drop(DropReason reason) {
-		this.observer.onDropped(reason);
+		this.counters.countDrop(reason);
 	}
 
 	/**

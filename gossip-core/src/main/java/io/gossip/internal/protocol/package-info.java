@@ -10,7 +10,7 @@
  * <li>Buffers are borrowed in both directions. Neither side keeps a reference after the
  * call.</li>
  * <li>A packet is validated completely before it is applied. An invalid packet changes
- * nothing and counts as one {@link io.gossip.internal.observer.DropReason}.</li>
+ * nothing and counts as one {@link io.gossip.internal.counters.DropReason}.</li>
  * <li>Time is {@code long nowNanos}. It is monotonic and compared by subtraction. Packets
  * carry ages and versions, never wall-clock times.</li>
  * <li>The work for each input is bounded. If some work is left, a timer that is due at

@@ -15,10 +15,11 @@ import io.gossip.ClusterValueChanged;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;
 import io.gossip.Subscription;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.ProtocolObserver;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.Effects;
+import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.engine.GossipEngine;
@@ -47,11 +48,13 @@ final class EngineDriver implements Inbound, Effects {
 
 	private final Transport.Endpoint endpoint;
 
-	private final ProtocolObserver observer;
+	private final Counters counters;
 
 	private final Listener listener;
 
 	private final List<Runnable> early = new ArrayList<>();
+
+	private final List<Finding> findings = new ArrayList<>();
 
 	private final List<ClusterEvent> events = new ArrayList<>();
 
@@ -73,10 +76,10 @@ final class EngineDriver implements Inbound, Effects {
 
 	private long armedNanos;
 
-	EngineDriver(Scheduler scheduler, Transport.Endpoint endpoint, ProtocolObserver observer, Listener listener) {
+	EngineDriver(Scheduler scheduler, Transport.Endpoint endpoint, Counters counters, Listener listener) {
 		this.scheduler = scheduler;
 		this.endpoint = endpoint;
-		this.observer = observer;
+		this.counters = counters;
 		this.listener = listener;
 	}
 
@@ -217,7 +220,10 @@ final class EngineDriver implements Inbound, Effects {
 	@Override
 	public void onDropped(DropReason reason) {
 		if (isOpen()) {
-			this.observer.onDropped(reason);
+			this.counters.countDrop(reason);
+			if (reason == DropReason.NO_FILE_DESCRIPTOR) {
+				this.listener.onFinding(new Finding.NoFileDescriptor());
+			}
 		}
 	}
 
@@ -231,9 +237,14 @@ final class EngineDriver implements Inbound, Effects {
 	private void settle(GossipEngine running) {
 		if (isOpen()) {
 			this.endpoint.flush();
+			// Findings come first, because they explain a change of phase.
+			for (int i = 0; i < this.findings.size(); i++) {
+				this.listener.onFinding(this.findings.get(i));
+			}
 			this.listener.afterStep(running, this.events, this.changes, this.messages);
 			arm(running.nextDeadline());
 		}
+		this.findings.clear();
 		this.events.clear();
 		this.changes.clear();
 		this.messages.clear();
@@ -293,6 +304,11 @@ final class EngineDriver implements Inbound, Effects {
 	}
 
 	@Override
+	public void report(Finding finding) {
+		this.findings.add(finding);
+	}
+
+	@Override
 	public void deliver(GossipMessage message) {
 		this.messages.add(message);
 	}
@@ -308,6 +324,8 @@ final class EngineDriver implements Inbound, Effects {
 		/** Handles what a step has produced. The lists are valid only during the call. */
 		void afterStep(GossipEngine engine, List<ClusterEvent> events, List<ClusterValueChanged> changes,
 				List<GossipMessage> messages);
+
+		void onFinding(Finding finding);
 
 		/** Handles an internal error, and must close the driver. */
 		void onFailure(Throwable failure);

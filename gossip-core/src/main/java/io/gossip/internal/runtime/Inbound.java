@@ -1,7 +1,7 @@
 package io.gossip.internal.runtime;
 
 import io.gossip.Address;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.UnreachableReason;
 
 /**

@@ -1,20 +1,18 @@
 package io.gossip.internal.runtime;
 
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.stream.Stream;
 
 import io.gossip.Address;
 import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.NodePhase;
-import io.gossip.Subscription;
 import io.gossip.diagnostics.Diagnostics;
 import io.gossip.diagnostics.NodeStatus;
 import io.gossip.diagnostics.Observations;
@@ -22,69 +20,63 @@ import io.gossip.diagnostics.OwnershipStatus;
 import io.gossip.diagnostics.SecurityStatus;
 import io.gossip.diagnostics.SentinelStatus;
 import io.gossip.diagnostics.ViewComparison;
+import io.gossip.internal.counters.Counter;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.events.EventQueue;
-import io.gossip.internal.observer.ObservableNode;
-import io.gossip.internal.observer.ProtocolObserver;
-import io.gossip.internal.protocol.CompositeObserver;
 import io.gossip.internal.security.NodeKeys;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
-/** The diagnostics of a node, and the observers that feed them. */
-final class NodeDiagnostics implements Diagnostics, ObservableNode {
+/** The diagnostics of a node, which only read its state, counters and warnings. */
+final class NodeDiagnostics implements Diagnostics, Counters.Owner {
 
 	private final NodeRuntime node;
 
-	private final ProtocolCounters counters;
-
-	private final CompositeObserver observers;
-
-	/** The warnings of integrations, by their subject. */
-	private final Map<String, String> warnings = new ConcurrentSkipListMap<>();
+	private final SuspicionRate suspicionRate;
 
 	NodeDiagnostics(NodeRuntime node) {
 		this.node = node;
-		this.counters = new ProtocolCounters(node.scheduler::nanoTime);
-		this.observers = CompositeObserver
-			.guarded((failure) -> node.callbacks.failed("a protocol observation", failure));
-		this.observers.add(this.counters);
+		this.suspicionRate = new SuspicionRate(node.scheduler::nanoTime);
 	}
 
-	void warn(String subject, @Nullable String problem) {
-		if (problem == null) {
-			this.warnings.remove(subject);
-		}
-		else if (!problem.equals(this.warnings.put(subject, problem))) {
-			LoggerFactory.getLogger("io.gossip.node.GossipNode").warn("{}", problem);
-		}
-	}
-
-	ProtocolObserver observer() {
-		return this.observers;
+	void countSuspicion() {
+		this.suspicionRate.add();
 	}
 
 	@Override
-	public Subscription observe(ProtocolObserver observer) {
-		return this.observers.add(Objects.requireNonNull(observer, "observer"));
+	public Counters counters() {
+		return this.node.counters;
 	}
 
 	@Override
 	public NodeStatus status() {
 		NodeRun run = this.node.lastRun();
-		PublishedState state = (run != null) ? run.state() : null;
 		NodePhase phase = this.node.phase();
-		PublishedState.Figures figures = (state != null) ? state.figures(this.node.scheduler.nanoTime())
+		PublishedState.Figures figures = (run != null) ? run.state().figures(this.node.scheduler.nanoTime())
 				: PublishedState.Figures.NONE;
+		boolean isIsolated = run != null && (phase == NodePhase.JOINING || phase == NodePhase.JOINED)
+				&& (figures.isolated() || run.joinMonitor().isIsolated());
 		EventQueue events = this.node.events.application();
-		return new Status(phase, figures.isolated() && phase != NodePhase.STOPPED, figures.joinAttempts(),
-				figures.localHealth(), figures.divergence(), figures.divergentPeers(), figures.rumorsQueued(),
-				figures.oldestRumorAge(), figures.messagesQueued(), events.queued(), events.coalesced(),
-				this.node.callbacks.errorCount(), this.counters.suspicionsPerMinute(), this.counters.suspicions(),
-				this.counters.suspicionsRefuted(), this.counters.failures(), this.counters.failuresRefuted(),
-				this.counters.drops(), figures.duplicate(),
-				Stream.concat((run != null) ? run.warnings().stream() : Stream.empty(), this.warnings.values().stream())
-					.toList(),
-				(state != null) ? state.failure() : null);
+		Counters counters = counters();
+		return new Status(phase, isIsolated, (run != null) ? run.partitionMonitor().silentNames() : List.of(),
+				figures.joinAttempts(), figures.localHealth(), figures.divergence(), figures.divergentPeers(),
+				figures.rumorsQueued(), figures.oldestRumorAge(), figures.messagesQueued(), events.queued(),
+				events.coalesced(), this.node.callbacks.errorCount(), this.suspicionRate.perMinute(),
+				counters.get(Counter.SUSPICIONS), counters.get(Counter.SUSPICIONS_REFUTED),
+				counters.get(Counter.FAILURES), counters.get(Counter.FAILURES_REFUTED), drops(),
+				(run != null) ? run.joinMonitor().duplicate() : null, this.node.warnings.texts(),
+				(run != null) ? run.state().failure() : null);
+	}
+
+	private SortedMap<String, Long> drops() {
+		SortedMap<String, Long> drops = new TreeMap<>();
+		for (DropReason reason : DropReason.values()) {
+			long count = counters().drops(reason);
+			if (count > 0) {
+				drops.put(reason.label(), count);
+			}
+		}
+		return Collections.unmodifiableSortedMap(drops);
 	}
 
 	@Override
@@ -128,11 +120,11 @@ final class NodeDiagnostics implements Diagnostics, ObservableNode {
 		return this.node.calls.callAsync((result) -> this.node.running("compare views").exchange().ask(member, result));
 	}
 
-	private record Status(NodePhase phase, boolean isolated, int joinAttempts, int localHealth, double divergence,
-			int divergentPeers, int rumorsQueued, Duration oldestRumorAge, int messagesQueued, int eventsQueued,
-			long eventsCoalesced, long listenerErrors, int suspicionsPerMinute, long suspicions, long suspicionsRefuted,
-			long failures, long failuresRefuted, SortedMap<String, Long> drops, @Nullable Address duplicate,
-			List<String> warnings, @Nullable Throwable failure) implements NodeStatus {
+	private record Status(NodePhase phase, boolean isolated, List<String> silentTogether, int joinAttempts,
+			int localHealth, double divergence, int divergentPeers, int rumorsQueued, Duration oldestRumorAge,
+			int messagesQueued, int eventsQueued, long eventsCoalesced, long listenerErrors, int suspicionsPerMinute,
+			long suspicions, long suspicionsRefuted, long failures, long failuresRefuted, SortedMap<String, Long> drops,
+			@Nullable Address duplicate, List<String> warnings, @Nullable Throwable failure) implements NodeStatus {
 	}
 
 }

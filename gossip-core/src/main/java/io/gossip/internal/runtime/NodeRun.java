@@ -30,22 +30,21 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.ProtocolObserver;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.ownership.OwnershipEligibility;
-import io.gossip.internal.protocol.CompositeObserver;
+import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.GossipMessage;
-import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.protocol.wire.MessageBody;
-import io.gossip.internal.protocol.wire.VersionRange;
 import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.internal.runtime.StateFile.Versions;
 import io.gossip.internal.seeds.OwnAddresses;
 import io.gossip.internal.seeds.SeedResolver;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.support.Warning;
+import io.gossip.internal.support.Warnings;
 import io.gossip.internal.topics.NodeTopics;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  * id. It passes what the engine reports to the features of the {@link NodeRuntime}. Only
  * the node thread calls the methods, unless noted.
  */
-final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, OwnershipEligibility.Node, ProtocolObserver {
+final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonitor.Node, OwnershipEligibility.Node {
 
 	/** The engine ends a leave itself at its timeout. This is only a safety net. */
 	private static final Duration LEAVE_SLACK = Duration.ofSeconds(1);
@@ -65,6 +64,12 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 	/** How long a leave waits for members to confirm that they have all messages. */
 	private static final long CONFIRMATION_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+	/**
+	 * This long before the join timeout, a node asks its seeds once more, so that it does
+	 * not give up on one that has started during the backoff.
+	 */
+	private static final long LAST_ATTEMPT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
 	private final NodeRuntime node;
 
 	private final Transport.Endpoint endpoint;
@@ -73,15 +78,19 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 
 	private final Instant started;
 
-	private final NodeWarnings warnings;
+	private final Warnings warnings;
 
 	private final NodeLog log;
+
+	private final JoinMonitor joinMonitor;
+
+	private final NetworkMonitor networkMonitor;
+
+	private final PartitionMonitor partitionMonitor;
 
 	private final SharedAddresses sharedAddresses;
 
 	private final ClusterMergeDetector mergeDetector;
-
-	private final ProtocolObserver observer;
 
 	private final EngineDriver driver;
 
@@ -98,6 +107,9 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 	/** Completes when the node has joined, or its first attempt to join has failed. */
 	private final CompletableFuture<Void> attempted = new CompletableFuture<>();
 
+	/** Completes when the node has joined, or its join timeout has been handled. */
+	private final CompletableFuture<Void> timedOut = new CompletableFuture<>();
+
 	private final CompletableFuture<Void> drained = new CompletableFuture<>();
 
 	private final CompletableFuture<Void> left = new CompletableFuture<>();
@@ -109,6 +121,8 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 	/** When the last message or value of this node has had the time to spread. */
 	private long spreadNanos;
 
+	private boolean isDraining;
+
 	private boolean isEnded;
 
 	NodeRun(NodeRuntime node, Transport.Endpoint endpoint, @Nullable StateFile file, CompletableFuture<Void> joined) {
@@ -119,16 +133,16 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 		this.joined = joined;
 		this.name = nameAt(own.advertised());
 		this.started = node.scheduler.now();
-		this.warnings = new NodeWarnings(node.scheduler::nanoTime);
-		this.log = new NodeLog(this.name, config.get(Settings.CLUSTER), own.advertised(), this.warnings,
-				node.scheduler::nanoTime);
-		NetworkLog networkLog = new NetworkLog(this.log, this.warnings, node.scheduler::nanoTime);
-		this.observer = new CompositeObserver(node.diagnostics.observer(), this.log, networkLog, this);
-		this.driver = new EngineDriver(node.scheduler, endpoint, this.observer, this);
-		this.sharedAddresses = new SharedAddresses(node.scheduler, this.driver, networkLog);
+		this.warnings = node.warnings;
+		this.log = new NodeLog(this.name, config.get(Settings.CLUSTER), own.advertised(), this.warnings);
+		this.joinMonitor = new JoinMonitor(config, node.scheduler, this.warnings, this.log, this);
+		this.networkMonitor = new NetworkMonitor(this.warnings, node.scheduler::nanoTime, () -> self().address());
+		this.partitionMonitor = new PartitionMonitor(config, node.scheduler, this.warnings, this::view);
+		this.driver = new EngineDriver(node.scheduler, endpoint, node.counters, this);
+		this.sharedAddresses = new SharedAddresses(node.scheduler, this.driver, this.networkMonitor);
 		this.mergeDetector = new ClusterMergeDetector(node.scheduler,
-				(strangers) -> networkLog.merged(strangers, config.get(Settings.CLUSTER)));
-		this.search = new SeedSearch((node.seeds != null) ? lookupOf(node.seeds) : null, node.scheduler, this, this.log,
+				(newcomers) -> this.networkMonitor.onMerged(newcomers, config.get(Settings.CLUSTER)));
+		this.search = new SeedSearch((node.seeds != null) ? lookupOf(node.seeds) : null, node.scheduler, this,
 				config.get(AdvancedSettings.HEALING_INTERVAL).toNanos());
 		boolean hasFixedPort = config.get(Settings.PORT) != 0 || config.get(Settings.ADVERTISE_PORT) != 0;
 		this.eligibility = new OwnershipEligibility(node.scheduler, node.ownership, this, config,
@@ -136,8 +150,8 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 		this.spreadNanos = node.scheduler.nanoTime();
 		this.exchange = new ViewExchange(node.scheduler, node.callbacks.newLane(), () -> state().view(),
 				(to, body, written) -> this.driver.send("ask for a view", to, body, written),
-				config.get(AdvancedSettings.MAX_FRAME_SIZE) - WireLimits.DIRECT_OVERHEAD_BYTES - 32, this.observer);
-		this.keeper = (file != null) ? new StateKeeper(file, node.scheduler, this.log, this.observer) : null;
+				config.get(AdvancedSettings.MAX_FRAME_SIZE) - WireLimits.DIRECT_OVERHEAD_BYTES - 32, node.counters);
+		this.keeper = (file != null) ? new StateKeeper(file, node.scheduler, this.warnings, node.counters) : null;
 	}
 
 	private String nameAt(Address address) {
@@ -189,7 +203,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 		RandomGenerator random = this.node.scheduler.random();
 		GossipEngine engine = this.node.engines.apply(new EngineSetup(config, this.node.id, random.nextInt(), this.name,
 				this.endpoint.addresses().advertised(), new SplittableRandom(random.nextLong()),
-				this.endpoint.interner(), this.driver, this.observer,
+				this.endpoint.interner(), this.driver, this.node.counters,
 				this.endpoint.scratch(config.get(AdvancedSettings.MAX_FRAME_SIZE))));
 		if (engine.phase() == NodePhase.STOPPED) {
 			engine.startWith(metadata());
@@ -198,8 +212,8 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 			}
 		}
 		this.state = new PublishedState(engine);
-		this.endpoint.open(new Transport.Host(this.node.id, this.driver, () -> state().view(), this.log, this::onMoved,
-				this.node::revoked));
+		this.endpoint.open(new Transport.Host(this.node.id, this.driver, () -> state().view(), this.log,
+				this::onFinding, this::onMoved, this.node::revoked));
 		this.driver.open(engine);
 		this.node.values.started(engine.values().all());
 		onOpen.accept(this);
@@ -209,29 +223,44 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 			this.driver.input((running, nowNanos) -> running.values().restore(nowNanos, this.started, values));
 		}
 		this.search.start();
-		this.node.scheduler.schedule(config.get(Settings.JOIN_TIMEOUT).toNanos(), () -> {
-			var unused = this.attempted.thenRun(this::onJoinTimeout);
-		});
+		long timeoutNanos = config.get(Settings.JOIN_TIMEOUT).toNanos();
+		this.node.scheduler.schedule(Math.max(0, timeoutNanos - LAST_ATTEMPT_NANOS),
+				() -> this.driver.input(GossipEngine::retryJoin));
+		this.node.scheduler.schedule(timeoutNanos, this::onJoinTimeout);
 	}
 
 	private void onJoinTimeout() {
-		GossipConfig config = this.node.config;
-		if (config.get(Settings.JOIN_REQUIRED)) {
-			return;
+		if (!this.node.config.get(Settings.JOIN_REQUIRED)) {
+			// Even with a short timeout, a node tries once before it works alone.
+			var unused = this.attempted.thenRun(() -> this.driver.input(this::giveUpJoining));
 		}
-		this.driver.input((engine, nowNanos) -> {
-			if (engine.phase() != NodePhase.JOINING) {
-				return;
+		else if (phase() == NodePhase.JOINING) {
+			this.joinMonitor.onTimeout();
+			this.timedOut.complete(null);
+		}
+	}
+
+	private void giveUpJoining(GossipEngine engine, long nowNanos) {
+		if (engine.phase() == NodePhase.JOINING) {
+			boolean mayWorkAlone = this.node.config.get(Settings.QUORUM) <= 1;
+			if (mayWorkAlone) {
+				engine.proceedAlone(nowNanos);
 			}
-			if (config.get(Settings.QUORUM) > 1) {
-				this.log.lacksQuorumToProceed(config.get(Settings.QUORUM));
-				return;
+			if (!mayWorkAlone || engine.view().size() <= 1) {
+				this.joinMonitor.onTimeout();
 			}
-			engine.proceedAlone(nowNanos);
-			if (engine.phase() == NodePhase.JOINED && engine.view().size() <= 1) {
-				this.log.proceedsAlone(config.get(Settings.JOIN_TIMEOUT));
-			}
-		});
+		}
+	}
+
+	@Override
+	public void onSeeds(SeedResolver.Seeds found) {
+		this.joinMonitor.onSeeds(found);
+	}
+
+	@Override
+	public void onNotTrusted(String problem) {
+		this.joined.completeExceptionally(new GossipException.NotTrusted(problem));
+		this.timedOut.complete(null);
 	}
 
 	@Override
@@ -278,31 +307,50 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 
 	@Override
 	public void warn(@Nullable String problem) {
-		this.log.ownsNothing(problem);
-	}
-
-	/** A firewall or a route may have changed since the address was last checked. */
-	@Override
-	public void onSelfRefuted(int incarnation) {
-		this.driver.input(GossipEngine::checkAddress);
+		this.warnings.set(Warning.OWNS_NOTHING, "", problem);
 	}
 
 	@Override
-	public void onIncompatiblePeer(Address peer, int lowestVersion, int highestVersion) {
-		MemberRecord self = (MemberRecord) self();
-		boolean isMember = view().members().stream().anyMatch((member) -> member.address().equals(peer));
-		this.log.incompatible(peer, isMember, new VersionRange(lowestVersion, highestVersion),
-				new VersionRange(self.protocolMin(), self.protocolMax()));
+	public void onFinding(Finding finding) {
+		if (this.left.isDone()) {
+			return;
+		}
+		this.joinMonitor.onFinding(finding);
+		this.networkMonitor.onFinding(finding);
+		if (finding instanceof Finding.Ended ended) {
+			this.partitionMonitor.onEnded(ended.member());
+		}
+		if (finding instanceof Finding.JoinFailed) {
+			this.attempted.complete(null);
+		}
+		else if (finding instanceof Finding.Refuted) {
+			// A firewall or a route may have changed since the address was last checked.
+			this.driver.input(GossipEngine::checkAddress);
+		}
+		else if (finding instanceof Finding.Stalled stall) {
+			this.node.topics.onStall(stall.nanos());
+		}
+	}
+
+	private void stopWarning() {
+		this.partitionMonitor.end();
+		this.warnings.reset();
 	}
 
 	@Override
 	public void onStalled(Duration stall) {
-		this.log.stalledAsOwner(stall);
+		this.warnings.raise(Warning.STALLED_AS_OWNER, "This process was stalled for about " + stall.toMillis()
+				+ " ms, which is longer than gossip.failure-detection.tolerated-pause. It gives up its keys for the"
+				+ " settling time, because other instances may have taken them. Check its CPU limit and garbage"
+				+ " collection.");
 	}
 
 	@Override
 	public void onOverrun(Duration settlingTime) {
-		this.log.overranSettlingTime(settlingTime);
+		this.warnings.raise(Warning.OVERRUN,
+				"An ownership listener or job is still running " + settlingTime.toMillis()
+						+ " ms after this instance has lost its key, so another instance may be doing the same work."
+						+ " Let it stop sooner, or raise gossip.ownership.settling-time on all instances.");
 	}
 
 	/** Delays a leave until what this node has just begun to gossip has spread. */
@@ -363,6 +411,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 			this.eligibility.onView(events);
 			this.node.sentinels.onView(published.view());
 			if (view.size() <= 1 && published.view().size() > 1) {
+				this.joinMonitor.onCompany();
 				this.driver.input(GossipEngine::catchUp);
 				this.driver.input(GossipEngine::checkAddress);
 			}
@@ -378,7 +427,9 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 		for (int i = 0; i < events.size(); i++) {
 			if (events.get(i) instanceof MemberEvent.Joined arrival) {
 				this.mergeDetector.onJoined(arrival.member(), view, engine);
+				this.joinMonitor.onJoined(arrival.member());
 			}
+			this.partitionMonitor.onEvent(events.get(i));
 			publish(events.get(i));
 		}
 		if (phase != previous) {
@@ -423,12 +474,16 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 				this.mergeDetector.onSelfJoined();
 				this.search.onJoined();
 				if (view().size() > 1) {
+					this.joinMonitor.onCompany();
 					this.driver.input(GossipEngine::checkAddress);
 				}
 				this.joined.complete(null);
 			}
-			case CONFLICT -> this.joined.completeExceptionally(new GossipException.NameConflict(this.log.nameTaken()));
+			case CONFLICT ->
+				this.joined.completeExceptionally(new GossipException.NameConflict(this.joinMonitor.nameConflict()));
 			case LEFT -> {
+				this.log.left();
+				stopWarning();
 				this.search.end();
 				this.joined.completeExceptionally(new GossipException("The node left before it had joined"));
 				this.left.complete(null);
@@ -438,23 +493,25 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 			}
 		}
 		if (phase != NodePhase.JOINING) {
+			this.timedOut.complete(null);
 			this.attempted.complete(null);
 		}
 	}
 
-	private void publish(ClusterEvent event) {
+	@Override
+	public void publish(ClusterEvent event) {
 		if (event instanceof MemberEvent change) {
-			this.log.checkMetadata(change);
+			this.networkMonitor.onEvent(change);
+		}
+		if (event instanceof MemberEvent.Suspected) {
+			this.node.diagnostics.countSuspicion();
 		}
 		if (event instanceof MemberEvent.Failed || event instanceof MemberEvent.Left) {
-			this.search.onMemberGone(((MemberEvent) event).member().address(), event instanceof MemberEvent.Left);
+			this.search.onMemberGone(((MemberEvent) event).member().address());
 		}
 		else if (event instanceof MemberEvent.Joined || (event instanceof MemberEvent.Updated update
 				&& !update.previous().address().equals(update.member().address()))) {
 			this.sharedAddresses.onNewAddress();
-		}
-		else if (event instanceof NodeEvent.Reconnected) {
-			this.log.reconnected();
 		}
 		this.node.topics.onEvent(event);
 		this.node.events.publish(event);
@@ -468,27 +525,17 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 			this.exchange.onMessage(message);
 		}
 		else if (!this.node.topics.onMessage(message)) {
-			this.observer.onDropped(DropReason.MESSAGE_QUEUE_FULL);
+			this.node.counters.countDrop(DropReason.MESSAGE_QUEUE_FULL);
 		}
-	}
-
-	@Override
-	public void onJoinAttempt(int attempt, long retryDelayNanos) {
-		String mismatch = this.log.takeMismatch();
-		if (mismatch != null) {
-			this.joined.completeExceptionally(new GossipException.NotTrusted(mismatch));
-		}
-		this.attempted.complete(null);
-	}
-
-	@Override
-	public void onStall(long stallNanos) {
-		this.node.topics.onStall(stallNanos);
 	}
 
 	/** Begins to take the node out of service. Any thread may call this method. */
 	CompletableFuture<Void> drain() {
 		boolean isAccepted = this.node.scheduler.execute(() -> {
+			if (!this.isDraining && phase() == NodePhase.JOINED) {
+				this.isDraining = true;
+				this.log.draining();
+			}
 			var unused = this.eligibility.drain().thenRun(() -> this.drained.complete(null));
 		});
 		return isAccepted ? this.drained : CompletableFuture.completedFuture(null);
@@ -578,6 +625,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 			this.driver.close();
 			this.search.end();
 			this.exchange.close();
+			stopWarning();
 			if (this.keeper != null) {
 				this.keeper.close();
 			}
@@ -592,8 +640,24 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 		this.left.complete(null);
 	}
 
+	/**
+	 * Returns a future that completes when the start of the application need not wait for
+	 * the join any longer.
+	 */
 	CompletableFuture<Void> attempted() {
-		return this.attempted;
+		return this.node.config.get(Settings.JOIN_REQUIRED) ? this.timedOut : this.attempted;
+	}
+
+	String name() {
+		return this.log.name();
+	}
+
+	JoinMonitor joinMonitor() {
+		return this.joinMonitor;
+	}
+
+	PartitionMonitor partitionMonitor() {
+		return this.partitionMonitor;
 	}
 
 	/** Returns the copy of the engine's state, which any thread may read. */
@@ -611,10 +675,6 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, Ownership
 
 	ViewExchange exchange() {
 		return this.exchange;
-	}
-
-	List<String> warnings() {
-		return this.warnings.sentences();
 	}
 
 }

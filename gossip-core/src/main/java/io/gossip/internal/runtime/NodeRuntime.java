@@ -23,6 +23,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.Diagnostics;
+import io.gossip.internal.counters.Counters;
 import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.events.ClusterEvents;
 import io.gossip.internal.events.MembershipLog;
@@ -31,6 +32,8 @@ import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.support.Warning;
+import io.gossip.internal.support.Warnings;
 import io.gossip.internal.text.Names;
 import io.gossip.internal.topics.NodeTopics;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +60,10 @@ public final class NodeRuntime {
 	final @Nullable SeedProvider seeds;
 
 	final Function<EngineSetup, GossipEngine> engines;
+
+	final Counters counters;
+
+	final Warnings warnings;
 
 	final Callbacks callbacks;
 
@@ -102,6 +109,12 @@ public final class NodeRuntime {
 	 */
 	public NodeRuntime(GossipConfig config, @Nullable SeedProvider seeds, Scheduler scheduler, Transport transport,
 			Function<EngineSetup, GossipEngine> engines) {
+		this(config, seeds, scheduler, transport, engines, new Counters());
+	}
+
+	/** Creates a node with the counters that its first engine may already be using. */
+	public NodeRuntime(GossipConfig config, @Nullable SeedProvider seeds, Scheduler scheduler, Transport transport,
+			Function<EngineSetup, GossipEngine> engines, Counters counters) {
 		this.config = config;
 		this.seeds = seeds;
 		this.scheduler = scheduler;
@@ -110,7 +123,9 @@ public final class NodeRuntime {
 		this.id = config.find(Settings.NODE_NAME)
 			.map((name) -> NodeId.ofName(config.get(Settings.CLUSTER), name))
 			.orElseGet(() -> NodeId.random(scheduler.random()));
-		this.callbacks = new Callbacks(scheduler);
+		this.counters = counters;
+		this.warnings = new Warnings(scheduler::nanoTime, this::name);
+		this.callbacks = new Callbacks(scheduler, this.warnings);
 		this.calls = new NodeCalls(scheduler);
 		this.diagnostics = new NodeDiagnostics(this);
 		this.metadata = new NodeMetadata(config);
@@ -133,6 +148,11 @@ public final class NodeRuntime {
 			.orElse(Names.clean(service.substring(0, Math.min(service.length(), LABEL_CHARS_MAX))));
 	}
 
+	private String name() {
+		NodeRun current = this.run;
+		return (current != null) ? current.name() : label(this.config);
+	}
+
 	public GossipCluster cluster() {
 		return this.cluster;
 	}
@@ -146,7 +166,7 @@ public final class NodeRuntime {
 	}
 
 	public void warn(String subject, @Nullable String problem) {
-		this.diagnostics.warn(subject, problem);
+		this.warnings.set(Warning.INTEGRATION, subject, problem);
 	}
 
 	/** Replaces the names whose certificates this node refuses. */
@@ -253,7 +273,9 @@ public final class NodeRuntime {
 
 	public boolean awaitJoinAttempt() {
 		try {
-			this.calls.await(startedRun().attempted(), this.config.get(Settings.JOIN_TIMEOUT));
+			// A node that must join reports its timeout itself, together with the cause.
+			this.calls.await(startedRun().attempted(), this.config.get(Settings.JOIN_TIMEOUT)
+				.plus(this.config.get(Settings.JOIN_REQUIRED) ? NodeCalls.TIMEOUT : Duration.ZERO));
 		}
 		catch (TimeoutException ex) {
 			return false;

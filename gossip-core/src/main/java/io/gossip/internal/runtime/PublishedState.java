@@ -3,10 +3,8 @@ package io.gossip.internal.runtime;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.SortedMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-import io.gossip.Address;
 import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.MemberState;
@@ -22,9 +20,6 @@ import org.jspecify.annotations.Nullable;
  * each step, without allocating unless something has changed.
  */
 final class PublishedState {
-
-	/** A duplicate that has been silent this long has stopped or been renamed. */
-	private static final long DUPLICATE_NANOS = TimeUnit.MINUTES.toNanos(2);
 
 	private volatile ClusterView view;
 
@@ -50,14 +45,7 @@ final class PublishedState {
 
 	private int divergentPeers;
 
-	/** Counting divergent peers takes time, so it is done only when this changes. */
-	private int divergenceRevision;
-
 	private int messagesQueued;
-
-	private @Nullable Address duplicate;
-
-	private long duplicateNanos;
 
 	PublishedState(GossipEngine engine) {
 		this.engineSelf = engine.self();
@@ -94,13 +82,8 @@ final class PublishedState {
 		this.rumorsQueued = engine.rumorsQueued();
 		this.oldestRumorNanos = engine.oldestRumorNanos();
 		this.messagesQueued = engine.messagesQueued();
-		this.duplicate = engine.duplicate();
-		this.duplicateNanos = engine.duplicateNanos();
 		this.divergence = engine.divergence();
-		if (engine.divergenceRevision() != this.divergenceRevision) {
-			this.divergenceRevision = engine.divergenceRevision();
-			this.divergentPeers = engine.divergentPeers();
-		}
+		this.divergentPeers = engine.divergentPeers();
 	}
 
 	/** Shows metadata in the local member that the engine cannot take at the moment. */
@@ -138,15 +121,14 @@ final class PublishedState {
 	synchronized Figures figures(long nowNanos) {
 		long ageNanos = (this.rumorsQueued > 0) ? Math.max(0, nowNanos - this.oldestRumorNanos) : 0;
 		return new Figures(this.isolated, this.joinAttempts, this.localHealth, this.divergence, this.divergentPeers,
-				this.rumorsQueued, Duration.ofNanos(ageNanos), this.messagesQueued,
-				(nowNanos - this.duplicateNanos < DUPLICATE_NANOS) ? this.duplicate : null);
+				this.rumorsQueued, Duration.ofNanos(ageNanos), this.messagesQueued);
 	}
 
 	/** The part of a {@link NodeStatus} that comes from the engine. */
 	record Figures(boolean isolated, int joinAttempts, int localHealth, double divergence, int divergentPeers,
-			int rumorsQueued, Duration oldestRumorAge, int messagesQueued, @Nullable Address duplicate) {
+			int rumorsQueued, Duration oldestRumorAge, int messagesQueued) {
 
-		static final Figures NONE = new Figures(false, 0, 0, 0, 0, 0, Duration.ZERO, 0, null);
+		static final Figures NONE = new Figures(false, 0, 0, 0, 0, 0, Duration.ZERO, 0);
 
 	}
 

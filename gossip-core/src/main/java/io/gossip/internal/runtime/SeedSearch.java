@@ -67,8 +67,6 @@ final class SeedSearch {
 
 	private final Node node;
 
-	private final NodeLog log;
-
 	private final long pauseNanos;
 
 	/** When members have left or failed at addresses that the last lookup has found. */
@@ -77,11 +75,6 @@ final class SeedSearch {
 	private List<Address> listed = List.of();
 
 	private boolean hasSeeds = true;
-
-	private boolean isListedItself;
-
-	/** Whether the last member that this node has lost has left gracefully. */
-	private boolean hasLastLeft;
 
 	private @Nullable Future<?> lookup;
 
@@ -94,12 +87,10 @@ final class SeedSearch {
 
 	private boolean isEnded;
 
-	SeedSearch(@Nullable Supplier<SeedResolver.Seeds> resolver, Scheduler scheduler, Node node, NodeLog log,
-			long pauseNanos) {
+	SeedSearch(@Nullable Supplier<SeedResolver.Seeds> resolver, Scheduler scheduler, Node node, long pauseNanos) {
 		this.resolver = resolver;
 		this.scheduler = scheduler;
 		this.node = node;
-		this.log = log;
 		this.pauseNanos = pauseNanos;
 		this.hurryEndNanos = scheduler.nanoTime() + HURRY_NANOS;
 	}
@@ -142,8 +133,7 @@ final class SeedSearch {
 	}
 
 	/** Handles a member that has failed or has left. */
-	void onMemberGone(Address address, boolean hasLeft) {
-		this.hasLastLeft = hasLeft;
+	void onMemberGone(Address address) {
 		boolean wasHurrying = isHurrying();
 		this.hurryEndNanos = this.scheduler.nanoTime() + HURRY_NANOS;
 		if (this.listed.contains(address)) {
@@ -151,7 +141,7 @@ final class SeedSearch {
 		}
 		if (this.node.view().size() <= 1 && this.hasSeeds) {
 			// The engine is about to join again, which it must not do with old addresses.
-			this.node.confirm(withoutAddress());
+			this.node.confirm(NOWHERE);
 			lookUp();
 		}
 		else if (!wasHurrying) {
@@ -185,16 +175,15 @@ final class SeedSearch {
 		if (this.isEnded) {
 			return;
 		}
-		this.log.resolved(found);
+		this.node.onSeeds(found);
 		this.listed = found.addresses();
 		if (found.isNone() || !this.listed.isEmpty()) {
 			this.hasSeeds = !found.isNone();
-			this.isListedItself = !found.own().isEmpty();
 		}
 		ClusterView view = this.node.view();
 		Set<Address> live = view.members().stream().map(Member::address).collect(Collectors.toSet());
 		List<Address> usable = withoutStale(found, live);
-		List<Address> seeds = usable.isEmpty() ? withoutAddress() : usable;
+		List<Address> seeds = (usable.isEmpty() && this.hasSeeds) ? NOWHERE : usable;
 		if (this.isBegun) {
 			this.node.confirm(seeds);
 		}
@@ -202,14 +191,6 @@ final class SeedSearch {
 		boolean isAtRest = found.problems().isEmpty() && live.containsAll(this.listed);
 		lookUpAfter(isHurrying() ? hurriedPauseNanos() : (view.size() <= 1)
 				? Math.min(LONELY_PAUSE_NANOS, this.pauseNanos) : (isAtRest ? PAUSES_AT_REST : 1) * this.pauseNanos);
-	}
-
-	/**
-	 * Returns the seeds if there is no address to contact. A seed whose last peer has
-	 * left is a cluster of one, whereas any other node has lost its cluster.
-	 */
-	private List<Address> withoutAddress() {
-		return (!this.hasSeeds || (this.isListedItself && this.hasLastLeft)) ? List.of() : NOWHERE;
 	}
 
 	/**
@@ -239,6 +220,9 @@ final class SeedSearch {
 
 	/** The node that joins through the seeds. */
 	interface Node {
+
+		/** Receives the result of each lookup. */
+		void onSeeds(SeedResolver.Seeds found);
 
 		/** Begins to join. */
 		void join(List<Address> seeds);

@@ -6,7 +6,7 @@ import io.gossip.GossipException;
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Setting;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 import org.jspecify.annotations.Nullable;
 
 /** The exceptions with which a node rejects or loses a message or a write. */

@@ -31,16 +31,16 @@ final class SharedAddresses {
 
 	private final EngineDriver driver;
 
-	private final NetworkLog log;
+	private final NetworkMonitor monitor;
 
 	private Map<Address, Clash> clashes = Map.of();
 
 	private boolean isPlanned;
 
-	SharedAddresses(Scheduler scheduler, EngineDriver driver, NetworkLog log) {
+	SharedAddresses(Scheduler scheduler, EngineDriver driver, NetworkMonitor monitor) {
 		this.scheduler = scheduler;
 		this.driver = driver;
-		this.log = log;
+		this.monitor = monitor;
 	}
 
 	/** Handles a member that has joined or has changed its address. */
@@ -70,7 +70,7 @@ final class SharedAddresses {
 						|| engine.hasHeardSince(nowNanos, member, clash.sinceNanos))
 				.toList();
 			if (running.size() > 1) {
-				this.log.sharedAddress(address, running);
+				this.monitor.onSharedAddress(address, running);
 			}
 			found.put(address, clash);
 		});

@@ -7,7 +7,7 @@ import java.util.concurrent.Future;
 import io.gossip.Address;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.seeds.OwnAddresses;
 import org.jspecify.annotations.Nullable;
 

@@ -7,12 +7,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.ProtocolObserver;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.runtime.StateFile.Versions;
 import io.gossip.internal.support.LimitedExecutor;
 import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.support.Warning;
+import io.gossip.internal.support.Warnings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,9 +39,9 @@ final class StateKeeper {
 
 	private final Scheduler scheduler;
 
-	private final NodeLog log;
+	private final Warnings warnings;
 
-	private final ProtocolObserver observer;
+	private final Counters counters;
 
 	private final Executor writer;
 
@@ -58,11 +60,11 @@ final class StateKeeper {
 
 	private boolean isClosed;
 
-	StateKeeper(StateFile file, Scheduler scheduler, NodeLog log, ProtocolObserver observer) {
+	StateKeeper(StateFile file, Scheduler scheduler, Warnings warnings, Counters counters) {
 		this.file = file;
 		this.scheduler = scheduler;
-		this.log = log;
-		this.observer = observer;
+		this.warnings = warnings;
+		this.counters = counters;
 		this.writer = new LimitedExecutor(scheduler, 1);
 	}
 
@@ -74,7 +76,10 @@ final class StateKeeper {
 					: new Versions(kept.incarnation() + SKIP, kept.contentVersion() + SKIP);
 		}
 		catch (IOException ex) {
-			this.log.stateUnusable(this.file.path(), ex.getMessage());
+			this.warnings.raise(Warning.STATE_UNUSABLE, "versions", "This node cannot use its state file "
+					+ this.file.path() + ": " + ex.getMessage()
+					+ ". It replaces the file and learns its version numbers from the other members."
+					+ " If this happens again, check whether another process writes to gossip.node.state-directory.");
 			return Versions.NONE;
 		}
 	}
@@ -85,7 +90,8 @@ final class StateKeeper {
 			return this.file.readValues();
 		}
 		catch (IOException ex) {
-			this.log.valuesUnusable(this.file.valuesPath(), ex.getMessage());
+			this.warnings.raise(Warning.STATE_UNUSABLE, "values", "This node cannot restore the cluster values from "
+					+ this.file.valuesPath() + ": " + ex.getMessage() + ". It has only those that other members know.");
 			return List.of();
 		}
 	}
@@ -139,8 +145,14 @@ final class StateKeeper {
 		if (failure != null) {
 			this.handedOver = Versions.NONE;
 			this.handedOverRevision = 0;
-			this.log.stateNotWritten(this.file.path(), failure);
-			this.observer.onDropped(DropReason.STATE_WRITE_FAILED);
+			this.warnings.raise(Warning.STATE_NOT_WRITTEN, "This node cannot write its state file " + this.file.path()
+					+ ": " + failure
+					+ ". Check the free space and the permissions of gossip.node.state-directory. The node keeps"
+					+ " running, but after a restart it may have to learn its state from the other members.");
+			this.counters.countDrop(DropReason.STATE_WRITE_FAILED);
+		}
+		else {
+			this.warnings.clear(Warning.STATE_NOT_WRITTEN);
 		}
 		this.scheduler.schedule((failure != null) ? PAUSE_AFTER_FAILURE_NANOS : PAUSE_NANOS, this::writeNext);
 	}

@@ -14,7 +14,8 @@ import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.diagnostics.SecurityStatus;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.TrafficClass;
+import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketScratch;
 import io.gossip.internal.seeds.OwnAddresses;
@@ -104,12 +105,13 @@ public interface Transport {
 	 * @param id the identity of the node
 	 * @param inbound receives the packets
 	 * @param view returns the current view
-	 * @param log reports rejected peers, keys and certificates
+	 * @param log reports addresses, keys and certificates
+	 * @param findings receives the rejected peers, on the node thread
 	 * @param onMoved receives each new advertised address, on the node thread
 	 * @param revoked returns the names whose certificates are refused
 	 */
-	record Host(NodeId id, Inbound inbound, Supplier<ClusterView> view, NodeLog log, Consumer<Address> onMoved,
-			Supplier<Set<String>> revoked) {
+	record Host(NodeId id, Inbound inbound, Supplier<ClusterView> view, NodeLog log, Consumer<Finding> findings,
+			Consumer<Address> onMoved, Supplier<Set<String>> revoked) {
 	}
 
 }

@@ -15,8 +15,8 @@ import io.gossip.GossipException;
 import io.gossip.Member;
 import io.gossip.NodeId;
 import io.gossip.diagnostics.ViewComparison;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.ProtocolObserver;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.send.TokenBucket;
 import io.gossip.internal.protocol.wire.MessageBody;
@@ -50,7 +50,7 @@ final class ViewExchange {
 
 	private final int answerBytesMax;
 
-	private final ProtocolObserver observer;
+	private final Counters counters;
 
 	private final Map<Integer, Question> questions = new TreeMap<>();
 
@@ -59,13 +59,13 @@ final class ViewExchange {
 	private int lastNumber;
 
 	ViewExchange(Scheduler scheduler, Executor background, Supplier<ClusterView> view, Sender sender,
-			int answerBytesMax, ProtocolObserver observer) {
+			int answerBytesMax, Counters counters) {
 		this.scheduler = scheduler;
 		this.background = background;
 		this.view = view;
 		this.sender = sender;
 		this.answerBytesMax = answerBytesMax;
-		this.observer = observer;
+		this.counters = counters;
 	}
 
 	/** Asks a member for its view, and completes the result with the differences. */
@@ -94,12 +94,12 @@ final class ViewExchange {
 				&& payload.remaining() == Integer.BYTES + ViewLeaves.HASHES_BYTES;
 		boolean isAnswer = message.topic().endsWith(ANSWER) && payload.remaining() > Integer.BYTES;
 		if (!isQuestion && !isAnswer) {
-			this.observer.onDropped(DropReason.MALFORMED);
+			this.counters.countDrop(DropReason.MALFORMED);
 		}
 		else if (isAnswer) {
 			Question question = this.questions.get(payload.getInt());
 			if (question == null || question.result.isDone() || !question.member.equals(message.origin())) {
-				this.observer.onDropped(DropReason.UNMATCHED_REPLY);
+				this.counters.countDrop(DropReason.UNMATCHED_REPLY);
 			}
 			else {
 				this.background.execute(() -> complete(question, payload));
@@ -109,7 +109,7 @@ final class ViewExchange {
 			this.background.execute(() -> answer(message.origin().id(), payload));
 		}
 		else {
-			this.observer.onDropped(DropReason.RATE_LIMIT);
+			this.counters.countDrop(DropReason.RATE_LIMIT);
 		}
 	}
 

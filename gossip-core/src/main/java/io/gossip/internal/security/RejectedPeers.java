@@ -1,31 +1,28 @@
 package io.gossip.internal.security;
 
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 import io.gossip.Address;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.crypto.ClusterKey;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.protocol.Finding;
+import io.gossip.internal.protocol.Finding.Rejected.Contact;
 
 /**
- * Describes, for the log, the peers whose packets this node refuses, because their keys
- * or certificates do not match. It writes at most one sentence per minute for each
- * reason. The sentence names the peer, the key ids of both sides, and the setting to
- * change.
+ * Reports the peers whose packets this node refuses, because their keys or certificates
+ * do not match. A description names the peer, the key ids of both sides and the setting
+ * to change, but never one that weakens security, because anybody may be the peer.
  */
 public final class RejectedPeers {
 
-	private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
-
 	/**
-	 * The number of refused datagrams in a row after which the log describes their
-	 * sender. While a cluster changes its key, each datagram comes in two copies, and
-	 * this node may be able to read only one of them.
+	 * The number of refused datagrams in a row after which their sender is reported.
+	 * While a cluster changes its key, each datagram comes in two copies, and this node
+	 * may be able to read only one of them.
 	 */
 	private static final int DATAGRAMS = 4;
 
@@ -38,47 +35,15 @@ public final class RejectedPeers {
 
 	private final boolean hasCertificate;
 
-	private final LongSupplier clockNanos;
-
-	private final Sink sink;
-
-	private final Map<Subject, Long> lastNanos = new HashMap<>();
+	private final Consumer<Finding> findings;
 
 	/** By address: how many datagrams from it were refused in a row. */
 	private final Map<Address, Integer> refused = new LinkedHashMap<>();
 
-	public RejectedPeers(NodeKeys keys, LongSupplier clockNanos, Sink sink) {
+	public RejectedPeers(NodeKeys keys, Consumer<Finding> findings) {
 		this.own = ids(keys.all().stream().map(ClusterKey::id).toList());
 		this.hasCertificate = keys.areOfRing();
-		this.clockNanos = clockNanos;
-		this.sink = sink;
-	}
-
-	/** What a sentence is about. For each subject, one sentence per minute is written. */
-	private record Subject(DropReason reason, boolean isAsked) {
-	}
-
-	/** Receives the sentences about refused peers. */
-	@FunctionalInterface
-	public interface Sink {
-
-		/**
-		 * Writes a sentence to the log.
-		 * @param sentence the sentence
-		 * @param isAsked whether this node has contacted the peer, for example as a seed.
-		 * If so, the settings of this node are probably wrong.
-		 */
-		void onRefused(String sentence, boolean isAsked);
-
-		/**
-		 * Handles a peer that this node has contacted, if their keys or certificates
-		 * certainly do not match. Unlike {@link #onRefused}, this method is not limited
-		 * to one call per minute.
-		 * @param sentence the sentence that describes the peer
-		 */
-		default void onMismatch(Address peer, String sentence) {
-		}
-
+		this.findings = findings;
 	}
 
 	/** The reasons why a TLS handshake with a peer failed. */
@@ -121,13 +86,11 @@ public final class RejectedPeers {
 	public void unknownKey(Address peer, List<Integer> keyIds, boolean isAsked) {
 		String problem = "Cannot decrypt packets from " + peer + ": it uses key " + ids(keyIds)
 				+ ", but this node has ";
-		String sentence = this.own.isEmpty() ? problem + "no key. Set gossip.security.key."
-				: problem + "key " + this.own + ". Set the same gossip.security.key and gossip.cluster on both, or"
-						+ " gossip.security.previous-key during a key rotation.";
-		write(DropReason.UNKNOWN_KEY, isAsked, sentence);
-		if (isAsked) {
-			this.sink.onMismatch(peer, sentence);
-		}
+		String sentence = this.own.isEmpty() ? problem + "no key. Set gossip.security.key." : problem + "key "
+				+ this.own
+				+ ". Set the same gossip.security.key and gossip.cluster on both. To change the key of a running"
+				+ " cluster, follow the steps in the security guide.";
+		report(peer, DropReason.UNKNOWN_KEY, contact(isAsked), sentence);
 	}
 
 	/**
@@ -135,12 +98,12 @@ public final class RejectedPeers {
 	 * @param isAsked whether the peer has declined the handshake of this node
 	 */
 	public void notEncrypted(Address peer, boolean isAsked) {
-		write(DropReason.NOT_ENCRYPTED, isAsked,
-				peer + (isAsked ? " has no key" : " sends plaintext") + ", but this node has "
+		report(peer, DropReason.NOT_ENCRYPTED, contact(isAsked),
+				peer + (isAsked ? " has no key or is not a gossip port" : " sends plaintext") + ", but this node has "
 						+ (this.hasCertificate ? "a certificate. Set " + SSL_BUNDLE + " there."
 								: "key " + this.own
-										+ ". Set gossip.security.key there. While a running cluster gets its first key,"
-										+ " set gossip.security.accept-plaintext here."));
+										+ ". Set gossip.security.key there. To encrypt a cluster that is already"
+										+ " running, follow the steps in the security guide."));
 	}
 
 	/**
@@ -148,7 +111,7 @@ public final class RejectedPeers {
 	 * encrypted with it.
 	 */
 	public void forged(Address peer) {
-		write(DropReason.FORGED, false,
+		report(peer, DropReason.FORGED, Contact.UNSOLICITED,
 				peer + " sent a packet that names a key of this node"
 						+ (this.own.isEmpty() ? "" : " (" + this.own + ")")
 						+ ", but fails authentication. It was corrupted in transit, or forged.");
@@ -163,10 +126,7 @@ public final class RejectedPeers {
 					+ "). " + sameAuthority();
 			case NO_CERTIFICATE -> " does not use TLS. Set " + SSL_BUNDLE + " there.";
 		};
-		write(DropReason.NOT_TRUSTED, isAsked, sentence);
-		if (isAsked) {
-			this.sink.onMismatch(peer, sentence);
-		}
+		report(peer, DropReason.NOT_TRUSTED, contact(isAsked), sentence);
 	}
 
 	/**
@@ -174,7 +134,8 @@ public final class RejectedPeers {
 	 * access.
 	 */
 	public void notAdmitted(Address peer, String problem) {
-		write(DropReason.NOT_TRUSTED, false, peer + " is refused, because its certificate " + problem + ".");
+		report(peer, DropReason.NOT_TRUSTED, Contact.CERTIFIED,
+				peer + " is refused, because its certificate " + problem + ".");
 	}
 
 	private static String sameAuthority() {
@@ -187,20 +148,18 @@ public final class RejectedPeers {
 	 * does not contain.
 	 */
 	public void misnamed(Address peer, PeerIdentity identity) {
-		write(DropReason.NOT_TRUSTED, false,
+		report(peer, DropReason.NOT_TRUSTED, Contact.CERTIFIED,
 				peer + " has a certificate for "
 						+ (identity.names().isEmpty() ? "nobody" : String.join(", ", identity.names()))
 						+ ", but sends packets as another node. It needs a certificate for its gossip.node.name.");
 	}
 
-	private void write(DropReason reason, boolean isAsked, String sentence) {
-		long nowNanos = this.clockNanos.getAsLong();
-		Subject subject = new Subject(reason, isAsked);
-		Long last = this.lastNanos.get(subject);
-		if (last == null || nowNanos - last >= PAUSE_NANOS) {
-			this.lastNanos.put(subject, nowNanos);
-			this.sink.onRefused(sentence, isAsked);
-		}
+	private static Contact contact(boolean isAsked) {
+		return isAsked ? Contact.ASKED : Contact.UNSOLICITED;
+	}
+
+	private void report(Address peer, DropReason reason, Contact contact, String problem) {
+		this.findings.accept(new Finding.Rejected(peer, reason, contact, problem));
 	}
 
 	private static String ids(List<Integer> keyIds) {

@@ -73,7 +73,7 @@ public final class NodeCalls {
 	/** Throws an {@link IllegalStateException} on the node thread. */
 	public void checkMayBlock() {
 		if (this.scheduler.isNodeThread()) {
-			throw new IllegalStateException("This method blocks, so it must not be called from a protocol observer or"
+			throw new IllegalStateException("This method blocks, so it must not be called"
 					+ " on the node's event loop: use its Async twin, or call it from another thread");
 		}
 	}

@@ -3,8 +3,8 @@ package io.gossip.internal.transport;
 import java.util.random.RandomGenerator;
 
 import io.gossip.Address;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.crypto.ConnectionCipher;
-import io.gossip.internal.observer.DropReason;
 import io.gossip.internal.security.NodeKeys;
 import io.gossip.internal.security.PeerIdentity;
 import io.gossip.internal.security.RejectedPeers;

@@ -3,8 +3,8 @@ package io.gossip.internal.transport;
 import java.net.InetSocketAddress;
 
 import io.gossip.Address;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.runtime.Inbound;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelFuture;

@@ -3,9 +3,9 @@ package io.gossip.internal.transport;
 import java.util.List;
 
 import io.gossip.Address;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.crypto.DatagramDecryptor;
 import io.gossip.internal.crypto.DecryptResult;
-import io.gossip.internal.observer.DropReason;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.runtime.Inbound;
 import io.gossip.internal.security.DatagramCipher;

@@ -12,8 +12,8 @@ import io.gossip.ClusterView;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.diagnostics.SecurityStatus;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.crypto.DatagramEncryptor;
-import io.gossip.internal.observer.TrafficClass;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketScratch;
 import io.gossip.internal.runtime.Transport;
@@ -75,7 +75,7 @@ final class NettyEndpoint implements Transport.Endpoint {
 		SecureRandom random = new SecureRandom();
 		LoopLocal local = LoopLocal.current();
 		DatagramCipher cipher = new DatagramCipher(this.keys, random, this.config.get(AdvancedSettings.MAX_MEMBERS));
-		RejectedPeers rejected = new RejectedPeers(this.keys, System::nanoTime, host.log());
+		RejectedPeers rejected = new RejectedPeers(this.keys, host.findings());
 		CertificateKeys ring = (this.certificate != null)
 				? new CertificateKeys(this.config, this.certificate, this.scheduler, host, cipher, this::sendKeys)
 				: null;

@@ -21,7 +21,7 @@ import io.gossip.GossipException;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.runtime.Inbound;
 import io.gossip.internal.runtime.SendErrors;

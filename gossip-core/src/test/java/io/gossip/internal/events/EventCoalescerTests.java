@@ -130,7 +130,7 @@ class EventCoalescerTests {
 			else {
 				int version = Integer.parseInt(state.substring(1));
 				event = switch (random.nextInt(5)) {
-					case 0 -> new Failed(member(number, version), 1, null, 0, Duration.ZERO);
+					case 0 -> new Failed(member(number, version), 1, false, null, 0, Duration.ZERO);
 					case 1 -> new Left(member(number, version), 1);
 					case 2 -> updated(number, version, version + 1);
 					default -> (state.startsWith("a")) ? new Suspected(member(number, version), 1, member(9).id())

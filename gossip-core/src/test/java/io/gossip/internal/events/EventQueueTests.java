@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import io.gossip.ClusterEvent;
 import io.gossip.ClusterView;
 import io.gossip.Subscription;
+import io.gossip.internal.support.Warnings;
 import io.gossip.testing.CapturedLog;
 import io.gossip.testing.Events;
 import io.gossip.testing.VirtualTime;
@@ -24,7 +25,7 @@ class EventQueueTests {
 
 	private final VirtualTime time = new VirtualTime();
 
-	private final Callbacks callbacks = new Callbacks(this.time.newScheduler());
+	private final Callbacks callbacks = new Callbacks(this.time.newScheduler(), new Warnings(() -> 0, () -> "node"));
 
 	private final EventQueue queue = new EventQueue(this.callbacks, QUEUE_MAX);
 
@@ -109,7 +110,7 @@ class EventQueueTests {
 		List.of(failed(1), failed(2)).forEach(events::publish);
 		try (CapturedLog log = new CapturedLog()) {
 			this.callbacks.close(Duration.ofSeconds(2));
-			assertThat(log.linesWith("failed: it")).singleElement().asString().contains("m1, m2");
+			assertThat(log.linesWith("failed: the process")).singleElement().asString().contains("m1, m2");
 		}
 	}
 

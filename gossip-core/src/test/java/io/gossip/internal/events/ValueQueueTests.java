@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 import io.gossip.ClusterValueChanged;
+import io.gossip.internal.support.Warnings;
 import io.gossip.testing.VirtualTime;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -15,7 +16,8 @@ class ValueQueueTests {
 
 	private final VirtualTime time = new VirtualTime();
 
-	private final ValueQueue queue = new ValueQueue(new Callbacks(this.time.newScheduler()));
+	private final ValueQueue queue = new ValueQueue(
+			new Callbacks(this.time.newScheduler(), new Warnings(() -> 0, () -> "node")));
 
 	private final Map<String, String> heard = new HashMap<>();
 

@@ -13,7 +13,7 @@ import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.ProtocolObserver;
+import io.gossip.internal.counters.Counters;
 import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.membership.TestMembers;
 import io.gossip.internal.protocol.wire.MessageBody;
@@ -55,12 +55,11 @@ class GoldenStateTests {
 		ViewExchange.Sender sender = (to, body, written) -> sent.add(body);
 		Member asker = TestMembers.member(9);
 		new ViewExchange(time.newScheduler(), Runnable::run,
-				() -> ClusterView.of(new MemberStatus(asker, MemberState.ALIVE, 1)), sender, 1000,
-				ProtocolObserver.NONE)
+				() -> ClusterView.of(new MemberStatus(asker, MemberState.ALIVE, 1)), sender, 1000, new Counters())
 			.ask(TestMembers.member(5), new CompletableFuture<>());
 		time.runDue();
 		byte[] question = sent.get(0);
-		new ViewExchange(time.newScheduler(), Runnable::run, () -> view, sender, 1000, ProtocolObserver.NONE)
+		new ViewExchange(time.newScheduler(), Runnable::run, () -> view, sender, 1000, new Counters())
 			.onMessage(new GossipMessage(asker, MessageBody.topic(question), MessageBody.payload(question),
 					GossipMessage.Kind.DIRECT));
 		time.runDue();

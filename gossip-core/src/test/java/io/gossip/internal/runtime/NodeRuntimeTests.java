@@ -21,9 +21,9 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.config.SeedProvider;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.NodeStatus;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.ProtocolObserver;
-import io.gossip.internal.protocol.engine.PlantedFaults;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.node.GossipNode;
 import io.gossip.simulator.internal.world.Node;
 import io.gossip.testing.CapturedLog;
@@ -200,21 +200,6 @@ class NodeRuntimeTests {
 	}
 
 	@Test
-	void aLonelyNodeIsNoLongerIsolatedWhenItsSeedsAreRemoved() {
-		GossipNode first = this.hosts.first("first");
-		AtomicReference<List<String>> seeds = new AtomicReference<>(through(first).seeds());
-		GossipNode second = this.hosts.started(named("second"), seeds::get);
-		awaitOneView(first, second);
-		first.close();
-		this.hosts.until("it is alone and looks for its seed",
-				() -> statusOf(second).isolated() && statusOf(second).joinAttempts() > 0);
-		seeds.set(List.of());
-		this.hosts.until("it forms a cluster of its own",
-				() -> !statusOf(second).isolated() && second.phase() == NodePhase.JOINED);
-		this.hosts.until("it no longer tries to join", () -> statusOf(second).joinAttempts() == 0);
-	}
-
-	@Test
 	void aNodeMayHaveItsOwnAddressAmongItsSeeds() {
 		awaitOneView(this.hosts.started(this.spare, named("own").set(Settings.PORT, 7946), through(this.spare)));
 	}
@@ -239,15 +224,15 @@ class NodeRuntimeTests {
 
 	@Test
 	void anInternalErrorBreaksTheNodeUntilItIsStartedAgain() {
-		GossipNode node = new VirtualTime().standalone(named("first").build(),
-				(setup) -> PlantedFaults.observedBy(setup, new ProtocolObserver() {
+		GossipNode node = new VirtualTime().standalone(named("first").build(), GossipEngine::new);
+		Counters.of(node.diagnostics()).addListener(new Counters.Listener() {
 
-					@Override
-					public void onDropped(DropReason reason) {
-						throw new ArithmeticException("planted");
-					}
+			@Override
+			public void onFirstDrop(DropReason reason) {
+				throw new ArithmeticException("planted");
+			}
 
-				}));
+		});
 		List<Object> heard = new ArrayList<>();
 		node.start();
 		node.cluster().subscribe(heard::add);

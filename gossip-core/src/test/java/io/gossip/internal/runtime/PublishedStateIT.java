@@ -8,8 +8,8 @@ import io.gossip.ClusterEvent;
 import io.gossip.ClusterView;
 import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
-import io.gossip.internal.observer.ProtocolObserver;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
@@ -26,7 +26,7 @@ class PublishedStateIT {
 	void aReaderOfTheNewViewDoesNotGetTheOldStatus() throws Exception {
 		GossipEngine engine = new GossipEngine(new EngineSetup(GossipConfig.defaults(), new NodeId(1), 1, "n",
 				Address.ofIpv4(0x7F000001, 1), new SplittableRandom(1), new MemberInterner(16), new NoEffects(),
-				ProtocolObserver.NONE, new PacketScratch(65536)));
+				new Counters(), new PacketScratch(65536)));
 		PublishedState state = new PublishedState(engine);
 		ClusterView before = state.view();
 		engine.join(0, List.of());

@@ -53,9 +53,11 @@ class SeedSearchTests {
 			return this.seeds;
 		}, SeedSearchTests::addressesOf, new DnsServices(DnsServices.HOST_SERVERS), () -> TestNodes.NO_OWN_ADDRESSES);
 		Scheduler scheduler = this.time.newScheduler();
-		NodeLog log = new NodeLog("node", "cluster", TestNodes.NO_OWN_ADDRESSES.advertised(),
-				new NodeWarnings(scheduler::nanoTime), scheduler::nanoTime);
 		return new SeedSearch(resolver::resolve, scheduler, new SeedSearch.Node() {
+
+			@Override
+			public void onSeeds(SeedResolver.Seeds found) {
+			}
 
 			@Override
 			public void join(List<Address> addresses) {
@@ -78,7 +80,7 @@ class SeedSearchTests {
 					.toArray(MemberStatus[]::new));
 			}
 
-		}, log, PAUSE.toNanos());
+		}, PAUSE.toNanos());
 	}
 
 	private static InetAddress[] addressesOf(String host) throws UnknownHostException {
@@ -129,7 +131,7 @@ class SeedSearchTests {
 		this.seeds = List.of(seed);
 		start();
 		this.joins.clear();
-		this.search.onMemberGone(gone, false);
+		this.search.onMemberGone(gone);
 		this.time.run(Duration.ofMinutes(2));
 		assertThat(this.joins).isNotEmpty().allMatch((addresses) -> addresses.contains(gone) == isKept);
 		this.time.run(PAUSE.multipliedBy(2));
@@ -140,7 +142,7 @@ class SeedSearchTests {
 	void aNodeThatLosesItsLastMemberJoinsOnlyThroughAFreshLookup() {
 		start();
 		this.seeds = List.of("127.0.0.1:3");
-		this.search.onMemberGone(seed(2), false);
+		this.search.onMemberGone(seed(2));
 		this.time.runDue();
 		assertThat(this.joins).containsExactly(List.of(seed(1)), List.of(EngineDriver.NOWHERE), List.of(seed(3)));
 	}
@@ -173,7 +175,7 @@ class SeedSearchTests {
 	void noLookupBeginsWhileAnotherOneBlocks() {
 		this.meanwhile = () -> {
 			for (int i = 0; i < 100; i++) {
-				this.search.onMemberGone(seed(1), false);
+				this.search.onMemberGone(seed(1));
 				this.time.runDue();
 			}
 		};

@@ -16,8 +16,8 @@ import io.gossip.MemberStatus;
 import io.gossip.NodeId;
 import io.gossip.Zone;
 import io.gossip.diagnostics.ViewComparison;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.ProtocolObserver;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.wire.MessageBody;
@@ -40,16 +40,7 @@ class ViewExchangeTests {
 
 	private final VirtualTime time = new VirtualTime();
 
-	private final List<DropReason> drops = new ArrayList<>();
-
-	private final ProtocolObserver observer = new ProtocolObserver() {
-
-		@Override
-		public void onDropped(DropReason reason) {
-			ViewExchangeTests.this.drops.add(reason);
-		}
-
-	};
+	private final Counters counters = new Counters();
 
 	private static Member member(int id) {
 		return new MemberRecord(new NodeId(id), 1, "orders-" + id, Address.ofIpv4(id, 7946), Zone.NONE, new TreeMap<>(),
@@ -70,7 +61,7 @@ class ViewExchangeTests {
 	private ViewExchange exchange(ClusterView view, Consumer<byte[]> sender) {
 		Scheduler scheduler = this.time.newScheduler();
 		return new ViewExchange(scheduler, scheduler::executeInBackground, () -> view,
-				(to, body, written) -> sender.accept(body), BYTES, this.observer);
+				(to, body, written) -> sender.accept(body), BYTES, this.counters);
 	}
 
 	private ViewExchange unheard() {
@@ -126,10 +117,12 @@ class ViewExchangeTests {
 		for (int i = 0; i <= ViewExchange.ANSWERS_PER_SECOND; i++) {
 			asked.onMessage(message(ASKER, questions.get(0)));
 		}
-		assertThat(this.drops).containsExactly(DropReason.RATE_LIMIT);
+		assertThat(this.counters.drops(DropReason.RATE_LIMIT)).isOne();
 		asker.onMessage(message(member(3), MessageBody.encodeReserved("view-answer", new byte[] { 0, 0, 0, 1, 1 })));
 		asker.onMessage(message(ASKED, MessageBody.encodeReserved("other", new byte[5])));
-		assertThat(this.drops).containsExactly(DropReason.RATE_LIMIT, DropReason.UNMATCHED_REPLY, DropReason.MALFORMED);
+		assertThat(List.of(DropReason.RATE_LIMIT, DropReason.UNMATCHED_REPLY, DropReason.MALFORMED))
+			.map(this.counters::drops)
+			.containsOnly(1L);
 	}
 
 }

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.concurrent.CompletableFuture;
 
+import io.gossip.NodePhase;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
@@ -87,7 +88,7 @@ class OwnSeedIT {
 		GossipNode node = startedFirst("0.0.0.0", "127.0.0.2", "localhost", UNRESOLVABLE);
 		eventually("attempts", () -> node.diagnostics().status().joinAttempts() >= 2);
 		assertThat(node.awaitJoined(Duration.ZERO)).isFalse();
-		assertThat(node.diagnostics().status().isolated()).isTrue();
+		assertThat(node.phase()).isEqualTo(NodePhase.JOINING);
 	}
 
 }

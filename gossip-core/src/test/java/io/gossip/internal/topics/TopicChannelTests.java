@@ -3,6 +3,7 @@ package io.gossip.internal.topics;
 import io.gossip.Member;
 import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.support.Warnings;
 import io.gossip.testing.VirtualTime;
 import org.junit.jupiter.api.Test;
 
@@ -12,8 +13,8 @@ class TopicChannelTests {
 
 	private final Scheduler scheduler = new VirtualTime().newScheduler();
 
-	private final TopicChannel channel = new TopicChannel("prices", this.scheduler, new Callbacks(this.scheduler), null,
-			16, (member) -> true);
+	private final TopicChannel channel = new TopicChannel("prices", this.scheduler,
+			new Callbacks(this.scheduler, new Warnings(() -> 0, () -> "node")), null, 16, (member) -> true);
 
 	private boolean accepts(int startId, long number) {
 		return this.channel.checkOrder(Member.of("orders-1", "10.0.0.7:7946"),

@@ -25,8 +25,8 @@ import io.gossip.Address;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.security.NodeKeys;
 import io.gossip.internal.security.RejectedPeers;
@@ -53,7 +53,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class EndpointIT {
 
 	private static final ConnectionHandshakes OPEN = new ConnectionHandshakes(NodeKeys.NONE, new SplittableRandom(1),
-			new RejectedPeers(NodeKeys.NONE, System::nanoTime, (sentence, isAsked) -> {
+			new RejectedPeers(NodeKeys.NONE, (finding) -> {
 			}), null);
 
 	private final EventLoop loop = new SingleThreadIoEventLoop(null, TestNodes.daemons("endpoint-test"),

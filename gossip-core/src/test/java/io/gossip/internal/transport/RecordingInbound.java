@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 import io.gossip.Address;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.runtime.Inbound;
 

@@ -2,7 +2,8 @@ package io.gossip.internal.protocol.antientropy;
 
 import io.gossip.Address;
 import io.gossip.config.AdvancedSettings;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.Counter;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MembershipTable;
@@ -122,7 +123,7 @@ public final class Sync implements SyncActions {
 		}
 		this.packetsLeft = PACKETS_PER_STEP;
 		open(to, id);
-		this.node.observer().onSyncStarted();
+		this.node.count(Counter.SYNCS);
 		this.antiEntropy.begin();
 	}
 

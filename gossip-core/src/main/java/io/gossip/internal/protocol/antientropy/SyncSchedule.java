@@ -4,6 +4,7 @@ import java.util.function.LongConsumer;
 
 import io.gossip.Address;
 import io.gossip.config.AdvancedSettings;
+import io.gossip.internal.counters.Counter;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.membership.Divergence;
@@ -129,12 +130,16 @@ public final class SyncSchedule {
 
 	/**
 	 * Records the view hash of a peer.
+	 * @param isLive whether the peer is a live member
 	 * @return whether view hashes have differed for so long that this node should start a
 	 * sync with the sender
 	 */
-	public boolean onViewHash(long nowNanos, long sender, long hash) {
-		boolean matches = this.divergence.onReceived(nowNanos, sender, hash, this.table.viewHash());
-		this.node.observer().onViewHashCompared(sender, hash, !matches);
+	public boolean onViewHash(long nowNanos, long sender, boolean isLive, long hash) {
+		boolean matches = this.divergence.onReceived(nowNanos, sender, isLive, hash, this.table.viewHash());
+		this.node.count(Counter.VIEW_HASHES_COMPARED);
+		if (!matches) {
+			this.node.count(Counter.VIEW_HASHES_DIFFERENT);
+		}
 		if (hash == this.table.viewHash()) {
 			this.lastEqualNanos = nowNanos;
 		}

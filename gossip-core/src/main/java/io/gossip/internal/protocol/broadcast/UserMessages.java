@@ -3,8 +3,10 @@ package io.gossip.internal.protocol.broadcast;
 import io.gossip.Member;
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.Counter;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.counters.TrafficClass;
+import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MembershipTable;
@@ -65,13 +67,14 @@ public final class UserMessages {
 			return dropped(DropReason.BROADCASTS_OFF);
 		}
 		if (this.sequence == WireLimits.VERSION_MAX || !this.allowance.tryTake(nowNanos, 1)) {
+			this.node.report(new Finding.RateLimited());
 			return dropped(DropReason.MESSAGE_RATE_LIMIT);
 		}
 		if (!this.broadcasts.offer(this.node.selfId(), this.node.selfInstance(), this.sequence, nowNanos, body)) {
 			return DropReason.MESSAGES_LIMIT;
 		}
 		this.sequence++;
-		this.node.observer().onMessageSent(body.length);
+		this.node.count(Counter.MESSAGES_SENT);
 		return null;
 	}
 
@@ -92,7 +95,7 @@ public final class UserMessages {
 		}
 		this.outbox.sendFrame(this.table.member(slot).address(), TrafficClass.RUMOR);
 		if (!MessageBody.isReserved(body)) {
-			this.node.observer().onMessageSent(body.length);
+			this.node.count(Counter.MESSAGES_SENT);
 		}
 		return null;
 	}
@@ -110,7 +113,7 @@ public final class UserMessages {
 			return;
 		}
 		if (origin == this.node.selfId()) {
-			this.node.observer().onMessageDuplicate();
+			this.node.count(Counter.MESSAGES_DUPLICATE);
 			return;
 		}
 		int slot = this.table.slotOf(origin);
@@ -124,7 +127,7 @@ public final class UserMessages {
 		}
 		long key = SeenBroadcasts.keyOf(origin, startId, number, body);
 		if (this.heard.contains(key)) {
-			this.node.observer().onMessageDuplicate();
+			this.node.count(Counter.MESSAGES_DUPLICATE);
 			return;
 		}
 		if (!this.origins.tryAcquire(nowNanos, origin)) {
@@ -163,7 +166,7 @@ public final class UserMessages {
 
 	private void deliver(Member origin, byte[] body, GossipMessage.Kind kind) {
 		if (!MessageBody.isReserved(body)) {
-			this.node.observer().onMessageReceived(body.length);
+			this.node.count(Counter.MESSAGES_RECEIVED);
 		}
 		this.node.effects()
 			.deliver(new GossipMessage(origin, MessageBody.topic(body), MessageBody.payload(body), kind));

@@ -6,7 +6,7 @@ import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.antientropy.Sync;
 import io.gossip.internal.protocol.membership.MembershipState;

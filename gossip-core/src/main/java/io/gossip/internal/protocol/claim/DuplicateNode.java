@@ -4,7 +4,9 @@ import io.gossip.Address;
 import io.gossip.NodeEvent;
 import io.gossip.NodePhase;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.Counter;
+import io.gossip.internal.counters.TrafficClass;
+import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.send.Outbox;
@@ -62,8 +64,6 @@ public final class DuplicateNode {
 	 * null if there was none.
 	 */
 	private @Nullable Address conflict;
-
-	private long conflictNanos;
 
 	private long toldNanos;
 
@@ -177,7 +177,6 @@ public final class DuplicateNode {
 		boolean isReported = this.conflict != null && this.conflict.equals(at)
 				&& nowNanos - this.toldNanos < TELL_AGAIN_NANOS;
 		this.conflict = at;
-		this.conflictNanos = nowNanos;
 		if (!isReported) {
 			this.toldNanos = nowNanos;
 		}
@@ -187,23 +186,8 @@ public final class DuplicateNode {
 		else if (!isReported) {
 			this.node.effects().emit(new NodeEvent.NameConflict(at));
 		}
-		this.node.observer().onIdentityConflict(this.self.member(), at);
-	}
-
-	/**
-	 * Returns the last address at which another process with this node's identity was
-	 * running, or null if there was none.
-	 */
-	public @Nullable Address conflict() {
-		return this.conflict;
-	}
-
-	/**
-	 * Returns when this node last heard another running process with its identity. If
-	 * there was none, the value has no meaning.
-	 */
-	public long conflictNanos() {
-		return this.conflictNanos;
+		this.node.count(Counter.IDENTITY_CONFLICTS);
+		this.node.report(new Finding.NameTaken(at));
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.util.function.LongConsumer;
 
 import io.gossip.Address;
 import io.gossip.MemberState;
+import io.gossip.internal.counters.Counter;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.send.PeerExchange;
@@ -227,16 +228,15 @@ public final class InboundClaims {
 	}
 
 	/**
-	 * Reports to the observer whether a received update was new. A known record from a
-	 * sync does not count as a duplicate, because a sync always sends some records that
-	 * do not differ.
+	 * Counts whether a received update was new. A known record from a sync does not count
+	 * as a duplicate, because a sync always sends some records that do not differ.
 	 */
 	private void count(PacketHeader header, boolean isNew, long madeNanos) {
 		if (isNew) {
 			this.packet.reportNew(header, madeNanos);
 		}
 		else if (!header.isSecondHand()) {
-			this.node.observer().onRumorDuplicate();
+			this.node.count(Counter.RUMORS_DUPLICATE);
 		}
 	}
 

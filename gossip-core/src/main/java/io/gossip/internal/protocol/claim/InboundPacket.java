@@ -1,8 +1,8 @@
 package io.gossip.internal.protocol.claim;
 
 import io.gossip.Address;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.UpdateSource;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.counters.UpdateSource;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipState;
@@ -131,15 +131,15 @@ public final class InboundPacket {
 	}
 
 	/**
-	 * Reports to the observer that this packet has brought a new update, and how old the
-	 * update is. If the update is older than this start of the node, the time since the
-	 * start is reported.
+	 * Records that this packet has brought a new update, and how old the update is. If
+	 * the update is older than this start of the node, the time since the start is
+	 * reported.
 	 * @param madeNanos when the update was made
 	 */
 	void reportNew(PacketHeader header, long madeNanos) {
 		long ageNanos = Math.min(this.nowNanos - madeNanos, this.times.runningNanos(this.nowNanos));
 		UpdateSource source = source(header);
-		this.node.observer().onUpdateHeard(source, ageNanos);
+		this.node.counters().countUpdate(source, ageNanos);
 		if (source != UpdateSource.SNAPSHOT) {
 			this.ages.add(ageNanos);
 		}

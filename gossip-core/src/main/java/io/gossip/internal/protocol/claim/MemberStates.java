@@ -7,7 +7,9 @@ import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.Counter;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.LocalIncarnation;
 import io.gossip.internal.protocol.membership.MemberTimes;
@@ -52,6 +54,8 @@ public final class MemberStates {
 	private final Retention retention;
 
 	private final ToleratedPauses pauses;
+
+	private boolean isLastLossSilent;
 
 	@SuppressWarnings("checkstyle:ParameterNumber")
 	public MemberStates(NodeContext node, MembershipState membership, RandomMembers randomMembers, RingNeighbours rings,
@@ -98,7 +102,7 @@ public final class MemberStates {
 			return fail(nowNanos, slot, silentSinceNanos, failure(nowNanos, slot, incarnation, accuser));
 		}
 		if (this.table.state(slot) == MemberState.FAILED && after.isIn()) {
-			this.node.observer().onFailureRefuted(this.table.member(slot));
+			this.node.count(Counter.FAILURES_REFUTED);
 		}
 		change(nowNanos, slot, after, incarnation, accuser);
 		return true;
@@ -128,13 +132,28 @@ public final class MemberStates {
 		return this.pauses.allowFailure(nowNanos, slot, silentSinceNanos);
 	}
 
+	/**
+	 * Returns whether the member that was lost last went silent, instead of leaving or
+	 * being found to have ended.
+	 */
+	public boolean isLastLossSilent() {
+		return this.isLastLossSilent;
+	}
+
+	/** Notes that the process of a failed member has turned out to have ended. */
+	public void onEnded(int slot) {
+		this.isLastLossSilent = false;
+		this.node.report(new Finding.Ended(this.table.member(slot)));
+	}
+
 	/** The only way in which a live member becomes failed. Returns whether it did. */
 	private boolean fail(long nowNanos, int slot, long silentSinceNanos, MemberEvent.Failed event) {
 		if (!mayFail(nowNanos, slot, silentSinceNanos)) {
 			return false;
 		}
 		change(nowNanos, slot, MemberState.FAILED, (int) event.incarnation(), 0);
-		this.node.observer().onFailure(event.member());
+		this.isLastLossSilent = !event.processEnded();
+		this.node.count(Counter.FAILURES);
 		this.node.effects().emit(event);
 		return true;
 	}
@@ -155,6 +174,7 @@ public final class MemberStates {
 		}
 		Member member = this.table.member(slot);
 		this.retention.keep(nowNanos, slot, 0);
+		this.isLastLossSilent &= after != MemberState.LEFT;
 		if (before.isIn() && after == MemberState.LEFT) {
 			this.node.effects().emit(new MemberEvent.Left(member, incarnation));
 		}
@@ -171,7 +191,7 @@ public final class MemberStates {
 		}
 		else if (before == MemberState.SUSPECT) {
 			this.rings.onIn(slot);
-			this.node.observer().onSuspicionRefuted(member);
+			this.node.count(Counter.SUSPICIONS_REFUTED);
 			this.node.effects().emit(new MemberEvent.Recovered(member, incarnation));
 		}
 	}
@@ -191,7 +211,7 @@ public final class MemberStates {
 		if (before != MemberState.SUSPECT) {
 			this.rings.onOut(slot);
 			Member member = this.table.member(slot);
-			this.node.observer().onSuspicionStarted(member);
+			this.node.count(Counter.SUSPICIONS);
 			NodeId who = new NodeId((accuser != 0) ? accuser : this.node.selfId());
 			this.node.effects().emit(new MemberEvent.Suspected(member, this.table.incarnation(slot), who));
 		}
@@ -202,8 +222,9 @@ public final class MemberStates {
 		long first = suspected ? this.suspicions.accuser(slot) : accuser;
 		Duration suspectedFor = suspected ? Duration.ofNanos(nowNanos - this.suspicions.startNanos(slot))
 				: Duration.ZERO;
-		return new MemberEvent.Failed(this.table.member(slot), incarnation, (first != 0) ? new NodeId(first) : null,
-				suspected ? this.suspicions.confirmations(slot) : 0, suspectedFor);
+		return new MemberEvent.Failed(this.table.member(slot), incarnation, this.suspicions.hasCrashed(slot),
+				(first != 0) ? new NodeId(first) : null, suspected ? this.suspicions.confirmations(slot) : 0,
+				suspectedFor);
 	}
 
 	/** Marks a member as failed without telling other members. */
@@ -220,8 +241,8 @@ public final class MemberStates {
 	 * @return whether the member is failed now
 	 */
 	public boolean deduceFailure(long nowNanos, int slot, long silentSinceNanos) {
-		boolean isFailed = fail(nowNanos, slot, silentSinceNanos,
-				new MemberEvent.Failed(this.table.member(slot), this.table.incarnation(slot), null, 0, Duration.ZERO));
+		boolean isFailed = fail(nowNanos, slot, silentSinceNanos, new MemberEvent.Failed(this.table.member(slot),
+				this.table.incarnation(slot), this.suspicions.hasCrashed(slot), null, 0, Duration.ZERO));
 		if (isFailed && this.table.isUsed(slot)) {
 			this.zones.deduce(slot);
 		}

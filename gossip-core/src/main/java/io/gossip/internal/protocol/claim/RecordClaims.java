@@ -4,7 +4,7 @@ import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.config.AdvancedSettings;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.membership.MemberTimes;

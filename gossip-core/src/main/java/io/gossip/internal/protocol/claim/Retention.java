@@ -6,7 +6,7 @@ import java.util.TreeMap;
 
 import io.gossip.MemberState;
 import io.gossip.config.AdvancedSettings;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.ForgottenMembers;
 import io.gossip.internal.protocol.membership.MemberTimes;

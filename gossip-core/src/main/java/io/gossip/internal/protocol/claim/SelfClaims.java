@@ -3,7 +3,7 @@ package io.gossip.internal.protocol.claim;
 import io.gossip.Address;
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.antientropy.SyncSchedule;
 import io.gossip.internal.protocol.membership.VersionWindow;

@@ -13,8 +13,10 @@ import io.gossip.NodePhase;
 import io.gossip.Zone;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
+import io.gossip.internal.counters.Counter;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.crypto.ClusterKey;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.MemberMetadata;
 import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.NodeContext;
@@ -296,12 +298,14 @@ public class SelfRecord {
 			// they would send it more packets, and it would soon fail again. Later,
 			// they answer its pings with corrections, and it refutes then.
 			this.node.drop(DropReason.TOO_BUSY);
+			this.node.report(new Finding.Overloaded());
 			return;
 		}
 		this.versions.raiseAbove(incarnation);
 		setLiveness(nowNanos);
 		this.health.add(gone ? 0 : 1);
-		this.node.observer().onSelfRefuted(incarnation());
+		this.node.count(Counter.SELF_REFUTATIONS);
+		this.node.report(new Finding.Refuted(incarnation()));
 		this.updates.tellStateFirst(MembershipTable.SELF, 0, nowNanos);
 		if (!gone) {
 			renewIfAccusedAgainAndAgain(nowNanos);

@@ -2,7 +2,8 @@ package io.gossip.internal.protocol.claim;
 
 import io.gossip.Member;
 import io.gossip.MemberState;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipState;
@@ -155,17 +156,16 @@ public class StateClaims {
 	}
 
 	/**
-	 * Tells the observer which members stop answering and come back again and again, if
-	 * the given one does.
+	 * Reports which members stop answering and come back again and again, if the given
+	 * one does.
 	 */
 	private void tellUnsteady(int nowMillis, int slot) {
 		if (isUnsteady(nowMillis, slot)) {
-			this.node.observer()
-				.onUnsteadyMembers(this.returns.members()
-					.mapToInt(this.table::slotOf)
-					.filter((other) -> isUnsteady(nowMillis, other))
-					.<Member>mapToObj(this.table::member)
-					.toList());
+			this.node.report(new Finding.Flapping(this.returns.members()
+				.mapToInt(this.table::slotOf)
+				.filter((other) -> isUnsteady(nowMillis, other))
+				.<Member>mapToObj(this.table::member)
+				.toList()));
 		}
 	}
 

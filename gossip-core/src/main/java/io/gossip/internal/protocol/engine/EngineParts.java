@@ -6,8 +6,9 @@ import io.gossip.MemberState;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.DeadlineHeap;
+import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.Lifecycle;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
@@ -93,7 +94,7 @@ class EngineParts implements ProbeActions {
 
 	final Suspicions suspicions;
 
-	final Divergence divergence = new Divergence();
+	final Divergence divergence;
 
 	final ByteBudgets budgets;
 
@@ -192,11 +193,12 @@ class EngineParts implements ProbeActions {
 		MembershipState membership = membership(setup, digest);
 		this.table = membership.table();
 		this.times = membership.times();
+		this.divergence = new Divergence(config.get(Settings.PROBE_INTERVAL).toNanos());
 		this.unreachableZones = membership.zones();
 		this.suspicions = membership.suspicions();
 		RandomMembers randomMembers = new RandomMembers(this.table, this::isWorthTelling, random);
 		RingNeighbours rings = rings();
-		this.budgets = new ByteBudgets(config, setup.observer(), this.node.lifecycle());
+		this.budgets = new ByteBudgets(config, setup.counters(), this.node.lifecycle());
 		PacketEncoder encoder = new PacketEncoder(setup.scratch(), this.node.clusterId());
 		MemberMessages members = new MemberMessages(membership, encoder);
 		this.updates = new Updates(this.node, this.table, members, this.budgets);
@@ -207,7 +209,7 @@ class EngineParts implements ProbeActions {
 		this.peers = new PeerExchange(this.node, membership, randomMembers, this.budgets, this.outbox,
 				refutationSequence);
 		this.overload = new OverloadDetector(config);
-		this.health = new LocalHealth(config.get(AdvancedSettings.MAX_LOCAL_HEALTH), setup.observer());
+		this.health = new LocalHealth(config.get(AdvancedSettings.MAX_LOCAL_HEALTH));
 		this.roundTrips = new RoundTripTimes(config.get(AdvancedSettings.PROBE_TIMEOUT).toNanos());
 		this.detector = detector(randomMembers, rings, probeSequence);
 		this.dissemination = dissemination(randomMembers, rings);
@@ -246,13 +248,13 @@ class EngineParts implements ProbeActions {
 		this.snapshots = snapshots(randomMembers);
 		this.leave = new LeaveProtocol(this.node, this.table, randomMembers, this.self, this.outbox);
 		this.move = new AddressChange(this.node, this.table, this.self, this.outbox, this.addressCheck);
-		this.healing = new Healing(this.node, membership, this.join, this.peers);
-		this.isolation = new Isolation(this.node, membership, this.states, this.peers, this.detector, this.join);
+		this.healing = new Healing(this.node, membership, this.states, this.join, this.peers);
+		this.isolation = new Isolation(this.node, membership, this.states, this.peers, this.detector);
 	}
 
 	private FailureDetector detector(RandomMembers randomMembers, RingNeighbours rings, int firstSequence) {
 		return new FailureDetector(this.node.config(), this.table, randomMembers, rings, this.health, this.roundTrips,
-				firstSequence, this, this.node.observer());
+				firstSequence, this, this.node.counters());
 	}
 
 	private SelfClaims selfClaims() {
@@ -319,7 +321,7 @@ class EngineParts implements ProbeActions {
 		Timers timers = new Timers();
 		return new NodeContext(setup.config(), setup.id().value(), setup.startId(),
 				PacketHeader.clusterIdOf(setup.config().get(Settings.CLUSTER)), setup.random(), setup.effects(),
-				setup.observer(), timers, new Lifecycle(timers));
+				setup.counters(), timers, new Lifecycle(timers));
 	}
 
 	private static MembershipState membership(EngineSetup setup, DigestTree digest) {
@@ -370,7 +372,8 @@ class EngineParts implements ProbeActions {
 	 */
 	void onStall(long nowNanos, long stallNanos) {
 		this.node.lifecycle().stalled(nowNanos);
-		this.node.observer().onStall(stallNanos);
+		this.node.counters().recordStall(stallNanos);
+		this.node.report(new Finding.Stalled(stallNanos));
 		this.detector.voidRounds();
 		this.zoneProbes.onStall();
 		this.stateClaims.extendSuspicions(stallNanos);

@@ -5,7 +5,7 @@ import java.util.random.RandomGenerator;
 import io.gossip.Address;
 import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
-import io.gossip.internal.observer.ProtocolObserver;
+import io.gossip.internal.counters.Counters;
 import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketScratch;
@@ -24,26 +24,26 @@ import io.gossip.internal.protocol.wire.VersionRange;
  * @param interner lets several nodes in one thread share equal member objects, to save
  * memory
  * @param effects sends packets and emits events for the engine
- * @param observer receives what metrics and traces need
+ * @param counters the counters of the node, which outlive the engine
  * @param scratch writes and reads packets, up to the size of the largest frame ({@code
  * advanced.transport.max-frame-size}). All nodes of a thread may share it.
  * @param versions the protocol versions that the engine speaks
  */
 public record EngineSetup(GossipConfig config, NodeId id, int startId, String name, Address address,
-		RandomGenerator random, MemberInterner interner, Effects effects, ProtocolObserver observer,
-		PacketScratch scratch, VersionRange versions) {
+		RandomGenerator random, MemberInterner interner, Effects effects, Counters counters, PacketScratch scratch,
+		VersionRange versions) {
 
 	/** Creates a setup with the versions of this build. */
 	public EngineSetup(GossipConfig config, NodeId id, int startId, String name, Address address,
-			RandomGenerator random, MemberInterner interner, Effects effects, ProtocolObserver observer,
+			RandomGenerator random, MemberInterner interner, Effects effects, Counters counters,
 			PacketScratch scratch) {
-		this(config, id, startId, name, address, random, interner, effects, observer, scratch, VersionRange.CURRENT);
+		this(config, id, startId, name, address, random, interner, effects, counters, scratch, VersionRange.CURRENT);
 	}
 
 	/** Returns this setup with the versions of another build, to simulate an upgrade. */
 	public EngineSetup speaking(VersionRange others) {
 		return new EngineSetup(this.config, this.id, this.startId, this.name, this.address, this.random, this.interner,
-				this.effects, this.observer, this.scratch, others);
+				this.effects, this.counters, this.scratch, others);
 	}
 
 }

@@ -16,8 +16,9 @@ import io.gossip.NodePhase;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.Observations;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.counters.TrafficClass;
+import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.MemberMetadata;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
@@ -40,8 +41,8 @@ import org.jspecify.annotations.Nullable;
  * at the time that {@link #nextDeadline()} returns.
  *
  * <p>
- * Only one thread may use an engine at a time. Effects and observers must not call it. If
- * they do, it throws an {@link IllegalStateException}.
+ * Only one thread may use an engine at a time. Its effects must not call it. If they do,
+ * it throws an {@link IllegalStateException}.
  */
 @SuppressWarnings("try") // try blocks only close their Step, and do not use it
 public final class GossipEngine {
@@ -184,7 +185,7 @@ public final class GossipEngine {
 	 */
 	public void onDatagram(long nowNanos, Address from, byte[] buffer, int offset, int length) {
 		try (Step unused = enter(nowNanos)) {
-			this.node.observer().onDatagramReceived(length + this.parts.outbox.encryptionBytes());
+			this.node.counters().countReceived(length + this.parts.outbox.encryptionBytes());
 			this.router.onPacket(nowNanos, from, false, buffer, offset, length);
 		}
 	}
@@ -199,7 +200,7 @@ public final class GossipEngine {
 	 */
 	public void onFrame(long nowNanos, Address from, byte[] buffer, int offset, int length) {
 		try (Step unused = enter(nowNanos)) {
-			this.node.observer().onFrameReceived(length);
+			this.node.counters().countReceived(length);
 			this.router.onPacket(nowNanos, from, true, buffer, offset, length);
 		}
 	}
@@ -232,7 +233,9 @@ public final class GossipEngine {
 			this.parts.join.onUnreachable(nowNanos, to, why);
 			this.parts.crashes.onConnectionEnded(nowNanos, to, why);
 			this.parts.detector.onConnectionFailed(nowNanos, to, why);
+			this.parts.healing.onUnreachable(to, why);
 			if (why == UnreachableReason.REFUSED) {
+				this.parts.isolation.onViewChanged(nowNanos);
 				this.parts.duplicate.onRefused(nowNanos, to);
 			}
 		}
@@ -291,6 +294,13 @@ public final class GossipEngine {
 			if (this.node.lifecycle().isActive()) {
 				this.parts.self.updateMetadata(nowNanos, Collections.unmodifiableSortedMap(new TreeMap<>(metadata)));
 			}
+		}
+	}
+
+	/** Asks the seeds again without waiting for the backoff, if the node is joining. */
+	public void retryJoin(long nowNanos) {
+		try (Step unused = enter(nowNanos)) {
+			this.parts.join.retry(nowNanos);
 		}
 	}
 
@@ -362,8 +372,8 @@ public final class GossipEngine {
 	}
 
 	/**
-	 * Lets a member call this node at its advertised address. The observer gets the
-	 * result.
+	 * Lets a member call this node at its advertised address. The result is a
+	 * {@link Finding}.
 	 */
 	public void checkAddress(long nowNanos) {
 		try (Step unused = enter(nowNanos)) {
@@ -492,32 +502,14 @@ public final class GossipEngine {
 		return this.parts.broadcasts.size();
 	}
 
-	/** Returns the share of received view hashes that differ from this node's, 0 to 1. */
+	/** Returns the share of the members heard recently that have another view, 0 to 1. */
 	public double divergence() {
-		return this.parts.divergence.share();
+		return this.parts.divergence.share(this.lastStepNanos);
 	}
 
-	/** Returns a number that changes whenever {@link #divergentPeers()} may change. */
-	public int divergenceRevision() {
-		return this.parts.divergence.revision();
-	}
-
-	/** Returns how many members lately sent another view hash than this node's. */
+	/** Returns how many of the members heard recently have another view. */
 	public int divergentPeers() {
-		return this.parts.divergence.peers();
-	}
-
-	/**
-	 * Returns the address at which another process with this node's identity has been
-	 * noticed, or null if there was none.
-	 */
-	public @Nullable Address duplicate() {
-		return this.parts.duplicate.conflict();
-	}
-
-	/** Returns when this node last noticed the process at {@link #duplicate()}. */
-	public long duplicateNanos() {
-		return this.parts.duplicate.conflictNanos();
+		return this.parts.divergence.peers(this.lastStepNanos);
 	}
 
 	/** Returns the number of updates that wait to be sent. */
@@ -525,9 +517,9 @@ public final class GossipEngine {
 		return this.parts.updates.size();
 	}
 
-	/** Returns whether this node hears no other member, although there should be some. */
+	/** Returns whether the other members have gone silent, and this node hears none. */
 	public boolean isolated() {
-		return this.node.lifecycle().isActive() && this.parts.isolation.isIsolated();
+		return this.node.lifecycle().isTakingPart() && this.parts.isolation.isIsolated();
 	}
 
 	/** Returns the number of attempts to join since the last success. */
@@ -554,7 +546,7 @@ public final class GossipEngine {
 	private Step enter(long nowNanos) {
 		if (this.stepping) {
 			throw new IllegalStateException(
-					"the engine was called from within one of its own steps; effects and observers must not call it");
+					"the engine was called from within one of its own steps; effects must not call it");
 		}
 		this.stepping = true;
 		long deadline = nextDeadline();
@@ -579,6 +571,7 @@ public final class GossipEngine {
 			this.parts.divergence.onOwnHash(nowNanos, this.lastViewHash, hash);
 			this.parts.crashes.onViewChanged(nowNanos);
 			this.authentications.onViewChanged(nowNanos);
+			this.parts.isolation.onViewChanged(nowNanos);
 			this.lastViewHash = hash;
 		}
 		// Once this node has joined and knows other members, skip what only a join needs.

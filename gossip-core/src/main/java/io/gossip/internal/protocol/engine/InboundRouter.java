@@ -3,8 +3,9 @@ package io.gossip.internal.protocol.engine;
 import io.gossip.Address;
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.counters.TrafficClass;
+import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.claim.InboundPacket;
@@ -107,16 +108,23 @@ final class InboundRouter implements MessageHandler {
 		return header.sender() != 0 && check(header) == null;
 	}
 
-	/** Tells the other end of a connection that it has reached the wrong node. */
+	/**
+	 * Tells the other end of a connection that it has reached the wrong node, or handles
+	 * such an answer.
+	 */
 	private void explain(long now, Address source, PacketHeader header, DropReason reason) {
 		if (reason == DropReason.WRONG_CLUSTER && !header.isCorrection() && this.decoder.validate() == null) {
 			this.parts.outbox.onHeard(header);
 			this.parts.peers.tellOtherCluster(now, source, header.sender());
 		}
+		else if (reason == DropReason.WRONG_CLUSTER && header.isCorrection()) {
+			this.node.report(new Finding.OtherCluster(source));
+		}
 		else if (reason == DropReason.OWN_PACKET && !header.isCorrection()) {
 			this.parts.peers.tellItself(source);
 		}
 		else if (reason == DropReason.OWN_PACKET) {
+			this.node.report(new Finding.OwnAddress(source));
 			this.parts.join.onUnreachable(now, source, UnreachableReason.REFUSED);
 		}
 	}
@@ -226,7 +234,7 @@ final class InboundRouter implements MessageHandler {
 
 	private void onViewHash(PacketHeader header, int slot) {
 		long now = this.packet.nowNanos;
-		if (this.parts.syncs.onViewHash(now, header.sender(), header.viewHash())) {
+		if (this.parts.syncs.onViewHash(now, header.sender(), this.table.isIn(slot), header.viewHash())) {
 			// Use the address in the member's record. The source address of a datagram
 			// may not accept connections.
 			Address own = this.table.member(slot).address();
@@ -455,8 +463,7 @@ final class InboundRouter implements MessageHandler {
 	public void onJoin(PacketHeader header, int sequence, boolean isReferred, int members, SnapshotShare share) {
 		if (!this.packet.isFrame || this.node.phase() == NodePhase.LEFT) {
 			// Accept a request to join only over a connection. The answer is long, and
-			// the
-			// source address of a datagram can be forged.
+			// the source address of a datagram can be forged.
 			this.node.drop(this.packet.isFrame ? DropReason.NOT_READY : DropReason.MALFORMED);
 			this.packet.isVoid = true;
 			return;

@@ -1,6 +1,6 @@
 package io.gossip.internal.protocol.engine;
 
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.probe.FailureDetector;

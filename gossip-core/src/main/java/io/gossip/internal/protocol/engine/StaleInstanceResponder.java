@@ -1,7 +1,7 @@
 package io.gossip.internal.protocol.engine;
 
 import io.gossip.Address;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.wire.MessageHandler;
 import io.gossip.internal.protocol.wire.PacketDecoder;

@@ -1,6 +1,7 @@
 package io.gossip.internal.protocol.engine;
 
 import io.gossip.Address;
+import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.send.RateLimiter;
@@ -70,7 +71,7 @@ final class VersionNegotiation {
 			VersionRange versions) {
 		int slot = this.parts.table.slotOf(header.sender());
 		Address peer = (slot != MembershipTable.NO_SLOT) ? this.parts.table.member(slot).address() : source;
-		this.parts.node.observer().onIncompatiblePeer(peer, versions.lowest(), versions.highest());
+		this.parts.node.report(new Finding.IncompatiblePeer(peer, versions.lowest(), versions.highest()));
 		if (header.isCorrection()) {
 			return;
 		}

@@ -2,7 +2,7 @@ package io.gossip.internal.protocol.join;
 
 import io.gossip.Address;
 import io.gossip.NodePhase;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.claim.SelfRecord;
 import io.gossip.internal.protocol.membership.MembershipTable;

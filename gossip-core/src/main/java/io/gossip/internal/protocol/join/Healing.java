@@ -1,22 +1,27 @@
 package io.gossip.internal.protocol.join;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 import io.gossip.Address;
 import io.gossip.MemberState;
+import io.gossip.NodeId;
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
-import io.gossip.internal.protocol.membership.MembershipState;
+import io.gossip.internal.protocol.UnreachableReason;
+import io.gossip.internal.protocol.claim.MemberStates;
 import io.gossip.internal.protocol.membership.MemberTimes;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.send.PeerExchange;
 
 /**
  * Finds lost members again, for example after a partition. At regular intervals, this
  * node pings failed members, and seeds that are not the address of a live member. It
- * never stops doing so.
+ * never stops doing so. The attempts also reveal that a silent member has ended later.
  */
 public final class Healing {
 
@@ -37,6 +42,8 @@ public final class Healing {
 
 	private final MemberTimes times;
 
+	private final MemberStates states;
+
 	private final JoinProtocol join;
 
 	private final PeerExchange peers;
@@ -45,12 +52,20 @@ public final class Healing {
 
 	private final long intervalNanos;
 
+	/**
+	 * The failed members whose host has not refused the last connection, and whether that
+	 * is settled. It is not while the first attempt may still be under way.
+	 */
+	private final Map<NodeId, Boolean> unrefused = new TreeMap<>();
+
 	private boolean isDriverConfirmingSeeds;
 
-	public Healing(NodeContext node, MembershipState membership, JoinProtocol join, PeerExchange peers) {
+	public Healing(NodeContext node, MembershipState membership, MemberStates states, JoinProtocol join,
+			PeerExchange peers) {
 		this.node = node;
 		this.table = membership.table();
 		this.times = membership.times();
+		this.states = states;
 		this.join = join;
 		this.peers = peers;
 		this.timer = node.timer(Timer.Kind.HEAL, this::onTimer);
@@ -81,12 +96,41 @@ public final class Healing {
 		pingSeeds();
 	}
 
+	/**
+	 * Handles the end of a connection. A host that begins to refuse connections to a
+	 * failed member can be reached, so the process is gone. If it has refused them all
+	 * along, a firewall may be answering.
+	 */
+	public void onUnreachable(Address to, UnreachableReason why) {
+		if (this.table.count(MemberState.FAILED) == 0
+				|| (why != UnreachableReason.CLOSED && why != UnreachableReason.REFUSED)) {
+			return;
+		}
+		int slot = this.table.findFrom(MembershipTable.SELF,
+				(each) -> hasFailed(each) && this.table.member(each).address().equals(to));
+		if (slot == MembershipTable.NO_SLOT) {
+			return;
+		}
+		NodeId id = this.table.member(slot).id();
+		if (why == UnreachableReason.CLOSED) {
+			this.unrefused.put(id, true);
+		}
+		else if (Boolean.TRUE.equals(this.unrefused.remove(id))) {
+			this.states.onEnded(slot);
+		}
+	}
+
 	private void onTimer(long nowNanos) {
+		if (!this.unrefused.isEmpty()) {
+			this.unrefused.keySet().removeIf((id) -> !hasFailed(this.table.slotOf(id.value())));
+		}
 		if (this.table.count(MemberState.FAILED) > 0) {
 			this.peers.askToRefute(nowNanos,
 					this.table.findFrom(this.node.random().nextInt(this.table.slots()), this::hasFailed));
 			if (isSeeker()) {
-				this.peers.askToRefuteOnNewConnection(recentlyFailed(nowNanos));
+				int slot = recentlyFailed(nowNanos);
+				this.unrefused.merge(this.table.member(slot).id(), false, (earlier, now) -> true);
+				this.peers.askToRefuteOnNewConnection(slot);
 			}
 		}
 		if (!this.isDriverConfirmingSeeds) {
@@ -127,7 +171,8 @@ public final class Healing {
 	}
 
 	private boolean hasFailed(int slot) {
-		return this.table.isUsed(slot) && this.table.state(slot) == MemberState.FAILED;
+		return slot != MembershipTable.NO_SLOT && this.table.isUsed(slot)
+				&& this.table.state(slot) == MemberState.FAILED;
 	}
 
 }

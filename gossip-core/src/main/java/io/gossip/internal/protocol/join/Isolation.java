@@ -9,8 +9,8 @@ import io.gossip.config.Settings;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.claim.MemberStates;
-import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MemberTimes;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.ScatteredSlots;
 import io.gossip.internal.protocol.membership.UnreachableZones;
@@ -24,6 +24,11 @@ import io.gossip.internal.protocol.send.PeerExchange;
  * is over. It tells nobody, because these members may be alive on the other side of a
  * network partition. When it hears one of them again, it pings the others, and restores
  * those that answer.
+ *
+ * <p>
+ * This node is <em>isolated</em> if the other members have gone silent and it hears none.
+ * It is not if the last of them has left or its process has ended, because that news has
+ * reached this node over a working network.
  */
 public final class Isolation {
 
@@ -66,8 +71,6 @@ public final class Isolation {
 
 	private final FailureDetector detector;
 
-	private final JoinProtocol join;
-
 	private final PingSweep pingSweep;
 
 	private final Timer timer;
@@ -77,14 +80,9 @@ public final class Isolation {
 	/** The time between two batches of pings. */
 	private final long stepNanos;
 
-	/** Whether this node is isolated because it hears nobody. */
-	private boolean isCutOff;
+	private boolean isIsolated;
 
-	/**
-	 * Whether this node has emitted {@link Isolated}, and not {@link Reconnected} since.
-	 */
-	private boolean isTold;
-
+	/** When this node became isolated. */
 	private long sinceNanos;
 
 	/** Why this node is pinging many members now. */
@@ -94,7 +92,7 @@ public final class Isolation {
 	private int pings;
 
 	public Isolation(NodeContext node, MembershipState membership, MemberStates states, PeerExchange peers,
-			FailureDetector detector, JoinProtocol join) {
+			FailureDetector detector) {
 		this.node = node;
 		this.table = membership.table();
 		this.times = membership.times();
@@ -102,38 +100,40 @@ public final class Isolation {
 		this.states = states;
 		this.peers = peers;
 		this.detector = detector;
-		this.join = join;
 		this.pingSweep = new PingSweep(membership, peers);
 		this.timer = node.timer(Timer.Kind.ISOLATION, this::onTimer);
 		this.intervalNanos = node.config().get(Settings.PROBE_INTERVAL).toNanos();
 		this.stepNanos = this.intervalNanos / PINGS;
 	}
 
-	/** Returns whether this node hears no other member, although there should be some. */
 	public boolean isIsolated() {
-		return this.isCutOff || this.join.isIsolated();
+		return this.isIsolated;
 	}
 
 	/** Checks whether this node seems to be cut off, or hears other members again. */
 	public void update(long nowNanos) {
-		if (this.isTold) {
-			// While the members return, this node still counts as isolated, so that its
-			// application keeps the last view until most of them are back.
-			boolean isOver = this.isCutOff ? this.times.hasHeardSince(this.sinceNanos) : !this.join.isIsolated();
-			if (this.search != Search.RETURNED && isOver) {
-				this.isTold = false;
-				this.isCutOff = false;
-				this.node.effects().emit(new Reconnected());
-			}
-		}
-		else if (this.search == Search.NONE && seemsCutOff(nowNanos)) {
+		if (!this.isIsolated && this.search == Search.NONE && seemsCutOff(nowNanos)) {
 			begin(nowNanos, Search.SILENT);
 		}
-		else if (this.table.sizeIn() <= 1 && this.join.isIsolated()
-				&& (this.node.phase() == NodePhase.JOINED || this.join.attempts() > 1)) {
-			// A node that is still starting counts as isolated only after its first
-			// attempt to join has failed.
-			tell(nowNanos);
+		onViewChanged(nowNanos);
+	}
+
+	/** Begins or ends the isolation if the last member is lost, or the first is back. */
+	public void onViewChanged(long nowNanos) {
+		boolean isAlone = this.table.sizeIn() <= 1;
+		if (!this.isIsolated) {
+			if (isAlone && this.states.isLastLossSilent() && this.node.phase() == NodePhase.JOINED) {
+				becomeIsolated(nowNanos);
+			}
+			return;
+		}
+		// While the members return, this node still counts as isolated, so that its
+		// application keeps the last view until most of them are back.
+		boolean isOver = isAlone ? !this.states.isLastLossSilent()
+				: this.search != Search.RETURNED && this.times.hasHeardSince(this.sinceNanos);
+		if (isOver) {
+			this.isIsolated = false;
+			this.node.effects().emit(new Reconnected());
 		}
 	}
 
@@ -227,9 +227,8 @@ public final class Isolation {
 		long beganNanos = this.pingSweep.beganNanos();
 		IntPredicate isDue = (slot) -> this.table.isIn(slot)
 				&& this.states.mayFail(nowNanos, slot, beganNanos + this.stepNanos);
-		if (!this.isTold && this.table.findFrom(MembershipTable.SELF, isDue) != MembershipTable.NO_SLOT) {
-			tell(nowNanos);
-			this.isCutOff = true;
+		if (!this.isIsolated && this.table.findFrom(MembershipTable.SELF, isDue) != MembershipTable.NO_SLOT) {
+			becomeIsolated(nowNanos);
 		}
 		for (int slot = 1; slot < this.table.slots(); slot++) {
 			if (this.table.isIn(slot)) {
@@ -253,8 +252,8 @@ public final class Isolation {
 		this.detector.forgetUnanswered();
 	}
 
-	private void tell(long nowNanos) {
-		this.isTold = true;
+	private void becomeIsolated(long nowNanos) {
+		this.isIsolated = true;
 		this.sinceNanos = nowNanos;
 		this.node.effects().emit(new Isolated());
 	}

@@ -6,7 +6,9 @@ import java.util.List;
 import io.gossip.Address;
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.Counter;
+import io.gossip.internal.counters.TrafficClass;
+import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.UnreachableReason;
@@ -116,8 +118,15 @@ public final class JoinProtocol {
 	 */
 	public void seeds(long nowNanos, List<Address> fresh) {
 		boolean hasNew = this.seeds.set(fresh, this.self.member().address());
-		if (hasNew && isIsolated() && this.timer.isArmed()) {
+		if (hasNew && needsSeed() && this.timer.isArmed()) {
 			this.seedsAsked = 0;
+			this.timer.armBy(nowNanos);
+		}
+	}
+
+	/** Ends the pause between two attempts, if this node is still waiting for a seed. */
+	public void retry(long nowNanos) {
+		if (this.node.phase() == NodePhase.JOINING && !this.waiting && !this.answered) {
 			this.timer.armBy(nowNanos);
 		}
 	}
@@ -141,7 +150,7 @@ public final class JoinProtocol {
 
 	/** Begins, continues or ends an attempt. Does nothing if the join is complete. */
 	private void onTimer(long nowNanos) {
-		boolean isComplete = !isIsolated() && !this.shares.isAny() && !this.wantsWhole;
+		boolean isComplete = !needsSeed() && !this.shares.isAny() && !this.wantsWhole;
 		if (!this.node.lifecycle().isTakingPart() || (this.node.phase() == NodePhase.JOINED && isComplete)) {
 			this.attempts = 0;
 			stop();
@@ -363,7 +372,7 @@ public final class JoinProtocol {
 	}
 
 	private void giveUp(long nowNanos) {
-		if (this.node.phase() == NodePhase.JOINED && !isIsolated()) {
+		if (this.node.phase() == NodePhase.JOINED && !needsSeed()) {
 			// This node is a member, and only lacks a part of another snapshot. Syncs
 			// bring the rest.
 			stop();
@@ -372,9 +381,9 @@ public final class JoinProtocol {
 		this.waiting = false;
 		this.wantsWhole = this.shares.isAny();
 		this.shares.clear();
-		long delay = retryDelayNanos();
-		this.timer.arm(nowNanos + delay);
-		this.node.observer().onJoinAttempt(this.attempts, delay);
+		this.timer.arm(nowNanos + retryDelayNanos());
+		this.node.count(Counter.JOIN_ATTEMPTS);
+		this.node.report(new Finding.JoinFailed());
 	}
 
 	/**
@@ -473,13 +482,13 @@ public final class JoinProtocol {
 			this.timer.arm(nowNanos);
 		}
 		this.wasInCompany = inCompany;
-		if (this.node.phase() == NodePhase.JOINED && isIsolated() && !this.timer.isArmed()) {
+		if (this.node.phase() == NodePhase.JOINED && needsSeed() && !this.timer.isArmed()) {
 			this.timer.arm(nowNanos);
 		}
 	}
 
 	/** Returns whether there are seeds, but no other live member is known. */
-	public boolean isIsolated() {
+	private boolean needsSeed() {
 		return !this.seeds.isEmpty() && this.table.sizeIn() <= 1;
 	}
 

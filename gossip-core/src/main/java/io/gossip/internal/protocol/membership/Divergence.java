@@ -10,56 +10,61 @@ import io.gossip.NodeId;
 import io.gossip.diagnostics.Observations.HeardView;
 
 /**
- * Measures how many received view hashes differ from this node's view hash. A view hash
- * is a hash over all live members that a node knows. A received hash counts as equal if
- * this node had the same hash at most five seconds earlier or later, which ignores
- * differences that last only until updates arrive.
+ * Compares the view hashes in received packets with this node's. A hash that this node
+ * had at most five seconds ago matches, because its sender may only be waiting for an
+ * update that is on its way.
+ *
+ * <p>
+ * The reported divergence uses the latest hash of each live member, if it has arrived
+ * within the last {@value #RECENT_INTERVALS} probe intervals and after this node's last
+ * change of view. Older hashes say nothing about whether the two views differ now.
  */
 public final class Divergence {
 
-	private static final long WINDOW_NANOS = 5_000_000_000L;
+	/** A node receives about two view hashes in each probe interval. */
+	private static final int RECENT_INTERVALS = 3;
+
+	private static final long SPREAD_NANOS = 5_000_000_000L;
 
 	private static final int SAMPLES = 128;
 
 	private static final int OWN = 16;
 
-	private static final byte EMPTY = 0;
+	private final long recentNanos;
 
-	private static final byte PENDING = 1;
-
-	private static final byte MATCHED = 2;
-
-	private static final byte DIVERGENT = 3;
-
+	/** The received hashes with their senders and times, as a ring buffer. */
 	private final long[] hashes = new long[SAMPLES];
 
+	/** Zero where the sender is no live member, or a later hash has replaced this one. */
 	private final long[] senders = new long[SAMPLES];
 
 	private final long[] times = new long[SAMPLES];
 
-	private final byte[] verdicts = new byte[SAMPLES];
+	private final boolean[] differing = new boolean[SAMPLES];
 
+	private int next;
+
+	private int size;
+
+	/** How many of the newest samples have arrived after the last change of view. */
+	private int sinceChange;
+
+	/** This node's earlier hashes and when they were replaced, as a ring buffer. */
 	private final long[] ownHashes = new long[OWN];
 
 	private final long[] ownUntil = new long[OWN];
 
-	private int next;
-
-	private int oldestPending;
-
 	private int ownNext;
-
-	private int known;
-
-	private int divergent;
-
-	private int revision;
 
 	private boolean differs;
 
 	private long differsSince;
 
 	private long staysNanos;
+
+	public Divergence(long probeIntervalNanos) {
+		this.recentNanos = RECENT_INTERVALS * probeIntervalNanos;
+	}
 
 	/**
 	 * Records that this node's view hash has changed.
@@ -70,44 +75,39 @@ public final class Divergence {
 		this.ownHashes[this.ownNext] = before;
 		this.ownUntil[this.ownNext] = nowNanos;
 		this.ownNext = (this.ownNext + 1) % OWN;
-		for (int i = this.oldestPending; i != this.next; i = (i + 1) % SAMPLES) {
-			if (this.verdicts[i] == PENDING && this.hashes[i] == after && nowNanos - this.times[i] <= WINDOW_NANOS) {
-				judge(i, MATCHED);
-			}
+		this.sinceChange = 0;
+		for (int age = 0; age < this.size && nowNanos - this.times[at(age)] <= SPREAD_NANOS; age++) {
+			this.differing[at(age)] &= this.hashes[at(age)] != after;
 		}
 	}
 
 	/**
 	 * Compares a received view hash with the current and the recent ones of this node.
-	 * @param sender the member that sent the hash
+	 * @param sender the node that sent the hash
+	 * @param isLive whether the sender is a live member
 	 * @param own this node's current hash
-	 * @return whether the hash equals one that this node had in the last five seconds
+	 * @return whether the hash matches
 	 */
-	public boolean onReceived(long nowNanos, long sender, long hash, long own) {
-		settle(nowNanos);
-		int at = this.next;
-		if (this.verdicts[at] == PENDING) {
-			judge(at, DIVERGENT);
-		}
-		forget(at);
-		this.hashes[at] = hash;
-		this.senders[at] = sender;
-		this.times[at] = nowNanos;
-		this.verdicts[at] = PENDING;
-		this.next = (at + 1) % SAMPLES;
-		if (this.oldestPending == this.next) {
-			this.oldestPending = (this.oldestPending + 1) % SAMPLES;
+	public boolean onReceived(long nowNanos, long sender, boolean isLive, long hash, long own) {
+		for (int age = 0; isCurrent(nowNanos, age); age++) {
+			if (this.senders[at(age)] == sender) {
+				this.senders[at(age)] = 0;
+				break;
+			}
 		}
 		boolean matches = hash == own || wasOurs(nowNanos, hash);
-		if (matches) {
-			judge(at, MATCHED);
-			this.differs = false;
-		}
-		else if (!this.differs) {
-			this.differs = true;
+		this.hashes[this.next] = hash;
+		this.senders[this.next] = isLive ? sender : 0;
+		this.times[this.next] = nowNanos;
+		this.differing[this.next] = !matches;
+		this.next = (this.next + 1) % SAMPLES;
+		this.size = Math.min(this.size + 1, SAMPLES);
+		this.sinceChange = Math.min(this.sinceChange + 1, SAMPLES);
+		if (!matches && !this.differs) {
 			this.differsSince = nowNanos;
 		}
-		this.staysNanos = matches ? 0 : nowNanos - firstSeenNanos(at, hash);
+		this.differs = !matches;
+		this.staysNanos = matches ? 0 : nowNanos - firstSeenNanos(nowNanos, hash);
 		return matches;
 	}
 
@@ -123,73 +123,55 @@ public final class Divergence {
 		return this.differs ? Math.max(nowNanos - this.differsSince, this.staysNanos) : 0;
 	}
 
-	/** Returns the share of received hashes that differ, 0 to 1. */
-	public double share() {
-		return (this.known == 0) ? 0 : (double) this.divergent / this.known;
+	/** Returns the share of the members heard recently whose hash differs, 0 to 1. */
+	public double share(long nowNanos) {
+		int divergent = peers(nowNanos);
+		return (divergent == 0) ? 0 : (double) divergent / (divergent + count(nowNanos, false));
 	}
 
-	/**
-	 * Returns a number that changes whenever the result of {@link #peers()} may change.
-	 */
-	public int revision() {
-		return this.revision;
+	/** Returns the number of members heard recently whose hash differs. */
+	public int peers(long nowNanos) {
+		return count(nowNanos, true);
 	}
 
-	/** Returns the number of members that recently sent differing hashes. */
-	public int peers() {
+	private int count(long nowNanos, boolean isDiffering) {
 		int count = 0;
-		for (int i = 0; i < SAMPLES && this.divergent > 0; i++) {
-			count += (this.verdicts[i] == DIVERGENT && isFirstOfSender(i)) ? 1 : 0;
+		for (int age = 0; isCurrent(nowNanos, age); age++) {
+			count += (this.senders[at(age)] != 0 && this.differing[at(age)] == isDiffering) ? 1 : 0;
 		}
 		return count;
 	}
 
 	/**
-	 * Returns the last view hash of each member that recently sent one, the newest first.
-	 * A hash that differs is not counted as different for five seconds. During this time,
-	 * the member keeps the verdict on its previous hash.
+	 * Returns the last view hash of each member, the newest first. A differing hash that
+	 * no longer counts is left out, because the member's view is then unknown.
 	 */
 	public List<HeardView> heard(long nowNanos) {
 		List<HeardView> heard = new ArrayList<>();
 		Set<Long> seen = new TreeSet<>();
-		for (int back = 1; back <= SAMPLES; back++) {
-			int i = (this.next + SAMPLES - back) % SAMPLES;
-			if (this.verdicts[i] != EMPTY && seen.add(this.senders[i])) {
-				heard.add(new HeardView(new NodeId(this.senders[i]), this.hashes[i], wasDivergent(i),
+		for (int age = 0; age < this.size; age++) {
+			int i = at(age);
+			if (this.senders[i] != 0 && seen.add(this.senders[i]) && (!this.differing[i] || isCurrent(nowNanos, age))) {
+				heard.add(new HeardView(new NodeId(this.senders[i]), this.hashes[i], this.differing[i],
 						Duration.ofNanos(nowNanos - this.times[i])));
 			}
 		}
 		return heard;
 	}
 
-	/**
-	 * Returns whether the last judged hash of a member differed from this node's. A hash
-	 * that differs is judged only five seconds after it has arrived.
-	 */
-	private boolean wasDivergent(int at) {
-		int i = at;
-		for (int back = 0; back < SAMPLES; back++, i = (i + SAMPLES - 1) % SAMPLES) {
-			if (this.senders[i] == this.senders[at] && (this.verdicts[i] == MATCHED || this.verdicts[i] == DIVERGENT)) {
-				return this.verdicts[i] == DIVERGENT;
-			}
-		}
-		return false;
+	/** Returns the index of a sample, where the newest has the age 0. */
+	private int at(int age) {
+		return (this.next + SAMPLES - 1 - age) % SAMPLES;
 	}
 
-	private boolean isFirstOfSender(int at) {
-		for (int i = 0; i < at; i++) {
-			if (this.verdicts[i] == DIVERGENT && this.senders[i] == this.senders[at]) {
-				return false;
-			}
-		}
-		return true;
+	private boolean isCurrent(long nowNanos, int age) {
+		return age < this.sinceChange && nowNanos - this.times[at(age)] <= this.recentNanos;
 	}
 
-	private long firstSeenNanos(int at, long hash) {
-		long first = this.times[at];
-		for (int i = 0; i < SAMPLES; i++) {
-			if (this.hashes[i] == hash && (this.verdicts[i] == PENDING || this.verdicts[i] == DIVERGENT)
-					&& this.times[i] - first < 0) {
+	private long firstSeenNanos(long nowNanos, long hash) {
+		long first = nowNanos;
+		for (int i = 0; i < this.size; i++) {
+			if (this.hashes[i] == hash && this.differing[i] && this.times[i] - first < 0) {
 				first = this.times[i];
 			}
 		}
@@ -198,46 +180,11 @@ public final class Divergence {
 
 	private boolean wasOurs(long nowNanos, long hash) {
 		for (int i = 0; i < OWN; i++) {
-			if (this.ownHashes[i] == hash && this.ownUntil[i] != 0 && nowNanos - this.ownUntil[i] <= WINDOW_NANOS) {
+			if (this.ownHashes[i] == hash && this.ownUntil[i] != 0 && nowNanos - this.ownUntil[i] <= SPREAD_NANOS) {
 				return true;
 			}
 		}
 		return false;
-	}
-
-	/**
-	 * Counts received hashes as different if five seconds have passed and this node did
-	 * not have the same hash.
-	 */
-	private void settle(long nowNanos) {
-		while (this.oldestPending != this.next && (this.verdicts[this.oldestPending] != PENDING
-				|| nowNanos - this.times[this.oldestPending] > WINDOW_NANOS)) {
-			if (this.verdicts[this.oldestPending] == PENDING) {
-				judge(this.oldestPending, DIVERGENT);
-			}
-			this.oldestPending = (this.oldestPending + 1) % SAMPLES;
-		}
-	}
-
-	private void judge(int at, byte verdict) {
-		this.verdicts[at] = verdict;
-		this.known++;
-		countDivergent(verdict, 1);
-	}
-
-	private void forget(int at) {
-		if (this.verdicts[at] != EMPTY) {
-			this.known--;
-			countDivergent(this.verdicts[at], -1);
-			this.verdicts[at] = EMPTY;
-		}
-	}
-
-	private void countDivergent(byte verdict, int change) {
-		if (verdict == DIVERGENT) {
-			this.divergent += change;
-			this.revision++;
-		}
 	}
 
 }

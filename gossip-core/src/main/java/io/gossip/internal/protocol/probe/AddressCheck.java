@@ -2,8 +2,9 @@ package io.gossip.internal.protocol.probe;
 
 import io.gossip.Address;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.counters.TrafficClass;
+import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.membership.MembershipTable;
@@ -16,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Finds out whether other members can reach this node at its advertised address. The node
  * asks a member to call that address by UDP and TCP. The member confirms on the
  * connection of the request, which works even if the address does not, and says which
- * source address it sees. The result only goes to the observer.
+ * source address it sees. The result is reported as a {@link Finding}.
  */
 public final class AddressCheck {
 
@@ -111,7 +112,7 @@ public final class AddressCheck {
 			peer = (this.seed != null && this.requests % 2 == 0) ? this.seed : randomMember();
 		}
 		else if (++this.lostCalls == LOST_CALLS) {
-			this.node.observer().onAddressUnreachable(peer.address, this.seenAt, this.isReachedByUdp);
+			this.node.report(new Finding.AddressUnreachable(peer.address, this.seenAt, this.isReachedByUdp));
 			restart(nowNanos + RECHECK_INTERVALS * this.intervalNanos);
 			return;
 		}
@@ -163,7 +164,7 @@ public final class AddressCheck {
 		this.isReachedByUdp |= !isFrame;
 		if (isFrame) {
 			this.timer.disarm();
-			this.node.observer().onAddressReached();
+			this.node.report(new Finding.AddressReached());
 			if (!this.isReachedByUdp) {
 				this.paths.doubt(nowNanos, member);
 			}

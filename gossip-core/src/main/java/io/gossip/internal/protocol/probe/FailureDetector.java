@@ -6,9 +6,9 @@ import io.gossip.Address;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.ProbeOutcome;
-import io.gossip.internal.observer.ProtocolObserver;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.counters.ProbeOutcome;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.peer.RandomMembers;
@@ -56,7 +56,7 @@ public final class FailureDetector {
 
 	private final RoundTripTimes roundTrips;
 
-	private final ProtocolObserver observer;
+	private final Counters counters;
 
 	private final long intervalNanos;
 
@@ -73,7 +73,7 @@ public final class FailureDetector {
 
 	public FailureDetector(GossipConfig config, MembershipTable table, RandomMembers randomMembers,
 			RingNeighbours rings, LocalHealth health, RoundTripTimes roundTrips, int firstSequence,
-			ProbeActions actions, ProtocolObserver observer) {
+			ProbeActions actions, Counters counters) {
 		this.table = table;
 		this.randomMembers = randomMembers;
 		this.rings = rings;
@@ -81,7 +81,7 @@ public final class FailureDetector {
 		this.health = health;
 		this.roundTrips = roundTrips;
 		this.actions = actions;
-		this.observer = observer;
+		this.counters = counters;
 		this.intervalNanos = config.get(Settings.PROBE_INTERVAL).toNanos();
 		this.helpersWanted = config.get(AdvancedSettings.INDIRECT_PROBES);
 		this.nextSequence = firstSequence;
@@ -144,7 +144,7 @@ public final class FailureDetector {
 		}
 		int free = Integer.numberOfTrailingZeros(~this.running);
 		if (free == ROUNDS) {
-			this.observer.onDropped(DropReason.PROBES_LIMIT);
+			this.counters.countDrop(DropReason.PROBES_LIMIT);
 			return;
 		}
 		this.running |= 1 << free;
@@ -240,7 +240,7 @@ public final class FailureDetector {
 			}
 			else if (round.refused && !this.actions.hasHeardSince(nowNanos, round.slot, round.sentNanos)) {
 				close(index);
-				this.observer.onProbe(ProbeOutcome.TIMEOUT, nowNanos - round.sentNanos);
+				this.counters.countProbe(ProbeOutcome.TIMEOUT, nowNanos - round.sentNanos);
 				this.actions.accuse(nowNanos, round.slot, round.sentNanos, true);
 			}
 			else if (!round.late) {
@@ -430,13 +430,13 @@ public final class FailureDetector {
 		ProbeRound round = this.rounds[index];
 		this.history.onAnswered(round.late && !round.slow, round.place != ProbePlan.NONE);
 		this.health.add(round.late ? 0 : -1);
-		this.observer.onProbe(outcome, nowNanos - round.sentNanos);
+		this.counters.countProbe(outcome, nowNanos - round.sentNanos);
 	}
 
 	private void finish(long nowNanos, int index) {
 		ProbeRound round = this.rounds[index];
 		close(index);
-		this.observer.onProbe(ProbeOutcome.TIMEOUT, nowNanos - round.sentNanos);
+		this.counters.countProbe(ProbeOutcome.TIMEOUT, nowNanos - round.sentNanos);
 		if (!this.actions.trustsSilenceSince(round.sentNanos)) {
 			// The problem is probably this node itself.
 			return;

@@ -2,8 +2,6 @@ package io.gossip.internal.protocol.probe;
 
 import java.util.random.RandomGenerator;
 
-import io.gossip.internal.observer.ProtocolObserver;
-
 /**
  * This node's estimate of its own health. Score 0 is healthy. If several members do not
  * answer, the problem may be this node itself. The higher the score, the longer this node
@@ -13,18 +11,14 @@ public final class LocalHealth {
 
 	private final int max;
 
-	private final ProtocolObserver observer;
-
 	private int score;
 
 	/**
 	 * Creates the estimate. At first, the node is healthy.
 	 * @param max the maximum score; 0 means that the node always counts as healthy
-	 * @param observer is told every change of the score
 	 */
-	public LocalHealth(int max, ProtocolObserver observer) {
+	public LocalHealth(int max) {
 		this.max = max;
-		this.observer = observer;
 	}
 
 	/**
@@ -32,11 +26,7 @@ public final class LocalHealth {
 	 * @param points positive for signs of bad health, negative for good ones
 	 */
 	public void add(int points) {
-		int changed = Math.min(Math.max(this.score + points, 0), this.max);
-		if (changed != this.score) {
-			this.score = changed;
-			this.observer.onLocalHealth(changed);
-		}
+		this.score = Math.min(Math.max(this.score + points, 0), this.max);
 	}
 
 	/** Returns the score, 0 to the maximum. */

@@ -8,7 +8,8 @@ import io.gossip.Address;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.TrafficClass;
+import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.membership.MembershipTable;
@@ -133,7 +134,7 @@ public final class PathChecks {
 		List<Member> live = this.tunnels.liveMembers();
 		if (!live.equals(this.reported)) {
 			this.reported = live;
-			this.node.observer().onTcpOnlyMembers(live);
+			this.node.report(new Finding.TcpOnly(live));
 		}
 		if (isChecking || !live.isEmpty()) {
 			this.timer.arm(nowNanos + this.intervalNanos / ECHOES);

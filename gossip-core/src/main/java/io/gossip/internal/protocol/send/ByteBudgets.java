@@ -2,9 +2,9 @@ package io.gossip.internal.protocol.send;
 
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.crypto.DatagramEncryptor;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.internal.protocol.Lifecycle;
 
 /**
@@ -44,7 +44,7 @@ public final class ByteBudgets {
 	/** The maximum share of the budget for updates that probes can take. */
 	private static final double LENT_SHARE = 0.5;
 
-	private final ProtocolObserver observer;
+	private final Counters counters;
 
 	private final TokenBucket rumors;
 
@@ -83,8 +83,8 @@ public final class ByteBudgets {
 
 	private long unwritableSinceNanos;
 
-	public ByteBudgets(GossipConfig config, ProtocolObserver observer, Lifecycle lifecycle) {
-		this.observer = observer;
+	public ByteBudgets(GossipConfig config, Counters counters, Lifecycle lifecycle) {
+		this.counters = counters;
 		this.boost = new StartupBoost(lifecycle);
 		this.overheadBytes = HEADER_BYTES + (config.isEncrypted() ? DatagramEncryptor.OVERHEAD_BYTES : 0);
 		this.rumorBytesPerSecond = config.get(AdvancedSettings.MAX_RUMOR_TRAFFIC);
@@ -193,7 +193,7 @@ public final class ByteBudgets {
 
 	private boolean grants(boolean isGranted, DropReason otherwise) {
 		if (!isGranted) {
-			this.observer.onDropped(otherwise);
+			this.counters.countDrop(otherwise);
 		}
 		return isGranted;
 	}

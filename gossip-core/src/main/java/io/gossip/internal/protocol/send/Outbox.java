@@ -6,8 +6,8 @@ import java.util.List;
 import io.gossip.Address;
 import io.gossip.Member;
 import io.gossip.config.AdvancedSettings;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.crypto.DatagramEncryptor;
-import io.gossip.internal.observer.TrafficClass;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.wire.PacketEncoder;
@@ -279,13 +279,13 @@ public class Outbox {
 		}
 		int length = this.encoder.tunneledLength();
 		this.node.effects().sendFrame(connection, trafficClass, this.encoder.buffer(), 0, length);
-		this.node.observer().onFrameSent(trafficClass, length);
+		this.node.counters().countSent(trafficClass, length);
 	}
 
 	/** Sends the datagram by UDP, even to a member that answers only over TCP. */
 	public void sendByUdp(Address to, TrafficClass trafficClass) {
 		this.node.effects().sendDatagram(to, trafficClass, this.encoder.buffer(), 0, this.encoder.length());
-		this.node.observer().onDatagramSent(trafficClass, this.encoder.length() + this.encryptionBytes);
+		this.node.counters().countSent(trafficClass, this.encoder.length() + this.encryptionBytes);
 	}
 
 	/**
@@ -308,7 +308,7 @@ public class Outbox {
 	/** Sends the packet as a frame. */
 	public void sendFrame(Address to, TrafficClass trafficClass) {
 		this.node.effects().sendFrame(to, trafficClass, this.encoder.buffer(), 0, this.encoder.length());
-		this.node.observer().onFrameSent(trafficClass, this.encoder.length());
+		this.node.counters().countSent(trafficClass, this.encoder.length());
 	}
 
 	/**

@@ -1,7 +1,7 @@
 package io.gossip.internal.protocol.send;
 
 import io.gossip.config.AdvancedSettings;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.rumor.RumorKind;

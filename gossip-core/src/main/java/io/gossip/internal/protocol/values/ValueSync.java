@@ -2,8 +2,8 @@ package io.gossip.internal.protocol.values;
 
 import io.gossip.Address;
 import io.gossip.NodePhase;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.send.Outbox;

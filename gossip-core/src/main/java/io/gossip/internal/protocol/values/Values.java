@@ -13,7 +13,8 @@ import io.gossip.ClusterValue;
 import io.gossip.ClusterValueChanged;
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.rumor.MessageQueue;
 import io.gossip.internal.protocol.send.ByteBudgets;
@@ -136,6 +137,7 @@ public final class Values extends MessagePiggyback {
 			return dropped(DropReason.VALUES_LIMIT);
 		}
 		if (!this.allowance.tryTake(now, 1)) {
+			this.node.report(new Finding.RateLimited());
 			return dropped(DropReason.MESSAGE_RATE_LIMIT);
 		}
 		adopt(entry, true);

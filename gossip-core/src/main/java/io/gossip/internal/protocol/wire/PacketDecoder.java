@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.gossip.MemberState;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -117,7 +117,6 @@ public final class ZoneFailureDetector {
 		this.lastHeard.onUnreachable(zone);
 		this.expired.onUnreachable(zone);
 		Zone unreachable = this.table.zones().zone(zone);
-		this.node.observer().onZoneUnreachable(unreachable);
 		this.node.effects().emit(new ZoneUnreachable(unreachable));
 		this.rings.onManyChanged();
 		this.held.holdZone(nowNanos, zone);
@@ -127,7 +126,6 @@ public final class ZoneFailureDetector {
 	private void setReachable(long nowNanos, int zone) {
 		this.zones.remove(zone);
 		Zone reachable = this.table.zones().zone(zone);
-		this.node.observer().onZoneReachable(reachable);
 		this.node.effects().emit(new ZoneReachable(reachable));
 		this.rings.onManyChanged();
 		// Cancel all running probes. Their targets may be silent only because the zone

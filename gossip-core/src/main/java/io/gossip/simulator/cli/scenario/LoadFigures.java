@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.simulator.cli.report.Figure;
 import io.gossip.simulator.cli.report.Report;
 import io.gossip.simulator.cli.report.Samples;

@@ -2,7 +2,7 @@ package io.gossip.simulator.internal.invariant;
 
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.membership.VersionWindow;
 import io.gossip.internal.protocol.wire.MessageHandler;
 import io.gossip.internal.protocol.wire.PacketDecoder;
@@ -36,7 +36,7 @@ final class AccusationsAreAnswered implements Invariant {
 	@Override
 	public void onReceive(World world, Node receiver, byte[] buffer, int length) {
 		this.reader.accused = NOT_ACCUSED;
-		this.tooBusy = world.statistics().drops(DropReason.TOO_BUSY);
+		this.tooBusy = receiver.counters().drops(DropReason.TOO_BUSY);
 		if (!Watched.includes(world, receiver) || !isMember(receiver)) {
 			return;
 		}
@@ -58,7 +58,7 @@ final class AccusationsAreAnswered implements Invariant {
 		long accused = this.reader.accused;
 		this.reader.accused = NOT_ACCUSED;
 		if (accused == NOT_ACCUSED || !isMember(node) || node.incarnationOf(node) > accused
-				|| (!node.isHealthy() && world.statistics().drops(DropReason.TOO_BUSY) > this.tooBusy)) {
+				|| (!node.isHealthy() && node.counters().drops(DropReason.TOO_BUSY) > this.tooBusy)) {
 			return null;
 		}
 		return node.name() + " was accused at incarnation " + accused + " and did not answer: its own incarnation is "

@@ -10,7 +10,7 @@ import io.gossip.ClusterEvent;
 import io.gossip.MemberEvent;
 import io.gossip.NodeEvent;
 import io.gossip.config.AdvancedSettings;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.simulator.internal.world.Invariant;
 import io.gossip.simulator.internal.world.Node;
 import io.gossip.simulator.internal.world.World;

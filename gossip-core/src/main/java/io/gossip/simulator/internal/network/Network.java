@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.gossip.Address;
-import io.gossip.internal.observer.ProtocolObserver;
+import io.gossip.internal.counters.Counters;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -179,8 +179,8 @@ public final class Network {
 	 * @return the handle of the packet, or {@link PacketSlab#NONE} if the receiver
 	 * refuses it
 	 */
-	public int decrypt(long nowNanos, NetworkNode to, int source, int packet, ProtocolObserver observer) {
-		int decrypted = this.encryption.decrypt(nowNanos, to, this.hosts.address(source), packet, observer);
+	public int decrypt(long nowNanos, NetworkNode to, int source, int packet, Counters counters) {
+		int decrypted = this.encryption.decrypt(nowNanos, to, this.hosts.address(source), packet, counters);
 		@Nullable NetworkNode from = this.hosts.resident(source);
 		if (decrypted == PacketSlab.NONE && from != null) {
 			from.disturb();

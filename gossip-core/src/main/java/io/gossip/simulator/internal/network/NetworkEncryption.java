@@ -7,10 +7,10 @@ import java.util.List;
 
 import io.gossip.Address;
 import io.gossip.config.AdvancedSettings;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.crypto.DatagramEncryptor;
 import io.gossip.internal.crypto.DecryptResult;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.internal.security.DatagramCipher;
 import io.gossip.internal.security.NodeKeys;
 import org.jspecify.annotations.Nullable;
@@ -85,11 +85,11 @@ public final class NetworkEncryption {
 	/**
 	 * Decrypts a datagram that has arrived.
 	 * @param packet the handle of the datagram, which is released unless it is returned
-	 * @param observer receives the reason if the datagram is rejected
+	 * @param counters the counters of the receiver, in case the datagram is rejected
 	 * @return the handle of the packet, or {@link PacketSlab#NONE} if it is rejected or a
 	 * second copy
 	 */
-	int decrypt(long nowNanos, NetworkNode to, Address source, int packet, ProtocolObserver observer) {
+	int decrypt(long nowNanos, NetworkNode to, Address source, int packet, Counters counters) {
 		if (!this.isReal) {
 			return packet;
 		}
@@ -104,7 +104,7 @@ public final class NetworkEncryption {
 			return this.packets.store(this.scratch, 0, cipher.decryptor().length());
 		}
 		if (result != DecryptResult.SECOND_COPY) {
-			observer.onDropped(DropReason.valueOf(result.name()));
+			counters.countDrop(DropReason.valueOf(result.name()));
 		}
 		return PacketSlab.NONE;
 	}

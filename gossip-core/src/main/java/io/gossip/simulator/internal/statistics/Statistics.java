@@ -7,18 +7,21 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.ToLongFunction;
 
 import io.gossip.Address;
 import io.gossip.ClusterEvent;
-import io.gossip.Member;
 import io.gossip.MemberEvent;
+import io.gossip.NodeEvent;
 import io.gossip.NodeId;
 import io.gossip.Zone;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.ProbeOutcome;
-import io.gossip.internal.observer.ProtocolObserver;
-import io.gossip.internal.observer.TrafficClass;
-import io.gossip.internal.observer.UpdateSource;
+import io.gossip.internal.counters.Counter;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.counters.ProbeOutcome;
+import io.gossip.internal.counters.TrafficClass;
+import io.gossip.internal.counters.UpdateSource;
+import io.gossip.internal.protocol.Finding;
 import io.gossip.simulator.internal.network.Hosts;
 import io.gossip.simulator.internal.network.Network;
 import io.gossip.simulator.internal.network.NetworkNode;
@@ -28,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Counters for the traffic, probes and events of all nodes in a simulation. To keep large
  * simulations within memory, figures are kept per node but not per pair of nodes.
  */
-public final class Statistics implements ProtocolObserver {
+public final class Statistics implements Counters.Listener {
 
 	/** The size of the IP and UDP headers of a datagram. */
 	public static final int DATAGRAM_OVERHEAD_BYTES = 28;
@@ -49,9 +52,13 @@ public final class Statistics implements ProtocolObserver {
 
 	private final Map<NodeId, ObservedNode> byId = new TreeMap<>();
 
-	private final long[] drops = new long[DropReason.values().length];
+	/** The counters of all nodes, including those of processes that were replaced. */
+	private final List<Counters> tables = new ArrayList<>();
 
-	private final long[] probes = new long[ProbeOutcome.values().length];
+	/** By {@link Counter}: the total at the last reset. */
+	private final long[] countsBefore = new long[Counter.values().length];
+
+	private long rumorsHeardBefore;
 
 	private Histogram updateAges = new Histogram();
 
@@ -77,25 +84,11 @@ public final class Statistics implements ProtocolObserver {
 	private IntConsumer onUnreachable = (node) -> {
 	};
 
-	private int current;
-
-	private long rumorsHeard;
-
-	private long rumorDuplicates;
-
-	private long hashesCompared;
-
-	private long hashesDivergent;
-
 	private long events;
 
 	private long suspicions;
 
 	private long failures;
-
-	private long syncs;
-
-	private long conflicts;
 
 	private long sinceNanos;
 
@@ -130,15 +123,32 @@ public final class Statistics implements ProtocolObserver {
 		this.suspicions = 0;
 		this.failures = 0;
 		this.updateAges = new Histogram();
-		this.rumorsHeard = 0;
-		this.rumorDuplicates = 0;
-		this.hashesCompared = 0;
-		this.hashesDivergent = 0;
+		this.rumorsHeardBefore = rumorsHeard();
+		for (Counter counter : Counter.values()) {
+			this.countsBefore[counter.ordinal()] = total((counters) -> counters.get(counter));
+		}
 		this.sinceNanos = this.clock.getAsLong();
 	}
 
-	public void stepping(ObservedNode node) {
-		this.current = node.index();
+	/** Creates the counters of a node, which these statistics include. */
+	public Counters newCounters() {
+		Counters counters = new Counters();
+		counters.addListener(this);
+		this.tables.add(counters);
+		return counters;
+	}
+
+	private long total(ToLongFunction<Counters> figure) {
+		return this.tables.stream().mapToLong(figure).sum();
+	}
+
+	private long sinceReset(Counter counter) {
+		return total((counters) -> counters.get(counter)) - this.countsBefore[counter.ordinal()];
+	}
+
+	private long rumorsHeard() {
+		return total((counters) -> counters.updates(UpdateSource.RUMOR) + counters.updates(UpdateSource.PUSH)
+				+ counters.updates(UpdateSource.CONNECTION));
 	}
 
 	public void starting(ObservedNode node) {
@@ -162,9 +172,7 @@ public final class Statistics implements ProtocolObserver {
 	}
 
 	/**
-	 * Returns whether no seed has answered repeated attempts of the node to join. The
-	 * addresses of the seeds must then be looked up again. This method also resets the
-	 * flag.
+	 * Returns whether an attempt of the node to join has failed since the last call.
 	 */
 	public boolean takeJoinAttempt(ObservedNode node) {
 		boolean attempt = this.figures.get(node.index()).triesToJoin;
@@ -208,34 +216,20 @@ public final class Statistics implements ProtocolObserver {
 		}
 	}
 
-	@Override
-	public void onDatagramSent(TrafficClass trafficClass, int bytes) {
-		sent(trafficClass, bytes + DATAGRAM_OVERHEAD_BYTES);
-		addTalk(bytes + DATAGRAM_OVERHEAD_BYTES);
-	}
-
-	@Override
-	public void onFrameSent(TrafficClass trafficClass, int bytes) {
-		sent(trafficClass, bytes + FRAME_OVERHEAD_BYTES);
-		if (trafficClass != TrafficClass.BULK) {
-			addTalk(bytes + FRAME_OVERHEAD_BYTES);
+	/**
+	 * Counts a packet that enters the network.
+	 * @param bytes its size with the headers of the network
+	 */
+	public void onSent(ObservedNode from, Address to, TrafficClass trafficClass, boolean isFrame, int bytes) {
+		int node = from.index();
+		long nowNanos = this.clock.getAsLong();
+		this.figures.get(node).bytesSent[trafficClass.ordinal()] += bytes;
+		this.figures.get(node).messagesSent[trafficClass.ordinal()]++;
+		this.bursts.add(node, nowNanos, bytes);
+		if (!isFrame || trafficClass != TrafficClass.BULK) {
+			this.talk.add(node, nowNanos, bytes);
+			this.traffic.add(node, nowNanos, bytes);
 		}
-	}
-
-	/** Counts bytes that are not part of a snapshot or a large record. */
-	private void addTalk(int bytes) {
-		this.talk.add(this.current, this.clock.getAsLong(), bytes);
-		this.traffic.add(this.current, this.clock.getAsLong(), bytes);
-	}
-
-	private void sent(TrafficClass trafficClass, int bytes) {
-		this.figures.get(this.current).bytesSent[trafficClass.ordinal()] += bytes;
-		this.figures.get(this.current).messagesSent[trafficClass.ordinal()]++;
-		this.bursts.add(this.current, this.clock.getAsLong(), bytes);
-	}
-
-	/** Counts the bytes of a packet if its receiver is in another zone. */
-	public void sentTo(ObservedNode from, Address to, TrafficClass trafficClass, int bytes) {
 		NetworkNode receiver = this.hosts.resident(this.hosts.host(to));
 		if (receiver != null && receiver.zoneIndex() != from.zoneIndex()) {
 			this.bytesBetweenZones[trafficClass.ordinal()] += bytes;
@@ -248,64 +242,37 @@ public final class Statistics implements ProtocolObserver {
 	}
 
 	@Override
-	public void onDropped(DropReason reason) {
-		this.drops[reason.ordinal()]++;
-	}
-
-	@Override
-	public void onProbe(ProbeOutcome outcome, long roundTripNanos) {
-		this.probes[outcome.ordinal()]++;
-	}
-
-	@Override
-	public void onSelfRefuted(int incarnation) {
-		long previous = this.figures.get(this.current).selfIncarnation;
-		if (incarnation <= previous && this.violation == null) {
-			this.violation = this.figures.get(this.current).name + " refuted with incarnation " + incarnation
-					+ " after it had " + previous;
-		}
-		this.figures.get(this.current).selfIncarnation = incarnation;
-	}
-
-	@Override
-	public void onUpdateHeard(UpdateSource source, long ageNanos) {
+	public void onUpdate(UpdateSource source, long ageNanos) {
 		if (source != UpdateSource.SNAPSHOT) {
 			this.updateAges.add(ageNanos);
-			this.rumorsHeard += (source != UpdateSource.SYNC) ? 1 : 0;
 		}
 	}
 
-	@Override
-	public void onRumorDuplicate() {
-		this.rumorDuplicates++;
+	public void onFinding(ObservedNode node, Finding finding) {
+		NodeFigures of = this.figures.get(node.index());
+		if (finding instanceof Finding.JoinFailed) {
+			of.triesToJoin = true;
+		}
+		else if (finding instanceof Finding.Refuted refuted) {
+			if (refuted.incarnation() <= of.selfIncarnation && this.violation == null) {
+				this.violation = of.name + " refuted with incarnation " + refuted.incarnation() + " after it had "
+						+ of.selfIncarnation;
+			}
+			of.selfIncarnation = refuted.incarnation();
+		}
 	}
 
-	@Override
-	public void onViewHashCompared(long sender, long viewHash, boolean divergent) {
-		this.hashesCompared++;
-		this.hashesDivergent += divergent ? 1 : 0;
-	}
-
-	@Override
-	public void onJoinAttempt(int attempt, long retryDelayNanos) {
-		this.figures.get(this.current).triesToJoin = attempt > 1;
-	}
-
-	@Override
-	public void onIdentityConflict(Member self, Address duplicate) {
-		this.conflicts++;
-	}
-
-	@Override
-	public void onZoneUnreachable(Zone zone) {
-		this.figures.get(this.current).zonesCut |= bit(zone);
-		this.figures.get(this.current).zonesUnreachable |= bit(zone);
-		this.onUnreachable.accept(this.current);
-	}
-
-	@Override
-	public void onZoneReachable(Zone zone) {
-		this.figures.get(this.current).zonesUnreachable &= ~bit(zone);
+	/** Tracks the unreachable zones at once, whereas events are delivered later. */
+	public void onEmitted(ObservedNode node, ClusterEvent event) {
+		NodeFigures of = this.figures.get(node.index());
+		if (event instanceof NodeEvent.ZoneUnreachable unreachable) {
+			of.zonesCut |= bit(unreachable.zone());
+			of.zonesUnreachable |= bit(unreachable.zone());
+			this.onUnreachable.accept(node.index());
+		}
+		else if (event instanceof NodeEvent.ZoneReachable reachable) {
+			of.zonesUnreachable &= ~bit(reachable.zone());
+		}
 	}
 
 	private long bit(Zone zone) {
@@ -335,11 +302,6 @@ public final class Statistics implements ProtocolObserver {
 	 */
 	public void onUnreachable(IntConsumer listener) {
 		this.onUnreachable = listener;
-	}
-
-	@Override
-	public void onSyncStarted() {
-		this.syncs++;
 	}
 
 	/**
@@ -380,7 +342,8 @@ public final class Statistics implements ProtocolObserver {
 	 * or 0 if no node has received any.
 	 */
 	public double copiesPerRumor() {
-		return (this.rumorsHeard == 0) ? 0 : (double) (this.rumorsHeard + this.rumorDuplicates) / this.rumorsHeard;
+		long heard = rumorsHeard() - this.rumorsHeardBefore;
+		return (heard == 0) ? 0 : (double) (heard + sinceReset(Counter.RUMORS_DUPLICATE)) / heard;
 	}
 
 	public Histogram updateAges() {
@@ -392,15 +355,16 @@ public final class Statistics implements ProtocolObserver {
 	 * recent hashes of the receiver.
 	 */
 	public double divergence() {
-		return (this.hashesCompared == 0) ? 0 : (double) this.hashesDivergent / this.hashesCompared;
+		long compared = sinceReset(Counter.VIEW_HASHES_COMPARED);
+		return (compared == 0) ? 0 : (double) sinceReset(Counter.VIEW_HASHES_DIFFERENT) / compared;
 	}
 
 	public long drops(DropReason reason) {
-		return this.drops[reason.ordinal()];
+		return total((counters) -> counters.drops(reason));
 	}
 
 	public long probes(ProbeOutcome outcome) {
-		return this.probes[outcome.ordinal()];
+		return total((counters) -> counters.probes(outcome));
 	}
 
 	/**
@@ -452,11 +416,11 @@ public final class Statistics implements ProtocolObserver {
 	}
 
 	public long syncs() {
-		return this.syncs;
+		return total((counters) -> counters.get(Counter.SYNCS));
 	}
 
 	public long conflicts() {
-		return this.conflicts;
+		return total((counters) -> counters.get(Counter.IDENTITY_CONFLICTS));
 	}
 
 	/** Returns the maximum number of bytes that a node sent within one second. */
@@ -483,7 +447,7 @@ public final class Statistics implements ProtocolObserver {
 
 		private long selfIncarnation;
 
-		/** Whether no seed has answered repeated attempts of the node to join. */
+		/** Whether an attempt of the node to join has failed. */
 		private boolean triesToJoin;
 
 		/** One bit for each zone that the node has found unreachable since it started. */

@@ -22,7 +22,7 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
 import io.gossip.config.Settings;
-import io.gossip.internal.protocol.CompositeObserver;
+import io.gossip.internal.counters.Counters;
 import io.gossip.internal.protocol.MemberMetadata;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
@@ -78,8 +78,7 @@ public final class Node implements ObservedNode {
 
 	private boolean isEncrypted;
 
-	/** Observes the current engine. A runtime adds itself when it takes over. */
-	private CompositeObserver observer = new CompositeObserver();
+	private Counters counters;
 
 	private boolean isBooted;
 
@@ -126,6 +125,7 @@ public final class Node implements ObservedNode {
 		this.id = NodeId.ofName(world.settings().config().get(Settings.CLUSTER), this.name);
 		this.config = world.settings().config();
 		this.effects = new NodeEffects(world, this);
+		this.counters = world.statistics().newCounters();
 		this.processHealth = new ProcessHealth(world::nowNanos, this::config);
 		this.disturbances = new Disturbances(world::nowNanos);
 		this.clock = new NodeClock(world.nowNanos(), clockNanos);
@@ -269,6 +269,7 @@ public final class Node implements ObservedNode {
 			throw new IllegalStateException(this.name + " runs already");
 		}
 		this.config = ownConfig;
+		this.counters = this.world.statistics().newCounters();
 		this.runtime = new SimulatedRuntime(this.world, this, this.effects, ownConfig, seeds,
 				(setup) -> engineFor(setup, setup.id(), setup.name()));
 		return this.runtime.gossipNode();
@@ -304,7 +305,6 @@ public final class Node implements ObservedNode {
 			createEngine(setup.config(), memberId, memberName);
 		}
 		this.effects.runtime(setup.effects());
-		this.observer.add(setup.observer());
 		return engine();
 	}
 
@@ -320,6 +320,10 @@ public final class Node implements ObservedNode {
 	@Override
 	public boolean isEncrypted() {
 		return this.isEncrypted;
+	}
+
+	public Counters counters() {
+		return this.counters;
 	}
 
 	public GossipEngine engine() {
@@ -380,8 +384,7 @@ public final class Node implements ObservedNode {
 	private void createEngine(GossipConfig current, NodeId memberId, String memberName) {
 		this.config = current;
 		this.isEncrypted = current.isEncrypted();
-		this.observer = new CompositeObserver(this.world.statistics());
-		this.engine = this.world.newEngine(this, memberId, memberName, current, this.effects, this.observer);
+		this.engine = this.world.newEngine(this, memberId, memberName, current, this.effects);
 		this.startId = this.engine.self().startId();
 	}
 

@@ -5,8 +5,9 @@ import java.time.Instant;
 import io.gossip.Address;
 import io.gossip.ClusterEvent;
 import io.gossip.ClusterValueChanged;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.Effects;
+import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.simulator.internal.network.Connection;
 import io.gossip.simulator.internal.statistics.Statistics;
@@ -46,7 +47,7 @@ final class NodeEffects implements Effects {
 
 	void transmitDatagram(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length) {
 		int overhead = Statistics.DATAGRAM_OVERHEAD_BYTES + this.world.network().encryptionBytes(this.node);
-		this.world.statistics().sentTo(this.node, to, trafficClass, length + overhead);
+		this.world.statistics().onSent(this.node, to, trafficClass, false, length + overhead);
 		this.world.sendDatagram(this.node, to, buffer, offset, length);
 	}
 
@@ -62,7 +63,7 @@ final class NodeEffects implements Effects {
 
 	/** Returns the connection that carries the frame, or null if there can be none. */
 	@Nullable Connection transmitFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length) {
-		this.world.statistics().sentTo(this.node, to, trafficClass, length + Statistics.FRAME_OVERHEAD_BYTES);
+		this.world.statistics().onSent(this.node, to, trafficClass, true, length + Statistics.FRAME_OVERHEAD_BYTES);
 		return this.world.sendFrame(this.node, to, buffer, offset, length);
 	}
 
@@ -86,9 +87,18 @@ final class NodeEffects implements Effects {
 
 	@Override
 	public void emit(ClusterEvent event) {
+		this.world.statistics().onEmitted(this.node, event);
 		this.world.emitted(this.node, event);
 		if (this.runtime != null) {
 			this.runtime.emit(event);
+		}
+	}
+
+	@Override
+	public void report(Finding finding) {
+		this.world.statistics().onFinding(this.node, finding);
+		if (this.runtime != null) {
+			this.runtime.report(finding);
 		}
 	}
 

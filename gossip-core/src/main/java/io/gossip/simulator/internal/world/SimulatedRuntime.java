@@ -16,7 +16,7 @@ import io.gossip.NodePhase;
 import io.gossip.Subscription;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.runtime.Inbound;
@@ -63,7 +63,7 @@ final class SimulatedRuntime implements Scheduler, Transport {
 		this.node = node;
 		this.effects = effects;
 		this.random = world.randomStream(-1L - node.index());
-		this.runtime = new NodeRuntime(config, seeds, this, this, engines);
+		this.runtime = new NodeRuntime(config, seeds, this, this, engines, node.counters());
 		this.gossipNode = GossipNode.of(this.runtime);
 	}
 
@@ -134,7 +134,6 @@ final class SimulatedRuntime implements Scheduler, Transport {
 	}
 
 	private void step(Runnable task) {
-		this.world.statistics().stepping(this.node);
 		onNodeThread(task);
 		this.world.afterStep(this.node);
 	}

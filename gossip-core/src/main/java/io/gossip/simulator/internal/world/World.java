@@ -15,7 +15,6 @@ import io.gossip.Zone;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.ProtocolObserver;
 import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.UnreachableReason;
@@ -325,9 +324,8 @@ public final class World {
 			this.script.take(argument).run();
 			return;
 		}
-		this.statistics.stepping(node);
 		int packet = (kind == EventKind.DATAGRAM)
-				? this.network.decrypt(this.nowNanos, node, argument, arrived, this.statistics) : arrived;
+				? this.network.decrypt(this.nowNanos, node, argument, arrived, node.counters()) : arrived;
 		// Stop if the node refuses the datagram, for example because it lacks the key.
 		if (packet != arrived && packet == PacketSlab.NONE) {
 			return;
@@ -388,8 +386,9 @@ public final class World {
 			this.delivery.run();
 			return;
 		}
-		// If no seed has answered, look up the seeds again, as a real node does.
-		if (this.statistics.takeJoinAttempt(node) && node.runtime() == null) {
+		// If no seed has answered repeated attempts, look up the seeds again, as a real
+		// node does.
+		if (this.statistics.takeJoinAttempt(node) && node.runtime() == null && node.engine().joinAttempts() > 1) {
 			joinSeeds(node);
 			return;
 		}
@@ -410,14 +409,12 @@ public final class World {
 		return builder.set(Settings.NODE_NAME, node.name()).set(Settings.ZONE, node.zone().name()).build();
 	}
 
-	GossipEngine newEngine(Node node, NodeId id, String name, GossipConfig config, Effects effects,
-			ProtocolObserver observer) {
+	GossipEngine newEngine(Node node, NodeId id, String name, GossipConfig config, Effects effects) {
 		SeededRandom random = new SeededRandom(stream((long) node.epoch() << 32 | node.index() + 16L));
-		this.statistics.stepping(node);
 		this.statistics.starting(node);
 		return this.settings.engines()
 			.apply(new EngineSetup(config, id, this.instances.nextInt(), name, node.address(), random, this.interner,
-					effects, observer, this.scratch));
+					effects, node.counters(), this.scratch));
 	}
 
 	/** Returns the current addresses of the seeds, as a name lookup would. */
@@ -427,7 +424,6 @@ public final class World {
 
 	/** Passes the current addresses of the seeds to a node, as a name lookup would. */
 	void joinSeeds(Node node) {
-		this.statistics.stepping(node);
 		node.engine().join(node.clock().localNanos(this.nowNanos), this.seeds.lookUp(node));
 		afterStep(node);
 	}
@@ -436,7 +432,6 @@ public final class World {
 		this.nodes.forEach(Node::create);
 		List<Member> members = this.nodes.stream().map((node) -> this.interner.intern(node.engine().self())).toList();
 		for (Node node : this.nodes) {
-			this.statistics.stepping(node);
 			node.startConverged(this.seeds.lookUp(node), members);
 			this.statistics.knowsAll(node, members.size() - 1);
 			afterStep(node);
@@ -451,7 +446,6 @@ public final class World {
 
 	/** Calls the engine of a node with the current time of the node's clock. */
 	void tell(Node node, ObjLongConsumer<GossipEngine> input) {
-		this.statistics.stepping(node);
 		input.accept(node.engine(), node.clock().localNanos(this.nowNanos));
 		afterStep(node);
 	}
@@ -487,7 +481,6 @@ public final class World {
 
 	/** Broadcasts a message. Returns whether the node accepted it. */
 	public boolean broadcast(Node node, byte[] body) {
-		this.statistics.stepping(node);
 		boolean isSent = node.engine().broadcast(node.clock().localNanos(this.nowNanos), body) == null;
 		afterStep(node);
 		return isSent;

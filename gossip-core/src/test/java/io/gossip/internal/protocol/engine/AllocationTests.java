@@ -11,8 +11,8 @@ import io.gossip.ClusterEvent;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
-import io.gossip.internal.observer.ProtocolObserver;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketScratch;
@@ -118,7 +118,7 @@ class AllocationTests {
 			this.addresses[i] = Address.ofIpv4(0x0A000001 + i, 7946);
 			this.engines[i] = new GossipEngine(
 					new EngineSetup(GossipConfig.defaults(), NodeId.ofName("default", "n" + i), i, "n" + i,
-							this.addresses[i], random.split(), interner, new Queue(), ProtocolObserver.NONE, scratch));
+							this.addresses[i], random.split(), interner, new Queue(), new Counters(), scratch));
 		}
 		for (int i = 0; i < NODES; i++) {
 			this.sending = i;

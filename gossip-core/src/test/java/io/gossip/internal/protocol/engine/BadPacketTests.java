@@ -16,7 +16,7 @@ import io.gossip.Zone;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
@@ -236,9 +236,8 @@ class BadPacketTests {
 		int events = this.node.events.size();
 		ClusterView view = this.node.engine.view();
 		this.peer.deliver(this.node, packet, false);
-		assertThat(this.node.drops(reason)).as("%s of %d bytes: %s", reason, packet.length, this.node.drops)
-			.isEqualTo(before + 1);
-		assertThat(this.node.allDrops()).as("%s", this.node.drops).isEqualTo(all + 1);
+		assertThat(this.node.drops(reason)).as("%s of %d bytes", reason, packet.length).isEqualTo(before + 1);
+		assertThat(this.node.allDrops()).isEqualTo(all + 1);
 		assertThat(this.node.engine.view()).isSameAs(view);
 		assertThat(this.node.engine.nextDeadline()).isEqualTo(deadline);
 		assertThat(this.node.events).hasSize(events);

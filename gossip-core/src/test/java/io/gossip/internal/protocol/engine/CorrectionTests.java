@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.Zone;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.MemberRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;

@@ -16,7 +16,7 @@ import io.gossip.Address;
 import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketScratch;
 import io.gossip.internal.protocol.wire.VersionRange;
@@ -91,7 +91,7 @@ final class EngineHarness {
 			.build();
 		Node node = new Node(this, address);
 		EngineSetup setup = new EngineSetup(config, NodeId.ofName(CLUSTER, name), startId, name, address,
-				this.random.split(), this.interner, node, node, this.scratch);
+				this.random.split(), this.interner, node, node.counters, this.scratch);
 		node.engine = new GossipEngine(setup.speaking(this.versions));
 		this.nodes.put(address, node);
 		return node;

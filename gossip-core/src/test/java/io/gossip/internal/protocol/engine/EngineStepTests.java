@@ -19,8 +19,8 @@ import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.ProtocolObserver;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.membership.MemberInterner;
@@ -55,7 +55,7 @@ class EngineStepTests {
 			Calling effects = new Calling();
 			engine.set(new GossipEngine(
 					new EngineSetup(GossipConfig.defaults(), new NodeId(1), 1, "n", HERE, new SplittableRandom(1),
-							new MemberInterner(16), effects, ProtocolObserver.NONE, new PacketScratch(65536))));
+							new MemberInterner(16), effects, new Counters(), new PacketScratch(65536))));
 			Objects.requireNonNull(engine.get()).join(0, List.of());
 			effects.call = call;
 			byte[] ping = ping();
@@ -72,9 +72,8 @@ class EngineStepTests {
 	void theViewCanBeReadWithinAStep() {
 		AtomicReference<GossipEngine> engine = new AtomicReference<>();
 		Calling effects = new Calling();
-		engine.set(new GossipEngine(
-				new EngineSetup(GossipConfig.defaults(), new NodeId(1), 1, "n", HERE, new SplittableRandom(1),
-						new MemberInterner(16), effects, ProtocolObserver.NONE, new PacketScratch(65536))));
+		engine.set(new GossipEngine(new EngineSetup(GossipConfig.defaults(), new NodeId(1), 1, "n", HERE,
+				new SplittableRandom(1), new MemberInterner(16), effects, new Counters(), new PacketScratch(65536))));
 		Objects.requireNonNull(engine.get()).join(0, List.of());
 		effects.call = () -> effects.sent += Objects.requireNonNull(engine.get()).view().size();
 		byte[] ping = ping();

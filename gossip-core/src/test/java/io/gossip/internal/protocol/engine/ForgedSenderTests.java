@@ -12,7 +12,7 @@ import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.ServiceMetadata;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketHeader;

@@ -13,9 +13,9 @@ import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.ProtocolObserver;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketDecoder;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * sent only valid packets and not too many, keep its limits, hold itself alive, and not
  * ask for timers in an endless loop.
  */
-final class FuzzedNode implements Effects, ProtocolObserver {
+final class FuzzedNode implements Effects {
 
 	static final String CLUSTER = "fuzz";
 
@@ -88,7 +88,8 @@ final class FuzzedNode implements Effects, ProtocolObserver {
 			.build();
 		this.limits = this.config;
 		this.engine = new GossipEngine(new EngineSetup(this.config, NodeId.ofName(CLUSTER, "node"), 12345, "node",
-				ADDRESS, new SplittableRandom(1), new MemberInterner(64), this, this, new PacketScratch(65536)));
+				ADDRESS, new SplittableRandom(1), new MemberInterner(64), this, new Counters(),
+				new PacketScratch(65536)));
 	}
 
 	/** Returns a packet that the engine has recently sent, or null if there is none. */

@@ -1,6 +1,6 @@
 package io.gossip.internal.protocol.engine;
 
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -74,7 +74,7 @@ class IsolationTests {
 	}
 
 	@Test
-	void inAClusterOfThreeBothOthersMayHaveFailed() {
+	void inAClusterOfThreeTheOthersAreSuspectedAndFailBeforeTheNodeIsIsolated() {
 		Node node = this.harness.node("node");
 		List<TestPeer> peers = peers(node, 2);
 		this.harness.delivers = (packet) -> false;
@@ -82,7 +82,7 @@ class IsolationTests {
 				() -> peers.stream().allMatch((peer) -> node.stateOf(peer.id) == MemberState.FAILED),
 				60 * EngineHarness.SECOND))
 			.isTrue();
-		assertThat(node.events).noneMatch((event) -> event instanceof NodeEvent.Isolated)
+		assertThat(node.events).endsWith(new NodeEvent.Isolated())
 			.filteredOn((event) -> event instanceof MemberEvent.Suspected)
 			.hasSize(2);
 	}

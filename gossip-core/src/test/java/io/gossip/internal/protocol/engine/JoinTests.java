@@ -8,7 +8,8 @@ import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.Counter;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.testing.Contents;
 import org.junit.jupiter.api.Test;
@@ -60,9 +61,9 @@ class JoinTests {
 		node.join(List.of(down));
 		this.harness.run(600 * EngineHarness.SECOND);
 		assertThat(node.engine.phase()).isEqualTo(NodePhase.JOINING);
-		assertThat(node.engine.isolated()).isTrue();
-		assertThat(node.joinAttempts).isBetween(15, 30);
-		assertThat(node.engine.joinAttempts()).isBetween(node.joinAttempts, node.joinAttempts + 1);
+		assertThat(node.count(Counter.JOIN_ATTEMPTS)).isBetween(15, 30);
+		assertThat(node.engine.joinAttempts()).isBetween(node.count(Counter.JOIN_ATTEMPTS),
+				node.count(Counter.JOIN_ATTEMPTS) + 1);
 		assertThat(node.sent()).allMatch((packet) -> packet.isFrame() && packet.to().equals(down));
 		List<EngineHarness.Packet> sent = node.sent();
 		for (int i = 1; i < sent.size(); i++) {
@@ -245,7 +246,7 @@ class JoinTests {
 					2 * EngineHarness.SECOND + 100 * EngineHarness.MILLI))
 				.as("seed %d", seed)
 				.isTrue();
-			assertThat(joiner.joinAttempts).isZero();
+			assertThat(joiner.count(Counter.JOIN_ATTEMPTS)).isZero();
 		}
 	}
 

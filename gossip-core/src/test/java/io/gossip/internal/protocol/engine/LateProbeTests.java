@@ -8,7 +8,7 @@ import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.ProbeOutcome;
+import io.gossip.internal.counters.ProbeOutcome;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -115,7 +115,7 @@ class LateProbeTests {
 		}
 		harness.run(20 * EngineHarness.SECOND);
 		harness.delivers = (packet) -> false;
-		assertThat(harness.runUntil(() -> node.probes.containsKey(ProbeOutcome.TIMEOUT), 5 * EngineHarness.SECOND))
+		assertThat(harness.runUntil(() -> node.counters.probes(ProbeOutcome.TIMEOUT) > 0, 5 * EngineHarness.SECOND))
 			.isTrue();
 		assertThat(peers).allMatch((peer) -> node.stateOf(peer.id) == MemberState.ALIVE);
 	}

@@ -12,8 +12,9 @@ import io.gossip.MemberState;
 import io.gossip.Zone;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.Counter;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.membership.VersionWindow;
 import io.gossip.internal.protocol.suspicion.SuspicionTimes;
@@ -186,23 +187,23 @@ class LiesTests {
 		harness.run(120 * EngineHarness.SECOND);
 		assertThat(others).extracting((node) -> node.memberOf(owner.id()).address()).containsOnly(owner.address);
 		assertThat(others).allMatch((node) -> node.stateOf(owner.id()) == MemberState.ALIVE);
-		int accusations = owner.selfRefutations;
+		int accusations = owner.count(Counter.SELF_REFUTATIONS);
 		harness.run(60 * EngineHarness.SECOND);
-		assertThat(owner.selfRefutations).as("refutations after that").isEqualTo(accusations);
+		assertThat(owner.count(Counter.SELF_REFUTATIONS)).as("refutations after that").isEqualTo(accusations);
 	}
 
 	@Test
 	void forgedReportsWithoutEndDoNotPreventThePeriodicSync() {
 		reportDepartureEveryHalfSecond(120);
-		assertThat(this.node.syncs).isPositive();
+		assertThat(this.node.count(Counter.SYNCS)).isPositive();
 	}
 
 	@Test
 	void theSyncAfterForgedReportsWaitsForTheLastOne() {
 		reportDepartureEveryHalfSecond(10);
-		assertThat(this.node.syncs).isZero();
+		assertThat(this.node.count(Counter.SYNCS)).isZero();
 		this.harness.run(EngineHarness.SECOND / 2);
-		assertThat(this.node.syncs).isOne();
+		assertThat(this.node.count(Counter.SYNCS)).isOne();
 	}
 
 	private void reportDepartureEveryHalfSecond(int reports) {
@@ -222,7 +223,7 @@ class LiesTests {
 					incarnation, this.node.engine.self().startId(), 0, this.liar.id.value()));
 			this.harness.run(60 * EngineHarness.SECOND);
 		}
-		assertThat(this.node.selfRefutations).isGreaterThanOrEqualTo(30);
+		assertThat(this.node.count(Counter.SELF_REFUTATIONS)).isGreaterThanOrEqualTo(30);
 		assertThat(this.node.engine.self().contentVersion()).isEqualTo(1);
 	}
 

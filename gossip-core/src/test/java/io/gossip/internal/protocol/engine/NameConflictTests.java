@@ -7,7 +7,9 @@ import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.NodeEvent;
 import io.gossip.NodePhase;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.Counter;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.wire.VersionRange;
 import org.junit.jupiter.api.Test;
@@ -31,7 +33,7 @@ class NameConflictTests {
 		rival.join(nodes.get(0));
 		assertThat(this.harness.runUntil(() -> rival.engine.phase() == NodePhase.CONFLICT, 10 * EngineHarness.SECOND))
 			.isTrue();
-		assertThat(rival.conflicts).isOne();
+		assertThat(rival.count(Counter.IDENTITY_CONFLICTS)).isOne();
 		assertThat(rival.engine.nextDeadline()).isEqualTo(GossipEngine.NO_DEADLINE);
 		assertThat(holder.drops(DropReason.IDENTITY_CONFLICT)).isPositive();
 		this.harness.run(10 * EngineHarness.SECOND);
@@ -68,7 +70,7 @@ class NameConflictTests {
 		this.harness.run(2 * EngineHarness.SECOND);
 		Node holder = nodes.get(2);
 		assertThat(rival.engine.phase()).isEqualTo(NodePhase.JOINED);
-		assertThat(holder.engine.duplicate()).isNull();
+		assertThat(holder.findings).noneMatch(Finding.NameTaken.class::isInstance);
 		other.join(nodes.get(0));
 		long minutes = 5;
 		this.harness.run(minutes * 60 * EngineHarness.SECOND);
@@ -80,8 +82,7 @@ class NameConflictTests {
 				.toList();
 			assertThat(told).hasSizeBetween((int) minutes - 1, (int) minutes)
 				.containsOnly(new NodeEvent.NameConflict(twin.address));
-			assertThat(node.engine.duplicate()).isEqualTo(twin.address);
-			assertThat(this.harness.now - node.engine.duplicateNanos()).isLessThan(60 * EngineHarness.SECOND);
+			assertThat(node.findings).contains(new Finding.NameTaken(twin.address));
 		}
 	}
 
@@ -99,7 +100,7 @@ class NameConflictTests {
 			assertThat(world.runUntil(() -> rival.engine.phase() != NodePhase.JOINING, 10 * EngineHarness.SECOND))
 				.isTrue();
 			assertThat(rival.engine.phase()).as("seed %d", seed).isEqualTo(NodePhase.CONFLICT);
-			assertThat(rival.conflicts).isOne();
+			assertThat(rival.count(Counter.IDENTITY_CONFLICTS)).isOne();
 			world.run(10 * EngineHarness.SECOND);
 			assertThat(EngineHarness.agree(nodes, 4)).isTrue();
 			for (Node node : nodes) {
@@ -164,7 +165,7 @@ class NameConflictTests {
 				5 * EngineHarness.SECOND))
 			.isTrue();
 		assertThat(resumed.engine.phase()).isEqualTo(NodePhase.JOINED);
-		assertThat(resumed.conflicts).isZero();
+		assertThat(resumed.count(Counter.IDENTITY_CONFLICTS)).isZero();
 	}
 
 	@Test

@@ -2,26 +2,26 @@ package io.gossip.internal.protocol.engine;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
+import java.util.stream.Stream;
 
 import io.gossip.Address;
 import io.gossip.ClusterEvent;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.ProbeOutcome;
-import io.gossip.internal.observer.ProtocolObserver;
-import io.gossip.internal.observer.TrafficClass;
-import io.gossip.internal.observer.UpdateSource;
+import io.gossip.internal.counters.Counter;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.counters.TrafficClass;
+import io.gossip.internal.counters.UpdateSource;
 import io.gossip.internal.protocol.Effects;
+import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.GossipMessage;
 import org.jspecify.annotations.Nullable;
 
 /** An engine in the harness. Records its events, messages and counts. */
-final class Node implements Effects, ProtocolObserver {
+final class Node implements Effects, Counters.Listener {
 
 	final EngineHarness harness;
 
@@ -29,29 +29,17 @@ final class Node implements Effects, ProtocolObserver {
 
 	final List<ClusterEvent> events = new ArrayList<>();
 
-	final Map<DropReason, Integer> drops = new EnumMap<>(DropReason.class);
+	final List<Finding> findings = new ArrayList<>();
 
-	final Map<ProbeOutcome, Integer> probes = new EnumMap<>(ProbeOutcome.class);
+	final Counters counters = new Counters();
 
 	final List<GossipMessage> messages = new ArrayList<>();
 
-	int messageDuplicates;
-
 	final List<Long> rumorAges = new ArrayList<>();
-
-	int failuresRefuted;
 
 	final List<UpdateSource> ways = new ArrayList<>();
 
-	int conflicts;
-
 	int stalls;
-
-	int selfRefutations;
-
-	int syncs;
-
-	int joinAttempts;
 
 	GossipEngine engine;
 
@@ -59,6 +47,7 @@ final class Node implements Effects, ProtocolObserver {
 	Node(EngineHarness harness, Address address) {
 		this.harness = harness;
 		this.address = address;
+		this.counters.addListener(this);
 	}
 
 	void join(List<Address> seeds) {
@@ -102,11 +91,15 @@ final class Node implements Effects, ProtocolObserver {
 	}
 
 	int drops(DropReason reason) {
-		return this.drops.getOrDefault(reason, 0);
+		return (int) this.counters.drops(reason);
 	}
 
 	int allDrops() {
-		return this.drops.values().stream().mapToInt((count) -> count).sum();
+		return Stream.of(DropReason.values()).mapToInt(this::drops).sum();
+	}
+
+	int count(Counter counter) {
+		return (int) this.counters.get(counter);
 	}
 
 	/** Returns the packets that this node has sent so far. */
@@ -134,37 +127,17 @@ final class Node implements Effects, ProtocolObserver {
 	}
 
 	@Override
+	public void report(Finding finding) {
+		this.findings.add(finding);
+	}
+
+	@Override
 	public void deliver(GossipMessage message) {
 		this.messages.add(message);
 	}
 
 	@Override
-	public void onMessageDuplicate() {
-		this.messageDuplicates++;
-	}
-
-	@Override
-	public void onDropped(DropReason reason) {
-		this.drops.merge(reason, 1, Integer::sum);
-	}
-
-	@Override
-	public void onProbe(ProbeOutcome outcome, long roundTripNanos) {
-		this.probes.merge(outcome, 1, Integer::sum);
-	}
-
-	@Override
-	public void onIdentityConflict(Member self, Address rival) {
-		this.conflicts++;
-	}
-
-	@Override
-	public void onFailureRefuted(Member subject) {
-		this.failuresRefuted++;
-	}
-
-	@Override
-	public void onUpdateHeard(UpdateSource way, long ageNanos) {
+	public void onUpdate(UpdateSource way, long ageNanos) {
 		this.ways.add(way);
 		this.rumorAges.add(ageNanos);
 	}
@@ -172,21 +145,6 @@ final class Node implements Effects, ProtocolObserver {
 	@Override
 	public void onStall(long stallNanos) {
 		this.stalls++;
-	}
-
-	@Override
-	public void onSelfRefuted(int incarnation) {
-		this.selfRefutations++;
-	}
-
-	@Override
-	public void onSyncStarted() {
-		this.syncs++;
-	}
-
-	@Override
-	public void onJoinAttempt(int attempt, long retryDelayNanos) {
-		this.joinAttempts++;
 	}
 
 }

@@ -1,12 +1,13 @@
 package io.gossip.internal.protocol.engine;
 
+import java.lang.reflect.Proxy;
 import java.util.SortedMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
 import io.gossip.MemberState;
-import io.gossip.internal.observer.ProtocolObserver;
-import io.gossip.internal.protocol.CompositeObserver;
+import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.claim.Retention;
 import io.gossip.internal.protocol.claim.SelfRecord;
 import io.gossip.internal.protocol.claim.StateClaims;
@@ -17,6 +18,7 @@ import io.gossip.internal.protocol.suspicion.FlapDamping;
 import io.gossip.internal.protocol.suspicion.MemberDeadlines;
 import io.gossip.internal.protocol.suspicion.SuspicionTracker;
 import io.gossip.internal.protocol.wire.PacketEncoder;
+import org.jspecify.annotations.Nullable;
 
 /** Engines with one fault each, for the tests that must find it. */
 public final class PlantedFaults {
@@ -95,11 +97,15 @@ public final class PlantedFaults {
 		});
 	}
 
-	/** Returns an engine with one more observer, whose exceptions are internal errors. */
-	public static GossipEngine observedBy(EngineSetup setup, ProtocolObserver observer) {
+	/** Returns an engine that tells a spy of each effect, with its first argument. */
+	public static GossipEngine spiedOn(EngineSetup setup, BiConsumer<String, @Nullable Object> spy) {
+		Effects effects = (Effects) Proxy.newProxyInstance(Effects.class.getClassLoader(),
+				new Class<?>[] { Effects.class }, (proxy, method, arguments) -> {
+					spy.accept(method.getName(), (arguments != null) ? arguments[0] : null);
+					return method.invoke(setup.effects(), arguments);
+				});
 		return new GossipEngine(new EngineSetup(setup.config(), setup.id(), setup.startId(), setup.name(),
-				setup.address(), setup.random(), setup.interner(), setup.effects(),
-				new CompositeObserver(setup.observer(), observer), setup.scratch()));
+				setup.address(), setup.random(), setup.interner(), effects, setup.counters(), setup.scratch()));
 	}
 
 	/**

@@ -5,7 +5,7 @@ import java.util.List;
 
 import io.gossip.MemberState;
 import io.gossip.NodeId;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.UnreachableReason;
 import org.junit.jupiter.api.Test;
 

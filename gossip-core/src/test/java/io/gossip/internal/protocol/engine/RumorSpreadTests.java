@@ -9,7 +9,7 @@ import java.util.TreeMap;
 
 import io.gossip.MemberState;
 import io.gossip.config.AdvancedSettings;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

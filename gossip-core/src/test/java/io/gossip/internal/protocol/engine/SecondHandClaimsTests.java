@@ -12,7 +12,7 @@ import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.Zone;
 import io.gossip.config.AdvancedSettings;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.testing.Contents;
 import io.gossip.testing.Events;

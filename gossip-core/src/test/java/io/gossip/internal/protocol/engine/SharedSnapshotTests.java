@@ -8,7 +8,8 @@ import java.util.TreeMap;
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.Counter;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.wire.SnapshotShare;
 import org.assertj.core.api.InstanceOfAssertFactories;
@@ -72,7 +73,7 @@ class SharedSnapshotTests {
 		tellShare(joiner, seed, sequence, 0, seed);
 		this.harness.run(60 * EngineHarness.SECOND);
 		assertThat(seed.hear("join")).as("requests for the missing shares").isNotEmpty();
-		assertThat(joiner.joinAttempts).isZero();
+		assertThat(joiner.count(Counter.JOIN_ATTEMPTS)).isZero();
 	}
 
 	@Test
@@ -182,14 +183,14 @@ class SharedSnapshotTests {
 		joiner.join(List.of(liar.address));
 		int sequence = sequenceAskedOf(liar);
 		tellShare(joiner, liar, sequence, 0, liar);
-		for (int tenth = 0; tenth < 400 && joiner.joinAttempts == 0; tenth++) {
+		for (int tenth = 0; tenth < 400 && joiner.count(Counter.JOIN_ATTEMPTS) == 0; tenth++) {
 			goOn(joiner, liar, sequence, SnapshotShare.WHOLE);
 			for (int share = 1; share < 4; share++) {
 				goOn(joiner, liar, sequence, new SnapshotShare(share, 4));
 			}
 			this.harness.run(100 * EngineHarness.MILLI);
 		}
-		assertThat(joiner.joinAttempts).as("attempts that were given up").isEqualTo(1);
+		assertThat(joiner.count(Counter.JOIN_ATTEMPTS)).as("attempts that were given up").isEqualTo(1);
 		joiner.join(nodes.get(0));
 		for (int tenth = 0; tenth < 100 && joiner.engine.phase() == NodePhase.JOINING; tenth++) {
 			goOn(joiner, liar, sequence, SnapshotShare.WHOLE);

@@ -3,7 +3,7 @@ package io.gossip.internal.protocol.engine;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.gauges.GaugeScale;
 import io.gossip.internal.protocol.gauges.SharedReadings;
 import io.gossip.internal.protocol.wire.PacketEncoder;

@@ -9,8 +9,8 @@ import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.counters.TrafficClass;
 import org.junit.jupiter.api.Test;
 
 import static io.gossip.testing.TestKeys.KEY;

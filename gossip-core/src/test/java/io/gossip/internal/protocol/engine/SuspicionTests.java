@@ -13,7 +13,7 @@ import io.gossip.MemberState;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.ProbeOutcome;
+import io.gossip.internal.counters.ProbeOutcome;
 import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.membership.SuspicionTimeout;
 import io.gossip.internal.protocol.suspicion.SuspicionTimes;
@@ -338,7 +338,7 @@ class SuspicionTests {
 				world.runUntil(
 						() -> nodes.subList(0, 4)
 							.stream()
-							.allMatch((node) -> node.probes.containsKey(ProbeOutcome.TIMEOUT)
+							.allMatch((node) -> node.counters.probes(ProbeOutcome.TIMEOUT) > 0
 									|| node.stateOf(nodes.get(4).id()) == MemberState.FAILED),
 						60 * EngineHarness.SECOND))
 			.isTrue();
@@ -358,7 +358,7 @@ class SuspicionTests {
 		world.run(30 * EngineHarness.SECOND);
 		assertThat(nodes)
 			.allSatisfy((node) -> assertThat(node.events).noneMatch((event) -> event instanceof MemberEvent.Suspected));
-		assertThat(one.probes).containsKey(ProbeOutcome.INDIRECT);
+		assertThat(one.counters.probes(ProbeOutcome.INDIRECT)).isPositive();
 	}
 
 	private void start() {

@@ -5,7 +5,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import io.gossip.MemberState;
-import io.gossip.internal.observer.UpdateSource;
+import io.gossip.internal.counters.Counter;
+import io.gossip.internal.counters.UpdateSource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -117,13 +118,13 @@ class UpdateAgeTests {
 		this.harness.delivers = (packet) -> !packet.to().equals(this.late.address)
 				&& !packet.from().equals(this.late.address);
 		this.harness.run(LATE_NANOS);
-		assertThat(this.author.failuresRefuted).isZero();
+		assertThat(this.author.count(Counter.FAILURES_REFUTED)).isZero();
 		this.harness.delivers = (packet) -> true;
 		this.harness.run(LATE_NANOS);
-		assertThat(this.author.failuresRefuted).isOne();
+		assertThat(this.author.count(Counter.FAILURES_REFUTED)).isOne();
 		this.harness.crash(this.late);
 		this.harness.run(LATE_NANOS);
-		assertThat(this.author.failuresRefuted).as("a true failure").isOne();
+		assertThat(this.author.count(Counter.FAILURES_REFUTED)).as("a true failure").isOne();
 	}
 
 }

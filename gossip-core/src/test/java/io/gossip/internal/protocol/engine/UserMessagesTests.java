@@ -7,7 +7,8 @@ import java.util.List;
 import io.gossip.NodeId;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.Counter;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.protocol.wire.WireLimits;
@@ -32,7 +33,7 @@ class UserMessagesTests {
 				.containsExactlyInAnyOrder("t0", "t1", "t2", "t3", "t4");
 			assertThat(node.messages).allMatch((message) -> message.origin().id().equals(cluster.get(0).id())
 					&& message.kind() == GossipMessage.Kind.BROADCAST && message.size() == 100);
-			assertThat(node.messageDuplicates).isPositive();
+			assertThat(node.count(Counter.MESSAGES_DUPLICATE)).isPositive();
 		}
 	}
 
@@ -102,7 +103,7 @@ class UserMessagesTests {
 		}
 		assertThat(node.messages).extracting(GossipMessage::topic).containsExactly("t1", "t2", "t3");
 		assertThat(node.drops(DropReason.UNKNOWN_MEMBER)).as("copies that came before the record").isEqualTo(3);
-		assertThat(node.messageDuplicates).isEqualTo(3);
+		assertThat(node.count(Counter.MESSAGES_DUPLICATE)).isEqualTo(3);
 	}
 
 	@Test

@@ -9,6 +9,7 @@ import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.config.InvalidSettingException;
+import io.gossip.internal.counters.Counter;
 import io.gossip.testing.Contents;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,7 +38,7 @@ class VersionsTests {
 			assertThat(node.stateOf(node.id())).isEqualTo(MemberState.ALIVE);
 		}
 		assertThat(node.engine.self()).usingComparator(Contents.IDENTICAL).isEqualTo(before);
-		assertThat(node.selfRefutations).isEqualTo(3);
+		assertThat(node.count(Counter.SELF_REFUTATIONS)).isEqualTo(3);
 	}
 
 	/** The accusers may hold a wrong address of the member. */
@@ -72,7 +73,7 @@ class VersionsTests {
 					node.engine.self().startId(), 0, 9));
 		}
 		assertThat(node.incarnationOf(node.id())).isEqualTo(2);
-		assertThat(node.selfRefutations).isOne();
+		assertThat(node.count(Counter.SELF_REFUTATIONS)).isOne();
 	}
 
 	@Test
@@ -216,7 +217,7 @@ class VersionsTests {
 			assertThat(node.incarnationOf(fresh.id())).isGreaterThan(incarnation);
 			assertThat(node.stateOf(fresh.id())).isEqualTo(MemberState.ALIVE);
 		}
-		assertThat(fresh.conflicts).isZero();
+		assertThat(fresh.count(Counter.IDENTITY_CONFLICTS)).isZero();
 	}
 
 }

@@ -10,7 +10,7 @@ import io.gossip.MemberState;
 import io.gossip.Zone;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

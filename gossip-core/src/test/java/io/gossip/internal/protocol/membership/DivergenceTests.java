@@ -6,7 +6,6 @@ import io.gossip.diagnostics.Observations.HeardView;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.within;
 
 class DivergenceTests {
 
@@ -14,124 +13,94 @@ class DivergenceTests {
 
 	private static final long PEER = 4711;
 
-	private final Divergence divergence = new Divergence();
+	private final Divergence divergence = new Divergence(SECOND);
+
+	private boolean receive(long second, long sender, long hash, long own) {
+		return this.divergence.onReceived(second * SECOND, sender, true, hash, own);
+	}
 
 	@Test
-	void eachPeerWhoseHashNeverMatchedIsCountedOnce() {
-		assertThat(this.divergence.peers()).isZero();
+	void eachMemberCountsOnceWithItsLatestHash() {
 		for (int i = 0; i < 12; i++) {
-			this.divergence.onReceived((100 + i) * SECOND, i % 4, (i % 4 == 0) ? 1 : 9, 1);
+			receive(100, 1 + i % 4, (i % 4 == 0) ? 1 : 9, 1);
 		}
-		this.divergence.onReceived(120 * SECOND, 0, 1, 1);
-		assertThat(this.divergence.peers()).isEqualTo(3);
-		int revision = this.divergence.revision();
-		this.divergence.onReceived(121 * SECOND, 7, 9, 1);
-		assertThat(this.divergence.revision()).as("not judged yet").isEqualTo(revision);
-		this.divergence.onReceived(127 * SECOND, 0, 1, 1);
-		assertThat(this.divergence.revision()).isNotEqualTo(revision);
-		assertThat(this.divergence.peers()).isEqualTo(4);
-		for (int i = 0; i < 128; i++) {
-			this.divergence.onReceived((130 + i) * SECOND, i % 4, 1, 1);
-		}
-		assertThat(this.divergence.peers()).isZero();
+		assertThat(this.divergence.peers(100 * SECOND)).isEqualTo(3);
+		assertThat(this.divergence.share(100 * SECOND)).isEqualTo(0.75);
+		receive(101, 2, 1, 1);
+		assertThat(this.divergence.share(101 * SECOND)).isEqualTo(0.5);
+	}
+
+	@Test
+	void aHashCountsForThreeProbeIntervals() {
+		receive(100, PEER, 2, 1);
+		assertThat(this.divergence.share(103 * SECOND)).isOne();
+		assertThat(this.divergence.heard(103 * SECOND)).extracting(HeardView::divergent).containsExactly(true);
+		assertThat(this.divergence.share(104 * SECOND)).isZero();
+		assertThat(this.divergence.heard(104 * SECOND)).isEmpty();
+	}
+
+	@Test
+	void aHashFromBeforeTheLastChangeOfViewDoesNotCount() {
+		receive(100, PEER, 3, 1);
+		this.divergence.onOwnHash(101 * SECOND, 1, 2);
+		assertThat(this.divergence.share(101 * SECOND)).isZero();
+		receive(102, PEER, 3, 2);
+		assertThat(this.divergence.share(102 * SECOND)).isOne();
+	}
+
+	@Test
+	void aSenderThatIsNoLiveMemberDoesNotCount() {
+		assertThat(this.divergence.onReceived(100 * SECOND, PEER, false, 2, 1)).isFalse();
+		assertThat(this.divergence.peers(100 * SECOND)).isZero();
 	}
 
 	@Test
 	void equalHashesAreNoDivergence() {
 		for (int i = 0; i < 1000; i++) {
-			assertThat(this.divergence.onReceived(i * SECOND, PEER, 7, 7)).isTrue();
+			assertThat(receive(i, PEER, 7, 7)).isTrue();
 		}
-		assertThat(this.divergence.share()).isZero();
+		assertThat(this.divergence.share(999 * SECOND)).isZero();
 		assertThat(this.divergence.differsForNanos(1000 * SECOND)).isZero();
 	}
 
 	@Test
 	void aHashThatThisNodeHadWithinFiveSecondsMatches() {
 		this.divergence.onOwnHash(100 * SECOND, 1, 2);
-		assertThat(this.divergence.onReceived(105 * SECOND, PEER, 1, 2)).isTrue();
-		assertThat(this.divergence.onReceived(105 * SECOND + 1, PEER, 1, 2)).isFalse();
-	}
-
-	@Test
-	void aHashThatThisNodeReachesWithinFiveSecondsIsNoDivergence() {
-		assertThat(this.divergence.onReceived(100 * SECOND, PEER, 2, 1)).isFalse();
-		this.divergence.onOwnHash(105 * SECOND, 1, 2);
-		this.divergence.onReceived(200 * SECOND, PEER, 2, 2);
-		assertThat(this.divergence.share()).isZero();
-	}
-
-	@Test
-	void aHashThatThisNodeDoesNotReachWithinFiveSecondsIsDivergent() {
-		this.divergence.onReceived(100 * SECOND, PEER, 3, 1);
-		assertThat(this.divergence.share()).as("this node may still reach the hash").isZero();
-		this.divergence.onReceived(106 * SECOND, PEER, 1, 1);
-		assertThat(this.divergence.share()).isEqualTo(0.5);
-		this.divergence.onOwnHash(107 * SECOND, 1, 3);
-		assertThat(this.divergence.share()).as("this node reached the hash too late").isEqualTo(0.5);
-	}
-
-	@Test
-	void aMemberThatKeepsItsOtherHashStaysDivergentWhileItsNewestHashIsNotJudged() {
-		this.divergence.onReceived(100 * SECOND, PEER, 2, 1);
-		assertThat(this.divergence.heard(101 * SECOND)).extracting(HeardView::divergent).containsExactly(false);
-		this.divergence.onReceived(106 * SECOND, PEER, 2, 1);
-		assertThat(this.divergence.heard(107 * SECOND)).extracting(HeardView::divergent).containsExactly(true);
-		this.divergence.onReceived(108 * SECOND, PEER, 1, 1);
-		assertThat(this.divergence.heard(109 * SECOND)).extracting(HeardView::divergent).containsExactly(false);
+		assertThat(receive(105, PEER, 1, 2)).isTrue();
+		assertThat(this.divergence.onReceived(105 * SECOND + 1, PEER, true, 1, 2)).isFalse();
 	}
 
 	@Test
 	void aRepeatedHashDiffersSinceItWasFirstReceived() {
 		for (int i = 0; i < 20; i++) {
-			this.divergence.onReceived((100 + 2 * i) * SECOND, PEER, 1, 1);
+			receive(100 + 2 * i, PEER, 1, 1);
 			assertThat(this.divergence.differsForNanos((100 + 2 * i) * SECOND)).isZero();
-			this.divergence.onReceived((101 + 2 * i) * SECOND, PEER, 9, 1);
+			receive(101 + 2 * i, PEER, 9, 1);
 			assertThat(this.divergence.differsForNanos((101 + 2 * i) * SECOND)).isEqualTo(2 * i * SECOND);
 		}
 		this.divergence.onOwnHash(150 * SECOND, 1, 9);
-		assertThat(this.divergence.onReceived(150 * SECOND, PEER, 1, 9)).isTrue();
+		assertThat(receive(150, PEER, 1, 9)).isTrue();
 		assertThat(this.divergence.differsForNanos(150 * SECOND)).isZero();
 	}
 
 	@Test
-	void theShareCountsOnlyTheLastHashes() {
-		for (int i = 0; i < 1000; i++) {
-			this.divergence.onReceived(10L * i * SECOND, PEER, (i % 4 == 0) ? 9 : 1, 1);
-		}
-		assertThat(this.divergence.share()).isCloseTo(0.25, within(0.02));
-		for (int i = 1000; i < 1200; i++) {
-			this.divergence.onReceived(10L * i * SECOND, PEER, 1, 1);
-		}
-		assertThat(this.divergence.share()).isZero();
-		for (int i = 1200; i < 1400; i++) {
-			this.divergence.onReceived(10L * i * SECOND, PEER, 5, 1);
-		}
-		assertThat(this.divergence.share()).isEqualTo(1);
-	}
-
-	@Test
-	void theShareStaysBetweenZeroAndOneInAFloodOfHashes() {
+	void aFloodOfHashesNeverCountsMoreMembersThanThereAre() {
 		Random random = new Random(5);
 		long now = SECOND;
-		long own = 0;
 		for (int i = 0; i < 20_000; i++) {
-			now += random.nextInt(100_000_000);
-			if (random.nextInt(10) == 0) {
-				long before = own;
-				own = random.nextInt(4);
-				this.divergence.onOwnHash(now, before, own);
-			}
-			this.divergence.onReceived(now, PEER, random.nextInt(6), own);
-			assertThat(this.divergence.share()).isBetween(0.0, 1.0);
+			now += random.nextInt(30_000_000);
+			this.divergence.onReceived(now, 1 + random.nextInt(7), true, random.nextInt(3), 0);
+			assertThat(this.divergence.peers(now)).isBetween(0, 7);
+			assertThat(this.divergence.share(now)).isBetween(0.0, 1.0);
 		}
 	}
 
 	@Test
 	void aDifferenceLastsUntilAHashMatches() {
-		this.divergence.onReceived(100 * SECOND, PEER, 3, 1);
-		this.divergence.onReceived(103 * SECOND, PEER, 4, 1);
+		receive(100, PEER, 3, 1);
+		receive(103, PEER, 4, 1);
 		assertThat(this.divergence.differsForNanos(104 * SECOND)).isEqualTo(4 * SECOND);
-		this.divergence.onReceived(105 * SECOND, PEER, 1, 1);
+		receive(105, PEER, 1, 1);
 		assertThat(this.divergence.differsForNanos(106 * SECOND)).isZero();
 	}
 

@@ -5,37 +5,26 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 
-import io.gossip.internal.observer.ProtocolObserver;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 class LocalHealthTests {
 
-	private final List<Integer> scores = new ArrayList<>();
-
-	private final ProtocolObserver observer = new ProtocolObserver() {
-
-		@Override
-		public void onLocalHealth(int score) {
-			LocalHealthTests.this.scores.add(score);
-		}
-
-	};
-
 	@Test
-	void theScoreStaysWithinItsBoundsAndOnlyChangesAreReported() {
-		LocalHealth health = new LocalHealth(3, this.observer);
+	void theScoreStaysWithinItsBounds() {
+		List<Integer> scores = new ArrayList<>();
+		LocalHealth health = new LocalHealth(3);
 		for (int points : new int[] { -1, 2, 5, 1, -1, -9, 0 }) {
 			health.add(points);
+			scores.add(health.score());
 		}
-		assertThat(this.scores).containsExactly(2, 3, 2, 0);
-		assertThat(health.score()).isZero();
+		assertThat(scores).containsExactly(0, 2, 3, 3, 2, 0, 0);
 	}
 
 	@Test
 	void timeoutsGrowWithTheScore() {
-		LocalHealth health = new LocalHealth(8, this.observer);
+		LocalHealth health = new LocalHealth(8);
 		assertThat(health.scale(100)).isEqualTo(100);
 		health.add(3);
 		assertThat(health.scale(100)).isEqualTo(400);
@@ -43,7 +32,7 @@ class LocalHealthTests {
 
 	@Test
 	void aNodeInBadHealthMakesOnlySomeOfItsProbes() {
-		LocalHealth health = new LocalHealth(8, this.observer);
+		LocalHealth health = new LocalHealth(8);
 		SplittableRandom random = new SplittableRandom(1);
 		assertThat(IntStream.range(0, 1000).filter((probe) -> health.skipsProbe(random))).isEmpty();
 		health.add(3);
@@ -52,10 +41,9 @@ class LocalHealthTests {
 
 	@Test
 	void aMaximumOfZeroDisablesLocalHealth() {
-		LocalHealth health = new LocalHealth(0, this.observer);
+		LocalHealth health = new LocalHealth(0);
 		health.add(5);
 		assertThat(health.scale(100)).isEqualTo(100);
-		assertThat(this.scores).isEmpty();
 	}
 
 	@Test

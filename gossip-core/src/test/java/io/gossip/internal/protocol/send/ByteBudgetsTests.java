@@ -1,13 +1,12 @@
 package io.gossip.internal.protocol.send;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.stream.Stream;
 
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.ProtocolObserver;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.Lifecycle;
 import io.gossip.internal.protocol.Timers;
 import org.junit.jupiter.api.Test;
@@ -19,19 +18,14 @@ class ByteBudgetsTests {
 
 	private static final long MILLI = 1_000_000L;
 
-	private final List<DropReason> drops = new ArrayList<>();
+	private final Counters counters = new Counters();
 
 	private final Lifecycle lifecycle = new Lifecycle(new Timers());
 
 	private final ByteBudgets budgets = new ByteBudgets(GossipConfig.builder()
 		.set(AdvancedSettings.MAX_RUMOR_TRAFFIC, 100_000)
 		.set(AdvancedSettings.MAX_SYNC_TRAFFIC, 10_000)
-		.build(), new ProtocolObserver() {
-			@Override
-			public void onDropped(DropReason reason) {
-				ByteBudgetsTests.this.drops.add(reason);
-			}
-		}, this.lifecycle);
+		.build(), this.counters, this.lifecycle);
 
 	@Test
 	void theBytesGrantedNeverExceedTheRateTheBurstAndOnePacket() {
@@ -67,7 +61,7 @@ class ByteBudgetsTests {
 		}
 		assertThat(news).isBetween(1_000_000, 1_000_000 + 25_000 + 1_000);
 		assertThat(messages).isBetween(4_000_000, 4_000_000 + 100_000 + 1_000);
-		assertThat(this.drops).contains(DropReason.RUMOR_BUDGET, DropReason.MESSAGE_BUDGET);
+		assertThat(drops()).contains(DropReason.RUMOR_BUDGET, DropReason.MESSAGE_BUDGET);
 	}
 
 	@Test
@@ -92,7 +86,7 @@ class ByteBudgetsTests {
 	void theEncryptionOverheadOfProbesIsPaidFromTheBudgetForUpdates() {
 		ByteBudgets encrypted = new ByteBudgets(
 				GossipConfig.builder().set(AdvancedSettings.MAX_RUMOR_TRAFFIC, 100_000).set(Settings.KEY, KEY).build(),
-				ProtocolObserver.NONE, this.lifecycle);
+				new Counters(), this.lifecycle);
 		int encryption = 10_000 / 25 * 35;
 		assertThat(newsBesideProbes(this.budgets, 40) - newsBesideProbes(encrypted, 40)).isBetween(encryption - 1_000,
 				encryption + 1_000);
@@ -127,7 +121,7 @@ class ByteBudgetsTests {
 		assertThat(this.budgets.grantsBulk(0)).isFalse();
 		this.budgets.spendRumors(0, 100_028);
 		assertThat(this.budgets.grantsRumors(0)).isFalse();
-		assertThat(this.drops).containsExactly(DropReason.BULK_BUDGET, DropReason.RUMOR_BUDGET);
+		assertThat(drops()).containsExactlyInAnyOrder(DropReason.BULK_BUDGET, DropReason.RUMOR_BUDGET);
 		assertThat(this.budgets.grantsRumors(2000 * MILLI)).isTrue();
 		assertThat(this.budgets.grantsBulk(2000 * MILLI)).isTrue();
 	}
@@ -205,6 +199,12 @@ class ByteBudgetsTests {
 			}
 		}
 		return news;
+	}
+
+	/** Returns each reason as often as it was counted. */
+	private Stream<DropReason> drops() {
+		return Stream.of(DropReason.values())
+			.flatMap((reason) -> Stream.generate(() -> reason).limit(this.counters.drops(reason)));
 	}
 
 }

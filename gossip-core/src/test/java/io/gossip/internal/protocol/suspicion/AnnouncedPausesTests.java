@@ -9,9 +9,9 @@ import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.Zone;
 import io.gossip.config.GossipConfig;
-import io.gossip.internal.observer.DropReason;
-import io.gossip.internal.observer.ProtocolObserver;
-import io.gossip.internal.observer.TrafficClass;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.Lifecycle;
@@ -43,28 +43,20 @@ class AnnouncedPausesTests {
 
 	private final MembershipTable table = new MembershipTable(16, RecordListener.NONE);
 
-	private int drops;
+	private final Counters counters = new Counters();
 
 	private final AnnouncedPauses pauses = pauses();
 
 	private AnnouncedPauses pauses() {
-		ProtocolObserver observer = new ProtocolObserver() {
-
-			@Override
-			public void onDropped(DropReason reason) {
-				AnnouncedPausesTests.this.drops++;
-			}
-
-		};
 		GossipConfig config = GossipConfig.defaults();
 		Timers timers = new Timers();
-		NodeContext node = new NodeContext(config, 1, 1, 1, new SplittableRandom(1), new NoEffects(), observer, timers,
-				new Lifecycle(timers));
+		NodeContext node = new NodeContext(config, 1, 1, 1, new SplittableRandom(1), new NoEffects(), this.counters,
+				timers, new Lifecycle(timers));
 		for (int id = 1; id <= 100; id++) {
 			this.table.add(new MemberRecord(new NodeId(id), 7, "m" + id, Address.ofIpv4(id, 7946), Zone.NONE,
 					Collections.emptySortedMap(), 1, 1, 1), MemberState.ALIVE, 3, 0);
 		}
-		ByteBudgets budgets = new ByteBudgets(config, observer, node.lifecycle());
+		ByteBudgets budgets = new ByteBudgets(config, this.counters, node.lifecycle());
 		PacketEncoder encoder = new PacketEncoder(new PacketScratch(2048), 1);
 		MemberMessages messages = new MemberMessages(new MembershipState(this.table, new MemberTimes(this.table),
 				new UnreachableZones(this.table), new Suspicions(1)), encoder);
@@ -104,7 +96,7 @@ class AnnouncedPausesTests {
 			announce(0, slot, 1, 1000 + slot);
 		}
 		announce(0, 99, 1, 5000);
-		assertThat(this.drops).isOne();
+		assertThat(this.counters.drops(DropReason.PAUSES_LIMIT)).isOne();
 		assertThat(this.pauses.isAnnounced(99)).isFalse();
 		announce(1_001_000_000L, 99, 1, 5000);
 		assertThat(this.pauses.isAnnounced(99)).isTrue();

@@ -2,7 +2,7 @@ package io.gossip.internal.protocol.wire;
 
 import java.util.List;
 
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 
 /**
  * The decoder as a fuzz target. It must either reject the input as a whole or pass its

@@ -13,7 +13,7 @@ import io.gossip.Address;
 import io.gossip.Member;
 import io.gossip.NodeId;
 import io.gossip.Zone;
-import io.gossip.internal.observer.DropReason;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.MemberRecord;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -88,8 +88,8 @@ class FalsePositivesTests {
 	}
 
 	private void declareDead(int observer, int subject, long incarnation, int accuser) {
-		MemberEvent event = new MemberEvent.Failed(member(subject), incarnation, this.world.node(accuser).id(), 1,
-				Duration.ZERO);
+		MemberEvent event = new MemberEvent.Failed(member(subject), incarnation, false, this.world.node(accuser).id(),
+				1, Duration.ZERO);
 		this.mistakes.onFailed(this.world.node(observer), this.world.node(subject), event, this.world.node(accuser));
 	}
 

@@ -1,4 +1,4 @@
-package io.gossip.internal.observer;
+package io.gossip.internal.counters;
 
 /** The purpose of a packet. Bandwidth limits and metrics apply per traffic class. */
 public enum TrafficClass {

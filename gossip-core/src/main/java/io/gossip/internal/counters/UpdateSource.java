@@ -1,4 +1,4 @@
-package io.gossip.internal.observer;
+package io.gossip.internal.counters;
 
 /** How a membership update first reached this node. */
 public enum UpdateSource {

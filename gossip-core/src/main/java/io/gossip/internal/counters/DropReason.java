@@ -1,4 +1,4 @@
-package io.gossip.internal.observer;
+package io.gossip.internal.counters;
 
 import java.util.Locale;
 

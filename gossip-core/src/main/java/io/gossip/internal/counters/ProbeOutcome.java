@@ -1,4 +1,4 @@
-package io.gossip.internal.observer;
+package io.gossip.internal.counters;
 
 /**
  * The outcome of a probe, in which this node checks whether a member (the target)

@@ -1,0 +1,319 @@
+package io.gossip.internal.runtime;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import io.gossip.Address;
+import io.gossip.ClusterEvent;
+import io.gossip.ClusterView;
+import io.gossip.Member;
+import io.gossip.NodeEvent;
+import io.gossip.NodePhase;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.protocol.Finding;
+import io.gossip.internal.protocol.Finding.Rejected.Contact;
+import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.send.TokenBucket;
+import io.gossip.internal.protocol.wire.VersionRange;
+import io.gossip.internal.seeds.SeedResolver;
+import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.support.Warning;
+import io.gossip.internal.support.Warnings;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Warns if this node cannot get into its cluster, or a peer cannot be let in. A seed that
+ * answers with another key, cluster or version is reported at once. Silent seeds may just
+ * be starting or scaled down, so they matter only to a node that has not joined within
+ * the join timeout. Only the node thread calls the methods, unless noted.
+ */
+final class JoinMonitor {
+
+	private static final int UNSOLICITED_PER_SECOND = 10;
+
+	private final GossipConfig config;
+
+	private final Scheduler scheduler;
+
+	private final Warnings warnings;
+
+	private final NodeLog log;
+
+	private final Node node;
+
+	/** Limits the work that a flood of junk can cause. */
+	private final TokenBucket unsolicited = new TokenBucket(UNSOLICITED_PER_SECOND, UNSOLICITED_PER_SECOND);
+
+	/** The seeds that have led back to this node, such as a virtual address. */
+	private final Set<Address> ownSeeds = new HashSet<>();
+
+	/** The seeds and members that have answered with another key, cluster or version. */
+	private final Map<Address, Warning> misfits = new HashMap<>();
+
+	/** The result of the last lookup, or null while the first one is running. */
+	private SeedResolver.@Nullable Seeds seeds;
+
+	private boolean hasFailedAttempt;
+
+	/** Why a seed has not trusted this node during the current attempt. */
+	private @Nullable String mismatch;
+
+	private volatile @Nullable Address duplicate;
+
+	private volatile boolean isIsolated;
+
+	JoinMonitor(GossipConfig config, Scheduler scheduler, Warnings warnings, NodeLog log, Node node) {
+		this.config = config;
+		this.scheduler = scheduler;
+		this.warnings = warnings;
+		this.log = log;
+		this.node = node;
+	}
+
+	/**
+	 * Returns whether this node has not joined through its seeds within the join timeout,
+	 * nor since. Any thread may call this method.
+	 */
+	boolean isIsolated() {
+		return this.isIsolated;
+	}
+
+	/**
+	 * Returns the address of another process with this node's name, or null. Any thread
+	 * may call this method.
+	 */
+	@Nullable Address duplicate() {
+		return (this.warnings.has(Warning.NAME_TAKEN) || this.warnings.has(Warning.NAME_SHARED)) ? this.duplicate
+				: null;
+	}
+
+	void onSeeds(SeedResolver.Seeds found) {
+		this.seeds = found;
+		this.ownSeeds.retainAll(found.addresses());
+		if (found.problems().isEmpty()) {
+			List.copyOf(this.misfits.keySet()).stream().filter((peer) -> !matters(peer)).forEach(this::forget);
+		}
+		update();
+	}
+
+	void onFinding(Finding finding) {
+		if (finding instanceof Finding.JoinFailed) {
+			onJoinFailed();
+		}
+		else if (finding instanceof Finding.OwnAddress own && isSeed(own.address())) {
+			this.ownSeeds.add(own.address());
+			update();
+		}
+		else if (finding instanceof Finding.OtherCluster other) {
+			onOtherCluster(other.peer());
+		}
+		else if (finding instanceof Finding.IncompatiblePeer incompatible) {
+			onIncompatible(incompatible);
+		}
+		else if (finding instanceof Finding.Rejected rejected) {
+			onRejected(rejected);
+		}
+		else if (finding instanceof Finding.NameTaken taken) {
+			this.duplicate = taken.duplicate();
+			this.warnings.raise((this.node.phase() == NodePhase.JOINED) ? Warning.NAME_SHARED : Warning.NAME_TAKEN,
+					nameConflict());
+		}
+	}
+
+	private void onJoinFailed() {
+		if (!this.hasFailedAttempt && this.node.phase() == NodePhase.JOINING && !this.isIsolated && !hasAnswer()) {
+			this.log.waitsForSeeds(describeSeeds(), this.config.get(Settings.JOIN_TIMEOUT));
+		}
+		this.hasFailedAttempt = true;
+		if (this.mismatch != null) {
+			this.node.onNotTrusted(this.mismatch);
+			this.mismatch = null;
+		}
+	}
+
+	private void onOtherCluster(Address peer) {
+		if (isSeed(peer)) {
+			warnAbout(peer, Warning.OTHER_CLUSTER,
+					"The seed " + peer + " belongs to another cluster: gossip.cluster is '"
+							+ this.config.get(Settings.CLUSTER)
+							+ "' here. Set the same name on all nodes, or correct gossip.seeds.");
+		}
+	}
+
+	private void onIncompatible(Finding.IncompatiblePeer finding) {
+		MemberRecord self = (MemberRecord) this.node.self();
+		VersionRange own = new VersionRange(self.protocolMin(), self.protocolMax());
+		VersionRange theirs = new VersionRange(finding.lowestVersion(), finding.highestVersion());
+		String problem = ": it speaks protocol " + theirs + ", but this node speaks " + own + ". The gossip library of "
+				+ ((theirs.highest() < own.lowest()) ? "that node" : "this node")
+				+ " is too old for the other. Upgrade the cluster by one minor version at a time.";
+		if (matters(finding.peer())) {
+			warnAbout(finding.peer(), Warning.OTHER_VERSION, "Cannot communicate with " + finding.peer() + problem);
+		}
+		else {
+			// A joiner that knows the cluster, and has connected from an ephemeral port
+			this.warnings.raise(Warning.OTHER_VERSION, "Cannot communicate with " + finding.peer().host() + problem);
+		}
+	}
+
+	/**
+	 * Warns only about a peer that this node has reason to talk to. Any other may be a
+	 * port scanner, or a node that has the wrong key and warns about that itself.
+	 */
+	private void onRejected(Finding.Rejected rejected) {
+		Contact contact = rejected.contact();
+		if (contact == Contact.UNSOLICITED && !this.unsolicited.tryTake(this.scheduler.nanoTime(), 1)) {
+			return;
+		}
+		boolean isAskedSeed = contact == Contact.ASKED && isSeed(rejected.peer());
+		if (contact == Contact.CERTIFIED) {
+			this.warnings.raise(Warning.CERTIFICATE_OF_PEER, rejected.problem());
+		}
+		else if (isAskedSeed || isMember(rejected.peer())) {
+			warnAbout(rejected.peer(), Warning.OTHER_KEY, rejected.problem());
+		}
+		else {
+			this.warnings.notice(rejected.reason().label(), "Ignoring a peer that is no member, and counting it as '"
+					+ rejected.reason().label() + "'. If it should be one: " + rejected.problem());
+		}
+		// A seed without encryption may be an instance that is about to be replaced.
+		if (isAskedSeed && rejected.reason() != DropReason.NOT_ENCRYPTED) {
+			this.mismatch = rejected.problem();
+		}
+	}
+
+	/** Returns why this node is rejected or in conflict, and what to do. */
+	String nameConflict() {
+		return "The name '" + this.log.name() + "' is taken in cluster '" + this.config.get(Settings.CLUSTER)
+				+ "': another live node has it at " + this.duplicate
+				+ ". Give each node its own gossip.node.name, or stop the other one.";
+	}
+
+	/** Handles the end of the join timeout for a node that no seed has let in. */
+	void onTimeout() {
+		if (hasOtherSeeds()) {
+			this.isIsolated = true;
+			warnOfTimeout();
+			this.node.publish(new NodeEvent.Isolated());
+		}
+	}
+
+	/** Notes that this node is a member among others. */
+	void onCompany() {
+		endIsolation();
+	}
+
+	void onJoined(Member member) {
+		forget(member.address());
+	}
+
+	private void warnAbout(Address peer, Warning kind, String text) {
+		if (this.misfits.get(peer) != kind) {
+			forget(peer);
+		}
+		this.misfits.put(peer, kind);
+		this.warnings.raise(kind, text);
+	}
+
+	/** Ends the warning about a peer, unless it applies to another peer as well. */
+	private void forget(Address peer) {
+		Warning kind = this.misfits.remove(peer);
+		if (kind != null && !this.misfits.containsValue(kind)) {
+			this.warnings.clear(kind);
+		}
+	}
+
+	private boolean hasAnswer() {
+		return this.misfits.values().stream().anyMatch(this.warnings::has);
+	}
+
+	private void update() {
+		if (!hasOtherSeeds()) {
+			endIsolation();
+		}
+		else if (this.isIsolated) {
+			warnOfTimeout();
+		}
+	}
+
+	private void endIsolation() {
+		if (this.isIsolated) {
+			this.isIsolated = false;
+			this.warnings.clear(Warning.NOT_JOINED);
+			this.node.publish(new NodeEvent.Reconnected());
+		}
+	}
+
+	private void warnOfTimeout() {
+		String cause = hasAnswer() ? "Another warning says why."
+				: "No seed answers, so check gossip.seeds, that the seeds are running, and that TCP passes"
+						+ " between the hosts.";
+		this.warnings.raise(Warning.NOT_JOINED,
+				"This node could not join through " + describeSeeds() + " within "
+						+ this.config.get(Settings.JOIN_TIMEOUT).toMillis() + " ms (gossip.join.timeout). " + cause
+						+ consequence());
+	}
+
+	private String consequence() {
+		if (this.config.get(Settings.JOIN_REQUIRED)) {
+			return "";
+		}
+		int quorum = this.config.get(Settings.QUORUM);
+		return (quorum > 1)
+				? " It keeps trying, and does not work as a cluster of one, because gossip.ownership.quorum is "
+						+ quorum + "."
+				: " It now works as a cluster of one, in which it owns all keys, and keeps looking for its seeds.";
+	}
+
+	private boolean hasOtherSeeds() {
+		SeedResolver.Seeds found = this.seeds;
+		return found == null || !(found.isNone() || (!found.addresses().isEmpty() && found.problems().isEmpty()
+				&& this.ownSeeds.containsAll(found.addresses())));
+	}
+
+	private String describeSeeds() {
+		SeedResolver.Seeds found = this.seeds;
+		if (found == null) {
+			return "its seeds (their lookup has not finished)";
+		}
+		return found.texts() + (found.problems().isEmpty() ? "" : " (" + String.join("; ", found.problems()) + ")");
+	}
+
+	private boolean matters(Address peer) {
+		return isSeed(peer) || isMember(peer);
+	}
+
+	private boolean isSeed(Address address) {
+		return this.seeds != null && this.seeds.addresses().contains(address);
+	}
+
+	private boolean isMember(Address address) {
+		Member self = this.node.self();
+		return this.node.view()
+			.members()
+			.stream()
+			.anyMatch((member) -> member.address().equals(address) && !member.equals(self));
+	}
+
+	/** The node that joins. */
+	interface Node {
+
+		NodePhase phase();
+
+		Member self();
+
+		ClusterView view();
+
+		void publish(ClusterEvent event);
+
+		/** Reports that an attempt has failed in which a seed did not trust this node. */
+		void onNotTrusted(String problem);
+
+	}
+
+}

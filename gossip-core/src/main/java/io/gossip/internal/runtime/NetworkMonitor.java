@@ -1,0 +1,204 @@
+package io.gossip.internal.runtime;
+
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+import io.gossip.Address;
+import io.gossip.Member;
+import io.gossip.MemberEvent;
+import io.gossip.ServiceMetadata;
+import io.gossip.internal.events.MembershipLog;
+import io.gossip.internal.protocol.Finding;
+import io.gossip.internal.support.Warning;
+import io.gossip.internal.support.Warnings;
+import io.gossip.internal.text.HttpAddresses;
+import io.gossip.internal.text.Names;
+
+/**
+ * Turns findings about the network and the members into warnings, each of which names
+ * only a cause for which there is evidence. Only the node thread calls the methods.
+ */
+final class NetworkMonitor {
+
+	/**
+	 * The number of refuted suspicions within {@link #RECENT_NANOS} at which this node
+	 * warns. Occasional packet loss causes fewer.
+	 */
+	private static final int REFUTATIONS = 3;
+
+	private static final long RECENT_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+	private final Warnings warnings;
+
+	private final LongSupplier clockNanos;
+
+	private final Supplier<Address> advertised;
+
+	private final ArrayDeque<Long> refutationNanos = new ArrayDeque<>();
+
+	private long stalledNanos;
+
+	private List<Member> flapping = List.of();
+
+	/** The members that came with another cluster and are still here. */
+	private final Set<Member> merged = new HashSet<>();
+
+	NetworkMonitor(Warnings warnings, LongSupplier clockNanos, Supplier<Address> advertised) {
+		this.warnings = warnings;
+		this.clockNanos = clockNanos;
+		this.advertised = advertised;
+		this.stalledNanos = clockNanos.getAsLong() - RECENT_NANOS;
+	}
+
+	void onFinding(Finding finding) {
+		if (finding instanceof Finding.TcpOnly tcpOnly) {
+			onTcpOnly(tcpOnly.members());
+		}
+		else if (finding instanceof Finding.AddressReached) {
+			this.warnings.clear(Warning.ADDRESS_UNREACHABLE);
+		}
+		else if (finding instanceof Finding.AddressUnreachable unreachable) {
+			this.warnings.raise(Warning.ADDRESS_UNREACHABLE, describe(unreachable));
+			this.warnings.clear(Warning.SUSPECTED);
+		}
+		else if (finding instanceof Finding.Stalled) {
+			this.stalledNanos = this.clockNanos.getAsLong();
+		}
+		else if (finding instanceof Finding.Refuted) {
+			onRefuted();
+		}
+		else if (finding instanceof Finding.Flapping members) {
+			onFlapping(members.members());
+		}
+		else if (finding instanceof Finding.Overloaded) {
+			this.warnings.raise(Warning.OVERLOADED, "This node handles packets too late, so other members declare it"
+					+ " failed. It comes back when it keeps up. Give this process more CPU time.");
+		}
+		else if (finding instanceof Finding.RateLimited) {
+			this.warnings
+				.raise(Warning.RATE_LIMITED, "This node has postponed a message or rejected a write, because it"
+						+ " reached gossip.advanced.limits.max-broadcasts-per-second. Slow down, or raise the limit.");
+		}
+		else if (finding instanceof Finding.NoFileDescriptor) {
+			this.warnings.raise(Warning.NO_FILE_DESCRIPTOR,
+					"Cannot open or accept TCP connections, because this process has run out of file descriptors."
+							+ " Joins and messages fail meanwhile. Look for a leak, or raise the limit (ulimit -n).");
+		}
+	}
+
+	private void onTcpOnly(List<Member> members) {
+		if (members.isEmpty()) {
+			this.warnings.clear(Warning.TCP_ONLY);
+			return;
+		}
+		this.warnings.raise(Warning.TCP_ONLY,
+				"UDP does not pass between this node and " + names(members)
+						+ ", so their gossip is carried over TCP. Everything works, with more traffic and connections."
+						+ " Publish or allow the gossip port for UDP as well, if you can.");
+	}
+
+	private String describe(Finding.AddressUnreachable finding) {
+		Address own = this.advertised.get();
+		Address seenAt = finding.seenAt();
+		if (finding.passesUdp()) {
+			return finding.member() + " reaches this node at its advertised address " + own
+					+ " over UDP, but not over TCP, so joins through this node and messages to it fail."
+					+ " Publish or allow that port for TCP.";
+		}
+		// A sidecar connects from a loopback address, which says nothing about this node.
+		if (!seenAt.host().equals(own.host()) && !seenAt.isLoopback()) {
+			return finding.member() + " sees this node at " + seenAt.host()
+					+ " but cannot reach it at its advertised address " + own
+					+ ". Set gossip.transport.advertise-address to an address that the other members can"
+					+ " reach, and gossip.transport.advertise-port if the port is published under another number.";
+		}
+		return finding.member() + " cannot reach this node at its advertised address " + own
+				+ ", although this node reaches it. Allow incoming TCP and UDP on that port, or correct"
+				+ " gossip.transport.advertise-address and gossip.transport.advertise-port.";
+	}
+
+	void onSharedAddress(Address address, List<Member> members) {
+		this.warnings.raise(Warning.SHARED_ADDRESS,
+				members.size() + " running members advertise the same address " + address + " (" + names(members)
+						+ "), so they cannot all be reached. They probably run in containers on different hosts. Set"
+						+ " gossip.transport.advertise-address on each to an address that the others can reach.");
+	}
+
+	void onMerged(List<Member> newcomers, String cluster) {
+		this.merged.addAll(newcomers);
+		this.warnings.raise(Warning.MERGED,
+				"This cluster has merged with another one that was already running and had"
+						+ " no member in common with it: " + names(newcomers)
+						+ ". If that is another deployment, a seed has led"
+						+ " to it. Give each deployment its own gossip.cluster (here '" + cluster
+						+ "') or gossip.security.key," + " and check the cluster values, which both now share.");
+	}
+
+	private void onRefuted() {
+		long nowNanos = this.clockNanos.getAsLong();
+		this.refutationNanos.addLast(nowNanos);
+		if (this.refutationNanos.size() < REFUTATIONS || nowNanos - this.refutationNanos.removeFirst() > RECENT_NANOS
+				|| isAddressAtFault()) {
+			return;
+		}
+		String cause = (nowNanos - this.stalledNanos < RECENT_NANOS)
+				? "This process has paused. Check its CPU limit and garbage collection, or raise"
+						+ " gossip.failure-detection.tolerated-pause."
+				: "It has not noticed any pause of its own, so look for packet loss, and for members that cannot reach "
+						+ this.advertised.get() + ".";
+		this.warnings.raise(Warning.SUSPECTED,
+				"Other members keep suspecting this node although it is running. " + cause);
+	}
+
+	private void onFlapping(List<Member> members) {
+		if (!isAddressAtFault()) {
+			this.flapping = members;
+			this.warnings.raise(Warning.FLAPPING, names(members)
+					+ " repeatedly stopped answering for a while. Look for long pauses in the log of such a member, and"
+					+ " for packet loss or partitions in the network.");
+		}
+	}
+
+	private boolean isAddressAtFault() {
+		return this.warnings.has(Warning.ADDRESS_UNREACHABLE) || this.warnings.has(Warning.SHARED_ADDRESS);
+	}
+
+	void onEvent(MemberEvent event) {
+		Member member = event.member();
+		boolean isGone = event instanceof MemberEvent.Failed || event instanceof MemberEvent.Left;
+		String problem = HttpAddresses
+			.findProblem(member.metadata().get(ServiceMetadata.HTTP_HOST),
+					member.metadata().get(ServiceMetadata.HTTP_PORT))
+			.filter((found) -> !isGone)
+			.map((found) -> member + " gets no calls, because " + Names.clean(found)
+					+ ". Correct server.address or gossip.discovery.host there.")
+			.orElse(null);
+		this.warnings.set(Warning.INVALID_METADATA, member.id().toString(), problem);
+		if (isGone && this.merged.remove(member) && this.merged.isEmpty()) {
+			this.warnings.clear(Warning.MERGED);
+		}
+		if (!this.flapping.isEmpty()) {
+			this.flapping = this.flapping.stream().filter((each) -> !hasEnded(each, event)).toList();
+			if (this.flapping.isEmpty()) {
+				this.warnings.clear(Warning.FLAPPING);
+			}
+		}
+	}
+
+	/** Returns whether an event shows that the process of a member no longer runs. */
+	private static boolean hasEnded(Member member, MemberEvent event) {
+		return member.equals(event.member())
+				&& (member.startId() != event.member().startId() || event instanceof MemberEvent.Left
+						|| (event instanceof MemberEvent.Failed failed && failed.processEnded()));
+	}
+
+	private static String names(List<Member> members) {
+		return MembershipLog.names(members.stream().map(Member::name).toList());
+	}
+
+}

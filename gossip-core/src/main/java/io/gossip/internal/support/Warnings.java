@@ -1,0 +1,143 @@
+package io.gossip.internal.support;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Stores and logs the warnings of a node and its integrations, so that the log, health,
+ * metrics and the cluster page agree. A warning is logged once when it begins, and once
+ * when it is cleared. Any thread may call the methods.
+ */
+public final class Warnings {
+
+	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.node.GossipNode");
+
+	/** A fault of a whole service can cause a warning for each of its members. */
+	private static final int SHOWN_MAX = 50;
+
+	private static final long NOTICE_PAUSE_NANOS = TimeUnit.HOURS.toNanos(1);
+
+	private final LongSupplier clockNanos;
+
+	private final Supplier<String> nodeName;
+
+	private final Map<Key, Entry> entries = new TreeMap<>(Comparator.comparing(Key::kind).thenComparing(Key::subject));
+
+	private final Map<String, Long> noticedNanos = new HashMap<>();
+
+	public Warnings(LongSupplier clockNanos, Supplier<String> nodeName) {
+		this.clockNanos = clockNanos;
+		this.nodeName = nodeName;
+	}
+
+	/** Like {@link #raise(Warning, String, String)}, for a kind with a single subject. */
+	public void raise(Warning kind, String text) {
+		raise(kind, "", text);
+	}
+
+	/**
+	 * Begins a warning, or renews it and updates its text.
+	 * @param subject tells apart several warnings of one kind
+	 * @param text the problem and what to do
+	 */
+	public void raise(Warning kind, String subject, String text) {
+		if (put(kind, subject, text) == null) {
+			log(text);
+		}
+	}
+
+	/**
+	 * Begins or clears a warning. Unlike with {@link #raise}, another text is another
+	 * problem, which is logged as well.
+	 * @param text the problem and what to do, or null if there is none
+	 */
+	public void set(Warning kind, String subject, @Nullable String text) {
+		if (text == null) {
+			clear(kind, subject);
+		}
+		else if (!text.equals(put(kind, subject, text))) {
+			log(text);
+		}
+	}
+
+	private void log(String text) {
+		LOGGER.warn("Gossip node '{}': {}", this.nodeName.get(), text);
+	}
+
+	/** Returns the previous text, or null if the warning is new. */
+	private synchronized @Nullable String put(Warning kind, String subject, String text) {
+		long nowNanos = this.clockNanos.getAsLong();
+		return textOf(kind, this.entries.put(new Key(kind, subject), new Entry(text, nowNanos)));
+	}
+
+	public void clear(Warning kind) {
+		clear(kind, "");
+	}
+
+	/** Ends a warning, if there is one. */
+	public void clear(Warning kind, String subject) {
+		String text;
+		synchronized (this) {
+			text = textOf(kind, this.entries.remove(new Key(kind, subject)));
+		}
+		if (text != null) {
+			LOGGER.info("Gossip node '{}' no longer warns: {}", this.nodeName.get(), text.split("\\. ", 2)[0]);
+		}
+	}
+
+	/** Forgets the node's own warnings, because it no longer takes part in a cluster. */
+	public synchronized void reset() {
+		this.entries.keySet()
+			.removeIf((key) -> key.kind != Warning.INTEGRATION && key.kind != Warning.LISTENER_BLOCKED);
+	}
+
+	public synchronized boolean has(Warning kind) {
+		return this.entries.entrySet()
+			.stream()
+			.anyMatch((entry) -> entry.getKey().kind == kind && textOf(kind, entry.getValue()) != null);
+	}
+
+	/** Returns the texts of the current warnings, the most serious first. */
+	public synchronized List<String> texts() {
+		this.entries.entrySet().removeIf((entry) -> textOf(entry.getKey().kind, entry.getValue()) == null);
+		return this.entries.values().stream().map(Entry::text).limit(SHOWN_MAX).toList();
+	}
+
+	private @Nullable String textOf(Warning kind, @Nullable Entry entry) {
+		return (entry != null && this.clockNanos.getAsLong() - entry.raisedNanos < kind.lifetimeNanos()) ? entry.text
+				: null;
+	}
+
+	/**
+	 * Logs something that needs no action on this node at INFO, at most once an hour.
+	 * @param subject one of a fixed set of values
+	 */
+	public void notice(String subject, String text) {
+		synchronized (this) {
+			long nowNanos = this.clockNanos.getAsLong();
+			Long lastNanos = this.noticedNanos.get(subject);
+			if (lastNanos != null && nowNanos - lastNanos < NOTICE_PAUSE_NANOS) {
+				return;
+			}
+			this.noticedNanos.put(subject, nowNanos);
+		}
+		LOGGER.info("Gossip node '{}': {}", this.nodeName.get(), text);
+	}
+
+	private record Key(Warning kind, String subject) {
+	}
+
+	private record Entry(String text, long raisedNanos) {
+	}
+
+}

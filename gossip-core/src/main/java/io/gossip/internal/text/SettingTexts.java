@@ -1,0 +1,35 @@
+package io.gossip.internal.text;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+
+/** Writes the values of settings as people write them. */
+public final class SettingTexts {
+
+	private SettingTexts() {
+	}
+
+	/** Returns, for example, {@code 500ms}, {@code round-robin} or {@code a,b}. */
+	public static String format(Object value) {
+		if (value instanceof Enum<?> constant) {
+			return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+		}
+		if (value instanceof List<?> list) {
+			return list.stream().map(String::valueOf).collect(Collectors.joining(","));
+		}
+		if (!(value instanceof Duration duration) || duration.abs().toDays() > 100_000) {
+			return value.toString();
+		}
+		long nanos = duration.toNanos();
+		if (nanos % 3_600_000_000_000L == 0 && nanos != 0) {
+			return duration.toHours() + "h";
+		}
+		if (nanos % 1_000_000_000L == 0) {
+			return duration.toSeconds() + "s";
+		}
+		return (nanos % 1_000_000L == 0) ? duration.toMillis() + "ms" : nanos + "ns";
+	}
+
+}
