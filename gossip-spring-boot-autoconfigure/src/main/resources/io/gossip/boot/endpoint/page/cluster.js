@@ -2,7 +2,7 @@
 
 import { html, icon, show } from './dom.js';
 import { find, isRing, map, next } from './map.js';
-import { figures, matches, read, STATES } from './model.js';
+import { figures, look, matches, read, STATES } from './model.js';
 import { details, happened, others } from './side.js';
 import { ROWS, table } from './table.js';
 import { times } from './times.js';
@@ -71,6 +71,7 @@ function draw() {
 		const isSmall = isRing(cluster, width);
 		show(box('times'), times(cluster, width, isSmall), html('p', {}, ['ALIVE', 'SUSPECT', 'FAILED', 'LEFT']
 			.map((each) => html('span', {}, icon(each.toLowerCase(), 14), ` ${STATES[each]}`)),
+		html('span', {}, icon('idle', 14), ' gets no calls'),
 		html('span', {}, `arrow: suspected by · ${isSmall ? 'dots' : 'strong'}: heard a moment ago`)));
 		// The members take the room that the time line leaves, so they come last.
 		drawMembers(cluster);
@@ -108,7 +109,7 @@ function search(query) {
 
 /** Says which member is below the pointer or the cursor. */
 function tell(member, x, y) {
-	const words = member ? [member.name, STATES[member.state], member.zone] : [];
+	const words = member ? [member.name, look(member).word, member.zone] : [];
 	box('tip').textContent = words.filter(Boolean).join(' · ');
 	box('tip').style.left = `${member && x ? Math.min(x + 14, innerWidth - 240) : -999}px`;
 	box('tip').style.top = `${y + 18}px`;

@@ -5,6 +5,25 @@ import { ago, count, digits, duration, list } from './words.js';
 /** The words for the states, worst first. */
 export const STATES = { SUSPECT: 'suspected', FAILED: 'failed', LEFT: 'left', ALIVE: 'alive' };
 
+/** Why a running member gets no calls, worst first: a symbol, a word, and what to say of one and of several. */
+export const REASONS = {
+	EJECTED: ['suspect', 'ejected', 'does not answer calls', 'do not answer calls'],
+	INVALID_ADDRESS: ['suspect', 'invalid address', 'has an invalid HTTP address', 'have an invalid HTTP address'],
+	REVOKED: ['failed', 'revoked', 'is revoked', 'are revoked'],
+	OUT_OF_SERVICE: ['idle', 'out of service', 'is out of service', 'are out of service'],
+	NOT_READY: ['idle', 'not ready', 'is not ready', 'are not ready'],
+	UNAUTHENTICATED: ['idle', 'unauthenticated', 'has not presented its certificate', 'have not presented their certificates'],
+	DRAINING: ['idle', 'draining', 'is draining', 'are draining'],
+	STARTING: ['idle', 'starting', 'is starting', 'are starting']
+};
+
+/** Returns the one state of a member that the page shows: a symbol, a word, and a rank by which the worst come first. */
+export function look({ state, availability }) {
+	const reason = state === 'ALIVE' && REASONS[availability];
+	return reason ? { symbol: reason[0], word: reason[1], rank: 2 + Object.keys(REASONS).indexOf(availability) }
+		: { symbol: state.toLowerCase(), word: STATES[state], rank: { SUSPECT: 0, FAILED: 1, LEFT: 98 }[state] ?? 99 };
+}
+
 /** After ten minutes, a failure is no headline any more, and a member that left is no longer on the map. */
 const RECENT_MILLIS = 600_000;
 
@@ -44,9 +63,9 @@ export const serviceOf = ({ metadata }) => metadata['gossip.service'] ?? '';
 
 /** Returns whether a member has all words of a search: in its name, zone, state, address or metadata. */
 export function matches(member, query) {
-	const { name, zone, state, address, id, metadata } = member;
+	const { name, zone, address, id, metadata } = member;
 	return [...query.toLowerCase().matchAll(WORDS)].every(([word, key, whole, start]) => (key === undefined
-		? [name, zone, STATES[state], address, id].some((text) => text.toLowerCase().includes(word))
+		? [name, zone, look(member).word, address, id].some((text) => text.toLowerCase().includes(word))
 		: Object.entries({ ...metadata, zone, service: serviceOf(member) }).some(([each, value]) => each.toLowerCase() === key
 			&& (whole ? JSON.stringify(value).toLowerCase() === whole : value.toLowerCase().startsWith(start)))));
 }
@@ -72,6 +91,11 @@ function* facts(cluster) {
 			text: `None of its ${count(zone.members.length, 'member')} answers. They have not failed yet: perhaps only `
 				+ 'the network between the zones is broken.' };
 	}
+	const silent = members.filter(({ name, isCut }) => !isCut && cluster.status.silentTogether.includes(name));
+	if (silent.length && !cluster.status.isolated) {
+		yield { symbol: 'zone', title: who(silent, 'went silent', 'went silent together'),
+			text: `The network may be partitioned: ${list(silent.map(({ name }) => name))} may still be running.` };
+	}
 	const reached = members.filter((member) => !member.isCut);
 	const suspects = reached.filter((member) => member.state === 'SUSPECT');
 	if (suspects.length) {
@@ -80,14 +104,34 @@ function* facts(cluster) {
 			text: (accusers.length ? `Suspected by ${list(accusers)}. ` : '')
 				+ `Without an answer, ${suspects.length === 1 ? 'it is' : 'they are'} declared failed.` };
 	}
-	const failed = reached.filter((member) => member.state === 'FAILED' && isRecent(member));
+	const failed = reached.filter((member) => member.state === 'FAILED' && isRecent(member) && !silent.includes(member));
 	if (failed.length) {
 		yield { symbol: 'failed', title: who(failed, 'failed'), text: whyFailed(cluster, failed) };
+	}
+	const calls = [...withoutCalls(reached)];
+	yield* calls.filter(({ symbol }) => symbol !== 'idle');
+	const { warnings } = cluster.status;
+	if (warnings.length) {
+		yield { symbol: 'suspect', title: `This node has ${count(warnings.length, 'warning')}`, text: warnings[0] };
 	}
 	const others = members.filter((member) => member.heard?.isOther);
 	if (others.length) {
 		yield { symbol: 'other', title: who(others, 'has another view', 'have another view'),
 			text: 'They see other members than this node. Updates need a second or two to spread.' };
+	}
+	yield* calls.filter(({ symbol }) => symbol === 'idle');
+}
+
+/** Returns a fact for each reason for which running members get no calls. */
+function* withoutCalls(members) {
+	for (const [reason, [symbol, , one, many]] of Object.entries(REASONS)) {
+		const some = members.filter(({ state, availability }) => state === 'ALIVE' && availability === reason);
+		const subject = some.length === 1 ? 'It gets' : `${list(some.map(({ name }) => name))} get`;
+		if (some.length) {
+			yield { symbol, title: who(some, one, many), text: some.every(({ getsCalls }) => getsCalls)
+				? `${subject} calls from this node all the same, because the service has too few other instances.`
+				: `${subject} ${reason === 'EJECTED' ? 'only trial' : 'no'} calls from this node.` };
+		}
 	}
 }
 
@@ -97,7 +141,7 @@ function allIsWell({ members, heard }) {
 		text: heard.size ? 'Nobody is suspected, and all see the same members.' : '' };
 }
 
-function* ownFacts({ node, status, members, revoked }) {
+function* ownFacts({ node, status }) {
 	const text = status.warnings[0];
 	if (status.failure || node.phase === 'BROKEN') {
 		yield { symbol: 'failed', title: 'This node stopped because of an internal error',
@@ -114,42 +158,41 @@ function* ownFacts({ node, status, members, revoked }) {
 		const what = { JOINING: 'is joining', LEAVING: 'is leaving', LEFT: 'has left the cluster' }[node.phase];
 		yield { symbol: 'left', title: `This node ${what ?? 'does not run'}`, text: 'You see what it knew last.' };
 	}
-	const barred = members.filter(({ name }) => revoked.includes(name));
-	if (barred.length) {
-		yield { symbol: 'failed', title: who(barred, 'is revoked', 'are revoked'), text: '' };
-	}
 }
 
 function whyFailed({ events }, failed) {
 	const last = failed.reduce((a, b) => (a.sinceMillis < b.sinceMillis ? a : b));
 	const event = events.find((each) => each.kind === 'Failed' && each.id === last.id);
 	const when = ago(last.sinceMillis).replace('now', 'just now');
-	return failed.length > 1 ? `${list(failed.map((member) => member.name))}, the last one ${when}.`
-		: `It failed ${when}${event ? `: ${cause(event)}` : ''}.`;
+	const why = event ? `: ${cause(event)}` : '';
+	return failed.length > 1 ? `${list(failed.map((member) => member.name))}, the last one ${when}${why}.`
+		: `It failed ${when}${why}.`;
 }
 
-/** Returns "suspected by a for 1.1 s, and 2 others confirmed it". */
-export function cause({ accuser, suspectedMillis, confirmations }) {
-	return !accuser ? 'reported by another member' : `suspected by ${accuser}`
+/** Returns "it went silent, suspected by a for 1.1 s, and 2 others confirmed it". */
+export function cause({ processEnded, accuser, suspectedMillis, confirmations }) {
+	return (processEnded ? 'its process has ended' : 'it went silent') + (accuser ? `, suspected by ${accuser}` : '')
 		+ (suspectedMillis ? ` for ${duration(suspectedMillis)}` : '')
 		+ (confirmations ? `, and ${count(confirmations, 'other')} confirmed it` : '');
 }
 
 /** Returns the five figures: a value, what it is part of, and what it means. */
-export function figures({ status, members, zones, heard, spread }) {
+export function figures({ status, members, zones, spread }) {
 	const known = members.filter((member) => member.state !== 'LEFT' && (member.state !== 'FAILED' || isRecent(member)))
 		.length;
 	const alive = members.filter((member) => member.state === 'ALIVE' && !member.isCut).length;
+	const noun = Math.max(alive, known) === 1 ? 'member' : 'members';
 	const agree = Math.floor(100 * (1 - status.divergence));
 	const { localHealth, maxLocalHealth, suspicionsPerMinute } = status;
 	const health = !localHealth ? 'well' : localHealth < maxLocalHealth / 2 ? 'slow' : 'overloaded';
 	return [
 		{ value: digits(alive), of: alive < known && `of ${digits(known)}`, isBad: alive < known,
-			text: zones.every((zone) => zone.reachable) ? 'members alive' : 'members in reach' },
-		{ value: `${agree} %`, text: `of ${count(heard.size + 1, 'view')} agree`, isBad: agree < 100 },
+			text: zones.every((zone) => zone.reachable) ? `${noun} alive` : `${noun} in reach` },
+		{ value: `${agree} %`, text: 'of the views agree', isBad: agree < 100 },
 		{ value: spread ? duration(spread.medianMillis) : '–', of: spread && `99 %: ${duration(spread.slowMillis)}`,
 			text: 'for updates to arrive' },
-		{ value: digits(suspicionsPerMinute), text: 'suspicions a minute', isBad: suspicionsPerMinute > 0 },
+		{ value: digits(suspicionsPerMinute), text: `suspicion${suspicionsPerMinute === 1 ? '' : 's'} a minute`,
+			isBad: suspicionsPerMinute > 0 },
 		{ value: health, text: 'this node', isBad: health !== 'well' }
 	];
 }

@@ -13,14 +13,17 @@ const FRESH_MILLIS = 2000;
 
 export function ring({ members, views }, { width, height }, marked) {
 	const size = members.length;
-	const [w, h] = width < 600 ? [150, 58] : size > 8 ? [168, 58] : size > 5 ? [186, 66] : [244, 84];
-	// Two members stand side by side. More begin at the top, and fill the whole room.
-	const angles = members.map((_, i) => 2 * Math.PI * i / size - (size === 2 ? Math.PI : Math.PI / 2));
+	const isNarrow = width < 600;
+	const [w, h] = isNarrow ? [150, 58] : size > 8 ? [168, 58] : size > 5 ? [186, 66] : [244, 84];
+	// The ring begins at the top. Two members stand side by side, but a phone has no room beside the hub.
+	const isRow = size === 1 || (size === 2 && !isNarrow);
+	const first = isRow ? -Math.PI : isNarrow && size === 4 ? -0.75 * Math.PI : -Math.PI / 2;
+	const angles = members.map((_, i) => first + 2 * Math.PI * i / size);
 	const reach = (Math.min(width, height * 2.3) - w) / 2 - MARGIN;
-	const right = size === 1 ? Infinity : Math.max(...angles.map((angle) => Math.abs(Math.cos(angle))));
-	const bottom = Math.max(...angles.map(Math.sin));
+	const right = size === 1 ? Infinity : Math.max(0.1, ...angles.map((angle) => Math.abs(Math.cos(angle))));
+	const [top, bottom] = [Math.min, Math.max].map((end) => end(...angles.map(Math.sin)));
 	const at = (x, y) => ({ x: width / 2 + x * reach / right,
-		y: size < 3 ? height / 2 : MARGIN + h / 2 + (y + 1) * (height - h - 2 * MARGIN) / (bottom + 1) });
+		y: isRow ? height / 2 : MARGIN + h / 2 + (y - top) * (height - h - 2 * MARGIN) / (bottom - top) });
 	const centre = at(0, 0);
 	const places = members.map((member, i) => ({ member, w, h, ...at(Math.cos(angles[i]), Math.sin(angles[i])) }));
 	const hubs = size === 1 ? [] : place(views, places, centre);

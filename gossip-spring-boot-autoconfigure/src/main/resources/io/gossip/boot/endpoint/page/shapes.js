@@ -1,6 +1,7 @@
 // Shapes that both kinds of map use.
 
 import { svg, symbol } from './dom.js';
+import { look } from './model.js';
 import { ago, span } from './words.js';
 
 export const round = (value) => Math.round(value * 10) / 10;
@@ -38,24 +39,41 @@ export function arrow(from, to, bend, width) {
 			+ `${at(neck, -half)}Q${at(bend, -thin)} ${at(start, -0.5)}z` }));
 }
 
+/**
+ * Splits a long name into what the instances of a service share and what tells them apart: at the @ of a default name,
+ * or before the two generated parts of a pod's name.
+ */
+function parts({ name }) {
+	return (name.match(/^(.+)@(.+)$/) ?? name.match(/^(.+)-([a-z0-9]{8,10}-[a-z0-9]{5})$/) ?? name.match(/^(.+)-(.+)$/))?.slice(1) ?? [name];
+}
+
 /** Returns a member with its name and, if there is room, what is to say about it. */
 export function card({ member, x, y, w, h }, more, marked) {
 	const state = member.state.toLowerCase();
+	const { symbol: sign, word } = look(member);
 	const since = member.sinceMillis ?? 0;
-	const what = { alive: member.isSelf && 'this node', suspect: `silent for ${span(Math.max(since, 1000))}` }[state]
-		?? `${state} ${ago(since)}`;
-	const both = [what, more].filter(Boolean).join(' · ');
+	const what = { alive: [member.isSelf && 'this node', word !== 'alive' && word].filter(Boolean).join(', '),
+		suspect: `silent for ${span(Math.max(since, 1000))}` }[state] ?? `${state} ${ago(since)}`;
 	const size = Math.min(h * 0.1 + 10, w / 11.5);
 	const isHigh = h > 46;
+	const isLong = member.name.length * size * 0.66 > w - h * 0.32 - size * 1.9 - 6;
+	// A long name takes two lines, and most of the symbol's room.
+	const mark = isHigh && !isLong ? size * 2.1 : size * 1.3;
 	const box = { x: x - w / 2, y: y - h / 2, width: w, height: h, rx: 10 };
-	const left = box.x + h * 0.32 + size * 1.9;
+	const left = box.x + (isLong ? mark + 12 : h * 0.32 + size * 1.9);
 	const room = box.x + w - left - 6;
-	return svg('g', { class: `card ${state} ${marked.found && !marked.found.has(member) ? 'faint' : ''}` },
+	const [first, second] = isLong && h > 32 ? parts(member) : [member.name];
+	const font = Math.max(Math.min(size, room / first.length / 0.66), 11);
+	const both = [what, !member.name.includes(more) && more].filter(Boolean).join(' · ');
+	const note = isHigh && (what && both.length * 7.4 > room ? what : both);
+	const small = (text) => Math.max(Math.min(13, room / text.length / 0.6), 10);
+	const lines = [['name', fit(first, room + 1, font * 0.66), font],
+		...[second, note].filter(Boolean).map((text) => ['note', fit(text, room + 1, small(text) * 0.6), small(text)])];
+	const step = Math.min(size + 3, (h - 6) / lines.length);
+	return svg('g', { class: `card ${sign} ${marked.found && !marked.found.has(member) ? 'faint' : ''}` },
 		state === 'suspect' && svg('rect', { class: 'alarm', ...box }),
 		svg('rect', box),
-		symbol(state, size * (isHigh ? 2.1 : 1.3), box.x + h * 0.2 + size * 0.9, y),
-		svg('text', { class: 'name', x: left, y: isHigh ? y - 3 : y + 5, 'font-size': size },
-			fit(member.name, room, size * 0.66)),
-		isHigh && svg('text', { class: 'dim', x: left, y: y + size },
-			what && both.length * 7.4 > room ? what : fit(both, room)));
+		symbol(sign, mark, box.x + (isLong ? 7 + mark / 2 : h * 0.2 + size * 0.9), y),
+		lines.map(([kind, text, height], i) => svg('text', { class: kind, x: left,
+			y: round(y + 4.5 + step * (i - (lines.length - 1) / 2)), 'font-size': round(height) }, text)));
 }

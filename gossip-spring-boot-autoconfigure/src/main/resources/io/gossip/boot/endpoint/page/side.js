@@ -1,7 +1,7 @@
 // Shows what happened, or everything about one member.
 
 import { button, html, icon, svg } from './dom.js';
-import { services, STATES } from './model.js';
+import { look, services, STATES } from './model.js';
 import { story } from './story.js';
 import { ago, digits, span } from './words.js';
 
@@ -53,9 +53,9 @@ const owners = ({ ownership: { keys, obstacle }, named }) => keys.length > 0 && 
 /** Returns who set the cluster values that changed last. */
 const values = ({ values, time }) => values.length > 0 && [
 	html('h2', {}, 'Who set what'),
-	html('ul', {}, values.slice(0, LISTED_MAX).map((value) => html('li', {}, html('div', {}, value.key),
-		html('span', { class: 'dim', title: value.time },
-			`${value.writer}, ${ago(Date.parse(time) - Date.parse(value.time))}`))))
+	html('ul', {}, values.slice(0, LISTED_MAX).map((value) => html('li', {},
+		html('div', {}, html('b', {}, value.key), ` = ${value.value}`, html('small', {}, `set by ${value.writer}`)),
+		html('time', { title: value.time }, ago(Date.parse(time) - Date.parse(value.time))))))
 ];
 
 /** Returns a service as a bar with a part for each version. The names open a search. */
@@ -83,11 +83,19 @@ function lines(cluster, events) {
 	return all.length ? html('ul', {}, all) : html('p', { class: 'dim' }, 'Nothing since this node started');
 }
 
+/** Returns whether this node calls a member, and why not. */
+function calls(member) {
+	const reason = { AVAILABLE: '', NO_HTTP: 'it serves no HTTP', ZONE_UNREACHABLE: 'its zone is unreachable' }[member.availability]
+		?? look(member).word;
+	return `${member.getsCalls ? 'yes' : 'no'}${reason && `${member.getsCalls ? ', although' : ':'} ${reason}`}`;
+}
+
 /** Returns everything about one member, with its history. */
 export function details(cluster, member) {
 	const { state, sinceMillis, accusers, heard, zone, address, incarnation, id, metadata } = member;
 	const facts = {
 		state: [icon(state.toLowerCase(), 14), ` ${STATES[state]} for ${span(sinceMillis ?? 0)}`],
+		calls: calls(member),
 		'suspected by': accusers.length > 0 && accusers.map((name, i) => [i > 0 && ', ',
 			button({ 'data-open': cluster.named.get(name)?.id ?? '' }, name)]),
 		view: heard && (heard.isOther ? `${heard.view}, not ${cluster.viewHash} as here` : 'the same as on this node'),

@@ -1,6 +1,6 @@
 // Turns single events into a story: events that belong together become one line.
 
-import { cause, where } from './model.js';
+import { cause, REASONS, where } from './model.js';
 import { count, list } from './words.js';
 
 /** A member that comes back within this time after it left has restarted. */
@@ -18,7 +18,13 @@ const KINDS = {
 	Joined: ['joined', 'joined'],
 	back: ['joined', 'is back', 'are back'],
 	restart: ['joined', 'restarted'],
-	content: ['alive', 'has new metadata', 'have new metadata'],
+	ready: ['alive', 'is ready', 'are ready'],
+	...Object.fromEntries(Object.entries(REASONS)
+		.map(([reason, [symbol, , ...words]]) => [reason.toLowerCase().replaceAll('_', '-'), [symbol, ...words]])),
+	address: ['alive', 'has moved', 'have moved'],
+	ownership: ['alive', 'changed its part in ownership', 'changed their part in ownership'],
+	certificate: ['alive', 'presented its certificate', 'presented their certificates'],
+	metadata: ['alive', 'changed its metadata', 'changed their metadata'],
 	Isolated: ['zone', 'sees no other member'],
 	Reconnected: ['joined', 'sees other members again'],
 	ZoneUnreachable: ['zone', 'is unreachable', 'are unreachable'],
@@ -35,7 +41,12 @@ export function entries(events) {
 		const entry = { kind: event.kind === 'Updated' ? event.change : event.kind, at: Date.parse(event.time), event,
 			subject: isZone ? event.change : event.member };
 		const before = last.get(event.id);
-		if (before?.kind === 'Suspected' && ['Failed', 'Recovered'].includes(entry.kind)) {
+		if (entry.kind === 'ownership' && [before?.symbol, before?.kind].some((each) => ['idle', 'ready'].includes(each))) {
+			// An instance that stops or begins to get calls does the same with its keys.
+			continue;
+		}
+		if ((before?.kind === 'Suspected' && ['Failed', 'Recovered'].includes(entry.kind))
+			|| (before?.kind === 'not-ready' && entry.kind === 'draining' && entry.at - before.at < GAP_MILLIS)) {
 			found.delete(before);
 		}
 		else if (['Failed', 'Left'].includes(before?.kind) && entry.kind === 'Joined') {
@@ -64,7 +75,8 @@ export function grouped(list, belongs) {
 
 /** Returns the lines of the story, newest first: a symbol, who, what, why and when. */
 export function story(cluster, events) {
-	return grouped(entries(events), (group, { kind, at }) => group[0].kind === kind && group.at(-1).at - at < GAP_MILLIS)
+	return grouped(entries(events), (group, { kind, at, event }) => group[0].kind === kind
+		&& group[0].event.processEnded === event.processEnded && group.at(-1).at - at < GAP_MILLIS)
 		.map((group) => {
 		const [{ kind, symbol, at, event }] = group;
 		const [, one, many = one] = KINDS[kind];
@@ -72,10 +84,11 @@ export function story(cluster, events) {
 		const members = names.map((name) => cluster.named.get(name)).filter(Boolean);
 		return names.length === 1 ? { symbol, at, who: names[0], id: members[0]?.id, what: one, why: why(kind, event) }
 			: { symbol, at, who: count(names.length, kind.startsWith('Zone') ? 'zone' : 'member'), what: many,
-				why: list(names) + where(members) };
+				why: list(names) + where(members) + ({ true: ': their processes have ended', false: ': they went silent' }[
+					event.processEnded] ?? '') };
 	});
 }
 
 const why = (kind, event) => ({ Suspected: `${event.accuser} got no answer`, Failed: cause(event),
 	Recovered: 'It had paused, or packets were lost', ZoneUnreachable: 'None of its members answers',
-	NameConflict: event.change }[kind]);
+	NameConflict: event.change }[kind] ?? (['address', 'ownership', 'metadata'].includes(kind) && event.details?.join(', ')));

@@ -1,7 +1,7 @@
 // Shows the members as a table, worst first.
 
 import { button, html, icon } from './dom.js';
-import { byName, serviceOf, STATES } from './model.js';
+import { byName, look, serviceOf } from './model.js';
 import { ago, digits } from './words.js';
 
 /** Rows are added while people scroll, because thousands at once would be slow. */
@@ -9,8 +9,7 @@ export const ROWS = 100;
 
 /** The columns: the text by which they are sorted, and what they show if that is something else. */
 const COLUMNS = {
-	State: [({ state }) => String(Object.keys(STATES).indexOf(state)),
-		({ state }) => [icon(state.toLowerCase(), 14), ` ${STATES[state]}`]],
+	State: [(member) => String(look(member).rank), (member) => [icon(look(member).symbol, 14), ` ${look(member).word}`]],
 	Name: [({ name }) => name, ({ id, name }) => button({ 'data-open': id }, name)],
 	Zone: [({ zone }) => zone],
 	Address: [({ address }) => address],

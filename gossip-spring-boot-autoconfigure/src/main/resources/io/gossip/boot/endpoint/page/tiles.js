@@ -1,6 +1,7 @@
 // Draws a large cluster: a tile for each member, grouped by zone, always in the same order.
 
 import { svg, symbol } from './dom.js';
+import { look as lookOf } from './model.js';
 import { arrow, card, fit, round } from './shapes.js';
 import { digits, duration } from './words.js';
 
@@ -16,7 +17,7 @@ const ZONES_MAX = 24;
 const ARROWS_MAX = 24;
 
 /** A tile shows a name if it has this width and height. */
-const NAMED = { w: 150, h: 36, highest: 72 };
+const NAMED = { w: 160, h: 42, highest: 72 };
 
 const SQUARE = { smallest: 5, largest: 44, stretch: 1.2 };
 
@@ -109,13 +110,14 @@ function squares(places, marked) {
 		const { state, isCut, isSelf, heard } = member;
 		const look = (isCut ? 'cut' : heard?.isOther ? 'other' : heard || isSelf ? 'heard' : 'calm')
 			+ (marked.found && !marked.found.has(member) ? ' faint' : '');
-		if (state === 'ALIVE') {
+		const { symbol: sign } = lookOf(member);
+		if (sign === 'alive') {
 			const start = `M${round(x - w / 2 + corner)} ${round(y - h / 2 + corner)}`;
 			paths.set(look, (paths.get(look) ?? '') + start + box);
 		}
 		else {
 			const size = w * (state === 'SUSPECT' ? 1.5 : 1.25);
-			symbols.push(svg('g', { class: look }, symbol(state.toLowerCase(), size, x, y)));
+			symbols.push(svg('g', { class: look }, symbol(sign, size, x, y)));
 		}
 	}
 	return [[...paths].map(([look, d]) => svg('path', { class: `tile ${look}`, d, 'stroke-width': 2 * corner })),

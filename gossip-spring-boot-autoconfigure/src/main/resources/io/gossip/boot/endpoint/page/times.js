@@ -28,9 +28,11 @@ export function times(cluster, width, isSmall) {
 	const zoneOf = (event) => (event.kind.startsWith('Zone') ? event.change : cluster.named.get(event.member)?.zone);
 	const lanes = isSmall ? changed(cluster.members, shown)
 		: busiest(cluster.zones, shown.map(({ event }) => zoneOf(event)));
-	const left = Math.min(130, width * 0.28);
+	// If the names would leave too little room, each stands above its lane.
+	const names = Math.max(130, ...lanes.map(({ name }) => name.length * 7.4 + 8));
+	const [left, above] = names > width * 0.4 ? [26, 16] : [names, 0];
 	const x = (age) => left + (width - left - 14) * Math.max(0, 1 - age / (4 * step));
-	const height = lanes.length * LANE + 26;
+	const height = lanes.length * (LANE + above) + 26;
 	return svg('svg', { width, height, viewBox: `0 0 ${width} ${height}`, role: 'img',
 		'aria-label': `Events of the last ${span(4 * step)}` },
 	[0, 1, 2, 3, 4].map((i) => [
@@ -39,8 +41,8 @@ export function times(cluster, width, isSmall) {
 			i ? `−${span(i * step)}` : 'now')
 	]),
 	lanes.map((lane, i) => {
-		const y = i * LANE + LANE / 2;
-		return [svg('text', { x: 0, y: y + 4 }, fit(lane.name || 'no zone', left - 8)), isSmall
+		const y = (i + 1) * (LANE + above) - LANE / 2;
+		return [svg('text', { x: 0, y: y + 4 - above }, fit(lane.name || 'no zone', width)), isSmall
 			? life(cluster, lane, x, y) : marks(shown.filter(({ event }) => zoneOf(event) === lane.name), x, y)];
 	}));
 }
