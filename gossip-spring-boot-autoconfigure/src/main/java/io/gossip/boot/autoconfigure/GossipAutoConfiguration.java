@@ -11,10 +11,9 @@ import io.gossip.boot.GossipNodeBuilderCustomizer;
 import io.gossip.boot.MemberMetadataContributor;
 import io.gossip.boot.ReadinessCheck;
 import io.gossip.config.GossipConfig;
+import io.gossip.config.InvalidSettingException;
 import io.gossip.config.SeedProvider;
 import io.gossip.node.GossipNode;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -55,30 +54,27 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
 @ImportRuntimeHints(GossipRuntimeHints.class)
 public final class GossipAutoConfiguration {
 
-	private static final Logger LOGGER = LoggerFactory.getLogger(GossipAutoConfiguration.class);
-
 	GossipAutoConfiguration() {
 	}
 
 	@Bean
-	@ConditionalOnMissingBean
-	UnknownProperties gossipUnknownProperties(Environment environment) {
-		return new UnknownProperties(environment);
-	}
-
-	@Bean
 	PropertiesGossipConfigCustomizer gossipPropertiesConfigCustomizer(GossipProperties properties,
-			UnknownProperties unknown, Environment environment, ObjectProvider<SslBundles> bundles) {
-		unknown.warnings().forEach(LOGGER::warn);
+			Environment environment, ObjectProvider<SslBundles> bundles) {
 		return new PropertiesGossipConfigCustomizer(environment, properties, bundles.getIfAvailable());
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
-	GossipConfig gossipConfig(ObjectProvider<GossipConfigCustomizer> customizers) {
+	GossipConfig gossipConfig(ObjectProvider<GossipConfigCustomizer> customizers, Environment environment) {
 		GossipConfig.Builder builder = GossipConfig.builder();
-		customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
-		return builder.build();
+		try {
+			customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
+			return builder.build();
+		}
+		catch (InvalidSettingException ex) {
+			new PropertyCheck(environment).checkUnit(ex.setting());
+			throw ex;
+		}
 	}
 
 	@Bean
@@ -110,10 +106,31 @@ public final class GossipAutoConfiguration {
 	}
 
 	@Bean
+	@Lazy(false)
+	@ConditionalOnMissingBean
+	@ConditionalOnSingleCandidate(GossipNode.class)
+	UnknownProperties gossipUnknownProperties(GossipNode node, Environment environment) {
+		UnknownProperties unknown = new UnknownProperties(environment);
+		unknown.warnings().forEach((warning) -> node.services().warn(warning, warning));
+		return unknown;
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	@ConditionalOnSingleCandidate(GossipNode.class)
+	EffectiveSettings gossipEffectiveSettings(GossipNode node, GossipProperties properties,
+			ObjectProvider<SeedProvider> seeds, Environment environment) {
+		SeedProvider provider = seeds.getIfUnique();
+		return new EffectiveSettings(node.config(), properties,
+				properties.enabled() && (provider == null || !IsolatedSeeds.usesProperties(provider, environment)));
+	}
+
+	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
 	GossipLifecycle gossipLifecycle(GossipNode node, ObjectProvider<MemberMetadataContributor> contributors,
 			GossipProperties properties, ApplicationContext context) {
+		new PropertyCheck(context.getEnvironment()).check("leave", GossipProperties.Leave.class);
 		return new GossipLifecycle(node, contributors.orderedStream().toList(), properties.leave().drainDelay(),
 				context);
 	}
@@ -180,6 +197,7 @@ public final class GossipAutoConfiguration {
 		GossipNode gossipNode(GossipConfig config, ObjectProvider<SeedProvider> seeds,
 				ObjectProvider<GossipNodeBuilderCustomizer> customizers, GossipProperties properties,
 				Environment environment) {
+			new PropertyCheck(environment).checkSettings(config, properties.enabled());
 			GossipNode.Builder builder = GossipNode.builder().config(config);
 			if (properties.enabled()) {
 				builder.seedProvider(IsolatedSeeds.of(seeds.getObject(), properties, environment));

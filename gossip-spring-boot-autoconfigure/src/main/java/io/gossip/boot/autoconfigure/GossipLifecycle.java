@@ -107,7 +107,7 @@ public final class GossipLifecycle
 		}
 		startNode(this.isDrained);
 		if (this.node.config().get(Settings.JOIN_REQUIRED)) {
-			awaitJoined(this.node.config().get(Settings.JOIN_TIMEOUT));
+			requireJoin();
 		}
 		else if (this.node.phase() == NodePhase.JOINING) {
 			try {
@@ -156,10 +156,11 @@ public final class GossipLifecycle
 		this.contributed = additions;
 	}
 
-	private void awaitJoined(Duration timeout) {
+	private void requireJoin() {
 		try {
-			if (!this.node.awaitJoined(timeout)) {
-				throw new GossipJoinFailedException(timeout, this.node.diagnostics().status());
+			if (!this.node.services().awaitJoinAttempt()) {
+				throw new GossipJoinFailedException(this.node.config().get(Settings.JOIN_TIMEOUT),
+						this.node.diagnostics().status());
 			}
 		}
 		catch (RuntimeException ex) {

@@ -98,12 +98,12 @@ public record GossipProperties(@DefaultValue("true") boolean enabled, @DefaultVa
 	/**
 	 * Health indicator.
 	 *
-	 * @param isolatedStatus Health status of a node that sees no other member, although
-	 * it has seeds or has lost several members at once.
+	 * @param isolatedStatus Health status of a node whose other members have all gone
+	 * silent, or that has reached none of its other seeds within the join timeout.
 	 * @param divergedStatus Health status of a node whose view has differed from that of
 	 * most other members for the divergence delay.
-	 * @param divergenceThreshold Fraction of the recently received view hashes, from 0 to
-	 * 1, that must differ from this node's before it counts as diverged.
+	 * @param divergenceThreshold Fraction of the members heard recently, from 0 to 1,
+	 * whose view hash must differ from this node's before it counts as diverged.
 	 * @param divergenceDelay How long the view hashes must differ before the node counts
 	 * as diverged.
 	 */

@@ -33,7 +33,7 @@ final class GossipRuntimeHints implements RuntimeHintsRegistrar {
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 		ReflectionHints reflection = hints.reflection();
 		BindingReflectionHintsRegistrar binding = new BindingReflectionHintsRegistrar();
-		// UnknownProperties walks the record components.
+		// UnknownProperties and EffectiveSettings walk the record components.
 		binding.registerReflectionHints(reflection, GossipProperties.class, Member.class, MemberStatus.class,
 				ClusterView.class, ClusterValue.class, Address.class, NodeId.class, Zone.class);
 		IMPLEMENTATIONS.forEach(

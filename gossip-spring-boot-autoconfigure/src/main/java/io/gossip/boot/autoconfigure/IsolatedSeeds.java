@@ -2,8 +2,9 @@ package io.gossip.boot.autoconfigure;
 
 import java.util.List;
 
-import io.gossip.config.SeedProvider;
 import io.gossip.boot.GossipConnectionDetails;
+import io.gossip.config.SeedProvider;
+import io.gossip.node.GossipNode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,15 +34,32 @@ final class IsolatedSeeds {
 	 * instead, unless {@code gossip.test.seed-beans} is true.
 	 */
 	static SeedProvider of(SeedProvider seeds, GossipProperties properties, Environment environment) {
-		boolean isOfProperties = seeds instanceof OfDetails details
-				&& details.connectionDetails() instanceof PropertiesGossipConnectionDetails;
-		if (isOfProperties || !isIsolated(environment)
-				|| environment.getProperty(SEED_BEANS_PROPERTY, Boolean.class, false)) {
+		if (!usesProperties(seeds, environment)) {
 			return seeds;
 		}
-		LOGGER.info("This test is isolated, so its node ignores the seeds of SeedProvider and GossipConnectionDetails"
-				+ " beans. Set {}=true to use them.", SEED_BEANS_PROPERTY);
-		return new PropertiesGossipConnectionDetails(properties)::getSeeds;
+		new PropertyCheck(environment).check("seeds", List.class);
+		if (!isOfProperties(seeds)) {
+			LOGGER
+				.info("This test is isolated, so its node ignores the seeds of SeedProvider and GossipConnectionDetails"
+						+ " beans. Set {}=true to use them.", SEED_BEANS_PROPERTY);
+		}
+		// This builder only checks the seeds. Without it, a malformed seed would be found
+		// only when the node joins.
+		GossipNode.builder().seeds(properties.seeds().toArray(String[]::new));
+		return properties::seeds;
+	}
+
+	/**
+	 * Returns whether the node uses {@code gossip.seeds}, given the application's bean.
+	 */
+	static boolean usesProperties(SeedProvider seeds, Environment environment) {
+		return isOfProperties(seeds)
+				|| (isIsolated(environment) && !environment.getProperty(SEED_BEANS_PROPERTY, Boolean.class, false));
+	}
+
+	private static boolean isOfProperties(SeedProvider seeds) {
+		return seeds instanceof OfDetails details
+				&& details.connectionDetails() instanceof PropertiesGossipConnectionDetails;
 	}
 
 	private static boolean isIsolated(Environment environment) {

@@ -3,10 +3,9 @@ package io.gossip.boot.autoconfigure;
 import java.util.List;
 
 import io.gossip.boot.GossipConnectionDetails;
-import io.gossip.node.GossipNode;
 
 /**
- * Provides the seeds of {@code gossip.seeds}, and fails the start if one is malformed.
+ * Provides the seeds of {@code gossip.seeds}.
  */
 final class PropertiesGossipConnectionDetails implements GossipConnectionDetails {
 
@@ -14,9 +13,6 @@ final class PropertiesGossipConnectionDetails implements GossipConnectionDetails
 
 	PropertiesGossipConnectionDetails(GossipProperties properties) {
 		this.seeds = List.copyOf(properties.seeds());
-		// This builder only checks the seeds. Without it, a malformed seed would be found
-		// only when the node joins.
-		GossipNode.builder().seeds(this.seeds.toArray(String[]::new));
 	}
 
 	@Override

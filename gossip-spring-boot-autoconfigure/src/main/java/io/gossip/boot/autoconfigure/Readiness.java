@@ -11,8 +11,6 @@ import io.gossip.ServiceMetadata;
 import io.gossip.boot.ReadinessCheck;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.NodeServices;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ObjectProvider;
@@ -27,7 +25,7 @@ import org.springframework.context.ApplicationListener;
  */
 final class Readiness implements ApplicationListener<AvailabilityChangeEvent<?>>, DisposableBean {
 
-	private static final Logger LOGGER = LoggerFactory.getLogger(Readiness.class);
+	private static final String WARNING = "readiness check";
 
 	/** The time between two checks, and therefore the timeout of each. */
 	private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
@@ -47,6 +45,8 @@ final class Readiness implements ApplicationListener<AvailabilityChangeEvent<?>>
 
 	private final AtomicBoolean isChecking = new AtomicBoolean();
 
+	private volatile boolean isStarting;
+
 	private volatile boolean isAccepting;
 
 	private volatile boolean isCheckPassed;
@@ -58,6 +58,7 @@ final class Readiness implements ApplicationListener<AvailabilityChangeEvent<?>>
 		this.check = check;
 		this.timer = node.services().newTaskQueue();
 		this.checker = node.services().newTaskQueue();
+		this.isStarting = !isReadyFromStart;
 		this.isAccepting = isReadyFromStart;
 		this.isCheckPassed = isReadyFromStart;
 		publish();
@@ -75,6 +76,7 @@ final class Readiness implements ApplicationListener<AvailabilityChangeEvent<?>>
 				}
 				else {
 					this.isCheckPassed = true;
+					this.isStarting = false;
 				}
 			}
 			publish();
@@ -104,9 +106,10 @@ final class Readiness implements ApplicationListener<AvailabilityChangeEvent<?>>
 		if (this.isChecking.compareAndSet(false, true)) {
 			this.checker.execute(() -> run(readinessCheck));
 		}
-		else if (this.isCheckPassed) {
-			LOGGER.warn("The readiness check has not returned within {} ms. Other members will not call this instance"
-					+ " until it passes.", CHECK_INTERVAL.toMillis());
+		else {
+			this.node.services()
+				.warn(WARNING, "The readiness check has not returned within " + CHECK_INTERVAL.toMillis()
+						+ " ms. Other members will not call this instance until it passes.");
 			this.isCheckPassed = false;
 			publish();
 		}
@@ -121,6 +124,8 @@ final class Readiness implements ApplicationListener<AvailabilityChangeEvent<?>>
 			this.node.services().reportFailure("a readiness check", ex);
 		}
 		this.isCheckPassed = isPassed;
+		this.isStarting = false;
+		this.node.services().warn(WARNING, null);
 		this.isChecking.set(false);
 		publish();
 	}
@@ -137,7 +142,7 @@ final class Readiness implements ApplicationListener<AvailabilityChangeEvent<?>>
 			metadata.remove(ServiceMetadata.READY);
 		}
 		else {
-			metadata.put(ServiceMetadata.READY, "false");
+			metadata.put(ServiceMetadata.READY, this.isStarting ? "starting" : "false");
 		}
 	}
 

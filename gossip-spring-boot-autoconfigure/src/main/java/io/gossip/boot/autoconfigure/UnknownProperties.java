@@ -4,12 +4,15 @@ import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-import io.gossip.Internal;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Setting;
+import io.gossip.config.Settings;
 
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -23,11 +26,8 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 /**
  * Detects unknown {@code gossip.*} properties, such as {@code gossip.seed}, which Spring
  * Boot would ignore silently. Each warning suggests the property that was probably meant.
- *
- * @hidden
  */
-@Internal
-public final class UnknownProperties {
+final class UnknownProperties {
 
 	private static final ConfigurationPropertyName ROOT = ConfigurationPropertyName.of("gossip");
 
@@ -39,6 +39,26 @@ public final class UnknownProperties {
 	 * many letters.
 	 */
 	private static final int DISTANCE_MAX = 4;
+
+	/**
+	 * What other membership libraries call a setting, as a pattern for the end of a name
+	 * in lower case and without separators. Spelling alone would not find these.
+	 */
+	private static final List<Synonym> SYNONYMS = List.of(
+			new Synonym("cluster(name|id)|namespace|syncgroup", Settings.CLUSTER),
+			new Synonym("(?<!eager)fanout|gossipnodes", AdvancedSettings.GOSSIP_FANOUT),
+			new Synonym("(suspicion|suspect|failure|detection)(timeout|mult|multiplier)|acceptableheartbeatpause",
+					Settings.TOLERATED_PAUSE),
+			new Synonym("(ping|heartbeat)interval|protocolperiod", Settings.PROBE_INTERVAL),
+			new Synonym("pingtimeout", AdvancedSettings.PROBE_TIMEOUT),
+			new Synonym("indirectchecks|pingreqmembers", AdvancedSettings.INDIRECT_PROBES),
+			new Synonym("(sync|pushpull)interval", AdvancedSettings.ANTI_ENTROPY_INTERVAL),
+			new Synonym("retransmitmult|repeatmult", AdvancedSettings.MAX_SENDS),
+			new Synonym("(node|member|instance)(name|id)", Settings.NODE_NAME),
+			new Synonym("servicename", Settings.SERVICE), new Synonym("bindport", Settings.PORT),
+			new Synonym("secret|(secret|encryption)key|encrypt", Settings.KEY),
+			new Synonym("tags|labels", Settings.METADATA),
+			new Synonym("seed(nodes|members|hosts)|peers|contactpoints|initialhosts|retryjoin", "seeds"));
 
 	private final List<String> warnings;
 
@@ -60,7 +80,7 @@ public final class UnknownProperties {
 	}
 
 	/** Returns a warning for each unknown property. */
-	public List<String> warnings() {
+	List<String> warnings() {
 		return this.warnings;
 	}
 
@@ -69,13 +89,25 @@ public final class UnknownProperties {
 		Origin origin = Origin.from(source.getConfigurationProperty(name));
 		String text = "The property '" + name + "'" + ((origin != null) ? " (" + origin + ")" : "")
 				+ " does not exist and has no effect.";
+		return findSynonym(name).or(() -> findSimilar(name, known))
+			.map((meant) -> text + " Did you mean '" + meant + "'?")
+			.orElse(text);
+	}
+
+	private static Optional<String> findSynonym(ConfigurationPropertyName name) {
+		String letters = name.toString().toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
+		return SYNONYMS.stream()
+			.filter((synonym) -> letters.matches(".*(" + synonym.pattern + ")"))
+			.map((synonym) -> ROOT + "." + synonym.property)
+			.findFirst();
+	}
+
+	private static Optional<String> findSimilar(ConfigurationPropertyName name, List<Known> known) {
 		return known.stream()
 			.map((each) -> each.suggestionFor(name.toString()))
 			.min(Comparator.<String>comparingInt((candidate) -> distance(name.toString(), candidate))
 				.thenComparingInt((candidate) -> edits(name.toString(), candidate)))
-			.filter((nearest) -> distance(name.toString(), nearest) <= DISTANCE_MAX)
-			.map((nearest) -> text + " Did you mean '" + nearest + "'?")
-			.orElse(text);
+			.filter((nearest) -> distance(name.toString(), nearest) <= DISTANCE_MAX);
 	}
 
 	/**
@@ -131,6 +163,14 @@ public final class UnknownProperties {
 			return known(name, component.getType());
 		}
 		return Stream.of(new Known(name, component.getType()));
+	}
+
+	private record Synonym(String pattern, String property) {
+
+		Synonym(String pattern, Setting<?> setting) {
+			this(pattern, setting.name());
+		}
+
 	}
 
 	/** A property that exists. The names below a map or a list are valid as well. */

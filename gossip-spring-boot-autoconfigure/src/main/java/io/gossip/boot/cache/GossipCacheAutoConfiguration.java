@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
+import io.gossip.boot.autoconfigure.PropertyCheck;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.node.GossipNode;
 import io.micrometer.core.instrument.FunctionCounter;
@@ -39,6 +40,7 @@ import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 import org.springframework.util.ClassUtils;
 
@@ -66,8 +68,9 @@ public final class GossipCacheAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	SharedCaches gossipSharedCaches(GossipNode node, GossipProperties properties,
-			ConfigurableListableBeanFactory beans) {
+	SharedCaches gossipSharedCaches(GossipNode node, GossipProperties properties, ConfigurableListableBeanFactory beans,
+			Environment environment) {
+		new PropertyCheck(environment).check("cache", GossipProperties.Cache.class);
 		GossipProperties.Cache cache = properties.cache();
 		if (!ClassUtils.isPresent(DECORATOR, getClass().getClassLoader()) || !AfterCommit.TRANSACTIONS) {
 			throw new InvalidSettingException("cache.names", cache.names(),

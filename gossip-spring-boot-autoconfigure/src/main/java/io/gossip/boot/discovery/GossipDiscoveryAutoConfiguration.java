@@ -52,21 +52,20 @@ public final class GossipDiscoveryAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	OutlierDetector gossipOutlierDetector(GossipNode node) {
-		return new OutlierDetector(node.cluster()::probe, node.services());
+		return OutlierDetector.of(node);
 	}
 
 	@Bean
 	@Lazy(false)
 	@ConditionalOnMissingBean
-	ServiceInstances gossipServiceInstances(GossipNode node, OutlierDetector outliers,
-			ObjectProvider<CallFilter> filters) {
-		return new ServiceInstances(LastKnownView.of(node), outliers, CallFilter.allOf(filters));
+	CallTargets gossipCallTargets(GossipNode node, OutlierDetector outliers, ObjectProvider<CallFilter> filters) {
+		return new CallTargets(LastKnownView.of(node), outliers, CallFilter.allOf(filters));
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
-	OtherRegistries gossipOtherRegistries(ServiceInstances instances, GossipProperties properties) {
-		return new OtherRegistries(instances,
+	OtherRegistries gossipOtherRegistries(CallTargets targets, GossipProperties properties) {
+		return new OtherRegistries(new ServiceInstances(targets),
 				Objects.requireNonNullElse(properties.discovery().order(), Ordered.LOWEST_PRECEDENCE));
 	}
 

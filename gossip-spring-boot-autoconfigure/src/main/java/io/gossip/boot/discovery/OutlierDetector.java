@@ -2,20 +2,25 @@ package io.gossip.boot.discovery;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
+import io.gossip.ClusterView;
 import io.gossip.Internal;
 import io.gossip.Member;
+import io.gossip.MemberState;
+import io.gossip.MemberStatus;
 import io.gossip.NodeId;
+import io.gossip.node.GossipNode;
 import io.gossip.spi.NodeServices;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Outlier detection for the calls of this application. When a member does not answer a
@@ -53,14 +58,19 @@ public class OutlierDetector {
 	/** A member that had crashed would have been declared failed within this time. */
 	private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(15);
 
-	private static final Logger LOGGER = LoggerFactory.getLogger(OutlierDetector.class);
+	/** Without further calls, an ejection is no longer reported after this time. */
+	private static final long STALE_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+	private static final Duration REVIEW_INTERVAL = Duration.ofSeconds(1);
 
 	/** The maximum number of members whose unanswered calls are remembered. */
 	private static final int MEMBERS_MAX = 1024;
 
 	private final Consumer<Member> probe;
 
-	private final LongSupplier nanoTime;
+	private final Supplier<ClusterView> view;
+
+	private final NodeServices services;
 
 	private final NodeServices.TaskQueue timer;
 
@@ -78,6 +88,11 @@ public class OutlierDetector {
 		}
 
 	};
+
+	/** The members about which there is a warning. Only the timer's tasks use it. */
+	private final Set<NodeId> warned = new HashSet<>();
+
+	private boolean isReviewDue;
 
 	private volatile Consumer<Member> listener = (member) -> {
 	};
@@ -98,10 +113,15 @@ public class OutlierDetector {
 
 	}
 
-	OutlierDetector(Consumer<Member> probe, NodeServices services) {
+	OutlierDetector(Consumer<Member> probe, Supplier<ClusterView> view, NodeServices services) {
+		this.view = view;
+		this.services = services;
 		this.probe = probe;
-		this.nanoTime = services::nanoTime;
 		this.timer = services.newTaskQueue();
+	}
+
+	static OutlierDetector of(GossipNode node) {
+		return new OutlierDetector(node.cluster()::probe, node.cluster()::view, node.services());
 	}
 
 	/**
@@ -115,7 +135,7 @@ public class OutlierDetector {
 	 * Records that a call to a member starts.
 	 */
 	public void onStart(Member member) {
-		long nowNanos = this.nanoTime.getAsLong();
+		long nowNanos = this.services.nanoTime();
 		long pauseNanos;
 		synchronized (this) {
 			Failures known = this.failures.get(member.id());
@@ -148,19 +168,16 @@ public class OutlierDetector {
 	 * @param failure how the call ended
 	 */
 	public void onFailure(Member member, Failure failure) {
-		long nowNanos = this.nanoTime.getAsLong();
+		long nowNanos = this.services.nanoTime();
 		boolean isProbeDue;
 		long pauseNanos;
 		synchronized (this) {
 			Failures known = this.failures.computeIfAbsent(member.id(), (id) -> new Failures(member, nowNanos));
 			isProbeDue = known.isProbeDue(failure, nowNanos);
 			pauseNanos = known.add(member, nowNanos);
-			if (!known.isReported && known.isUnanswering(member) && nowNanos - known.sinceNanos >= REPORT_NANOS) {
-				known.isReported = true;
-				LOGGER.warn("{} is a running member, but has not answered any call at {} for {} s. Check that this"
-						+ " address can be reached from here, and set gossip.discovery.host or gossip.discovery.port"
-						+ " there if it is wrong.", member, member.uri(),
-						TimeUnit.NANOSECONDS.toSeconds(nowNanos - known.sinceNanos));
+			if (pauseNanos > 0 && !this.isReviewDue) {
+				this.isReviewDue = true;
+				this.timer.schedule(REVIEW_INTERVAL, this::review);
 			}
 		}
 		if (isProbeDue) {
@@ -181,29 +198,92 @@ public class OutlierDetector {
 	}
 
 	/**
-	 * Returns the members of a service without those that are ejected.
+	 * Returns the members of a service that may be called now. An ejected member is among
+	 * them while a trial call is due.
 	 * @param members all members of the service
 	 */
 	List<Member> withoutEjected(List<Member> members) {
-		long nowNanos = this.nanoTime.getAsLong();
-		List<Member> answering = new ArrayList<>(members);
-		synchronized (this) {
-			members.stream()
-				.filter((member) -> ejectedNanos(member, nowNanos) > 0)
-				.sorted(Comparator.comparingLong((member) -> -ejectedNanos(member, nowNanos)))
-				.limit(members.size() / 2)
-				.forEach(answering::remove);
+		long nowNanos = this.services.nanoTime();
+		return without(members, (known, member) -> known.isEjected(member, nowNanos));
+	}
+
+	/** Like {@link #withoutEjected}, but does not count trial calls. */
+	List<Member> regularlyCalled(List<Member> members) {
+		long nowNanos = this.services.nanoTime();
+		return without(members, (known, member) -> known.isReported(member, nowNanos));
+	}
+
+	/** Removes at most half of the members, beginning with the longest silence. */
+	private synchronized List<Member> without(List<Member> members, BiPredicate<Failures, Member> isEjected) {
+		List<Map.Entry<Member, Long>> ejected = new ArrayList<>();
+		for (Member member : members) {
+			Failures known = this.failures.get(member.id());
+			if (known != null && isEjected.test(known, member)) {
+				ejected.add(Map.entry(member, known.sinceNanos));
+			}
 		}
+		ejected.sort((one, other) -> Long.signum(one.getValue() - other.getValue()));
+		List<Member> answering = new ArrayList<>(members);
+		ejected.stream().limit(members.size() / 2).map(Map.Entry::getKey).forEach(answering::remove);
 		return answering;
 	}
 
 	/**
-	 * Returns how long a member that is ejected has not answered, or 0 if it is not
-	 * ejected.
+	 * Returns the members that answer gossip and want calls, but have left the last three
+	 * unanswered. This includes those that still get calls, because half of their service
+	 * is ejected already.
 	 */
-	private long ejectedNanos(Member member, long nowNanos) {
-		Failures known = this.failures.get(member.id());
-		return (known != null && known.isEjected(member, nowNanos)) ? Math.max(1, nowNanos - known.sinceNanos) : 0;
+	public synchronized List<Member> ejected() {
+		long nowNanos = this.services.nanoTime();
+		ClusterView current = this.view.get();
+		List<Member> ejected = new ArrayList<>();
+		this.failures.forEach((id, known) -> current.find(id)
+			.filter((status) -> status.state() == MemberState.ALIVE && current.isAvailable(status.member()))
+			.map(MemberStatus::member)
+			.filter((member) -> known.isReported(member, nowNanos))
+			.ifPresent(ejected::add));
+		return ejected;
+	}
+
+	/** Updates the warnings, and repeats itself for as long as any member is ejected. */
+	private void review() {
+		long nowNanos = this.services.nanoTime();
+		List<Member> lasting = new ArrayList<>();
+		synchronized (this) {
+			List<Member> ejected = ejected();
+			this.failures.forEach((id, known) -> {
+				// Calls that were lost during an outage say nothing about the time after
+				// it.
+				if (ejected.stream().noneMatch((member) -> member.id().equals(id)) && known.inRow >= FAILURES_MAX) {
+					known.lastNanos = nowNanos - STALE_NANOS;
+				}
+			});
+			for (Member member : ejected) {
+				Failures known = Objects.requireNonNull(this.failures.get(member.id()));
+				if (known.lastNanos - known.sinceNanos >= REPORT_NANOS) {
+					lasting.add(member);
+				}
+			}
+			this.isReviewDue = !ejected.isEmpty();
+			if (this.isReviewDue) {
+				this.timer.schedule(REVIEW_INTERVAL, this::review);
+			}
+		}
+		warnOf(lasting);
+	}
+
+	private void warnOf(List<Member> members) {
+		members.stream().map(Member::id).forEach(this.warned::remove);
+		this.warned.forEach((id) -> this.services.warn("calls to " + id, null));
+		this.warned.clear();
+		for (Member member : members) {
+			this.warned.add(member.id());
+			this.services.warn("calls to " + member.id(),
+					member + " is a running member, but has not answered any call at " + member.uri()
+							+ " for more than " + TimeUnit.NANOSECONDS.toSeconds(REPORT_NANOS) + " s. Check that"
+							+ " its web server responds and can be reached from here. If the address is wrong, set"
+							+ " gossip.discovery.host or gossip.discovery.port there.");
+		}
 	}
 
 	/** The unanswered calls to one member. */
@@ -232,7 +312,8 @@ public class OutlierDetector {
 		/** When a call that ended as {@link Failure#SILENT} last caused a probe. */
 		private long silentNanos;
 
-		private boolean isReported;
+		/** When the last unanswered call ended. */
+		private long lastNanos;
 
 		private Failures(Member member, long nowNanos) {
 			this.startId = member.startId();
@@ -241,6 +322,10 @@ public class OutlierDetector {
 
 		private boolean isEjected(Member member, long nowNanos) {
 			return isUnanswering(member) && this.retryNanos - nowNanos > 0;
+		}
+
+		private boolean isReported(Member member, long nowNanos) {
+			return isUnanswering(member) && nowNanos - this.lastNanos < STALE_NANOS;
 		}
 
 		private boolean isRetryDue(Member member, long nowNanos) {
@@ -274,6 +359,7 @@ public class OutlierDetector {
 				this.sinceNanos = nowNanos;
 			}
 			this.inRow++;
+			this.lastNanos = nowNanos;
 			if (this.isRetried) {
 				this.isRetried = false;
 				this.pauseNanos = Math.min(2 * this.pauseNanos, PAUSE_NANOS_MAX);

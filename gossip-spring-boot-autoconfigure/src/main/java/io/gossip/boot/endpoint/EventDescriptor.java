@@ -1,6 +1,9 @@
 package io.gossip.boot.endpoint;
 
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 import io.gossip.ClusterEvent;
 import io.gossip.ClusterView;
@@ -9,6 +12,8 @@ import io.gossip.MemberEvent;
 import io.gossip.MemberStatus;
 import io.gossip.NodeEvent;
 import io.gossip.NodeId;
+import io.gossip.ServiceMetadata;
+import io.gossip.boot.discovery.Availability;
 import io.gossip.spi.Formats;
 import org.jspecify.annotations.Nullable;
 
@@ -26,19 +31,30 @@ import org.jspecify.annotations.Nullable;
  * event is no failure
  * @param suspectedMillis how long this node suspected the member, or null if the event is
  * no failure
- * @param change what changed: {@code restart} or {@code content} of an update, the zone
- * of a zone event, or the address of another process with the name of this node; null for
- * other events
+ * @param processEnded whether the failed member's process is known to have ended or has
+ * only gone silent, or null if the event is no failure
+ * @param change what changed. For an update, this is {@code restart}, {@code ready}, a
+ * reason for getting no calls such as {@code draining}, {@code address},
+ * {@code ownership}, {@code metadata} or {@code certificate}. For a zone event it is the
+ * zone, and for a name conflict the address of the other process. It is null for other
+ * events
+ * @param details the address and the metadata entries that an update has changed, with
+ * their old and new values; null for other events
  * @param viewHash the view hash of this node when it handled the event
  */
 record EventDescriptor(Instant time, String kind, String member, String id, long incarnation, @Nullable String accuser,
-		@Nullable Integer confirmations, @Nullable Long suspectedMillis, @Nullable String change, String viewHash) {
+		@Nullable Integer confirmations, @Nullable Long suspectedMillis, @Nullable Boolean processEnded,
+		@Nullable String change, @Nullable List<String> details, String viewHash) {
+
+	private static final int DETAILS_MAX = 10;
 
 	static EventDescriptor of(ClusterEvent event, Instant time, ClusterView view, Member self) {
 		String accuser = null;
 		Integer confirmations = null;
 		Long suspectedMillis = null;
+		Boolean processEnded = null;
 		String change = null;
+		List<String> details = null;
 		if (event instanceof MemberEvent.Suspected suspected) {
 			accuser = name(suspected.accuser(), view);
 		}
@@ -46,9 +62,11 @@ record EventDescriptor(Instant time, String kind, String member, String id, long
 			accuser = (failed.accuser() != null) ? name(failed.accuser(), view) : null;
 			confirmations = failed.confirmations();
 			suspectedMillis = failed.suspectedFor().toMillis();
+			processEnded = failed.processEnded();
 		}
 		else if (event instanceof MemberEvent.Updated updated) {
-			change = updated.isRestart() ? "restart" : "content";
+			change = changeOf(updated);
+			details = differences(updated.previous(), updated.member());
 		}
 		else if (event instanceof NodeEvent.NameConflict conflict) {
 			change = "duplicate at " + conflict.duplicate();
@@ -66,7 +84,47 @@ record EventDescriptor(Instant time, String kind, String member, String id, long
 			incarnation = other.incarnation();
 		}
 		return new EventDescriptor(time, event.getClass().getSimpleName(), subject.name(), subject.id().toString(),
-				incarnation, accuser, confirmations, suspectedMillis, change, Formats.viewHash(view.hash()));
+				incarnation, accuser, confirmations, suspectedMillis, processEnded, change, details,
+				Formats.viewHash(view.hash()));
+	}
+
+	private static String changeOf(MemberEvent.Updated event) {
+		Member before = event.previous();
+		Member after = event.member();
+		if (event.isRestart()) {
+			return "restart";
+		}
+		Availability availability = Availability.declaredBy(after);
+		if (availability != Availability.declaredBy(before)) {
+			// A worker that has become ready is not available for calls, but is ready
+			// too.
+			boolean isReady = availability == Availability.AVAILABLE || availability == Availability.NO_HTTP;
+			return isReady ? "ready" : Formats.settingValue(availability);
+		}
+		if (!before.address().equals(after.address())) {
+			return "address";
+		}
+		List<String> keys = changedKeys(before, after).toList();
+		if (keys.equals(List.of(ServiceMetadata.OWNERSHIP))) {
+			return "ownership";
+		}
+		return (keys.isEmpty() && before.contentVersion() == after.contentVersion()) ? "certificate" : "metadata";
+	}
+
+	private static List<String> differences(Member before, Member after) {
+		Stream<String> address = before.address().equals(after.address()) ? Stream.empty()
+				: Stream.of("address: " + before.address() + " -> " + after.address());
+		Stream<String> entries = changedKeys(before, after)
+			.map((key) -> key + ": " + before.metadata().getOrDefault(key, "(none)") + " -> "
+					+ after.metadata().getOrDefault(key, "(none)"));
+		return Stream.concat(address, entries).limit(DETAILS_MAX).map(ValueDescriptor::shorten).toList();
+	}
+
+	private static Stream<String> changedKeys(Member before, Member after) {
+		return Stream.concat(before.metadata().keySet().stream(), after.metadata().keySet().stream())
+			.distinct()
+			.filter((key) -> !Objects.equals(before.metadata().get(key), after.metadata().get(key)))
+			.sorted();
 	}
 
 	/** Returns the name of a member, or its identity if it is unknown. */

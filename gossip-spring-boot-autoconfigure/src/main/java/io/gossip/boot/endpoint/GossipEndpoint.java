@@ -6,17 +6,21 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Predicate;
 
 import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.MemberStatus;
+import io.gossip.NodeId;
 import io.gossip.NodePhase;
+import io.gossip.boot.autoconfigure.EffectiveSettings;
 import io.gossip.boot.autoconfigure.GossipLifecycle;
+import io.gossip.boot.discovery.CallTargets;
+import io.gossip.boot.discovery.CallTargets.CallStatus;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.Diagnostics;
@@ -57,19 +61,23 @@ class GossipEndpoint {
 
 	private final GossipLifecycle lifecycle;
 
-	private final Predicate<Member> mayCall;
+	private final EffectiveSettings settings;
 
-	GossipEndpoint(GossipNode node, RecentEvents events, GossipLifecycle lifecycle, Predicate<Member> mayCall) {
+	private final CallTargets targets;
+
+	GossipEndpoint(GossipNode node, RecentEvents events, GossipLifecycle lifecycle, EffectiveSettings settings,
+			CallTargets targets) {
 		this.node = node;
 		this.events = events;
 		this.lifecycle = lifecycle;
-		this.mayCall = mayCall;
+		this.settings = settings;
+		this.targets = targets;
 	}
 
 	/**
 	 * Returns the whole cluster, including remembered members that have failed or left.
 	 * @param known the {@code version} of an earlier answer. If it is still current, the
-	 * members and events are omitted to keep the answer small.
+	 * members, events and settings are omitted to keep the answer small.
 	 */
 	@ReadOperation
 	public GossipDescriptor gossip(@Nullable String known) {
@@ -77,38 +85,41 @@ class GossipEndpoint {
 		ClusterView view = this.node.cluster().view();
 		Observations observations = observations();
 		Instant now = this.node.services().now();
-		String version = version(view, eventCount, observations);
+		Map<NodeId, CallStatus> calls = this.targets.describe(view);
+		String version = version(view, eventCount, observations, calls);
 		boolean isKnown = version.equals(known);
 		Diagnostics diagnostics = this.node.diagnostics();
 		NodeStatus status = diagnostics.status();
 		GossipConfig config = this.node.config();
 		return new GossipDescriptor(now, version, describeNode(view), config.get(Settings.CLUSTER),
-				Formats.viewHash(view.hash()), isKnown ? null : members(view, observations, now),
+				Formats.viewHash(view.hash()), isKnown ? null : members(view, calls, observations, now),
 				ZoneDescriptor.of(view, observations), StatusDescriptor.of(status, config),
 				QueuesDescriptor.of(status, config), BudgetDescriptor.of(status, config), diagnostics.security(),
 				diagnostics.sentinels().stream().map((each) -> SentinelDescriptor.of(each, view.hash())).toList(),
 				SpreadDescriptor.of(observations), ViewDescriptor.of(view, observations),
-				view.members().stream().filter(this.mayCall.negate()).map(Member::name).sorted().toList(),
 				OwnershipDescriptor.of(diagnostics.ownership()), ValueDescriptor.latestOf(this.node.cluster().values()),
-				isKnown ? null : this.events.newestFirst());
+				isKnown ? null : this.events.newestFirst(), isKnown ? null : this.settings.all());
 	}
 
-	private static List<MemberDescriptor> members(ClusterView view, Observations observations, Instant now) {
+	private static List<MemberDescriptor> members(ClusterView view, Map<NodeId, CallStatus> calls,
+			Observations observations, Instant now) {
 		return view.all()
 			.stream()
 			.sorted(ORDER)
-			.map((member) -> MemberDescriptor.of(member, view, observations, now, null))
+			.map((member) -> MemberDescriptor.of(member, calls, view, observations, now, null))
 			.toList();
 	}
 
 	/**
-	 * Returns a token that changes whenever members or events do. It includes the
-	 * instance because the version of the view starts over at each start of the node.
+	 * Returns a token that changes whenever members or events do. It includes the start
+	 * id because the version of the view starts over at each start of the node.
 	 */
-	private String version(ClusterView view, long eventCount, Observations observations) {
+	private String version(ClusterView view, long eventCount, Observations observations,
+			Map<NodeId, CallStatus> calls) {
 		int startId = (this.node.phase() != NodePhase.STOPPED) ? this.node.cluster().localMember().startId() : 0;
 		int accusers = observations.accusers().values().stream().mapToInt(List::size).sum();
-		return HexFormat.of().toHexDigits(startId) + "-" + view.version() + "-" + eventCount + "-" + accusers;
+		return HexFormat.of().toHexDigits(startId) + "-" + view.version() + "-" + eventCount + "-" + accusers + "-"
+				+ HexFormat.of().toHexDigits(calls.hashCode());
 	}
 
 	/** Returns none if the node's thread is stuck, so that the rest can be shown. */
@@ -153,8 +164,8 @@ class GossipEndpoint {
 			.stream()
 			.filter((status) -> isNamed(status.member(), member))
 			.min(ORDER)
-			.map((status) -> MemberDescriptor.of(status, view, observations(), this.node.services().now(),
-					Boolean.TRUE.equals(compare) ? compareWith(status) : null))
+			.map((status) -> MemberDescriptor.of(status, this.targets.describe(view), view, observations(),
+					this.node.services().now(), Boolean.TRUE.equals(compare) ? compareWith(status) : null))
 			.orElse(null);
 	}
 

@@ -1,9 +1,11 @@
 package io.gossip.boot.endpoint;
 
 import io.gossip.boot.CallFilter;
+import io.gossip.boot.autoconfigure.EffectiveSettings;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipLifecycle;
 import io.gossip.boot.autoconfigure.GossipProperties;
+import io.gossip.boot.discovery.CallTargets;
 import io.gossip.config.GossipConfig;
 import io.gossip.node.GossipNode;
 import org.jspecify.annotations.Nullable;
@@ -73,8 +75,9 @@ public final class GossipEndpointAutoConfiguration {
 		@Bean
 		@ConditionalOnMissingBean
 		GossipEndpoint gossipEndpoint(GossipNode node, RecentEvents events, GossipLifecycle lifecycle,
-				ObjectProvider<CallFilter> filters) {
-			return new GossipEndpoint(node, events, lifecycle, CallFilter.allOf(filters));
+				EffectiveSettings settings, ObjectProvider<CallTargets> targets, ObjectProvider<CallFilter> filters) {
+			return new GossipEndpoint(node, events, lifecycle, settings,
+					targets.getIfAvailable(() -> CallTargets.withoutDiscovery(node, CallFilter.allOf(filters))));
 		}
 
 		@Bean

@@ -11,15 +11,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of the protocol on this node.
  *
- * @param isolated whether the node sees no other member, although there should be some
+ * @param isolated whether all other members are silent, or no seed was reached in time
+ * @param silentTogether the members that went silent together, which may be a partition
  * @param joinAttempts how many attempts to join the node has begun since it last saw
  * another member
  * @param localHealth the local health score: 0 is best, and the score rises while this
  * node is slow or misses packets
  * @param maxLocalHealth the worst possible local health score, from the settings
- * @param divergence the share of recently received view hashes that differ from this
- * node's. Suspicions do not change a view hash
- * @param divergentPeers how many members sent the view hashes that differ
+ * @param divergence the share of the members heard recently whose view hash differs from
+ * this node's. Suspicions do not change a view hash
+ * @param divergentPeers the number of those members
  * @param suspicionsPerMinute how many times a member became suspect within the last
  * minute
  * @param suspicions how many times a member became suspect since the start
@@ -33,16 +34,16 @@ import org.jspecify.annotations.Nullable;
  * @param warnings the problems that an operator should solve, one sentence each
  * @param failure the internal error that stopped the node, or null if there is none
  */
-record StatusDescriptor(boolean isolated, int joinAttempts, int localHealth, int maxLocalHealth, double divergence,
-		int divergentPeers, int suspicionsPerMinute, long suspicions, long suspicionsRefuted, long failures,
-		long failuresRefuted, Map<String, Long> drops, @Nullable String duplicate, List<String> warnings,
-		@Nullable String failure) {
+record StatusDescriptor(boolean isolated, List<String> silentTogether, int joinAttempts, int localHealth,
+		int maxLocalHealth, double divergence, int divergentPeers, int suspicionsPerMinute, long suspicions,
+		long suspicionsRefuted, long failures, long failuresRefuted, Map<String, Long> drops,
+		@Nullable String duplicate, List<String> warnings, @Nullable String failure) {
 
 	static StatusDescriptor of(NodeStatus status, GossipConfig config) {
-		return new StatusDescriptor(status.isolated(), status.joinAttempts(), status.localHealth(),
-				config.get(AdvancedSettings.MAX_LOCAL_HEALTH), status.divergence(), status.divergentPeers(),
-				status.suspicionsPerMinute(), status.suspicions(), status.suspicionsRefuted(), status.failures(),
-				status.failuresRefuted(), status.drops(),
+		return new StatusDescriptor(status.isolated(), status.silentTogether(), status.joinAttempts(),
+				status.localHealth(), config.get(AdvancedSettings.MAX_LOCAL_HEALTH), status.divergence(),
+				status.divergentPeers(), status.suspicionsPerMinute(), status.suspicions(), status.suspicionsRefuted(),
+				status.failures(), status.failuresRefuted(), status.drops(),
 				(status.duplicate() != null) ? status.duplicate().toString() : null, status.warnings(),
 				(status.failure() != null) ? status.failure().toString() : null);
 	}

@@ -7,24 +7,34 @@ import java.util.List;
 import io.gossip.ClusterValues;
 
 /**
- * The origin of a cluster value. Only the {@code gossipvalues} endpoint shows the value.
+ * A cluster value and its origin.
  *
  * @param key the key
+ * @param value the value, shortened if it is long. The {@code gossipvalues} endpoint
+ * shows all of it
  * @param writer the name of the member that set it
  * @param time when it was set
  */
-record ValueDescriptor(String key, String writer, Instant time) {
+record ValueDescriptor(String key, String value, String writer, Instant time) {
 
 	private static final int LISTED_MAX = 20;
+
+	private static final int CHARS_MAX = 200;
 
 	static List<ValueDescriptor> latestOf(ClusterValues values) {
 		return values.entries()
 			.entrySet()
 			.stream()
-			.map((entry) -> new ValueDescriptor(entry.getKey(), entry.getValue().writer(), entry.getValue().time()))
+			.map((entry) -> new ValueDescriptor(entry.getKey(), shorten(entry.getValue().value()),
+					entry.getValue().writer(), entry.getValue().time()))
 			.sorted(Comparator.comparing(ValueDescriptor::time).reversed())
 			.limit(LISTED_MAX)
 			.toList();
+	}
+
+	static String shorten(String text) {
+		return (text.codePointCount(0, text.length()) <= CHARS_MAX) ? text
+				: text.substring(0, text.offsetByCodePoints(0, CHARS_MAX)) + "...";
 	}
 
 }

@@ -19,10 +19,9 @@ import io.gossip.spi.Formats;
 record ViewDescriptor(String viewHash, Map<String, Long> heardMillisAgo) {
 
 	/**
-	 * Returns the view of this node, then all others. If the view hash of a member has
-	 * begun to differ less than five seconds ago, the member is still listed under the
-	 * view of this node. Such a difference is normal, because updates take time to
-	 * spread.
+	 * Returns the view of this node, then all others. A member whose view hash this node
+	 * had a moment before is listed under the view of this node, because updates take
+	 * time to spread.
 	 */
 	static List<ViewDescriptor> of(ClusterView view, Observations observations) {
 		Map<String, Map<String, Long>> views = new LinkedHashMap<>();

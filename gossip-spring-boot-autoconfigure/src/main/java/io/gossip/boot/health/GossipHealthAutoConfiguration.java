@@ -1,11 +1,15 @@
 package io.gossip.boot.health;
 
+import java.util.List;
+
 import io.gossip.boot.ReadinessCheck;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
-import io.gossip.boot.autoconfigure.UnknownProperties;
+import io.gossip.boot.autoconfigure.PropertyCheck;
+import io.gossip.boot.discovery.OutlierDetector;
 import io.gossip.node.GossipNode;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -17,6 +21,8 @@ import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.health.autoconfigure.actuate.endpoint.HealthEndpointAutoConfiguration;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for the {@code gossip} health
@@ -31,18 +37,22 @@ import org.springframework.context.annotation.Bean;
 @AutoConfiguration(after = { GossipAutoConfiguration.class, HealthEndpointAutoConfiguration.class })
 @ConditionalOnClass({ GossipNode.class, HealthEndpoint.class })
 @ConditionalOnSingleCandidate(GossipNode.class)
-@ConditionalOnBean(UnknownProperties.class)
+@ConditionalOnBean(GossipProperties.class)
 public final class GossipHealthAutoConfiguration {
 
 	GossipHealthAutoConfiguration() {
 	}
 
 	@Bean
+	@Lazy(false)
 	@ConditionalOnEnabledHealthIndicator("gossip")
 	@ConditionalOnMissingBean(name = { "gossipHealthIndicator", "gossipHealthContributor" })
 	GossipHealthIndicator gossipHealthContributor(GossipNode node, GossipProperties properties,
-			UnknownProperties unknown) {
-		return new GossipHealthIndicator(node, properties.health(), unknown.warnings());
+			ObjectProvider<OutlierDetector> outliers, Environment environment) {
+		new PropertyCheck(environment).check("health", GossipProperties.Health.class);
+		OutlierDetector detector = outliers.getIfAvailable();
+		return new GossipHealthIndicator(node, properties.health(), new KnownStatuses(environment),
+				(detector != null) ? detector::ejected : List::of);
 	}
 
 	@Bean

@@ -1,13 +1,14 @@
 package io.gossip.boot.health;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 import io.gossip.ClusterView;
+import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
 import io.gossip.Zone;
@@ -28,10 +29,9 @@ import org.springframework.boot.health.contributor.Status;
  * A {@link HealthIndicator} of a gossip node. The health is DOWN if the node has stopped
  * because of an internal error, or if another live node has its name. It is
  * OUT_OF_SERVICE during the first attempt to join, and from the moment when it begins to
- * leave. If the node sees no other member, or its view differs from that of most members,
- * it is still UP, because a network partition must not take every instance out of
- * service. The details show the problem, and {@code gossip.health.*} can set another
- * status for it.
+ * leave. If the node is isolated, or its view differs from that of most members, it is
+ * still UP, because a network partition must not take every instance out of service. The
+ * details show the problem, and {@code gossip.health.*} can set another status for it.
  */
 class GossipHealthIndicator extends AbstractHealthIndicator {
 
@@ -43,17 +43,21 @@ class GossipHealthIndicator extends AbstractHealthIndicator {
 
 	private final GossipNode node;
 
-	private final GossipProperties.Health properties;
+	private final Status isolatedStatus;
 
-	private final List<String> configurationWarnings;
+	private final Status divergedStatus;
+
+	private final Supplier<List<Member>> ejected;
 
 	private final LastingDivergence divergence;
 
-	GossipHealthIndicator(GossipNode node, GossipProperties.Health properties, List<String> configurationWarnings) {
+	GossipHealthIndicator(GossipNode node, GossipProperties.Health properties, KnownStatuses statuses,
+			Supplier<List<Member>> ejected) {
 		super("Gossip health check failed");
 		this.node = node;
-		this.properties = properties;
-		this.configurationWarnings = configurationWarnings;
+		this.isolatedStatus = statuses.find("health.isolated-status", properties.isolatedStatus());
+		this.divergedStatus = statuses.find("health.diverged-status", properties.divergedStatus());
+		this.ejected = ejected;
 		this.divergence = new LastingDivergence(properties.divergenceThreshold(), properties.divergenceDelay(),
 				node.services()::nanoTime);
 	}
@@ -65,7 +69,9 @@ class GossipHealthIndicator extends AbstractHealthIndicator {
 		decide(builder, status, isDiverged);
 		builder.withDetail("cluster", this.node.config().get(Settings.CLUSTER))
 			.withDetail("phase", lowerCase(status.phase()));
-		describeWarnings(builder, status);
+		if (!status.warnings().isEmpty()) {
+			builder.withDetail("warnings", status.warnings());
+		}
 		switch (status.phase()) {
 			case STOPPED -> {
 			}
@@ -98,25 +104,16 @@ class GossipHealthIndicator extends AbstractHealthIndicator {
 
 	/**
 	 * Returns the status of a node that joins or has joined. It is OUT_OF_SERVICE until a
-	 * seed answers or the node begins its second attempt to join. From then on, it counts
-	 * as isolated.
+	 * seed answers or the node begins its second attempt to join.
 	 */
 	private Status statusOfMember(NodeStatus status, boolean isDiverged) {
 		if (status.phase() == NodePhase.JOINING && status.joinAttempts() <= 1) {
 			return Status.OUT_OF_SERVICE;
 		}
 		if (status.isolated()) {
-			return new Status(this.properties.isolatedStatus());
+			return this.isolatedStatus;
 		}
-		return (isDiverged) ? new Status(this.properties.divergedStatus()) : Status.UP;
-	}
-
-	private void describeWarnings(Health.Builder builder, NodeStatus status) {
-		List<String> warnings = new ArrayList<>(this.configurationWarnings);
-		warnings.addAll(status.warnings());
-		if (!warnings.isEmpty()) {
-			builder.withDetail("warnings", warnings);
-		}
+		return (isDiverged) ? this.divergedStatus : Status.UP;
 	}
 
 	private void describeNode(Health.Builder builder) {
@@ -129,8 +126,8 @@ class GossipHealthIndicator extends AbstractHealthIndicator {
 			members.put(lowerCase(state), view.count(state));
 		}
 		builder.withDetail("members", members);
-		withNames(builder, "suspected", view, MemberState.SUSPECT);
-		withNames(builder, "failed", view, MemberState.FAILED);
+		withNames(builder, "suspected", namesOf(view, MemberState.SUSPECT));
+		withNames(builder, "failed", namesOf(view, MemberState.FAILED));
 		if (!view.unreachableZones().isEmpty()) {
 			builder.withDetail("unreachableZones",
 					view.unreachableZones().stream().map(Zone::name).sorted().limit(NAMES_MAX).toList());
@@ -138,27 +135,29 @@ class GossipHealthIndicator extends AbstractHealthIndicator {
 		builder.withDetail("viewHash", Formats.viewHash(view.hash()));
 	}
 
-	private static void withNames(Health.Builder builder, String detail, ClusterView view, MemberState state) {
-		int count = view.count(state);
-		if (count == 0) {
-			return;
-		}
-		List<String> names = view.all()
+	private static List<String> namesOf(ClusterView view, MemberState state) {
+		return view.all()
 			.stream()
-			.filter((member) -> member.state() == state)
-			.map((member) -> member.member().name())
-			.sorted()
-			.limit(NAMES_MAX)
+			.filter((status) -> status.state() == state)
+			.map((status) -> status.member().name())
 			.toList();
-		builder.withDetail(detail, names);
-		if (count > NAMES_MAX) {
-			builder.withDetail(detail + "NotShown", count - NAMES_MAX);
+	}
+
+	private static void withNames(Health.Builder builder, String detail, List<String> names) {
+		if (!names.isEmpty()) {
+			builder.withDetail(detail, names.stream().sorted().limit(NAMES_MAX).toList());
+		}
+		if (names.size() > NAMES_MAX) {
+			builder.withDetail(detail + "NotShown", names.size() - NAMES_MAX);
 		}
 	}
 
 	private void describeCondition(Health.Builder builder, NodeStatus status) {
+		withNames(builder, "silentTogether", status.silentTogether());
+		withNames(builder, "ejected", this.ejected.get().stream().map(Member::name).toList());
 		builder.withDetail("isolated", status.isolated());
-		if (status.joinAttempts() > 0) {
+		// A node that is alone by design also looks for its seeds, which is no news.
+		if (status.joinAttempts() > 0 && (status.isolated() || status.phase() == NodePhase.JOINING)) {
 			builder.withDetail("joinAttempts", status.joinAttempts());
 		}
 		builder

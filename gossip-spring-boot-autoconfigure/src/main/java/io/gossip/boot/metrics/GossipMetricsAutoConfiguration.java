@@ -3,9 +3,13 @@ package io.gossip.boot.metrics;
 import io.gossip.SharedGauge;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
+import io.gossip.boot.autoconfigure.PropertyCheck;
+import io.gossip.boot.discovery.OutlierDetector;
 import io.gossip.micrometer.GossipMetrics;
 import io.gossip.node.GossipNode;
+import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -17,6 +21,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for {@link GossipMetrics}, and for
@@ -40,9 +45,19 @@ public final class GossipMetricsAutoConfiguration {
 	}
 
 	@Bean
+	@ConditionalOnMissingBean(name = "gossipDiscoveryMeters")
+	MeterBinder gossipDiscoveryMeters(ObjectProvider<OutlierDetector> outliers) {
+		return (registry) -> outliers.ifAvailable(
+				(detector) -> Gauge.builder("gossip.discovery.ejected", detector, (each) -> each.ejected().size())
+					.description("Running members that have left this instance's last three calls unanswered")
+					.register(registry));
+	}
+
+	@Bean
 	@ConditionalOnMissingBean(name = "gossipSharedMeters")
 	SmartInitializingSingleton gossipSharedMeters(GossipNode node, GossipProperties properties,
-			ObjectProvider<MeterRegistry> registry) {
+			ObjectProvider<MeterRegistry> registry, Environment environment) {
+		new PropertyCheck(environment).check("gauges", GossipProperties.Gauges.class);
 		return () -> {
 			for (String name : properties.gauges().meters()) {
 				MeterReading reading = new MeterReading(registry.getObject(), name, node.services()::nanoTime);

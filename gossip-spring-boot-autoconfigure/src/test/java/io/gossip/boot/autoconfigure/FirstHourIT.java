@@ -37,20 +37,20 @@ class FirstHourIT {
 	}
 
 	@Test
-	void anAdvertisedAddressThatOtherHostsCannotReachIsAWarning(CapturedOutput output) {
+	void anAdvertisedAddressThatOtherHostsCannotReachIsPointedOut(CapturedOutput output) {
 		this.runner
 			.withPropertyValues("gossip.transport.bind-address=0.0.0.0", "gossip.transport.advertise-address=127.0.0.1")
 			.run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).contains("Other hosts cannot reach", "at 127.0.0.1:",
-				"Set gossip.transport.advertise-address");
+		assertThat(output).contains("Only members on the same host", "at 127.0.0.1:",
+				"set gossip.transport.advertise-address");
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "169.254.10.20", "[fe80::1]" })
-	void anAdvertisedAddressOfTheLinkIsAWarning(String address, CapturedOutput output) {
+	void anAdvertisedAddressOfTheLinkIsPointedOut(String address, CapturedOutput output) {
 		this.runner.withPropertyValues("gossip.transport.advertise-address=" + address)
 			.run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).contains("Only hosts on the same link can reach", "Set gossip.transport.advertise-address");
+		assertThat(output).contains("Only members on the same link", "set gossip.transport.advertise-address");
 	}
 
 	@Test
@@ -62,7 +62,8 @@ class FirstHourIT {
 					"joined cluster 'default-1'. 2 members: node-0, node-1");
 			applications.world().node(1).crash();
 			applications.run(10);
-			assertThat(output).containsPattern("(?s)WARN .*node-1 [^ ]+ failed: it .*did not answer. 1 member: node-0");
+			assertThat(output)
+				.containsPattern("(?s)WARN .*node-1 [^ ]+ failed: the process has ended .*. 1 member: node-0");
 		}
 	}
 

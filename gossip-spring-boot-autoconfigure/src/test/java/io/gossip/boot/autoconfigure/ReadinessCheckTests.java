@@ -91,7 +91,8 @@ class ReadinessCheckTests {
 		};
 		this.applications.run(60);
 		assertThat(whileHanging).as("no second check ran, and the instance was not ready").containsExactly(false);
-		assertThat(output).containsOnlyOnce("The readiness check has not returned within 5000 ms");
+		assertThat(output).containsOnlyOnce("The readiness check has not returned within 5000 ms. Other members");
+		assertThat(output).contains("no longer warns: The readiness check");
 		assertThat(isReady()).isTrue();
 	}
 

@@ -15,7 +15,8 @@ public class EndlessEjections {
 
 	@Bean
 	OutlierDetector outlierDetector(GossipCluster cluster) {
-		return new OutlierDetector(cluster::probe, Simulation.builder().build().node(0).gossipNode().services());
+		return new OutlierDetector(cluster::probe, cluster::view,
+				Simulation.builder().build().node(0).gossipNode().services());
 	}
 
 }

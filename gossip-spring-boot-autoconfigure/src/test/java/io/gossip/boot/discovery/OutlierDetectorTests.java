@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
+import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.ServiceMetadata;
 import io.gossip.boot.discovery.OutlierDetector.Failure;
@@ -30,7 +31,7 @@ class OutlierDetectorTests {
 
 	private final Simulation world = Simulation.builder().nodes(1).build();
 
-	private final OutlierDetector calls = new OutlierDetector(this.probed::add,
+	private final OutlierDetector calls = new OutlierDetector(this.probed::add, ClusterView::of,
 			this.world.node(0).gossipNode().services());
 
 	OutlierDetectorTests() {

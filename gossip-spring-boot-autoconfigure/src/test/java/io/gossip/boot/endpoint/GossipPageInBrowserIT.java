@@ -68,7 +68,8 @@ class GossipPageInBrowserIT {
 			TestNode.await("the failure", () -> TestNode.cluster(one).view().count(MemberState.FAILED) == 1);
 			browser.await("#headline", "three failed");
 			assertThat(browser.text("#headline")).containsPattern("suspected by (one|two)");
-			assertThat(browser.text("#side")).containsPattern("three failedsuspected by (one|two)");
+			assertThat(browser.text("#side"))
+				.containsPattern("three failed(its process has ended|it went silent), suspected by (one|two)");
 			assertThat(browser.text("#figures")).contains("2 of 3");
 			browser.save(SCREENS.resolve("live-failed.png"), false);
 			assertThat(browser.errors()).isEmpty();
@@ -83,7 +84,7 @@ class GossipPageInBrowserIT {
 			open(one);
 			browser.await("#side", "Who owns whatclean-uponeimporterone");
 			TestNode.cluster(one).values().put("checkout.flow", "new");
-			browser.await("#side", "Who set whatcheckout.flowone, ");
+			browser.await("#side", "Who set whatcheckout.flow = ");
 			browser.save(SCREENS.resolve("live-owners.png"), false);
 			TestNode.node(one).drain();
 			browser.await("#side", "because it is shutting down.clean-upnobody");

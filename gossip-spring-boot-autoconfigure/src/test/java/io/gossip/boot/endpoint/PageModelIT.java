@@ -6,6 +6,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -25,7 +27,7 @@ class PageModelIT {
 				const answer = await (await fetch(location.href, { headers: { Accept: 'application/json' } })).json();
 				const ago = (minutes) => new Date(Date.parse(answer.time) - minutes * 60_000).toISOString();
 				const allAlive = () => answer.members.forEach((member) => Object.assign(member,
-					{ state: 'ALIVE', accusers: undefined }));
+					{ state: 'ALIVE', availability: 'AVAILABLE', getsCalls: true, accusers: undefined }));
 				const texts = (element) => [...element.querySelectorAll('text')].map((each) => each.textContent);
 			""";
 
@@ -79,11 +81,51 @@ class PageModelIT {
 		assertThat(evaluate(script.formatted(11))).isEqualTo("All 11 members are well 11 false");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "EJECTED, orders-1 does not answer calls", "REVOKED, orders-1 is revoked",
+			"STARTING, orders-1 is starting", "DRAINING, orders-1 is draining",
+			"OUT_OF_SERVICE, orders-1 is out of service", "NOT_READY, orders-1 is not ready",
+			"NO_HTTP, All 12 members are well" })
+	void theHeadlineSaysWhyAMemberGetsNoCalls(String availability, String headline) {
+		assertThat(evaluate("""
+				allAlive();
+				Object.assign(answer.members[0], { availability: '%s', getsCalls: false });
+				return read(answer).facts[0].title;
+				""".formatted(availability))).isEqualTo(headline);
+	}
+
+	@Test
+	void notAllIsWellWhileTheNodeWarns() {
+		assertThat(evaluate("""
+				allAlive();
+				answer.status.warnings = ['The certificate expires soon.'];
+				return Object.values(read(answer).facts[0]).slice(1).join(': ');
+				""")).isEqualTo("This node has 1 warning: The certificate expires soon.");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, its process has ended", "false, it went silent" })
+	void aFailureSaysWhetherTheProcessHasEnded(boolean hasEnded, String cause) {
+		assertThat(evaluate("""
+				answer.members.filter(({ state }) => state === 'SUSPECT').forEach((member) => member.state = 'ALIVE');
+				answer.events.forEach((event) => event.processEnded = %s);
+				return read(answer).facts[0].text;
+				""".formatted(hasEnded))).contains(cause);
+	}
+
+	@Test
+	void oneMemberIsSingular() {
+		assertThat(evaluate("""
+				answer.members = answer.members.slice(0, 1);
+				return figures(read(answer))[0].text;
+				""")).isEqualTo("member alive");
+	}
+
 	@Test
 	void aSearchFindsBeginningsAndWholeValues() {
 		String script = """
-				const member = { name: 'a-1', zone: 'eu 1', state: 'ALIVE', address: '10.0.0.1:7946', id: '1',
-					metadata: { 'gossip.service': 'My "Orders"', version: '2.1' } };
+				const member = { name: 'a-1', zone: 'eu 1', state: 'ALIVE', availability: 'AVAILABLE',
+					address: '10.0.0.1:7946', id: '1', metadata: { 'gossip.service': 'My "Orders"', version: '2.1' } };
 				const service = `service=${JSON.stringify('My "Orders"')}`;
 				const queries = ['version=2', 'version="2"', 'version="2.1"', service, `${service} version="2.1"`,
 					'service="my', 'A- eu', 'zone="eu 1"', 'zone=eu alive', 'failed'];

@@ -43,6 +43,10 @@ class PageScreensIT {
 		server = new PageServer();
 		pages.put("3", server.add("3", SampleCluster.ofThree()));
 		pages.put("12", server.add("12", SampleCluster.ofTwelve()));
+		for (int size : new int[] { 2, 4, 12, 20 }) {
+			pages.put("default-" + size, server.add("default-" + size, SampleCluster.deployment(size, false)));
+			pages.put("pods-" + size, server.add("pods-" + size, SampleCluster.deployment(size, true)));
+		}
 		pages.put("300", server.add("300", SampleCluster.morning(300, "eu-west-1a", "eu-west-1b", "eu-west-1c")));
 		pages.put("2000", server.add("2000", SampleCluster.deadRack(2000, SampleCluster.ZONES)));
 		pages.put("2000-zone", server.add("2000-zone", SampleCluster.unreachableZone(2000, SampleCluster.ZONES)));
@@ -76,6 +80,31 @@ class PageScreensIT {
 		for (int width : new int[] { 1440, 390 }) {
 			look(page, width, false);
 			look(page, width, true);
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "default-2", "default-4", "default-12", "default-20", "pods-4", "pods-12", "pods-20" })
+	void longNamesAreShownWholeAndCoverNothing(String page) {
+		for (int width : new int[] { 1440, 390 }) {
+			look(page, width, false);
+			assertThat(browser.evaluate("""
+					[...document.querySelectorAll('.card text')].filter((text) => text.textContent.includes('\u2026')
+						|| text.getBoundingClientRect().right
+							> text.closest('.card').querySelector('rect').getBoundingClientRect().right)
+						.map((text) => text.textContent).join()
+					""").asString()).as("texts that are cut off").isEmpty();
+			assertThat(browser.evaluate("""
+					[...document.querySelectorAll('#side li')].filter((line) => [line, ...line.children]
+						.some((each) => each.scrollWidth > each.clientWidth + 1)).map((line) => line.textContent).join()
+					""").asString()).as("lines that overflow").isEmpty();
+			assertThat(browser.evaluate("""
+					[...document.querySelectorAll('.card')].filter((card) => [...document.querySelectorAll('.hub')]
+						.map((hub) => [card.getBoundingClientRect(), hub.getBoundingClientRect()])
+						.some(([a, b]) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom))
+						.map((card) => card.textContent).join()
+					""").asString()).as("cards that cover the view").isEmpty();
+			assertThat(browser.text("#side")).contains("is draining", "new-checkout = on");
 		}
 	}
 

@@ -28,7 +28,7 @@ class RecentEventsTests {
 	}
 
 	private void fail(String name) {
-		add(new MemberEvent.Failed(member(name), 1, null, 0, Duration.ZERO));
+		add(new MemberEvent.Failed(member(name), 1, false, null, 0, Duration.ZERO));
 	}
 
 	private List<String> names() {

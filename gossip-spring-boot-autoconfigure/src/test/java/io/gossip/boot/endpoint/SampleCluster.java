@@ -16,6 +16,7 @@ import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
+import io.gossip.boot.discovery.Availability;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +41,8 @@ final class SampleCluster {
 	private final List<MemberDescriptor> members = new ArrayList<>();
 
 	private final List<EventDescriptor> events = new ArrayList<>();
+
+	private final List<ValueDescriptor> values = new ArrayList<>();
 
 	private String unreachable = "none";
 
@@ -70,6 +73,32 @@ final class SampleCluster {
 		cluster.restart(7, 141_000);
 		cluster.fail(10, 95_000, 3);
 		cluster.suspect(5, 1400, 0, 6, 7);
+		return cluster.describe(0);
+	}
+
+	/**
+	 * A deployment in which several members get no calls.
+	 * @param arePods whether the members have the names of Kubernetes pods, or the
+	 * default ones
+	 */
+	static GossipDescriptor deployment(int size, boolean arePods) {
+		SampleCluster cluster = new SampleCluster("shop");
+		for (int i = 0; i < size; i++) {
+			String service = (i % 2 == 0) ? "catalog" : "order-service";
+			String name = arePods ? service + "-7d9f8b6c5" + "df".charAt(i % 2) + "-x2k" + (10 + i)
+					: service + "@10.0.0." + (1 + i) + ":7946";
+			cluster.add(name, "", service, Duration.ofHours(2));
+		}
+		List<Availability> reasons = List.of(Availability.DRAINING, Availability.EJECTED, Availability.STARTING);
+		for (int i = 0; i < Math.min(reasons.size(), size - 1); i++) {
+			MemberDescriptor old = cluster.members.get(i + 1);
+			cluster.members.set(i + 1, new MemberDescriptor(old.id(), old.name(), old.address(), old.zone(),
+					old.state(), reasons.get(i), false, old.since(), null, 1, old.startId(), 1, old.metadata(), null));
+		}
+		cluster.event("Joined", Math.min(3, size - 1), 14_000, null, null);
+		cluster.event("Updated", 1, 3000, null, "draining");
+		cluster.values
+			.add(new ValueDescriptor("new-checkout", "on", cluster.members.get(1).name(), NOW.minusSeconds(70)));
 		return cluster.describe(0);
 	}
 
@@ -122,19 +151,18 @@ final class SampleCluster {
 		int i = this.members.size();
 		String address = (this.name.equals("sample")) ? "127.0.0.1:" + (7946 + i)
 				: "10.0." + i / 250 + "." + (1 + i % 250) + ":7946";
-		this.members.add(
-				new MemberDescriptor(
-						NodeId.ofName(this.name, member).toString(), member, address, zone, MemberState.ALIVE,
-						NOW.minus(age), null, 1, "00c0ffee", 1, new TreeMap<>(Map.of(ServiceMetadata.HTTP_PORT, "8080",
-								ServiceMetadata.SERVICE, service, "version", (i % 3 == 0) ? "2.14.0" : "2.14.1")),
-						null));
+		this.members.add(new MemberDescriptor(NodeId.ofName(this.name, member).toString(), member, address, zone,
+				MemberState.ALIVE, Availability.AVAILABLE, true, NOW.minus(age), null, 1, "00c0ffee", 1,
+				new TreeMap<>(Map.of(ServiceMetadata.HTTP_PORT, "8080", ServiceMetadata.SERVICE, service, "version",
+						(i % 3 == 0) ? "2.14.0" : "2.14.1")),
+				null));
 	}
 
 	private void event(String kind, int member, long agoMillis, @Nullable String accuser, @Nullable String change) {
 		MemberDescriptor subject = this.members.get(member);
 		boolean isFailure = kind.equals("Failed");
 		this.events.add(new EventDescriptor(NOW.minusMillis(agoMillis), kind, subject.name(), subject.id(), 1, accuser,
-				isFailure ? 2 : null, isFailure ? 1124L : null, change, "4821093"));
+				isFailure ? 2 : null, isFailure ? 1124L : null, isFailure ? false : null, change, null, "4821093"));
 	}
 
 	private void restart(int member, long agoMillis) {
@@ -161,22 +189,24 @@ final class SampleCluster {
 	private void change(int member, MemberState state, long agoMillis, @Nullable List<String> accusers) {
 		MemberDescriptor old = this.members.get(member);
 		this.members.set(member,
-				new MemberDescriptor(old.id(), old.name(), old.address(), old.zone(), state, NOW.minusMillis(agoMillis),
-						accusers, old.incarnation(), old.startId(), old.contentVersion(), old.metadata(), null));
+				new MemberDescriptor(old.id(), old.name(), old.address(), old.zone(), state,
+						(state == MemberState.FAILED) ? Availability.FAILED : Availability.SUSPECTED, false,
+						NOW.minusMillis(agoMillis), accusers, old.incarnation(), old.startId(), old.contentVersion(),
+						old.metadata(), null));
 	}
 
 	private GossipDescriptor describe(int self) {
 		MemberDescriptor node = this.members.get(self);
 		this.events.sort(Comparator.comparing(EventDescriptor::time).reversed());
 		int suspects = (int) this.members.stream().filter((member) -> member.state() == MemberState.SUSPECT).count();
-		StatusDescriptor status = new StatusDescriptor(false, 0, 0, 8, 0, 0, suspects, suspects, 0, 0, 0, Map.of(),
-				null, List.of(), null);
+		StatusDescriptor status = new StatusDescriptor(false, List.of(), 0, 0, 8, 0, 0, suspects, suspects, 0, 0, 0,
+				Map.of(), null, List.of(), null);
 		return new GossipDescriptor(NOW, "1",
 				new NodeDescriptor(NodePhase.JOINED, node.id(), node.name(), node.address(), node.zone(),
 						node.startId(), 1L),
 				this.name, "4821093", this.members, zones(node.zone()), status, null, List.of(), null, List.of(),
-				new SpreadDescriptor(31, 118), List.of(new ViewDescriptor("4821093", heard(node))), List.of(),
-				new OwnershipDescriptor(null, List.of()), List.of(), this.events);
+				new SpreadDescriptor(31, 118), List.of(new ViewDescriptor("4821093", heard(node))),
+				new OwnershipDescriptor(null, null, List.of()), this.values, this.events, null);
 	}
 
 	private Map<String, Long> heard(MemberDescriptor node) {

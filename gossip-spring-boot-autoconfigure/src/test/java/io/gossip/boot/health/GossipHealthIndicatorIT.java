@@ -15,7 +15,6 @@ import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.boot.autoconfigure.SimulatedApplications;
 import io.gossip.boot.autoconfigure.TestNode;
-import io.gossip.boot.autoconfigure.UnknownProperties;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.internal.protocol.engine.GossipEngine;
@@ -24,8 +23,9 @@ import io.gossip.internal.runtime.StandaloneTransport;
 import io.gossip.internal.transport.EventLoopScheduler;
 import io.gossip.node.GossipNode;
 import io.gossip.simulator.Simulation;
-import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -44,6 +44,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.mock.env.MockEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -78,16 +79,43 @@ class GossipHealthIndicatorIT {
 		});
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "UP, UP", "out-of-service, OUT_OF_SERVICE" })
+	void aNodeThatReachesNoSeedGetsTheIsolatedStatusAfterTheJoinTimeout(String setting, String code) {
+		Simulation world = Simulation.builder().nodes(2).seeds(1).build();
+		GossipHealthIndicator indicator = indicator(world.node(1).gossipNode(),
+				new GossipProperties.Health(setting, "UP", 0.5, Duration.ofMinutes(1)));
+		world.node(1).start();
+		world.run(Duration.ofSeconds(19));
+		assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
+		assertThat(indicator.health().getDetails()).containsEntry("phase", "joining")
+			.containsEntry("isolated", false)
+			.containsKey("joinAttempts")
+			.doesNotContainKey("warnings");
+		world.run(Duration.ofSeconds(2));
+		assertThat(indicator.health().getStatus().getCode()).isEqualTo(code);
+		assertThat(indicator.health().getDetails()).containsEntry("isolated", true).containsKey("warnings");
+	}
+
 	@Test
-	void aNodeThatNoSeedAnswersIsUpAndSaysThatItIsIsolated() {
-		this.runner.withPropertyValues("gossip.seeds=127.0.0.1:1").run((context) -> {
-			TestNode.await("some attempts", () -> TestNode.status(context).joinAttempts() > 1);
-			Health health = health(context);
+	void bothSidesOfAPartitionStayUpAndNameTheSilentMembers() {
+		Simulation world = Simulation.builder().nodes(4).build();
+		List<GossipHealthIndicator> indicators = world.nodes()
+			.stream()
+			.map((node) -> indicator(node.gossipNode()))
+			.toList();
+		world.startAll();
+		world.run(Duration.ofSeconds(20));
+		world.partition((node) -> 1 + node.index() / 2);
+		world.run(Duration.ofSeconds(84));
+		assertThat(indicators).map(GossipHealthIndicator::health).allSatisfy((health) -> {
 			assertThat(health.getStatus()).isEqualTo(Status.UP);
-			assertThat(health.getDetails()).containsEntry("phase", "joining")
-				.containsEntry("isolated", true)
-				.hasEntrySatisfying("joinAttempts", (attempts) -> assertThat((Integer) attempts).isGreaterThan(1));
+			assertThat(health.getDetails().get("warnings")).asString().contains("went silent together");
 		});
+		assertThat(indicators.get(0).health().getDetails()).containsEntry("silentTogether",
+				List.of("node-2", "node-3"));
+		assertThat(indicators.get(3).health().getDetails()).containsEntry("silentTogether",
+				List.of("node-0", "node-1"));
 	}
 
 	@Test
@@ -95,7 +123,7 @@ class GossipHealthIndicatorIT {
 		Simulation world = Simulation.builder().nodes(2).seeds(1).build();
 		world.node(0).start();
 		world.node(0).pause();
-		GossipHealthIndicator indicator = new GossipHealthIndicator(world.node(1).gossipNode(), PROPERTIES, List.of());
+		GossipHealthIndicator indicator = indicator(world.node(1).gossipNode());
 		world.node(1).start();
 		Duration attempt = world.config().get(AdvancedSettings.JOIN_ATTEMPT_TIMEOUT);
 
@@ -103,15 +131,6 @@ class GossipHealthIndicatorIT {
 		assertThat(indicator.health().getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
 		world.run(attempt.multipliedBy(2));
 		assertThat(indicator.health().getStatus()).isEqualTo(Status.UP);
-	}
-
-	@Test
-	void isolationIsTheStatusThatTheSettingsSay() {
-		this.runner.withPropertyValues("gossip.seeds=127.0.0.1:1", "gossip.health.isolated-status=OUT_OF_SERVICE")
-			.run((context) -> {
-				TestNode.await("some attempts", () -> TestNode.status(context).joinAttempts() > 1);
-				assertThat(health(context).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
-			});
 	}
 
 	@Test
@@ -196,7 +215,7 @@ class GossipHealthIndicatorIT {
 	@Test
 	void aNodeThatWasNeverStartedIsOutOfService() {
 		try (GossipNode never = GossipNode.builder().build()) {
-			Health health = new GossipHealthIndicator(never, PROPERTIES, List.of()).health();
+			Health health = indicator(never).health();
 			assertThat(health.getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
 		}
 	}
@@ -229,7 +248,7 @@ class GossipHealthIndicatorIT {
 			try (ConfigurableApplicationContext duplicate = TestNode.run(Nothing.class, TestNode.seed(one),
 					"--gossip.node.name=same")) {
 				TestNode.awaitPhase(duplicate, NodePhase.CONFLICT);
-				Health health = new GossipHealthIndicator(TestNode.node(duplicate), PROPERTIES, List.of()).health();
+				Health health = indicator(TestNode.node(duplicate)).health();
 				assertThat(health).isNotNull();
 				assertThat(health.getStatus()).isEqualTo(Status.DOWN);
 				assertThat(health.getDetails().get("warnings")).asString().contains("'same'", "gossip.node.name");
@@ -253,16 +272,6 @@ class GossipHealthIndicatorIT {
 	}
 
 	@Test
-	void unknownPropertiesAreSearchedOnce() {
-		this.runner.withPropertyValues("gossip.seed=host-a").run((context) -> {
-			UnknownProperties unknown = context.getBean(UnknownProperties.class);
-			assertThat(health(context).getDetails().get("warnings")).asInstanceOf(InstanceOfAssertFactories.LIST)
-				.singleElement()
-				.isSameAs(unknown.warnings().get(0));
-		});
-	}
-
-	@Test
 	void aTypingErrorInAPropertyIsAWarning() {
 		this.runner.withPropertyValues("gossip.seed=host-a")
 			.run((context) -> assertThat(health(context).getDetails().get("warnings")).asString()
@@ -282,6 +291,14 @@ class GossipHealthIndicatorIT {
 		this.runner.withUserConfiguration(OwnContributor.class)
 			.run((context) -> assertThat(context).doesNotHaveBean(GossipHealthIndicator.class)
 				.hasBean("gossipHealthIndicator"));
+	}
+
+	private static GossipHealthIndicator indicator(GossipNode node) {
+		return indicator(node, PROPERTIES);
+	}
+
+	private static GossipHealthIndicator indicator(GossipNode node, GossipProperties.Health properties) {
+		return new GossipHealthIndicator(node, properties, new KnownStatuses(new MockEnvironment()), List::of);
 	}
 
 	private static Health health(ApplicationContext context) {

@@ -101,7 +101,7 @@ class RevokedApplicationIT {
 				"\"reason\":\"key leaked\"", "\"by\":\"one\"");
 		assertThat(send(shop, "GET", "/actuator/health", "").body()).contains("OUT_OF_SERVICE",
 				"\"revoked\":[\"one\"]");
-		assertThat(send(shop, "GET", "/actuator/gossip", "").body()).contains("\"revoked\":[\"one\"]");
+		assertThat(send(shop, "GET", "/actuator/gossip", "").body()).contains("\"availability\":\"REVOKED\"");
 		assertThat(shop.getBean(Shop.class).seen).extracting(Object::getClass)
 			.contains(RevocationEvent.Revoked.class)
 			.contains(AuditEvent.class);

@@ -2,6 +2,7 @@ package io.gossip.boot.revocation.zookeeper;
 
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
+import io.gossip.boot.autoconfigure.PropertyCheck;
 import io.gossip.boot.revocation.GossipRevocationAutoConfiguration;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
@@ -18,6 +19,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClas
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that keeps the revocation list in
@@ -40,7 +42,8 @@ public final class GossipZooKeeperRevocationAutoConfiguration {
 
 		@Bean(initMethod = "start", destroyMethod = "close")
 		@ConditionalOnMissingBean
-		CuratorFramework gossipCuratorFramework(GossipProperties properties) {
+		CuratorFramework gossipCuratorFramework(GossipProperties properties, Environment environment) {
+			new PropertyCheck(environment).check("revocation.zookeeper.connect-string", String.class);
 			return ZooKeeperRevocationStore.client(properties.revocation().zookeeper().connectString());
 		}
 

@@ -1,0 +1,125 @@
+package io.gossip.boot.autoconfigure;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+import io.gossip.boot.GossipConfigCustomizer;
+import io.gossip.boot.GossipNodeBuilderCustomizer;
+import io.gossip.boot.health.GossipHealthAutoConfiguration;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.config.SeedProvider;
+import io.gossip.config.Settings;
+import io.gossip.node.GossipNode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.core.env.MapPropertySource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Mistakes in properties that Spring Boot alone would accept. */
+@ExtendWith(OutputCaptureExtension.class)
+class PropertyCheckTests {
+
+	private final ApplicationContextRunner runner = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class, GossipHealthAutoConfiguration.class))
+		.withBean(GossipNodeBuilderCustomizer.class, () -> GossipNode.Builder::standalone);
+
+	private static void assertThatTheStartFails(ApplicationContextRunner runner, String setting, String rule) {
+		runner.run((context) -> assertThat(context).getFailure()
+			.rootCause()
+			.isInstanceOfSatisfying(InvalidSettingException.class, (ex) -> {
+				assertThat(ex.setting()).isEqualTo(setting);
+				assertThat(ex.rule()).contains(rule);
+			}));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			failure-detection.tolerated-pause | 10             | such as 10s or 10ms
+			failure-detection.tolerated-pause | ${PAUSE:10}    | must have a unit
+			failure-detection.probe-interval  | 2              | must have a unit
+			advanced.healing.interval         | 5000           | must have a unit
+			leave.drain-delay                 | 5              | must have a unit
+			health.divergence-delay           | 60             | must have a unit
+			cluster                           | shop-${ENV}    | nothing defines 'ENV'
+			node.name                         | ${POD}         | nothing defines 'POD'
+			node.metadata.version             | ${TAG}         | nothing defines 'TAG'
+			seeds                             | a:1,${PEER}:2  | nothing defines 'PEER'
+			seeds[0]                          | file:${SEEDS}  | nothing defines 'SEEDS'
+			sentinels                         | ${GATEWAY}     | nothing defines 'GATEWAY'
+			health.isolated-status            | DONW           | [UP, DOWN, OUT_OF_SERVICE, UNKNOWN]
+			health.diverged-status            | ${STATUS}      | nothing defines 'STATUS'
+			""")
+	void aMistakeFailsTheStartAndNamesTheProperty(String name, String value, String rule) {
+		assertThatTheStartFails(this.runner.withPropertyValues("gossip." + name + "=" + value), name, rule);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "gossip.leave.drain-delay=0", "gossip.join.timeout=PT10S", "gossip.cluster=${ENV:dev}",
+			"gossip.node.metadata.template=\\${literal}", "gossip.no-such-property=${ENV}",
+			"gossip.enabled=false gossip.cluster=${ENV} gossip.seeds=${SEEDS}",
+			"gossip.revocation.zookeeper.connect-string=${ZK}", "gossip.health.isolated-status=down",
+			"gossip.health.isolated-status=FATAL management.endpoint.health.status.order=fatal,up",
+			"gossip.health.isolated-status=LONELY management.endpoint.health.group.lb.status.order[0]=lonely",
+			"gossip.health.isolated-status=DONW management.health.gossip.enabled=false" })
+	void aValueThatIsValidOrHasNoEffectIsAccepted(String properties) {
+		this.runner.withPropertyValues(properties.split(" ")).run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	@Test
+	void aValueThatAnotherSourceOrABeanReplacesIsAccepted() {
+		this.runner
+			.withInitializer((context) -> context.getEnvironment()
+				.getPropertySources()
+				.addLast(new MapPropertySource("defaults",
+						Map.of("gossip.join.timeout", 30, "gossip.node.zone", "${ZONE}"))))
+			.withPropertyValues("gossip.join.timeout=30s", "gossip.node.zone=a", "gossip.cluster=${ENV}",
+					"gossip.leave.timeout=10", "gossip.seeds=${SEEDS}")
+			.withBean(SeedProvider.class, () -> List::of)
+			.withBean(GossipConfigCustomizer.class,
+					() -> (config) -> config.set(Settings.CLUSTER, "shop")
+						.set(Settings.LEAVE_TIMEOUT, Duration.ofSeconds(1)))
+			.run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "fanout, advanced.dissemination.gossip-fanout", "suspicion-timeout, failure-detection.tolerated-pause",
+			"failure-detection.timeout, failure-detection.tolerated-pause",
+			"failure-detection.suspicionTimeout, failure-detection.tolerated-pause", "cluster-name, cluster",
+			"cluster.name, cluster", "seed-nodes[0], seeds", "eager-fanout, advanced.dissemination.eager-fanout",
+			"node-name, node.name" })
+	void theNameFromAnotherLibraryLeadsToOurProperty(String tried, String meant) {
+		this.runner.withPropertyValues("gossip." + tried + "=3")
+			.run((context) -> assertThat(TestNode.status(context).warnings()).singleElement()
+				.asString()
+				.endsWith("Did you mean 'gossip." + meant + "'?"));
+	}
+
+	@Test
+	void theSettingsThatDifferFromTheDefaultsAreLoggedInOneLineWithoutTheKey(CapturedOutput output) {
+		String key = "q3Jk0b5m8VnXc2PzR7tYw1LsD9fGh4AeU6iO0xNvBjM=";
+		this.runner
+			.withPropertyValues("gossip.cluster=shop", "gossip.join.timeout=20s", "gossip.leave.drain-delay=500ms",
+					"gossip.seeds=a:1,b:2", "gossip.security.key=" + key)
+			.run((context) -> {
+				assertThat(output.getOut().lines().filter((line) -> line.contains("differ from the defaults")))
+					.singleElement()
+					.asString()
+					.endsWith(": gossip.cluster=shop, gossip.leave.drain-delay=500ms, gossip.node.service=application,"
+							+ " gossip.security.key=******, gossip.seeds=a:1,b:2");
+				assertThat(context.getBean(EffectiveSettings.class).all()).containsEntry("gossip.join.timeout", "20s")
+					.containsEntry("gossip.discovery.balancing", "round-robin")
+					.doesNotContainValue(key);
+			});
+	}
+
+}
