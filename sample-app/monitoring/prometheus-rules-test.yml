@@ -286,3 +286,88 @@ tests:
             exp_annotations:
               summary: "The revocation store of shop has lost 1 revocations"
               description: "An old backup may have been restored. The affected instances are serving again, so look them up in the log or at /actuator/revocations and revoke them again."
+  - name: two members go silent together for three minutes
+    interval: 15s
+    input_series:
+      - series: 'gossip_partition_silent{job="shop", instance="a"}'
+        values: '0x4 2x12 0x20'
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: GossipPartition
+      - eval_time: 3m
+        alertname: GossipPartition
+        exp_alerts:
+          - exp_labels: { job: shop, severity: critical }
+            exp_annotations:
+              summary: "Members of shop went silent together"
+              description: "The network may be partitioned, or a host with several instances is down. The health detail silentTogether names them."
+      - eval_time: 5m
+        alertname: GossipPartition
+  - name: one node is isolated, and another is alone after a scale-down
+    interval: 15s
+    input_series:
+      - series: 'gossip_isolated{job="shop", instance="a"}'
+        values: '0x4 1x80'
+      - series: 'gossip_warnings{job="shop", instance="a"}'
+        values: '0x4 1x80'
+      - series: 'gossip_isolated{job="blog", instance="b"}'
+        values: '0x84'
+      - series: 'gossip_warnings{job="blog", instance="b"}'
+        values: '0x84'
+      - series: 'gossip_join_attempts_total{job="blog", instance="b"}'
+        values: '0+1x84'
+      - series: 'gossip_members{job="blog", instance="b", state="alive"}'
+        values: '1x84'
+    alert_rule_test:
+      - eval_time: 15m
+        alertname: GossipIsolated
+        exp_alerts:
+          - exp_labels: { job: shop, instance: a, severity: warning }
+            exp_annotations:
+              summary: "a is isolated"
+              description: "All other members went silent, or it has not reached a seed since it started. Its warnings in /actuator/health say which."
+      - eval_time: 15m
+        alertname: GossipWarning
+      - eval_time: 20m
+        alertname: GossipWarning
+        exp_alerts:
+          - exp_labels: { job: shop, instance: a, severity: warning }
+            exp_annotations:
+              summary: "a has gossip warnings"
+              description: "The warnings in /actuator/health, and the log, say what to do."
+  - name: one service has no eligible instance, one is deployed, and one does not use ownership
+    interval: 15s
+    input_series:
+      - series: 'gossip_ownership_eligible{job="shop", instance="a", service="orders"}'
+        values: '2x4 0x30'
+      - series: 'gossip_ownership_eligible{job="shop", instance="b", service="orders"}'
+        values: 'NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN'
+      - series: 'gossip_ownership_eligible{job="shop", instance="c", service="billing"}'
+        values: '1x8 0x4 1x20'
+      - series: 'gossip_ownership_eligible{job="shop", instance="d", service="quotes"}'
+        values: 'NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN'
+    alert_rule_test:
+      - eval_time: 3m
+        alertname: GossipNoEligibleOwner
+      - eval_time: 4m
+        alertname: GossipNoEligibleOwner
+        exp_alerts:
+          - exp_labels: { job: shop, service: orders, severity: critical }
+            exp_annotations:
+              summary: "No instance of orders can own keys"
+              description: "Its singleton jobs do not run, because every instance is not ready, out of service, without a quorum or declines ownership. /actuator/gossip says why."
+  - name: one caller has ejected an instance for good, and another for a moment
+    interval: 15s
+    input_series:
+      - series: 'gossip_discovery_ejected{job="shop", instance="a"}'
+        values: '0x4 1x30'
+      - series: 'gossip_discovery_ejected{job="shop", instance="b"}'
+        values: '0x14 1x2 0x20'
+    alert_rule_test:
+      - eval_time: 4m
+        alertname: GossipInstanceEjected
+        exp_alerts:
+          - exp_labels: { job: shop, instance: a, severity: warning }
+            exp_annotations:
+              summary: "a gets no answer to its calls from a running member"
+              description: "The member answers gossip, but not HTTP. The health detail ejected names it. Check its web server, and the firewall in between."

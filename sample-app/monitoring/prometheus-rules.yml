@@ -12,6 +12,51 @@ groups:
           summary: "The nodes of {{ $labels.job }} have {{ $value }} different views"
           description: "The nodes have disagreed on the membership for two minutes, so the cluster may be partitioned. Open /actuator/gossip on one of them, or request /actuator/gossip/{member}?compare=true to list the differences, including suspicions."
 
+      - alert: GossipPartition
+        expr: max by (job) (gossip_partition_silent) > 0
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "Members of {{ $labels.job }} went silent together"
+          description: "The network may be partitioned, or a host with several instances is down. The health detail silentTogether names them."
+
+      - alert: GossipIsolated
+        expr: gossip_isolated > 0
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} is isolated"
+          description: "All other members went silent, or it has not reached a seed since it started. Its warnings in /actuator/health say which."
+
+      - alert: GossipNoEligibleOwner
+        expr: max by (job, service) (gossip_ownership_eligible) == 0
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: "No instance of {{ $labels.service }} can own keys"
+          description: "Its singleton jobs do not run, because every instance is not ready, out of service, without a quorum or declines ownership. /actuator/gossip says why."
+
+      - alert: GossipInstanceEjected
+        expr: gossip_discovery_ejected > 0
+        for: 2m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} gets no answer to its calls from a running member"
+          description: "The member answers gossip, but not HTTP. The health detail ejected names it. Check its web server, and the firewall in between."
+
+      - alert: GossipWarning
+        expr: gossip_warnings > 0
+        for: 15m
+        labels:
+          severity: warning
+        annotations:
+          summary: "{{ $labels.instance }} has gossip warnings"
+          description: "The warnings in /actuator/health, and the log, say what to do."
+
       - alert: GossipMembersMissing
         expr: min by (job) (gossip_members{state="alive"}) < 0.5 * max by (job) (gossip_members{state="alive"})
         for: 2m
@@ -123,15 +168,6 @@ groups:
         annotations:
           summary: "Membership updates are queued for more than a minute in {{ $labels.job }}"
           description: "There are more updates than gossip.advanced.dissemination.max-traffic-per-second allows. Look for members that change their metadata frequently."
-
-      - alert: GossipNoSeedAnswers
-        expr: increase(gossip_join_attempts_total[10m]) > 3 and on (job, instance) gossip_members{state="alive"} <= 1
-        for: 5m
-        labels:
-          severity: warning
-        annotations:
-          summary: "{{ $labels.instance }} cannot reach any seed"
-          description: "The node sees no other member and keeps trying to join. Check gossip.seeds and gossip.cluster, and that the gossip port is open for TCP and UDP."
 
       - alert: GossipStateNotKept
         expr: increase(gossip_drops_total{reason="state-write-failed"}[10m]) > 0
