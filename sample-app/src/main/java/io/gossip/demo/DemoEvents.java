@@ -3,6 +3,7 @@ package io.gossip.demo;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 import io.gossip.MemberEvent;
 
@@ -12,6 +13,9 @@ import org.springframework.context.event.EventListener;
 class DemoEvents {
 
 	private static final int SEEN_MAX = 256;
+
+	private volatile Consumer<MemberEvent> listener = (event) -> {
+	};
 
 	private final Deque<Seen<MemberEvent>> seen = new ArrayDeque<>();
 
@@ -25,6 +29,12 @@ class DemoEvents {
 			this.seen.removeFirst();
 		}
 		this.seen.addLast(new Seen<>(event, System.nanoTime()));
+		this.listener.accept(event);
+	}
+
+	/** Passes all further events to a listener. */
+	void listen(Consumer<MemberEvent> newListener) {
+		this.listener = newListener;
 	}
 
 	/**

@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Locale;
 
 import io.gossip.Address;
+import io.gossip.MemberEvent;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The keyboard commands that crash, pause and restart nodes once the scripted steps are
@@ -35,6 +37,7 @@ final class DemoKeys {
 	 * @param input the commands, one per line
 	 */
 	void obey(BufferedReader input) throws IOException {
+		this.nodes.stream().filter(DemoNode::isUp).forEach(this::narrate);
 		for (String line = input.readLine(); line != null; line = input.readLine()) {
 			String key = line.strip().toLowerCase(Locale.ROOT);
 			if (key.matches("p?[1-3]")) {
@@ -49,17 +52,46 @@ final class DemoKeys {
 	private void press(DemoNode node, boolean isPause) {
 		if (!node.isUp()) {
 			List<Address> seeds = this.nodes.stream().filter(DemoNode::isUp).map(DemoNode::gossipAddress).toList();
+			this.console.event(node.name() + " restarts");
 			node.start(seeds);
-			this.console.event(node.name() + " restarted");
+			narrate(node);
 		}
 		else if (isPause) {
-			node.pause(PAUSE);
 			this.console.event(node.name() + " pauses for " + PAUSE.toSeconds() + " s");
+			node.pause(PAUSE);
 		}
 		else {
+			this.console.event(node.name() + " crashes");
 			node.crash();
-			this.console.event(node.name() + " crashed");
 		}
+	}
+
+	/** Prints how a node reacts to what happens to the others. */
+	private void narrate(DemoNode observer) {
+		observer.events().listen((event) -> {
+			String reaction = reactionTo(event, event.member().name());
+			if (reaction != null) {
+				this.console.event(observer.name() + " " + reaction);
+			}
+		});
+	}
+
+	private static @Nullable String reactionTo(MemberEvent event, String name) {
+		if (event instanceof MemberEvent.Suspected) {
+			return "suspects " + name + " and stops calling it";
+		}
+		if (event instanceof MemberEvent.Recovered) {
+			return "hears " + name + " again and withdraws the suspicion";
+		}
+		if (event instanceof MemberEvent.Failed failed) {
+			return "declared " + name + " failed: "
+					+ (failed.processEnded() ? "its process has ended" : "it went silent");
+		}
+		if (event instanceof MemberEvent.Joined
+				|| (event instanceof MemberEvent.Updated update && update.isRestart())) {
+			return "sees " + name + " rejoin";
+		}
+		return (event instanceof MemberEvent.Left) ? "saw " + name + " leave" : null;
 	}
 
 }

@@ -7,6 +7,8 @@ import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 
+import io.gossip.testing.Eventually;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -69,14 +71,24 @@ class ClusterDemoIT {
 					"node-3 serves calls again", "node-3 refuses traffic", "all three views agree again",
 					"ok all steps completed");
 
-			demo.play(new StringReader("3\n\n 3 \nP2\nwhat\n"));
 			assertThat(output()).containsSubsequence("Open http://127.0.0.1:", "/actuator/gossip in a browser to watch",
-					"is up", "ok all steps completed", "Open http://127.0.0.1:", "curl", "node-3 crashed",
-					"node-3 restarted", "node-2 pauses for 4 s", "1, 2 or 3 + Enter");
+					"is up", "ok all steps completed", "Open http://127.0.0.1:", "curl");
+			play(demo, "3\n\n", "node-3 crashes", "node-1 suspects node-3", "node-1 declared node-3 failed: it");
+			play(demo, " 3 \n", "node-3 restarts", "node-2 sees node-3 rejoin");
+			play(demo, "P2\n", "node-2 pauses for 4 s");
+			play(demo, "what\n", "1, 2 or 3 + Enter");
 		}
 		finally {
 			demo.close();
 		}
+	}
+
+	private void play(ClusterDemo demo, String keys, String... reactions) throws IOException {
+		this.bytes.reset();
+		demo.play(new StringReader(keys));
+		Awaitility.await()
+			.atMost(Eventually.LIMIT)
+			.untilAsserted(() -> assertThat(output()).containsSubsequence(reactions));
 	}
 
 	private int run(String... options) {
