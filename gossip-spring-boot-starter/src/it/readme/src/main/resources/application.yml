@@ -1,6 +1,6 @@
 # docs: seeds: localhost
 ---
-# docs: show-details
+# docs: health, gossip, prometheus
 ---
 # docs: readinessState,gossip
 ---

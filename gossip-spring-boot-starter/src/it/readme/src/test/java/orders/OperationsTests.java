@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.web.client.RestClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -31,6 +32,18 @@ class OperationsTests {
 	}
 
 	@Test
+	void theConfigurationOfGettingStartedShowsHealthDetailsAndAMetric() {
+		try (ConfigurableApplicationContext context = run("started")) {
+			RestClient actuator = RestClient
+				.create("http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port") + "/actuator");
+			assertThat(actuator.get().uri("/health").retrieve().body(String.class)).contains("\"phase\":\"joined\"",
+					"\"suspicionsPerMinute\":0");
+			assertThat(actuator.get().uri("/metrics/gossip.failures").retrieve().body(String.class))
+				.contains("\"statistic\":\"COUNT\"");
+		}
+	}
+
+	@Test
 	void theExampleOfTheSettingsTakesEffect() {
 		try (ConfigurableApplicationContext context = run("wan")) {
 			GossipConfig config = context.getBean(GossipNode.class).config();
@@ -41,12 +54,14 @@ class OperationsTests {
 
 	@Test
 	void aMissingSecretFailsTheStartup() {
-		assertThatException().isThrownBy(() -> run("key").close()).withStackTraceContaining("32 random bytes in Base64");
+		assertThatException().isThrownBy(() -> run("key").close())
+			.withStackTraceContaining("32 random bytes in Base64");
 	}
 
 	private static ConfigurableApplicationContext run(String profiles, String... arguments) {
-		Stream<String> isolated = Stream.of("--spring.profiles.active=" + profiles, "--server.port=0", "--gossip.seeds=",
-				"--gossip.transport.port=0", "--gossip.transport.bind-address=127.0.0.1", "--gossip.leave.drain-delay=0s");
+		Stream<String> isolated = Stream.of("--spring.profiles.active=" + profiles, "--server.port=0",
+				"--gossip.seeds=", "--gossip.transport.port=0", "--gossip.transport.bind-address=127.0.0.1",
+				"--gossip.leave.drain-delay=0s");
 		return SpringApplication.run(OrdersApplication.class,
 				Stream.concat(isolated, Stream.of(arguments)).toArray(String[]::new));
 	}

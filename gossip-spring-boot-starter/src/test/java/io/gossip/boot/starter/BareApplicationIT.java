@@ -81,8 +81,8 @@ class BareApplicationIT {
 			assertThat(names).containsExactlyInAnyOrder("gossipPropertiesConfigCustomizer", "gossipConfig",
 					"gossipConnectionDetails", "gossipSeedProvider", "gossipNode", "gossipCluster", "gossipLifecycle",
 					"gossipEventPublisher", "gossipCustomNodeNotice", "gossipGaugeRegistrar", "gossipUnknownProperties",
-					"gossipReadiness", "gossipClusterValues", "gossipGauges", "gossipOwnership", "gossipNodeShutdown",
-					"gossipTypedValues");
+					"gossipEffectiveSettings", "gossipReadiness", "gossipClusterValues", "gossipGauges",
+					"gossipOwnership", "gossipNodeShutdown", "gossipTypedValues");
 		}
 	}
 
