@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 /** Sends packets in the name of a member to all other nodes. */
 final class Forger {
 
+	/** Keeps the lies of one moment within the simulator's limit for a step. */
+	private static final int RECEIVERS_MAX = 40;
+
 	private final SimulatedCluster world;
 
 	private final Node attacker;
@@ -122,7 +125,7 @@ final class Forger {
 	}
 
 	private void toEach(Consumer<PacketEncoder> content, Consumer<Node> send) {
-		for (Node receiver : this.world.nodes()) {
+		for (Node receiver : this.world.nodes().stream().limit(RECEIVERS_MAX).toList()) {
 			if (receiver != this.victim && receiver != this.attacker) {
 				this.packet.start(1400, receiver.id().value(), this.member.id().value(), this.member.startId(),
 						this.victim.engine().incarnation());

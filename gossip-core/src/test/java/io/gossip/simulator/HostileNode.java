@@ -347,7 +347,7 @@ final class HostileNode {
 		if (this.random.nextInt(8) == 0) {
 			return WireLimits.VERSION_MAX - this.random.nextInt(4);
 		}
-		return Math.min(held + AHEAD[this.random.nextInt(AHEAD.length)], WireLimits.VERSION_MAX);
+		return (int) Math.min((long) held + AHEAD[this.random.nextInt(AHEAD.length)], WireLimits.VERSION_MAX);
 	}
 
 	private int age() {
