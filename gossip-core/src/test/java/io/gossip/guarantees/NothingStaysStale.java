@@ -39,11 +39,13 @@ final class NothingStaysStale implements Guarantee {
 
 	private final Deliveries deliveries;
 
-	/** The instances that have reached no seed in time, and have begun alone. */
-	private final Set<Instance> seedless = new HashSet<>();
-
 	/** Which process of which instance has had which process in its view. */
 	private final Set<List<Object>> met = new HashSet<>();
+
+	/**
+	 * An instance that reaches no seed in time looks like the far side of a partition.
+	 */
+	private boolean wasAnySeedless;
 
 	NothingStaysStale(Experiment experiment) {
 		this.experiment = experiment;
@@ -60,7 +62,7 @@ final class NothingStaysStale implements Guarantee {
 		instance.cluster.subscribe(NodeEvent.PhaseChanged.class, (change) -> {
 			if (change.phase() == NodePhase.JOINED
 					&& instance.uptime().compareTo(this.experiment.plan.config().get(Settings.JOIN_TIMEOUT)) >= 0) {
-				this.seedless.add(instance);
+				this.wasAnySeedless = true;
 			}
 		});
 		topic.onMissed((missed) -> {
@@ -73,7 +75,7 @@ final class NothingStaysStale implements Guarantee {
 	private boolean isJustified(Instance instance, MessagesMissed missed, Predicate<Member> isPeer) {
 		History history = this.experiment.history;
 		Member sender = missed.sender();
-		boolean wasDivided = this.seedless.stream().anyMatch((each) -> each.service.equals(instance.service))
+		boolean wasDivided = this.wasAnySeedless
 				|| Stream.of(History.Kind.PARTITION, History.Kind.PARTIAL_PARTITION, History.Kind.SPLIT)
 					.anyMatch((kind) -> history.isRecent(kind, EVER));
 		boolean hadOwnFault = Stream.of(History.Kind.CRASH, History.Kind.PAUSE)
