@@ -121,6 +121,11 @@ public final class MembershipLog {
 				+ ViewHashes.format(view.hash()) + ")";
 	}
 
+	/** Like {@link #names}, for the names of members. */
+	public static String namesOf(List<Member> members) {
+		return names(members.stream().map(Member::name).toList());
+	}
+
 	/** Returns the names of a few members, and the number of the others. */
 	public static String names(List<String> all) {
 		List<String> shown = all.stream().sorted().limit(NAMES_MAX).toList();

@@ -97,7 +97,7 @@ final class NetworkMonitor {
 			return;
 		}
 		this.warnings.raise(Warning.TCP_ONLY,
-				"UDP does not pass between this node and " + names(members)
+				"UDP does not pass between this node and " + MembershipLog.namesOf(members)
 						+ ", so their gossip is carried over TCP. Everything works, with more traffic and connections."
 						+ " Publish or allow the gossip port for UDP as well, if you can.");
 	}
@@ -124,7 +124,8 @@ final class NetworkMonitor {
 
 	void onSharedAddress(Address address, List<Member> members) {
 		this.warnings.raise(Warning.SHARED_ADDRESS,
-				members.size() + " running members advertise the same address " + address + " (" + names(members)
+				members.size() + " running members advertise the same address " + address + " ("
+						+ MembershipLog.namesOf(members)
 						+ "), so they cannot all be reached. They probably run in containers on different hosts. Set"
 						+ " gossip.transport.advertise-address on each to an address that the others can reach.");
 	}
@@ -133,10 +134,10 @@ final class NetworkMonitor {
 		this.merged.addAll(newcomers);
 		this.warnings.raise(Warning.MERGED,
 				"This cluster has merged with another one that was already running and had"
-						+ " no member in common with it: " + names(newcomers)
+						+ " no member in common with it: " + MembershipLog.namesOf(newcomers)
 						+ ". If that is another deployment, a seed has led"
 						+ " to it. Give each deployment its own gossip.cluster (here '" + cluster
-						+ "') or gossip.security.key," + " and check the cluster values, which both now share.");
+						+ "') or gossip.security.key, and check the cluster values, which both now share.");
 	}
 
 	private void onRefuted() {
@@ -158,7 +159,7 @@ final class NetworkMonitor {
 	private void onFlapping(List<Member> members) {
 		if (!isAddressAtFault()) {
 			this.flapping = members;
-			this.warnings.raise(Warning.FLAPPING, names(members)
+			this.warnings.raise(Warning.FLAPPING, MembershipLog.namesOf(members)
 					+ " repeatedly stopped answering for a while. Look for long pauses in the log of such a member, and"
 					+ " for packet loss or partitions in the network.");
 		}
@@ -195,10 +196,6 @@ final class NetworkMonitor {
 		return member.equals(event.member())
 				&& (member.startId() != event.member().startId() || event instanceof MemberEvent.Left
 						|| (event instanceof MemberEvent.Failed failed && failed.processEnded()));
-	}
-
-	private static String names(List<Member> members) {
-		return MembershipLog.names(members.stream().map(Member::name).toList());
 	}
 
 }

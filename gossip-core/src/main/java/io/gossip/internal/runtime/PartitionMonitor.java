@@ -185,8 +185,8 @@ final class PartitionMonitor {
 	}
 
 	private static String describe(List<Member> members) {
-		return MembershipLog.names(members.stream().map(Member::name).toList()) + " went silent"
-				+ ((members.size() > 1) ? " together" : "") + ", which may be a network partition.";
+		return MembershipLog.namesOf(members) + " went silent" + ((members.size() > 1) ? " together" : "")
+				+ ", which may be a network partition.";
 	}
 
 	private void warnOfIsolation() {

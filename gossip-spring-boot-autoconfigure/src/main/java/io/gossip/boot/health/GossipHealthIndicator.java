@@ -113,7 +113,7 @@ class GossipHealthIndicator extends AbstractHealthIndicator {
 		if (status.isolated()) {
 			return this.isolatedStatus;
 		}
-		return (isDiverged) ? this.divergedStatus : Status.UP;
+		return isDiverged ? this.divergedStatus : Status.UP;
 	}
 
 	private void describeNode(Health.Builder builder) {
