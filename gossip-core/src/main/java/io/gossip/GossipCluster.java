@@ -102,7 +102,15 @@ public interface GossipCluster {
 	/** Returns the cluster-wide metrics that the members share. */
 	Gauges gauges();
 
-	/** Returns the assignment of keys to instances, for singleton jobs and sharding. */
+	/** Returns the scheduler of jobs that run once per service. */
+	ClusterJobs jobs();
+
+	/**
+	 * Returns the assignment of keys to instances, for sharding and long-running work.
+	 * The first call makes this instance a candidate for keys. If the node has already
+	 * joined, that call blocks until the other instances have answered, but for no more
+	 * than two seconds, so it is best made before the node starts.
+	 */
 	Ownership ownership();
 
 }

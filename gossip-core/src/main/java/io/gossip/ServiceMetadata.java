@@ -83,10 +83,10 @@ public final class ServiceMetadata {
 	public static final String REVOKED = "gossip.revoked";
 
 	/**
-	 * Present if the instance owns no keys. The value is {@code declined} if it does not
-	 * take part in {@link Ownership}, {@code released} if it is temporarily ineligible
-	 * and has stopped working on its former keys, or {@code releasing} if it has lost its
-	 * quorum and is still stopping.
+	 * The part that the instance takes in {@link Ownership}. The value is {@code keys} if
+	 * it can own keys while it is available, {@code standby} if it only has scheduled
+	 * jobs, lacks its quorum or has just started, and {@code declined} if ownership is
+	 * disabled. It is absent if the instance uses neither ownership nor scheduled jobs.
 	 */
 	public static final String OWNERSHIP = "gossip.ownership";
 

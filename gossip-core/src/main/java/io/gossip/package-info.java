@@ -19,7 +19,7 @@
  *
  * <h2>Threads</h2>
  * <p>
- * All types are thread-safe. Cluster events, cluster values, ownership and each topic
+ * All types are thread-safe. Cluster events, cluster values, each watch and each topic
  * have a queue of their own, whose listeners are called in order, one at a time, on a
  * background thread of the node. A listener may block and may call the cluster. A slow
  * one delays only the listeners of the same queue, and never the protocol. An exception

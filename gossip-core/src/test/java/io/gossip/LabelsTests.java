@@ -90,7 +90,7 @@ class LabelsTests {
 		start((config) -> config.set(AdvancedSettings.MAX_METADATA_SIZE, 6144).set(Settings.METADATA, labels));
 		assertThatIllegalArgumentException().isThrownBy(() -> cluster(1).putMetadata("0000", "x".repeat(17)));
 		assertThatAllAreCallableAndEachJobRunsOnce();
-		this.world.node(1).gossipNode().drain();
+		this.world.node(1).gossipNode().drain(Duration.ofSeconds(30));
 		this.world.run(Duration.ofSeconds(1));
 		assertThat(cluster(0).view().instancesOf("orders")).hasSize(2).doesNotContain(cluster(1).localMember());
 	}

@@ -56,9 +56,9 @@ public final class Settings {
 	public static final Setting<Map<String, String>> METADATA = add(Setting.map("node.metadata"));
 
 	/**
-	 * Directory in which a named node keeps the cluster values, its version numbers and
-	 * the revocation list across restarts. Without it, the node learns them again from
-	 * the other members and the revocation store.
+	 * Directory in which a named node keeps the cluster values, the last runs of jobs,
+	 * its version numbers and the revocation list across restarts. Without it, the node
+	 * learns them again from the other members and the revocation store.
 	 */
 	public static final Setting<Path> STATE_DIRECTORY = add(Setting.of("node.state-directory", Path.class, null));
 
@@ -191,9 +191,8 @@ public final class Settings {
 	public static final Setting<Boolean> OWNERSHIP_ENABLED = add(Setting.of("ownership.enabled", Boolean.class, true));
 
 	/**
-	 * How long an owner has to stop working on a key. The next owner and a graceful
-	 * shutdown both wait this long, unless the owner confirms earlier that it has
-	 * stopped.
+	 * How long a new owner waits if the previous one has failed or is unreachable, and
+	 * therefore cannot confirm that it has stopped.
 	 */
 	public static final Setting<Duration> SETTLING_TIME = add(
 			Setting.duration("ownership.settling-time", Duration.ofSeconds(5), Duration.ZERO, Duration.ofHours(1)));

@@ -18,6 +18,9 @@ public interface Diagnostics {
 	/** Returns the owners of the keys that the application uses. */
 	OwnershipStatus ownership();
 
+	/** Returns the jobs that any instance of this node's service declares, by name. */
+	List<JobStatus> jobs();
+
 	/** Returns how the node encrypts its packets. */
 	SecurityStatus security();
 

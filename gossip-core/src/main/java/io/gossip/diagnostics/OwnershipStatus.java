@@ -45,8 +45,8 @@ public final class OwnershipStatus {
 	}
 
 	/**
-	 * Returns how many instances of this node's service can own keys, this one included,
-	 * or null if the application has not used ownership yet. While it is 0, no job runs.
+	 * Returns how many instances of this node's service can own keys or jobs, this one
+	 * included, or null if the application uses neither. While it is 0, no job runs.
 	 */
 	@JsonProperty
 	public @Nullable Integer eligibleInstances() {

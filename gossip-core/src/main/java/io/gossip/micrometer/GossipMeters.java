@@ -104,6 +104,20 @@ public enum GossipMeters implements MeterDocumentation {
 	OWNERSHIP_ELIGIBLE("gossip.ownership.eligible", Meter.Type.GAUGE, null,
 			"Instances of this service that can own keys, NaN until this instance uses ownership", Tags.SERVICE),
 
+	JOB_RUNS("gossip.jobs.runs", Meter.Type.COUNTER, null, "Runs of a scheduled job that this instance has begun",
+			Tags.SERVICE, Tags.NAME),
+
+	JOB_FAILURES("gossip.jobs.failures", Meter.Type.COUNTER, null,
+			"Runs of a scheduled job that have thrown an exception or been abandoned on this instance", Tags.SERVICE,
+			Tags.NAME),
+
+	JOB_LATENESS("gossip.jobs.lateness", Meter.Type.TIMER, null,
+			"Time from the first scheduled time that a run serves to its start on this instance", Tags.SERVICE,
+			Tags.NAME),
+
+	JOB_OVERDUE("gossip.jobs.overdue", Meter.Type.GAUGE, "seconds",
+			"How long a scheduled job has been due without a run beginning on any instance", Tags.SERVICE, Tags.NAME),
+
 	ZONES_UNREACHABLE("gossip.zones.unreachable", Meter.Type.GAUGE, null, "Zones in which no member answers"),
 
 	/** Sentinels are members whose view hash this node watches. */
@@ -221,7 +235,7 @@ public enum GossipMeters implements MeterDocumentation {
 	@Internal
 	public enum Tags implements KeyName {
 
-		/** The name of this node. */
+		/** The name of this node, or of a scheduled job. */
 		NAME,
 
 		/** The service of this node, or empty if it has none. */

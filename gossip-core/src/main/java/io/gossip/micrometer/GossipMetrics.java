@@ -3,7 +3,10 @@ package io.gossip.micrometer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -78,6 +81,8 @@ public final class GossipMetrics implements MeterBinder {
 
 	private final List<Timer> stallTimers = new CopyOnWriteArrayList<>();
 
+	private final Map<String, CopyOnWriteArrayList<Timer>> latenessTimers = new ConcurrentHashMap<>();
+
 	/** This node as it was when it started, or null before that. */
 	private @Nullable Member self;
 
@@ -127,6 +132,7 @@ public final class GossipMetrics implements MeterBinder {
 		this.convergenceTimers
 			.add(timer(GossipMeters.CONVERGENCE).serviceLevelObjectives(CONVERGENCE_BUCKETS).register(registry));
 		this.stallTimers.add(timer(GossipMeters.STALL).register(registry));
+		this.counters.jobs().keySet().forEach((name) -> bindJob(registry, name));
 		Member node = this.self;
 		if (node != null) {
 			bindNode(registry, node);
@@ -200,9 +206,7 @@ public final class GossipMetrics implements MeterBinder {
 		gauge(registry, GossipMeters.WARNINGS, Tags.empty(), (node) -> status().warnings().size());
 		gauge(registry, GossipMeters.ISOLATED, Tags.empty(), (node) -> status().isolated() ? 1 : 0);
 		gauge(registry, GossipMeters.PARTITION_SILENT, Tags.empty(), (node) -> status().silentTogether().size());
-		gauge(registry, GossipMeters.OWNERSHIP_ELIGIBLE,
-				Tags.of(GossipMeters.Tags.SERVICE.asString(), this.node.config().find(Settings.SERVICE).orElse("")),
-				GossipMetrics::eligibleInstances);
+		gauge(registry, GossipMeters.OWNERSHIP_ELIGIBLE, serviceTag(), GossipMetrics::eligibleInstances);
 		gauge(registry, GossipMeters.ZONES_UNREACHABLE, Tags.empty(),
 				(node) -> node.cluster().view().unreachableZones().size());
 		gauge(registry, GossipMeters.SENTINELS_DIVERGENT, Tags.empty(),
@@ -212,6 +216,32 @@ public final class GossipMetrics implements MeterBinder {
 		gauge(registry, GossipMeters.SECURITY_SESSIONS, Tags.empty(),
 				(node) -> node.diagnostics().security().sessions());
 		gauge(registry, GossipMeters.EVENTS_QUEUED, Tags.empty(), (node) -> status().eventsQueued());
+	}
+
+	private Tags serviceTag() {
+		return Tags.of(GossipMeters.Tags.SERVICE.asString(), this.node.config().find(Settings.SERVICE).orElse(""));
+	}
+
+	private void bindJob(MeterRegistry registry, String name) {
+		Tags own = serviceTag().and(GossipMeters.Tags.NAME.asString(), name);
+		Counters.JobCounts counts = Objects.requireNonNull(this.counters.jobs().get(name));
+		counter(registry, GossipMeters.JOB_RUNS, own, (self) -> counts.runs().get());
+		counter(registry, GossipMeters.JOB_FAILURES, own, (self) -> counts.failures().get());
+		gauge(registry, GossipMeters.JOB_OVERDUE, own, (node) -> overdueSeconds(node, name));
+		latenessTimersOf(name).addIfAbsent(timer(GossipMeters.JOB_LATENESS).tags(own).register(registry));
+	}
+
+	private CopyOnWriteArrayList<Timer> latenessTimersOf(String job) {
+		return this.latenessTimers.computeIfAbsent(job, (absent) -> new CopyOnWriteArrayList<>());
+	}
+
+	private static double overdueSeconds(GossipNode node, String name) {
+		return node.diagnostics()
+			.jobs()
+			.stream()
+			.filter((job) -> job.name().equals(name))
+			.mapToDouble((job) -> job.overdue().toMillis() / 1000.0)
+			.sum();
 	}
 
 	private static double eligibleInstances(GossipNode node) {
@@ -262,6 +292,16 @@ public final class GossipMetrics implements MeterBinder {
 				this.registrations
 					.execute(() -> GossipMetrics.this.registries.forEach((registry) -> bindDrops(registry, reason)));
 			}
+		}
+
+		@Override
+		public void onNewJob(String name) {
+			GossipMetrics.this.registries.forEach((registry) -> bindJob(registry, name));
+		}
+
+		@Override
+		public void onJobRun(String name, long latenessNanos) {
+			record(latenessTimersOf(name), latenessNanos);
 		}
 
 		@Override

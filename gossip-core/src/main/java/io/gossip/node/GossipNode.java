@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadFactory;
 import java.util.function.Consumer;
 
+import io.gossip.ClusterJobs;
 import io.gossip.ClusterView;
 import io.gossip.GossipCluster;
 import io.gossip.GossipException;
@@ -169,28 +170,32 @@ public final class GossipNode implements AutoCloseable {
 
 	/**
 	 * Begins a graceful shutdown: tells the other members to stop calling this instance,
-	 * gives up its keys, and waits up to {@link Settings#SETTLING_TIME} for the listeners
-	 * and jobs of {@link Ownership}. In all other respects the node remains a working
-	 * member, so that the application can finish its requests before it calls
+	 * gives up its keys, and waits for its running {@linkplain ClusterJobs jobs} and for
+	 * the jobs and listeners of {@link Ownership}. In all other respects the node remains
+	 * a working member, so that the application can finish its requests before it calls
 	 * {@link #leave()}. Only a restart puts the node back into service. If it is not
 	 * running, this method does nothing.
+	 * @param timeout how long to wait, after which the jobs are interrupted and count as
+	 * crashed. If the shutdown has already begun, its timeout stays.
+	 * @throws IllegalArgumentException if the timeout is negative or longer than a year
 	 */
-	public void drain() {
-		this.runtime.drain();
+	public void drain(Duration timeout) {
+		this.runtime.drain(timeout);
 	}
 
-	/** Like {@link #drain()}, but without blocking. */
-	public CompletionStage<Void> drainAsync() {
-		return this.runtime.drainAsync();
+	/** Like {@link #drain}, but without blocking. */
+	public CompletionStage<Void> drainAsync(Duration timeout) {
+		return this.runtime.drainAsync(timeout);
 	}
 
 	/**
 	 * Leaves the cluster gracefully, so that the others report {@link MemberEvent.Left}.
-	 * Before that, the node gives up its keys like {@link #drain()}, and lets its last
-	 * messages and values spread for up to three gossip intervals. This method returns
-	 * when the others have acknowledged the leave, or after
-	 * {@link Settings#LEAVE_TIMEOUT}. The sockets stay open until the node is halted or
-	 * closed. If the node is not running, this method does nothing.
+	 * Before that, the node gives up its keys like {@link #drain}, with a timeout of 30
+	 * seconds unless it has been drained, and lets its last messages and values spread
+	 * for up to three gossip intervals. This method returns when the others have
+	 * acknowledged the leave, or after {@link Settings#LEAVE_TIMEOUT}. The sockets stay
+	 * open until the node is halted or closed. If the node is not running, this method
+	 * does nothing.
 	 */
 	public void leave() {
 		this.runtime.leave();

@@ -15,6 +15,7 @@ import java.util.random.RandomGenerator;
 import io.gossip.ClusterEvent;
 import io.gossip.Codec;
 import io.gossip.Member;
+import io.gossip.OwnerChanged;
 import io.gossip.Subscription;
 import io.gossip.Topic;
 import io.gossip.internal.events.Callbacks;
@@ -78,6 +79,11 @@ final class RuntimeServices implements NodeServices {
 	@Override
 	public Subscription subscribe(Consumer<? super ClusterEvent> listener) {
 		return this.runtime.events().subscribeSeparately(Objects.requireNonNull(listener, "listener"));
+	}
+
+	@Override
+	public Subscription subscribeToOwners(Consumer<? super OwnerChanged> listener) {
+		return this.runtime.ownership().subscribe(listener);
 	}
 
 	@Override

@@ -3,6 +3,7 @@ package io.gossip.simulator;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import io.gossip.Address;
 import io.gossip.ClusterEvent;
@@ -96,8 +97,7 @@ public final class SimulatedNode {
 	 * <p>
 	 * The object stays the same across {@link #crash()} and {@link #restart()}, together
 	 * with its subscriptions. To see a node's first events, call this method before the
-	 * node starts. If the node is already running at the first call, it owns the keys
-	 * assigned to it immediately, without waiting for the settling time.
+	 * node starts.
 	 */
 	public GossipCluster cluster() {
 		return this.node.cluster();
@@ -185,6 +185,14 @@ public final class SimulatedNode {
 	/** Resumes a paused process. */
 	public void resume() {
 		this.node.resume();
+	}
+
+	/**
+	 * Sets how far the wall clock of the host is ahead of the simulation's, which starts
+	 * at 2026-01-01T00:00:00Z. A negative offset makes it slow. Timers are not affected.
+	 */
+	public void setClockOffset(Duration offset) {
+		this.node.clockOffset(Objects.requireNonNull(offset, "offset"));
 	}
 
 	Node node() {

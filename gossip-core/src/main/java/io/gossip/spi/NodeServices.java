@@ -17,6 +17,8 @@ import io.gossip.Codec;
 import io.gossip.GossipCluster;
 import io.gossip.GossipException;
 import io.gossip.Member;
+import io.gossip.OwnerChanged;
+import io.gossip.Ownership;
 import io.gossip.ServiceMetadata;
 import io.gossip.Subscription;
 import io.gossip.Topic;
@@ -66,6 +68,12 @@ public interface NodeServices {
 	 * for the listeners of the application.
 	 */
 	Subscription subscribe(Consumer<? super ClusterEvent> listener);
+
+	/**
+	 * Adds a listener like {@link Ownership#subscribe}, but without making this instance
+	 * a candidate for keys.
+	 */
+	Subscription subscribeToOwners(Consumer<? super OwnerChanged> listener);
 
 	/**
 	 * Returns a topic that applications cannot reach through {@link GossipCluster#topic}.

@@ -65,8 +65,10 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 			layer("internal.seeds").uses("", "config", "internal.support").with(LOGGING, "javax.naming.."),
 			layer("internal.security").uses(ABOVE_THE_ENGINE).and("internal.crypto").with("javax.net.ssl.."),
 			layer("internal.topics").uses(ABOVE_THE_ENGINE).and("internal.events"),
-			layer("internal.ownership").uses("", "config", "internal.counters", "diagnostics", "internal.support",
-					"internal.events", "internal.text"),
+			layer("internal.ownership")
+				.uses("", "config", "internal.counters", "diagnostics", "internal.support", "internal.events",
+						"internal.text")
+				.with(LOGGING),
 			layer("internal.runtime").uses(ABOVE_THE_ENGINE)
 				.and("internal.crypto", "internal.events", "internal.seeds", "internal.security", "internal.topics",
 						"internal.ownership")

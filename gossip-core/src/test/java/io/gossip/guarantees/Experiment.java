@@ -42,11 +42,13 @@ final class Experiment {
 
 	private final Set<Instance> members = new LinkedHashSet<>();
 
-	private final List<Guarantee> guarantees;
+	private final List<Guarantee> guarantees = new ArrayList<>();
 
 	private final WarningsEnd warningsEnd;
 
 	private final Nemesis nemesis;
+
+	private final boolean hasAllFeatures;
 
 	private History.@Nullable Episode split;
 
@@ -55,7 +57,17 @@ final class Experiment {
 	private Duration disturbed = Duration.ZERO;
 
 	Experiment(Plan plan) {
+		this(plan, true);
+	}
+
+	/**
+	 * Creates an experiment.
+	 * @param hasAllFeatures whether the instances also use values, topics and caches, and
+	 * the cluster comes to rest. Both take most of the time.
+	 */
+	Experiment(Plan plan, boolean hasAllFeatures) {
 		long seed = plan.seed();
+		this.hasAllFeatures = hasAllFeatures;
 		this.plan = plan;
 		this.random = new SplittableRandom(~seed);
 		this.plan.sizes().forEach((service, size) -> this.services.addAll(Collections.nCopies(size, service)));
@@ -76,9 +88,13 @@ final class Experiment {
 		}
 		this.history = new History(this.world);
 		this.warningsEnd = new WarningsEnd(this);
-		this.guarantees = List.of(new OneOwner(this), new NoKeyIsOrphaned(this), new EventsGiveTheView(),
-				new NoWriteIsLost(this), new NoMessageIsLostSilently(this), new NothingStaysStale(this),
-				new NoFalseAlarm(this), this.warningsEnd);
+		NoKeyIsOrphaned owners = new NoKeyIsOrphaned(this);
+		Collections.addAll(this.guarantees, new OneOwner(this), owners, new JobsRunOnce(this, owners),
+				new NoFalseAlarm(this));
+		if (hasAllFeatures) {
+			Collections.addAll(this.guarantees, new EventsGiveTheView(), new NoWriteIsLost(this),
+					new NoMessageIsLostSilently(this), new NothingStaysStale(this), this.warningsEnd);
+		}
 		this.nemesis = new Nemesis(this, this.world.nodes().stream().map(this::install).toList());
 	}
 
@@ -112,11 +128,15 @@ final class Experiment {
 			pass(Duration.ofSeconds(10));
 			for (int i = 0; i < INCIDENTS; i++) {
 				// Some incidents overlap, and after others the cluster comes to rest.
-				pass(upTo((this.random.nextInt(3) == 0) ? 150 : 20));
+				pass(upTo((this.hasAllFeatures && this.random.nextInt(3) == 0) ? 150 : 20));
 				this.nemesis.strike();
 			}
 			while (this.nemesis.isBusy()) {
 				pass(Duration.ofSeconds(1));
+			}
+			if (!this.hasAllFeatures) {
+				pass(Duration.ofSeconds(30));
+				return;
 			}
 			this.warningsEnd.onLastFault();
 			pass(this.plan.detection().plus(this.plan.healing()).plusSeconds(30));
@@ -212,6 +232,17 @@ final class Experiment {
 	private void onJoined(Instance instance) {
 		ClusterView view = instance.cluster.view();
 		this.history.record(History.Kind.ARRIVAL, instance);
+		if (view.size() == 1) {
+			this.history.record(History.Kind.ALONE, instance);
+		}
+		Duration established = this.plan.discovery().plus(this.plan.takeover(instance.service));
+		List<Instance> peers = this.members.stream()
+			.filter((other) -> other != instance && other.service.equals(instance.service) && !other.isStopping())
+			.toList();
+		if (peers.stream().filter((peer) -> peer.uptime().compareTo(established) > 0).count() < this.plan
+			.quorum(instance.service)) {
+			this.history.record(History.Kind.FIRST_ARRIVAL, instance);
+		}
 		if (this.members.stream()
 			.filter((other) -> view.members().contains(other.cluster.localMember()))
 			.allMatch((other) -> other.uptime().compareTo(this.plan.discovery().plusSeconds(1)) < 0)) {

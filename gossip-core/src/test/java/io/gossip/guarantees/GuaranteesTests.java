@@ -37,12 +37,19 @@ class GuaranteesTests {
 		new Experiment(Plan.draw(seed).withoutFaults()).run();
 	}
 
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void jobsNeitherSkipNorOverlapInDeploymentsAndCrashes(long seed) {
+		new Experiment(Plan.draw(seed).withDeploymentsAndCrashes(), false).run();
+	}
+
 	@Tag("scale")
 	@ParameterizedTest
 	@MethodSource("moreSeeds")
 	void theGuaranteesHoldWithMoreSeeds(long seed) {
 		theGuaranteesHoldThroughDeploymentsAndFaults(seed);
 		startsGracefulStopsAndDeploymentsCauseNoWarning(seed);
+		jobsNeitherSkipNorOverlapInDeploymentsAndCrashes(seed);
 	}
 
 	@Test

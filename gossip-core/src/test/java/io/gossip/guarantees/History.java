@@ -1,10 +1,12 @@
 package io.gossip.guarantees;
 
-import java.util.stream.Stream;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
 
 import io.gossip.simulator.Simulation;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +20,7 @@ final class History {
 
 	private final List<String> timeline = new ArrayList<>();
 
-	private final List<Episode> episodes = new ArrayList<>();
+	private final Map<Kind, List<Episode>> episodes = new EnumMap<>(Kind.class);
 
 	History(Simulation world) {
 		this.world = world;
@@ -31,8 +33,8 @@ final class History {
 
 	/** Records the beginning of something that lasts until its episode is ended. */
 	Episode begin(Kind kind, @Nullable Instance instance) {
-		Episode episode = new Episode(kind, instance, this.world.now());
-		this.episodes.add(episode);
+		Episode episode = new Episode(instance, this.world.now());
+		this.episodes.computeIfAbsent(kind, (absent) -> new ArrayList<>()).add(episode);
 		return episode;
 	}
 
@@ -43,8 +45,9 @@ final class History {
 	/** Returns the episodes of a kind that go on, or have ended within a given time. */
 	Stream<Episode> recent(Kind kind, Duration within) {
 		Duration since = this.world.now().minus(within);
-		return this.episodes.stream()
-			.filter((episode) -> episode.kind == kind && (episode.end == null || episode.end.compareTo(since) >= 0));
+		return this.episodes.getOrDefault(kind, List.of())
+			.stream()
+			.filter((episode) -> episode.end == null || episode.end.compareTo(since) >= 0);
 	}
 
 	boolean isRecent(Kind kind, Duration within) {
@@ -71,6 +74,14 @@ final class History {
 		/** An instance has joined, or has become ready. */
 		ARRIVAL,
 
+		/** An instance has joined, and no other of its service can vouch for its view. */
+		FIRST_ARRIVAL,
+
+		/**
+		 * An instance has become a member of a cluster of one, which remembers no job.
+		 */
+		ALONE,
+
 		/** An instance begins to shut down, or is no longer ready. */
 		RELEASE,
 
@@ -86,13 +97,14 @@ final class History {
 		/** A listener is stopping the work on a key. */
 		STOPPING_WORK,
 
+		/** A shutdown has stopped waiting for jobs and listeners. */
+		GIVING_UP,
+
 		CRASH, PAUSE, PARTITION, PARTIAL_PARTITION
 
 	}
 
 	final class Episode {
-
-		private final Kind kind;
 
 		private final @Nullable Instance instance;
 
@@ -100,14 +112,17 @@ final class History {
 
 		private @Nullable Duration end;
 
-		private Episode(Kind kind, @Nullable Instance instance, Duration start) {
-			this.kind = kind;
+		private Episode(@Nullable Instance instance, Duration start) {
 			this.instance = instance;
 			this.start = start;
 		}
 
 		@Nullable Instance instance() {
 			return this.instance;
+		}
+
+		Duration start() {
+			return this.start;
 		}
 
 		Duration length() {

@@ -28,6 +28,8 @@ final class Instance {
 
 	static final List<String> KEYS = IntStream.range(0, 8).mapToObj((i) -> "k" + i).toList();
 
+	static final int LAST_REQUEST_SECONDS = 8;
+
 	final SimulatedNode node;
 
 	final String service;
@@ -48,6 +50,9 @@ final class Instance {
 
 	/** Counts the processes, so that a new one ignores what an old one had planned. */
 	private int process;
+
+	/** Ends a slow listener together with its process. */
+	private CompletableFuture<Void> exit = new CompletableFuture<>();
 
 	private Duration started = Duration.ZERO;
 
@@ -95,9 +100,16 @@ final class Instance {
 			this.history.record(History.Kind.RELEASE, this);
 			this.isStopping = true;
 			int stopping = this.process;
-			this.node.gossipNode().drainAsync().thenRun(() -> {
+			Duration timeout = this.experiment.plan.incidents().contains(Plan.Incident.OVERRUN)
+					? this.experiment.upTo(30) : Duration.ofMinutes(5);
+			Duration deadline = this.experiment.world.now().plus(timeout);
+			this.node.gossipNode().drainAsync(timeout).thenRun(() -> {
 				if (this.process == stopping) {
-					later(this.experiment.upTo(8), this.node::leave);
+					if (this.experiment.world.now().compareTo(deadline) >= 0) {
+						this.history.log(this, "GIVES UP waiting");
+						this.history.record(History.Kind.GIVING_UP, this);
+					}
+					later(this.experiment.upTo(LAST_REQUEST_SECONDS), this.node::leave);
 				}
 			});
 		});
@@ -118,6 +130,8 @@ final class Instance {
 	private void onExit() {
 		this.experiment.check();
 		this.process++;
+		this.exit.complete(null);
+		this.exit = new CompletableFuture<>();
 		this.stopped = this.experiment.world.now();
 		this.watches.forEach(Subscription::close);
 		this.working.clear();
@@ -166,7 +180,11 @@ final class Instance {
 		}
 		else if (this.working.contains(change.key())) {
 			if (change.key().equals(KEYS.get(0))) {
+				int stopping = this.process;
 				stopSlowly();
+				if (this.process != stopping) {
+					return;
+				}
 			}
 			this.history.log(this, "has stopped " + change.key());
 			this.working.remove(change.key());
@@ -181,11 +199,12 @@ final class Instance {
 		this.history.log(this, "needs " + duration.toMillis() + " ms to stop " + KEYS.get(0));
 		History.Episode stopping = this.history.begin(History.Kind.STOPPING_WORK, this);
 		try {
-			this.node.gossipNode().services().await(new CompletableFuture<>(), duration);
+			this.node.gossipNode().services().await(this.exit, duration);
 		}
 		catch (TimeoutException | ExecutionException | InterruptedException ex) {
-			stopping.end();
+			// The work has stopped.
 		}
+		stopping.end();
 	}
 
 	private void onEvent(ClusterEvent event) {

@@ -2,6 +2,8 @@ package io.gossip.guarantees;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Settings;
@@ -22,6 +24,9 @@ final class NoKeyIsOrphaned implements Guarantee {
 
 	private final History history;
 
+	/** When each key of each service last had an owner. */
+	private final Map<String, Duration> owned = new TreeMap<>();
+
 	NoKeyIsOrphaned(Experiment experiment) {
 		this.experiment = experiment;
 		this.plan = experiment.plan;
@@ -33,7 +38,10 @@ final class NoKeyIsOrphaned implements Guarantee {
 		for (String service : this.plan.sizes().keySet()) {
 			List<Instance> instances = this.experiment.running(service);
 			for (String key : Instance.KEYS) {
-				if (instances.stream().noneMatch((instance) -> instance.isWorkingOn(key)) && !isMoving(service)) {
+				if (instances.stream().anyMatch((instance) -> instance.isWorkingOn(key))) {
+					this.owned.put(service + key, this.experiment.world.now());
+				}
+				else if (!isBrief(service + key) && !isMoving(service) && !isHeld(key)) {
 					List<Instance> eligible = instances.stream().filter((each) -> isEligible(each, instances)).toList();
 					if (!eligible.isEmpty()) {
 						return key + " has no owner, although " + eligible + " could own it";
@@ -44,7 +52,17 @@ final class NoKeyIsOrphaned implements Guarantee {
 		return null;
 	}
 
-	private boolean isEligible(Instance instance, List<Instance> instances) {
+	/** A handover can begin late, for example when the quorum of a newcomer is slow. */
+	private boolean isBrief(String key) {
+		return this.experiment.world.now().minus(this.owned.getOrDefault(key, Duration.ZERO)).toMillis() < 500;
+	}
+
+	/** Only the first key has a slow listener. */
+	private boolean isHeld(String key) {
+		return key.equals(Instance.KEYS.get(0)) && this.history.isRecent(History.Kind.STOPPING_WORK, NEWS);
+	}
+
+	boolean isEligible(Instance instance, List<Instance> instances) {
 		int quorum = this.plan.quorum(instance.service);
 		if (quorum == 1) {
 			Duration joining = this.plan.config()
@@ -58,14 +76,14 @@ final class NoKeyIsOrphaned implements Guarantee {
 					.count() >= quorum;
 	}
 
-	private boolean isMoving(String service) {
+	boolean isMoving(String service) {
 		Duration takeover = this.plan.takeover(service).plus(NEWS);
 		Duration afterFault = this.plan.detection().plus(takeover);
 		Duration afterPartition = afterFault.plus(this.plan.healing());
 		Duration afterFounding = this.plan.discovery().plus(takeover);
-		return this.history.isRecent(History.Kind.RELEASE, NEWS)
-				|| this.history.isRecent(History.Kind.STOPPING_WORK, NEWS)
-				|| this.history.isRecent(History.Kind.ARRIVAL, takeover)
+		return this.history.isRecent(History.Kind.RELEASE, NEWS) || this.history.isRecent(History.Kind.ARRIVAL, NEWS)
+				|| this.history.isRecent(History.Kind.FIRST_ARRIVAL, takeover)
+				|| this.history.isRecent(History.Kind.GIVING_UP, takeover.plusSeconds(Instance.LAST_REQUEST_SECONDS))
 				|| this.history.isRecent(History.Kind.FOUNDING, afterFounding)
 				|| this.history.isRecent(History.Kind.SPLIT, takeover)
 				|| this.history.isRecent(History.Kind.CRASH, afterFault)

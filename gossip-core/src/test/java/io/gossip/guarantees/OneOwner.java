@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A key never has two active owners, except in a partition, after a stall, after a start
- * that reached no seed, or while a listener overruns the settling time. With a quorum,
- * neither a clean partition nor such a start is an exception.
+ * that reached no seed, or after a shutdown that gave up. With a quorum, such a start is
+ * no exception, and a clean partition only if a listener overruns the settling time.
  */
 final class OneOwner implements Guarantee {
 
@@ -47,7 +47,14 @@ final class OneOwner implements Guarantee {
 		Duration timeToStop = this.plan.settlingTime().minus(NEWS);
 		return this.history.isRecent(History.Kind.PAUSE, owner, this.plan.settlingTime())
 				|| this.history.recent(History.Kind.STOPPING_WORK, Duration.ZERO)
-					.anyMatch((stop) -> stop.instance() == owner && stop.length().compareTo(timeToStop) > 0);
+					.anyMatch((stop) -> stop.instance() == owner && cannotConfirm(owner, stop.length())
+							&& stop.length().compareTo(timeToStop) > 0);
+	}
+
+	private boolean cannotConfirm(Instance owner, Duration within) {
+		return this.history.isRecent(History.Kind.PAUSE, owner, within.plus(NEWS))
+				|| this.history.isRecent(History.Kind.PARTITION, within.plus(this.plan.healing()))
+				|| this.history.isRecent(History.Kind.SPLIT, within.plus(NEWS));
 	}
 
 	private boolean isDivided(String service) {

@@ -65,6 +65,13 @@ record Plan(long seed, SortedMap<String, Integer> sizes, int zones, int seeds, d
 				List.of(Incident.DEPLOYMENT, Incident.SCALE_DOWN), this.config);
 	}
 
+	/** Returns this plan with deployments and crashes, but no stalls or partitions. */
+	Plan withDeploymentsAndCrashes() {
+		return new Plan(this.seed, this.sizes, this.zones, this.seeds, this.loss, this.firewalled, this.hasQuorum, List
+			.of(Incident.DEPLOYMENT, Incident.CRASH, (this.seed % 2 == 0) ? Incident.OVERRUN : Incident.NOT_READY),
+				this.config);
+	}
+
 	boolean hasFaults() {
 		return !equals(withoutFaults());
 	}

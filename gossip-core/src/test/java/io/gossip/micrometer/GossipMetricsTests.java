@@ -67,6 +67,8 @@ class GossipMetricsTests {
 	@Test
 	void exactlyTheDocumentedMetersAreRegistered() {
 		bindAndStart();
+		this.node.cluster().jobs().scheduleAtFixedRate("job", Duration.ofHours(1), (time) -> {
+		});
 		Set<String> found = new HashSet<>();
 		for (Meter meter : this.registry.getMeters()) {
 			if (meter.getId().getName().endsWith(".histogram")) {

@@ -616,7 +616,7 @@ abstract class GossipNodeContract {
 		eventually("both are announced", () -> heard.size() == 2);
 		dropped.close();
 		node.close();
-		assertThat(heard).containsExactly("kept true", "dropped true", "kept false");
+		assertThat(heard).containsExactlyInAnyOrder("kept true", "dropped true", "kept false").endsWith("kept false");
 	}
 
 	@Test

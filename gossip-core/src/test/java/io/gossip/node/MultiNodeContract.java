@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.gossip.ClusterValues;
 import io.gossip.Codec;
@@ -399,6 +400,7 @@ abstract class MultiNodeContract extends GossipNodeContract {
 		GossipNode second = node(settings);
 		Queue<OwnerChanged> atFirst = new ConcurrentLinkedQueue<>();
 		Queue<OwnerChanged> atSecond = new ConcurrentLinkedQueue<>();
+		Stream.of(first, second).forEach((node) -> node.cluster().ownership());
 		awaitOneView(first, join(second));
 		String key = IntStream.range(0, 1000)
 			.mapToObj((i) -> "key-" + i)
@@ -407,6 +409,7 @@ abstract class MultiNodeContract extends GossipNodeContract {
 				.equals(memberOf(second)))
 			.findFirst()
 			.orElseThrow();
+		eventually("the key moves", () -> second.cluster().ownership().owns(key));
 		first.cluster().ownership().watch(key, atFirst::add);
 		second.cluster().ownership().watch(key, atSecond::add);
 		eventually("the previous owner knows the new one", () -> !atFirst.isEmpty());

@@ -43,7 +43,7 @@ class UndeploymentIT {
 	 * until the next one (JDK-8078641), and later versions until memory runs short.
 	 */
 	private static void flushTheCachesOfTheJdk() {
-		record Next(Object object, boolean flag, int small, long large, double fraction) {
+		record Next(String text, boolean flag, int small, long large, double fraction) {
 		}
 		Next next = new Next("", true, 1, 1, 1);
 		assertThat(next).isEqualTo(new Next("", true, 1, 1, 1));

@@ -100,7 +100,9 @@ class RevocationsTests {
 	void aRevokedNodeHandsOverItsKeysAndGetsThemBackWhenItIsReinstated() {
 		Revocations one = first(RARELY);
 		started(1);
+		this.world.node(0).cluster().ownership();
 		Ownership revoked = this.world.node(1).cluster().ownership();
+		pass(12);
 		String key = IntStream.range(0, 100)
 			.mapToObj((i) -> "key-" + i)
 			.filter(revoked::owns)

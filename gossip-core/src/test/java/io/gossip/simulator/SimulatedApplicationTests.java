@@ -172,13 +172,12 @@ class SimulatedApplicationTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
-	void theNodesOfAConvergedClusterAreMembersAndOwnersAtOnce(boolean isTakenBefore) {
+	void theNodesOfAConvergedClusterAreMembersAtOnce(boolean isTakenBefore) {
 		if (isTakenBefore) {
 			this.world.nodes().forEach(Node::cluster);
 		}
 		this.world.startConverged();
 		assertThat(this.world.nodes()).allMatch((each) -> each.cluster().view().size() == 4);
-		assertThat(this.world.nodes()).filteredOn((each) -> each.cluster().ownership().owns("job")).hasSize(1);
 		topicOf(this.node).subscribe((message) -> this.heard.add(message.payload()));
 		topicOf(this.world.node(0)).publish("tea");
 		this.world.run(MINUTE);
@@ -357,7 +356,8 @@ class SimulatedApplicationTests {
 				this.heard.add(owners.size());
 			}
 		}));
-		this.world.run(SECOND);
+		this.world.run(Duration.ofSeconds(6));
+		this.heard.clear();
 		Node first = owners.iterator().next();
 		first.leave();
 		this.world.run(SECOND);
@@ -365,7 +365,7 @@ class SimulatedApplicationTests {
 		first.start();
 		this.world.run(MINUTE);
 		assertThat(owners).containsExactly(first);
-		assertThat(this.heard).containsExactly(1, 0, 1, 0, 1);
+		assertThat(this.heard).containsExactly(0, 1, 0, 1);
 		this.world.isolate(first);
 		this.world.run(Duration.ofMinutes(2));
 		assertThat(owners).hasSize(2);
@@ -387,7 +387,8 @@ class SimulatedApplicationTests {
 				this.heard.add(owners.size());
 			}
 		}));
-		this.world.run(SECOND);
+		this.world.run(Duration.ofSeconds(6));
+		atBilling.clear();
 		for (Node each : orders) {
 			each.leave();
 			this.world.run(Duration.ofSeconds(10));
@@ -395,7 +396,7 @@ class SimulatedApplicationTests {
 			this.world.run(Duration.ofSeconds(10));
 		}
 		assertThat(this.heard).containsOnly(0, 1).endsWith(1);
-		assertThat(atBilling).as("only the first event of each watch").hasSize(3);
+		assertThat(atBilling).isEmpty();
 		assertThat(this.world.statistics().failures()).isZero();
 	}
 

@@ -2,6 +2,7 @@ package io.gossip.boot;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import io.gossip.GossipCluster;
 import io.gossip.Member;
@@ -65,17 +66,21 @@ class OwnershipEventsTests {
 	}
 
 	private static String keyOf(GossipCluster cluster, Member owner) {
-		int number = 0;
-		while (!KeyOwner.of(cluster.view(), "key-" + number, "application").orElseThrow().equals(owner)) {
-			number++;
-		}
-		return "key-" + number;
+		return IntStream.range(0, 100)
+			.mapToObj((i) -> "key-" + i)
+			.filter((key) -> KeyOwner.of(cluster.view(), key, "application").orElseThrow().equals(owner))
+			.findFirst()
+			.orElseThrow();
 	}
 
 	@Configuration(proxyBeanMethods = false)
 	static class Jobs {
 
 		private final List<OwnerChanged> changes = new ArrayList<>();
+
+		/** The injection makes the application a candidate for keys. */
+		Jobs(Ownership ownership) {
+		}
 
 		@EventListener
 		void changed(OwnerChanged change) {

@@ -1,6 +1,11 @@
 package io.gossip.internal.counters;
 
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 import io.gossip.diagnostics.Diagnostics;
@@ -22,6 +27,8 @@ public final class Counters {
 	private final AtomicLongArray probes = new AtomicLongArray(ProbeOutcome.values().length);
 
 	private final AtomicLongArray updates = new AtomicLongArray(UpdateSource.values().length);
+
+	private final Map<String, JobCounts> jobs = new ConcurrentSkipListMap<>();
 
 	private volatile Listener[] listeners = {};
 
@@ -106,6 +113,31 @@ public final class Counters {
 		}
 	}
 
+	/** Adds the counters of a job. Any thread may call this method. */
+	public void addJob(String name) {
+		if (this.jobs.putIfAbsent(name, new JobCounts(new AtomicLong(), new AtomicLong())) == null) {
+			for (Listener listener : this.listeners) {
+				listener.onNewJob(name);
+			}
+		}
+	}
+
+	/** Returns the counters of all jobs that this node has ever declared. */
+	public Map<String, JobCounts> jobs() {
+		return Collections.unmodifiableMap(this.jobs);
+	}
+
+	public void countJobRun(String name, long latenessNanos) {
+		Objects.requireNonNull(this.jobs.get(name)).runs.incrementAndGet();
+		for (Listener listener : this.listeners) {
+			listener.onJobRun(name, latenessNanos);
+		}
+	}
+
+	public void countJobFailure(String name) {
+		Objects.requireNonNull(this.jobs.get(name)).failures.incrementAndGet();
+	}
+
 	/** Adds a listener for good. Any thread may call this method. */
 	public synchronized void addListener(Listener listener) {
 		Listener[] more = Arrays.copyOf(this.listeners, this.listeners.length + 1);
@@ -135,6 +167,13 @@ public final class Counters {
 		default void onStall(long nanos) {
 		}
 
+		/** Called on the thread that declares the job. */
+		default void onNewJob(String name) {
+		}
+
+		default void onJobRun(String name, long latenessNanos) {
+		}
+
 		/** Lets a reader ignore the many drop reasons that never occur. */
 		default void onFirstDrop(DropReason reason) {
 		}
@@ -145,6 +184,16 @@ public final class Counters {
 	public interface Owner {
 
 		Counters counters();
+
+	}
+
+	/**
+	 * The counters of one scheduled job.
+	 *
+	 * @param runs the runs that this node has begun
+	 * @param failures the runs that have thrown an exception here or been abandoned here
+	 */
+	public record JobCounts(AtomicLong runs, AtomicLong failures) {
 
 	}
 

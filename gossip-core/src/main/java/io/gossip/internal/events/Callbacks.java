@@ -65,6 +65,10 @@ public final class Callbacks {
 
 	/** Logs and counts an exception that the application threw on an event. */
 	public void failed(Object event, Throwable failure) {
+		Lane lane = this.current.get();
+		if (lane != null) {
+			lane.failures++;
+		}
 		try {
 			this.errors.log(event, failure);
 		}
@@ -120,7 +124,14 @@ public final class Callbacks {
 
 		private int unfinished;
 
+		private int failures;
+
 		private Lane() {
+		}
+
+		/** Returns how many exceptions the lane has logged. Only its tasks may ask. */
+		public int failures() {
+			return this.failures;
 		}
 
 		@Override

@@ -1,99 +1,87 @@
 package io.gossip.internal.ownership;
 
-import java.util.Objects;
-import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
-import java.util.stream.LongStream;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
-import io.gossip.ClusterView;
 import io.gossip.Member;
-import io.gossip.ServiceMetadata;
-import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this node knows about the owners of keys at one moment. It is immutable, and
- * expires by itself, so that a thread which wakes up from a stall before the node thread
- * does not act on it.
+ * What this node knows about the owners of its service's keys. A key is <em>assigned</em>
+ * to the candidate with the highest score, and <em>granted</em> to this node once no
+ * other instance can be working on it.
  *
- * @param view the view of this node
  * @param self this node
- * @param ineligibleReason why this node can own no key, or null
- * @param settledNanos when the other instances have had the time to make way for this
- * node
- * @param expiryNanos when this knowledge is too old to act on
- * @param previousOwners the instances that may still hold keys which are now this node's
+ * @param state whether this node is a candidate, and why not
+ * @param term a number that changes whenever this node becomes a candidate again
+ * @param scopes the {@linkplain Key#scope() scopes} that this node has declared
+ * @param respected those for which all rivals have confirmed its candidacy
+ * @param rivals the other instances that take part
  */
-record Assignment(ClusterView view, Member self, @Nullable IneligibleReason ineligibleReason, long settledNanos,
-		long expiryNanos, PreviousOwners.Snapshot previousOwners) {
+record Assignment(Member self, OwnershipEligibility.State state, int term, Set<Key> scopes, Set<Key> respected,
+		List<Rival> rivals) {
 
-	/** How soon to look again whether an expired assignment has been renewed. */
-	private static final long RENEWAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
-	static @Nullable String serviceOf(Member member) {
-		return Names.normalizeService(member.metadata().get(ServiceMetadata.SERVICE));
+	/** Returns the candidate to which a key is assigned, or null if there is none. */
+	@Nullable Member assignee(Key key) {
+		Comparator<Member> ranking = KeyOwner.ranking(key.name());
+		Member best = (isCandidate() && this.scopes.contains(key.scope())) ? this.self : null;
+		for (Rival rival : this.rivals) {
+			if (!rival.isGone && rival.statement.wants(key)
+					&& (best == null || ranking.compare(rival.member, best) > 0)) {
+				best = rival.member;
+			}
+		}
+		return best;
 	}
 
-	/** Returns whether a member is another instance of this node's service. */
-	static boolean isPeer(Member self, Member member) {
-		return !self.equals(member) && Objects.equals(serviceOf(self), serviceOf(member));
+	boolean isAssigned(Key key) {
+		return this.self.equals(assignee(key));
+	}
+
+	boolean isGranted(Key key) {
+		return this.respected.contains(key.scope()) && isAssigned(key)
+				&& this.rivals.stream().noneMatch((rival) -> rival.mayHold(key, this.self));
 	}
 
 	/**
 	 * Returns the owner of a key, or null if there is no candidate, if this node waits to
 	 * take over, or if it lacks the quorum and therefore cannot know.
 	 */
-	@Nullable Member ownerOf(long nowNanos, String key) {
-		if (this.ineligibleReason == IneligibleReason.NO_QUORUM) {
-			return null;
-		}
-		Member owner = KeyOwner.of(this.view, key, serviceOf(this.self)).orElse(null);
-		boolean mustWait = this.self.equals(owner)
-				&& (ineligibleReasonAt(nowNanos) != null || this.previousOwners.mayHold(nowNanos, key));
-		return mustWait ? null : owner;
+	@Nullable Member ownerOf(Key key) {
+		Member assignee = (this.state != OwnershipEligibility.State.NO_QUORUM) ? assignee(key) : null;
+		return (this.self.equals(assignee) && !isGranted(key)) ? null : assignee;
+	}
+
+	boolean isCandidate() {
+		return this.state == OwnershipEligibility.State.ELIGIBLE;
+	}
+
+	/** Returns how many instances of this node's service can own keys or jobs. */
+	int candidates() {
+		return (isCandidate() ? 1 : 0) + (int) present().filter((rival) -> rival.statement.isCandidate()).count();
+	}
+
+	Stream<Rival> present() {
+		return this.rivals.stream().filter((rival) -> !rival.isGone);
 	}
 
 	/**
-	 * Returns the owner of a key in any service. The instances of another service publish
-	 * whether they have their quorum, but not whether they still wait for a handover.
+	 * Another instance of the service.
+	 *
+	 * @param member the instance
+	 * @param statement its last statement
+	 * @param isGone whether it has failed or become unreachable, and its settling time is
+	 * running
 	 */
-	@Nullable Member ownerOf(long nowNanos, String key, String service) {
-		return Objects.equals(Names.normalizeService(service), serviceOf(this.self)) ? ownerOf(nowNanos, key)
-				: KeyOwner.of(this.view, key, service).orElse(null);
-	}
+	record Rival(Member member, Statement statement, boolean isGone) {
 
-	/** Returns how many instances of this node's service can own keys. */
-	int eligibleInstances() {
-		return KeyOwner.countCandidates(this.view, serviceOf(this.self));
-	}
-
-	boolean owns(long nowNanos, String key) {
-		return this.self.equals(ownerOf(nowNanos, key));
-	}
-
-	@Nullable IneligibleReason ineligibleReasonAt(long nowNanos) {
-		if (this.ineligibleReason != null) {
-			return this.ineligibleReason;
+		private boolean mayHold(Key key, Member self) {
+			return this.statement.busy().contains(key) || (this.isGone && this.statement.wants(key)
+					&& KeyOwner.ranking(key.name()).compare(this.member, self) >= 0);
 		}
-		return (nowNanos - this.settledNanos < 0 || isExpired(nowNanos)) ? IneligibleReason.SETTLING : null;
-	}
 
-	private boolean isExpired(long nowNanos) {
-		return nowNanos - this.expiryNanos > 0;
-	}
-
-	/** Returns how long it takes until this node may gain keys without any news. */
-	OptionalLong nanosUntilChange(long nowNanos) {
-		if (this.ineligibleReason != null) {
-			return OptionalLong.empty();
-		}
-		if (isExpired(nowNanos)) {
-			return OptionalLong.of(RENEWAL_NANOS);
-		}
-		return LongStream.concat(LongStream.of(this.settledNanos), this.previousOwners.settledNanos())
-			.map((dueNanos) -> dueNanos - nowNanos)
-			.filter((nanos) -> nanos > 0)
-			.min();
 	}
 
 }

@@ -1,5 +1,6 @@
 package io.gossip.internal.ownership;
 
+import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -8,7 +9,6 @@ import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.ServiceMetadata;
 import io.gossip.internal.text.Names;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the owner of a key by rendezvous hashing (Thaler and Ravishankar, 1998): each
@@ -21,42 +21,34 @@ public final class KeyOwner {
 	}
 
 	/**
-	 * Returns the candidate of a service to which a key is assigned, regardless of any
-	 * handover.
-	 * @param service the service, or null for the members that have none
+	 * Returns the instance of a service to which a key is assigned, as far as the
+	 * metadata tells, and regardless of any handover.
 	 */
-	public static Optional<Member> of(ClusterView view, String key, @Nullable String service) {
-		return among(view, key, (member) -> isCandidate(view, member, service));
-	}
-
-	static int countCandidates(ClusterView view, @Nullable String service) {
-		return (int) view.members().stream().filter((member) -> isCandidate(view, member, service)).count();
-	}
-
-	static boolean isCandidate(ClusterView view, Member member, @Nullable String service) {
-		return Objects.equals(Names.normalizeService(service), Assignment.serviceOf(member)) && view.isAvailable(member)
-				&& !member.metadata().containsKey(ServiceMetadata.OWNERSHIP);
+	public static Optional<Member> of(ClusterView view, String key, String service) {
+		String normalized = Names.normalizeService(service);
+		return among(view, Key.of(key).name(), (member) -> serviceOf(member).equals(normalized)
+				&& view.isAvailable(member) && Role.of(member) == Role.KEYS);
 	}
 
 	/** Returns the member with the highest score among those that pass a test. */
 	public static Optional<Member> among(ClusterView view, String key, Predicate<Member> candidates) {
+		return view.members().stream().filter(candidates).max(ranking(key));
+	}
+
+	/** Orders members by their score for a key. The lower identity wins a tie. */
+	static Comparator<Member> ranking(String key) {
 		long hash = hash(key);
-		Member owner = null;
-		long highest = 0;
-		for (Member member : view.members()) {
-			long score = mix(hash ^ member.id().value());
-			// Members are sorted by identity, so the first of two equal scores wins on
-			// all nodes.
-			if ((owner == null || score > highest) && candidates.test(member)) {
-				owner = member;
-				highest = score;
-			}
-		}
-		return Optional.ofNullable(owner);
+		return Comparator.comparingLong((Member member) -> mix(hash ^ member.id().value()))
+			.thenComparing(Member::id, Comparator.reverseOrder());
+	}
+
+	/** Returns the normalized service of a member, which is empty if it has none. */
+	static String serviceOf(Member member) {
+		return Objects.requireNonNullElse(Names.normalizeService(member.metadata().get(ServiceMetadata.SERVICE)), "");
 	}
 
 	/** Returns the same 64 bits for a key on every node (FNV-1a, then mixed). */
-	private static long hash(String key) {
+	static long hash(String key) {
 		long hash = 0xCBF29CE484222325L;
 		for (int i = 0; i < key.length(); i++) {
 			hash = (hash ^ key.charAt(i)) * 0x100000001B3L;

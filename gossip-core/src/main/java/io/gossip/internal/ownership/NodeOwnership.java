@@ -1,21 +1,25 @@
 package io.gossip.internal.ownership;
 
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.function.ObjLongConsumer;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 
+import io.gossip.ClusterView;
 import io.gossip.GossipException;
 import io.gossip.Member;
 import io.gossip.OwnerChanged;
@@ -25,13 +29,13 @@ import io.gossip.diagnostics.OwnershipStatus;
 import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.events.Listeners;
 import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The application's side of ownership. The node thread passes in each new
- * {@link Assignment}, and a lane compares the owners of the watched keys with those that
- * the listeners know. Nothing is queued, so a slow listener skips intermediate owners
- * instead of falling behind.
+ * The application's side of ownership. Each watch has a lane of its own, which compares
+ * the owner of its key with the one that the listener knows. Nothing is queued, so a slow
+ * listener skips intermediate owners instead of falling behind.
  */
 public final class NodeOwnership implements Ownership {
 
@@ -40,11 +44,23 @@ public final class NodeOwnership implements Ownership {
 	/** Jobs may have any number of keys, but the status shows only the first ones. */
 	private static final int JOB_KEYS_MAX = 100;
 
+	/**
+	 * Longer than a node waits for the first answer of an instance that takes no part.
+	 */
+	private static final Duration FIRST_USE_TIMEOUT = Duration.ofSeconds(2);
+
+	/**
+	 * How long the trigger that has caused the first use may take to reach its last key.
+	 */
+	private static final long SKIP_NANOS = TimeUnit.MINUTES.toNanos(10);
+
 	private final Scheduler scheduler;
 
 	private final Callbacks callbacks;
 
-	private final Callbacks.Lane lane;
+	private final Work work;
+
+	private final Supplier<ClusterView> view;
 
 	private final Listeners<OwnerChanged> subscribers;
 
@@ -52,122 +68,157 @@ public final class NodeOwnership implements Ownership {
 
 	private final Map<String, Subscription> sharedWatches = new TreeMap<>();
 
-	private final Set<Job> runningJobs = ConcurrentHashMap.newKeySet();
+	private final Set<Key> jobKeys = ConcurrentHashMap.newKeySet();
 
-	private final Set<String> jobKeys = ConcurrentHashMap.newKeySet();
+	private final AtomicBoolean isUsed = new AtomicBoolean();
 
-	private final AtomicBoolean isAnnouncementDue = new AtomicBoolean();
+	private final CompletableFuture<Void> decided = new CompletableFuture<>();
 
-	private volatile @Nullable Assignment assignment;
+	private final Set<Key> skipped = ConcurrentHashMap.newKeySet();
 
-	private volatile boolean isAsked;
+	private volatile long usedNanos;
 
-	private @Nullable Subscription settlingTimer;
-
-	public NodeOwnership(Scheduler scheduler, Callbacks callbacks) {
+	NodeOwnership(Scheduler scheduler, Callbacks callbacks, Work work, Supplier<ClusterView> view) {
 		this.scheduler = scheduler;
 		this.callbacks = callbacks;
-		this.lane = callbacks.newLane();
+		this.work = work;
+		this.view = view;
 		this.subscribers = new Listeners<>(callbacks);
 	}
 
-	/** Replaces the assignment, with null if this node is not a member. */
-	void assign(@Nullable Assignment next) {
-		this.assignment = next;
+	/**
+	 * Makes this instance a candidate for undeclared keys. If it is a member already, the
+	 * caller may be a job that has just been triggered, so it waits for the handover.
+	 */
+	public Ownership use() {
+		if (this.isUsed.compareAndSet(false, true)) {
+			this.usedNanos = this.scheduler.nanoTime();
+			OwnershipRun run = this.work.run();
+			this.work.changed();
+			if (run == null || !run.isMember() || !this.scheduler.execute(() -> awaitDecision(run))) {
+				this.decided.complete(null);
+			}
+		}
+		if (!this.decided.isDone() && !this.scheduler.isNodeThread()) {
+			this.scheduler.awaitQuietly(this.decided, FIRST_USE_TIMEOUT);
+			this.decided.complete(null);
+		}
+		return this;
 	}
 
-	/** Returns whether the application uses ownership at all. */
+	private void awaitDecision(OwnershipRun run) {
+		var unused = run.whenDecided(FIRST_USE_TIMEOUT).thenRun(() -> this.decided.complete(null));
+	}
+
 	boolean isUsed() {
-		return this.isAsked || !this.watches.isEmpty();
+		return this.isUsed.get();
 	}
 
 	/**
-	 * Returns a future that completes when the listeners have handled the loss of their
-	 * keys, and the jobs that are running now have returned.
+	 * Refuses the first request for each key that others have run just before the first
+	 * use.
 	 */
-	CompletableFuture<Void> whenStopped() {
-		List<CompletableFuture<Void>> work = new ArrayList<>();
-		this.runningJobs.forEach((job) -> work.add(job.returned));
-		if (!this.watches.isEmpty()) {
-			work.add(CompletableFuture.runAsync(this::announceLosses, this.lane));
-		}
-		return CompletableFuture.allOf(work.toArray(CompletableFuture[]::new));
+	void skipOnce(Set<Key> keys) {
+		this.skipped.addAll(keys);
 	}
 
-	/** Returns whether work goes on although its key was lost a settling time ago. */
-	boolean findOverrun(long nowNanos, long settlingNanos) {
-		Assignment current = this.assignment;
-		boolean isFound = false;
-		for (Job job : this.runningJobs) {
-			if (!job.isRunning || (current != null && current.owns(nowNanos, job.key))) {
-				job.lostNanos = null;
-			}
-			else if (job.lostNanos == null) {
-				job.lostNanos = nowNanos;
-			}
-			else {
-				isFound |= nowNanos - job.lostNanos > settlingNanos;
+	private boolean isSkipped(Key key) {
+		return !this.skipped.isEmpty() && this.skipped.remove(key)
+				&& this.scheduler.nanoTime() - this.usedNanos < SKIP_NANOS && !this.work.isRunning(key);
+	}
+
+	/**
+	 * Returns the keys whose listeners have thrown an exception when they gained them.
+	 */
+	List<Key> failedToStart() {
+		return this.watches.stream().filter((watch) -> watch.hasFailedToStart).map((watch) -> watch.key).toList();
+	}
+
+	/** Returns a modifiable copy of the watched keys and the first keys of jobs. */
+	Set<Key> knownKeys() {
+		Set<Key> keys = new TreeSet<>(this.jobKeys);
+		this.watches.forEach((watch) -> keys.add(watch.key));
+		return keys;
+	}
+
+	/** Passes on the key and a unique number of each listener call that is going on. */
+	void forEachCall(ObjLongConsumer<Key> action) {
+		for (Watch watch : this.watches) {
+			long call = watch.call;
+			if (call != 0) {
+				action.accept(watch.key, call);
 			}
 		}
-		return isFound;
+	}
+
+	/** Lets the listeners of some keys check whether the owner has changed. */
+	void announce(Predicate<Key> mayHaveMoved) {
+		for (Watch watch : this.watches) {
+			if (mayHaveMoved.test(watch.key)) {
+				watch.announceSoon();
+			}
+		}
 	}
 
 	@Override
 	public boolean owns(String key) {
-		Objects.requireNonNull(key, "key");
-		if (!this.isAsked) {
-			this.isAsked = true;
+		Key wanted = Key.of(key);
+		boolean isOwner = !isSkipped(wanted) && this.work.owns(wanted);
+		// The first use may come from a trigger that has yet to fire on other instances.
+		if (isOwner && this.scheduler.nanoTime() - this.usedNanos < Work.RECENT_NANOS) {
+			this.work.remember(wanted);
 		}
-		Assignment current = this.assignment;
-		return current != null && current.owns(this.scheduler.nanoTime(), key);
+		return isOwner;
 	}
 
 	@Override
 	public Optional<Member> ownerOf(String key) {
-		Objects.requireNonNull(key, "key");
-		return Optional.ofNullable(this.assignment).map((current) -> current.ownerOf(this.scheduler.nanoTime(), key));
+		return Optional.ofNullable(this.work.ownerOf(Key.of(key)));
 	}
 
 	@Override
 	public Optional<Member> ownerOf(String key, String service) {
 		Objects.requireNonNull(key, "key");
 		Objects.requireNonNull(service, "service");
-		return Optional.ofNullable(this.assignment)
-			.map((current) -> current.ownerOf(this.scheduler.nanoTime(), key, service));
+		Assignment current = this.work.assignment();
+		if (current == null) {
+			return Optional.empty();
+		}
+		return KeyOwner.serviceOf(current.self()).equals(Names.normalizeService(service)) ? ownerOf(key)
+				: KeyOwner.of(this.view.get(), key, service);
 	}
 
 	@Override
 	public boolean runIfOwner(String key, Runnable job) {
 		Objects.requireNonNull(job, "job");
+		Key wanted = Key.of(key);
 		if (this.jobKeys.size() < JOB_KEYS_MAX) {
-			this.jobKeys.add(Objects.requireNonNull(key, "key"));
+			this.jobKeys.add(wanted);
 		}
-		// The job is registered first, so that a release either finds it or prevents it.
-		Job running = new Job(key);
-		this.runningJobs.add(running);
+		Work.Item item = isSkipped(wanted) ? null : this.work.tryBegin(wanted, false);
+		if (item == null) {
+			return false;
+		}
 		try {
-			boolean isOwner = owns(key);
-			if (isOwner) {
-				running.isRunning = true;
+			return item.run(() -> {
 				job.run();
-			}
-			return isOwner;
+				return true;
+			});
 		}
 		finally {
-			this.runningJobs.remove(running);
-			running.returned.complete(null);
+			item.end();
 		}
 	}
 
 	@Override
 	public synchronized Subscription watch(String key, Consumer<? super OwnerChanged> listener) {
-		Watch watch = new Watch(Objects.requireNonNull(key, "key"), Objects.requireNonNull(listener, "listener"));
+		Watch watch = new Watch(key, Objects.requireNonNull(listener, "listener"));
 		if (this.watches.size() >= WATCHES_MAX) {
 			throw new GossipException.LimitReached("watches", "The key '" + key + "' cannot be watched, because there"
 					+ " already are " + WATCHES_MAX + " watches. Close some, or call owns(key) when you need to know");
 		}
 		this.watches.add(watch);
-		announceSoon();
+		watch.announceSoon();
 		return watch;
 	}
 
@@ -188,122 +239,97 @@ public final class NodeOwnership implements Ownership {
 
 	private synchronized void remove(Watch watch) {
 		this.watches.remove(watch);
-		this.sharedWatches.remove(watch.key, watch);
+		this.sharedWatches.remove(watch.name, watch);
 	}
 
 	public OwnershipStatus status() {
-		Assignment current = this.assignment;
-		long nowNanos = this.scheduler.nanoTime();
-		IneligibleReason ineligibleReason = (current != null) ? current.ineligibleReasonAt(nowNanos)
-				: IneligibleReason.NOT_JOINED;
+		Assignment current = this.work.assignment();
 		SortedMap<String, Optional<Member>> owners = new TreeMap<>();
-		Stream.concat(this.watches.stream().map((watch) -> watch.key), this.jobKeys.stream())
-			.forEach((key) -> owners.put(key, Optional.ofNullable(current).map((each) -> each.ownerOf(nowNanos, key))));
-		int eligible = (current != null) ? current.eligibleInstances() : 0;
-		return new OwnershipStatus((ineligibleReason != null) ? ineligibleReason.description() : null,
-				isUsed() ? (Integer) eligible : null, owners);
-	}
-
-	/** Tells the listeners about the owners that have changed. */
-	void announceSoon() {
-		if (!this.watches.isEmpty() && this.isAnnouncementDue.compareAndSet(false, true)) {
-			this.lane.execute(this::announce);
+		knownKeys().forEach((key) -> owners.put(key.name(), Optional.ofNullable(this.work.ownerOf(key))));
+		if (current == null) {
+			return new OwnershipStatus("it is not a member of a cluster", null, owners);
 		}
-	}
-
-	/**
-	 * Announces the lost keys before all others, and again whenever there is news,
-	 * because other instances are waiting for that work to stop.
-	 */
-	private void announce() {
-		planNextRound();
-		announceLosses();
-		for (Watch watch : this.watches) {
-			if (watch.announce(false) && this.isAnnouncementDue.get()) {
-				// The next round is already queued.
-				return;
-			}
-		}
-	}
-
-	private void announceLosses() {
-		this.watches.forEach((watch) -> watch.announce(true));
-	}
-
-	/** Comes first, because a key may settle while the listeners run. */
-	private void planNextRound() {
-		this.isAnnouncementDue.set(false);
-		if (this.settlingTimer != null) {
-			this.settlingTimer.close();
-		}
-		Assignment current = this.assignment;
-		OptionalLong delay = (current != null) ? current.nanosUntilChange(this.scheduler.nanoTime())
-				: OptionalLong.empty();
-		this.settlingTimer = delay.isPresent() ? this.scheduler.schedule(delay.getAsLong(), this::announceSoon) : null;
-	}
-
-	/** A running job, or a listener that is stopping the work on a key. */
-	private static final class Job {
-
-		private final CompletableFuture<Void> returned = new CompletableFuture<>();
-
-		private final String key;
-
-		private volatile boolean isRunning;
-
-		/** When the node thread noticed that the key is lost. */
-		private @Nullable Long lostNanos;
-
-		private Job(String key) {
-			this.key = key;
-		}
-
+		return new OwnershipStatus(current.state().obstacle(),
+				current.scopes().isEmpty() ? null : (Integer) current.candidates(), owners);
 	}
 
 	private final class Watch implements Subscription {
 
-		private final String key;
+		private final String name;
+
+		private final Key key;
 
 		private final Consumer<? super OwnerChanged> listener;
 
+		private final Callbacks.Lane lane = NodeOwnership.this.callbacks.newLane();
+
+		private final AtomicBoolean isAnnouncementDue = new AtomicBoolean();
+
 		private @Nullable Member announced;
 
-		private boolean isLocal;
+		/** Set from before the listener gains the key until it has handled its loss. */
+		private Work.@Nullable Item held;
+
+		private long calls;
+
+		/** The number of the listener call that is going on, or 0. */
+		private volatile long call;
+
+		private volatile boolean hasFailedToStart;
 
 		private volatile boolean isClosed;
 
-		private Watch(String key, Consumer<? super OwnerChanged> listener) {
-			this.key = key;
+		private Watch(String name, Consumer<? super OwnerChanged> listener) {
+			this.name = name;
+			this.key = Key.of(name);
 			this.listener = listener;
 		}
 
-		/** Calls the listener if the owner has changed, and returns whether it has. */
-		private boolean announce(boolean onlyIfLost) {
-			if (this.isClosed || (onlyIfLost && !this.isLocal)) {
-				return false;
+		private void announceSoon() {
+			if (this.isAnnouncementDue.compareAndSet(false, true)) {
+				this.lane.execute(this::announce);
 			}
-			Assignment current = NodeOwnership.this.assignment;
-			Member owner = (current != null) ? current.ownerOf(NodeOwnership.this.scheduler.nanoTime(), this.key)
-					: null;
-			if (Objects.equals(owner, this.announced)) {
-				return false;
+		}
+
+		private void announce() {
+			this.isAnnouncementDue.set(false);
+			Work.Item item = this.held;
+			if (item != null) {
+				if (!this.isClosed && item.isPermitted()) {
+					return;
+				}
+				tell(otherOwner(), false);
+				this.held = null;
+				item.end();
 			}
-			Job stopping = new Job(this.key);
-			stopping.isRunning = this.isLocal;
-			NodeOwnership.this.runningJobs.add(stopping);
-			this.isLocal = current != null && current.self().equals(owner);
-			OwnerChanged change = new OwnerChanged(this.key, this.announced, owner, this.isLocal);
-			this.announced = owner;
-			NodeOwnership.this.callbacks.invoke(this.listener, change);
-			NodeOwnership.this.runningJobs.remove(stopping);
-			stopping.returned.complete(null);
-			return true;
+			item = this.isClosed ? null : NodeOwnership.this.work.tryBegin(this.key, true);
+			this.held = item;
+			tell((item != null) ? item.permit.self() : otherOwner(), item != null);
+		}
+
+		private @Nullable Member otherOwner() {
+			Assignment current = NodeOwnership.this.work.assignment();
+			Member owner = (current != null) ? current.ownerOf(this.key) : null;
+			return (current != null && current.self().equals(owner)) ? null : owner;
+		}
+
+		private void tell(@Nullable Member owner, boolean isLocal) {
+			if (!this.isClosed && !Objects.equals(owner, this.announced)) {
+				OwnerChanged change = new OwnerChanged(this.name, this.announced, owner, isLocal);
+				this.announced = owner;
+				this.call = ++this.calls;
+				int failures = this.lane.failures();
+				NodeOwnership.this.callbacks.invoke(this.listener, change);
+				this.hasFailedToStart = isLocal && this.lane.failures() != failures;
+				this.call = 0;
+			}
 		}
 
 		@Override
 		public void close() {
 			this.isClosed = true;
 			remove(this);
+			announceSoon();
 		}
 
 	}

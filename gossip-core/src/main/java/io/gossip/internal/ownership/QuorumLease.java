@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
@@ -28,13 +27,13 @@ final class QuorumLease {
 
 	private final long intervalNanos;
 
-	private final OwnershipEligibility.Node node;
+	private final OwnershipNode node;
 
 	private long dueNanos;
 
 	private int failedOffset;
 
-	QuorumLease(long nowNanos, int quorum, long probeIntervalNanos, OwnershipEligibility.Node node) {
+	QuorumLease(long nowNanos, int quorum, long probeIntervalNanos, OwnershipNode node) {
 		this.quorum = quorum;
 		this.intervalNanos = probeIntervalNanos;
 		this.node = node;
@@ -44,16 +43,21 @@ final class QuorumLease {
 	/**
 	 * Sends heartbeats if they are due.
 	 * @param isSearching whether to include failed instances, so that after a partition
-	 * this node knows all of them again before it takes any key
+	 * this node soon knows all of them again
+	 * @return how long the lease still lasts, which is not positive if it has ended
 	 */
-	void renew(long nowNanos, ClusterView view, Member self, boolean isSearching) {
-		if (nowNanos - this.dueNanos < 0) {
-			return;
+	long renew(long nowNanos, boolean isSearching) {
+		if (nowNanos - this.dueNanos >= 0) {
+			sendHeartbeats(nowNanos, isSearching);
 		}
+		return remainingNanos(nowNanos);
+	}
+
+	private void sendHeartbeats(long nowNanos, boolean isSearching) {
 		this.dueNanos = nowNanos + this.intervalNanos / 2;
-		List<Member> receivers = new ArrayList<>(voters(view, self, MemberState::isIn));
+		List<Member> receivers = new ArrayList<>(voters(MemberState::isIn));
 		if (isSearching) {
-			List<Member> failed = voters(view, self, (state) -> state == MemberState.FAILED);
+			List<Member> failed = voters((state) -> state == MemberState.FAILED);
 			for (int i = 0; i < Math.min(failed.size(), FAILED_MAX); i++) {
 				this.failedOffset = (this.failedOffset + 1) % failed.size();
 				receivers.add(failed.get(this.failedOffset));
@@ -62,9 +66,8 @@ final class QuorumLease {
 		this.node.sendHeartbeats(receivers);
 	}
 
-	/** Returns how long the lease still lasts, which is not positive if it has ended. */
-	long remainingNanos(long nowNanos, ClusterView view, Member self) {
-		long[] ages = voters(view, self, MemberState::isIn).stream()
+	private long remainingNanos(long nowNanos) {
+		long[] ages = voters(MemberState::isIn).stream()
 			.map(this.node::reachedNanos)
 			.filter(Objects::nonNull)
 			.mapToLong((reachedNanos) -> nowNanos - reachedNanos)
@@ -77,12 +80,16 @@ final class QuorumLease {
 	/**
 	 * One-off jobs decline ownership, and nobody plans for them when setting a quorum.
 	 */
-	private static List<Member> voters(ClusterView view, Member self, Predicate<MemberState> states) {
-		return view.all()
+	private List<Member> voters(Predicate<MemberState> states) {
+		Member self = this.node.self();
+		String service = KeyOwner.serviceOf(self);
+		return this.node.view()
+			.all()
 			.stream()
 			.filter((status) -> states.test(status.state()))
 			.map(MemberStatus::member)
-			.filter((member) -> Assignment.isPeer(self, member) && !OwnershipEligibility.declines(member))
+			.filter((member) -> !member.equals(self) && KeyOwner.serviceOf(member).equals(service)
+					&& Role.of(member) != Role.DECLINED)
 			.toList();
 	}
 

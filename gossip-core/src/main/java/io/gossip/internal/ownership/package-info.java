@@ -1,6 +1,6 @@
 /**
- * Key ownership: when this node may act as the owner of a key, and the events that tell
- * it. Not part of the API.
+ * Key ownership and scheduled jobs: which instance of a service may work on a key, how it
+ * hands the key over, and what the cluster remembers of each job. Not part of the API.
  */
 @NullMarked
 package io.gossip.internal.ownership;

@@ -14,6 +14,7 @@ import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.NodePhase;
 import io.gossip.diagnostics.Diagnostics;
+import io.gossip.diagnostics.JobStatus;
 import io.gossip.diagnostics.NodeStatus;
 import io.gossip.diagnostics.Observations;
 import io.gossip.diagnostics.OwnershipStatus;
@@ -81,7 +82,12 @@ final class NodeDiagnostics implements Diagnostics, Counters.Owner {
 
 	@Override
 	public OwnershipStatus ownership() {
-		return this.node.ownership.status();
+		return this.node.ownership.keys().status();
+	}
+
+	@Override
+	public List<JobStatus> jobs() {
+		return this.node.ownership.jobs().status();
 	}
 
 	@Override

@@ -12,7 +12,9 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -31,7 +33,8 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
 import io.gossip.config.Settings;
 import io.gossip.internal.counters.DropReason;
-import io.gossip.internal.ownership.OwnershipEligibility;
+import io.gossip.internal.ownership.OwnershipNode;
+import io.gossip.internal.ownership.OwnershipRun;
 import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.engine.EngineSetup;
@@ -43,7 +46,6 @@ import io.gossip.internal.seeds.OwnAddresses;
 import io.gossip.internal.seeds.SeedResolver;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
-import io.gossip.internal.support.Warning;
 import io.gossip.internal.support.Warnings;
 import io.gossip.internal.topics.NodeTopics;
 import org.jspecify.annotations.Nullable;
@@ -53,7 +55,7 @@ import org.jspecify.annotations.Nullable;
  * id. It passes what the engine reports to the features of the {@link NodeRuntime}. Only
  * the node thread calls the methods, unless noted.
  */
-final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonitor.Node, OwnershipEligibility.Node {
+final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonitor.Node, OwnershipNode {
 
 	/** The engine ends a leave itself at its timeout. This is only a safety net. */
 	private static final Duration LEAVE_SLACK = Duration.ofSeconds(1);
@@ -69,6 +71,9 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 	 * not give up on one that has started during the backoff.
 	 */
 	private static final long LAST_ATTEMPT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+	/** How long a leave without an earlier drain waits for jobs and listeners. */
+	private static final Duration WORK_TIMEOUT = Duration.ofSeconds(30);
 
 	private final NodeRuntime node;
 
@@ -96,7 +101,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 
 	private final SeedSearch search;
 
-	private final OwnershipEligibility eligibility;
+	private final OwnershipRun ownership;
 
 	private final ViewExchange exchange;
 
@@ -115,6 +120,9 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 	private final CompletableFuture<Void> left = new CompletableFuture<>();
 
 	private final CompletableFuture<Future<?>> released = new CompletableFuture<>();
+
+	/** How long the shutdown waits for jobs and listeners, once it has begun. */
+	private final AtomicReference<@Nullable Duration> workTimeout = new AtomicReference<>();
 
 	private volatile @Nullable PublishedState state;
 
@@ -145,8 +153,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 		this.search = new SeedSearch((node.seeds != null) ? lookupOf(node.seeds) : null, node.scheduler, this,
 				config.get(AdvancedSettings.HEALING_INTERVAL).toNanos());
 		boolean hasFixedPort = config.get(Settings.PORT) != 0 || config.get(Settings.ADVERTISE_PORT) != 0;
-		this.eligibility = new OwnershipEligibility(node.scheduler, node.ownership, this, config,
-				hasFixedPort && endpoint.hasPeers());
+		this.ownership = new OwnershipRun(node.ownership, this, hasFixedPort && endpoint.hasPeers());
 		this.spreadNanos = node.scheduler.nanoTime();
 		this.exchange = new ViewExchange(node.scheduler, node.callbacks.newLane(), () -> state().view(),
 				(to, body, written) -> this.driver.send("ask for a view", to, body, written),
@@ -185,11 +192,12 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 		try {
 			Versions kept = (this.keeper != null) ? this.keeper.resumeFrom() : Versions.NONE;
 			List<byte[]> values = (this.keeper != null) ? this.keeper.readValues() : List.of();
+			List<byte[]> jobs = (this.keeper != null) ? this.keeper.readJobs() : List.of();
 			if (this.node.scheduler.isNodeThread()) {
-				open(kept, values, onOpen);
+				open(kept, values, jobs, onOpen);
 			}
 			else {
-				this.node.calls.call(NodeCalls.Call.of(() -> open(kept, values, onOpen)));
+				this.node.calls.call(NodeCalls.Call.of(() -> open(kept, values, jobs, onOpen)));
 			}
 		}
 		catch (RuntimeException | Error ex) {
@@ -198,7 +206,8 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 		}
 	}
 
-	private void open(Versions kept, List<byte[]> values, Consumer<NodeRun> onOpen) {
+	private void open(Versions kept, List<byte[]> values, List<byte[]> jobs, Consumer<NodeRun> onOpen) {
+		this.ownership.start(jobs);
 		GossipConfig config = this.node.config;
 		RandomGenerator random = this.node.scheduler.random();
 		GossipEngine engine = this.node.engines.apply(new EngineSetup(config, this.node.id, random.nextInt(), this.name,
@@ -291,23 +300,34 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 	}
 
 	@Override
-	public void sendRecord(List<Member> receivers) {
-		this.driver.input((engine, nowNanos) -> engine.sendRecord(nowNanos, receivers));
+	public void introduceTo(Member receiver) {
+		inputLater((engine, nowNanos) -> engine.sendRecord(nowNanos, List.of(receiver)));
+	}
+
+	@Override
+	public void send(Member receiver, byte[] payload) {
+		byte[] body = MessageBody.encodeReserved(OwnershipRun.TOPIC, payload);
+		inputLater((engine, nowNanos) -> engine.send(nowNanos, receiver.id(), body));
+	}
+
+	/** A step can change the view, which must not happen in the middle of the caller. */
+	private void inputLater(ObjLongConsumer<GossipEngine> input) {
+		this.node.scheduler.execute(() -> this.driver.input(input));
+	}
+
+	@Override
+	public CompletableFuture<Void> saveJobs(Supplier<List<byte[]>> entries) {
+		return (this.keeper != null) ? this.keeper.keepJobs(entries) : CompletableFuture.completedFuture(null);
 	}
 
 	@Override
 	public void sendHeartbeats(List<Member> members) {
-		this.driver.input((engine, nowNanos) -> engine.sendHeartbeats(nowNanos, members));
+		inputLater((engine, nowNanos) -> engine.sendHeartbeats(nowNanos, members));
 	}
 
 	@Override
 	public @Nullable Long reachedNanos(Member member) {
 		return this.driver.read((engine) -> engine.reachedNanos(member));
-	}
-
-	@Override
-	public void warn(@Nullable String problem) {
-		this.warnings.set(Warning.OWNS_NOTHING, "", problem);
 	}
 
 	@Override
@@ -335,22 +355,6 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 	private void stopWarning() {
 		this.partitionMonitor.end();
 		this.warnings.reset();
-	}
-
-	@Override
-	public void onStalled(Duration stall) {
-		this.warnings.raise(Warning.STALLED_AS_OWNER, "This process was stalled for about " + stall.toMillis()
-				+ " ms, which is longer than gossip.failure-detection.tolerated-pause. It gives up its keys for the"
-				+ " settling time, because other instances may have taken them. Check its CPU limit and garbage"
-				+ " collection.");
-	}
-
-	@Override
-	public void onOverrun(Duration settlingTime) {
-		this.warnings.raise(Warning.OVERRUN,
-				"An ownership listener or job is still running " + settlingTime.toMillis()
-						+ " ms after this instance has lost its key, so another instance may be doing the same work."
-						+ " Let it stop sooner, or raise gossip.ownership.settling-time on all instances.");
 	}
 
 	/** Delays a leave until what this node has just begun to gossip has spread. */
@@ -384,7 +388,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 	private SortedMap<String, String> metadata() {
 		SortedMap<String, String> metadata = this.node.metadata.all();
 		metadata.put(ServiceMetadata.STARTED, this.started.truncatedTo(ChronoUnit.SECONDS).toString());
-		this.eligibility.describe(metadata);
+		this.ownership.describe(metadata);
 		return metadata;
 	}
 
@@ -408,7 +412,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 		published.publish(engine);
 		// A node that stops being a member must not announce the owners of its last view.
 		if (published.view() != view && engine.phase() == NodePhase.JOINED) {
-			this.eligibility.onView(events);
+			this.ownership.onView();
 			this.node.sentinels.onView(published.view());
 			if (view.size() <= 1 && published.view().size() > 1) {
 				this.joinMonitor.onCompany();
@@ -454,10 +458,10 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 		NodePhase previous = published.phase();
 		if (phase != previous) {
 			if (phase == NodePhase.JOINED) {
-				this.eligibility.joined(previous == NodePhase.STOPPED);
+				this.ownership.joined();
 			}
 			else {
-				this.eligibility.left();
+				this.ownership.left();
 			}
 			published.phase(phase);
 		}
@@ -521,6 +525,9 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 		if (MessageBody.isReserved(message.topic()) && message.topic().endsWith(NodeTopics.CONTROL)) {
 			this.node.topics.onControl(message);
 		}
+		else if (MessageBody.isReserved(message.topic()) && message.topic().endsWith(OwnershipRun.TOPIC)) {
+			this.ownership.onMessage(message.origin(), message.payload());
+		}
 		else if (MessageBody.isReserved(message.topic())) {
 			this.exchange.onMessage(message);
 		}
@@ -530,13 +537,14 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 	}
 
 	/** Begins to take the node out of service. Any thread may call this method. */
-	CompletableFuture<Void> drain() {
+	CompletableFuture<Void> drain(Duration timeout) {
+		this.workTimeout.compareAndSet(null, timeout);
 		boolean isAccepted = this.node.scheduler.execute(() -> {
 			if (!this.isDraining && phase() == NodePhase.JOINED) {
 				this.isDraining = true;
 				this.log.draining();
 			}
-			var unused = this.eligibility.drain().thenRun(() -> this.drained.complete(null));
+			var unused = this.ownership.drain(workTimeout(), true).thenRun(() -> this.drained.complete(null));
 		});
 		return isAccepted ? this.drained : CompletableFuture.completedFuture(null);
 	}
@@ -546,18 +554,26 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 	 * sent. Any thread may call this method.
 	 */
 	CompletableFuture<Void> leave() {
+		this.workTimeout.compareAndSet(null, WORK_TIMEOUT);
 		boolean isAccepted = this.node.scheduler.execute(() -> {
-			var unused = this.eligibility.withdraw().thenCompose((withdrawn) -> finishPublishing()).thenRun(() -> {
-				long lingerNanos = this.spreadNanos - this.node.scheduler.nanoTime();
-				if (lingerNanos > 0 && view().size() > 1) {
-					this.node.scheduler.schedule(lingerNanos, this::sayGoodbye);
-				}
-				else {
-					sayGoodbye();
-				}
-			});
+			var unused = this.ownership.drain(workTimeout(), false)
+				.thenCompose((withdrawn) -> finishPublishing())
+				.thenRun(() -> {
+					long lingerNanos = this.spreadNanos - this.node.scheduler.nanoTime();
+					if (lingerNanos > 0 && view().size() > 1) {
+						this.node.scheduler.schedule(lingerNanos, this::sayGoodbye);
+					}
+					else {
+						sayGoodbye();
+					}
+				});
 		});
 		return isAccepted ? this.left : CompletableFuture.completedFuture(null);
+	}
+
+	/** Any thread may call this method. */
+	Duration workTimeout() {
+		return Objects.requireNonNullElse(this.workTimeout.get(), WORK_TIMEOUT);
 	}
 
 	/** Completes in a task of its own, because confirmations arrive within a step. */
@@ -569,7 +585,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 		if (this.driver.isOpen()) {
 			var unused = this.node.topics.finish().thenRun(() -> scheduler.execute(() -> finished.complete(null)));
 		}
-		return finished;
+		return CompletableFuture.allOf(finished, this.ownership.whenTold(Duration.ofNanos(timeoutNanos)));
 	}
 
 	private void sayGoodbye() {

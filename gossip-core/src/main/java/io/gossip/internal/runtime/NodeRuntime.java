@@ -18,6 +18,7 @@ import io.gossip.GossipCluster;
 import io.gossip.GossipException;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;
+import io.gossip.Ownership;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
@@ -27,7 +28,7 @@ import io.gossip.internal.counters.Counters;
 import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.events.ClusterEvents;
 import io.gossip.internal.events.MembershipLog;
-import io.gossip.internal.ownership.NodeOwnership;
+import io.gossip.internal.ownership.NodeParts;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.support.NodeCalls;
@@ -50,6 +51,8 @@ public final class NodeRuntime {
 
 	/** How long {@link #close()} waits for listeners. */
 	private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
+
+	private static final Duration WORK_TIMEOUT_MAX = Duration.ofDays(365);
 
 	final Scheduler scheduler;
 
@@ -81,7 +84,7 @@ public final class NodeRuntime {
 
 	final NodeGauges gauges;
 
-	final NodeOwnership ownership;
+	final NodeParts ownership;
 
 	final Sentinels sentinels;
 
@@ -135,7 +138,7 @@ public final class NodeRuntime {
 		this.sentinels = new Sentinels(config, scheduler, this.cluster, this.topics);
 		this.values = new NodeValues(this);
 		this.gauges = new NodeGauges(this);
-		this.ownership = new NodeOwnership(scheduler, this.callbacks);
+		this.ownership = NodeParts.of(config, scheduler, this.callbacks, this.warnings, counters, this.cluster::view);
 	}
 
 	/**
@@ -188,6 +191,11 @@ public final class NodeRuntime {
 
 	public ClusterEvents events() {
 		return this.events;
+	}
+
+	/** Returns ownership without making this node a candidate. */
+	public Ownership ownership() {
+		return this.ownership.keys();
 	}
 
 	public NodeTopics topics() {
@@ -292,13 +300,20 @@ public final class NodeRuntime {
 			.input((engine, nowNanos) -> engine.announcePause(nowNanos, pauseNanos))));
 	}
 
-	public void drain() {
+	public void drain(Duration timeout) {
 		this.calls.checkMayBlock();
-		this.scheduler.awaitQuietly(begin(NodeRun::drain), shutdownTimeout());
+		this.scheduler.awaitQuietly(beginDrain(timeout), shutdownTimeout());
 	}
 
-	public CompletionStage<Void> drainAsync() {
-		return NodeCalls.completedBy(this.scheduler::executeInBackground, begin(NodeRun::drain));
+	public CompletionStage<Void> drainAsync(Duration timeout) {
+		return NodeCalls.completedBy(this.scheduler::executeInBackground, beginDrain(timeout));
+	}
+
+	private CompletableFuture<Void> beginDrain(Duration timeout) {
+		if (timeout.isNegative() || timeout.compareTo(WORK_TIMEOUT_MAX) > 0) {
+			throw new IllegalArgumentException("The timeout must be between zero and a year, not " + timeout);
+		}
+		return begin((current) -> current.drain(timeout));
 	}
 
 	public void leave() {
@@ -308,8 +323,8 @@ public final class NodeRuntime {
 
 	/** The steps of a shutdown end by themselves, unless the node thread is stuck. */
 	private Duration shutdownTimeout() {
-		return this.config.get(Settings.SETTLING_TIME)
-			.plus(this.config.get(Settings.LEAVE_TIMEOUT))
+		NodeRun current = this.run;
+		return ((current != null) ? current.workTimeout() : Duration.ZERO).plus(this.config.get(Settings.LEAVE_TIMEOUT))
 			.plus(NodeCalls.TIMEOUT);
 	}
 

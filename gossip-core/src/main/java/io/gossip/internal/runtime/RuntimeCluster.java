@@ -4,6 +4,7 @@ import java.util.Map;
 import java.util.function.Consumer;
 
 import io.gossip.ClusterEvent;
+import io.gossip.ClusterJobs;
 import io.gossip.ClusterValues;
 import io.gossip.ClusterView;
 import io.gossip.Codec;
@@ -67,8 +68,13 @@ final class RuntimeCluster implements GossipCluster {
 	}
 
 	@Override
+	public ClusterJobs jobs() {
+		return this.node.ownership.jobs();
+	}
+
+	@Override
 	public Ownership ownership() {
-		return this.node.ownership;
+		return this.node.ownership.keys().use();
 	}
 
 	@Override

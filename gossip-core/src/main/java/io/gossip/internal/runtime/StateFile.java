@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The file in which a node keeps its two version numbers over restarts: the incarnation,
  * and the content version, which is that of its address, zone and metadata. The file has
- * a few lines of text and a checksum, and is always replaced as a whole. A second file
- * next to it has the cluster values. Methods that use the files may block.
+ * a few lines of text and a checksum, and is always replaced as a whole. Further files
+ * next to it have the cluster values and the records of scheduled jobs. Methods that use
+ * the files may block.
  */
 final class StateFile {
 
@@ -39,9 +40,7 @@ final class StateFile {
 
 	private static final String TITLE = "gossip node state 1";
 
-	private static final String VALUES_TITLE = "gossip cluster values 1";
-
-	private static final int VALUES_BYTES_MAX = 4 << 20;
+	private static final int ENTRIES_BYTES_MAX = 8 << 20;
 
 	private static final int READABLE_CHARS_MAX = 40;
 
@@ -51,13 +50,20 @@ final class StateFile {
 
 	private final ChecksummedFile file;
 
-	private final ChecksummedFile values;
+	private final Entries values;
+
+	private final Entries jobs;
 
 	private StateFile(Path directory, String cluster, String name) {
 		this.cluster = cluster;
 		this.name = name;
 		this.file = new ChecksummedFile(directory.resolve(fileName(cluster, name) + ".state"), BYTES_MAX);
-		this.values = new ChecksummedFile(directory.resolve(fileName(cluster, name) + ".values"), VALUES_BYTES_MAX);
+		this.values = new Entries(
+				new ChecksummedFile(directory.resolve(fileName(cluster, name) + ".values"), ENTRIES_BYTES_MAX),
+				"gossip cluster values 1");
+		this.jobs = new Entries(
+				new ChecksummedFile(directory.resolve(fileName(cluster, name) + ".jobs"), ENTRIES_BYTES_MAX),
+				"gossip scheduled jobs 1");
 	}
 
 	/**
@@ -166,28 +172,40 @@ final class StateFile {
 		this.file.write(text);
 	}
 
-	Path valuesPath() {
-		return this.values.path();
+	Entries values() {
+		return this.values;
+	}
+
+	Entries jobs() {
+		return this.jobs;
 	}
 
 	/**
-	 * Reads the entries of the cluster values, of which there are none without a file.
+	 * A file with one line of Base64 for each entry.
+	 *
+	 * @param file the file
+	 * @param title its first line, which names its format
 	 */
-	List<byte[]> readValues() throws IOException {
-		String text = this.values.read();
-		if (text == null) {
-			return List.of();
-		}
-		if (!text.startsWith(VALUES_TITLE + "\n")) {
-			throw new IOException("it has a format that this version does not know");
-		}
-		return text.lines().skip(1).map(Base64.getDecoder()::decode).toList();
-	}
+	record Entries(ChecksummedFile file, String title) {
 
-	void writeValues(List<byte[]> entries) throws IOException {
-		StringBuilder text = new StringBuilder(VALUES_TITLE + "\n");
-		entries.forEach((entry) -> text.append(Base64.getEncoder().encodeToString(entry)).append('\n'));
-		this.values.write(text.toString());
+		/** Reads the entries, of which there are none without a file. */
+		List<byte[]> read() throws IOException {
+			String text = this.file.read();
+			if (text == null) {
+				return List.of();
+			}
+			if (!text.startsWith(this.title + "\n")) {
+				throw new IOException("it has a format that this version does not know");
+			}
+			return text.lines().skip(1).map(Base64.getDecoder()::decode).toList();
+		}
+
+		void write(List<byte[]> entries) throws IOException {
+			StringBuilder text = new StringBuilder(this.title + "\n");
+			entries.forEach((entry) -> text.append(Base64.getEncoder().encodeToString(entry)).append('\n'));
+			this.file.write(text.toString());
+		}
+
 	}
 
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 import io.gossip.internal.counters.Counters;
 import io.gossip.internal.counters.DropReason;
@@ -20,9 +21,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes the node's incarnation and content version to its state file whenever one of
  * them grows. After a restart, the node begins well above them, so that the others accept
- * its updates at once, even if the last few writes are missing. The cluster values are
- * written in the same way. Only the node thread calls the methods, unless noted, and the
- * writes run in the background.
+ * its updates at once, even if the last few writes are missing. The cluster values and
+ * the records of jobs are written in the same way. Only the node thread calls the
+ * methods, unless noted, and the writes run in the background.
  */
 final class StateKeeper {
 
@@ -52,6 +53,11 @@ final class StateKeeper {
 	private Versions handedOver = Versions.NONE;
 
 	private @Nullable Values values;
+
+	private Supplier<List<byte[]>> jobs = List::of;
+
+	/** Null unless the records of jobs have changed since the last write began. */
+	private @Nullable CompletableFuture<Void> jobsWritten;
 
 	private int handedOverRevision;
 
@@ -86,14 +92,40 @@ final class StateKeeper {
 
 	/** Reads the values with which this run begins. It blocks the starting thread. */
 	List<byte[]> readValues() {
+		return read(this.file.values(), "the cluster values");
+	}
+
+	/** Like {@link #readValues()}, for the records of scheduled jobs. */
+	List<byte[]> readJobs() {
+		return read(this.file.jobs(), "the scheduled jobs");
+	}
+
+	private List<byte[]> read(StateFile.Entries entries, String content) {
 		try {
-			return this.file.readValues();
+			return entries.read();
 		}
 		catch (IOException ex) {
-			this.warnings.raise(Warning.STATE_UNUSABLE, "values", "This node cannot restore the cluster values from "
-					+ this.file.valuesPath() + ": " + ex.getMessage() + ". It has only those that other members know.");
+			this.warnings.raise(Warning.STATE_UNUSABLE, content, "This node cannot restore " + content + " from "
+					+ entries.file().path() + ": " + ex.getMessage() + ". It has only those that other members know.");
 			return List.of();
 		}
+	}
+
+	/**
+	 * Writes the records of jobs, at once or after the current write.
+	 * @return completes when that write is over, whether or not it has succeeded
+	 */
+	CompletableFuture<Void> keepJobs(Supplier<List<byte[]>> entries) {
+		this.jobs = entries;
+		if (this.jobsWritten == null) {
+			this.jobsWritten = new CompletableFuture<>();
+			this.scheduler.execute(() -> {
+				if (!this.isBusy) {
+					writeNext();
+				}
+			});
+		}
+		return this.jobsWritten;
 	}
 
 	/** Writes what has changed, at once or after the current write. */
@@ -110,23 +142,31 @@ final class StateKeeper {
 	private void writeNext() {
 		Values current = this.values;
 		boolean hasNewValues = current != null && current.revision() != this.handedOverRevision;
-		this.isBusy = !this.isClosed && (hasNewValues || !this.newest.equals(this.handedOver));
+		CompletableFuture<Void> written = this.jobsWritten;
+		this.isBusy = !this.isClosed && current != null
+				&& (hasNewValues || written != null || !this.newest.equals(this.handedOver));
 		if (this.isBusy && current != null) {
 			Versions versions = this.newest.equals(this.handedOver) ? null : this.newest;
 			List<byte[]> entries = hasNewValues ? current.export() : null;
+			List<byte[]> records = (written != null) ? this.jobs.get() : null;
+			this.jobsWritten = null;
 			this.handedOver = this.newest;
 			this.handedOverRevision = current.revision();
 			this.writer.execute(() -> {
-				Exception failure = write(versions, entries);
-				this.scheduler.execute(() -> onWritten(failure));
+				Exception failure = write(versions, entries, records);
+				this.scheduler.execute(() -> onWritten(failure, written));
 			});
 		}
 	}
 
-	private @Nullable Exception write(@Nullable Versions versions, @Nullable List<byte[]> entries) {
+	private @Nullable Exception write(@Nullable Versions versions, @Nullable List<byte[]> entries,
+			@Nullable List<byte[]> records) {
 		try {
+			if (records != null) {
+				this.file.jobs().write(records);
+			}
 			if (entries != null) {
-				this.file.writeValues(entries);
+				this.file.values().write(entries);
 			}
 			if (versions != null) {
 				this.file.write(versions);
@@ -138,13 +178,19 @@ final class StateKeeper {
 		}
 	}
 
-	private void onWritten(@Nullable Exception failure) {
+	private void onWritten(@Nullable Exception failure, @Nullable CompletableFuture<Void> written) {
+		if (written != null) {
+			written.complete(null);
+		}
 		if (this.isClosed) {
 			return;
 		}
 		if (failure != null) {
 			this.handedOver = Versions.NONE;
 			this.handedOverRevision = 0;
+			if (written != null && this.jobsWritten == null) {
+				this.jobsWritten = written;
+			}
 			this.warnings.raise(Warning.STATE_NOT_WRITTEN, "This node cannot write its state file " + this.file.path()
 					+ ": " + failure
 					+ ". Check the free space and the permissions of gossip.node.state-directory. The node keeps"

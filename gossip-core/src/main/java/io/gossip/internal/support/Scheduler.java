@@ -51,6 +51,11 @@ public interface Scheduler {
 	/** Waits for a future. The simulator lets virtual time pass meanwhile. */
 	<T> T await(Future<T> future, Duration timeout) throws InterruptedException, ExecutionException, TimeoutException;
 
+	/** Interrupts a thread that runs the application's code. */
+	default void interrupt(Thread thread) {
+		thread.interrupt();
+	}
+
 	/** Ends the threads, interrupting background tasks other than the caller. */
 	void close();
 

@@ -84,8 +84,25 @@ public enum Warning {
 	/** This node has given up its keys because of a pause. */
 	STALLED_AS_OWNER(Duration.ofMinutes(2)),
 
-	/** Work on a key has gone on for longer than the settling time after its loss. */
-	OVERRUN(Duration.ofMinutes(2)),
+	/**
+	 * A key is stuck, because of its job, its listener or an instance that is silent.
+	 */
+	HANDOVER_HANGS(null),
+
+	/** A scheduled job should have run. */
+	JOB_OVERDUE(null),
+
+	/** A run of a scheduled job was interrupted twice. */
+	JOB_ABANDONED(Duration.ofMinutes(10)),
+
+	/** The memory of scheduled jobs is full. */
+	TOO_MANY_JOBS(Duration.ofMinutes(10)),
+
+	/** Another instance has run a job for a time that is still to come. */
+	CLOCKS_DIFFER(Duration.ofMinutes(10)),
+
+	/** The shutdown could not wait for all jobs and listeners. */
+	SHUTDOWN_GAVE_UP(null),
 
 	/** The application sends messages or writes values faster than it may. */
 	RATE_LIMITED(Duration.ofMinutes(2)),

@@ -85,10 +85,13 @@ class KeyOwnerTests {
 	}
 
 	@Test
-	void anInstanceOfAServiceOwnsItsKeys() {
-		Member order = Member.of("a", "10.0.0.7:1", Map.of(ServiceMetadata.SERVICE, "orders"));
-		ClusterView view = view(List.of(order, Member.of("b", "10.0.0.7:2", Map.of(ServiceMetadata.SERVICE, "quotes")),
-				Member.of("c", "10.0.0.7:3")));
+	void anInstanceOfAServiceThatUsesOwnershipOwnsItsKeys() {
+		Member order = Member.of("a", "10.0.0.7:1",
+				Map.of(ServiceMetadata.SERVICE, "orders", ServiceMetadata.OWNERSHIP, "keys"));
+		ClusterView view = view(List.of(order,
+				Member.of("b", "10.0.0.7:2",
+						Map.of(ServiceMetadata.SERVICE, "quotes", ServiceMetadata.OWNERSHIP, "keys")),
+				Member.of("c", "10.0.0.7:3", Map.of(ServiceMetadata.SERVICE, "orders"))));
 		for (int key = 0; key < 20; key++) {
 			assertThat(KeyOwner.of(view, "key-" + key, "orders")).contains(order);
 		}

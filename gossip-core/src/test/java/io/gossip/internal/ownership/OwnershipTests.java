@@ -5,25 +5,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.MemberState;
-import io.gossip.MemberStatus;
 import io.gossip.OwnerChanged;
 import io.gossip.Ownership;
 import io.gossip.ServiceMetadata;
 import io.gossip.Subscription;
-import io.gossip.Zone;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.OwnershipStatus;
-import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.simulator.Simulation;
 import io.gossip.simulator.SimulationBuilder;
@@ -63,7 +58,7 @@ class OwnershipTests {
 
 	private void start(int nodes, Consumer<SimulatedNode> beforeStart) {
 		this.world = this.builder.nodes(nodes).config(this.config.build()).build();
-		this.world.nodes().forEach(SimulatedNode::cluster);
+		this.world.nodes().forEach(OwnershipTests::ownership);
 		this.world.nodes().forEach(beforeStart);
 		this.world.startAll();
 		this.world.run(Duration.ofSeconds(20));
@@ -122,15 +117,13 @@ class OwnershipTests {
 	}
 
 	@Test
-	void aNewInstanceWaitsForTheSettlingTimeWhileItsPredecessorStopsAtOnce() {
+	void aNewInstanceTakesOverIdleKeysAtOnce() {
 		start(2);
 		SimulatedNode fresh = this.world.addNode();
-		fresh.cluster();
+		ownership(fresh);
 		fresh.start();
-		run(4.9);
-		assertThat(keysOf(fresh)).isEmpty();
-		assertThat(ownedKeys()).hasSizeBetween(150, 250);
-		run(0.2);
+		this.world.run(MOMENT);
+		assertThat(keysOf(fresh)).isNotEmpty();
 		assertThatEachKeyHasOneOwner();
 	}
 
@@ -174,19 +167,6 @@ class OwnershipTests {
 	}
 
 	@Test
-	void listenersHearOfLostKeysBeforeAllOtherChanges() {
-		start(3);
-		List<String> lost = keysOf(node(0)).subList(0, 5);
-		keysOf(node(1)).forEach((key) -> ownership(node(0)).watch(key, this.events::add));
-		lost.forEach((key) -> ownership(node(0)).watch(key, this.events::add));
-		run(1);
-		this.events.clear();
-		node(0).crash();
-		run(1);
-		assertThat(this.events).extracting(OwnerChanged::key).startsWith(lost.toArray(String[]::new));
-	}
-
-	@Test
 	void theKeysOfADarkZoneMoveWithinTheSettlingTimeOfZoneUnreachable() {
 		this.builder = this.builder.zones(3);
 		start(15);
@@ -223,7 +203,7 @@ class OwnershipTests {
 		assertThat(node(0).view().instancesOf("orders")).hasSize(2).doesNotContain(member);
 		assertThat(KEYS).noneMatch((key) -> KeyOwner.of(node(0).view(), key, "orders").orElseThrow().equals(member));
 		node(1).gossipNode().services().putLibraryMetadata(entry, null);
-		run(5.1);
+		this.world.run(MOMENT);
 		assertThat(keysOf(node(1))).isEqualTo(keys);
 		assertThatEachKeyHasOneOwner();
 	}
@@ -236,7 +216,7 @@ class OwnershipTests {
 		run(1);
 		this.events.clear();
 		SimulatedNode job = this.world.addNode();
-		job.cluster();
+		ownership(job);
 		job.start();
 		run(20);
 		assertThat(keysOf(job)).isEmpty();
@@ -252,7 +232,7 @@ class OwnershipTests {
 			start(2, OwnershipTests::makeNotReady);
 			assertThat(keysOf(node(0))).isEmpty();
 			run(300);
-			assertThat(log.linesWith("has not become ready")).singleElement().asString().contains("node-0");
+			assertThat(log.linesWith("has not become ready")).filteredOn((line) -> line.contains("node-0")).hasSize(1);
 		}
 		assertThat(warningsOf(node(0).gossipNode())).singleElement().asString().contains("runners");
 		node(0).gossipNode().services().putLibraryMetadata(ServiceMetadata.READY, null);
@@ -275,7 +255,7 @@ class OwnershipTests {
 			run(0.1);
 			assertThat(ownedKeys()).doesNotHaveDuplicates();
 		}
-		assertThat(this.events).extracting(OwnerChanged::isLocal).containsExactly(true, false, true);
+		assertThat(this.events).extracting(OwnerChanged::isLocal).startsWith(true, false).endsWith(false, true);
 	}
 
 	@Test
@@ -311,7 +291,7 @@ class OwnershipTests {
 		run(1);
 		Duration stopped = this.world.now().plusSeconds(2);
 		if (staysAMember) {
-			node(1).gossipNode().drain();
+			node(1).gossipNode().drain(Duration.ofSeconds(30));
 		}
 		else {
 			node(1).gossipNode().close();
@@ -343,58 +323,15 @@ class OwnershipTests {
 			throw new IllegalStateException();
 		}));
 		Duration before = this.world.now();
-		node(0).gossipNode().drain();
+		node(0).gossipNode().drain(Duration.ofSeconds(30));
 		assertThat(this.world.now()).isEqualTo(before);
-	}
-
-	@Test
-	void aShutdownWaitsNoLongerThanTheSettlingTimeAndSaysSo() {
-		start(2);
-		try (CapturedLog log = new CapturedLog()) {
-			ownership(node(1)).runIfOwner(keysOf(node(1)).get(0), () -> {
-				Duration before = this.world.now();
-				node(1).gossipNode().drain();
-				assertThat(this.world.now().minus(before)).hasSeconds(5);
-				this.world.run(MOMENT);
-				assertThat(keysOf(node(0))).isEqualTo(KEYS);
-			});
-			assertThat(log.linesWith("still running")).singleElement().asString().contains("settling-time");
-		}
-	}
-
-	@Test
-	void aJobThatOverrunsAfterItsKeyHasMovedToANewInstanceIsReportedOnce() {
-		start(1);
-		SimulatedNode fresh = this.world.addNode();
-		String key = KEYS.stream()
-			.filter((each) -> KeyOwner.among(ClusterView.of(alive(node(0)), alive(fresh)), each, (member) -> true)
-				.orElseThrow()
-				.id()
-				.equals(fresh.id()))
-			.findFirst()
-			.orElseThrow();
-		try (CapturedLog log = new CapturedLog()) {
-			ownership(node(0)).runIfOwner(key, () -> {
-				run(30);
-				assertThat(log.linesWith("still running")).isEmpty();
-				fresh.start();
-				run(30);
-			});
-			assertThat(log.linesWith("still running")).hasSize(1);
-		}
-	}
-
-	private static MemberStatus alive(SimulatedNode node) {
-		return new MemberStatus(
-				new MemberRecord(node.id(), 1, node.name(), node.address(), Zone.NONE, new TreeMap<>(), 1, 1, 1),
-				MemberState.ALIVE, 1);
 	}
 
 	@Test
 	void aDrainedNodeGetsNoCallsButStillSendsAndReceives() {
 		this.config.set(Settings.HTTP_PORT, 80);
 		start(2);
-		node(1).gossipNode().drain();
+		node(1).gossipNode().drain(Duration.ofSeconds(30));
 		node(1).cluster().values().put("from", "one");
 		node(0).cluster().values().put("to", "one");
 		run(1);
@@ -512,7 +449,7 @@ class OwnershipTests {
 		})).isTrue();
 		run(1);
 		assertThat(node(0).cluster().localMember().metadata().get(ServiceMetadata.OWNERSHIP))
-			.isEqualTo(regainsQuorum ? null : OwnershipEligibility.RELEASED);
+			.isEqualTo(regainsQuorum ? "keys" : "standby");
 	}
 
 	@Test

@@ -38,11 +38,14 @@ class GoldenStateTests {
 			.set(Settings.STATE_DIRECTORY, directory)
 			.build());
 		file.write(new StateFile.Versions(7, 9));
-		file.writeValues(List.of(new byte[] { 1, 2, 3 }, new byte[] { 4 }));
+		file.values().write(List.of(new byte[] { 1, 2, 3 }, new byte[] { 4 }));
+		file.jobs().write(List.of(new byte[] { 5, 6 }));
 		new Golden().add("state.name", file.path().getFileName())
 			.add("state", Files.readAllBytes(file.path()))
-			.add("values.name", file.valuesPath().getFileName())
-			.add("values", Files.readAllBytes(file.valuesPath()))
+			.add("values.name", file.values().file().path().getFileName())
+			.add("values", Files.readAllBytes(file.values().file().path()))
+			.add("jobs.name", file.jobs().file().path().getFileName())
+			.add("jobs", Files.readAllBytes(file.jobs().file().path()))
 			.assertMatches("state-files");
 		assertThat(file.read()).isEqualTo(new StateFile.Versions(7, 9));
 	}

@@ -1,5 +1,6 @@
 package io.gossip.boot.autoconfigure;
 
+import io.gossip.ClusterJobs;
 import io.gossip.ClusterValues;
 import io.gossip.Gauges;
 import io.gossip.GossipCluster;
@@ -99,6 +100,15 @@ public final class GossipAutoConfiguration {
 	}
 
 	@Bean
+	@ConditionalOnMissingBean
+	@ConditionalOnSingleCandidate(GossipNode.class)
+	ClusterJobs gossipJobs(GossipNode node) {
+		return node.cluster().jobs();
+	}
+
+	/** It is lazy, because creating it makes this instance a candidate for keys. */
+	@Bean
+	@Lazy
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
 	Ownership gossipOwnership(GossipNode node) {

@@ -114,7 +114,7 @@ public final class GossipEventPublisher implements SmartInitializingSingleton,
 			GossipCluster cluster = this.node.cluster();
 			cluster.subscribe(this::publish);
 			cluster.values().subscribe(this::publish);
-			cluster.ownership().subscribe(this::publish);
+			this.node.services().subscribeToOwners(this::publish);
 		}
 		this.context.getBeansOfType(Topic.class).forEach((name, topic) -> publishMessages(name, topic, definesNode));
 	}

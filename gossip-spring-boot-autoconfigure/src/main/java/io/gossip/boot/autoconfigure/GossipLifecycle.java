@@ -23,6 +23,7 @@ import io.gossip.node.GossipNode;
 import io.gossip.spi.NodeServices;
 
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
@@ -34,7 +35,8 @@ import org.springframework.core.Ordered;
  * before the web server shuts down. A shutdown has four steps:
  * <ol>
  * <li>The instance tells the others that it is not ready, so that they stop calling it.
- * <li>It gives up its keys, and waits for its listeners and for the drain delay.
+ * <li>It gives up its keys, and waits for its jobs and listeners and, at the same time,
+ * for the drain delay.
  * <li>Spring drains the web server and stops the other beans, while the node is still a
  * working member.
  * <li>The node leaves the cluster and stops, in {@link #LEAVE_PHASE}.
@@ -71,6 +73,9 @@ public final class GossipLifecycle
 
 	private final Duration drainDelay;
 
+	/** How long the shutdown waits for jobs and listeners. */
+	private final Duration workTimeout;
+
 	private final ApplicationContext context;
 
 	private final CompletableFuture<Void> destroyed = new CompletableFuture<>();
@@ -89,6 +94,9 @@ public final class GossipLifecycle
 		this.node = node;
 		this.contributors = contributors;
 		this.drainDelay = drainDelay;
+		this.workTimeout = Binder.get(context.getEnvironment())
+			.bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
+			.orElse(Duration.ofSeconds(30));
 		this.context = context;
 	}
 
@@ -126,7 +134,7 @@ public final class GossipLifecycle
 				return;
 			}
 			if (mustRestart) {
-				this.node.leave();
+				leave();
 				this.node.halt();
 			}
 			this.isDrained = false;
@@ -172,6 +180,7 @@ public final class GossipLifecycle
 	/** Makes the node leave the cluster while the application keeps running. */
 	public void leave() {
 		synchronized (this.transition) {
+			this.node.drain(this.workTimeout);
 			this.node.leave();
 		}
 	}
@@ -205,7 +214,7 @@ public final class GossipLifecycle
 	public void onApplicationEvent(ContextClosedEvent event) {
 		if (this.context.equals(event.getApplicationContext())) {
 			this.isClosing = true;
-			var unused = this.node.drainAsync();
+			var unused = this.node.drainAsync(this.workTimeout);
 		}
 	}
 
@@ -223,7 +232,7 @@ public final class GossipLifecycle
 		NodeServices services = this.node.services();
 		long startNanos = services.nanoTime();
 		boolean isCalled = isCalledByOthers();
-		this.node.drain();
+		this.node.drain(this.workTimeout);
 		if (isCalled) {
 			pause(this.drainDelay.minusNanos(services.nanoTime() - startNanos));
 		}

@@ -109,7 +109,7 @@ class AvailabilityTests {
 		this.other.cluster().putMetadata("version", "2");
 		assertThatTheOtherIs("REVOKED", "metadata");
 		assertThat(json().at("/events/0/details/0").asString()).isEqualTo("version: (none) -> 2");
-		this.other.drain();
+		this.other.drain(Duration.ofSeconds(30));
 		assertThatTheOtherIs("DRAINING", "draining");
 	}
 
@@ -174,7 +174,9 @@ class AvailabilityTests {
 	void aServiceThatUsesOwnershipShowsWhenNoInstanceIsEligible() {
 		startOther();
 		assertThat(meter("gossip.ownership.eligible")).isNaN();
+		this.other.cluster().ownership();
 		TestNode.cluster(this.caller).ownership().watch("report");
+		this.applications.run(12);
 		assertThat(meter("gossip.ownership.eligible")).isEqualTo(2);
 		TestNode.node(this.caller).setInstanceStatus(InstanceStatus.OUT_OF_SERVICE);
 		this.applications.run(60);

@@ -2,6 +2,7 @@ package io.gossip.boot.endpoint;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.gossip.Member;
@@ -81,12 +82,16 @@ class GossipPageInBrowserIT {
 		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.node.name=one")) {
 			TestNode.cluster(one).ownership().watch("importer");
 			TestNode.cluster(one).ownership().watch("clean-up");
+			TestNode.cluster(one).jobs().scheduleAtFixedRate("Reports.send", Duration.ofHours(24), (time) -> {
+			});
 			open(one);
+			browser.await("#side", "Scheduled jobsReports.sendsucceeded ");
+			browser.await("#side", " on onenext in 24 hone");
 			browser.await("#side", "Who owns whatclean-uponeimporterone");
 			TestNode.cluster(one).values().put("checkout.flow", "new");
 			browser.await("#side", "Who set whatcheckout.flow = ");
 			browser.save(SCREENS.resolve("live-owners.png"), false);
-			TestNode.node(one).drain();
+			TestNode.node(one).drain(Duration.ofSeconds(30));
 			browser.await("#side", "because it is shutting down.clean-upnobody");
 			assertThat(browser.errors()).isEmpty();
 		}

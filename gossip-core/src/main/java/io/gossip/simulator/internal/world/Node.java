@@ -68,6 +68,8 @@ public final class Node implements ObservedNode {
 
 	private final NodeClock clock;
 
+	private Duration clockOffset = Duration.ZERO;
+
 	private int host;
 
 	private @Nullable GossipEngine engine;
@@ -616,6 +618,15 @@ public final class Node implements ObservedNode {
 		if (this.engine != null) {
 			this.world.arm(this);
 		}
+	}
+
+	/** Sets how far the wall clock of the host is ahead. */
+	public void clockOffset(Duration offset) {
+		this.clockOffset = offset;
+	}
+
+	Duration clockOffset() {
+		return this.clockOffset;
 	}
 
 	private void stop() {

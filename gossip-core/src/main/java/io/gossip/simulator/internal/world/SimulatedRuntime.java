@@ -112,7 +112,7 @@ final class SimulatedRuntime implements Scheduler, Transport {
 
 	@Override
 	public Instant now() {
-		return EPOCH.plusNanos(this.world.nowNanos());
+		return EPOCH.plusNanos(this.world.nowNanos()).plus(this.node.clockOffset());
 	}
 
 	@Override
@@ -155,6 +155,11 @@ final class SimulatedRuntime implements Scheduler, Transport {
 			throws InterruptedException, ExecutionException, TimeoutException {
 		this.world.runUntil(future::isDone, TimeUnit.NANOSECONDS.convert(timeout));
 		return future.get(0, TimeUnit.NANOSECONDS);
+	}
+
+	/** Does nothing, because all processes share the thread of the simulation. */
+	@Override
+	public void interrupt(Thread thread) {
 	}
 
 	@Override

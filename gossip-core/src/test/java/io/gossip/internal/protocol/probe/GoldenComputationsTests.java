@@ -78,9 +78,10 @@ class GoldenComputationsTests {
 
 	private void addOwners() {
 		ClusterView view = ClusterView.of(this.members.toArray(MemberStatus[]::new));
-		IntFunction<Object> owner = (i) -> KeyOwner.of(view, "shard-" + i, "orders").orElseThrow().name();
+		IntFunction<Object> owner = (i) -> KeyOwner.among(view, "shard-" + i, (member) -> true).orElseThrow().name();
 		this.golden.add("owners", list(30, owner))
-			.add("owners.unicode", KeyOwner.of(view, "b\u00fccher \ud83d\ude42", "orders").orElseThrow().name());
+			.add("owners.unicode",
+					KeyOwner.among(view, "b\u00fccher \ud83d\ude42", (member) -> true).orElseThrow().name());
 	}
 
 	private void addCodes() {

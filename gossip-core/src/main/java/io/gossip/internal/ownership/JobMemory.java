@@ -1,0 +1,138 @@
+package io.gossip.internal.ownership;
+
+import java.io.DataInput;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.support.Warning;
+import io.gossip.internal.support.Warnings;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records of jobs that this node keeps, for its own service and as a {@link Witness}
+ * of others. Only the node thread changes them, and any thread may read them.
+ */
+final class JobMemory {
+
+	/** A record is forgotten this long after its job was due, because nobody runs it. */
+	private static final Duration RETENTION = Duration.ofDays(30);
+
+	/** A record from further in the future would keep its job from running. */
+	private static final Duration AHEAD_MAX = Duration.ofHours(1);
+
+	private static final Duration AHEAD_TOLERATED = Duration.ofMinutes(1);
+
+	/** The limit for this node's service, and that for all others together. */
+	private static final int RECORDS_MAX = 5000;
+
+	private final String ownService;
+
+	private final Scheduler scheduler;
+
+	private final Warnings warnings;
+
+	private final OwnershipNode node;
+
+	private final Map<String, Map<String, JobRecord>> services = new ConcurrentSkipListMap<>();
+
+	private CompletableFuture<Void> saved = CompletableFuture.completedFuture(null);
+
+	JobMemory(String ownService, Scheduler scheduler, Warnings warnings, OwnershipNode node) {
+		this.ownService = ownService;
+		this.scheduler = scheduler;
+		this.warnings = warnings;
+		this.node = node;
+	}
+
+	@Nullable JobRecord find(String service, String job) {
+		JobRecord record = this.services.getOrDefault(service, Map.of()).get(job);
+		return (record != null && isCurrent(record)) ? record : null;
+	}
+
+	List<JobRecord> all(String service) {
+		return this.services.getOrDefault(service, Map.of()).values().stream().filter(this::isCurrent).toList();
+	}
+
+	Set<String> services() {
+		return this.services.keySet();
+	}
+
+	private boolean isCurrent(JobRecord record) {
+		Instant now = this.scheduler.now();
+		return !record.time().isAfter(now.plus(AHEAD_MAX))
+				&& !Objects.requireNonNullElse(record.next(), record.time()).isBefore(now.minus(RETENTION));
+	}
+
+	/** Keeps a record unless a greater one is known. */
+	void merge(String service, JobRecord record) {
+		JobRecord known = find(service, record.job());
+		if (known != null && JobRecord.ORDER.compare(record, known) <= 0) {
+			return;
+		}
+		Duration ahead = Duration.between(this.scheduler.now(), record.time());
+		if (ahead.compareTo(AHEAD_TOLERATED) > 0) {
+			this.warnings.raise(Warning.CLOCKS_DIFFER,
+					"The clock of " + record.runner() + " was at least " + ahead.toMinutes() + " min ahead of this"
+							+ " node's, so scheduled jobs may run at the wrong time or twice. Synchronize the clocks.");
+		}
+		if (isCurrent(record) && (known != null || hasRoom(service))) {
+			this.services.computeIfAbsent(service, (absent) -> new ConcurrentSkipListMap<>()).put(record.job(), record);
+			this.saved = this.node.saveJobs(this::export);
+		}
+	}
+
+	private boolean hasRoom(String service) {
+		this.services.values().forEach((records) -> records.values().removeIf((record) -> !isCurrent(record)));
+		this.services.values().removeIf(Map::isEmpty);
+		boolean isOwn = service.equals(this.ownService);
+		int count = this.services.entrySet()
+			.stream()
+			.filter((entry) -> entry.getKey().equals(this.ownService) == isOwn)
+			.mapToInt((entry) -> entry.getValue().size())
+			.sum();
+		if (count >= RECORDS_MAX && isOwn) {
+			this.warnings.raise(Warning.TOO_MANY_JOBS, "This service has had " + RECORDS_MAX
+					+ " different scheduled jobs within " + RETENTION.toDays()
+					+ " days, which is the limit, so further ones do not run. Give jobs names that do not change.");
+		}
+		return count < RECORDS_MAX;
+	}
+
+	/** Completes when the state directory, if there is one, has all current records. */
+	CompletableFuture<Void> saved() {
+		return this.saved;
+	}
+
+	private List<byte[]> export() {
+		List<byte[]> entries = new ArrayList<>();
+		services().forEach((service) -> all(service).forEach((record) -> entries.add(Bytes.of((out) -> {
+			out.writeUTF(service);
+			record.write(out);
+		}))));
+		return entries;
+	}
+
+	/** Adds the entries that an earlier start of this node has saved. */
+	void restore(List<byte[]> entries) {
+		try {
+			for (byte[] entry : entries) {
+				DataInput in = Bytes.reader(entry);
+				merge(in.readUTF(), JobRecord.read(in));
+			}
+		}
+		catch (IOException ex) {
+			this.warnings.raise(Warning.STATE_UNUSABLE, "jobs", "This node cannot restore all scheduled jobs from its"
+					+ " state directory: " + ex + ". It has only those that other members remember.");
+		}
+	}
+
+}

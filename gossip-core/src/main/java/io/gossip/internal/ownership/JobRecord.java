@@ -1,0 +1,125 @@
+package io.gossip.internal.ownership;
+
+import java.io.DataInput;
+import java.io.DataOutput;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import io.gossip.internal.text.Names;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the cluster remembers of a job. Records are totally ordered, and each replica
+ * keeps the greatest, so that all agree in whatever order the records arrive.
+ *
+ * @param job the name of the job
+ * @param stage how far the last run has come
+ * @param time the scheduled time of the last run, or when the job was declared
+ * @param attempt 1, or 2 if the run repeats an interrupted one
+ * @param revision how often a changed schedule has moved {@code next}
+ * @param runner the name of the instance that ran or declared the job
+ * @param started when it did so, by its own clock
+ * @param duration how long the last finished run took
+ * @param next the first scheduled time after {@code time}, or null if there is none
+ */
+record JobRecord(String job, Stage stage, Instant time, int attempt, int revision, String runner, Instant started,
+		Duration duration, @Nullable Instant next) {
+
+	/**
+	 * Any run beats a declaration, and the earliest declaration wins, because the times
+	 * since then are owed. A later time serves all earlier ones. The last criteria only
+	 * break ties after a partition.
+	 */
+	static final Comparator<JobRecord> ORDER = Comparator
+		.comparing((JobRecord record) -> record.stage != Stage.DECLARED)
+		.thenComparing((one, other) -> one.time.compareTo(other.time) * ((one.stage == Stage.DECLARED) ? -1 : 1))
+		.thenComparing((record) -> record.stage != Stage.RUNNING)
+		.thenComparingInt(JobRecord::attempt)
+		.thenComparingInt(JobRecord::revision)
+		.thenComparing(JobRecord::runner)
+		.thenComparing(JobRecord::stage)
+		.thenComparing(JobRecord::next, Comparator.nullsFirst(Comparator.naturalOrder()));
+
+	/** Far enough from the limits of {@link Instant} that no calculation overflows. */
+	static final Instant TIME_MAX = Instant.parse("9999-12-31T23:59:59Z");
+
+	static JobRecord declared(String job, Instant since, String runner, @Nullable Instant next) {
+		return new JobRecord(job, Stage.DECLARED, since, 0, 0, runner, since, Duration.ZERO, next);
+	}
+
+	JobRecord withNext(@Nullable Instant other) {
+		return Objects.equals(other, this.next) ? this : new JobRecord(this.job, this.stage, this.time, this.attempt,
+				this.revision + 1, this.runner, this.started, this.duration, other);
+	}
+
+	JobRecord ended(Stage outcome, Duration took) {
+		return new JobRecord(this.job, outcome, this.time, this.attempt, this.revision, this.runner, this.started, took,
+				this.next);
+	}
+
+	void write(DataOutput out) throws IOException {
+		out.writeUTF(this.job);
+		out.writeByte(this.stage.code);
+		writeTime(out, this.time);
+		out.writeByte(this.attempt);
+		out.writeInt(this.revision);
+		out.writeUTF(this.runner);
+		writeTime(out, this.started);
+		out.writeInt((int) Math.min(this.duration.toMillis(), Integer.MAX_VALUE));
+		out.writeBoolean(this.next != null);
+		if (this.next != null) {
+			writeTime(out, this.next);
+		}
+	}
+
+	private static void writeTime(DataOutput out, Instant time) throws IOException {
+		out.writeLong(time.getEpochSecond());
+		out.writeInt(time.getNano());
+	}
+
+	static JobRecord read(DataInput in) throws IOException {
+		return new JobRecord(readName(in), Stage.of(in.readByte()), readTime(in), in.readUnsignedByte(), in.readInt(),
+				readName(in), readTime(in), Duration.ofMillis(Math.max(0, in.readInt())),
+				in.readBoolean() ? readTime(in) : null);
+	}
+
+	private static String readName(DataInput in) throws IOException {
+		String name = in.readUTF();
+		if (name.length() > NodeJobs.NAME_CHARS_MAX || !Names.isValid(name)) {
+			throw new IOException("a record of a job has an invalid name");
+		}
+		return name;
+	}
+
+	private static Instant readTime(DataInput in) throws IOException {
+		long seconds = in.readLong();
+		if (seconds < 0 || seconds > TIME_MAX.getEpochSecond()) {
+			throw new IOException("a record of a job has an invalid time");
+		}
+		return Instant.ofEpochSecond(seconds, in.readInt());
+	}
+
+	enum Stage {
+
+		DECLARED(0), RUNNING(1), SUCCEEDED(2), FAILED(3), ABANDONED(4);
+
+		private final int code;
+
+		Stage(int code) {
+			this.code = code;
+		}
+
+		private static Stage of(int code) throws IOException {
+			return Stream.of(values())
+				.filter((stage) -> stage.code == code)
+				.findFirst()
+				.orElseThrow(() -> new IOException("a record of a job has the unknown stage " + code));
+		}
+
+	}
+
+}

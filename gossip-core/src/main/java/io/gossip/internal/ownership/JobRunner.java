@@ -1,0 +1,231 @@
+package io.gossip.internal.ownership;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+
+import io.gossip.GossipException;
+import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.support.Warning;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs the scheduled jobs that this node owns, during one of its runs. The node thread
+ * decides, and each job's lane evaluates its schedule and runs it.
+ */
+final class JobRunner {
+
+	/** How long a run waits for its record to reach the peers and the disk. */
+	private static final Duration RECORD_TIMEOUT = Duration.ofSeconds(1);
+
+	/** A run that begins later than this is logged as made up. */
+	private static final Duration PUNCTUAL = Duration.ofSeconds(1);
+
+	/** A job whose record has expired is declared again, but not with an expired date. */
+	private static final Duration DECLARED_MAX = Duration.ofDays(1);
+
+	private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+	private final NodeParts parts;
+
+	private final Scheduler scheduler;
+
+	private final OwnershipRun run;
+
+	private final Instant started;
+
+	private final Map<NodeJobs.Declaration, Plan> plans = new LinkedHashMap<>();
+
+	JobRunner(NodeParts parts, OwnershipRun run) {
+		this.parts = parts;
+		this.scheduler = parts.scheduler();
+		this.run = run;
+		this.started = this.scheduler.now();
+	}
+
+	/** Begins whatever is due. */
+	void check() {
+		this.plans.keySet().removeIf((job) -> !this.parts.jobs().isDeclared(job));
+		for (NodeJobs.Declaration job : this.parts.jobs().declarations()) {
+			Plan plan = this.plans.computeIfAbsent(job, (absent) -> new Plan());
+			JobRecord last = this.run.recordOf(job.name());
+			if (!plan.isPending && (last == null || isToBeAdvanced(job, plan, last))) {
+				plan.isPending = true;
+				String runner = Objects.requireNonNull(this.parts.work().assignment()).self().name();
+				job.lane().execute(() -> evaluate(job, plan, last, runner));
+			}
+		}
+	}
+
+	private boolean isToBeAdvanced(NodeJobs.Declaration job, Plan plan, JobRecord last) {
+		boolean isDue = last.next() != null && !last.next().isAfter(this.scheduler.now());
+		return (isDue || !last.equals(plan.checked)) && this.parts.work().owns(job.key())
+				&& !this.parts.work().isRunning(job.key());
+	}
+
+	/** Returns the time until the next run, or a limit if that is shorter. */
+	long nanosUntilDue(long limitNanos) {
+		Instant now = this.scheduler.now();
+		long nanos = limitNanos;
+		for (Plan plan : this.plans.values()) {
+			Instant next = (plan.checked != null) ? plan.checked.next() : null;
+			if (next != null && next.isAfter(now) && next.isBefore(now.plusNanos(nanos))) {
+				nanos = Duration.between(now, next).toNanos();
+			}
+		}
+		return nanos;
+	}
+
+	/** Runs in the job's lane. */
+	private void evaluate(NodeJobs.Declaration job, Plan plan, @Nullable JobRecord last, String runner) {
+		Instant now = this.scheduler.now();
+		Instant declared = Collections.max(List.of(job.declared(), this.started, now.minus(DECLARED_MAX)));
+		try {
+			JobRecord next = (last != null) ? job.timetable().advance(last, declared, now, runner)
+					: JobRecord.declared(job.name(), declared, runner, job.timetable().first(declared));
+			this.scheduler.execute(() -> apply(job, plan, last, next));
+		}
+		catch (Throwable ex) {
+			this.scheduler.schedule(RETRY_NANOS, () -> plan.isPending = false);
+			// The lane logs it like the exception of a listener.
+			throw new GossipException("Cannot compute the next time of " + job.key(), ex);
+		}
+	}
+
+	private void apply(NodeJobs.Declaration job, Plan plan, @Nullable JobRecord last, JobRecord next) {
+		plan.isPending = false;
+		this.run.updateSoon();
+		if (!this.run.isMember() || !this.parts.jobs().isDeclared(job)
+				|| !Objects.equals(last, this.run.recordOf(job.name()))) {
+			return;
+		}
+		if (last == null) {
+			declare(plan, next);
+		}
+		else if (next.stage() == JobRecord.Stage.RUNNING) {
+			begin(job, last, next);
+		}
+		else if (next.stage() != last.stage()) {
+			abandon(job, next);
+		}
+		else {
+			plan.checked = next;
+			if (!next.equals(last)) {
+				this.run.write(next);
+			}
+		}
+	}
+
+	private void declare(Plan plan, JobRecord declared) {
+		this.run.write(declared);
+		if (this.run.recordOf(declared.job()) == null) {
+			// The memory has refused the record, and has said why.
+			plan.isPending = true;
+			this.scheduler.schedule(RETRY_NANOS, () -> plan.isPending = false);
+		}
+	}
+
+	private void abandon(NodeJobs.Declaration job, JobRecord abandoned) {
+		if (this.parts.work().owns(job.key())) {
+			this.run.write(abandoned);
+			this.parts.counters().countJobFailure(job.name());
+			this.parts.warnings()
+				.raise(Warning.JOB_ABANDONED, job.name(), "The run of " + job.key() + " was interrupted twice, last at "
+						+ abandoned.runner()
+						+ ", so the job now waits for its next time. Check whether it crashes its process, or takes"
+						+ " longer than a shutdown may.");
+		}
+	}
+
+	/** The record is written first, because the job may end this process at once. */
+	private void begin(NodeJobs.Declaration job, JobRecord last, JobRecord running) {
+		Work.Item item = this.parts.work().tryBegin(job.key(), false);
+		if (item == null) {
+			return;
+		}
+		this.parts.counters().countJobRun(job.name(), logLateness(job, last, running));
+		var unused = this.run.writeDurably(running, RECORD_TIMEOUT).thenRun(() -> {
+			if (this.run.isMember()) {
+				job.lane().execute(() -> execute(job, running, item));
+			}
+			else {
+				item.end();
+			}
+		});
+	}
+
+	/**
+	 * Returns by how many nanoseconds a run is late, counted from the first time owed.
+	 */
+	private long logLateness(NodeJobs.Declaration job, JobRecord last, JobRecord running) {
+		boolean isRepeated = last.stage() == JobRecord.Stage.RUNNING;
+		Instant owed = isRepeated ? last.time() : last.next();
+		if (owed == null || owed.isAfter(running.time()) || job.timetable().isFirstAtOnce(last)) {
+			owed = running.time();
+		}
+		Duration lateness = Duration.between(owed, running.started());
+		String later = owed.equals(running.time()) ? "" : ", together with all runs up to " + running.time();
+		if (isRepeated) {
+			NodeParts.LOGGER.info("Repeating the run of {} for {}, which {} did not finish{}", job.key(), owed,
+					last.runner(), later);
+		}
+		else if (lateness.compareTo(PUNCTUAL) > 0 || !later.isEmpty()) {
+			NodeParts.LOGGER.info("Making up the run of {} for {}, {} ms late{}", job.key(), owed, lateness.toMillis(),
+					later);
+		}
+		return TimeUnit.NANOSECONDS.convert(lateness);
+	}
+
+	/** Runs in the job's lane. */
+	private void execute(NodeJobs.Declaration job, JobRecord running, Work.Item item) {
+		long startNanos = this.scheduler.nanoTime();
+		CompletionStage<?> stage;
+		try {
+			stage = item.run(() -> job.task().apply(running.time()));
+		}
+		catch (Throwable ex) {
+			stage = CompletableFuture.failedStage(ex);
+		}
+		var unused = stage.whenComplete((result, failure) -> {
+			Duration duration = Duration.ofNanos(this.scheduler.nanoTime() - startNanos);
+			// An interrupted run stays unfinished in the record, so that it is repeated.
+			boolean isFinished = !item.isInterrupted();
+			JobRecord ended = running.ended((failure != null) ? JobRecord.Stage.FAILED : JobRecord.Stage.SUCCEEDED,
+					duration.truncatedTo(ChronoUnit.MILLIS));
+			this.scheduler.execute(() -> finish(isFinished ? ended : null, item));
+			if (failure != null && isFinished) {
+				NodeParts.LOGGER.error("The run of {} for {} has failed. The job runs again at its next time",
+						job.key(), running.time(), failure);
+			}
+		});
+	}
+
+	private void finish(@Nullable JobRecord ended, Work.Item item) {
+		if (ended != null && this.run.isMember()) {
+			this.run.write(ended);
+		}
+		if (ended != null && ended.stage() == JobRecord.Stage.FAILED) {
+			this.parts.counters().countJobFailure(ended.job());
+		}
+		item.end();
+	}
+
+	private static final class Plan {
+
+		/** The last record that was found to match this node's schedule. */
+		private @Nullable JobRecord checked;
+
+		/** Whether the schedule is being evaluated, or that has just failed. */
+		private boolean isPending;
+
+	}
+
+}

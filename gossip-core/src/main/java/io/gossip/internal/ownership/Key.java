@@ -1,0 +1,57 @@
+package io.gossip.internal.ownership;
+
+import java.util.Collection;
+import java.util.Objects;
+import java.util.stream.Collectors;
+
+import io.gossip.Ownership;
+import io.gossip.internal.text.Names;
+
+/**
+ * Something that has one owner. Jobs and the keys of {@link Ownership} have separate
+ * namespaces.
+ */
+record Key(boolean isJob, String name) implements Comparable<Key> {
+
+	/**
+	 * Stands for all keys that are not jobs, because nobody declares those one by one.
+	 */
+	static final Key UNDECLARED = new Key(false, "");
+
+	private static final int CHARS_MAX = 200;
+
+	private static final int LISTED_MAX = 10;
+
+	/** Returns a key of the application, abbreviated so that it fits into a report. */
+	static Key of(String name) {
+		Objects.requireNonNull(name, "key");
+		return new Key(false, (name.length() <= CHARS_MAX) ? name
+				: name.substring(0, CHARS_MAX) + "..." + Long.toHexString(KeyOwner.hash(name)));
+	}
+
+	static Key ofJob(String name) {
+		return new Key(true, name);
+	}
+
+	/** Returns the first few of some keys, for a message. */
+	static String list(Collection<Key> keys) {
+		String first = keys.stream().limit(LISTED_MAX).map(Key::toString).collect(Collectors.joining(", "));
+		return (keys.size() > LISTED_MAX) ? first + " and " + (keys.size() - LISTED_MAX) + " more" : first;
+	}
+
+	/** Returns what an instance must have declared in order to own this key. */
+	Key scope() {
+		return this.isJob ? this : UNDECLARED;
+	}
+
+	@Override
+	public int compareTo(Key other) {
+		return (this.isJob != other.isJob) ? (this.isJob ? -1 : 1) : this.name.compareTo(other.name);
+	}
+
+	@Override
+	public String toString() {
+		return (this.isJob ? "job '" : "key '") + Names.clean(this.name) + "'";
+	}
+
+}

@@ -1,0 +1,229 @@
+package io.gossip.internal.ownership;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import io.gossip.Member;
+import io.gossip.ServiceMetadata;
+import io.gossip.config.Settings;
+import io.gossip.internal.support.Warning;
+import io.gossip.internal.support.Warnings;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Logs handovers, and warns when a key or job stays unserved. Only the node thread calls
+ * the methods.
+ */
+final class OwnershipMonitor {
+
+	/** Starts, handovers and failovers are over well within this time. */
+	private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
+	private final NodeParts parts;
+
+	private final OwnershipNode node;
+
+	private final Peers peers;
+
+	private final Function<String, @Nullable JobRecord> records;
+
+	/** Since when each problem has lasted. */
+	private final Map<Problem, Long> sinceNanos = new LinkedHashMap<>();
+
+	/** The texts of the problems that the current check has found. */
+	private final Map<Problem, Supplier<String>> found = new LinkedHashMap<>();
+
+	OwnershipMonitor(NodeParts parts, OwnershipNode node, Peers peers, Function<String, @Nullable JobRecord> records) {
+		this.parts = parts;
+		this.node = node;
+		this.peers = peers;
+		this.records = records;
+	}
+
+	void onAssignment(@Nullable Assignment previous, Assignment next) {
+		Set<Key> keys = this.parts.keys().knownKeys();
+		this.parts.jobs().declarations().forEach((job) -> keys.add(job.key()));
+		Map<String, List<Key>> changes = new TreeMap<>();
+		for (Key key : keys) {
+			String change = describeChange(key, previous, next);
+			if (change != null) {
+				changes.computeIfAbsent(change, (absent) -> new ArrayList<>()).add(key);
+			}
+		}
+		changes.forEach((change, changed) -> NodeParts.LOGGER.info("{} {}", change, Key.list(changed)));
+	}
+
+	private static @Nullable String describeChange(Key key, @Nullable Assignment previous, Assignment next) {
+		boolean wasGranted = previous != null && previous.isGranted(key);
+		Member assignee = next.assignee(key);
+		if (next.isGranted(key)) {
+			return wasGranted ? null : "Taking over";
+		}
+		if (wasGranted && !next.isAssigned(key)) {
+			return (assignee != null) ? "Letting " + assignee.name() + " take over" : "Giving up";
+		}
+		Member holder = findHolder(key, next);
+		return (holder != null && (previous == null || findHolder(key, previous) == null))
+				? "Waiting until " + holder.name() + " has finished its work on" : null;
+	}
+
+	/** Returns the instance that keeps this node from a key which is assigned to it. */
+	private static @Nullable Member findHolder(Key key, Assignment assignment) {
+		return assignment.present()
+			.filter((rival) -> rival.statement().busy().contains(key) && assignment.isAssigned(key))
+			.map(Assignment.Rival::member)
+			.findFirst()
+			.orElse(null);
+	}
+
+	/** Raises the warnings whose cause has lasted, and clears those that are over. */
+	void check(Assignment assignment, boolean isDraining) {
+		if (!isDraining) {
+			checkEligibility(assignment);
+			checkHandovers(assignment);
+			checkListeners();
+			this.parts.jobs().declarations().forEach((job) -> checkJob(job.key(), assignment));
+		}
+		long nowNanos = this.parts.scheduler().nanoTime();
+		Warnings warnings = this.parts.warnings();
+		for (Problem problem : List.copyOf(this.sinceNanos.keySet())) {
+			if (!this.found.containsKey(problem)) {
+				this.sinceNanos.remove(problem);
+				warnings.clear(problem.kind, problem.subject);
+			}
+		}
+		this.found.forEach((problem, text) -> {
+			long since = this.sinceNanos.computeIfAbsent(problem, (absent) -> nowNanos);
+			if (problem.isCertain || nowNanos - since >= PATIENCE_NANOS) {
+				warnings.raise(problem.kind, problem.subject, text.get());
+			}
+		});
+		this.found.clear();
+	}
+
+	private void add(Warning kind, String subject, Supplier<String> text) {
+		this.found.put(new Problem(kind, subject, false), text);
+	}
+
+	private void checkEligibility(Assignment assignment) {
+		OwnershipEligibility.State state = assignment.state();
+		boolean hasBeenCandidate = assignment.term() > 0;
+		Member informed = (state == OwnershipEligibility.State.SETTLING) ? this.peers.findBetterInformed() : null;
+		if (state == OwnershipEligibility.State.NO_QUORUM) {
+			this.found.put(new Problem(Warning.OWNS_NOTHING, "quorum", hasBeenCandidate),
+					() -> "This instance owns no keys, because fewer than " + this.parts.config().get(Settings.QUORUM)
+							+ " instances of its service answer, itself included. Start more instances, check the"
+							+ " network between them, or lower gossip.ownership.quorum.");
+		}
+		else if (informed != null) {
+			add(Warning.OWNS_NOTHING, "roster", () -> "This instance owns no keys, because " + informed.name()
+					+ " knows of an instance that this one cannot see. Compare the views of the two.");
+		}
+		else if (state == OwnershipEligibility.State.UNAVAILABLE && !hasBeenCandidate
+				&& this.node.self().metadata().containsKey(ServiceMetadata.READY)) {
+			add(Warning.OWNS_NOTHING, "ready",
+					() -> "This instance owns no keys, because it has not become ready. A Spring Boot application"
+							+ " is ready once all its runners have returned and its readiness checks pass.");
+		}
+		else if (assignment.candidates() == 0
+				&& (state == OwnershipEligibility.State.UNAVAILABLE || state == OwnershipEligibility.State.DECLINED)) {
+			add(Warning.OWNS_NOTHING, "nobody",
+					() -> "No instance of this service can own keys, so its singleton jobs do not run."
+							+ " This instance cannot, because " + state.obstacle()
+							+ ". Bring an instance into service.");
+		}
+	}
+
+	private void checkHandovers(Assignment assignment) {
+		for (Member silent : this.peers.silent()) {
+			add(Warning.HANDOVER_HANGS, silent.name(),
+					() -> "Keys and jobs cannot be handed over between this instance and " + silent.name()
+							+ ", because it is a member but has not answered for 30 s. Check whether it is paused,"
+							+ " and whether TCP passes both ways.");
+		}
+		assignment.present()
+			.forEach((rival) -> rival.statement()
+				.busy()
+				.stream()
+				.filter((key) -> assignment.isAssigned(key) && !isRunningAsUsual(key))
+				.forEach((key) -> add(Warning.HANDOVER_HANGS, key.toString(),
+						() -> "The handover of " + key + " to this instance hangs, because a job or listener of "
+								+ rival.member().name() + " has been working on it for more than 30 s since it moved."
+								+ " If that is not normal, take a thread dump there, and restart it.")));
+		for (Work.Item item : this.parts.work().items()) {
+			if (!item.isListener && !assignment.isAssigned(item.key) && !isRunningAsUsual(item.key)) {
+				add(Warning.HANDOVER_HANGS, item.key.toString(),
+						() -> "The handover of " + item.key + " hangs, because its job is still running here more than"
+								+ " 30 s after it moved. If that is not normal, take a thread dump, and restart this"
+								+ " instance.");
+			}
+		}
+	}
+
+	private void checkListeners() {
+		this.parts.keys()
+			.forEachCall((key, call) -> add(Warning.HANDOVER_HANGS, key + " " + call,
+					() -> "A listener for " + key + " has not returned for 30 s, so the key can neither be handed over"
+							+ " nor taken up. Let the listener hand long work to another thread."));
+		for (Key key : this.parts.keys().failedToStart()) {
+			this.found.put(new Problem(Warning.HANDOVER_HANGS, key + " failed", true),
+					() -> "A listener threw an exception when this instance gained " + key + ", so its work may not be"
+							+ " running, and no other instance takes it over. See the log, and restart this instance.");
+		}
+	}
+
+	/** Returns whether a scheduled job has not yet taken twice as long as last time. */
+	private boolean isRunningAsUsual(Key key) {
+		JobRecord record = key.isJob() ? this.records.apply(key.name()) : null;
+		return record != null && isWithinUsualDuration(record.started(), record);
+	}
+
+	private boolean isWithinUsualDuration(Instant since, JobRecord record) {
+		return this.parts.scheduler().now().isBefore(since.plus(record.duration().multipliedBy(2)));
+	}
+
+	/** Only the instance that should run a job warns, or all if there is none. */
+	private void checkJob(Key key, Assignment assignment) {
+		JobRecord record = this.records.apply(key.name());
+		Instant due = (record != null) ? NodeJobs.dueTime(record, assignment) : null;
+		boolean isOrphaned = assignment.assignee(key) == null && assignment.candidates() > 0;
+		if (record == null || due == null || isWithinUsualDuration(due, record)
+				|| !(assignment.isAssigned(key) || isOrphaned)) {
+			return;
+		}
+		add(Warning.JOB_OVERDUE, key + " " + due, () -> {
+			String cause = "its handover to this instance has not finished. See the other warnings.";
+			if (isOrphaned) {
+				cause = "no instance that declares it can own it. Bring one into service.";
+			}
+			else if (NodeJobs.isRunning(record, assignment)) {
+				cause = "its run for " + record.time() + " is still going on at " + record.runner()
+						+ ". If that is not normal, take a thread dump there, and restart that instance.";
+			}
+			else if (assignment.isGranted(key)) {
+				cause = "its schedule does not yield a time. Check the function that computes it.";
+			}
+			return "The " + key + " has been due since " + due + ", but " + cause;
+		});
+	}
+
+	/**
+	 * Something that may become a warning.
+	 *
+	 * @param kind the warning
+	 * @param subject tells apart several problems of one kind
+	 * @param isCertain whether it is a fault at once, instead of only if it lasts
+	 */
+	private record Problem(Warning kind, String subject, boolean isCertain) {
+
+	}
+
+}

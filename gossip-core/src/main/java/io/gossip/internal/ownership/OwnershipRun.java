@@ -1,0 +1,410 @@
+package io.gossip.internal.ownership;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
+
+import io.gossip.Member;
+import io.gossip.ServiceMetadata;
+import io.gossip.Subscription;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.text.Names;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Ownership during one run of a node. Whatever has happened, {@link #update} derives
+ * everything again: whether this node is a candidate, which keys it is granted, what it
+ * tells its peers, and which jobs are due. An application that uses neither ownership nor
+ * jobs only answers, and runs no timer. Only the node thread calls the methods, unless
+ * noted.
+ */
+public final class OwnershipRun {
+
+	/** The name of ownership's messages among those of the protocol. */
+	public static final String TOPIC = "ownership";
+
+	private static final int TICKS_PER_INTERVAL = 4;
+
+	/** A first use that comes later than this after the join is not part of the start. */
+	private static final long FIRST_USE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+	private final NodeParts parts;
+
+	private final Scheduler scheduler;
+
+	private final Work work;
+
+	private final OwnershipNode node;
+
+	private final String service;
+
+	private final boolean isEnabled;
+
+	private final JobMemory memory;
+
+	private final Channel channel;
+
+	private final Witness witness;
+
+	private final Peers peers;
+
+	private final OwnershipEligibility eligibility;
+
+	private final JobRunner runner;
+
+	private final OwnershipMonitor monitor;
+
+	private final Drain drain;
+
+	/** The version since which this node has been a candidate for each scope. */
+	private final Map<Key, Long> claimed = new TreeMap<>();
+
+	private final List<Waiter> waiters = new ArrayList<>();
+
+	private final AtomicBoolean isUpdateDue = new AtomicBoolean();
+
+	private volatile boolean isMember;
+
+	private volatile Role role;
+
+	private Set<Key> scopes = Set.of();
+
+	private long joinedNanos;
+
+	/** See {@link Statement#isFirstUse()}. It ends when the peers have confirmed it. */
+	private boolean isFirstUse;
+
+	private @Nullable Subscription timer;
+
+	private long timerNanos;
+
+	/**
+	 * Creates the ownership of a node that has not joined yet.
+	 * @param isFindable whether other nodes can have this node's address among their
+	 * seeds
+	 */
+	public OwnershipRun(NodeParts parts, OwnershipNode node, boolean isFindable) {
+		GossipConfig config = parts.config();
+		this.parts = parts;
+		this.scheduler = parts.scheduler();
+		this.work = parts.work();
+		this.node = node;
+		this.service = Objects.requireNonNull(Names.normalizeService(config.find(Settings.SERVICE).orElse("")));
+		this.isEnabled = config.get(Settings.OWNERSHIP_ENABLED);
+		this.memory = new JobMemory(this.service, this.scheduler, parts.warnings(), node);
+		this.channel = new Channel(node);
+		this.witness = new Witness(this.scheduler, node, this.channel, this.memory, this::isMember);
+		this.peers = new Peers(node, this.channel, this.memory, this.service,
+				OwnershipEligibility.takeoverNanos(config));
+		this.eligibility = new OwnershipEligibility(this.scheduler, node, this.peers, parts.warnings(), config,
+				isFindable);
+		this.runner = new JobRunner(parts, this);
+		this.monitor = new OwnershipMonitor(parts, node, this.peers, this::recordOf);
+		this.drain = new Drain(parts);
+		this.role = findRole();
+	}
+
+	/**
+	 * Begins the run.
+	 * @param records the records of jobs from the state directory
+	 */
+	public void start(List<byte[]> records) {
+		this.work.attach(this);
+		this.role = findRole();
+		this.memory.restore(records);
+	}
+
+	/** Adds what the other members must know to the metadata. Any thread may call it. */
+	public void describe(Map<String, String> metadata) {
+		this.role.describe(metadata);
+		if (this.drain.isAnnounced()) {
+			metadata.put(ServiceMetadata.READY, "draining");
+		}
+	}
+
+	private Role findRole() {
+		if (!this.isEnabled) {
+			return Role.DECLINED;
+		}
+		if (this.parts.keys().isUsed() && this.eligibility.state().isEstablished()) {
+			return Role.KEYS;
+		}
+		return isUsed() ? Role.STANDBY : Role.NONE;
+	}
+
+	private boolean isUsed() {
+		return this.parts.keys().isUsed() || this.parts.jobs().isUsed();
+	}
+
+	/** Records that this node has become a member. */
+	public void joined() {
+		this.isMember = true;
+		this.joinedNanos = this.scheduler.nanoTime();
+		this.eligibility.joined(this.joinedNanos);
+		update();
+	}
+
+	/** Records that this node is no longer a member. Any thread may call this method. */
+	public void left() {
+		if (this.isMember) {
+			this.isMember = false;
+			this.work.assign(null, 0);
+			this.parts.keys().announce((key) -> true);
+			updateSoon();
+		}
+	}
+
+	/** Handles a new view. */
+	public void onView() {
+		if (this.isMember) {
+			this.eligibility.onView(this.scheduler.nanoTime());
+			this.witness.passOn();
+			if (isUsed() || !this.peers.isEmpty()) {
+				scan();
+				update();
+			}
+		}
+	}
+
+	private void scan() {
+		this.peers.scan(this.scheduler.nanoTime(), this.isEnabled && isUsed(),
+				this.isEnabled && this.parts.jobs().isUsed());
+	}
+
+	/** Handles a message of {@link #TOPIC}. */
+	public void onMessage(Member origin, byte[] payload) {
+		Channel.Delivery delivery;
+		try {
+			delivery = this.isMember ? this.channel.receive(origin, payload) : null;
+		}
+		catch (IOException | IllegalArgumentException ex) {
+			this.parts.counters().countDrop(DropReason.MALFORMED);
+			return;
+		}
+		if (delivery == null) {
+			return;
+		}
+		Report report = delivery.report();
+		report.records().forEach((record) -> this.memory.merge(report.service(), record));
+		if (report.service().equals(this.service) && !report.isCopy()) {
+			this.peers.onReport(this.scheduler.nanoTime(), delivery);
+			updateSoon();
+		}
+		else {
+			this.witness.onReport(delivery);
+		}
+	}
+
+	/** Any thread may call this method. */
+	void updateSoon() {
+		if (this.isUpdateDue.compareAndSet(false, true)) {
+			this.scheduler.execute(() -> {
+				this.isUpdateDue.set(false);
+				update();
+			});
+		}
+	}
+
+	private void update() {
+		long nowNanos = this.scheduler.nanoTime();
+		if (this.isMember) {
+			assign(nowNanos);
+			report(nowNanos);
+		}
+		if (this.isMember && isUsed()) {
+			if (this.isEnabled) {
+				this.runner.check();
+			}
+			armTimer(nowNanos);
+		}
+		Role previous = this.role;
+		this.role = findRole();
+		if (this.role != previous) {
+			this.scheduler.execute(this.node::publishMetadata);
+		}
+		this.drain.check();
+		this.waiters.removeIf(this::isOver);
+	}
+
+	private void assign(long nowNanos) {
+		declare(nowNanos);
+		this.peers.settle(nowNanos);
+		if (isUsed()) {
+			this.eligibility.decide(nowNanos, this.drain.hasBegun());
+		}
+		OwnershipEligibility.State state = this.eligibility.state();
+		Set<Key> wanted = (state == OwnershipEligibility.State.ELIGIBLE) ? this.scopes : Set.of();
+		this.claimed.keySet().retainAll(wanted);
+		wanted.forEach((scope) -> this.claimed.computeIfAbsent(scope, (absent) -> this.peers.nextVersion()));
+		long respectedVersion = this.peers.respectedVersion(nowNanos);
+		Set<Key> respected = new TreeSet<>(this.claimed.keySet());
+		respected.removeIf((scope) -> this.claimed.getOrDefault(scope, 0L) > respectedVersion);
+		Assignment previous = this.work.assignment();
+		Assignment next = new Assignment(this.node.self(), state, this.eligibility.term(), this.scopes, respected,
+				this.peers.rivals());
+		if (this.isFirstUse && respected.contains(Key.UNDECLARED)) {
+			this.isFirstUse = false;
+			next.rivals().forEach((rival) -> this.parts.keys().skipOnce(rival.statement().busy()));
+		}
+		boolean hadExpired = this.work.assign(next, this.eligibility.expiryNanos());
+		if (previous == null || previous.term() != next.term() || hadExpired) {
+			this.parts.keys().announce((key) -> true);
+		}
+		else if (!previous.equals(next)) {
+			this.parts.keys().announce((key) -> !Objects.equals(previous.ownerOf(key), next.ownerOf(key)));
+		}
+		if (isUsed() && !next.equals(previous)) {
+			this.monitor.onAssignment(previous, next);
+		}
+	}
+
+	/** Picks up what the application has declared since the last update. */
+	private void declare(long nowNanos) {
+		Set<Key> declared = new TreeSet<>();
+		this.parts.jobs().declarations().forEach((job) -> declared.add(job.key()));
+		if (this.parts.keys().isUsed()) {
+			declared.add(Key.UNDECLARED);
+			if (!this.scopes.contains(Key.UNDECLARED) && nowNanos - this.joinedNanos > FIRST_USE_NANOS) {
+				this.isFirstUse = true;
+			}
+		}
+		if (!declared.equals(this.scopes)) {
+			this.scopes = declared;
+			scan();
+		}
+	}
+
+	private void report(long nowNanos) {
+		OwnershipEligibility.State state = this.eligibility.state();
+		Statement own = new Statement(state.isEstablished(), state == OwnershipEligibility.State.ELIGIBLE,
+				this.isFirstUse, this.scopes, this.work.busy(), Set.of());
+		this.peers.report(nowNanos, own, takesPart(), this.work::recent);
+	}
+
+	private boolean takesPart() {
+		return this.isEnabled && this.eligibility.state() != OwnershipEligibility.State.UNUSED;
+	}
+
+	/**
+	 * Wakes up when a settling time ends or a job is due, and often enough to notice a
+	 * stall, renew the lease and repeat reports.
+	 */
+	private void armTimer(long nowNanos) {
+		long tickNanos = this.parts.config().get(Settings.PROBE_INTERVAL).toNanos() / TICKS_PER_INTERVAL;
+		long delayNanos = LongStream.concat(LongStream.of(this.eligibility.settledNanos()), this.peers.settledNanos())
+			.map((dueNanos) -> dueNanos - nowNanos)
+			.filter((nanos) -> nanos > 0)
+			.reduce(this.runner.nanosUntilDue(tickNanos), Math::min);
+		if (this.timer != null) {
+			if (this.timerNanos - nowNanos <= delayNanos) {
+				return;
+			}
+			this.timer.close();
+		}
+		this.timerNanos = nowNanos + delayNanos;
+		this.timer = this.scheduler.schedule(delayNanos, () -> {
+			this.timer = null;
+			update();
+			Assignment current = this.work.assignment();
+			if (this.isMember && current != null) {
+				this.monitor.check(current, this.drain.hasBegun());
+			}
+		});
+	}
+
+	/** Returns a future that completes when a condition holds, or at the timeout. */
+	private CompletableFuture<Void> when(BooleanSupplier condition, Duration timeout) {
+		CompletableFuture<Void> over = new CompletableFuture<>();
+		this.waiters
+			.add(new Waiter(condition, over, this.scheduler.schedule(timeout.toNanos(), () -> over.complete(null))));
+		updateSoon();
+		return over;
+	}
+
+	private boolean isOver(Waiter waiter) {
+		boolean isOver = !this.isMember || waiter.over.isDone() || waiter.condition.getAsBoolean();
+		if (isOver) {
+			waiter.timeout.close();
+			this.scheduler.execute(() -> waiter.over.complete(null));
+		}
+		return isOver;
+	}
+
+	/**
+	 * Completes when this node knows which keys it owns, or must wait for long anyway.
+	 */
+	CompletableFuture<Void> whenDecided(Duration timeout) {
+		return when(() -> switch (this.eligibility.state()) {
+			case ELIGIBLE -> Objects.requireNonNull(this.work.assignment()).respected().contains(Key.UNDECLARED);
+			case SETTLING ->
+				this.scheduler.nanoTime() - this.eligibility.settledNanos() < 0 && this.peers.areUpToDate();
+			case UNUSED, NO_QUORUM, CONFIRMING -> false;
+			case DECLINED, UNAVAILABLE, DRAINING -> true;
+		}, timeout);
+	}
+
+	/** Completes when the peers have all that they need before this node leaves. */
+	public CompletableFuture<Void> whenTold(Duration timeout) {
+		return when(() -> !takesPart() || this.peers.areUpToDate(), timeout);
+	}
+
+	/**
+	 * Gives up all keys for the rest of the run.
+	 * @param timeout how long to wait for jobs and listeners; only the first call's
+	 * counts
+	 * @param staysMember whether to tell the others to stop calling this node even if
+	 * there is no work to wait for
+	 * @return a future that completes on the node thread when the wait is over
+	 */
+	public CompletableFuture<Void> drain(Duration timeout, boolean staysMember) {
+		CompletableFuture<Void> drained = this.drain.begin(timeout);
+		update();
+		if (staysMember || !this.work.items().isEmpty()) {
+			this.drain.announce();
+			this.node.publishMetadata();
+		}
+		return drained;
+	}
+
+	/** Any thread may call this method. */
+	boolean isMember() {
+		return this.isMember;
+	}
+
+	/** Any thread may call this method. */
+	@Nullable JobRecord recordOf(String job) {
+		return this.memory.find(this.service, job);
+	}
+
+	void write(JobRecord record) {
+		this.peers.write(record);
+		updateSoon();
+	}
+
+	/** Completes when the record would survive a crash of this process, if it can. */
+	CompletableFuture<Void> writeDurably(JobRecord record, Duration timeout) {
+		long version = this.peers.write(record);
+		CompletableFuture<Void> saved = this.memory.saved();
+		var unused = saved.thenRun(this::updateSoon);
+		return when(() -> saved.isDone() && this.peers.haveReceived(version), timeout);
+	}
+
+	private record Waiter(BooleanSupplier condition, CompletableFuture<Void> over, Subscription timeout) {
+
+	}
+
+}

@@ -1,0 +1,62 @@
+package io.gossip.internal.ownership;
+
+import java.io.DataInput;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The one message of ownership. It carries state rather than a command, so it may be
+ * lost, repeated or overtaken.
+ *
+ * @param service the service whose keys and jobs it concerns
+ * @param version a number that grows with each report of the sender
+ * @param base the version of the sender's last report that the receiver has confirmed.
+ * This report has only what has changed since then, or everything if the base is 0.
+ * @param confirmed the version of the receiver's last report that the sender has applied
+ * @param wantsReply whether the sender waits for a confirmation
+ * @param statement the sender's statement, or null if it is unchanged
+ * @param records what the sender remembers of some jobs
+ */
+record Report(String service, long version, long base, long confirmed, boolean wantsReply,
+		@Nullable Statement statement, List<JobRecord> records) {
+
+	/**
+	 * Returns whether this only copies records, outside of any exchange between peers.
+	 */
+	boolean isCopy() {
+		return this.version == 0;
+	}
+
+	byte[] encode() {
+		return Bytes.of((out) -> {
+			out.writeUTF(this.service);
+			out.writeLong(this.version);
+			out.writeLong(this.base);
+			out.writeLong(this.confirmed);
+			out.writeBoolean(this.wantsReply);
+			out.writeBoolean(this.statement != null);
+			if (this.statement != null) {
+				this.statement.write(out);
+			}
+			out.writeInt(this.records.size());
+			for (JobRecord record : this.records) {
+				record.write(out);
+			}
+		});
+	}
+
+	/** Reads a report, and ignores further bytes, which a later version may add. */
+	static Report decode(byte[] bytes) throws IOException {
+		DataInput in = Bytes.reader(bytes);
+		Report report = new Report(in.readUTF(), in.readLong(), in.readLong(), in.readLong(), in.readBoolean(),
+				in.readBoolean() ? Statement.read(in) : null, new ArrayList<>());
+		for (int left = in.readInt(); left > 0; left--) {
+			report.records.add(JobRecord.read(in));
+		}
+		return report;
+	}
+
+}

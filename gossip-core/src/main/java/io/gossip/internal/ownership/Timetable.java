@@ -1,0 +1,162 @@
+package io.gossip.internal.ownership;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Objects;
+import java.util.function.Function;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The scheduled times of a job, and what follows from them for its record. The methods
+ * call the application's function, so they run in the job's lane.
+ */
+abstract class Timetable {
+
+	/** A run that a crash has interrupted is repeated once. */
+	private static final int ATTEMPTS_MAX = 2;
+
+	static Timetable of(Function<Instant, @Nullable Instant> nextTime) {
+		return new Calendar(nextTime);
+	}
+
+	static Timetable ofRate(Duration rate) {
+		return new FixedRate(rate);
+	}
+
+	/** Returns the first scheduled time after a given one, or null if there is none. */
+	abstract @Nullable Instant next(Instant time);
+
+	/** Returns the first scheduled time of a job that has never run. */
+	abstract @Nullable Instant first(Instant declared);
+
+	/** Returns the last scheduled time that has come, given one that has. */
+	abstract Instant latest(Instant due, Instant now);
+
+	/** Returns whether the first run sets the phase of all later times. */
+	abstract boolean beginsAtOnce();
+
+	/**
+	 * Returns the record that the owner of a job has to write now. It is that of a
+	 * running job if a run is due, and equal to the last one if there is nothing to do.
+	 * @param last the last record, whose run is not going on anywhere
+	 * @param declared since when this instance has known the job
+	 */
+	JobRecord advance(JobRecord last, Instant declared, Instant now, String runner) {
+		if (last.stage() == JobRecord.Stage.RUNNING) {
+			Instant time = latest(last.time(), now);
+			// The attempts add up even if later times have come, because a job that kills
+			// its process may take longer to do so than its period.
+			return (last.attempt() < ATTEMPTS_MAX) ? start(last, time, last.attempt() + 1, now, runner)
+					: new JobRecord(last.job(), JobRecord.Stage.ABANDONED, time, last.attempt(), 0, last.runner(),
+							last.started(), last.duration(), next(time));
+		}
+		Instant due = dueAfter(last, declared, now);
+		if (due == null || due.isAfter(now)) {
+			return last.withNext(due);
+		}
+		return start(last, isFirstAtOnce(last) ? now : latest(due, now), 1, now, runner);
+	}
+
+	boolean isFirstAtOnce(JobRecord last) {
+		return beginsAtOnce() && last.stage() == JobRecord.Stage.DECLARED;
+	}
+
+	private @Nullable Instant dueAfter(JobRecord last, Instant declared, Instant now) {
+		Instant due = (last.stage() == JobRecord.Stage.DECLARED) ? first(last.time()) : next(last.time());
+		// If the recorded schedule owes no run, a past time can only stem from a changed
+		// schedule. A job that is moved from 3:00 to 4:00 at noon has not missed 4:00.
+		boolean isOwed = last.next() != null && !last.next().isAfter(now);
+		return (due != null && due.isBefore(declared) && !isOwed && !beginsAtOnce()) ? next(declared) : due;
+	}
+
+	private JobRecord start(JobRecord last, Instant time, int attempt, Instant now, String runner) {
+		return new JobRecord(last.job(), JobRecord.Stage.RUNNING, time, attempt, 0, runner, now, last.duration(),
+				next(time));
+	}
+
+	private static final class Calendar extends Timetable {
+
+		private final Function<Instant, @Nullable Instant> nextTime;
+
+		private Calendar(Function<Instant, @Nullable Instant> nextTime) {
+			this.nextTime = nextTime;
+		}
+
+		@Override
+		@Nullable Instant next(Instant time) {
+			Instant next = this.nextTime.apply(time);
+			if (next != null && !next.isAfter(time)) {
+				throw new IllegalArgumentException(
+						"The next time after " + time + " must be later than that, but is " + next);
+			}
+			return (next == null || next.isAfter(JobRecord.TIME_MAX)) ? null : next;
+		}
+
+		@Override
+		@Nullable Instant first(Instant declared) {
+			return next(declared);
+		}
+
+		/**
+		 * Searches backwards from now, because millions of times may have been missed.
+		 */
+		@Override
+		Instant latest(Instant due, Instant now) {
+			Instant latest = due;
+			Instant next = next(due);
+			for (Duration back = Duration.ofSeconds(1); hasCome(next, now)
+					&& now.minus(back).isAfter(next); back = back.multipliedBy(2)) {
+				Instant recent = next(now.minus(back));
+				if (hasCome(recent, now)) {
+					next = recent;
+				}
+			}
+			for (; hasCome(next, now); next = next(latest)) {
+				latest = Objects.requireNonNull(next);
+			}
+			return latest;
+		}
+
+		private static boolean hasCome(@Nullable Instant time, Instant now) {
+			return time != null && !time.isAfter(now);
+		}
+
+		@Override
+		boolean beginsAtOnce() {
+			return false;
+		}
+
+	}
+
+	private static final class FixedRate extends Timetable {
+
+		private final Duration rate;
+
+		private FixedRate(Duration rate) {
+			this.rate = rate;
+		}
+
+		@Override
+		@Nullable Instant next(Instant time) {
+			return (Duration.between(time, JobRecord.TIME_MAX).compareTo(this.rate) > 0) ? time.plus(this.rate) : null;
+		}
+
+		@Override
+		Instant first(Instant declared) {
+			return declared;
+		}
+
+		@Override
+		Instant latest(Instant due, Instant now) {
+			return due.plus(this.rate.multipliedBy(Math.max(0, Duration.between(due, now).dividedBy(this.rate))));
+		}
+
+		@Override
+		boolean beginsAtOnce() {
+			return true;
+		}
+
+	}
+
+}

@@ -1,0 +1,124 @@
+package io.gossip.internal.ownership;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+import io.gossip.ClusterView;
+import io.gossip.Member;
+import io.gossip.NodeId;
+import io.gossip.internal.support.Scheduler;
+
+/**
+ * Keeps the records of jobs alive while no instance of their service takes part, because
+ * all are down or have no jobs. Only the node thread calls the methods.
+ */
+final class Witness {
+
+	private static final int WITNESSES = 3;
+
+	private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+	private final Scheduler scheduler;
+
+	private final OwnershipNode node;
+
+	private final Channel channel;
+
+	private final JobMemory memory;
+
+	private final BooleanSupplier isMember;
+
+	/** The copies that other members have confirmed. */
+	private final Set<Copy> confirmed = new LinkedHashSet<>();
+
+	private boolean isRetryDue;
+
+	Witness(Scheduler scheduler, OwnershipNode node, Channel channel, JobMemory memory, BooleanSupplier isMember) {
+		this.scheduler = scheduler;
+		this.node = node;
+		this.channel = channel;
+		this.memory = memory;
+		this.isMember = isMember;
+	}
+
+	/** Returns the members of other services that keep the records of a service. */
+	static List<Member> of(ClusterView view, String service) {
+		return view.members()
+			.stream()
+			.filter((member) -> !KeyOwner.serviceOf(member).equals(service))
+			.filter((member) -> !view.unreachableZones().contains(member.zone()))
+			.sorted(KeyOwner.ranking(service).reversed())
+			.limit(WITNESSES)
+			.toList();
+	}
+
+	/**
+	 * Answers a report about another service or a copy, whose records have been merged.
+	 */
+	void onReport(Channel.Delivery delivery) {
+		Report report = delivery.report();
+		if (report.wantsReply()) {
+			boolean isNew = report.base() == 0 && !report.isCopy();
+			this.channel.send(delivery.sender(), delivery.relay(), new Report(report.service(), report.version(), 0,
+					report.version(), false, null, isNew ? this.memory.all(report.service()) : List.of()));
+		}
+		else if (report.isCopy() && this.memory.services().contains(report.service())) {
+			this.confirmed.add(Copy.of(report.service(), delivery.sender()));
+		}
+	}
+
+	/**
+	 * Copies the records that nobody else looks after to the members that should have
+	 * them.
+	 */
+	void passOn() {
+		Set<Copy> wanted = new LinkedHashSet<>();
+		for (String service : this.memory.services()) {
+			for (Member keeper : findKeepers(service)) {
+				Copy copy = Copy.of(service, keeper);
+				wanted.add(copy);
+				if (!keeper.equals(this.node.self()) && !this.confirmed.contains(copy)) {
+					this.channel.send(keeper, null, new Report(service, 0, 0, 0, true, null, this.memory.all(service)));
+					retrySoon();
+				}
+			}
+		}
+		this.confirmed.retainAll(wanted);
+	}
+
+	private List<Member> findKeepers(String service) {
+		ClusterView view = this.node.view();
+		List<Member> instances = view.members()
+			.stream()
+			.filter((member) -> KeyOwner.serviceOf(member).equals(service))
+			.filter((member) -> !view.unreachableZones().contains(member.zone()))
+			.toList();
+		return instances.stream().anyMatch((member) -> Role.of(member).takesPart()) ? List.of()
+				: Stream.concat(instances.stream(), of(view, service).stream()).toList();
+	}
+
+	private void retrySoon() {
+		if (!this.isRetryDue) {
+			this.isRetryDue = true;
+			this.scheduler.schedule(RETRY_NANOS, () -> {
+				this.isRetryDue = false;
+				if (this.isMember.getAsBoolean()) {
+					passOn();
+				}
+			});
+		}
+	}
+
+	private record Copy(String service, NodeId keeper, int startId) {
+
+		static Copy of(String service, Member keeper) {
+			return new Copy(service, keeper.id(), keeper.startId());
+		}
+
+	}
+
+}

@@ -1,0 +1,231 @@
+package io.gossip.internal.ownership;
+
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.gossip.Member;
+import io.gossip.internal.support.Scheduler;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The jobs and listeners that work on keys in this process, and the assignment that
+ * permits them. One lock covers both, so that a new assignment either prevents a piece of
+ * work or reports it as busy. Any thread may call the methods.
+ */
+public final class Work {
+
+	/** Longer than the triggers of one schedule are apart on different instances. */
+	static final long RECENT_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+	private static final int RECENT_MAX = 1000;
+
+	private final Scheduler scheduler;
+
+	private final Set<Item> items = new LinkedHashSet<>();
+
+	/** When the application last ran each key, the oldest first. */
+	private final Map<Key, Long> ranNanos = new LinkedHashMap<>();
+
+	private volatile @Nullable Grant grant;
+
+	private volatile @Nullable OwnershipRun run;
+
+	Work(Scheduler scheduler) {
+		this.scheduler = scheduler;
+	}
+
+	void attach(OwnershipRun current) {
+		this.run = current;
+	}
+
+	/** Returns the current or last run of the node, or null before the first. */
+	@Nullable OwnershipRun run() {
+		return this.run;
+	}
+
+	/** Tells the current run that the application has declared or finished something. */
+	void changed() {
+		OwnershipRun current = this.run;
+		if (current != null) {
+			current.updateSoon();
+		}
+	}
+
+	/** Returns the assignment, or null if this node is not a member. */
+	@Nullable Assignment assignment() {
+		Grant current = this.grant;
+		return (current != null) ? current.assignment : null;
+	}
+
+	/**
+	 * Replaces the assignment.
+	 * @param expiryNanos when it is too old to act on, so that a thread which wakes up
+	 * from a stall before the node thread owns nothing
+	 * @return whether the previous assignment had expired
+	 */
+	synchronized boolean assign(@Nullable Assignment next, long expiryNanos) {
+		Grant previous = this.grant;
+		this.grant = (next != null) ? new Grant(next, expiryNanos) : null;
+		return previous != null && isExpired(previous);
+	}
+
+	private boolean isExpired(Grant current) {
+		return this.scheduler.nanoTime() - current.expiryNanos > 0;
+	}
+
+	boolean owns(Key key) {
+		Grant current = this.grant;
+		return current != null && !isExpired(current) && current.assignment.isGranted(key);
+	}
+
+	/** Returns the owner of a key, which is this node exactly if it {@link #owns} it. */
+	@Nullable Member ownerOf(Key key) {
+		Grant current = this.grant;
+		if (current == null) {
+			return null;
+		}
+		Member owner = current.assignment.ownerOf(key);
+		return (current.assignment.self().equals(owner) && isExpired(current)) ? null : owner;
+	}
+
+	/** Registers work on a key, and returns null if this node does not own the key. */
+	synchronized @Nullable Item tryBegin(Key key, boolean isListener) {
+		Assignment current = assignment();
+		if (current == null || !owns(key)) {
+			return null;
+		}
+		Item item = new Item(key, isListener, current);
+		this.items.add(item);
+		return item;
+	}
+
+	synchronized List<Item> items() {
+		return List.copyOf(this.items);
+	}
+
+	synchronized boolean isRunning(Key key) {
+		return this.items.stream().anyMatch((item) -> item.key.equals(key));
+	}
+
+	/** Returns the keys on which work goes on although they are not assigned here. */
+	synchronized Set<Key> busy() {
+		return lost(this.items.stream().map((item) -> item.key));
+	}
+
+	/** Records that the application has just acted as the owner of a key. */
+	synchronized void remember(Key key) {
+		this.ranNanos.remove(key);
+		this.ranNanos.put(key, this.scheduler.nanoTime());
+		if (this.ranNanos.size() > RECENT_MAX) {
+			this.ranNanos.remove(this.ranNanos.keySet().iterator().next());
+		}
+	}
+
+	/** Returns the keys that were run recently, and are not assigned here any more. */
+	synchronized Set<Key> recent() {
+		long nowNanos = this.scheduler.nanoTime();
+		this.ranNanos.values().removeIf((nanos) -> nowNanos - nanos > RECENT_NANOS);
+		return lost(this.ranNanos.keySet().stream());
+	}
+
+	private Set<Key> lost(Stream<Key> keys) {
+		return keys.filter((key) -> !isAssigned(key)).collect(Collectors.toCollection(TreeSet::new));
+	}
+
+	private boolean isAssigned(Key key) {
+		Assignment current = assignment();
+		return current != null && current.isAssigned(key);
+	}
+
+	/** Interrupts all jobs, because a shutdown cannot wait for them any longer. */
+	synchronized void interrupt() {
+		for (Item item : this.items) {
+			item.isInterrupted = true;
+			if (item.thread != null) {
+				this.scheduler.interrupt(item.thread);
+			}
+		}
+	}
+
+	private record Grant(Assignment assignment, long expiryNanos) {
+
+	}
+
+	/** A running job, or a listener that has been told that it owns a key. */
+	final class Item {
+
+		final Key key;
+
+		final boolean isListener;
+
+		/** The assignment under which the work began. */
+		final Assignment permit;
+
+		private @Nullable Thread thread;
+
+		private volatile boolean isInterrupted;
+
+		private Item(Key key, boolean isListener, Assignment permit) {
+			this.key = key;
+			this.isListener = isListener;
+			this.permit = permit;
+		}
+
+		/**
+		 * Runs the application's code on this thread, where a shutdown can interrupt it.
+		 */
+		<T> T run(Supplier<T> code) {
+			setThread(Thread.currentThread());
+			try {
+				return code.get();
+			}
+			finally {
+				setThread(null);
+			}
+		}
+
+		private void setThread(@Nullable Thread current) {
+			synchronized (Work.this) {
+				this.thread = current;
+			}
+		}
+
+		boolean isInterrupted() {
+			return this.isInterrupted;
+		}
+
+		/**
+		 * Returns whether this node has owned the key without a break since the start.
+		 */
+		boolean isPermitted() {
+			synchronized (Work.this) {
+				Assignment current = assignment();
+				return current != null && current.term() == this.permit.term()
+						&& current.self().startId() == this.permit.self().startId() && owns(this.key);
+			}
+		}
+
+		void end() {
+			synchronized (Work.this) {
+				Work.this.items.remove(this);
+				if (!this.isListener && !this.key.isJob()) {
+					remember(this.key);
+				}
+				if (isAssigned(this.key)) {
+					return;
+				}
+			}
+			changed();
+		}
+
+	}
+
+}

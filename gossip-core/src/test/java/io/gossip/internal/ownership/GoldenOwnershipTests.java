@@ -1,0 +1,69 @@
+package io.gossip.internal.ownership;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+import io.gossip.ClusterView;
+import io.gossip.GossipCluster;
+import io.gossip.Member;
+import io.gossip.MemberState;
+import io.gossip.MemberStatus;
+import io.gossip.NodeId;
+import io.gossip.ServiceMetadata;
+import io.gossip.simulator.SimulatedNode;
+import io.gossip.simulator.Simulation;
+import io.gossip.testing.Golden;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The metadata and the messages from which all nodes must conclude alike who owns what.
+ */
+class GoldenOwnershipTests {
+
+	private static ClusterView viewOf(String key, String value) {
+		Map<String, String> metadata = new TreeMap<>(
+				Map.of(ServiceMetadata.SERVICE, "orders", ServiceMetadata.OWNERSHIP, "keys"));
+		metadata.put(key, value);
+		return ClusterView.of(new MemberStatus(Member.of("a", "10.0.0.7:7946", metadata), MemberState.ALIVE, 1));
+	}
+
+	@Test
+	void candidatesAndTheStartTimeKeepTheirMeaning() {
+		Golden golden = new Golden();
+		for (String entry : List.of("gossip.ownership:declined", "gossip.ownership:standby", "gossip.ownership:keys",
+				"gossip.ready:false", "gossip.status:UP", "gossip.status:OUT_OF_SERVICE", "gossip.revoked:true",
+				"gossip.unregistered:true", "version:2")) {
+			String[] parts = entry.split(":");
+			golden.add("may-own." + parts[0] + "." + parts[1],
+					KeyOwner.of(viewOf(parts[0], parts[1]), "job", "orders").isPresent());
+		}
+		SimulatedNode node = Simulation.builder().nodes(1).build().node(0);
+		GossipCluster cluster = node.cluster();
+		node.start();
+		golden.add("started", cluster.localMember().metadata().get(ServiceMetadata.STARTED).replaceAll("\\d", "0"))
+			.assertMatches("candidates");
+	}
+
+	@Test
+	void aReportKeepsItsBytes() throws IOException {
+		Instant time = Instant.parse("2026-05-01T03:00:00.000000007Z");
+		Report report = new Report("orders", 9, 5, 3, true,
+				new Statement(true, false, true, new TreeSet<>(Set.of(Key.UNDECLARED, Key.ofJob("report"))),
+						Set.of(Key.of("shard-1")), Set.of(new NodeId(77))),
+				List.of(new JobRecord("report", JobRecord.Stage.FAILED, time, 2, 1, "a", time.plusSeconds(6),
+						Duration.ofMillis(1500), time.plusSeconds(60))));
+		byte[] bytes = report.encode();
+		new Golden().add("report", bytes).add("long-key", Key.of("k".repeat(300)).name()).assertMatches("ownership-v1");
+		assertThat(Report.decode(Arrays.copyOf(bytes, bytes.length + 4))).isEqualTo(report);
+	}
+
+}

@@ -1,0 +1,483 @@
+package io.gossip.internal.ownership;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.gossip.ClusterJobs;
+import io.gossip.Subscription;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.InstanceStatus;
+import io.gossip.config.Settings;
+import io.gossip.diagnostics.JobStatus;
+import io.gossip.micrometer.GossipMetrics;
+import io.gossip.simulator.SimulatedNode;
+import io.gossip.testing.CapturedLog;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.tuple;
+
+/** Each scheduled time runs once per service, through deployments and crashes. */
+class ScheduledJobsTests {
+
+	private static final Duration MINUTE = Duration.ofMinutes(1);
+
+	private static final Duration HOUR = Duration.ofHours(1);
+
+	/** Long intervals let hours pass quickly. */
+	private static final BiConsumer<SimulatedNode, GossipConfig.Builder> CALM = (node, config) -> config
+		.set(Settings.PROBE_INTERVAL, Duration.ofSeconds(10));
+
+	private final List<Run> runs = new ArrayList<>();
+
+	private Fleet fleet;
+
+	private static Function<Instant, Instant> every(Duration period, Duration offset) {
+		return (time) -> Fleet.EPOCH.plus(offset)
+			.plus(period.multipliedBy(
+					Math.floorDiv(Duration.between(Fleet.EPOCH.plus(offset), time).toNanos(), period.toNanos()) + 1));
+	}
+
+	private static Instant minute(double minutes) {
+		return Fleet.EPOCH.plusMillis(Math.round(60_000 * minutes));
+	}
+
+	private Consumer<Instant> recording(String job, SimulatedNode node) {
+		return (time) -> this.runs.add(new Run(job, time, node, this.fleet.now()));
+	}
+
+	private Consumer<SimulatedNode> job(Duration period, Duration offset) {
+		return (node) -> node.cluster().jobs().schedule("job", every(period, offset), recording("job", node));
+	}
+
+	private Consumer<SimulatedNode> jobEveryMinute() {
+		return job(MINUTE, Duration.ZERO);
+	}
+
+	/**
+	 * Declares a job that runs every ten minutes, from minute 1, until its instance ends.
+	 */
+	private Consumer<SimulatedNode> endlessJob() {
+		return (node) -> ((NodeJobs) node.cluster().jobs()).scheduleAsync("job", every(Duration.ofMinutes(10), MINUTE),
+				(time) -> {
+					recording("job", node).accept(time);
+					return new CompletableFuture<>();
+				});
+	}
+
+	private List<Instant> times() {
+		return this.runs.stream().map(Run::time).toList();
+	}
+
+	private static JobStatus statusAt(SimulatedNode node) {
+		return node.gossipNode().diagnostics().jobs().get(0);
+	}
+
+	private SimulatedNode owner() {
+		return this.fleet.instances.stream()
+			.filter((node) -> node.cluster().localMember().equals(statusAt(node).owner()))
+			.findFirst()
+			.orElseThrow();
+	}
+
+	@Test
+	void twentyFrequentJobsRunOnceAndOnTimeThroughRollingDeployments() {
+		this.fleet = new Fleet((node) -> IntStream.range(0, 20)
+			.forEach((i) -> node.cluster()
+				.jobs()
+				.schedule("job-" + i, every(Duration.ofSeconds(5), Duration.ZERO), recording("job-" + i, node))));
+		this.fleet.start(3).runUntil(minute(0.99));
+		this.runs.clear();
+		IntStream.range(0, 5).forEach((i) -> this.fleet.deploy());
+		this.fleet.runUntil(minute(2.99));
+		assertThat(this.runs).hasSize(20 * 24)
+			.allMatch((run) -> Duration.between(run.time, run.started).toMillis() < 200)
+			.extracting(Run::job, Run::time)
+			.doesNotHaveDuplicates();
+		assertThat(this.fleet.warnings()).isEmpty();
+	}
+
+	@Test
+	void aRunChangesNoViewHashAndCausesNoEvent() {
+		this.fleet = new Fleet(jobEveryMinute());
+		SimulatedNode node = this.fleet.start(3).get(0);
+		long hash = node.view().hash();
+		List<Object> events = new ArrayList<>();
+		for (SimulatedNode each : this.fleet.world.nodes()) {
+			each.cluster().subscribe(events::add);
+			each.cluster().values().subscribe(events::add);
+		}
+		this.fleet.runUntil(minute(3.5));
+		assertThat(times()).containsExactly(minute(1), minute(2), minute(3));
+		assertThat(node.view().hash()).isEqualTo(hash);
+		assertThat(events).isEmpty();
+		assertThat(node.cluster().values().all()).isEmpty();
+	}
+
+	@Test
+	void aTimeThatFallsIntoACrashIsMadeUp() {
+		this.fleet = new Fleet(jobEveryMinute());
+		this.fleet.start(3).runUntil(minute(0.99));
+		this.fleet.crash(owner());
+		this.fleet.run(7);
+		assertThat(times()).containsExactly(minute(1));
+	}
+
+	@Test
+	void otherServicesRememberAJobWhileAllItsInstancesAreDownAndOneRunMakesUpAllTimes() {
+		this.fleet = new Fleet(
+				(node, config) -> config.set(Settings.SERVICE, (node.index() == 2) ? "quotes" : "orders"),
+				jobEveryMinute());
+		this.fleet.start(1).runUntil(minute(1.5));
+		this.fleet.crash(this.fleet.get(0));
+		this.fleet.run(10);
+		SimulatedNode quotes = this.fleet.world.addNode();
+		quotes.cluster();
+		quotes.start();
+		this.fleet.run(10);
+		this.fleet.gateway().restart();
+		this.fleet.runUntil(minute(5.5));
+		this.fleet.start(1).runUntil(minute(6.5));
+		assertThat(times()).containsExactly(minute(1), minute(5), minute(6));
+	}
+
+	@Test
+	void instancesWithoutJobsRememberThoseOfAWorkerThroughTheirOwnDeployment() {
+		Consumer<SimulatedNode> worker = (
+				node) -> node.cluster().jobs().scheduleAtFixedRate("job", HOUR, recording("job", node));
+		this.fleet = new Fleet(worker);
+		this.fleet.start(1).release((node) -> {
+		});
+		this.fleet.start(2).stop(this.fleet.get(0));
+		this.fleet.deploy();
+		this.fleet.gateway().restart();
+		this.fleet.run(30);
+		this.fleet.deploy();
+		this.fleet.release(worker);
+		this.fleet.start(1);
+		assertThat(this.runs).hasSize(1);
+	}
+
+	@Test
+	void aJobThatIsDeclaredLongAfterTheStartAsksTheWitnessesFirst() {
+		this.fleet = new Fleet((node) -> node.cluster().ownership());
+		for (int i = 0; i < 2; i++) {
+			SimulatedNode node = this.fleet.start(1).get(0);
+			node.cluster().jobs().scheduleAtFixedRate("job", HOUR, recording("job", node));
+			this.fleet.run(1);
+			this.fleet.stop(node);
+		}
+		assertThat(this.runs).hasSize(1);
+	}
+
+	@Test
+	void aVeryFrequentJobCausesNoWarning() {
+		this.fleet = new Fleet(job(Duration.ofMillis(200), Duration.ZERO));
+		this.fleet.start(2).run(40);
+		assertThat(this.fleet.warnings()).isEmpty();
+	}
+
+	@Test
+	void aJobThatKillsItsProcessOnlyAfterItsPeriodIsAbandonedToo() {
+		this.fleet = new Fleet((node) -> node.cluster()
+			.jobs()
+			.schedule("job", every(MINUTE, Duration.ZERO), recording("job", node).andThen((time) -> {
+				Fleet.block(node, 65);
+				this.fleet.crash(node);
+			})));
+		this.fleet.start(3).runUntil(minute(3.9));
+		assertThat(times()).containsExactly(minute(1), minute(2));
+		assertThat(statusAt(owner()).nextTime()).isEqualTo(minute(4));
+	}
+
+	@Test
+	void aJobThatOutlastsItsPeriodNeitherOverlapsNorPilesUpNorDelaysAnother() {
+		this.fleet = new Fleet((node) -> {
+			node.cluster().jobs().schedule("quick", every(MINUTE, Duration.ZERO), recording("quick", node));
+			node.cluster()
+				.jobs()
+				.schedule("slow", every(MINUTE, Duration.ZERO),
+						recording("slow", node).andThen((time) -> Fleet.block(node, time.equals(minute(1)) ? 150 : 1)));
+		});
+		this.fleet.start(1).runUntil(minute(4.5));
+		assertThat(this.runs).filteredOn(Run::job, "slow")
+			.extracting(Run::time, (run) -> run.started.truncatedTo(ChronoUnit.SECONDS))
+			.containsExactly(tuple(minute(1), minute(1)), tuple(minute(3), minute(3.5)), tuple(minute(4), minute(4)));
+		assertThat(this.runs).filteredOn(Run::job, "quick")
+			.hasSize(4)
+			.allMatch((run) -> Duration.between(run.time, run.started).toMillis() < 100);
+	}
+
+	@Test
+	void aJobThatKillsItsProcessIsRepeatedOnlyOnce() {
+		this.fleet = new Fleet((node) -> node.cluster()
+			.jobs()
+			.schedule("job", every(Duration.ofMinutes(10), MINUTE),
+					recording("job", node).andThen((time) -> this.fleet.crash(node))));
+		this.fleet.start(4).runUntil(minute(5));
+		assertThat(times()).containsExactly(minute(1), minute(1));
+		assertThat(statusAt(owner()).lastRun().outcome()).isEqualTo(JobStatus.Outcome.ABANDONED);
+		assertThat(statusAt(owner()).nextTime()).isEqualTo(minute(11));
+		assertThat(Fleet.warningsOf(owner())).anyMatch((text) -> text.contains("job 'job'") && text.contains("twice"));
+	}
+
+	@Test
+	void aRunThatAShutdownGaveUpOnIsRepeated() {
+		this.fleet = new Fleet(endlessJob());
+		this.fleet.start(2).runUntil(minute(1.1));
+		this.fleet.stop(owner());
+		this.fleet.run(1);
+		assertThat(statusAt(this.fleet.get(0)).lastRun().outcome()).isEqualTo(JobStatus.Outcome.INTERRUPTED);
+		this.fleet.run(5);
+		assertThat(times()).containsExactly(minute(1), minute(1));
+	}
+
+	@Test
+	void aJobThatHangsIsNamedOnceItsNextTimeIsOverdue() {
+		this.fleet = new Fleet(endlessJob());
+		this.fleet.start(2).runUntil(minute(11.4));
+		assertThat(this.fleet.warnings()).isEmpty();
+		this.fleet.runUntil(minute(12));
+		assertThat(this.fleet.warnings()).singleElement().asString().contains("job 'job'", "still going on");
+		assertThat(this.fleet.instances).allMatch((node) -> statusAt(node).overdue().equals(MINUTE));
+	}
+
+	@Test
+	void aHandoverThatWaitsForAsLongAsTheJobUsuallyTakesIsNoWarning() {
+		this.fleet = new Fleet((node) -> ((NodeJobs) node.cluster().jobs()).scheduleAsync("job",
+				every(Duration.ofMinutes(5), MINUTE), (time) -> {
+					CompletableFuture<Void> done = new CompletableFuture<>();
+					recording("job", node).accept(time);
+					this.fleet.world.after(Duration.ofMinutes(2), () -> done.complete(null));
+					return done;
+				}));
+		this.fleet.start(2).runUntil(minute(6.1));
+		owner().gossipNode().setInstanceStatus(InstanceStatus.OUT_OF_SERVICE);
+		this.fleet.runUntil(minute(7.9));
+		assertThat(this.fleet.warnings()).isEmpty();
+		this.fleet.runUntil(minute(9));
+		assertThat(times()).containsExactly(minute(1), minute(6));
+	}
+
+	@Test
+	void aLongRateRunsAtOnceAndThenOncePerPeriodDespiteTwoDeploymentsInEach() {
+		this.fleet = new Fleet(CALM,
+				(node) -> node.cluster().jobs().scheduleAtFixedRate("job", HOUR, recording("job", node)));
+		this.fleet.start(2);
+		for (int i = 0; i < 4; i++) {
+			this.fleet.deploy();
+			this.fleet.world.run(Duration.ofMinutes(30));
+		}
+		Instant first = times().get(0);
+		assertThat(first).isBefore(minute(1));
+		assertThat(times()).containsExactly(first, first.plus(HOUR), first.plus(HOUR).plus(HOUR));
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { -2, 2 })
+	void aSuccessorWithAnotherClockNeitherRepeatsNorSkipsATime(int offsetSeconds) {
+		this.fleet = new Fleet(jobEveryMinute());
+		this.fleet.start(2);
+		SimulatedNode old = owner();
+		old.setClockOffset(Duration.ofSeconds(offsetSeconds));
+		this.fleet.runUntil(minute(1).minusSeconds(offsetSeconds / 2));
+		this.fleet.stop(old);
+		this.fleet.runUntil(minute(2.5));
+		assertThat(times()).containsExactly(minute(1), minute(2));
+	}
+
+	@Test
+	void aClockThatWasFarAheadIsReportedAndDoesNotStopTheJob() {
+		this.fleet = new Fleet(jobEveryMinute());
+		this.fleet.start(2);
+		SimulatedNode wrong = owner();
+		wrong.setClockOffset(Duration.ofDays(3));
+		this.fleet.run(1);
+		assertThat(this.fleet.warnings()).singleElement().asString().contains("clock of " + wrong.name());
+		wrong.setClockOffset(Duration.ZERO);
+		this.runs.clear();
+		this.fleet.runUntil(minute(2.5));
+		assertThat(times()).containsExactly(minute(1), minute(2));
+	}
+
+	@Test
+	void aJobThatHasBeenForgottenDuringAMonthOutOfServiceRunsAgain() {
+		this.fleet = new Fleet(jobEveryMinute());
+		SimulatedNode node = this.fleet.start(1).get(0);
+		node.gossipNode().setInstanceStatus(InstanceStatus.OUT_OF_SERVICE);
+		this.fleet.world.nodes().forEach((each) -> each.setClockOffset(Duration.ofDays(40)));
+		node.gossipNode().setInstanceStatus(InstanceStatus.UP);
+		this.fleet.run(1);
+		assertThat(this.runs).hasSize(1);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "5,65", "40,40", "1,61" })
+	void aChangedScheduleAppliesFromTheDeploymentOn(int newMinute, int expectedMinute) {
+		this.fleet = new Fleet(CALM, job(HOUR, Duration.ofMinutes(3)));
+		this.fleet.start(2).runUntil(minute(10));
+		this.fleet.release(job(HOUR, Duration.ofMinutes(newMinute)));
+		this.fleet.deploy();
+		assertThat(this.fleet.instances).allMatch((node) -> statusAt(node).nextTime().equals(minute(expectedMinute)));
+		this.fleet.runUntil(minute(70));
+		assertThat(times()).containsExactly(minute(3), minute(expectedMinute));
+	}
+
+	@Test
+	void aChangedRateCountsFromTheLastRun() {
+		this.fleet = new Fleet(
+				(node) -> node.cluster().jobs().scheduleAtFixedRate("job", HOUR, recording("job", node)));
+		this.fleet.start(1);
+		this.fleet.release((node) -> node.cluster().jobs().scheduleAtFixedRate("job", MINUTE, recording("job", node)));
+		this.fleet.deploy();
+		this.fleet.run(60);
+		assertThat(times()).containsExactly(times().get(0), times().get(0).plus(MINUTE));
+	}
+
+	@Test
+	void aJobThatThrowsIsLoggedAndCountedAndRunsAgainAtItsNextTime() {
+		this.fleet = new Fleet((node) -> node.cluster()
+			.jobs()
+			.schedule("job", every(MINUTE, Duration.ZERO), recording("job", node).andThen((time) -> {
+				throw new StackOverflowError("thrown by the test");
+			})));
+		SimulatedNode node = this.fleet.start(1).get(0);
+		MeterRegistry registry = new SimpleMeterRegistry();
+		GossipMetrics metrics = new GossipMetrics(node.gossipNode());
+		metrics.bindTo(registry);
+		try (CapturedLog log = new CapturedLog()) {
+			this.fleet.runUntil(minute(2.5));
+			assertThat(log.linesWith("has failed. The job runs again")).hasSize(2);
+		}
+		assertThat(times()).containsExactly(minute(1), minute(2));
+		assertThat(statusAt(node).lastRun().outcome()).isEqualTo(JobStatus.Outcome.FAILED);
+		assertThat(Stream.of("runs", "failures")).allSatisfy((meter) -> assertThat(
+				registry.get("gossip.jobs." + meter).tags("name", "job", "service", "orders").functionCounter().count())
+			.isEqualTo(2));
+		assertThat(registry.get("gossip.jobs.lateness").timer().count()).isEqualTo(2);
+		assertThat(registry.get("gossip.jobs.overdue").gauge().value()).isZero();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void onlyAStateDirectoryRemembersThroughARestartOfAllMembers(boolean hasDirectory, @TempDir Path directory) {
+		this.fleet = new Fleet(
+				(node, config) -> config.set(Settings.NODE_NAME, node.name())
+					.set(Settings.STATE_DIRECTORY, hasDirectory ? directory : null),
+				jobEveryMinute().andThen(
+						(node) -> node.cluster().jobs().scheduleAtFixedRate("rate", HOUR, recording("rate", node))));
+		this.fleet.start(2).runUntil(minute(1.5));
+		this.fleet.world.nodes().forEach(SimulatedNode::crash);
+		this.runs.clear();
+		this.fleet.runUntil(minute(3.1));
+		this.fleet.world.nodes().forEach(SimulatedNode::start);
+		this.fleet.runUntil(minute(3.9));
+		assertThat(this.runs).extracting(Run::job).containsExactly(hasDirectory ? "job" : "rate");
+	}
+
+	@Test
+	void aJobGoesOnlyToInstancesThatDeclareItAndIsShownOnAllOthers() {
+		this.fleet = new Fleet((node, config) -> config.set(Settings.QUORUM, 2), (node) -> {
+			if (node.index() == 1) {
+				node.cluster().ownership();
+			}
+		}).start(2);
+		this.fleet.release((node) -> IntStream.range(0, 40)
+			.forEach((i) -> node.cluster()
+				.jobs()
+				.schedule("job-" + i, every(MINUTE, Duration.ZERO), recording("job-" + i, node))));
+		SimulatedNode canary = this.fleet.add();
+		this.fleet.runUntil(minute(1.5));
+		assertThat(this.runs).hasSize(40).allMatch((run) -> run.node == canary);
+		assertThat(IntStream.range(0, 40)).allMatch((i) -> this.fleet.get(0).cluster().ownership().owns("job-" + i));
+		assertThat(this.fleet.instances)
+			.allSatisfy((node) -> assertThat(node.gossipNode().diagnostics().jobs()).hasSize(40)
+				.extracting(JobStatus::owner, (job) -> job.lastRun().scheduledTime(), (job) -> job.lastRun().outcome(),
+						(job) -> job.lastRun().instance(), JobStatus::nextTime)
+				.containsOnly(tuple(canary.cluster().localMember(), minute(1), JobStatus.Outcome.SUCCEEDED,
+						canary.name(), minute(2))));
+		assertThat(this.fleet.gateway().gossipNode().diagnostics().jobs()).isEmpty();
+	}
+
+	@Test
+	void aJobWhoseOnlyInstanceIsOutOfServiceIsNamed() {
+		this.fleet = new Fleet((node) -> node.cluster().ownership()).start(1);
+		this.fleet.release(jobEveryMinute());
+		SimulatedNode worker = this.fleet.start(1).get(1);
+		worker.gossipNode().setInstanceStatus(InstanceStatus.OUT_OF_SERVICE);
+		this.fleet.runUntil(minute(1.6));
+		assertThat(this.fleet.warnings()).singleElement().asString().contains("job 'job'", "no instance that declares");
+	}
+
+	@Test
+	void aWithdrawnJobMovesToAnotherInstance() {
+		Map<SimulatedNode, Subscription> declarations = new HashMap<>();
+		this.fleet = new Fleet((node) -> declarations.put(node,
+				node.cluster().jobs().schedule("job", every(MINUTE, Duration.ZERO), recording("job", node))));
+		this.fleet.start(2);
+		SimulatedNode old = owner();
+		declarations.get(old).close();
+		this.fleet.runUntil(minute(1.5));
+		assertThat(this.runs).singleElement().matches((run) -> run.node != old);
+	}
+
+	@Test
+	void bothSidesOfAPartitionRunAJobAndAgreeAgainAfterwards() {
+		this.fleet = new Fleet(jobEveryMinute());
+		this.fleet.start(2).runUntil(minute(1.1));
+		this.fleet.world.isolate(this.fleet.get(0));
+		this.fleet.runUntil(minute(3.1));
+		this.fleet.world.healAll();
+		this.fleet.runUntil(minute(5.5));
+		assertThat(times()).containsSubsequence(minute(3), minute(3)).endsWith(minute(3), minute(4), minute(5));
+	}
+
+	@Test
+	void monthsOfMissedSecondsTakeFewCallsOfTheSchedule() {
+		int[] calls = { 0 };
+		Timetable timetable = Timetable.of((time) -> {
+			calls[0]++;
+			return time.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+		});
+		Instant later = Fleet.EPOCH.plus(100, ChronoUnit.DAYS);
+		assertThat(timetable.latest(Fleet.EPOCH, later.plusMillis(300))).isEqualTo(later);
+		assertThat(calls[0]).isLessThan(10);
+	}
+
+	@Test
+	void invalidDeclarationsAreRefused() {
+		this.fleet = new Fleet(jobEveryMinute());
+		ClusterJobs jobs = this.fleet.add().cluster().jobs();
+		Consumer<Instant> job = recording("other", null);
+		assertThatIllegalArgumentException().isThrownBy(() -> jobs.scheduleAtFixedRate("job", HOUR, job))
+			.withMessageContaining("already is a job named 'job'");
+		assertThatIllegalArgumentException().isThrownBy(() -> jobs.scheduleAtFixedRate("", HOUR, job));
+		assertThatIllegalArgumentException().isThrownBy(() -> jobs.scheduleAtFixedRate("other", Duration.ZERO, job));
+		assertThatIllegalArgumentException().isThrownBy(() -> jobs.schedule("other", (time) -> time, job))
+			.withMessageContaining("must be later");
+	}
+
+	private record Run(String job, Instant time, SimulatedNode node, Instant started) {
+
+	}
+
+}
