@@ -1,8 +1,8 @@
 /**
  * The types that a Spring Boot application implements, calls or listens for. The
  * application itself uses the cluster through {@link io.gossip.GossipCluster},
- * {@link io.gossip.ClusterValues}, {@link io.gossip.Gauges} and
- * {@link io.gossip.Ownership}, which are all beans.
+ * {@link io.gossip.ClusterValues}, {@link io.gossip.Gauges},
+ * {@link io.gossip.ClusterJobs} and {@link io.gossip.Ownership}, which are all beans.
  *
  * <h2>Configuration</h2>
  * <p>

@@ -30,6 +30,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param sentinels the members whose view this node compares with its own
  * @param spread how long updates took to reach this node, or null if there were none
  * @param views which members hold which view, the view of this node first
+ * @param jobs the scheduled jobs of this node's service
  * @param ownership the owners of the keys that this application uses
  * @param values who set the cluster values that changed last, newest first
  * @param events recent events, newest first; null if the client already has this version
@@ -40,6 +41,7 @@ record GossipDescriptor(Instant time, String version, NodeDescriptor node, Strin
 		@Nullable List<MemberDescriptor> members, List<ZoneDescriptor> zones, StatusDescriptor status,
 		QueuesDescriptor queues, List<BudgetDescriptor> budgets, SecurityStatus security,
 		List<SentinelDescriptor> sentinels, @Nullable SpreadDescriptor spread, List<ViewDescriptor> views,
-		OwnershipDescriptor ownership, List<ValueDescriptor> values, @Nullable List<EventDescriptor> events,
+		List<JobDescriptor> jobs, OwnershipDescriptor ownership, List<ValueDescriptor> values,
+		@Nullable List<EventDescriptor> events,
 		@Nullable Map<String, String> settings) implements OperationResponseBody {
 }

@@ -97,6 +97,7 @@ class GossipEndpoint {
 				QueuesDescriptor.of(status, config), BudgetDescriptor.of(status, config), diagnostics.security(),
 				diagnostics.sentinels().stream().map((each) -> SentinelDescriptor.of(each, view.hash())).toList(),
 				SpreadDescriptor.of(observations), ViewDescriptor.of(view, observations),
+				diagnostics.jobs().stream().map(JobDescriptor::of).toList(),
 				OwnershipDescriptor.of(diagnostics.ownership()), ValueDescriptor.latestOf(this.node.cluster().values()),
 				isKnown ? null : this.events.newestFirst(), isKnown ? null : this.settings.all());
 	}

@@ -78,7 +78,7 @@ class GossipEndpointIT {
 			JsonNode json = JsonMapper.shared().readTree(response.body());
 			assertThat(json.propertyNames()).containsExactlyInAnyOrder("time", "version", "node", "cluster", "viewHash",
 					"members", "zones", "status", "queues", "budgets", "security", "sentinels", "spread", "views",
-					"ownership", "values", "events", "settings");
+					"jobs", "ownership", "values", "events", "settings");
 			assertThat(json.get("security").get("encrypted").asBoolean()).isFalse();
 			assertThat(json.get("cluster").asString()).isEqualTo("blue");
 			assertThat(json.get("viewHash").asString()).matches("[0-9]{7}");

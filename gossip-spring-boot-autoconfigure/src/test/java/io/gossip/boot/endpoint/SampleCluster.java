@@ -205,7 +205,7 @@ final class SampleCluster {
 				new NodeDescriptor(NodePhase.JOINED, node.id(), node.name(), node.address(), node.zone(),
 						node.startId(), 1L),
 				this.name, "4821093", this.members, zones(node.zone()), status, null, List.of(), null, List.of(),
-				new SpreadDescriptor(31, 118), List.of(new ViewDescriptor("4821093", heard(node))),
+				new SpreadDescriptor(31, 118), List.of(new ViewDescriptor("4821093", heard(node))), List.of(),
 				new OwnershipDescriptor(null, null, List.of()), this.values, this.events, null);
 	}
 

@@ -38,16 +38,42 @@ export const happened = (cluster) => [
 	lines(cluster, cluster.events),
 	html('h2', {}, 'What runs'),
 	html('ul', {}, services(cluster).slice(0, LISTED_MAX).map(running)),
+	jobs(cluster),
 	owners(cluster),
 	values(cluster)
 ];
+
+/** Returns the name of an owner as a button that opens that member. */
+const ownedBy = (owner, named) => (owner ? button({ 'data-open': named.get(owner)?.id ?? '' }, owner)
+	: html('span', { class: 'dim' }, 'nobody'));
+
+/** Returns the scheduled jobs of this node's service, with their owners, last runs and next times. */
+const jobs = (cluster) => cluster.jobs.length > 0 && [
+	html('h2', {}, 'Scheduled jobs'),
+	html('ul', {}, cluster.jobs.map((job) => html('li', {},
+		html('div', {}, html('b', {}, job.name), lastRun(job.lastRun, Date.parse(cluster.time)),
+			nextRun(job, Date.parse(cluster.time))),
+		ownedBy(job.owner, cluster.named))))
+];
+
+function lastRun(run, now) {
+	if (!run) {
+		return html('small', {}, 'has not run yet');
+	}
+	const age = now - Date.parse(run.startTime);
+	const text = run.outcome === 'RUNNING' ? `running for ${span(Math.max(0, age))}`
+		: `${run.outcome.toLowerCase()} ${ago(age - (run.durationMillis ?? 0))}`;
+	return html('small', { title: `scheduled for ${run.scheduledTime}` }, `${text} on ${run.instance}`);
+}
+
+const nextRun = ({ nextTime, overdueMillis }, now) => nextTime && html('small', { title: nextTime },
+	overdueMillis >= 1000 ? `overdue by ${span(overdueMillis)}` : `next in ${span(Math.max(0, Date.parse(nextTime) - now))}`);
 
 /** Returns the keys that this application uses, with their owners. */
 const owners = ({ ownership: { keys, obstacle }, named }) => keys.length > 0 && [
 	html('h2', {}, 'Who owns what'),
 	obstacle && html('p', { class: 'dim' }, `This node owns no keys, because ${obstacle}.`),
-	html('ul', {}, keys.map(({ key, owner }) => html('li', {}, html('div', {}, key),
-		owner ? button({ 'data-open': named.get(owner)?.id ?? '' }, owner) : html('span', { class: 'dim' }, 'nobody'))))
+	html('ul', {}, keys.map(({ key, owner }) => html('li', {}, html('div', {}, key), ownedBy(owner, named))))
 ];
 
 /** Returns who set the cluster values that changed last. */

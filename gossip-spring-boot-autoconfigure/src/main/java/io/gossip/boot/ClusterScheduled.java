@@ -1,0 +1,69 @@
+package io.gossip.boot;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+
+import io.gossip.ClusterJobs;
+
+import org.springframework.aot.hint.annotation.Reflective;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.support.CronExpression;
+
+/**
+ * Runs a method of a bean on a schedule, like {@link Scheduled}, but only once for all
+ * instances of the service. Exactly one of {@link #cron}, {@link #fixedRate} and
+ * {@link #fixedRateString} must be set, and all texts may contain placeholders.
+ * {@link ClusterJobs} describes the guarantees.
+ *
+ * <p>
+ * The method takes no parameter, or an {@link Instant} for the scheduled time of the run.
+ * It is called through the bean's proxy on a thread of its own, and must return only when
+ * its work is done. The application does not start if a schedule is invalid, two jobs
+ * have the same name, or the method is asynchronous, reactive or also {@link Scheduled}.
+ */
+@Target({ ElementType.METHOD, ElementType.ANNOTATION_TYPE })
+@Retention(RetentionPolicy.RUNTIME)
+@Documented
+@Reflective
+public @interface ClusterScheduled {
+
+	/**
+	 * The name under which the cluster remembers the job. The default is the simple name
+	 * of the bean's class and the name of the method, such as {@code Reports.send}. A
+	 * renamed job is a new one.
+	 */
+	String name() default "";
+
+	/**
+	 * A {@link CronExpression}, such as {@code 0 0 3 * * *}, or {@code -} to disable the
+	 * job on this instance.
+	 */
+	String cron() default "";
+
+	/**
+	 * The time zone of {@link #cron}, such as {@code Europe/Berlin}. The default is that
+	 * of the JVM, which must then be the same on all instances.
+	 */
+	String zone() default "";
+
+	/**
+	 * The time between two scheduled times, in {@link #timeUnit}, and at least 100 ms.
+	 * The first run begins at once.
+	 */
+	long fixedRate() default -1;
+
+	/**
+	 * Like {@link #fixedRate}, as a number in {@link #timeUnit} or a duration such as
+	 * {@code 24h} or {@code PT24H}.
+	 */
+	String fixedRateString() default "";
+
+	/** The unit of a rate that is a plain number. */
+	TimeUnit timeUnit() default TimeUnit.MILLISECONDS;
+
+}

@@ -1,0 +1,50 @@
+package io.gossip.boot.endpoint;
+
+import java.time.Duration;
+import java.time.Instant;
+
+import io.gossip.Member;
+import io.gossip.diagnostics.JobStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A scheduled job of this node's service.
+ *
+ * @param name the name of the job
+ * @param owner the name of the instance that runs it next, or null if this node knows of
+ * none
+ * @param lastRun the run that began last, or null if the cluster remembers none
+ * @param nextTime the first scheduled time for which a run has yet to begin, or null
+ * @param overdueMillis how long ago that was, or 0
+ */
+record JobDescriptor(String name, @Nullable String owner, @Nullable Run lastRun, @Nullable Instant nextTime,
+		long overdueMillis) {
+
+	static JobDescriptor of(JobStatus job) {
+		Member owner = job.owner();
+		JobStatus.Run run = job.lastRun();
+		return new JobDescriptor(job.name(), (owner != null) ? owner.name() : null, (run != null) ? Run.of(run) : null,
+				job.nextTime(), job.overdue().toMillis());
+	}
+
+	/**
+	 * One run of a job.
+	 *
+	 * @param scheduledTime the time that the job received
+	 * @param startTime when the run began
+	 * @param durationMillis how long it took, or null if it has not finished
+	 * @param instance the name of the member that ran it
+	 * @param outcome how it has ended
+	 */
+	record Run(Instant scheduledTime, Instant startTime, @Nullable Long durationMillis, String instance,
+			JobStatus.Outcome outcome) {
+
+		static Run of(JobStatus.Run run) {
+			Duration duration = run.duration();
+			return new Run(run.scheduledTime(), run.startTime(), (duration != null) ? duration.toMillis() : null,
+					run.instance(), run.outcome());
+		}
+
+	}
+
+}

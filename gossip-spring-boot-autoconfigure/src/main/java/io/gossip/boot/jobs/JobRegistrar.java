@@ -1,0 +1,209 @@
+package io.gossip.boot.jobs;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.time.DateTimeException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import io.gossip.Subscription;
+import io.gossip.boot.ClusterScheduled;
+import io.gossip.config.Settings;
+import io.gossip.node.GossipNode;
+
+import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
+import org.springframework.aop.scope.ScopedProxyUtils;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.BeanInitializationException;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.config.EmbeddedValueResolver;
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.MethodIntrospector;
+import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Finds the {@link ClusterScheduled} methods of a context. It looks at the types of all
+ * beans, so that it also finds those that are lazy or scoped, and at each bean that is
+ * created later, whose class may have more methods than its declared type.
+ */
+final class JobRegistrar implements SmartInitializingSingleton, BeanPostProcessor, DisposableBean {
+
+	private final ObjectProvider<GossipNode> node;
+
+	private final ConfigurableListableBeanFactory beans;
+
+	private final List<Subscription> declarations = new CopyOnWriteArrayList<>();
+
+	/** The beans whose methods have been found. */
+	private final Set<String> withJobs = ConcurrentHashMap.newKeySet();
+
+	private final Set<Class<?>> withoutJobs = ConcurrentHashMap.newKeySet();
+
+	/** Which method has each name. */
+	private final Map<String, String> sources = new ConcurrentHashMap<>();
+
+	private final AtomicBoolean isKeptAlive = new AtomicBoolean();
+
+	private final CompletableFuture<Void> destroyed = new CompletableFuture<>();
+
+	private volatile boolean hasScanned;
+
+	JobRegistrar(ObjectProvider<GossipNode> node, ConfigurableListableBeanFactory beans) {
+		this.node = node;
+		this.beans = beans;
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		this.hasScanned = true;
+		for (String beanName : this.beans.getBeanNamesForType(Object.class)) {
+			Class<?> type = AutoProxyUtils.determineTargetClass(this.beans, beanName);
+			if (type != null && Proxy.isProxyClass(type) && this.beans.containsSingleton(beanName)) {
+				type = AopProxyUtils.ultimateTargetClass(this.beans.getBean(beanName));
+			}
+			if (type != null) {
+				examine(beanName, type, () -> this.beans.getBean(beanName));
+			}
+		}
+	}
+
+	@Override
+	public Object postProcessAfterInitialization(Object bean, String beanName) {
+		if (this.hasScanned && this.beans.containsBeanDefinition(beanName)) {
+			examine(beanName, AopProxyUtils.ultimateTargetClass(bean), () -> bean);
+		}
+		return bean;
+	}
+
+	private void examine(String beanName, Class<?> beanClass, Supplier<Object> bean) {
+		Class<?> type = ClassUtils.getUserClass(beanClass);
+		if (type.getName().startsWith("org.springframework.") || this.withoutJobs.contains(type)
+				|| this.beans.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(beanName))) {
+			return;
+		}
+		Map<Method, ClusterScheduled> methods = findMethods(type);
+		if (methods.isEmpty()) {
+			this.withoutJobs.add(type);
+		}
+		else if (this.withJobs.add(beanName)) {
+			Object instance = bean.get();
+			// The declared type of a bean that did not exist yet may be a supertype.
+			Class<?> actual = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(instance));
+			findMethods(actual).forEach((method, annotation) -> register(beanName, instance, method, annotation));
+		}
+	}
+
+	private static Map<Method, ClusterScheduled> findMethods(Class<?> type) {
+		try {
+			return MethodIntrospector.selectMethods(type,
+					(MethodIntrospector.MetadataLookup<ClusterScheduled>) (method) -> AnnotatedElementUtils
+						.findMergedAnnotation(method, ClusterScheduled.class));
+		}
+		catch (IllegalStateException | LinkageError ex) {
+			// Some library beans have methods with types that are not on the class path.
+			return Map.of();
+		}
+	}
+
+	private void register(String beanName, Object bean, Method method, ClusterScheduled annotation) {
+		Class<?> type = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(bean));
+		String defaultName = type.getSimpleName() + "." + method.getName();
+		String source = defaultName + " of the bean '" + beanName + "'";
+		try {
+			check(type, method);
+			JobSchedule schedule = new JobSchedule(annotation, this::resolve);
+			if (schedule.isDisabled()) {
+				return;
+			}
+			String name = annotation.name().isEmpty() ? defaultName : resolve(annotation.name());
+			String other = this.sources.put(name, source);
+			if (other != null) {
+				throw new IllegalArgumentException(
+						"Its name '" + name + "' is also that of " + other + ". Give each job its own name");
+			}
+			GossipNode owner = this.node.getObject();
+			this.declarations.add(schedule.declare(owner.cluster().jobs(), name, invoker(beanName, bean, method)));
+			if (owner.config().get(Settings.OWNERSHIP_ENABLED)) {
+				keepAlive();
+			}
+		}
+		catch (IllegalArgumentException | IllegalStateException | DateTimeException | ArithmeticException ex) {
+			throw new BeanInitializationException(
+					"Invalid @ClusterScheduled method " + source + ": " + ex.getMessage());
+		}
+	}
+
+	private String resolve(String text) {
+		return Objects.requireNonNullElse(new EmbeddedValueResolver(this.beans).resolveStringValue(text), "").strip();
+	}
+
+	private static void check(Class<?> type, Method method) {
+		Class<?> result = method.getReturnType();
+		if (KotlinDetector.isSuspendingFunction(method) || AnnotatedElementUtils.hasAnnotation(method, Async.class)
+				|| AnnotatedElementUtils.hasAnnotation(type, Async.class) || isPromise(result)) {
+			throw new IllegalArgumentException("It would return before its work is done, so that runs could overlap."
+					+ " A job has a thread of its own: remove @Async or suspend, or block until the result is there");
+		}
+		if (method.getParameterCount() > 0 && !List.of(method.getParameterTypes()).equals(List.of(Instant.class))) {
+			throw new IllegalArgumentException("It must take no parameter, or an Instant for the scheduled time");
+		}
+		if (AnnotatedElementUtils.hasAnnotation(method, Scheduled.class)
+				|| AnnotatedElementUtils.hasAnnotation(method, Schedules.class)) {
+			throw new IllegalArgumentException("It is also @Scheduled, which runs it on every instance. Remove that");
+		}
+	}
+
+	private static boolean isPromise(Class<?> result) {
+		return result != void.class && (Future.class.isAssignableFrom(result)
+				|| ReactiveAdapterRegistry.getSharedInstance().getAdapter(result) != null);
+	}
+
+	/** Looks the bean up for each run, because a refresh may have replaced it. */
+	private Consumer<Instant> invoker(String beanName, Object bean, Method method) {
+		Method invocable = AopUtils.selectInvocableMethod(method, bean.getClass());
+		ReflectionUtils.makeAccessible(invocable);
+		return (time) -> ReflectionUtils.invokeMethod(invocable, this.beans.getBean(beanName),
+				(invocable.getParameterCount() > 0) ? new Object[] { time } : new Object[0]);
+	}
+
+	/**
+	 * Keeps an application without a web server running, as the scheduler of
+	 * {@link Scheduled} does. All threads of the node are daemon threads.
+	 */
+	private void keepAlive() {
+		if (this.isKeptAlive.compareAndSet(false, true)) {
+			Thread thread = new Thread(this.destroyed::join, "gossip-jobs-keep-alive");
+			thread.setDaemon(false);
+			thread.start();
+		}
+	}
+
+	/** The node may belong to a parent context, which outlives this one. */
+	@Override
+	public void destroy() {
+		this.declarations.forEach(Subscription::close);
+		this.destroyed.complete(null);
+	}
+
+}

@@ -1,0 +1,292 @@
+package io.gossip.boot.jobs;
+
+import java.io.IOException;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.gossip.Ownership;
+import io.gossip.boot.ClusterScheduled;
+import io.gossip.boot.autoconfigure.SimulatedApplications;
+import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.diagnostics.JobStatus;
+import io.gossip.diagnostics.JobStatus.Outcome;
+import io.gossip.node.GossipNode;
+import io.gossip.simulator.SimulatedNode;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import reactor.core.publisher.Mono;
+
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.beans.factory.BeanInitializationException;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.context.scope.refresh.RefreshScope;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.context.annotation.Scope;
+import org.springframework.context.annotation.ScopedProxyMode;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.Scheduled;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.tuple;
+import static org.junit.jupiter.params.provider.Arguments.arguments;
+
+@ExtendWith(OutputCaptureExtension.class)
+class ClusterScheduledTests {
+
+	private static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
+
+	@AutoClose
+	private final SimulatedApplications applications = new SimulatedApplications("orders");
+
+	private static List<JobStatus> jobsOf(ConfigurableApplicationContext context) {
+		return context.getBean(GossipNode.class).diagnostics().jobs();
+	}
+
+	private ConfigurableApplicationContext start(Class<?> source, String... arguments) {
+		return this.applications.start(TestNode.application(source).sources(WithJobs.class), arguments);
+	}
+
+	private void runUntil(int seconds) {
+		this.applications.world().run(Duration.ofSeconds(seconds).minus(this.applications.world().now()));
+	}
+
+	@Test
+	void aTimeThatFallsIntoACrashIsMadeUpOnTheOtherInstanceAndLogged(CapturedOutput output) {
+		List<ConfigurableApplicationContext> contexts = List.of(start(Reports.class), start(Reports.class));
+		runUntil(119);
+		int owner = jobsOf(contexts.get(0)).get(0).owner().name().equals("node-0") ? 0 : 1;
+		this.applications.world().node(owner).crash();
+		runUntil(170);
+		assertThat(contexts.get(owner).getBean(Reports.class).times).containsExactly(EPOCH.plusSeconds(60));
+		assertThat(contexts.get(1 - owner).getBean(Reports.class).times).containsExactly(EPOCH.plusSeconds(120));
+		assertThat(output).containsSubsequence("Taking over job 'Reports.send'",
+				"Making up the run of job 'Reports.send' for 2026-01-01T00:02:00Z");
+	}
+
+	@Test
+	void aZoneAndADashComeFromPlaceholders() {
+		ConfigurableApplicationContext berlin = start(Reports.class, "--cron=0 0 3 * * *", "--zone=Europe/Berlin");
+		this.applications.run(2);
+		assertThat(jobsOf(berlin).get(0).nextTime()).isEqualTo("2026-01-01T02:00:00Z");
+		ConfigurableApplicationContext disabled = start(Reports.class, "--cron=-");
+		berlin.close();
+		this.applications.run(1);
+		assertThat(jobsOf(disabled)).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "2026-03-28T12:00:00Z,2026-03-30T00:30:00Z,2026-03-31T00:30:00Z",
+			"2026-10-24T12:00:00Z,2026-10-25T00:30:00Z,2026-10-25T01:30:00Z" })
+	void daylightSavingTimeSkipsOrRepeatsALocalTimeAsInSpring(Instant now, Instant first, Instant second) {
+		SimulatedNode node = this.applications.world().node(0);
+		node.setClockOffset(Duration.between(EPOCH, now));
+		ConfigurableApplicationContext context = start(Reports.class, "--cron=0 30 2 * * *", "--zone=Europe/Berlin");
+		this.applications.run(2);
+		assertThat(jobsOf(context).get(0).nextTime()).isEqualTo(first);
+		node.setClockOffset(Duration.between(EPOCH, first));
+		this.applications.run(1);
+		assertThat(context.getBean(Reports.class).times).containsExactly(first);
+		assertThat(jobsOf(context).get(0).nextTime()).isEqualTo(second);
+	}
+
+	@Test
+	void ratesAndAllKindsOfBeanAreFoundEvenWithLazyInitialization() {
+		ConfigurableApplicationContext context = start(Various.class, "--spring.main.lazy-initialization=true");
+		this.applications.run(2);
+		assertThat(jobsOf(context))
+			.extracting(JobStatus::name, (job) -> job.lastRun().outcome(),
+					(job) -> Duration.between(job.lastRun().scheduledTime(), job.nextTime()).toMinutes())
+			.containsExactly(tuple("Proxied.run", Outcome.SUCCEEDED, 60L), tuple("Scoped.run", Outcome.SUCCEEDED, 5L),
+					tuple("Various.hidden", Outcome.FAILED, 2L), tuple("named", Outcome.SUCCEEDED, 24 * 60L));
+	}
+
+	@Test
+	void aRefreshedBeanKeepsItsJobAlthoughItIsDeclaredAsAnInterface() {
+		ConfigurableApplicationContext context = start(Refreshed.class);
+		this.applications.run(2);
+		context.getBean(RefreshScope.class).refreshAll();
+		this.applications.world().node(0).setClockOffset(Duration.ofHours(1));
+		this.applications.run(1);
+		assertThat(context.getBean(Refreshed.class).runners).hasSize(2).doesNotHaveDuplicates();
+	}
+
+	@Test
+	void anApplicationIsACandidateForKeysOnlyIfItInjectsOwnership() {
+		ConfigurableApplicationContext jobs = start(Reports.class);
+		ConfigurableApplicationContext shards = start(Shards.class);
+		assertThat(IntStream.range(0, 50)).allMatch((i) -> shards.getBean(Ownership.class).owns("shard-" + i));
+		assertThat(jobsOf(shards).get(0).owner()).isEqualTo(TestNode.cluster(jobs).localMember());
+	}
+
+	static Stream<Arguments> invalidJobs() {
+		return Stream.of(arguments(Reports.class, "--cron=0 0 3 * *", "must consist of 6 fields"),
+				arguments(Reports.class, "--cron=0 0 3 30 2 *", "matches no date"),
+				arguments(Reports.class, "--cron=", "Exactly one of"),
+				arguments(Reports.class, "--zone=Europe/Atlantis", "Europe/Atlantis"),
+				arguments(Various.class, "--rate=daily", "daily"),
+				arguments(Various.class, "--rate=24", "is 24 ms, but must be at least"),
+				arguments(Various.class, "--name=Scoped.run", "is also that of"),
+				arguments(WithParameter.class, "", "no parameter, or an Instant"),
+				arguments(Reactive.class, "", "before its work is done"),
+				arguments(Asynchronous.class, "", "before its work is done"),
+				arguments(Everywhere.class, "", "also @Scheduled"));
+	}
+
+	@ParameterizedTest
+	@MethodSource("invalidJobs")
+	void anInvalidJobFailsTheStart(Class<?> application, String property, String message) {
+		assertThatExceptionOfType(BeanInitializationException.class).isThrownBy(() -> start(application, property))
+			.withMessageStartingWith("Invalid @ClusterScheduled method ")
+			.withMessageContaining(message);
+	}
+
+	static class Reports {
+
+		private final List<Instant> times = new ArrayList<>();
+
+		@ClusterScheduled(cron = "${cron:0 * * * * *}", zone = "${zone:}")
+		void send(Instant time) {
+			this.times.add(time);
+		}
+
+	}
+
+	static class Shards {
+
+		Shards(Ownership ownership) {
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class Various {
+
+		@ClusterScheduled(name = "${name:named}", fixedRateString = "${rate:24h}")
+		int named() {
+			return 0;
+		}
+
+		@ClusterScheduled(fixedRate = 2, timeUnit = TimeUnit.MINUTES)
+		private void hidden() throws IOException {
+			throw new IOException("thrown by the test");
+		}
+
+		@Bean
+		@Scope(proxyMode = ScopedProxyMode.TARGET_CLASS)
+		Scoped scoped() {
+			return new Scoped();
+		}
+
+		@Bean
+		@Lazy(false)
+		Runnable proxied() {
+			return (Runnable) new ProxyFactory(new Proxied()).getProxy();
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class Refreshed {
+
+		private final List<Object> runners = new ArrayList<>();
+
+		@Bean
+		static RefreshScope refreshScope() {
+			return new RefreshScope();
+		}
+
+		@Bean
+		@Scope(scopeName = "refresh", proxyMode = ScopedProxyMode.TARGET_CLASS)
+		Runnable job() {
+			return new Proxied() {
+				@Override
+				public void run() {
+					Refreshed.this.runners.add(this);
+				}
+			};
+		}
+
+	}
+
+	static class Scoped {
+
+		@ClusterScheduled(fixedRateString = "5", timeUnit = TimeUnit.MINUTES)
+		void run() {
+		}
+
+	}
+
+	@Retention(RetentionPolicy.RUNTIME)
+	@ClusterScheduled(fixedRateString = "PT1H")
+	@interface Hourly {
+
+	}
+
+	static class Proxied implements Runnable {
+
+		@Hourly
+		@Override
+		public void run() {
+		}
+
+	}
+
+	static class WithParameter {
+
+		@Hourly
+		void run(String text) {
+		}
+
+	}
+
+	static class Reactive {
+
+		@Hourly
+		Mono<Void> run() {
+			return Mono.empty();
+		}
+
+	}
+
+	static class Asynchronous {
+
+		@Async
+		@Hourly
+		void run() {
+		}
+
+	}
+
+	static class Everywhere {
+
+		@Scheduled(fixedRate = 1000)
+		@Hourly
+		void run() {
+		}
+
+	}
+
+	@ImportAutoConfiguration(GossipJobsAutoConfiguration.class)
+	static class WithJobs {
+
+	}
+
+}

@@ -1,0 +1,134 @@
+package io.gossip.boot.jobs;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+
+import io.gossip.Ownership;
+import io.gossip.boot.ClusterScheduled;
+import io.gossip.boot.autoconfigure.TestNode;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/** How a closing context treats jobs on real threads, in a cluster of one. */
+@ExtendWith(OutputCaptureExtension.class)
+class JobShutdownIT {
+
+	private static ConfigurableApplicationContext start(Class<? extends Job> job, String timeout) {
+		return TestNode.application(job)
+			.sources(WithJobs.class)
+			.web(WebApplicationType.NONE)
+			.run("--gossip.enabled=false", "--spring.lifecycle.timeout-per-shutdown-phase=" + timeout);
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Declared.class, Guarded.class })
+	void theShutdownWaitsForAJobAndSaysSo(Class<? extends Job> type, CapturedOutput output) throws Exception {
+		ConfigurableApplicationContext context = start(type, "10m");
+		Job job = context.getBean(type);
+		job.started.get(1, TimeUnit.MINUTES);
+		CompletableFuture<Void> closed = CompletableFuture.runAsync(context::close);
+		await().atMost(Duration.ofMinutes(1))
+			.until(() -> output.getOut().contains("The shutdown waits up to 600000 ms for the work on "));
+		assertThat(closed).isNotDone();
+		job.mayReturn.countDown();
+		closed.get(1, TimeUnit.MINUTES);
+		assertThat(job.wasInterrupted).isCompletedWithValue(false);
+		assertThat(output).doesNotContain("given up");
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Declared.class, Guarded.class })
+	void atItsTimeoutTheShutdownSaysSoAndInterruptsTheJob(Class<? extends Job> type, CapturedOutput output)
+			throws Exception {
+		ConfigurableApplicationContext context = start(type, "300ms");
+		Job job = context.getBean(type);
+		job.started.get(1, TimeUnit.MINUTES);
+		context.close();
+		assertThat(job.wasInterrupted.get(1, TimeUnit.MINUTES)).isTrue();
+		assertThat(output).containsOnlyOnce("has given up waiting for the work on ").contains("'import' after 300 ms");
+	}
+
+	@Test
+	void aJobKeepsAnApplicationWithoutAWebServerRunningUntilItCloses() throws InterruptedException {
+		Set<Thread> before = Thread.getAllStackTraces().keySet();
+		ConfigurableApplicationContext context = start(Declared.class, "0");
+		List<Thread> added = Thread.getAllStackTraces()
+			.keySet()
+			.stream()
+			.filter((thread) -> !before.contains(thread) && !thread.isDaemon() && thread.getName().startsWith("gossip"))
+			.toList();
+		context.close();
+		assertThat(added).hasSize(1);
+		added.get(0).join(TimeUnit.MINUTES.toMillis(1));
+		assertThat(added.get(0).isAlive()).isFalse();
+	}
+
+	abstract static class Job {
+
+		private final CompletableFuture<Void> started = new CompletableFuture<>();
+
+		private final CountDownLatch mayReturn = new CountDownLatch(1);
+
+		private final CompletableFuture<Boolean> wasInterrupted = new CompletableFuture<>();
+
+		void work() {
+			this.started.complete(null);
+			try {
+				this.mayReturn.await();
+				this.wasInterrupted.complete(false);
+			}
+			catch (InterruptedException ex) {
+				this.wasInterrupted.complete(true);
+			}
+		}
+
+	}
+
+	static class Declared extends Job {
+
+		@ClusterScheduled(name = "import", fixedRateString = "1h")
+		void run() {
+			work();
+		}
+
+	}
+
+	@EnableScheduling
+	static class Guarded extends Job {
+
+		private final Ownership ownership;
+
+		Guarded(Ownership ownership) {
+			this.ownership = ownership;
+		}
+
+		@Scheduled(fixedDelay = 20)
+		void run() {
+			this.ownership.runIfOwner("import", this::work);
+		}
+
+	}
+
+	@ImportAutoConfiguration(GossipJobsAutoConfiguration.class)
+	static class WithJobs {
+
+	}
+
+}
