@@ -18,7 +18,7 @@ x-member: &member
   volumes:
     - ./target/sample-app.jar:/app.jar:ro
   # With the default of 10 s, Docker may kill the instance before it has left the cluster.
-  stop_grace_period: 45s
+  stop_grace_period: 75s
   networks:
     default:
       # The alias resolves to all containers, which makes it the seed. The gossip port need not be published.

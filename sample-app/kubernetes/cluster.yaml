@@ -82,8 +82,8 @@ spec:
         app: quotes
         gossip: member
     spec:
-      # Covers the settling time (5 s), drain delay (2 s), graceful web server shutdown (30 s) and leave timeout (5 s).
-      terminationGracePeriodSeconds: 45
+      # Covers the wait for jobs (30 s), the graceful shutdown of the web server (30 s) and the leave (7 s).
+      terminationGracePeriodSeconds: 75
       # The application does not need variables such as STOREFRONT_PORT.
       enableServiceLinks: false
       containers:
@@ -159,7 +159,7 @@ spec:
         app: storefront
         gossip: member
     spec:
-      terminationGracePeriodSeconds: 45
+      terminationGracePeriodSeconds: 75
       enableServiceLinks: false
       containers:
         - name: storefront

@@ -356,6 +356,25 @@ tests:
             exp_annotations:
               summary: "No instance of orders can own keys"
               description: "Its singleton jobs do not run, because every instance is not ready, out of service, without a quorum or declines ownership. /actuator/gossip says why."
+  - name: one job hangs, and another is made up after a crash
+    interval: 15s
+    input_series:
+      - series: 'gossip_jobs_overdue_seconds{job="shop", instance="a", service="orders", name="Reports.send"}'
+        values: '0+15x40'
+      - series: 'gossip_jobs_overdue_seconds{job="shop", instance="b", service="orders", name="Reports.send"}'
+        values: '0+15x40'
+      - series: 'gossip_jobs_overdue_seconds{job="shop", instance="a", service="orders", name="CleanUp.run"}'
+        values: '0+15x4 0x35'
+    alert_rule_test:
+      - eval_time: 6m
+        alertname: GossipJobOverdue
+      - eval_time: 7m
+        alertname: GossipJobOverdue
+        exp_alerts:
+          - exp_labels: { job: shop, service: orders, name: Reports.send, severity: critical }
+            exp_annotations:
+              summary: "The job Reports.send of orders is overdue"
+              description: "It should have begun more than five minutes ago. Its last run may hang, or it has no owner. /actuator/gossip shows which."
   - name: one caller has ejected an instance for good, and another for a moment
     interval: 15s
     input_series:

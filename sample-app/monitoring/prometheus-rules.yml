@@ -39,6 +39,15 @@ groups:
           summary: "No instance of {{ $labels.service }} can own keys"
           description: "Its singleton jobs do not run, because every instance is not ready, out of service, without a quorum or declines ownership. /actuator/gossip says why."
 
+      - alert: GossipJobOverdue
+        expr: min by (job, service, name) (gossip_jobs_overdue_seconds) > 300
+        for: 1m
+        labels:
+          severity: critical
+        annotations:
+          summary: "The job {{ $labels.name }} of {{ $labels.service }} is overdue"
+          description: "It should have begun more than five minutes ago. Its last run may hang, or it has no owner. /actuator/gossip shows which."
+
       - alert: GossipInstanceEjected
         expr: gossip_discovery_ejected > 0
         for: 2m

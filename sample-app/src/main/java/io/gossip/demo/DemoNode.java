@@ -11,6 +11,7 @@ import io.gossip.Address;
 import io.gossip.ClusterValues;
 import io.gossip.ClusterView;
 import io.gossip.MemberStatus;
+import io.gossip.diagnostics.JobStatus;
 import io.gossip.node.GossipNode;
 import io.gossip.sample.QuoteClient;
 import io.gossip.sample.SampleApplication;
@@ -78,6 +79,7 @@ final class DemoNode {
 		properties.put("gossip.transport.advertise-address", LOOPBACK);
 		properties.put("gossip.transport.port", Integer.toString(this.settings.gossipPort(this.number)));
 		properties.put("spring.cloud.loadbalancer.retry.enabled", Boolean.toString(isRetryingCalls()));
+		properties.put("sample.report.cron", "* * * * * *");
 		properties.put("gossip.seeds", seeds.stream().map(Address::toString).collect(Collectors.joining(",")));
 		properties.putAll(this.settings.nodeProperties());
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(SampleApplication.class, DemoEvents.class,
@@ -149,6 +151,11 @@ final class DemoNode {
 	/** Returns the values that all nodes share, as this node knows them. */
 	ClusterValues values() {
 		return running().node().cluster().values();
+	}
+
+	/** Returns the sample's scheduled job, as this node sees it. */
+	JobStatus job() {
+		return running().node().diagnostics().jobs().get(0);
 	}
 
 	/** Returns the client with which the application calls the quote service. */

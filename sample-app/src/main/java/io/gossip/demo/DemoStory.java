@@ -12,6 +12,7 @@ import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.NodeId;
+import io.gossip.diagnostics.JobStatus;
 
 import org.springframework.boot.availability.ReadinessState;
 
@@ -65,8 +66,10 @@ final class DemoStory {
 		attack();
 		try (DemoLoad load = new DemoLoad(this.survivors)) {
 			awaitAnswers(load, System.nanoTime());
+			JobStatus.Run lastRun = awaitJob();
 			crash(load);
 			awaitEqualViews("the views of both survivors agree", this.survivors);
+			awaitSuccessor(lastRun);
 			restart(load);
 			refuseTraffic(load);
 		}
@@ -156,6 +159,29 @@ final class DemoStory {
 			.allMatch((member) -> observer.statusOf(member)
 				.filter((status) -> status.state() == MemberState.ALIVE)
 				.isPresent());
+	}
+
+	/** Waits until the scheduled job has run on its owner, and returns that run. */
+	private JobStatus.Run awaitJob() {
+		DemoNode observer = this.survivors.get(0);
+		JobStatus.Run run = await("the scheduled job runs", () -> {
+			JobStatus job = observer.job();
+			return Optional.ofNullable(job.owner())
+				.flatMap((owner) -> Optional.ofNullable(job.lastRun())
+					.filter((last) -> last.instance().equals(owner.name())));
+		});
+		this.console.event("the job '" + observer.job().name() + "' runs once a second, only on " + run.instance());
+		return run;
+	}
+
+	private void awaitSuccessor(JobStatus.Run before) {
+		DemoNode observer = this.survivors.get(0);
+		JobStatus.Run run = await("the scheduled job runs on a survivor",
+				() -> Optional.ofNullable(observer.job().lastRun())
+					.filter((last) -> last.scheduledTime().isAfter(before.scheduledTime())
+							&& !last.instance().equals(this.victim.name())));
+		this.console.event(run.instance().equals(before.instance()) ? "the job keeps running on " + run.instance()
+				: run.instance() + " has taken over the job, and made up the missed runs");
 	}
 
 	private void crash(DemoLoad load) {

@@ -1,21 +1,21 @@
 package io.gossip.sample;
 
-import java.util.concurrent.TimeUnit;
+import java.time.Instant;
 
 import io.gossip.GossipCluster;
+import io.gossip.boot.ClusterScheduled;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * A singleton job: every instance schedules it, but only the owner of its key runs it. If
- * the owner stops or fails, another instance of the service takes over.
+ * A singleton job: every instance declares it, but only its owner runs it. If the owner
+ * stops or fails, another instance of the service takes over and makes up a missed run.
  *
  * <p>
- * Ownership is not a lock. A run can be skipped while the key moves, and both sides of a
- * network partition run the job unless {@code gossip.ownership.quorum} is set.
+ * This is not a lock. Both sides of a network partition run the job unless
+ * {@code gossip.ownership.quorum} is set.
  */
 @Component
 class ReportJob {
@@ -28,10 +28,9 @@ class ReportJob {
 		this.cluster = cluster;
 	}
 
-	@Scheduled(initialDelay = 15, fixedDelay = 15, timeUnit = TimeUnit.SECONDS)
-	void report() {
-		this.cluster.ownership()
-			.runIfOwner("report", () -> logger.info("Report: the cluster size is {}", this.cluster.view().size()));
+	@ClusterScheduled(name = "cluster-report", cron = "${sample.report.cron:*/15 * * * * *}")
+	void report(Instant scheduledTime) {
+		logger.info("Report for {}: the cluster size is {}", scheduledTime, this.cluster.view().size());
 	}
 
 }

@@ -3,7 +3,6 @@ package io.gossip.sample;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.cache.annotation.EnableCaching;
-import org.springframework.scheduling.annotation.EnableScheduling;
 
 /**
  * An ordinary Spring Boot application. Joining the cluster takes no code, because the
@@ -11,7 +10,6 @@ import org.springframework.scheduling.annotation.EnableScheduling;
  */
 @SpringBootApplication
 @EnableCaching
-@EnableScheduling
 public class SampleApplication {
 
 	public static void main(String[] args) {

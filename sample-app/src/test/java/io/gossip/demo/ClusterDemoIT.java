@@ -64,9 +64,10 @@ class ClusterDemoIT {
 				.allMatch((character) -> character < 128);
 			assertThat(output()).containsSubsequence("all three views agree",
 					"an attacker without the key claims that node-3 has left", "all 3 instances respond",
-					"node-3 crashes", "suspects node-3", "node-1 declared node-3 failed",
-					"node-2 declared node-3 failed", "calls since the crash failed", "node-2 (with retries): 0 of",
-					"the views of both survivors agree", "node-3 is up", "node-1 and node-2 saw node-3 rejoin",
+					"runs once a second, only on node-3", "node-3 crashes", "suspects node-3",
+					"node-1 declared node-3 failed", "node-2 declared node-3 failed", "calls since the crash failed",
+					"node-2 (with retries): 0 of", "the views of both survivors agree", "has taken over the job",
+					"node-3 is up", "node-1 and node-2 saw node-3 rejoin",
 					"node-3 received the feature flag that node-1 set while it was down: new-checkout=on",
 					"node-3 serves calls again", "node-3 refuses traffic", "all three views agree again",
 					"ok all steps completed");

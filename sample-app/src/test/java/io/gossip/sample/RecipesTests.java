@@ -10,12 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.StreamSupport;
 
-import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import org.junit.jupiter.api.Test;
 import org.yaml.snakeyaml.Yaml;
 
+import org.springframework.boot.autoconfigure.context.LifecycleProperties;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
@@ -109,16 +109,10 @@ class RecipesTests {
 	@Test
 	void aPodHasTheTimeToLeaveAndToDrain() {
 		Object seconds = at(this.documents.get(3), "spec", "template", "spec").get("terminationGracePeriodSeconds");
-		Duration drain = new Binder(ConfigurationPropertySources.from(List.of()))
-			.bindOrCreate("gossip", GossipProperties.class)
-			.leave()
-			.drainDelay();
-		assertThat((Integer) seconds).isGreaterThan((int) GossipConfig.defaults()
-			.get(Settings.LEAVE_TIMEOUT)
-			.plus(GossipConfig.defaults().get(Settings.SETTLING_TIME))
-			.plus(drain)
-			.plusSeconds(30)
-			.toSeconds());
+		Duration phase = new LifecycleProperties().getTimeoutPerShutdownPhase();
+		assertThat((Integer) seconds).as("one phase for the jobs, one for the web server, and the leave")
+			.isGreaterThan(
+					(int) phase.multipliedBy(2).plus(GossipConfig.defaults().get(Settings.LEAVE_TIMEOUT)).toSeconds());
 	}
 
 	/** Returns the field of the pod or the entry of the secret that gives a variable. */

@@ -24,8 +24,8 @@ import org.springframework.boot.test.web.server.LocalServerPort;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests the endpoints of the sample application. */
-@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT,
-		properties = { "gossip.node.name=lonely", "gossip.transport.bind-address=127.0.0.1" })
+@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.RANDOM_PORT, properties = { "gossip.node.name=lonely",
+		"sample.report.cron=* * * * * *", "gossip.transport.bind-address=127.0.0.1" })
 class SampleApplicationIT {
 
 	private static final Duration ANSWER_LIMIT = Duration.ofSeconds(30);
@@ -47,11 +47,10 @@ class SampleApplicationIT {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void theOnlyInstanceRunsTheSingletonJob(@Autowired ReportJob job, CapturedOutput output) {
-		Awaitility.await().atMost(ANSWER_LIMIT).untilAsserted(() -> {
-			job.report();
-			assertThat(output).contains("Report: the cluster size is 1");
-		});
+	void theOnlyInstanceRunsTheSingletonJob(CapturedOutput output) {
+		Awaitility.await()
+			.atMost(ANSWER_LIMIT)
+			.untilAsserted(() -> assertThat(output).containsPattern("Report for .*: the cluster size is 1"));
 	}
 
 	@Test
