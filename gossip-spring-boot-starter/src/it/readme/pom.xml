@@ -28,16 +28,6 @@
 		<!-- docs: spring-boot-starter-cache -->
 		<!-- docs: spring-retry -->
 		<!-- docs: <classifier>simulator -->
-		<!-- For the examples of locks. -->
-		<dependency>
-			<groupId>net.javacrumbs.shedlock</groupId>
-			<artifactId>shedlock-spring</artifactId>
-			<version>7.10.1</version>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.integration</groupId>
-			<artifactId>spring-integration-core</artifactId>
-		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-test</artifactId>

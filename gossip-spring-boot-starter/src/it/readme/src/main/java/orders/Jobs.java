@@ -1,37 +1,32 @@
 package orders;
 
-import java.util.concurrent.locks.Lock;
+import java.time.Instant;
 
 import io.gossip.OwnerChanged;
 import io.gossip.Ownership;
+import io.gossip.boot.ClusterScheduled;
 
 import org.springframework.boot.context.event.ApplicationReadyEvent;
-import org.springframework.context.Lifecycle;
 import org.springframework.context.event.EventListener;
-import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.stereotype.Component;
 
 /**
- * Code blocks of the documents about owners. The build puts each block in place of the
- * {@code // docs:} comment that has its words. This class is not a bean, because the
- * tests have no database for the locks, so the build only compiles it.
+ * Code blocks of the documents about jobs and owners. The build puts each block in place
+ * of the {@code // docs:} comment that has its words.
  */
+@Component
 class Jobs {
 
 	private final Ownership ownership;
 
-	private final Lifecycle importer;
+	private final Importer importer = new Importer();
 
-	private final Billing billing;
-
-	private final LockRegistry<?> registry;
-
-	Jobs(Ownership ownership, Lifecycle importer, Billing billing, LockRegistry<?> registry) {
+	Jobs(Ownership ownership) {
 		this.ownership = ownership;
-		this.importer = importer;
-		this.billing = billing;
-		this.registry = registry;
 	}
+
+	// docs: void report(Instant
 
 	// docs: void processShards()
 
@@ -40,10 +35,14 @@ class Jobs {
 
 	// docs: this.ownership.watch(
 
-	// docs: void bill()
+	private static final class Importer {
 
-	void billWithLockRegistry() {
-		// docs: this.registry.obtain(
+		void start() {
+		}
+
+		void stop() {
+		}
+
 	}
 
 }
