@@ -49,7 +49,7 @@ class OwnershipEventsTests {
 		this.applications.run(0.1);
 		assertThat(first.owns(key)).isTrue();
 		assertThat(one.getBean(Jobs.class).changes).extracting(OwnerChanged::owner, OwnerChanged::isLocal)
-			.containsExactly(tuple(owner, false), tuple(TestNode.cluster(one).localMember(), true));
+			.containsExactly(tuple(owner, false), tuple(null, false), tuple(TestNode.cluster(one).localMember(), true));
 	}
 
 	@Test

@@ -86,7 +86,10 @@ enum AutoConfigurationRule {
 				describe("it uses the common pool or the JDK's delay scheduler", AutoConfigurationRule::usesCommonPool))
 		.because("the application can block that pool, and its threads outlive the context")),
 
-	THREADS_AND_TIME_COME_FROM_THE_NODE((root) -> noClasses().should()
+	/** The one exception only waits, because no thread of the node keeps a JVM alive. */
+	THREADS_AND_TIME_COME_FROM_THE_NODE((root) -> noClasses().that()
+		.doNotHaveFullyQualifiedName(root + ".jobs.JobRegistrar")
+		.should()
 		.accessTargetWhere(describe("it creates a thread, sleeps or reads the system clock",
 				AutoConfigurationRule::usesOwnThreadOrClock))
 		.because("only what uses NodeServices stops with the node and runs in virtual time")),
