@@ -78,11 +78,13 @@ final class NoKeyIsOrphaned implements Guarantee {
 
 	boolean isMoving(String service) {
 		Duration takeover = this.plan.takeover(service).plus(NEWS);
+		// The wait begins with the quorum, whose heartbeats may have to fall back to TCP.
+		Duration afterArrival = takeover.plus(this.plan.probes((this.plan.quorum(service) > 1) ? 3 : 0));
 		Duration afterFault = this.plan.detection().plus(takeover);
 		Duration afterPartition = afterFault.plus(this.plan.healing());
 		Duration afterFounding = this.plan.discovery().plus(takeover);
 		return this.history.isRecent(History.Kind.RELEASE, NEWS) || this.history.isRecent(History.Kind.ARRIVAL, NEWS)
-				|| this.history.isRecent(History.Kind.FIRST_ARRIVAL, takeover)
+				|| this.history.isRecent(History.Kind.FIRST_ARRIVAL, afterArrival)
 				|| this.history.isRecent(History.Kind.GIVING_UP, takeover.plusSeconds(Instance.LAST_REQUEST_SECONDS))
 				|| this.history.isRecent(History.Kind.FOUNDING, afterFounding)
 				|| this.history.isRecent(History.Kind.SPLIT, takeover)

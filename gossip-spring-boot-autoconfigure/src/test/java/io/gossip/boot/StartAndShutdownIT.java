@@ -126,7 +126,6 @@ class StartAndShutdownIT {
 				"--gossip.ownership.settling-time=0s");
 		assertThat(TestNode.cluster(next).ownership().ownerOf("importer")).map(Member::name).contains("b");
 		Shop shop = shop(old);
-		Member member = TestNode.cluster(old).localMember();
 		shop.mayStop = new CountDownLatch(1);
 		CompletableFuture<HttpResponse<String>> request = beginLastRequest(old);
 		CompletableFuture<Void> closed = closeInBackground(old);
@@ -134,10 +133,8 @@ class StartAndShutdownIT {
 		TestNode.await("no more calls", () -> TestNode.cluster(next).view().instancesOf("orders").size() == 1);
 		assertThat(TestNode.get(old, "/actuator/gossip").body()).as("the web server waits for the listener")
 			.contains("it is shutting down");
-		assertThat(metadataOf(member, next).get(ServiceMetadata.OWNERSHIP)).isNull();
+		assertThat(shop(next).imports).as("the successor waits too, without a settling time").isEmpty();
 		shop.mayStop.countDown();
-		TestNode.await("the confirmation",
-				() -> "released".equals(metadataOf(member, next).get(ServiceMetadata.OWNERSHIP)));
 		TestNode.await("the successor", () -> shop(next).imports.equals(List.of(true)));
 		assertThat(shop.imports).containsExactly(true, false);
 
@@ -176,7 +173,7 @@ class StartAndShutdownIT {
 	}
 
 	@Test
-	void aShutdownWaitsForAScheduledJobOfTheOwnerBeforeItConfirms() throws Exception {
+	void aShutdownWaitsForARunningJobOfTheOwner() throws Exception {
 		ConfigurableApplicationContext owner = TestNode.run(Report.class, "--gossip.ownership.settling-time=1m");
 		this.contexts.push(owner);
 		ConfigurableApplicationContext observer = TestNode.run(Nothing.class, TestNode.seed(owner),
@@ -189,7 +186,7 @@ class StartAndShutdownIT {
 		TestNode.await("ready", () -> !metadataOf(member, observer).containsKey(ServiceMetadata.READY));
 		CompletableFuture<Void> closed = closeInBackground(owner);
 		TestNode.await("not ready", () -> metadataOf(member, observer).containsKey(ServiceMetadata.READY));
-		assertThat(metadataOf(member, observer)).doesNotContainKey(ServiceMetadata.OWNERSHIP);
+		assertThat(closed).isNotDone();
 		report.mayReturn.countDown();
 		closed.get(30, TimeUnit.SECONDS);
 		assertThat(report.runs).hasValue(1);

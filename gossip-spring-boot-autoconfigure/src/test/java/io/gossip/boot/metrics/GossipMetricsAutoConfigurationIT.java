@@ -1,5 +1,8 @@
 package io.gossip.boot.metrics;
 
+import java.time.Duration;
+
+import io.gossip.ClusterJobs;
 import io.gossip.GossipCluster;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.SimulatedApplications;
@@ -37,7 +40,10 @@ class GossipMetricsAutoConfigurationIT {
 	void everyDocumentedMeterIsInTheRegistry() {
 		this.runner.run((context) -> {
 			MeterRegistry registry = context.getBean(MeterRegistry.class);
+			context.getBean(ClusterJobs.class).scheduleAtFixedRate("report", Duration.ofDays(1), (time) -> {
+			});
 			TestNode.await("the name of the node", () -> registry.find("gossip.node").gauge() != null);
+			TestNode.await("the meters of the job", () -> registry.find("gossip.jobs.lateness").timer() != null);
 			assertThat(GossipMeters.values()).isNotEmpty()
 				.allSatisfy((meter) -> assertThat(registry.find(meter.getName()).meters()).as(meter.getName())
 					.isNotEmpty());

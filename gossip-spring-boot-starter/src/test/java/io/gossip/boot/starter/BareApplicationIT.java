@@ -82,7 +82,7 @@ class BareApplicationIT {
 					"gossipConnectionDetails", "gossipSeedProvider", "gossipNode", "gossipCluster", "gossipLifecycle",
 					"gossipEventPublisher", "gossipCustomNodeNotice", "gossipGaugeRegistrar", "gossipUnknownProperties",
 					"gossipEffectiveSettings", "gossipReadiness", "gossipClusterValues", "gossipGauges",
-					"gossipOwnership", "gossipNodeShutdown", "gossipTypedValues");
+					"gossipOwnership", "gossipNodeShutdown", "gossipTypedValues", "gossipJobs", "gossipJobRegistrar");
 		}
 	}
 
