@@ -137,8 +137,8 @@ final class DemoStory {
 				await(observer.name() + " sees " + other.name() + " join",
 						() -> observer.events().first(MemberEvent.Joined.class, other.name(), 0));
 			}
-			this.console.event(observer.name() + " saw " + names(others(observer)) + " join");
 		}
+		this.console.event("each node saw the other two join");
 	}
 
 	private void awaitEqualViews(String claim, List<DemoNode> observers) {

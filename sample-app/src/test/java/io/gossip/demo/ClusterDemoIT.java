@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ClusterDemoIT {
 
 	/** With the three lines of its ending, the demo fits on a screen of 40 lines. */
-	private static final int STORY_LINES_MAX = 39;
+	private static final int STORY_LINES_MAX = 37;
 
 	private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
