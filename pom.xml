@@ -51,6 +51,7 @@
 		<spring-cloud-commons.version>5.0.5</spring-cloud-commons.version>
 		<curator.version>5.9.0</curator.version>
 		<shedlock.version>6.9.2</shedlock.version>
+		<blockhound.version>1.0.16.RELEASE</blockhound.version>
 		<axe-core.version>4.11.0</axe-core.version>
 		<spring-cloud-openfeign.version>5.0.4</spring-cloud-openfeign.version>
 		<archunit.version>1.5.0</archunit.version>

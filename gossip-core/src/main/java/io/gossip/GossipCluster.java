@@ -60,7 +60,8 @@ public interface GossipCluster {
 	 * seldom change, such as a version or a role, and use {@link #gauges()} for
 	 * measurements. No label has any effect on membership, discovery or ownership.
 	 * @param change receives a copy of the application's current labels, without the
-	 * {@linkplain ServiceMetadata library's entries}, and modifies it
+	 * {@linkplain ServiceMetadata library's entries}, and modifies it. It is called again
+	 * if another thread has changed them meanwhile, so it should have no side effects.
 	 * @throws IllegalArgumentException if the labels exceed their limit (4 KB by
 	 * default), or if a key begins with the reserved prefix {@code gossip.}; nothing is
 	 * changed in that case

@@ -93,15 +93,16 @@ public interface Member {
 
 	/**
 	 * Returns the URI of the member's web server, such as {@code http://10.0.0.7:8080}.
+	 * Without a web server, it has the port of the member's gRPC or RSocket server.
 	 * {@link ClusterView#instancesOf(String)} returns only members that have one.
-	 * @throws IllegalStateException if the member publishes no HTTP port, or an invalid
-	 * host or port
+	 * @throws IllegalStateException if the member publishes no port, or an invalid host
+	 * or port
 	 */
 	default URI uri() {
-		String port = metadata().get(ServiceMetadata.HTTP_PORT);
+		String port = ServiceMetadata.portOf(metadata());
 		Optional<String> problem = (port != null)
 				? HttpAddresses.findProblem(metadata().get(ServiceMetadata.HTTP_HOST), port)
-				: Optional.of("it publishes no HTTP port");
+				: Optional.of("it publishes no port");
 		if (problem.isPresent()) {
 			throw new IllegalStateException(this + " cannot be called: " + problem.get());
 		}

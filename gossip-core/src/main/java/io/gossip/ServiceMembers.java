@@ -68,10 +68,9 @@ final class ServiceMembers {
 	}
 
 	private static boolean isCallable(Map<String, String> metadata) {
-		return metadata.containsKey(ServiceMetadata.SERVICE) && metadata.containsKey(ServiceMetadata.HTTP_PORT)
-				&& HttpAddresses
-					.findProblem(metadata.get(ServiceMetadata.HTTP_HOST), metadata.get(ServiceMetadata.HTTP_PORT))
-					.isEmpty();
+		String port = ServiceMetadata.portOf(metadata);
+		return metadata.containsKey(ServiceMetadata.SERVICE) && port != null
+				&& HttpAddresses.findProblem(metadata.get(ServiceMetadata.HTTP_HOST), port).isEmpty();
 	}
 
 }

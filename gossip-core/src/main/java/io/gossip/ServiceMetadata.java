@@ -1,5 +1,11 @@
 package io.gossip;
 
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
 /**
  * The keys of the entries that the library maintains in the {@linkplain Member#metadata()
  * metadata} of each member. Applications can read these entries, but influence them only
@@ -101,7 +107,19 @@ public final class ServiceMetadata {
 	 */
 	public static final String STARTED = "gossip.started";
 
+	private static final List<String> PORTS = List.of(HTTP_PORT, GRPC_PORT, RSOCKET_PORT);
+
 	private ServiceMetadata() {
+	}
+
+	/**
+	 * Returns the port at which an instance is called: its HTTP port or, if it has none,
+	 * its gRPC or RSocket port. It is not validated.
+	 * @hidden
+	 */
+	@Internal
+	public static @Nullable String portOf(Map<String, String> metadata) {
+		return PORTS.stream().map(metadata::get).filter(Objects::nonNull).findFirst().orElse(null);
 	}
 
 }

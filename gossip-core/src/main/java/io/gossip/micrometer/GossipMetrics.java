@@ -35,7 +35,6 @@ import io.micrometer.core.instrument.Tag;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Provides the meters of one node to any number of Micrometer registries.
@@ -83,8 +82,7 @@ public final class GossipMetrics implements MeterBinder {
 
 	private final Map<String, CopyOnWriteArrayList<Timer>> latenessTimers = new ConcurrentHashMap<>();
 
-	/** This node as it was when it started, or null before that. */
-	private @Nullable Member self;
+	private final CopyOnWriteArrayList<MeterRegistry> described = new CopyOnWriteArrayList<>();
 
 	/** Creates the meters of a node. */
 	public GossipMetrics(GossipNode node) {
@@ -101,14 +99,16 @@ public final class GossipMetrics implements MeterBinder {
 		this.counters = Counters.of(node.diagnostics());
 		this.counters.addListener(new Recorder(node.services()));
 		node.services().subscribe((event) -> describe());
-		describe();
 	}
 
-	private synchronized void describe() {
-		if (this.self == null && this.node.cluster().view().size() > 0) {
-			Member started = this.node.cluster().localMember();
-			this.self = started;
-			this.registries.forEach((registry) -> bindNode(registry, started));
+	/**
+	 * Adds the meter with the name of the node, which it has only once it has started.
+	 */
+	private void describe() {
+		for (MeterRegistry registry : this.registries) {
+			if (this.node.cluster().view().size() > 0 && this.described.addIfAbsent(registry)) {
+				bindNode(registry, this.node.cluster().localMember());
+			}
 		}
 	}
 
@@ -121,7 +121,7 @@ public final class GossipMetrics implements MeterBinder {
 	}
 
 	@Override
-	public synchronized void bindTo(MeterRegistry registry) {
+	public void bindTo(MeterRegistry registry) {
 		if (!this.registries.addIfAbsent(registry)) {
 			return;
 		}
@@ -133,10 +133,7 @@ public final class GossipMetrics implements MeterBinder {
 			.add(timer(GossipMeters.CONVERGENCE).serviceLevelObjectives(CONVERGENCE_BUCKETS).register(registry));
 		this.stallTimers.add(timer(GossipMeters.STALL).register(registry));
 		this.counters.jobs().keySet().forEach((name) -> bindJob(registry, name));
-		Member node = this.self;
-		if (node != null) {
-			bindNode(registry, node);
-		}
+		describe();
 	}
 
 	private Timer.Builder timer(GossipMeters meter) {

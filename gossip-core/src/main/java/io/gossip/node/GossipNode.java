@@ -54,8 +54,9 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * All methods are thread-safe, and follow the {@linkplain io.gossip rules for errors and
  * threads}. A node can be started again after {@link #leave()} or {@link #halt()}, and
- * keeps its identity, metadata and subscriptions. Its threads are daemon threads, which
- * end when it is closed.
+ * keeps its metadata, subscriptions, cluster values and its memory of jobs. Unless it has
+ * a name, it gets a new id at each start. Its threads are daemon threads, which end when
+ * it is closed.
  */
 public final class GossipNode implements AutoCloseable {
 

@@ -82,6 +82,21 @@ final class RuntimeServices implements NodeServices {
 	}
 
 	@Override
+	public Subscription deriveFromValues(Runnable update) {
+		return this.runtime.deriveFromValues(Objects.requireNonNull(update, "update"));
+	}
+
+	@Override
+	public void setEventsHeld(boolean isHeld) {
+		this.runtime.setEventsHeld(isHeld);
+	}
+
+	@Override
+	public Map<String, String> labels() {
+		return this.runtime.labels();
+	}
+
+	@Override
 	public Subscription subscribeToOwners(Consumer<? super OwnerChanged> listener) {
 		return this.runtime.ownership().subscribe(listener);
 	}

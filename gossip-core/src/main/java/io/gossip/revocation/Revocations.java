@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -126,7 +129,7 @@ public final class Revocations implements AutoCloseable {
 	/** Null unless this object is started. */
 	private volatile @Nullable ReadSchedule schedule;
 
-	private List<Subscription> subscriptions = List.of();
+	private final Queue<Subscription> subscriptions = new ConcurrentLinkedQueue<>();
 
 	/**
 	 * Creates an instance for the given node. The list is empty until {@link #start()} is
@@ -167,19 +170,18 @@ public final class Revocations implements AutoCloseable {
 				return;
 			}
 			restore();
-			enforce();
 			this.failure = null;
 			this.schedule = new ReadSchedule(this.interval, this.services.nanoTime());
-			this.reader.execute(() -> {
-				readIfDue();
-				// After a restart, listeners may have missed a change that is no longer
-				// new.
-				changed();
-				first.complete(null);
-			});
-			this.subscriptions = List.of(this.hints.subscribe(this::onHint), this.hints.onMissed(this::onMissed),
-					this.store.watch(this::readSoon));
 		}
+		enforce();
+		this.reader.execute(() -> {
+			readIfDue();
+			// After a restart, listeners may have missed a change that is no longer new.
+			changed();
+			first.complete(null);
+		});
+		Collections.addAll(this.subscriptions, this.hints.subscribe(this::onHint), this.hints.onMissed(this::onMissed),
+				this.store.watch(this::readSoon));
 		try {
 			this.services.await(first, FIRST_READ_TIMEOUT);
 		}
@@ -208,10 +210,11 @@ public final class Revocations implements AutoCloseable {
 	 * Stops reading until the next {@link #start()}. After
 	 * {@link Settings#REVOCATION_MAX_AGE}, the list counts as unconfirmed.
 	 */
-	public synchronized void stop() {
+	public void stop() {
 		this.schedule = null;
-		this.subscriptions.forEach(Subscription::close);
-		this.subscriptions = List.of();
+		for (Subscription each = this.subscriptions.poll(); each != null; each = this.subscriptions.poll()) {
+			each.close();
+		}
 	}
 
 	/** Same as {@link #stop()}. */

@@ -70,6 +70,21 @@ public interface NodeServices {
 	Subscription subscribe(Consumer<? super ClusterEvent> listener);
 
 	/**
+	 * Keeps something that is derived from the cluster values up to date. After a change,
+	 * the update runs in the background, independently of listeners. Those who may expect
+	 * to see the change wait for it: listeners for values, the local writer, and callers
+	 * that wait for the join.
+	 */
+	Subscription deriveFromValues(Runnable update);
+
+	/**
+	 * Sets whether the application's cluster events, changes of values and messages wait
+	 * in their queues. This lets a node join before the application has subscribed, or
+	 * has even created its topics.
+	 */
+	void setEventsHeld(boolean isHeld);
+
+	/**
 	 * Adds a listener like {@link Ownership#subscribe}, but without making this instance
 	 * a candidate for keys.
 	 */
@@ -84,6 +99,9 @@ public interface NodeServices {
 	 * throw.
 	 */
 	<T> Topic<T> reservedTopic(String name, Codec<T> codec, Predicate<Member> audience);
+
+	/** Returns the application's labels, even before the first start of the node. */
+	Map<String, String> labels();
 
 	/**
 	 * Returns the {@linkplain ServiceMetadata library's entries} in this node's metadata,

@@ -75,7 +75,7 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 				.with(LOGGING),
 			layer("internal.transport").uses(ABOVE_THE_ENGINE)
 				.and("internal.crypto", "internal.seeds", "internal.security", "internal.runtime")
-				.with("io.netty..", LOGGING, "javax.net.ssl.."),
+				.with("io.netty..", LOGGING, "javax.net.ssl..", "reactor.blockhound.."),
 			layer("node").uses("", "config", "internal.counters", "diagnostics", "spi", "internal..")
 				.with("io.netty.channel"),
 			layer("revocation").uses("", "config", "node", "spi", "internal.support", "internal.text")

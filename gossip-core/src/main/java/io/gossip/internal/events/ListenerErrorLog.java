@@ -70,7 +70,7 @@ final class ListenerErrorLog {
 	 * @param event the event or message that the listener received
 	 * @param thrown the exception
 	 */
-	synchronized void log(Object event, Throwable thrown) {
+	void log(Object event, Throwable thrown) {
 		// Spring wraps checked exceptions, and the wrapper does not show who threw them.
 		Throwable error = (thrown instanceof UndeclaredThrowableException && thrown.getCause() != null)
 				? thrown.getCause() : thrown;
@@ -78,21 +78,30 @@ final class ListenerErrorLog {
 		StackTraceElement method = methodOf(error);
 		String type = (method != null) ? method.getClassName() : Callbacks.class.getName();
 		String name = (method != null) ? type + "." + method.getMethodName() : "of the application";
-		Place place = this.places.computeIfAbsent(name + " " + error.getClass().getName(), (any) -> new Place());
-		long nowNanos = this.clockNanos.getAsLong();
-		if (place.isLogged && nowNanos - place.loggedNanos < PAUSE_NANOS) {
-			place.unlogged++;
+		long unlogged = admit(name + " " + error.getClass().getName());
+		if (unlogged < 0) {
 			return;
 		}
-		String more = (place.unlogged > 0)
-				? " This happened " + place.unlogged + " more times since it was last logged." : "";
-		place.isLogged = true;
-		place.loggedNanos = nowNanos;
-		place.unlogged = 0;
+		String more = (unlogged > 0) ? " This happened " + unlogged + " more times since it was last logged." : "";
 		Logger logger = LoggerFactory.getLogger(type);
 		logger.error(
 				"The gossip callback " + name + " failed on " + event + ". Other listeners are not affected." + more,
 				error);
+	}
+
+	/** Returns how many errors of a place were not logged, or -1 to skip this one too. */
+	private synchronized long admit(String key) {
+		Place place = this.places.computeIfAbsent(key, (any) -> new Place());
+		long nowNanos = this.clockNanos.getAsLong();
+		if (place.isLogged && nowNanos - place.loggedNanos < PAUSE_NANOS) {
+			place.unlogged++;
+			return -1;
+		}
+		long unlogged = place.unlogged;
+		place.isLogged = true;
+		place.loggedNanos = nowNanos;
+		place.unlogged = 0;
+		return unlogged;
 	}
 
 	/**

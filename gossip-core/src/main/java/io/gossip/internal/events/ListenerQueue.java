@@ -36,6 +36,8 @@ public abstract class ListenerQueue<E> {
 
 	private boolean isBlocked;
 
+	private boolean isHeld;
+
 	/**
 	 * Creates an empty queue.
 	 * @param subject what the listeners listen to, for the log
@@ -67,19 +69,31 @@ public abstract class ListenerQueue<E> {
 	 * @return false if the event is lost because the queue is full
 	 */
 	public synchronized boolean publish(E event) {
-		if (this.listeners.isEmpty()) {
+		if (this.listeners.isEmpty() && !this.isHeld) {
 			return true;
 		}
 		boolean isAdded = add(this.queue, event);
+		deliverSoon();
+		return isAdded;
+	}
+
+	/** Sets whether events wait in the queue, also for listeners that are added later. */
+	public synchronized void setHeld(boolean isHeld) {
+		this.isHeld = isHeld;
+		if (!this.queue.isEmpty()) {
+			deliverSoon();
+		}
+	}
+
+	private void deliverSoon() {
 		if (this.isDraining) {
 			warnIfBlocked();
 		}
-		else {
+		else if (!this.isHeld) {
 			this.isDraining = true;
 			this.takenNanos = this.callbacks.nanoTime();
 			this.lane.execute(this::drain);
 		}
-		return isAdded;
 	}
 
 	private void drain() {

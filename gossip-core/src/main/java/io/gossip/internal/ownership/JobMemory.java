@@ -112,7 +112,7 @@ final class JobMemory {
 		return this.saved;
 	}
 
-	private List<byte[]> export() {
+	List<byte[]> export() {
 		List<byte[]> entries = new ArrayList<>();
 		services().forEach((service) -> all(service).forEach((record) -> entries.add(Bytes.of((out) -> {
 			out.writeUTF(service);

@@ -120,12 +120,17 @@ public final class OwnershipRun {
 
 	/**
 	 * Begins the run.
-	 * @param records the records of jobs from the state directory
+	 * @param records the records of jobs from the state directory and the previous run
 	 */
 	public void start(List<byte[]> records) {
 		this.work.attach(this);
 		this.role = findRole();
 		this.memory.restore(records);
+	}
+
+	/** Returns the records of jobs, for the next run. */
+	public List<byte[]> exportJobs() {
+		return this.memory.export();
 	}
 
 	/** Adds what the other members must know to the metadata. Any thread may call it. */

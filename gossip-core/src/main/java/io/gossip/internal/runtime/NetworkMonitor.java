@@ -173,8 +173,7 @@ final class NetworkMonitor {
 		Member member = event.member();
 		boolean isGone = event instanceof MemberEvent.Failed || event instanceof MemberEvent.Left;
 		String problem = HttpAddresses
-			.findProblem(member.metadata().get(ServiceMetadata.HTTP_HOST),
-					member.metadata().get(ServiceMetadata.HTTP_PORT))
+			.findProblem(member.metadata().get(ServiceMetadata.HTTP_HOST), ServiceMetadata.portOf(member.metadata()))
 			.filter((found) -> !isGone)
 			.map((found) -> member + " gets no calls, because " + Names.clean(found)
 					+ ". Correct server.address or gossip.discovery.host there.")

@@ -3,8 +3,12 @@ package io.gossip.internal.runtime;
 import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
 import io.gossip.GossipException;
@@ -17,8 +21,8 @@ import io.gossip.internal.text.Names;
 
 /**
  * The metadata that outlives restarts of the node. The application's labels and the
- * library's entries each have their own lock and their own share of the size limit, so
- * that neither can delay or displace the other.
+ * library's entries each have their own share of the size limit, so that neither can
+ * displace the other.
  */
 final class NodeMetadata {
 
@@ -74,37 +78,41 @@ final class NodeMetadata {
 
 		private final Consumer<Map<String, String>> rules;
 
-		private volatile Map<String, String> entries;
+		private final AtomicReference<Map<String, String>> entries;
 
-		private boolean isChanging;
+		private final Set<Thread> changing = ConcurrentHashMap.newKeySet();
 
 		private Part(Map<String, String> entries, Consumer<Map<String, String>> rules) {
-			this.entries = Collections.unmodifiableMap(entries);
+			this.entries = new AtomicReference<>(Collections.unmodifiableMap(entries));
 			this.rules = rules;
 		}
 
 		Map<String, String> current() {
-			return this.entries;
+			return Objects.requireNonNull(this.entries.get());
 		}
 
-		/** Applies a change, unless it throws or its result breaks a rule. */
-		synchronized void update(Consumer<Map<String, String>> change) {
-			if (this.isChanging) {
+		/**
+		 * Applies a change, unless it throws or its result breaks a rule. It is code of
+		 * the application, so it runs without a lock, and again if another was faster.
+		 */
+		void update(Consumer<Map<String, String>> change) {
+			if (!this.changing.add(Thread.currentThread())) {
 				throw new IllegalStateException("The metadata cannot be changed from within another change, which"
 						+ " would overwrite it: modify the map that the outer change has received");
 			}
-			Map<String, String> draft = new TreeMap<>(this.entries);
-			this.isChanging = true;
 			try {
-				change.accept(draft);
+				this.entries.updateAndGet((current) -> {
+					Map<String, String> draft = new TreeMap<>(current);
+					change.accept(draft);
+					// Copy the result, because the caller may have kept the draft.
+					Map<String, String> changed = Collections.unmodifiableMap(new TreeMap<>(draft));
+					this.rules.accept(changed);
+					return changed;
+				});
 			}
 			finally {
-				this.isChanging = false;
+				this.changing.remove(Thread.currentThread());
 			}
-			// Copy the result, because the caller may have kept the draft.
-			Map<String, String> changed = Collections.unmodifiableMap(new TreeMap<>(draft));
-			this.rules.accept(changed);
-			this.entries = changed;
 		}
 
 	}

@@ -3,6 +3,7 @@ package io.gossip.internal.runtime;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,6 +40,7 @@ import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.internal.runtime.StateFile.Versions;
@@ -124,7 +126,11 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 	/** How long the shutdown waits for jobs and listeners, once it has begun. */
 	private final AtomicReference<@Nullable Duration> workTimeout = new AtomicReference<>();
 
+	private final FormerMembers formerMembers = new FormerMembers();
+
 	private volatile @Nullable PublishedState state;
+
+	private @Nullable Values values;
 
 	/** When the last message or value of this node has had the time to spread. */
 	private long spreadNanos;
@@ -186,18 +192,19 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 	/**
 	 * Opens the endpoint and begins to join. Any thread may call this method, which
 	 * blocks, and releases the endpoint if it fails.
+	 * @param previous the run whose values, jobs and members this one takes over, or null
 	 * @param onOpen receives this run before it can join or publish an event
 	 */
-	void start(Consumer<NodeRun> onOpen) {
+	void start(@Nullable NodeRun previous, Consumer<NodeRun> onOpen) {
 		try {
 			Versions kept = (this.keeper != null) ? this.keeper.resumeFrom() : Versions.NONE;
-			List<byte[]> values = (this.keeper != null) ? this.keeper.readValues() : List.of();
-			List<byte[]> jobs = (this.keeper != null) ? this.keeper.readJobs() : List.of();
+			List<byte[]> values = new ArrayList<>((this.keeper != null) ? this.keeper.readValues() : List.of());
+			List<byte[]> jobs = new ArrayList<>((this.keeper != null) ? this.keeper.readJobs() : List.of());
 			if (this.node.scheduler.isNodeThread()) {
-				open(kept, values, jobs, onOpen);
+				open(kept, values, jobs, previous, onOpen);
 			}
 			else {
-				this.node.calls.call(NodeCalls.Call.of(() -> open(kept, values, jobs, onOpen)));
+				this.node.calls.call(NodeCalls.Call.of(() -> open(kept, values, jobs, previous, onOpen)));
 			}
 		}
 		catch (RuntimeException | Error ex) {
@@ -206,12 +213,18 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 		}
 	}
 
-	private void open(Versions kept, List<byte[]> values, List<byte[]> jobs, Consumer<NodeRun> onOpen) {
+	private void open(Versions kept, List<byte[]> values, List<byte[]> jobs, @Nullable NodeRun previous,
+			Consumer<NodeRun> onOpen) {
+		if (previous != null) {
+			values.addAll(Objects.requireNonNull(previous.values).export());
+			jobs.addAll(previous.ownership.exportJobs());
+			this.formerMembers.takeOver(previous.formerMembers, previous.view(), previous.self());
+		}
 		this.ownership.start(jobs);
 		GossipConfig config = this.node.config;
 		RandomGenerator random = this.node.scheduler.random();
-		GossipEngine engine = this.node.engines.apply(new EngineSetup(config, this.node.id, random.nextInt(), this.name,
-				this.endpoint.addresses().advertised(), new SplittableRandom(random.nextLong()),
+		GossipEngine engine = this.node.engines.apply(new EngineSetup(config, this.node.id(), random.nextInt(),
+				this.name, this.endpoint.addresses().advertised(), new SplittableRandom(random.nextLong()),
 				this.endpoint.interner(), this.driver, this.node.counters,
 				this.endpoint.scratch(config.get(AdvancedSettings.MAX_FRAME_SIZE))));
 		if (engine.phase() == NodePhase.STOPPED) {
@@ -221,10 +234,13 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 			}
 		}
 		this.state = new PublishedState(engine);
-		this.endpoint.open(new Transport.Host(this.node.id, this.driver, () -> state().view(), this.log,
+		this.endpoint.open(new Transport.Host(this.node.id(), this.driver, () -> state().view(), this.log,
 				this::onFinding, this::onMoved, this.node::revoked));
 		this.driver.open(engine);
-		this.node.values.started(engine.values().all());
+		this.values = engine.values();
+		if (previous == null) {
+			this.node.values.started(engine.values().all());
+		}
 		onOpen.accept(this);
 		this.node.gauges.started();
 		afterStep(engine, List.of(), List.of(), List.of());
@@ -473,6 +489,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 		switch (phase) {
 			case JOINED -> {
 				this.node.values.joined();
+				this.formerMembers.reportMissing(view(), this.node.events.application()::publish);
 				this.node.sentinels.onView(view());
 				this.log.joined(state().view());
 				this.mergeDetector.onSelfJoined();

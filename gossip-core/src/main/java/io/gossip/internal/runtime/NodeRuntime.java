@@ -19,6 +19,7 @@ import io.gossip.GossipException;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;
 import io.gossip.Ownership;
+import io.gossip.Subscription;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
@@ -57,8 +58,6 @@ public final class NodeRuntime {
 	final Scheduler scheduler;
 
 	final GossipConfig config;
-
-	final NodeId id;
 
 	final @Nullable SeedProvider seeds;
 
@@ -104,6 +103,8 @@ public final class NodeRuntime {
 
 	private volatile Set<String> revoked = Set.of();
 
+	private volatile NodeId id;
+
 	/**
 	 * Creates a node that is not started.
 	 * @param seeds the source of seeds, or null if there are none
@@ -123,9 +124,7 @@ public final class NodeRuntime {
 		this.scheduler = scheduler;
 		this.transport = transport;
 		this.engines = engines;
-		this.id = config.find(Settings.NODE_NAME)
-			.map((name) -> NodeId.ofName(config.get(Settings.CLUSTER), name))
-			.orElseGet(() -> NodeId.random(scheduler.random()));
+		this.id = chooseId();
 		this.counters = counters;
 		this.warnings = new Warnings(scheduler::nanoTime, this::name);
 		this.callbacks = new Callbacks(scheduler, this.warnings);
@@ -134,7 +133,8 @@ public final class NodeRuntime {
 		this.metadata = new NodeMetadata(config);
 		this.events = new ClusterEvents(this.callbacks, config.get(AdvancedSettings.MAX_QUEUED_EVENTS),
 				new MembershipLog(this.cluster::view, this.cluster::localMember));
-		this.topics = new NodeTopics(scheduler, this.calls, this.callbacks, new EngineMessenger(this), config, this.id);
+		this.topics = new NodeTopics(scheduler, this.calls, this.callbacks, new EngineMessenger(this), config,
+				this::id);
 		this.sentinels = new Sentinels(config, scheduler, this.cluster, this.topics);
 		this.values = new NodeValues(this);
 		this.gauges = new NodeGauges(this);
@@ -149,6 +149,20 @@ public final class NodeRuntime {
 		String service = config.find(Settings.SERVICE).orElse(config.get(Settings.CLUSTER));
 		return config.find(Settings.NODE_NAME)
 			.orElse(Names.clean(service.substring(0, Math.min(service.length(), LABEL_CHARS_MAX))));
+	}
+
+	/**
+	 * An unnamed node has a new id at each start, because several processes may have been
+	 * restored from one checkpoint of it.
+	 */
+	private NodeId chooseId() {
+		return this.config.find(Settings.NODE_NAME)
+			.map((name) -> NodeId.ofName(this.config.get(Settings.CLUSTER), name))
+			.orElseGet(() -> NodeId.random(this.scheduler.random()));
+	}
+
+	NodeId id() {
+		return this.id;
 	}
 
 	private String name() {
@@ -202,6 +216,16 @@ public final class NodeRuntime {
 		return this.topics;
 	}
 
+	public void setEventsHeld(boolean isHeld) {
+		this.events.application().setHeld(isHeld);
+		this.values.setHeld(isHeld);
+		this.topics.setHeld(isHeld);
+	}
+
+	public Subscription deriveFromValues(Runnable update) {
+		return this.values.derive(update);
+	}
+
 	/** Returns the labels that the application has set. */
 	public Map<String, String> labels() {
 		return this.metadata.labels.current();
@@ -238,7 +262,19 @@ public final class NodeRuntime {
 		return (current != null) ? current.state().phase() : NodePhase.STOPPED;
 	}
 
+	/** Starts a run that continues with what the previous one knew, if there was one. */
 	public void start() {
+		start(true);
+	}
+
+	/**
+	 * Starts a run that knows only what is in the state directory, like a new process.
+	 */
+	public void startAfresh() {
+		start(false);
+	}
+
+	private void start(boolean isContinued) {
 		this.starting.lock();
 		try {
 			checkOpen();
@@ -252,11 +288,13 @@ public final class NodeRuntime {
 					this.joined = new CompletableFuture<>();
 				}
 			}
+			this.id = chooseId();
 			StateFile file = StateFile.open(this.config);
-			new NodeRun(this, this.transport.bind(this.config), file, this.joined).start((opened) -> {
-				checkOpen();
-				this.run = opened;
-			});
+			new NodeRun(this, this.transport.bind(this.config), file, this.joined).start(isContinued ? previous : null,
+					(opened) -> {
+						checkOpen();
+						this.run = opened;
+					});
 		}
 		finally {
 			this.starting.unlock();
@@ -272,6 +310,7 @@ public final class NodeRuntime {
 	public boolean awaitJoined(Duration timeout) {
 		try {
 			this.calls.await(this.joined, timeout);
+			this.values.awaitDerivations();
 			return true;
 		}
 		catch (TimeoutException ex) {
@@ -288,6 +327,7 @@ public final class NodeRuntime {
 		catch (TimeoutException ex) {
 			return false;
 		}
+		this.values.awaitDerivations();
 		return awaitJoined(Duration.ZERO);
 	}
 

@@ -1,6 +1,7 @@
 package io.gossip.internal.runtime;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.Collections;
 import java.util.Map;
@@ -8,8 +9,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import io.gossip.ClusterValue;
@@ -17,6 +20,8 @@ import io.gossip.ClusterValueChanged;
 import io.gossip.ClusterValues;
 import io.gossip.NodePhase;
 import io.gossip.Subscription;
+import io.gossip.internal.events.Callbacks;
+import io.gossip.internal.events.Listeners;
 import io.gossip.internal.events.ValueQueue;
 import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.internal.support.NodeCalls;
@@ -29,6 +34,9 @@ final class NodeValues implements ClusterValues {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.values");
 
+	/** How long writers and listeners wait for a derivation that is stuck. */
+	private static final Duration DERIVATION_TIMEOUT = Duration.ofSeconds(10);
+
 	private final NodeRuntime node;
 
 	private final SortedMap<String, ClusterValue> values = new ConcurrentSkipListMap<>();
@@ -40,6 +48,15 @@ final class NodeValues implements ClusterValues {
 
 	private final ValueQueue logged;
 
+	private final Listeners<String> derivations;
+
+	private final Callbacks.Lane deriving;
+
+	private final AtomicBoolean isDerivationDue = new AtomicBoolean();
+
+	/** Completes when the derivations have seen the latest change. */
+	private volatile CompletableFuture<Void> derived = CompletableFuture.completedFuture(null);
+
 	private volatile @Nullable SortedMap<String, ClusterValue> snapshot;
 
 	NodeValues(NodeRuntime node) {
@@ -47,9 +64,11 @@ final class NodeValues implements ClusterValues {
 		this.listeners = new ValueQueue(node.callbacks);
 		this.logged = new ValueQueue(node.callbacks);
 		this.logged.subscribe(NodeValues::log);
+		this.derivations = new Listeners<>(node.callbacks);
+		this.deriving = node.callbacks.newLane();
 	}
 
-	/** Replaces the values of the previous run by those of the new engine. */
+	/** Replaces the values by those of a new engine that does not continue a run. */
 	void started(Map<String, ClusterValue> initial) {
 		this.before.putAll(this.values);
 		this.values.clear();
@@ -67,9 +86,14 @@ final class NodeValues implements ClusterValues {
 
 	void onChange(ClusterValueChanged change) {
 		String value = change.newValue();
-		this.values.compute(change.key(),
-				(key, old) -> (value != null) ? new ClusterValue(value, change.writer(), change.time()) : null);
+		ClusterValue old = (value != null)
+				? this.values.put(change.key(), new ClusterValue(value, change.writer(), change.time()))
+				: this.values.remove(change.key());
 		changed();
+		if (change.oldValue() == null && old != null && old.value().equals(value)) {
+			// The engine has only restored what the previous run knew.
+			return;
+		}
 		this.listeners.publish(change);
 		// Log only changes after the join. The values that a node loads while it starts
 		// are not news.
@@ -113,13 +137,37 @@ final class NodeValues implements ClusterValues {
 		return current;
 	}
 
-	private synchronized void changed() {
-		this.snapshot = null;
+	private void changed() {
+		synchronized (this) {
+			this.snapshot = null;
+		}
+		if (!this.derivations.isEmpty() && this.isDerivationDue.compareAndSet(false, true)) {
+			this.derived = CompletableFuture.runAsync(() -> {
+				this.isDerivationDue.set(false);
+				this.derivations.deliver("a change of the cluster values");
+			}, this.deriving);
+		}
+	}
+
+	Subscription derive(Runnable update) {
+		return this.derivations.subscribe((change) -> update.run());
+	}
+
+	void awaitDerivations() {
+		CompletableFuture<Void> latest = this.derived;
+		if (!latest.isDone()) {
+			this.node.scheduler.awaitQuietly(latest, DERIVATION_TIMEOUT);
+		}
+	}
+
+	void setHeld(boolean isHeld) {
+		this.listeners.setHeld(isHeld);
 	}
 
 	@Override
 	public void put(String key, String value) {
 		this.node.calls.call(write(key, Objects.requireNonNull(value, "value")));
+		awaitDerivations();
 	}
 
 	@Override
@@ -130,6 +178,7 @@ final class NodeValues implements ClusterValues {
 	@Override
 	public void remove(String key) {
 		this.node.calls.call(write(key, null));
+		awaitDerivations();
 	}
 
 	@Override
@@ -164,7 +213,11 @@ final class NodeValues implements ClusterValues {
 
 	@Override
 	public Subscription subscribe(Consumer<? super ClusterValueChanged> listener) {
-		return this.listeners.subscribe(listener);
+		Objects.requireNonNull(listener, "listener");
+		return this.listeners.subscribe((change) -> {
+			awaitDerivations();
+			listener.accept(change);
+		});
 	}
 
 }

@@ -1,14 +1,17 @@
 package io.gossip.internal.topics;
 
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import io.gossip.ClusterEvent;
 import io.gossip.Codec;
@@ -57,19 +60,23 @@ public final class NodeTopics {
 
 	private final GossipConfig config;
 
-	private final NodeId self;
+	private final Supplier<NodeId> self;
 
 	private final Map<String, TopicChannel> channels = new ConcurrentSkipListMap<>();
 
-	private int applicationTopics;
+	/** The names of the topics that the application has created. */
+	private final Set<String> created = new HashSet<>();
+
+	/** While messages are held, the time from which they concern the application. */
+	private volatile @Nullable Long heldSinceNanos;
 
 	private final DirectSender sender;
 
 	/** Null unless this node is a member. */
-	private @Nullable Membership membership;
+	private volatile @Nullable Membership membership;
 
 	public NodeTopics(Scheduler scheduler, NodeCalls calls, Callbacks callbacks, Messenger messenger,
-			GossipConfig config, NodeId self) {
+			GossipConfig config, Supplier<NodeId> self) {
 		this.scheduler = scheduler;
 		this.calls = calls;
 		this.callbacks = callbacks;
@@ -85,14 +92,13 @@ public final class NodeTopics {
 			throw new IllegalArgumentException(
 					"The topic name '" + name + "' begins with '" + RESERVED + "', which is reserved for the library");
 		}
-		boolean isNew = !this.channels.containsKey(name);
-		if (isNew && this.applicationTopics == TOPICS_MAX) {
+		if (!this.created.contains(name) && this.created.size() == TOPICS_MAX) {
 			throw new GossipException.LimitReached("topics",
 					"The topic '" + name + "' cannot be created, because this" + " node already has " + TOPICS_MAX
 							+ ". Use fewer topics, and move the distinction into the payload");
 		}
 		Topic<T> topic = handle(name, codec, (member) -> true);
-		this.applicationTopics += isNew ? 1 : 0;
+		this.created.add(name);
 		return topic;
 	}
 
@@ -109,9 +115,62 @@ public final class NodeTopics {
 			throw new IllegalArgumentException("The topic name '" + name + "' must have 1 to "
 					+ WireLimits.TOPIC_BYTES_MAX + " bytes of UTF-8 and no control characters");
 		}
-		TopicChannel channel = this.channels.computeIfAbsent(name, (absent) -> new TopicChannel(name, this.scheduler,
-				this.callbacks, this.messenger, this.config.get(AdvancedSettings.MAX_QUEUED_MESSAGES), audience));
-		return new Handle<>(channel, codec, nameBytes);
+		return new Handle<>(channel(name, audience), codec, nameBytes);
+	}
+
+	private TopicChannel channel(String name, Predicate<Member> audience) {
+		TopicChannel channel = this.channels.get(name);
+		if (channel == null) {
+			channel = new TopicChannel(name, this.scheduler, this.callbacks, this.messenger,
+					this.config.get(AdvancedSettings.MAX_QUEUED_MESSAGES), audience);
+			this.channels.put(name, channel);
+			Long sinceNanos = this.heldSinceNanos;
+			if (sinceNanos != null && !name.startsWith(RESERVED)) {
+				channel.setHeld(true);
+				if (this.membership != null) {
+					channel.joined(sinceNanos);
+				}
+			}
+		}
+		return channel;
+	}
+
+	/**
+	 * While messages are held, this includes topics that the application may yet create.
+	 */
+	private @Nullable TopicChannel find(String name) {
+		if (this.heldSinceNanos != null && !name.startsWith(RESERVED)) {
+			synchronized (this) {
+				if (this.heldSinceNanos != null && this.channels.size() < 2 * TOPICS_MAX) {
+					return channel(name, (member) -> true);
+				}
+			}
+		}
+		return this.channels.get(name);
+	}
+
+	/** Sets whether the messages of the application's topics wait for its listeners. */
+	public synchronized void setHeld(boolean isHeld) {
+		this.heldSinceNanos = isHeld ? this.scheduler.nanoTime() : null;
+		this.channels.forEach((name, channel) -> {
+			if (!name.startsWith(RESERVED)) {
+				channel.setHeld(isHeld);
+				if (!this.created.contains(name)) {
+					this.channels.remove(name);
+					this.scheduler.execute(channel::stopped);
+				}
+			}
+		});
+	}
+
+	private synchronized void onJoined() {
+		long nowNanos = this.scheduler.nanoTime();
+		this.membership = new Membership(new Publisher(this.scheduler, this.messenger),
+				new LossDetector(this.scheduler, this.channels.values(), this.messenger.view().size() == 1));
+		if (this.heldSinceNanos != null) {
+			this.heldSinceNanos = nowNanos;
+		}
+		this.channels.values().forEach((channel) -> channel.joined(nowNanos));
 	}
 
 	private Membership membership(String action) {
@@ -126,7 +185,7 @@ public final class NodeTopics {
 	public boolean onMessage(GossipMessage message) {
 		Envelope envelope = Envelope.decode(message.payload());
 		Member origin = message.origin();
-		TopicChannel channel = this.channels.get(message.topic());
+		TopicChannel channel = find(message.topic());
 		if (envelope != null && envelope.kind() == Envelope.Kind.DIRECT) {
 			return onDirect(origin, channel, envelope);
 		}
@@ -200,7 +259,7 @@ public final class NodeTopics {
 		}
 		boolean isComplete = true;
 		for (Map.Entry<String, Long> entry : summary.nextNumbers().entrySet()) {
-			TopicChannel channel = this.channels.get(entry.getKey());
+			TopicChannel channel = find(entry.getKey());
 			if (channel != null && channel.concerns(origin)) {
 				Inbox inbox = channel.inboxOf(origin, summary.sentNanos());
 				inbox.onPublished(entry.getValue(), true);
@@ -222,9 +281,7 @@ public final class NodeTopics {
 	public void onEvent(ClusterEvent event) {
 		Membership current = this.membership;
 		if (event instanceof NodeEvent.PhaseChanged change && change.phase() == NodePhase.JOINED) {
-			this.membership = new Membership(new Publisher(this.scheduler, this.messenger),
-					new LossDetector(this.scheduler, this.channels.values(), this.messenger.view().size() == 1));
-			this.channels.values().forEach(TopicChannel::joined);
+			onJoined();
 		}
 		else if (event instanceof NodeEvent.PhaseChanged && current != null) {
 			this.membership = null;
@@ -308,7 +365,7 @@ public final class NodeTopics {
 		}
 
 		private NodeCalls.Call<Void> delivery(Member receiver, T payload) {
-			if (receiver.id().equals(NodeTopics.this.self)) {
+			if (receiver.id().equals(NodeTopics.this.self.get())) {
 				throw new IllegalArgumentException("The receiver " + receiver + " is this node itself");
 			}
 			byte[] bytes = encode(payload);

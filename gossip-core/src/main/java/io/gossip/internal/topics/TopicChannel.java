@@ -70,8 +70,8 @@ final class TopicChannel extends ListenerQueue<Object> {
 		return this.audience.test(member);
 	}
 
-	void joined() {
-		this.sinceNanos = this.scheduler.nanoTime();
+	void joined(long joinedNanos) {
+		this.sinceNanos = joinedNanos;
 		report(MessagesMissed.Cause.JOINED, null);
 	}
 

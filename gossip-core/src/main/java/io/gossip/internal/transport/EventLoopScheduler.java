@@ -67,7 +67,7 @@ public final class EventLoopScheduler implements Scheduler {
 	public EventLoopScheduler(String name, @Nullable EventLoopGroup group, boolean hasSockets,
 			@Nullable ThreadFactory threadFactory) {
 		ClassLoader loader = Thread.currentThread().getContextClassLoader();
-		ThreadFactory nodeThread = (task) -> track(daemon(new FastThreadLocalThread(task, name), loader));
+		ThreadFactory nodeThread = (task) -> track(daemon(new NodeThread(task, name), loader));
 		this.isLoopShared = group != null;
 		this.loop = (group != null) ? group.next()
 				: hasSockets ? selectorLoop(nodeThread) : new DefaultEventLoop(nodeThread);
@@ -210,6 +210,23 @@ public final class EventLoopScheduler implements Scheduler {
 		if (isInterrupted) {
 			Thread.currentThread().interrupt();
 		}
+	}
+
+	/**
+	 * BlockHound forbids Netty's threads to block. This one serves no requests of the
+	 * application, and it does block briefly, for example to log or for random numbers.
+	 */
+	private static final class NodeThread extends FastThreadLocalThread {
+
+		private NodeThread(Runnable task, String name) {
+			super(task, name);
+		}
+
+		@Override
+		public boolean permitBlockingCalls() {
+			return true;
+		}
+
 	}
 
 	/** Keeps the verifier from loading classes that Netty 4.1 does not have. */

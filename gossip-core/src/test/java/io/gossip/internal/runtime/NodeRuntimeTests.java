@@ -6,10 +6,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.gossip.ClusterView;
 import io.gossip.Codec;
+import io.gossip.GossipCluster;
 import io.gossip.GossipException;
 import io.gossip.Member;
 import io.gossip.MemberEvent;
@@ -27,6 +29,7 @@ import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.node.GossipNode;
 import io.gossip.simulator.internal.world.Node;
 import io.gossip.testing.CapturedLog;
+import io.gossip.testing.Eventually;
 import io.gossip.testing.TestNodes;
 import io.gossip.testing.VirtualTime;
 import org.junit.jupiter.api.Test;
@@ -66,12 +69,27 @@ class NodeRuntimeTests {
 	}
 
 	@Test
-	void aNodeWithoutANameKeepsItsIdentityOverRestarts() {
+	void aSlowChangeOfTheMetadataBlocksNoOtherAndOverwritesNothing() {
+		try (GossipNode node = GossipNode.builder().standalone().build()) {
+			GossipCluster cluster = node.cluster();
+			cluster.updateMetadata((labels) -> {
+				if (labels.isEmpty()) {
+					assertThat(CompletableFuture.runAsync(() -> cluster.putMetadata("quick", "1")))
+						.succeedsWithin(Eventually.LIMIT);
+				}
+				labels.put("slow", "1");
+			});
+			assertThat(node.services().labels()).containsOnlyKeys("quick", "slow");
+		}
+	}
+
+	@Test
+	void aNodeWithoutANameHasANewIdAtEachStart() {
 		GossipNode node = this.hosts.started(named(null), null);
 		Member before = node.cluster().localMember();
 		node.halt();
 		node.start();
-		assertThat(node.cluster().localMember().id()).isEqualTo(before.id());
+		assertThat(node.cluster().localMember().id()).isNotEqualTo(before.id());
 		assertThat(before.name()).isEqualTo("virtual@" + before.address());
 		assertThat(before).hasToString(before.name());
 	}

@@ -289,7 +289,7 @@ public final class Node implements ObservedNode {
 	/** Returns once the engine has begun to join, as it does without a runtime. */
 	private void start(SimulatedRuntime driver) {
 		try {
-			driver.gossipNode().start();
+			driver.runtime().startAfresh();
 		}
 		catch (IllegalStateException ex) {
 			// The runtime is closed, so nothing could drive the engine.
