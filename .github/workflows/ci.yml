@@ -39,8 +39,11 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
-      - run: bash .ci/run
+          # The last version is the default. One system test always runs on JDK 21.
+          java-version: |
+            21
+            ${{ matrix.java }}
+      - run: JAVA_21_HOME="$JAVA_HOME_21_X64" bash .ci/run
       - name: Keep the test reports
         if: failure()
         uses: actions/upload-artifact@v4

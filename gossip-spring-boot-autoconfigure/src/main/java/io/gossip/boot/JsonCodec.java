@@ -35,8 +35,9 @@ public final class JsonCodec {
 
 	/**
 	 * Returns a codec that suits rolling deployments: it ignores unknown properties, and
-	 * leaves missing ones null, zero or false. The application's {@code spring.jackson.*}
-	 * properties do not apply, so that different services understand each other.
+	 * leaves missing ones null, zero or false. Jackson modules on the class path, such as
+	 * that for Kotlin, apply. The application's {@code spring.jackson.*} properties do
+	 * not, so that different services understand each other.
 	 * @throws IllegalStateException if Jackson 3 is not on the classpath
 	 */
 	public static <T> Codec<T> of(Class<T> type) {
@@ -44,6 +45,7 @@ public final class JsonCodec {
 				"JsonCodec needs Jackson 3: add org.springframework.boot:spring-boot-starter-jackson");
 		return of(type,
 				JsonMapper.builder()
+					.findAndAddModules()
 					.disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
 							DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
 					.build());

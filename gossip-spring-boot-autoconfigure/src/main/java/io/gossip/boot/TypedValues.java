@@ -1,9 +1,10 @@
 package io.gossip.boot;
 
-import org.springframework.boot.context.properties.bind.BindException;
 import java.util.function.Supplier;
 
 import io.gossip.ClusterValues;
+
+import org.springframework.boot.context.properties.bind.BindException;
 
 /**
  * Binds {@link ClusterValues} to immutable types, for feature flags and limits that
@@ -28,11 +29,17 @@ public interface TypedValues {
 	 * Settings are valid if they can be converted, the record's constructor accepts them,
 	 * and they meet its Bean Validation constraints. A key with an invalid value keeps
 	 * its last valid one, or else its default, and is reported in the log and in health.
-	 * Changes to other keys still take effect.
+	 * Changes to other keys still take effect. A key that is meant for a component of the
+	 * record, but has no effect on it, is reported too.
+	 *
+	 * <p>
+	 * Once a record is bound, the application becomes ready only when it has the values
+	 * of the cluster, or the join timeout has passed.
 	 * @param prefix the prefix in kebab case, such as {@code checkout}
 	 * @param type a record
-	 * @return a thread-safe supplier of the latest valid settings. It never throws, and
-	 * is cheap unless a cluster value has changed since the previous call.
+	 * @return a thread-safe supplier of the latest valid settings. Its first call starts
+	 * the node if necessary, and waits for the first attempt to join. After that, it
+	 * neither waits nor throws.
 	 * @throws IllegalArgumentException if the prefix is invalid, or the type is not a
 	 * record
 	 * @throws BindException if the application's own properties are invalid even without

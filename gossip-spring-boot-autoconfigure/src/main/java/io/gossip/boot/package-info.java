@@ -30,11 +30,11 @@
  *
  * <p>
  * Events are published on the node's background threads, from the refresh of the context
- * until the node is about to leave, which is after the web server has stopped. They
- * bypass a custom {@code ApplicationEventMulticaster} and its error handler, because its
- * executor could reorder them and because one listener's exception must not hide an event
- * from the others. Like all Spring events, they reach the parents of the context that
- * defines the node or the topic, but not its children.
+ * until the web server and the other beans have been stopped. They bypass a custom
+ * {@code ApplicationEventMulticaster} and its error handler, because its executor could
+ * reorder them and because one listener's exception must not hide an event from the
+ * others. Like all Spring events, they reach the parents of the context that defines the
+ * node or the topic, but not its children.
  */
 @NullMarked
 package io.gossip.boot;

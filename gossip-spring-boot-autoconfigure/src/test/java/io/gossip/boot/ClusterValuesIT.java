@@ -15,14 +15,11 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.testing.TestKeys;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.actuate.audit.AuditEvent;
 import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -59,8 +56,7 @@ class ClusterValuesIT {
 	}
 
 	@Test
-	@ExtendWith(OutputCaptureExtension.class)
-	void theEndpointShowsValuesAndChangesThemIfAccessIsUnrestricted(CapturedOutput output) throws Exception {
+	void theEndpointShowsValuesAndChangesThemIfAccessIsUnrestricted() throws Exception {
 		String exposed = "--management.endpoints.web.exposure.include=gossipvalues";
 		try (ConfigurableApplicationContext one = TestNode.web(Flags.class, exposed, "--gossip.node.name=one",
 				"--management.endpoint.gossipvalues.access=unrestricted")) {
@@ -71,7 +67,8 @@ class ClusterValuesIT {
 			assertThat(request(one, "/flow", "GET", "").body()).isEqualTo("new");
 			HttpResponse<String> tooLong = request(one, "/flow", "POST", "{\"value\": \"" + "v".repeat(500) + "\"}");
 			assertThat(tooLong.statusCode()).isEqualTo(400);
-			assertThat(output).containsPattern("through the endpoint was rejected: .*448");
+			assertThat(tooLong.body()).containsPattern("\"problem\":\".*448");
+			assertThat(request(one, "/flow", "POST", "{}").body()).contains("must be a JSON object");
 			assertThat(request(one, "/flow", "DELETE", "").statusCode()).isEqualTo(204);
 			assertThat(request(one, "/flow", "GET", "").statusCode()).isEqualTo(404);
 			assertThat(one.getBean(Flags.class).audited).extracting(AuditEvent::getType, AuditEvent::getData)

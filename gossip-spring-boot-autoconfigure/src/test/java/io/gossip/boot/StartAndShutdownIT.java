@@ -104,14 +104,16 @@ class StartAndShutdownIT {
 		ConfigurableApplicationContext first = start("quotes");
 		String port = first.getEnvironment().getRequiredProperty("local.gossip.port");
 		String[] common = { "--gossip.seeds=localhost:" + port, "--gossip.advanced.healing.interval=1h" };
-		ConfigurableApplicationContext other = start("quotes", common);
+		// Of these two names, b owns the importer.
+		ConfigurableApplicationContext other = start("quotes", common[0], common[1], "--gossip.node.name=b");
 		// A third member keeps the second one from being isolated when the seed stops.
 		// An isolated node would contact the seed by itself.
 		this.contexts.push(TestNode.run(Nothing.class, common));
 		TestNode.awaitAlive(other, 3);
 		TestNode.cluster(other).values().put("flag", "on");
 		first.close();
-		ConfigurableApplicationContext seed = start("quotes", common[0], common[1], "--gossip.transport.port=" + port);
+		ConfigurableApplicationContext seed = start("quotes", common[0], common[1], "--gossip.transport.port=" + port,
+				"--gossip.node.name=a");
 		TestNode.awaitAlive(seed, 3);
 		TestNode.await("the value", () -> TestNode.cluster(seed).values().get("flag").isPresent());
 		assertThat(shop(seed).imports).isEmpty();

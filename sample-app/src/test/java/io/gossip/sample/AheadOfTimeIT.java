@@ -40,7 +40,7 @@ class AheadOfTimeIT {
 	private Path folder;
 
 	@Test
-	void theProcessedApplicationRuns() throws Exception {
+	void theProcessedApplicationRunsUnlessItWouldIgnoreAProperty() throws Exception {
 		Path sources = this.folder.resolve("sources");
 		Path resources = this.folder.resolve("resources");
 		Path classes = Files.createDirectory(this.folder.resolve("classes"));
@@ -51,6 +51,7 @@ class AheadOfTimeIT {
 		compile(sources, classes);
 		String classPath = String.join(File.pathSeparator, classes.toString(), resources.toString(),
 				ChildProcess.classPath());
+		assertThatAChangedSwitchFailsTheStart(classPath);
 		try (ChildProcess application = ChildProcess
 			.java("-cp", classPath, "-Dspring.aot.enabled=true", SampleApplication.class.getName(),
 					"--server.address=127.0.0.1", "--server.port=0", "--gossip.transport.bind-address=127.0.0.1",
@@ -67,6 +68,16 @@ class AheadOfTimeIT {
 			assertThat(get(url + "/actuator/health").path("components").path("gossip").path("status").asString())
 				.isEqualTo("UP");
 			assertThat(get(url + "/ask").path("by").asString()).isEqualTo("aot");
+		}
+	}
+
+	private static void assertThatAChangedSwitchFailsTheStart(String classPath) {
+		try (ChildProcess application = ChildProcess
+			.java("-cp", classPath, "-Dspring.aot.enabled=true", SampleApplication.class.getName())
+			.environment("GOSSIP_REVOCATION_STORE", "jdbc")
+			.start()) {
+			assertThat(application.awaitExit()).isNotZero();
+			assertThat(application.output()).contains("'gossip.revocation.store' is jdbc", "processed ahead of time");
 		}
 	}
 

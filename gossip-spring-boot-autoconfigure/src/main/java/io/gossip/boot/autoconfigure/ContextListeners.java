@@ -1,7 +1,6 @@
 package io.gossip.boot.autoconfigure;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.ConcurrentModificationException;
 import java.util.List;
 
@@ -12,6 +11,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.PayloadApplicationEvent;
+import org.springframework.context.event.ApplicationEventMulticaster;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.context.support.AbstractApplicationContext;
 
@@ -29,10 +29,7 @@ final class ContextListeners {
 
 	private final NodeServices services;
 
-	private @Nullable SimpleApplicationEventMulticaster multicaster;
-
-	/** The registered listeners from which the multicaster was created. */
-	private List<ApplicationListener<?>> known = List.of();
+	private volatile @Nullable IsolatingMulticaster multicaster;
 
 	ContextListeners(ApplicationContext context, NodeServices services) {
 		this.services = services;
@@ -42,45 +39,50 @@ final class ContextListeners {
 
 	/** Passes an event to all listeners that accept its type. */
 	void publish(ApplicationEvent event) {
-		multicaster().multicastEvent(event);
-	}
-
-	private synchronized SimpleApplicationEventMulticaster multicaster() {
-		Collection<ApplicationListener<?>> registered = (this.context instanceof AbstractApplicationContext listening)
-				? listening.getApplicationListeners() : List.of();
-		SimpleApplicationEventMulticaster current = this.multicaster;
-		if (current == null || this.known.size() != registered.size() || !registered.containsAll(this.known)) {
-			current = new IsolatingMulticaster();
-			this.known = copyOf(registered);
-			this.known.forEach(current::addApplicationListener);
-			for (String name : this.beanNames) {
-				current.addApplicationListenerBean(name);
+		IsolatingMulticaster current = this.multicaster;
+		try {
+			List<ApplicationListener<?>> registered = new ArrayList<>();
+			if (this.context instanceof AbstractApplicationContext listening) {
+				listening.getApplicationListeners().forEach(registered::add);
 			}
-			this.multicaster = current;
+			if (current == null || !current.known.equals(registered)) {
+				current = new IsolatingMulticaster(registered);
+				this.multicaster = current;
+			}
 		}
-		return current;
+		catch (ConcurrentModificationException ex) {
+			// The context's set has no lock, and another thread is adding a listener. Its
+			// own multicaster knows all listeners, but stops at the first that fails.
+			publishWithoutIsolation(event);
+			return;
+		}
+		current.multicastEvent(event);
 	}
 
-	/**
-	 * Copies the context's set, which has no lock and grows when a lazy bean is created.
-	 */
-	private static List<ApplicationListener<?>> copyOf(Collection<ApplicationListener<?>> registered) {
-		while (true) {
-			try {
-				List<ApplicationListener<?>> copy = new ArrayList<>();
-				registered.forEach(copy::add);
-				return copy;
-			}
-			catch (ConcurrentModificationException ex) {
-				Thread.onSpinWait();
-			}
+	private void publishWithoutIsolation(ApplicationEvent event) {
+		try {
+			this.context
+				.getBean(AbstractApplicationContext.APPLICATION_EVENT_MULTICASTER_BEAN_NAME,
+						ApplicationEventMulticaster.class)
+				.multicastEvent(event);
+		}
+		catch (RuntimeException | Error ex) {
+			this.services.reportFailure(event, ex);
 		}
 	}
 
 	private final class IsolatingMulticaster extends SimpleApplicationEventMulticaster {
 
-		IsolatingMulticaster() {
+		/** The listeners that were registered when the multicaster was created. */
+		private final List<ApplicationListener<?>> known;
+
+		IsolatingMulticaster(List<ApplicationListener<?>> known) {
 			super(ContextListeners.this.context.getAutowireCapableBeanFactory());
+			this.known = known;
+			known.forEach(this::addApplicationListener);
+			for (String name : ContextListeners.this.beanNames) {
+				addApplicationListenerBean(name);
+			}
 		}
 
 		@Override

@@ -1,5 +1,8 @@
 package io.gossip.boot.autoconfigure;
 
+import java.time.Duration;
+import java.util.List;
+
 import io.gossip.ClusterJobs;
 import io.gossip.ClusterValues;
 import io.gossip.Gauges;
@@ -28,12 +31,14 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.boot.thread.Threading;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -52,6 +57,7 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
 @AutoConfiguration
 @ConditionalOnClass(GossipNode.class)
 @EnableConfigurationProperties(GossipProperties.class)
+@Import(BuildTimeSwitches.Registrar.class)
 @ImportRuntimeHints(GossipRuntimeHints.class)
 public final class GossipAutoConfiguration {
 
@@ -81,15 +87,15 @@ public final class GossipAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
-	GossipCluster gossipCluster(GossipNode node) {
-		return node.cluster();
+	GossipCluster gossipCluster(GossipNode node, NodeStarter starter) {
+		return new OnDemandCluster(node.cluster(), starter);
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
-	ClusterValues gossipClusterValues(GossipNode node) {
-		return node.cluster().values();
+	ClusterValues gossipClusterValues(GossipNode node, NodeStarter starter) {
+		return new OnDemandValues(node.cluster().values(), starter);
 	}
 
 	@Bean
@@ -138,26 +144,57 @@ public final class GossipAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
-	GossipLifecycle gossipLifecycle(GossipNode node, ObjectProvider<MemberMetadataContributor> contributors,
-			GossipProperties properties, ApplicationContext context) {
-		new PropertyCheck(context.getEnvironment()).check("leave", GossipProperties.Leave.class);
-		return new GossipLifecycle(node, contributors.orderedStream().toList(), properties.leave().drainDelay(),
-				context);
+	NodeStarter gossipNodeStarter(GossipNode node, ConfigurableApplicationContext context) {
+		// Create them now, because the start may happen on any thread.
+		participantsOf(context);
+		return new NodeStarter(node, context);
+	}
+
+	private static List<NodeParticipant> participantsOf(ApplicationContext context) {
+		return List.copyOf(context.getBeansOfType(NodeParticipant.class, false, false).values());
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
-	NodeShutdown gossipNodeShutdown(GossipNode node) {
-		return new NodeShutdown(node);
+	GossipLifecycle gossipLifecycle(GossipNode node, NodeStarter starter,
+			ObjectProvider<MemberMetadataContributor> contributors, ConfigurableApplicationContext context) {
+		return new GossipLifecycle(node, starter, contributors.orderedStream().toList(), workTimeout(context), context);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	@ConditionalOnSingleCandidate(GossipNode.class)
+	DrainDelay gossipDrainDelay(GossipNode node, GossipProperties properties, ConfigurableApplicationContext context) {
+		new PropertyCheck(context.getEnvironment()).check("leave", GossipProperties.Leave.class);
+		return new DrainDelay(node, properties.leave().drainDelay(), workTimeout(context), context.getBeanFactory());
+	}
+
+	/** Returns how long a shutdown waits for jobs and ownership listeners. */
+	private static Duration workTimeout(ApplicationContext context) {
+		return Binder.get(context.getEnvironment())
+			.bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
+			.orElse(Duration.ofSeconds(30));
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	@ConditionalOnSingleCandidate(GossipNode.class)
+	NodeShutdown gossipNodeShutdown(GossipNode node, ConfigurableApplicationContext context) {
+		return new NodeShutdown(node, participantsOf(context), context);
 	}
 
 	/** Shares the gauges late, so that they can depend on the cluster themselves. */
 	@Bean
 	@ConditionalOnMissingBean(name = "gossipGaugeRegistrar")
 	@ConditionalOnSingleCandidate(GossipNode.class)
-	SmartInitializingSingleton gossipGaugeRegistrar(GossipNode node, ObjectProvider<SharedGauge> gauges) {
-		return () -> gauges.orderedStream().forEach(node.cluster().gauges()::share);
+	SmartInitializingSingleton gossipGaugeRegistrar(GossipNode node, ObjectProvider<SharedGauge> gauges,
+			ConfigurableApplicationContext context) {
+		// The node may run before the other beans have started, and after they are gone.
+		return () -> gauges.orderedStream()
+			.map((gauge) -> SharedGauge.of(gauge.name(),
+					() -> context.isRunning() ? gauge.value().getAsDouble() : Double.NaN))
+			.forEach(node.cluster().gauges()::share);
 	}
 
 	@Bean
@@ -173,10 +210,10 @@ public final class GossipAutoConfiguration {
 	@ConditionalOnSingleCandidate(GossipNode.class)
 	@ConditionalOnBooleanProperty(name = "gossip.discovery.readiness", matchIfMissing = true)
 	Readiness gossipReadiness(GossipNode node, ObjectProvider<ReadinessCheck> check,
-			ObjectProvider<ApplicationArguments> arguments) {
+			ObjectProvider<ApplicationArguments> arguments, ConfigurableApplicationContext context) {
 		// Without a SpringApplication, which registers its arguments as a bean, nothing
 		// will ever publish that the application is ready.
-		return new Readiness(node, check, arguments.getIfAvailable() == null);
+		return new Readiness(node, check, context, arguments.getIfAvailable() == null);
 	}
 
 	@Bean

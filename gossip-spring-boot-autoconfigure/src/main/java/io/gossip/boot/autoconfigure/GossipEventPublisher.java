@@ -1,20 +1,24 @@
 package io.gossip.boot.autoconfigure;
 
-import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
-import io.gossip.GossipCluster;
 import io.gossip.Internal;
 import io.gossip.Subscription;
 import io.gossip.Topic;
 import io.gossip.TopicMessage;
 import io.gossip.node.GossipNode;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -34,19 +38,19 @@ import org.springframework.core.ResolvableType;
  * Republishes the node's events as Spring application events, with the guarantees that
  * {@link io.gossip.boot} describes. Each event is published from the node's listener
  * queue that delivers it. Events that occur before the context has been refreshed are
- * held back until then. When the context closes, events continue until the node is about
- * to leave.
+ * held back until then. When the context closes, events continue until the other beans
+ * have stopped. No lock is held while a listener runs.
  *
  * @hidden
  */
 @Internal
 public final class GossipEventPublisher implements SmartInitializingSingleton,
-		ApplicationListener<ApplicationContextEvent>, SmartLifecycle, DisposableBean {
+		ApplicationListener<ApplicationContextEvent>, SmartLifecycle, NodeParticipant, DisposableBean {
 
 	/** How long a closing context waits for listeners that are still running. */
 	private static final long LISTENERS_SECONDS = 2;
 
-	/** With more events than this before the refresh, the node's queues must wait. */
+	/** With more events than this before the refresh, their source must wait. */
 	private static final int HELD_MAX = 10_000;
 
 	private final GossipNode node;
@@ -59,13 +63,14 @@ public final class GossipEventPublisher implements SmartInitializingSingleton,
 	/** The subscriptions to the node of a parent, which outlives this context. */
 	private final List<Subscription> onParentNode = new CopyOnWriteArrayList<>();
 
-	/** The events from before the refresh. It is also the lock for publishing them. */
-	private final Deque<ApplicationEvent> held = new ArrayDeque<>();
+	private final List<Source> sources = new CopyOnWriteArrayList<>();
 
 	private final CountDownLatch refreshed = new CountDownLatch(1);
 
-	/** Publishing threads hold the read lock, so that {@link #close()} can await them. */
-	private final ReentrantReadWriteLock publishing = new ReentrantReadWriteLock();
+	/** The events that are being published, for which {@link #close()} waits. */
+	private final Set<Publication> publishing = ConcurrentHashMap.newKeySet();
+
+	private final boolean definesNode;
 
 	private volatile boolean isRunning;
 
@@ -76,6 +81,13 @@ public final class GossipEventPublisher implements SmartInitializingSingleton,
 	GossipEventPublisher(GossipNode node, ConfigurableApplicationContext context) {
 		this.node = node;
 		this.context = context;
+		// A parent context publishes the events of its node itself.
+		this.definesNode = context.getBeansOfType(GossipNode.class, false, false).containsValue(node);
+		if (this.definesNode) {
+			node.cluster().subscribe(newSource());
+			node.cluster().values().subscribe(newSource());
+			node.services().subscribeToOwners(newSource());
+		}
 	}
 
 	@Override
@@ -108,30 +120,23 @@ public final class GossipEventPublisher implements SmartInitializingSingleton,
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		boolean definesNode = this.context.getBeansOfType(GossipNode.class).containsValue(this.node);
-		// A parent context publishes the events of its node itself.
-		if (definesNode) {
-			GossipCluster cluster = this.node.cluster();
-			cluster.subscribe(this::publish);
-			cluster.values().subscribe(this::publish);
-			this.node.services().subscribeToOwners(this::publish);
-		}
-		this.context.getBeansOfType(Topic.class).forEach((name, topic) -> publishMessages(name, topic, definesNode));
+		this.context.getBeansOfType(Topic.class).forEach(this::publishMessages);
 	}
 
-	private void publishMessages(String beanName, Topic<?> topic, boolean definesNode) {
+	private void publishMessages(String beanName, Topic<?> topic) {
 		ConfigurableListableBeanFactory beans = this.context.getBeanFactory();
 		ResolvableType declared = beans.containsBeanDefinition(beanName)
 				? beans.getMergedBeanDefinition(beanName).getResolvableType().as(Topic.class).getGeneric()
 				: ResolvableType.NONE;
+		Consumer<Object> source = newSource();
 		Subscription messages = topic.subscribe((message) -> {
 			ResolvableType payload = (declared.resolve() != null) ? declared
 					: ResolvableType.forInstance(message.payload());
-			publish(new PayloadApplicationEvent<>(this.context, message,
+			source.accept(new PayloadApplicationEvent<>(this.context, message,
 					ResolvableType.forClassWithGenerics(TopicMessage.class, payload)));
 		});
-		Subscription missed = topic.onMissed(this::publish);
-		if (!definesNode) {
+		Subscription missed = topic.onMissed(source);
+		if (!this.definesNode) {
 			Collections.addAll(this.onParentNode, messages, missed);
 		}
 	}
@@ -147,7 +152,7 @@ public final class GossipEventPublisher implements SmartInitializingSingleton,
 				this.listeners.add(new ContextListeners(each, this.node.services()));
 			}
 			this.refreshed.countDown();
-			this.node.services().newTaskQueue().execute(this::publishHeld);
+			this.sources.forEach((source) -> this.node.services().newTaskQueue().execute(source::release));
 		}
 		else if (event instanceof ContextClosedEvent) {
 			this.isClosing = true;
@@ -156,47 +161,30 @@ public final class GossipEventPublisher implements SmartInitializingSingleton,
 	}
 
 	/**
-	 * Publishes an event on the calling thread, or holds it if the context is not
-	 * refreshed yet. Unlike {@link ApplicationContext#publishEvent(Object)}, this method
-	 * logs the exception of a listener and continues with the next one.
+	 * Returns a consumer for events that must stay in order. It publishes each on the
+	 * calling thread, or holds it if the context is not refreshed yet. Unlike
+	 * {@link ApplicationContext#publishEvent(Object)}, it logs the exception of a
+	 * listener and continues with the next one.
 	 */
-	public void publish(Object event) {
+	public Consumer<Object> newSource() {
+		Source source = new Source();
+		this.sources.add(source);
+		return source;
+	}
+
+	private void multicast(Object event) {
 		ApplicationEvent wrapped = (event instanceof ApplicationEvent ready) ? ready
 				: new PayloadApplicationEvent<>(this.context, event);
-		synchronized (this.held) {
-			if (this.refreshed.getCount() > 0 && this.held.size() < HELD_MAX) {
-				this.held.add(wrapped);
-				return;
-			}
-		}
-		try {
-			this.refreshed.await();
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			return;
-		}
-		publishHeld();
-		multicast(wrapped);
-	}
-
-	private void publishHeld() {
-		synchronized (this.held) {
-			for (ApplicationEvent event = this.held.poll(); event != null; event = this.held.poll()) {
-				multicast(event);
-			}
-		}
-	}
-
-	private void multicast(ApplicationEvent event) {
-		this.publishing.readLock().lock();
+		Publication publication = new Publication(Thread.currentThread(), new CompletableFuture<>());
+		this.publishing.add(publication);
 		try {
 			if (!this.closed) {
-				this.listeners.forEach((each) -> each.publish(event));
+				this.listeners.forEach((each) -> each.publish(wrapped));
 			}
 		}
 		finally {
-			this.publishing.readLock().unlock();
+			this.publishing.remove(publication);
+			publication.done.complete(null);
 		}
 	}
 
@@ -215,17 +203,76 @@ public final class GossipEventPublisher implements SmartInitializingSingleton,
 		this.closed = true;
 		this.refreshed.countDown();
 		// A listener that closes the context must not wait for itself.
-		if (wasClosed || this.publishing.getReadHoldCount() > 0) {
+		if (wasClosed || this.publishing.stream().anyMatch((each) -> each.thread == Thread.currentThread())) {
 			return;
 		}
 		try {
-			if (this.publishing.writeLock().tryLock(LISTENERS_SECONDS, TimeUnit.SECONDS)) {
-				this.publishing.writeLock().unlock();
-			}
+			CompletableFuture
+				.allOf(this.publishing.stream().map(Publication::done).toArray(CompletableFuture<?>[]::new))
+				.get(LISTENERS_SECONDS, TimeUnit.SECONDS);
+		}
+		catch (TimeoutException | ExecutionException ex) {
+			// The node interrupts them when it is closed.
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
+	}
+
+	private record Publication(Thread thread, CompletableFuture<Void> done) {
+	}
+
+	private final class Source implements Consumer<Object> {
+
+		private final List<Object> held = new ArrayList<>();
+
+		private final CountDownLatch released = new CountDownLatch(1);
+
+		/** The thread that publishes the held events. */
+		private @Nullable Thread releaser;
+
+		@Override
+		public void accept(Object event) {
+			synchronized (this.held) {
+				if (GossipEventPublisher.this.refreshed.getCount() > 0 && this.held.size() < HELD_MAX) {
+					this.held.add(event);
+					return;
+				}
+			}
+			try {
+				GossipEventPublisher.this.refreshed.await();
+				if (!release()) {
+					this.released.await();
+				}
+				multicast(event);
+			}
+			catch (InterruptedException ex) {
+				Thread.currentThread().interrupt();
+			}
+		}
+
+		/**
+		 * Publishes the held events, or returns false if another thread has taken them.
+		 */
+		private boolean release() {
+			List<Object> events;
+			synchronized (this.held) {
+				if (this.releaser != null) {
+					return this.releaser == Thread.currentThread();
+				}
+				this.releaser = Thread.currentThread();
+				events = List.copyOf(this.held);
+				this.held.clear();
+			}
+			try {
+				events.forEach(GossipEventPublisher.this::multicast);
+				return true;
+			}
+			finally {
+				this.released.countDown();
+			}
+		}
+
 	}
 
 }

@@ -4,42 +4,33 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
-import io.gossip.GossipCluster;
-import io.gossip.GossipException;
 import io.gossip.Internal;
-import io.gossip.NodePhase;
-import io.gossip.ServiceMetadata;
-import io.gossip.boot.GossipJoinFailedException;
 import io.gossip.boot.GossipStartedEvent;
 import io.gossip.boot.MemberMetadataContributor;
 import io.gossip.config.InvalidSettingException;
-import io.gossip.config.Settings;
 import io.gossip.internal.protocol.Lifecycle;
 import io.gossip.node.GossipNode;
-import io.gossip.spi.NodeServices;
 
-import org.springframework.beans.factory.DisposableBean;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
 
 /**
- * Starts the node once the web server accepts requests, and takes it out of service
- * before the web server shuts down. A shutdown has four steps:
+ * Starts the node once the web server accepts requests, unless the application has needed
+ * it {@linkplain NodeStarter earlier}, and takes it out of service before the web server
+ * shuts down. A shutdown has four steps:
  * <ol>
- * <li>The instance tells the others that it is not ready, so that they stop calling it.
- * <li>It gives up its keys, and waits for its jobs and listeners and, at the same time,
- * for the drain delay.
+ * <li>The instance tells the others that it is not ready, gives up its keys, and waits
+ * for the {@link DrainDelay}.
+ * <li>It waits for its jobs and listeners, in {@link #PHASE}.
  * <li>Spring drains the web server and stops the other beans, while the node is still a
  * working member.
- * <li>The node leaves the cluster and stops, in {@link #LEAVE_PHASE}.
+ * <li>The node leaves the cluster and stops, see {@link NodeShutdown}.
  * </ol>
  *
  * <p>
@@ -49,8 +40,7 @@ import org.springframework.core.Ordered;
  * @hidden
  */
 @Internal
-public final class GossipLifecycle
-		implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, Ordered, DisposableBean {
+public final class GossipLifecycle implements SmartLifecycle, ApplicationListener<ContextClosedEvent>, Ordered {
 
 	/**
 	 * The lifecycle phase in which the node starts, and in which it is taken out of
@@ -60,43 +50,38 @@ public final class GossipLifecycle
 	public static final int PHASE = Integer.MAX_VALUE - 512;
 
 	/**
-	 * The lifecycle phase in which the node leaves, after web servers, task executors and
-	 * plain {@link Lifecycle} beans have stopped.
+	 * The lifecycle phase in which events end and the node of a stopped context leaves,
+	 * after web servers, task executors and plain {@link Lifecycle} beans have stopped.
 	 */
 	public static final int LEAVE_PHASE = -1024;
 
-	private final Object transition = new Object();
+	/** Keeps a leave and a rejoin apart. */
+	private final Lock transition = new ReentrantLock();
 
 	private final GossipNode node;
 
 	private final List<MemberMetadataContributor> contributors;
 
-	private final Duration drainDelay;
+	private final NodeStarter starter;
 
 	/** How long the shutdown waits for jobs and listeners. */
 	private final Duration workTimeout;
 
-	private final ApplicationContext context;
-
-	private final CompletableFuture<Void> destroyed = new CompletableFuture<>();
+	private final ConfigurableApplicationContext context;
 
 	/** The entries that the contributors added before the last start. */
-	private Map<String, String> contributed = Map.of();
+	private volatile Map<String, String> contributed = Map.of();
 
 	private volatile boolean isRunning;
 
 	private volatile boolean isDrained;
 
-	private volatile boolean isClosing;
-
-	GossipLifecycle(GossipNode node, List<MemberMetadataContributor> contributors, Duration drainDelay,
-			ApplicationContext context) {
+	GossipLifecycle(GossipNode node, NodeStarter starter, List<MemberMetadataContributor> contributors,
+			Duration workTimeout, ConfigurableApplicationContext context) {
 		this.node = node;
+		this.starter = starter;
 		this.contributors = contributors;
-		this.drainDelay = drainDelay;
-		this.workTimeout = Binder.get(context.getEnvironment())
-			.bind("spring.lifecycle.timeout-per-shutdown-phase", Duration.class)
-			.orElse(Duration.ofSeconds(30));
+		this.workTimeout = workTimeout;
 		this.context = context;
 	}
 
@@ -114,39 +99,48 @@ public final class GossipLifecycle
 			return;
 		}
 		startNode(this.isDrained);
-		if (this.node.config().get(Settings.JOIN_REQUIRED)) {
-			requireJoin();
-		}
-		else if (this.node.phase() == NodePhase.JOINING) {
-			try {
-				this.node.services().awaitJoinAttempt();
-			}
-			catch (GossipException ex) {
-				// The node has logged why it was rejected, and health shows it.
-			}
-		}
+		this.starter.awaitAttempt();
 		this.isRunning = true;
 	}
 
 	private void startNode(boolean mustRestart) {
-		synchronized (this.transition) {
-			if (this.isClosing) {
-				return;
-			}
+		if (this.context.isClosed()) {
+			return;
+		}
+		addContributedLabels();
+		this.transition.lock();
+		try {
 			if (mustRestart) {
 				leave();
 				this.node.halt();
 			}
+			if (this.context.isClosed()) {
+				return;
+			}
 			this.isDrained = false;
-			addContributedLabels();
-			this.node.start();
+			this.starter.start();
+		}
+		finally {
+			this.transition.unlock();
 		}
 		this.context.publishEvent(new GossipStartedEvent(this.node));
 	}
 
 	private void addContributedLabels() {
+		Map<String, String> current = this.node.services().labels();
+		Map<String, String> before = new TreeMap<>(current);
+		this.contributed.forEach(before::remove);
+		Map<String, String> after = new TreeMap<>(before);
+		this.contributors.forEach((contributor) -> contributor.contribute(after));
+		Map<String, String> additions = new TreeMap<>(after);
+		additions.entrySet().removeAll(before.entrySet());
 		try {
-			this.node.cluster().updateMetadata(this::contribute);
+			// Contributors are called once, whereas the change may be repeated.
+			this.node.cluster().updateMetadata((labels) -> {
+				current.keySet().stream().filter((key) -> !after.containsKey(key)).forEach(labels::remove);
+				labels.putAll(additions);
+			});
+			this.contributed = additions;
 		}
 		catch (InvalidSettingException ex) {
 			// Drop the cause, because its failure analyzer would blame a property.
@@ -155,33 +149,15 @@ public final class GossipLifecycle
 		}
 	}
 
-	private void contribute(Map<String, String> metadata) {
-		this.contributed.forEach(metadata::remove);
-		Map<String, String> before = new TreeMap<>(metadata);
-		this.contributors.forEach((contributor) -> contributor.contribute(metadata));
-		Map<String, String> additions = new TreeMap<>(metadata);
-		additions.entrySet().removeAll(before.entrySet());
-		this.contributed = additions;
-	}
-
-	private void requireJoin() {
-		try {
-			if (!this.node.services().awaitJoinAttempt()) {
-				throw new GossipJoinFailedException(this.node.config().get(Settings.JOIN_TIMEOUT),
-						this.node.diagnostics().status());
-			}
-		}
-		catch (RuntimeException ex) {
-			this.node.halt();
-			throw ex;
-		}
-	}
-
 	/** Makes the node leave the cluster while the application keeps running. */
 	public void leave() {
-		synchronized (this.transition) {
+		this.transition.lock();
+		try {
 			this.node.drain(this.workTimeout);
 			this.node.leave();
+		}
+		finally {
+			this.transition.unlock();
 		}
 	}
 
@@ -213,7 +189,6 @@ public final class GossipLifecycle
 	@Override
 	public void onApplicationEvent(ContextClosedEvent event) {
 		if (this.context.equals(event.getApplicationContext())) {
-			this.isClosing = true;
 			var unused = this.node.drainAsync(this.workTimeout);
 		}
 	}
@@ -224,46 +199,12 @@ public final class GossipLifecycle
 		NodeShutdown.inBackground(this.node, this::stop, callback);
 	}
 
-	/** Takes the node out of service. It remains a member until {@link #LEAVE_PHASE}. */
+	/** Takes the node out of service. It remains a member until it is shut down. */
 	@Override
 	public void stop() {
 		this.isRunning = false;
 		this.isDrained = true;
-		NodeServices services = this.node.services();
-		long startNanos = services.nanoTime();
-		boolean isCalled = isCalledByOthers();
 		this.node.drain(this.workTimeout);
-		if (isCalled) {
-			pause(this.drainDelay.minusNanos(services.nanoTime() - startNanos));
-		}
-	}
-
-	private boolean isCalledByOthers() {
-		GossipCluster cluster = this.node.cluster();
-		return this.node.phase() == NodePhase.JOINED && cluster.view().size() > 1
-				&& cluster.localMember().metadata().containsKey(ServiceMetadata.HTTP_PORT);
-	}
-
-	/** Keeps the web server open for callers that have not heard of the shutdown yet. */
-	private void pause(Duration duration) {
-		try {
-			this.node.services().await(this.destroyed, duration);
-		}
-		catch (TimeoutException | ExecutionException ex) {
-			// The delay is over.
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
-	}
-
-	/**
-	 * Cuts the drain delay short. The node is a separate bean and is closed afterwards.
-	 */
-	@Override
-	public void destroy() {
-		this.isClosing = true;
-		this.destroyed.complete(null);
 	}
 
 }

@@ -39,8 +39,8 @@ public record GossipProperties(@DefaultValue("true") boolean enabled, @DefaultVa
 	/**
 	 * Graceful shutdown.
 	 *
-	 * @param drainDelay How long the web server keeps accepting requests after the
-	 * shutdown has begun, for callers that have not heard of it yet.
+	 * @param drainDelay How long the servers keep accepting requests after the shutdown
+	 * has begun, for callers that have not heard of it yet.
 	 */
 	public record Leave(@DefaultValue("2s") Duration drainDelay) {
 	}
@@ -138,7 +138,7 @@ public record GossipProperties(@DefaultValue("true") boolean enabled, @DefaultVa
 	 * @param crossService Names of the Spring caches whose evictions also reach the other
 	 * services that list them here.
 	 * @param managers Bean names of the cache managers whose caches are invalidated. By
-	 * default, one manager with local caches is chosen for each cache.
+	 * default, that is the manager which Spring's cache annotations use.
 	 */
 	public record Cache(@DefaultValue List<String> names, @DefaultValue List<String> crossService,
 			@DefaultValue List<String> managers) {

@@ -1,23 +1,48 @@
 package io.gossip.boot.autoconfigure;
 
+import java.util.List;
 import java.util.concurrent.Executor;
 
 import io.gossip.NodePhase;
 import io.gossip.node.GossipNode;
 
+import org.springframework.beans.factory.BeanNameAware;
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.scheduling.TaskScheduler;
+import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
 /**
  * The last step of the shutdown that {@link GossipLifecycle} describes. It is a bean of
  * its own because a bean has only one phase. It must not depend on that bean, since
  * Spring would then stop it first.
+ *
+ * <p>
+ * If the context is closing, the node leaves only when this bean is destroyed, after the
+ * executors and schedulers. Those that await termination run their last tasks only when
+ * they are destroyed themselves.
  */
-final class NodeShutdown implements SmartLifecycle {
+final class NodeShutdown implements SmartLifecycle, BeanNameAware, DisposableBean {
 
 	private final GossipNode node;
 
-	NodeShutdown(GossipNode node) {
+	private final List<NodeParticipant> participants;
+
+	private final ConfigurableApplicationContext context;
+
+	private String beanName = "";
+
+	NodeShutdown(GossipNode node, List<NodeParticipant> participants, ConfigurableApplicationContext context) {
 		this.node = node;
+		this.participants = participants;
+		this.context = context;
+	}
+
+	@Override
+	public void setBeanName(String name) {
+		this.beanName = name;
 	}
 
 	/** Runs a step of the shutdown on a thread of the node, if that is running. */
@@ -54,11 +79,38 @@ final class NodeShutdown implements SmartLifecycle {
 
 	@Override
 	public void stop(Runnable callback) {
-		inBackground(this.node, this::stop, callback);
+		if (this.context.isClosed()) {
+			stop();
+			callback.run();
+		}
+		else {
+			inBackground(this.node, this::stop, callback);
+		}
 	}
 
 	@Override
 	public void stop() {
+		if (!this.context.isClosed()) {
+			leave();
+			return;
+		}
+		ConfigurableListableBeanFactory beans = this.context.getBeanFactory();
+		for (String name : beans.getSingletonNames()) {
+			Object bean = beans.getSingleton(name);
+			if (bean instanceof Executor || bean instanceof TaskScheduler
+					|| bean instanceof ExecutorConfigurationSupport) {
+				beans.registerDependentBean(this.beanName, name);
+			}
+		}
+	}
+
+	@Override
+	public void destroy() {
+		leave();
+	}
+
+	private void leave() {
+		this.participants.forEach(NodeParticipant::beforeLeave);
 		this.node.leave();
 		this.node.halt();
 	}

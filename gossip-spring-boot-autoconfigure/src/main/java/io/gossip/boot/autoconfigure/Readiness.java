@@ -17,13 +17,14 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.Lifecycle;
 
 /**
  * Tells the other members whether this instance is ready for requests and keys, which it
  * is while its {@link ReadinessState} accepts traffic and the {@link ReadinessCheck}
  * passes. The node joins before the application is ready, so it starts out as not ready.
  */
-final class Readiness implements ApplicationListener<AvailabilityChangeEvent<?>>, DisposableBean {
+final class Readiness implements ApplicationListener<AvailabilityChangeEvent<?>>, NodeParticipant, DisposableBean {
 
 	private static final String WARNING = "readiness check";
 
@@ -35,6 +36,9 @@ final class Readiness implements ApplicationListener<AvailabilityChangeEvent<?>>
 	private final GossipNode node;
 
 	private final ObjectProvider<ReadinessCheck> check;
+
+	/** While the context is stopped or being destroyed, its beans are left alone. */
+	private final Lifecycle context;
 
 	private final NodeServices.TaskQueue timer;
 
@@ -53,7 +57,8 @@ final class Readiness implements ApplicationListener<AvailabilityChangeEvent<?>>
 
 	private volatile boolean isClosed;
 
-	Readiness(GossipNode node, ObjectProvider<ReadinessCheck> check, boolean isReadyFromStart) {
+	Readiness(GossipNode node, ObjectProvider<ReadinessCheck> check, Lifecycle context, boolean isReadyFromStart) {
+		this.context = context;
 		this.node = node;
 		this.check = check;
 		this.timer = node.services().newTaskQueue();
@@ -103,6 +108,9 @@ final class Readiness implements ApplicationListener<AvailabilityChangeEvent<?>>
 			return;
 		}
 		this.timer.schedule(CHECK_INTERVAL, () -> tick(readinessCheck));
+		if (!this.isStarting && !this.context.isRunning()) {
+			return;
+		}
 		if (this.isChecking.compareAndSet(false, true)) {
 			this.checker.execute(() -> run(readinessCheck));
 		}

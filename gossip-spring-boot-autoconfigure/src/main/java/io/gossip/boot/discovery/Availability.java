@@ -43,8 +43,8 @@ public enum Availability {
 	/** The member's application refuses traffic, or fails a readiness check. */
 	NOT_READY,
 
-	/** The member offers no service over HTTP, as is normal for a worker. */
-	NO_HTTP,
+	/** The member has no HTTP, gRPC or RSocket port, as is normal for a worker. */
+	NO_PORT,
 
 	/** The member publishes an invalid HTTP host or port. */
 	INVALID_ADDRESS,
@@ -75,9 +75,9 @@ public enum Availability {
 		if (readiness != null) {
 			return readiness.equals("starting") ? STARTING : NOT_READY;
 		}
-		String port = metadata.get(ServiceMetadata.HTTP_PORT);
+		String port = ServiceMetadata.portOf(metadata);
 		if (port == null || member.service().isEmpty()) {
-			return NO_HTTP;
+			return NO_PORT;
 		}
 		return Formats.isHttpAddress(metadata.getOrDefault(ServiceMetadata.HTTP_HOST, member.address().host()), port)
 				? AVAILABLE : INVALID_ADDRESS;

@@ -6,6 +6,7 @@ import io.gossip.boot.CallFilter;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipEventPublisher;
 import io.gossip.boot.autoconfigure.GossipProperties;
+import io.gossip.boot.autoconfigure.NodeStarter;
 import io.gossip.node.GossipNode;
 import reactor.core.publisher.Flux;
 
@@ -64,6 +65,12 @@ public final class GossipDiscoveryAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
+	FirstLookup gossipFirstLookup(GossipNode node, NodeStarter starter, ObjectProvider<CallFilter> filters) {
+		return new FirstLookup(node.services(), starter, filters.stream().toList());
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
 	OtherRegistries gossipOtherRegistries(CallTargets targets, GossipProperties properties) {
 		return new OtherRegistries(new ServiceInstances(targets),
 				Objects.requireNonNullElse(properties.discovery().order(), Ordered.LOWEST_PRECEDENCE));
@@ -79,7 +86,7 @@ public final class GossipDiscoveryAutoConfiguration {
 	@Lazy(false)
 	@ConditionalOnMissingBean
 	HeartbeatPublisher gossipHeartbeatPublisher(GossipNode node, GossipEventPublisher publisher) {
-		return HeartbeatPublisher.of(node, publisher::publish);
+		return HeartbeatPublisher.of(node, publisher.newSource());
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -88,9 +95,9 @@ public final class GossipDiscoveryAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean
-		GossipDiscoveryClient gossipDiscoveryClient(OtherRegistries registries,
-				ObjectProvider<DiscoveryClient> clients) {
-			return new GossipDiscoveryClient(registries, clients);
+		GossipDiscoveryClient gossipDiscoveryClient(OtherRegistries registries, ObjectProvider<DiscoveryClient> clients,
+				FirstLookup firstLookup) {
+			return new GossipDiscoveryClient(registries, clients, firstLookup);
 		}
 
 	}
@@ -103,8 +110,8 @@ public final class GossipDiscoveryAutoConfiguration {
 		@Bean
 		@ConditionalOnMissingBean
 		GossipReactiveDiscoveryClient gossipReactiveDiscoveryClient(OtherRegistries registries,
-				ObjectProvider<ReactiveDiscoveryClient> clients) {
-			return new GossipReactiveDiscoveryClient(registries, clients);
+				ObjectProvider<ReactiveDiscoveryClient> clients, FirstLookup firstLookup) {
+			return new GossipReactiveDiscoveryClient(registries, clients, firstLookup);
 		}
 
 	}

@@ -19,9 +19,13 @@ class GossipDiscoveryClient implements DiscoveryClient, SmartInitializingSinglet
 
 	private final OtherRegistries registries;
 
+	private final FirstLookup firstLookup;
+
 	private final SingletonSupplier<List<DiscoveryClient>> others;
 
-	GossipDiscoveryClient(OtherRegistries registries, ObjectProvider<DiscoveryClient> clients) {
+	GossipDiscoveryClient(OtherRegistries registries, ObjectProvider<DiscoveryClient> clients,
+			FirstLookup firstLookup) {
+		this.firstLookup = firstLookup;
 		this.registries = registries;
 		this.others = SingletonSupplier.of(() -> clients.orderedStream()
 			.filter((
@@ -43,6 +47,7 @@ class GossipDiscoveryClient implements DiscoveryClient, SmartInitializingSinglet
 
 	@Override
 	public List<ServiceInstance> getInstances(String serviceId) {
+		this.firstLookup.prepare();
 		for (DiscoveryClient other : this.others.obtain()) {
 			List<ServiceInstance> answer = other.getInstances(serviceId);
 			if (!CollectionUtils.isEmpty(answer)) {
@@ -54,6 +59,7 @@ class GossipDiscoveryClient implements DiscoveryClient, SmartInitializingSinglet
 
 	@Override
 	public List<String> getServices() {
+		this.firstLookup.prepare();
 		return this.registries.services();
 	}
 

@@ -21,9 +21,13 @@ class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient, SmartIni
 
 	private final OtherRegistries registries;
 
+	private final FirstLookup firstLookup;
+
 	private final SingletonSupplier<List<ReactiveDiscoveryClient>> others;
 
-	GossipReactiveDiscoveryClient(OtherRegistries registries, ObjectProvider<ReactiveDiscoveryClient> clients) {
+	GossipReactiveDiscoveryClient(OtherRegistries registries, ObjectProvider<ReactiveDiscoveryClient> clients,
+			FirstLookup firstLookup) {
+		this.firstLookup = firstLookup;
 		this.registries = registries;
 		this.others = SingletonSupplier.of(() -> clients.orderedStream()
 			.filter((client) -> !(client instanceof GossipReactiveDiscoveryClient
@@ -51,14 +55,18 @@ class GossipReactiveDiscoveryClient implements ReactiveDiscoveryClient, SmartIni
 				.filter((answer) -> !answer.isEmpty())
 				.map((answer) -> this.registries.withAnswer(serviceId, other.description(), answer)));
 		}
-		return instances
+		return prepared().then(instances)
 			.switchIfEmpty(Mono.fromSupplier(() -> this.registries.withoutAnswer(serviceId, this.others.obtain())))
 			.flatMapIterable((all) -> all);
 	}
 
 	@Override
 	public Flux<String> getServices() {
-		return Flux.defer(() -> Flux.fromIterable(this.registries.services()));
+		return prepared().thenMany(Flux.defer(() -> Flux.fromIterable(this.registries.services())));
+	}
+
+	private Mono<Void> prepared() {
+		return Mono.fromFuture(this.firstLookup::prepareAsync, true);
 	}
 
 	@Override

@@ -1,7 +1,10 @@
 package io.gossip.boot.discovery;
 
 import java.net.URI;
+import java.util.AbstractMap;
+import java.util.Collections;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 import io.gossip.Member;
@@ -10,6 +13,7 @@ import io.gossip.ServiceMetadata;
 import io.gossip.Zone;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.serviceregistry.Registration;
@@ -43,12 +47,12 @@ class GossipRegistration implements Registration {
 
 	@Override
 	public String getServiceId() {
-		return getMetadata().getOrDefault(ServiceMetadata.SERVICE, "application");
+		return metadata().getOrDefault(ServiceMetadata.SERVICE, "application");
 	}
 
 	@Override
 	public String getHost() {
-		String given = getMetadata().get(ServiceMetadata.HTTP_HOST);
+		String given = metadata().get(ServiceMetadata.HTTP_HOST);
 		if (given != null) {
 			return given;
 		}
@@ -57,14 +61,14 @@ class GossipRegistration implements Registration {
 
 	@Override
 	public int getPort() {
-		String text = getMetadata().get(ServiceMetadata.HTTP_PORT);
+		String text = ServiceMetadata.portOf(metadata());
 		return (text != null) ? Integer.parseInt(text)
 				: this.environment.getProperty("local.server.port", Integer.class, 0);
 	}
 
 	@Override
 	public boolean isSecure() {
-		return Boolean.parseBoolean(getMetadata().get(ServiceMetadata.SECURE));
+		return Boolean.parseBoolean(metadata().get(ServiceMetadata.SECURE));
 	}
 
 	@Override
@@ -72,13 +76,39 @@ class GossipRegistration implements Registration {
 		return ServiceInstance.createUri(this);
 	}
 
+	/** Returns a view whose {@code put} and {@code remove} change the node's labels. */
 	@Override
 	public Map<String, String> getMetadata() {
+		return new AbstractMap<>() {
+
+			@Override
+			public Set<Entry<String, String>> entrySet() {
+				return Collections.unmodifiableMap(metadata()).entrySet();
+			}
+
+			@Override
+			public @Nullable String put(String key, String value) {
+				String old = get(key);
+				GossipRegistration.this.node.cluster().putMetadata(key, value);
+				return old;
+			}
+
+			@Override
+			public @Nullable String remove(Object key) {
+				String old = get(key);
+				GossipRegistration.this.node.cluster().updateMetadata((labels) -> labels.remove(key));
+				return old;
+			}
+
+		};
+	}
+
+	private Map<String, String> metadata() {
 		if (isStarted()) {
 			Member self = this.node.cluster().localMember();
 			return MemberInstance.metadata(self.metadata(), self.zone());
 		}
-		Map<String, String> metadata = new TreeMap<>(this.node.config().get(Settings.METADATA));
+		Map<String, String> metadata = new TreeMap<>(this.node.services().labels());
 		metadata.putAll(this.node.services().libraryMetadata());
 		return MemberInstance.metadata(metadata, new Zone(this.node.config().get(Settings.ZONE)));
 	}

@@ -12,7 +12,6 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
 import org.springframework.boot.actuate.endpoint.Access;
-import org.springframework.boot.actuate.endpoint.InvalidEndpointRequestException;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.DeleteOperation;
@@ -20,6 +19,7 @@ import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.context.ApplicationEventPublisher;
 
 /**
@@ -52,30 +52,40 @@ class ClusterValuesEndpoint {
 		return this.values.get(key).orElse(null);
 	}
 
+	/** Sets a value. A rejection has status 400, and gives the reason as "problem". */
 	@WriteOperation
-	public void put(SecurityContext context, @Selector String key, String value) {
-		change(context, "GOSSIP_VALUE_SET", Map.of("key", key, "value", value), () -> this.values.put(key, value));
+	public WebEndpointResponse<Map<String, String>> put(SecurityContext context, @Selector String key,
+			@Nullable String value) {
+		if (value == null) {
+			return rejection("The body must be a JSON object such as {\"value\": \"text\"}");
+		}
+		return change(context, "GOSSIP_VALUE_SET", Map.of("key", key, "value", value),
+				() -> this.values.put(key, value));
 	}
 
 	@DeleteOperation
-	public void remove(SecurityContext context, @Selector String key) {
-		change(context, "GOSSIP_VALUE_REMOVED", Map.of("key", key), () -> this.values.remove(key));
+	public WebEndpointResponse<Map<String, String>> remove(SecurityContext context, @Selector String key) {
+		return change(context, "GOSSIP_VALUE_REMOVED", Map.of("key", key), () -> this.values.remove(key));
 	}
 
-	private void change(SecurityContext context, String type, Map<String, Object> data, Runnable change) {
+	private static WebEndpointResponse<Map<String, String>> rejection(String problem) {
+		return new WebEndpointResponse<>(OperationResponseBody.of(Map.of("problem", problem)),
+				WebEndpointResponse.STATUS_BAD_REQUEST);
+	}
+
+	private WebEndpointResponse<Map<String, String>> change(SecurityContext context, String type,
+			Map<String, Object> data, Runnable change) {
 		try {
 			change.run();
 		}
 		catch (IllegalArgumentException | IllegalStateException | GossipException.LimitReached ex) {
-			String reason = String.valueOf(ex.getMessage());
-			// By default, Spring Boot leaves the reason out of the response.
-			LOGGER.warn("A change of a cluster value through the endpoint was rejected: {}", reason);
-			throw new InvalidEndpointRequestException(reason, reason, ex);
+			return rejection(String.valueOf(ex.getMessage()));
 		}
 		Principal principal = context.getPrincipal();
 		String user = (principal != null) ? principal.getName() : "anonymous";
 		LOGGER.info("The user '{}' has changed the cluster value '{}' through the endpoint", user, data.get("key"));
 		this.publisher.publishEvent(new AuditApplicationEvent(user, type, data));
+		return new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT);
 	}
 
 }

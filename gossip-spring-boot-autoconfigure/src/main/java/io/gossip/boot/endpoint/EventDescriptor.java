@@ -98,7 +98,7 @@ record EventDescriptor(Instant time, String kind, String member, String id, long
 		if (availability != Availability.declaredBy(before)) {
 			// A worker that has become ready is not available for calls, but is ready
 			// too.
-			boolean isReady = availability == Availability.AVAILABLE || availability == Availability.NO_HTTP;
+			boolean isReady = availability == Availability.AVAILABLE || availability == Availability.NO_PORT;
 			return isReady ? "ready" : Formats.settingValue(availability);
 		}
 		if (!before.address().equals(after.address())) {

@@ -53,6 +53,13 @@ public final class GossipEndpointAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
+	HeapDumpPause gossipHeapDumpPause(GossipNode node) {
+		return new HeapDumpPause(node);
+	}
+
+	@Bean
+	@ConditionalOnMissingBean
+	@ConditionalOnSingleCandidate(GossipNode.class)
 	@ConditionalOnAvailableEndpoint
 	ClusterValuesEndpoint gossipClusterValuesEndpoint(GossipNode node, ApplicationEventPublisher publisher) {
 		return new ClusterValuesEndpoint(node.cluster().values(), publisher);

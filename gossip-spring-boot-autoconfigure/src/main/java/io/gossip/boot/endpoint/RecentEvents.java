@@ -10,6 +10,7 @@ import java.util.List;
 import io.gossip.GossipCluster;
 import io.gossip.MemberEvent;
 import io.gossip.NodeEvent;
+import io.gossip.boot.autoconfigure.NodeParticipant;
 import io.gossip.node.GossipNode;
 
 /**
@@ -18,7 +19,7 @@ import io.gossip.node.GossipNode;
  * accurate behind a slow listener and nothing is missed while the context starts or
  * closes.
  */
-final class RecentEvents {
+final class RecentEvents implements NodeParticipant {
 
 	private final int sizeMax;
 

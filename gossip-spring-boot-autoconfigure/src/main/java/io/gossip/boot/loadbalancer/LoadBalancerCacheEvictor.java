@@ -9,6 +9,7 @@ import io.gossip.ClusterEvent;
 import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.MemberStatus;
+import io.gossip.NodePhase;
 import io.gossip.boot.discovery.OutlierDetector;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.NodeServices;
@@ -71,6 +72,11 @@ final class LoadBalancerCacheEvictor implements SmartInitializingSingleton {
 		this.clients = this.factories.stream().toList();
 		this.node.services().subscribe(this::onEvent);
 		this.outliers.onChange((member) -> evictServicesOf(List.of(member)));
+		if (this.node.phase() != NodePhase.STOPPED) {
+			// Beans have made calls while they were created, and events have passed
+			// since.
+			evictAll();
+		}
 	}
 
 	private void onEvent(ClusterEvent event) {
@@ -87,6 +93,8 @@ final class LoadBalancerCacheEvictor implements SmartInitializingSingleton {
 
 	void evictAll() {
 		evictServicesOf(this.node.cluster().view().all().stream().map(MemberStatus::member).toList());
+		// After a restart of the node, the view may lack services that have been called.
+		this.clients.forEach((factory) -> factory.getContextNames().forEach(this::evict));
 	}
 
 	private void evictServicesOf(List<Member> members) {

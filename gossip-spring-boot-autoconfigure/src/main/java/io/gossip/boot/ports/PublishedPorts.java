@@ -32,21 +32,18 @@ abstract class PublishedPorts implements DisposableBean {
 	}
 
 	final void publish(String key, String value) {
-		this.services.updateLibraryMetadata((metadata) -> {
-			// A restarted server may have another port than the one published before.
-			String previous = this.published.remove(key);
-			if (previous != null) {
-				metadata.remove(key, previous);
-			}
-			if (metadata.putIfAbsent(key, value) == null) {
-				this.published.put(key, value);
-			}
-		});
+		// A restarted server may have another port than the one published before.
+		if (this.published.containsKey(key) || !this.services.libraryMetadata().containsKey(key)) {
+			this.published.put(key, value);
+			this.services.putLibraryMetadata(key, value);
+		}
 	}
 
 	/** Removes an entry, unless it comes from a setting. */
 	final void withdraw(String key) {
-		this.services.updateLibraryMetadata((metadata) -> metadata.remove(key, this.published.remove(key)));
+		if (this.published.remove(key) != null) {
+			this.services.putLibraryMetadata(key, null);
+		}
 	}
 
 	@Override

@@ -21,7 +21,7 @@ import org.springframework.core.env.Environment;
 
 /**
  * Publishes where the web server and the Actuator endpoints can be called. The servers
- * start before the node, so it has these entries when it joins.
+ * start before the instance becomes ready, so callers always see these entries.
  */
 final class WebServerPorts extends PublishedPorts
 		implements ApplicationListener<WebServerInitializedEvent>, SmartInitializingSingleton {
@@ -66,6 +66,8 @@ final class WebServerPorts extends PublishedPorts
 				publish(ServiceMetadata.HTTP_HOST, property("server.address"));
 			}
 			publishServer(port, isSecure("server"), property("server.servlet.context-path"));
+			// The node may have joined before this bean existed.
+			this.node.cluster().view().members().forEach(this::withdrawIfUnreachableFor);
 		}
 	}
 
@@ -137,6 +139,7 @@ final class WebServerPorts extends PublishedPorts
 				&& !other.address().host().equals(own.host())) {
 			this.loopback = null;
 			withdraw(ServiceMetadata.HTTP_PORT);
+			withdraw(ServiceMetadata.HTTP_HOST);
 			this.node.services()
 				.warn(WARNING,
 						"This instance gets no calls, because server.address binds its web server to " + bound

@@ -50,7 +50,7 @@ public final class GossipRevocationAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	RevocationLifecycle gossipRevocationLifecycle(Revocations revocations, GossipEventPublisher publisher) {
-		revocations.subscribe(publisher::publish);
+		revocations.subscribe(publisher.newSource());
 		return new RevocationLifecycle(revocations);
 	}
 

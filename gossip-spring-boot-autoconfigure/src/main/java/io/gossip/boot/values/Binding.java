@@ -8,9 +8,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Supplier;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
 import io.gossip.ClusterValue;
 import io.gossip.ClusterValues;
@@ -18,8 +17,16 @@ import io.gossip.node.GossipNode;
 import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the latest valid settings that the cluster values below one prefix result in. */
-final class Binding<T> implements Supplier<T> {
+/**
+ * Keeps the latest valid settings that the cluster values below one prefix result in.
+ * They are bound when a value changes, so reading them never waits.
+ */
+final class Binding<T> {
+
+	/** A warning names no more values than this. */
+	private static final int NAMED_MAX = 5;
+
+	private static final int RETRIED_AT_ONCE_MAX = 10;
 
 	private final ClusterValues values;
 
@@ -27,7 +34,9 @@ final class Binding<T> implements Supplier<T> {
 
 	private final RecordBinder<T> binder;
 
-	private final Lock updating = new ReentrantLock();
+	private final NodeServices.TaskQueue retries;
+
+	private final AtomicBoolean isFollowing = new AtomicBoolean();
 
 	private volatile State<T> state;
 
@@ -35,34 +44,64 @@ final class Binding<T> implements Supplier<T> {
 		this.values = node.cluster().values();
 		this.services = node.services();
 		this.binder = binder;
+		this.retries = this.services.newTaskQueue();
 		this.state = new State<>(Map.of(), Map.of(), Map.of(), binder.bind(Map.of()));
 	}
 
-	@Override
-	@SuppressWarnings("ReferenceEquality") // the snapshot stays until a value changes
-	public T get() {
-		State<T> current = this.state;
-		return (current.snapshot == this.values.entries()) ? current.settings : update();
+	T settings() {
+		return this.state.bound.settings();
 	}
 
-	private T update() {
-		this.updating.lock();
-		try {
+	/** Binds the current values, and from now on each change. */
+	void follow() {
+		if (!this.isFollowing.getAndSet(true)) {
+			this.services.deriveFromValues(this::update);
+		}
+		update();
+	}
+
+	/**
+	 * Tries the keys that have changed, and those that were rejected before. If these are
+	 * many, that happens later, so that they do not delay a valid change.
+	 */
+	private void update() {
+		while (true) {
 			State<T> old = this.state;
-			Map<String, ClusterValue> snapshot = this.values.entries();
-			Map<String, String> wanted = new TreeMap<>();
-			snapshot.forEach((key, value) -> {
-				if (this.binder.covers(key)) {
-					wanted.put(key, value.value());
+			Map<String, ClusterValue> wanted = new TreeMap<>(this.values.entries());
+			wanted.keySet().removeIf((key) -> !this.binder.covers(key));
+			if (wanted.equals(old.wanted)) {
+				return;
+			}
+			boolean hasMany = old.reasons.size() > RETRIED_AT_ONCE_MAX;
+			State<T> next = rebind(old, wanted,
+					(key) -> !hasMany || !Objects.equals(wanted.get(key), old.wanted.get(key)));
+			if (replace(old, next)) {
+				if (hasMany) {
+					this.retries.execute(() -> replace(next, rebind(next, wanted, (key) -> true)));
 				}
-			});
-			this.state = wanted.equals(old.wanted) ? new State<>(snapshot, wanted, old.accepted, old.settings)
-					: rebind(old, snapshot, wanted);
-			return this.state.settings;
+				return;
+			}
 		}
-		finally {
-			this.updating.unlock();
+	}
+
+	@SuppressWarnings("ReferenceEquality")
+	private synchronized boolean replace(State<T> old, State<T> next) {
+		if (this.state != old) {
+			return false;
 		}
+		this.state = next;
+		Map<String, String> ignored = new TreeMap<>(next.bound.ineffective());
+		ignored.putAll(next.reasons);
+		List<String> named = ignored.keySet()
+			.stream()
+			.limit(NAMED_MAX)
+			.map((key) -> describe(key, next.wanted.get(key), ignored.get(key)))
+			.toList();
+		String more = (ignored.size() > NAMED_MAX) ? " and " + (ignored.size() - NAMED_MAX) + " more" : "";
+		this.services.warn("values " + this.binder,
+				ignored.isEmpty() ? null : "The settings " + this.binder + " ignore " + String.join(" and ", named)
+						+ more + ". The last valid values still apply. Correct or remove the cluster value.");
+		return true;
 	}
 
 	/**
@@ -70,11 +109,11 @@ final class Binding<T> implements Supplier<T> {
 	 * first tried all at once, without those that cannot even be converted, and then
 	 * without each one in turn.
 	 */
-	private State<T> rebind(State<T> old, Map<String, ClusterValue> snapshot, Map<String, String> wanted) {
+	private State<T> rebind(State<T> old, Map<String, ClusterValue> wanted, Predicate<String> isTried) {
+		Attempts attempts = new Attempts(old, wanted);
 		Set<String> changed = new TreeSet<>(wanted.keySet());
 		changed.addAll(old.accepted.keySet());
-		changed.removeIf((key) -> Objects.equals(wanted.get(key), old.accepted.get(key)));
-		Attempts attempts = new Attempts(old, wanted);
+		changed.removeIf(isTried.negate().or(attempts::isAccepted));
 		Set<String> together = new TreeSet<>(changed);
 		String culprit = attempts.accept(together);
 		while (culprit != null && together.remove(culprit)) {
@@ -89,46 +128,47 @@ final class Binding<T> implements Supplier<T> {
 			before = changed.size();
 			changed.removeIf((key) -> attempts.isAccepted(key) || attempts.accept(Set.of(key)) == null);
 		}
-		List<String> problems = changed.stream().map((key) -> describe(key, snapshot.get(key), attempts)).toList();
-		this.services.warn("values " + this.binder,
-				problems.isEmpty() ? null : "The settings " + this.binder + " ignore " + String.join(" and ", problems)
-						+ ". The last valid values still apply. Correct or remove the cluster value.");
-		return new State<>(snapshot, wanted, attempts.accepted, attempts.settings);
+		attempts.reasons.keySet().removeIf(attempts::isAccepted);
+		return new State<>(wanted, attempts.accepted, attempts.reasons, attempts.bound);
 	}
 
-	private String describe(String key, @Nullable ClusterValue value, Attempts attempts) {
+	private static String describe(String key, @Nullable ClusterValue value, @Nullable String reason) {
 		String change = (value != null) ? key + "='" + value.value() + "' from " + value.writer()
 				: "the removal of " + key;
 		// The text comes from another process and goes into the log.
-		return (change + " (" + attempts.reasons.get(key) + ")").replaceAll("\\p{Cntrl}", " ");
+		return (change + " (" + reason + ")").replaceAll("\\p{Cntrl}", " ");
 	}
 
 	/**
 	 * The state after a change of the cluster values.
 	 *
-	 * @param snapshot all cluster values
-	 * @param wanted those below the prefix
-	 * @param accepted those from which the settings were made
-	 * @param settings the settings
+	 * @param wanted those that may be meant for the settings
+	 * @param accepted the texts from which the settings were made
+	 * @param reasons why the other changes were rejected
+	 * @param bound the settings
 	 */
-	private record State<T>(Map<String, ClusterValue> snapshot, Map<String, String> wanted,
-			Map<String, String> accepted, T settings) {
+	private record State<T>(Map<String, ClusterValue> wanted, Map<String, String> accepted, Map<String, String> reasons,
+			RecordBinder.Bound<T> bound) {
 	}
 
 	private final class Attempts {
 
-		private final Map<String, String> wanted;
+		private final State<T> old;
 
-		private final Map<String, String> reasons = new HashMap<>();
+		private final Map<String, String> wanted = new HashMap<>();
+
+		private final Map<String, String> reasons;
 
 		private Map<String, String> accepted;
 
-		private T settings;
+		private RecordBinder.Bound<T> bound;
 
-		private Attempts(State<T> old, Map<String, String> wanted) {
-			this.wanted = wanted;
+		private Attempts(State<T> old, Map<String, ClusterValue> wanted) {
+			wanted.forEach((key, value) -> this.wanted.put(key, value.value()));
+			this.old = old;
+			this.reasons = new HashMap<>(old.reasons);
 			this.accepted = old.accepted;
-			this.settings = old.settings;
+			this.bound = old.bound;
 		}
 
 		private boolean isAccepted(String key) {
@@ -136,18 +176,22 @@ final class Binding<T> implements Supplier<T> {
 		}
 
 		/** Returns null if the keys are accepted, or else the one to blame, or "". */
+		@SuppressWarnings("ReferenceEquality")
 		private @Nullable String accept(Set<String> keys) {
+			// Once the state has been replaced, the result would be thrown away.
+			if (keys.isEmpty() || Binding.this.state != this.old) {
+				return null;
+			}
 			Map<String, String> candidate = new TreeMap<>(this.accepted);
-			keys.forEach((key) -> candidate.compute(key, (same, old) -> this.wanted.get(key)));
+			keys.forEach((key) -> candidate.compute(key, (same, text) -> this.wanted.get(key)));
 			try {
-				if (!keys.isEmpty()) {
-					this.settings = Binding.this.binder.bind(candidate);
-					this.accepted = candidate;
-				}
+				this.bound = Binding.this.binder.bind(candidate);
+				this.accepted = candidate;
 				return null;
 			}
 			catch (RuntimeException ex) {
-				keys.forEach((key) -> this.reasons.put(key, RecordBinder.reasonOf(ex)));
+				String reason = RecordBinder.reasonOf(ex);
+				keys.forEach((key) -> this.reasons.put(key, reason));
 				return RecordBinder.keyOf(ex);
 			}
 		}

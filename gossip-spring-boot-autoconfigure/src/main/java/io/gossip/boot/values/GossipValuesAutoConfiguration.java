@@ -2,6 +2,7 @@ package io.gossip.boot.values;
 
 import io.gossip.boot.TypedValues;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
+import io.gossip.boot.autoconfigure.NodeStarter;
 import io.gossip.node.GossipNode;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -23,8 +24,8 @@ public final class GossipValuesAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	TypedValues gossipTypedValues(GossipNode node, ConfigurableEnvironment environment) {
-		return new ClusterTypedValues(node, environment);
+	TypedValues gossipTypedValues(GossipNode node, NodeStarter starter, ConfigurableEnvironment environment) {
+		return new ClusterTypedValues(node, starter, environment);
 	}
 
 }

@@ -8,11 +8,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +49,8 @@ final class RecordBinder<T> {
 
 	private static final String SOURCE = "cluster values";
 
+	private static final Pattern SEPARATORS = Pattern.compile("[^\\p{L}\\p{N}]");
+
 	/** With these types, whoever can set a value could load code or read files. */
 	private static final List<Class<?>> FORBIDDEN = List.of(Class.class, Resource.class, File.class, Path.class,
 			URL.class, InputStream.class, Reader.class);
@@ -68,22 +73,42 @@ final class RecordBinder<T> {
 		this.validators = VALIDATION ? new Validator[] { BeanValidation.validator() } : new Validator[0];
 	}
 
-	/** Returns whether a key is below the prefix. */
+	/** Returns whether a key begins with the prefix, however it is spelled. */
 	boolean covers(String key) {
-		return this.prefix.isAncestorOf(ConfigurationPropertyName.adapt(key, '.'));
+		return lettersOf(key).startsWith(lettersOf(this.prefix));
+	}
+
+	private static String lettersOf(Object name) {
+		return SEPARATORS.matcher(name.toString()).replaceAll("").toLowerCase(Locale.ROOT);
 	}
 
 	/** Returns the record, or throws an exception if it would not be valid. */
-	T bind(Map<String, String> values) {
+	Bound<T> bind(Map<String, String> values) {
 		Map<String, Object> literals = new TreeMap<>();
-		values.forEach((key, value) -> literals.put(key, new Literal(value)));
+		values.forEach((key, value) -> literals.put(key, new Literal(key, value)));
 		List<ConfigurationPropertySource> sources = new ArrayList<>();
 		ConfigurationPropertySources.from(new MapPropertySource(SOURCE, literals)).forEach(sources::add);
 		ConfigurationPropertySources.get(this.environment).forEach(sources::add);
 		PlaceholdersResolver placeholders = new PropertySourcesPlaceholdersResolver(this.environment);
 		Binder binder = new Binder(sources,
 				(value) -> (value instanceof Literal literal) ? literal.text : placeholders.resolvePlaceholders(value));
-		return binder.bindOrCreate(this.prefix, Bindable.of(this.type), new DataOnly(values.keySet()));
+		DataOnly handler = new DataOnly(values.keySet());
+		T settings = binder.bindOrCreate(this.prefix, Bindable.of(this.type), handler);
+		Map<String, String> ineffective = new TreeMap<>();
+		for (String key : values.keySet()) {
+			if (!handler.used.contains(key)) {
+				handler.components.stream()
+					.filter((component) -> isMeantFor(key, component))
+					.forEach((component) -> ineffective.put(key, "it has no effect on '" + component
+							+ "', because it does not fit that type or another key takes precedence"));
+			}
+		}
+		return new Bound<>(settings, ineffective);
+	}
+
+	private static boolean isMeantFor(String key, ConfigurationPropertyName component) {
+		return lettersOf(key).equals(lettersOf(component))
+				|| component.isAncestorOf(ConfigurationPropertyName.adapt(key, '.'));
 	}
 
 	/** Returns the key whose value could not be converted, or else an empty string. */
@@ -115,14 +140,29 @@ final class RecordBinder<T> {
 		return "'" + this.prefix + "' (" + this.type.getSimpleName() + ")";
 	}
 
+	/**
+	 * A valid record.
+	 *
+	 * @param settings the record
+	 * @param ineffective the keys that were meant for a component but have not changed
+	 * it, with an explanation
+	 */
+	record Bound<T>(T settings, Map<String, String> ineffective) {
+	}
+
 	/** A cluster value, which is hidden from the resolver of placeholders. */
-	private record Literal(String text) {
+	private record Literal(String key, String text) {
 	}
 
 	/** Validates, keeps cluster values from forbidden types, and freezes collections. */
 	private final class DataOnly extends AbstractBindHandler {
 
 		private final List<ConfigurationPropertyName> names;
+
+		/** The keys whose values have become part of the record. */
+		private final Set<String> used = new HashSet<>();
+
+		private final Set<ConfigurationPropertyName> components = new HashSet<>();
 
 		private DataOnly(Set<String> keys) {
 			super(new ValidationBindHandler(RecordBinder.this.validators));
@@ -135,6 +175,9 @@ final class RecordBinder<T> {
 			if (isForbidden(target.getType(), 0)
 					&& this.names.stream().anyMatch((each) -> name.equals(each) || name.isAncestorOf(each))) {
 				throw new IllegalArgumentException("a cluster value cannot set a " + target.getType());
+			}
+			if (RecordBinder.this.prefix.isParentOf(name)) {
+				this.components.add(name);
 			}
 			return super.onStart(name, target, context);
 		}
@@ -159,6 +202,10 @@ final class RecordBinder<T> {
 		public @Nullable Object onSuccess(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
 				Object result) {
 			Object bound = super.onSuccess(name, target, context, result);
+			ConfigurationProperty property = context.getConfigurationProperty();
+			if (property != null && property.getName().equals(name) && property.getValue() instanceof Literal literal) {
+				this.used.add(literal.key);
+			}
 			Class<?> declared = target.getType().toClass();
 			if (declared == List.class && bound instanceof List<?> list) {
 				return Collections.unmodifiableList(list);

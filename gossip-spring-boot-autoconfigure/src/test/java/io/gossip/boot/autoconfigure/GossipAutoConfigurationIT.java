@@ -200,7 +200,7 @@ class GossipAutoConfigurationIT {
 				.hasBean("ownNode")
 				.doesNotHaveBean(GossipConnectionDetails.class);
 			GossipNode node = TestNode.node(context);
-			assertThat(context.getBean(GossipCluster.class)).isSameAs(node.cluster());
+			assertThat(context.getBean(GossipCluster.class).localMember()).isEqualTo(node.cluster().localMember());
 			assertThat(node.cluster().localMember().name()).isEqualTo("own");
 			assertThat(node.cluster().localMember().metadata()).containsOnlyKeys(ServiceMetadata.STARTED);
 			context.close();

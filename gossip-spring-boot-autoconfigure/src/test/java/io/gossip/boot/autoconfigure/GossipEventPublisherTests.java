@@ -2,13 +2,17 @@ package io.gossip.boot.autoconfigure;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 import io.gossip.ClusterEvent;
 import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.node.GossipNode;
+import io.gossip.testing.Eventually;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -58,15 +62,42 @@ class GossipEventPublisherTests {
 			context.refresh();
 			GossipEventPublisher publisher = new GossipEventPublisher(node, context);
 			publisher.onApplicationEvent(new ContextRefreshedEvent(context));
-			publisher.publish(new MemberEvent.Joined(member, 1));
+			Consumer<Object> source = publisher.newSource();
+			source.accept(new MemberEvent.Joined(member, 1));
 			int asked = choosy.asked.get();
-			publisher.publish(new MemberEvent.Joined(member, 2));
+			source.accept(new MemberEvent.Joined(member, 2));
 			assertThat(choosy.heard).hasValue(2);
 			assertThat(choosy.asked).hasValue(asked);
 			AtomicInteger late = new AtomicInteger();
 			context.addApplicationListener((event) -> late.incrementAndGet());
-			publisher.publish(new MemberEvent.Joined(member, 3));
+			source.accept(new MemberEvent.Joined(member, 3));
 			assertThat(late).as("events heard by a listener that was added later").hasValue(1);
+		}
+	}
+
+	@Test
+	void anEventThatWasHeldIsPublishedWithoutALockAndDelaysOnlyItsOwnSource() {
+		try (GossipNode node = GossipNode.builder().standalone().build();
+				GenericApplicationContext context = new GenericApplicationContext()) {
+			CompletableFuture<Void> other = new CompletableFuture<>();
+			List<Object> seen = new CopyOnWriteArrayList<>();
+			context.addApplicationListener(ApplicationListener.forPayload((Object payload) -> {
+				if (payload.equals("held")) {
+					other.join();
+				}
+				seen.add(payload);
+			}));
+			context.refresh();
+			GossipEventPublisher publisher = new GossipEventPublisher(node, context);
+			Consumer<Object> source = publisher.newSource();
+			source.accept("held");
+			Consumer<Object> independent = publisher.newSource();
+			publisher.onApplicationEvent(new ContextRefreshedEvent(context));
+			CompletableFuture<Void> next = CompletableFuture.runAsync(() -> source.accept("next"));
+			assertThat(CompletableFuture.runAsync(() -> independent.accept("other"))).succeedsWithin(Eventually.LIMIT);
+			other.complete(null);
+			next.join();
+			assertThat(seen).containsExactly("other", "held", "next");
 		}
 	}
 

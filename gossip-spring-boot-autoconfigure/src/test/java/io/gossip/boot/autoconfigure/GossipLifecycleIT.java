@@ -41,7 +41,7 @@ class GossipLifecycleIT {
 	}
 
 	@Test
-	void aStoppedContextStartsAgainAsANewInstanceOfTheSameNode() {
+	void aStoppedContextStartsAgainWithANewId() {
 		try (ConfigurableApplicationContext context = TestNode.run(Empty.class)) {
 			GossipCluster cluster = TestNode.cluster(context);
 			var first = cluster.localMember();
@@ -51,7 +51,7 @@ class GossipLifecycleIT {
 			context.start();
 			assertThat(context.getBean(GossipLifecycle.class).isRunning()).isTrue();
 			TestNode.awaitPhase(context, NodePhase.JOINED);
-			assertThat(cluster.localMember().id()).isEqualTo(first.id());
+			assertThat(cluster.localMember().id()).as("copies of one checkpoint must differ").isNotEqualTo(first.id());
 			assertThat(cluster.localMember().startId()).isNotEqualTo(first.startId());
 		}
 	}

@@ -22,14 +22,17 @@ import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.event.HeartbeatEvent;
+import org.springframework.cloud.client.discovery.event.InstancePreRegisteredEvent;
 import org.springframework.cloud.client.discovery.event.InstanceRegisteredEvent;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.cloud.client.serviceregistry.Registration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.event.EventListener;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.tuple;
 
 /** Tests real applications that find each other with Spring Cloud. */
@@ -49,6 +52,16 @@ class GossipCloudIT {
 			assertThat(one.getBean(ReactiveDiscoveryClient.class).getInstances("quotes").collectList().block())
 				.hasSize(2);
 			assertThat(one.getBean(Recorder.class).registered).isOne();
+		}
+	}
+
+	@Test
+	void whatAListenerAddsToTheRegistrationIsPublishedAndTheInitialStatusStays() {
+		try (ConfigurableApplicationContext one = web("one", "--gossip.discovery.initial-status=out-of-service")) {
+			assertThat(TestNode.cluster(one).localMember().metadata()).containsEntry("color", "blue")
+				.containsEntry(ServiceMetadata.STATUS, "OUT_OF_SERVICE");
+			assertThatIllegalArgumentException()
+				.isThrownBy(() -> one.getBean(Registration.class).getMetadata().put(ServiceMetadata.STATUS, "UP"));
 		}
 	}
 
@@ -173,6 +186,11 @@ class GossipCloudIT {
 		private volatile boolean isBlocking;
 
 		private volatile int registered;
+
+		@EventListener
+		void on(InstancePreRegisteredEvent event) {
+			event.getRegistration().getMetadata().put("color", "blue");
+		}
 
 		@EventListener
 		void on(MemberEvent event) throws InterruptedException {

@@ -85,7 +85,7 @@ class PageModelIT {
 	@CsvSource({ "EJECTED, orders-1 does not answer calls", "REVOKED, orders-1 is revoked",
 			"STARTING, orders-1 is starting", "DRAINING, orders-1 is draining",
 			"OUT_OF_SERVICE, orders-1 is out of service", "NOT_READY, orders-1 is not ready",
-			"NO_HTTP, All 12 members are well" })
+			"NO_PORT, All 12 members are well" })
 	void theHeadlineSaysWhyAMemberGetsNoCalls(String availability, String headline) {
 		assertThat(evaluate("""
 				allAlive();

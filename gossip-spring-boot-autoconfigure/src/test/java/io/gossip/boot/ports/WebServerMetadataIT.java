@@ -6,8 +6,6 @@ import java.net.http.HttpResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 
 import io.gossip.GossipCluster;
 import io.gossip.MemberEvent;
@@ -15,7 +13,6 @@ import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
 import io.gossip.boot.MemberMetadataContributor;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
-import io.gossip.boot.autoconfigure.GossipLifecycle;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.node.GossipNode;
 import org.junit.jupiter.api.Test;
@@ -77,7 +74,7 @@ class WebServerMetadataIT {
 					.web(WebApplicationType.SERVLET)
 					.properties("server.port=0", "server.address=127.0.0.1")
 					.run()) {
-					assertThat(child.getBean(GossipCluster.class)).isSameAs(cluster);
+					assertThat(TestNode.cluster(child)).isSameAs(cluster);
 					TestNode.await("the port",
 							() -> port(child).equals(cluster.localMember().metadata().get(ServiceMetadata.HTTP_PORT)));
 				}
@@ -112,15 +109,14 @@ class WebServerMetadataIT {
 		try (ConfigurableApplicationContext one = TestNode.run(Nothing.class);
 				ConfigurableApplicationContext two = web(TestNode.seed(one), "--gossip.leave.drain-delay=1h")) {
 			TestNode.await("an instance", () -> TestNode.cluster(one).view().instancesOf("application").size() == 1);
-			GossipLifecycle lifecycle = two.getBean(GossipLifecycle.class);
-			CountDownLatch stopped = new CountDownLatch(1);
-			lifecycle.stop(stopped::countDown);
+			Thread stopping = new Thread(two::stop);
+			stopping.start();
 			TestNode.await("no instance", () -> TestNode.cluster(one).view().instancesOf("application").isEmpty());
 			HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port(two) + "/")).build();
 			assertThat(TestNode.HTTP.send(request, HttpResponse.BodyHandlers.discarding()).statusCode()).isEqualTo(404);
-			assertThat(stopped.getCount()).isOne();
-			lifecycle.destroy();
-			assertThat(stopped.await(30, TimeUnit.SECONDS)).isTrue();
+			assertThat(stopping.isAlive()).isTrue();
+			stopping.interrupt();
+			stopping.join();
 		}
 	}
 

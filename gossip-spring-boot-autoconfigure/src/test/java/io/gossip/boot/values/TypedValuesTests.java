@@ -2,8 +2,12 @@ package io.gossip.boot.values;
 
 import java.io.File;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 import io.gossip.ClusterValues;
 import io.gossip.boot.TypedValues;
@@ -21,6 +25,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
 
 class TypedValuesTests {
 
@@ -52,7 +57,7 @@ class TypedValuesTests {
 		Checkout defaults = this.checkout.get();
 		assertThat(defaults).extracting(Checkout::flow, Checkout::limit).containsExactly("hidden-flow", 10);
 		this.values.put("checkouts.limit", "1");
-		assertThat(this.checkout.get()).isSameAs(defaults);
+		assertThat(this.checkout.get()).isEqualTo(defaults);
 		this.values.put("checkout.limit", "20");
 		this.values.put("checkout.maxWait", "5s");
 		this.values.put("checkout.countries", "de, fr");
@@ -119,6 +124,62 @@ class TypedValuesTests {
 		assertThat(warnings(this.one)).singleElement().asString().contains("cannot set a java.io.File");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "checkout.limit.max", "CHECKOUT_LIMIT", "checkout.max.wait", "checkout.flow[0]" })
+	void aValueThatIsMeantForAComponentButHasNoEffectIsNamed(String key) {
+		this.values.put(key, "5");
+		assertThat(warnings(this.one)).singleElement().asString().contains(key + "='5'");
+		this.values.remove(key);
+		assertThat(warnings(this.one)).isEmpty();
+	}
+
+	@Test
+	void ofTwoSpellingsOfOneComponentTheIgnoredOneIsNamed() {
+		this.values.put("checkout.max-wait", "5s");
+		this.values.put("checkout.maxWait", "6s");
+		assertThat(this.checkout.get().maxWait()).hasSeconds(5);
+		assertThat(warnings(this.one)).singleElement().asString().contains("checkout.maxWait='6s'");
+	}
+
+	@Test
+	void effectiveValuesAndOtherKeysBelowThePrefixCauseNoWarning() {
+		Supplier<Tenants> tenants = this.one.getBean(TypedValues.class).bind("tenants", Tenants.class);
+		Map.of("checkout.banner", "x", "checkout.limits.x", "1", "checkout.countries[0]", "de", "tenants.limits.a.b",
+				"1", "tenants.limits[C/D]", "2", "tenants.range.step", "3", "tenants.ranges[0].step", "4",
+				"tenants.range-note", "x")
+			.forEach(this.values::put);
+		assertThat(tenants.get()).isEqualTo(
+				new Tenants(Map.of("a.b", 1, "C/D", 2), new Range(null, null, 3), List.of(new Range(null, null, 4))));
+		assertThat(warnings(this.one)).isEmpty();
+	}
+
+	@Test
+	void aChangeIsBoundOnceAndNotByItsReadersHoweverManyEntriesAreInvalid() {
+		Supplier<Tenants> tenants = this.one.getBean(TypedValues.class).bind("tenants", Tenants.class);
+		ClusterValues other = start().getBean(ClusterValues.class);
+		IntStream.range(0, 30).forEach((i) -> other.put("tenants.limits.t" + i, "many"));
+		other.put("tenants.limits.good", "1");
+		assertThat(warnings(this.one)).singleElement().asString().contains("and 25 more");
+		assertThat(tenants.get().limits()).containsExactly(entry("good", 1));
+		this.values.putAsync("tenants.limits.good", "2");
+		this.applications.world()
+			.runUntil((now) -> this.values.get("tenants.limits.good").orElseThrow().equals("2"), Duration.ofSeconds(1));
+		int created = Tenants.CREATED.get();
+		assertThat(tenants.get().limits()).containsKey("good");
+		assertThat(Tenants.CREATED).hasValue(created);
+		this.applications.run(1);
+		assertThat(tenants.get().limits()).containsExactly(entry("good", 2));
+	}
+
+	@Test
+	void aListenerFindsTheChangeInTheRecord() {
+		List<Integer> limits = new ArrayList<>();
+		this.values.subscribe((change) -> limits.add(this.checkout.get().limit()));
+		start().getBean(ClusterValues.class).put("checkout.limit", "20");
+		this.applications.run(1);
+		assertThat(limits).containsExactly(20);
+	}
+
 	@Configuration(proxyBeanMethods = false)
 	@ImportAutoConfiguration(GossipValuesAutoConfiguration.class)
 	static class Typed {
@@ -137,6 +198,16 @@ class TypedValuesTests {
 
 		Range {
 			Assert.isTrue((from == null) == (to == null), "a range needs both ends");
+		}
+
+	}
+
+	record Tenants(Map<String, Integer> limits, Range range, List<Range> ranges) {
+
+		static final AtomicInteger CREATED = new AtomicInteger();
+
+		Tenants {
+			CREATED.incrementAndGet();
 		}
 
 	}

@@ -111,7 +111,7 @@ function lines(cluster, events) {
 
 /** Returns whether this node calls a member, and why not. */
 function calls(member) {
-	const reason = { AVAILABLE: '', NO_HTTP: 'it serves no HTTP', ZONE_UNREACHABLE: 'its zone is unreachable' }[member.availability]
+	const reason = { AVAILABLE: '', NO_PORT: 'it has no port', ZONE_UNREACHABLE: 'its zone is unreachable' }[member.availability]
 		?? look(member).word;
 	return `${member.getsCalls ? 'yes' : 'no'}${reason && `${member.getsCalls ? ', although' : ':'} ${reason}`}`;
 }

@@ -1,0 +1,165 @@
+package io.gossip.boot.autoconfigure;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+
+import io.gossip.GossipException;
+import io.gossip.Internal;
+import io.gossip.NodePhase;
+import io.gossip.ServiceMetadata;
+import io.gossip.Subscription;
+import io.gossip.boot.GossipJoinFailedException;
+import io.gossip.config.Settings;
+import io.gossip.node.GossipNode;
+import io.gossip.spi.NodeServices;
+
+import org.springframework.context.ConfigurableApplicationContext;
+
+/**
+ * Starts the node, either in its lifecycle phase or early, when the application first
+ * looks up instances or reads a value. After an early start, the instance is not ready
+ * and its events are held until the normal start. This class calls no code of the
+ * application and creates no beans, so any thread may use it during the refresh.
+ *
+ * @hidden
+ */
+@Internal
+public final class NodeStarter {
+
+	private static final String STARTING = "starting";
+
+	private final GossipNode node;
+
+	private final NodeServices services;
+
+	private final ConfigurableApplicationContext context;
+
+	private volatile Stage stage = Stage.NEW;
+
+	/** Whether the first attempt to join is over, after which no use waits. */
+	private volatile boolean hasAttempted;
+
+	private volatile long startedNanos;
+
+	/** Whether this class, rather than {@link Readiness}, has said "not ready". */
+	private volatile boolean hasMarked;
+
+	NodeStarter(GossipNode node, ConfigurableApplicationContext context) {
+		this.node = node;
+		this.services = node.services();
+		this.context = context;
+	}
+
+	/** Returns whether a use of the cluster may have to wait for a start. */
+	public boolean isStarting() {
+		return this.stage != Stage.NORMAL || !this.hasAttempted;
+	}
+
+	/**
+	 * Starts the node unless that has been done, and waits for its first attempt to join.
+	 * @throws GossipJoinFailedException if the node must join, and cannot
+	 */
+	public void startOnDemand() {
+		if (this.hasAttempted || this.context.isClosed()) {
+			return;
+		}
+		synchronized (this) {
+			if (this.stage == Stage.NEW) {
+				this.stage = Stage.EARLY;
+				this.startedNanos = this.services.nanoTime();
+				this.services.setEventsHeld(true);
+				this.services.updateLibraryMetadata(
+						(entries) -> this.hasMarked = entries.putIfAbsent(ServiceMetadata.READY, STARTING) == null);
+			}
+		}
+		this.node.start();
+		awaitAttempt();
+	}
+
+	/** Performs the normal start, without waiting for the join. */
+	void start() {
+		Stage previous;
+		synchronized (this) {
+			previous = this.stage;
+			this.stage = Stage.NORMAL;
+		}
+		if (previous != Stage.EARLY) {
+			this.startedNanos = this.services.nanoTime();
+		}
+		else {
+			this.services.setEventsHeld(false);
+			if (this.hasMarked) {
+				this.services.updateLibraryMetadata((entries) -> entries.remove(ServiceMetadata.READY, STARTING));
+			}
+		}
+		// A node that was rejected after its early start tries again.
+		this.node.start();
+	}
+
+	/** Waits until the node has joined, or its first attempt to join has failed. */
+	void awaitAttempt() {
+		if (this.node.config().get(Settings.JOIN_REQUIRED)) {
+			requireJoin();
+		}
+		else {
+			try {
+				this.services.awaitJoinAttempt();
+			}
+			catch (GossipException ex) {
+				// The node has logged why it was rejected, and health shows it.
+			}
+		}
+		this.hasAttempted = true;
+	}
+
+	private void requireJoin() {
+		try {
+			if (!this.services.awaitJoinAttempt()) {
+				throw new GossipJoinFailedException(this.node.config().get(Settings.JOIN_TIMEOUT),
+						this.node.diagnostics().status());
+			}
+		}
+		catch (RuntimeException ex) {
+			this.node.halt();
+			throw ex;
+		}
+	}
+
+	/** Waits until the node has the cluster's values, or the join timeout has passed. */
+	public void awaitValues() {
+		CompletableFuture<Void> joined = new CompletableFuture<>();
+		Subscription subscription = this.services.subscribe((event) -> {
+			if (this.node.phase() != NodePhase.JOINING) {
+				joined.complete(null);
+			}
+		});
+		try {
+			if (this.node.phase() == NodePhase.JOINING) {
+				Duration timeout = this.node.config().get(Settings.JOIN_TIMEOUT);
+				this.services.await(joined, timeout.minusNanos(this.services.nanoTime() - this.startedNanos));
+			}
+			if (this.node.phase() == NodePhase.JOINED) {
+				// This includes the binding of the values that have just arrived.
+				this.services.awaitJoinAttempt();
+			}
+		}
+		catch (TimeoutException | ExecutionException | GossipException ex) {
+			// The node reports why it has not joined.
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		finally {
+			subscription.close();
+		}
+	}
+
+	private enum Stage {
+
+		NEW, EARLY, NORMAL
+
+	}
+
+}

@@ -1,0 +1,235 @@
+package io.gossip.boot;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import io.gossip.ClusterValueChanged;
+import io.gossip.ClusterValues;
+import io.gossip.Codec;
+import io.gossip.GossipCluster;
+import io.gossip.MemberEvent;
+import io.gossip.MemberState;
+import io.gossip.MessagesMissed;
+import io.gossip.NodePhase;
+import io.gossip.Ownership;
+import io.gossip.ServiceMetadata;
+import io.gossip.Topic;
+import io.gossip.TopicMessage;
+import io.gossip.boot.autoconfigure.TestNode;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Named;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
+import org.springframework.cloud.openfeign.EnableFeignClients;
+import org.springframework.cloud.openfeign.FeignClient;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.event.EventListener;
+import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.RestController;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+
+/** Real applications whose beans need the cluster while they are being created. */
+class EarlyStartIT {
+
+	@AutoClose
+	private final ConfigurableApplicationContext quotes = TestNode.web(Quotes.class, "--spring.application.name=quotes",
+			"--gossip.node.name=quotes");
+
+	private final GossipCluster cluster = TestNode.cluster(this.quotes);
+
+	/** Starts an application, one of whose beans runs the code when it is created. */
+	private ConfigurableApplicationContext start(Consumer<ApplicationContext> constructor, String... arguments) {
+		return TestNode.application(Orders.class)
+			.web(WebApplicationType.NONE)
+			.properties("spring.application.name=orders", "gossip.node.name=orders",
+					"gossip.seeds=" + this.cluster.localMember().address())
+			.initializers((GenericApplicationContext context) -> context.registerBean("early", String.class, () -> {
+				constructor.accept(context);
+				return "";
+			}))
+			.run(arguments);
+	}
+
+	@Test
+	void aFeignCallFromAConstructorFindsAnInstance() {
+		start((context) -> assertThat(context.getBean(QuoteClient.class).quote()).isEqualTo("hello"),
+				TestNode.ALL_AUTO_CONFIGURATIONS)
+			.close();
+	}
+
+	static Stream<Named<Function<ApplicationContext, Object>>> uses() {
+		return Stream.of(
+				Named.of("value", (context) -> context.getBean(ClusterValues.class).get("flags.count").orElse("0")),
+				Named.of("record",
+						(context) -> context.getBean(TypedValues.class).bind("flags", Flags.class).get().count()),
+				Named.of("view", (context) -> context.getBean(GossipCluster.class).view().instancesOf("quotes").size()),
+				Named.of("client", (context) -> context.getBean(DiscoveryClient.class).getInstances("quotes").size()),
+				Named.of("reactive",
+						(context) -> context.getBean(ReactiveDiscoveryClient.class)
+							.getInstances("quotes")
+							.count()
+							.block()));
+	}
+
+	@ParameterizedTest
+	@MethodSource("uses")
+	void theFirstUseStartsTheNodeAndCreatesNoOtherBeanOfTheApplication(Function<ApplicationContext, Object> use) {
+		this.cluster.values().put("flags.count", "1");
+		try (ConfigurableApplicationContext orders = start((context) -> {
+			assertThat(use.apply(context)).hasToString("1");
+			assertThat(((GenericApplicationContext) context).getBeanFactory().getSingletonNames())
+				.doesNotContain("labels", "recorder", "news");
+		})) {
+			assertThat(TestNode.cluster(orders).localMember().metadata()).containsEntry("color", "blue");
+		}
+	}
+
+	@Test
+	void injectingBindingAndSubscribingStartNothing() {
+		start((context) -> {
+			context.getBean(TypedValues.class).bind("flags", Flags.class);
+			context.getBean(ClusterValues.class).subscribe(Objects::requireNonNull);
+			context.getBean(GossipCluster.class).subscribe(Objects::requireNonNull);
+			context.getBean(DiscoveryClient.class);
+			assertThat(TestNode.node(context).phase()).isEqualTo(NodePhase.STOPPED);
+		}).close();
+	}
+
+	@Test
+	void listenersThatAreCreatedLaterMissNoEvent() {
+		this.cluster.values().put("flag", "on");
+		try (ConfigurableApplicationContext orders = start((context) -> {
+			context.getBean(ClusterValues.class).get("flag");
+			TestNode.awaitAlive(this.quotes, 2);
+			Topic<String> news = this.cluster.topic("news", Codec.string());
+			news.publish("to all");
+			news.send(TestNode.cluster(context).localMember(), "to you");
+		})) {
+			List<String> seen = orders.getBean(Recorder.class).seen;
+			TestNode.await("all events", () -> seen.size() == 6);
+			assertThat(seen).containsExactlyInAnyOrder("Joined quotes", "directly Joined quotes", "flag", "JOINED",
+					"to all", "to you");
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void theInstanceGetsNoCallsOrKeysBeforeItsNormalStart(boolean readiness) {
+		try (ConfigurableApplicationContext orders = start((context) -> {
+			Ownership ownership = context.getBean(Ownership.class);
+			context.getBean(ClusterValues.class).get("flag");
+			TestNode.awaitAlive(this.quotes, 2);
+			TestNode.await("the end of the settling time", () -> "keys"
+				.equals(TestNode.cluster(context).localMember().metadata().get(ServiceMetadata.OWNERSHIP)));
+			assertThat(this.cluster.view().instancesOf("orders")).isEmpty();
+			assertThat(ownership.owns("report")).isFalse();
+		}, "--gossip.discovery.readiness=" + readiness, "--gossip.discovery.port=8080",
+				"--gossip.ownership.settling-time=0s")) {
+			TestNode.await("an instance", () -> this.cluster.view().instancesOf("orders").size() == 1);
+			TestNode.await("the key", () -> orders.getBean(Ownership.class).owns("report"));
+		}
+	}
+
+	@Test
+	void ifTheStartFailsLaterTheNodeLeaves() {
+		assertThatException().isThrownBy(() -> start((context) -> {
+			context.getBean(ClusterValues.class).get("flag");
+			throw new IllegalStateException("planted");
+		})).withStackTraceContaining("planted");
+		TestNode.await("Left", () -> this.cluster.view().count(MemberState.LEFT) == 1);
+	}
+
+	record Flags(int count) {
+	}
+
+	@FeignClient("quotes")
+	interface QuoteClient {
+
+		@GetMapping("/quote")
+		String quote();
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	@RestController
+	static class Quotes {
+
+		@GetMapping("/quote")
+		String quote() {
+			return "hello";
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	@EnableFeignClients(clients = QuoteClient.class)
+	static class Orders {
+
+		@Bean
+		Recorder recorder(GossipCluster cluster) {
+			return new Recorder(cluster);
+		}
+
+		@Bean
+		MemberMetadataContributor labels(Recorder recorder) {
+			return (metadata) -> metadata.put("color", "blue");
+		}
+
+		@Bean
+		Topic<String> news(GossipCluster cluster) {
+			return cluster.topic("news", Codec.string());
+		}
+
+	}
+
+	static class Recorder {
+
+		private final List<String> seen = new CopyOnWriteArrayList<>();
+
+		Recorder(GossipCluster cluster) {
+			cluster.subscribe(MemberEvent.Joined.class,
+					(event) -> this.seen.add("directly Joined " + event.member().name()));
+		}
+
+		@EventListener
+		void on(MemberEvent.Joined event) {
+			this.seen.add("Joined " + event.member().name());
+		}
+
+		@EventListener
+		void on(ClusterValueChanged change) {
+			this.seen.add(change.key());
+		}
+
+		@EventListener
+		void on(TopicMessage<String> message) {
+			this.seen.add(message.payload());
+		}
+
+		@EventListener
+		void on(MessagesMissed missed) {
+			this.seen.add(missed.cause().name());
+		}
+
+	}
+
+}
