@@ -29,11 +29,6 @@
 			<groupId>io.gossip</groupId>
 			<artifactId>gossip-spring-boot-autoconfigure</artifactId>
 		</dependency>
-		<!-- Shared caches extend a class that needs it, and spring-boot-starter-cache does not bring it. -->
-		<dependency>
-			<groupId>org.springframework</groupId>
-			<artifactId>spring-tx</artifactId>
-		</dependency>
 
 		<!-- Add no further test dependencies: the tests check an application that has only the starter. -->
 		<dependency>
@@ -74,7 +69,7 @@
 				</plugins>
 			</build>
 		</profile>
-		<!-- Builds src/it/readme, a project with every code block of the documents, against installed artifacts. -->
+		<!-- Builds src/it/readme, a project with every code block of the documents, and src/it/kotlin against installed artifacts. -->
 		<profile>
 			<id>system</id>
 			<build>

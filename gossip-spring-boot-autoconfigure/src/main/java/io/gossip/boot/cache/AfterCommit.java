@@ -1,61 +1,58 @@
 package io.gossip.boot.cache;
 
+import org.springframework.cache.Cache;
+import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.util.ClassUtils;
 
 /**
- * Runs an action after the commit of the current transaction. If other instances evicted
- * a value before the commit, they could load the old value again.
+ * Defers actions until the transaction of the thread has been committed. If other
+ * instances evicted a value before the commit, they could load the old value again.
  */
 final class AfterCommit {
 
-	static final boolean TRANSACTIONS = ClassUtils.isPresent(
-			"org.springframework.transaction.support.TransactionSynchronizationManager",
+	static final boolean TRANSACTIONS = ClassUtils.isPresent("org.springframework.transaction.TransactionManager",
 			AfterCommit.class.getClassLoader());
+
+	private static final boolean DECORATORS = TRANSACTIONS
+			&& ClassUtils.isPresent("org.springframework.cache.transaction.TransactionAwareCacheManagerProxy",
+					AfterCommit.class.getClassLoader());
 
 	private AfterCommit() {
 	}
 
-	/**
-	 * Runs an action after the commit. After a rollback, the action does not run. If
-	 * there is no transaction, the action runs at once.
-	 */
-	static void run(Runnable action) {
-		if (isDeferred()) {
-			Transactions.register(action);
-		}
-		else {
-			action.run();
-		}
+	/** Returns a cache without the decorator of a transaction-aware manager. */
+	static Cache unwrap(Cache cache) {
+		return (DECORATORS && cache instanceof TransactionAwareCacheDecorator aware) ? aware.getTargetCache() : cache;
 	}
 
-	/** Returns whether an action would wait for a commit. */
-	static boolean isDeferred() {
-		return TRANSACTIONS && Transactions.isActive();
+	/**
+	 * Runs an action after the commit, and not at all after a rollback.
+	 * @return false if there is no transaction, so that the caller must act at once
+	 */
+	static boolean defer(Runnable action) {
+		return TRANSACTIONS && Callback.register(action);
 	}
 
 	/** This class is loaded only if there is a library for transactions. */
-	private static final class Transactions {
+	private record Callback(Runnable action) implements TransactionSynchronization {
 
-		static boolean isActive() {
-			return TransactionSynchronizationManager.isSynchronizationActive()
+		static boolean register(Runnable action) {
+			boolean isActive = TransactionSynchronizationManager.isSynchronizationActive()
 					&& TransactionSynchronizationManager.isActualTransactionActive();
+			if (isActive) {
+				TransactionSynchronizationManager.registerSynchronization(new Callback(action));
+			}
+			return isActive;
 		}
 
-		static void register(Runnable action) {
-			TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
-
-				// Another callback may run this class after the commit. Spring then calls
-				// only afterCompletion.
-				@Override
-				public void afterCompletion(int status) {
-					if (status != STATUS_ROLLED_BACK) {
-						action.run();
-					}
-				}
-
-			});
+		/** If another callback defers an action after the commit, only this is called. */
+		@Override
+		public void afterCompletion(int status) {
+			if (status != STATUS_ROLLED_BACK) {
+				this.action.run();
+			}
 		}
 
 	}

@@ -4,19 +4,20 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
+import io.gossip.GossipCluster;
 import io.gossip.Member;
 import io.gossip.MessagesMissed;
 import io.gossip.NodePhase;
@@ -30,7 +31,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
-import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
 
 /**
  * Connects the caches of one name to those of the other instances. Each cache has a topic
@@ -57,38 +58,46 @@ final class CacheChannel {
 
 	private final Evictor evictor;
 
+	private final BooleanSupplier isClosing;
+
 	private final InvalidationSender sender;
 
 	private final NodeServices.TaskQueue timer;
 
 	private final List<SharedCache> caches = new CopyOnWriteArrayList<>();
 
-	private final Map<ClearCause, ClearCount> clears = new EnumMap<>(ClearCause.class);
+	private final Map<ClearCause, Long> clears = new ConcurrentHashMap<>();
+
+	/** Keeps an application that clears all the time from flooding the log. */
+	private final Map<ClearCause, Long> quietUntilNanos = new ConcurrentHashMap<>();
 
 	private final AtomicBoolean isClearDue = new AtomicBoolean();
 
-	private final AtomicBoolean hasWarned = new AtomicBoolean();
+	private final AtomicBoolean hasLost = new AtomicBoolean();
 
 	/** Whether the cache may have entries from a time when the node was not a member. */
 	private volatile boolean isUsedBeforeJoining;
 
 	private volatile boolean hasJoined;
 
-	CacheChannel(GossipNode node, String name, boolean isCrossService, KeyCodec codec, Evictor evictor) {
+	CacheChannel(GossipNode node, String name, boolean isCrossService, KeyCodec codec, BooleanSupplier isClosing) {
 		this.node = node;
 		this.services = node.services();
 		this.name = name;
 		this.codec = codec;
-		this.evictor = evictor;
+		this.evictor = new Evictor(this.services, (failure) -> {
+			// A context that closes may destroy the manager before the node leaves.
+			if (!isClosing.getAsBoolean()) {
+				this.services.reportFailure("an invalidation of the cache '" + name + "'", failure);
+			}
+		});
+		this.isClosing = isClosing;
 		this.timer = this.services.newTaskQueue();
-		for (ClearCause cause : ClearCause.values()) {
-			this.clears.put(cause, new ClearCount());
-		}
 		String service = node.config().find(Settings.SERVICE).orElse("");
 		String own = idOf("service " + service.toLowerCase(Locale.ROOT), name);
 		String common = idOf("cluster", name);
 		// While a deployment changes the scope, the instances of a service stay in touch.
-		this.sender = new InvalidationSender(this.services,
+		this.sender = new InvalidationSender(this.services, this::onUnsent,
 				isCrossService
 						? List.of(open(common, (member) -> lists(member, common)),
 								open(own, (member) -> lists(member, own) && !lists(member, common)))
@@ -130,18 +139,18 @@ final class CacheChannel {
 
 	/** Returns how often the cache has been cleared on this instance for a cause. */
 	long clears(ClearCause cause) {
-		return Objects.requireNonNull(this.clears.get(cause)).count.get();
+		return this.clears.getOrDefault(cause, 0L);
 	}
 
-	/** Returns a cache that shares the invalidations of the given one. */
-	SharedCache connect(Cache target) {
-		SharedCache cache = new SharedCache(target, this);
+	/** Returns a cache that shares the invalidations of the one in a manager. */
+	SharedCache connect(Supplier<CacheManager> manager) {
+		SharedCache cache = new SharedCache(manager, this);
 		this.caches.add(cache);
 		return cache;
 	}
 
-	void disconnect(SharedCache cache) {
-		this.caches.remove(cache);
+	List<SharedCache> caches() {
+		return this.caches;
 	}
 
 	/** Records that a key may get into the cache. */
@@ -158,11 +167,10 @@ final class CacheChannel {
 			this.sender.evict(KeyCodec.encode(key));
 		}
 		catch (IllegalArgumentException ex) {
-			if (this.hasWarned.compareAndSet(false, true)) {
-				this.services.warn("cache keys " + this.name, "An eviction from the cache '" + this.name
-						+ "' clears it on the other instances, because the key cannot be sent: " + ex.getMessage()
-						+ ". Use strings, numbers, UUIDs, enums, or records of these as keys.");
-			}
+			this.services.warn("cache keys " + this.name,
+					"An eviction from the cache '" + this.name
+							+ "' clears it on the other instances, because the key cannot be sent: " + ex.getMessage()
+							+ ". Use strings, numbers, UUIDs, enums, or records of these as keys.");
 			this.sender.clear(ClearCause.KEY);
 		}
 	}
@@ -171,6 +179,25 @@ final class CacheChannel {
 	void cleared() {
 		count(ClearCause.REQUESTED, null);
 		this.sender.clear(ClearCause.REQUESTED);
+	}
+
+	/** Returns whether to try again, which is futile once the context has closed. */
+	private boolean onUnsent() {
+		boolean isLost = this.isClosing.getAsBoolean() && this.node.phase() != NodePhase.JOINING;
+		if (isLost && hasReceivers() && !this.hasLost.getAndSet(true)) {
+			LOGGER.warn("An eviction from the cache '{}' is lost, because this instance has left the cluster. Let the"
+					+ " work finish earlier, for example in one of Spring's executors.", this.name);
+		}
+		return !isLost;
+	}
+
+	private boolean hasReceivers() {
+		GossipCluster cluster = this.node.cluster();
+		return cluster.view()
+			.members()
+			.stream()
+			.anyMatch((member) -> !member.equals(cluster.localMember())
+					&& this.ids.stream().anyMatch((id) -> lists(member, id)));
 	}
 
 	void flush() {
@@ -220,28 +247,15 @@ final class CacheChannel {
 	}
 
 	private void count(ClearCause cause, @Nullable Member origin) {
-		ClearCount clears = Objects.requireNonNull(this.clears.get(cause));
-		long count = clears.count.incrementAndGet();
-		LOGGER.atLevel(clears.isRepetition(this.services.nanoTime()) ? Level.DEBUG : Level.INFO)
+		long count = this.clears.merge(cause, 1L, Long::sum);
+		long nowNanos = this.services.nanoTime();
+		boolean isRepetition = nowNanos - this.quietUntilNanos.getOrDefault(cause, nowNanos) < 0;
+		if (!isRepetition) {
+			this.quietUntilNanos.put(cause, nowNanos + SPREAD_NANOS);
+		}
+		LOGGER.atLevel(isRepetition ? Level.DEBUG : Level.INFO)
 			.log("Clearing the cache '{}', because {} (cause={}, count={}{})", this.name, cause.explanation(),
 					cause.tag(), count, (origin != null) ? ", member=" + origin.name() : "");
-	}
-
-	private static final class ClearCount {
-
-		private final AtomicLong count = new AtomicLong();
-
-		private @Nullable Long loggedNanos;
-
-		/** Keeps an application that clears all the time from flooding the log. */
-		private synchronized boolean isRepetition(long nowNanos) {
-			if (this.loggedNanos != null && nowNanos - this.loggedNanos < SPREAD_NANOS) {
-				return true;
-			}
-			this.loggedNanos = nowNanos;
-			return false;
-		}
-
 	}
 
 }

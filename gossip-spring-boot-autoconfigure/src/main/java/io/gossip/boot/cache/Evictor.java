@@ -1,102 +1,66 @@
 package io.gossip.boot.cache;
 
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Iterator;
-import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
 import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Removes entries in the background. A cache may block the removal of a key while it
- * loads that key, so another worker takes over whenever all are stuck.
+ * Applies the invalidations of other instances. A cache may block the removal of a key
+ * while it loads that key, so a removal that takes long is left to finish by itself.
  */
 final class Evictor {
 
 	private static final Duration PATIENCE = Duration.ofMillis(10);
 
-	private static final int WORKERS_MAX = 64;
+	private static final int THREADS_MAX = 64;
 
 	private final NodeServices services;
 
-	private final NodeServices.TaskQueue watchdog;
+	private final Consumer<Throwable> onFailure;
 
-	private final Set<Removal> waiting = new LinkedHashSet<>();
+	/** The removals that have not finished, and how often each has been asked for. */
+	private final Map<Removal, Integer> unfinished = new ConcurrentHashMap<>();
 
-	private final Set<Removal> running = new HashSet<>();
-
-	private int workers;
-
-	private long started;
-
-	private boolean isWatching;
-
-	Evictor(NodeServices services) {
+	Evictor(NodeServices services, Consumer<Throwable> onFailure) {
+		this.onFailure = onFailure;
 		this.services = services;
-		this.watchdog = services.newTaskQueue();
 	}
 
-	/**
-	 * Invalidates an entry without blocking.
-	 * @param key the key, or null for all
-	 */
-	synchronized void invalidate(SharedCache cache, @Nullable Object key) {
+	/** Invalidates a key, or all of them for null. */
+	void invalidate(SharedCache cache, @Nullable Object key) {
 		cache.discardLoads(key);
-		this.waiting.add(new Removal(cache, key));
-		if (this.workers == 0) {
-			addWorker();
-		}
-		watch();
-	}
-
-	private void addWorker() {
-		this.workers++;
-		this.services.newTaskQueue().execute(this::work);
-	}
-
-	private void watch() {
-		if (!this.isWatching && !this.waiting.isEmpty()) {
-			this.isWatching = true;
-			long startedBefore = this.started;
-			this.watchdog.schedule(PATIENCE, () -> check(startedBefore));
+		Removal removal = new Removal(cache, key);
+		if (this.unfinished.merge(removal, 1, Integer::sum) == 1) {
+			Future<?> done = CompletableFuture.runAsync(() -> run(removal), this.services.newTaskQueue());
+			try {
+				this.services.await(done, (this.unfinished.size() < THREADS_MAX) ? PATIENCE : Duration.ofHours(1));
+			}
+			catch (TimeoutException | ExecutionException | InterruptedException ex) {
+				// The removal goes on in the background.
+			}
 		}
 	}
 
-	private synchronized void check(long startedBefore) {
-		this.isWatching = false;
-		if (this.started == startedBefore && this.workers == this.running.size() && this.workers < WORKERS_MAX
-				&& !this.running.containsAll(this.waiting)) {
-			addWorker();
-		}
-		watch();
-	}
-
-	private void work() {
-		for (Removal removal = next(null); removal != null; removal = next(removal)) {
+	private void run(Removal removal) {
+		Integer requests;
+		do {
+			requests = this.unfinished.get(removal);
 			try {
 				removal.cache.remove(removal.key);
 			}
 			catch (Throwable ex) {
-				this.services.reportFailure("an invalidation of the cache '" + removal.cache.getName() + "'", ex);
+				this.onFailure.accept(ex);
 			}
 		}
-	}
-
-	/** Skips a removal that is running, so that one blocked key holds only one worker. */
-	private synchronized @Nullable Removal next(@Nullable Removal done) {
-		this.running.remove(done);
-		for (Iterator<Removal> removals = this.waiting.iterator(); removals.hasNext();) {
-			Removal removal = removals.next();
-			if (this.running.add(removal)) {
-				removals.remove();
-				this.started++;
-				return removal;
-			}
-		}
-		this.workers--;
-		return null;
+		while (!this.unfinished.remove(removal, requests));
 	}
 
 	private record Removal(SharedCache cache, @Nullable Object key) {

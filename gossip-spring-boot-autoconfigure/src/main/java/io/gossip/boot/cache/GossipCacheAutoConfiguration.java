@@ -1,24 +1,23 @@
 package io.gossip.boot.cache;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.boot.autoconfigure.PropertyCheck;
-import io.gossip.config.InvalidSettingException;
 import io.gossip.node.GossipNode;
 import io.micrometer.core.instrument.FunctionCounter;
+import io.micrometer.core.instrument.Tag;
+import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
-import org.springframework.aot.hint.TypeReference;
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -28,13 +27,15 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
+import org.springframework.boot.cache.metrics.CacheMeterBinderProvider;
+import org.springframework.boot.cache.metrics.CacheMetricsRegistrar;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cache.CacheManager;
-import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.interceptor.SimpleKey;
-import org.springframework.cache.support.AbstractCacheManager;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
@@ -42,7 +43,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotatedTypeMetadata;
-import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for cache invalidation across
@@ -57,50 +58,34 @@ import org.springframework.util.ClassUtils;
 @ImportRuntimeHints(GossipCacheAutoConfiguration.CacheHints.class)
 public final class GossipCacheAutoConfiguration {
 
-	/** The superclass of {@link SharedCache}, which is in an optional library. */
-	private static final String DECORATOR = "org.springframework.cache.transaction.TransactionAwareCacheDecorator";
-
-	/** Each cache takes 13 bytes of the node's metadata, or 26 across services. */
-	private static final int CACHES_MAX = 128;
-
 	GossipCacheAutoConfiguration() {
 	}
 
 	@Bean
-	@ConditionalOnMissingBean
-	SharedCaches gossipSharedCaches(GossipNode node, GossipProperties properties, ConfigurableListableBeanFactory beans,
-			Environment environment) {
-		new PropertyCheck(environment).check("cache", GossipProperties.Cache.class);
-		GossipProperties.Cache cache = properties.cache();
-		if (!ClassUtils.isPresent(DECORATOR, getClass().getClassLoader()) || !AfterCommit.TRANSACTIONS) {
-			throw new InvalidSettingException("cache.names", cache.names(),
-					"needs spring-context-support and spring-tx. Add spring-boot-starter-cache");
-		}
-		List<String> names = Stream.concat(cache.names().stream(), cache.crossService().stream()).distinct().toList();
-		if (names.size() > CACHES_MAX || names.stream().anyMatch(String::isBlank)) {
-			throw new InvalidSettingException("cache.names", names, "must contain at most " + CACHES_MAX
-					+ " names together with gossip.cache.cross-service, and no empty one");
-		}
-		for (String manager : cache.managers()) {
-			if (!beans.containsBeanDefinition(manager)) {
-				throw new InvalidSettingException("cache.managers", manager, "must be one of the CacheManager beans "
-						+ Arrays.toString(beans.getBeanNamesForType(CacheManager.class, true, false)));
-			}
-		}
-		return new SharedCaches(node, cache, beans);
+	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+	static CacheDecorator gossipCacheDecorator(ConfigurableListableBeanFactory beans, Environment environment,
+			ObjectProvider<SharedCaches> caches) {
+		return new CacheDecorator(beans, list(environment, "gossip.cache.managers"),
+				SingletonSupplier.of(caches::getObject)::obtain);
+	}
+
+	private static List<String> list(Environment environment, String property) {
+		return Binder.get(environment).bind(property, Bindable.listOf(String.class)).orElse(List.of());
 	}
 
 	@Bean
-	@ConditionalOnMissingBean(name = "gossipCacheManagerPostProcessor")
-	static BeanPostProcessor gossipCacheManagerPostProcessor(ObjectProvider<SharedCaches> caches) {
-		return new BeanPostProcessor() {
+	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+	CacheSetupCheck gossipCacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator decorator,
+			SharedCaches caches, GossipProperties properties) {
+		return new CacheSetupCheck(beans, decorator, caches, properties.cache().managers());
+	}
 
-			@Override
-			public Object postProcessAfterInitialization(Object bean, String beanName) {
-				return (bean instanceof CacheManager manager) ? caches.getObject().share(beanName, manager) : bean;
-			}
-
-		};
+	@Bean
+	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+	SharedCaches gossipSharedCaches(GossipNode node, GossipProperties properties,
+			ConfigurableApplicationContext context) {
+		new PropertyCheck(context.getEnvironment()).check("cache", GossipProperties.Cache.class);
+		return new SharedCaches(node, properties.cache(), context.getClassLoader(), context::isClosed);
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -124,31 +109,42 @@ public final class GossipCacheAutoConfiguration {
 
 	}
 
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass({ MeterBinder.class, CacheMeterBinderProvider.class })
+	static class TargetMetricsConfiguration {
+
+		/** Lets Spring Boot measure the cache behind a shared one. */
+		@Bean
+		@ConditionalOnMissingBean(name = "gossipCacheMeterBinderProvider")
+		CacheMeterBinderProvider<SharedCache> gossipCacheMeterBinderProvider(
+				ObjectProvider<CacheMeterBinderProvider<?>> providers) {
+			return (cache, tags) -> (registry) -> new CacheMetricsRegistrar(registry, providers.stream().toList())
+				.bindCacheToRegistry(cache.target(), Tags.of(tags).stream().toArray(Tag[]::new));
+		}
+
+	}
+
 	/** Matches if the application lists caches. */
 	static class OnListedCaches extends SpringBootCondition {
 
 		@Override
 		public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {
-			Binder binder = Binder.get(context.getEnvironment());
 			boolean isListed = Stream.of("gossip.cache.names", "gossip.cache.cross-service")
-				.anyMatch((name) -> !binder.bind(name, Bindable.listOf(String.class)).orElse(List.of()).isEmpty());
+				.anyMatch((name) -> !list(context.getEnvironment(), name).isEmpty());
 			return new ConditionOutcome(isListed, ConditionMessage.forCondition("Shared caches")
 				.because(isListed ? "caches are listed" : "gossip.cache.names is empty"));
 		}
 
 	}
 
-	/** Lets a native image read keys, and reach the maps of Spring's cache managers. */
+	/** Lets a native image read keys, and create the proxy of a manager. */
 	static class CacheHints implements RuntimeHintsRegistrar {
 
 		@Override
 		public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
-			Stream
-				.of(SimpleKey.class.getName(), AbstractCacheManager.class.getName(),
-						ConcurrentMapCacheManager.class.getName(),
-						"org.springframework.cache.caffeine.CaffeineCacheManager")
-				.forEach((type) -> hints.reflection()
-					.registerType(TypeReference.of(type), MemberCategory.ACCESS_DECLARED_FIELDS));
+			hints.reflection().registerType(SimpleKey.class, MemberCategory.ACCESS_DECLARED_FIELDS);
+			hints.reflection().registerType(CacheManager.class, MemberCategory.INVOKE_PUBLIC_METHODS);
+			hints.proxies().registerJdkProxy(AopProxyUtils.completeJdkProxyInterfaces(CacheManager.class));
 		}
 
 	}

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 import io.gossip.Topic;
 import io.gossip.spi.NodeServices;
@@ -36,6 +37,8 @@ final class InvalidationSender {
 
 	private final NodeServices services;
 
+	private final BooleanSupplier onUnsent;
+
 	private final List<Topic<Invalidation>> topics;
 
 	private final NodeServices.TaskQueue timer;
@@ -52,7 +55,13 @@ final class InvalidationSender {
 
 	private boolean isPausing;
 
-	InvalidationSender(NodeServices services, List<Topic<Invalidation>> topics) {
+	/**
+	 * Creates a sender.
+	 * @param onUnsent is told when a message cannot be sent, and says whether to try
+	 * again
+	 */
+	InvalidationSender(NodeServices services, BooleanSupplier onUnsent, List<Topic<Invalidation>> topics) {
+		this.onUnsent = onUnsent;
 		this.services = services;
 		this.topics = topics;
 		this.timer = services.newTaskQueue();
@@ -136,7 +145,9 @@ final class InvalidationSender {
 		for (Topic<Invalidation> topic : this.topics) {
 			var unused = topic.publishAsync(message).exceptionally((failure) -> {
 				// The node is not a member at the moment.
-				this.timer.schedule(RETRY_DELAY, () -> retry(message));
+				if (this.onUnsent.getAsBoolean()) {
+					this.timer.schedule(RETRY_DELAY, () -> retry(message));
+				}
 				return null;
 			});
 		}

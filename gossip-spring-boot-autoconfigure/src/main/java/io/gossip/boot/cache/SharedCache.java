@@ -1,36 +1,28 @@
 package io.gossip.boot.cache;
 
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheOperation;
-import org.springframework.cache.interceptor.CacheableOperation;
-import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
+import org.springframework.cache.interceptor.CachePutOperation;
 
 /**
- * A cache that tells the other instances what it evicts, clears or replaces, and that
- * does not keep a value whose key was invalidated while it was being loaded.
- *
- * <p>
- * A loaded value does not concern the other instances, but {@link Cache#put} does not say
- * whether it stores a loaded or a changed one. For Spring's annotations,
- * {@link #forOperation} tells them apart. Otherwise, a put that follows a miss on the
- * same thread counts as a load.
- *
- * <p>
- * This class extends {@link TransactionAwareCacheDecorator} only because Spring Boot
- * unwraps that class to find a cache's metrics. It overrides everything that depends on
- * transactions.
+ * A cache that tells the other instances of its evictions, clears and {@code @CachePut}s,
+ * and that does not keep a value whose key was invalidated while it was being loaded. It
+ * asks its manager for the actual cache at each call, because a refresh may replace that.
  */
-final class SharedCache extends TransactionAwareCacheDecorator {
+final class SharedCache implements Cache {
 
-	/** The loader after an asynchronous miss, whose value any thread may put. */
+	/** The loader after a direct asynchronous miss, whose value any thread may put. */
 	private static final Object ANY_THREAD = new Object();
 
 	/**
@@ -39,8 +31,10 @@ final class SharedCache extends TransactionAwareCacheDecorator {
 	 */
 	private static final ThreadLocal<Boolean> APPLYING = new ThreadLocal<>();
 
-	/** The loader after a miss that belongs to no known operation. */
+	/** The loader after a direct miss. */
 	private static final ThreadLocal<Object> THREAD = ThreadLocal.withInitial(Object::new);
+
+	private final Supplier<CacheManager> manager;
 
 	private final CacheChannel channel;
 
@@ -48,56 +42,58 @@ final class SharedCache extends TransactionAwareCacheDecorator {
 
 	private final SynchronizedLoads synchronizedLoads;
 
-	private final boolean hasOwnLoader;
-
 	private final @Nullable CacheOperation operation;
 
-	private final long operationVersion;
+	/** Defers an action like {@link AfterCommit#defer}. */
+	private final Predicate<Runnable> commit;
 
-	SharedCache(Cache target, CacheChannel channel) {
-		super(target);
+	private final long initialVersion;
+
+	SharedCache(Supplier<CacheManager> manager, CacheChannel channel) {
+		this.manager = manager;
 		this.channel = channel;
 		this.loads = new Loads();
 		this.synchronizedLoads = new SynchronizedLoads(this.loads);
-		this.hasOwnLoader = target.getNativeCache().getClass().getName().contains("LoadingCache");
 		this.operation = null;
-		this.operationVersion = 0;
+		this.commit = AfterCommit::defer;
+		this.initialVersion = 0;
 	}
 
-	private SharedCache(SharedCache cache, CacheOperation operation) {
-		super(cache.getTargetCache());
+	/** Creates a view for one invocation of an annotated method, which begins now. */
+	SharedCache(SharedCache cache, CacheOperation operation, Predicate<Runnable> commit) {
+		this.manager = cache.manager;
 		this.channel = cache.channel;
 		this.loads = cache.loads;
 		this.synchronizedLoads = cache.synchronizedLoads;
-		this.hasOwnLoader = cache.hasOwnLoader;
 		this.operation = operation;
-		this.operationVersion = this.loads.version();
+		this.commit = commit;
+		this.initialVersion = this.loads.version();
 	}
 
-	/** Returns whether a cache is shared, perhaps behind decorators for transactions. */
-	static boolean isShared(Cache cache) {
-		return cache instanceof SharedCache
-				|| (cache instanceof TransactionAwareCacheDecorator decorator && isShared(decorator.getTargetCache()));
+	/** Returns the manager's own cache. */
+	Cache target() {
+		return Objects.requireNonNull(this.manager.get().getCache(getName()),
+				"the cache manager has dropped the cache");
 	}
 
-	/** Makes the next puts of this thread changes, whatever it has missed before. */
-	static void forgetMissesOfThread() {
-		THREAD.remove();
+	@Override
+	public String getName() {
+		return this.channel.name();
 	}
 
-	/** Returns this cache for one invocation of an annotated method, which begins now. */
-	Cache forOperation(CacheOperation operation) {
-		return new SharedCache(this, operation);
+	@Override
+	public Object getNativeCache() {
+		return target().getNativeCache();
 	}
 
 	@Override
 	public @Nullable ValueWrapper get(Object key) {
-		return lookUp(key, () -> getTargetCache().get(key));
+		return lookUp(key, () -> target().get(key));
 	}
 
 	@Override
 	public <T> @Nullable T get(Object key, @Nullable Class<T> type) {
-		return lookUp(key, () -> getTargetCache().get(key, type));
+		return lookUp(key, () -> target().get(key, type));
 	}
 
 	private <T> @Nullable T lookUp(Object key, Supplier<@Nullable T> lookup) {
@@ -105,7 +101,7 @@ final class SharedCache extends TransactionAwareCacheDecorator {
 		long version = this.loads.version();
 		T value = lookup.get();
 		if (value == null) {
-			this.loads.begin(loader(), key);
+			this.loads.begin(loader(THREAD.get()), key);
 		}
 		else if (this.loads.isClearedSince(version)) {
 			// A cache that loads values by itself does not clear those under way.
@@ -114,108 +110,103 @@ final class SharedCache extends TransactionAwareCacheDecorator {
 		return value;
 	}
 
-	private Object loader() {
-		return (this.operation != null) ? this : THREAD.get();
+	/** Returns who will put a missing value. */
+	private Object loader(Object direct) {
+		return (this.operation != null) ? this : direct;
 	}
 
 	@Override
 	public <T> @Nullable T get(Object key, Callable<T> valueLoader) {
 		this.channel.use(key);
-		if (this.hasOwnLoader) {
-			return getUnderLock(key, valueLoader);
+		if (!getNativeCache().getClass().getName().contains("LoadingCache")) {
+			return this.synchronizedLoads.get(key, valueLoader, () -> target().get(key),
+					(load, value) -> store(load, key, value));
 		}
-		return this.synchronizedLoads.get(key, valueLoader, () -> getTargetCache().get(key),
-				(load, value) -> store(load, key, () -> target().put(key, value)));
-	}
-
-	/** A plain lookup would call the cache's own loader instead of the given one. */
-	private <T> @Nullable T getUnderLock(Object key, Callable<T> valueLoader) {
+		// A plain lookup would call the cache's own loader instead of the given one.
 		Loads.Load load = this.loads.begin(new Object(), key);
 		try {
-			return getTargetCache().get(key, valueLoader);
+			return target().get(key, valueLoader);
 		}
 		finally {
-			if (!this.loads.end(load)) {
-				remove(key);
-			}
+			end(load, key);
 		}
 	}
 
 	@Override
 	public @Nullable CompletableFuture<?> retrieve(Object key) {
 		this.channel.use(key);
-		CompletableFuture<?> value = getTargetCache().retrieve(key);
+		Object loader = loader(ANY_THREAD);
+		Runnable miss = () -> {
+			// Loads that cannot be told apart are as old as the first of them.
+			if (this.loads.find(loader, key) == null) {
+				this.loads.begin(loader, key);
+			}
+		};
+		CompletableFuture<?> value = target().retrieve(key);
 		if (value == null) {
-			beginAsync(key);
+			miss.run();
 			return null;
 		}
 		return value.whenComplete((found, failure) -> {
 			if (found == null) {
-				beginAsync(key);
+				miss.run();
 			}
 		});
-	}
-
-	private void beginAsync(Object key) {
-		// Loads that cannot be told apart are as old as the first of them.
-		if (this.operation != null || this.loads.find(ANY_THREAD, key) == null) {
-			this.loads.begin((this.operation != null) ? this : ANY_THREAD, key);
-		}
 	}
 
 	@Override
 	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> valueLoader) {
 		this.channel.use(key);
 		AtomicReference<Loads.@Nullable Load> begun = new AtomicReference<>();
-		return getTargetCache().retrieve(key, () -> {
+		return target().retrieve(key, () -> {
 			begun.set(this.loads.begin(begun, key));
 			return valueLoader.get();
-		}).whenComplete((value, failure) -> {
-			Loads.Load load = begun.get();
-			if (load != null && !this.loads.end(load)) {
-				remove(key);
-			}
-		});
+		}).whenComplete((value, failure) -> end(begun.get(), key));
 	}
 
 	@Override
 	public void put(Object key, @Nullable Object value) {
 		this.channel.use(key);
-		if (getTargetCache() instanceof TransactionAwareCacheDecorator) {
-			AfterCommit.run(() -> putNow(key, value));
-		}
-		else {
-			putNow(key, value);
-		}
-	}
-
-	private void putNow(Object key, @Nullable Object value) {
 		Loads.Load load = findLoad(key);
-		if (load != null) {
-			store(load, key, () -> target().put(key, value));
-		}
-		else if (!(this.operation instanceof CacheableOperation)) {
-			replace(key, value);
+		Runnable put = () -> {
+			if (this.operation instanceof CachePutOperation) {
+				replace(key, value);
+			}
+			else if (load != null) {
+				store(load, key, value);
+			}
+			else if (this.operation == null) {
+				this.loads.invalidate(key);
+				actual().put(key, value);
+			}
+		};
+		Cache target = target();
+		// A transaction-aware manager stores values only after the commit.
+		if (target.equals(AfterCommit.unwrap(target)) || !AfterCommit.defer(put)) {
+			put.run();
 		}
 	}
 
 	private Loads.@Nullable Load findLoad(Object key) {
-		Loads.Load load = this.loads.find(loader(), key);
-		return (load != null || this.operation != null) ? load : this.loads.find(ANY_THREAD, key);
+		Loads.Load load = this.loads.find(loader(THREAD.get()), key);
+		return (load != null) ? load : this.loads.find(loader(ANY_THREAD), key);
 	}
 
 	/** An invalidation marks a load before it evicts, so one of the two removes it. */
-	private void store(Loads.Load load, Object key, Runnable put) {
-		boolean isPut = !load.isObsolete();
+	private void store(Loads.Load load, Object key, @Nullable Object value) {
 		try {
-			if (isPut) {
-				put.run();
+			if (!load.isObsolete()) {
+				actual().put(key, value);
 			}
 		}
 		finally {
-			if (!this.loads.end(load) && isPut) {
-				remove(key);
-			}
+			end(load, key);
+		}
+	}
+
+	private void end(Loads.@Nullable Load load, Object key) {
+		if (load != null && !this.loads.end(load)) {
+			remove(key);
 		}
 	}
 
@@ -224,104 +215,91 @@ final class SharedCache extends TransactionAwareCacheDecorator {
 		boolean isContested;
 		long version;
 		synchronized (this.loads) {
-			isContested = this.operation != null && this.loads.isInvalidatedSince(this.operationVersion, key);
+			isContested = this.loads.isInvalidatedSince(this.initialVersion, key);
 			version = this.loads.invalidate(key);
 		}
-		target().put(key, value);
-		share(() -> {
+		actual().put(key, value);
+		Runnable announcement = () -> {
 			if (isContested || this.loads.isInvalidatedSince(version, key)) {
 				this.loads.invalidate(key);
 				remove(key);
 			}
 			this.channel.evicted(key);
-		});
+		};
+		if (!this.commit.test(announcement)) {
+			announcement.run();
+		}
 	}
 
 	@Override
 	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
 		this.channel.use(key);
 		Loads.Load load = findLoad(key);
-		ValueWrapper existing = getTargetCache().putIfAbsent(key, value);
-		if (load != null && !this.loads.end(load) && existing == null) {
-			remove(key);
-		}
+		ValueWrapper existing = target().putIfAbsent(key, value);
+		end(load, key);
 		return existing;
 	}
 
 	@Override
 	public void evict(Object key) {
-		evict(key, () -> {
-			getTargetCache().evict(key);
+		invalidate(key, () -> {
+			target().evict(key);
 			return false;
 		});
 	}
 
 	@Override
 	public boolean evictIfPresent(Object key) {
-		return evict(key, () -> getTargetCache().evictIfPresent(key));
-	}
-
-	private boolean evict(Object key, BooleanSupplier eviction) {
-		// The next put of this thread is then a change.
-		this.loads.forget(THREAD.get(), key);
-		return invalidate(key, eviction, () -> this.channel.evicted(key));
+		return invalidate(key, () -> target().evictIfPresent(key));
 	}
 
 	@Override
 	public void clear() {
 		invalidate(null, () -> {
-			getTargetCache().clear();
+			target().clear();
 			return false;
-		}, this.channel::cleared);
+		});
 	}
 
 	@Override
 	public boolean invalidate() {
-		return invalidate(null, getTargetCache()::invalidate, this.channel::cleared);
+		return invalidate(null, target()::invalidate);
 	}
 
-	private boolean invalidate(@Nullable Object key, BooleanSupplier removal, Runnable announcement) {
+	private boolean invalidate(@Nullable Object key, BooleanSupplier removal) {
+		if (key != null) {
+			// The next put of this thread is newer than its own eviction.
+			this.loads.forget(THREAD.get(), key);
+		}
 		this.loads.invalidate(key);
 		boolean wasPresent = removal.getAsBoolean();
-		boolean isInTransaction = AfterCommit.isDeferred();
-		share(() -> {
-			if (isInTransaction) {
-				// Another thread may have loaded the old value before the commit.
-				this.loads.invalidate(key);
-				remove(key);
-			}
+		Runnable announcement = (key != null) ? () -> this.channel.evicted(key) : this.channel::cleared;
+		if (APPLYING.get() == null && !this.commit.test(() -> {
+			// Another thread may have loaded the old value before the commit.
+			this.loads.invalidate(key);
+			remove(key);
 			announcement.run();
-		});
+		})) {
+			announcement.run();
+		}
 		return wasPresent;
 	}
 
-	private static void share(Runnable announcement) {
-		if (APPLYING.get() == null) {
-			AfterCommit.run(announcement);
-		}
-	}
-
-	/**
-	 * Keeps the running loads of a key out of the cache, without blocking.
-	 * @param key the key, or null for all
-	 */
+	/** Keeps the running loads of a key, or of all for null, out of the cache. */
 	void discardLoads(@Nullable Object key) {
 		this.loads.invalidate(key);
 	}
 
-	/**
-	 * Removes an entry at once, and tells nobody.
-	 * @param key the key, or null for all
-	 */
+	/** Removes an entry, or all for null, at once and without telling anybody. */
 	void remove(@Nullable Object key) {
 		boolean isOutermost = APPLYING.get() == null;
 		APPLYING.set(true);
 		try {
 			if (key != null) {
-				target().evict(key);
+				actual().evict(key);
 			}
 			else {
-				target().clear();
+				actual().clear();
 			}
 		}
 		finally {
@@ -332,9 +310,8 @@ final class SharedCache extends TransactionAwareCacheDecorator {
 	}
 
 	/** Returns the cache without a decorator that would wait for a commit. */
-	private Cache target() {
-		return (getTargetCache() instanceof TransactionAwareCacheDecorator decorator) ? decorator.getTargetCache()
-				: getTargetCache();
+	private Cache actual() {
+		return AfterCommit.unwrap(target());
 	}
 
 }

@@ -7,8 +7,6 @@ import java.util.stream.Stream;
 import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.simulator.SimulatedNode;
 
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
-import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
@@ -28,14 +26,11 @@ final class CacheInstance {
 
 	CacheInstance(SimulatedNode node, boolean isCrossService) {
 		this.node = node;
-		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
-		beans.registerBeanDefinition("manager", new RootBeanDefinition(CaffeineCacheManager.class));
 		this.caches = new SharedCaches(node.gossipNode(), new GossipProperties.Cache(List.of("prices", "users"),
-				isCrossService ? List.of("prices") : List.of(), List.of()), beans);
-		CacheManager manager = this.caches.share("manager", new CaffeineCacheManager());
-		this.prices = manager.getCache("prices");
-		this.users = manager.getCache("users");
-		this.caches.publishIds();
+				isCrossService ? List.of("prices") : List.of(), List.of()), null, () -> false);
+		CacheManager manager = new CaffeineCacheManager();
+		this.prices = this.caches.find("prices").connect(() -> manager);
+		this.users = this.caches.find("users").connect(() -> manager);
 	}
 
 	/** Returns the causes for which a cache was cleared here, once for each clear. */
@@ -49,7 +44,7 @@ final class CacheInstance {
 	}
 
 	void leave() {
-		this.caches.stop();
+		this.caches.beforeLeave();
 		this.node.leave();
 	}
 

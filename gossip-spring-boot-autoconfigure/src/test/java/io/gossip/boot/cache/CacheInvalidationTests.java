@@ -227,7 +227,7 @@ class CacheInvalidationTests {
 	}
 
 	@Test
-	void aLoadedValueIsNoNewsButANewOneIs() {
+	void aDirectPutIsNeverSent() {
 		start();
 		this.two.prices.get("water", () -> 1);
 		assertThat(this.one.prices.get("water")).isNull();
@@ -237,7 +237,7 @@ class CacheInvalidationTests {
 		assertThat(whoHas("water")).startsWith(true, true);
 		this.one.prices.put("water", 2);
 		run(1);
-		assertThat(whoHas("water")).startsWith(true, false);
+		assertThat(whoHas("water")).startsWith(true, true);
 	}
 
 	@ParameterizedTest
@@ -249,7 +249,7 @@ class CacheInvalidationTests {
 				this.one.prices.clear();
 			}
 			else {
-				this.one.prices.put("water", 2);
+				this.one.prices.evict("water");
 			}
 			run(600);
 		};
@@ -273,6 +273,26 @@ class CacheInvalidationTests {
 			assertThat(this.two.prices.get("tea")).isNull();
 			return 1;
 		});
+	}
+
+	@Test
+	void anInstanceThatWarmsItsCacheLeavesThoseOfTheOthersAlone() {
+		start();
+		IntStream.range(0, 500).forEach((key) -> this.two.prices.put(key, 1));
+		IntStream.range(0, 500).forEach((key) -> this.one.prices.put(key, 1));
+		run(1);
+		assertThat(IntStream.range(0, 500)).allMatch((key) -> this.two.prices.get(key) != null);
+	}
+
+	@Test
+	void aPutAfterAnOutdatedMissOfItsThreadLeavesNoOlderValueBehind() {
+		start();
+		assertThat(this.one.prices.get("water")).isNull();
+		this.two.prices.evict("water");
+		run(1);
+		this.one.prices.get("water", () -> 1);
+		this.one.prices.put("water", 2);
+		assertThat(this.one.prices.get("water")).isNull();
 	}
 
 	private record Item(int id, TimeUnit unit) {

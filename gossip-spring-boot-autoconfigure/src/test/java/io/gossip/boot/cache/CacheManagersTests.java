@@ -1,16 +1,21 @@
 package io.gossip.boot.cache;
 
 import java.lang.reflect.Proxy;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
+
+import javax.cache.annotation.CacheDefaults;
+import javax.cache.annotation.CacheValue;
 
 import io.gossip.boot.autoconfigure.SimulatedApplications;
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.config.InvalidSettingException;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.hibernate.annotations.CacheConcurrencyStrategy;
 import org.hibernate.boot.spi.SessionFactoryOptions;
 import org.hibernate.cache.cfg.spi.DomainDataRegionBuildingContext;
@@ -23,28 +28,44 @@ import org.hibernate.jpa.HibernatePersistenceConfiguration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.AnnotationCacheOperationSource;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.CachePut;
+import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
-import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
+import org.springframework.cache.interceptor.CacheInterceptor;
+import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.interceptor.SimpleCacheResolver;
 import org.springframework.cache.support.CompositeCacheManager;
+import org.springframework.cache.support.SimpleCacheManager;
+import org.springframework.cache.transaction.TransactionAwareCacheDecorator;
 import org.springframework.cache.transaction.TransactionAwareCacheManagerProxy;
+import org.springframework.cloud.autoconfigure.RefreshAutoConfiguration;
+import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Primary;
+import org.springframework.core.NestedExceptionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
-/** Which cache managers are shared, and what is reported about the others. */
+/** Which cache managers are shared, and which set-ups are refused. */
 class CacheManagersTests {
 
 	private static final String NAMES = "--gossip.cache.names=prices";
@@ -79,66 +100,11 @@ class CacheManagersTests {
 	}
 
 	@Test
-	void managersThatDelegateShareOneCacheAndSendNothingBack() {
-		start(Delegating.class);
-		assertThat(List.of("plain", "composite", "transactional")).allMatch(this::isShared);
-		cache(this.one, "plain").put("tea", 2);
-		this.applications.run(5);
-		assertThat(cache(this.one, "plain").get("tea")).isNotNull();
-		assertThat(warnings()).isEmpty();
-	}
-
-	@Test
-	void aSecondLevelOfTheSameNameIsLeftAloneAndMentioned() {
-		start(TwoLevels.class);
-		cache(this.two, "second").put("tea", 1);
-		cache(this.one, "first").clear();
-		assertThat(isShared("first")).isTrue();
-		assertThat(cache(this.two, "second").get("tea")).isNotNull();
-		assertThat(warnings()).singleElement().asString().contains("'second' has it too", "gossip.cache.managers");
-	}
-
-	@Test
 	void theApplicationCanNameTheManager() {
 		start(TwoLevels.class, "--gossip.cache.managers=second");
 		assertThat(isShared("second")).isTrue();
 		assertThat(isShared("first")).isFalse();
 		assertThat(warnings()).isEmpty();
-	}
-
-	@Test
-	void managersWithoutAListedCacheAreNotTouched() {
-		start(TwoLevels.class);
-		CacheManager other = this.one.getBean("other", CacheManager.class);
-		assertThat(other).isExactlyInstanceOf(ConcurrentMapCacheManager.class);
-		assertThat(other.getCacheNames()).isEmpty();
-	}
-
-	@Test
-	void anUnknownManagerFailsTheStart() {
-		assertThatException().isThrownBy(() -> start(TwoLevels.class, "--gossip.cache.managers=frist"))
-			.havingRootCause()
-			.withMessageContainingAll("frist", "first");
-	}
-
-	@ParameterizedTest
-	@ValueSource(classes = { FinalManager.class, FinalWrapper.class })
-	void aFinalManagerIsSharedAndKeepsItsClass(Class<?> manager) {
-		start(manager);
-		assertThat(isShared(this.one.getBeanNamesForType(manager)[0])).isTrue();
-		assertThat(this.one.getBean(manager)).isNotNull();
-		assertThat(warnings()).isEmpty();
-	}
-
-	@Test
-	void aFinalManagerThatRecreatesItsCachesIsSharedAgain() {
-		start(FinalManager.class);
-		String manager = this.two.getBeanNamesForType(FinalManager.class)[0];
-		this.two.getBean(FinalManager.class).setCacheLoader((key) -> null);
-		cache(this.two, manager).put("coffee", 1);
-		assertThat(warnings()).isEmpty();
-		assertThat(cache(this.two, manager).get("coffee")).isNull();
-		assertThat(isShared(manager)).isTrue();
 	}
 
 	@Test
@@ -149,34 +115,129 @@ class CacheManagersTests {
 	}
 
 	@Test
-	void aFinalManagerWithoutAMapIsSharedThroughItsInterface() {
-		start(FinalSingle.class);
-		assertThat(isShared(this.one.getBeanNamesForType(CacheManager.class)[0])).isTrue();
-	}
-
-	@Test
 	void theManagerOfACachingConfigurerIsSharedAlthoughItIsNoBean() {
 		start(Configurer.class);
-		SharedCachesTests.Prices prices = this.two.getBean(SharedCachesTests.Prices.class);
-		this.one.getBean(SharedCachesTests.Prices.class).change("milk", 1);
+		Prices prices = this.two.getBean(Prices.class);
+		assertThat(prices.get("milk", 1)).isOne();
+		this.one.getBean(Prices.class).replace("milk", 2);
 		this.applications.run(1);
-		assertThat(prices.get("milk")).isOne();
-		this.one.getBean(SharedCachesTests.Prices.class).change("milk", 2);
-		this.applications.run(1);
-		assertThat(prices.get("milk")).isEqualTo(2);
+		assertThat(prices.get("milk", 2)).isEqualTo(2);
 		assertThat(warnings()).isEmpty();
 	}
 
-	@Test
-	void aCacheThatNoManagerHasIsReported() {
-		start(Object.class);
-		assertThat(warnings()).singleElement().asString().contains("'prices' is not shared", "no cache manager");
+	private boolean isPutSent(Consumer<Prices> put) {
+		Prices prices = this.two.getBean(Prices.class);
+		prices.get("milk", 1);
+		put.accept(this.one.getBean(Prices.class));
+		this.applications.run(1);
+		return prices.get("milk", 2) == 2;
 	}
 
 	@Test
-	void aRegionOfHibernateIsReportedAlthoughAManagerWouldCreateACacheOfItsName() {
-		start(Persistence.class);
-		assertThat(warnings()).singleElement().asString().contains("'prices' is not shared", "region of Hibernate");
+	void onlyThePrimaryManagerIsSharedAndNoOtherIsCreated() {
+		start(TwoLevels.class);
+		assertThat(this.one.getBeanFactory().containsSingleton("other")).isFalse();
+		assertThat(this.one.getBean("other", CacheManager.class).getCacheNames()).isEmpty();
+		assertThat(isShared("first")).isTrue();
+		assertThat(isShared("second")).isFalse();
+		assertThat(warnings()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "plain", "plain,composite,transactional" })
+	void managersThatDelegateSendNothingBack(String managers) {
+		start(Delegating.class, "--gossip.cache.managers=" + managers);
+		assertThat(isShared("composite")).isTrue();
+		assertThat(isPutSent((prices) -> prices.replace("milk", 2))).isTrue();
+		this.applications.run(5);
+		assertThat(cache(this.one, "composite").get("milk")).isNotNull();
+	}
+
+	@Test
+	void aPutThroughTwoLevelsEvictsOnlyTheFirstLevelOfTheOthers() {
+		start(Layered.class, "--gossip.cache.managers=local");
+		assertThat(isPutSent((prices) -> prices.replace("milk", 2))).isTrue();
+		assertThat(this.two.getBean(Layered.class).evictions).isZero();
+		assertThat(warnings()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void aRefreshedManagerStaysSharedEvenForThoseWhoHoldItsCache(boolean isInterface) {
+		start(isInterface ? RefreshedInterface.class : Refreshed.class);
+		Cache held = cache(this.two, "cacheManager");
+		for (int i = 0; i < 3; i++) {
+			this.one.getBean(org.springframework.cloud.context.scope.refresh.RefreshScope.class).refreshAll();
+			this.two.getBean(org.springframework.cloud.context.scope.refresh.RefreshScope.class).refreshAll();
+			assertThat(isPutSent((prices) -> prices.replace("milk", 2))).isTrue();
+			assertThat(held.get("milk", Integer.class)).isEqualTo(2);
+			assertThat(isShared("cacheManager")).isTrue();
+		}
+	}
+
+	@Test
+	void theBeanOfACachingConfigurerIsChosenAmongSeveral() {
+		start(ConfiguredBean.class);
+		assertThat(isShared("cacheManager")).isTrue();
+		assertThat(isPutSent((prices) -> prices.replace("milk", 2))).isTrue();
+	}
+
+	@Test
+	void aFinalManagerIsSharedThroughItsInterface() {
+		start(FinalBehindInterface.class);
+		assertThat(isShared("manager")).isTrue();
+	}
+
+	@Test
+	void aPutThatNamesItsResolverIsSent() {
+		start(Resolving.class);
+		assertThat(isPutSent((prices) -> this.one.getBean(Resolving.class).replace("milk"))).isTrue();
+		assertThat(TestNode.status(this.one).warnings()).isEmpty();
+		this.one.getBean(Resolving.class).evictElsewhere("milk");
+		assertThat(TestNode.status(this.one).warnings()).singleElement().asString().contains("a CacheResolver");
+	}
+
+	@Test
+	void aChildContextSharesItsOwnCachesThroughTheNodeOfItsParent() {
+		ConfigurableApplicationContext parent = this.applications.start(Object.class);
+		this.two = this.applications.start(TestNode.application(FinalBehindInterface.class).sources(Sharing.class),
+				NAMES);
+		try (ConfigurableApplicationContext child = TestNode.application(FinalBehindInterface.class)
+			.sources(Sharing.class)
+			.parent(parent)
+			.web(WebApplicationType.NONE)
+			.run(NAMES)) {
+			this.one = child;
+			this.applications.run(1);
+			assertThat(isShared("manager")).isTrue();
+		}
+	}
+
+	static Stream<Arguments> refusedSetUps() {
+		return Stream.of(Arguments.of(Object.class, "", "there is no CacheManager bean"),
+				Arguments.of(TwoLevels.class, "frist", "frist: it must be one of the beans [second, first, other]"),
+				Arguments.of(Ambiguous.class, "", "any of [a, b] could be meant"),
+				Arguments.of(Ambiguous.class, "a", "has no local cache of that name"),
+				Arguments.of(FinalManager.class, "", "Declare the bean with the type CacheManager"),
+				Arguments.of(Persistence.class, "", "region of Hibernate"),
+				Arguments.of(JCachePut.class, "", "JCache's @CachePut on"),
+				Arguments.of(OtherManager.class, "", "takes the cache 'prices' from the manager 'second'"),
+				Arguments.of(ConfiguredSecond.class, "", "the annotations use [second]"),
+				Arguments.of(OwnInterceptor.class, "", "Use @CacheEvict"));
+	}
+
+	@ParameterizedTest
+	@MethodSource("refusedSetUps")
+	void aSetUpThatCannotWorkFailsTheStartAndSaysWhatToDo(Class<?> source, String managers, String message) {
+		assertThatException()
+			.isThrownBy(() -> TestNode.application(source)
+				.sources(Sharing.class)
+				.web(WebApplicationType.NONE)
+				.run(NAMES, "--gossip.cache.managers=" + managers, "--gossip.enabled=false",
+						"--spring.main.lazy-initialization=true"))
+			.extracting(NestedExceptionUtils::getMostSpecificCause, InstanceOfAssertFactories.THROWABLE)
+			.isInstanceOf(InvalidSettingException.class)
+			.hasMessageContaining(message);
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -185,6 +246,8 @@ class CacheManagersTests {
 
 	}
 
+	@EnableCaching
+	@Import(Prices.class)
 	static class Delegating {
 
 		@Bean
@@ -219,6 +282,7 @@ class CacheManagersTests {
 		}
 
 		@Bean
+		@Lazy
 		CacheManager other() {
 			return new ConcurrentMapCacheManager();
 		}
@@ -229,45 +293,191 @@ class CacheManagersTests {
 
 	}
 
-	static final class FinalWrapper implements CacheManager {
-
-		private final CacheManager delegate = new ConcurrentMapCacheManager();
-
-		@Override
-		public Cache getCache(String name) {
-			return this.delegate.getCache(name);
-		}
-
-		@Override
-		public Collection<String> getCacheNames() {
-			return this.delegate.getCacheNames();
-		}
-
-	}
-
-	static final class FinalSingle implements CacheManager {
-
-		private final Cache cache = new ConcurrentMapCache("prices");
-
-		@Override
-		public Cache getCache(String name) {
-			return this.cache;
-		}
-
-		@Override
-		public Collection<String> getCacheNames() {
-			return List.of("prices");
-		}
-
-	}
-
 	@EnableCaching
-	@Import(SharedCachesTests.Prices.class)
+	@Import(Prices.class)
 	static class Configurer implements CachingConfigurer {
 
 		@Override
 		public CacheManager cacheManager() {
 			return new CaffeineCacheManager();
+		}
+
+	}
+
+	static class Prices {
+
+		@Cacheable(cacheNames = "prices", key = "#p0")
+		public int get(String item, int stored) {
+			return stored;
+		}
+
+		@CachePut(cacheNames = "prices", key = "#p0")
+		public int replace(String item, int price) {
+			return price;
+		}
+
+	}
+
+	/** Has a second level that counts evictions, and stores nothing. */
+	@EnableCaching
+	@Import(Prices.class)
+	static class Layered {
+
+		private int evictions;
+
+		@Bean
+		CacheManager local() {
+			return new CaffeineCacheManager();
+		}
+
+		@Bean
+		@Primary
+		CacheManager layered(@Qualifier("local") CacheManager local) {
+			SimpleCacheManager manager = new SimpleCacheManager();
+			manager.setCaches(List.of(new TransactionAwareCacheDecorator(local.getCache("prices")) {
+
+				@Override
+				public void evict(Object key) {
+					Layered.this.evictions++;
+					super.evict(key);
+				}
+
+			}));
+			return manager;
+		}
+
+	}
+
+	@EnableCaching
+	@Import(Prices.class)
+	@ImportAutoConfiguration(RefreshAutoConfiguration.class)
+	static class Refreshed {
+
+		@Bean
+		@RefreshScope
+		CaffeineCacheManager cacheManager() {
+			return new CaffeineCacheManager();
+		}
+
+	}
+
+	@EnableCaching
+	@Import(Prices.class)
+	@ImportAutoConfiguration(RefreshAutoConfiguration.class)
+	static class RefreshedInterface {
+
+		@Bean
+		@RefreshScope
+		CacheManager cacheManager() {
+			return new CaffeineCacheManager();
+		}
+
+	}
+
+	@Configuration
+	@EnableCaching
+	@Import(Prices.class)
+	static class ConfiguredBean extends TwoLevels implements CachingConfigurer {
+
+		@Bean
+		@Override
+		public CacheManager cacheManager() {
+			return new CaffeineCacheManager();
+		}
+
+	}
+
+	@Configuration
+	@EnableCaching
+	static class ConfiguredSecond extends TwoLevels implements CachingConfigurer {
+
+		@Override
+		public CacheManager cacheManager() {
+			return second();
+		}
+
+	}
+
+	static class FinalBehindInterface {
+
+		@Bean
+		CacheManager manager() {
+			return new FinalManager();
+		}
+
+	}
+
+	static class Ambiguous {
+
+		@Bean
+		CacheManager a() {
+			return new ConcurrentMapCacheManager("users");
+		}
+
+		@Bean
+		CacheManager b() {
+			return new CaffeineCacheManager();
+		}
+
+	}
+
+	@CacheDefaults(cacheName = "prices")
+	static class JCachePut extends FinalBehindInterface {
+
+		@javax.cache.annotation.CachePut
+		public void replace(String item, @CacheValue int price) {
+		}
+
+	}
+
+	@EnableCaching
+	static class OtherManager extends TwoLevels {
+
+		@CacheEvict(cacheNames = "prices", cacheManager = "second")
+		public void change(String item) {
+		}
+
+	}
+
+	@Import(Prices.class)
+	static class OwnInterceptor extends FinalBehindInterface {
+
+		@Bean
+		@SuppressWarnings("serial")
+		CacheInterceptor interceptor() {
+			CacheInterceptor interceptor = new CacheInterceptor() {
+			};
+			interceptor.setCacheOperationSource(new AnnotationCacheOperationSource());
+			return interceptor;
+		}
+
+	}
+
+	@EnableCaching
+	@Import({ Prices.class, Resolvers.class })
+	static class Resolving {
+
+		@CachePut(cacheNames = "prices", cacheResolver = "own")
+		public int replace(String item) {
+			return 2;
+		}
+
+		@CacheEvict(cacheNames = "prices", cacheResolver = "elsewhere")
+		public void evictElsewhere(String item) {
+		}
+
+	}
+
+	static class Resolvers extends FinalBehindInterface {
+
+		@Bean
+		CacheResolver own(CacheManager manager) {
+			return (context) -> List.of(manager.getCache("prices"));
+		}
+
+		@Bean
+		CacheResolver elsewhere() {
+			return new SimpleCacheResolver(new CaffeineCacheManager());
 		}
 
 	}

@@ -1,5 +1,6 @@
 package io.gossip.boot.cache;
 
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -9,6 +10,7 @@ import io.gossip.node.GossipNode;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.cache.concurrent.ConcurrentMapCache;
+import org.springframework.cache.support.SimpleCacheManager;
 
 class EvictorIT {
 
@@ -17,19 +19,22 @@ class EvictorIT {
 		CompletableFuture<Void> unblocked = new CompletableFuture<>();
 		Set<Object> evicted = ConcurrentHashMap.newKeySet();
 		try (GossipNode node = GossipNode.builder().standalone().build()) {
-			Evictor evictor = new Evictor(node.services());
-			SharedCache cache = new CacheChannel(node, "prices", false, new KeyCodec(null), evictor)
-				.connect(new ConcurrentMapCache("prices") {
+			Evictor evictor = new Evictor(node.services(), unblocked::completeExceptionally);
+			SimpleCacheManager manager = new SimpleCacheManager();
+			manager.setCaches(List.of(new ConcurrentMapCache("prices") {
 
-					@Override
-					public void evict(Object key) {
-						if (key.equals("blocked")) {
-							unblocked.join();
-						}
-						evicted.add(key);
+				@Override
+				public void evict(Object key) {
+					if (key.equals("blocked")) {
+						unblocked.join();
 					}
+					evicted.add(key);
+				}
 
-				});
+			}));
+			manager.initializeCaches();
+			SharedCache cache = new CacheChannel(node, "prices", false, new KeyCodec(null), () -> false)
+				.connect(() -> manager);
 			for (int i = 0; i < 100; i++) {
 				evictor.invalidate(cache, "blocked");
 				evictor.invalidate(cache, i);

@@ -171,7 +171,7 @@ class SharedCachesTests {
 		ConcurrentMapCacheManager manager = this.one.getBean(ConcurrentMapCacheManager.class);
 		assertThat(manager.getCache("prices")).isInstanceOf(SharedCache.class).isSameAs(cache(this.one));
 		assertThat(manager.getCache("other")).isNotInstanceOf(SharedCache.class);
-		assertThat(((SharedCache) cache(this.one)).getTargetCache()).as("the cache that Spring Boot measures")
+		assertThat(((SharedCache) cache(this.one)).target()).as("the cache that Spring Boot measures")
 			.isInstanceOf(ConcurrentMapCache.class);
 	}
 

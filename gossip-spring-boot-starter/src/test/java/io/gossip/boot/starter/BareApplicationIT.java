@@ -9,14 +9,21 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
+import io.gossip.testing.Eventually;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CachePut;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -33,7 +40,7 @@ class BareApplicationIT {
 			"org.springframework.test.context.ContextCustomizerFactory", "tools.jackson.databind.ObjectMapper",
 			"jakarta.servlet.Servlet", "org.springframework.cloud.client.discovery.DiscoveryClient",
 			"reactor.core.publisher.Flux", "io.micrometer.core.instrument.MeterRegistry",
-			"io.netty.handler.ssl.SslHandler" })
+			"io.netty.handler.ssl.SslHandler", "org.springframework.transaction.TransactionManager" })
 	void theStarterBringsNoneOfTheOptionalTechnology(String className) {
 		assertThat(ClassUtils.isPresent(className, getClass().getClassLoader())).isFalse();
 	}
@@ -58,11 +65,24 @@ class BareApplicationIT {
 	}
 
 	@Test
-	void sharedCachesNeedSpringsCacheSupportAndSaySo() {
+	void sharedCachesNeedACacheManagerAndSaySo() {
 		assertThatExceptionOfType(Exception.class).isThrownBy(() -> run("--gossip.cache.names=prices"))
-			.havingRootCause()
 			.isInstanceOf(InvalidSettingException.class)
 			.withMessageContaining("Add spring-boot-starter-cache");
+	}
+
+	@Test
+	void sharedCachesNeedNoFurtherLibrary() {
+		try (ConfigurableApplicationContext one = run("--gossip.cache.names=prices",
+				"--spring.main.sources=" + Caching.class.getName());
+				ConfigurableApplicationContext two = run("--gossip.cache.names=prices",
+						"--spring.main.sources=" + Caching.class.getName(),
+						"--gossip.seeds=" + one.getBean(GossipNode.class).cluster().localMember().address())) {
+			Cache cache = one.getBean(CacheManager.class).getCache("prices");
+			cache.put("tea", 1);
+			two.getBean(Caching.class).replace("tea");
+			Eventually.eventually("the eviction", () -> cache.get("tea") == null);
+		}
 	}
 
 	@Test
@@ -82,7 +102,8 @@ class BareApplicationIT {
 					"gossipConnectionDetails", "gossipSeedProvider", "gossipNode", "gossipCluster", "gossipLifecycle",
 					"gossipEventPublisher", "gossipCustomNodeNotice", "gossipGaugeRegistrar", "gossipUnknownProperties",
 					"gossipEffectiveSettings", "gossipReadiness", "gossipClusterValues", "gossipGauges",
-					"gossipOwnership", "gossipNodeShutdown", "gossipTypedValues", "gossipJobs", "gossipJobRegistrar");
+					"gossipOwnership", "gossipNodeShutdown", "gossipTypedValues", "gossipJobs", "gossipJobRegistrar",
+					"gossipNodeStarter", "gossipDrainDelay");
 		}
 	}
 
@@ -96,6 +117,17 @@ class BareApplicationIT {
 	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	static class Bare {
+
+	}
+
+	@EnableCaching
+	@Import(ConcurrentMapCacheManager.class)
+	static class Caching {
+
+		@CachePut("prices")
+		public int replace(String item) {
+			return 2;
+		}
 
 	}
 

@@ -1,0 +1,188 @@
+package io.gossip.boot.cache;
+
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+import io.gossip.config.InvalidSettingException;
+import jakarta.persistence.EntityManagerFactory;
+import org.hibernate.cache.spi.CacheImplementor;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.cache.Cache;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.interceptor.AbstractCacheResolver;
+import org.springframework.cache.interceptor.CacheAspectSupport;
+import org.springframework.cache.interceptor.CacheOperation;
+import org.springframework.cache.interceptor.CacheOperationSource;
+import org.springframework.cache.interceptor.CachePutOperation;
+import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.core.annotation.MergedAnnotation;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
+/**
+ * Fails the start if the choice of the manager is ambiguous, or a change of a listed
+ * cache would not reach the other instances.
+ *
+ * @param beans the beans of the context
+ * @param decorator what has chosen the managers
+ * @param caches the listed caches
+ * @param named the managers that the application has named
+ */
+record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator decorator, SharedCaches caches,
+		List<String> named) implements SmartInitializingSingleton {
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		Collection<CacheAspectSupport> aspects = this.beans.getBeansOfType(CacheAspectSupport.class, false, false)
+			.values();
+		List<CacheManager> managers = this.named.isEmpty() ? List.of(defaultManager(aspects))
+				: this.named.stream().map(this::namedManager).toList();
+		Set<String> regions = ClassUtils.isPresent("org.hibernate.SessionFactory", getClass().getClassLoader())
+				? Hibernate.regions(this.beans) : Set.of();
+		for (CacheChannel channel : this.caches.channels()) {
+			if (regions.contains(channel.name())) {
+				throw unshareable(channel.name(), "it is a region of Hibernate, which does not use Spring's caches. Use"
+						+ " a clustered provider for the second-level cache");
+			}
+			List<@Nullable Cache> found = managers.stream()
+				.<@Nullable Cache>map((manager) -> manager.getCache(channel.name()))
+				.toList();
+			if (channel.caches().isEmpty() && found.stream().noneMatch(SharedCache.class::isInstance)) {
+				throw unshareable(channel.name(), "the chosen cache manager has no local cache of that name. Check the"
+						+ " name, and set gossip.cache.managers to its manager, one of " + this.decorator.candidates()
+						+ ". A cache on a server, such as Redis, must not be listed");
+			}
+		}
+		for (String name : this.beans.getBeanDefinitionNames()) {
+			Class<?> type = ClassUtils
+				.getUserClass(Objects.requireNonNullElse(this.beans.getType(name, false), Object.class));
+			for (Method method : methodsOf(type)) {
+				checkJCache(method, type);
+				aspects.forEach((aspect) -> checkAnnotations(aspect, method, type));
+			}
+		}
+	}
+
+	private CacheManager namedManager(String name) {
+		if (this.beans.containsBean(name) && this.beans.getBean(name) instanceof CacheManager manager) {
+			return manager;
+		}
+		throw new InvalidSettingException("cache.managers", name,
+				"must be one of the beans " + this.decorator.candidates());
+	}
+
+	@SuppressWarnings("ReferenceEquality") // a proxy equals other proxies
+	private CacheManager defaultManager(Collection<CacheAspectSupport> aspects) {
+		CacheResolver resolver = aspects.stream().findFirst().map(CacheAspectSupport::getCacheResolver).orElse(null);
+		List<String> candidates = this.decorator.candidates();
+		if (resolver instanceof AbstractCacheResolver simple) {
+			CacheManager used = simple.getCacheManager();
+			List<String> names = candidates.stream()
+				.filter((name) -> this.beans.containsSingleton(name) && this.beans.getBean(name) == used)
+				.toList();
+			if (names.isEmpty()) {
+				// The manager of a CachingConfigurer need not be a bean.
+				simple.setCacheManager(this.decorator.decorate("", used));
+			}
+			else if (names.stream().noneMatch(this.decorator::isChosen)) {
+				throw ambiguous("the annotations use " + names + ", which is not the primary cache manager");
+			}
+			return simple.getCacheManager();
+		}
+		CacheManager unique = (resolver == null || candidates.size() <= 1)
+				? this.beans.getBeanProvider(CacheManager.class).getIfUnique() : null;
+		if (unique == null && candidates.isEmpty()) {
+			throw unshareable(this.caches.channels().iterator().next().name(), "there is no CacheManager bean. Add"
+					+ " spring-boot-starter-cache, and @EnableCaching to a configuration class");
+		}
+		if (unique == null) {
+			throw ambiguous("any of " + candidates + " could be meant");
+		}
+		return unique;
+	}
+
+	private static Method[] methodsOf(Class<?> type) {
+		try {
+			return type.getName().startsWith("org.springframework.") ? new Method[0]
+					: ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS);
+		}
+		catch (IllegalStateException ex) {
+			// Some library beans have methods with types that are not on the class path.
+			return new Method[0];
+		}
+	}
+
+	private void checkJCache(Method method, Class<?> type) {
+		MergedAnnotation<?> put = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)
+			.get("javax.cache.annotation.CachePut");
+		if (put.isPresent()) {
+			String cache = put.hasNonDefaultValue("cacheName") ? put.getString("cacheName")
+					: MergedAnnotations.from(type, SearchStrategy.TYPE_HIERARCHY)
+						.get("javax.cache.annotation.CacheDefaults")
+						.getValue("cacheName", String.class)
+						.orElse("");
+			if (this.caches.find(cache) != null) {
+				throw unshareable(cache, "JCache's @CachePut on " + ClassUtils.getQualifiedMethodName(method)
+						+ " would not be sent. Use Spring's @CachePut, or @CacheRemove");
+			}
+		}
+	}
+
+	private void checkAnnotations(CacheAspectSupport aspect, Method method, Class<?> type) {
+		CacheOperationSource source = aspect.getCacheOperationSource();
+		Collection<CacheOperation> operations = (source != null) ? source.getCacheOperations(method, type) : null;
+		for (CacheOperation operation : Objects.requireNonNullElse(operations, List.<CacheOperation>of())) {
+			String cache = operation.getCacheNames()
+				.stream()
+				.filter((name) -> this.caches.find(name) != null)
+				.findAny()
+				.orElse(null);
+			String where = ClassUtils.getQualifiedMethodName(method);
+			if (cache != null && operation instanceof CachePutOperation && !(aspect instanceof SharingInterceptor)) {
+				throw unshareable(cache, "the @CachePut on " + where + " would not be sent by "
+						+ aspect.getClass().getName() + ". Use @CacheEvict, or Spring's own interceptor in proxy mode");
+			}
+			String manager = operation.getCacheManager();
+			if (cache != null && this.named.isEmpty() && !manager.isEmpty() && this.decorator.chosen()
+				.stream()
+				.noneMatch((name) -> BeanFactoryAnnotationUtils.isQualifierMatch(manager::equals, name, this.beans))) {
+				throw ambiguous(where + " takes the cache '" + cache + "' from the manager '" + manager + "'");
+			}
+		}
+	}
+
+	private static InvalidSettingException unshareable(String cache, String reason) {
+		return new InvalidSettingException("cache.names", "'" + cache + "'", "cannot be shared, because " + reason);
+	}
+
+	private static InvalidSettingException ambiguous(String reason) {
+		return new InvalidSettingException("cache.managers", "not set",
+				"must name the beans whose local caches are shared, because " + reason);
+	}
+
+	/** This class is loaded only if Hibernate is present. */
+	private static final class Hibernate {
+
+		static Set<String> regions(ConfigurableListableBeanFactory beans) {
+			Set<String> regions = new HashSet<>();
+			for (EntityManagerFactory factory : beans.getBeansOfType(EntityManagerFactory.class).values()) {
+				if (factory.getCache() instanceof CacheImplementor cache && cache.getCacheRegionNames() != null) {
+					regions.addAll(cache.getCacheRegionNames());
+				}
+			}
+			return regions;
+		}
+
+	}
+
+}

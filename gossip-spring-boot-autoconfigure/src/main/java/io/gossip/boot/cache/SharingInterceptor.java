@@ -1,0 +1,88 @@
+package io.gossip.boot.cache;
+
+import java.lang.reflect.Method;
+import java.util.Collection;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+import org.aopalliance.intercept.MethodInvocation;
+import org.jspecify.annotations.Nullable;
+import org.reactivestreams.Publisher;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.cache.Cache;
+import org.springframework.cache.interceptor.CacheInterceptor;
+import org.springframework.cache.interceptor.CacheOperation;
+import org.springframework.cache.interceptor.CacheOperationInvocationContext;
+import org.springframework.cache.interceptor.CachePutOperation;
+import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.support.NoOpCache;
+import org.springframework.core.KotlinDetector;
+import org.springframework.util.ClassUtils;
+
+/** Spring's interceptor, which also tells shared caches for which annotation it works. */
+@SuppressWarnings("serial")
+final class SharingInterceptor extends CacheInterceptor {
+
+	private static final boolean REACTIVE = AfterCommit.TRANSACTIONS
+			&& ClassUtils.isPresent("reactor.core.publisher.Mono", SharingInterceptor.class.getClassLoader());
+
+	/** Passes the commit of a reactive call to {@link #getCaches}. */
+	private static final ThreadLocal<Predicate<Runnable>> COMMIT = ThreadLocal.withInitial(() -> AfterCommit::defer);
+
+	private final Supplier<SharedCaches> caches;
+
+	SharingInterceptor(CacheInterceptor original, BeanFactory beans, Supplier<SharedCaches> caches) {
+		this.caches = caches;
+		configure(original::getErrorHandler, original::getKeyGenerator, original::getCacheResolver, null);
+		setCacheOperationSource(original.getCacheOperationSource());
+		setBeanFactory(beans);
+	}
+
+	@Override
+	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
+		COMMIT.remove();
+		Method method = invocation.getMethod();
+		if (!REACTIVE || !(Publisher.class.isAssignableFrom(method.getReturnType())
+				|| KotlinDetector.isSuspendingFunction(method))) {
+			return super.invoke(invocation);
+		}
+		ReactiveCommit commit = new ReactiveCommit();
+		COMMIT.set(commit::defer);
+		try {
+			return commit.follow(super.invoke(invocation));
+		}
+		finally {
+			COMMIT.remove();
+		}
+	}
+
+	@Override
+	protected Collection<? extends Cache> getCaches(CacheOperationInvocationContext<CacheOperation> context,
+			CacheResolver resolver) {
+		Predicate<Runnable> commit = COMMIT.get();
+		return super.getCaches(context, resolver).stream()
+			.map((cache) -> forOperation(cache, context.getOperation(), commit))
+			.toList();
+	}
+
+	private Cache forOperation(Cache cache, CacheOperation operation, Predicate<Runnable> commit) {
+		if (cache instanceof SharedCache shared) {
+			return new SharedCache(shared, operation, commit);
+		}
+		CacheChannel channel = this.caches.get().expectShared(cache);
+		// A cache with two levels would pass the value on like any other put.
+		return (channel == null || !(operation instanceof CachePutOperation)) ? cache : new NoOpCache(cache.getName()) {
+
+			@Override
+			public void put(Object key, @Nullable Object value) {
+				cache.put(key, value);
+				if (!commit.test(() -> channel.evicted(key))) {
+					channel.evicted(key);
+				}
+			}
+
+		};
+	}
+
+}
