@@ -3,6 +3,7 @@ package orders;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import io.gossip.config.GossipConfig;
@@ -10,6 +11,8 @@ import io.gossip.config.Preset;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -49,6 +52,20 @@ class OperationsTests {
 			GossipConfig config = context.getBean(GossipNode.class).config();
 			assertThat(config.get(Settings.PRESET)).isEqualTo(Preset.WAN);
 			assertThat(config.get(Settings.METADATA)).containsEntry("version", "2.14.1");
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "default-security, secret, 401", "documented-security, secret, 204", "documented-security, wrong, 401" })
+	void aScriptCanChangeAValueOnlyIfTheEndpointNeedsNoCsrfToken(String profile, String password, int status) {
+		try (ConfigurableApplicationContext context = run("flags," + profile, "--spring.security.user.password=secret")) {
+			int answer = RestClient.create("http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port"))
+				.post()
+				.uri("/actuator/gossipvalues/checkout.flow")
+				.headers((headers) -> headers.setBasicAuth("user", password))
+				.body(Map.of("value", "new"))
+				.exchange((request, response) -> response.getStatusCode().value());
+			assertThat(answer).isEqualTo(status);
 		}
 	}
 
