@@ -1,7 +1,7 @@
 package io.gossip.boot.values;
 
+import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 
 import io.gossip.ClusterValue;
 import io.gossip.ClusterValues;
+import io.gossip.boot.values.RecordBinder.Fault;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
@@ -106,7 +107,7 @@ final class Binding<T> {
 
 	/**
 	 * Accepts as many changes as possible. Keys may be valid only together, so they are
-	 * first tried all at once, without those that cannot even be converted, and then
+	 * first tried all at once, without those to which the failure points, and then
 	 * without each one in turn.
 	 */
 	private State<T> rebind(State<T> old, Map<String, ClusterValue> wanted, Predicate<String> isTried) {
@@ -115,18 +116,24 @@ final class Binding<T> {
 		changed.addAll(old.accepted.keySet());
 		changed.removeIf(isTried.negate().or(attempts::isAccepted));
 		Set<String> together = new TreeSet<>(changed);
-		String culprit = attempts.accept(together);
-		while (culprit != null && together.remove(culprit)) {
-			culprit = attempts.accept(together);
+		List<Set<String>> doubtful = new ArrayList<>(List.of(together));
+		for (List<Fault> faults = attempts.accept(together); !faults.isEmpty(); faults = attempts.accept(together)) {
+			for (Fault fault : faults) {
+				together.removeAll(fault.keys());
+				if (fault.keys().size() > 1) {
+					doubtful.add(fault.keys());
+				}
+				else if (doubtful.size() == 1) {
+					// It has failed in the presence of all keys that might make it valid.
+					changed.removeAll(fault.keys());
+				}
+			}
 		}
-		for (Iterator<String> suspects = together.iterator(); culprit != null && suspects.hasNext();) {
-			Set<String> others = new TreeSet<>(together);
-			others.remove(suspects.next());
-			culprit = attempts.accept(others);
-		}
+		doubtful.forEach(attempts::acceptAllButOne);
 		for (int before = -1; before != changed.size();) {
 			before = changed.size();
-			changed.removeIf((key) -> attempts.isAccepted(key) || attempts.accept(Set.of(key)) == null);
+			changed.stream().filter((key) -> !attempts.isAccepted(key)).forEach((key) -> attempts.accept(Set.of(key)));
+			changed.removeIf(attempts::isAccepted);
 		}
 		attempts.reasons.keySet().removeIf(attempts::isAccepted);
 		return new State<>(wanted, attempts.accepted, attempts.reasons, attempts.bound);
@@ -175,24 +182,37 @@ final class Binding<T> {
 			return Objects.equals(this.wanted.get(key), this.accepted.get(key));
 		}
 
-		/** Returns null if the keys are accepted, or else the one to blame, or "". */
+		private void acceptAllButOne(Set<String> keys) {
+			for (String suspect : keys) {
+				if (keys.stream().anyMatch(this::isAccepted)) {
+					return;
+				}
+				Set<String> others = new TreeSet<>(keys);
+				others.remove(suspect);
+				accept(others);
+			}
+		}
+
+		/** Accepts all keys or none, and returns the faults that it could locate. */
 		@SuppressWarnings("ReferenceEquality")
-		private @Nullable String accept(Set<String> keys) {
+		private List<Fault> accept(Set<String> keys) {
 			// Once the state has been replaced, the result would be thrown away.
 			if (keys.isEmpty() || Binding.this.state != this.old) {
-				return null;
+				return List.of();
 			}
 			Map<String, String> candidate = new TreeMap<>(this.accepted);
 			keys.forEach((key) -> candidate.compute(key, (same, text) -> this.wanted.get(key)));
 			try {
 				this.bound = Binding.this.binder.bind(candidate);
 				this.accepted = candidate;
-				return null;
+				return List.of();
 			}
 			catch (RuntimeException ex) {
 				String reason = RecordBinder.reasonOf(ex);
 				keys.forEach((key) -> this.reasons.put(key, reason));
-				return RecordBinder.keyOf(ex);
+				List<Fault> faults = RecordBinder.faultsOf(ex, keys);
+				faults.forEach((fault) -> fault.keys().forEach((key) -> this.reasons.put(key, fault.reason())));
+				return faults;
 			}
 		}
 

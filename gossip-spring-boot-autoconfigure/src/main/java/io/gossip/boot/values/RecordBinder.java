@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +44,7 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.io.Resource;
 import org.springframework.util.ClassUtils;
 import org.springframework.validation.FieldError;
+import org.springframework.validation.ObjectError;
 import org.springframework.validation.Validator;
 import org.springframework.validation.beanvalidation.OptionalValidatorFactoryBean;
 
@@ -111,12 +115,47 @@ final class RecordBinder<T> {
 				|| component.isAncestorOf(ConfigurationPropertyName.adapt(key, '.'));
 	}
 
-	/** Returns the key whose value could not be converted, or else an empty string. */
-	static String keyOf(RuntimeException failure) {
-		ConfigurationProperty property = (failure instanceof BindException bind
-				&& failure.getCause() instanceof ConversionException) ? bind.getProperty() : null;
-		return (property != null && property.getOrigin() instanceof PropertySourceOrigin origin)
-				? origin.getPropertyName() : "";
+	/** Returns those of some keys to which a failure points, in independent groups. */
+	static List<Fault> faultsOf(RuntimeException failure, Set<String> keys) {
+		if (!(failure instanceof BindException bind)) {
+			return List.of();
+		}
+		ConfigurationProperty property = bind.getProperty();
+		if (bind.getCause() instanceof ConversionException && property != null
+				&& property.getOrigin() instanceof PropertySourceOrigin origin
+				&& keys.contains(origin.getPropertyName())) {
+			return List.of(new Fault(Set.of(origin.getPropertyName()), reasonOf(failure)));
+		}
+		Map<ConfigurationPropertyName, String> places = new TreeMap<>();
+		if (bind.getCause() instanceof BindValidationException invalid) {
+			for (ObjectError error : invalid.getValidationErrors()) {
+				String field = (error instanceof FieldError known) ? "." + known.getField() : "";
+				places.merge(ConfigurationPropertyName.adapt(error.getObjectName() + field, '.'), describe(error),
+						(first, second) -> Stream.of(first, second).sorted().collect(Collectors.joining(", ")));
+			}
+		}
+		else {
+			places.put(bind.getName(), reasonOf(failure));
+		}
+		Map<String, ConfigurationPropertyName> names = new TreeMap<>();
+		keys.forEach((key) -> names.put(key, ConfigurationPropertyName.adapt(key, '.')));
+		List<Fault> faults = new ArrayList<>();
+		places.forEach((place, reason) -> {
+			Set<String> below = new TreeSet<>();
+			names.forEach((key, name) -> {
+				if (place.equals(name) || place.isAncestorOf(name)) {
+					below.add(key);
+				}
+			});
+			if (!below.isEmpty()) {
+				faults.add(new Fault(below, reason));
+			}
+		});
+		return faults;
+	}
+
+	private static String describe(ObjectError error) {
+		return ((error instanceof FieldError field) ? field.getField() + " " : "") + error.getDefaultMessage();
 	}
 
 	static String reasonOf(RuntimeException failure) {
@@ -126,8 +165,7 @@ final class RecordBinder<T> {
 					invalid.getValidationErrors()
 						.getAllErrors()
 						.stream()
-						.map((error) -> ((error instanceof FieldError field) ? field.getField() + " " : "")
-								+ error.getDefaultMessage())
+						.map(RecordBinder::describe)
 						.sorted()
 						.toList());
 		}
@@ -148,6 +186,10 @@ final class RecordBinder<T> {
 	 * it, with an explanation
 	 */
 	record Bound<T>(T settings, Map<String, String> ineffective) {
+	}
+
+	/** Keys of which at least one is invalid, for the given reason. */
+	record Fault(Set<String> keys, String reason) {
 	}
 
 	/** A cluster value, which is hidden from the resolver of placeholders. */

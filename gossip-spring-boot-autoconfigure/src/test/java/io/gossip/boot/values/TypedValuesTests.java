@@ -172,6 +172,25 @@ class TypedValuesTests {
 	}
 
 	@Test
+	void theFirstBindingDoesNotTryTheEntriesOneByOne() {
+		IntStream.range(0, 60).forEach((i) -> this.values.put("quotas.limits.t" + i, (i < 20) ? "11" : "1"));
+		Quotas.CREATED.set(0);
+		assertThat(this.one.getBean(TypedValues.class).bind("quotas", Quotas.class).get().limits()).hasSize(40);
+		assertThat(Quotas.CREATED).hasValueLessThan(5);
+		assertThat(warnings(this.one)).singleElement()
+			.asString()
+			.contains("t0='11' from node-0 (limits[t0] must be", "and 15 more");
+	}
+
+	@Test
+	void entriesOfSeveralKeysApplyDespiteSeveralInvalidOnes() {
+		Map.of("a.from", "1", "a.to", "2", "b.from", "1", "c.to", "2")
+			.forEach((key, value) -> this.values.put("quotas.ranges." + key, value));
+		assertThat(this.one.getBean(TypedValues.class).bind("quotas", Quotas.class).get().ranges())
+			.containsExactly(entry("a", new Range(1, 2, 0)));
+	}
+
+	@Test
 	void aListenerFindsTheChangeInTheRecord() {
 		List<Integer> limits = new ArrayList<>();
 		this.values.subscribe((change) -> limits.add(this.checkout.get().limit()));
@@ -207,6 +226,16 @@ class TypedValuesTests {
 		static final AtomicInteger CREATED = new AtomicInteger();
 
 		Tenants {
+			CREATED.incrementAndGet();
+		}
+
+	}
+
+	record Quotas(Map<String, @Max(10) Integer> limits, Map<String, Range> ranges) {
+
+		static final AtomicInteger CREATED = new AtomicInteger();
+
+		Quotas {
 			CREATED.incrementAndGet();
 		}
 
