@@ -9,11 +9,14 @@ import io.gossip.ClusterJobs;
 import io.gossip.ClusterValueChanged;
 import io.gossip.ClusterValues;
 import io.gossip.MemberEvent;
+import io.gossip.ServiceMetadata;
 import io.gossip.boot.autoconfigure.SimulatedApplications;
+import io.gossip.boot.autoconfigure.TestNode;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.EventListener;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -60,6 +63,54 @@ class RestartTests {
 		assertThat(runs).hasSize(1);
 		this.applications.run(300);
 		assertThat(runs).hasSize(2);
+	}
+
+	@Test
+	void aBeanThatStartsBeforeTheNodeReadsTheCurrentValuesButAStoppedContextStaysOut() {
+		ClusterValues values = this.applications.start(Object.class).getBean(ClusterValues.class);
+		values.put("flag", "1");
+		ConfigurableApplicationContext context = this.applications.start(Reader.class);
+		this.applications.stop(context);
+		values.put("flag", "2");
+		assertThat(context.getBean(ClusterValues.class).get("flag")).contains("1");
+		context.start();
+		assertThat(context.getBean(Reader.class).seen).containsExactly("1", "2");
+		assertThat(TestNode.cluster(context).localMember().metadata()).doesNotContainKey(ServiceMetadata.READY);
+	}
+
+	static class Reader implements SmartLifecycle {
+
+		private final List<String> seen = new ArrayList<>();
+
+		private final ClusterValues values;
+
+		private boolean isRunning;
+
+		Reader(ClusterValues values) {
+			this.values = values;
+		}
+
+		@Override
+		public int getPhase() {
+			return 0;
+		}
+
+		@Override
+		public void start() {
+			this.isRunning = true;
+			this.seen.add(this.values.get("flag").orElse("none"));
+		}
+
+		@Override
+		public void stop() {
+			this.isRunning = false;
+		}
+
+		@Override
+		public boolean isRunning() {
+			return this.isRunning;
+		}
+
 	}
 
 	static class Recorder {

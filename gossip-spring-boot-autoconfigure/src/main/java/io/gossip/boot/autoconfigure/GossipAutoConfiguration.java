@@ -180,8 +180,8 @@ public final class GossipAutoConfiguration {
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
-	NodeShutdown gossipNodeShutdown(GossipNode node, ConfigurableApplicationContext context) {
-		return new NodeShutdown(node, participantsOf(context), context);
+	NodeShutdown gossipNodeShutdown(GossipNode node, NodeStarter starter, ConfigurableApplicationContext context) {
+		return new NodeShutdown(node, starter, participantsOf(context), context);
 	}
 
 	/** Shares the gauges late, so that they can depend on the cluster themselves. */

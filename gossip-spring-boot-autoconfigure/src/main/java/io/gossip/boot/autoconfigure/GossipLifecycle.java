@@ -98,7 +98,7 @@ public final class GossipLifecycle implements SmartLifecycle, ApplicationListene
 		if (this.isRunning) {
 			return;
 		}
-		startNode(this.isDrained);
+		startNode(this.isDrained && !this.starter.isStartedEarly());
 		this.starter.awaitAttempt();
 		this.isRunning = true;
 	}

@@ -28,14 +28,18 @@ final class NodeShutdown implements SmartLifecycle, BeanNameAware, DisposableBea
 
 	private final GossipNode node;
 
+	private final NodeStarter starter;
+
 	private final List<NodeParticipant> participants;
 
 	private final ConfigurableApplicationContext context;
 
 	private String beanName = "";
 
-	NodeShutdown(GossipNode node, List<NodeParticipant> participants, ConfigurableApplicationContext context) {
+	NodeShutdown(GossipNode node, NodeStarter starter, List<NodeParticipant> participants,
+			ConfigurableApplicationContext context) {
 		this.node = node;
+		this.starter = starter;
 		this.participants = participants;
 		this.context = context;
 	}
@@ -69,7 +73,8 @@ final class NodeShutdown implements SmartLifecycle, BeanNameAware, DisposableBea
 
 	@Override
 	public void start() {
-		// The node starts after the web server.
+		// The node starts after the web server, unless a bean needs it before.
+		this.starter.expectStart();
 	}
 
 	@Override

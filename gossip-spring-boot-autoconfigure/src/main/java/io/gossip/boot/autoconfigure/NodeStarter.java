@@ -78,6 +78,21 @@ public final class NodeStarter {
 		awaitAttempt();
 	}
 
+	/**
+	 * Allows an early start again, because a stopped context is being started. Until
+	 * then, reading the cluster must not open its sockets.
+	 */
+	synchronized void expectStart() {
+		if (this.stage == Stage.NORMAL) {
+			this.stage = Stage.NEW;
+			this.hasAttempted = false;
+		}
+	}
+
+	boolean isStartedEarly() {
+		return this.stage == Stage.EARLY;
+	}
+
 	/** Performs the normal start, without waiting for the join. */
 	void start() {
 		Stage previous;

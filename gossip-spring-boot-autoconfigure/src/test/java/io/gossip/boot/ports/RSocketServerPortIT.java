@@ -11,17 +11,19 @@ import org.springframework.context.annotation.Configuration;
 class RSocketServerPortIT {
 
 	@Test
-	void theOthersLearnThePortOfTheRSocketServer() {
+	void aServiceWithOnlyAnRSocketServerIsAnInstanceAtItsPort() {
 		try (ConfigurableApplicationContext one = TestNode.run(RSocket.class, TestNode.ALL_AUTO_CONFIGURATIONS,
-				"--spring.rsocket.server.port=0", "--spring.rsocket.server.address=127.0.0.1");
+				"--spring.application.name=quotes", "--gossip.leave.drain-delay=0s", "--spring.rsocket.server.port=0",
+				"--spring.rsocket.server.address=127.0.0.1");
 				ConfigurableApplicationContext two = TestNode.run(Nothing.class, TestNode.seed(one))) {
 			String port = one.getEnvironment().getRequiredProperty("local.rsocket.server.port");
 			TestNode.await("the port",
 					() -> TestNode.cluster(two)
 						.view()
-						.members()
+						.instancesOf("quotes")
 						.stream()
-						.anyMatch((member) -> port.equals(member.metadata().get(ServiceMetadata.RSOCKET_PORT))));
+						.anyMatch((member) -> port.equals(member.metadata().get(ServiceMetadata.RSOCKET_PORT))
+								&& member.uri().toString().endsWith(":" + port)));
 		}
 	}
 
