@@ -15,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 import io.gossip.GossipCluster;
 import io.gossip.Member;
@@ -30,8 +29,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
-
-import org.springframework.cache.CacheManager;
 
 /**
  * Connects the caches of one name to those of the other instances. Each cache has a topic
@@ -64,7 +61,7 @@ final class CacheChannel {
 
 	private final NodeServices.TaskQueue timer;
 
-	private final List<SharedCache> caches = new CopyOnWriteArrayList<>();
+	private final List<CacheTargets> caches = new CopyOnWriteArrayList<>();
 
 	private final Map<ClearCause, Long> clears = new ConcurrentHashMap<>();
 
@@ -142,14 +139,14 @@ final class CacheChannel {
 		return this.clears.getOrDefault(cause, 0L);
 	}
 
-	/** Returns a cache that shares the invalidations of the one in a manager. */
-	SharedCache connect(Supplier<CacheManager> manager) {
-		SharedCache cache = new SharedCache(manager, this);
-		this.caches.add(cache);
-		return cache;
+	/** Returns the place for the caches of one more manager. */
+	CacheTargets connect() {
+		CacheTargets targets = new CacheTargets(this);
+		this.caches.add(targets);
+		return targets;
 	}
 
-	List<SharedCache> caches() {
+	List<CacheTargets> caches() {
 		return this.caches;
 	}
 
@@ -202,6 +199,9 @@ final class CacheChannel {
 
 	void flush() {
 		this.sender.flush();
+		if (this.sender.hasUnsent()) {
+			onUnsent();
+		}
 	}
 
 	private void apply(Invalidation invalidation, Member origin) {

@@ -1,8 +1,10 @@
 package io.gossip.boot.cache;
 
+import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -35,6 +37,9 @@ import org.springframework.util.ClassUtils;
  * choice follows from the bean definitions, so no other manager is created or called.
  */
 final class CacheDecorator implements BeanPostProcessor, PriorityOrdered {
+
+	/** The name under which a manager is decorated that is not a bean. */
+	static final String NO_BEAN = "";
 
 	/** The packages of caches that are the same for all instances anyway. */
 	private static final List<String> REMOTE = List.of("org.springframework.data.", "org.redisson.", "com.hazelcast.",
@@ -91,7 +96,7 @@ final class CacheDecorator implements BeanPostProcessor, PriorityOrdered {
 			return this.named;
 		}
 		List<String> left = candidates();
-		for (Predicate<BeanDefinition> preference : List.<Predicate<BeanDefinition>>of(this::isOfConfigurer,
+		for (Predicate<BeanDefinition> preference : List.<Predicate<BeanDefinition>>of(CacheDecorator::isOfConfigurer,
 				BeanDefinition::isPrimary, (bean) -> !bean.isFallback(),
 				(bean) -> !(bean instanceof AbstractBeanDefinition known) || known.isDefaultCandidate())) {
 			List<String> preferred = left.stream().filter((name) -> preference.test(definitionOf(name))).toList();
@@ -105,9 +110,14 @@ final class CacheDecorator implements BeanPostProcessor, PriorityOrdered {
 		return chosen.contains(name) || Stream.of(this.beans.getAliases(name)).anyMatch(chosen::contains);
 	}
 
-	private boolean isOfConfigurer(BeanDefinition bean) {
-		return "cacheManager".equals(bean.getFactoryMethodName()) && bean.getFactoryBeanName() != null
-				&& this.beans.isTypeMatch(bean.getFactoryBeanName(), CachingConfigurer.class);
+	boolean hasManagerWithoutBean() {
+		return this.decorated.containsKey(NO_BEAN);
+	}
+
+	private static boolean isOfConfigurer(BeanDefinition bean) {
+		Method factory = (bean instanceof RootBeanDefinition root) ? root.getResolvedFactoryMethod() : null;
+		return factory != null && factory.getName().equals("cacheManager")
+				&& CachingConfigurer.class.isAssignableFrom(factory.getDeclaringClass());
 	}
 
 	private BeanDefinition definitionOf(String name) {
@@ -142,6 +152,9 @@ final class CacheDecorator implements BeanPostProcessor, PriorityOrdered {
 	/** The shared caches of one bean, which outlive it if it is in the refresh scope. */
 	private final class Sharing implements MethodInterceptor {
 
+		private final Map<String, CacheTargets> targets = new ConcurrentHashMap<>();
+
+		/** The cache that was last returned for each name. */
 		private final Map<String, SharedCache> shared = new ConcurrentHashMap<>();
 
 		private final String name;
@@ -165,21 +178,27 @@ final class CacheDecorator implements BeanPostProcessor, PriorityOrdered {
 				this.shared.values().forEach(SharedCache::clear);
 			}
 			if (method.equals("getCache") && result instanceof Cache cache) {
-				CacheChannel channel = CacheDecorator.this.caches.get().find(cache.getName());
-				if (channel != null && channel.name().equals(call.getArguments()[0])
-						&& (this.shared.containsKey(channel.name()) || canShare(cache))) {
-					return this.shared.computeIfAbsent(channel.name(), (absent) -> channel.connect(this::current));
+				CacheChannel channel = CacheDecorator.this.caches.get().find(String.valueOf(call.getArguments()[0]));
+				if (channel != null && (this.shared.containsKey(channel.name()) || canShare(cache))) {
+					return share(this.targets.computeIfAbsent(channel.name(), (absent) -> channel.connect()), cache);
 				}
 			}
 			return result;
 		}
 
-		private CacheManager current() {
-			if (ScopedProxyUtils.isScopedTarget(this.name)) {
-				// After a refresh, this creates and decorates the next manager.
-				CacheDecorator.this.beans.getBean(this.name);
+		private SharedCache share(CacheTargets targets, Cache cache) {
+			String cacheName = targets.channel.name();
+			targets.add(cache);
+			SharedCache shared = this.shared.get(cacheName);
+			if (shared == null || !shared.target().equals(cache)) {
+				shared = new SharedCache(targets, !ScopedProxyUtils.isScopedTarget(this.name) ? () -> cache : () -> {
+					// After a refresh, this creates and decorates the next manager.
+					CacheDecorator.this.beans.getBean(this.name);
+					return targets.add(Objects.requireNonNullElse(this.manager.getCache(cacheName), cache));
+				});
+				this.shared.put(cacheName, shared);
 			}
-			return this.manager;
+			return shared;
 		}
 
 	}

@@ -41,6 +41,10 @@ import org.springframework.util.ReflectionUtils;
 record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator decorator, SharedCaches caches,
 		List<String> named) implements SmartInitializingSingleton {
 
+	private static final String NO_MANAGER = "there is no CacheManager bean in this context. Add"
+			+ " spring-boot-starter-cache and @EnableCaching, or list the cache only in the parent or child context"
+			+ " that has the manager";
+
 	@Override
 	public void afterSingletonsInstantiated() {
 		Collection<CacheAspectSupport> aspects = this.beans.getBeansOfType(CacheAspectSupport.class, false, false)
@@ -58,16 +62,22 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 				.<@Nullable Cache>map((manager) -> manager.getCache(channel.name()))
 				.toList();
 			if (channel.caches().isEmpty() && found.stream().noneMatch(SharedCache.class::isInstance)) {
-				throw unshareable(channel.name(), "the chosen cache manager has no local cache of that name. Check the"
-						+ " name, and set gossip.cache.managers to its manager, one of " + this.decorator.candidates()
-						+ ". A cache on a server, such as Redis, must not be listed");
+				if (isForeign(managers.get(0))) {
+					throw unshareable(channel.name(), NO_MANAGER);
+				}
+				throw unshareable(channel.name(), "the chosen cache manager has no local cache of that name. Correct or"
+						+ " remove the name, or set gossip.cache.managers to its manager, one of "
+						+ this.decorator.candidates() + ". A cache on a server, such as Redis, must not be listed");
 			}
 		}
+		// JCache's annotations ask a CachingConfigurer for a manager of their own.
+		List<String> unsent = this.decorator.hasManagerWithoutBean()
+				? List.of("CachePut", "CacheRemove", "CacheRemoveAll") : List.of("CachePut");
 		for (String name : this.beans.getBeanDefinitionNames()) {
 			Class<?> type = ClassUtils
 				.getUserClass(Objects.requireNonNullElse(this.beans.getType(name, false), Object.class));
 			for (Method method : methodsOf(type)) {
-				checkJCache(method, type);
+				unsent.forEach((annotation) -> checkJCache(annotation, method, type));
 				aspects.forEach((aspect) -> checkAnnotations(aspect, method, type));
 			}
 		}
@@ -90,9 +100,12 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 			List<String> names = candidates.stream()
 				.filter((name) -> this.beans.containsSingleton(name) && this.beans.getBean(name) == used)
 				.toList();
+			if (names.isEmpty() && isForeign(used)) {
+				return used;
+			}
 			if (names.isEmpty()) {
 				// The manager of a CachingConfigurer need not be a bean.
-				simple.setCacheManager(this.decorator.decorate("", used));
+				simple.setCacheManager(this.decorator.decorate(CacheDecorator.NO_BEAN, used));
 			}
 			else if (names.stream().noneMatch(this.decorator::isChosen)) {
 				throw ambiguous("the annotations use " + names + ", which is not the primary cache manager");
@@ -102,13 +115,19 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 		CacheManager unique = (resolver == null || candidates.size() <= 1)
 				? this.beans.getBeanProvider(CacheManager.class).getIfUnique() : null;
 		if (unique == null && candidates.isEmpty()) {
-			throw unshareable(this.caches.channels().iterator().next().name(), "there is no CacheManager bean. Add"
-					+ " spring-boot-starter-cache, and @EnableCaching to a configuration class");
+			throw unshareable(this.caches.channels().iterator().next().name(), NO_MANAGER);
 		}
 		if (unique == null) {
 			throw ambiguous("any of " + candidates + " could be meant");
 		}
 		return unique;
+	}
+
+	/** Returns whether a manager is the bean of a parent, or hidden by a library. */
+	@SuppressWarnings("ReferenceEquality")
+	private boolean isForeign(CacheManager manager) {
+		return this.decorator.candidates().isEmpty()
+				&& this.beans.getBeanProvider(CacheManager.class).getIfUnique() == manager;
 	}
 
 	private static Method[] methodsOf(Class<?> type) {
@@ -122,18 +141,18 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 		}
 	}
 
-	private void checkJCache(Method method, Class<?> type) {
-		MergedAnnotation<?> put = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)
-			.get("javax.cache.annotation.CachePut");
-		if (put.isPresent()) {
-			String cache = put.hasNonDefaultValue("cacheName") ? put.getString("cacheName")
+	private void checkJCache(String annotation, Method method, Class<?> type) {
+		MergedAnnotation<?> found = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)
+			.get("javax.cache.annotation." + annotation);
+		if (found.isPresent()) {
+			String cache = found.hasNonDefaultValue("cacheName") ? found.getString("cacheName")
 					: MergedAnnotations.from(type, SearchStrategy.TYPE_HIERARCHY)
 						.get("javax.cache.annotation.CacheDefaults")
 						.getValue("cacheName", String.class)
 						.orElse("");
 			if (this.caches.find(cache) != null) {
-				throw unshareable(cache, "JCache's @CachePut on " + ClassUtils.getQualifiedMethodName(method)
-						+ " would not be sent. Use Spring's @CachePut, or @CacheRemove");
+				throw unshareable(cache, "JCache's @" + annotation + " on " + ClassUtils.getQualifiedMethodName(method)
+						+ " would not be sent. Use Spring's annotations, or @CacheRemove with a CacheManager bean");
 			}
 		}
 	}

@@ -12,6 +12,8 @@ import java.util.function.Consumer;
 import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.cache.Cache;
+
 /**
  * Applies the invalidations of other instances. A cache may block the removal of a key
  * while it loads that key, so a removal that takes long is left to finish by itself.
@@ -35,9 +37,9 @@ final class Evictor {
 	}
 
 	/** Invalidates a key, or all of them for null. */
-	void invalidate(SharedCache cache, @Nullable Object key) {
-		cache.discardLoads(key);
-		Removal removal = new Removal(cache, key);
+	void invalidate(CacheTargets caches, @Nullable Object key) {
+		caches.loads.invalidate(key);
+		Removal removal = new Removal(caches, key);
 		if (this.unfinished.merge(removal, 1, Integer::sum) == 1) {
 			Future<?> done = CompletableFuture.runAsync(() -> run(removal), this.services.newTaskQueue());
 			try {
@@ -53,17 +55,19 @@ final class Evictor {
 		Integer requests;
 		do {
 			requests = this.unfinished.get(removal);
-			try {
-				removal.cache.remove(removal.key);
-			}
-			catch (Throwable ex) {
-				this.onFailure.accept(ex);
+			for (Cache cache : removal.caches.all()) {
+				try {
+					SharedCache.remove(cache, removal.key);
+				}
+				catch (Throwable ex) {
+					this.onFailure.accept(ex);
+				}
 			}
 		}
 		while (!this.unfinished.remove(removal, requests));
 	}
 
-	private record Removal(SharedCache cache, @Nullable Object key) {
+	private record Removal(CacheTargets caches, @Nullable Object key) {
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 
 import io.gossip.Topic;
@@ -54,6 +55,8 @@ final class InvalidationSender {
 	private long overloadedNanos;
 
 	private boolean isPausing;
+
+	private final AtomicInteger retries = new AtomicInteger();
 
 	/**
 	 * Creates a sender.
@@ -146,6 +149,7 @@ final class InvalidationSender {
 			var unused = topic.publishAsync(message).exceptionally((failure) -> {
 				// The node is not a member at the moment.
 				if (this.onUnsent.getAsBoolean()) {
+					this.retries.incrementAndGet();
 					this.timer.schedule(RETRY_DELAY, () -> retry(message));
 				}
 				return null;
@@ -153,7 +157,13 @@ final class InvalidationSender {
 		}
 	}
 
+	/** Returns whether a message waits for another attempt. */
+	boolean hasUnsent() {
+		return this.retries.get() > 0;
+	}
+
 	private synchronized void retry(Invalidation message) {
+		this.retries.decrementAndGet();
 		add(message);
 		sendUnlessPausing();
 	}

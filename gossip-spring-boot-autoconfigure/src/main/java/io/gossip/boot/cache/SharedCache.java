@@ -1,6 +1,5 @@
 package io.gossip.boot.cache;
 
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -11,14 +10,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
-import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CachePutOperation;
 
 /**
  * A cache that tells the other instances of its evictions, clears and {@code @CachePut}s,
- * and that does not keep a value whose key was invalidated while it was being loaded. It
- * asks its manager for the actual cache at each call, because a refresh may replace that.
+ * and that does not keep a value whose key was invalidated while it was being loaded.
  */
 final class SharedCache implements Cache {
 
@@ -34,13 +31,13 @@ final class SharedCache implements Cache {
 	/** The loader after a direct miss. */
 	private static final ThreadLocal<Object> THREAD = ThreadLocal.withInitial(Object::new);
 
-	private final Supplier<CacheManager> manager;
+	private final CacheTargets targets;
+
+	private final Supplier<Cache> target;
 
 	private final CacheChannel channel;
 
 	private final Loads loads;
-
-	private final SynchronizedLoads synchronizedLoads;
 
 	private final @Nullable CacheOperation operation;
 
@@ -49,36 +46,34 @@ final class SharedCache implements Cache {
 
 	private final long initialVersion;
 
-	SharedCache(Supplier<CacheManager> manager, CacheChannel channel) {
-		this.manager = manager;
-		this.channel = channel;
-		this.loads = new Loads();
-		this.synchronizedLoads = new SynchronizedLoads(this.loads);
-		this.operation = null;
-		this.commit = AfterCommit::defer;
-		this.initialVersion = 0;
+	SharedCache(CacheTargets targets, Supplier<Cache> target) {
+		this(targets, target, null, AfterCommit::defer);
 	}
 
-	/** Creates a view for one invocation of an annotated method, which begins now. */
-	SharedCache(SharedCache cache, CacheOperation operation, Predicate<Runnable> commit) {
-		this.manager = cache.manager;
-		this.channel = cache.channel;
-		this.loads = cache.loads;
-		this.synchronizedLoads = cache.synchronizedLoads;
+	private SharedCache(CacheTargets targets, Supplier<Cache> target, @Nullable CacheOperation operation,
+			Predicate<Runnable> commit) {
+		this.targets = targets;
+		this.target = target;
+		this.channel = targets.channel;
+		this.loads = targets.loads;
 		this.operation = operation;
 		this.commit = commit;
 		this.initialVersion = this.loads.version();
 	}
 
+	/** Returns a view for one invocation of an annotated method, which begins now. */
+	SharedCache forInvocation(CacheOperation operation, Predicate<Runnable> commit) {
+		return new SharedCache(this.targets, this.target, operation, commit);
+	}
+
 	/** Returns the manager's own cache. */
 	Cache target() {
-		return Objects.requireNonNull(this.manager.get().getCache(getName()),
-				"the cache manager has dropped the cache");
+		return this.target.get();
 	}
 
 	@Override
 	public String getName() {
-		return this.channel.name();
+		return target().getName();
 	}
 
 	@Override
@@ -119,7 +114,7 @@ final class SharedCache implements Cache {
 	public <T> @Nullable T get(Object key, Callable<T> valueLoader) {
 		this.channel.use(key);
 		if (!getNativeCache().getClass().getName().contains("LoadingCache")) {
-			return this.synchronizedLoads.get(key, valueLoader, () -> target().get(key),
+			return this.targets.synchronizedLoads.get(key, valueLoader, () -> target().get(key),
 					(load, value) -> store(load, key, value));
 		}
 		// A plain lookup would call the cache's own loader instead of the given one.
@@ -285,21 +280,20 @@ final class SharedCache implements Cache {
 		return wasPresent;
 	}
 
-	/** Keeps the running loads of a key, or of all for null, out of the cache. */
-	void discardLoads(@Nullable Object key) {
-		this.loads.invalidate(key);
+	private void remove(@Nullable Object key) {
+		remove(actual(), key);
 	}
 
 	/** Removes an entry, or all for null, at once and without telling anybody. */
-	void remove(@Nullable Object key) {
+	static void remove(Cache cache, @Nullable Object key) {
 		boolean isOutermost = APPLYING.get() == null;
 		APPLYING.set(true);
 		try {
 			if (key != null) {
-				actual().evict(key);
+				cache.evict(key);
 			}
 			else {
-				actual().clear();
+				cache.clear();
 			}
 		}
 		finally {

@@ -3,6 +3,7 @@ package io.gossip.boot.cache;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -23,6 +24,9 @@ final class SharedCaches implements NodeParticipant, DisposableBean {
 
 	/** Each cache takes 13 bytes of the node's metadata, or 26 across services. */
 	private static final int CACHES_MAX = 128;
+
+	private static final Set<String> LOCAL = Set.of("org.springframework.cache.caffeine.CaffeineCache",
+			"org.springframework.cache.concurrent.ConcurrentMapCache");
 
 	private final Map<String, CacheChannel> channels = new TreeMap<>();
 
@@ -60,16 +64,22 @@ final class SharedCaches implements NodeParticipant, DisposableBean {
 		return this.channels.get(name);
 	}
 
-	/** Like {@link #find}, but warns if a resolver has bypassed the chosen manager. */
+	/**
+	 * Like {@link #find}, but warns if an annotation has bypassed the chosen managers. If
+	 * those are named, a cache of an unknown type may have a shared one as its first
+	 * level.
+	 */
 	@SuppressWarnings("ReferenceEquality")
 	@Nullable CacheChannel expectShared(Cache used) {
 		CacheChannel channel = find(used.getName());
-		if (channel != null && !this.hasNamedManagers
-				&& channel.caches().stream().noneMatch((own) -> own.getNativeCache() == used.getNativeCache())) {
-			this.services.warn("cache " + used.getName(),
-					"The cache '" + used.getName() + "' is not shared, because a"
-							+ " CacheResolver takes it from another manager. Make that manager a bean, and name it in"
-							+ " gossip.cache.managers.");
+		if (channel != null && (!this.hasNamedManagers || LOCAL.contains(used.getClass().getName()))
+				&& channel.caches()
+					.stream()
+					.flatMap((targets) -> targets.all().stream())
+					.noneMatch((own) -> own.getNativeCache() == used.getNativeCache())) {
+			this.services.warn("cache " + used.getName(), "The cache '" + used.getName()
+					+ "' is not shared, because an annotation takes it from another"
+					+ " manager than the chosen one. Make that manager a bean, and name it in gossip.cache.managers.");
 		}
 		return channel;
 	}

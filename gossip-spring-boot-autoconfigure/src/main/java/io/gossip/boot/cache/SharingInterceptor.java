@@ -68,7 +68,7 @@ final class SharingInterceptor extends CacheInterceptor {
 
 	private Cache forOperation(Cache cache, CacheOperation operation, Predicate<Runnable> commit) {
 		if (cache instanceof SharedCache shared) {
-			return new SharedCache(shared, operation, commit);
+			return shared.forInvocation(operation, commit);
 		}
 		CacheChannel channel = this.caches.get().expectShared(cache);
 		// A cache with two levels would pass the value on like any other put.
@@ -76,6 +76,7 @@ final class SharingInterceptor extends CacheInterceptor {
 
 			@Override
 			public void put(Object key, @Nullable Object value) {
+				channel.caches().forEach((targets) -> targets.loads.invalidate(key));
 				cache.put(key, value);
 				if (!commit.test(() -> channel.evicted(key))) {
 					channel.evicted(key);

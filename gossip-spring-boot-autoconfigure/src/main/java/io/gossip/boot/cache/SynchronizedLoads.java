@@ -11,7 +11,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache;
-import org.springframework.cache.support.SimpleValueWrapper;
 
 /**
  * Lets one thread load a missing value while the others wait for it, as
@@ -46,31 +45,33 @@ final class SynchronizedLoads {
 			}
 			Flight flight = this.flights.compute(key, (same, running) -> (running != null && running.mayBeJoined())
 					? running : new Flight(Thread.currentThread(), this.loads.begin(new Object(), key)));
-			// A flight that has ended since the lookup may have brought the value.
-			value = (flight.thread != Thread.currentThread()) ? flight.result.join()
-					: fly(key, flight, loader, (this.landings.get() != landingsBefore) ? lookup : () -> null, store);
-			if (value != null) {
-				return (T) value.get();
+			if (flight.thread == Thread.currentThread()) {
+				// A flight that has ended since the lookup may have brought the value.
+				return (T) fly(key, flight, loader, (this.landings.get() != landingsBefore) ? lookup : () -> null,
+						store);
 			}
+			// Only the cache knows whether the result is also meant for this thread,
+			// which may work for another tenant.
+			flight.landed.join();
 		}
 	}
 
-	private Cache.ValueWrapper fly(Object key, Flight flight, Callable<?> loader,
+	private @Nullable Object fly(Object key, Flight flight, Callable<?> loader,
 			Supplier<Cache.@Nullable ValueWrapper> lookup, BiConsumer<Loads.Load, @Nullable Object> store) {
-		Cache.ValueWrapper value = null;
 		try {
-			value = lookup.get();
-			if (value == null) {
-				value = new SimpleValueWrapper(call(key, loader));
-				store.accept(flight.load, value.get());
+			Cache.ValueWrapper found = lookup.get();
+			if (found != null) {
+				return found.get();
 			}
+			Object value = call(key, loader);
+			store.accept(flight.load, value);
 			return value;
 		}
 		finally {
 			this.loads.end(flight.load);
 			this.landings.incrementAndGet();
 			this.flights.remove(key, flight);
-			flight.result.complete(value);
+			flight.landed.complete(null);
 		}
 	}
 
@@ -83,14 +84,14 @@ final class SynchronizedLoads {
 		}
 	}
 
-	/** A running load. If it fails, its result is null, and those who wait try again. */
+	/** A running load. */
 	private static final class Flight {
 
 		private final Thread thread;
 
 		private final Loads.Load load;
 
-		private final CompletableFuture<Cache.@Nullable ValueWrapper> result = new CompletableFuture<>();
+		private final CompletableFuture<Void> landed = new CompletableFuture<>();
 
 		private Flight(Thread thread, Loads.Load load) {
 			this.thread = thread;

@@ -8,7 +8,6 @@ import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.simulator.SimulatedNode;
 
 import org.springframework.cache.Cache;
-import org.springframework.cache.CacheManager;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 
 /**
@@ -28,9 +27,14 @@ final class CacheInstance {
 		this.node = node;
 		this.caches = new SharedCaches(node.gossipNode(), new GossipProperties.Cache(List.of("prices", "users"),
 				isCrossService ? List.of("prices") : List.of(), List.of()), null, () -> false);
-		CacheManager manager = new CaffeineCacheManager();
-		this.prices = this.caches.find("prices").connect(() -> manager);
-		this.users = this.caches.find("users").connect(() -> manager);
+		this.prices = share("prices");
+		this.users = share("users");
+	}
+
+	private Cache share(String name) {
+		CacheTargets targets = this.caches.find(name).connect();
+		Cache cache = targets.add(new CaffeineCacheManager().getCache(name));
+		return new SharedCache(targets, () -> cache);
 	}
 
 	/** Returns the causes for which a cache was cleared here, once for each clear. */

@@ -51,6 +51,17 @@ class CacheLifecycleIT {
 	}
 
 	@Test
+	void anEvictionInAStoppedContextIsLoggedAsLostWhenThatCloses(CapturedOutput output) {
+		try (ConfigurableApplicationContext one = TestNode.run(Shop.class, NAMES)) {
+			ConfigurableApplicationContext two = TestNode.run(Shop.class, NAMES, TestNode.seed(one));
+			two.stop();
+			cache(two).evict("tea");
+			two.close();
+			TestNode.await("the warning", () -> output.toString().contains("from the cache 'prices' is lost"));
+		}
+	}
+
+	@Test
 	void aSharedCacheKeepsItsMetrics() {
 		try (ConfigurableApplicationContext context = TestNode.run(Shop.class, NAMES,
 				"--spring.cache.caffeine.spec=recordStats")) {

@@ -33,6 +33,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.aot.BeanInstanceSupplier;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.cache.Cache;
@@ -47,6 +50,7 @@ import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.concurrent.ConcurrentMapCacheManager;
 import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.cache.interceptor.CacheResolver;
+import org.springframework.cache.interceptor.CacheableOperation;
 import org.springframework.cache.interceptor.SimpleCacheResolver;
 import org.springframework.cache.support.CompositeCacheManager;
 import org.springframework.cache.support.SimpleCacheManager;
@@ -105,6 +109,13 @@ class CacheManagersTests {
 		assertThat(isShared("second")).isTrue();
 		assertThat(isShared("first")).isFalse();
 		assertThat(warnings()).isEmpty();
+	}
+
+	@Test
+	void namingAManagerThatTheAnnotationsDoNotUseIsReported() {
+		start(AnnotatedTwoLevels.class, "--gossip.cache.managers=second");
+		this.two.getBean(Prices.class).get("milk", 1);
+		assertThat(warnings()).singleElement().asString().contains("'prices' is not shared");
 	}
 
 	@Test
@@ -176,6 +187,56 @@ class CacheManagersTests {
 	}
 
 	@Test
+	void aManagerWithACachePerTenantKeepsThemApartAndInvalidatesEach() {
+		start(Tenants.class);
+		Cache first = Tenants.cacheOf("first", this.two);
+		Cache second = Tenants.cacheOf("second", this.two);
+		first.put("tea", 1);
+		assertThat(second.get("tea")).isNull();
+		second.put("tea", 2);
+		assertThat(first.get("tea", Integer.class)).isOne();
+		Tenants.cacheOf("first", this.one).evict("tea");
+		this.applications.run(1);
+		assertThat(first.get("tea")).isNull();
+	}
+
+	@Test
+	void aPutThroughTwoLevelsOutdatesALoadAlthoughItsThreadOnceMissedTheKey() {
+		start(Layered.class, "--gossip.cache.managers=local");
+		Cache local = cache(this.one, "local");
+		Cache loading = ((SharedCache) local).forInvocation(new CacheableOperation.Builder().build(),
+				(action) -> false);
+		local.get("milk");
+		loading.get("milk");
+		this.one.getBean(Prices.class).replace("milk", 2);
+		loading.put("milk", 1);
+		assertThat(this.one.getBean(Prices.class).get("milk", 2)).isEqualTo(2);
+	}
+
+	@Test
+	void theBeanOfACachingConfigurerIsAlsoChosenAheadOfTime() {
+		DefaultListableBeanFactory beans = new DefaultListableBeanFactory();
+		RootBeanDefinition generated = new RootBeanDefinition(CacheManager.class);
+		generated.setInstanceSupplier(BeanInstanceSupplier.forFactoryMethod(ConfiguredBean.class, "cacheManager"));
+		beans.registerBeanDefinition("cacheManager", generated);
+		beans.registerBeanDefinition("other", new RootBeanDefinition(CaffeineCacheManager.class));
+		assertThat(new CacheDecorator(beans, List.of(), () -> null).chosen()).containsExactly("cacheManager");
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Object.class, Annotated.class })
+	void aChildContextCannotShareTheManagerOfItsParent(Class<?> child) {
+		ConfigurableApplicationContext parent = this.applications.start(FinalBehindInterface.class);
+		assertThatException()
+			.isThrownBy(() -> TestNode.application(child)
+				.sources(Sharing.class)
+				.parent(parent)
+				.web(WebApplicationType.NONE)
+				.run(NAMES))
+			.withMessageContaining("only in the parent or child context that has the manager");
+	}
+
+	@Test
 	void theBeanOfACachingConfigurerIsChosenAmongSeveral() {
 		start(ConfiguredBean.class);
 		assertThat(isShared("cacheManager")).isTrue();
@@ -194,7 +255,7 @@ class CacheManagersTests {
 		assertThat(isPutSent((prices) -> this.one.getBean(Resolving.class).replace("milk"))).isTrue();
 		assertThat(TestNode.status(this.one).warnings()).isEmpty();
 		this.one.getBean(Resolving.class).evictElsewhere("milk");
-		assertThat(TestNode.status(this.one).warnings()).singleElement().asString().contains("a CacheResolver");
+		assertThat(TestNode.status(this.one).warnings()).singleElement().asString().contains("from another manager");
 	}
 
 	@Test
@@ -221,6 +282,7 @@ class CacheManagersTests {
 				Arguments.of(FinalManager.class, "", "Declare the bean with the type CacheManager"),
 				Arguments.of(Persistence.class, "", "region of Hibernate"),
 				Arguments.of(JCachePut.class, "", "JCache's @CachePut on"),
+				Arguments.of(JCacheWithoutBean.class, "", "JCache's @CacheRemove on"),
 				Arguments.of(OtherManager.class, "", "takes the cache 'prices' from the manager 'second'"),
 				Arguments.of(ConfiguredSecond.class, "", "the annotations use [second]"),
 				Arguments.of(OwnInterceptor.class, "", "Use @CacheEvict"));
@@ -286,6 +348,12 @@ class CacheManagersTests {
 		CacheManager other() {
 			return new ConcurrentMapCacheManager();
 		}
+
+	}
+
+	@EnableCaching
+	@Import(Prices.class)
+	static class AnnotatedTwoLevels extends TwoLevels {
 
 	}
 
@@ -426,6 +494,42 @@ class CacheManagersTests {
 
 		@javax.cache.annotation.CachePut
 		public void replace(String item, @CacheValue int price) {
+		}
+
+	}
+
+	static class JCacheWithoutBean extends Configurer {
+
+		@javax.cache.annotation.CacheRemove(cacheName = "prices")
+		public void change(String item) {
+		}
+
+	}
+
+	@EnableCaching
+	static class Annotated {
+
+	}
+
+	static class Tenants {
+
+		private String tenant = "none";
+
+		static Cache cacheOf(String tenant, ConfigurableApplicationContext context) {
+			context.getBean(Tenants.class).tenant = tenant;
+			return cache(context, "manager");
+		}
+
+		@Bean
+		CacheManager manager() {
+			return new CaffeineCacheManager() {
+
+				@Override
+				public Cache getCache(String name) {
+					return super.getCache(Tenants.this.tenant + ":" + name);
+				}
+
+			};
 		}
 
 	}

@@ -1,6 +1,5 @@
 package io.gossip.boot.cache;
 
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -10,7 +9,6 @@ import io.gossip.node.GossipNode;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.cache.concurrent.ConcurrentMapCache;
-import org.springframework.cache.support.SimpleCacheManager;
 
 class EvictorIT {
 
@@ -20,8 +18,8 @@ class EvictorIT {
 		Set<Object> evicted = ConcurrentHashMap.newKeySet();
 		try (GossipNode node = GossipNode.builder().standalone().build()) {
 			Evictor evictor = new Evictor(node.services(), unblocked::completeExceptionally);
-			SimpleCacheManager manager = new SimpleCacheManager();
-			manager.setCaches(List.of(new ConcurrentMapCache("prices") {
+			CacheTargets cache = new CacheChannel(node, "prices", false, new KeyCodec(null), () -> false).connect();
+			cache.add(new ConcurrentMapCache("prices") {
 
 				@Override
 				public void evict(Object key) {
@@ -31,10 +29,7 @@ class EvictorIT {
 					evicted.add(key);
 				}
 
-			}));
-			manager.initializeCaches();
-			SharedCache cache = new CacheChannel(node, "prices", false, new KeyCodec(null), () -> false)
-				.connect(() -> manager);
+			});
 			for (int i = 0; i < 100; i++) {
 				evictor.invalidate(cache, "blocked");
 				evictor.invalidate(cache, i);
