@@ -142,7 +142,9 @@ public sealed interface NodeEvent extends ClusterEvent {
 
 	}
 
-	/** Members of an unreachable zone answer again. */
+	/**
+	 * Members of an unreachable zone answer again, or its last member has been forgotten.
+	 */
 	final class ZoneReachable implements NodeEvent {
 
 		private final Zone zone;

@@ -192,7 +192,7 @@ final class HostileNode {
 			case ZONE_CUTS -> {
 				for (int zone = 0; zone < this.world.settings().zones(); zone++) {
 					ZoneIndex index = new ZoneIndex();
-					int number = index.of(this.world.world().zone(zone));
+					int number = index.acquire(this.world.world().zone(zone));
 					if (number != ZoneIndex.NONE) {
 						this.packet.zoneUnreachable(index.hash(number));
 					}
@@ -217,8 +217,13 @@ final class HostileNode {
 							this.random.nextInt(), this.random.nextInt() >>> (1 + this.random.nextInt(30)), age(),
 							MessageBody.encode("lies", new byte[this.random.nextInt(400)])));
 			case FAR_VERSIONS -> forger(victim).record(MemberState.of(this.random.nextInt(4)), version(1), version(1));
-			case VALUES -> forger(victim).value(this.random.nextBoolean() ? KEY : "\0",
-					this.random.nextBoolean() ? "forged" : null, TIMESTAMP_MAX >> this.random.nextInt(10));
+			case VALUES -> {
+				// The horizon is valid only as a tombstone.
+				boolean isHorizon = !this.random.nextBoolean();
+				forger(victim).value(isHorizon ? "\0" : KEY,
+						(this.random.nextBoolean() && !isHorizon) ? "forged" : null,
+						TIMESTAMP_MAX >> this.random.nextInt(10));
+			}
 			case TOPICS -> {
 				forger(victim).envelope(TOPIC, this.random.nextInt(3), number(), number());
 				forger(victim).replay(TOPIC, number());

@@ -252,6 +252,11 @@ class EngineParts implements ProbeActions {
 		this.isolation = new Isolation(this.node, membership, this.states, this.peers, this.detector);
 	}
 
+	private void forgetZone(int zone) {
+		this.zones.forget(zone);
+		this.roundTrips.forget(zone);
+	}
+
 	private FailureDetector detector(RandomMembers randomMembers, RingNeighbours rings, int firstSequence) {
 		return new FailureDetector(this.node.config(), this.table, randomMembers, rings, this.health, this.roundTrips,
 				firstSequence, this, this.node.counters());
@@ -297,6 +302,7 @@ class EngineParts implements ProbeActions {
 
 	private ZoneFailureDetector zones(MembershipState membership, RingNeighbours rings, HeldMembers held,
 			ZoneLastHeard lastHeard, Timer timer) {
+		this.table.zones().onRelease(this::forgetZone);
 		ExpiredZones expired = new ExpiredZones(this.node, membership, this.states, this.peers, timer);
 		return new ZoneFailureDetector(this.node, membership, lastHeard, this.zoneProbes, expired, held, rings,
 				this.detector, this.syncs, timer);

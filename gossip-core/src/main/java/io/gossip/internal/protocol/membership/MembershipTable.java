@@ -5,6 +5,7 @@ import java.util.function.IntPredicate;
 
 import io.gossip.Member;
 import io.gossip.MemberState;
+import io.gossip.Zone;
 import io.gossip.internal.protocol.MemberRecord;
 import org.jspecify.annotations.Nullable;
 
@@ -159,7 +160,7 @@ public final class MembershipTable {
 		this.rows[ROW * slot + VERSION] = pair(incarnation, member.startId());
 		this.rows[ROW * slot + TIMES] = pair(nowMillis, nowMillis - NEVER_HEARD_MILLIS);
 		this.members[slot] = member;
-		setTag(slot, this.zoneIndex.of(member.zone()), state.ordinal());
+		setTag(slot, this.zoneIndex.acquire(member.zone()), state.ordinal());
 		countIn(slot, 1);
 		insert(slot);
 		this.counts[state.ordinal()]++;
@@ -197,8 +198,10 @@ public final class MembershipTable {
 		countIn(slot, -1);
 		this.members[slot] = member;
 		this.rows[ROW * slot + VERSION] = pair(incarnation(slot), member.startId());
-		setTag(slot, this.zoneIndex.of(member.zone()), stateCode(slot));
+		int previousZone = zone(slot);
+		setTag(slot, this.zoneIndex.acquire(member.zone()), stateCode(slot));
 		countIn(slot, 1);
+		releaseZone(previousZone);
 		changed(slot, view, viewPart(slot), digest, digestPart(slot));
 	}
 
@@ -209,10 +212,34 @@ public final class MembershipTable {
 		this.counts[stateCode(slot)]--;
 		delete(slot);
 		this.members[slot] = null;
+		int zone = zone(slot);
 		setTag(slot, 0, FREE);
 		this.rows[ROW * slot + IDENTITY] = 0;
 		this.rows[ROW * slot + VERSION] = this.free;
 		this.free = slot + 1;
+		releaseZone(zone);
+	}
+
+	/**
+	 * If a number becomes free at the limit, passes it on to a zone that has found no
+	 * room.
+	 */
+	private void releaseZone(int number) {
+		boolean wasFull = this.zoneIndex.isFull();
+		this.zoneIndex.release(number);
+		if (!wasFull || this.zoneIndex.isFull()) {
+			return;
+		}
+		Zone waiting = null;
+		for (int slot = 0; slot < this.slots; slot++) {
+			Zone zone = (isUsed(slot) && zone(slot) == ZoneIndex.NONE) ? member(slot).zone() : Zone.NONE;
+			if (!zone.equals(Zone.NONE) && (waiting == null || waiting.equals(zone))) {
+				waiting = zone;
+				countIn(slot, -1);
+				setTag(slot, this.zoneIndex.acquire(zone), stateCode(slot));
+				countIn(slot, 1);
+			}
+		}
 	}
 
 	/** Returns the number of slots that were ever used. All slots have lower numbers. */

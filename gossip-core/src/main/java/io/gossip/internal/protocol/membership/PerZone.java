@@ -30,4 +30,11 @@ public final class PerZone<T> {
 		return this.objects.get(zone);
 	}
 
+	/** Replaces the object of a zone whose number is released. */
+	public void forget(int zone) {
+		if (zone < this.objects.size()) {
+			this.objects.set(zone, this.creator.get());
+		}
+	}
+
 }

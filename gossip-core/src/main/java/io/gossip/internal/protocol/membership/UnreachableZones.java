@@ -43,6 +43,12 @@ public final class UnreachableZones {
 		this.table.touch();
 	}
 
+	/** Forgets a zone whose number is released. */
+	public void forget(int zone) {
+		remove(zone);
+		this.reaches.forget(zone);
+	}
+
 	/** Returns whether a zone is unreachable. */
 	public boolean contains(int zone) {
 		return this.count > 0 && this.reaches.of(zone).isUnreachable;

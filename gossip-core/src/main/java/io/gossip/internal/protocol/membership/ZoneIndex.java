@@ -1,15 +1,17 @@
 package io.gossip.internal.protocol.membership;
 
 import java.util.Arrays;
+import java.util.Objects;
+import java.util.function.IntConsumer;
 
 import io.gossip.Zone;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Numbers the zones of the members from 1 on, in the order in which they were first seen.
- * Number 0 means no zone. Zones beyond the limit also get number 0. Their members are
- * treated as if they had no zone: if a partition separates them from this node, they are
- * declared failed one by one.
+ * Numbers the zones of the members from 1 on. A zone keeps its number for as long as it
+ * has a record. Number 0 means no zone. Zones beyond the limit also get number 0. Their
+ * members are treated as if they had no zone: if a partition separates them from this
+ * node, they are declared failed one by one.
  */
 public final class ZoneIndex {
 
@@ -23,36 +25,83 @@ public final class ZoneIndex {
 
 	private long[] hashes = new long[4];
 
+	/** The number of records in each zone. A number without records is free. */
+	private int[] records = new int[4];
+
+	/** The highest number that has been used. */
 	private int count;
 
+	private int used;
+
+	private IntConsumer onRelease = (number) -> {
+	};
+
 	/**
-	 * Returns the number of a zone. A new zone gets the next number, if there is one
-	 * left.
+	 * Sets who forgets all that is known about a zone whose last record is gone, because
+	 * another zone may get its number. The name is still known during the call.
 	 */
-	public int of(Zone zone) {
+	public void onRelease(IntConsumer listener) {
+		this.onRelease = listener;
+	}
+
+	/**
+	 * Counts a record in a zone, and returns the number of the zone. A new zone gets the
+	 * lowest free number, if there is one.
+	 */
+	public int acquire(Zone zone) {
 		if (zone.name().isEmpty()) {
 			return NONE;
 		}
-		for (int i = 0; i < this.count; i++) {
-			if (zone.equals(this.zones[i])) {
-				return i + 1;
+		int index = indexOf(zone);
+		if (index < 0) {
+			if (isFull()) {
+				return NONE;
 			}
+			index = takeFreeIndex();
+			this.zones[index] = zone;
+			this.hashes[index] = hash(zone.name());
 		}
-		if (this.count == ZONES_MAX) {
-			return NONE;
+		this.records[index]++;
+		return index + 1;
+	}
+
+	private int takeFreeIndex() {
+		if (this.used++ < this.count) {
+			return indexOf(null);
 		}
 		if (this.count == this.zones.length) {
 			this.zones = Arrays.copyOf(this.zones, this.count * 2);
 			this.hashes = Arrays.copyOf(this.hashes, this.count * 2);
+			this.records = Arrays.copyOf(this.records, this.count * 2);
 		}
-		this.zones[this.count] = zone;
-		this.hashes[this.count] = hash(zone.name());
-		return ++this.count;
+		return this.count++;
+	}
+
+	private int indexOf(@Nullable Zone zone) {
+		for (int i = 0; i < this.count; i++) {
+			if (Objects.equals(zone, this.zones[i])) {
+				return i;
+			}
+		}
+		return -1;
+	}
+
+	/** Reverses {@link #acquire}, and frees the number if that was the last record. */
+	void release(int number) {
+		if (number != NONE && --this.records[number - 1] == 0) {
+			this.onRelease.accept(number);
+			this.zones[number - 1] = null;
+			this.used--;
+		}
+	}
+
+	boolean isFull() {
+		return this.used == ZONES_MAX;
 	}
 
 	/** Returns whether a zone has no number because there are too many zones. */
 	public boolean isBeyondLimit(Zone zone) {
-		return this.count == ZONES_MAX && !zone.name().isEmpty() && of(zone) == NONE;
+		return isFull() && !zone.name().isEmpty() && indexOf(zone) < 0;
 	}
 
 	private static long hash(String name) {
@@ -63,7 +112,7 @@ public final class ZoneIndex {
 		return hash;
 	}
 
-	/** Returns the number of numbered zones, which is also the highest number. */
+	/** Returns the highest number that has been used. Lower ones may be free. */
 	public int count() {
 		return this.count;
 	}
@@ -84,7 +133,7 @@ public final class ZoneIndex {
 	/** Returns the number of the zone with a hash, or {@link #NONE} if it is unknown. */
 	public int ofHash(long hash) {
 		for (int i = 0; i < this.count; i++) {
-			if (this.hashes[i] == hash) {
+			if (this.hashes[i] == hash && this.zones[i] != null) {
 				return i + 1;
 			}
 		}

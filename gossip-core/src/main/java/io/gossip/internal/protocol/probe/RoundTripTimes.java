@@ -72,6 +72,13 @@ public final class RoundTripTimes {
 		return (path == null) ? 0 : path.meanNanos;
 	}
 
+	/** Forgets a zone whose number is released. */
+	public void forget(int zone) {
+		if (zone < this.paths.length) {
+			this.paths[zone] = null;
+		}
+	}
+
 	private @Nullable Path path(int zone) {
 		return (zone < this.paths.length) ? this.paths[zone] : null;
 	}

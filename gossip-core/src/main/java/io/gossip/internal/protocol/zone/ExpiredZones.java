@@ -86,6 +86,12 @@ public final class ExpiredZones {
 		}
 	}
 
+	void forget(int zone) {
+		if (zone < this.cursors.length) {
+			this.cursors[zone] = DONE;
+		}
+	}
+
 	/**
 	 * If a zone has been unreachable for the whole timeout, marks its members as failed.
 	 * If the zone is reachable again, marks them as alive. A large zone needs several

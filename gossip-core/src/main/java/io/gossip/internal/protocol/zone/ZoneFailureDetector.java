@@ -136,6 +136,18 @@ public final class ZoneFailureDetector {
 		this.expired.onReachable(nowNanos, zone);
 	}
 
+	/** Forgets a zone whose last record is gone, because another may get its number. */
+	public void forget(int zone) {
+		if (this.zones.contains(zone)) {
+			// Otherwise, listeners would consider the zone unreachable for good.
+			this.node.effects().emit(new ZoneReachable(this.table.zones().zone(zone)));
+		}
+		this.zones.forget(zone);
+		this.lastHeard.forget(zone);
+		this.probes.forget(zone);
+		this.expired.forget(zone);
+	}
+
 	/**
 	 * Ends the tests that have lasted long enough. Marks the members of a zone as failed
 	 * if the zone has been unreachable for too long.

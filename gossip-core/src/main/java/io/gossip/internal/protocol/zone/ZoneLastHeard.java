@@ -50,6 +50,10 @@ public final class ZoneLastHeard {
 		this.evidence.of(zone).heardSince = 0;
 	}
 
+	void forget(int zone) {
+		this.evidence.forget(zone);
+	}
+
 	/** The evidence whether one zone is reachable. */
 	private static final class Evidence {
 

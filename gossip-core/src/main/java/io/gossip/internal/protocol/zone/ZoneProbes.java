@@ -175,6 +175,11 @@ public final class ZoneProbes {
 		this.running = 0;
 	}
 
+	void forget(int zone) {
+		this.running -= isRunning(zone) ? 1 : 0;
+		this.tests.forget(zone);
+	}
+
 	private boolean isRunning(int zone) {
 		return this.running > 0 && this.tests.of(zone).isRunning;
 	}

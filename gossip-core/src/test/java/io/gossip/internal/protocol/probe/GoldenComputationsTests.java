@@ -87,7 +87,7 @@ class GoldenComputationsTests {
 	private void addCodes() {
 		ZoneIndex zones = new ZoneIndex();
 		double[] readings = { 0, 1, -12.5, 0.000123, 98765, 1e30, Double.NaN };
-		this.golden.add("zone-hash", zones.hash(zones.of(new Zone("z\u00fcrich-1"))))
+		this.golden.add("zone-hash", zones.hash(zones.acquire(new Zone("z\u00fcrich-1"))))
 			.add("gauge-codes", list(readings.length, (i) -> GaugeScale.encode(readings[i])))
 			.add("snapshot-shares", list(40, (i) -> new SnapshotShare(1, 4).includes(this.table.id(i)) ? 1 : 0))
 			.add("metadata-keys",

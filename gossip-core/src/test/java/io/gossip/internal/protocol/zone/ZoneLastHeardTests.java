@@ -28,7 +28,7 @@ class ZoneLastHeardTests {
 			this.table.add(new MemberRecord(new NodeId(id), 1, "m" + id, Address.ofIpv4((int) id, 7946), new Zone(name),
 					Collections.emptySortedMap(), 1, 1, 1), MemberState.ALIVE, 1, 0);
 		}
-		return this.table.zones().of(new Zone(name));
+		return this.table.zones().acquire(new Zone(name));
 	}
 
 	@Test
