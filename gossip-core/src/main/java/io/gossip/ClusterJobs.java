@@ -36,7 +36,7 @@ public interface ClusterJobs {
 	 * Declares a job that runs at the times of a calendar, such as a cron expression. If
 	 * the cluster does not remember the job, it waits for its next time.
 	 * @param name identifies the job within this node's service; 1 to 200 characters
-	 * without control characters. A renamed job is a new one.
+	 * without control characters or a space at either end. A renamed job is a new one.
 	 * @param nextTime returns the first scheduled time that is later than its argument,
 	 * or null if there is none. It must always give the same answer for the same
 	 * argument.

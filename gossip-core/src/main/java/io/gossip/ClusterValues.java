@@ -37,7 +37,8 @@ public interface ClusterValues {
 	/**
 	 * Sets a value. When this method returns, {@link #get} on this node sees it, and
 	 * replication to the other members has begun.
-	 * @param key 1 to 127 bytes of UTF-8, without control characters
+	 * @param key 1 to 127 bytes of UTF-8, without control characters or a space at either
+	 * end
 	 * @param value at most 448 bytes of UTF-8 together with the key
 	 * @throws IllegalArgumentException if the key is empty, or key or value are too long
 	 * @throws IllegalStateException if the node has not joined, or has left

@@ -89,8 +89,8 @@ public interface GossipCluster {
 	 * Returns a topic, through which members send each other messages. All members must
 	 * use the same name and a compatible codec. Calling this method again with the same
 	 * name returns another handle on the same topic.
-	 * @param name 1 to 64 bytes of UTF-8 without control characters; names that begin
-	 * with {@code gossip.} are reserved for the library
+	 * @param name 1 to 64 bytes of UTF-8, without control characters or a space at either
+	 * end; names that begin with {@code gossip.} are reserved for the library
 	 * @param codec converts the payloads to and from bytes
 	 * @throws IllegalArgumentException if the name is not valid
 	 * @throws GossipException.LimitReached if this node already has 256 other topics

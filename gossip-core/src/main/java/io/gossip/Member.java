@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import io.gossip.internal.text.HttpAddresses;
+import io.gossip.internal.text.Names;
 
 /**
  * An immutable snapshot of what a node publishes about itself. Its state, such as alive
@@ -77,7 +78,7 @@ public interface Member {
 	 * {@code spring.application.name}, or empty if it has declared none.
 	 */
 	default Optional<String> service() {
-		return Optional.ofNullable(metadata().get(ServiceMetadata.SERVICE));
+		return Optional.ofNullable(metadata().get(ServiceMetadata.SERVICE)).filter(Names::isService);
 	}
 
 	/**

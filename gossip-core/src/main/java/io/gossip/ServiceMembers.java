@@ -56,7 +56,7 @@ final class ServiceMembers {
 		return view.all()
 			.stream()
 			.filter((status) -> status.state().isIn())
-			.filter((status) -> isAvailable(view, status.member()) && isCallable(status.member().metadata()));
+			.filter((status) -> isAvailable(view, status.member()) && isCallable(status.member()));
 	}
 
 	static boolean isAvailable(ClusterView view, Member member) {
@@ -67,9 +67,10 @@ final class ServiceMembers {
 				&& !view.unreachableZones().contains(member.zone());
 	}
 
-	private static boolean isCallable(Map<String, String> metadata) {
+	private static boolean isCallable(Member member) {
+		Map<String, String> metadata = member.metadata();
 		String port = ServiceMetadata.portOf(metadata);
-		return metadata.containsKey(ServiceMetadata.SERVICE) && port != null
+		return member.service().isPresent() && port != null
 				&& HttpAddresses.findProblem(metadata.get(ServiceMetadata.HTTP_HOST), port).isEmpty();
 	}
 

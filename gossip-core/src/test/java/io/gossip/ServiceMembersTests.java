@@ -118,6 +118,14 @@ class ServiceMembersTests {
 				Collections.unmodifiableSortedMap(new TreeMap<>(metadata)), 1, 1, 1);
 	}
 
+	@Test
+	void aServiceNameThatNoSettingAllowsCountsAsNone() {
+		Member member = Member.of("a", "10.0.0.7:7946",
+				Map.of(ServiceMetadata.SERVICE, "a\nb", ServiceMetadata.HTTP_PORT, "80"));
+		assertThat(member.service()).isEmpty();
+		assertThat(ClusterView.of(new MemberStatus(member, MemberState.ALIVE, 1)).services()).isEmpty();
+	}
+
 	/** A view in which some zones are unreachable. */
 	private record ViewOfZones(ClusterView view, List<Zone> unreachableZones) implements ClusterView {
 

@@ -1,6 +1,5 @@
 package io.gossip.config;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
@@ -154,8 +153,7 @@ public final class Setting<T> {
 	}
 
 	static String checkText(String name, String value, int bytesMin, int bytesMax) {
-		int bytes = value.getBytes(StandardCharsets.UTF_8).length;
-		if (bytes < bytesMin || bytes > bytesMax || !Names.isValid(value)) {
+		if (!Names.isValid(value, bytesMin, bytesMax)) {
 			throw new InvalidSettingException(name, "'" + value + "'",
 					"must have " + bytesMin + " to " + bytesMax + " bytes of UTF-8, " + Names.RULE);
 		}

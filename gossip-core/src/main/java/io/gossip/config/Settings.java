@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
+import io.gossip.internal.text.Names;
+
 /**
  * The settings that applications commonly change. None is required. Tuning knobs are in
  * {@link AdvancedSettings}, and {@code GossipConfig.defaults()} has the default values.
@@ -47,7 +49,7 @@ public final class Settings {
 	 * instances of a service share its calls, keys and caches. With Spring Boot, the
 	 * default is spring.application.name.
 	 */
-	public static final Setting<String> SERVICE = add(Setting.text("node.service", null, 1, 255));
+	public static final Setting<String> SERVICE = add(Setting.text("node.service", null, 1, Names.SERVICE_BYTES_MAX));
 
 	/**
 	 * Labels that the node publishes to all other members, such as its version. They have

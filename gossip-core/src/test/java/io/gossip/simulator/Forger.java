@@ -23,7 +23,7 @@ import io.gossip.simulator.internal.world.Node;
 import org.jspecify.annotations.Nullable;
 
 /** Sends packets in the name of a member to all other nodes. */
-final class Forger {
+public final class Forger {
 
 	/** Keeps the lies of one moment within the simulator's limit for a step. */
 	private static final int RECEIVERS_MAX = 40;
@@ -38,7 +38,7 @@ final class Forger {
 
 	private final PacketEncoder packet;
 
-	Forger(SimulatedCluster world, Node attacker, Node victim) {
+	public Forger(SimulatedCluster world, Node attacker, Node victim) {
 		this.world = world;
 		this.attacker = attacker;
 		this.victim = victim;
@@ -81,6 +81,20 @@ final class Forger {
 		});
 	}
 
+	/** Sends the body of a message with any code, in a datagram or a frame. */
+	void other(int code, byte[] body, boolean isFrame) {
+		Consumer<PacketEncoder> content = (encoder) -> {
+			encoder.beginOther(code).writeBytes(body);
+			encoder.endOther();
+		};
+		if (isFrame) {
+			frame(content);
+		}
+		else {
+			datagram(content);
+		}
+	}
+
 	void broadcast(int sequence, String topic, byte[] payload) {
 		datagram((encoder) -> encoder.broadcast(this.member.id().value(), this.member.startId(), sequence, 0,
 				MessageBody.encode(topic, payload)));
@@ -119,8 +133,13 @@ final class Forger {
 			.sendDatagram(this.attacker, receiver.address(), this.packet.buffer(), 0, this.packet.length()));
 	}
 
-	private void frame(byte[] body) {
-		toEach((encoder) -> encoder.direct(body), (receiver) -> this.world.world()
+	/** Sends a direct message. */
+	public void frame(byte[] body) {
+		frame((encoder) -> encoder.direct(body));
+	}
+
+	private void frame(Consumer<PacketEncoder> content) {
+		toEach(content, (receiver) -> this.world.world()
 			.sendFrame(this.attacker, receiver.address(), this.packet.buffer(), 0, this.packet.length()));
 	}
 

@@ -23,8 +23,10 @@ import io.gossip.Subscription;
 import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.events.Listeners;
 import io.gossip.internal.events.ValueQueue;
+import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.internal.support.NodeCalls;
+import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -189,12 +191,9 @@ final class NodeValues implements ClusterValues {
 	private NodeCalls.Call<Void> write(String key, @Nullable String value) {
 		int keyBytes = key.getBytes(StandardCharsets.UTF_8).length;
 		int valueBytes = (value != null) ? value.getBytes(StandardCharsets.UTF_8).length : 0;
-		if (keyBytes == 0 || keyBytes > WireLimits.VALUE_KEY_BYTES_MAX) {
-			throw new IllegalArgumentException("The key '" + key + "' has " + keyBytes
-					+ " bytes of UTF-8, but must have 1 to " + WireLimits.VALUE_KEY_BYTES_MAX);
-		}
-		if (key.chars().anyMatch(Character::isISOControl)) {
-			throw new IllegalArgumentException("The key '" + printable(key) + "' must have no control characters");
+		if (!Values.isKey(key)) {
+			throw new IllegalArgumentException("The key '" + printable(key) + "' has " + keyBytes
+					+ " bytes of UTF-8, but must have 1 to " + WireLimits.VALUE_KEY_BYTES_MAX + ", " + Names.RULE);
 		}
 		if (valueBytes > WireLimits.VALUE_BYTES_MAX - keyBytes) {
 			throw new IllegalArgumentException("The value of '" + key + "' has " + valueBytes

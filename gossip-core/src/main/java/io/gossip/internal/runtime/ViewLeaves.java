@@ -20,6 +20,8 @@ import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.diagnostics.ViewComparison;
 import io.gossip.internal.protocol.membership.ViewHash;
+import io.gossip.internal.protocol.wire.WireLimits;
+import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -194,7 +196,11 @@ final class ViewLeaves {
 			}
 			int startId = in.readInt();
 			int contentVersion = in.readInt();
-			return new Entry(in.readUTF(), MemberState.values()[state], startId, contentVersion);
+			String name = in.readUTF();
+			if (!Names.isValid(name, 1, WireLimits.NAME_BYTES_MAX)) {
+				throw new IOException("the name of a member is invalid");
+			}
+			return new Entry(name, MemberState.values()[state], startId, contentVersion);
 		}
 
 	}

@@ -1,19 +1,24 @@
 package io.gossip.internal.text;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rule for the names of members, zones and metadata keys, in settings, on the wire
- * and in revocations. A valid name cannot forge a log line, and survives a store that
- * keeps it as a line of text.
+ * The rule for the names of members, zones, services, topics and jobs, and for the keys
+ * of metadata and cluster values. It is the same in the API, on the wire and in files. A
+ * valid name cannot forge a log line, and survives a store that keeps it as a line of
+ * text.
  */
 public final class Names {
 
 	/** The rule in words, for error messages. */
 	public static final String RULE = "no control characters, and no space at either end";
+
+	/** The maximum length of the name of a service in bytes of UTF-8. */
+	public static final int SERVICE_BYTES_MAX = 255;
 
 	private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]+");
 
@@ -22,6 +27,21 @@ public final class Names {
 
 	public static boolean isValid(String name) {
 		return clean(name).equals(name);
+	}
+
+	/** Returns whether a name is valid, and has an allowed number of bytes in UTF-8. */
+	public static boolean isValid(String name, int bytesMin, int bytesMax) {
+		int bytes = name.getBytes(StandardCharsets.UTF_8).length;
+		return bytes >= bytesMin && bytes <= bytesMax && isValid(name);
+	}
+
+	/**
+	 * Returns whether a received text can be the name of a service. This counts
+	 * characters, because the {@linkplain #normalizeService normalized} name may have
+	 * more bytes.
+	 */
+	public static boolean isService(String name) {
+		return !name.isEmpty() && name.length() <= SERVICE_BYTES_MAX && isValid(name);
 	}
 
 	/**

@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.TreeMap;
 
+import io.gossip.internal.protocol.wire.MessageBody;
 import org.jspecify.annotations.Nullable;
 
 /** The messages with which the topics of two nodes acknowledge and repair. */
@@ -37,10 +38,10 @@ sealed interface Control {
 			return switch (in.readByte()) {
 				case 0 -> Summary.read(in);
 				case 1 -> new Confirmation(in.readInt(), in.readLong());
-				case 2 -> new Fetch(in.readUTF(), in.readInt(), in.readLong(), in.readLong(), in.readLong());
-				case 3 -> new Replay(in.readUTF(), in.readInt(), in.readLong(), in.readLong(), in.readBoolean());
+				case 2 -> new Fetch(readTopic(in), in.readInt(), in.readLong(), in.readLong(), in.readLong());
+				case 3 -> new Replay(readTopic(in), in.readInt(), in.readLong(), in.readLong(), in.readBoolean());
 				case 4 -> new Receipt(in.readInt(), in.readLong(), in.readBoolean());
-				case 5 -> new Rewind(in.readUTF(), in.readInt(), in.readLong());
+				case 5 -> new Rewind(readTopic(in), in.readInt(), in.readLong());
 				case 6 -> new Skip(in.readInt(), in.readLong());
 				default -> null;
 			};
@@ -48,6 +49,14 @@ sealed interface Control {
 		catch (IOException ex) {
 			return null;
 		}
+	}
+
+	private static String readTopic(DataInput in) throws IOException {
+		String topic = in.readUTF();
+		if (!MessageBody.isTopic(topic)) {
+			throw new IOException("the name of a topic is invalid");
+		}
+		return topic;
 	}
 
 	/**
@@ -80,7 +89,7 @@ sealed interface Control {
 			Summary summary = new Summary(in.readInt(), in.readLong(), in.readLong(), in.readBoolean(),
 					new TreeMap<>());
 			for (int left = in.readUnsignedShort(); left > 0; left--) {
-				summary.nextNumbers.put(in.readUTF(), in.readLong());
+				summary.nextNumbers.put(readTopic(in), in.readLong());
 			}
 			return summary;
 		}

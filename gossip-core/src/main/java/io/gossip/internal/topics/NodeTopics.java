@@ -29,9 +29,11 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.protocol.GossipMessage;
+import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,13 +111,11 @@ public final class NodeTopics {
 
 	private <T> Topic<T> handle(String name, Codec<T> codec, Predicate<Member> audience) {
 		Objects.requireNonNull(codec, "codec");
-		int nameBytes = name.getBytes(StandardCharsets.UTF_8).length;
-		if (nameBytes == 0 || nameBytes > WireLimits.TOPIC_BYTES_MAX
-				|| name.chars().anyMatch(Character::isISOControl)) {
+		if (!MessageBody.isTopic(name)) {
 			throw new IllegalArgumentException("The topic name '" + name + "' must have 1 to "
-					+ WireLimits.TOPIC_BYTES_MAX + " bytes of UTF-8 and no control characters");
+					+ WireLimits.TOPIC_BYTES_MAX + " bytes of UTF-8, " + Names.RULE);
 		}
-		return new Handle<>(channel(name, audience), codec, nameBytes);
+		return new Handle<>(channel(name, audience), codec, name.getBytes(StandardCharsets.UTF_8).length);
 	}
 
 	private TopicChannel channel(String name, Predicate<Member> audience) {

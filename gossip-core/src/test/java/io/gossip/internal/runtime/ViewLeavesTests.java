@@ -15,8 +15,11 @@ import io.gossip.Zone;
 import io.gossip.diagnostics.ViewComparison;
 import io.gossip.internal.protocol.MemberRecord;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** Tests for {@link ViewLeaves}. */
@@ -85,6 +88,15 @@ class ViewLeavesTests {
 			assertThatThrownBy(() -> ViewLeaves.compare(view, "peer", ByteBuffer.wrap(answer)))
 				.isInstanceOf(IOException.class);
 		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "a\nb" })
+	void anAnswerWithAnInvalidNameIsMalformed(String name) {
+		ClusterView there = ClusterView.of(new MemberStatus(
+				new MemberRecord(new NodeId(2), 1, name, Address.ofIpv4(2, 7946), Zone.NONE, new TreeMap<>(), 1, 1, 1),
+				MemberState.ALIVE, 1));
+		assertThatIOException().isThrownBy(() -> compare(ClusterView.of(alive(1)), there, BYTES));
 	}
 
 }

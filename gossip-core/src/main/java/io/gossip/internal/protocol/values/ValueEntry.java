@@ -11,7 +11,6 @@ import io.gossip.internal.protocol.membership.ViewHash;
 import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.internal.protocol.wire.WireReader;
 import io.gossip.internal.protocol.wire.WireWriter;
-import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,16 +66,17 @@ final class ValueEntry implements Comparable<ValueEntry> {
 			long bornNanos) {
 		byte[] keyBytes = key.getBytes(StandardCharsets.UTF_8);
 		byte[] content = (value != null) ? value.getBytes(StandardCharsets.UTF_8) : new byte[0];
-		ByteBuffer name = ByteBuffer.allocate(WRITER_BYTES_MAX);
-		StandardCharsets.UTF_8.newEncoder().encode(CharBuffer.wrap(writerName), name, true);
-		name.flip();
+		CharBuffer fitting = CharBuffer.wrap(writerName);
+		StandardCharsets.UTF_8.newEncoder().encode(fitting, ByteBuffer.allocate(WRITER_BYTES_MAX), true);
+		// A name that is cut off may end with a space, which would make it invalid.
+		byte[] name = fitting.flip().toString().strip().getBytes(StandardCharsets.UTF_8);
 		return new ValueEntry(writer, bornNanos,
-				ByteBuffer.allocate(KEY_AT + 2 + keyBytes.length + name.remaining() + content.length)
+				ByteBuffer.allocate(KEY_AT + 2 + keyBytes.length + name.length + content.length)
 					.putLong(timestamp)
 					.put((value != null) ? SET : REMOVED)
 					.put((byte) keyBytes.length)
 					.put(keyBytes)
-					.put((byte) name.remaining())
+					.put((byte) name.length)
 					.put(name)
 					.put(content)
 					.array());
@@ -96,12 +96,29 @@ final class ValueEntry implements Comparable<ValueEntry> {
 		long writer = reader.readLong();
 		int stale = reader.readByte();
 		reader.readVarint(WireLimits.AGE_MILLIS_MAX);
+		checkBody(reader, writer);
+		if (stale > 1) {
+			reader.fail();
+		}
+	}
+
+	/** Returns whether an entry from a file is as valid as a received one must be. */
+	static boolean isValid(byte[] bytes) {
+		WireReader reader = new WireReader().wrap(bytes, 0, bytes.length);
+		checkBody(reader, reader.readLong());
+		return !reader.isFailed();
+	}
+
+	private static void checkBody(WireReader reader, long writer) {
 		long timestamp = reader.readLong();
 		int state = reader.readByte();
 		int keyBytes = reader.skipText(1, WireLimits.VALUE_KEY_BYTES_MAX);
-		reader.skipText(0, WRITER_BYTES_MAX);
+		String key = reader.isFailed() ? ""
+				: new String(reader.buffer(), reader.position() - keyBytes, keyBytes, StandardCharsets.UTF_8);
+		boolean hasValidKey = Values.isKey(key) || (key.equals(ValueTable.HORIZON) && state == REMOVED);
+		reader.skipName(0, WRITER_BYTES_MAX);
 		reader.skipText(reader.remaining(), 0, (state == SET) ? WireLimits.VALUE_BYTES_MAX - keyBytes : 0);
-		if (writer == 0 || stale > 1 || timestamp < 0 || timestamp > TIMESTAMP_MAX || state > SET) {
+		if (writer == 0 || !hasValidKey || timestamp < 0 || timestamp > TIMESTAMP_MAX || state > SET) {
 			reader.fail();
 		}
 	}
@@ -121,7 +138,7 @@ final class ValueEntry implements Comparable<ValueEntry> {
 		return ByteBuffer.allocate(Long.BYTES + this.body.length).putLong(this.writer).put(this.body).array();
 	}
 
-	/** Reads an entry from a file, whose age only the wall clock can tell. */
+	/** Reads a valid entry from a file, whose age only the wall clock can tell. */
 	static ValueEntry fromBytes(long nowNanos, Instant now, byte[] bytes) {
 		ByteBuffer in = ByteBuffer.wrap(bytes);
 		long ageMillis = Math.max(0, (timestampOf(now) - in.getLong(Long.BYTES)) / 1000);
@@ -153,7 +170,7 @@ final class ValueEntry implements Comparable<ValueEntry> {
 	}
 
 	String writerName() {
-		return Names.clean(new String(this.body, nameAt() + 1, this.body[nameAt()], StandardCharsets.UTF_8));
+		return new String(this.body, nameAt() + 1, this.body[nameAt()], StandardCharsets.UTF_8);
 	}
 
 	Instant time() {

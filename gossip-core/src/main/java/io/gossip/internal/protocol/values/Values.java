@@ -27,6 +27,7 @@ import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.internal.protocol.wire.WireReader;
+import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,6 +119,11 @@ public final class Values extends MessagePiggyback {
 		this.retentionNanos = node.config().get(AdvancedSettings.RETENTION).toNanos();
 	}
 
+	/** Returns whether a text can be the key of a value. */
+	public static boolean isKey(String key) {
+		return Names.isValid(key, 1, WireLimits.VALUE_KEY_BYTES_MAX);
+	}
+
 	/**
 	 * Sets or removes a value. That is a write even if it changes nothing here, because
 	 * it must beat the earlier writes that this node has not seen.
@@ -158,15 +164,37 @@ public final class Values extends MessagePiggyback {
 		return this.table.revision();
 	}
 
-	/** Adds the entries of an earlier start of this node. */
+	/** Returns whether {@link #restore} can take an entry that was read from a file. */
+	public static boolean isRestorable(byte[] entry) {
+		return ValueEntry.isValid(entry);
+	}
+
+	/**
+	 * Adds the entries of an earlier start of this node, within the limits for received
+	 * ones.
+	 */
 	public void restore(long now, Instant time, List<byte[]> entries) {
 		for (byte[] bytes : entries) {
 			ValueEntry entry = ValueEntry.fromBytes(now, time, bytes);
 			entry.isStale = true;
-			if (this.table.isNews(entry)) {
+			if (!this.table.isNews(entry) || isTooFarAhead(entry)) {
+				continue;
+			}
+			if (entry.key.equals(ValueTable.HORIZON)) {
+				moveHorizon(now, entry);
+			}
+			else if (this.table.hasRoomForValue(entry, MERGED_BYTES_MAX)) {
 				adopt(entry, false);
 			}
 		}
+	}
+
+	private boolean isTooFarAhead(ValueEntry entry) {
+		return entry.time().isAfter(this.node.effects().now().plus(AHEAD_MAX));
+	}
+
+	private void moveHorizon(long now, ValueEntry horizon) {
+		this.table.put(entry(now, horizon.key, null, Math.min(horizon.timestamp, horizonMax())), this.retentionNanos);
 	}
 
 	/** Records that a packet of another node has arrived, before it is handled. */
@@ -248,7 +276,7 @@ public final class Values extends MessagePiggyback {
 		if (!this.node.lifecycle().isActive() || !this.table.isNews(entry)) {
 			return;
 		}
-		if (entry.time().isAfter(this.node.effects().now().plus(AHEAD_MAX))) {
+		if (isTooFarAhead(entry)) {
 			this.node.drop(DropReason.IMPLAUSIBLE);
 			return;
 		}
@@ -258,7 +286,7 @@ public final class Values extends MessagePiggyback {
 		}
 		this.table.expire(now, this.retentionNanos, horizonMax());
 		if (entry.key.equals(ValueTable.HORIZON)) {
-			this.table.put(entry(now, entry.key, null, Math.min(entry.timestamp, horizonMax())), this.retentionNanos);
+			moveHorizon(now, entry);
 		}
 		else if (entry.isStale && !entry.isRemoved() && this.table.mayHaveForgottenRemovalOf(entry)) {
 			adopt(entry(now, entry.key, null, entry.timestamp + 1), true);

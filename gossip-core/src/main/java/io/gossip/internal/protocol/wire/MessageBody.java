@@ -2,6 +2,8 @@ package io.gossip.internal.protocol.wire;
 
 import java.nio.charset.StandardCharsets;
 
+import io.gossip.internal.text.Names;
+
 /**
  * Encodes and decodes the body of an application message: its topic, followed by its
  * payload.
@@ -32,6 +34,11 @@ public final class MessageBody {
 	 */
 	public static byte[] encodeReserved(String name, byte[] payload) {
 		return join((RESERVED + name).getBytes(StandardCharsets.UTF_8), payload);
+	}
+
+	/** Returns whether a text can be the name of a topic. */
+	public static boolean isTopic(String name) {
+		return Names.isValid(name, 1, WireLimits.TOPIC_BYTES_MAX);
 	}
 
 	/** Returns whether a topic is one that only nodes use among themselves. */
@@ -72,7 +79,13 @@ public final class MessageBody {
 		if (reader.remaining() > bytesMax + 1) {
 			reader.fail();
 		}
-		reader.skipText(1, WireLimits.TOPIC_BYTES_MAX);
+		int length = reader.skipText(1, WireLimits.TOPIC_BYTES_MAX);
+		if (!reader.isFailed()) {
+			String topic = new String(reader.buffer(), reader.position() - length, length, StandardCharsets.UTF_8);
+			if (!isTopic(isReserved(topic) ? topic.substring(1) : topic)) {
+				reader.fail();
+			}
+		}
 		reader.skip(reader.remaining());
 	}
 

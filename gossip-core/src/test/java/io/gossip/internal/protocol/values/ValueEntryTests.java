@@ -1,0 +1,41 @@
+package io.gossip.internal.protocol.values;
+
+import java.nio.ByteBuffer;
+
+import io.gossip.internal.protocol.wire.WireReader;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class ValueEntryTests {
+
+	private static boolean isAccepted(byte[] body) {
+		// The writer, the stale flag and the age precede the entry.
+		byte[] message = ByteBuffer.allocate(10 + body.length).putLong(1).putShort((short) 0).put(body).array();
+		WireReader reader = new WireReader().wrap(message, 0, message.length);
+		ValueEntry.check(reader);
+		return !reader.isFailed();
+	}
+
+	@Test
+	void theNameOfTheWriterMustBeValid() {
+		byte[] body = ValueEntry.of("k", "", 1, 1, "w", 0).body;
+		assertThat(isAccepted(body)).isTrue();
+		body[body.length - 1] = '\n';
+		assertThat(isAccepted(body)).isFalse();
+	}
+
+	@Test
+	void aLongNameStaysValidIfItIsCutAfterASpace() {
+		ValueEntry entry = ValueEntry.of("k", "v", 1, 1, "w".repeat(63) + " and more", 0);
+		assertThat(isAccepted(entry.body)).isTrue();
+		assertThat(entry.writerName()).isEqualTo("w".repeat(63));
+	}
+
+	@Test
+	void theHorizonMustBeATombstone() {
+		assertThat(isAccepted(ValueEntry.of(ValueTable.HORIZON, null, 1, 1, "", 0).body)).isTrue();
+		assertThat(isAccepted(ValueEntry.of(ValueTable.HORIZON, "", 1, 1, "", 0).body)).isFalse();
+	}
+
+}
