@@ -8,6 +8,10 @@ import java.io.DataOutput;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.function.Predicate;
+
+import io.gossip.NodeId;
+import io.gossip.internal.text.Names;
 
 /** Adapts {@link DataOutput} and {@link DataInput} to arrays. */
 final class Bytes {
@@ -28,6 +32,28 @@ final class Bytes {
 
 	static DataInputStream reader(byte[] bytes) {
 		return new DataInputStream(new ByteArrayInputStream(bytes));
+	}
+
+	/** Reads a text, which must follow the same rule as in the API. */
+	static String readText(DataInput in, String field, Predicate<String> isValid) throws IOException {
+		String text = in.readUTF();
+		if (!isValid.test(text)) {
+			throw new IOException("the " + field + " is invalid");
+		}
+		return text;
+	}
+
+	/** Reads the name of a service, which is empty for members without one. */
+	static String readService(DataInput in) throws IOException {
+		return readText(in, "service", (name) -> name.isEmpty() || Names.isService(name));
+	}
+
+	static NodeId readId(DataInput in) throws IOException {
+		long value = in.readLong();
+		if (value == 0) {
+			throw new IOException("an identity is 0");
+		}
+		return new NodeId(value);
 	}
 
 	@FunctionalInterface

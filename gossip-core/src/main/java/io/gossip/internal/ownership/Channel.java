@@ -143,8 +143,8 @@ final class Channel {
 		}
 
 		static Header read(DataInput in) throws IOException {
-			return new Header(new NodeId(in.readLong()), in.readInt(), new NodeId(in.readLong()), in.readInt(),
-					in.readInt(), in.readUnsignedByte(), in.readUnsignedByte());
+			return new Header(Bytes.readId(in), in.readInt(), Bytes.readId(in), in.readInt(), in.readInt(),
+					in.readUnsignedByte(), in.readUnsignedByte());
 		}
 
 	}

@@ -5,12 +5,15 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.function.Predicate;
 
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warning;
@@ -36,6 +39,8 @@ final class JobMemory {
 
 	private final String ownService;
 
+	private final Predicate<String> isDeclared;
+
 	private final Scheduler scheduler;
 
 	private final Warnings warnings;
@@ -46,8 +51,10 @@ final class JobMemory {
 
 	private CompletableFuture<Void> saved = CompletableFuture.completedFuture(null);
 
-	JobMemory(String ownService, Scheduler scheduler, Warnings warnings, OwnershipNode node) {
+	JobMemory(String ownService, Predicate<String> isDeclared, Scheduler scheduler, Warnings warnings,
+			OwnershipNode node) {
 		this.ownService = ownService;
+		this.isDeclared = isDeclared;
 		this.scheduler = scheduler;
 		this.warnings = warnings;
 		this.node = node;
@@ -84,27 +91,42 @@ final class JobMemory {
 					"The clock of " + record.runner() + " was at least " + ahead.toMinutes() + " min ahead of this"
 							+ " node's, so scheduled jobs may run at the wrong time or twice. Synchronize the clocks.");
 		}
-		if (isCurrent(record) && (known != null || hasRoom(service))) {
+		if (isCurrent(record)) {
+			if (known == null) {
+				makeRoom(service);
+			}
 			this.services.computeIfAbsent(service, (absent) -> new ConcurrentSkipListMap<>()).put(record.job(), record);
 			this.saved = this.node.saveJobs(this::export);
 		}
 	}
 
-	private boolean hasRoom(String service) {
+	/**
+	 * At the limit, forgets the job that has not run for the longest time, other than one
+	 * that this node declares. If the new record were refused instead, forged ones that
+	 * are due in a thousand years would keep new jobs from ever running.
+	 */
+	private void makeRoom(String service) {
 		this.services.values().forEach((records) -> records.values().removeIf((record) -> !isCurrent(record)));
 		this.services.values().removeIf(Map::isEmpty);
 		boolean isOwn = service.equals(this.ownService);
-		int count = this.services.entrySet()
+		List<Map<String, JobRecord>> sharing = this.services.entrySet()
 			.stream()
 			.filter((entry) -> entry.getKey().equals(this.ownService) == isOwn)
-			.mapToInt((entry) -> entry.getValue().size())
-			.sum();
-		if (count >= RECORDS_MAX && isOwn) {
+			.map(Map.Entry::getValue)
+			.toList();
+		if (sharing.stream().mapToInt(Map::size).sum() < RECORDS_MAX) {
+			return;
+		}
+		sharing.stream()
+			.flatMap((records) -> records.values().stream())
+			.filter((record) -> !isOwn || !this.isDeclared.test(record.job()))
+			.min(Comparator.comparing(JobRecord::time))
+			.ifPresent((oldest) -> sharing.forEach((records) -> records.remove(oldest.job(), oldest)));
+		if (isOwn) {
 			this.warnings.raise(Warning.TOO_MANY_JOBS, "This service has had " + RECORDS_MAX
 					+ " different scheduled jobs within " + RETENTION.toDays()
-					+ " days, which is the limit, so further ones do not run. Give jobs names that do not change.");
+					+ " days, which is the limit, so the oldest are forgotten. Give jobs names that do not change.");
 		}
-		return count < RECORDS_MAX;
 	}
 
 	/** Completes when the state directory, if there is one, has all current records. */
@@ -121,17 +143,19 @@ final class JobMemory {
 		return entries;
 	}
 
-	/** Adds the entries that an earlier start of this node has saved. */
+	/** Adds the valid entries that an earlier start of this node has saved. */
 	void restore(List<byte[]> entries) {
+		entries.forEach((entry) -> parse(entry).ifPresent((parsed) -> merge(parsed.getKey(), parsed.getValue())));
+	}
+
+	/** Returns the service and the record of a saved entry, unless it is malformed. */
+	static Optional<Map.Entry<String, JobRecord>> parse(byte[] entry) {
+		DataInput in = Bytes.reader(entry);
 		try {
-			for (byte[] entry : entries) {
-				DataInput in = Bytes.reader(entry);
-				merge(in.readUTF(), JobRecord.read(in));
-			}
+			return Optional.of(Map.entry(Bytes.readService(in), JobRecord.read(in)));
 		}
 		catch (IOException ex) {
-			this.warnings.raise(Warning.STATE_UNUSABLE, "jobs", "This node cannot restore all scheduled jobs from its"
-					+ " state directory: " + ex + ". It has only those that other members remember.");
+			return Optional.empty();
 		}
 	}
 

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
@@ -32,14 +33,15 @@ record JobRecord(String job, Stage stage, Instant time, int attempt, int revisio
 	/**
 	 * Any run beats a declaration, and the earliest declaration wins, because the times
 	 * since then are owed. A later time serves all earlier ones. The last criteria only
-	 * break ties after a partition.
+	 * break ties after a partition. Revisions are compared like serial numbers (RFC
+	 * 1982), so that even a forged one has a successor.
 	 */
 	static final Comparator<JobRecord> ORDER = Comparator
 		.comparing((JobRecord record) -> record.stage != Stage.DECLARED)
 		.thenComparing((one, other) -> one.time.compareTo(other.time) * ((one.stage == Stage.DECLARED) ? -1 : 1))
 		.thenComparing((record) -> record.stage != Stage.RUNNING)
 		.thenComparingInt(JobRecord::attempt)
-		.thenComparingInt(JobRecord::revision)
+		.thenComparing((one, other) -> Integer.signum(one.revision - other.revision))
 		.thenComparing(JobRecord::runner)
 		.thenComparing(JobRecord::stage)
 		.thenComparing(JobRecord::next, Comparator.nullsFirst(Comparator.naturalOrder()));
@@ -82,25 +84,19 @@ record JobRecord(String job, Stage stage, Instant time, int attempt, int revisio
 	}
 
 	static JobRecord read(DataInput in) throws IOException {
-		return new JobRecord(readName(in), Stage.of(in.readByte()), readTime(in), in.readUnsignedByte(), in.readInt(),
-				readName(in), readTime(in), Duration.ofMillis(Math.max(0, in.readInt())),
-				in.readBoolean() ? readTime(in) : null);
-	}
-
-	private static String readName(DataInput in) throws IOException {
-		String name = in.readUTF();
-		if (name.length() > NodeJobs.NAME_CHARS_MAX || !Names.isValid(name)) {
-			throw new IOException("a record of a job has an invalid name");
-		}
-		return name;
+		return new JobRecord(Bytes.readText(in, "job", NodeJobs::isName), Stage.of(in.readByte()), readTime(in),
+				in.readUnsignedByte(), in.readInt(),
+				Bytes.readText(in, "runner", (name) -> Names.isValid(name, 1, WireLimits.NAME_BYTES_MAX)), readTime(in),
+				Duration.ofMillis(Math.max(0, in.readInt())), in.readBoolean() ? readTime(in) : null);
 	}
 
 	private static Instant readTime(DataInput in) throws IOException {
 		long seconds = in.readLong();
-		if (seconds < 0 || seconds > TIME_MAX.getEpochSecond()) {
+		int nanos = in.readInt();
+		if (seconds < 0 || seconds > TIME_MAX.getEpochSecond() || nanos < 0 || nanos > 999_999_999) {
 			throw new IOException("a record of a job has an invalid time");
 		}
-		return Instant.ofEpochSecond(seconds, in.readInt());
+		return Instant.ofEpochSecond(seconds, nanos);
 	}
 
 	enum Stage {

@@ -127,7 +127,7 @@ final class JobRunner {
 	private void declare(Plan plan, JobRecord declared) {
 		this.run.write(declared);
 		if (this.run.recordOf(declared.job()) == null) {
-			// The memory has refused the record, and has said why.
+			// The memory has refused the record, because the clock was set back.
 			plan.isPending = true;
 			this.scheduler.schedule(RETRY_NANOS, () -> plan.isPending = false);
 		}

@@ -1,5 +1,7 @@
 package io.gossip.internal.ownership;
 
+import java.io.DataInput;
+import java.io.IOException;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.stream.Collectors;
@@ -20,6 +22,9 @@ record Key(boolean isJob, String name) implements Comparable<Key> {
 
 	private static final int CHARS_MAX = 200;
 
+	/** An abbreviated key also has three dots and a hash. */
+	private static final int ABBREVIATED_CHARS_MAX = CHARS_MAX + 3 + 16;
+
 	private static final int LISTED_MAX = 10;
 
 	/** Returns a key of the application, abbreviated so that it fits into a report. */
@@ -31,6 +36,11 @@ record Key(boolean isJob, String name) implements Comparable<Key> {
 
 	static Key ofJob(String name) {
 		return new Key(true, name);
+	}
+
+	static Key read(DataInput in) throws IOException {
+		return in.readBoolean() ? ofJob(Bytes.readText(in, "job", NodeJobs::isName))
+				: new Key(false, Bytes.readText(in, "key", (name) -> name.length() <= ABBREVIATED_CHARS_MAX));
 	}
 
 	/** Returns the first few of some keys, for a message. */

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** The jobs that the application has declared. Any thread may call the methods. */
 public final class NodeJobs implements ClusterJobs {
 
-	static final int NAME_CHARS_MAX = 200;
+	private static final int NAME_CHARS_MAX = 200;
 
 	private static final int JOBS_MAX = 500;
 
@@ -86,8 +86,12 @@ public final class NodeJobs implements ClusterJobs {
 		};
 	}
 
+	static boolean isName(String name) {
+		return !name.isEmpty() && name.length() <= NAME_CHARS_MAX && Names.isValid(name);
+	}
+
 	private Subscription declare(String name, Timetable timetable, Function<Instant, CompletionStage<?>> task) {
-		if (name.isEmpty() || name.length() > NAME_CHARS_MAX || !Names.isValid(name)) {
+		if (!isName(name)) {
 			throw new IllegalArgumentException("The job name '" + Names.clean(name) + "' must have 1 to "
 					+ NAME_CHARS_MAX + " characters, " + Names.RULE);
 		}
@@ -116,6 +120,10 @@ public final class NodeJobs implements ClusterJobs {
 
 	Collection<Declaration> declarations() {
 		return this.declarations.values();
+	}
+
+	boolean isDeclared(String job) {
+		return this.declarations.containsKey(job);
 	}
 
 	boolean isDeclared(Declaration job) {

@@ -105,7 +105,7 @@ public final class OwnershipRun {
 		this.node = node;
 		this.service = Objects.requireNonNull(Names.normalizeService(config.find(Settings.SERVICE).orElse("")));
 		this.isEnabled = config.get(Settings.OWNERSHIP_ENABLED);
-		this.memory = new JobMemory(this.service, this.scheduler, parts.warnings(), node);
+		this.memory = new JobMemory(this.service, parts.jobs()::isDeclared, this.scheduler, parts.warnings(), node);
 		this.channel = new Channel(node);
 		this.witness = new Witness(this.scheduler, node, this.channel, this.memory, this::isMember);
 		this.peers = new Peers(node, this.channel, this.memory, this.service,
@@ -126,6 +126,11 @@ public final class OwnershipRun {
 		this.work.attach(this);
 		this.role = findRole();
 		this.memory.restore(records);
+	}
+
+	/** Returns whether {@link #start} can take a record that was read from a file. */
+	public static boolean isRestorable(byte[] record) {
+		return JobMemory.parse(record).isPresent();
 	}
 
 	/** Returns the records of jobs, for the next run. */
@@ -196,7 +201,7 @@ public final class OwnershipRun {
 		try {
 			delivery = this.isMember ? this.channel.receive(origin, payload) : null;
 		}
-		catch (IOException | IllegalArgumentException ex) {
+		catch (IOException ex) {
 			this.parts.counters().countDrop(DropReason.MALFORMED);
 			return;
 		}

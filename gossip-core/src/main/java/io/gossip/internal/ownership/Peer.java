@@ -50,6 +50,11 @@ final class Peer {
 
 	long confirmedVersion;
 
+	/**
+	 * A version that the peer has just confirmed although this node never sent it, or 0.
+	 */
+	long forgedVersion;
+
 	/** The number of reports since the last confirmation. */
 	int unanswered;
 

@@ -158,8 +158,16 @@ final class Peers {
 		Peer peer = meet(nowNanos, sender);
 		peer.wantsReply |= report.wantsReply();
 		peer.relay = delivery.relay();
+		// After a forged report with a huge version, all real ones would look old to the
+		// peer.
+		// A report that names that version as its base replaces it.
+		peer.forgedVersion = (report.confirmed() > this.version) ? report.confirmed() : 0;
+		if (peer.forgedVersion != 0) {
+			tellEverything(peer);
+		}
 		// A base is unknown if this node had given the sender up, and the reply says so.
-		if (report.version() <= peer.heardVersion || report.base() > peer.heardVersion) {
+		if (report.base() > peer.heardVersion
+				|| (report.base() < peer.heardVersion && report.version() <= peer.heardVersion)) {
 			return;
 		}
 		peer.heardVersion = report.version();
@@ -231,8 +239,9 @@ final class Peers {
 			.stream()
 			.filter((record) -> isFull || this.written.getOrDefault(record.job(), 0L) > peer.confirmedVersion)
 			.toList();
-		this.channel.send(peer.member, peer.relay, new Report(this.service, nextVersion(), peer.confirmedVersion,
-				peer.heardVersion, wantsReply, (isFull && !peer.isWitness) ? peer.told : null, records));
+		this.channel.send(peer.member, peer.relay,
+				new Report(this.service, nextVersion(), Math.max(peer.confirmedVersion, peer.forgedVersion),
+						peer.heardVersion, wantsReply, (isFull && !peer.isWitness) ? peer.told : null, records));
 		peer.wantsReply = false;
 		if (wantsReply) {
 			peer.unanswered++;

@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param service the service whose keys and jobs it concerns
  * @param version a number that grows with each report of the sender
  * @param base the version of the sender's last report that the receiver has confirmed.
- * This report has only what has changed since then, or everything if the base is 0.
+ * This report has only what has changed since then, or everything if the base is 0. If
+ * the receiver has confirmed a forged version, that is the base of a report with
+ * everything.
  * @param confirmed the version of the receiver's last report that the sender has applied
  * @param wantsReply whether the sender waits for a confirmation
  * @param statement the sender's statement, or null if it is unchanged
@@ -51,8 +53,11 @@ record Report(String service, long version, long base, long confirmed, boolean w
 	/** Reads a report, and ignores further bytes, which a later version may add. */
 	static Report decode(byte[] bytes) throws IOException {
 		DataInput in = Bytes.reader(bytes);
-		Report report = new Report(in.readUTF(), in.readLong(), in.readLong(), in.readLong(), in.readBoolean(),
+		Report report = new Report(Bytes.readService(in), in.readLong(), in.readLong(), in.readLong(), in.readBoolean(),
 				in.readBoolean() ? Statement.read(in) : null, new ArrayList<>());
+		if (report.version < 0 || report.base < 0 || report.confirmed < 0) {
+			throw new IOException("a version is negative");
+		}
 		for (int left = in.readInt(); left > 0; left--) {
 			report.records.add(JobRecord.read(in));
 		}

@@ -66,7 +66,7 @@ record Statement(boolean isEstablished, boolean isCandidate, boolean isFirstUse,
 		Set<Key> busy = readKeys(in);
 		Set<NodeId> roster = new TreeSet<>();
 		for (int left = in.readInt(); left > 0; left--) {
-			roster.add(new NodeId(in.readLong()));
+			roster.add(Bytes.readId(in));
 		}
 		return new Statement((flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0, scopes, busy, roster);
 	}
@@ -74,7 +74,7 @@ record Statement(boolean isEstablished, boolean isCandidate, boolean isFirstUse,
 	private static Set<Key> readKeys(DataInput in) throws IOException {
 		Set<Key> keys = new TreeSet<>();
 		for (int left = in.readInt(); left > 0; left--) {
-			keys.add(new Key(in.readBoolean(), in.readUTF()));
+			keys.add(Key.read(in));
 		}
 		return keys;
 	}

@@ -63,8 +63,11 @@ final class Witness {
 		Report report = delivery.report();
 		if (report.wantsReply()) {
 			boolean isNew = report.base() == 0 && !report.isCopy();
-			this.channel.send(delivery.sender(), delivery.relay(), new Report(report.service(), report.version(), 0,
-					report.version(), false, null, isNew ? this.memory.all(report.service()) : List.of()));
+			// With this base, the answer is applied even after a forged one with a huge
+			// version.
+			this.channel.send(delivery.sender(), delivery.relay(),
+					new Report(report.service(), report.version(), report.confirmed(), report.version(), false, null,
+							isNew ? this.memory.all(report.service()) : List.of()));
 		}
 		else if (report.isCopy() && this.memory.services().contains(report.service())) {
 			this.confirmed.add(Copy.of(report.service(), delivery.sender()));
