@@ -44,14 +44,14 @@ final class RevocationFile {
 	 * @throws IOException if the file cannot be read or is damaged
 	 */
 	RevocationList read() throws IOException {
-		String text = this.file.read();
-		if (text == null) {
-			return RevocationList.NONE;
-		}
-		if (!text.startsWith(TITLE)) {
+		return this.file.read(RevocationFile::parse, RevocationList.NONE);
+	}
+
+	private static RevocationList parse(String text) throws IOException {
+		int line = text.indexOf('\n', TITLE.length());
+		if (!text.startsWith(TITLE) || line < 0) {
 			throw new IOException("it is damaged");
 		}
-		int line = text.indexOf('\n', TITLE.length());
 		try {
 			return RevocationList.parse(Long.parseLong(text.substring(TITLE.length(), line)),
 					text.substring(line).strip());

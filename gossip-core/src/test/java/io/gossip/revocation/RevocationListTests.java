@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 
 import io.gossip.GossipException;
 import io.gossip.NodeId;
+import io.gossip.internal.support.ChecksummedFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -16,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 /** Tests the text that the store and the state directory keep. */
@@ -105,6 +107,15 @@ class RevocationListTests {
 			assertThatExceptionOfType(IOException.class).isThrownBy(file::read)
 				.withMessageContaining("checksum is wrong");
 		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "7", "seven\n", "7\nnode\tyesterday\n" })
+	void aFileWithACorrectChecksumButInvalidContentIsSetAside(String content) throws IOException {
+		RevocationFile file = new RevocationFile(this.folder, NodeId.ofName("test", "a"));
+		new ChecksummedFile(file.path(), 100).write("gossip revocations 1\nversion=" + content);
+		assertThatIOException().isThrownBy(file::read).withMessageContaining(".revocations.damaged");
+		assertThat(file.read()).isEqualTo(RevocationList.NONE);
 	}
 
 }

@@ -321,7 +321,7 @@ class RevocationsTests {
 		RevocationFile file = new RevocationFile(folder, NodeId.ofName("default", "one"));
 		try (Revocations one = new Revocations(node, this.store)) {
 			one.start();
-			Path obstacle = Files.createDirectory(Path.of(file.path() + ".tmp"));
+			Path obstacle = Files.createDirectories(Path.of(file.path() + ".tmp", "obstacle"));
 			one.revoke("two", "");
 			assertThat(warningsOf(node)).singleElement().asString().contains("cannot be written");
 			Files.delete(obstacle);

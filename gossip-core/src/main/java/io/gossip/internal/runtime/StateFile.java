@@ -7,12 +7,16 @@ import java.nio.file.StandardOpenOption;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.function.Predicate;
 
 import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
+import io.gossip.internal.ownership.OwnershipRun;
+import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.support.ChecksummedFile;
+import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,16 +58,16 @@ final class StateFile {
 
 	private final Entries jobs;
 
-	private StateFile(Path directory, String cluster, String name) {
+	StateFile(Path directory, String cluster, String name) {
 		this.cluster = cluster;
 		this.name = name;
 		this.file = new ChecksummedFile(directory.resolve(fileName(cluster, name) + ".state"), BYTES_MAX);
 		this.values = new Entries(
 				new ChecksummedFile(directory.resolve(fileName(cluster, name) + ".values"), ENTRIES_BYTES_MAX),
-				"gossip cluster values 1");
+				"gossip cluster values 1", Values::isRestorable);
 		this.jobs = new Entries(
 				new ChecksummedFile(directory.resolve(fileName(cluster, name) + ".jobs"), ENTRIES_BYTES_MAX),
-				"gossip scheduled jobs 1");
+				"gossip scheduled jobs 1", OwnershipRun::isRestorable);
 	}
 
 	/**
@@ -137,17 +141,17 @@ final class StateFile {
 	 * @throws IOException if the file cannot be read or was not written by this node
 	 */
 	Versions read() throws IOException {
-		String text = this.file.read();
-		if (text == null) {
-			return Versions.NONE;
-		}
+		return this.file.read(this::parse, Versions.NONE);
+	}
+
+	private Versions parse(String text) throws IOException {
 		String[] lines = text.split("\n", -1);
 		// A later version may add lines, and then be rolled back.
 		if (lines.length < 6 || !lines[0].equals(TITLE)) {
 			throw new IOException("it is not the state of a node");
 		}
 		if (!lines[1].equals("cluster=" + this.cluster) || !lines[2].equals("name=" + this.name)) {
-			throw new IOException("it belongs to another node (" + lines[1] + ", " + lines[2] + ")");
+			throw new IOException("it belongs to another node (" + Names.clean(lines[1] + ", " + lines[2]) + ")");
 		}
 		return new Versions(version("incarnation=", lines[3]), version("content-version=", lines[4]));
 	}
@@ -159,7 +163,7 @@ final class StateFile {
 				return (int) version;
 			}
 		}
-		throw new IOException("it has '" + line + "' instead of " + key + "1 to " + VERSION_MAX);
+		throw new IOException("it has '" + Names.clean(line) + "' instead of " + key + "1 to " + VERSION_MAX);
 	}
 
 	/**
@@ -185,19 +189,30 @@ final class StateFile {
 	 *
 	 * @param file the file
 	 * @param title its first line, which names its format
+	 * @param isValid the rule for its entries
 	 */
-	record Entries(ChecksummedFile file, String title) {
+	record Entries(ChecksummedFile file, String title, Predicate<byte[]> isValid) {
 
 		/** Reads the entries, of which there are none without a file. */
 		List<byte[]> read() throws IOException {
-			String text = this.file.read();
-			if (text == null) {
-				return List.of();
-			}
+			return this.file.read(this::parse, List.of());
+		}
+
+		private List<byte[]> parse(String text) throws IOException {
 			if (!text.startsWith(this.title + "\n")) {
 				throw new IOException("it has a format that this version does not know");
 			}
-			return text.lines().skip(1).map(Base64.getDecoder()::decode).toList();
+			List<byte[]> entries;
+			try {
+				entries = text.lines().skip(1).map(Base64.getDecoder()::decode).toList();
+			}
+			catch (IllegalArgumentException ex) {
+				throw new IOException("it has a line that is not Base64", ex);
+			}
+			if (!entries.stream().allMatch(this.isValid)) {
+				throw new IOException("it has an invalid entry");
+			}
+			return entries;
 		}
 
 		void write(List<byte[]> entries) throws IOException {

@@ -141,10 +141,11 @@ class StateFileTests {
 	}
 
 	@Test
-	void aFileThatCannotBeReadIsReported() throws Exception {
+	void aDirectoryInThePlaceOfTheFileIsSetAside() throws Exception {
 		StateFile file = file("c", "n");
 		Files.createDirectory(file.path());
-		assertThat(problem(file)).startsWith("it cannot be read");
+		assertThat(problem(file)).startsWith("it is not a regular file");
+		assertThat(file.path()).doesNotExist();
 	}
 
 	@Test
