@@ -83,6 +83,16 @@ public interface ClusterView {
 		return ServiceMembers.of(this, service, filter);
 	}
 
+	/**
+	 * Returns whether a member has yet to present its certificate, so that its record may
+	 * have been invented by another member.
+	 * @hidden
+	 */
+	@Internal
+	default boolean awaitsCertificate(Member member) {
+		return false;
+	}
+
 	/** Returns the sorted names of the services with at least one callable instance. */
 	default List<String> services() {
 		return ServiceMembers.services(this);

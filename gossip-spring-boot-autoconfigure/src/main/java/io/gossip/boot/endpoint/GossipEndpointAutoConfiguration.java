@@ -70,7 +70,7 @@ public final class GossipEndpointAutoConfiguration {
 	@ConditionalOnSingleCandidate(GossipNode.class)
 	@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
 	PrometheusTargetsEndpoint gossipPrometheusTargetsEndpoint(GossipNode node, ObjectProvider<CallFilter> filters) {
-		return new PrometheusTargetsEndpoint(node.cluster(), CallFilter.allOf(filters));
+		return new PrometheusTargetsEndpoint(node.cluster()::view, CallFilter.allOf(filters));
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -6,41 +6,43 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.gossip.ClusterView;
-import io.gossip.GossipCluster;
 import io.gossip.Member;
 import io.gossip.ServiceMetadata;
 import io.gossip.spi.Formats;
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 
 /**
  * A {@link WebEndpoint @WebEndpoint} that lists the members in the format of Prometheus'
  * HTTP service discovery. It includes those that are not ready or are suspected, whose
- * metrics are the most interesting ones.
+ * metrics are the most interesting ones. It leaves out those that are revoked or have not
+ * presented their certificate, because Prometheus sends its credentials to every target.
  */
 @WebEndpoint(id = "gossiptargets")
 class PrometheusTargetsEndpoint {
 
 	private static final String META = "__meta_gossip_";
 
-	private final GossipCluster cluster;
+	private static final Set<String> SCHEMES = Set.of("http", "https");
+
+	private final Supplier<ClusterView> view;
 
 	private final Predicate<Member> mayCall;
 
-	PrometheusTargetsEndpoint(GossipCluster cluster, Predicate<Member> mayCall) {
-		this.cluster = cluster;
+	PrometheusTargetsEndpoint(Supplier<ClusterView> view, Predicate<Member> mayCall) {
+		this.view = view;
 		this.mayCall = mayCall;
 	}
 
 	/** Prometheus rejects Actuator's own media type. */
 	@ReadOperation(produces = "application/json")
 	public List<Map<String, Object>> targets(@Nullable String service) {
-		ClusterView view = this.cluster.view();
+		ClusterView view = this.view.get();
 		Set<Member> callable = view.services()
 			.stream()
 			.flatMap((name) -> view.instancesOf(name, this.mayCall).stream())
@@ -48,6 +50,7 @@ class PrometheusTargetsEndpoint {
 		return view.members()
 			.stream()
 			.filter((member) -> service == null || service.equalsIgnoreCase(member.service().orElse(null)))
+			.filter((member) -> this.mayCall.test(member) && !view.awaitsCertificate(member))
 			.filter(PrometheusTargetsEndpoint::canBeScraped)
 			.sorted(Comparator.comparing(Member::name))
 			.map((member) -> Map.of("targets", List.of(host(member) + ":" + port(member)), "labels",
@@ -58,7 +61,7 @@ class PrometheusTargetsEndpoint {
 	private static boolean canBeScraped(Member member) {
 		String port = port(member);
 		Map<String, String> metadata = member.metadata();
-		return port != null
+		return port != null && Formats.isHttpAddress(host(member), port) && SCHEMES.contains(scheme(member))
 				&& Formats.isHttpAddress(metadata.getOrDefault(ServiceMetadata.HTTP_HOST, member.address().host()),
 						metadata.getOrDefault(ServiceMetadata.HTTP_PORT, port));
 	}
@@ -74,12 +77,17 @@ class PrometheusTargetsEndpoint {
 			.getOrDefault(ServiceMetadata.MANAGEMENT_PORT, member.metadata().get(ServiceMetadata.HTTP_PORT));
 	}
 
+	private static String scheme(Member member) {
+		Map<String, String> metadata = member.metadata();
+		return metadata.getOrDefault(ServiceMetadata.MANAGEMENT_SCHEME,
+				Boolean.parseBoolean(metadata.get(ServiceMetadata.SECURE)) ? "https" : "http");
+	}
+
 	/** Metadata changes, so as target labels it would keep starting new time series. */
 	private static Map<String, String> labels(Member member, boolean isCallable) {
 		Map<String, String> metadata = member.metadata();
 		Map<String, String> labels = new TreeMap<>();
-		String scheme = Boolean.parseBoolean(metadata.get(ServiceMetadata.SECURE)) ? "https" : "http";
-		labels.put("__scheme__", metadata.getOrDefault(ServiceMetadata.MANAGEMENT_SCHEME, scheme));
+		labels.put("__scheme__", scheme(member));
 		labels.put("__metrics_path__",
 				metadata.getOrDefault(ServiceMetadata.MANAGEMENT_PATH, "/actuator").replaceAll("/$", "")
 						+ "/prometheus");

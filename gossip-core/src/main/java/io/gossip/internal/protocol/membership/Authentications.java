@@ -1,5 +1,7 @@
 package io.gossip.internal.protocol.membership;
 
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -30,6 +32,10 @@ public final class Authentications {
 	private static final int QUESTIONS_PER_TICK = 8;
 
 	private static final long RETRY_NANOS = 1_000_000_000L;
+
+	/** A member with one of these entries is offered for calls, or to Prometheus. */
+	private static final List<String> CALLED_WITH = List.of(ServiceMetadata.SERVICE, ServiceMetadata.HTTP_PORT,
+			ServiceMetadata.MANAGEMENT_PORT);
 
 	private final NodeContext node;
 
@@ -72,7 +78,7 @@ public final class Authentications {
 	private boolean isMissing(int slot) {
 		return slot != MembershipTable.SELF && this.table.isUsed(slot) && this.table.isIn(slot)
 				&& !Objects.equals(this.instances.get(this.table.id(slot)), this.table.startId(slot))
-				&& this.table.member(slot).metadata().containsKey(ServiceMetadata.SERVICE);
+				&& !Collections.disjoint(this.table.member(slot).metadata().keySet(), CALLED_WITH);
 	}
 
 	/** Returns the instances of services that still have to show their certificates. */

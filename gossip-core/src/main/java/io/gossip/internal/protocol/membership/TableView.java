@@ -163,8 +163,12 @@ final class TableView implements ClusterView {
 
 	@Override
 	public List<Member> instancesOf(String service, Predicate<Member> filter) {
-		return ClusterView.super.instancesOf(service,
-				(member) -> !this.unauthenticated.contains(member.id()) && filter.test(member));
+		return ClusterView.super.instancesOf(service, (member) -> !awaitsCertificate(member) && filter.test(member));
+	}
+
+	@Override
+	public boolean awaitsCertificate(Member member) {
+		return this.unauthenticated.contains(member.id());
 	}
 
 	@Override
