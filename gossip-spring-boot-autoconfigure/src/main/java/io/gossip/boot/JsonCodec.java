@@ -27,6 +27,10 @@ import org.springframework.util.ClassUtils;
  * <p>
  * Only topics that are beans become events. A listener gets the messages of all of them
  * that have its payload type, and {@link TopicMessage#topic()} tells them apart.
+ *
+ * <p>
+ * Do not give a payload a property of the type {@link Class}, or type ids that are class
+ * names, because Jackson would load the classes that other members name.
  */
 public final class JsonCodec {
 

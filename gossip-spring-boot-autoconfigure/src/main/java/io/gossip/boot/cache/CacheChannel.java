@@ -51,7 +51,7 @@ final class CacheChannel {
 
 	private final List<String> ids = new ArrayList<>();
 
-	private final KeyCodec codec;
+	private final KeyCodec codec = new KeyCodec();
 
 	private final Evictor evictor;
 
@@ -77,11 +77,10 @@ final class CacheChannel {
 
 	private volatile boolean hasJoined;
 
-	CacheChannel(GossipNode node, String name, boolean isCrossService, KeyCodec codec, BooleanSupplier isClosing) {
+	CacheChannel(GossipNode node, String name, boolean isCrossService, BooleanSupplier isClosing) {
 		this.node = node;
 		this.services = node.services();
 		this.name = name;
-		this.codec = codec;
 		this.evictor = new Evictor(this.services, (failure) -> {
 			// A context that closes may destroy the manager before the node leaves.
 			if (!isClosing.getAsBoolean()) {
@@ -211,9 +210,7 @@ final class CacheChannel {
 		try {
 			for (ByteBuffer encoded : invalidation.keys()) {
 				Object key = this.codec.decode(encoded);
-				if (key != null) {
-					this.caches.forEach((cache) -> this.evictor.invalidate(cache, key));
-				}
+				this.caches.forEach((cache) -> this.evictor.invalidate(cache, key));
 			}
 		}
 		catch (IllegalArgumentException ex) {

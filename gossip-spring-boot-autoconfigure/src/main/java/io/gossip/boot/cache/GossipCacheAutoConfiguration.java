@@ -85,7 +85,7 @@ public final class GossipCacheAutoConfiguration {
 	SharedCaches gossipSharedCaches(GossipNode node, GossipProperties properties,
 			ConfigurableApplicationContext context) {
 		new PropertyCheck(context.getEnvironment()).check("cache", GossipProperties.Cache.class);
-		return new SharedCaches(node, properties.cache(), context.getClassLoader(), context::isClosed);
+		return new SharedCaches(node, properties.cache(), context::isClosed);
 	}
 
 	@Configuration(proxyBeanMethods = false)

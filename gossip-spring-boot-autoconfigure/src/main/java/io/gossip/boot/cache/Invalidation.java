@@ -37,7 +37,12 @@ record Invalidation(@Nullable ClearCause clear, List<ByteBuffer> keys) {
 		int code = in.get();
 		List<ByteBuffer> keys = new ArrayList<>();
 		while (in.hasRemaining()) {
-			byte[] key = new byte[in.getShort()];
+			int length = Short.toUnsignedInt(in.getShort());
+			if (length > KeyCodec.BYTES_MAX) {
+				throw new IllegalArgumentException(
+						"A cache key has " + length + " bytes, but the limit is " + KeyCodec.BYTES_MAX);
+			}
+			byte[] key = new byte[length];
 			in.get(key);
 			keys.add(ByteBuffer.wrap(key));
 		}

@@ -25,15 +25,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
-
 import org.springframework.cache.interceptor.SimpleKey;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
  * Converts the keys of one cache to bytes and back. It creates records and enums only of
  * classes that this instance has used in keys itself, so a message cannot make it run the
- * constructor of any other class. Any thread may call the methods.
+ * constructor of any other class. A received name never reaches a class loader, which
+ * would keep it in memory. Any thread may call the methods.
  */
 final class KeyCodec {
 
@@ -81,22 +80,14 @@ final class KeyCodec {
 
 	private final Map<String, Class<?>> usedTypes = new ConcurrentHashMap<>();
 
-	private final @Nullable ClassLoader classLoader;
-
-	/** Whether this instance has used a key whose classes it could not find out. */
-	private volatile boolean hasUnknownTypes;
-
-	KeyCodec(@Nullable ClassLoader classLoader) {
-		this.classLoader = classLoader;
-	}
-
 	/** Records the classes of a key that may get into the cache. */
 	void use(Object key) {
 		try {
 			use(key, 0);
 		}
 		catch (RuntimeException | LinkageError ex) {
-			this.hasUnknownTypes = true;
+			// The classes stay unknown, so that an eviction of such a key clears the
+			// cache.
 		}
 	}
 
@@ -196,19 +187,15 @@ final class KeyCodec {
 
 	/**
 	 * Decodes a key.
-	 * @return null if the key cannot be in the cache, because this instance has never
-	 * used one of its classes in a key
-	 * @throws IllegalArgumentException if the key means nothing here, for example because
-	 * another version of the application has changed its class
+	 * @throws IllegalArgumentException if the key means nothing here, because this
+	 * instance has not used its class, or another version of the application has changed
+	 * it
 	 */
-	@Nullable Object decode(ByteBuffer key) {
+	Object decode(ByteBuffer key) {
 		byte[] bytes = new byte[key.remaining()];
 		key.duplicate().get(bytes);
 		try {
 			return Objects.requireNonNull(read(new DataInputStream(new ByteArrayInputStream(bytes)), 0));
-		}
-		catch (UnusedTypeException ex) {
-			return null;
 		}
 		catch (IOException | ReflectiveOperationException | RuntimeException | LinkageError ex) {
 			throw new IllegalArgumentException(ex.toString(), ex);
@@ -238,21 +225,20 @@ final class KeyCodec {
 		return parts;
 	}
 
-	private Class<?> usedType(String name) throws ClassNotFoundException {
+	private Class<?> usedType(String name) throws IOException {
 		Class<?> type = this.usedTypes.get(name);
-		if (type != null) {
-			return type;
+		if (type == null) {
+			// The key may still be in the cache, if a deployment has renamed its class.
+			throw new IOException("this instance has not used its class");
 		}
-		// Under another name, the class may be in use here.
-		boolean isInDoubt = this.hasUnknownTypes || !ClassUtils.isPresent(name, this.classLoader);
-		throw isInDoubt ? new ClassNotFoundException(name) : new UnusedTypeException();
+		return type;
 	}
 
-	private static Object constantOf(Class<?> type, String name) throws UnusedTypeException {
+	private static Object constantOf(Class<?> type, String name) {
 		return Arrays.stream(type.getEnumConstants())
 			.filter((constant) -> ((Enum<?>) constant).name().equals(name))
 			.findAny()
-			.orElseThrow(UnusedTypeException::new);
+			.orElseThrow();
 	}
 
 	private static Object recordOf(Class<?> type, List<@Nullable Object> parts) throws ReflectiveOperationException {
@@ -261,13 +247,6 @@ final class KeyCodec {
 	}
 
 	private record Scalar(Class<?> type, Function<String, Object> parser) {
-	}
-
-	/** Ends the decoding of a key that cannot be in the cache. */
-	private static final class UnusedTypeException extends ClassNotFoundException {
-
-		private static final long serialVersionUID = 1L;
-
 	}
 
 }

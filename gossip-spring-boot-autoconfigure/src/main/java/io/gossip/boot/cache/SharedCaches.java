@@ -35,8 +35,7 @@ final class SharedCaches implements NodeParticipant, DisposableBean {
 	private final boolean hasNamedManagers;
 
 	/** Opens the channels, and tells the others which invalidations this node wants. */
-	SharedCaches(GossipNode node, GossipProperties.Cache properties, @Nullable ClassLoader classLoader,
-			BooleanSupplier isClosing) {
+	SharedCaches(GossipNode node, GossipProperties.Cache properties, BooleanSupplier isClosing) {
 		this.services = node.services();
 		this.hasNamedManagers = !properties.managers().isEmpty();
 		List<String> names = Stream.concat(properties.names().stream(), properties.crossService().stream())
@@ -46,8 +45,8 @@ final class SharedCaches implements NodeParticipant, DisposableBean {
 			throw new InvalidSettingException("cache.names", names, "must contain at most " + CACHES_MAX
 					+ " names together with gossip.cache.cross-service, and no empty one");
 		}
-		names.forEach((name) -> this.channels.put(name, new CacheChannel(node, name,
-				properties.crossService().contains(name), new KeyCodec(classLoader), isClosing)));
+		names.forEach((name) -> this.channels.put(name,
+				new CacheChannel(node, name, properties.crossService().contains(name), isClosing)));
 		// Other contexts may have caches on the same node.
 		this.services.updateLibraryMetadata((entries) -> channels().stream()
 			.flatMap((channel) -> channel.ids().stream())

@@ -26,7 +26,7 @@ final class CacheInstance {
 	CacheInstance(SimulatedNode node, boolean isCrossService) {
 		this.node = node;
 		this.caches = new SharedCaches(node.gossipNode(), new GossipProperties.Cache(List.of("prices", "users"),
-				isCrossService ? List.of("prices") : List.of(), List.of()), null, () -> false);
+				isCrossService ? List.of("prices") : List.of(), List.of()), () -> false);
 		this.prices = share("prices");
 		this.users = share("users");
 	}

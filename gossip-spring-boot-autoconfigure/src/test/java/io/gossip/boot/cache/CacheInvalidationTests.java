@@ -212,7 +212,17 @@ class CacheInvalidationTests {
 		run(1);
 		assertThat(this.two.prices.get(new Item(1, TimeUnit.DAYS))).isNull();
 		assertThat(this.two.prices.get(new Item(2, TimeUnit.DAYS))).isNotNull();
-		this.all.forEach(this::assertThatNothingWasCleared);
+		assertThatNothingWasCleared(this.two);
+	}
+
+	@Test
+	void aKeyOfATypeThatAnInstanceHasNotUsedClearsThatCacheWithoutAWarning() {
+		start();
+		this.one.prices.evict(new Item(1, TimeUnit.DAYS));
+		run(1);
+		assertThat(this.two.clears(this.two.prices)).containsExactly(ClearCause.KEY);
+		assertThat(this.two.users.get("ada")).isNotNull();
+		assertThat(this.all).allMatch((each) -> each.node.gossipNode().diagnostics().status().warnings().isEmpty());
 	}
 
 	@Test

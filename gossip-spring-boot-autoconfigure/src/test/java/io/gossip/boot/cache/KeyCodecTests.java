@@ -1,15 +1,17 @@
 package io.gossip.boot.cache;
 
+import java.io.IOException;
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import io.gossip.testing.Fuzz;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-
 import org.springframework.cache.interceptor.SimpleKey;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 class KeyCodecTests {
 
-	private final KeyCodec codec = new KeyCodec(getClass().getClassLoader());
+	private final KeyCodec codec = new KeyCodec();
 
 	static Stream<Object> keys() {
 		return Stream.of("ä\0\ud800", "", 7, 7L, (short) 7, 1.5, 'c', true, new BigDecimal("1.50"), new UUID(1, 2),
@@ -33,14 +35,12 @@ class KeyCodecTests {
 	}
 
 	@Test
-	void aRecordThatThisInstanceHasNeverUsedIsNotCreated() {
-		assertThat(this.codec.decode(KeyCodec.encode(new Item("tea", 2, null)))).isNull();
-	}
-
-	@Test
-	void aClassThatThisVersionLacksIsAnError() {
-		KeyCodec older = new KeyCodec(ClassLoader.getPlatformClassLoader());
-		assertThatIllegalArgumentException().isThrownBy(() -> older.decode(KeyCodec.encode(Size.SMALL)));
+	void aClassThatThisInstanceHasNotUsedIsNotLookedUp() {
+		this.codec.use("text");
+		for (Object key : List.of(new Item("tea", 2, null), Size.SMALL)) {
+			assertThatIllegalArgumentException().isThrownBy(() -> this.codec.decode(KeyCodec.encode(key)))
+				.withMessageContaining("has not used its class");
+		}
 	}
 
 	@Test
@@ -49,6 +49,19 @@ class KeyCodecTests {
 			.withMessageContaining("int[] is not supported");
 		assertThatIllegalArgumentException().isThrownBy(() -> KeyCodec.encode("x".repeat(70_000)))
 			.withMessageContaining("more than 4096 bytes");
+	}
+
+	@Test
+	void aReceivedKeyHasTheSameLimitAsASentOne() {
+		Invalidation longest = new Invalidation(null, List.of(KeyCodec.encode("x".repeat(4093))));
+		assertThat(Invalidation.CODEC.decode(Invalidation.CODEC.encode(longest))).isEqualTo(longest);
+		byte[] longer = Invalidation.CODEC.encode(new Invalidation(null, List.of(ByteBuffer.allocate(4097))));
+		assertThatIllegalArgumentException().isThrownBy(() -> Invalidation.CODEC.decode(longer));
+	}
+
+	@Test
+	void everySavedInputOfTheFuzzerIsRefusedOrValid() throws IOException {
+		Fuzz.replay("cache", FuzzedInvalidations::fuzzerTestOneInput);
 	}
 
 	private enum Size {
