@@ -495,6 +495,42 @@
 				</plugins>
 			</build>
 		</profile>
+		<!-- Runs the fuzzer instead of the tests. A module has one execution for each of its targets. -->
+		<profile>
+			<id>fuzz</id>
+			<properties>
+				<skipTests>true</skipTests>
+				<fuzz.target>all</fuzz.target>
+				<fuzz.seconds>120</fuzz.seconds>
+				<fuzz.option/>
+			</properties>
+			<build>
+				<pluginManagement>
+					<plugins>
+						<plugin>
+							<groupId>org.codehaus.mojo</groupId>
+							<artifactId>exec-maven-plugin</artifactId>
+							<configuration>
+								<executable>${java.home}/bin/java</executable>
+								<classpathScope>test</classpathScope>
+								<arguments>
+									<argument>-classpath</argument>
+									<classpath/>
+									<argument>-ea</argument>
+									<argument>-Xmx1500m</argument>
+									<argument>io.gossip.testing.Fuzz</argument>
+									<argument>${mojo.executionId}</argument>
+									<argument>${fuzz.target}</argument>
+									<argument>${fuzz.seconds}</argument>
+									<argument>${project.build.directory}/fuzz</argument>
+									<argument>${fuzz.option}</argument>
+								</arguments>
+							</configuration>
+						</plugin>
+					</plugins>
+				</pluginManagement>
+			</build>
+		</profile>
 		<!-- Tests that need other processes, a browser, a database or network namespaces. -->
 		<profile>
 			<id>system</id>

@@ -283,16 +283,9 @@
 				</plugins>
 			</build>
 		</profile>
-		<!-- Fuzzes the decoder or a whole engine instead of running the tests. Jazzer is on the class
-			path only here. -->
+		<!-- The fuzz targets of this module. Jazzer is on the class path only here. -->
 		<profile>
 			<id>fuzz</id>
-			<properties>
-				<skipTests>true</skipTests>
-				<fuzz.target>engine</fuzz.target>
-				<fuzz.seconds>300</fuzz.seconds>
-				<fuzz.option/>
-			</properties>
 			<dependencies>
 				<dependency>
 					<groupId>com.code-intelligence</groupId>
@@ -308,26 +301,32 @@
 						<artifactId>exec-maven-plugin</artifactId>
 						<executions>
 							<execution>
-								<id>fuzz</id>
+								<id>decoder</id>
 								<phase>integration-test</phase>
 								<goals>
 									<goal>exec</goal>
 								</goals>
-								<configuration>
-									<executable>${java.home}/bin/java</executable>
-									<classpathScope>test</classpathScope>
-									<arguments>
-										<argument>-classpath</argument>
-										<classpath/>
-										<argument>-ea</argument>
-										<argument>-Xmx1500m</argument>
-										<argument>io.gossip.internal.protocol.Fuzz</argument>
-										<argument>${fuzz.target}</argument>
-										<argument>${fuzz.seconds}</argument>
-										<argument>${project.build.directory}/fuzz</argument>
-										<argument>${fuzz.option}</argument>
-									</arguments>
-								</configuration>
+							</execution>
+							<execution>
+								<id>engine</id>
+								<phase>integration-test</phase>
+								<goals>
+									<goal>exec</goal>
+								</goals>
+							</execution>
+							<execution>
+								<id>formats</id>
+								<phase>integration-test</phase>
+								<goals>
+									<goal>exec</goal>
+								</goals>
+							</execution>
+							<execution>
+								<id>node</id>
+								<phase>integration-test</phase>
+								<goals>
+									<goal>exec</goal>
+								</goals>
 							</execution>
 						</executions>
 					</plugin>

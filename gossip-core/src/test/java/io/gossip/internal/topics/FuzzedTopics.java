@@ -1,0 +1,23 @@
+package io.gossip.internal.topics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The envelopes and control messages of topics as a fuzz target. */
+public final class FuzzedTopics {
+
+	private FuzzedTopics() {
+	}
+
+	/** Checks that a message is either refused, or can be written again. */
+	public static void decode(byte[] input) {
+		Envelope envelope = Envelope.decode(input);
+		if (envelope != null) {
+			assertThat(envelope.encode()).isEqualTo(input);
+		}
+		Control control = Control.decode(input);
+		if (control != null) {
+			assertThat(Control.decode(control.encode())).isEqualTo(control);
+		}
+	}
+
+}
