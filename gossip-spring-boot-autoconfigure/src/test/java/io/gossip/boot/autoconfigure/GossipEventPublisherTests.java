@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
@@ -93,8 +94,10 @@ class GossipEventPublisherTests {
 			source.accept("held");
 			Consumer<Object> independent = publisher.newSource();
 			publisher.onApplicationEvent(new ContextRefreshedEvent(context));
-			CompletableFuture<Void> next = CompletableFuture.runAsync(() -> source.accept("next"));
-			assertThat(CompletableFuture.runAsync(() -> independent.accept("other"))).succeedsWithin(Eventually.LIMIT);
+			Executor ownThread = (task) -> new Thread(task).start();
+			CompletableFuture<Void> next = CompletableFuture.runAsync(() -> source.accept("next"), ownThread);
+			assertThat(CompletableFuture.runAsync(() -> independent.accept("other"), ownThread))
+				.succeedsWithin(Eventually.LIMIT);
 			other.complete(null);
 			next.join();
 			assertThat(seen).containsExactly("other", "held", "next");
