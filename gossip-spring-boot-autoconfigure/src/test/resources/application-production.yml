@@ -8,3 +8,4 @@ gossip:
     state-directory: target/state-of-production
   transport:
     port: 7999
+    advertise-address: 192.0.2.1

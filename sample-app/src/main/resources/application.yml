@@ -16,7 +16,7 @@ gossip:
   cluster: sample                 # nodes ignore packets from clusters with another name
   # seeds: host-a,host-b          # existing members to join through; one reachable seed is enough
   # security:
-  #   key: ${GOSSIP_KEY}          # encrypts the gossip traffic; create it with `openssl rand -base64 32`
+  #   key: ${GOSSIP_KEY}          # required for seeds on other hosts; create it with `openssl rand -base64 32`
   node:
     metadata:
       version: "1"                # visible to all other members

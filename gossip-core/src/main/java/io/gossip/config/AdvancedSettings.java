@@ -12,6 +12,10 @@ import io.gossip.Gauges;
  */
 public final class AdvancedSettings {
 
+	private static final Duration PLAIN_IDLE_TIMEOUT = Duration.ofSeconds(20);
+
+	private static final Duration TLS_IDLE_TIMEOUT = Duration.ofMinutes(3);
+
 	static final List<Setting<?>> ALL = new ArrayList<>();
 
 	/**
@@ -27,7 +31,8 @@ public final class AdvancedSettings {
 			Setting.size("advanced.transport.max-frame-size", 64 * 1024, 24 * 1024, 1 << 20));
 
 	/**
-	 * Maximum number of open TCP connections, incoming and outgoing together.
+	 * Maximum number of open TCP connections, incoming and outgoing together. With
+	 * certificates, a node needs two for each other member.
 	 */
 	public static final Setting<Integer> MAX_CONNECTIONS = add(
 			Setting.number("advanced.transport.max-connections", 256, 2, 65536));
@@ -39,11 +44,13 @@ public final class AdvancedSettings {
 			Duration.ofSeconds(2), Duration.ofMillis(10), Duration.ofMinutes(5)));
 
 	/**
-	 * How long an unused TCP connection stays open. Connections that watch for crashes
-	 * get a keepalive within this time.
+	 * How long an unused TCP connection stays open: by default 20 seconds, or three
+	 * minutes with certificates. TLS connections, and those that watch for crashes, get a
+	 * keepalive within this time.
 	 */
-	public static final Setting<Duration> IDLE_TIMEOUT = add(Setting.duration("advanced.transport.idle-timeout",
-			Duration.ofSeconds(20), Duration.ofMillis(100), Duration.ofDays(1)));
+	public static final Setting<Duration> IDLE_TIMEOUT = add(
+			Setting.duration("advanced.transport.idle-timeout", null, Duration.ofMillis(100), Duration.ofDays(1))
+				.derived((config) -> config.usesCertificates() ? TLS_IDLE_TIMEOUT : PLAIN_IDLE_TIMEOUT));
 
 	/**
 	 * Backoff after the first attempt to join that no seed answers. It grows with each
@@ -205,12 +212,6 @@ public final class AdvancedSettings {
 	 */
 	public static final Setting<Duration> RETENTION = add(Setting.duration("advanced.healing.retention",
 			Duration.ofHours(24), Duration.ofMinutes(1), Duration.ofDays(20)));
-
-	/**
-	 * Age at which nodes with certificates rotate the key that encrypts their datagrams.
-	 */
-	public static final Setting<Duration> KEY_LIFETIME = add(Setting.duration("advanced.security.key-lifetime",
-			Duration.ofHours(24), Duration.ofSeconds(1), Duration.ofDays(20)));
 
 	/**
 	 * Maximum age of the readings of shared gauges, unless the caller asks for another

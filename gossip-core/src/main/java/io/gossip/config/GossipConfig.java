@@ -42,7 +42,7 @@ public final class GossipConfig {
 		this.sslContext = builder.sslContext;
 	}
 
-	/** Returns the default configuration, which suits a local network. */
+	/** Returns the default configuration, which has no key and suits a single host. */
 	public static GossipConfig defaults() {
 		return builder().build();
 	}
@@ -84,6 +84,10 @@ public final class GossipConfig {
 		return (value != null) ? (T) value : setting.defaultIn(this);
 	}
 
+	boolean usesCertificates() {
+		return this.sslContext != null;
+	}
+
 	boolean isSet(Setting<?> setting) {
 		return this.values.containsKey(setting);
 	}
@@ -96,6 +100,16 @@ public final class GossipConfig {
 	/** Returns whether the node encrypts its packets, with a key or with certificates. */
 	public boolean isEncrypted() {
 		return isSet(Settings.KEY) || this.sslContext != null;
+	}
+
+	/**
+	 * Returns whether the node must stay on the loopback interface, because it does not
+	 * encrypt and {@link Settings#ALLOW_UNENCRYPTED} is false.
+	 * @hidden
+	 */
+	@Internal
+	public boolean isProtectedMode() {
+		return !isEncrypted() && !get(Settings.ALLOW_UNENCRYPTED);
 	}
 
 	/** Returns the effective values of all settings, with keys masked. */
@@ -153,9 +167,9 @@ public final class GossipConfig {
 		}
 
 		/**
-		 * Uses certificates instead of a shared key. The nodes then generate their own
-		 * datagram encryption keys and exchange them over mutual TLS. This requires
-		 * {@link Settings#NODE_NAME} and the library {@code io.netty:netty-handler}.
+		 * Uses certificates instead of a shared key. All packets then travel over mutual
+		 * TLS, and none over UDP. This requires {@link Settings#NODE_NAME} and the
+		 * library {@code io.netty:netty-handler}.
 		 * @param source returns this node's certificate and private key, and the
 		 * authorities that it trusts. The node calls it every few seconds, so it must not
 		 * block. New connections use the context that it returned last. Pass null to

@@ -20,9 +20,9 @@ public enum Preset {
 
 	/**
 	 * For several instances on a developer's machine. The node listens only on the
-	 * loopback interface, finds a restarted seed sooner, and tolerates pauses of 10
-	 * minutes, such as a stop at a breakpoint. A killed process is still detected at
-	 * once, because its connections close.
+	 * loopback interface even if it has a key, finds a restarted seed sooner, and
+	 * tolerates pauses of 10 minutes, such as a stop at a breakpoint. A killed process is
+	 * still detected at once, because its connections close.
 	 */
 	LOCAL;
 

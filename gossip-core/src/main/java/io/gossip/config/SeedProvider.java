@@ -22,6 +22,10 @@ import java.util.List;
  * name that cannot be resolved contributes no seeds to that poll. If the provider throws
  * an exception or a file cannot be read, the node keeps the seeds that it last obtained
  * from that source.
+ *
+ * <p>
+ * A node with a provider needs a {@linkplain Settings#KEY key} or certificates, whatever
+ * the provider returns.
  */
 @FunctionalInterface
 public interface SeedProvider {

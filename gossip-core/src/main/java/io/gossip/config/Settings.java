@@ -9,7 +9,8 @@ import java.util.Map;
 import io.gossip.internal.text.Names;
 
 /**
- * The settings that applications commonly change. None is required. Tuning knobs are in
+ * The settings that applications commonly change. None is required on a single host, and
+ * a cluster of several hosts needs a {@link #KEY}. Tuning knobs are in
  * {@link AdvancedSettings}, and {@code GossipConfig.defaults()} has the default values.
  *
  * <p>
@@ -65,9 +66,11 @@ public final class Settings {
 	public static final Setting<Path> STATE_DIRECTORY = add(Setting.of("node.state-directory", Path.class, null));
 
 	/**
-	 * IP address or name of this host to listen on, and to open connections from.
+	 * IP address or name of this host to listen on, and to open connections from. By
+	 * default 0.0.0.0, but 127.0.0.1 for a node without a key or certificates.
 	 */
-	public static final Setting<String> BIND_ADDRESS = add(Setting.text("transport.bind-address", "0.0.0.0", 1, 255));
+	public static final Setting<String> BIND_ADDRESS = add(Setting.text("transport.bind-address", null, 1, 255)
+		.derived((config) -> config.isProtectedMode() ? "127.0.0.1" : "0.0.0.0"));
 
 	/**
 	 * UDP and TCP port to listen on, or 0 for any free port.
@@ -208,7 +211,8 @@ public final class Settings {
 
 	/**
 	 * Key that all members share to encrypt and authenticate their packets: 32 random
-	 * bytes in Base64. Without a key, anybody who reaches the port can join.
+	 * bytes in Base64. Without a key or certificates, the node stays on the loopback
+	 * interface.
 	 */
 	public static final Setting<String> KEY = add(Setting.of("security.key", String.class, null));
 
@@ -224,6 +228,14 @@ public final class Settings {
 	 */
 	public static final Setting<Boolean> ACCEPT_PLAINTEXT = add(
 			Setting.of("security.accept-plaintext", Boolean.class, false));
+
+	/**
+	 * Whether a node without a key or certificates may use the network as if it had one.
+	 * Anyone who reaches its port can then join and disrupt the cluster. It has no effect
+	 * on a node with a key or certificates.
+	 */
+	public static final Setting<Boolean> ALLOW_UNENCRYPTED = add(
+			Setting.of("security.allow-unencrypted", Boolean.class, false));
 
 	/**
 	 * Names of important members, such as load balancers, whose view this node compares

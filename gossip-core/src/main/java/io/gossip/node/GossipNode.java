@@ -34,6 +34,7 @@ import io.gossip.internal.runtime.Transport;
 import io.gossip.internal.seeds.SeedSource;
 import io.gossip.internal.transport.EventLoopScheduler;
 import io.gossip.internal.transport.NettyTransport;
+import io.gossip.internal.transport.ProtectedMode;
 import io.gossip.spi.NodeServices;
 import io.gossip.spi.SharedEventLoop;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * application context.
  *
  * <pre>
- * try (GossipNode node = GossipNode.builder().cluster("orders").seeds("host-a").start()) {
+ * try (GossipNode node = GossipNode.builder().seeds("host-a").set(Settings.KEY, key).start()) {
  *     GossipCluster cluster = node.cluster();
  *     cluster.subscribe(MemberEvent.Failed.class, (event) -&gt; alert(event.member()));
  *     ...
@@ -114,7 +115,8 @@ public final class GossipNode implements AutoCloseable {
 	 * or has joined, this method does nothing.
 	 * @throws IllegalStateException if the node is closed
 	 * @throws InvalidSettingException if an address, the state directory or the
-	 * certificate cannot be used
+	 * certificate cannot be used, or if a node without a {@linkplain Settings#KEY key} or
+	 * certificates has seeds or addresses beyond the loopback interface
 	 * @throws GossipException.PortInUse if the port is in use
 	 */
 	public void start() {
@@ -241,6 +243,9 @@ public final class GossipNode implements AutoCloseable {
 
 		private @Nullable SeedProvider seeds;
 
+		/** The seeds, or null if they come from a provider of the application. */
+		private @Nullable List<String> fixedSeeds = List.of();
+
 		private @Nullable SharedEventLoop eventLoop;
 
 		private @Nullable ThreadFactory threadFactory;
@@ -310,12 +315,14 @@ public final class GossipNode implements AutoCloseable {
 			List<String> list = List.of(addresses);
 			list.forEach(SeedSource::parse);
 			this.seeds = list.isEmpty() ? null : () -> list;
+			this.fixedSeeds = list;
 			return this;
 		}
 
 		/** Sets a dynamic source of seeds instead of a fixed list. */
 		public Builder seedProvider(SeedProvider provider) {
 			this.seeds = Objects.requireNonNull(provider, "provider");
+			this.fixedSeeds = null;
 			return this;
 		}
 
@@ -361,9 +368,16 @@ public final class GossipNode implements AutoCloseable {
 			GossipConfig built = settings.build();
 			EventLoopScheduler scheduler = new EventLoopScheduler("gossip-" + NodeRuntime.label(built),
 					(this.eventLoop != null) ? this.eventLoop.group() : null, !this.isStandalone, this.threadFactory);
-			Transport transport = this.isStandalone ? new StandaloneTransport() : new NettyTransport(scheduler);
+			Transport transport = this.isStandalone ? new StandaloneTransport() : sockets(scheduler, this.fixedSeeds);
 			return new GossipNode(new NodeRuntime(built, this.isStandalone ? null : this.seeds, scheduler, transport,
 					GossipEngine::new));
+		}
+
+		private static Transport sockets(EventLoopScheduler scheduler, @Nullable List<String> fixedSeeds) {
+			return (config) -> {
+				ProtectedMode.check(config, fixedSeeds);
+				return new NettyTransport(scheduler).bind(config);
+			};
 		}
 
 		/**

@@ -31,9 +31,10 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 			layer("config").uses("", "internal.crypto", "internal.text").with("javax.net.ssl.."),
 			layer("diagnostics").uses("").with(JSON), layer("internal.counters").uses("", "diagnostics"),
 			layer("spi").uses("", "internal.text").with("io.netty.channel"),
-			layer("internal.protocol").uses("", "config", "internal.counters", "diagnostics").with(JSON),
-			layer("internal.protocol.wire").uses("", "internal.text", "config", "internal.counters", "diagnostics",
-					"internal.protocol"),
+			layer("internal.protocol").uses("", "config", "internal.counters", "diagnostics"),
+			layer("internal.protocol.wire")
+				.uses("", "internal.text", "config", "internal.counters", "diagnostics", "internal.protocol")
+				.with(JSON),
 			layer("internal.protocol.membership")
 				.uses("", "config", "internal.counters", "diagnostics", "internal.protocol", "internal.protocol.wire")
 				.and("internal.text")

@@ -45,7 +45,8 @@ class NetworkIT {
 
 	@BeforeEach
 	void createLab(@TempDir Path folder) {
-		this.lab = new Lab(folder, this.isEncrypted ? Map.of("security.key", KEY) : Map.of());
+		this.lab = new Lab(folder,
+				this.isEncrypted ? Map.of("security.key", KEY) : Map.of("security.allow-unencrypted", "true"));
 	}
 
 	@AfterEach

@@ -53,6 +53,9 @@ public final class NodeProcess {
 			else if (parts[0].equals("join-timeout-ms")) {
 				builder.set(Settings.JOIN_TIMEOUT, Duration.ofMillis(Long.parseLong(parts[1])));
 			}
+			else if (parts[0].equals(Settings.ALLOW_UNENCRYPTED.name())) {
+				builder.set(Settings.ALLOW_UNENCRYPTED, Boolean.valueOf(parts[1]));
+			}
 			else {
 				builder.set(textSetting(parts[0]), parts[1]);
 			}

@@ -124,6 +124,7 @@ class NodeLifecycleIT {
 		int port = TestNodes.unusedPort();
 		GossipConfig config = TestNodes.patient(CLUSTER, "stillborn")
 			.set(Settings.PORT, port)
+			.set(Settings.ALLOW_UNENCRYPTED, true)
 			.set(Settings.ADVERTISE_ADDRESS, "0.0.0.0")
 			.build();
 		GossipNode node = this.nodes.node(config.toBuilder());
@@ -181,6 +182,7 @@ class NodeLifecycleIT {
 			.config(TestNodes.patient(CLUSTER, "lonely")
 				.set(Settings.JOIN_TIMEOUT, Duration.ZERO)
 				.set(Settings.QUORUM, 2)
+				.set(Settings.ALLOW_UNENCRYPTED, true)
 				.build())
 			.seedProvider(() -> {
 				throw new IllegalStateException("planted");

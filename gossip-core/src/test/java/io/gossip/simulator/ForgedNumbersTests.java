@@ -6,14 +6,15 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 
+import io.gossip.Address;
 import io.gossip.Codec;
 import io.gossip.MemberState;
 import io.gossip.MessagesMissed;
 import io.gossip.Topic;
 import io.gossip.internal.counters.Counter;
 import io.gossip.internal.counters.DropReason;
-import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.membership.VersionWindow;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.simulator.internal.SimulatedCluster;
@@ -77,6 +78,10 @@ class ForgedNumbersTests {
 	void aMemberOutlivesAFrameWithAHugeVersion(MemberState state, int incarnation, int contentVersion,
 			boolean restarts) {
 		this.forger.record(state, incarnation, contentVersion);
+		this.world.run(Duration.ofNanos(1));
+		Address held = this.world.node(0).view().find(this.victim.id()).orElseThrow().member().address();
+		assertThat(!held.equals(this.victim.address())).as("the forgery is believed unless it is a tombstone")
+			.isEqualTo(state.isIn());
 		run(1);
 		if (restarts) {
 			this.victim.restart();
@@ -127,6 +132,10 @@ class ForgedNumbersTests {
 	void aValueWithATimestampOfTheFutureCanBeOverwritten(long timestamp) {
 		this.forger.value("mode", "forged", timestamp);
 		run(1);
+		assertThat(this.world.node(0).cluster().values().get("mode").isPresent()
+				|| this.world.statistics().drops(DropReason.IMPLAUSIBLE) > 0)
+			.as("the forgery has arrived")
+			.isTrue();
 		this.world.node(0).cluster().values().put("mode", "real");
 		run(1);
 		assertThat(honest()).allSatisfy((node) -> assertThat(node.cluster().values().get("mode")).contains("real"));

@@ -10,7 +10,7 @@ import io.gossip.Address;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.config.Settings;
-import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.protocol.wire.MessageType;
 import io.gossip.internal.protocol.wire.PacketEncoder;

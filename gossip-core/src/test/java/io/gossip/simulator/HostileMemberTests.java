@@ -12,7 +12,7 @@ import io.gossip.MemberState;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.internal.counters.DropReason;
-import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.invariant.Invariants;
 import io.gossip.simulator.internal.world.Node;

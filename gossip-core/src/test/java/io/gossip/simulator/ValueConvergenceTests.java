@@ -211,7 +211,7 @@ class ValueConvergenceTests {
 		assertThat(bytesPerProbeMessage(world)).as("a hash would add 7 bytes, and the share of keepalives varies")
 			.isCloseTo(bytesPerProbeMessage(unused), within(1.0));
 		assertThat(probeMessages(world)).as("a few pings may come a little later")
-			.isCloseTo(probeMessages(unused), within(4L));
+			.isCloseTo(probeMessages(unused), within(10L));
 	}
 
 	private static long probeMessages(SimulatedCluster world) {

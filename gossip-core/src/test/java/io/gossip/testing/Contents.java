@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
 
+import io.gossip.internal.protocol.wire.MemberContent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +28,9 @@ public final class Contents {
 			return value.getClass().getSimpleName() + Arrays.stream(value.getClass().getRecordComponents())
 				.map((component) -> of(read(value, component)))
 				.toList();
+		}
+		if (object instanceof MemberContent content) {
+			return Long.toHexString(content.digestHigh());
 		}
 		if (object instanceof Optional<?> optional) {
 			return of(optional.orElse(null));

@@ -10,7 +10,7 @@ import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.NodeId;
 import io.gossip.Zone;
-import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.wire.MemberRecord;
 
 /** Creates members and events from the number of a member. */
 public final class Events {

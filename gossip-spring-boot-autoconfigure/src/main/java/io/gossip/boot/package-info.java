@@ -6,7 +6,7 @@
  *
  * <h2>Configuration</h2>
  * <p>
- * No property is required. {@link io.gossip.config.Settings} and
+ * On a single host, no property is required. {@link io.gossip.config.Settings} and
  * {@link io.gossip.boot.autoconfigure.GossipProperties} describe them all.
  *
  * <pre>

@@ -42,9 +42,9 @@ final class DemoStranger {
 	 * @param receivers the nodes that get the packets
 	 */
 	void remove(MemberStatus victim, List<DemoNode> receivers) {
-		PacketEncoder packet = forge(victim);
 		try (DatagramSocket socket = new DatagramSocket()) {
 			for (DemoNode receiver : receivers) {
+				PacketEncoder packet = forge(victim, receiver);
 				InetSocketAddress to = new InetSocketAddress(InetAddress.getLoopbackAddress(),
 						receiver.gossipAddress().port());
 				for (int sent = 0; sent < PACKETS; sent++) {
@@ -57,7 +57,7 @@ final class DemoStranger {
 		}
 	}
 
-	private PacketEncoder forge(MemberStatus victim) {
+	private PacketEncoder forge(MemberStatus victim, DemoNode receiver) {
 		CRC32C clusterId = new CRC32C();
 		clusterId.update(this.cluster.getBytes(StandardCharsets.UTF_8));
 		long id = victim.member().id().value();
@@ -65,6 +65,7 @@ final class DemoStranger {
 		int incarnation = Math.toIntExact(victim.incarnation()) + 1;
 		PacketEncoder packet = new PacketEncoder(new PacketScratch(PACKET_BYTES), (int) clusterId.getValue());
 		packet.start(PACKET_BYTES, 0, id, startId, incarnation);
+		packet.receiver(receiver.statusOf(receiver).orElseThrow().member().startId());
 		packet.liveness(id, MemberState.LEFT, incarnation, startId, 0, 0);
 		return packet;
 	}

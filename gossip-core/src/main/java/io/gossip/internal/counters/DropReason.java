@@ -160,6 +160,12 @@ public enum DropReason {
 	RATE_LIMIT,
 
 	/**
+	 * This node has stopped sending to a member that has never answered it. The member
+	 * may have been invented, or advertise a wrong address.
+	 */
+	SILENT_ADDRESS,
+
+	/**
 	 * This node declined to send a snapshot of all member records to a joining node,
 	 * which then asks another member or retries later.
 	 */

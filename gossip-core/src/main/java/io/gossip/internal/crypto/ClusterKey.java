@@ -78,7 +78,7 @@ public final class ClusterKey {
 
 	/**
 	 * Returns the key that encrypts the datagrams of a session. A node begins a new
-	 * session when it starts, and when it changes its key.
+	 * session when it starts.
 	 * @param buffer the buffer with the random bytes that identify the session
 	 * @param offset the position of the first of these bytes
 	 */

@@ -15,10 +15,7 @@ public final class ConnectionHello {
 	/** The length of a hello. */
 	public static final int BYTES = 37;
 
-	/**
-	 * The first byte of a hello. Unencrypted connections begin with the length of a
-	 * frame, whose first byte is never that high.
-	 */
+	/** The first byte of a hello with keys. */
 	public static final int MARK = DatagramEncryptor.MARK;
 
 	private static final int KEYS_MAX = 2;

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DatagramDecryptor {
 
-	private List<ClusterKey> keys;
+	private final List<ClusterKey> keys;
 
 	private final int sessionsMax;
 
@@ -60,14 +60,6 @@ public final class DatagramDecryptor {
 		/** The key that is derived from {@link #key} for this session. */
 		private @Nullable SecretKey derived;
 
-	}
-
-	/**
-	 * Replaces the keys that this node has. The decryptor still remembers all sessions,
-	 * so it still rejects repeated datagrams.
-	 */
-	public void use(List<ClusterKey> newKeys) {
-		this.keys = List.copyOf(newKeys);
 	}
 
 	/**

@@ -18,7 +18,7 @@ import io.gossip.MemberEvent.Updated;
 import io.gossip.NodeEvent;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;
-import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import org.jspecify.annotations.Nullable;
 
 /**

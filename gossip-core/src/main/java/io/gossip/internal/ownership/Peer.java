@@ -20,6 +20,9 @@ final class Peer {
 
 	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
+	/** How often a statement is repeated, so that a forged one does not last. */
+	private static final long REFRESH_NANOS = TimeUnit.MINUTES.toNanos(1);
+
 	final boolean isWitness;
 
 	/**
@@ -60,6 +63,9 @@ final class Peer {
 
 	long sentNanos;
 
+	/** When the last report with the statement was sent. */
+	long fullSentNanos;
+
 	boolean wantsReply;
 
 	/** The member through which reports also travel, or null if the direct way works. */
@@ -97,6 +103,10 @@ final class Peer {
 
 	boolean isBehind() {
 		return this.confirmedVersion < this.dueVersion;
+	}
+
+	boolean isRefreshDue(long nowNanos) {
+		return takesPart() && !isBehind() && nowNanos - this.fullSentNanos >= REFRESH_NANOS;
 	}
 
 	/** Returns whether a report had to be repeated, and there still is no answer. */

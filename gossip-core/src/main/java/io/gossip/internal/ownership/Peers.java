@@ -158,9 +158,8 @@ final class Peers {
 		Peer peer = meet(nowNanos, sender);
 		peer.wantsReply |= report.wantsReply();
 		peer.relay = delivery.relay();
-		// After a forged report with a huge version, all real ones would look old to the
-		// peer.
-		// A report that names that version as its base replaces it.
+		// After a forged report with a huge version, all real ones would look old to
+		// the peer. A report that names that version as its base replaces it.
 		peer.forgedVersion = (report.confirmed() > this.version) ? report.confirmed() : 0;
 		if (peer.forgedVersion != 0) {
 			tellEverything(peer);
@@ -189,7 +188,7 @@ final class Peers {
 		}
 		for (Peer peer : this.present.values()) {
 			Statement statement = (takesPart && !peer.isWitness) ? adapt(own, peer, recent) : Statement.NONE;
-			if (!statement.equals(peer.told)) {
+			if (!statement.equals(peer.told) || (takesPart && peer.isRefreshDue(nowNanos))) {
 				peer.told = statement;
 				tellEverything(peer);
 			}
@@ -243,6 +242,9 @@ final class Peers {
 				new Report(this.service, nextVersion(), Math.max(peer.confirmedVersion, peer.forgedVersion),
 						peer.heardVersion, wantsReply, (isFull && !peer.isWitness) ? peer.told : null, records));
 		peer.wantsReply = false;
+		if (isFull) {
+			peer.fullSentNanos = nowNanos;
+		}
 		if (wantsReply) {
 			peer.unanswered++;
 			peer.sentNanos = nowNanos;

@@ -17,8 +17,8 @@ import io.gossip.config.Settings;
 import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.Finding.Rejected.Contact;
-import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.send.TokenBucket;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.protocol.wire.VersionRange;
 import io.gossip.internal.seeds.SeedResolver;
 import io.gossip.internal.support.Scheduler;
@@ -182,7 +182,8 @@ final class JoinMonitor {
 					+ rejected.reason().label() + "'. If it should be one: " + rejected.problem());
 		}
 		// A seed without encryption may be an instance that is about to be replaced.
-		if (isAskedSeed && rejected.reason() != DropReason.NOT_ENCRYPTED) {
+		if (isAskedSeed
+				&& (rejected.reason() == DropReason.UNKNOWN_KEY || rejected.reason() == DropReason.NOT_TRUSTED)) {
 			this.mismatch = rejected.problem();
 		}
 	}

@@ -12,6 +12,8 @@ import io.gossip.Address;
 import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.ServiceMetadata;
+import io.gossip.config.AdvancedSettings;
+import io.gossip.config.GossipConfig;
 import io.gossip.internal.events.MembershipLog;
 import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.support.Warning;
@@ -120,6 +122,23 @@ final class NetworkMonitor {
 		return finding.member() + " cannot reach this node at its advertised address " + own
 				+ ", although this node reaches it. Allow incoming TCP and UDP on that port, or correct"
 				+ " gossip.transport.advertise-address and gossip.transport.advertise-port.";
+	}
+
+	/** Warns once a cluster with certificates needs three quarters of the connections. */
+	void onClusterSize(int members, GossipConfig config) {
+		int needed = 2 * (members - 1);
+		int limit = config.get(AdvancedSettings.MAX_CONNECTIONS);
+		if (config.sslContext().isEmpty() || 4 * needed <= 3 * limit) {
+			this.warnings.clear(Warning.CONNECTIONS_LIMIT);
+		}
+		else if (!this.warnings.has(Warning.CONNECTIONS_LIMIT)) {
+			this.warnings.raise(Warning.CONNECTIONS_LIMIT,
+					"With certificates, this node needs two connections for each other member, and gossip."
+							+ AdvancedSettings.MAX_CONNECTIONS + " (" + limit + ") suffices for " + (limit / 2)
+							+ " members. The cluster has reached " + members
+							+ ". Raise the limit on all members, or use gossip.security.key, which needs"
+							+ " no connection between most of them.");
+		}
 	}
 
 	void onSharedAddress(Address address, List<Member> members) {

@@ -95,7 +95,7 @@ final class NodeDiagnostics implements Diagnostics, Counters.Owner {
 		NodeRun run = this.node.lastRun();
 		SecurityStatus status = (run != null) ? run.endpoint().security(run.state().view()) : null;
 		return (status != null) ? status
-				: NodeKeys.of(this.node.config).status(null, (run != null) ? run.state().view() : ClusterView.of(), 0);
+				: NodeKeys.of(this.node.config).status((run != null) ? run.state().view() : ClusterView.of(), 0);
 	}
 
 	@Override

@@ -47,8 +47,16 @@ public final class NodeLog {
 	 */
 	public void listening(Address bound, GossipConfig config) {
 		String reached = this.advertised.equals(bound) ? "" : ", and other members reach it at " + this.advertised;
-		LOGGER.info("Gossip node '{}' of cluster '{}' listens on {} (UDP and TCP){}", this.node, this.cluster, bound,
-				reached);
+		String protection = "";
+		if (config.isProtectedMode()) {
+			protection = ". It listens only on the loopback interface, because it has no key or certificates. For"
+					+ " members on other hosts, set gossip.security.key.";
+		}
+		else if (!config.isEncrypted()) {
+			protection = ". Its packets are not encrypted.";
+		}
+		LOGGER.info("Gossip node '{}' of cluster '{}' listens on {} ({}){}{}", this.node, this.cluster, bound,
+				config.sslContext().isPresent() ? "TCP with mutual TLS" : "UDP and TCP", reached, protection);
 		if ((this.advertised.isLoopback() && !bound.isLoopback()) || this.advertised.isLinkLocal()) {
 			LOGGER.info(
 					"Only members on the same {} can reach gossip node '{}' at {}. For others, set"
@@ -63,14 +71,6 @@ public final class NodeLog {
 						"The cluster is not protected yet, because this node also sends and accepts plaintext. Remove"
 								+ " gossip.security.accept-plaintext once all members have the key.");
 			}
-		}
-		else if (!config.isEncrypted() && !bound.isLoopback()) {
-			// This is only logged, because a trusted network is a valid choice. Health
-			// shows it as a detail.
-			LOGGER.warn(
-					"Gossip has no authentication: any process that can reach {} can join or disturb cluster '{}'. Set"
-							+ " gossip.security.key, or keep the port within a trusted network.",
-					bound, this.cluster);
 		}
 	}
 
@@ -88,7 +88,7 @@ public final class NodeLog {
 	}
 
 	/** Logs the ids of the one or two keys that encrypt the packets of this node. */
-	public void encrypts(List<ClusterKey> keys) {
+	private void encrypts(List<ClusterKey> keys) {
 		LOGGER.info("Gossip node '{}' encrypts its packets with {}", this.node,
 				(keys.size() == 1) ? "key " + keys.get(0) : "keys " + keys.get(0) + " and " + keys.get(1));
 	}

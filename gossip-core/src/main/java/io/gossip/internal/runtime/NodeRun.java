@@ -234,8 +234,8 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 			}
 		}
 		this.state = new PublishedState(engine);
-		this.endpoint.open(new Transport.Host(this.node.id(), this.driver, () -> state().view(), this.log,
-				this::onFinding, this::onMoved, this.node::revoked));
+		this.endpoint
+			.open(new Transport.Host(this.driver, this.log, this::onFinding, this::onMoved, this.node::revoked));
 		this.driver.open(engine);
 		this.values = engine.values();
 		if (previous == null) {
@@ -430,6 +430,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 		if (published.view() != view && engine.phase() == NodePhase.JOINED) {
 			this.ownership.onView();
 			this.node.sentinels.onView(published.view());
+			this.networkMonitor.onClusterSize(published.view().size(), this.node.config);
 			if (view.size() <= 1 && published.view().size() > 1) {
 				this.joinMonitor.onCompany();
 				this.driver.input(GossipEngine::catchUp);
@@ -450,6 +451,9 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 				this.joinMonitor.onJoined(arrival.member());
 			}
 			this.partitionMonitor.onEvent(events.get(i));
+			if (events.get(i) instanceof MemberEvent.Failed failed && isShutOut(failed.member())) {
+				this.partitionMonitor.onEnded(failed.member());
+			}
 			publish(events.get(i));
 		}
 		if (phase != previous) {
@@ -461,6 +465,11 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 		if (this.keeper != null) {
 			this.keeper.keep(engine.incarnation(), engine.self().contentVersion(), engine.values());
 		}
+	}
+
+	/** The silence of such a member says nothing about the network. */
+	private boolean isShutOut(Member member) {
+		return this.node.config.sslContext().isPresent() && this.node.revoked().contains(member.name());
 	}
 
 	@Override

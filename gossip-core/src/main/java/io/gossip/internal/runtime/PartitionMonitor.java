@@ -24,7 +24,7 @@ import io.gossip.Zone;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.events.MembershipLog;
-import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warning;
 import io.gossip.internal.support.Warnings;

@@ -11,8 +11,8 @@ import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.NodePhase;
 import io.gossip.diagnostics.NodeStatus;
-import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -25,6 +25,7 @@ public final class SendErrors {
 		return switch (reason) {
 			case NOT_READY -> notJoined(action, phase);
 			case UNKNOWN_MEMBER -> new GossipException(cannot + "the receiver is not a member in this node's view");
+			case SILENT_ADDRESS -> new GossipException(cannot + "the receiver has never answered at its address");
 			case MESSAGE_RATE_LIMIT ->
 				limit(AdvancedSettings.MAX_BROADCASTS_PER_SECOND, cannot + "this node has reached ");
 			case VALUES_LIMIT -> new GossipException.LimitReached("cluster values", cannot

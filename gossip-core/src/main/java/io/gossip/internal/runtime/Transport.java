@@ -10,7 +10,6 @@ import java.util.function.Supplier;
 import io.gossip.Address;
 import io.gossip.ClusterView;
 import io.gossip.GossipException;
-import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.diagnostics.SecurityStatus;
@@ -102,16 +101,14 @@ public interface Transport {
 	/**
 	 * The node that an endpoint serves.
 	 *
-	 * @param id the identity of the node
 	 * @param inbound receives the packets
-	 * @param view returns the current view
 	 * @param log reports addresses, keys and certificates
 	 * @param findings receives the rejected peers, on the node thread
 	 * @param onMoved receives each new advertised address, on the node thread
 	 * @param revoked returns the names whose certificates are refused
 	 */
-	record Host(NodeId id, Inbound inbound, Supplier<ClusterView> view, NodeLog log, Consumer<Finding> findings,
-			Consumer<Address> onMoved, Supplier<Set<String>> revoked) {
+	record Host(Inbound inbound, NodeLog log, Consumer<Finding> findings, Consumer<Address> onMoved,
+			Supplier<Set<String>> revoked) {
 	}
 
 }

@@ -52,8 +52,8 @@ final class ViewLeaves {
 		int[] hashes = new int[LEAVES];
 		for (MemberStatus status : view.all().stream().filter((each) -> each.state().isIn()).toList()) {
 			long id = status.member().id().value();
-			long part = ViewHash.part(id, status.member().startId(), status.member().contentVersion());
-			hashes[leafOf(id)] ^= ViewHash.fold(ViewHash.digestPart(part, status.state().ordinal()));
+			hashes[leafOf(id)] ^= ViewHash
+				.fold(ViewHash.mix(ViewHash.part(status.member()) + status.state().ordinal()));
 		}
 		for (int hash : hashes) {
 			to.putInt(hash);

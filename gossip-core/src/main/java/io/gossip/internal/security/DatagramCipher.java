@@ -1,15 +1,12 @@
 package io.gossip.internal.security;
 
-import java.util.List;
 import java.util.random.RandomGenerator;
 
 import io.gossip.Address;
-import io.gossip.internal.crypto.ClusterKey;
 import io.gossip.internal.crypto.DatagramDecryptor;
 import io.gossip.internal.crypto.DatagramEncryptor;
 import io.gossip.internal.crypto.DecryptResult;
 import io.gossip.internal.crypto.EncryptingSources;
-import io.gossip.internal.protocol.wire.PacketHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,13 +19,11 @@ public final class DatagramCipher {
 
 	private final NodeKeys keys;
 
-	private final RandomGenerator random;
-
 	private final DatagramDecryptor decryptor;
 
 	private final EncryptingSources<Address> encryptingSources;
 
-	private @Nullable DatagramEncryptor encryptor;
+	private final @Nullable DatagramEncryptor encryptor;
 
 	/**
 	 * Creates the cipher of a run.
@@ -37,15 +32,9 @@ public final class DatagramCipher {
 	 */
 	public DatagramCipher(NodeKeys keys, RandomGenerator random, int membersMax) {
 		this.keys = keys;
-		this.random = random;
 		this.decryptor = new DatagramDecryptor(keys.all(), 2 * membersMax);
 		this.encryptingSources = new EncryptingSources<>(2 * membersMax);
 		this.encryptor = keys.isEncrypted() ? new DatagramEncryptor(keys.all(), random) : null;
-	}
-
-	/** Encrypts all further datagrams with a key of the ring. */
-	public void encryptWith(ClusterKey key) {
-		this.encryptor = new DatagramEncryptor(List.of(key), this.random);
 	}
 
 	/** Returns the decrypting side, which knows the last datagram and the sessions. */
@@ -53,10 +42,7 @@ public final class DatagramCipher {
 		return this.decryptor;
 	}
 
-	/**
-	 * Begins a datagram, and returns in how many copies it is sent. There is none while a
-	 * node with a certificate has not obtained a key yet.
-	 */
+	/** Begins a datagram, and returns in how many copies it is sent. */
 	public int begin() {
 		int plaintext = this.keys.acceptsPlaintext() ? 1 : 0;
 		if (this.encryptor == null) {
@@ -73,12 +59,11 @@ public final class DatagramCipher {
 	 * @return the length of the copy
 	 */
 	public int encrypt(int copy, byte[] buffer, int offset, int length, byte[] target) {
-		if (this.encryptor == null) {
+		if (this.encryptor == null || copy == this.encryptor.copies()) {
 			System.arraycopy(buffer, offset, target, 0, length);
 			return length;
 		}
-		return (copy < this.encryptor.copies()) ? this.encryptor.encrypt(copy, buffer, offset, length, target)
-				: PacketHeader.copyWithoutReceiver(buffer, offset, length, target);
+		return this.encryptor.encrypt(copy, buffer, offset, length, target);
 	}
 
 	/**

@@ -45,7 +45,7 @@ public record NodeCertificate(SSLContext context, X509Certificate certificate) {
 		catch (CertificateExpiredException | CertificateNotYetValidException ex) {
 			throw notValidNow(ex);
 		}
-		PeerIdentity identity = PeerIdentity.of(certificate, node.get(Settings.CLUSTER));
+		PeerIdentity identity = PeerIdentity.of(new Certificate[] { certificate }, node.get(Settings.CLUSTER));
 		if (!identity.names().contains(node.find(Settings.NODE_NAME).orElse(null))) {
 			throw new InvalidSettingException(SETTING,
 					"a bundle with a certificate for "
@@ -107,8 +107,7 @@ public record NodeCertificate(SSLContext context, X509Certificate certificate) {
 	}
 
 	private static SSLEngine engine(SSLContext context, boolean isOpener) {
-		// An engine without the address of the peer resumes no earlier session, so each
-		// connection checks both certificates.
+		// An engine without the address of the peer never asks to resume a session.
 		SSLEngine engine = context.createSSLEngine();
 		engine.setUseClientMode(isOpener);
 		engine.setNeedClientAuth(!isOpener);

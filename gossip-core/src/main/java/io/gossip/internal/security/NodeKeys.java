@@ -9,8 +9,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.SecurityStatus;
 import io.gossip.internal.crypto.ClusterKey;
-import io.gossip.internal.protocol.MemberRecord;
-import org.jspecify.annotations.Nullable;
+import io.gossip.internal.protocol.wire.MemberRecord;
 
 /**
  * The keys in the settings of a node: first {@code security.key}, then
@@ -26,22 +25,18 @@ public record NodeKeys(List<ClusterKey> all, boolean acceptsPlaintext) {
 	/** Stands for a node without a key or certificate. It accepts only plaintext. */
 	public static final NodeKeys NONE = new NodeKeys(List.of(), true);
 
-	/**
-	 * Stands for a node with a certificate. Such nodes create and exchange the keys for
-	 * their datagrams by themselves. These keys form a
-	 * {@link io.gossip.internal.crypto.KeyRing}.
-	 */
-	private static final NodeKeys OF_RING = new NodeKeys(List.of(), false);
+	/** Stands for a node with a certificate, which leaves encryption to TLS. */
+	private static final NodeKeys CERTIFICATE = new NodeKeys(List.of(), false);
 
 	/** Returns whether the node has a certificate instead of a shared key. */
-	boolean areOfRing() {
+	private boolean hasCertificate() {
 		return !isEncrypted() && !this.acceptsPlaintext;
 	}
 
 	/** Returns the keys in the settings of a node that starts. */
 	public static NodeKeys of(GossipConfig config) {
 		if (config.sslContext().isPresent()) {
-			return OF_RING;
+			return CERTIFICATE;
 		}
 		List<ClusterKey> keys = Stream.of(Settings.KEY, Settings.PREVIOUS_KEY)
 			.flatMap((setting) -> config.find(setting).stream())
@@ -50,13 +45,10 @@ public record NodeKeys(List<ClusterKey> all, boolean acceptsPlaintext) {
 		return keys.isEmpty() ? NONE : new NodeKeys(keys, config.get(Settings.ACCEPT_PLAINTEXT));
 	}
 
-	/**
-	 * Describes the keys by their ids. Any thread may call this method.
-	 * @param ofRing the current key of a node with a certificate, or null
-	 */
-	public SecurityStatus status(@Nullable ClusterKey ofRing, ClusterView view, int sessions) {
-		List<ClusterKey> keys = (ofRing != null) ? List.of(ofRing) : this.all;
-		return new SecurityStatus(isEncrypted() || areOfRing(), keys.isEmpty() ? null : keys.get(0).toString(),
+	/** Describes the keys by their ids. Any thread may call this method. */
+	public SecurityStatus status(ClusterView view, int sessions) {
+		List<ClusterKey> keys = this.all;
+		return new SecurityStatus(isEncrypted() || hasCertificate(), keys.isEmpty() ? null : keys.get(0).toString(),
 				(keys.size() < 2) ? null : keys.get(1).toString(), isEncrypted() && this.acceptsPlaintext,
 				lacking(view), sessions);
 	}

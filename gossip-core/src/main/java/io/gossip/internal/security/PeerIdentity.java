@@ -1,13 +1,16 @@
 package io.gossip.internal.security;
 
 import java.nio.ByteBuffer;
+import java.security.cert.Certificate;
 import java.security.cert.CertificateParsingException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.gossip.NodeId;
 import io.gossip.internal.protocol.wire.PacketHeader;
@@ -21,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param names the names in the certificate
  * @param ids the identities of nodes with these names
  * @param clusterId the number by which packets identify the cluster
- * @param end when the certificate expires
+ * @param end when the certificate or one of its issuers expires
  * @param isForBothSides whether the certificate may both open and accept connections
  */
 public record PeerIdentity(List<String> names, List<Long> ids, int clusterId, Instant end, boolean isForBothSides) {
@@ -42,8 +45,16 @@ public record PeerIdentity(List<String> names, List<Long> ids, int clusterId, In
 	 */
 	private static final int NAMES_MAX = 64;
 
-	/** Returns the identities in a certificate, none if it cannot be read. */
-	public static PeerIdentity of(X509Certificate certificate, String cluster) {
+	/**
+	 * Returns the identities in a certificate, none if it cannot be read.
+	 * @param chain the certificate, followed by those of its issuers
+	 */
+	public static PeerIdentity of(Certificate[] chain, String cluster) {
+		X509Certificate certificate = (X509Certificate) chain[0];
+		Instant end = Stream.of(chain)
+			.map((each) -> ((X509Certificate) each).getNotAfter().toInstant())
+			.min(Comparator.naturalOrder())
+			.orElseThrow();
 		List<String> names = new ArrayList<>();
 		boolean isForBothSides = false;
 		try {
@@ -62,7 +73,7 @@ public record PeerIdentity(List<String> names, List<Long> ids, int clusterId, In
 		names.removeIf((name) -> name.contains("*") || !Names.isValid(name));
 		return new PeerIdentity(List.copyOf(names),
 				names.stream().map((name) -> NodeId.ofName(cluster, name).value()).toList(),
-				PacketHeader.clusterIdOf(cluster), certificate.getNotAfter().toInstant(), isForBothSides);
+				PacketHeader.clusterIdOf(cluster), end, isForBothSides);
 	}
 
 	/**

@@ -33,8 +33,6 @@ public final class RejectedPeers {
 	/** The ids of the keys in the settings of this node, or empty if there are none. */
 	private final String own;
 
-	private final boolean hasCertificate;
-
 	private final Consumer<Finding> findings;
 
 	/** By address: how many datagrams from it were refused in a row. */
@@ -42,7 +40,6 @@ public final class RejectedPeers {
 
 	public RejectedPeers(NodeKeys keys, Consumer<Finding> findings) {
 		this.own = ids(keys.all().stream().map(ClusterKey::id).toList());
-		this.hasCertificate = keys.areOfRing();
 		this.findings = findings;
 	}
 
@@ -99,11 +96,21 @@ public final class RejectedPeers {
 	 */
 	public void notEncrypted(Address peer, boolean isAsked) {
 		report(peer, DropReason.NOT_ENCRYPTED, contact(isAsked),
-				peer + (isAsked ? " has no key or is not a gossip port" : " sends plaintext") + ", but this node has "
-						+ (this.hasCertificate ? "a certificate. Set " + SSL_BUNDLE + " there."
-								: "key " + this.own
-										+ ". Set gossip.security.key there. To encrypt a cluster that is already"
-										+ " running, follow the steps in the security guide."));
+				peer + (isAsked ? " has no key" : " sends plaintext") + ", but this node has key " + this.own
+						+ ". Set gossip.security.key there. To encrypt a cluster that is already"
+						+ " running, follow the steps in the security guide.");
+	}
+
+	/** Describes a peer that has answered the hello of this node with something else. */
+	public void noHello(Address peer) {
+		report(peer, DropReason.MALFORMED, Contact.ASKED,
+				peer + " is not a gossip port, or uses certificates. Check the address, and set " + SSL_BUNDLE
+						+ " on all members or on none.");
+	}
+
+	/** Reports a peer that has declined the hello of this node. */
+	public void otherCluster(Address peer) {
+		this.findings.accept(new Finding.OtherCluster(peer));
 	}
 
 	/**

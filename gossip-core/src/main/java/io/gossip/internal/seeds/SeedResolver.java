@@ -7,7 +7,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import io.gossip.Address;
 import io.gossip.config.InvalidSettingException;
@@ -214,8 +213,15 @@ public final class SeedResolver {
 
 	private List<InetAddress> addresses(String text, String host, SeedAnswer answer) {
 		try {
-			InetAddress[] found = this.lookup.addresses(host);
-			return Stream.of(found).limit(SeedAnswer.ADDRESSES_MAX).toList();
+			List<InetAddress> found = List.of(this.lookup.addresses(host));
+			// 'localhost' is often both 127.0.0.1 and ::1. A node that is bound to one of
+			// them cannot reach the other, and would wait for it as for a silent seed.
+			InetAddress bound = this.own.get().bound();
+			boolean isOwnLoopback = bound.isLoopbackAddress() && found.contains(bound);
+			return found.stream()
+				.filter((address) -> !isOwnLoopback || address.getAddress().length == bound.getAddress().length)
+				.limit(SeedAnswer.ADDRESSES_MAX)
+				.toList();
 		}
 		catch (UnknownHostException ex) {
 			answer.problem(text, "cannot be resolved" + (text.contains(host) ? "" : ": no host " + host));

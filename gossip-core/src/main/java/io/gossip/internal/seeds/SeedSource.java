@@ -12,6 +12,12 @@ public sealed interface SeedSource {
 
 	/** A host. If it has several addresses, each of them is a seed. */
 	record Host(SeedAddress address) implements SeedSource {
+
+		/** Returns the name or the IP address, without brackets. */
+		public String name() {
+			return this.address.host();
+		}
+
 	}
 
 	/** A service, given by the full domain name of its SRV records. */

@@ -66,6 +66,11 @@ public enum Warning {
 	/** Some members answer only over TCP. */
 	TCP_ONLY(null),
 
+	/**
+	 * A cluster with certificates will soon need more connections than a node may have.
+	 */
+	CONNECTIONS_LIMIT(null),
+
 	/** This node does not keep up with its packets. */
 	OVERLOADED(Duration.ofMinutes(2)),
 

@@ -17,11 +17,12 @@ import org.slf4j.LoggerFactory;
  * A TCP and a UDP socket that are bound to one port number.
  *
  * @param connections the TCP socket
- * @param datagrams the UDP socket
+ * @param datagrams the UDP socket, or null for a node with a certificate
  * @param host the bound address, which may be a wildcard
  * @param port the port number
  */
-public record BoundPort(ServerSocketChannel connections, DatagramChannel datagrams, InetAddress host, int port) {
+public record BoundPort(ServerSocketChannel connections, @Nullable DatagramChannel datagrams, InetAddress host,
+		int port) {
 
 	/**
 	 * The maximum number of free TCP ports to try if the settings allow any port. The
@@ -45,7 +46,7 @@ public record BoundPort(ServerSocketChannel connections, DatagramChannel datagra
 		for (int i = 0; i < tries; i++) {
 			int port = (transport.get(Settings.PORT) == 0) ? 0 : transport.get(Settings.PORT) + i;
 			try {
-				return bind(host, port);
+				return bind(host, port, transport.sslContext().isEmpty());
 			}
 			catch (BindException ex) {
 				last = ex;
@@ -59,14 +60,16 @@ public record BoundPort(ServerSocketChannel connections, DatagramChannel datagra
 		throw new GossipException.PortInUse(transport.get(Settings.PORT), message(host, transport, last), last);
 	}
 
-	private static BoundPort bind(InetAddress host, int port) throws IOException {
+	private static BoundPort bind(InetAddress host, int port, boolean usesUdp) throws IOException {
 		ServerSocketChannel connections = ServerSocketChannel.open();
 		DatagramChannel datagrams = null;
 		try {
 			connections.bind(new InetSocketAddress(host, port), BACKLOG);
 			int bound = ((InetSocketAddress) connections.getLocalAddress()).getPort();
-			datagrams = DatagramChannel.open();
-			datagrams.bind(new InetSocketAddress(host, bound));
+			if (usesUdp) {
+				datagrams = DatagramChannel.open();
+				datagrams.bind(new InetSocketAddress(host, bound));
+			}
 			return new BoundPort(connections, datagrams, host, bound);
 		}
 		catch (IOException | RuntimeException ex) {

@@ -40,16 +40,14 @@ final class CertificateWatch {
 	/**
 	 * Checks whether the certificate was renewed or expires soon. A timer calls this
 	 * method at short intervals.
-	 * @return whether the node has begun to use another bundle since the last call
 	 */
-	boolean onTimer() {
+	void onTimer() {
 		if (this.certificate.isReplaced()) {
 			this.executor.execute(this::refresh);
 		}
 		NodeCertificate previous = this.current;
 		this.current = this.certificate.get();
-		boolean isNew = !this.current.equals(previous);
-		if (isNew) {
+		if (!this.current.equals(previous)) {
 			this.hasWarned = false;
 			this.log.certificateReplaced(this.current.end());
 		}
@@ -57,12 +55,6 @@ final class CertificateWatch {
 			this.hasWarned = true;
 			this.log.certificateEnds(this.current.end());
 		}
-		return isNew;
-	}
-
-	/** Returns whether the certificate of this node has not expired. */
-	boolean isValid() {
-		return this.clock.instant().isBefore(this.current.end());
 	}
 
 	private void refresh() {

@@ -1,8 +1,8 @@
 package io.gossip.internal.transport;
 
-import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelOutboundInvoker;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,7 +19,7 @@ final class ClosedQuietly {
 	private ClosedQuietly() {
 	}
 
-	static void close(Channel channel) {
+	static void close(ChannelOutboundInvoker channel) {
 		channel.close().addListener(ON_CLOSED);
 	}
 

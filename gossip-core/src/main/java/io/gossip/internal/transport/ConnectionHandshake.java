@@ -1,100 +1,185 @@
 package io.gossip.internal.transport;
 
-import java.util.List;
-import java.util.random.RandomGenerator;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.function.Consumer;
 
-import io.gossip.internal.security.NodeKeys;
-import io.gossip.internal.crypto.ConnectionHello;
+import io.gossip.Address;
 import io.gossip.internal.crypto.ConnectionCipher;
+import io.gossip.internal.crypto.ConnectionHello;
 import io.netty.buffer.ByteBuf;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first messages on a connection. Each side sends a hello with the ids of its keys,
- * and both agree on one key. If this node has no key, there is no handshake, and frames
- * are not encrypted.
+ * The exchange of hellos with which every connection without TLS begins. With a shared
+ * key, the two sides agree on a key, and otherwise they compare their clusters.
+ *
+ * <p>
+ * Peers choose the addresses to which this node connects, and much of what its frames
+ * contain. A hello contains nothing that they can choose, so they cannot use this node to
+ * send commands to a database, for example.
  */
 final class ConnectionHandshake {
 
-	private final NodeKeys keys;
+	/** The first byte of a hello without a key. */
+	private static final byte PLAINTEXT = (byte) 0x80;
+
+	/** The second byte of a hello without a key has one of these three values. */
+	private static final byte REQUEST = 0;
+
+	private static final byte ACCEPTED = 1;
+
+	private static final byte DECLINED = 2;
+
+	private final ConnectionSecurity security;
+
+	private final Address peer;
 
 	private final boolean isOpener;
 
-	/** The hello that this node sends, or null if it sends none. */
-	private final byte @Nullable [] own;
+	private final Consumer<byte[]> sender;
 
-	private final byte[] others = new byte[ConnectionHello.BYTES];
+	private final ByteBuffer received = ByteBuffer.allocate(ConnectionHello.BYTES);
 
-	private int othersLength;
+	private byte[] sent = {};
 
 	private @Nullable ConnectionCipher cipher;
 
-	/**
-	 * Creates the handshake of a new connection.
-	 * @param keys the keys of this node
-	 * @param random the source of the random bytes in the hello
-	 * @param isOpener whether this side has opened the connection
-	 * @param isEncrypted whether this node sends a hello; false if the peer has no key
-	 */
-	ConnectionHandshake(NodeKeys keys, RandomGenerator random, boolean isOpener, boolean isEncrypted) {
-		this.keys = keys;
+	private boolean isComplete;
+
+	ConnectionHandshake(ConnectionSecurity security, Address peer, boolean isOpener, Consumer<byte[]> sender) {
+		this.security = security;
+		this.peer = peer;
 		this.isOpener = isOpener;
-		this.own = isEncrypted ? ConnectionHello.of(keys.all(), random) : null;
+		this.sender = sender;
 	}
 
-	/** The progress of a handshake. */
-	enum Progress {
-
-		/** The hello of the other side has not arrived completely. */
-		WAITING,
-
-		/** Both sides have sent a hello, and they have a key in common. */
-		AGREED,
-
-		/** The other side does not send a hello, and this node accepts that. */
-		OPEN,
-
-		/** The other side does not send a hello, and this node does not accept that. */
-		NOT_ENCRYPTED,
-
-		/** The two sides have no key in common. */
-		UNKNOWN_KEY
-
+	/** Sends the first hello, if this side has opened the connection. */
+	void begin() {
+		if (this.isOpener) {
+			send(hasKey() ? keyedHello() : plaintextHello(REQUEST));
+		}
 	}
 
-	/** Returns the hello that this node sends, or null if it sends none. */
-	byte @Nullable [] own() {
-		return this.own;
+	/** Returns whether frames may follow. */
+	boolean isComplete() {
+		return this.isComplete;
 	}
 
 	/** Returns the cipher of the frames, or null if they are not encrypted. */
-	@Nullable ConnectionCipher encrypt() {
+	@Nullable ConnectionCipher cipher() {
 		return this.cipher;
 	}
 
-	/** Returns the key ids in the hello of the other side, which must be complete. */
-	List<Integer> othersKeyIds() {
-		return ConnectionHello.keyIds(this.others);
+	/**
+	 * Reads the hellos of the peer, and answers them. Later bytes remain in the buffer.
+	 * @return why the connection must end, or null
+	 */
+	@Nullable Ending read(ByteBuf bytes) {
+		Ending failure = null;
+		while (bytes.isReadable() && !this.isComplete && failure == null) {
+			this.received.put(bytes.readByte());
+			byte mark = this.received.get(0);
+			if (mark != PLAINTEXT && mark != (byte) ConnectionHello.MARK) {
+				failure = onJunk();
+			}
+			else if (!this.received.hasRemaining()) {
+				byte[] hello = this.received.clear().array();
+				failure = this.isOpener ? onAnswer(hello) : onRequest(hello);
+			}
+		}
+		return failure;
 	}
 
-	/** Reads bytes of the other side's hello. Bytes after it remain in the buffer. */
-	Progress read(ByteBuf bytes) {
-		byte[] hello = this.own;
-		if (hello == null) {
-			return Progress.OPEN;
+	private @Nullable Ending onRequest(byte[] hello) {
+		boolean isKeyed = hello[0] != PLAINTEXT;
+		if (isKeyed && !hasKey()) {
+			// While a cluster gets its first key, the peer now asks again without it.
+			send(plaintextHello(DECLINED));
+			return null;
 		}
-		if (this.othersLength == 0 && bytes.getUnsignedByte(bytes.readerIndex()) != ConnectionHello.MARK) {
-			return (this.keys.acceptsPlaintext() && !this.isOpener) ? Progress.OPEN : Progress.NOT_ENCRYPTED;
+		if (isKeyed || !this.security.keys().acceptsPlaintext()) {
+			// Answer even without a common key, so that the peer can log both key ids.
+			send(keyedHello());
+			return isKeyed ? agree(hello) : notEncrypted();
 		}
-		int chunk = Math.min(bytes.readableBytes(), ConnectionHello.BYTES - this.othersLength);
-		bytes.readBytes(this.others, this.othersLength, chunk);
-		this.othersLength += chunk;
-		if (this.othersLength < ConnectionHello.BYTES) {
-			return Progress.WAITING;
+		this.isComplete = Arrays.equals(hello, plaintextHello(REQUEST));
+		send(plaintextHello(this.isComplete ? ACCEPTED : DECLINED));
+		return this.isComplete ? null : Ending.OTHER_CLUSTER;
+	}
+
+	private @Nullable Ending onAnswer(byte[] hello) {
+		if (Arrays.equals(hello, this.sent)) {
+			return onJunk();
 		}
-		this.cipher = this.isOpener ? ConnectionHello.agree(this.keys.all(), hello, this.others, true)
-				: ConnectionHello.agree(this.keys.all(), this.others, hello, false);
-		return (this.cipher != null) ? Progress.AGREED : Progress.UNKNOWN_KEY;
+		if (hello[0] != PLAINTEXT) {
+			return agree(hello);
+		}
+		if (!this.security.keys().acceptsPlaintext()) {
+			return notEncrypted();
+		}
+		if (this.sent[0] != PLAINTEXT) {
+			send(plaintextHello(REQUEST));
+			return null;
+		}
+		this.isComplete = Arrays.equals(hello, plaintextHello(ACCEPTED));
+		if (this.isComplete) {
+			return null;
+		}
+		this.security.rejected().otherCluster(this.peer);
+		return Ending.OTHER_CLUSTER;
+	}
+
+	private @Nullable Ending agree(byte[] hello) {
+		if (this.sent[0] != PLAINTEXT) {
+			this.cipher = ConnectionHello.agree(this.security.keys().all(), this.isOpener ? this.sent : hello,
+					this.isOpener ? hello : this.sent, this.isOpener);
+		}
+		this.isComplete = this.cipher != null;
+		if (this.isComplete) {
+			return null;
+		}
+		this.security.rejected().unknownKey(this.peer, ConnectionHello.keyIds(hello), this.isOpener);
+		return Ending.UNKNOWN_KEY;
+	}
+
+	private Ending notEncrypted() {
+		this.security.rejected().notEncrypted(this.peer, this.isOpener);
+		return Ending.NOT_ENCRYPTED;
+	}
+
+	private Ending onJunk() {
+		if (this.isOpener) {
+			this.security.rejected().noHello(this.peer);
+		}
+		else {
+			// A TLS client learns from any answer that there is a node without TLS here,
+			// rather than a proxy that hangs up.
+			send(plaintextHello(DECLINED));
+		}
+		return Ending.NO_HELLO;
+	}
+
+	private boolean hasKey() {
+		return this.security.keys().isEncrypted();
+	}
+
+	private byte[] keyedHello() {
+		return ConnectionHello.of(this.security.keys().all(), this.security.random());
+	}
+
+	/** A peer that is declined does not learn the number of this cluster. */
+	private byte[] plaintextHello(byte kind) {
+		return ByteBuffer.allocate(ConnectionHello.BYTES)
+			.put(PLAINTEXT)
+			.put(kind)
+			.putInt((kind != DECLINED) ? this.security.clusterId() : 0)
+			.array();
+	}
+
+	private void send(byte[] hello) {
+		this.sent = hello;
+		this.sender.accept(hello);
 	}
 
 }

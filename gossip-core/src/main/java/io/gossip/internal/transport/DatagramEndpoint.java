@@ -1,6 +1,7 @@
 package io.gossip.internal.transport;
 
 import java.net.InetSocketAddress;
+import java.nio.channels.DatagramChannel;
 
 import io.gossip.Address;
 import io.gossip.internal.counters.DropReason;
@@ -68,8 +69,8 @@ public final class DatagramEndpoint extends ChannelInboundHandlerAdapter {
 	 * Creates an endpoint for a bound socket. Closing the endpoint closes the socket as
 	 * well.
 	 */
-	public static DatagramEndpoint open(BoundPort port, EventLoop loop, LoopLocal local, Inbound inbound) {
-		NioDatagramChannel channel = new NioDatagramChannel(port.datagrams());
+	public static DatagramEndpoint open(DatagramChannel socket, EventLoop loop, LoopLocal local, Inbound inbound) {
+		NioDatagramChannel channel = new NioDatagramChannel(socket);
 		channel.config()
 			.setRecvByteBufAllocator(
 					new FixedRecvByteBufAllocator(RECEIVE_BUFFER_BYTES).maxMessagesPerRead(DATAGRAMS_PER_READ));

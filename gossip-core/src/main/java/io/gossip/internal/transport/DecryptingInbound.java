@@ -10,13 +10,10 @@ import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.runtime.Inbound;
 import io.gossip.internal.security.DatagramCipher;
 import io.gossip.internal.security.RejectedPeers;
-import io.gossip.internal.security.RingExchange;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decrypts received datagrams and passes on the packets. It drops and reports those that
- * fail a check. Frames arrive already decrypted and pass unchanged, except that frames
- * about keys go to the {@link RingExchange}.
+ * fail a check. Frames arrive already decrypted and pass unchanged.
  */
 final class DecryptingInbound implements Inbound {
 
@@ -28,17 +25,13 @@ final class DecryptingInbound implements Inbound {
 
 	private final RejectedPeers log;
 
-	private final @Nullable RingExchange ring;
-
 	private volatile int sessions;
 
-	DecryptingInbound(Inbound next, LoopLocal local, DatagramCipher cipher, RejectedPeers log,
-			@Nullable RingExchange ring) {
+	DecryptingInbound(Inbound next, LoopLocal local, DatagramCipher cipher, RejectedPeers log) {
 		this.next = next;
 		this.local = local;
 		this.cipher = cipher;
 		this.log = log;
-		this.ring = ring;
 	}
 
 	@Override
@@ -64,10 +57,7 @@ final class DecryptingInbound implements Inbound {
 	}
 
 	private void report(DecryptResult result, Address from, byte[] buffer, int offset) {
-		if (result == DecryptResult.UNKNOWN_KEY && this.ring != null) {
-			this.ring.onUnknownKey(System.nanoTime(), from);
-		}
-		else if (result == DecryptResult.UNKNOWN_KEY && this.log.isStranger(from)) {
+		if (result == DecryptResult.UNKNOWN_KEY && this.log.isStranger(from)) {
 			this.log.unknownKey(from, List.of(DatagramDecryptor.keyId(buffer, offset)), false);
 		}
 		else if (result == DecryptResult.NOT_ENCRYPTED && this.log.isStranger(from)) {
@@ -85,12 +75,7 @@ final class DecryptingInbound implements Inbound {
 
 	@Override
 	public void onFrame(Address from, byte[] buffer, int offset, int length) {
-		if (this.ring == null || !RingExchange.isAboutKeys(buffer, offset)) {
-			this.next.onFrame(from, buffer, offset, length);
-		}
-		else if (!this.ring.onFrame(System.nanoTime(), from, buffer, offset, length)) {
-			this.next.onDropped(DropReason.MALFORMED);
-		}
+		this.next.onFrame(from, buffer, offset, length);
 	}
 
 	@Override

@@ -1,9 +1,11 @@
 package io.gossip.internal.transport;
 
 import java.security.SecureRandom;
+import java.time.Clock;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
@@ -11,10 +13,12 @@ import io.gossip.Address;
 import io.gossip.ClusterView;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.diagnostics.SecurityStatus;
 import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.crypto.DatagramEncryptor;
 import io.gossip.internal.protocol.membership.MemberInterner;
+import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.wire.PacketScratch;
 import io.gossip.internal.runtime.Transport;
 import io.gossip.internal.security.CertificateSource;
@@ -22,6 +26,7 @@ import io.gossip.internal.security.DatagramCipher;
 import io.gossip.internal.security.NodeKeys;
 import io.gossip.internal.security.RejectedPeers;
 import io.gossip.internal.seeds.OwnAddresses;
+import io.gossip.internal.support.LimitedExecutor;
 import io.gossip.internal.support.SocketAddresses;
 import io.netty.channel.EventLoop;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +41,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class NettyEndpoint implements Transport.Endpoint {
 
+	private static final long CERTIFICATE_CHECK_MILLIS = 1000;
+
 	private final GossipConfig config;
 
 	private final EventLoopScheduler scheduler;
@@ -49,6 +56,8 @@ final class NettyEndpoint implements Transport.Endpoint {
 	private final NodeKeys keys;
 
 	private volatile @Nullable Sockets sockets;
+
+	private volatile @Nullable Future<?> certificateTimer;
 
 	NettyEndpoint(GossipConfig config, EventLoopScheduler scheduler, BoundPort port, AddressWatch addresses,
 			@Nullable CertificateSource certificate) {
@@ -74,19 +83,27 @@ final class NettyEndpoint implements Transport.Endpoint {
 	public void open(Transport.Host host) {
 		SecureRandom random = new SecureRandom();
 		LoopLocal local = LoopLocal.current();
+		EventLoop loop = this.scheduler.loop();
 		DatagramCipher cipher = new DatagramCipher(this.keys, random, this.config.get(AdvancedSettings.MAX_MEMBERS));
 		RejectedPeers rejected = new RejectedPeers(this.keys, host.findings());
-		CertificateKeys ring = (this.certificate != null)
-				? new CertificateKeys(this.config, this.certificate, this.scheduler, host, cipher, this::sendKeys)
-				: null;
-		DecryptingInbound inbound = new DecryptingInbound(host.inbound(), local, cipher, rejected,
-				(ring != null) ? ring.exchange() : null);
-		EventLoop loop = this.scheduler.loop();
-		this.sockets = new Sockets(local, cipher, inbound, ring, DatagramEndpoint.open(this.port, loop, local, inbound),
-				TcpEndpoint.open(this.port, loop, local, this.config, inbound,
-						new ConnectionHandshakes(this.keys, random, rejected, (ring != null) ? ring.tls() : null)));
+		DecryptingInbound inbound = new DecryptingInbound(host.inbound(), local, cipher, rejected);
+		ConnectionSecurity security = new ConnectionSecurity(this.keys,
+				PacketHeader.clusterIdOf(this.config.get(Settings.CLUSTER)), random, rejected,
+				(this.certificate != null) ? startTls(this.certificate, host, rejected) : null);
+		this.sockets = new Sockets(
+				local, cipher, inbound, (this.port.datagrams() != null)
+						? DatagramEndpoint.open(this.port.datagrams(), loop, local, inbound) : null,
+				TcpEndpoint.open(this.port, loop, local, this.config, inbound, security));
 		host.log().listening(SocketAddresses.of(this.port.host(), this.port.port()), this.config);
 		this.addresses.start(host.onMoved());
+	}
+
+	private TlsConnections startTls(CertificateSource source, Transport.Host host, RejectedPeers rejected) {
+		Executor background = new LimitedExecutor(this.scheduler, 1);
+		CertificateWatch watch = new CertificateWatch(source, background, Clock.systemUTC(), host.log());
+		this.certificateTimer = this.scheduler.loop()
+			.scheduleWithFixedDelay(watch::onTimer, 0, CERTIFICATE_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+		return new TlsConnections(source, this.config.get(Settings.CLUSTER), background, host.revoked(), rejected);
 	}
 
 	private Sockets sockets() {
@@ -96,26 +113,18 @@ final class NettyEndpoint implements Transport.Endpoint {
 	@Override
 	public void sendDatagram(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length) {
 		Sockets open = sockets();
+		DatagramEndpoint datagrams = Objects.requireNonNull(open.datagrams, "a node with a certificate has no UDP");
 		byte[] target = open.local.encryptScratch(length + DatagramEncryptor.OVERHEAD_BYTES);
 		int copies = open.cipher.begin();
 		for (int copy = 0; copy < copies; copy++) {
-			open.datagrams.send(to, trafficClass, target, 0, open.cipher.encrypt(copy, buffer, offset, length, target));
+			datagrams.send(to, trafficClass, target, 0, open.cipher.encrypt(copy, buffer, offset, length, target));
 		}
 	}
 
 	@Override
 	public void sendFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length,
 			@Nullable CompletableFuture<Void> written) {
-		Sockets open = sockets();
-		if (open.ring != null) {
-			open.ring.exchange().beforeFrame(System.nanoTime(), to);
-		}
-		open.connections.send(to, buffer, offset, length, written);
-	}
-
-	private void sendKeys(Address to, byte[] frame) {
-		sockets().connections.send(to, frame, 0, frame.length);
-		sockets().connections.flush();
+		sockets().connections.send(to, buffer, offset, length, written);
 	}
 
 	@Override
@@ -125,8 +134,11 @@ final class NettyEndpoint implements Transport.Endpoint {
 
 	@Override
 	public void flush() {
-		sockets().datagrams.flush();
-		sockets().connections.flush();
+		Sockets open = sockets();
+		if (open.datagrams != null) {
+			open.datagrams.flush();
+		}
+		open.connections.flush();
 	}
 
 	@Override
@@ -134,15 +146,18 @@ final class NettyEndpoint implements Transport.Endpoint {
 		Sockets open = this.sockets;
 		this.addresses.stop();
 		CompletableFuture<Void> free = new CompletableFuture<>();
-		if (open != null && open.ring != null) {
-			open.ring.close();
+		Future<?> timer = this.certificateTimer;
+		if (timer != null) {
+			timer.cancel(false);
 		}
 		if (open != null && this.scheduler.isNodeThread() && !this.scheduler.loop().isShuttingDown()) {
-			open.datagrams.close();
+			if (open.datagrams != null) {
+				open.datagrams.close();
+			}
 			open.connections.close();
 			// A closed port becomes free only when the selector has run once more. The
-			// first
-			// timer may still fire in this pass of the event loop, but the second cannot.
+			// first timer may still fire in this pass of the event loop, but the second
+			// cannot.
 			long delayNanos = TimeUnit.MILLISECONDS.toNanos(1);
 			this.scheduler.schedule(delayNanos, () -> this.scheduler.schedule(delayNanos, () -> free.complete(null)));
 		}
@@ -156,9 +171,7 @@ final class NettyEndpoint implements Transport.Endpoint {
 	@Override
 	public @Nullable SecurityStatus security(ClusterView view) {
 		Sockets open = this.sockets;
-		return (open != null)
-				? this.keys.status((open.ring != null) ? open.ring.current() : null, view, open.inbound.sessions())
-				: null;
+		return (open != null) ? this.keys.status(view, open.inbound.sessions()) : null;
 	}
 
 	@Override
@@ -173,7 +186,7 @@ final class NettyEndpoint implements Transport.Endpoint {
 
 	/** What exists once the endpoint has been opened on the event loop. */
 	private record Sockets(LoopLocal local, DatagramCipher cipher, DecryptingInbound inbound,
-			@Nullable CertificateKeys ring, DatagramEndpoint datagrams, TcpEndpoint connections) {
+			@Nullable DatagramEndpoint datagrams, TcpEndpoint connections) {
 	}
 
 }

@@ -2,13 +2,11 @@ package io.gossip.internal.transport;
 
 import java.util.ArrayDeque;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 import io.gossip.Address;
 import io.gossip.internal.crypto.ConnectionCipher;
 import io.gossip.internal.runtime.SendErrors;
-import io.gossip.internal.security.RejectedPeers;
-import io.gossip.internal.security.RingExchange;
-import io.gossip.internal.transport.ConnectionHandshake.Progress;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -19,10 +17,9 @@ import io.netty.channel.socket.DuplexChannel;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One TCP connection between this node and a peer. Either side may have opened it. In a
- * cluster with a shared key, both sides first agree on a key (the handshake). Nodes with
- * certificates begin with a TLS handshake instead. Until the connection can be used,
- * frames wait in the order in which they were sent.
+ * One TCP connection between this node and a peer. Either side may have opened it. It
+ * begins with an exchange of hellos or a TLS handshake, during which frames wait in the
+ * order in which they were sent, and it ends in {@link TcpEndpoint#end}.
  *
  * <p>
  * A write succeeds even if a middlebox has forgotten the connection, so only received
@@ -33,7 +30,11 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 
 	private final TcpEndpoint endpoint;
 
+	private final ConnectionSecurity security;
+
 	private final Address remote;
+
+	private final boolean isInbound;
 
 	private final ConnectionHandshake handshake;
 
@@ -43,37 +44,46 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 
 	private @Nullable Channel channel;
 
-	private boolean connected;
+	private State state = State.HANDSHAKE;
 
-	private boolean closed;
+	private LastFrame lastFrame = LastFrame.SENT;
+
+	/** The peer, once it has shown a certificate. */
+	private TlsConnections.@Nullable Peer peer;
+
+	private BooleanSupplier isOutdated = () -> false;
+
+	private int outdatedSweeps;
 
 	private int unsentBytes;
 
-	private long lastUsedNanos;
+	private long lastUsedNanos = System.nanoTime();
 
 	/** The number of sweeps since the first frame that nothing has followed, or -1. */
 	private int unacknowledgedSweeps = -1;
 
-	private boolean owesAcknowledgement;
+	/** The states of a connection, in the order in which it passes through them. */
+	enum State {
 
-	private boolean isRetired;
+		/** The connection is being opened, or the peer has not proven itself yet. */
+		HANDSHAKE,
 
-	private int retiredSweeps;
+		/** Frames pass in both directions. */
+		OPEN,
 
-	/** Whether the peer opened the connection. */
-	private final boolean isInbound;
+		/** This side sends no further frames, but still reads those of the peer. */
+		DRAINING,
 
-	/**
-	 * Whether the peer opened the connection and has not sent a whole frame yet. Anybody
-	 * can open such connections, so their number is limited.
-	 */
-	private boolean isStranger;
+		CLOSED
 
-	/** Whether this node, not the peer, sent the last frame. */
-	private boolean isLastOutbound;
+	}
 
-	/** The peer, or null if it has shown no certificate. */
-	private TlsConnections.@Nullable Peer peer;
+	/** What became of the last frame, in either direction. */
+	private enum LastFrame {
+
+		SENT, RECEIVED, ACKNOWLEDGED
+
+	}
 
 	/**
 	 * A frame to send. If it carries a direct message, the result is completed when the
@@ -92,16 +102,18 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 
 	}
 
-	TcpConnection(TcpEndpoint endpoint, Address remote, boolean isInbound, ConnectionHandshake handshake,
-			int maxFrameSize, long nowNanos) {
+	TcpConnection(TcpEndpoint endpoint, ConnectionSecurity security, Address remote, boolean isInbound,
+			int maxFrameSize) {
 		this.endpoint = endpoint;
-		this.isInbound = isInbound;
-		this.isStranger = isInbound;
-		this.handshake = handshake;
-		this.isLastOutbound = !isInbound;
+		this.security = security;
 		this.remote = remote;
+		this.isInbound = isInbound;
+		this.handshake = new ConnectionHandshake(security, remote, !isInbound, this::writeUnframed);
 		this.assembler = new FrameAssembler(maxFrameSize);
-		this.lastUsedNanos = nowNanos;
+	}
+
+	State state() {
+		return this.state;
 	}
 
 	Address remote() {
@@ -111,6 +123,11 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	/** Returns the address of the peer without its port. */
 	Address host() {
 		return new Address(this.remote.high(), this.remote.low(), 0);
+	}
+
+	/** Returns whether the peer has opened the connection. */
+	boolean isInbound() {
+		return this.isInbound;
 	}
 
 	int unsentBytes() {
@@ -126,7 +143,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	 * connection loses nothing.
 	 */
 	boolean isQuiet() {
-		return this.connected && this.unsentBytes == 0 && this.assembler.bytesHeld() == 0;
+		return this.state == State.OPEN && this.unsentBytes == 0 && this.assembler.bytesHeld() == 0;
 	}
 
 	/**
@@ -134,75 +151,60 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	 * is probably the answer to its request.
 	 */
 	boolean isAnswered() {
-		return this.isInbound == this.isLastOutbound;
-	}
-
-	/**
-	 * Returns whether the peer opened the connection and has not sent a whole frame yet.
-	 */
-	boolean isStranger() {
-		return this.isStranger;
-	}
-
-	boolean isInbound() {
-		return this.isInbound;
-	}
-
-	/** Returns whether the handshake has ended, so that frames are sent at once. */
-	boolean isEstablished() {
-		return this.connected;
-	}
-
-	/**
-	 * Acknowledges what has arrived since the last sweep.
-	 * @return for how many sweeps the peer has owed an acknowledgement. Unlike a
-	 * duration, that does not grow while this process is paused.
-	 */
-	int sweep() {
-		if (this.owesAcknowledgement) {
-			this.owesAcknowledgement = false;
-			writeEmptyFrames(1);
-		}
-		return (this.unacknowledgedSweeps < 0) ? 0 : ++this.unacknowledgedSweeps;
-	}
-
-	/**
-	 * Shows a peer whose handshake this node cannot read that there is a node here. A
-	 * proxy with nothing behind it just hangs up. Two frames are sent, because a TLS
-	 * client waits for five bytes.
-	 */
-	void decline() {
-		writeEmptyFrames(2);
-	}
-
-	/** Ends this side of the connection once all frames are written. */
-	void retire() {
-		this.isRetired = true;
-		if (this.channel instanceof DuplexChannel duplex) {
-			duplex.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener((written) -> {
-				ChannelFuture unused = duplex.shutdownOutput();
-			});
-		}
-	}
-
-	/** Counts a sweep since {@link #retire}, and returns how many there were. */
-	int countRetiredSweep() {
-		return ++this.retiredSweeps;
-	}
-
-	private void writeEmptyFrames(int count) {
-		if (this.channel != null && !this.isRetired) {
-			ChannelFuture unused = this.channel
-				.writeAndFlush(Unpooled.wrappedBuffer(new byte[count * FrameAssembler.LENGTH_BYTES]));
-		}
-	}
-
-	boolean isClosed() {
-		return this.closed;
+		return this.isInbound == (this.lastFrame == LastFrame.SENT);
 	}
 
 	void attach(Channel newChannel) {
 		this.channel = newChannel;
+	}
+
+	/** Begins the handshake, once the channel is connected. */
+	void begin(Channel connected) {
+		TlsConnections tls = this.security.tls();
+		if (tls != null) {
+			this.isOutdated = tls.begin(connected, this);
+		}
+		else {
+			this.handshake.begin();
+		}
+	}
+
+	/** Ends the TLS handshake, in which the peer has shown a trusted certificate. */
+	void identified(TlsConnections.Peer identified) {
+		this.peer = identified;
+		if (checkAccess()) {
+			open();
+		}
+	}
+
+	private void open() {
+		this.state = State.OPEN;
+		this.lastUsedNanos = System.nanoTime();
+		while (!this.waiting.isEmpty()) {
+			write(this.waiting.remove());
+		}
+		flush();
+	}
+
+	/**
+	 * Ends the connection if the certificate of the peer gives no access, or no longer.
+	 * @return whether the connection goes on
+	 */
+	boolean checkAccess() {
+		String problem = (this.peer != null && this.state != State.CLOSED) ? this.peer.findProblem() : null;
+		if (problem != null) {
+			this.security.rejected().notAdmitted(this.remote, problem);
+			end(Ending.NOT_TRUSTED);
+		}
+		return this.state != State.CLOSED;
+	}
+
+	/**
+	 * Returns for how many sweeps the bundle has been replaced with which the handshake
+	 * began.
+	 */
+	int outdatedSweeps() {
+		return this.outdatedSweeps;
 	}
 
 	/**
@@ -212,162 +214,137 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	void send(ByteBuf bytes, @Nullable CompletableFuture<Void> result) {
 		Frame frame = new Frame(bytes, result);
 		this.unsentBytes += bytes.readableBytes();
-		if (this.connected) {
-			write(frame);
-		}
-		else {
+		if (this.state == State.HANDSHAKE) {
 			this.waiting.add(frame);
 		}
-	}
-
-	/** Begins the handshake after the peer has shown its certificate. */
-	void identified(TlsConnections.Peer identified) {
-		this.peer = identified;
-		if (isAdmitted()) {
-			greet();
+		else {
+			write(frame);
 		}
-	}
-
-	/**
-	 * Ends the connection if the certificate of the peer gives no access, and returns
-	 * whether it is open.
-	 */
-	boolean isAdmitted() {
-		String problem = (this.peer != null && !this.closed) ? this.peer.findProblem() : null;
-		if (problem != null) {
-			this.endpoint.notAdmitted(this, problem);
-		}
-		return !this.closed;
-	}
-
-	/**
-	 * Returns whether the peer must show its certificate again, because the bundle has
-	 * been replaced.
-	 */
-	boolean isOutdated() {
-		return this.peer != null && this.peer.isOutdated();
-	}
-
-	/** Ends the connection because its TLS handshake has failed. */
-	void refused(RejectedPeers.Problem problem, Throwable cause) {
-		if (!this.closed) {
-			this.endpoint.refused(this, problem, cause);
-		}
-	}
-
-	/**
-	 * Ends the connection because the peer has abandoned the TLS handshake. That says
-	 * nothing about its certificate: a proxy does the same if nothing runs behind it.
-	 */
-	void hungUp() {
-		this.endpoint.ended(this, false);
-	}
-
-	/**
-	 * Begins the handshake, in which both sides agree on a key. The side that opened the
-	 * connection is the first to send its hello, which lists the ids of its keys. If this
-	 * node sends no hello, the connection can be used at once.
-	 */
-	void greet() {
-		if (this.handshake.own() == null) {
-			greeted();
-		}
-		else if (!this.isInbound) {
-			sayHello();
-		}
-	}
-
-	private void sayHello() {
-		byte[] hello = this.handshake.own();
-		if (this.channel != null && hello != null) {
-			ChannelFuture unused = this.channel.writeAndFlush(Unpooled.wrappedBuffer(hello));
-		}
-	}
-
-	/** Moves the waiting frames to another connection, and closes this one. */
-	void replaceBy(TcpConnection other) {
-		other.waiting.addAll(this.waiting);
-		other.unsentBytes += this.unsentBytes;
-		this.waiting.clear();
-		this.unsentBytes = 0;
-		close();
-	}
-
-	/** Ends the handshake, and sends the frames that have waited for it. */
-	private void greeted() {
-		this.connected = true;
-		this.lastUsedNanos = this.endpoint.nowNanos();
-		while (!this.waiting.isEmpty()) {
-			write(this.waiting.remove());
-		}
-		flush();
 	}
 
 	private void write(Frame frame) {
-		Channel open = this.channel;
-		if (open == null || this.closed) {
-			frame.lose();
-			return;
-		}
 		int bytes = frame.bytes.readableBytes();
-		if (this.peer != null && !this.peer.identity()
-			.isReceiver(frame.bytes.nioBuffer().position(FrameAssembler.LENGTH_BYTES).slice())) {
-			this.unsentBytes -= bytes;
-			this.endpoint.sent(bytes);
+		if (this.channel == null || !isForPeer(frame)) {
+			release(bytes);
 			frame.lose();
 			return;
 		}
-		this.owesAcknowledgement = false;
+		this.lastFrame = LastFrame.SENT;
 		this.unacknowledgedSweeps = Math.max(this.unacknowledgedSweeps, 0);
-		ConnectionCipher cipher = this.handshake.encrypt();
+		ConnectionCipher cipher = this.handshake.cipher();
 		if (cipher != null) {
 			encrypt(cipher, frame.bytes);
 		}
-		open.write(frame.bytes).addListener((future) -> {
+		this.channel.write(frame.bytes).addListener((future) -> {
 			if (!future.isSuccess()) {
 				frame.loseResult();
+				return;
 			}
-			else if (frame.result != null) {
+			this.lastUsedNanos = System.nanoTime();
+			release(bytes);
+			if (frame.result != null) {
 				frame.result.complete(null);
 			}
-			if (future.isSuccess() && !this.closed) {
-				this.unsentBytes -= bytes;
-				this.isLastOutbound = true;
-				this.lastUsedNanos = this.endpoint.nowNanos();
-				this.endpoint.sent(bytes);
-			}
 		});
+	}
+
+	private boolean isForPeer(Frame frame) {
+		return this.peer == null || this.peer.identity()
+			.isReceiver(frame.bytes.nioBuffer().position(FrameAssembler.LENGTH_BYTES).slice());
+	}
+
+	private void release(int bytes) {
+		if (this.state != State.CLOSED) {
+			this.unsentBytes -= bytes;
+			this.endpoint.release(bytes);
+		}
 	}
 
 	/** Replaces the content of a frame with its encrypted form. */
 	private void encrypt(ConnectionCipher cipher, ByteBuf bytes) {
 		int length = bytes.readableBytes() - FrameAssembler.LENGTH_BYTES;
-		byte[] target = this.endpoint.encryptScratch(length + ConnectionCipher.OVERHEAD_BYTES);
+		byte[] target = LoopLocal.current().encryptScratch(length + ConnectionCipher.OVERHEAD_BYTES);
 		int encrypted = cipher.encrypt(bytes.array(),
 				bytes.arrayOffset() + bytes.readerIndex() + FrameAssembler.LENGTH_BYTES, length, target);
 		bytes.clear().writeInt(encrypted).writeBytes(target, 0, encrypted);
 	}
 
 	void flush() {
-		if (this.connected && this.channel != null) {
+		if (this.state == State.OPEN && this.channel != null) {
 			this.channel.flush();
 		}
 	}
 
 	/**
-	 * Closes the connection.
-	 * @return how many bytes were not sent
+	 * Acknowledges what has arrived since the last sweep.
+	 * @return for how many sweeps the peer has owed an acknowledgement. Unlike a
+	 * duration, that does not grow while this process is paused.
 	 */
-	int close() {
-		int lost = this.unsentBytes;
-		this.closed = true;
-		this.unsentBytes = 0;
+	int sweep() {
+		this.outdatedSweeps += this.isOutdated.getAsBoolean() ? 1 : 0;
+		if (this.lastFrame == LastFrame.RECEIVED && this.state == State.OPEN) {
+			this.lastFrame = LastFrame.ACKNOWLEDGED;
+			writeUnframed(new byte[FrameAssembler.LENGTH_BYTES]);
+		}
+		return (this.unacknowledgedSweeps < 0) ? 0 : ++this.unacknowledgedSweeps;
+	}
+
+	/** Sends an empty frame, which keeps the connection from being idle. */
+	void keepAlive() {
+		this.lastUsedNanos = System.nanoTime();
+		writeUnframed(new byte[FrameAssembler.LENGTH_BYTES]);
+	}
+
+	private void writeUnframed(byte[] bytes) {
+		if (this.channel != null) {
+			ChannelFuture unused = this.channel.writeAndFlush(Unpooled.wrappedBuffer(bytes));
+		}
+	}
+
+	/** Ends this side of an open connection once all frames are written. */
+	void drain() {
+		this.state = State.DRAINING;
+		afterWrites(() -> {
+			if (this.peer != null) {
+				this.peer.closeOutbound();
+			}
+			else if (this.channel instanceof DuplexChannel duplex) {
+				ChannelFuture unused = duplex.shutdownOutput();
+			}
+		});
+	}
+
+	/** Handles a peer that has said over TLS that it sends no further frames. */
+	void onPeerDrained() {
+		this.endpoint.renew(this);
+		afterWrites(() -> end(Ending.UNUSED));
+	}
+
+	private void afterWrites(Runnable action) {
+		if (this.channel != null) {
+			this.channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener((written) -> action.run());
+		}
+	}
+
+	void end(Ending ending) {
+		this.endpoint.end(this, ending);
+	}
+
+	/**
+	 * Releases the channel and the waiting frames. Only {@link TcpEndpoint#end} calls
+	 * this method.
+	 * @param isAbrupt whether to close the socket without the closure alert of TLS, as
+	 * the kernel does for a process that has ended
+	 */
+	void close(boolean isAbrupt) {
+		release(this.unsentBytes);
+		this.state = State.CLOSED;
 		this.waiting.forEach(Frame::lose);
 		this.waiting.clear();
 		if (this.channel != null) {
-			ClosedQuietly.close(this.channel);
+			ChannelHandlerContext first = this.channel.pipeline().firstContext();
+			ClosedQuietly.close((isAbrupt && first != null) ? first : this.channel);
 		}
-		return lost;
 	}
 
 	@Override
@@ -375,9 +352,11 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 		ByteBuf bytes = (ByteBuf) message;
 		this.unacknowledgedSweeps = -1;
 		try {
-			if (!this.closed && (this.connected || isGreeted(bytes))
-					&& !this.assembler.feed(bytes, this.endpoint.receiveScratch(), this::onFrame)) {
-				this.endpoint.unintelligible(this);
+			if (this.state == State.HANDSHAKE && this.security.tls() == null) {
+				readHello(bytes);
+			}
+			if (this.state == State.OPEN || this.state == State.DRAINING) {
+				readFrames(bytes);
 			}
 		}
 		finally {
@@ -385,68 +364,68 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 		}
 	}
 
-	/** Reads the hello of the peer. Returns whether the connection can now be used. */
-	private boolean isGreeted(ByteBuf bytes) {
-		Progress progress = this.handshake.read(bytes);
-		// Answer even if the two sides have no common key. The peer then learns the key
-		// ids of this node, and can log them.
-		if (this.isInbound && (progress == Progress.AGREED || progress == Progress.UNKNOWN_KEY)) {
-			sayHello();
+	private void readHello(ByteBuf bytes) {
+		Ending failure = this.handshake.read(bytes);
+		if (failure != null) {
+			end(failure);
 		}
-		switch (progress) {
-			case AGREED, OPEN -> greeted();
-			case NOT_ENCRYPTED, UNKNOWN_KEY -> this.endpoint.refused(this, this.handshake, progress);
-			default -> {
-				// The rest of the hello is still on its way.
-			}
+		else if (this.handshake.isComplete()) {
+			open();
 		}
-		return this.connected && !this.closed;
+	}
+
+	private void readFrames(ByteBuf bytes) {
+		if (this.peer != null) {
+			// Only TLS authenticates empty frames, which may therefore count as use.
+			this.lastUsedNanos = System.nanoTime();
+		}
+		if (!this.assembler.feed(bytes, this.endpoint.receiveScratch(), this::onFrame)) {
+			end(Ending.OVERSIZE);
+		}
 	}
 
 	private boolean onFrame(byte[] buffer, int offset, int length) {
-		ConnectionCipher cipher = this.handshake.encrypt();
+		ConnectionCipher cipher = this.handshake.cipher();
 		if (cipher == null) {
-			return onDecryptedFrame(buffer, offset, length);
+			return onPacket(buffer, offset, length);
 		}
-		byte[] target = this.endpoint.decryptScratch(length);
+		byte[] target = LoopLocal.current().decryptScratch(length);
 		int decrypted = cipher.decrypt(buffer, offset, length, target);
 		if (decrypted < 0) {
-			this.endpoint.forged(this);
+			this.security.rejected().forged(this.remote);
+			end(Ending.FORGED);
 			return false;
 		}
-		return onDecryptedFrame(target, 0, decrypted);
+		return onPacket(target, 0, decrypted);
 	}
 
-	private boolean onDecryptedFrame(byte[] buffer, int offset, int length) {
-		if (!isAdmitted()) {
-			return true;
+	private boolean onPacket(byte[] buffer, int offset, int length) {
+		if (!checkAccess()) {
+			return false;
 		}
 		if (this.peer != null && !this.peer.identity().isSender(buffer, offset, length)) {
-			this.endpoint.misnamed(this, this.peer.identity());
+			this.security.rejected().misnamed(this.remote, this.peer.identity());
+			end(Ending.NOT_TRUSTED);
 			return false;
 		}
-		if (isOutdated() && RingExchange.isAboutKeys(buffer, offset)) {
-			return true;
-		}
-		if (this.isStranger) {
-			this.isStranger = false;
-			this.endpoint.introduced(this);
-		}
-		this.isLastOutbound = false;
-		this.owesAcknowledgement = true;
-		this.lastUsedNanos = this.endpoint.nowNanos();
+		this.lastFrame = LastFrame.RECEIVED;
+		this.lastUsedNanos = System.nanoTime();
 		this.endpoint.received(this, buffer, offset, length);
-		return !this.closed;
+		return this.state != State.CLOSED;
 	}
 
+	/**
+	 * An unfinished exchange of hellos makes no difference, because a paused process that
+	 * is then killed leaves one behind.
+	 */
 	@Override
 	public void channelInactive(ChannelHandlerContext context) {
-		this.endpoint.ended(this, false);
+		end((this.security.tls() != null && this.peer == null) ? Ending.SILENT : Ending.HUNG_UP);
 	}
 
 	@Override
 	public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-		this.endpoint.ended(this, true);
+		channelInactive(context);
 	}
 
 }

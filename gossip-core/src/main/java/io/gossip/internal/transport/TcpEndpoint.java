@@ -1,14 +1,14 @@
 package io.gossip.internal.transport;
 
-import java.net.ConnectException;
 import java.net.InetSocketAddress;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledFuture;
@@ -25,23 +25,19 @@ import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.runtime.Inbound;
 import io.gossip.internal.runtime.SendErrors;
-import io.gossip.internal.security.PeerIdentity;
-import io.gossip.internal.security.RejectedPeers;
-import io.gossip.internal.transport.ConnectionHandshake.Progress;
+import io.gossip.internal.transport.TcpConnection.State;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelConfig;
-import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.ConnectTimeoutException;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
@@ -51,7 +47,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Opens, accepts and closes the TCP connections of a node, and sends frames over them.
  * There is one connection for each address of a peer. If too many connections are open,
- * an idle one is closed to make room for another.
+ * an idle one is closed to make room for another. TLS connections carry all packets and
+ * are expensive to open, so the side that has opened one keeps it from becoming idle.
  *
  * <p>
  * Because anybody can open a connection and send nothing, a connection that a peer has
@@ -89,12 +86,6 @@ public final class TcpEndpoint {
 	 */
 	private static final long ANSWERED_NANOS = TimeUnit.MILLISECONDS.toNanos(150);
 
-	/**
-	 * The time within which a failed connection counts as refused by the other host. If
-	 * connecting fails later, the kernel of this host gave up waiting for an answer.
-	 */
-	private static final long REFUSAL_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
-
 	/** The longest time between two sweeps, and thus until a frame is acknowledged. */
 	private static final long SWEEP_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -111,17 +102,17 @@ public final class TcpEndpoint {
 
 	private final Inbound inbound;
 
-	private final ConnectionHandshakes handshakes;
+	private final ConnectionSecurity security;
 
 	private final Bootstrap connector;
 
 	private final Map<Address, TcpConnection> connections = new HashMap<>();
 
 	/** The connections whose peers have not sent a whole frame yet, the oldest first. */
-	private final ArrayDeque<TcpConnection> strangers = new ArrayDeque<>();
+	private final Set<TcpConnection> strangers = new LinkedHashSet<>();
 
 	/** The connections on which this node has stopped sending. */
-	private final List<TcpConnection> retired = new ArrayList<>();
+	private final Set<TcpConnection> draining = new LinkedHashSet<>();
 
 	private final List<TcpConnection> unflushed = new ArrayList<>();
 
@@ -134,12 +125,12 @@ public final class TcpEndpoint {
 	private boolean closed;
 
 	private TcpEndpoint(EventLoop loop, LoopLocal local, GossipConfig transport, Inbound inbound,
-			ConnectionHandshakes handshakes, ChannelFactory<? extends SocketChannel> sockets) {
+			ConnectionSecurity security, ChannelFactory<? extends SocketChannel> sockets) {
 		this.loop = loop;
 		this.local = local;
 		this.transport = transport;
 		this.inbound = inbound;
-		this.handshakes = handshakes;
+		this.security = security;
 		this.connector = new Bootstrap().group(loop)
 			.channelFactory(sockets)
 			.disableResolver()
@@ -149,18 +140,18 @@ public final class TcpEndpoint {
 	}
 
 	/** Creates an endpoint for a bound socket, which {@link #close} closes as well. */
-	public static TcpEndpoint open(BoundPort port, EventLoop loop, LoopLocal local, GossipConfig transport,
-			Inbound inbound, ConnectionHandshakes handshakes) {
-		return open(port, loop, local, transport, inbound, handshakes, NioSocketChannel::new);
+	static TcpEndpoint open(BoundPort port, EventLoop loop, LoopLocal local, GossipConfig transport, Inbound inbound,
+			ConnectionSecurity security) {
+		return open(port, loop, local, transport, inbound, security, NioSocketChannel::new);
 	}
 
 	/**
 	 * Creates an endpoint whose outgoing sockets come from the given factory. Tests use a
 	 * factory that fails.
 	 */
-	public static TcpEndpoint open(BoundPort port, EventLoop loop, LoopLocal local, GossipConfig transport,
-			Inbound inbound, ConnectionHandshakes handshakes, ChannelFactory<? extends SocketChannel> sockets) {
-		TcpEndpoint endpoint = new TcpEndpoint(loop, local, transport, inbound, handshakes, sockets);
+	static TcpEndpoint open(BoundPort port, EventLoop loop, LoopLocal local, GossipConfig transport, Inbound inbound,
+			ConnectionSecurity security, ChannelFactory<? extends SocketChannel> sockets) {
+		TcpEndpoint endpoint = new TcpEndpoint(loop, local, transport, inbound, security, sockets);
 		if (!port.host().isAnyLocalAddress()) {
 			// Firewalls admit the address that the node was told to use, not others of
 			// its host.
@@ -198,29 +189,19 @@ public final class TcpEndpoint {
 		if (this.strangers.size() >= STRANGERS_MAX) {
 			dismissStranger();
 		}
-		TcpConnection connection = add(remote, true, this.handshakes.begin(false));
+		TcpConnection connection = add(remote, true);
 		this.strangers.add(connection);
 		connection.attach(channel);
 		channel.pipeline().addLast(connection);
-		this.handshakes.begin(channel, connection);
+		connection.begin(channel);
 	}
 
 	private void dismissStranger() {
 		Map<Address, Long> perHost = this.strangers.stream()
 			.collect(Collectors.groupingBy(TcpConnection::host, Collectors.counting()));
 		// Of equal elements, max returns the first, which is the oldest.
-		remove(Collections.max(this.strangers,
-				Comparator.comparing((stranger) -> perHost.getOrDefault(stranger.host(), 0L))));
-		this.inbound.onDropped(DropReason.CONNECTIONS_LIMIT);
-	}
-
-	/** Records that a peer that opened a connection has sent its first whole frame. */
-	void introduced(TcpConnection connection) {
-		this.strangers.remove(connection);
-	}
-
-	public void send(Address to, byte[] buffer, int offset, int length) {
-		send(to, buffer, offset, length, null);
+		end(Collections.max(this.strangers,
+				Comparator.comparing((stranger) -> perHost.getOrDefault(stranger.host(), 0L))), Ending.DISPLACED);
 	}
 
 	/**
@@ -238,10 +219,6 @@ public final class TcpEndpoint {
 			return;
 		}
 		TcpConnection connection = this.connections.get(to);
-		if (connection != null && connection.isOutdated()) {
-			disconnect(to);
-			connection = null;
-		}
 		if (connection == null) {
 			if (!makeRoom()) {
 				this.inbound.onDropped(DropReason.CONNECTIONS_LIMIT);
@@ -249,7 +226,7 @@ public final class TcpEndpoint {
 				SendErrors.lose(result, "advanced.transport.max-connections connections are open");
 				return;
 			}
-			connection = connect(to, this.handshakes.begin(true));
+			connection = connect(to);
 		}
 		int bytes = FrameAssembler.LENGTH_BYTES + length;
 		if (result != null && connection.unsentBytes() > UNSENT_MESSAGE_BYTES_MAX) {
@@ -266,14 +243,14 @@ public final class TcpEndpoint {
 			SendErrors.lose(result, "too many bytes wait on the connections of this node");
 			return;
 		}
-		if (!connection.isAdmitted()) {
+		if (!connection.checkAccess()) {
 			SendErrors.lose(result, "the connection to the receiver is closed");
 			return;
 		}
 		// A frame is encrypted in place after the handshake, so it needs a heap buffer
 		// with room for the overhead.
-		ByteBuf frame = this.handshakes.isEncrypted()
-				? ByteBufAllocator.DEFAULT.heapBuffer(bytes + this.handshakes.overheadBytes())
+		ByteBuf frame = this.security.keys().isEncrypted()
+				? ByteBufAllocator.DEFAULT.heapBuffer(bytes + this.security.overheadBytes())
 				: ByteBufAllocator.DEFAULT.directBuffer(bytes);
 		frame.writeInt(length);
 		frame.writeBytes(buffer, offset, length);
@@ -283,22 +260,29 @@ public final class TcpEndpoint {
 	}
 
 	/**
-	 * Stops sending on the established connection to an address. It stays open until the
-	 * peer has read it to its end, because closing it would lose what a paused peer has
-	 * not.
+	 * Stops sending on the open connection to an address. It stays until the peer has
+	 * read it to its end, because closing it would lose what a paused peer has not.
 	 */
 	void disconnect(Address to) {
 		TcpConnection connection = this.connections.get(to);
-		if (connection != null && connection.isEstablished()) {
+		if (connection != null && connection.state() == State.OPEN) {
 			this.connections.remove(to);
-			this.retired.add(connection);
-			connection.retire();
+			this.draining.add(connection);
+			connection.drain();
 		}
 	}
 
-	private TcpConnection connect(Address to, ConnectionHandshake handshake) {
-		TcpConnection connection = add(to, false, handshake);
-		long startedNanos = nowNanos();
+	/** Drains a connection, and tells the engine that it may need a new one. */
+	void renew(TcpConnection connection) {
+		if (connection.state() == State.OPEN) {
+			disconnect(connection.remote());
+			this.inbound.onUnreachable(connection.remote(), UnreachableReason.BROKEN);
+		}
+	}
+
+	private TcpConnection connect(Address to) {
+		TcpConnection connection = add(to, false);
+		long startedNanos = System.nanoTime();
 		ChannelFuture connecting = this.connector.clone()
 			.handler(connection)
 			.connect(this.local.addresses().toSocketAddress(to));
@@ -321,41 +305,19 @@ public final class TcpEndpoint {
 	}
 
 	private void onConnected(TcpConnection connection, ChannelFuture connecting, long startedNanos) {
-		if (connecting.isSuccess()) {
-			if (connection.isClosed()) {
-				ClosedQuietly.close(connecting.channel());
-			}
-			else {
-				this.handshakes.begin(connecting.channel(), connection);
-			}
+		if (!connecting.isSuccess()) {
+			end(connection, Ending.ofConnecting(connecting.cause(), System.nanoTime() - startedNanos));
 		}
-		else if (!connection.isClosed()) {
-			remove(connection);
-			UnreachableReason reason = reason(connecting.cause(), nowNanos() - startedNanos);
-			if (reason == UnreachableReason.OVERLOAD) {
-				this.inbound.onDropped(DropReason.NO_FILE_DESCRIPTOR);
-			}
-			this.inbound.onUnreachable(connection.remote(), reason);
+		else if (connection.state() == State.CLOSED) {
+			ClosedQuietly.close(connecting.channel());
+		}
+		else {
+			connection.begin(connecting.channel());
 		}
 	}
 
-	/**
-	 * Returns why a connection failed. Only a refusal proves that nothing listens at the
-	 * address. The kernel reports a refusal and its own timeout with the same type of
-	 * exception, so the duration tells them apart. If no socket could be created, this
-	 * node is overloaded.
-	 */
-	static UnreachableReason reason(@Nullable Throwable cause, long tookNanos) {
-		if (cause instanceof ChannelException) {
-			return UnreachableReason.OVERLOAD;
-		}
-		boolean refused = cause instanceof ConnectException && !(cause instanceof ConnectTimeoutException)
-				&& tookNanos < REFUSAL_NANOS_MAX;
-		return (refused) ? UnreachableReason.REFUSED : UnreachableReason.TIMEOUT;
-	}
-
-	private TcpConnection add(Address remote, boolean isInbound, ConnectionHandshake handshake) {
-		TcpConnection connection = new TcpConnection(this, remote, isInbound, handshake, frameBytesMax(), nowNanos());
+	private TcpConnection add(Address remote, boolean isInbound) {
+		TcpConnection connection = new TcpConnection(this, this.security, remote, isInbound, frameBytesMax());
 		this.connections.put(remote, connection);
 		if (this.nextSweep == null) {
 			scheduleSweep();
@@ -367,7 +329,7 @@ public final class TcpEndpoint {
 		if (this.connections.size() < this.transport.get(AdvancedSettings.MAX_CONNECTIONS)) {
 			return true;
 		}
-		long now = nowNanos();
+		long now = System.nanoTime();
 		TcpConnection quietest = null;
 		for (TcpConnection connection : this.connections.values()) {
 			long quietNanos = connection.isAnswered() ? ANSWERED_NANOS : QUIET_NANOS;
@@ -377,7 +339,7 @@ public final class TcpEndpoint {
 			}
 		}
 		if (quietest != null) {
-			remove(quietest);
+			end(quietest, Ending.UNUSED);
 		}
 		else if (!this.strangers.isEmpty()) {
 			dismissStranger();
@@ -385,119 +347,35 @@ public final class TcpEndpoint {
 		return this.connections.size() < this.transport.get(AdvancedSettings.MAX_CONNECTIONS);
 	}
 
-	private int remove(TcpConnection connection) {
-		this.connections.remove(connection.remote(), connection);
-		this.retired.remove(connection);
-		if (connection.isStranger()) {
-			this.strangers.remove(connection);
-		}
-		int lost = connection.close();
-		this.unsentBytes -= lost;
-		return lost;
-	}
-
 	/**
-	 * Removes a connection that the other side has closed or reset. An unfinished
-	 * handshake makes no difference, because a paused process that is then killed leaves
-	 * one behind.
-	 * @param broken whether it ended with an error
+	 * The only way in which a connection ends. The engine is told unless it has never
+	 * heard of the connection, or has stopped using it.
 	 */
-	void ended(TcpConnection connection, boolean broken) {
-		if (connection.isInbound()) {
-			end(connection, broken, UnreachableReason.BROKEN);
-		}
-		else {
-			end(connection, true, UnreachableReason.CLOSED);
-		}
-	}
-
-	private void end(TcpConnection connection, boolean isReported, UnreachableReason reason) {
-		if (connection.isClosed()) {
+	void end(TcpConnection connection, Ending ending) {
+		if (connection.state() == State.CLOSED) {
 			return;
 		}
-		boolean isRetired = this.retired.contains(connection);
-		boolean hasLostFrames = remove(connection) > 0;
-		if (!isRetired && (isReported || hasLostFrames)) {
-			this.inbound.onUnreachable(connection.remote(), reason);
+		boolean isInUse = this.connections.remove(connection.remote(), connection);
+		boolean isStranger = this.strangers.remove(connection);
+		this.draining.remove(connection);
+		UnreachableReason reason = (ending.reason == null && connection.unsentBytes() > 0) ? UnreachableReason.TIMEOUT
+				: ending.reason;
+		connection.close(this.closed);
+		if (ending.drop != null) {
+			this.inbound.onDropped(ending.drop);
 		}
-	}
-
-	/** Closes a connection on which the peer sent invalid data instead of frames. */
-	void unintelligible(TcpConnection connection) {
-		connection.decline();
-		remove(connection);
-		this.inbound.onDropped(DropReason.OVERSIZE);
-	}
-
-	/**
-	 * Closes a connection on which the two sides have not agreed on a key. Another try
-	 * would fail as well, so frames to this peer count as undeliverable.
-	 */
-	void refused(TcpConnection connection, ConnectionHandshake handshake, Progress progress) {
-		if (progress == Progress.NOT_ENCRYPTED && connection.isInbound()) {
-			connection.decline();
+		if (reason != null && isInUse && !isStranger && !this.closed) {
+			this.inbound.onUnreachable(connection.remote(), connection.isInbound() ? UnreachableReason.BROKEN : reason);
 		}
-		else if (progress == Progress.NOT_ENCRYPTED && this.handshakes.acceptsPlaintext()) {
-			// The peer has no key yet. Open the connection again, without a hello.
-			this.connections.remove(connection.remote(), connection);
-			connection.replaceBy(connect(connection.remote(), this.handshakes.beginOpen()));
-			return;
-		}
-		remove(connection);
-		this.inbound
-			.onDropped(this.handshakes.refuse(connection.remote(), handshake, progress, !connection.isInbound()));
-		if (!connection.isInbound()) {
-			this.inbound.onUnreachable(connection.remote(), UnreachableReason.TIMEOUT);
-		}
-	}
-
-	/**
-	 * Closes a connection because the certificate of the peer gives no access, or no
-	 * longer.
-	 */
-	void notAdmitted(TcpConnection connection, String problem) {
-		remove(connection);
-		this.inbound.onDropped(DropReason.NOT_TRUSTED);
-		this.handshakes.notAdmitted(connection.remote(), problem);
-		if (!connection.isInbound()) {
-			this.inbound.onUnreachable(connection.remote(), UnreachableReason.TIMEOUT);
-		}
-	}
-
-	/** Closes a connection whose TLS handshake has failed. */
-	void refused(TcpConnection connection, RejectedPeers.Problem problem, Throwable cause) {
-		remove(connection);
-		this.inbound.onDropped(DropReason.NOT_TRUSTED);
-		this.handshakes.refuse(connection.remote(), problem, cause, !connection.isInbound());
-		if (!connection.isInbound()) {
-			this.inbound.onUnreachable(connection.remote(), UnreachableReason.TIMEOUT);
-		}
-	}
-
-	/**
-	 * Closes a connection because the certificate of the peer does not name the sender.
-	 */
-	void misnamed(TcpConnection connection, PeerIdentity peer) {
-		remove(connection);
-		this.inbound.onDropped(DropReason.NOT_TRUSTED);
-		this.handshakes.misnamed(connection.remote(), peer);
-	}
-
-	/**
-	 * Closes a connection because its peer has sent a frame that was not encrypted with
-	 * the agreed key.
-	 */
-	void forged(TcpConnection connection) {
-		remove(connection);
-		this.inbound.onDropped(DropReason.FORGED);
-		this.handshakes.forged(connection.remote());
 	}
 
 	void received(TcpConnection connection, byte[] buffer, int offset, int length) {
+		this.strangers.remove(connection);
 		this.inbound.onFrame(connection.remote(), buffer, offset, length);
 	}
 
-	void sent(int bytes) {
+	/** Notes that bytes no longer wait on a connection. */
+	void release(int bytes) {
 		this.unsentBytes -= bytes;
 	}
 
@@ -505,20 +383,8 @@ public final class TcpEndpoint {
 		return this.local.receiveScratch(frameBytesMax());
 	}
 
-	byte[] decryptScratch(int bytes) {
-		return this.local.decryptScratch(bytes);
-	}
-
-	byte[] encryptScratch(int bytes) {
-		return this.local.encryptScratch(bytes);
-	}
-
 	private int frameBytesMax() {
-		return this.transport.get(AdvancedSettings.MAX_FRAME_SIZE) + this.handshakes.overheadBytes();
-	}
-
-	long nowNanos() {
-		return System.nanoTime();
+		return this.transport.get(AdvancedSettings.MAX_FRAME_SIZE) + this.security.overheadBytes();
 	}
 
 	int openConnections() {
@@ -537,49 +403,38 @@ public final class TcpEndpoint {
 		return Math.min(this.transport.get(AdvancedSettings.IDLE_TIMEOUT).toNanos() / 4, SWEEP_NANOS_MAX);
 	}
 
-	/** Sends acknowledgements, and closes the connections that are idle or broken. */
 	private void sweep() {
-		long now = nowNanos();
-		long idleNanos = this.transport.get(AdvancedSettings.IDLE_TIMEOUT).toNanos();
-		// An answer may take as long as opening a connection, and the peer may be paused.
-		long patienceNanos = SWEEP_NANOS_MAX + this.transport.get(AdvancedSettings.CONNECT_TIMEOUT).toNanos()
-				+ Math.min(this.transport.get(Settings.TOLERATED_PAUSE).toNanos(), idleNanos);
-		for (TcpConnection connection : all()) {
-			if (!connection.isAdmitted()) {
-				continue;
-			}
-			if (connection.isOutdated()) {
-				phaseOut(connection);
-			}
-			else if (connection.sweep() * sweepNanos() >= patienceNanos) {
-				end(connection, true, UnreachableReason.BROKEN);
-			}
-			else if (connection.idleNanos(now) > idleNanos && remove(connection) > 0) {
-				this.inbound.onUnreachable(connection.remote(), UnreachableReason.TIMEOUT);
-			}
-		}
+		all().stream().filter(TcpConnection::checkAccess).forEach(this::inspect);
 		this.nextSweep = null;
-		if (!this.closed && !(this.connections.isEmpty() && this.retired.isEmpty())) {
+		if (!this.closed && !(this.connections.isEmpty() && this.draining.isEmpty())) {
 			scheduleSweep();
 		}
 	}
 
-	/**
-	 * Ends a connection over several sweeps, so that the frames on their way still
-	 * arrive.
-	 */
-	private void phaseOut(TcpConnection connection) {
-		if (!this.retired.contains(connection)) {
-			disconnect(connection.remote());
-			this.inbound.onUnreachable(connection.remote(), UnreachableReason.BROKEN);
+	/** Sends an acknowledgement, and ends the connection if it is idle or broken. */
+	private void inspect(TcpConnection connection) {
+		long timeoutNanos = this.transport.get(AdvancedSettings.IDLE_TIMEOUT).toNanos();
+		// An answer may take as long as opening a connection, and the peer may be paused.
+		long patienceNanos = SWEEP_NANOS_MAX + this.transport.get(AdvancedSettings.CONNECT_TIMEOUT).toNanos()
+				+ Math.min(this.transport.get(Settings.TOLERATED_PAUSE).toNanos(), timeoutNanos);
+		long idleNanos = connection.idleNanos(System.nanoTime());
+		boolean isKept = this.security.tls() != null && !connection.isInbound() && connection.isQuiet();
+		if (connection.sweep() * sweepNanos() >= patienceNanos) {
+			end(connection, Ending.SILENT);
 		}
-		else if (connection.countRetiredSweep() > OUTDATED_SWEEPS) {
-			remove(connection);
+		else if (connection.outdatedSweeps() > 0 && connection.state() == State.OPEN) {
+			renew(connection);
+		}
+		else if (isKept && idleNanos > timeoutNanos / 2) {
+			connection.keepAlive();
+		}
+		else if (idleNanos > timeoutNanos || connection.outdatedSweeps() > OUTDATED_SWEEPS) {
+			end(connection, Ending.UNUSED);
 		}
 	}
 
 	private List<TcpConnection> all() {
-		return Stream.concat(this.connections.values().stream(), this.retired.stream()).toList();
+		return Stream.concat(this.connections.values().stream(), this.draining.stream()).toList();
 	}
 
 	public void flush() {
@@ -598,7 +453,7 @@ public final class TcpEndpoint {
 			ClosedQuietly.close(this.server);
 		}
 		for (TcpConnection connection : all()) {
-			remove(connection);
+			end(connection, Ending.UNUSED);
 		}
 	}
 

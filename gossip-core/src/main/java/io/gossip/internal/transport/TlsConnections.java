@@ -2,24 +2,29 @@ package io.gossip.internal.transport;
 
 import java.io.IOException;
 import java.security.cert.Certificate;
-import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
+import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 
 import io.gossip.Address;
 import io.gossip.internal.security.NodeCertificate;
 import io.gossip.internal.security.PeerIdentity;
 import io.gossip.internal.security.RejectedPeers;
 import io.gossip.internal.support.FairExecutor;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.NotSslRecordException;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
@@ -30,10 +35,13 @@ import org.jspecify.annotations.Nullable;
  * certificates. Only this class uses the library netty-handler, so that nodes without
  * certificates do not need it.
  */
-public final class TlsConnections {
+final class TlsConnections {
 
 	/** Beyond this many waiting handshake steps, those of the busiest host time out. */
 	private static final int HANDSHAKES_MAX = 1024;
+
+	/** The record of the fatal alert "unexpected_message" (RFC 8446, section 6). */
+	private static final byte[] UNEXPECTED_MESSAGE = { 21, 3, 3, 0, 2, 2, 10 };
 
 	private final Supplier<NodeCertificate> certificate;
 
@@ -43,11 +51,7 @@ public final class TlsConnections {
 
 	private final Supplier<Set<String>> revoked;
 
-	/**
-	 * The first expiry among the peers that have had access, even if they are not
-	 * connected.
-	 */
-	private Instant firstEnd = Instant.MAX;
+	private final RejectedPeers rejected;
 
 	/**
 	 * Prepares the handshakes.
@@ -56,37 +60,44 @@ public final class TlsConnections {
 	 * @param executor checks certificates and computes signatures, which takes
 	 * milliseconds and would delay probes on the event loop
 	 * @param revoked returns the names whose certificates are refused
+	 * @param rejected reports the peers with which a handshake fails
 	 */
-	public TlsConnections(Supplier<NodeCertificate> certificate, String cluster, Executor executor,
-			Supplier<Set<String>> revoked) {
+	TlsConnections(Supplier<NodeCertificate> certificate, String cluster, Executor executor,
+			Supplier<Set<String>> revoked, RejectedPeers rejected) {
 		this.certificate = certificate;
 		this.cluster = cluster;
 		this.executor = new FairExecutor<>(executor, HANDSHAKES_MAX);
 		this.revoked = revoked;
-	}
-
-	/** Begins the TLS handshake of a connection that was just connected. */
-	void begin(Channel channel, TcpConnection connection) {
-		NodeCertificate own = this.certificate.get();
-		SslHandler tls = new SslHandler(own.engine(!connection.isInbound()), false,
-				(step) -> this.executor.execute(connection.host(), () -> {
-					if (channel.isOpen()) {
-						step.run();
-					}
-				}));
-		channel.pipeline().addFirst(tls, new Handshake(tls, connection, own));
+		this.rejected = rejected;
 	}
 
 	/**
-	 * Returns whether the certificate of a peer has expired since this method last
-	 * returned true.
+	 * Begins the TLS handshake of a connection that was just connected.
+	 * @return tells whether the bundle has been replaced since
 	 */
-	boolean takeExpiry() {
-		boolean hasExpired = Instant.now().isAfter(this.firstEnd);
-		if (hasExpired) {
-			this.firstEnd = Instant.MAX;
+	BooleanSupplier begin(Channel channel, TcpConnection connection) {
+		NodeCertificate own = this.certificate.get();
+		SSLEngine engine = own.engine(!connection.isInbound());
+		SslHandler tls = new SslHandler(engine, false, (step) -> this.executor.execute(connection.host(), () -> {
+			if (channel.isOpen()) {
+				preventResumption(engine);
+				step.run();
+			}
+		}));
+		channel.pipeline().addFirst(tls, new Handshake(tls, connection));
+		return () -> !own.equals(this.certificate.get());
+	}
+
+	/**
+	 * A resumed session would skip the check of the certificates. The JDK has no switch
+	 * for a single engine, but issues no ticket for a session that is invalid by the last
+	 * step of its handshake.
+	 */
+	private static void preventResumption(SSLEngine engine) {
+		SSLSession session = engine.getHandshakeSession();
+		if (session != null) {
+			session.invalidate();
 		}
-		return hasExpired;
 	}
 
 	/**
@@ -96,11 +107,11 @@ public final class TlsConnections {
 
 		private final PeerIdentity identity;
 
-		private final NodeCertificate own;
+		private final SslHandler tls;
 
-		private Peer(PeerIdentity identity, NodeCertificate own) {
+		private Peer(PeerIdentity identity, SslHandler tls) {
+			this.tls = tls;
 			this.identity = identity;
-			this.own = own;
 		}
 
 		PeerIdentity identity() {
@@ -109,34 +120,24 @@ public final class TlsConnections {
 
 		/** Returns why the peer has no access, or null. */
 		@Nullable String findProblem() {
-			String problem = this.identity.findProblem(Instant.now(), TlsConnections.this.revoked.get());
-			if (problem == null && this.identity.end().isBefore(TlsConnections.this.firstEnd)) {
-				TlsConnections.this.firstEnd = this.identity.end();
-			}
-			return problem;
+			return this.identity.findProblem(Instant.now(), TlsConnections.this.revoked.get());
 		}
 
-		/**
-		 * Returns whether the peer was checked with a bundle that has been replaced
-		 * since.
-		 */
-		boolean isOutdated() {
-			return !this.own.equals(TlsConnections.this.certificate.get());
+		/** Tells the peer that no further frames follow, which a crash cannot do. */
+		void closeOutbound() {
+			ChannelFuture unused = this.tls.closeOutbound();
 		}
 
 	}
 
-	/** Tells a connection how its handshake has ended. */
+	/** Tells a connection how its handshake has ended, and when the peer closes. */
 	private final class Handshake extends ChannelInboundHandlerAdapter {
 
 		private final SslHandler tls;
 
 		private final TcpConnection connection;
 
-		private final NodeCertificate own;
-
-		Handshake(SslHandler tls, TcpConnection connection, NodeCertificate own) {
-			this.own = own;
+		Handshake(SslHandler tls, TcpConnection connection) {
 			this.tls = tls;
 			this.connection = connection;
 		}
@@ -145,14 +146,33 @@ public final class TlsConnections {
 		public void userEventTriggered(ChannelHandlerContext context, Object event) throws SSLPeerUnverifiedException {
 			if (event instanceof SslHandshakeCompletionEvent end && end.isSuccess()) {
 				Certificate[] chain = this.tls.engine().getSession().getPeerCertificates();
-				this.connection.identified(
-						new Peer(PeerIdentity.of((X509Certificate) chain[0], TlsConnections.this.cluster), this.own));
+				this.connection.identified(new Peer(PeerIdentity.of(chain, TlsConnections.this.cluster), this.tls));
 			}
 			else if (event instanceof SslHandshakeCompletionEvent end && isHangUp(end.cause())) {
-				this.connection.hungUp();
+				// That says nothing about a certificate or a crash: a proxy does the same
+				// if nothing runs behind it.
+				this.connection.end(Ending.SILENT);
 			}
 			else if (event instanceof SslHandshakeCompletionEvent end) {
-				this.connection.refused(problem(end.cause()), end.cause());
+				if (end.cause() instanceof NotSslRecordException && this.connection.isInbound()) {
+					// The peer learns from any answer that this is not a proxy that hangs
+					// up.
+					ChannelFuture unused = context.pipeline()
+						.context(this.tls)
+						.writeAndFlush(Unpooled.wrappedBuffer(UNEXPECTED_MESSAGE));
+				}
+				refuse(problem(end.cause()), end.cause());
+			}
+			else if (event instanceof SslCloseCompletionEvent closure && closure.isSuccess()) {
+				this.connection.onPeerDrained();
+			}
+		}
+
+		private void refuse(RejectedPeers.Problem problem, Throwable cause) {
+			if (this.connection.state() != TcpConnection.State.CLOSED) {
+				TlsConnections.this.rejected.notTrusted(this.connection.remote(), problem, cause,
+						!this.connection.isInbound());
+				this.connection.end(Ending.NOT_TRUSTED);
 			}
 		}
 
@@ -164,7 +184,7 @@ public final class TlsConnections {
 		@Override
 		public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
 			if (cause.getCause() instanceof SSLException refusal) {
-				this.connection.refused(RejectedPeers.Problem.NOT_TRUSTED_THERE, refusal);
+				refuse(RejectedPeers.Problem.NOT_TRUSTED_THERE, refusal);
 			}
 			else {
 				context.fireExceptionCaught(cause);

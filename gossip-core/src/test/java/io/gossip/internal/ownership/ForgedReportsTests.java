@@ -137,6 +137,24 @@ class ForgedReportsTests {
 	}
 
 	@Test
+	void aForgedStatementIsGoneAfterAMinuteAlthoughNothingElseHappens() {
+		start();
+		List.of(this.one, this.two).forEach((node) -> node.cluster().ownership().owns("key"));
+		this.world.run(Duration.ofSeconds(20));
+		Node owner = this.one.cluster().ownership().owns("key") ? this.one : this.two;
+		Node other = this.world.node(1 - owner.index());
+		// The lowest version that is accepted is one that the owner will use itself.
+		for (long version = 1; !other.cluster().ownership().owns("key"); version++) {
+			assertThat(version).as("a forgery arrives").isLessThan(2000);
+			forge(this.witness, owner, other, new Report("orders", version, 0, 0, false, Statement.NONE, List.of()));
+			this.world.run(Duration.ofMillis(20));
+		}
+		this.world.run(Duration.ofSeconds(62));
+		assertThat(List.of(owner, other)).filteredOn((node) -> node.cluster().ownership().owns("key"))
+			.containsExactly(owner);
+	}
+
+	@Test
 	void aHugeVersionInTheNameOfAWitnessDelaysNoLaterRun() {
 		start();
 		schedule("job");

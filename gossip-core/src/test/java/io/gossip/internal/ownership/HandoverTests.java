@@ -30,7 +30,7 @@ import io.gossip.config.InstanceStatus;
 import io.gossip.config.Settings;
 import io.gossip.internal.counters.Counters;
 import io.gossip.internal.events.Callbacks;
-import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warnings;
 import io.gossip.simulator.SimulatedNode;

@@ -19,7 +19,7 @@ import io.gossip.diagnostics.ViewComparison;
 import io.gossip.internal.counters.Counters;
 import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.GossipMessage;
-import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.testing.VirtualTime;

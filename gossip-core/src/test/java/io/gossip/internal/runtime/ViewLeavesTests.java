@@ -13,7 +13,7 @@ import io.gossip.MemberStatus;
 import io.gossip.NodeId;
 import io.gossip.Zone;
 import io.gossip.diagnostics.ViewComparison;
-import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

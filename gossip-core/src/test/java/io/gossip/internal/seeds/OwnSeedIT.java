@@ -41,6 +41,7 @@ class OwnSeedIT {
 	private GossipNode node(String name, String bind, String advertise, String... seedHosts) {
 		GossipConfig config = TestNodes.patient(CLUSTER, name)
 			.set(Settings.BIND_ADDRESS, bind)
+			.set(Settings.ALLOW_UNENCRYPTED, true)
 			.set(Settings.PORT, 0)
 			.set(Settings.ADVERTISE_ADDRESS, advertise)
 			.build();

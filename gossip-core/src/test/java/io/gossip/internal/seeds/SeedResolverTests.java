@@ -64,6 +64,17 @@ class SeedResolverTests {
 	}
 
 	@Test
+	void aNodeOnLoopbackIgnoresTheOtherAddressFamilyOfLocalhost() throws Exception {
+		InetAddress[] both = { InetAddress.getByName("::1"), InetAddress.getByName("127.0.0.1") };
+		OwnAddresses own = new OwnAddresses(both[1], 7946, Address.parse("127.0.0.1:7946"));
+		Seeds seeds = new SeedResolver(() -> List.of("localhost", "localhost:7947"), (host) -> both,
+				SeedResolverTests::services, () -> own)
+			.resolve();
+		assertThat(seeds.own()).containsExactly(own.advertised());
+		assertThat(seeds.addresses()).extracting(Address::toString).containsExactly("127.0.0.1:7947");
+	}
+
+	@Test
 	void reportsInvalidSeedsAndResolvesTheOthers() {
 		Seeds seeds = resolver(() -> List.of("unknown", "one:x", "nowhere", "one")).resolve();
 		assertThat(seeds.addresses()).hasSize(1);

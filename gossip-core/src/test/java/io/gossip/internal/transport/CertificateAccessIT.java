@@ -1,16 +1,9 @@
 package io.gossip.internal.transport;
 
-import java.io.DataInputStream;
-import java.io.EOFException;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.SocketException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,13 +12,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 
 import io.gossip.Address;
@@ -35,15 +26,8 @@ import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.ServiceMetadata;
 import io.gossip.Zone;
-import io.gossip.config.AdvancedSettings;
-import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
-import io.gossip.internal.crypto.ClusterKey;
-import io.gossip.internal.crypto.DatagramEncryptor;
-import io.gossip.internal.protocol.MemberRecord;
-import io.gossip.internal.protocol.wire.PacketEncoder;
-import io.gossip.internal.protocol.wire.PacketHeader;
-import io.gossip.internal.protocol.wire.PacketScratch;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.security.NodeCertificate;
 import io.gossip.node.GossipNode;
 import io.gossip.revocation.InMemoryStore;
@@ -52,7 +36,6 @@ import io.gossip.revocation.Revocations;
 import io.gossip.testing.Eventually;
 import io.gossip.testing.TestAuthority;
 import io.gossip.testing.TestNodes;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -61,7 +44,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static io.gossip.testing.Eventually.eventually;
-import static io.gossip.testing.TestNodes.addressOf;
 import static io.gossip.testing.TestNodes.dropsOf;
 import static io.gossip.testing.TestNodes.holds;
 import static io.gossip.testing.TestNodes.isOneView;
@@ -77,14 +59,6 @@ class CertificateAccessIT {
 	private static final Map<String, String> QUOTES = Map.of(ServiceMetadata.SERVICE, "quotes",
 			ServiceMetadata.HTTP_PORT, "8080");
 
-	private static final int FIRST_QUESTION = 0;
-
-	private static final int REPLY = 3;
-
-	private static final int RING_OFFSET = 26;
-
-	private static final byte[] OLD_KEY = new byte[ClusterKey.SECRET_BYTES];
-
 	private final TestNodes nodes = new TestNodes();
 
 	private final TestAuthority authority = new TestAuthority("own");
@@ -99,76 +73,16 @@ class CertificateAccessIT {
 		return this.nodes.started(TestNodes.patient(CLUSTER, name)
 			.sslContext(() -> context)
 			.set(Settings.SERVICE, "quotes")
-			.set(Settings.HTTP_PORT, 8080)
-			// Keys spread fast, but do not grow old while a test waits.
-			.set(AdvancedSettings.KEY_LIFETIME, Duration.ofSeconds(30)), seeds);
+			.set(Settings.HTTP_PORT, 8080), seeds);
 	}
 
-	private static Socket connect(GossipNode node, SSLContext context) throws IOException {
-		Socket socket = context.getSocketFactory().createSocket(LOOPBACK, node.diagnostics().boundPort());
-		socket.setSoTimeout((int) Eventually.LIMIT.toMillis());
-		return socket;
-	}
-
-	private static void send(Socket socket, byte[] frame) throws IOException {
-		socket.getOutputStream().write(ByteBuffer.allocate(4 + frame.length).putInt(frame.length).put(frame).array());
-		socket.getOutputStream().flush();
-	}
-
-	/**
-	 * Returns the next frame that is no acknowledgement, or null if the node closes the
-	 * connection.
-	 */
-	private static byte @Nullable [] receive(Socket socket) throws IOException {
-		try {
-			DataInputStream in = new DataInputStream(socket.getInputStream());
-			int length = in.readInt();
-			return (length > 0) ? in.readNBytes(length) : receive(socket);
-		}
-		catch (EOFException | SocketException | SSLException ex) {
-			return null;
-		}
-	}
-
-	/** Returns a frame of the key exchange with the given ring of keys. */
-	private static byte[] aboutKeys(int kind, String sender, byte[] ring) {
-		return ByteBuffer.allocate(RING_OFFSET + ring.length)
-			.put((byte) 0x82)
-			.put((byte) kind)
-			.putInt(PacketHeader.clusterIdOf(CLUSTER))
-			.putLong(0)
-			.putLong(NodeId.ofName(CLUSTER, sender).value())
-			.putInt(0)
-			.put(ring)
-			.array();
-	}
-
-	/** Returns the newest key of a node, or null if the node closes the connection. */
-	private static byte @Nullable [] newestKey(Socket socket, String name) {
-		try {
-			send(socket, aboutKeys(FIRST_QUESTION, name, new byte[1]));
-			byte[] answer = receive(socket);
-			// The ring begins with the number of keys and the age of the first.
-			int from = RING_OFFSET + 1 + Integer.BYTES;
-			return (answer != null) ? Arrays.copyOfRange(answer, from, from + ClusterKey.SECRET_BYTES) : null;
-		}
-		catch (SocketException | SSLException ex) {
-			return null;
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-	}
-
-	private static boolean getsKeys(Socket socket, String name) {
-		return newestKey(socket, name) != null;
+	private static byte[] ping(String sender) {
+		return Intruder.packet(CLUSTER, sender, (packet) -> packet.ping(1));
 	}
 
 	private static byte[] records(String sender, Member... members) {
-		PacketEncoder packet = new PacketEncoder(new PacketScratch(1400), PacketHeader.clusterIdOf(CLUSTER));
-		packet.start(1400, 0, NodeId.ofName(CLUSTER, sender).value(), 5, 1);
-		Arrays.stream(members).forEach((member) -> packet.record(member, MemberState.ALIVE, 1, 0, 0));
-		return Arrays.copyOf(packet.buffer(), packet.length());
+		return Intruder.packet(CLUSTER, sender, (packet) -> Arrays.stream(members)
+			.forEach((member) -> packet.record(member, MemberState.ALIVE, 1, 0, 0)));
 	}
 
 	private static Member member(String identity, String name, int port, int contentVersion) {
@@ -192,9 +106,9 @@ class CertificateAccessIT {
 		GossipNode second = start("second", first);
 		GossipNode third = start("third", first);
 		SSLContext evil = this.authority.issue("evil");
-		try (ServerSocket server = listen(evil); Socket socket = connect(first, evil)) {
+		try (ServerSocket server = listen(evil); Intruder socket = Intruder.withCertificate(first, evil)) {
 			int port = server.getLocalPort();
-			send(socket, records("evil", member("evil", "evil", port, 1), member("evil", "innocent", port, 2),
+			socket.send(records("evil", member("evil", "evil", port, 1), member("evil", "innocent", port, 2),
 					member("misnamed", "other", port, 1), member("invented", "invented", port, 1)));
 			eventually("the invented member is known", () -> first.cluster().view().size() == 5);
 			assertThat(first.cluster().view().members()).extracting(Member::name)
@@ -217,7 +131,7 @@ class CertificateAccessIT {
 						(builder) -> builder.seeds("127.0.0.1:" + server.getLocalPort()))
 				.start();
 			try (Socket socket = server.accept()) {
-				assertThat(receive(socket)).isNull();
+				assertThat(Intruder.on(socket).receive()).isNull();
 			}
 		}
 	}
@@ -226,10 +140,10 @@ class CertificateAccessIT {
 	void aDirectMessageDoesNotGoToAnotherHolderOfTheAddress() throws Exception {
 		GossipNode first = start("first");
 		try (ServerSocket server = listen(this.authority.issue("squatter"));
-				Socket socket = connect(first, this.authority.issue("gone"))) {
-			assertThat(getsKeys(socket, "gone")).isTrue();
+				Intruder socket = Intruder.withCertificate(first, this.authority.issue("gone"))) {
+			assertThat(socket.isAnswered(ping("gone"))).isTrue();
 			Member gone = member("gone", "gone", server.getLocalPort(), 1);
-			send(socket, records("gone", gone));
+			socket.send(records("gone", gone));
 			eventually("it is a member", () -> first.cluster().view().size() == 2);
 			CompletableFuture<Void> sent = first.cluster()
 				.topic("secrets", Codec.string())
@@ -239,59 +153,60 @@ class CertificateAccessIT {
 				accepted.startHandshake();
 				eventually("the message has failed", sent::isCompletedExceptionally);
 				first.halt();
-				for (byte[] frame = receive(accepted); frame != null; frame = receive(accepted)) {
+				for (byte[] frame = Intruder.on(accepted).receive(); frame != null; frame = Intruder.on(accepted)
+					.receive()) {
 					assertThat(new String(frame, StandardCharsets.ISO_8859_1)).doesNotContain("secret");
 				}
 			}
 		}
 	}
 
-	/** Each of the three causes has its own node, so that they wait at the same time. */
+	/** The peers are silent, so nothing but the node itself can end their connections. */
 	@Test
-	void anOpenConnectionEndsAndANewKeyIsDrawnAfterARevocationALossOfTrustOrAnExpiry() throws Exception {
-		TestAuthority next = new TestAuthority("next");
-		AtomicReference<SSLContext> bundle = new AtomicReference<>(this.authority.issue("distrusting"));
-		GossipNode revoking = startWithoutRotation("revoking", this.authority.issue("revoking"));
-		GossipNode distrusting = this.nodes.started(TestNodes.patient(CLUSTER, "distrusting").sslContext(bundle::get));
-		GossipNode outliving = startWithoutRotation("outliving", this.authority.issue("outliving"));
-		try (Socket revoked = shareOldKey(revoking, Duration.ofHours(1));
-				Socket distrusted = shareOldKey(distrusting, Duration.ofHours(1));
-				Socket expired = shareOldKey(outliving, Duration.ofSeconds(5))) {
-			revoking.services().refuseCertificates(Set.of("peer"));
-			bundle.set(next.issue("distrusting"));
-			eventually("a revoked peer gets no keys", () -> !getsKeys(revoked, "peer"));
-			eventually("a distrusted peer gets no keys", () -> !getsKeys(distrusted, "peer"));
-			eventually("an expired peer gets no keys", () -> !getsKeys(expired, "peer"));
+	void anOpenConnectionEndsAfterARevocationOrAnExpiry() throws Exception {
+		GossipNode node = start("first");
+		try (Intruder revoked = Intruder.withCertificate(node, this.authority.issue("revoked"));
+				Intruder expired = Intruder.withCertificate(node,
+						this.authority.issue("expired", Duration.ofSeconds(5)))) {
+			assertThat(expired.isAnswered(ping("expired"))).isTrue();
+			assertThat(revoked.isAnswered(ping("revoked"))).isTrue();
+			node.services().refuseCertificates(Set.of("revoked"));
+			eventually("the revoked peer is disconnected", () -> revoked.receive() == null);
+			eventually("the expired peer is disconnected", () -> expired.receive() == null);
 		}
-		awaitNewKey(revoking, this.authority);
-		awaitNewKey(distrusting, next);
-		awaitNewKey(outliving, this.authority);
 	}
 
-	/** Starts a node whose keys have the default lifetime of a day. */
-	private GossipNode startWithoutRotation(String name, SSLContext context) {
-		return this.nodes.started(TestNodes.patient(CLUSTER, name).sslContext(() -> context));
+	@Test
+	void aCertificateOfAReplacedAuthorityLosesItsConnectionAndGetsNoOther() throws Exception {
+		AtomicReference<SSLContext> bundle = new AtomicReference<>(this.authority.issue("first"));
+		GossipNode node = this.nodes.started(TestNodes.patient(CLUSTER, "first").sslContext(bundle::get));
+		TestAuthority next = new TestAuthority("next");
+		SSLContext old = this.authority.issue("old");
+		try (Intruder peer = Intruder.withCertificate(node, old)) {
+			assertThat(peer.isAnswered(ping("old"))).isTrue();
+			bundle.set(next.issue("first"));
+			eventually("the node ends its side", () -> peer.receive() == null);
+		}
+		try (Intruder again = Intruder.withCertificate(node, old);
+				Intruder trusted = Intruder.withCertificate(node, next.issue("new"))) {
+			assertThat(again.isAnswered(ping("old"))).isFalse();
+			assertThat(trusted.isAnswered(ping("new"))).isTrue();
+		}
 	}
 
-	/**
-	 * Connects as "peer", and gives the node a key that is a minute old. A key of its own
-	 * could be replaced only after it has spread for ten seconds.
-	 */
-	private Socket shareOldKey(GossipNode node, Duration validity) throws Exception {
-		Socket socket = connect(node, this.authority.issue("peer", validity));
-		ByteBuffer ring = ByteBuffer.allocate(1 + Integer.BYTES + OLD_KEY.length)
-			.put((byte) 1)
-			.putInt(60_000)
-			.put(OLD_KEY);
-		send(socket, aboutKeys(REPLY, "peer", ring.array()));
-		assertThat(newestKey(socket, "peer")).isEqualTo(OLD_KEY);
-		return socket;
-	}
-
-	private static void awaitNewKey(GossipNode node, TestAuthority trusted) throws Exception {
-		try (Socket socket = connect(node, trusted.issue("witness"))) {
-			eventually(node + " draws a new key", () -> !Arrays.equals(newestKey(socket, "witness"), OLD_KEY));
-			assertThat(getsKeys(socket, "witness")).isTrue();
+	/** A resumed session has the creation time of the original one. */
+	@Test
+	void noSessionIsResumed() throws Exception {
+		GossipNode node = start("first");
+		SSLContext context = this.authority.issue("peer");
+		try (Intruder peer = Intruder.withCertificate(node, context)) {
+			assertThat(peer.isAnswered(ping("peer"))).isTrue();
+		}
+		long between = System.currentTimeMillis();
+		eventually("the clock moves", () -> System.currentTimeMillis() > between);
+		try (Intruder peer = Intruder.withCertificate(node, context)) {
+			assertThat(peer.isAnswered(ping("peer"))).isTrue();
+			assertThat(((SSLSocket) peer.socket()).getSession().getCreationTime()).isGreaterThan(between);
 		}
 	}
 
@@ -304,8 +219,7 @@ class CertificateAccessIT {
 				.sslContext(() -> context)
 				// A member that is shut out fails only after this time.
 				.set(Settings.TOLERATED_PAUSE, Duration.ofSeconds(1))
-				.set(Settings.REVOCATION_INTERVAL, Duration.ofSeconds(1))
-				.set(AdvancedSettings.KEY_LIFETIME, Duration.ofSeconds(2)), all.toArray(GossipNode[]::new)));
+				.set(Settings.REVOCATION_INTERVAL, Duration.ofSeconds(1)), all.toArray(GossipNode[]::new)));
 		}
 		GossipNode first = all.get(0);
 		GossipNode revoked = all.get(2);
@@ -328,46 +242,18 @@ class CertificateAccessIT {
 	}
 
 	@Test
-	void anOutsiderThatProvokesAConnectionDoesNotEndAJoin() throws Exception {
-		SSLContext context = this.authority.issue("joiner");
-		BoundPort port = BoundPort.bind(LOOPBACK, GossipConfig.builder().set(Settings.PORT, 0).build());
-		try (ServerSocket seed = new ServerSocket(0, 50, LOOPBACK);
-				ServerSocket outsider = port.connections().socket();
-				DatagramSocket datagrams = port.datagrams().socket()) {
-			outsider.setSoTimeout((int) Eventually.LIMIT.toMillis());
-			GossipNode joiner = this.nodes.node(
-					TestNodes.patient(CLUSTER, "joiner").sslContext(() -> context).set(Settings.JOIN_REQUIRED, true),
-					(builder) -> builder.seeds("127.0.0.1:" + seed.getLocalPort()));
-			joiner.start();
-			DatagramEncryptor encryptor = new DatagramEncryptor(List.of(ClusterKey.of(new byte[32], CLUSTER)),
-					new SplittableRandom(1));
-			encryptor.next();
-			byte[] junk = new byte[200];
-			int length = encryptor.encrypt(0, new byte[40], 0, 40, junk);
-			datagrams.send(new DatagramPacket(junk, length, LOOPBACK, addressOf(joiner).port()));
-			try (Socket accepted = outsider.accept()) {
-				accepted.getOutputStream().write("no TLS here".getBytes(StandardCharsets.US_ASCII));
-				eventually("it is refused", () -> dropsOf(joiner, "not-trusted") > 0);
-			}
-			int attempts = joiner.diagnostics().status().joinAttempts();
-			eventually("further attempts", () -> joiner.diagnostics().status().joinAttempts() > attempts + 1);
-			assertThat(joiner.awaitJoined(Duration.ZERO)).isFalse();
-		}
-	}
-
-	@Test
 	@EnabledOnOs(value = { OS.LINUX, OS.WINDOWS }, disabledReason = "127.0.0.2 is not a loopback address there")
 	void manyConnectionsFromOneHostDoNotDisplaceAnother() throws Exception {
 		GossipNode first = start("first");
 		int port = first.diagnostics().boundPort();
 		InetAddress other = InetAddress.getByName("127.0.0.2");
 		List<Socket> flood = new ArrayList<>();
-		try (Socket newcomer = connect(first, this.authority.issue("newcomer"))) {
+		try (Intruder newcomer = Intruder.withCertificate(first, this.authority.issue("newcomer"))) {
 			for (int i = 0; i < 2 * TcpEndpoint.STRANGERS_MAX; i++) {
 				flood.add(new Socket(LOOPBACK, port, other, 0));
 			}
 			eventually("the flood is cut", () -> dropsOf(first, "connections-limit") >= TcpEndpoint.STRANGERS_MAX);
-			assertThat(getsKeys(newcomer, "newcomer")).isTrue();
+			assertThat(newcomer.isAnswered(ping("newcomer"))).isTrue();
 		}
 		finally {
 			for (Socket socket : flood) {

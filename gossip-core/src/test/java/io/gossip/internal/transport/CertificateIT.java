@@ -1,36 +1,32 @@
 package io.gossip.internal.transport;
 
 import java.io.IOException;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
-import java.net.SocketException;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLSocket;
 
-import io.gossip.Address;
+import io.gossip.Codec;
 import io.gossip.GossipException;
 import io.gossip.Member;
 import io.gossip.MemberState;
-import io.gossip.NodeId;
-import io.gossip.Zone;
+import io.gossip.Topic;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
-import io.gossip.internal.protocol.MemberRecord;
-import io.gossip.internal.protocol.wire.PacketEncoder;
-import io.gossip.internal.protocol.wire.PacketHeader;
-import io.gossip.internal.protocol.wire.PacketScratch;
 import io.gossip.internal.protocol.wire.SnapshotShare;
 import io.gossip.node.GossipNode;
 import io.gossip.testing.Eventually;
@@ -38,6 +34,8 @@ import io.gossip.testing.TestAuthority;
 import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.gossip.testing.Eventually.eventually;
 import static io.gossip.testing.TestNodes.addressOf;
@@ -62,62 +60,53 @@ class CertificateIT {
 	}
 
 	private GossipNode node(String name, Supplier<SSLContext> context, GossipNode... seeds) {
-		return this.nodes.node(TestNodes.patient(CLUSTER, name)
-			.sslContext(context)
-			.set(AdvancedSettings.KEY_LIFETIME, Duration.ofSeconds(2)), seeds);
+		return this.nodes.node(TestNodes.patient(CLUSTER, name).sslContext(context), seeds);
 	}
 
-	/**
-	 * Sends a frame over a connection with a certificate.
-	 * @return whether the node answers before it closes the connection
-	 */
+	/** Returns whether the node answers a frame before it closes the connection. */
 	private static boolean isAnswered(GossipNode node, SSLContext context, byte[] frame) throws IOException {
-		try (Socket socket = context.getSocketFactory()
-			.createSocket(InetAddress.getLoopbackAddress(), node.diagnostics().boundPort())) {
-			socket.setSoTimeout((int) Eventually.LIMIT.toMillis());
-			socket.getOutputStream()
-				.write(ByteBuffer.allocate(4 + frame.length).putInt(frame.length).put(frame).array());
-			socket.getOutputStream().flush();
-			return socket.getInputStream().read() >= 0;
+		try (Intruder peer = Intruder.withCertificate(node, context)) {
+			return peer.isAnswered(frame);
 		}
-		catch (SocketException | SSLException ex) {
-			// The node has closed the connection while this end was still writing.
-			return false;
-		}
-	}
-
-	/** Returns the question of a new node for the keys. */
-	private static byte[] question(String name) {
-		return ByteBuffer.allocate(27)
-			.put((byte) 0x82)
-			.put((byte) 0)
-			.putInt(PacketHeader.clusterIdOf(CLUSTER))
-			.putLong(0)
-			.putLong(NodeId.ofName(CLUSTER, name).value())
-			.array();
 	}
 
 	private static byte[] join(String name) {
-		Member joiner = new MemberRecord(NodeId.ofName(CLUSTER, name), 5, name, Address.ofIpv4(0x7F000001, 5),
-				new Zone(""), new TreeMap<>(), 1, 1, 1);
-		PacketEncoder packet = new PacketEncoder(new PacketScratch(1400), PacketHeader.clusterIdOf(CLUSTER));
-		packet.start(1400, 0, joiner.id().value(), joiner.startId(), 1);
-		packet.join(1, false, 1, SnapshotShare.ANY);
-		packet.record(joiner, MemberState.ALIVE, 1, 0, 0);
-		return Arrays.copyOf(packet.buffer(), packet.length());
+		return Intruder.packet(CLUSTER, name, (packet) -> {
+			packet.join(1, false, 1, SnapshotShare.ANY);
+			packet.record(Intruder.member(CLUSTER, name, 5, Map.of()), MemberState.ALIVE, 1, 0, 0);
+		});
+	}
+
+	/** Starts nodes with the current bundles, and waits until they are a cluster. */
+	private GossipNode[] cluster(AtomicReferenceArray<SSLContext> bundles) {
+		List<GossipNode> running = new ArrayList<>();
+		for (int i = 0; i < bundles.length(); i++) {
+			int index = i;
+			running.add(this.nodes.started(TestNodes.patient(CLUSTER, "node-" + i).sslContext(() -> bundles.get(index)),
+					running.toArray(GossipNode[]::new)));
+		}
+		GossipNode[] all = running.toArray(GossipNode[]::new);
+		eventually("one view", () -> isOneView(all));
+		return all;
+	}
+
+	private SSLContext[] issue(int count) throws Exception {
+		SSLContext[] contexts = new SSLContext[count];
+		for (int i = 0; i < count; i++) {
+			contexts[i] = this.authority.issue("node-" + i);
+		}
+		return contexts;
 	}
 
 	@Test
-	void onlyTheNodeThatTheCertificateNamesGetsKeysAndJoins() throws Exception {
+	void onlyTheNodeThatTheCertificateNamesJoins() throws Exception {
 		SSLContext own = this.authority.issue("first");
 		GossipNode first = node("first", () -> own);
 		first.start();
 		SSLContext other = this.authority.issue("other");
-		assertThat(isAnswered(first, other, question("stranger"))).isFalse();
 		assertThat(isAnswered(first, other, join("stranger"))).isFalse();
-		eventually("both are counted", () -> dropsOf(first, "not-trusted") == 2);
+		eventually("it is counted", () -> dropsOf(first, "not-trusted") == 1);
 		assertThat(first.cluster().view().all()).hasSize(1);
-		assertThat(isAnswered(first, other, question("other"))).isTrue();
 		assertThat(isAnswered(first, other, join("other"))).isTrue();
 		eventually("it has joined", () -> first.cluster().view().all().size() == 2);
 	}
@@ -133,6 +122,17 @@ class CertificateIT {
 		assertThatExceptionOfType(GossipException.NotTrusted.class)
 			.isThrownBy(() -> second.awaitJoined(Eventually.LIMIT))
 			.withMessageContaining(addressOf(first) + " has a certificate that this node does not trust");
+		assertThat(first.cluster().view().all()).hasSize(1);
+	}
+
+	@Test
+	void aNodeWithoutACertificateLearnsThatItsSeedHasOne() throws Exception {
+		SSLContext own = this.authority.issue("first");
+		GossipNode first = node("first", () -> own);
+		first.start();
+		GossipNode second = this.nodes.node(TestNodes.patient(CLUSTER, "second"), first);
+		second.start();
+		eventually("the answer is reported", () -> dropsOf(second, "malformed") > 0);
 		assertThat(first.cluster().view().all()).hasSize(1);
 	}
 
@@ -166,32 +166,98 @@ class CertificateIT {
 	}
 
 	@Test
-	void sixNodesRefuseAnotherNameAndRenewTheirKeysAndACertificate() throws Exception {
-		List<GossipNode> running = new ArrayList<>();
-		AtomicReference<SSLContext> renewed = new AtomicReference<>(this.authority.issue("node-0"));
-		for (int i = 0; i < 6; i++) {
-			SSLContext own = (i > 0) ? this.authority.issue("node-" + i) : renewed.get();
-			GossipNode node = node("node-" + i, (i > 0) ? () -> own : renewed::get, running.toArray(GossipNode[]::new));
-			node.start();
-			running.add(node);
+	void reloadingAllBundlesAtOnceLosesNoMessage() throws Exception {
+		AtomicReferenceArray<SSLContext> bundles = new AtomicReferenceArray<>(issue(4));
+		SSLContext[] renewed = issue(4);
+		GossipNode[] all = cluster(bundles);
+		AtomicLong received = new AtomicLong();
+		List<Topic<String>> topics = Stream.of(all)
+			.map((node) -> node.cluster().topic("orders", Codec.string()))
+			.toList();
+		topics.forEach((topic) -> topic.subscribe((message) -> received.incrementAndGet()));
+		AtomicLong sent = new AtomicLong();
+		try (Intruder witness = Intruder.withCertificate(all[0], this.authority.issue("witness"))) {
+			assertThat(witness.isAnswered(Intruder.packet(CLUSTER, "witness", (packet) -> packet.ping(1)))).isTrue();
+			CompletableFuture<Void> reloaded = CompletableFuture.runAsync(
+					() -> eventually("the reload", () -> witness.receive() == null),
+					(task) -> TestNodes.daemons("witness").newThread(task).start());
+			IntStream.range(0, all.length).forEach((i) -> bundles.set(i, renewed[i]));
+			for (int roundsLeft = 300; roundsLeft > 0; roundsLeft -= reloaded.isDone() ? 1 : 0) {
+				for (int i = 0; i < all.length; i++) {
+					topics.get(i).send(all[(i + 1) % all.length].cluster().localMember(), "order");
+					sent.incrementAndGet();
+				}
+			}
+			reloaded.join();
 		}
-		GossipNode[] all = running.toArray(GossipNode[]::new);
-		eventually("one view", () -> isOneView(all));
-		SSLContext other = this.authority.issue("other");
-		for (GossipNode node : running) {
-			assertThat(isAnswered(node, other, question("stranger"))).isFalse();
-			assertThat(isAnswered(node, other, join("stranger"))).isFalse();
-			eventually("both are counted", () -> dropsOf(node, "not-trusted") == 2);
-		}
-		renewed.set(this.authority.issue("node-0"));
-		Set<String> keys = new HashSet<>();
-		eventually("two new keys", () -> {
-			keys.add(all[5].diagnostics().security().key());
-			return keys.size() == 3;
-		});
-		eventually("all use the same key",
-				() -> running.stream().map((node) -> node.diagnostics().security().key()).distinct().count() == 1);
+		eventually("all have arrived", () -> received.get() == sent.get());
 		eventually("nobody is suspected", () -> TestNodes.isHealthy(all));
+	}
+
+	@Test
+	void aCrashIsNoticedDespiteALongToleratedPauseAndNoUdpPortIsOpen() throws Exception {
+		GossipNode[] all = cluster(new AtomicReferenceArray<>(issue(3)));
+		new DatagramSocket(all[0].diagnostics().boundPort(), InetAddress.getLoopbackAddress()).close();
+		TestNodes.connect(all[0], all[2]);
+		TestNodes.connect(all[1], all[2]);
+		TestNodes.crash(all[2]);
+		eventually("it has failed", () -> TestNodes.holds(all[0], "node-2", MemberState.FAILED));
+		assertThat(warningsOf(all[0])).isEmpty();
+	}
+
+	/** The peer then refuses connections, as a crashed process would. */
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aConnectionThatTlsEndsIsNoEvidenceOfACrash(boolean completesHandshake) throws Exception {
+		SSLContext own = this.authority.issue("first");
+		SSLContext other = this.authority.issue("other");
+		GossipNode node = this.nodes
+			.started(TestNodes.withDefaultDetection(TestNodes.patient(CLUSTER, "first")).sslContext(() -> own));
+		ServerSocket server = completesHandshake
+				? other.getServerSocketFactory().createServerSocket(0, 50, InetAddress.getLoopbackAddress())
+				: new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+		try (server; Intruder peer = Intruder.withCertificate(node, other)) {
+			Member member = Intruder.member(CLUSTER, "other", server.getLocalPort(), Map.of());
+			peer.send(Intruder.packet(CLUSTER, "other", (packet) -> packet.record(member, MemberState.ALIVE, 1, 0, 0)));
+			try (Socket accepted = server.accept()) {
+				server.close();
+				if (accepted instanceof SSLSocket tls) {
+					tls.startHandshake();
+					tls.shutdownOutput();
+					tls.getInputStream().readAllBytes();
+				}
+			}
+		}
+		eventually("it is suspected", () -> TestNodes.holds(node, "other", MemberState.SUSPECT));
+		eventually("it stays unanswered", () -> dropsOf(node, "silent-address") > 0);
+		assertThat(TestNodes.statusOf(node, "other").state()).isEqualTo(MemberState.SUSPECT);
+	}
+
+	@Test
+	void aMemberWhoseCertificateHasExpiredIsOutUntilItIsRenewed() throws Exception {
+		SSLContext own = this.authority.issue("first");
+		GossipNode first = this.nodes.started(TestNodes.patient(CLUSTER, "first").sslContext(() -> own));
+		AtomicReference<SSLContext> bundle = new AtomicReference<>(this.authority.issue("second"));
+		GossipNode second = this.nodes.started(TestNodes.fast(CLUSTER, "second").sslContext(bundle::get), first);
+		eventually("one view", () -> isOneView(first, second));
+		bundle.set(this.authority.issue("second", Duration.ofSeconds(5)));
+		eventually("it is out",
+				() -> TestNodes.holds(first, "second", MemberState.FAILED) && dropsOf(first, "not-trusted") > 0);
+		bundle.set(this.authority.issue("second"));
+		eventually("it is back", () -> TestNodes.isHealthy(first, second));
+	}
+
+	@Test
+	void aNodeWarnsBeforeTheClusterOutgrowsItsConnections() throws Exception {
+		GossipNode[] others = cluster(new AtomicReferenceArray<>(issue(4)));
+		SSLContext context = this.authority.issue("limited");
+		GossipNode limited = this.nodes.started(TestNodes.patient(CLUSTER, "limited")
+			.sslContext(() -> context)
+			.set(AdvancedSettings.MAX_CONNECTIONS, 10), others);
+		eventually("a warning", () -> warningsOf(limited).stream()
+			.anyMatch((warning) -> warning.contains("max-connections (10) suffices for 5 members")));
+		others[3].close();
+		eventually("no warning", () -> warningsOf(limited).isEmpty());
 	}
 
 	@Test

@@ -37,7 +37,7 @@ import io.gossip.config.Settings;
 import io.gossip.diagnostics.SecurityStatus;
 import io.gossip.internal.crypto.ClusterKey;
 import io.gossip.internal.crypto.DatagramEncryptor;
-import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketScratch;
@@ -256,9 +256,11 @@ class EncryptedClusterIT {
 			packet.join(1, false, 1, SnapshotShare.ANY);
 			packet.record(stranger, MemberState.ALIVE, 1, 0, 0);
 		});
-		assertThat(answer(ByteBuffer.allocate(4 + join.length).putInt(join.length).put(join).array()))
-			.as("two empty frames")
-			.isEqualTo(new byte[8]);
+		assertThat(answer(ByteBuffer.allocate(41 + join.length)
+			.put(Intruder.plaintextHello(CLUSTER, 0))
+			.putInt(join.length)
+			.put(join)
+			.array())).as("only a hello").hasSize(37);
 		eventually("it is counted", () -> dropsOf(this.first, "not-encrypted") == 1);
 		byte[] handshake = this.relay.firstBytesTo(this.first);
 		assertThat(handshake).hasSizeGreaterThan(100);

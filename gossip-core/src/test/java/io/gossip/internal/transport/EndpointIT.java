@@ -27,7 +27,8 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.counters.TrafficClass;
-import io.gossip.internal.protocol.UnreachableReason;
+import io.gossip.internal.crypto.ConnectionHello;
+import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.security.NodeKeys;
 import io.gossip.internal.security.RejectedPeers;
 import io.gossip.internal.support.SocketAddresses;
@@ -52,7 +53,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Tests the endpoints with real sockets, but without an engine. */
 class EndpointIT {
 
-	private static final ConnectionHandshakes OPEN = new ConnectionHandshakes(NodeKeys.NONE, new SplittableRandom(1),
+	private static final ConnectionSecurity OPEN = new ConnectionSecurity(NodeKeys.NONE,
+			PacketHeader.clusterIdOf("endpoints"), new SplittableRandom(1),
 			new RejectedPeers(NodeKeys.NONE, (finding) -> {
 			}), null);
 
@@ -101,7 +103,7 @@ class EndpointIT {
 		return onLoop(() -> {
 			LoopLocal local = LoopLocal.current();
 			Node node = new Node(SocketAddresses.of(host, port.port()),
-					DatagramEndpoint.open(port, this.loop, local, inbound),
+					DatagramEndpoint.open(port.datagrams(), this.loop, local, inbound),
 					TcpEndpoint.open(port, this.loop, local, transport, inbound, OPEN, sockets), inbound);
 			this.nodes.add(node);
 			return node;
@@ -114,10 +116,19 @@ class EndpointIT {
 
 	private void sendFrame(Node node, Address to, byte[] bytes) {
 		onLoop(() -> {
-			node.connections.send(to, bytes, 0, bytes.length);
+			node.connections.send(to, bytes, 0, bytes.length, null);
 			node.connections.flush();
 			return true;
 		});
+	}
+
+	/** Accepts a connection, and answers its hello as a node of the cluster would. */
+	private static Socket accept(ServerSocket server) throws IOException {
+		Socket accepted = server.accept();
+		assertThat(accepted.getInputStream().readNBytes(ConnectionHello.BYTES))
+			.isEqualTo(Intruder.plaintextHello("endpoints", 0));
+		accepted.getOutputStream().write(Intruder.plaintextHello("endpoints", 1));
+		return accepted;
 	}
 
 	private static byte[] bytes(String text) {
@@ -155,7 +166,7 @@ class EndpointIT {
 		onLoop(() -> {
 			for (int i = 0; i < 50; i++) {
 				byte[] frame = bytes("frame-" + i);
-				first.connections.send(second.address, frame, 0, frame.length);
+				first.connections.send(second.address, frame, 0, frame.length, null);
 			}
 			first.connections.flush();
 			return true;
@@ -201,12 +212,12 @@ class EndpointIT {
 	@Test
 	void allConnectionErrorsExceptARefusalCountAsTimeouts() {
 		long soon = Duration.ofMillis(1).toNanos();
-		assertThat(TcpEndpoint.reason(new ConnectException("refused"), soon)).isEqualTo(UnreachableReason.REFUSED);
-		assertThat(TcpEndpoint.reason(new ConnectException("timed out"), Duration.ofMinutes(2).toNanos()))
-			.isEqualTo(UnreachableReason.TIMEOUT);
-		assertThat(TcpEndpoint.reason(new ConnectTimeoutException(), soon)).isEqualTo(UnreachableReason.TIMEOUT);
-		assertThat(TcpEndpoint.reason(new NoRouteToHostException(), soon)).isEqualTo(UnreachableReason.TIMEOUT);
-		assertThat(TcpEndpoint.reason(new IOException(), soon)).isEqualTo(UnreachableReason.TIMEOUT);
+		assertThat(Ending.ofConnecting(new ConnectException("refused"), soon)).isEqualTo(Ending.REFUSED);
+		assertThat(Ending.ofConnecting(new ConnectException("timed out"), Duration.ofMinutes(2).toNanos()))
+			.isEqualTo(Ending.NOT_CONNECTED);
+		assertThat(Ending.ofConnecting(new ConnectTimeoutException(), soon)).isEqualTo(Ending.NOT_CONNECTED);
+		assertThat(Ending.ofConnecting(new NoRouteToHostException(), soon)).isEqualTo(Ending.NOT_CONNECTED);
+		assertThat(Ending.ofConnecting(new IOException(), soon)).isEqualTo(Ending.NOT_CONNECTED);
 	}
 
 	/**
@@ -214,12 +225,14 @@ class EndpointIT {
 	 * endpoint. The connection must be open before that: frames that wait for it would
 	 * all fit into the buffers of the kernel.
 	 */
-	private void fillTheKernelsBuffers(Node node, Address to) {
+	private Socket fillTheKernelsBuffers(Node node, Address to, ServerSocket deaf) throws IOException {
 		sendFrame(node, to, new byte[8192]);
+		Socket accepted = accept(deaf);
 		eventually("it is connected", () -> unsentBytes(node) == 0);
 		for (int i = 0; i < 4000 && unsentBytes(node) < 100_000; i++) {
 			sendFrame(node, to, new byte[8192]);
 		}
+		return accepted;
 	}
 
 	private long unsentBytes(Node node) {
@@ -231,8 +244,7 @@ class EndpointIT {
 		Node node = node();
 		try (ServerSocket deaf = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			Address to = node.address.withPort(deaf.getLocalPort());
-			fillTheKernelsBuffers(node, to);
-			deaf.accept().close();
+			fillTheKernelsBuffers(node, to, deaf).close();
 			eventually("it is reported", () -> !node.inbound.unreachable.isEmpty());
 			assertThat(node.inbound.unreachable).containsOnly(to + " CLOSED");
 		}
@@ -245,7 +257,7 @@ class EndpointIT {
 		try (ServerSocket crowded = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			Address to = node.address.withPort(crowded.getLocalPort());
 			sendFrame(node, to, bytes("question"));
-			try (Socket accepted = crowded.accept()) {
+			try (Socket accepted = accept(crowded)) {
 				assertThat(accepted.getInputStream().readNBytes(12)).as("the length and the question").hasSize(12);
 				eventually("the frame is sent", () -> unsentBytes(node) == 0);
 			}
@@ -289,7 +301,10 @@ class EndpointIT {
 		try (ServerSocket mute = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			Address to = node.address.withPort(mute.getLocalPort());
 			sendFrame(node, to, bytes("x"));
-			eventually("it is reported", () -> node.inbound.unreachable.contains(to + " BROKEN"));
+			try (Socket accepted = accept(mute)) {
+				eventually("it is reported", () -> node.inbound.unreachable.contains(to + " BROKEN"));
+				assertThat(accepted.isConnected()).isTrue();
+			}
 		}
 	}
 
@@ -299,9 +314,9 @@ class EndpointIT {
 		try (ServerSocket paused = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			Address to = node.address.withPort(paused.getLocalPort());
 			sendFrame(node, to, bytes("x"));
-			eventually("it is sent", () -> unsentBytes(node) == 0);
-			this.loop.submit(() -> node.connections.disconnect(to)).sync();
-			try (Socket accepted = paused.accept()) {
+			try (Socket accepted = accept(paused)) {
+				eventually("it is sent", () -> unsentBytes(node) == 0);
+				this.loop.submit(() -> node.connections.disconnect(to)).sync();
 				assertThat(accepted.getInputStream().readAllBytes()).containsExactly(0, 0, 0, 1, 'x');
 				accepted.getOutputStream().write(new byte[] { 0, 0, 0, 1, 'y' });
 				eventually("the answer arrives", () -> !node.inbound.frames.isEmpty());
@@ -314,6 +329,9 @@ class EndpointIT {
 		Node node = node();
 		try (Socket sender = new Socket(InetAddress.getLoopbackAddress(), node.address.port())) {
 			sender.setSoTimeout((int) Eventually.LIMIT.toMillis());
+			sender.getOutputStream().write(Intruder.plaintextHello("endpoints", 0));
+			assertThat(sender.getInputStream().readNBytes(ConnectionHello.BYTES))
+				.isEqualTo(Intruder.plaintextHello("endpoints", 1));
 			sender.getOutputStream().write(new byte[] { 0, 0, 0, 1, 'x' });
 			assertThat(sender.getInputStream().readNBytes(4)).containsExactly(0, 0, 0, 0);
 		}
@@ -339,7 +357,7 @@ class EndpointIT {
 		// In one task of the event loop, so that no connection becomes quiet in between.
 		onLoop(() -> {
 			for (Node other : others) {
-				first.connections.send(other.address, bytes("x"), 0, 1);
+				first.connections.send(other.address, bytes("x"), 0, 1, null);
 			}
 			first.connections.flush();
 			return true;
@@ -362,11 +380,11 @@ class EndpointIT {
 		onLoop(() -> {
 			byte[] frame = new byte[perConnection - FrameAssembler.LENGTH_BYTES];
 			for (int i = 0; i < 4 * connections; i++) {
-				node.connections.send(Address.ofIpv4(0x7F000002 + i / 4, 1), frame, 0, frame.length);
+				node.connections.send(Address.ofIpv4(0x7F000002 + i / 4, 1), frame, 0, frame.length, null);
 			}
 			assertThat(node.inbound.drops).isEmpty();
 			assertThat(node.connections.unsentBytes()).isEqualTo(TcpEndpoint.UNSENT_BYTES_MAX);
-			node.connections.send(Address.ofIpv4(0x7F000002 + connections, 1), frame, 0, 1);
+			node.connections.send(Address.ofIpv4(0x7F000002 + connections, 1), frame, 0, 1, null);
 			assertThat(node.inbound.drops).containsExactly(DropReason.SEND_QUEUE_FULL);
 			return true;
 		});
@@ -411,7 +429,7 @@ class EndpointIT {
 		onLoop(() -> {
 			first.connections.close();
 			first.datagrams.close();
-			first.connections.send(second.address, bytes("x"), 0, 1);
+			first.connections.send(second.address, bytes("x"), 0, 1, null);
 			first.datagrams.send(second.address, TrafficClass.PROBE, bytes("x"), 0, 1);
 			return true;
 		});

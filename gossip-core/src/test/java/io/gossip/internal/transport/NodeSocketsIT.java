@@ -105,7 +105,7 @@ class NodeSocketsIT {
 			out.flush();
 			assertThat(isClosedByPeer(socket)).isTrue();
 		}
-		eventually("counted", () -> dropsOf(node, "oversize") == 1);
+		eventually("counted", () -> dropsOf(node, "malformed") == 1);
 		assertThat(node.phase()).isEqualTo(NodePhase.JOINED);
 	}
 

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 
 import io.gossip.Internal;
 import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.spi.Formats;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,6 +58,9 @@ public final class EffectiveSettings implements SmartInitializingSingleton {
 		String changed = this.all.entrySet()
 			.stream()
 			.filter((entry) -> !entry.getValue().equals(defaults.get(entry.getKey())))
+			// Only the failed start advertises this way around the key. The node itself
+			// logs that it does not encrypt.
+			.filter((entry) -> !entry.getKey().equals(PREFIX + "." + Settings.ALLOW_UNENCRYPTED))
 			.map(Map.Entry::toString)
 			.collect(Collectors.joining(", "));
 		LOGGER.info("Gossip settings that differ from the defaults: {}", changed.isEmpty() ? "none" : changed);

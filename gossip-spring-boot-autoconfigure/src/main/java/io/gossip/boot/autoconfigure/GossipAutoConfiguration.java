@@ -247,7 +247,7 @@ public final class GossipAutoConfiguration {
 			new PropertyCheck(environment).checkSettings(config, properties.enabled());
 			GossipNode.Builder builder = GossipNode.builder().config(config);
 			if (properties.enabled()) {
-				builder.seedProvider(IsolatedSeeds.of(seeds.getObject(), properties, environment));
+				IsolatedSeeds.apply(seeds.getObject(), properties, environment, builder);
 			}
 			else {
 				builder.standalone();

@@ -26,7 +26,7 @@ final class GossipRuntimeHints implements RuntimeHintsRegistrar {
 	/**
 	 * The implementations of the interfaces that endpoints and applications serialize.
 	 */
-	private static final List<String> IMPLEMENTATIONS = List.of("io.gossip.internal.protocol.MemberRecord",
+	private static final List<String> IMPLEMENTATIONS = List.of("io.gossip.internal.protocol.wire.MemberRecord",
 			"io.gossip.internal.protocol.membership.TableView");
 
 	@Override

@@ -30,12 +30,14 @@ final class IsolatedSeeds {
 	}
 
 	/**
-	 * Returns the given seeds. In an isolated test, returns the seeds of the properties
-	 * instead, unless {@code gossip.test.seed-beans} is true.
+	 * Gives the node the seeds of the bean. In an isolated test, it gets the seeds of the
+	 * properties instead, unless {@code gossip.test.seed-beans} is true.
 	 */
-	static SeedProvider of(SeedProvider seeds, GossipProperties properties, Environment environment) {
+	static void apply(SeedProvider seeds, GossipProperties properties, Environment environment,
+			GossipNode.Builder builder) {
 		if (!usesProperties(seeds, environment)) {
-			return seeds;
+			builder.seedProvider(seeds);
+			return;
 		}
 		new PropertyCheck(environment).check("seeds", List.class);
 		if (!isOfProperties(seeds)) {
@@ -43,10 +45,8 @@ final class IsolatedSeeds {
 				.info("This test is isolated, so its node ignores the seeds of SeedProvider and GossipConnectionDetails"
 						+ " beans. Set {}=true to use them.", SEED_BEANS_PROPERTY);
 		}
-		// This builder only checks the seeds. Without it, a malformed seed would be found
-		// only when the node joins.
-		GossipNode.builder().seeds(properties.seeds().toArray(String[]::new));
-		return properties::seeds;
+		// Unlike a provider, a list can be checked, so that loopback seeds need no key.
+		builder.seeds(properties.seeds().toArray(String[]::new));
 	}
 
 	/**
@@ -69,7 +69,7 @@ final class IsolatedSeeds {
 
 	/**
 	 * Provides the seeds of a {@link GossipConnectionDetails} bean. This is a class and
-	 * not a lambda, so that {@link #of} can see where the seeds come from.
+	 * not a lambda, so that {@link #apply} can see where the seeds come from.
 	 *
 	 * @param connectionDetails the bean, which the library or the application has defined
 	 */

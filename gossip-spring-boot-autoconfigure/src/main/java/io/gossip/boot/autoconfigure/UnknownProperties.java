@@ -105,6 +105,8 @@ final class UnknownProperties {
 	private static Optional<String> findSimilar(ConfigurationPropertyName name, List<Known> known) {
 		return known.stream()
 			.map((each) -> each.suggestionFor(name.toString()))
+			// Only the failed start, which explains the risk, names this setting.
+			.filter((candidate) -> !candidate.equals(ROOT + "." + Settings.ALLOW_UNENCRYPTED))
 			.min(Comparator.<String>comparingInt((candidate) -> distance(name.toString(), candidate))
 				.thenComparingInt((candidate) -> edits(name.toString(), candidate)))
 			.filter((nearest) -> distance(name.toString(), nearest) <= DISTANCE_MAX);

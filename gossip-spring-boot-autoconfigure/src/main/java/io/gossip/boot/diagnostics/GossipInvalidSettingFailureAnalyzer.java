@@ -50,14 +50,20 @@ final class GossipInvalidSettingFailureAnalyzer extends AbstractFailureAnalyzer<
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, InvalidSettingException cause) {
 		String property = PREFIX + cause.setting();
+		String advice = ADVICE.getOrDefault(cause.setting(), "");
+		String problem = "The property '" + property + "' is " + cause.value() + ", which is not valid: it "
+				+ cause.rule() + ".";
+		if (cause.value().equals("not set")) {
+			// A value that is missing has no origin.
+			return new FailureAnalysis(problem, "Set '" + property + "'." + advice, cause);
+		}
 		String origin = findOrigin(property);
-		String description = "The property '" + property + "' is " + cause.value() + ", which is not valid: it "
-				+ cause.rule() + "." + System.lineSeparator() + System.lineSeparator()
+		String description = problem + System.lineSeparator() + System.lineSeparator()
 				+ ((origin != null) ? "    Origin: " + origin
 						: "    Origin: no property of this name is set; the value is a default or comes from a"
 								+ " GossipConfigCustomizer bean");
 		String action = "Set '" + property + "' to a valid value"
-				+ ((origin != null) ? "." : ", or correct the customizer.") + ADVICE.getOrDefault(cause.setting(), "");
+				+ ((origin != null) ? "." : ", or correct the customizer.") + advice;
 		return new FailureAnalysis(description, action, cause);
 	}
 

@@ -14,6 +14,7 @@ import io.gossip.Member;
 import io.gossip.ServiceMetadata;
 import io.gossip.spi.Formats;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.web.annotation.WebEndpoint;
 

@@ -27,19 +27,30 @@ class FirstHourIT {
 		.withPropertyValues(TestNode.properties());
 
 	@Test
-	void aFirstStartWarnsOnlyOfTheMissingKeyAndSaysThatItIsTheFirstMember(CapturedOutput output) {
-		this.runner.withPropertyValues("gossip.transport.bind-address=0.0.0.0")
+	void aFirstStartSaysInOneLineThatItStaysOnLoopbackAndWarnsOfNothing(CapturedOutput output) {
+		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class))
+			.withPropertyValues("gossip.transport.port=0", "gossip.leave.drain-delay=0")
 			.run((context) -> TestNode.await("the line", () -> output.getAll().contains("is the first member")));
-		assertThat(output).contains("is the first member of cluster 'default'").doesNotContain("ERROR");
-		assertThat(output.getAll().lines().filter((line) -> line.contains("WARN"))).singleElement()
+		assertThat(output).contains("is the first member of cluster 'default'")
+			.doesNotContain("ERROR", "WARN", "allow-unencrypted");
+		assertThat(output.getAll().lines().filter((line) -> line.contains("loopback"))).singleElement()
 			.asString()
-			.contains("Gossip has no authentication");
+			.contains("INFO", "listens on 127.0.0.1:", "gossip.security.key");
+	}
+
+	@Test
+	void theLogOfARunningNodeNeverNamesTheWayAroundTheKey(CapturedOutput output) {
+		this.runner.withPropertyValues("gossip.security.allow-unencrypted=true", "gossip.security.allow-encrypted=true")
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).contains("Its packets are not encrypted", "does not exist")
+			.doesNotContain("allow-unencrypted");
 	}
 
 	@Test
 	void anAdvertisedAddressThatOtherHostsCannotReachIsPointedOut(CapturedOutput output) {
 		this.runner
-			.withPropertyValues("gossip.transport.bind-address=0.0.0.0", "gossip.transport.advertise-address=127.0.0.1")
+			.withPropertyValues("gossip.transport.bind-address=0.0.0.0", "gossip.transport.advertise-address=127.0.0.1",
+					"gossip.security.allow-unencrypted=true")
 			.run((context) -> assertThat(context).hasNotFailed());
 		assertThat(output).contains("Only members on the same host", "at 127.0.0.1:",
 				"set gossip.transport.advertise-address");
@@ -48,7 +59,9 @@ class FirstHourIT {
 	@ParameterizedTest
 	@ValueSource(strings = { "169.254.10.20", "[fe80::1]" })
 	void anAdvertisedAddressOfTheLinkIsPointedOut(String address, CapturedOutput output) {
-		this.runner.withPropertyValues("gossip.transport.advertise-address=" + address)
+		this.runner
+			.withPropertyValues("gossip.transport.advertise-address=" + address,
+					"gossip.security.allow-unencrypted=true")
 			.run((context) -> assertThat(context).hasNotFailed());
 		assertThat(output).contains("Only members on the same link", "set gossip.transport.advertise-address");
 	}

@@ -211,7 +211,7 @@ class GossipAutoConfigurationIT {
 	@Test
 	void ownConnectionDetailsReplaceTheSeeds() {
 		this.runner.withUserConfiguration(OwnConnectionDetails.class)
-			.withPropertyValues("gossip.seeds=127.0.0.1:1")
+			.withPropertyValues("gossip.seeds=127.0.0.1:1", "gossip.security.allow-unencrypted=true")
 			.run((context) -> {
 				assertThat(context).hasSingleBean(GossipConnectionDetails.class);
 				assertThat(context.getBean(SeedProvider.class).seeds()).containsExactly("127.0.0.1:2");
@@ -221,7 +221,18 @@ class GossipAutoConfigurationIT {
 	@Test
 	void anOwnSeedProviderReplacesOurs() {
 		this.runner.withUserConfiguration(OwnSeedProvider.class)
+			.withPropertyValues("gossip.security.allow-unencrypted=true")
 			.run((context) -> assertThat(context.getBean(SeedProvider.class).seeds()).containsExactly("127.0.0.1:3"));
+	}
+
+	@Test
+	void seedsFromABeanNeedAKey() {
+		for (Class<?> bean : List.of(OwnSeedProvider.class, OwnConnectionDetails.class)) {
+			this.runner.withUserConfiguration(bean)
+				.run((context) -> assertThat(context).getFailure()
+					.rootCause()
+					.hasMessageContainingAll("'security.key' is not set", "SeedProvider or a bean"));
+		}
 	}
 
 	@Test
@@ -233,7 +244,9 @@ class GossipAutoConfigurationIT {
 
 	@Test
 	void theSeedsMayBeSrvRecordsAndFiles() {
-		this.runner.withPropertyValues("gossip.seeds=srv:_gossip._udp.example.org,file:/etc/seeds")
+		this.runner
+			.withPropertyValues("gossip.seeds=srv:_gossip._udp.example.org,file:/etc/seeds",
+					"gossip.security.allow-unencrypted=true")
 			.run((context) -> assertThat(context.getBean(SeedProvider.class).seeds())
 				.containsExactly("srv:_gossip._udp.example.org", "file:/etc/seeds"));
 	}

@@ -115,7 +115,8 @@ class PropertyCheckTests {
 					.singleElement()
 					.asString()
 					.endsWith(": gossip.cluster=shop, gossip.leave.drain-delay=500ms, gossip.node.service=application,"
-							+ " gossip.security.key=******, gossip.seeds=a:1,b:2");
+							+ " gossip.security.key=******, gossip.seeds=a:1,b:2,"
+							+ " gossip.transport.bind-address=0.0.0.0");
 				assertThat(context.getBean(EffectiveSettings.class).all()).containsEntry("gossip.join.timeout", "20s")
 					.containsEntry("gossip.discovery.balancing", "round-robin")
 					.doesNotContainValue(key);

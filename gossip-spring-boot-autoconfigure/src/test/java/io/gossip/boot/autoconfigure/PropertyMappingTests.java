@@ -40,7 +40,7 @@ class PropertyMappingTests {
 	/** Returns settings, each with a text that is not its default, and what it means. */
 	static Stream<Arguments> settings() {
 		return Stream.of(of(Settings.CLUSTER, "blue", "blue"), of(Settings.NODE_NAME, "n1", "n1"),
-				of(Settings.ZONE, "eu-1", "eu-1"), of(Settings.BIND_ADDRESS, "127.0.0.1", "127.0.0.1"),
+				of(Settings.ZONE, "eu-1", "eu-1"), of(Settings.BIND_ADDRESS, "10.0.0.3", "10.0.0.3"),
 				of(Settings.PORT_RANGE, "3", 3), of(Settings.ADVERTISE_ADDRESS, "10.0.0.1", "10.0.0.1"),
 				of(Settings.ADVERTISE_PORT, "7001", 7001), of(Settings.PROBE_INTERVAL, "3s", Duration.ofSeconds(3)),
 				of(Settings.TOLERATED_PAUSE, "10s", Duration.ofSeconds(10)),
@@ -51,7 +51,7 @@ class PropertyMappingTests {
 				of(Settings.SENTINELS, "lb-1,lb-2", List.of("lb-1", "lb-2")),
 				of(Settings.REVOCATION_INTERVAL, "3s", Duration.ofSeconds(3)),
 				of(Settings.REVOCATION_MAX_AGE, "5m", Duration.ofMinutes(5)),
-				of(Settings.WHEN_UNCONFIRMED, "refuse", WhenUnconfirmed.REFUSE), of(Settings.KEY, KEY, KEY),
+				of(Settings.WHEN_UNCONFIRMED, "refuse", WhenUnconfirmed.REFUSE),
 				of(Settings.SERVICE, "orders", "orders"), of(Settings.HTTP_HOST, "a.example.org", "a.example.org"),
 				of(Settings.HTTP_PORT, "443", 443), of(Settings.HTTP_SECURE, "true", true),
 				of(Settings.INITIAL_STATUS, "out-of-service", InstanceStatus.OUT_OF_SERVICE),
@@ -84,7 +84,6 @@ class PropertyMappingTests {
 				of(AdvancedSettings.DIVERGENCE_DELAY, "3s", Duration.ofSeconds(3)),
 				of(AdvancedSettings.HEALING_INTERVAL, "11s", Duration.ofSeconds(11)),
 				of(AdvancedSettings.RETENTION, "12h", Duration.ofHours(12)),
-				of(AdvancedSettings.KEY_LIFETIME, "2h", Duration.ofHours(2)),
 				of(AdvancedSettings.MAX_READING_AGE, "5s", Duration.ofSeconds(5)),
 				of(AdvancedSettings.MAX_MEMBERS, "500", 500), of(AdvancedSettings.MAX_RUMORS, "501", 501),
 				of(AdvancedSettings.MAX_TOMBSTONES, "502", 502), of(AdvancedSettings.MAX_METADATA_SIZE, "1KB", 1024),
@@ -141,7 +140,8 @@ class PropertyMappingTests {
 		assertThat(wan.get(Settings.PRESET)).isEqualTo(Preset.WAN);
 		assertThat(wan.get(Settings.PROBE_INTERVAL)).hasSeconds(3);
 		assertThat(wan.get(Settings.LEAVE_TIMEOUT)).hasSeconds(5);
-		assertThat(config(Map.of("gossip.preset", "local")).get(Settings.BIND_ADDRESS)).isEqualTo("127.0.0.1");
+		assertThat(config(Map.of("gossip.preset", "local", "gossip.security.key", KEY)).get(Settings.BIND_ADDRESS))
+			.isEqualTo("127.0.0.1");
 		assertThat(changedBy(Map.of("gossip.preset", "lan"))).isEmpty();
 	}
 
@@ -170,16 +170,25 @@ class PropertyMappingTests {
 	@Test
 	void theKeysOfTheClusterAreThoseOfTheProperties() {
 		Map<String, String> changing = Map.of("gossip.security.key", KEY, "gossip.security.previous-key", OTHER_KEY);
-		assertThat(changedBy(changing)).isEqualTo(Map.of(Settings.KEY, KEY, Settings.PREVIOUS_KEY, OTHER_KEY));
+		assertThat(changedBy(changing))
+			.isEqualTo(Map.of(Settings.KEY, KEY, Settings.PREVIOUS_KEY, OTHER_KEY, Settings.BIND_ADDRESS, "0.0.0.0"));
 		Map<String, String> introducing = Map.of("gossip.security.key", KEY, "gossip.security.accept-plaintext",
 				"true");
-		assertThat(changedBy(introducing)).isEqualTo(Map.of(Settings.KEY, KEY, Settings.ACCEPT_PLAINTEXT, true));
+		assertThat(changedBy(introducing))
+			.isEqualTo(Map.of(Settings.KEY, KEY, Settings.ACCEPT_PLAINTEXT, true, Settings.BIND_ADDRESS, "0.0.0.0"));
+	}
+
+	@Test
+	void allowingUnencryptedGossipOpensAllInterfaces() {
+		assertThat(changedBy(Map.of("gossip.security.allow-unencrypted", "true")))
+			.isEqualTo(Map.of(Settings.ALLOW_UNENCRYPTED, true, Settings.BIND_ADDRESS, "0.0.0.0"));
 	}
 
 	@Test
 	void noSettingIsWithoutSuchATest() {
-		List<Object> tested = new ArrayList<>(List.of(Settings.PRESET, Settings.METADATA, Settings.STATE_DIRECTORY,
-				Settings.PORT, Settings.PREVIOUS_KEY, Settings.ACCEPT_PLAINTEXT));
+		List<Object> tested = new ArrayList<>(
+				List.of(Settings.PRESET, Settings.METADATA, Settings.STATE_DIRECTORY, Settings.PORT, Settings.KEY,
+						Settings.PREVIOUS_KEY, Settings.ACCEPT_PLAINTEXT, Settings.ALLOW_UNENCRYPTED));
 		Stream.concat(settings(), advancedSettings()).forEach((arguments) -> tested.add(arguments.get()[0]));
 		assertThat(tested).containsExactlyInAnyOrderElementsOf(Setting.all());
 	}

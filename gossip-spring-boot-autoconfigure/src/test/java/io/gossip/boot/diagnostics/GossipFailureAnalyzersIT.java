@@ -86,6 +86,16 @@ class GossipFailureAnalyzersIT {
 	}
 
 	@Test
+	void aSeedOnAnotherHostWithoutAKeyFailsTheStartAndShowsHowToGetOne(CapturedOutput output) {
+		assertFailsToStart(Application.class, "--gossip.seeds=localhost,host-a");
+		assertThat(output)
+			.contains("APPLICATION FAILED TO START", "The property 'gossip.security.key' is not set",
+					"the seed 'host-a'", "openssl rand -base64 32", "gossip.security.allow-unencrypted=true",
+					"GOSSIP_SECURITY_KEY")
+			.doesNotContain("customizer");
+	}
+
+	@Test
 	void aStateDirectoryThatCannotBeCreatedFailsTheStartWithItsOrigin(CapturedOutput output) {
 		assertFailsToStart(Application.class, "--gossip.node.name=n", "--gossip.node.state-directory=pom.xml/below");
 		assertThat(output).contains("The property 'gossip.node.state-directory' is 'pom.xml/below'")
@@ -139,7 +149,8 @@ class GossipFailureAnalyzersIT {
 
 	@Test
 	void anAddressThatNobodyCanSendToIsNoneToAdvertise(CapturedOutput output) {
-		assertFailsToStart(Application.class, "--gossip.transport.advertise-address=0.0.0.0");
+		assertFailsToStart(Application.class, "--gossip.transport.advertise-address=0.0.0.0",
+				"--gossip.security.allow-unencrypted=true");
 		assertThat(output).contains("APPLICATION FAILED TO START")
 			.contains(
 					"The property 'gossip.transport.advertise-address' is '0.0.0.0', which is not valid: it must be an"

@@ -8,7 +8,7 @@ import io.gossip.Address;
 import io.gossip.NodeId;
 import io.gossip.ServiceMetadata;
 import io.gossip.Zone;
-import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

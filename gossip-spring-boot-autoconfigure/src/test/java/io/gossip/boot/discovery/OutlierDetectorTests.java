@@ -10,7 +10,7 @@ import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.ServiceMetadata;
 import io.gossip.boot.discovery.OutlierDetector.Failure;
-import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.simulator.Simulation;
 import org.junit.jupiter.api.Test;
 

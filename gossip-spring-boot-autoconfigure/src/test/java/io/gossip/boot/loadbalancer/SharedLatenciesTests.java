@@ -15,7 +15,7 @@ import io.gossip.Readings;
 import io.gossip.ServiceMetadata;
 import io.gossip.Zone;
 import io.gossip.boot.discovery.MemberInstance;
-import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.cloud.client.DefaultServiceInstance;

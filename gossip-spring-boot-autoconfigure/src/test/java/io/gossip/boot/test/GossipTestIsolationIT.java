@@ -50,6 +50,13 @@ class GossipTestIsolationIT {
 		}
 
 		@Test
+		void needsNoKeyForTheAdvertisedAddressOfTheApplication(@Autowired GossipNode node) {
+			assertThat(node.config().get(Settings.ADVERTISE_ADDRESS)).isEqualTo("192.0.2.1");
+			assertThat(node.config().isEncrypted()).isFalse();
+			assertThat(node.awaitJoined(Duration.ofSeconds(30))).isTrue();
+		}
+
+		@Test
 		void keepsAllOtherSettings(@Autowired GossipConfig config) {
 			assertThat(config.get(Settings.CLUSTER)).isEqualTo("production");
 		}
@@ -103,7 +110,8 @@ class GossipTestIsolationIT {
 	@Nested
 	@SpringBootTest(classes = Application.class, webEnvironment = SpringBootTest.WebEnvironment.NONE,
 			properties = { "gossip.test.isolated=false", "gossip.transport.bind-address=127.0.0.1",
-					"gossip.transport.port=0", "gossip.node.state-directory=" })
+					"gossip.transport.port=0", "gossip.node.state-directory=",
+					"gossip.security.allow-unencrypted=true" })
 	@ActiveProfiles("production")
 	class ATestThatIsNotIsolated {
 

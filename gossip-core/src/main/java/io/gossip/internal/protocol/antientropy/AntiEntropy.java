@@ -157,7 +157,7 @@ public final class AntiEntropy {
 			if (!this.table.isUsed(slot) || !DigestTree.isAmong(this.table.id(slot), prefix, leaves)) {
 				continue;
 			}
-			int place = Arrays.binarySearch(this.hashes, 0, count, this.table.recordHash(slot));
+			int place = Arrays.binarySearch(this.hashes, 0, count, this.tree.recordHash(slot));
 			if (place >= 0) {
 				this.held.set(place);
 			}
@@ -246,13 +246,14 @@ public final class AntiEntropy {
 			}
 			return;
 		}
-		this.told.set(slot);
 		// Only the whole records decide between two instances, or between far versions.
 		boolean isOther = startId != this.table.startId(slot)
 				|| VersionWindow.isFar(incarnation, this.table.incarnation(slot))
 				|| VersionWindow.isFar(contentVersion, this.table.member(slot).contentVersion());
 		int content = Integer.compare(contentVersion, this.table.member(slot).contentVersion());
 		int liveness = Precedence.compare(incarnation, state, this.table, slot);
+		// At equal versions only the content can differ, which a request by hash settles.
+		this.told.set(slot, isOther || content != 0 || liveness != 0);
 		if (this.mode.takes() && (isOther || content > 0 || liveness > 0)) {
 			this.actions.requestRecord(id);
 		}
@@ -291,7 +292,7 @@ public final class AntiEntropy {
 			Arrays.sort(this.wanted, 0, this.wantedCount);
 			for (int slot = 0; slot < this.table.slots(); slot++) {
 				if (this.table.isIn(slot) && !this.told.get(slot)
-						&& Arrays.binarySearch(this.wanted, 0, this.wantedCount, this.table.recordHash(slot)) >= 0) {
+						&& Arrays.binarySearch(this.wanted, 0, this.wantedCount, this.tree.recordHash(slot)) >= 0) {
 					if (this.mode.gives()) {
 						this.actions.sendRecord(slot);
 					}

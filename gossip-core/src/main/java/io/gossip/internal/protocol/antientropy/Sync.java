@@ -99,16 +99,15 @@ public final class Sync implements SyncActions {
 	 */
 	private long nowNanos;
 
-	public Sync(NodeContext node, MembershipState membership, DigestTree digest, ByteBudgets budgets, Outbox outbox,
-			Address own) {
+	public Sync(NodeContext node, MembershipState membership, ByteBudgets budgets, Outbox outbox, Address own) {
 		this.node = node;
 		this.table = membership.table();
 		this.zones = membership.zones();
-		this.digest = digest;
+		this.digest = new DigestTree(this.table);
 		this.budgets = budgets;
 		this.outbox = outbox;
-		this.antiEntropy = new AntiEntropy(this.table, digest, node.config().get(AdvancedSettings.ANTI_ENTROPY_MODE),
-				node.random(), this);
+		this.antiEntropy = new AntiEntropy(this.table, this.digest,
+				node.config().get(AdvancedSettings.ANTI_ENTROPY_MODE), node.random(), this);
 		this.takes = node.config().get(AdvancedSettings.ANTI_ENTROPY_MODE).takes();
 		this.peer = own;
 	}
@@ -124,6 +123,7 @@ public final class Sync implements SyncActions {
 		this.packetsLeft = PACKETS_PER_STEP;
 		open(to, id);
 		this.node.count(Counter.SYNCS);
+		this.digest.salt(this.node.random().nextInt());
 		this.antiEntropy.begin();
 	}
 
@@ -132,8 +132,19 @@ public final class Sync implements SyncActions {
 	 * answer applies to the whole received packet, not to each message in it.
 	 */
 	public void onPacket(long now) {
+		this.digest.salt(0);
 		this.nowNanos = now;
 		this.packetsLeft = PACKETS_PER_STEP;
+	}
+
+	/** Uses the salt of the received packet for its hashes, and for the answer. */
+	public void onSalt(int salt) {
+		this.digest.salt(salt);
+	}
+
+	/** Returns whether this node may compute its digest tree now, if it has to. */
+	public boolean mayHash() {
+		return !this.digest.isStale() || mayWalk();
 	}
 
 	/**
@@ -147,13 +158,18 @@ public final class Sync implements SyncActions {
 		return this.antiEntropy;
 	}
 
+	private PacketEncoder salted(PacketEncoder packet) {
+		packet.markSecondHand();
+		packet.salt(this.digest.salt());
+		return packet;
+	}
+
 	@Override
 	public void sendDigest(int level, int prefix) {
 		if (!takePacket(LEFT_BY_DIGESTS)) {
 			return;
 		}
-		PacketEncoder packet = this.outbox.begin(this.peerId);
-		packet.markSecondHand();
+		PacketEncoder packet = salted(this.outbox.begin(this.peerId));
 		packet.digest(level, prefix);
 		for (int child = 0; child < DigestTree.WIDTH; child++) {
 			packet.hash(this.digest.hash(level, prefix, child));
@@ -166,8 +182,7 @@ public final class Sync implements SyncActions {
 		if (!takePacket(LEFT_BY_LEAVES)) {
 			return;
 		}
-		PacketEncoder packet = this.outbox.begin(this.peerId);
-		packet.markSecondHand();
+		PacketEncoder packet = salted(this.outbox.begin(this.peerId));
 		int room = packet.leavesHashesMax();
 		// If not all hashes fit, start at a random leaf. Over several syncs, each leaf
 		// gets its turn.
@@ -180,7 +195,7 @@ public final class Sync implements SyncActions {
 		packet.leaves(prefix, chosen, this.takes, left);
 		for (; left > 0; slot = (slot + 1) % this.table.slots()) {
 			if (this.table.isIn(slot) && DigestTree.isAmong(this.table.id(slot), prefix, chosen)) {
-				packet.hash(this.table.recordHash(slot));
+				packet.hash(this.digest.recordHash(slot));
 				left--;
 			}
 		}
@@ -265,13 +280,12 @@ public final class Sync implements SyncActions {
 		this.antiEntropy.onPacketEnd();
 		int count = this.replies.size();
 		for (int first = 0; first < count && takePacket(leftBy(this.replies.kind(first)));) {
-			PacketEncoder packet = this.outbox.beginRepair(this.peerId);
-			packet.markSecondHand();
+			salted(this.outbox.beginRepair(this.peerId));
 			int next = first;
 			while (next < count && append(next)) {
 				next++;
 			}
-			if (packet.messages() > 0) {
+			if (next > first) {
 				this.outbox.sendBulk(this.nowNanos, this.peer);
 			}
 			else if (next < count) {

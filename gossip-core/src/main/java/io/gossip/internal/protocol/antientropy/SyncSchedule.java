@@ -1,7 +1,5 @@
 package io.gossip.internal.protocol.antientropy;
 
-import java.util.function.LongConsumer;
-
 import io.gossip.Address;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.internal.counters.Counter;
@@ -38,6 +36,14 @@ public final class SyncSchedule {
 	private static final long PAUSE_NANOS = 500_000_000L;
 
 	/**
+	 * After this many syncs that have changed nothing, the pause begins to double. Two
+	 * copies of a record stay different for as long as its member cannot be asked.
+	 */
+	private static final int PROMPT_SYNCS = 12;
+
+	private static final int DOUBLINGS_MAX = 8;
+
+	/**
 	 * The time from the last forged report about this node to the next periodic sync,
 	 * unless that sync is due sooner. Within this time, the refutation reaches all
 	 * members.
@@ -60,16 +66,17 @@ public final class SyncSchedule {
 
 	private final Sync sync;
 
-	private final LongConsumer beforeSync;
-
 	private final Timer timer;
 
 	/** When the next periodic sync is due if no forged report arrives. */
 	private long dueNanos;
 
-	private long lastTriggerNanos;
+	private long lastTriggerNanos = Long.MIN_VALUE / 2;
 
-	private boolean isTriggered;
+	/** The syncs that differing view hashes have started since the table last changed. */
+	private int fruitless;
+
+	private long tableVersion;
 
 	/** When this node last received a view hash that was equal to its own. */
 	private long lastEqualNanos;
@@ -77,17 +84,13 @@ public final class SyncSchedule {
 	/** Until this time, a differing view hash starts a sync sooner. */
 	private long closerUntilNanos = Long.MIN_VALUE / 2;
 
-	/**
-	 * @param beforeSync called before each periodic sync, with the current time
-	 */
 	public SyncSchedule(NodeContext node, MembershipTable table, Divergence divergence, RandomMembers randomMembers,
-			Sync sync, LongConsumer beforeSync) {
+			Sync sync) {
 		this.node = node;
 		this.table = table;
 		this.divergence = divergence;
 		this.randomMembers = randomMembers;
 		this.sync = sync;
-		this.beforeSync = beforeSync;
 		this.timer = node.timer(Timer.Kind.SYNC, this::onTimer);
 	}
 
@@ -101,13 +104,11 @@ public final class SyncSchedule {
 	}
 
 	/**
-	 * Starts the next periodic sync in a second, because a peer has a wrong record of
-	 * this node. The record may be forged, or come from an earlier start. Some members
-	 * may have believed that this node had left, so it has missed their updates. Further
-	 * reports put the sync off again, but never beyond the time at which it is due
-	 * anyway.
+	 * Starts the next periodic sync in a second, because some members have believed that
+	 * this node had left, so that it has missed their updates. Further reports put the
+	 * sync off again, but never beyond the time at which it is due anyway.
 	 */
-	public void onForgery(long nowNanos) {
+	public void onReportedLeft(long nowNanos) {
 		if (this.timer.isArmed()) {
 			this.timer.arm(this.dueNanos);
 			this.timer.armBy(nowNanos + FORGERY_DELAY_NANOS);
@@ -115,7 +116,6 @@ public final class SyncSchedule {
 	}
 
 	private void onTimer(long nowNanos) {
-		this.beforeSync.accept(nowNanos);
 		int slot = this.randomMembers.random();
 		if (slot != MembershipTable.NO_SLOT) {
 			compareWith(nowNanos, this.table.member(slot).address(), this.table.id(slot));
@@ -148,11 +148,16 @@ public final class SyncSchedule {
 			return false;
 		}
 		long delayNanos = delayNanos(nowNanos);
+		if (this.tableVersion != this.table.version()) {
+			this.tableVersion = this.table.version();
+			this.fruitless = 0;
+		}
+		int doublings = Math.min(Math.max(this.fruitless - PROMPT_SYNCS, 0), DOUBLINGS_MAX);
 		if (differsNanos < delayNanos
-				|| (this.isTriggered && nowNanos - this.lastTriggerNanos < Math.min(delayNanos, PAUSE_NANOS))) {
+				|| nowNanos - this.lastTriggerNanos < Math.min(delayNanos, PAUSE_NANOS) << doublings) {
 			return false;
 		}
-		this.isTriggered = true;
+		this.fruitless++;
 		this.lastTriggerNanos = nowNanos;
 		return true;
 	}

@@ -90,6 +90,9 @@ public final class UserMessages {
 		if (slot == MembershipTable.NO_SLOT || slot == MembershipTable.SELF || !this.table.isIn(slot)) {
 			return dropped(DropReason.UNKNOWN_MEMBER);
 		}
+		if (this.table.silent().isSilent(slot)) {
+			return dropped(DropReason.SILENT_ADDRESS);
+		}
 		if (!this.outbox.beginFrame(target).direct(body)) {
 			return dropped(DropReason.OVERSIZE);
 		}

@@ -109,6 +109,11 @@ public final class ClaimValidator {
 		if (this.packet.isFrame && header.sender() == record.subject() && this.packet.from.equals(address)) {
 			return true;
 		}
+		if (!isFar(record, slot) && this.table.isIn(slot)) {
+			// If the new address is forged, only the old one leads to somebody who can
+			// correct the record.
+			this.peers.sendCopies(this.packet.nowNanos, slot, record.decodeMember());
+		}
 		askTheMember(record.subject(), address);
 		return false;
 	}

@@ -132,6 +132,9 @@ public final class InboundClaims {
 		if (this.validator.isMisnamed(record, slot)) {
 			return;
 		}
+		if (isKnown && this.table.isIn(slot) && record.contradicts(this.table.member(slot))) {
+			this.peers.sendCopies(this.packet.nowNanos, slot, record.decodeMember());
+		}
 		if (isKnown && !this.validator.believesContent(header, record, slot)) {
 			return;
 		}

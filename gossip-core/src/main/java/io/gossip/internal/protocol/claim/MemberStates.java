@@ -103,6 +103,7 @@ public final class MemberStates {
 		}
 		if (this.table.state(slot) == MemberState.FAILED && after.isIn()) {
 			this.node.count(Counter.FAILURES_REFUTED);
+			this.table.silent().onNetworkHealed();
 		}
 		change(nowNanos, slot, after, incarnation, accuser);
 		return true;
@@ -296,6 +297,7 @@ public final class MemberStates {
 
 	/** Marks all suspects of a zone as alive, because the zone is reachable again. */
 	void withdrawSuspicions(long nowNanos, int zone) {
+		this.table.silent().onNetworkHealed();
 		for (int place = this.suspicions.size() - 1; place >= 0; place--) {
 			int slot = this.suspicions.slotAt(place);
 			if (this.table.zone(slot) == zone) {

@@ -157,8 +157,7 @@ public final class RecordClaims {
 	}
 
 	private Member decode(RecordCursor record) {
-		Member known = this.interner.find(record.subject(), record.startId(), record.contentVersion());
-		Member member = (known != null) ? known : this.interner.intern(record.decodeMember());
+		Member member = this.interner.decode(record);
 		if (this.table.zones().isBeyondLimit(member.zone())) {
 			this.node.drop(DropReason.ZONES_LIMIT);
 		}

@@ -44,6 +44,9 @@ public final class SelfClaims {
 
 	/** Handles a record of this node that a peer sent. */
 	void onRecord(PacketHeader header, RecordCursor record) {
+		if (record.contradicts(this.self.member())) {
+			this.self.outbid(this.packet.nowNanos, record.contentVersion());
+		}
 		handle(header, record.state(), record.incarnation(), record.startId(), record.contentVersion(),
 				record.address());
 	}
@@ -70,13 +73,11 @@ public final class SelfClaims {
 		if (incarnation != claimedIncarnation || contentVersion != claimedContent) {
 			this.node.drop(DropReason.IMPLAUSIBLE);
 			if (this.node.phase() == NodePhase.JOINED) {
-				this.self.onFarClaim(this.packet.nowNanos);
-				this.syncs.onForgery(this.packet.nowNanos);
+				this.self.announce(this.packet.nowNanos);
 			}
 		}
-		boolean isContentForged = contentVersion > this.self.member().contentVersion() && this.self.isDisputed();
-		if (isContentForged || (claimed == MemberState.LEFT && incarnation >= this.self.incarnation())) {
-			this.syncs.onForgery(this.packet.nowNanos);
+		if (claimed == MemberState.LEFT && incarnation >= this.self.incarnation()) {
+			this.syncs.onReportedLeft(this.packet.nowNanos);
 		}
 		if (!this.self.onClaim(this.packet.nowNanos, claimed, incarnation, startId, contentVersion)) {
 			return;

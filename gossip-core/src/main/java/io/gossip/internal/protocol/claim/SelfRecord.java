@@ -18,7 +18,6 @@ import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.crypto.ClusterKey;
 import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.MemberMetadata;
-import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.LocalIncarnation;
 import io.gossip.internal.protocol.membership.MemberTimes;
@@ -27,6 +26,7 @@ import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.probe.LocalHealth;
 import io.gossip.internal.protocol.probe.OverloadDetector;
 import io.gossip.internal.protocol.send.Updates;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.protocol.wire.VersionRange;
 import io.gossip.internal.protocol.wire.WireLimits;
 
@@ -35,34 +35,6 @@ import io.gossip.internal.protocol.wire.WireLimits;
  * claims, to publish new metadata, and to replace the record of an earlier instance.
  */
 public class SelfRecord {
-
-	/**
-	 * If this node refutes more accusations than this in close succession, it spreads its
-	 * whole record again. Other members may have a wrong address for it, and therefore
-	 * get no answer.
-	 */
-	private static final int REFUTATIONS_MAX = 1;
-
-	/**
-	 * Two refutations are in close succession if they are at most this many probe
-	 * intervals apart. After a refutation, another member may need 9 intervals to probe
-	 * this node again, and wait up to 32 intervals for an answer.
-	 */
-	private static final int SUCCESSION_INTERVALS = 48;
-
-	/**
-	 * If a peer claims a content version that this node has never used, this node exceeds
-	 * it by a random step up to this one. An attacker who forges more records can then
-	 * hardly guess the new version. If the forged and the real record had the same
-	 * version, members would take them for equal, and some would keep the forged one.
-	 */
-	private static final int STEP_MAX = 1 << 10;
-
-	/**
-	 * If this node is accused again and again, it spreads its whole record at the
-	 * earliest this long after the first refutation.
-	 */
-	private static final long RENEWAL_NANOS = 10_000_000_000L;
 
 	private final NodeContext node;
 
@@ -82,25 +54,6 @@ public class SelfRecord {
 
 	/** The earlier instances that this one has replaced, the latest first. */
 	private List<Integer> predecessors = List.of();
-
-	/**
-	 * The number of refutations in close succession, counted again from zero when the
-	 * content changes.
-	 */
-	private int refutations;
-
-	/**
-	 * How often peers have claimed a higher content version than this node has, since the
-	 * last periodic sync.
-	 */
-	private int disputes;
-
-	/** The number of periodic syncs since records were last forged, or -1 if none was. */
-	private long calmSyncs = -1;
-
-	private long lastRefutedNanos;
-
-	private long nextRenewalNanos;
 
 	public SelfRecord(NodeContext node, MembershipState membership, Updates updates, LocalHealth health,
 			OverloadDetector overload, String name, Address address, VersionRange protocol) {
@@ -206,7 +159,6 @@ public class SelfRecord {
 			if (contentVersion > this.versions.contentVersion()) {
 				// Only this node raises its content version, so a higher one is forged.
 				outbid(nowNanos, contentVersion);
-				this.disputes++;
 			}
 			return false;
 		}
@@ -219,42 +171,11 @@ public class SelfRecord {
 		return claimed.isIn();
 	}
 
-	/** Answers a far version, which only a forger can have claimed for this instance. */
-	void onFarClaim(long nowNanos) {
-		this.disputes = 2;
-		announce(nowNanos);
-	}
-
-	private void outbid(long nowNanos, int contentVersion) {
-		this.versions.raiseContentAbove(contentVersion + this.node.random().nextInt(STEP_MAX));
+	/** Spreads the true content under a version above that of a forged record. */
+	void outbid(long nowNanos, int contentVersion) {
+		this.versions.raiseContentAbove(contentVersion);
 		contentChanged(nowNanos, this.member.metadata());
 		announce(nowNanos);
-	}
-
-	/**
-	 * Returns whether a peer has claimed a higher content version than this node has,
-	 * since the last periodic sync. One such claim may come from an earlier instance of
-	 * this node. If another one follows, it is forged.
-	 */
-	boolean isDisputed() {
-		return this.disputes > 0;
-	}
-
-	/**
-	 * Spreads the record once more, with a higher version, if peers have claimed higher
-	 * content versions several times. Somebody then forges records, and may also have
-	 * forged one with the newest version of this node. Members that hold this record
-	 * would not notice that it differs. The forger may do so again unnoticed, so the
-	 * record is spread again and again, with pauses that double.
-	 */
-	public void endDispute(long nowNanos) {
-		if (this.disputes > 1) {
-			this.calmSyncs = 0;
-		}
-		if (this.calmSyncs >= 0 && Long.bitCount(++this.calmSyncs) == 1) {
-			outbid(nowNanos, this.member.contentVersion());
-		}
-		this.disputes = 0;
 	}
 
 	/** Returns whether the record of this node replaces that of another instance. */
@@ -273,8 +194,7 @@ public class SelfRecord {
 			.toList();
 		this.versions.raiseAbove(incarnation);
 		// The predecessors are part of the content, so its version rises in any case.
-		this.versions.raiseContentAbove(
-				Math.max(contentVersion, this.versions.contentVersion()) + this.node.random().nextInt(STEP_MAX));
+		this.versions.raiseContentAbove(Math.max(contentVersion, this.versions.contentVersion()));
 		setLiveness(nowNanos);
 		contentChanged(nowNanos, this.member.metadata());
 		announce(nowNanos);
@@ -307,28 +227,6 @@ public class SelfRecord {
 		this.node.count(Counter.SELF_REFUTATIONS);
 		this.node.report(new Finding.Refuted(incarnation()));
 		this.updates.tellStateFirst(MembershipTable.SELF, 0, nowNanos);
-		if (!gone) {
-			renewIfAccusedAgainAndAgain(nowNanos);
-		}
-	}
-
-	/**
-	 * Spreads the whole record with a new content version if this node is accused again
-	 * and again. Other members may hold a wrong record with the current version, for
-	 * example with a wrong address.
-	 */
-	private void renewIfAccusedAgainAndAgain(long nowNanos) {
-		long intervalNanos = this.node.config().get(Settings.PROBE_INTERVAL).toNanos();
-		if (nowNanos - this.lastRefutedNanos > SUCCESSION_INTERVALS * intervalNanos) {
-			this.refutations = 0;
-		}
-		this.lastRefutedNanos = nowNanos;
-		if (this.refutations++ == 0) {
-			this.nextRenewalNanos = nowNanos + RENEWAL_NANOS;
-		}
-		if (this.refutations > REFUTATIONS_MAX && this.nextRenewalNanos - nowNanos <= 0) {
-			updateMetadata(nowNanos, this.member.metadata());
-		}
 	}
 
 	/** Marks this node as LEFT in its own record, and tells the other members. */
@@ -349,7 +247,6 @@ public class SelfRecord {
 	}
 
 	private void contentChanged(long nowNanos, SortedMap<String, String> metadata) {
-		this.refutations = 0;
 		this.member = withContent(metadata);
 		this.table.setMember(MembershipTable.SELF, this.member);
 		this.times.contentMade(MembershipTable.SELF, nowNanos);

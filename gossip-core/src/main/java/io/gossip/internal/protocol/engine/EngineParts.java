@@ -13,7 +13,6 @@ import io.gossip.internal.protocol.Lifecycle;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.Timers;
-import io.gossip.internal.protocol.antientropy.DigestTree;
 import io.gossip.internal.protocol.antientropy.Sync;
 import io.gossip.internal.protocol.antientropy.SyncSchedule;
 import io.gossip.internal.protocol.broadcast.Broadcasts;
@@ -189,8 +188,7 @@ class EngineParts implements ProbeActions {
 		int joinSequence = random.nextInt();
 		int refutationSequence = random.nextInt();
 		this.node = node(setup);
-		DigestTree digest = new DigestTree();
-		MembershipState membership = membership(setup, digest);
+		MembershipState membership = membership(setup);
 		this.table = membership.table();
 		this.times = membership.times();
 		this.divergence = new Divergence(config.get(Settings.PROBE_INTERVAL).toNanos());
@@ -202,7 +200,7 @@ class EngineParts implements ProbeActions {
 		PacketEncoder encoder = new PacketEncoder(setup.scratch(), this.node.clusterId());
 		MemberMessages members = new MemberMessages(membership, encoder);
 		this.updates = new Updates(this.node, this.table, members, this.budgets);
-		this.tunnels = new Tunnels(this.table);
+		this.tunnels = new Tunnels(this.table, config.sslContext().isPresent());
 		this.versions = new PeerVersions(setup.versions(), this.table);
 		this.outbox = outbox(encoder, members);
 		this.broadcasts = new Broadcasts(this.node, this.outbox, this.budgets);
@@ -219,7 +217,7 @@ class EngineParts implements ProbeActions {
 		this.heartbeats = new Heartbeats(this.table, this.peers, ~refutationSequence);
 		this.paths = new PathChecks(this.node, this.table, this.tunnels, this.outbox, joinSequence);
 		this.addressCheck = addressCheck(randomMembers, zoneSequence);
-		this.sync = new Sync(this.node, membership, digest, this.budgets, this.outbox, setup.address());
+		this.sync = new Sync(this.node, membership, this.budgets, this.outbox, setup.address());
 		this.syncs = syncs(randomMembers);
 		this.messages = new UserMessages(this.node, this.table, this.broadcasts, this.outbox);
 		this.values = new Values(this.node, this::name, this.budgets, this.outbox);
@@ -281,8 +279,7 @@ class EngineParts implements ProbeActions {
 	}
 
 	private SyncSchedule syncs(RandomMembers randomMembers) {
-		return new SyncSchedule(this.node, this.table, this.divergence, randomMembers, this.sync,
-				(nowNanos) -> this.self.endDispute(nowNanos));
+		return new SyncSchedule(this.node, this.table, this.divergence, randomMembers, this.sync);
 	}
 
 	private MemberDeadlines deadlines(DeadlineHeap heap) {
@@ -330,8 +327,8 @@ class EngineParts implements ProbeActions {
 				setup.counters(), timers, new Lifecycle(timers));
 	}
 
-	private static MembershipState membership(EngineSetup setup, DigestTree digest) {
-		MembershipTable table = new MembershipTable(16, digest);
+	private static MembershipState membership(EngineSetup setup) {
+		MembershipTable table = new MembershipTable(16);
 		return new MembershipState(table, new MemberTimes(table), new UnreachableZones(table),
 				new Suspicions(setup.config().get(AdvancedSettings.MAX_SUSPICIONS)));
 	}
@@ -421,6 +418,11 @@ class EngineParts implements ProbeActions {
 	@Override
 	public boolean hasHeardSince(long nowNanos, int slot, long sinceNanos) {
 		return nowNanos - this.times.heardAgoNanos(nowNanos, slot) - sinceNanos > 0;
+	}
+
+	@Override
+	public boolean isTunneled(int slot) {
+		return this.tunnels.isOpen(this.table.id(slot));
 	}
 
 	@Override

@@ -230,6 +230,9 @@ public final class GossipEngine {
 			// The receiver may be a joining node, which now lacks a part of the member
 			// table. It asks again, so do not send the rest.
 			this.parts.snapshots.onUnreachable(to);
+			if (why != UnreachableReason.OVERLOAD) {
+				this.table.silent().onFailure(to);
+			}
 			this.parts.join.onUnreachable(nowNanos, to, why);
 			this.parts.crashes.onConnectionEnded(nowNanos, to, why);
 			this.parts.detector.onConnectionFailed(nowNanos, to, why);
@@ -549,6 +552,7 @@ public final class GossipEngine {
 					"the engine was called from within one of its own steps; effects must not call it");
 		}
 		this.stepping = true;
+		this.table.silent().onStep(nowNanos);
 		long deadline = nextDeadline();
 		if (deadline != NO_DEADLINE) {
 			// Count a pause of this process once, even if several packets arrive before

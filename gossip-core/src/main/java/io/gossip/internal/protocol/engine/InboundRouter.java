@@ -79,7 +79,13 @@ final class InboundRouter implements MessageHandler {
 		if (reason == null && this.decoder.isJoinWithoutRecord()) {
 			reason = DropReason.MALFORMED;
 		}
-		if (reason != null) {
+		if (!overConnection && mayBeReplayed(header)) {
+			this.node.drop((reason != null) ? reason : DropReason.EARLIER_START);
+			if (reason == null) {
+				this.staleInstances.answer(source, this.decoder);
+			}
+		}
+		else if (reason != null) {
 			this.node.drop(reason);
 			if (reason == DropReason.VERSION && VersionNotice.fits(length) && isNegotiable(header)) {
 				this.negotiation.onPacket(now, source, overConnection, header, VersionNotice.read(buffer, offset));
@@ -102,6 +108,15 @@ final class InboundRouter implements MessageHandler {
 			this.authentications.onFrame(header.sender(), header.startId());
 		}
 		this.decoder.release();
+	}
+
+	/**
+	 * A restart loses the memory of received datagrams, so an encrypted one counts only
+	 * if it names this start. That comes before anything else that a datagram could
+	 * cause.
+	 */
+	private boolean mayBeReplayed(PacketHeader header) {
+		return this.parts.outbox.encryptionBytes() > 0 && header.receiverStartId() != this.node.selfInstance();
 	}
 
 	private boolean isNegotiable(PacketHeader header) {
@@ -130,13 +145,9 @@ final class InboundRouter implements MessageHandler {
 	}
 
 	private void handle(long now, Address source, boolean overConnection, PacketHeader header) {
-		if (!overConnection && header.isForAnotherStart(this.node.selfInstance())) {
-			this.node.drop(DropReason.EARLIER_START);
-			this.staleInstances.answer(source, this.decoder);
-			return;
-		}
 		this.packet.begin(now, source, overConnection, header);
 		this.parts.outbox.onHeard(header);
+		onSignOfLife(header.sender());
 		if (this.packet.isDuplicate) {
 			this.node.drop(DropReason.IDENTITY_CONFLICT);
 			if (!overConnection && this.node.phase() == NodePhase.JOINED
@@ -151,6 +162,13 @@ final class InboundRouter implements MessageHandler {
 		this.parts.peers.flushAnswers(now, source, overConnection, header.sender());
 		if (!this.packet.isIgnored()) {
 			compareWithSender(header);
+		}
+	}
+
+	private void onSignOfLife(long member) {
+		int slot = this.table.slotOf(member);
+		if (slot != MembershipTable.NO_SLOT) {
+			this.table.silent().onSignOfLife(slot);
 		}
 	}
 
@@ -293,10 +311,14 @@ final class InboundRouter implements MessageHandler {
 		if (endsProbe || this.parts.leave.onAck(sequence, header.sender()) || this.parts.peers.isRefutation(sequence)
 				|| this.parts.zoneProbes.isAnswer(sequence) || this.parts.heartbeats.onAck(sequence, header.sender())) {
 			this.packet.isAnswer = true;
+		}
+		else if (!this.parts.helper.onAck(sequence, header.sender())) {
+			this.node.drop(DropReason.UNMATCHED_REPLY);
 			return;
 		}
-		if (!this.parts.helper.onAck(sequence, header.sender())) {
-			this.node.drop(DropReason.UNMATCHED_REPLY);
+		int slot = this.table.slotOf(header.sender());
+		if (slot != MembershipTable.NO_SLOT && this.table.member(slot).address().equals(this.packet.from)) {
+			this.table.silent().onAnswer(slot);
 		}
 	}
 
@@ -344,6 +366,7 @@ final class InboundRouter implements MessageHandler {
 
 	@Override
 	public void onRelayedAck(PacketHeader header, int sequence, long target) {
+		onSignOfLife(target);
 		if (!this.packet.isDuplicate
 				&& !this.parts.detector.onRelayedAck(this.packet.nowNanos, sequence, header.sender(), target)) {
 			this.node.drop(DropReason.UNMATCHED_REPLY);
@@ -509,8 +532,15 @@ final class InboundRouter implements MessageHandler {
 	}
 
 	@Override
+	public void onSalt(PacketHeader header, int salt) {
+		if (this.packet.takes(MessageType.SALT)) {
+			this.parts.sync.onSalt(salt);
+		}
+	}
+
+	@Override
 	public void onDigest(PacketHeader header, int level, int prefix, WireReader hashes) {
-		if (isComparable(header)) {
+		if (isComparable(header) && this.parts.sync.mayHash()) {
 			this.parts.sync.open(this.packet.from, header.sender()).onDigest(level, prefix, hashes);
 		}
 	}

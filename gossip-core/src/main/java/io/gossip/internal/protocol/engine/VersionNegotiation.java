@@ -41,7 +41,7 @@ final class VersionNegotiation {
 			// forged. A peer on a connection has proven its address and is waiting for
 			// the answer, so it always gets one.
 			if (overConnection || this.notices.tryAcquire(now, header.sender())) {
-				this.parts.outbox.sendVersionNotice(source, overConnection, header.sender(), false);
+				this.parts.outbox.sendVersionNotice(source, overConnection, header, false);
 			}
 		}
 		else if (versions.overlaps(this.parts.versions.own())) {
@@ -78,7 +78,7 @@ final class VersionNegotiation {
 		// The peer has seen only the version of this node's last packet. Send it the
 		// whole range, so that it can report the incompatibility too.
 		if (this.notices.tryAcquire(now, header.sender())) {
-			this.parts.outbox.sendVersionNotice(source, overConnection, header.sender(), true);
+			this.parts.outbox.sendVersionNotice(source, overConnection, header, true);
 		}
 		if (overConnection) {
 			this.parts.join.onUnreachable(now, source, UnreachableReason.REFUSED);

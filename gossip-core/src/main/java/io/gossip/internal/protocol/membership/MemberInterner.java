@@ -1,7 +1,8 @@
 package io.gossip.internal.protocol.membership;
 
 import io.gossip.Member;
-import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.wire.MemberRecord;
+import io.gossip.internal.protocol.wire.RecordCursor;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,14 +23,10 @@ public final class MemberInterner {
 		this.cache = new Member[Integer.highestOneBit(Math.max(capacity, 2) * 2 - 1)];
 	}
 
-	/**
-	 * Returns the cached member with an identity, an instance and a content version.
-	 * @return the member, or null if it is not cached
-	 */
-	public @Nullable Member find(long id, int startId, int contentVersion) {
-		Member found = this.cache[place(id)];
-		return (found != null && found.id().value() == id && found.startId() == startId
-				&& found.contentVersion() == contentVersion) ? found : null;
+	/** Returns the member in a record, which is decoded only if it is not cached. */
+	public Member decode(RecordCursor record) {
+		Member found = this.cache[place(record.subject())];
+		return (found != null && record.isCopyOf(found)) ? found : intern(record.decodeMember());
 	}
 
 	/**

@@ -3,10 +3,11 @@ package io.gossip.internal.protocol.membership;
 import java.util.Arrays;
 import java.util.function.IntPredicate;
 
+import io.gossip.Address;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.Zone;
-import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,9 +62,9 @@ public final class MembershipTable {
 	 */
 	private static final int NEVER_HEARD_MILLIS = 24 * 3600 * 1000;
 
-	private final RecordListener listener;
-
 	private final int[] counts = new int[MemberState.values().length];
+
+	private final SilentAddresses silent = new SilentAddresses(this);
 
 	private final ZoneIndex zoneIndex = new ZoneIndex();
 
@@ -105,12 +106,9 @@ public final class MembershipTable {
 	/**
 	 * Creates an empty table.
 	 * @param capacity the expected number of members; the table grows if there are more
-	 * @param listener is called when the hash of a live member's record changes, and when
-	 * a member becomes live or is no longer live
 	 */
-	public MembershipTable(int capacity, RecordListener listener) {
+	public MembershipTable(int capacity) {
 		int initial = Math.max(capacity, 8);
-		this.listener = listener;
 		this.rows = new long[ROW * initial];
 		this.tags = new short[initial];
 		this.members = new Member[initial];
@@ -160,11 +158,12 @@ public final class MembershipTable {
 		this.rows[ROW * slot + VERSION] = pair(incarnation, member.startId());
 		this.rows[ROW * slot + TIMES] = pair(nowMillis, nowMillis - NEVER_HEARD_MILLIS);
 		this.members[slot] = member;
+		this.silent.onNewAddress(slot);
 		setTag(slot, this.zoneIndex.acquire(member.zone()), state.ordinal());
 		countIn(slot, 1);
 		insert(slot);
 		this.counts[state.ordinal()]++;
-		changed(slot, 0, viewPart(slot), 0, digestPart(slot));
+		changed(slot, 0, viewPart(slot));
 		return slot;
 	}
 
@@ -172,8 +171,10 @@ public final class MembershipTable {
 	 * Sets the state of a member, with the incarnation that the state belongs to.
 	 */
 	public void setLiveness(int slot, MemberState state, int incarnation, int nowMillis) {
+		if (state == MemberState.ALIVE && incarnation != incarnation(slot)) {
+			this.silent.onSignOfLife(slot);
+		}
 		long view = viewPart(slot);
-		long digest = digestPart(slot);
 		countIn(slot, -1);
 		this.counts[stateCode(slot)]--;
 		this.counts[state.ordinal()]++;
@@ -183,7 +184,7 @@ public final class MembershipTable {
 		this.rows[ROW * slot + VERSION] = pair(incarnation, startId(slot));
 		setTag(slot, zone(slot), state.ordinal());
 		countIn(slot, 1);
-		changed(slot, view, viewPart(slot), digest, digestPart(slot));
+		changed(slot, view, viewPart(slot));
 	}
 
 	/** Sets since when a member has its state. */
@@ -193,24 +194,29 @@ public final class MembershipTable {
 
 	/** Sets the content of a member's record. */
 	public void setMember(int slot, Member member) {
+		Address previous = member(slot).address();
 		long view = viewPart(slot);
-		long digest = digestPart(slot);
 		countIn(slot, -1);
 		this.members[slot] = member;
 		this.rows[ROW * slot + VERSION] = pair(incarnation(slot), member.startId());
+		if (!member.address().equals(previous)) {
+			this.silent.onAddressGone(previous);
+			this.silent.onNewAddress(slot);
+		}
 		int previousZone = zone(slot);
 		setTag(slot, this.zoneIndex.acquire(member.zone()), stateCode(slot));
 		countIn(slot, 1);
 		releaseZone(previousZone);
-		changed(slot, view, viewPart(slot), digest, digestPart(slot));
+		changed(slot, view, viewPart(slot));
 	}
 
 	/** Removes a member. Its slot may be used again at once. */
 	public void remove(int slot) {
-		changed(slot, viewPart(slot), 0, digestPart(slot), 0);
+		changed(slot, viewPart(slot), 0);
 		countIn(slot, -1);
 		this.counts[stateCode(slot)]--;
 		delete(slot);
+		this.silent.onAddressGone(member(slot).address());
 		this.members[slot] = null;
 		int zone = zone(slot);
 		setTag(slot, 0, FREE);
@@ -283,6 +289,11 @@ public final class MembershipTable {
 	/** Returns the number of the zone of the member in a slot. */
 	public int zone(int slot) {
 		return this.tags[slot] >> ZONE_SHIFT;
+	}
+
+	/** Returns what is known about the members that have never answered this node. */
+	public SilentAddresses silent() {
+		return this.silent;
 	}
 
 	/** Returns the zones and their numbers. */
@@ -363,7 +374,7 @@ public final class MembershipTable {
 
 	/**
 	 * Returns the hash over all live members. It depends on their identities, instances
-	 * and content versions (versions of address, zone and metadata).
+	 * and content.
 	 */
 	public long viewHash() {
 		return this.viewHash;
@@ -419,27 +430,11 @@ public final class MembershipTable {
 		}
 	}
 
-	/**
-	 * Returns the 32-bit hash by which a sync compares a record. It is a hash of the
-	 * record's versions.
-	 */
-	public int recordHash(int slot) {
-		return ViewHash.fold(ViewHash.digestPart(partOf(slot), incarnation(slot)));
-	}
-
 	private long viewPart(int slot) {
-		return isIn(slot) ? partOf(slot) : 0;
+		return isIn(slot) ? ViewHash.part(member(slot)) : 0;
 	}
 
-	private long digestPart(int slot) {
-		return isIn(slot) ? ViewHash.digestPart(partOf(slot), incarnation(slot)) : 0;
-	}
-
-	private long partOf(int slot) {
-		return ViewHash.part(id(slot), member(slot).startId(), member(slot).contentVersion());
-	}
-
-	private void changed(int slot, long viewBefore, long viewAfter, long digestBefore, long digestAfter) {
+	private void changed(int slot, long viewBefore, long viewAfter) {
 		this.viewHash ^= viewBefore ^ viewAfter;
 		this.version++;
 		int chunk = slot / CHUNK_SLOTS;
@@ -448,9 +443,6 @@ public final class MembershipTable {
 			this.dirtyChunks = Arrays.copyOf(this.dirtyChunks, word + 1);
 		}
 		this.dirtyChunks[word] |= 1L << chunk;
-		if (digestBefore != digestAfter) {
-			this.listener.onRecordChanged(id(slot), digestBefore, digestAfter);
-		}
 	}
 
 	private int takeSlot() {

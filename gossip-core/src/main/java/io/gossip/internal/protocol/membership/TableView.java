@@ -32,7 +32,7 @@ final class TableView implements ClusterView {
 
 	private static final Comparator<MemberStatus> BY_ID = Comparator.comparing((status) -> status.member().id());
 
-	private static final Comparator<Address> BY_ADDRESS = Comparator.comparingLong(Address::high)
+	static final Comparator<Address> BY_ADDRESS = Comparator.comparingLong(Address::high)
 		.thenComparingLong(Address::low)
 		.thenComparingInt(Address::port);
 

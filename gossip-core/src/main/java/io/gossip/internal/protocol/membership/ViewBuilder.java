@@ -7,7 +7,7 @@ import io.gossip.ClusterView;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.NodeId;
-import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,34 +1,29 @@
 package io.gossip.internal.protocol.membership;
 
+import io.gossip.Member;
+import io.gossip.internal.protocol.wire.MemberRecord;
+
 /**
- * Computes two kinds of hashes from member records: the view hash, and the hashes of the
- * digest tree, which two nodes compare in a sync. The hash of several records is the
- * exclusive or of their hashes, so the order of the records does not matter. If one
- * record changes, the others need not be hashed again.
+ * Computes hashes from member records. The hash of several records is the exclusive or of
+ * their hashes, so that their order does not matter.
  */
 public final class ViewHash {
 
 	private ViewHash() {
 	}
 
-	/**
-	 * Returns the hash with which one record contributes to the view hash.
-	 * @param id the identity of the member
-	 * @param startId the instance (start of the member) that created the content
-	 * @param contentVersion the version of the content: address, zone and metadata
-	 */
-	public static long part(long id, int startId, int contentVersion) {
-		return mix(mix(id) ^ (((long) startId << 32) | (contentVersion & 0xFFFFFFFFL)));
+	/** Returns the hash with which a live member contributes to the view hash. */
+	public static long part(Member member) {
+		return ((MemberRecord) member).content().digestHigh();
 	}
 
 	/**
-	 * Returns the hash with which one record contributes to the digest tree. Unlike the
-	 * view hash, it also depends on the incarnation.
-	 * @param viewPart the result of {@link #part} for the record
-	 * @param incarnation the incarnation of the member
+	 * Returns the hash by which a sync compares a record. Whoever does not know the salt
+	 * in advance cannot find other records with the same hash, or the same exclusive or.
 	 */
-	public static long digestPart(long viewPart, int incarnation) {
-		return mix(viewPart + 0x9E3779B97F4A7C15L * incarnation);
+	public static int ofRecord(MemberRecord record, int incarnation, int salt) {
+		long versions = ((long) salt << 32) | incarnation;
+		return fold(mix(mix(record.content().digestHigh() ^ versions) + record.content().digestLow()));
 	}
 
 	/** Folds a hash to 32 bits, the size that packets carry. */

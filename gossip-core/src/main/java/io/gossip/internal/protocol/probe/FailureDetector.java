@@ -214,7 +214,11 @@ public final class FailureDetector {
 					|| (why == UnreachableReason.BROKEN && round.connectionPings > 0);
 			if (why == UnreachableReason.REFUSED && round.closed && !round.refused) {
 				round.refused = true;
-				if (round.late) {
+				if (this.actions.isTunneled(round.slot)) {
+					// There is no datagram whose answer could still arrive.
+					round.dueNanos = nowNanos;
+				}
+				else if (round.late) {
 					long answered = nowNanos + timeoutNanos(round.slot);
 					round.dueNanos = (answered - round.endNanos < 0) ? answered : round.endNanos;
 				}

@@ -70,7 +70,7 @@ public final class PathChecks {
 	/** Checks a member that has just been heard over TCP where UDP was expected. */
 	public void doubt(long nowNanos, long member) {
 		int slot = this.table.slotOf(member);
-		if (slot == MembershipTable.NO_SLOT || slot == MembershipTable.SELF) {
+		if (slot == MembershipTable.NO_SLOT || slot == MembershipTable.SELF || this.tunnels.isForAll()) {
 			return;
 		}
 		Path path = this.paths.computeIfAbsent(member, (id) -> new Path(nowNanos));
@@ -207,7 +207,7 @@ public final class PathChecks {
 			this.outbox.beginFrame(member).echo(number, isAnswer);
 			this.outbox.sendFrame(to, TrafficClass.PROBE);
 		}
-		else {
+		else if (!this.tunnels.isForAll()) {
 			this.outbox.begin(member).echo(number, isAnswer);
 			this.outbox.sendByUdp(to, TrafficClass.PROBE);
 		}

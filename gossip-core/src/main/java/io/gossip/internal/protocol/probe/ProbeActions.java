@@ -28,6 +28,9 @@ public interface ProbeActions {
 	/** Returns whether this node has heard anything from a member since a time. */
 	boolean hasHeardSince(long nowNanos, int slot, long sinceNanos);
 
+	/** Returns whether the datagrams to a member travel over a connection. */
+	boolean isTunneled(int slot);
+
 	/**
 	 * Returns whether this node has never heard directly from a member. Such a member may
 	 * not exist.

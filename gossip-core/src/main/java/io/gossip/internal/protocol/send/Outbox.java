@@ -6,10 +6,13 @@ import java.util.List;
 import io.gossip.Address;
 import io.gossip.Member;
 import io.gossip.config.AdvancedSettings;
+import io.gossip.config.Settings;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.crypto.DatagramEncryptor;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.SilentAddresses;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.wire.Piggyback;
@@ -29,8 +32,8 @@ public class Outbox {
 	static final int PIGGYBACKS_MAX = 16;
 
 	/**
-	 * The maximum length of a packet header, rounded up. With a view hash and the
-	 * receiver's instance, a header has up to 43 bytes.
+	 * The maximum length of a packet header, rounded up. With a view hash, a header has
+	 * up to 43 bytes.
 	 */
 	private static final int HEADER_BYTES_MAX = 48;
 
@@ -100,7 +103,7 @@ public class Outbox {
 		this.members = members;
 		this.tunnels = tunnels;
 		this.versions = versions;
-		this.encryptionBytes = (node.config().isEncrypted() ? DatagramEncryptor.OVERHEAD_BYTES : 0);
+		this.encryptionBytes = (node.config().find(Settings.KEY).isPresent() ? DatagramEncryptor.OVERHEAD_BYTES : 0);
 		this.datagramBytes = node.config().get(AdvancedSettings.MAX_DATAGRAM_SIZE) - this.encryptionBytes;
 		members.roomBytes(this.datagramBytes - HEADER_BYTES_MAX);
 		add(updates);
@@ -148,14 +151,8 @@ public class Outbox {
 		this.versions.onHeard(header.sender(), header.startId(), header.version());
 	}
 
-	/**
-	 * Returns the instance that an encrypted datagram names, or 0 if it is unknown or the
-	 * datagram is plaintext.
-	 */
+	/** Returns the instance of a receiver, or 0 if it is unknown. */
 	private int instanceOf(long destination) {
-		if (this.encryptionBytes == 0) {
-			return 0;
-		}
 		if (destination == this.heardPeer) {
 			return this.heardInstance;
 		}
@@ -190,11 +187,11 @@ public class Outbox {
 
 	/**
 	 * Begins a datagram to a certain instance of a node, and returns the encoder to add
-	 * messages to. If datagrams are encrypted, the header names the instance. After a
-	 * restart, the receiver thus ignores datagrams that were meant for its earlier start.
+	 * messages to. After a restart, the receiver thus ignores datagrams that were meant
+	 * for its earlier start.
 	 */
 	public PacketEncoder begin(long destination, int startId) {
-		return beginDatagram(datagramBytes(), destination, startId);
+		return start(datagramBytes(), destination, startId);
 	}
 
 	/**
@@ -202,19 +199,11 @@ public class Outbox {
 	 * small, so that it passes every network path.
 	 */
 	public PacketEncoder beginRepair(long destination) {
-		return beginDatagram(repairBytes(), destination, instanceOf(destination));
+		return start(repairBytes(), destination, instanceOf(destination));
 	}
 
 	private int repairBytes() {
 		return Math.min(datagramBytes(), REPAIR_BYTES_MAX - this.encryptionBytes);
-	}
-
-	private PacketEncoder beginDatagram(int bytes, long destination, int startId) {
-		start(bytes, destination);
-		if (this.encryptionBytes > 0) {
-			this.encoder.receiver(startId);
-		}
-		return this.encoder;
 	}
 
 	/**
@@ -232,13 +221,14 @@ public class Outbox {
 	 */
 	public PacketEncoder beginFrame(long destination) {
 		int bytes = Math.min(this.node.config().get(AdvancedSettings.MAX_FRAME_SIZE), this.encoder.buffer().length);
-		return start(bytes, destination);
+		return start(bytes, destination, instanceOf(destination));
 	}
 
-	private PacketEncoder start(int bytes, long destination) {
+	private PacketEncoder start(int bytes, long destination, int startId) {
 		this.encoder.start(bytes, destination, this.node.selfId(), this.node.selfInstance(),
 				this.table.incarnation(MembershipTable.SELF));
 		this.encoder.version(this.versions.forPacketTo(destination));
+		this.encoder.receiver(startId);
 		return this.encoder;
 	}
 
@@ -277,23 +267,28 @@ public class Outbox {
 			sendByUdp(to, trafficClass);
 			return;
 		}
-		int length = this.encoder.tunneledLength();
-		this.node.effects().sendFrame(connection, trafficClass, this.encoder.buffer(), 0, length);
-		this.node.counters().countSent(trafficClass, length);
+		sendFrame(connection, trafficClass, this.encoder.tunneledLength());
 	}
 
 	/** Sends the datagram by UDP, even to a member that answers only over TCP. */
 	public void sendByUdp(Address to, TrafficClass trafficClass) {
+		if (isWithheld(to, false)) {
+			return;
+		}
 		this.node.effects().sendDatagram(to, trafficClass, this.encoder.buffer(), 0, this.encoder.length());
 		this.node.counters().countSent(trafficClass, this.encoder.length() + this.encryptionBytes);
 	}
 
 	/**
 	 * Tells a peer which protocol versions this node supports.
-	 * @param isAnswer whether this answers the peer's own notice, and needs no answer
+	 * @param answered the header of the packet that this node could not read
+	 * @param isAnswer whether that was the peer's own notice, so that this needs no
+	 * answer
 	 */
-	public void sendVersionNotice(Address to, boolean overConnection, long peer, boolean isAnswer) {
-		this.encoder.versionNotice(peer, this.node.selfId(), this.node.selfInstance(), this.versions.own());
+	public void sendVersionNotice(Address to, boolean overConnection, PacketHeader answered, boolean isAnswer) {
+		this.encoder.versionNotice(answered.sender(), this.node.selfId(), this.node.selfInstance(),
+				this.versions.own());
+		this.encoder.receiver(answered.startId());
 		if (isAnswer) {
 			this.encoder.markCorrection();
 		}
@@ -307,8 +302,30 @@ public class Outbox {
 
 	/** Sends the packet as a frame. */
 	public void sendFrame(Address to, TrafficClass trafficClass) {
-		this.node.effects().sendFrame(to, trafficClass, this.encoder.buffer(), 0, this.encoder.length());
-		this.node.counters().countSent(trafficClass, this.encoder.length());
+		sendFrame(to, trafficClass, this.encoder.length());
+	}
+
+	private void sendFrame(Address to, TrafficClass trafficClass, int length) {
+		if (!isWithheld(to, true)) {
+			this.node.effects().sendFrame(to, trafficClass, this.encoder.buffer(), 0, length);
+			this.node.counters().countSent(trafficClass, length);
+		}
+	}
+
+	/** Returns whether the packet would go to one of the {@link SilentAddresses}. */
+	private boolean isWithheld(Address to, boolean isFrame) {
+		int slot = this.table.slotOf(this.encoder.destination());
+		if (slot == MembershipTable.NO_SLOT || !this.table.member(slot).address().equals(to)) {
+			return false;
+		}
+		if (this.table.silent().isSilent(slot)) {
+			this.node.drop(DropReason.SILENT_ADDRESS);
+			return true;
+		}
+		if (isFrame || this.encoder.hasPing()) {
+			this.table.silent().onSent(slot, this.encoder.hasPing());
+		}
+		return false;
 	}
 
 	/**
@@ -394,9 +411,7 @@ public class Outbox {
 
 	private void redirect(int slot) {
 		this.encoder.redirect(this.table.id(slot));
-		if (this.encryptionBytes > 0) {
-			this.encoder.redirectTo(instanceOf(this.table.id(slot)));
-		}
+		this.encoder.receiver(instanceOf(this.table.id(slot)));
 	}
 
 	/**

@@ -16,6 +16,7 @@ import io.gossip.internal.protocol.peer.RingNeighbours;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.RecordCursor;
 import io.gossip.internal.protocol.wire.WireLimits;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Short direct exchanges with one peer: corrections, record requests, pings that ask a
@@ -111,12 +112,33 @@ public final class PeerExchange {
 
 	/** Like {@link #correct}, but with the whole record, and over a connection. */
 	public void sendHeld(long nowNanos, Address to, int slot) {
+		sendHeld(nowNanos, to, slot, null);
+	}
+
+	/**
+	 * Shows a member two differing copies of its record. Only the member knows which is
+	 * forged, and it replaces both by a later version. Either address may be the true
+	 * one.
+	 */
+	public void sendCopies(long nowNanos, int slot, Member other) {
+		Address held = this.table.member(slot).address();
+		sendHeld(nowNanos, held, slot, other);
+		if (!other.address().equals(held)) {
+			sendHeld(nowNanos, other.address(), slot, other);
+		}
+	}
+
+	private void sendHeld(long nowNanos, Address to, int slot, @Nullable Member other) {
 		if (!this.corrections.tryAcquire(nowNanos, this.table.id(slot) ^ to.low() ^ to.port())) {
 			this.node.drop(DropReason.CORRECTIONS_LIMIT);
 			return;
 		}
-		this.outbox.beginFrame(this.table.id(slot)).markCorrection();
+		PacketEncoder packet = this.outbox.beginFrame(this.table.id(slot));
+		packet.markCorrection();
 		this.outbox.record(nowNanos, slot);
+		if (other != null) {
+			packet.record(other, MemberState.ALIVE, this.table.incarnation(slot), 0, 0);
+		}
 		this.outbox.sendFrame(to, TrafficClass.PROBE);
 	}
 
@@ -253,6 +275,14 @@ public final class PeerExchange {
 		}
 		if (packet.messages() > 0) {
 			this.outbox.sendBulk(nowNanos, to, overConnection);
+		}
+		else if (!fits && this.table.id(slot) == peer) {
+			// The peer asks which process has its identity. A connection would go to that
+			// process instead of the peer, so leave out the metadata.
+			packet.record(this.table.member(slot).withoutMetadata(), this.table.state(slot),
+					this.table.incarnation(slot), 0, 0);
+			this.outbox.sendBulk(nowNanos, to);
+			next++;
 		}
 		else if (!fits) {
 			// Not even one record fitted the packet. Send this record alone, over a

@@ -3,8 +3,8 @@ package io.gossip.internal.protocol.send;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.protocol.wire.VersionRange;
 import org.jspecify.annotations.Nullable;
 

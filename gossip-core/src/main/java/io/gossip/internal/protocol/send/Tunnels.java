@@ -13,11 +13,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The members whose datagrams this node sends over TCP, because UDP does not pass between
- * the two.
+ * the two. A node with a certificate sends all datagrams that way, so that TLS protects
+ * them.
  */
 public final class Tunnels {
 
 	private final MembershipTable table;
+
+	private final boolean isForAll;
 
 	private final Set<Long> members = new TreeSet<>();
 
@@ -26,7 +29,8 @@ public final class Tunnels {
 
 	private @Nullable Address askersConnection;
 
-	public Tunnels(MembershipTable table) {
+	public Tunnels(MembershipTable table, boolean isForAll) {
+		this.isForAll = isForAll;
 		this.table = table;
 	}
 
@@ -40,8 +44,13 @@ public final class Tunnels {
 		return this.members.remove(member);
 	}
 
+	/** Returns whether this node has no UDP at all. */
+	public boolean isForAll() {
+		return this.isForAll;
+	}
+
 	public boolean isOpen(long member) {
-		return !this.members.isEmpty() && this.members.contains(member);
+		return this.isForAll || (!this.members.isEmpty() && this.members.contains(member));
 	}
 
 	/** Returns the live members to which a tunnel is open. */
@@ -76,6 +85,9 @@ public final class Tunnels {
 	@Nullable Address connectionFor(Address to, PacketEncoder packet) {
 		if (this.asker != null && this.asker.equals(to)) {
 			return this.askersConnection;
+		}
+		if (this.isForAll) {
+			return to;
 		}
 		if (this.members.isEmpty() || !isOpen(packet.destination())) {
 			return null;

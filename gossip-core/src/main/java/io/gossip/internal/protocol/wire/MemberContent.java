@@ -1,78 +1,102 @@
 package io.gossip.internal.protocol.wire;
 
-import java.nio.charset.StandardCharsets;
-import java.util.Map;
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Arrays;
+import java.util.List;
 import java.util.SortedMap;
 
 import io.gossip.Address;
-import io.gossip.Member;
-import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.NodeId;
+import io.gossip.Zone;
 
 /**
- * Encodes the part of a record that a member publishes about itself: address, name, zone
- * and metadata.
+ * What a member publishes about itself, as the bytes that it has written. Nodes keep,
+ * hash and forward these bytes unchanged, including extensions that they do not know.
  */
-final class MemberContent {
+public final class MemberContent {
 
-	private MemberContent() {
+	/** More than all fields of a fixed or small size take together. */
+	private static final int FIXED_BYTES_MAX = 128;
+
+	private final byte[] bytes;
+
+	private final long digestHigh;
+
+	private final long digestLow;
+
+	/** Keeps the array, which must not change afterwards. */
+	MemberContent(NodeId id, int startId, byte[] bytes) {
+		MessageDigest sha256 = sha256();
+		sha256.update(ByteBuffer.allocate(Long.BYTES + Integer.BYTES).putLong(id.value()).putInt(startId).array());
+		ByteBuffer digest = ByteBuffer.wrap(sha256.digest(bytes));
+		this.bytes = bytes;
+		this.digestHigh = digest.getLong();
+		this.digestLow = digest.getLong();
 	}
 
-	static int length(Member member) {
-		return WireWriter.varintLength(member.contentVersion()) + 2 + 1 + (member.address().isIpv4() ? 4 : 16) + 2 + 1
-				+ bytes(member.name()) + 1 + bytes(member.zone().name()) + metadataLength(member.metadata()) + 1
-				+ extensionsLength((MemberRecord) member);
+	private static MessageDigest sha256() {
+		try {
+			return MessageDigest.getInstance("SHA-256");
+		}
+		catch (NoSuchAlgorithmException ex) {
+			throw new IllegalStateException("every JDK has SHA-256", ex);
+		}
 	}
 
-	private static int extensionsLength(MemberRecord record) {
-		int pause = record.toleratedPauseMillis();
-		int predecessors = record.predecessors().size();
-		return ((pause != MemberRecord.USUAL_PAUSE_MILLIS) ? 2 + WireWriter.varintLength(pause) : 0)
-				+ ((predecessors > 0) ? 2 + Integer.BYTES * predecessors : 0)
-				+ ((record.keyId() != MemberRecord.NO_KEY) ? 2 + Short.BYTES : 0);
+	/** Returns the first 64 bits of the SHA-256 of the identity, start id and content. */
+	public long digestHigh() {
+		return this.digestHigh;
 	}
 
-	static int metadataLength(SortedMap<String, String> metadata) {
-		int bytes = WireWriter.varintLength(metadata.size());
-		if (!metadata.isEmpty()) {
-			for (Map.Entry<String, String> entry : metadata.entrySet()) {
-				bytes += 1 + bytes(entry.getKey()) + 2 + bytes(entry.getValue());
-			}
-		}
-		return bytes;
+	/** Returns the next 64 bits of that digest. */
+	public long digestLow() {
+		return this.digestLow;
 	}
 
-	private static int bytes(String text) {
-		return text.getBytes(StandardCharsets.UTF_8).length;
+	byte[] bytes() {
+		return this.bytes;
 	}
 
-	/**
-	 * Writes the content of a record. The age of the content is only written if the
-	 * content and the state differ in age.
-	 */
-	static void write(WireWriter writer, Member member, int contentAgeMillis, int ageMillis) {
-		writer.writeVarint(member.contentVersion());
-		MemberRecord record = (MemberRecord) member;
-		writer.writeByte(record.protocolMin()).writeByte(record.protocolMax());
-		writeAddress(writer, member.address());
-		writer.writeText(member.name(), 1).writeText(member.zone().name(), 1);
-		writeMetadata(writer, member.metadata());
-		int ageBytes = WireWriter.varintLength(contentAgeMillis);
-		writer.writeVarint(extensionsLength(record) + ((contentAgeMillis != ageMillis) ? 2 + ageBytes : 0));
-		if (contentAgeMillis != ageMillis) {
-			writer.writeByte(WireLimits.EXTENSION_AGE).writeByte(ageBytes).writeVarint(contentAgeMillis);
+	/** Encodes the fields of a {@link MemberRecord}. */
+	@SuppressWarnings("checkstyle:ParameterNumber")
+	static byte[] encode(int version, VersionRange protocol, Address address, String name, Zone zone,
+			SortedMap<String, String> metadata, int pauseMillis, List<Integer> predecessors, int keyId) {
+		WireWriter extensions = writer(FIXED_BYTES_MAX);
+		if (pauseMillis != MemberRecord.USUAL_PAUSE_MILLIS) {
+			extensions.begin(WireLimits.EXTENSION_TOLERATED_PAUSE).writeVarint(pauseMillis).end();
 		}
-		int pause = record.toleratedPauseMillis();
-		if (pause != MemberRecord.USUAL_PAUSE_MILLIS) {
-			writer.writeByte(WireLimits.EXTENSION_TOLERATED_PAUSE).writeByte(WireWriter.varintLength(pause));
-			writer.writeVarint(pause);
+		if (!predecessors.isEmpty()) {
+			extensions.begin(WireLimits.EXTENSION_PREDECESSORS);
+			predecessors.forEach(extensions::writeInt);
+			extensions.end();
 		}
-		if (!record.predecessors().isEmpty()) {
-			writer.writeByte(WireLimits.EXTENSION_PREDECESSORS).writeByte(Integer.BYTES * record.predecessors().size());
-			record.predecessors().forEach(writer::writeInt);
+		if (keyId != MemberRecord.NO_KEY) {
+			extensions.begin(WireLimits.EXTENSION_KEY_ID).writeShort(keyId).end();
 		}
-		if (record.keyId() != MemberRecord.NO_KEY) {
-			writer.writeByte(WireLimits.EXTENSION_KEY_ID).writeByte(Short.BYTES).writeShort(record.keyId());
-		}
+		// A character takes at most three bytes, and so do the lengths of an entry.
+		int chars = name.length() + zone.name().length()
+				+ metadata.entrySet()
+					.stream()
+					.mapToInt((entry) -> 1 + entry.getKey().length() + entry.getValue().length())
+					.sum();
+		WireWriter writer = writer(FIXED_BYTES_MAX + 3 * chars);
+		writer.writeVarint(version).writeByte(protocol.lowest()).writeByte(protocol.highest());
+		writeAddress(writer, address);
+		writer.writeText(name, 1).writeText(zone.name(), 1).writeVarint(metadata.size());
+		metadata.forEach((key, value) -> writer.writeText(key, 1).writeText(value, 2));
+		return written(writer.writeVarint(extensions.length()).writeBytes(written(extensions)));
+	}
+
+	private static WireWriter writer(int bytesMax) {
+		WireWriter writer = new WireWriter(new byte[bytesMax]);
+		writer.start(bytesMax);
+		return writer;
+	}
+
+	private static byte[] written(WireWriter writer) {
+		return Arrays.copyOf(writer.buffer(), writer.length());
 	}
 
 	static void writeAddress(WireWriter writer, Address address) {
@@ -98,15 +122,6 @@ final class MemberContent {
 			reader.fail();
 		}
 		return address;
-	}
-
-	private static void writeMetadata(WireWriter writer, SortedMap<String, String> metadata) {
-		writer.writeVarint(metadata.size());
-		if (!metadata.isEmpty()) {
-			for (Map.Entry<String, String> entry : metadata.entrySet()) {
-				writer.writeText(entry.getKey(), 1).writeText(entry.getValue(), 2);
-			}
-		}
 	}
 
 }

@@ -124,6 +124,10 @@ public interface MessageHandler {
 	default void onSnapshot(PacketHeader header, int sequence, boolean last, SnapshotShare share) {
 	}
 
+	/** Handles a SALT: the hashes that follow in this packet were computed with it. */
+	default void onSalt(PacketHeader header, int salt) {
+	}
+
 	/**
 	 * Handles a DIGEST: sixteen hashes of the sender's digest tree. This is a tree of
 	 * hashes over the live members, with which two nodes find the differences between

@@ -48,6 +48,9 @@ public enum MessageType {
 	 */
 	DIGEST(12),
 
+	/** Carries the salt of the hashes in the rest of the packet. */
+	SALT(13),
+
 	/** Announces that a member has content that is too large for a datagram. */
 	NOTICE(14),
 

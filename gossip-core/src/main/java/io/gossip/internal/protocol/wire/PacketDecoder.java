@@ -228,6 +228,7 @@ public final class PacketDecoder {
 			case JOIN -> handler.onJoin(this.header, reader.readInt(), flag(), version(), SnapshotShare.read(reader));
 			case BUSY -> handler.onBusy(this.header, reader.readInt());
 			case SNAPSHOT -> handler.onSnapshot(this.header, reader.readInt(), flag(), SnapshotShare.read(reader));
+			case SALT -> handler.onSalt(this.header, reader.readInt());
 			case DIGEST -> {
 				int level = reader.readByte();
 				int prefix = reader.readByte();

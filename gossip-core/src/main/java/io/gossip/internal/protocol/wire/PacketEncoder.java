@@ -22,8 +22,7 @@ public final class PacketEncoder {
 
 	private int messages;
 
-	/** The position of the receiver's instance in the packet, if it has one. */
-	private int receiverAt;
+	private boolean hasPing;
 
 	/**
 	 * The position of the "last packet" flag in the last SNAPSHOT, or of the next hash in
@@ -56,6 +55,11 @@ public final class PacketEncoder {
 		return this.messages;
 	}
 
+	/** Returns whether the packet asks for an ACK. */
+	public boolean hasPing() {
+		return this.hasPing;
+	}
+
 	/**
 	 * Starts a packet in the lowest protocol version.
 	 * @param budgetBytes the maximum size of the packet
@@ -72,8 +76,9 @@ public final class PacketEncoder {
 	private void writeInvariants(int version, int budgetBytes, long destination, long sender, int startId) {
 		this.writer.start(budgetBytes);
 		this.messages = 0;
+		this.hasPing = false;
 		this.writer.writeByte(version).writeByte(0).writeInt(this.clusterId);
-		this.writer.writeLong(destination).writeLong(sender).writeInt(startId);
+		this.writer.writeLong(destination).writeLong(sender).writeInt(startId).writeInt(0);
 	}
 
 	/** Sets the protocol version of the packet. Call this before adding messages. */
@@ -88,14 +93,11 @@ public final class PacketEncoder {
 	}
 
 	/**
-	 * Adds the receiver's instance to the header of an encrypted datagram. Call this
-	 * directly after {@link #start}.
-	 * @param receiver the receiver's instance, or 0 if this node does not know it
+	 * Names the start of the receiver for which the packet is meant, so that it cannot be
+	 * replayed to a later one.
 	 */
-	public void receiver(int receiver) {
-		mark(PacketHeader.FLAG_RECEIVER);
-		this.receiverAt = this.writer.length();
-		this.writer.writeInt(receiver);
+	public void receiver(int startId) {
+		this.writer.patch(PacketHeader.RECEIVER_OFFSET, startId, Integer.BYTES);
 	}
 
 	/** Adds the sender's view hash to the header. Call this before adding messages. */
@@ -167,11 +169,6 @@ public final class PacketEncoder {
 		this.writer.patch(PacketHeader.DESTINATION_OFFSET, destination, Long.BYTES);
 	}
 
-	/** Changes the receiver's instance, which {@link #receiver} has added. */
-	public void redirectTo(int receiver) {
-		this.writer.patch(this.receiverAt, receiver, Integer.BYTES);
-	}
-
 	private WireWriter begin(MessageType type) {
 		return this.writer.begin(type.code());
 	}
@@ -184,6 +181,7 @@ public final class PacketEncoder {
 
 	/** Adds a {@link MessageType#PING}. */
 	public boolean ping(int sequence) {
+		this.hasPing = true;
 		begin(MessageType.PING).writeInt(sequence);
 		return end();
 	}
@@ -317,7 +315,7 @@ public final class PacketEncoder {
 			int contentAgeMillis) {
 		begin(MessageType.RECORD);
 		writeLiveness(member.id().value(), state, incarnation, member.startId(), ageMillis, accuser);
-		MemberContent.write(this.writer, member, contentAgeMillis, ageMillis);
+		this.writer.writeVarint(contentAgeMillis).writeBytes(((MemberRecord) member).content().bytes());
 		return end();
 	}
 
@@ -326,7 +324,7 @@ public final class PacketEncoder {
 	 * the message header.
 	 */
 	public static int recordLengthMax(Member member) {
-		return 4 + 8 + 1 + 5 + 4 + 5 + 8 + 5 + MemberContent.length(member) + 7;
+		return 4 + 8 + 1 + 5 + 4 + 5 + 8 + 5 + ((MemberRecord) member).content().bytes().length;
 	}
 
 	/** Adds a {@link MessageType#RECORD_REQUEST} for one member. */
@@ -378,6 +376,12 @@ public final class PacketEncoder {
 	/** Marks the current snapshot packet as the last one of its share. */
 	public void markLast() {
 		this.writer.patch(this.patchAt, 1, Byte.BYTES);
+	}
+
+	/** Adds a {@link MessageType#SALT}. */
+	public boolean salt(int salt) {
+		begin(MessageType.SALT).writeInt(salt);
+		return end();
 	}
 
 	/** Adds a {@link MessageType#DIGEST}. Sixteen calls of {@link #hash} must follow. */

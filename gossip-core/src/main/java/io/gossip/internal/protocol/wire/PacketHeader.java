@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.zip.CRC32C;
 
 /**
- * The header of a packet, 27 to 43 bytes. The decoder reuses one instance for all
+ * The header of a packet, 31 to 43 bytes. The decoder reuses one instance for all
  * packets.
  */
 public final class PacketHeader {
@@ -23,13 +23,6 @@ public final class PacketHeader {
 	 * members may be old, so the receiver must check them.
 	 */
 	static final int FLAG_SECOND_HAND = 4;
-
-	/**
-	 * The flag for a header that names the receiver's instance. Only encrypted datagrams
-	 * have it. After a restart, the receiver can thus ignore replayed datagrams that were
-	 * meant for its earlier start.
-	 */
-	static final int FLAG_RECEIVER = 8;
 
 	/**
 	 * The flag for the ping of an observer, a member that pings the receiver once per
@@ -68,11 +61,11 @@ public final class PacketHeader {
 	/** The position of the sender's identity in a packet. */
 	private static final int SENDER_OFFSET = 14;
 
-	/** The length of the part of the header that is the same in all protocol versions. */
-	static final int INVARIANT_BYTES = 26;
+	/** The position of the receiver's start id in a packet. */
+	static final int RECEIVER_OFFSET = 26;
 
-	/** The position of the sender's incarnation, whose length varies. */
-	private static final int INCARNATION_OFFSET = INVARIANT_BYTES;
+	/** The length of the part of the header that is the same in all protocol versions. */
+	static final int INVARIANT_BYTES = 30;
 
 	int version;
 
@@ -100,11 +93,11 @@ public final class PacketHeader {
 		this.destination = reader.readLong();
 		this.sender = reader.readLong();
 		this.startId = reader.readInt();
+		this.receiver = reader.readInt();
 	}
 
 	void readRest(WireReader reader) {
 		this.incarnation = reader.readVarint(WireLimits.VERSION_MAX);
-		this.receiver = hasReceiver() ? reader.readInt() : 0;
 		this.viewHash = hasViewHash() ? reader.readLong() : 0;
 	}
 
@@ -118,52 +111,12 @@ public final class PacketHeader {
 		return (this.flags & FLAG_VIEW_HASH) != 0;
 	}
 
-	private boolean hasReceiver() {
-		return (this.flags & FLAG_RECEIVER) != 0;
-	}
-
-	/**
-	 * Returns whether this packet may have been meant for an earlier start of this node.
-	 * This is so if it names another instance of this node, or 0 because the sender knows
-	 * none. The result is false for packets that are not encrypted, because they name no
-	 * instance.
-	 * @param presentInstance the instance of this node
-	 */
-	public boolean isForAnotherStart(int presentInstance) {
-		return hasReceiver() && this.receiver != presentInstance;
-	}
-
-	/**
-	 * Copies an encoded packet without the receiver's instance. While a cluster
-	 * introduces a shared key, the nodes without a key expect packets in this form.
-	 * @param packet the buffer with the packet
-	 * @param offset the position of its first byte
-	 * @param length the number of its bytes
-	 * @param target receives the copy, from position 0 on
-	 * @return the length of the copy
-	 */
-	public static int copyWithoutReceiver(byte[] packet, int offset, int length, byte[] target) {
-		if ((packet[offset + FLAGS_OFFSET] & FLAG_RECEIVER) == 0) {
-			System.arraycopy(packet, offset, target, 0, length);
-			return length;
-		}
-		int headLength = INCARNATION_OFFSET + 1;
-		while (packet[offset + headLength - 1] < 0) {
-			headLength++;
-		}
-		System.arraycopy(packet, offset, target, 0, headLength);
-		target[FLAGS_OFFSET] &= ~FLAG_RECEIVER;
-		int rest = headLength + Integer.BYTES;
-		System.arraycopy(packet, offset + rest, target, headLength, length - rest);
-		return length - Integer.BYTES;
-	}
-
 	/**
 	 * Returns the identity of the sender of an encoded packet, or 0 if the packet is
 	 * shorter than a header.
 	 */
 	public static long senderOf(byte[] packet, int offset, int length) {
-		return (length > INCARNATION_OFFSET) ? BigEndian.get(packet, offset + SENDER_OFFSET, Long.BYTES) : 0;
+		return (length > INVARIANT_BYTES) ? BigEndian.get(packet, offset + SENDER_OFFSET, Long.BYTES) : 0;
 	}
 
 	/**
@@ -171,7 +124,7 @@ public final class PacketHeader {
 	 * is shorter than a header.
 	 */
 	public static int clusterIdOf(byte[] packet, int offset, int length) {
-		return (length > INCARNATION_OFFSET) ? (int) BigEndian.get(packet, offset + CLUSTER_OFFSET, Integer.BYTES) : 0;
+		return (length > INVARIANT_BYTES) ? (int) BigEndian.get(packet, offset + CLUSTER_OFFSET, Integer.BYTES) : 0;
 	}
 
 	/**
@@ -262,6 +215,11 @@ public final class PacketHeader {
 	/** Returns the sender's instance. */
 	public int startId() {
 		return this.startId;
+	}
+
+	/** Returns the start of the receiver for which the packet is meant, or zero. */
+	public int receiverStartId() {
+		return this.receiver;
 	}
 
 	/** Returns the sender's incarnation. */

@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.wire;
 
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -11,7 +12,6 @@ import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.Zone;
-import io.gossip.internal.protocol.MemberRecord;
 
 /**
  * Reads a member's record directly from a packet. The state and the version numbers are
@@ -34,8 +34,14 @@ public final class RecordCursor {
 
 	private long accuser;
 
+	private int contentAgeMillis;
+
 	private int contentVersion;
 
+	/** The position of the content in the packet, which begins with its version. */
+	private int versionOffset;
+
+	/** The position and the length of the rest of the content. */
 	private int contentOffset;
 
 	private int contentBytes;
@@ -52,11 +58,13 @@ public final class RecordCursor {
 		reader.skipName(1, WireLimits.NAME_BYTES_MAX);
 		reader.skipName(0, WireLimits.ZONE_BYTES_MAX);
 		validateMetadata(reader);
-		int extensionBytes = reader.readVarint(0xFFFF);
-		if (extensionBytes != reader.remaining()) {
+		if (reader.readVarint(WireLimits.EXTENSIONS_BYTES_MAX) != reader.remaining()) {
 			reader.fail();
 		}
-		reader.skip(extensionBytes);
+		while (reader.remaining() > 0) {
+			reader.skip(1);
+			reader.skip(reader.readVarint(WireLimits.EXTENSIONS_BYTES_MAX));
+		}
 	}
 
 	/** Reads the state and the version numbers of a record that has been validated. */
@@ -85,6 +93,8 @@ public final class RecordCursor {
 		this.ageMillis = reader.readVarint(WireLimits.AGE_MILLIS_MAX);
 		this.accuser = WireLimits.hasAccuser(this.state) ? reader.readLong() : 0;
 
+		this.contentAgeMillis = reader.readVarint(WireLimits.AGE_MILLIS_MAX);
+		this.versionOffset = reader.position();
 		this.contentVersion = reader.readVarint(WireLimits.VERSION_MAX);
 	}
 
@@ -113,10 +123,35 @@ public final class RecordCursor {
 		String name = reader.readText();
 		String zone = reader.readText();
 		SortedMap<String, String> metadata = decodeMetadata(reader);
-		int pauseMillis = number(WireLimits.EXTENSION_TOLERATED_PAUSE, MemberRecord.USUAL_PAUSE_MILLIS);
-		return new MemberRecord(new NodeId(this.subject), this.startId, name, address,
-				zone.isEmpty() ? Zone.NONE : new Zone(zone), metadata, this.contentVersion, protocolMin, protocolMax,
-				Math.min(pauseMillis, WireLimits.TOLERATED_PAUSE_MILLIS_MAX), predecessors(), keyId());
+		NodeId id = new NodeId(this.subject);
+		byte[] bytes = Arrays.copyOfRange(reader.buffer(), this.versionOffset, this.contentOffset + this.contentBytes);
+		return new MemberRecord(id, this.startId, name, address, zone.isEmpty() ? Zone.NONE : new Zone(zone), metadata,
+				this.contentVersion, protocolMin, protocolMax, toleratedPauseMillis(), predecessors(), keyId(),
+				new MemberContent(id, this.startId, bytes));
+	}
+
+	/** Returns whether this record has the identity, start id and content of a member. */
+	public boolean isCopyOf(Member member) {
+		byte[] bytes = ((MemberRecord) member).content().bytes();
+		return member.id().value() == this.subject && member.startId() == this.startId && Arrays.equals(bytes, 0,
+				bytes.length, this.content.buffer(), this.versionOffset, this.contentOffset + this.contentBytes);
+	}
+
+	/**
+	 * Returns whether this record has the versions of a member but other content, so that
+	 * at least one of the two is forged.
+	 */
+	public boolean contradicts(Member member) {
+		return member.startId() == this.startId && member.contentVersion() == this.contentVersion && !isCopyOf(member);
+	}
+
+	private int toleratedPauseMillis() {
+		if (findExtension(WireLimits.EXTENSION_TOLERATED_PAUSE) == 0) {
+			return MemberRecord.USUAL_PAUSE_MILLIS;
+		}
+		int millis = this.content.readVarint(WireLimits.AGE_MILLIS_MAX);
+		return this.content.isFailed() ? MemberRecord.USUAL_PAUSE_MILLIS
+				: Math.min(millis, WireLimits.TOLERATED_PAUSE_MILLIS_MAX);
 	}
 
 	/** Decodes the earlier instances of the member that this one has replaced. */
@@ -153,22 +188,6 @@ public final class RecordCursor {
 	}
 
 	/**
-	 * Returns the age of the content in milliseconds. If the record does not say how old
-	 * the content is, it is as old as the state.
-	 */
-	public int contentAgeMillis() {
-		return number(WireLimits.EXTENSION_AGE, this.ageMillis);
-	}
-
-	private int number(int extension, int absent) {
-		if (findExtension(extension) == 0) {
-			return absent;
-		}
-		int number = this.content.readVarint(WireLimits.AGE_MILLIS_MAX);
-		return this.content.isFailed() ? absent : number;
-	}
-
-	/**
 	 * Moves the reader to the value of an extension, and returns its length, or 0 if
 	 * there is none.
 	 */
@@ -183,12 +202,12 @@ public final class RecordCursor {
 			reader.skip(reader.readByte());
 			reader.skip(reader.readShort());
 		}
-		reader.readVarint(0xFFFF);
+		reader.readVarint(WireLimits.EXTENSIONS_BYTES_MAX);
 		while (reader.remaining() > 0) {
 			int code = reader.readByte();
-			int length = reader.readByte();
+			int length = reader.readVarint(WireLimits.EXTENSIONS_BYTES_MAX);
 			if (code == wanted) {
-				return (length <= reader.remaining()) ? length : 0;
+				return length;
 			}
 			reader.skip(length);
 		}
@@ -226,6 +245,11 @@ public final class RecordCursor {
 	 */
 	public long accuser() {
 		return this.accuser;
+	}
+
+	/** Returns the age of the content in milliseconds. */
+	public int contentAgeMillis() {
+		return this.contentAgeMillis;
 	}
 
 	/** Returns the version of the content. */

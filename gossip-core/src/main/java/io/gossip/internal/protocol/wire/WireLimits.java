@@ -46,22 +46,23 @@ public final class WireLimits {
 	public static final int AGE_MILLIS_MAX = 24 * 24 * 3600 * 1000;
 
 	/**
-	 * The code of the record extension that contains the age of the content. Extensions
-	 * are optional fields at the end of a record.
+	 * The maximum size of the extensions, which are optional fields at the end of a
+	 * record. It leaves room for a signature, and lets two records fit the smallest
+	 * frame.
 	 */
-	static final int EXTENSION_AGE = 1;
+	static final int EXTENSIONS_BYTES_MAX = 1024;
 
 	/** The code of the record extension that contains the member's tolerated pause. */
-	static final int EXTENSION_TOLERATED_PAUSE = 2;
+	static final int EXTENSION_TOLERATED_PAUSE = 1;
 
 	/**
 	 * The code of the record extension that lists the instances that a member has
 	 * replaced.
 	 */
-	static final int EXTENSION_PREDECESSORS = 3;
+	static final int EXTENSION_PREDECESSORS = 2;
 
 	/** The code of the record extension with the id of the member's shared key. */
-	static final int EXTENSION_KEY_ID = 4;
+	static final int EXTENSION_KEY_ID = 3;
 
 	/** The longest tolerated pause that a node honors, whatever a record says. */
 	public static final int TOLERATED_PAUSE_MILLIS_MAX = 600_000;

@@ -46,7 +46,8 @@ final class AccusationsAreAnswered implements Invariant {
 		this.reader.startId = receiver.engine().self().startId();
 		if (this.decoder.open(buffer, 0, length) == null
 				&& (header.destination() == 0 || header.destination() == this.reader.self)
-				&& header.sender() != this.reader.self && !header.isForAnotherStart(this.reader.startId)
+				&& header.sender() != this.reader.self
+				&& (!receiver.isEncrypted() || header.receiverStartId() == this.reader.startId)
 				&& this.decoder.validate() == null) {
 			this.decoder.dispatch(this.reader);
 		}

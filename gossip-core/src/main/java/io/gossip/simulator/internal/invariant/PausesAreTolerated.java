@@ -36,7 +36,7 @@ final class PausesAreTolerated implements Invariant {
 		}
 		PacketHeader header = this.decoder.header();
 		if (this.decoder.open(buffer, 0, length) == null && header.destination() == receiver.id().value()
-				&& !header.isForAnotherStart(receiver.engine().self().startId())) {
+				&& (!receiver.isEncrypted() || header.receiverStartId() == receiver.engine().self().startId())) {
 			this.heard.computeIfAbsent(receiver.index(), (node) -> new TreeMap<>())
 				.put(header.startId(), world.nowNanos());
 		}

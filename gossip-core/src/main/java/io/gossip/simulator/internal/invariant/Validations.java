@@ -6,7 +6,7 @@ import java.util.List;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.NodePhase;
-import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.text.ViewHashes;
 import io.gossip.simulator.internal.statistics.Statistics;
 import io.gossip.simulator.internal.world.Node;

@@ -154,12 +154,20 @@ public final class ConnectionModel {
 		}
 		@Nullable NetworkNode server = this.hosts.resident(connection.serverHost);
 		if (server == null || isLostBothWays(connection.client, server)) {
+			disturb(connection, server);
 			long retryNanos = Math.min(nowNanos + (SYN_RETRY_NANOS << Math.min(attempt, 6)),
 					connection.startedNanos + this.connectTimeoutNanos);
 			push(retryNanos, connection, STEP_CONNECT, attempt + 1);
 			return;
 		}
 		push(nowNanos + latencyNanos(connection.client, server), connection, STEP_SYN, attempt);
+	}
+
+	private static void disturb(Connection connection, @Nullable NetworkNode server) {
+		if (server != null) {
+			connection.client.disturb();
+			server.disturb();
+		}
 	}
 
 	private boolean isLostBothWays(NetworkNode client, NetworkNode server) {
@@ -348,6 +356,7 @@ public final class ConnectionModel {
 		}
 		@Nullable NetworkNode server = this.hosts.resident(connection.serverHost);
 		if (server == null || isCut(connection, server, direction)) {
+			disturb(connection, server);
 			stall(nowNanos, connection, direction, packet, attempt);
 			return false;
 		}

@@ -2,6 +2,9 @@ package io.gossip.internal.protocol.antientropy;
 
 import java.util.Random;
 
+import io.gossip.MemberState;
+import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.TestMembers;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,23 +47,25 @@ class DigestTreeTests {
 	}
 
 	@Test
-	void aRemovedMemberIsNotCounted() {
-		DigestTree tree = new DigestTree();
+	void theTreeFollowsTheTableAndTheSalt() {
+		MembershipTable table = new MembershipTable(8);
+		DigestTree tree = new DigestTree(table);
 		int leaf = DigestTree.leafOf(7);
-		tree.onRecordChanged(7, 0, 99);
-		assertThat(tree.size(leaf / 16, 1 << leaf % 16)).isEqualTo(1);
-		tree.onRecordChanged(7, 99, 98);
-		assertThat(tree.size(leaf / 16, ALL)).isEqualTo(1);
-		tree.onRecordChanged(7, 98, 0);
+		int slot = table.add(TestMembers.member(7, 1, 1), MemberState.ALIVE, 1, 0);
+		int unsalted = tree.hash(0, 0, leaf / 16);
+		assertThat(tree.size(leaf / 16, 1 << leaf % 16)).isOne();
+		tree.salt(5);
+		assertThat(tree.hash(0, 0, leaf / 16)).isNotEqualTo(unsalted).isEqualTo(tree.recordHash(slot));
+		table.remove(slot);
 		assertThat(tree.size(leaf / 16, ALL)).isZero();
 	}
 
 	private static DigestTree treeOf(int members, Random random) {
-		DigestTree tree = new DigestTree();
+		MembershipTable table = new MembershipTable(8);
 		for (int i = 0; i < members; i++) {
-			tree.onRecordChanged(random.nextLong(), 0, random.nextLong() | 1);
+			table.add(TestMembers.member(random.nextLong(), 1, 1), MemberState.ALIVE, 1, 0);
 		}
-		return tree;
+		return new DigestTree(table);
 	}
 
 }

@@ -7,7 +7,7 @@ import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.Zone;
 import io.gossip.internal.counters.DropReason;
-import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -13,7 +13,7 @@ import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.ServiceMetadata;
 import io.gossip.internal.counters.TrafficClass;
-import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.wire.PacketScratch;

@@ -10,8 +10,8 @@ import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.Zone;
-import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.membership.ViewHash;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.protocol.wire.MessageType;
 import io.gossip.internal.protocol.wire.PacketEncoder;
@@ -29,7 +29,7 @@ final class FuzzedMessages {
 			List.of(MessageType.PING_REQUEST), List.of(MessageType.NACK), List.of(MessageType.RELAYED_ACK),
 			List.of(MessageType.LIVENESS), List.of(MessageType.RECORD), List.of(MessageType.RECORD_REQUEST),
 			List.of(MessageType.CORRECTION), List.of(MessageType.JOIN), List.of(MessageType.SNAPSHOT),
-			List.of(MessageType.DIGEST),
+			List.of(MessageType.DIGEST, MessageType.SALT),
 			List.of(MessageType.LEAVES, MessageType.VERSIONS, MessageType.HASH_REQUEST, MessageType.ECHO,
 					MessageType.TUNNELED, MessageType.CALL_BACK, MessageType.SEEN_AT, MessageType.KEEPALIVE),
 			List.of(MessageType.NOTICE), List.of(MessageType.WITNESS_REQUEST), List.of(MessageType.WITNESS),
@@ -81,6 +81,7 @@ final class FuzzedMessages {
 			case JOIN -> packet.join(this.input.octet(), this.input.flag(), this.input.version(), share());
 			case SNAPSHOT -> packet.snapshot(this.input.octet(), share());
 			case BUSY -> packet.busy(this.input.octet());
+			case SALT -> packet.salt(this.input.choice(2));
 			case DIGEST -> digest(packet);
 			case LEAVES -> leaves(packet);
 			case VERSIONS -> packet.versions(subject(), state(), this.input.version(), startId(), this.input.version());
@@ -143,8 +144,9 @@ final class FuzzedMessages {
 
 	/** Returns the hash of a record that a node may hold, or any number. */
 	private int hash() {
-		long part = ViewHash.part(subject(), startId(), this.input.version());
-		return this.input.flag() ? ViewHash.fold(ViewHash.digestPart(part, this.input.version())) : this.input.number();
+		Member member = this.input.flag() ? this.self : member();
+		return this.input.flag() ? ViewHash.ofRecord((MemberRecord) member, this.input.version(), 0)
+				: this.input.number();
 	}
 
 	/** Returns the id of this node, of a peer or of another member. */

@@ -54,7 +54,7 @@ class GoldenPiggybacksTests {
 		for (EngineHarness.Packet packet : this.node.sent()) {
 			byte[] bytes = packet.bytes();
 			// All numbers of variable length are below 128 here.
-			for (int at = 27 + (bytes[1] & 1) * Long.BYTES; at < bytes.length; at += 2 + bytes[at + 1]) {
+			for (int at = 31 + (bytes[1] & 1) * Long.BYTES; at < bytes.length; at += 2 + bytes[at + 1]) {
 				if (bytes[at] == code) {
 					messages.add(Arrays.copyOfRange(bytes, at, at + 2 + bytes[at + 1]));
 				}

@@ -15,6 +15,7 @@ import io.gossip.config.Settings;
 import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.crypto.DatagramEncryptor;
 import io.gossip.internal.protocol.membership.ViewHash;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.protocol.wire.SnapshotShare;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -311,8 +312,8 @@ class LimitsTests {
 		assertThat(node.drops(DropReason.BULK_BUDGET)).isZero();
 		this.harness.now += EngineHarness.SECOND;
 		peer.hear();
-		long part = ViewHash.part(peer.id.value(), peer.startId, peer.member().contentVersion());
-		peer.tell(node, (packet) -> packet.hashRequest(ViewHash.fold(ViewHash.digestPart(part, peer.incarnation))));
+		peer.tell(node,
+				(packet) -> packet.hashRequest(ViewHash.ofRecord((MemberRecord) peer.member(), peer.incarnation, 0)));
 		assertThat(peer.hear("record")).as("a second later").hasSize(1);
 	}
 

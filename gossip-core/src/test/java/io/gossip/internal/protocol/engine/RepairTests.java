@@ -17,9 +17,9 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.counters.TrafficClass;
-import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.antientropy.DigestTree;
 import io.gossip.internal.protocol.membership.ViewHash;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -271,7 +271,7 @@ class RepairTests {
 		int before = node.sent().size();
 		peer.tell(node, (packet) -> {
 			packet.leaves(3, 0xFFFF, true, gone.size());
-			gone.forEach((id) -> packet.hash(ViewHash.fold(ViewHash.digestPart(ViewHash.part(id, 1, 1), 1))));
+			gone.forEach((id) -> packet.hash(ViewHash.ofRecord((MemberRecord) node.memberOf(new NodeId(id)), 1, 0)));
 		});
 		assertThat(node.sent()).hasSize(before + 1);
 		List<String> answer = peer.hear();
@@ -326,7 +326,7 @@ class RepairTests {
 	private void introduce(Node node, Node to) {
 		TestPeer voice = new TestPeer(this.harness, node.engine.self().name(), node.address,
 				node.engine.self().startId());
-		voice.introduce(to);
+		voice.tell(to, (packet) -> packet.record(node.engine.self(), MemberState.ALIVE, 1, 0, 0));
 	}
 
 	/** Sends the view hash of a node to another node. */

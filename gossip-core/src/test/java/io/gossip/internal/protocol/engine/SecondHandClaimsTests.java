@@ -13,7 +13,7 @@ import io.gossip.MemberState;
 import io.gossip.Zone;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.internal.counters.DropReason;
-import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.testing.Contents;
 import io.gossip.testing.Events;
 import org.junit.jupiter.api.Test;

@@ -28,7 +28,7 @@ class SharedSnapshotTests {
 	 */
 	private static final int METADATA_BYTES = 2000;
 
-	private final EngineHarness harness = new EngineHarness(7);
+	private final EngineHarness harness = new EngineHarness(2);
 
 	@Test
 	void aLargeTableIsSentByManyMembersInSmallShares() {

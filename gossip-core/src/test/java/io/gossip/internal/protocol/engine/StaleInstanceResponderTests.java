@@ -11,6 +11,8 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.counters.TrafficClass;
+import io.gossip.internal.protocol.Finding;
+import io.gossip.internal.protocol.wire.VersionRange;
 import org.junit.jupiter.api.Test;
 
 import static io.gossip.testing.TestKeys.KEY;
@@ -101,6 +103,22 @@ class StaleInstanceResponderTests {
 				10 * EngineHarness.SECOND))
 			.isTrue();
 		assertThat(EngineHarness.agree(List.of(first, second), 2)).isTrue();
+	}
+
+	@Test
+	void aVersionNoticeCannotBeReplayedAfterARestart() {
+		Node node = this.harness.cluster(1, ENCRYPTED).get(0);
+		TestPeer peer = this.harness.peer("newer");
+		byte[] notice = peer.packet(0, (packet) -> {
+			packet.versionNotice(node.id().value(), peer.id.value(), peer.startId, new VersionRange(7, 8));
+			packet.receiver(node.engine.self().startId());
+		});
+		peer.deliver(node, notice, false);
+		assertThat(node.findings).hasAtLeastOneElementOfType(Finding.IncompatiblePeer.class);
+		Node restarted = restart(node, 4711);
+		restarted.join(List.of());
+		peer.deliver(restarted, notice, false);
+		assertThat(restarted.findings).isEmpty();
 	}
 
 	@Test

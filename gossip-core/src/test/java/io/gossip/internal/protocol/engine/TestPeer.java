@@ -14,7 +14,7 @@ import io.gossip.NodeId;
 import io.gossip.Zone;
 import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.counters.TrafficClass;
-import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.protocol.wire.PacketDecoder;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
@@ -82,6 +82,10 @@ final class TestPeer {
 	/** Returns the bytes of a packet to a node. */
 	byte[] packet(long destination, Consumer<PacketEncoder> content) {
 		this.encoder.start(65000, destination, this.id.value(), this.startId, this.incarnation);
+		this.harness.nodes.values()
+			.stream()
+			.filter((node) -> node.id().value() == destination)
+			.forEach((node) -> this.encoder.receiver(node.engine.self().startId()));
 		content.accept(this.encoder);
 		return Arrays.copyOf(this.encoder.buffer(), this.encoder.length());
 	}

@@ -3,7 +3,7 @@ package io.gossip.internal.protocol.membership;
 import java.util.Random;
 
 import io.gossip.Member;
-import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,7 +15,6 @@ class MemberInternerTests {
 		MemberInterner interner = new MemberInterner(16);
 		Member first = interner.intern(TestMembers.member(5, 2, 3));
 		assertThat(interner.intern(TestMembers.member(5, 2, 3))).isSameAs(first);
-		assertThat(interner.find(5, 2, 3)).isSameAs(first);
 	}
 
 	@Test
@@ -25,19 +24,7 @@ class MemberInternerTests {
 		for (int i = 0; i < 10_000; i++) {
 			Member member = TestMembers.member(1L + random.nextInt(50), random.nextInt(3), random.nextInt(3));
 			assertThat(MemberRecord.isIdentical(interner.intern(member), member)).isTrue();
-			long id = 1L + random.nextInt(50);
-			Member found = interner.find(id, 1, 2);
-			assertThat(found == null || MemberRecord.isIdentical(found, TestMembers.member(id, 1, 2))).isTrue();
 		}
-	}
-
-	@Test
-	void aMemberWithOtherVersionsIsNotFound() {
-		MemberInterner interner = new MemberInterner(16);
-		interner.intern(TestMembers.member(5, 2, 3));
-		assertThat(interner.find(5, 2, 4)).isNull();
-		assertThat(interner.find(5, 3, 3)).isNull();
-		assertThat(interner.find(6, 2, 3)).isNull();
 	}
 
 }

@@ -9,8 +9,8 @@ import java.util.Random;
 
 import io.gossip.Member;
 import io.gossip.MemberState;
-import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.antientropy.DigestTree;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -22,8 +22,8 @@ class MembershipTableTests {
 	void theTableAgreesWithASimpleModelAfterAnyOperations() {
 		for (long seed = 0; seed < 20; seed++) {
 			Random random = new Random(seed);
-			DigestTree tree = new DigestTree();
-			MembershipTable table = new MembershipTable(1, tree);
+			MembershipTable table = new MembershipTable(1);
+			DigestTree tree = new DigestTree(table);
 			Map<Long, Held> model = new HashMap<>();
 			int most = 0;
 			for (int step = 0; step < 4000; step++) {
@@ -91,12 +91,12 @@ class MembershipTableTests {
 
 			counts[held.state.ordinal()]++;
 			if (held.state.isIn()) {
-				long part = ViewHash.part(entry.getKey(), held.member.startId(), held.member.contentVersion());
-				hash ^= part;
-				leaves[DigestTree.leafOf(entry.getKey())] ^= ViewHash.digestPart(part, held.incarnation);
+				hash ^= ViewHash.part(held.member);
+				leaves[DigestTree.leafOf(entry.getKey())] ^= ViewHash.ofRecord((MemberRecord) held.member,
+						held.incarnation, 0);
 				sizes[DigestTree.leafOf(entry.getKey())]++;
-				assertThat(table.recordHash(table.slotOf(entry.getKey())))
-					.isEqualTo(ViewHash.fold(ViewHash.digestPart(part, held.incarnation)));
+				assertThat(tree.recordHash(table.slotOf(entry.getKey())))
+					.isEqualTo(ViewHash.ofRecord((MemberRecord) held.member, held.incarnation, 0));
 			}
 		}
 		assertThat(table.viewHash()).as("seed %d", seed).isEqualTo(hash);
@@ -109,10 +109,10 @@ class MembershipTableTests {
 			for (int child = 0; child < DigestTree.WIDTH; child++) {
 				long leaf = leaves[prefix * DigestTree.WIDTH + child];
 				inner ^= leaf;
-				assertThat(tree.hash(1, prefix, child)).isEqualTo((int) (leaf ^ (leaf >>> 32)));
+				assertThat(tree.hash(1, prefix, child)).isEqualTo((int) leaf);
 				assertThat(tree.size(prefix, 1 << child)).isEqualTo(sizes[prefix * DigestTree.WIDTH + child]);
 			}
-			assertThat(tree.hash(0, 0, prefix)).isEqualTo((int) (inner ^ (inner >>> 32)));
+			assertThat(tree.hash(0, 0, prefix)).isEqualTo((int) inner);
 		}
 		assertThat(table.slotOf(999_999_999L)).isEqualTo(MembershipTable.NO_SLOT);
 	}
@@ -139,7 +139,7 @@ class MembershipTableTests {
 
 	@Test
 	void onlyChunksThatChangedAreDirty() {
-		MembershipTable table = new MembershipTable(8, RecordListener.NONE);
+		MembershipTable table = new MembershipTable(8);
 		int members = 70 * MembershipTable.CHUNK_SLOTS;
 		for (long id = 1; id <= members; id++) {
 			table.add(TestMembers.member(id), MemberState.ALIVE, 1, 0);
@@ -159,7 +159,7 @@ class MembershipTableTests {
 
 	@Test
 	void aMemberCannotBeAddedTwiceAndAFreeSlotHasNoMember() {
-		MembershipTable table = new MembershipTable(8, RecordListener.NONE);
+		MembershipTable table = new MembershipTable(8);
 		int slot = table.add(TestMembers.member(5), MemberState.ALIVE, 1, 0);
 		assertThatThrownBy(() -> table.add(TestMembers.member(5), MemberState.ALIVE, 1, 0))
 			.isInstanceOf(IllegalStateException.class);
@@ -169,7 +169,7 @@ class MembershipTableTests {
 	}
 
 	private static MembershipTable fill(List<Long> ids) {
-		MembershipTable table = new MembershipTable(8, RecordListener.NONE);
+		MembershipTable table = new MembershipTable(8);
 		for (long id : ids) {
 			table.add(TestMembers.member(id), MemberState.ALIVE, 1, 0);
 		}

@@ -13,7 +13,7 @@ class PrecedenceTests {
 	@ParameterizedTest
 	@EnumSource(MemberState.class)
 	void claimsAreOrderedByIncarnationAndThenByState(MemberState held) {
-		MembershipTable table = new MembershipTable(8, RecordListener.NONE);
+		MembershipTable table = new MembershipTable(8);
 		int slot = table.add(TestMembers.member(5), held, 4, 0);
 		List<MemberState> order = List.of(MemberState.ALIVE, MemberState.SUSPECT, MemberState.FAILED, MemberState.LEFT);
 		for (MemberState claimed : order) {

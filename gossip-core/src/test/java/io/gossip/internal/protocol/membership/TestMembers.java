@@ -6,7 +6,7 @@ import io.gossip.Address;
 import io.gossip.Member;
 import io.gossip.NodeId;
 import io.gossip.Zone;
-import io.gossip.internal.protocol.MemberRecord;
+import io.gossip.internal.protocol.wire.MemberRecord;
 
 /** Creates members for tests that only need ids, versions and zones. */
 public final class TestMembers {

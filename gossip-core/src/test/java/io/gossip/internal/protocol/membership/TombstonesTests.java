@@ -10,8 +10,7 @@ class TombstonesTests {
 
 	private static final int DAY_MILLIS = 24 * 3600 * 1000;
 
-	private final MembershipTable table = new MembershipTable(8, (id, before, after) -> {
-	});
+	private final MembershipTable table = new MembershipTable(8);
 
 	private final DeadlineHeap deadlines = new DeadlineHeap(8);
 

@@ -9,7 +9,6 @@ import java.util.stream.IntStream;
 import io.gossip.MemberState;
 import io.gossip.Zone;
 import io.gossip.internal.protocol.membership.MembershipTable;
-import io.gossip.internal.protocol.membership.RecordListener;
 import io.gossip.internal.protocol.membership.TestMembers;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class RandomMembersTests {
 
-	private final MembershipTable table = new MembershipTable(8, RecordListener.NONE);
+	private final MembershipTable table = new MembershipTable(8);
 
 	@Test
 	void allLiveMembersAreChosenAndNoOthersWhileTheyFailAndReturn() {

@@ -10,7 +10,6 @@ import java.util.Set;
 
 import io.gossip.MemberState;
 import io.gossip.internal.protocol.membership.MembershipTable;
-import io.gossip.internal.protocol.membership.RecordListener;
 import io.gossip.internal.protocol.membership.TestMembers;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +21,7 @@ class RingNeighboursTests {
 	void updatedNeighboursEqualNewlyBuiltOnes() {
 		for (long seed = 0; seed < 30; seed++) {
 			Random random = new Random(seed);
-			MembershipTable table = new MembershipTable(8, RecordListener.NONE);
+			MembershipTable table = new MembershipTable(8);
 			int self = table.add(TestMembers.member(1), MemberState.ALIVE, 1, 0);
 			RingNeighbours rings = new RingNeighbours(table, (any) -> true, 1, 3, 8);
 			for (int step = 0; step < 500; step++) {
@@ -61,7 +60,7 @@ class RingNeighboursTests {
 	void pushingToSuccessorsReachesEveryMember() {
 		int members = 100;
 		List<RingNeighbours> rings = new ArrayList<>();
-		MembershipTable table = new MembershipTable(8, RecordListener.NONE);
+		MembershipTable table = new MembershipTable(8);
 		for (int i = 0; i < members; i++) {
 			table.add(TestMembers.member(1000 + i), MemberState.ALIVE, 1, 0);
 		}

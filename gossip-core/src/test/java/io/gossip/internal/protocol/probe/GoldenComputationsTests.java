@@ -16,13 +16,13 @@ import io.gossip.NodeId;
 import io.gossip.ServiceMetadata;
 import io.gossip.Zone;
 import io.gossip.internal.ownership.KeyOwner;
-import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.antientropy.DigestTree;
 import io.gossip.internal.protocol.gauges.GaugeScale;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.Precedence;
 import io.gossip.internal.protocol.membership.ZoneIndex;
 import io.gossip.internal.protocol.peer.RingNeighbours;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.wire.SnapshotShare;
 import io.gossip.internal.text.ViewHashes;
@@ -34,9 +34,9 @@ class GoldenComputationsTests {
 
 	private final Golden golden = new Golden();
 
-	private final DigestTree digest = new DigestTree();
+	private final MembershipTable table = new MembershipTable(8);
 
-	private final MembershipTable table = new MembershipTable(8, this.digest);
+	private final DigestTree digest = new DigestTree(this.table);
 
 	private final List<MemberStatus> members = new ArrayList<>();
 
@@ -63,6 +63,7 @@ class GoldenComputationsTests {
 	}
 
 	private void addDigest() {
+		this.digest.salt(0x81828384);
 		this.golden.add("digest.root", list(16, (child) -> this.digest.hash(0, 0, child)))
 			.add("digest.leaves", list(256, (leaf) -> this.digest.hash(1, leaf / 16, leaf % 16)));
 	}

@@ -15,13 +15,11 @@ import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.Lifecycle;
-import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timers;
 import io.gossip.internal.protocol.membership.MemberTimes;
 import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MembershipTable;
-import io.gossip.internal.protocol.membership.RecordListener;
 import io.gossip.internal.protocol.membership.Suspicions;
 import io.gossip.internal.protocol.membership.UnreachableZones;
 import io.gossip.internal.protocol.send.ByteBudgets;
@@ -30,6 +28,7 @@ import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.send.PeerVersions;
 import io.gossip.internal.protocol.send.Tunnels;
 import io.gossip.internal.protocol.send.Updates;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.PacketScratch;
 import io.gossip.internal.protocol.wire.VersionRange;
@@ -41,7 +40,7 @@ class AnnouncedPausesTests {
 
 	private static final long SECOND = 1_000_000_000L;
 
-	private final MembershipTable table = new MembershipTable(16, RecordListener.NONE);
+	private final MembershipTable table = new MembershipTable(16);
 
 	private final Counters counters = new Counters();
 
@@ -61,7 +60,7 @@ class AnnouncedPausesTests {
 		MemberMessages messages = new MemberMessages(new MembershipState(this.table, new MemberTimes(this.table),
 				new UnreachableZones(this.table), new Suspicions(1)), encoder);
 		Outbox outbox = new Outbox(node, this.table, new Updates(node, this.table, messages, budgets), budgets, encoder,
-				messages, new Tunnels(this.table), new PeerVersions(VersionRange.CURRENT, this.table));
+				messages, new Tunnels(this.table, false), new PeerVersions(VersionRange.CURRENT, this.table));
 		return new AnnouncedPauses(node, this.table, budgets, outbox);
 	}
 

@@ -14,7 +14,6 @@ import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.Zone;
-import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.testing.Golden;
 import org.junit.jupiter.api.Test;
 
@@ -146,6 +145,7 @@ class GoldenPacketsTests {
 			out.snapshot(SEQUENCE, SnapshotShare.WHOLE);
 			out.markLast();
 		});
+		message(MessageType.SALT, "", (out) -> out.salt(SEQUENCE));
 		message(MessageType.DIGEST, "", (out) -> {
 			out.digest(1, 3);
 			IntStream.range(0, 16).forEach(out::hash);
@@ -161,10 +161,9 @@ class GoldenPacketsTests {
 	@Test
 	void everyFlagKeepsItsMeaning() {
 		assertThat(read("plain")).matches((header) -> !header.hasViewHash() && !header.isCorrection()
-				&& !header.isSecondHand() && !header.isPush() && !header.isForAnotherStart(1));
+				&& !header.isSecondHand() && !header.isPush() && header.receiverStartId() == 0);
 		assertThat(read("view-hash").viewHash()).isEqualTo(SUBJECT);
-		assertThat(read("receiver"))
-			.matches((header) -> header.isForAnotherStart(1) && !header.isForAnotherStart(INSTANCE));
+		assertThat(read("receiver").receiverStartId()).isEqualTo(INSTANCE);
 		assertThat(read("correction").isCorrection()).isTrue();
 		assertThat(read("second-hand").isSecondHand()).isTrue();
 		assertThat(read("push").isPush()).isTrue();

@@ -14,7 +14,6 @@ import io.gossip.Member;
 import io.gossip.NodeId;
 import io.gossip.Zone;
 import io.gossip.internal.counters.DropReason;
-import io.gossip.internal.protocol.MemberRecord;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -94,51 +93,24 @@ class PacketCodecTests {
 	}
 
 	@Test
-	void theCopyForNodesWithoutAKeyIsThePacketWithoutTheReceiversInstance() {
-		for (int incarnation : new int[] { 0, 127, 128, 70_000, WireLimits.VERSION_MAX }) {
-			for (boolean isEncrypted : new boolean[] { true, false }) {
-				this.encoder.start(100, 5, 6, 7, incarnation);
-				if (isEncrypted) {
-					this.encoder.receiver(12345);
-				}
-				this.encoder.viewHash(-9);
-				this.encoder.ping(8);
-				byte[] packet = PacketSamples.bytes(this.encoder);
-				this.encoder.start(100, 5, 6, 7, incarnation);
-				this.encoder.viewHash(-9);
-				this.encoder.ping(8);
-				byte[] copy = new byte[100];
-				int length = PacketHeader.copyWithoutReceiver(packet, 0, packet.length, copy);
-				assertThat(Arrays.copyOf(copy, length)).isEqualTo(PacketSamples.bytes(this.encoder));
-				assertThat(PacketHeader.senderOf(packet, 0, packet.length)).isEqualTo(6);
-			}
-		}
-		assertThat(PacketHeader.senderOf(new byte[20], 0, 20)).isZero();
-	}
-
-	@Test
-	void aHeaderThatNamesAnotherInstanceOfTheReceiverIsForAnotherStart() {
+	void aHeaderNamesTheStartOfItsReceiver() {
 		this.encoder.start(100, 5, 6, 7, 1);
 		this.encoder.receiver(12345);
 		this.encoder.viewHash(-9);
 		this.encoder.ping(8);
 		assertThat(dispatch(PacketSamples.bytes(this.encoder))).containsExactly("ping 8");
 		assertThat(this.decoder.header().viewHash()).isEqualTo(-9);
-		assertThat(this.decoder.header().isForAnotherStart(12345)).isFalse();
-		assertThat(this.decoder.header().isForAnotherStart(1)).isTrue();
-		this.encoder.redirectTo(0);
-		assertThat(dispatch(PacketSamples.bytes(this.encoder))).containsExactly("ping 8");
-		assertThat(this.decoder.header().isForAnotherStart(12345)).isTrue();
+		assertThat(this.decoder.header().receiverStartId()).isEqualTo(12345);
 	}
 
 	@Test
-	void theHeaderTakesAtMostFortyBytes() {
+	void theHeaderTakesAtMost43Bytes() {
 		this.encoder.start(100, -1, -1, -1, 3);
 		this.encoder.viewHash(-1);
-		assertThat(this.encoder.length()).isLessThanOrEqualTo(35);
+		assertThat(this.encoder.length()).isLessThanOrEqualTo(39);
 		this.encoder.start(100, -1, -1, -1, WireLimits.VERSION_MAX);
 		this.encoder.viewHash(-1);
-		assertThat(this.encoder.length()).isLessThanOrEqualTo(40);
+		assertThat(this.encoder.length()).isLessThanOrEqualTo(43);
 	}
 
 	@Test
@@ -150,7 +122,6 @@ class PacketCodecTests {
 				new Zone("ä".repeat(32)), metadata, WireLimits.VERSION_MAX, 1, 255);
 		List<String> expected = new ArrayList<>();
 		start(12 * 1024);
-		assertThat(MemberContent.metadataLength(metadata)).isLessThanOrEqualTo(WireLimits.METADATA_BYTES_MAX);
 		assertThat(PacketSamples.addRecord(this.encoder, member, new Random(1), expected)).isTrue();
 		assertThat(dispatch(PacketSamples.bytes(this.encoder))).isEqualTo(expected);
 	}
@@ -248,6 +219,7 @@ class PacketCodecTests {
 		byte[] extended = Arrays.copyOf(body, body.length + 4);
 		extended[body.length] = 3;
 		extended[body.length + 1] = -1;
+		extended[body.length + 2] = 1;
 		byte[] packet = insert(head, header, message(MessageType.RECORD.code(), extended));
 		assertThat(dispatch(packet)).isEqualTo(expected);
 		extended[body.length] = 4;

@@ -11,7 +11,6 @@ import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.Zone;
-import io.gossip.internal.protocol.MemberRecord;
 
 /** Generates random messages and the handler calls that are expected for them. */
 final class PacketSamples {
@@ -41,6 +40,7 @@ final class PacketSamples {
 				yield note(packet.join(sequence, isReferred, members, share), expected,
 						"join " + sequence + " " + isReferred + " " + members + " " + share);
 			}
+			case SALT -> note(packet.salt(sequence), expected, "salt " + sequence);
 			case BUSY -> note(packet.busy(sequence), expected, "busy " + sequence);
 			case NACK -> note(packet.nack(sequence, target), expected, "nack " + sequence + " " + target);
 			case RELAYED_ACK ->

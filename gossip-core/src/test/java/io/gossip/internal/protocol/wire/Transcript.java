@@ -130,6 +130,11 @@ public final class Transcript implements MessageHandler {
 	}
 
 	@Override
+	public void onSalt(PacketHeader header, int salt) {
+		add("salt", salt);
+	}
+
+	@Override
 	public void onDigest(PacketHeader header, int level, int prefix, WireReader hashes) {
 		StringBuilder text = new StringBuilder();
 		for (int i = 0; i < WireLimits.DIGEST_WIDTH; i++) {

@@ -6,17 +6,16 @@ import io.gossip.Address;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.Zone;
-import io.gossip.internal.protocol.MemberRecord;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.UnreachableZones;
+import io.gossip.internal.protocol.wire.MemberRecord;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 class ZoneLastHeardTests {
 
-	private final MembershipTable table = new MembershipTable(16, (id, before, after) -> {
-	});
+	private final MembershipTable table = new MembershipTable(16);
 
 	private final UnreachableZones zones = new UnreachableZones(this.table);
 

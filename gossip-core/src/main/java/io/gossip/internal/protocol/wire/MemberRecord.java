@@ -1,5 +1,7 @@
-package io.gossip.internal.protocol;
+package io.gossip.internal.protocol.wire;
 
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 
@@ -27,16 +29,29 @@ import org.jspecify.annotations.Nullable;
  * @param predecessors the earlier instances of the member that this one has replaced, the
  * latest first
  * @param keyId the id of the member's {@code security.key}, or {@link #NO_KEY}
+ * @param content the bytes from which all fields after the start id were read
  */
-@JsonIgnoreProperties({ "protocolMin", "protocolMax", "toleratedPauseMillis", "predecessors", "keyId" })
+@JsonIgnoreProperties({ "protocolMin", "protocolMax", "toleratedPauseMillis", "predecessors", "keyId", "content" })
 public record MemberRecord(NodeId id, int startId, String name, Address address, Zone zone,
 		SortedMap<String, String> metadata, int contentVersion, int protocolMin, int protocolMax,
-		int toleratedPauseMillis, List<Integer> predecessors, int keyId) implements Member {
+		int toleratedPauseMillis, List<Integer> predecessors, int keyId, MemberContent content) implements Member {
 
 	/** The tolerated pause of a member whose record does not state one. */
 	public static final int USUAL_PAUSE_MILLIS = 2000;
 
 	public static final int NO_KEY = -1;
+
+	/** Creates the record that a member writes about itself. */
+	@SuppressWarnings("checkstyle:ParameterNumber")
+	public MemberRecord(NodeId id, int startId, String name, Address address, Zone zone,
+			SortedMap<String, String> metadata, int contentVersion, int protocolMin, int protocolMax,
+			int toleratedPauseMillis, List<Integer> predecessors, int keyId) {
+		this(id, startId, name, address, zone, metadata, contentVersion, protocolMin, protocolMax, toleratedPauseMillis,
+				predecessors, keyId,
+				new MemberContent(id, startId,
+						MemberContent.encode(contentVersion, new VersionRange(protocolMin, protocolMax), address, name,
+								zone, metadata, toleratedPauseMillis, predecessors, keyId)));
+	}
 
 	/**
 	 * Creates a member that has the usual tolerated pause and has replaced no instance.
@@ -48,15 +63,17 @@ public record MemberRecord(NodeId id, int startId, String name, Address address,
 				List.of(), NO_KEY);
 	}
 
+	/** Returns a copy that fits the smallest datagram. */
+	public MemberRecord withoutMetadata() {
+		return new MemberRecord(this.id, this.startId, this.name, this.address, this.zone, Collections.emptySortedMap(),
+				this.contentVersion, this.protocolMin, this.protocolMax, this.toleratedPauseMillis, this.predecessors,
+				this.keyId);
+	}
+
 	/** Compares all fields of two members, whereas {@code equals} compares only ids. */
 	public static boolean isIdentical(Member one, Member other) {
 		return one instanceof MemberRecord first && other instanceof MemberRecord second && first.equals(second)
-				&& first.startId == second.startId && first.contentVersion == second.contentVersion
-				&& first.protocolMin == second.protocolMin && first.protocolMax == second.protocolMax
-				&& first.name.equals(second.name) && first.address.equals(second.address)
-				&& first.zone.equals(second.zone) && first.metadata.equals(second.metadata)
-				&& first.toleratedPauseMillis == second.toleratedPauseMillis
-				&& first.predecessors.equals(second.predecessors) && first.keyId == second.keyId;
+				&& first.startId == second.startId && Arrays.equals(first.content.bytes(), second.content.bytes());
 	}
 
 	@Override

@@ -1,4 +1,4 @@
-package io.gossip.internal.protocol;
+package io.gossip.internal.protocol.wire;
 
 import java.util.Collections;
 import java.util.List;

@@ -1,0 +1,118 @@
+package io.gossip.internal.protocol.membership;
+
+import java.util.BitSet;
+import java.util.Map;
+import java.util.TreeMap;
+
+import io.gossip.Address;
+
+/**
+ * Limits the traffic to members that have never answered this node. Anybody with access
+ * to the cluster can invent such members at the address of a third party, and claim a
+ * long tolerated pause for them.
+ *
+ * <p>
+ * After {@value #ATTEMPTS_MAX} unanswered pings or failed connections, an address is
+ * <em>silent</em>, and gets nothing for a second. That pause doubles after every two
+ * further attempts, until there is a sign of life. The states of members are not
+ * affected.
+ */
+public final class SilentAddresses {
+
+	/** A member that loses half of all packets answers one of these 99 times in 100. */
+	private static final int ATTEMPTS_MAX = 16;
+
+	private static final long FIRST_PAUSE_NANOS = 1_000_000_000L;
+
+	/** The longest pause is about twelve days. */
+	private static final int DOUBLINGS_MAX = 20;
+
+	private final MembershipTable table;
+
+	/** The slots of the members that have answered a ping at their current address. */
+	private final BitSet answered = new BitSet();
+
+	private final Map<Address, Attempts> unanswered = new TreeMap<>(TableView.BY_ADDRESS);
+
+	private long nowNanos;
+
+	SilentAddresses(MembershipTable table) {
+		this.table = table;
+	}
+
+	/** Sets the time of the input that the engine is about to handle. */
+	public void onStep(long now) {
+		this.nowNanos = now;
+	}
+
+	/** A new member does not inherit the silence of an earlier one at its address. */
+	void onNewAddress(int slot) {
+		this.answered.clear(slot);
+		onSignOfLife(slot);
+	}
+
+	/** Forgets an address that a record no longer has. */
+	void onAddressGone(Address address) {
+		this.unanswered.remove(address);
+	}
+
+	/** Ends the limit for good, because a member has answered a ping from its address. */
+	public void onAnswer(int slot) {
+		this.answered.set(slot);
+	}
+
+	/** Grants new attempts after weaker evidence, which could be forged. */
+	public void onSignOfLife(int slot) {
+		if (!this.unanswered.isEmpty()) {
+			this.unanswered.remove(this.table.member(slot).address());
+		}
+	}
+
+	/** Grants new attempts to all, because the network may have caused the silence. */
+	public void onNetworkHealed() {
+		this.unanswered.clear();
+	}
+
+	/** Returns whether nothing may be sent to the address of a member now. */
+	public boolean isSilent(int slot) {
+		Attempts attempts = this.answered.get(slot) ? null : this.unanswered.get(this.table.member(slot).address());
+		return attempts != null && attempts.silentUntilNanos - this.nowNanos > 0;
+	}
+
+	/** Notes a ping, which counts at once, or a frame, which counts if it fails. */
+	public void onSent(int slot, boolean isPing) {
+		if (!this.answered.get(slot)) {
+			Address address = this.table.member(slot).address();
+			this.unanswered.putIfAbsent(address, new Attempts(this.nowNanos));
+			if (isPing) {
+				onFailure(address);
+			}
+		}
+	}
+
+	/** Counts a failed connection, unless the address is not in doubt. */
+	public void onFailure(Address address) {
+		Attempts attempts = this.unanswered.get(address);
+		if (attempts == null || attempts.silentUntilNanos - this.nowNanos > 0) {
+			return;
+		}
+		int excess = ++attempts.count - ATTEMPTS_MAX;
+		if (excess >= 0 && excess % 2 == 0) {
+			attempts.silentUntilNanos = this.nowNanos + (FIRST_PAUSE_NANOS << Math.min(excess / 2, DOUBLINGS_MAX));
+		}
+	}
+
+	/** The attempts to reach one address since its last sign of life. */
+	private static final class Attempts {
+
+		private int count;
+
+		private long silentUntilNanos;
+
+		Attempts(long nowNanos) {
+			this.silentUntilNanos = nowNanos;
+		}
+
+	}
+
+}
