@@ -39,4 +39,37 @@
 		</dependency>
 	</dependencies>
 
+	<build>
+		<plugins>
+			<!-- Only the worker gets a key from the environment. Spring would give it to all other examples, too. -->
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-surefire-plugin</artifactId>
+				<executions>
+					<execution>
+						<id>default-test</id>
+						<configuration>
+							<excludes>
+								<exclude>**/WorkerTests.java</exclude>
+								<exclude>**/*$*</exclude>
+							</excludes>
+						</configuration>
+					</execution>
+					<execution>
+						<id>worker</id>
+						<goals>
+							<goal>test</goal>
+						</goals>
+						<configuration>
+							<test>WorkerTests</test>
+							<environmentVariables>
+								<GOSSIP_SECURITY_KEY>QSBrZXkgZm9yIHRoaXMgdGVzdCBvbmx5OiA3UXojJTk=</GOSSIP_SECURITY_KEY>
+							</environmentVariables>
+						</configuration>
+					</execution>
+				</executions>
+			</plugin>
+		</plugins>
+	</build>
+
 </project>
