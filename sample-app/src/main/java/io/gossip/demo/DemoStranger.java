@@ -5,13 +5,12 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.zip.CRC32C;
 
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.internal.protocol.wire.PacketEncoder;
+import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.wire.PacketScratch;
 
 /**
@@ -58,12 +57,11 @@ final class DemoStranger {
 	}
 
 	private PacketEncoder forge(MemberStatus victim, DemoNode receiver) {
-		CRC32C clusterId = new CRC32C();
-		clusterId.update(this.cluster.getBytes(StandardCharsets.UTF_8));
 		long id = victim.member().id().value();
 		int startId = victim.member().startId();
 		int incarnation = Math.toIntExact(victim.incarnation()) + 1;
-		PacketEncoder packet = new PacketEncoder(new PacketScratch(PACKET_BYTES), (int) clusterId.getValue());
+		PacketEncoder packet = new PacketEncoder(new PacketScratch(PACKET_BYTES),
+				PacketHeader.clusterIdOf(this.cluster));
 		packet.start(PACKET_BYTES, 0, id, startId, incarnation);
 		packet.receiver(receiver.statusOf(receiver).orElseThrow().member().startId());
 		packet.liveness(id, MemberState.LEFT, incarnation, startId, 0, 0);

@@ -112,9 +112,8 @@ final class ValueEntry implements Comparable<ValueEntry> {
 	private static void checkBody(WireReader reader, long writer) {
 		long timestamp = reader.readLong();
 		int state = reader.readByte();
-		int keyBytes = reader.skipText(1, WireLimits.VALUE_KEY_BYTES_MAX);
-		String key = reader.isFailed() ? ""
-				: new String(reader.buffer(), reader.position() - keyBytes, keyBytes, StandardCharsets.UTF_8);
+		String key = reader.readCheckedText(1, WireLimits.VALUE_KEY_BYTES_MAX);
+		int keyBytes = key.getBytes(StandardCharsets.UTF_8).length;
 		boolean hasValidKey = Values.isKey(key) || (key.equals(ValueTable.HORIZON) && state == REMOVED);
 		reader.skipName(0, WRITER_BYTES_MAX);
 		reader.skipText(reader.remaining(), 0, (state == SET) ? WireLimits.VALUE_BYTES_MAX - keyBytes : 0);

@@ -79,12 +79,9 @@ public final class MessageBody {
 		if (reader.remaining() > bytesMax + 1) {
 			reader.fail();
 		}
-		int length = reader.skipText(1, WireLimits.TOPIC_BYTES_MAX);
-		if (!reader.isFailed()) {
-			String topic = new String(reader.buffer(), reader.position() - length, length, StandardCharsets.UTF_8);
-			if (!isTopic(isReserved(topic) ? topic.substring(1) : topic)) {
-				reader.fail();
-			}
+		String topic = reader.readCheckedText(1, WireLimits.TOPIC_BYTES_MAX);
+		if (!reader.isFailed() && !isTopic(isReserved(topic) ? topic.substring(1) : topic)) {
+			reader.fail();
 		}
 		reader.skip(reader.remaining());
 	}

@@ -164,11 +164,19 @@ public final class WireReader {
 	 * valid name.
 	 */
 	public void skipName(int bytesMin, int bytesMax) {
-		int length = skipText(bytesMin, bytesMax);
-		if (length > 0
-				&& !Names.isValid(new String(this.buffer, this.position - length, length, StandardCharsets.UTF_8))) {
+		String name = readCheckedText(bytesMin, bytesMax);
+		if (!name.isEmpty() && !Names.isValid(name)) {
 			fail();
 		}
+	}
+
+	/**
+	 * Checks a text like {@link #skipText(int, int)}, and returns it.
+	 * @return an empty text if the check fails
+	 */
+	public String readCheckedText(int bytesMin, int bytesMax) {
+		int length = skipText(bytesMin, bytesMax);
+		return (length > 0) ? new String(this.buffer, this.position - length, length, StandardCharsets.UTF_8) : "";
 	}
 
 	private boolean isUtf8(int length) {
