@@ -200,8 +200,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	}
 
 	/**
-	 * Returns for how many sweeps the bundle has been replaced with which the handshake
-	 * began.
+	 * Returns the number of sweeps since the bundle of the handshake was replaced.
 	 */
 	int outdatedSweeps() {
 		return this.outdatedSweeps;

@@ -155,8 +155,7 @@ final class TlsConnections {
 			}
 			else if (event instanceof SslHandshakeCompletionEvent end) {
 				if (end.cause() instanceof NotSslRecordException && this.connection.isInbound()) {
-					// The peer learns from any answer that this is not a proxy that hangs
-					// up.
+					// Without an answer, the peer would think that nothing runs here.
 					ChannelFuture unused = context.pipeline()
 						.context(this.tls)
 						.writeAndFlush(Unpooled.wrappedBuffer(UNEXPECTED_MESSAGE));

@@ -18,8 +18,9 @@ public final class ViewHash {
 	}
 
 	/**
-	 * Returns the hash by which a sync compares a record. Whoever does not know the salt
-	 * in advance cannot find other records with the same hash, or the same exclusive or.
+	 * Returns the hash by which a sync compares a record. An attacker who does not know
+	 * the salt in advance cannot find other records with the same hash, or the same
+	 * exclusive or.
 	 */
 	public static int ofRecord(MemberRecord record, int incarnation, int salt) {
 		long versions = ((long) salt << 32) | incarnation;
