@@ -28,7 +28,7 @@ class TraceTests {
 			4f9d6d04bcfb776c, soak --nodes 14 --zones 3 --seed 21 --duration 15s
 			01b0db2d0f8dc0b8, soak --nodes 16 --zones 2 --seed 32 --duration 20s
 			3db63a134a1dc1e6, soak --nodes 16 --zones 3 --seed 31 --duration 20s
-			95493f22c5dc8cc0, soak --nodes 20 --zones 3 --seed 33 --duration 30s
+			d305941f2d837d51, soak --nodes 20 --zones 3 --seed 33 --duration 30s
 			13ef52a8882b6a52, soak --nodes 20 --zones 3 --seed 34 --duration 30s
 			210192cd71dd3beb, soak --nodes 12 --seed 1 --duration 20s --encrypt real
 			0375e5a1cfe8b79b, soak --nodes 16 --zones 2 --seed 32 --duration 20s --encrypt size

@@ -50,6 +50,12 @@ final class InboundRouter implements MessageHandler {
 
 	private final VersionNegotiation negotiation;
 
+	/**
+	 * Where the current packet really came from. A tunneled one otherwise counts as
+	 * coming from the address that its sender advertises.
+	 */
+	private @Nullable Address source;
+
 	InboundRouter(EngineParts parts, Authentications authentications, EngineSetup setup) {
 		this.authentications = authentications;
 		this.decoder = new PacketDecoder(setup.scratch(), setup.versions());
@@ -68,6 +74,7 @@ final class InboundRouter implements MessageHandler {
 	}
 
 	void onPacket(long now, Address source, boolean overConnection, byte[] buffer, int offset, int length) {
+		this.source = source;
 		DropReason reason = this.decoder.open(buffer, offset, length);
 		PacketHeader header = this.decoder.header();
 		if (reason == null) {
@@ -147,7 +154,10 @@ final class InboundRouter implements MessageHandler {
 	private void handle(long now, Address source, boolean overConnection, PacketHeader header) {
 		this.packet.begin(now, source, overConnection, header);
 		this.parts.outbox.onHeard(header);
-		onSignOfLife(header.sender());
+		int slot = this.table.slotOf(header.sender());
+		if (slot != MembershipTable.NO_SLOT) {
+			this.table.silent().onPacket(slot);
+		}
 		if (this.packet.isDuplicate) {
 			this.node.drop(DropReason.IDENTITY_CONFLICT);
 			if (!overConnection && this.node.phase() == NodePhase.JOINED
@@ -162,13 +172,6 @@ final class InboundRouter implements MessageHandler {
 		this.parts.peers.flushAnswers(now, source, overConnection, header.sender());
 		if (!this.packet.isIgnored()) {
 			compareWithSender(header);
-		}
-	}
-
-	private void onSignOfLife(long member) {
-		int slot = this.table.slotOf(member);
-		if (slot != MembershipTable.NO_SLOT) {
-			this.table.silent().onSignOfLife(slot);
 		}
 	}
 
@@ -317,7 +320,7 @@ final class InboundRouter implements MessageHandler {
 			return;
 		}
 		int slot = this.table.slotOf(header.sender());
-		if (slot != MembershipTable.NO_SLOT && this.table.member(slot).address().equals(this.packet.from)) {
+		if (slot != MembershipTable.NO_SLOT && this.table.member(slot).address().equals(this.source)) {
 			this.table.silent().onAnswer(slot);
 		}
 	}
@@ -366,7 +369,10 @@ final class InboundRouter implements MessageHandler {
 
 	@Override
 	public void onRelayedAck(PacketHeader header, int sequence, long target) {
-		onSignOfLife(target);
+		int slot = this.table.slotOf(target);
+		if (slot != MembershipTable.NO_SLOT) {
+			this.table.silent().onRumorOfLife(slot);
+		}
 		if (!this.packet.isDuplicate
 				&& !this.parts.detector.onRelayedAck(this.packet.nowNanos, sequence, header.sender(), target)) {
 			this.node.drop(DropReason.UNMATCHED_REPLY);

@@ -172,7 +172,7 @@ public final class MembershipTable {
 	 */
 	public void setLiveness(int slot, MemberState state, int incarnation, int nowMillis) {
 		if (state == MemberState.ALIVE && incarnation != incarnation(slot)) {
-			this.silent.onSignOfLife(slot);
+			this.silent.onRumorOfLife(slot);
 		}
 		long view = viewPart(slot);
 		countIn(slot, -1);
@@ -216,13 +216,14 @@ public final class MembershipTable {
 		countIn(slot, -1);
 		this.counts[stateCode(slot)]--;
 		delete(slot);
-		this.silent.onAddressGone(member(slot).address());
+		Address address = member(slot).address();
 		this.members[slot] = null;
 		int zone = zone(slot);
 		setTag(slot, 0, FREE);
 		this.rows[ROW * slot + IDENTITY] = 0;
 		this.rows[ROW * slot + VERSION] = this.free;
 		this.free = slot + 1;
+		this.silent.onAddressGone(address);
 		releaseZone(zone);
 	}
 

@@ -3,6 +3,7 @@ package io.gossip.internal.protocol.membership;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 import io.gossip.Address;
 
@@ -14,8 +15,9 @@ import io.gossip.Address;
  * <p>
  * After {@value #ATTEMPTS_MAX} unanswered pings or failed connections, an address is
  * <em>silent</em>, and gets nothing for a second. That pause doubles after every two
- * further attempts, until there is a sign of life. The states of members are not
- * affected.
+ * further attempts, until a packet of the member arrives. A rumor about the member only
+ * ends the current pause, because one forged rumor reaches all nodes. The states of
+ * members are not affected.
  */
 public final class SilentAddresses {
 
@@ -45,15 +47,24 @@ public final class SilentAddresses {
 		this.nowNanos = now;
 	}
 
-	/** A new member does not inherit the silence of an earlier one at its address. */
 	void onNewAddress(int slot) {
 		this.answered.clear(slot);
-		onSignOfLife(slot);
+		onRumorOfLife(slot);
 	}
 
-	/** Forgets an address that a record no longer has. */
+	/**
+	 * Forgets an address that a record no longer has, unless another one still has it.
+	 */
 	void onAddressGone(Address address) {
-		this.unanswered.remove(address);
+		Attempts attempts = this.unanswered.get(address);
+		if (attempts != null && (attempts.count < ATTEMPTS_MAX || !isInUse(address))) {
+			this.unanswered.remove(address);
+		}
+	}
+
+	private boolean isInUse(Address address) {
+		return IntStream.range(0, this.table.slots())
+			.anyMatch((slot) -> this.table.isUsed(slot) && this.table.member(slot).address().equals(address));
 	}
 
 	/** Ends the limit for good, because a member has answered a ping from its address. */
@@ -61,16 +72,27 @@ public final class SilentAddresses {
 		this.answered.set(slot);
 	}
 
-	/** Grants new attempts after weaker evidence, which could be forged. */
-	public void onSignOfLife(int slot) {
+	/**
+	 * Starts the count again. The source of the packet is ignored, because a host with
+	 * several addresses need not send from the one that it advertises.
+	 */
+	public void onPacket(int slot) {
 		if (!this.unanswered.isEmpty()) {
 			this.unanswered.remove(this.table.member(slot).address());
 		}
 	}
 
-	/** Grants new attempts to all, because the network may have caused the silence. */
+	/** Ends the current pause, because another member says that this one is alive. */
+	public void onRumorOfLife(int slot) {
+		Attempts attempts = this.unanswered.isEmpty() ? null : this.unanswered.get(this.table.member(slot).address());
+		if (attempts != null) {
+			attempts.silentUntilNanos = this.nowNanos;
+		}
+	}
+
+	/** Ends all current pauses, because the network may have caused the silence. */
 	public void onNetworkHealed() {
-		this.unanswered.clear();
+		this.unanswered.values().forEach((attempts) -> attempts.silentUntilNanos = this.nowNanos);
 	}
 
 	/** Returns whether nothing may be sent to the address of a member now. */
@@ -102,7 +124,7 @@ public final class SilentAddresses {
 		}
 	}
 
-	/** The attempts to reach one address since its last sign of life. */
+	/** The attempts to reach one address since the last packet of a member there. */
 	private static final class Attempts {
 
 		private int count;

@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.engine;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -14,6 +15,7 @@ import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.protocol.wire.MessageBody;
+import io.gossip.internal.protocol.wire.MessageType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,16 +59,47 @@ class SilentAddressTests {
 		assertThat(bytesTo(thirdParty)).isLessThan(200_000);
 	}
 
-	@Test
-	void anAckFromAnotherAddressDoesNotEndTheLimit() {
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void furtherRumorsBuyTwoAttemptsEachInsteadOfANewStart(boolean inventsMembers) {
+		Node node = this.harness.cluster(1, (config) -> config).get(0);
+		Address thirdParty = this.harness.nextAddress();
+		TestPeer attacker = this.harness.peer("attacker");
+		attacker.tell(node, (packet) -> IntStream.rangeClosed(1, 20)
+			.forEach((id) -> packet.record(invented(id, thirdParty, ""), MemberState.ALIVE, 1, 0, 0)));
+		this.harness.run(100 * SECOND);
+		long before = pingsTo(thirdParty);
+
+		for (int i = 1; i <= 40; i++) {
+			Member rumored = invented(inventsMembers ? 20 + i : 1, thirdParty, "");
+			int incarnation = 1 + i;
+			attacker.tell(node, (packet) -> packet.record(rumored, MemberState.ALIVE, incarnation, 0, 0));
+			this.harness.run(10 * SECOND);
+		}
+
+		assertThat(pingsTo(thirdParty) - before).isBetween(40L, 2 * 41L);
+	}
+
+	private long pingsTo(Address address) {
+		return this.harness.sent.stream()
+			.filter((packet) -> packet.to().equals(address) && packet.tells("ping "))
+			.count();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void anAckFromAnotherAddressDoesNotEndTheLimit(boolean isTunneled) {
 		Node node = this.harness.cluster(1, (config) -> config).get(0);
 		TestPeer invented = this.harness.peer("invented");
 		invented.answersPings = false;
 		invented.introduce(node);
 		this.harness.runUntil(() -> invented.inbox.stream().anyMatch((packet) -> packet.tells("ping")), 10 * SECOND);
 		int sequence = Integer.parseInt(invented.hear("ping").get(0).substring("ping ".length()));
-		new TestPeer(this.harness, invented.name, this.harness.nextAddress(), invented.startId).tell(node,
-				(packet) -> packet.ack(sequence));
+		TestPeer forger = new TestPeer(this.harness, invented.name, this.harness.nextAddress(), invented.startId);
+		byte[] ack = forger.packet(node.id().value(), (packet) -> packet.ack(sequence));
+		byte[] tunneled = Arrays.copyOf(ack, ack.length + 2);
+		tunneled[ack.length] = (byte) MessageType.TUNNELED.code();
+		forger.deliver(node, isTunneled ? tunneled : ack, isTunneled);
 		assertThat(node.drops(DropReason.UNMATCHED_REPLY)).isZero();
 		this.harness.run(600 * SECOND);
 		assertThat(node.drops(DropReason.SILENT_ADDRESS)).isPositive();
