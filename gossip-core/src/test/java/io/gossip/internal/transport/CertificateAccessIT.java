@@ -194,6 +194,26 @@ class CertificateAccessIT {
 		}
 	}
 
+	/**
+	 * The node prepares a handshake when it accepts the connection. The connection of the
+	 * witness is the younger one, so its end shows that the time for both is over.
+	 */
+	@Test
+	void aCertificateOfAReplacedAuthorityCannotKeepItsHandshakeForLater() throws Exception {
+		AtomicReference<SSLContext> bundle = new AtomicReference<>(this.authority.issue("first"));
+		GossipNode node = this.nodes.started(TestNodes.patient(CLUSTER, "first").sslContext(bundle::get));
+		SSLContext old = this.authority.issue("old");
+		int port = node.diagnostics().boundPort();
+		try (Socket late = new Socket(LOOPBACK, port); Socket witness = new Socket(LOOPBACK, port)) {
+			assertThat(Intruder.over(witness, old).isAnswered(ping("old"))).isTrue();
+
+			bundle.set(new TestAuthority("next").issue("first"));
+			witness.getInputStream().readAllBytes();
+
+			assertThat(Intruder.over(late, old).isAnswered(ping("old"))).isFalse();
+		}
+	}
+
 	/** A resumed session has the creation time of the original one. */
 	@Test
 	void noSessionIsResumed() throws Exception {

@@ -132,7 +132,10 @@ class CertificateIT {
 		first.start();
 		GossipNode second = this.nodes.node(TestNodes.patient(CLUSTER, "second"), first);
 		second.start();
-		eventually("the answer is reported", () -> dropsOf(second, "malformed") > 0);
+		eventually("a warning", () -> warningsOf(second).stream()
+			.anyMatch(
+					(warning) -> warning.startsWith(addressOf(first) + " is not a gossip port, or uses certificates")));
+		assertThat(dropsOf(second, "malformed")).isPositive();
 		assertThat(first.cluster().view().all()).hasSize(1);
 	}
 

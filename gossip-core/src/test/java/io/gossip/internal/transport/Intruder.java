@@ -61,6 +61,14 @@ final class Intruder implements AutoCloseable {
 			.createSocket(InetAddress.getLoopbackAddress(), node.diagnostics().boundPort()));
 	}
 
+	/**
+	 * Begins TLS on a socket that is already connected, and leaves closing it to the
+	 * caller.
+	 */
+	static Intruder over(Socket socket, SSLContext context) throws IOException {
+		return on(context.getSocketFactory().createSocket(socket, null, socket.getPort(), false));
+	}
+
 	static Intruder withoutKey(GossipNode node) throws IOException {
 		Socket socket = connect(node);
 		exchange(socket, plaintextHello(node.config().get(Settings.CLUSTER), 0));
