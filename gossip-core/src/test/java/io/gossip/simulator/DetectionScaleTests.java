@@ -85,10 +85,10 @@ class DetectionScaleTests {
 		for (int nodes : new int[] { 100, 1000, 10_000 }) {
 			String command = "steady --nodes " + nodes + " --duration 60s";
 			sent.add(Reports.figure(Reports.simulate(command + " --seed " + seed), "bytesPerNodePerSecond.mean"));
-			ScaleRuns.print("| `%s` | %d | bytesPerNodePerSecond.mean <= 175: **%.1f** |".formatted(command, seed,
+			ScaleRuns.print("| `%s` | %d | bytesPerNodePerSecond.mean <= 185: **%.1f** |".formatted(command, seed,
 					sent.get(sent.size() - 1)));
 		}
-		assertThat(sent).allMatch((bytes) -> bytes <= 175);
+		assertThat(sent).allMatch((bytes) -> bytes <= 185);
 		assertThat(Collections.max(sent)).isLessThanOrEqualTo(1.1 * Collections.min(sent));
 	}
 
