@@ -134,7 +134,7 @@ public interface NodeServices {
 
 	/**
 	 * Excludes the holders of the named certificates from the cluster: the node refuses
-	 * their connections, and rotates the keys that they know. Without certificates, this
+	 * their connections, and closes those that are open. Without certificates, this
 	 * method has no effect.
 	 * @param names all revoked names, which replace those of the last call
 	 */
