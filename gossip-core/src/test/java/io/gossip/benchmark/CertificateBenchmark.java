@@ -77,7 +77,7 @@ class CertificateBenchmark {
 		this.table.row(size, "all nodes agree after a simultaneous start", "s",
 				Double.isInfinite(rest) ? rest : watch.millis() / 1000);
 		LoopbackCluster.pass(SETTLE.multipliedBy(3));
-		faults(cluster, size, "the start");
+		faults(cluster, size, "the start", 0);
 
 		long bytes = bytesSent();
 		ProcessCost before = ProcessCost.now();
@@ -86,7 +86,7 @@ class CertificateBenchmark {
 		this.table.row(size, "at rest: bytes sent per node and second", "B",
 				(bytesSent() - bytes) / cost.seconds() / size);
 		this.table.row(size, "at rest: CPU per node and second", "ms", cost.cpuNanos() / 1e6 / cost.seconds() / size);
-		faults(cluster, size, "the time at rest");
+		faults(cluster, size, "the time at rest", 0);
 
 		this.table.row(size, "crash known to all", "ms", removals(cluster, cluster::crash));
 		this.table.row(size, "revoked member failed everywhere", "ms", removals(cluster, (node) -> {
@@ -96,16 +96,18 @@ class CertificateBenchmark {
 				.forEach((other) -> other.services().refuseCertificates(Set.of(node.cluster().localMember().name())));
 		}));
 
+		// The members that were removed on purpose have been suspected, too.
+		long suspicions = cluster.traffic().suspicions();
 		this.bundles.replaceAll((name, old) -> issue(name));
 		LoopbackCluster.pass(SETTLE.multipliedBy(3));
-		faults(cluster, size, "all bundles were reloaded");
+		faults(cluster, size, "all bundles were reloaded", suspicions);
 
 		this.table.row(size, "crash known to all, while connections are being reopened", "ms",
 				removals(cluster, cluster::crash));
 	}
 
-	private void faults(LoopbackCluster cluster, int size, String step) {
-		this.table.row(size, "suspicions until after " + step, "", cluster.traffic().suspicions());
+	private void faults(LoopbackCluster cluster, int size, String step, long ignoredSuspicions) {
+		this.table.row(size, "suspicions until after " + step, "", cluster.traffic().suspicions() - ignoredSuspicions);
 		this.table.row(size, "false failures until after " + step, "", cluster.traffic().falseRemovals());
 	}
 
