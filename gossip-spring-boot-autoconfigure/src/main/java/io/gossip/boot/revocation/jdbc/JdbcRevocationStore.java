@@ -1,26 +1,20 @@
 package io.gossip.boot.revocation.jdbc;
 
-import java.io.Closeable;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
-import java.sql.Statement;
-import java.util.Objects;
+import java.time.Duration;
 import java.util.Set;
 
 import javax.sql.DataSource;
 
 import io.gossip.GossipException;
 import io.gossip.Internal;
+import io.gossip.boot.jdbc.JdbcTable;
 import io.gossip.revocation.RevocationList;
 import io.gossip.revocation.RevocationStore;
-
-import org.springframework.util.ClassUtils;
 
 /**
  * A {@link RevocationStore} that keeps the revocation list in the table {@code
@@ -36,10 +30,13 @@ import org.springframework.util.ClassUtils;
 @Internal
 public final class JdbcRevocationStore implements RevocationStore, AutoCloseable {
 
-	/** The maximum time to wait for the server, if the driver supports a limit. */
-	private static final int TIMEOUT_MILLIS = 5000;
-
-	private static final String SCHEMA = "schema.sql";
+	/**
+	 * The maximum time that the node waits for a connection. During one wait, the pool
+	 * doubles its pause after each failed attempt to connect. The next wait begins with a
+	 * short pause again. After an outage, several short waits therefore find the database
+	 * sooner than a long one.
+	 */
+	private static final Duration CONNECT = Duration.ofSeconds(1);
 
 	private static final String READ = "SELECT version, decisions FROM gossip_revocations WHERE cluster_name = ?";
 
@@ -49,24 +46,12 @@ public final class JdbcRevocationStore implements RevocationStore, AutoCloseable
 	private static final String UPDATE = "UPDATE gossip_revocations SET version = ?, decisions = ?"
 			+ " WHERE cluster_name = ? AND version = ?";
 
-	/**
-	 * If an SQL state begins with these digits, the statement has violated a constraint.
-	 */
-	private static final String CONSTRAINT = "23";
-
 	/** The SQL states for a missing privilege and for a read-only transaction. */
 	private static final Set<String> DENIED = Set.of("42501", "25006");
 
-	private static final boolean IS_HIKARI_PRESENT = ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource",
-			JdbcRevocationStore.class.getClassLoader());
-
-	private final DataSource shared;
-
-	private final DataSource dataSource;
+	private final JdbcTable table;
 
 	private final String cluster;
-
-	private volatile boolean isSchemaMissing;
 
 	/**
 	 * Creates a store for the given cluster.
@@ -75,23 +60,20 @@ public final class JdbcRevocationStore implements RevocationStore, AutoCloseable
 	 * @param initializeSchema whether to create the table if it does not exist
 	 */
 	public JdbcRevocationStore(DataSource dataSource, String cluster, boolean initializeSchema) {
-		this.shared = dataSource;
-		this.dataSource = IS_HIKARI_PRESENT ? DedicatedPool.derivedFrom(dataSource) : dataSource;
+		this.table = new JdbcTable(dataSource, "gossip-revocations", CONNECT, JdbcRevocationStore.class,
+				initializeSchema);
 		this.cluster = cluster;
-		this.isSchemaMissing = initializeSchema;
 	}
 
 	/** Closes this store's connection, but not the application's connection pool. */
 	@Override
 	public void close() throws IOException {
-		if (this.dataSource != this.shared && this.dataSource instanceof Closeable pool) {
-			pool.close();
-		}
+		this.table.close();
 	}
 
 	@Override
 	public RevocationList read() throws SQLException {
-		return withConnection((connection) -> {
+		return this.table.use((connection) -> {
 			try (PreparedStatement statement = connection.prepareStatement(READ)) {
 				statement.setString(1, this.cluster);
 				try (ResultSet rows = statement.executeQuery()) {
@@ -116,7 +98,7 @@ public final class JdbcRevocationStore implements RevocationStore, AutoCloseable
 	}
 
 	private boolean write(RevocationList expected, RevocationList next) throws SQLException {
-		return withConnection((connection) -> {
+		return this.table.use((connection) -> {
 			try (PreparedStatement statement = connection.prepareStatement(UPDATE)) {
 				set(statement, next);
 				statement.setLong(4, expected.version());
@@ -134,7 +116,7 @@ public final class JdbcRevocationStore implements RevocationStore, AutoCloseable
 			return statement.executeUpdate() == 1;
 		}
 		catch (SQLException ex) {
-			if (String.valueOf(ex.getSQLState()).startsWith(CONSTRAINT)) {
+			if (JdbcTable.isDuplicate(ex)) {
 				// Another node has inserted the row.
 				return false;
 			}
@@ -146,101 +128,6 @@ public final class JdbcRevocationStore implements RevocationStore, AutoCloseable
 		statement.setLong(1, list.version());
 		statement.setString(2, list.text());
 		statement.setString(3, this.cluster);
-	}
-
-	/** What to do with a connection. */
-	@FunctionalInterface
-	private interface Work<T> {
-
-		T apply(Connection connection) throws SQLException;
-
-	}
-
-	@SuppressWarnings("try") // the block only closes what prepare() returns
-	private <T> T withConnection(Work<T> work) throws SQLException {
-		try (Connection connection = this.dataSource.getConnection(); Restored unused = prepare(connection)) {
-			if (this.isSchemaMissing && !hasTable(connection)) {
-				createTable(connection);
-			}
-			this.isSchemaMissing = false;
-			return work.apply(connection);
-		}
-	}
-
-	/** Undoes the changes of {@link #prepare}, because the connection may be pooled. */
-	@FunctionalInterface
-	private interface Restored extends AutoCloseable {
-
-		@Override
-		void close() throws SQLException;
-
-	}
-
-	/**
-	 * Makes each statement commit, and limits the time that it may take. Without a limit,
-	 * a read over a broken network could block for many minutes.
-	 */
-	private static Restored prepare(Connection connection) throws SQLException {
-		boolean wasCommitting = connection.getAutoCommit();
-		if (!wasCommitting) {
-			connection.setAutoCommit(true);
-		}
-		int timeoutMillis = limitTime(connection);
-		return () -> {
-			if (timeoutMillis >= 0) {
-				connection.setNetworkTimeout(Runnable::run, timeoutMillis);
-			}
-			if (!wasCommitting) {
-				connection.setAutoCommit(false);
-			}
-		};
-	}
-
-	/**
-	 * Limits the time that the driver waits for the server. Returns the previous limit,
-	 * or -1 if the driver supports none.
-	 */
-	private static int limitTime(Connection connection) throws SQLException {
-		try {
-			int beforeMillis = connection.getNetworkTimeout();
-			connection.setNetworkTimeout(Runnable::run, TIMEOUT_MILLIS);
-			return beforeMillis;
-		}
-		catch (SQLFeatureNotSupportedException ex) {
-			return -1;
-		}
-	}
-
-	/** Even CREATE TABLE IF NOT EXISTS fails for a user who may only read. */
-	private static boolean hasTable(Connection connection) {
-		try (Statement statement = connection.createStatement()) {
-			return statement.execute("SELECT version FROM gossip_revocations WHERE 1 = 0");
-		}
-		catch (SQLException ex) {
-			return DENIED.contains(String.valueOf(ex.getSQLState()));
-		}
-	}
-
-	private static void createTable(Connection connection) throws SQLException {
-		try (Statement statement = connection.createStatement()) {
-			try {
-				statement.execute(script());
-			}
-			catch (SQLException ex) {
-				// If two nodes create the table at the same time, one of them may fail.
-				// Its second attempt finds the table and does nothing.
-				statement.execute(script());
-			}
-		}
-	}
-
-	private static String script() {
-		try (InputStream file = JdbcRevocationStore.class.getResourceAsStream(SCHEMA)) {
-			return new String(Objects.requireNonNull(file, SCHEMA).readAllBytes(), StandardCharsets.UTF_8);
-		}
-		catch (IOException ex) {
-			throw new IllegalStateException("The script " + SCHEMA + " cannot be read", ex);
-		}
 	}
 
 }

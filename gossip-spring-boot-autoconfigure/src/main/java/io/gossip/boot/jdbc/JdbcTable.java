@@ -1,0 +1,191 @@
+package io.gossip.boot.jdbc;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Set;
+
+import javax.sql.DataSource;
+
+import io.gossip.Internal;
+
+import org.springframework.util.ClassUtils;
+
+/**
+ * Gives access to a table of the library in the application's database. Each statement
+ * commits on its own, and has a limited time.
+ *
+ * @hidden
+ */
+@Internal
+public final class JdbcTable implements Closeable {
+
+	/** The maximum time to wait for the server, if the driver supports a limit. */
+	private static final int TIMEOUT_MILLIS = 5000;
+
+	/**
+	 * The SQL states for a missing table in PostgreSQL, in MySQL and MariaDB, and in H2.
+	 */
+	private static final Set<String> MISSING = Set.of("42P01", "42S02", "42S03", "42S04");
+
+	/** An SQL state that begins with these digits reports a violated constraint. */
+	private static final String CONSTRAINT = "23";
+
+	private static final boolean IS_HIKARI_PRESENT = ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource",
+			JdbcTable.class.getClassLoader());
+
+	private final DataSource shared;
+
+	private final DataSource dataSource;
+
+	private final Class<?> owner;
+
+	private final boolean initializeSchema;
+
+	/**
+	 * Prepares the access without connecting.
+	 * @param dataSource the database
+	 * @param poolName the name under which the connection appears in logs
+	 * @param connect how long to wait for a connection from HikariCP
+	 * @param owner the class beside which {@code schema.sql} defines the table
+	 * @param initializeSchema whether to create the table if it does not exist
+	 */
+	public JdbcTable(DataSource dataSource, String poolName, Duration connect, Class<?> owner,
+			boolean initializeSchema) {
+		this.shared = dataSource;
+		this.dataSource = IS_HIKARI_PRESENT ? DedicatedPool.derivedFrom(dataSource, poolName, connect) : dataSource;
+		this.owner = owner;
+		this.initializeSchema = initializeSchema;
+	}
+
+	/** Returns whether a statement has failed because its table does not exist. */
+	public static boolean isMissing(SQLException failure) {
+		return MISSING.contains(String.valueOf(failure.getSQLState()));
+	}
+
+	/** Returns whether an insert has violated a constraint, such as the primary key. */
+	public static boolean isDuplicate(SQLException failure) {
+		return String.valueOf(failure.getSQLState()).startsWith(CONSTRAINT);
+	}
+
+	/**
+	 * Runs statements on a connection. The table is created only when they miss it,
+	 * because even {@code CREATE TABLE IF NOT EXISTS} fails for a user who may only read.
+	 */
+	@SuppressWarnings("try") // the block only closes what prepare() returns
+	public <T> T use(Work<T> work) throws SQLException {
+		try (Connection connection = this.dataSource.getConnection(); Restored unused = prepare(connection)) {
+			try {
+				return work.apply(connection);
+			}
+			catch (SQLException ex) {
+				if (!this.initializeSchema || !isMissing(ex)) {
+					throw ex;
+				}
+				create(connection);
+				return work.apply(connection);
+			}
+		}
+	}
+
+	/** Undoes the changes of {@link #prepare}, because the connection may be pooled. */
+	@FunctionalInterface
+	private interface Restored extends AutoCloseable {
+
+		@Override
+		void close() throws SQLException;
+
+	}
+
+	/**
+	 * Makes each statement commit, and limits the time that it may take. Without a limit,
+	 * a read over a broken network could block for many minutes.
+	 */
+	private static Restored prepare(Connection connection) throws SQLException {
+		boolean wasCommitting = connection.getAutoCommit();
+		if (!wasCommitting) {
+			connection.setAutoCommit(true);
+		}
+		int timeoutMillis = limitTime(connection);
+		return () -> {
+			if (timeoutMillis >= 0) {
+				connection.setNetworkTimeout(Runnable::run, timeoutMillis);
+			}
+			if (!wasCommitting) {
+				connection.setAutoCommit(false);
+			}
+		};
+	}
+
+	/**
+	 * Limits the time that the driver waits for the server. Returns the previous limit,
+	 * or -1 if the driver supports none.
+	 */
+	private static int limitTime(Connection connection) throws SQLException {
+		try {
+			int beforeMillis = connection.getNetworkTimeout();
+			connection.setNetworkTimeout(Runnable::run, TIMEOUT_MILLIS);
+			return beforeMillis;
+		}
+		catch (SQLFeatureNotSupportedException ex) {
+			return -1;
+		}
+	}
+
+	private void create(Connection connection) throws SQLException {
+		try (Statement statement = connection.createStatement()) {
+			try {
+				statement.execute(script());
+			}
+			catch (SQLException ex) {
+				// If two nodes create the table at the same time, one of them may fail.
+				// Its second attempt finds the table and does nothing.
+				statement.execute(script());
+			}
+		}
+	}
+
+	private String script() {
+		try (InputStream file = this.owner.getResourceAsStream("schema.sql")) {
+			return new String(Objects.requireNonNull(file, "schema.sql").readAllBytes(), StandardCharsets.UTF_8);
+		}
+		catch (IOException ex) {
+			throw new IllegalStateException("The schema.sql of " + this.owner.getName() + " cannot be read", ex);
+		}
+	}
+
+	/** Closes the library's connection until it is needed again. */
+	public void disconnect() {
+		if (this.dataSource != this.shared) {
+			DedicatedPool.disconnect(this.dataSource);
+		}
+	}
+
+	/** Closes the library's connection, but not the application's connection pool. */
+	@Override
+	public void close() throws IOException {
+		if (this.dataSource != this.shared && this.dataSource instanceof Closeable pool) {
+			pool.close();
+		}
+	}
+
+	/**
+	 * What to do with a connection.
+	 *
+	 * @param <T> the type of the result
+	 */
+	@FunctionalInterface
+	public interface Work<T> {
+
+		T apply(Connection connection) throws SQLException;
+
+	}
+
+}
