@@ -16,7 +16,10 @@ import java.util.List;
  * <li>{@code srv:_gossip._udp.example.org}: the hosts and ports in the SRV records of
  * this name, which must be fully qualified;</li>
  * <li>{@code file:/etc/gossip/seeds}: the seeds in this file, one per line. A {@code #}
- * starts a comment.</li>
+ * starts a comment;</li>
+ * <li>{@code optional:host:port}: a host that may be gone. If a starting node has only
+ * such seeds and none of them answers, it is the first member at once, instead of waiting
+ * for the join timeout.</li>
  * </ul>
  * Names are resolved and files are read on every poll, bypassing the JVM's DNS cache. A
  * name that cannot be resolved contributes no seeds to that poll. If the provider throws

@@ -232,7 +232,8 @@ final class Experiment {
 	private void onJoined(Instance instance) {
 		ClusterView view = instance.cluster.view();
 		this.history.record(History.Kind.ARRIVAL, instance);
-		if (view.size() == 1) {
+		if (this.members.stream()
+			.noneMatch((other) -> other != instance && view.members().contains(other.cluster.localMember()))) {
 			this.history.record(History.Kind.ALONE, instance);
 		}
 		Duration established = this.plan.discovery().plus(this.plan.takeover(instance.service));

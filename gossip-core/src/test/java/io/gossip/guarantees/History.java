@@ -78,7 +78,7 @@ final class History {
 		FIRST_ARRIVAL,
 
 		/**
-		 * An instance has become a member of a cluster of one, which remembers no job.
+		 * An instance has become the first member of a cluster, which remembers no job.
 		 */
 		ALONE,
 

@@ -73,7 +73,10 @@ final class Lab implements AutoCloseable {
 			.toList();
 	}
 
-	/** Replaces the DNS records. Each name is in the search domain of all hosts. */
+	/**
+	 * Replaces the DNS records. Each name is in the search domain of all hosts. Questions
+	 * about the domain {@code silent} get no answer.
+	 */
 	void dns(Map<String, List<Host>> names) {
 		StringBuilder text = new StringBuilder();
 		names.forEach((name, hosts) -> hosts.forEach((host) -> text.append(host.ip + " " + name + ".test\n")));
@@ -83,10 +86,15 @@ final class Lab implements AutoCloseable {
 			return;
 		}
 		Host server = host("dns").plug("eth0", "lan", NAME_SERVER + "/24");
-		this.nameServer = start(
-				server.command("setpriv", "--pdeathsig", "KILL", "dnsmasq", "--no-daemon", "--conf-file=/dev/null",
-						"--no-resolv", "--no-hosts", "--local=/test/", "--local-ttl=5", "--addn-hosts=" + records));
+		this.nameServer = start(server.command("setpriv", "--pdeathsig", "KILL", "dnsmasq", "--no-daemon",
+				"--log-queries", "--conf-file=/dev/null", "--no-resolv", "--no-hosts", "--local=/test/",
+				"--server=/silent/10.0.0.250", "--local-ttl=5", "--addn-hosts=" + records));
 		eventually("the name server listens", () -> server.run("ss -lun").contains(":53"));
+	}
+
+	/** Waits until a host has asked the name server about a name. */
+	void awaitQuestionAbout(String name) {
+		this.nameServer.awaitOutput("query[A] " + name + ".test");
 	}
 
 	private Path write(String name, String text) {

@@ -230,7 +230,7 @@ class NetworkIT {
 		Lab.Host host = this.lab.hosts(2).get(1);
 		host.proxyWithNothingBehindIt();
 		LabNode node = host.node(SEED);
-		node.await("warnings", "No seed");
+		node.await("warnings", "accepted the connection but did not answer");
 		assertThat(node.log() + node.ask("warnings")).doesNotContain("plaintext").doesNotContain("no key");
 	}
 
@@ -328,6 +328,52 @@ class NetworkIT {
 		united(nodes.subList(2, 4));
 		hosts.forEach((host) -> balance(host, hosts));
 		assertWorks(nodes);
+	}
+
+	@Test
+	void namesThatDnsDoesNotAnswerKeepNoNodeFromJoiningThroughAnother() {
+		List<Lab.Host> hosts = this.lab.hosts(2);
+		this.lab.dns(Map.of("orders", hosts.subList(0, 1)));
+		LabNode first = hosts.get(0).node();
+		first.await("members", "n1");
+
+		LabNode joiner = hosts.get(1).node("seeds=a.silent.,b.silent.,orders", "join-timeout-ms=5000");
+
+		assertWorks(List.of(first, joiner));
+		assertThat(joiner.log()).isEmpty();
+	}
+
+	@Test
+	void aNodeWaitsForItsOwnNameAndFollowsItFromAStaleAddress() {
+		List<Lab.Host> hosts = this.lab.hosts(2);
+		this.lab.dns(Map.of("other", hosts.subList(1, 2)));
+		LabNode node = hosts.get(0).node("transport.advertise-address=pod", "join-timeout-ms=600000");
+		this.lab.awaitQuestionAbout("pod");
+
+		this.lab.dns(Map.of("pod", hosts.subList(1, 2)));
+		node.await("address", "10.0.0.12");
+
+		this.lab.dns(Map.of("pod", hosts.subList(0, 1)));
+		node.await("address", "10.0.0.11");
+	}
+
+	@Test
+	void aPathThatDropsLargePacketsIsReportedOnBothSides() {
+		List<Lab.Host> hosts = this.lab.hosts(2);
+		LabNode first = hosts.get(0).node();
+		first.await("members", "n1");
+		first.perform("value " + "x".repeat(250));
+		hosts.get(1).filter("input", "meta l4proto tcp meta length > 300 drop");
+
+		LabNode joiner = hosts.get(1).node(SEED, "join-timeout-ms=1000");
+		joiner.await("warnings", "has not received the members and values");
+		assertThat(joiner.ask("owns")).isEqualTo("false");
+		first.perform("publish " + "x".repeat(2000));
+		first.await("warnings", "TCP from this node to n2 fails or stalls");
+
+		hosts.get(1).filter("input", "");
+		List.of(first, joiner).forEach((node) -> node.await("warnings", String::isEmpty));
+		assertWorks(List.of(first, joiner));
 	}
 
 	@Test

@@ -443,7 +443,8 @@ class SimulatedApplicationTests {
 		this.world.require(new Invariant() {
 
 			@Override
-			public String onSend(World simulation, Node sender, boolean datagram, int length) {
+			public String onSend(World simulation, Node sender, boolean datagram, byte[] buffer, int offset,
+					int length) {
 				return (simulation.nowNanos() > SECOND.toNanos()) ? "planted" : null;
 			}
 

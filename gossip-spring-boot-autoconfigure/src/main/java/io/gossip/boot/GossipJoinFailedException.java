@@ -35,8 +35,8 @@ public class GossipJoinFailedException extends RuntimeException {
 
 	private GossipJoinFailedException(Duration timeout, int attempts, SortedMap<String, Long> drops,
 			List<String> warnings) {
-		super("No seed has answered within " + timeout.toMillis() + " ms (attempts: " + attempts + ", dropped: " + drops
-				+ ")");
+		super("No attempt has succeeded within " + timeout.toMillis() + " ms (attempts: " + attempts + ", dropped: "
+				+ drops + ")");
 		this.attempts = attempts;
 		this.foreignPackets = ((Map<String, Long>) drops).getOrDefault(WRONG_CLUSTER, 0L);
 		this.warnings = new ArrayList<>(warnings);

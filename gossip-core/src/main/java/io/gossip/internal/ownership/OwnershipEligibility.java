@@ -160,7 +160,12 @@ final class OwnershipEligibility {
 			onNoQuorum(nowNanos);
 			return;
 		}
-		if (this.state == State.NO_QUORUM) {
+		if (this.node.lacksSnapshot()) {
+			settleUntil(nowNanos + this.takeoverNanos);
+			this.state = State.NO_SNAPSHOT;
+			return;
+		}
+		if (this.state == State.NO_QUORUM || this.state == State.NO_SNAPSHOT) {
 			ask(State.SETTLING);
 		}
 		if (this.state == State.SETTLING && !isEstablished(nowNanos)) {
@@ -255,6 +260,8 @@ final class OwnershipEligibility {
 		DECLINED("it declines ownership"),
 
 		NO_QUORUM("fewer instances of its service answer than gossip.ownership.quorum requires"),
+
+		NO_SNAPSHOT("it has not received the members and values of the cluster"),
 
 		SETTLING("it is waiting to hear from all instances that may own keys"),
 

@@ -17,6 +17,11 @@ public interface OwnershipNode {
 
 	Member self();
 
+	/** Returns whether this node sees members, but has failed to get a snapshot. */
+	default boolean lacksSnapshot() {
+		return false;
+	}
+
 	/**
 	 * Publishes the metadata again, because {@link OwnershipRun#describe} has changed.
 	 */

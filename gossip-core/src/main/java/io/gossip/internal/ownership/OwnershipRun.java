@@ -363,7 +363,7 @@ public final class OwnershipRun {
 			case SETTLING ->
 				this.scheduler.nanoTime() - this.eligibility.settledNanos() < 0 && this.peers.areUpToDate();
 			case UNUSED, NO_QUORUM, CONFIRMING -> false;
-			case DECLINED, UNAVAILABLE, DRAINING -> true;
+			case DECLINED, NO_SNAPSHOT, UNAVAILABLE, DRAINING -> true;
 		}, timeout);
 	}
 

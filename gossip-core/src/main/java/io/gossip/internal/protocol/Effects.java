@@ -45,6 +45,13 @@ public interface Effects {
 	}
 
 	/**
+	 * Begins to look up the seeds. The driver passes the result to the engine when it has
+	 * one. Until then, the engine asks again only if it loses its last member.
+	 */
+	default void lookUpSeeds() {
+	}
+
+	/**
 	 * Returns the time of the wall clock, which bounds the timestamps of received values.
 	 */
 	default Instant now() {

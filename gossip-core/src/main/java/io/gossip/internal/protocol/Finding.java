@@ -1,6 +1,7 @@
 package io.gossip.internal.protocol;
 
 import java.util.List;
+import java.util.Map;
 
 import io.gossip.Address;
 import io.gossip.Member;
@@ -12,8 +13,12 @@ import io.gossip.internal.counters.DropReason;
  */
 public sealed interface Finding {
 
-	/** No seed has answered an attempt to join. */
-	record JoinFailed() implements Finding {
+	/**
+	 * An attempt to join has ended without a snapshot.
+	 *
+	 * @param outcomes what became of the last request to each seed that has been asked
+	 */
+	record JoinFailed(Map<Address, SeedOutcome> outcomes) implements Finding {
 	}
 
 	/**
@@ -106,6 +111,14 @@ public sealed interface Finding {
 	 * @param members all such members, or none if UDP works again
 	 */
 	record TcpOnly(List<Member> members) implements Finding {
+	}
+
+	/**
+	 * The set of live members to which connections fail or stall has changed.
+	 *
+	 * @param members all such members, or none if TCP works again
+	 */
+	record TcpFails(List<Member> members) implements Finding {
 	}
 
 	/**

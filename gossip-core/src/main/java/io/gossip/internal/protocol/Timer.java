@@ -66,6 +66,9 @@ public final class Timer {
 		/** Sends the next echoes to members that may answer only over TCP. */
 		PATHS(true),
 
+		/** Sends the next echoes to members to which a connection has failed. */
+		CONNECTIONS(false),
+
 		/** Asks a member again to call this node at its advertised address. */
 		ADDRESS(false),
 
@@ -108,8 +111,11 @@ public final class Timer {
 		 */
 		ZONES(true),
 
-		/** Pings a failed member and a seed, to find lost members again. */
+		/** Pings a failed member, to find lost members again. */
 		HEAL(false),
+
+		/** Asks the driver to look up the seeds again. */
+		SEEDS(false),
 
 		/**
 		 * Finds out which of the pinged members have not answered. If most are silent,

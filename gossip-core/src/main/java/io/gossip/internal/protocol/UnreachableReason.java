@@ -26,6 +26,9 @@ public enum UnreachableReason {
 	 * The other side closed or reset an established connection that this node had opened.
 	 * Its process may have ended, or the connection was idle or one too many.
 	 */
-	CLOSED
+	CLOSED,
+
+	/** One side has a new certificate, and has ended the connection in good order. */
+	REPLACED
 
 }

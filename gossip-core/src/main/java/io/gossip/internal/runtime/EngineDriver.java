@@ -37,9 +37,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class EngineDriver implements Inbound, Effects {
 
-	/** Stands for seeds whose address is not known yet. Packets to it are discarded. */
-	static final Address NOWHERE = Address.ofIpv4(0, 0);
-
 	private static final long EARLY_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
 	private static final int EARLY_FRAMES_MAX = 32;
@@ -274,18 +271,19 @@ final class EngineDriver implements Inbound, Effects {
 
 	@Override
 	public void sendDatagram(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length) {
-		if (!NOWHERE.equals(to)) {
-			this.endpoint.sendDatagram(to, trafficClass, buffer, offset, length);
-		}
+		this.endpoint.sendDatagram(to, trafficClass, buffer, offset, length);
 	}
 
 	@Override
 	public void sendFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length) {
-		if (!NOWHERE.equals(to)) {
-			CompletableFuture<Void> written = this.nextWritten;
-			this.nextWritten = null;
-			this.endpoint.sendFrame(to, trafficClass, buffer, offset, length, written);
-		}
+		CompletableFuture<Void> written = this.nextWritten;
+		this.nextWritten = null;
+		this.endpoint.sendFrame(to, trafficClass, buffer, offset, length, written);
+	}
+
+	@Override
+	public void lookUpSeeds() {
+		this.listener.lookUpSeeds();
 	}
 
 	@Override
@@ -326,6 +324,9 @@ final class EngineDriver implements Inbound, Effects {
 				List<GossipMessage> messages);
 
 		void onFinding(Finding finding);
+
+		/** See {@link Effects#lookUpSeeds()}. */
+		void lookUpSeeds();
 
 		/** Handles an internal error, and must close the driver. */
 		void onFailure(Throwable failure);

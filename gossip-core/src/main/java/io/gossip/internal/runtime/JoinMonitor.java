@@ -1,7 +1,9 @@
 package io.gossip.internal.runtime;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -12,11 +14,13 @@ import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.NodeEvent;
 import io.gossip.NodePhase;
+import io.gossip.ServiceMetadata;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.Finding.Rejected.Contact;
+import io.gossip.internal.protocol.SeedOutcome;
 import io.gossip.internal.protocol.send.TokenBucket;
 import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.protocol.wire.VersionRange;
@@ -35,6 +39,9 @@ import org.jspecify.annotations.Nullable;
 final class JoinMonitor {
 
 	private static final int UNSOLICITED_PER_SECOND = 10;
+
+	/** The number of seeds that a message lists in one place. */
+	private static final int SHOWN_MAX = 4;
 
 	private final GossipConfig config;
 
@@ -58,7 +65,10 @@ final class JoinMonitor {
 	/** The result of the last lookup, or null while the first one is running. */
 	private SeedResolver.@Nullable Seeds seeds;
 
-	private boolean hasFailedAttempt;
+	/** What became of the requests to the seeds, or null if no attempt has failed. */
+	private @Nullable Map<Address, SeedOutcome> outcomes;
+
+	private boolean lacksSnapshot;
 
 	/** Why a seed has not trusted this node during the current attempt. */
 	private @Nullable String mismatch;
@@ -92,6 +102,40 @@ final class JoinMonitor {
 				: null;
 	}
 
+	/** Returns whether DNS may still bring further addresses. */
+	boolean awaitsDns() {
+		return this.seeds != null && this.seeds.awaitsDns();
+	}
+
+	/** Returns whether the last lookup has left no seed to ask or to wait for. */
+	boolean isAboutToFound() {
+		return this.seeds != null && this.seeds.mayBeFirst() && this.seeds.addresses().isEmpty();
+	}
+
+	/** Returns whether this node sees members, but has failed to get a snapshot. */
+	boolean lacksSnapshot() {
+		return this.lacksSnapshot;
+	}
+
+	void onSnapshotMissing() {
+		this.lacksSnapshot = true;
+		this.warnings.raise(Warning.NO_SNAPSHOT, "This node sees other members, but has not received the members and"
+				+ " values of the cluster, which come over TCP. Until they arrive, it owns no keys, and may lack"
+				+ " feature flags. Check the firewall, the routes and the MTU between the hosts.");
+	}
+
+	/** Ends the wait for a snapshot, because it has arrived or the members are gone. */
+	void onSnapshotSettled(boolean hasArrived) {
+		this.lacksSnapshot = false;
+		this.warnings.clear(Warning.NO_SNAPSHOT);
+		if (!hasArrived) {
+			onTimeout();
+		}
+		else if (this.node.phase() == NodePhase.JOINED) {
+			this.log.joined(this.node.view());
+		}
+	}
+
 	void onSeeds(SeedResolver.Seeds found) {
 		this.seeds = found;
 		this.ownSeeds.retainAll(found.addresses());
@@ -102,8 +146,8 @@ final class JoinMonitor {
 	}
 
 	void onFinding(Finding finding) {
-		if (finding instanceof Finding.JoinFailed) {
-			onJoinFailed();
+		if (finding instanceof Finding.JoinFailed failed) {
+			onJoinFailed(failed.outcomes());
 		}
 		else if (finding instanceof Finding.OwnAddress own && isSeed(own.address())) {
 			this.ownSeeds.add(own.address());
@@ -125,15 +169,34 @@ final class JoinMonitor {
 		}
 	}
 
-	private void onJoinFailed() {
-		if (!this.hasFailedAttempt && this.node.phase() == NodePhase.JOINING && !this.isIsolated && !hasAnswer()) {
+	private void onJoinFailed(Map<Address, SeedOutcome> latest) {
+		boolean isFirst = this.outcomes == null;
+		this.outcomes = latest;
+		if (isFirst && this.node.phase() == NodePhase.JOINING && !this.isIsolated && !hasAnswer()) {
 			this.log.waitsForSeeds(describeSeeds(), this.config.get(Settings.JOIN_TIMEOUT));
 		}
-		this.hasFailedAttempt = true;
+		if (this.node.phase() == NodePhase.JOINED && knowsOlderMember()) {
+			// A member goes on trying only while it is alone, or has no snapshot.
+			onSnapshotMissing();
+		}
+		update();
 		if (this.mismatch != null) {
 			this.node.onNotTrusted(this.mismatch);
 			this.mismatch = null;
 		}
+	}
+
+	/**
+	 * A node that has worked alone misses nothing if all others came later. One of them
+	 * that cannot be reached must not cost it its keys.
+	 */
+	private boolean knowsOlderMember() {
+		// The times are in ISO format, and rounded down to a second.
+		String own = this.node.self().metadata().getOrDefault(ServiceMetadata.STARTED, "");
+		return this.node.view()
+			.members()
+			.stream()
+			.anyMatch((member) -> member.metadata().getOrDefault(ServiceMetadata.STARTED, own).compareTo(own) < 0);
 	}
 
 	private void onOtherCluster(Address peer) {
@@ -251,13 +314,9 @@ final class JoinMonitor {
 	}
 
 	private void warnOfTimeout() {
-		String cause = hasAnswer() ? "Another warning says why."
-				: "No seed answers, so check gossip.seeds, that the seeds are running, and that TCP passes"
-						+ " between the hosts.";
 		this.warnings.raise(Warning.NOT_JOINED,
-				"This node could not join through " + describeSeeds() + " within "
-						+ this.config.get(Settings.JOIN_TIMEOUT).toMillis() + " ms (gossip.join.timeout). " + cause
-						+ consequence());
+				"This node could not join within " + this.config.get(Settings.JOIN_TIMEOUT).toMillis()
+						+ " ms (gossip.join.timeout). " + describeSeeds() + consequence());
 	}
 
 	private String consequence() {
@@ -273,16 +332,49 @@ final class JoinMonitor {
 
 	private boolean hasOtherSeeds() {
 		SeedResolver.Seeds found = this.seeds;
-		return found == null || !(found.isNone() || (!found.addresses().isEmpty() && found.problems().isEmpty()
-				&& this.ownSeeds.containsAll(found.addresses())));
+		return found == null || !found.problems().isEmpty() || !this.ownSeeds.containsAll(found.required());
 	}
 
+	/** Returns a sentence that says what became of each seed. */
 	private String describeSeeds() {
 		SeedResolver.Seeds found = this.seeds;
 		if (found == null) {
-			return "its seeds (their lookup has not finished)";
+			return "The lookup of its seeds has not finished.";
 		}
-		return found.texts() + (found.problems().isEmpty() ? "" : " (" + String.join("; ", found.problems()) + ")");
+		Map<String, List<String>> byFate = new LinkedHashMap<>();
+		found.addresses()
+			.forEach((seed) -> byFate.computeIfAbsent(fateOf(seed), (fate) -> new ArrayList<>()).add(seed.toString()));
+		List<String> parts = new ArrayList<>();
+		byFate.forEach((fate, addresses) -> parts.add(someOf(addresses) + " " + fate));
+		parts.addAll(found.problems());
+		List<String> names = found.texts()
+			.stream()
+			.filter((text) -> found.addresses().stream().noneMatch((seed) -> text.endsWith(seed.toString())))
+			.toList();
+		return "Seeds" + (names.isEmpty() ? "" : " (" + someOf(names) + ")") + ": " + String.join("; ", parts) + ".";
+	}
+
+	private static String someOf(List<String> all) {
+		return String.join(", ", all.subList(0, Math.min(all.size(), SHOWN_MAX)))
+				+ ((all.size() > SHOWN_MAX) ? " and " + (all.size() - SHOWN_MAX) + " more" : "");
+	}
+
+	private String fateOf(Address seed) {
+		if (this.misfits.containsKey(seed)) {
+			return "did not match this node, as another warning explains";
+		}
+		if (this.ownSeeds.contains(seed)) {
+			return "led back to this node";
+		}
+		SeedOutcome outcome = (this.outcomes != null) ? this.outcomes.get(seed) : null;
+		return (outcome == null) ? "had not answered yet" : switch (outcome) {
+			case SILENT -> "did not answer (the host is down, or a firewall drops TCP)";
+			case REFUSED -> "refused the connection (nothing listens there, or a firewall rejects it)";
+			case CLOSED -> "accepted the connection but did not answer (a paused process, or a proxy without a target)";
+			case NOT_ASKED -> "could not be asked, because this node had no connection to spare";
+			case BUSY -> "answered, but had no time for this node";
+			case STALLED -> "answered, but the members and values did not arrive (check the MTU)";
+		};
 	}
 
 	private boolean matters(Address peer) {
@@ -290,7 +382,7 @@ final class JoinMonitor {
 	}
 
 	private boolean isSeed(Address address) {
-		return this.seeds != null && this.seeds.addresses().contains(address);
+		return this.seeds != null && this.seeds.required().contains(address);
 	}
 
 	private boolean isMember(Address address) {

@@ -61,6 +61,9 @@ final class NetworkMonitor {
 		if (finding instanceof Finding.TcpOnly tcpOnly) {
 			onTcpOnly(tcpOnly.members());
 		}
+		else if (finding instanceof Finding.TcpFails failing) {
+			onTcpFails(failing.members());
+		}
 		else if (finding instanceof Finding.AddressReached) {
 			this.warnings.clear(Warning.ADDRESS_UNREACHABLE);
 		}
@@ -102,6 +105,18 @@ final class NetworkMonitor {
 				"UDP does not pass between this node and " + MembershipLog.namesOf(members)
 						+ ", so their gossip is carried over TCP. Everything works, with more traffic and connections."
 						+ " Publish or allow the gossip port for UDP as well, if you can.");
+	}
+
+	private void onTcpFails(List<Member> members) {
+		if (members.isEmpty()) {
+			this.warnings.clear(Warning.TCP_FAILS);
+			return;
+		}
+		this.warnings.raise(Warning.TCP_FAILS,
+				"TCP from this node to " + MembershipLog.namesOf(members) + " fails or stalls, although "
+						+ ((members.size() == 1) ? "that member is" : "those members are")
+						+ " alive. Messages and cache evictions are delayed or lost. Check the firewall and the routes"
+						+ " between the hosts, and the MTU, because a wrong one lets only small packets pass.");
 	}
 
 	private String describe(Finding.AddressUnreachable finding) {

@@ -124,9 +124,9 @@ public final class NodeLog {
 
 	void waitsForSeeds(String seeds, Duration timeout) {
 		LOGGER.info(
-				"Gossip node '{}' has not joined through {} yet, and keeps trying. This is normal while the other"
-						+ " instances are starting, and becomes a warning after {} ms (gossip.join.timeout).",
-				this.node, seeds, timeout.toMillis());
+				"Gossip node '{}' has not joined yet, and keeps trying. This is normal while the other instances are"
+						+ " starting, and becomes a warning after {} ms (gossip.join.timeout). {}",
+				this.node, timeout.toMillis(), seeds);
 	}
 
 	void draining() {

@@ -37,6 +37,7 @@ import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.ownership.OwnershipNode;
 import io.gossip.internal.ownership.OwnershipRun;
 import io.gossip.internal.protocol.Finding;
+import io.gossip.internal.protocol.FoundSeeds;
 import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
@@ -57,7 +58,7 @@ import org.jspecify.annotations.Nullable;
  * id. It passes what the engine reports to the features of the {@link NodeRuntime}. Only
  * the node thread calls the methods, unless noted.
  */
-final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonitor.Node, OwnershipNode {
+final class NodeRun implements EngineDriver.Listener, JoinMonitor.Node, OwnershipNode {
 
 	/** The engine ends a leave itself at its timeout. This is only a safety net. */
 	private static final Duration LEAVE_SLACK = Duration.ofSeconds(1);
@@ -101,7 +102,8 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 
 	private final EngineDriver driver;
 
-	private final SeedSearch search;
+	/** Null if the node has no seeds. */
+	private final @Nullable SeedLookups lookups;
 
 	private final OwnershipRun ownership;
 
@@ -135,6 +137,14 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 	/** When the last message or value of this node has had the time to spread. */
 	private long spreadNanos;
 
+	private boolean hasBegun;
+
+	/** Whether the start still waits for names that have not been resolved yet. */
+	private boolean isPatient = true;
+
+	/** Whether the join timeout is over, and the node has not acted on that yet. */
+	private boolean isOverdue;
+
 	private boolean isDraining;
 
 	private boolean isEnded;
@@ -156,8 +166,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 		this.sharedAddresses = new SharedAddresses(node.scheduler, this.driver, this.networkMonitor);
 		this.mergeDetector = new ClusterMergeDetector(node.scheduler,
 				(newcomers) -> this.networkMonitor.onMerged(newcomers, config.get(Settings.CLUSTER)));
-		this.search = new SeedSearch((node.seeds != null) ? lookupOf(node.seeds) : null, node.scheduler, this,
-				config.get(AdvancedSettings.HEALING_INTERVAL).toNanos());
+		this.lookups = (node.seeds != null) ? lookupsOf(node.seeds) : null;
 		boolean hasFixedPort = config.get(Settings.PORT) != 0 || config.get(Settings.ADVERTISE_PORT) != 0;
 		this.ownership = new OwnershipRun(node.ownership, this, hasFixedPort && endpoint.hasPeers());
 		this.spreadNanos = node.scheduler.nanoTime();
@@ -171,15 +180,15 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 		return this.node.config.find(Settings.NODE_NAME).orElse(NodeRuntime.label(this.node.config) + "@" + address);
 	}
 
-	private Supplier<SeedResolver.Seeds> lookupOf(SeedProvider provider) {
-		SeedResolver resolver = SeedResolver.ofHost(provider, this.endpoint::addresses);
-		return () -> {
-			SeedResolver.Seeds found = resolver.resolve();
-			if (!found.routes().isEmpty()) {
-				this.endpoint.routeTo(found.routes());
-			}
-			return found;
-		};
+	private SeedLookups lookupsOf(SeedProvider provider) {
+		return new SeedLookups(this.node.scheduler,
+				(executor, onAnswer) -> SeedResolver.ofHost(provider, this.endpoint::addresses, executor, onAnswer),
+				(found) -> {
+					if (!found.routes().isEmpty()) {
+						this.endpoint.routeTo(found.routes());
+					}
+					this.node.scheduler.execute(() -> onSeeds(found));
+				});
 	}
 
 	private void onMoved(Address address) {
@@ -247,17 +256,67 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 		if (!values.isEmpty()) {
 			this.driver.input((running, nowNanos) -> running.values().restore(nowNanos, this.started, values));
 		}
-		this.search.start();
+		beginToJoin();
 		long timeoutNanos = config.get(Settings.JOIN_TIMEOUT).toNanos();
 		this.node.scheduler.schedule(Math.max(0, timeoutNanos - LAST_ATTEMPT_NANOS),
 				() -> this.driver.input(GossipEngine::retryJoin));
 		this.node.scheduler.schedule(timeoutNanos, this::onJoinTimeout);
 	}
 
+	private void beginToJoin() {
+		if (this.lookups == null) {
+			join(new FoundSeeds(List.of(), List.of(), true, false));
+			return;
+		}
+		this.lookups.search();
+		this.node.scheduler.schedule(SeedLookups.PATIENCE_NANOS, () -> {
+			this.isPatient = false;
+			if (!this.hasBegun) {
+				// The provider blocks, but members may already be trying to reach this
+				// node.
+				join(new FoundSeeds(List.of(), List.of(), false, true));
+			}
+			this.driver.input(this::reviewJoin);
+		});
+	}
+
+	@Override
+	public void lookUpSeeds() {
+		if (this.lookups != null) {
+			this.lookups.search();
+		}
+	}
+
+	private void endLookups() {
+		if (this.lookups != null) {
+			this.lookups.end();
+		}
+	}
+
+	private void onSeeds(SeedResolver.Seeds found) {
+		if (this.driver.isOpen() && !this.left.isDone()) {
+			this.joinMonitor.onSeeds(found);
+			join(new FoundSeeds(found.addresses(), found.bySeed(), found.mayBeFirst(), !found.problems().isEmpty()));
+			this.driver.input(this::reviewJoin);
+		}
+	}
+
+	private void join(FoundSeeds found) {
+		if (this.left.isDone()) {
+			return;
+		}
+		this.driver.input((engine, nowNanos) -> engine.onSeeds(nowNanos, found));
+		if (!this.hasBegun) {
+			this.hasBegun = true;
+			this.driver.replayEarlyFrames();
+			publishMetadata();
+		}
+	}
+
 	private void onJoinTimeout() {
 		if (!this.node.config.get(Settings.JOIN_REQUIRED)) {
-			// Even with a short timeout, a node tries once before it works alone.
-			var unused = this.attempted.thenRun(() -> this.driver.input(this::giveUpJoining));
+			this.isOverdue = true;
+			this.driver.input(this::reviewJoin);
 		}
 		else if (phase() == NodePhase.JOINING) {
 			this.joinMonitor.onTimeout();
@@ -265,44 +324,41 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 		}
 	}
 
-	private void giveUpJoining(GossipEngine engine, long nowNanos) {
-		if (engine.phase() == NodePhase.JOINING) {
-			boolean mayWorkAlone = this.node.config.get(Settings.QUORUM) <= 1;
-			if (mayWorkAlone) {
-				engine.proceedAlone(nowNanos);
-			}
-			if (!mayWorkAlone || engine.view().size() <= 1) {
-				this.joinMonitor.onTimeout();
-			}
+	/**
+	 * Lets the application start once every address has been tried, and lets the node
+	 * work alone if the join timeout is over as well.
+	 */
+	private void reviewJoin(GossipEngine engine, long nowNanos) {
+		if (engine.phase() != NodePhase.JOINING || engine.hasSnapshot() || !engine.hasTriedAllSeeds()
+				|| this.joinMonitor.isAboutToFound() || (this.isPatient && this.joinMonitor.awaitsDns())) {
+			return;
+		}
+		this.attempted.complete(null);
+		if (!this.isOverdue) {
+			return;
+		}
+		this.isOverdue = false;
+		boolean mayWorkAlone = this.node.config.get(Settings.QUORUM) <= 1;
+		if (engine.view().size() > 1) {
+			this.joinMonitor.onSnapshotMissing();
+		}
+		else {
+			this.joinMonitor.onTimeout();
+		}
+		if (mayWorkAlone) {
+			engine.proceedAlone(nowNanos);
 		}
 	}
 
 	@Override
-	public void onSeeds(SeedResolver.Seeds found) {
-		this.joinMonitor.onSeeds(found);
+	public boolean lacksSnapshot() {
+		return this.joinMonitor.lacksSnapshot();
 	}
 
 	@Override
 	public void onNotTrusted(String problem) {
 		this.joined.completeExceptionally(new GossipException.NotTrusted(problem));
 		this.timedOut.complete(null);
-	}
-
-	@Override
-	public void join(List<Address> seeds) {
-		this.driver.input((engine, nowNanos) -> engine.join(nowNanos, seeds));
-		this.driver.replayEarlyFrames();
-		publishMetadata();
-	}
-
-	@Override
-	public void onNoAddress() {
-		this.attempted.complete(null);
-	}
-
-	@Override
-	public void confirm(List<Address> seeds) {
-		this.driver.input((engine, nowNanos) -> engine.confirmSeeds(nowNanos, seeds));
 	}
 
 	@Override
@@ -357,7 +413,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 			this.partitionMonitor.onEnded(ended.member());
 		}
 		if (finding instanceof Finding.JoinFailed) {
-			this.attempted.complete(null);
+			this.driver.input(this::reviewJoin);
 		}
 		else if (finding instanceof Finding.Refuted) {
 			// A firewall or a route may have changed since the address was last checked.
@@ -437,6 +493,9 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 				this.driver.input(GossipEngine::checkAddress);
 			}
 		}
+		if (lacksSnapshot() && (engine.hasSnapshot() || published.view().size() <= 1)) {
+			this.joinMonitor.onSnapshotSettled(engine.hasSnapshot());
+		}
 		// The engine is stopped until the first lookup of the seeds has finished.
 		NodePhase idle = this.left.isDone() ? NodePhase.LEFT : NodePhase.JOINING;
 		NodePhase phase = (engine.phase() != NodePhase.STOPPED) ? engine.phase() : idle;
@@ -500,9 +559,10 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 				this.node.values.joined();
 				this.formerMembers.reportMissing(view(), this.node.events.application()::publish);
 				this.node.sentinels.onView(view());
-				this.log.joined(state().view());
+				if (!lacksSnapshot()) {
+					this.log.joined(state().view());
+				}
 				this.mergeDetector.onSelfJoined();
-				this.search.onJoined();
 				if (view().size() > 1) {
 					this.joinMonitor.onCompany();
 					this.driver.input(GossipEngine::checkAddress);
@@ -514,7 +574,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 			case LEFT -> {
 				this.log.left();
 				stopWarning();
-				this.search.end();
+				endLookups();
 				this.joined.completeExceptionally(new GossipException("The node left before it had joined"));
 				this.left.complete(null);
 			}
@@ -536,10 +596,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 		if (event instanceof MemberEvent.Suspected) {
 			this.node.diagnostics.countSuspicion();
 		}
-		if (event instanceof MemberEvent.Failed || event instanceof MemberEvent.Left) {
-			this.search.onMemberGone(((MemberEvent) event).member().address());
-		}
-		else if (event instanceof MemberEvent.Joined || (event instanceof MemberEvent.Updated update
+		if (event instanceof MemberEvent.Joined || (event instanceof MemberEvent.Updated update
 				&& !update.previous().address().equals(update.member().address()))) {
 			this.sharedAddresses.onNewAddress();
 		}
@@ -622,7 +679,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 			return;
 		}
 		// A node that is still looking up its seeds must not join when it finds them.
-		this.search.end();
+		endLookups();
 		if (state().phase() == NodePhase.JOINING) {
 			announce(enter(NodePhase.LEFT), NodePhase.LEFT);
 		}
@@ -665,7 +722,7 @@ final class NodeRun implements EngineDriver.Listener, SeedSearch.Node, JoinMonit
 		if (!this.isEnded) {
 			this.isEnded = true;
 			this.driver.close();
-			this.search.end();
+			endLookups();
 			this.exchange.close();
 			stopWarning();
 			if (this.keeper != null) {

@@ -36,6 +36,8 @@ public final class DnsServices implements SeedResolver.ServiceLookup {
 	 */
 	private static final String TIMEOUT_MILLIS = "1000";
 
+	private static final String SHORT_TIMEOUT_MILLIS = "250";
+
 	private static final String TRIES = "2";
 
 	private static final Pattern RECORD = Pattern.compile("(\\d{1,5}) (\\d{1,5}) (\\d{1,5}) (\\S{1,255})");
@@ -57,7 +59,7 @@ public final class DnsServices implements SeedResolver.ServiceLookup {
 	@Override
 	public List<SeedAddress> services(String name) throws SeedResolver.NotFound {
 		try {
-			return services(records(name, "SRV"));
+			return services(records(name, "SRV", true));
 		}
 		catch (NameNotFoundException ex) {
 			throw new SeedResolver.NotFound("the name does not exist", ex);
@@ -76,7 +78,8 @@ public final class DnsServices implements SeedResolver.ServiceLookup {
 		try {
 			// One query for both types would ask for ANY, which many servers refuse.
 			for (String type : List.of("A", "AAAA")) {
-				for (String literal : records(name, type)) {
+				// Some resolvers never answer for AAAA, which must not hold up the rest.
+				for (String literal : records(name, type, found.isEmpty())) {
 					found.add(InetAddress.getByName(literal));
 				}
 			}
@@ -94,12 +97,12 @@ public final class DnsServices implements SeedResolver.ServiceLookup {
 	 * JNDI provider. The DNS provider returns texts only, never objects.
 	 */
 	@SuppressWarnings({ "BanJNDI", "JdkObsolete" }) // JNDI requires a Hashtable
-	private List<String> records(String name, String type) throws NamingException {
+	private List<String> records(String name, String type, boolean isPatient) throws NamingException {
 		Hashtable<String, String> environment = new Hashtable<>();
 		environment.put(Context.INITIAL_CONTEXT_FACTORY, "com.sun.jndi.dns.DnsContextFactory");
 		environment.put(Context.PROVIDER_URL, this.servers);
-		environment.put("com.sun.jndi.dns.timeout.initial", TIMEOUT_MILLIS);
-		environment.put("com.sun.jndi.dns.timeout.retries", TRIES);
+		environment.put("com.sun.jndi.dns.timeout.initial", isPatient ? TIMEOUT_MILLIS : SHORT_TIMEOUT_MILLIS);
+		environment.put("com.sun.jndi.dns.timeout.retries", isPatient ? TRIES : "1");
 		InitialDirContext context = new InitialDirContext(environment);
 		try {
 			Attribute records = context.getAttributes(name.endsWith(".") ? name : name + ".", new String[] { type })

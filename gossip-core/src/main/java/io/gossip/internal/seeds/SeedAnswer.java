@@ -28,11 +28,17 @@ final class SeedAnswer {
 
 	private final Set<Address> addresses = new LinkedHashSet<>();
 
+	private final Set<Address> required = new LinkedHashSet<>();
+
 	private final List<String> problems = new ArrayList<>();
 
 	private int problemsUntold;
 
 	private int lookups;
+
+	private boolean isComplete = true;
+
+	private boolean awaitsDns;
 
 	private final List<Address> own = new ArrayList<>();
 
@@ -43,9 +49,7 @@ final class SeedAnswer {
 		if (++this.lookups == LOOKUPS_MAX + 1) {
 			problem("only the first " + LOOKUPS_MAX + " names are looked up");
 		}
-		// The thread is interrupted when the node stops.
-		return this.lookups <= LOOKUPS_MAX && this.addresses.size() < ADDRESSES_MAX
-				&& !Thread.currentThread().isInterrupted();
+		return this.lookups <= LOOKUPS_MAX && this.addresses.size() < ADDRESSES_MAX;
 	}
 
 	/** Begins to collect the addresses of another seed. */
@@ -53,9 +57,18 @@ final class SeedAnswer {
 		this.bySeed.add(new ArrayList<>());
 	}
 
-	void address(Address address) {
+	/** Records that the lookup of a name is still running. */
+	void pending(boolean isOfEarlierSearch) {
+		this.awaitsDns = true;
+		this.isComplete &= isOfEarlierSearch;
+	}
+
+	void address(Address address, boolean isOptional) {
 		if (this.addresses.size() < ADDRESSES_MAX) {
 			this.addresses.add(address);
+			if (!isOptional) {
+				this.required.add(address);
+			}
 			this.bySeed.get(this.bySeed.size() - 1).add(address);
 		}
 	}
@@ -85,13 +98,11 @@ final class SeedAnswer {
 	}
 
 	SeedResolver.Seeds toSeeds(List<String> texts) {
-		boolean isNone = this.problems.isEmpty() && this.addresses.isEmpty()
-				&& (this.lookups == 0 || !this.own.isEmpty());
 		if (this.problemsUntold > 0) {
 			this.problems.add("and " + this.problemsUntold + " more");
 		}
-		return new SeedResolver.Seeds(texts, List.copyOf(this.addresses), this.own, this.bySeed,
-				List.copyOf(this.problems), isNone);
+		return new SeedResolver.Seeds(texts, List.copyOf(this.addresses), List.copyOf(this.required), this.own,
+				this.bySeed, List.copyOf(this.problems), this.isComplete, this.awaitsDns);
 	}
 
 }

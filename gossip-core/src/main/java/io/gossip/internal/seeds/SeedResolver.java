@@ -6,9 +6,15 @@ import java.net.UnknownHostException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 import io.gossip.Address;
+import io.gossip.GossipException;
+import io.gossip.config.IncompleteSeedsException;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.SeedProvider;
 import io.gossip.internal.support.SocketAddresses;
@@ -18,7 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds the addresses of the seeds. It calls the {@link SeedProvider}, reads seed files
- * and asks name servers.
+ * and asks name servers for all names side by side. One thread at a time may call the
+ * methods, unless noted.
  *
  * <p>
  * If the provider fails or a file cannot be read, their last seeds are used. A name that
@@ -30,6 +37,10 @@ public final class SeedResolver {
 	/** The maximum number of hosts that are looked up for one service. */
 	static final int SERVICE_HOSTS_MAX = 64;
 
+	/** An IP address, which the JVM parses without asking anybody. */
+	private static final Pattern LITERAL = Pattern
+		.compile("((25[0-5]|2[0-4]\\d|1?\\d?\\d)\\.){3}(25[0-5]|2[0-4]\\d|1?\\d?\\d)|.*:.*");
+
 	private static final Logger LOGGER = LoggerFactory.getLogger(SeedResolver.class);
 
 	private final SeedProvider provider;
@@ -40,21 +51,43 @@ public final class SeedResolver {
 
 	private final Supplier<OwnAddresses> own;
 
+	private final Queries<InetAddress[]> hostQueries;
+
+	private final Queries<List<SeedAddress>> serviceQueries;
+
 	private List<String> lastTexts = List.of();
+
+	private @Nullable String providerProblem;
 
 	private final Map<String, List<String>> lastLines = new HashMap<>();
 
-	public SeedResolver(SeedProvider provider, Lookup lookup, ServiceLookup services, Supplier<OwnAddresses> own) {
+	/** Creates a resolver whose caller waits for the name servers. */
+	SeedResolver(SeedProvider provider, Lookup lookup, ServiceLookup services, Supplier<OwnAddresses> own) {
+		this(provider, lookup, services, own, Runnable::run, () -> {
+		});
+	}
+
+	/**
+	 * Creates a resolver that does not wait for the name servers.
+	 * @param executor runs the lookups of names
+	 * @param onAnswer called when one of them has ended, so that {@link #collect} finds
+	 * more
+	 */
+	public SeedResolver(SeedProvider provider, Lookup lookup, ServiceLookup services, Supplier<OwnAddresses> own,
+			Executor executor, Runnable onAnswer) {
 		this.provider = provider;
 		this.lookup = lookup;
 		this.services = services;
 		this.own = own;
+		this.hostQueries = new Queries<>(executor, onAnswer);
+		this.serviceQueries = new Queries<>(executor, onAnswer);
 	}
 
 	/** Returns a resolver that uses the name servers of this host. */
-	public static SeedResolver ofHost(SeedProvider provider, Supplier<OwnAddresses> own) {
-		DnsServices dns = new DnsServices(DnsServices.HOST_SERVERS);
-		return new SeedResolver(provider, UncachedResolver.ofHost(dns), dns, own);
+	public static SeedResolver ofHost(SeedProvider provider, Supplier<OwnAddresses> own, Executor executor,
+			Runnable onAnswer) {
+		return new SeedResolver(provider, UncachedResolver.ofHost(), new DnsServices(DnsServices.HOST_SERVERS), own,
+				executor, onAnswer);
 	}
 
 	/** Looks up host names. */
@@ -68,7 +101,7 @@ public final class SeedResolver {
 
 	/** Looks up the SRV records of services. */
 	@FunctionalInterface
-	interface ServiceLookup {
+	public interface ServiceLookup {
 
 		/**
 		 * Returns the hosts and ports of a service, at least one. Those with the best
@@ -95,14 +128,23 @@ public final class SeedResolver {
 	 * @param texts the seeds as the provider returned them
 	 * @param addresses the addresses of the seeds, without duplicates and without this
 	 * node
+	 * @param required those of the addresses that are not optional
 	 * @param own the seeds that are this node itself
 	 * @param bySeed the addresses of each name, including those of this node
 	 * @param problems what went wrong, one sentence each
-	 * @param isNone whether there are no seeds other than this node; false if there are
-	 * seeds that cannot be found
+	 * @param isComplete whether all lookups that this search has begun are over
+	 * @param awaitsDns whether any lookup is running, even one of an earlier search
 	 */
-	public record Seeds(List<String> texts, List<Address> addresses, List<Address> own, List<List<Address>> bySeed,
-			List<String> problems, boolean isNone) {
+	public record Seeds(List<String> texts, List<Address> addresses, List<Address> required, List<Address> own,
+			List<List<Address>> bySeed, List<String> problems, boolean isComplete, boolean awaitsDns) {
+
+		/**
+		 * Returns whether there is no seed to wait for. A seed that cannot be found is
+		 * one to wait for.
+		 */
+		public boolean mayBeFirst() {
+			return this.problems.isEmpty() && this.required.isEmpty();
+		}
 
 		/**
 		 * Returns the addresses whose route tells which address to advertise. If a seed
@@ -115,24 +157,46 @@ public final class SeedResolver {
 
 	}
 
-	/** Looks up the seeds. This may block, and one thread at a time may call it. */
+	/** Begins a search, and returns what it has found so far. This may block. */
 	public Seeds resolve() {
-		SeedAnswer answer = new SeedAnswer();
 		try {
 			this.lastTexts = List.copyOf(this.provider.seeds());
+			this.providerProblem = null;
+		}
+		catch (IncompleteSeedsException ex) {
+			this.lastTexts = ex.seeds();
+			this.providerProblem = ex.getMessage();
 		}
 		catch (Throwable ex) {
 			// The provider is code of the application and may throw anything. Continue
 			// with its last known seeds. If the search ended here, a node that is alone
 			// would never find other members again.
-			answer.problem("the seed provider has failed: " + ex);
+			this.providerProblem = (ex instanceof GossipException) ? ex.getMessage()
+					: "the seed provider has failed: " + ex;
 			LOGGER.debug("The seed provider has failed", ex);
 		}
 		this.lastLines.keySet().retainAll(this.lastTexts);
+		this.hostQueries.nextSearch();
+		this.serviceQueries.nextSearch();
+		return collect();
+	}
+
+	/** Returns what the current search has found by now. This may block. */
+	public Seeds collect() {
+		SeedAnswer answer = new SeedAnswer();
+		if (this.providerProblem != null) {
+			answer.problem(this.providerProblem);
+		}
 		for (String text : this.lastTexts) {
 			resolve(text, false, answer);
 		}
 		return answer.toSeeds(this.lastTexts);
+	}
+
+	/** Interrupts the running lookups. Any thread may call this method. */
+	public void cancel() {
+		this.hostQueries.cancel();
+		this.serviceQueries.cancel();
 	}
 
 	private void resolve(String text, boolean isInFile, SeedAnswer answer) {
@@ -140,7 +204,7 @@ public final class SeedResolver {
 			SeedSource source = SeedSource.parse(text);
 			answer.nextSeed();
 			if (source instanceof SeedSource.Host host) {
-				resolve(text, host.address(), answer);
+				resolve(text, host.address(), host.isOptional(), answer);
 			}
 			else if (source instanceof SeedSource.Service service) {
 				resolve(text, service, answer);
@@ -173,32 +237,19 @@ public final class SeedResolver {
 		if (!answer.takeLookup()) {
 			return;
 		}
-		for (SeedAddress host : hosts(text, service.name(), answer)) {
-			resolve(text, host, answer);
+		String name = service.name();
+		List<SeedAddress> hosts = answerOf(this.serviceQueries.of(name, () -> this.services.services(name)), text, name,
+				answer);
+		if (hosts != null) {
+			hosts.stream().limit(SERVICE_HOSTS_MAX).forEach((host) -> resolve(text, host, false, answer));
 		}
 	}
 
-	private List<SeedAddress> hosts(String text, String service, SeedAnswer answer) {
-		try {
-			List<SeedAddress> found = this.services.services(service);
-			return found.stream().limit(SERVICE_HOSTS_MAX).toList();
-		}
-		catch (NotFound ex) {
-			answer.problem(text, "cannot be resolved: " + ex.getMessage());
-			return List.of();
-		}
-		catch (RuntimeException | LinkageError ex) {
-			// Name services that are plugged into the JVM may throw this.
-			answer.problem(text, "cannot be resolved: " + ex);
-			return List.of();
-		}
-	}
-
-	private void resolve(String text, SeedAddress seed, SeedAnswer answer) {
+	private void resolve(String text, SeedAddress seed, boolean isOptional, SeedAnswer answer) {
 		if (!answer.takeLookup()) {
 			return;
 		}
-		for (InetAddress host : addresses(text, seed.host(), answer)) {
+		for (InetAddress host : reachable(addresses(text, seed.host(), isOptional, answer))) {
 			if (host.isAnyLocalAddress()) {
 				answer.problem(text, "is a wildcard address, at which no node can be reached");
 			}
@@ -206,31 +257,76 @@ public final class SeedResolver {
 				answer.self(SocketAddresses.of(host, seed.port()));
 			}
 			else {
-				answer.address(SocketAddresses.of(host, seed.port()));
+				answer.address(SocketAddresses.of(host, seed.port()), isOptional);
 			}
 		}
 	}
 
-	private List<InetAddress> addresses(String text, String host, SeedAnswer answer) {
+	private List<InetAddress> addresses(String text, String host, boolean isOptional, SeedAnswer answer) {
+		if (LITERAL.matcher(host).matches()) {
+			try {
+				return List.of(InetAddress.getByName(host));
+			}
+			catch (UnknownHostException ex) {
+				answer.problem(text, "is not a valid IP address");
+				return List.of();
+			}
+		}
+		InetAddress[] found = answerOf(
+				this.hostQueries.of((isOptional ? "optional:" : "") + host, () -> lookUp(host, isOptional)), text, host,
+				answer);
+		return (found != null) ? List.of(found) : List.of();
+	}
+
+	/** In containers, the name of a host that is gone no longer exists. */
+	private InetAddress[] lookUp(String host, boolean isOptional) throws UnknownHostException {
 		try {
-			List<InetAddress> found = List.of(this.lookup.addresses(host));
-			// 'localhost' is often both 127.0.0.1 and ::1. A node that is bound to one of
-			// them cannot reach the other, and would wait for it as for a silent seed.
-			InetAddress bound = this.own.get().bound();
-			boolean isOwnLoopback = bound.isLoopbackAddress() && found.contains(bound);
-			return found.stream()
-				.filter((address) -> !isOwnLoopback || address.getAddress().length == bound.getAddress().length)
-				.limit(SeedAnswer.ADDRESSES_MAX)
-				.toList();
+			return this.lookup.addresses(host);
 		}
 		catch (UnknownHostException ex) {
-			answer.problem(text, "cannot be resolved" + (text.contains(host) ? "" : ": no host " + host));
-			return List.of();
+			if (isOptional) {
+				return new InetAddress[0];
+			}
+			throw ex;
 		}
-		catch (RuntimeException | LinkageError ex) {
-			answer.problem(text, "cannot be resolved: " + ex);
-			return List.of();
+	}
+
+	/**
+	 * 'localhost' is often both 127.0.0.1 and ::1. A node that is bound to one of them
+	 * cannot reach the other, and would wait for it as for a silent seed.
+	 */
+	private List<InetAddress> reachable(List<InetAddress> found) {
+		InetAddress bound = this.own.get().bound();
+		boolean isOwnLoopback = bound.isLoopbackAddress() && found.contains(bound);
+		return found.stream()
+			.filter((address) -> !isOwnLoopback || address.getAddress().length == bound.getAddress().length)
+			.limit(SeedAnswer.ADDRESSES_MAX)
+			.toList();
+	}
+
+	/** Returns the answer for a name, or records why there is none and returns null. */
+	private static <T> @Nullable T answerOf(Queries.Query<T> query, String text, String name, SeedAnswer answer) {
+		if (!query.isDone()) {
+			answer.pending(query.isOfEarlierSearch());
+			answer.problem(text, "has had no answer from DNS");
+			return null;
 		}
+		try {
+			return query.take();
+		}
+		catch (ExecutionException ex) {
+			// Name services that are plugged into the JVM may throw anything.
+			Throwable cause = ex.getCause();
+			String detail = (cause instanceof NotFound) ? ": " + cause.getMessage() : ": " + cause;
+			if (cause instanceof UnknownHostException) {
+				detail = text.contains(name) ? "" : ": no host " + name;
+			}
+			answer.problem(text, "cannot be resolved" + detail);
+		}
+		catch (InterruptedException | CancellationException ex) {
+			answer.problem(text, "is not looked up, because the node stops");
+		}
+		return null;
 	}
 
 }

@@ -10,8 +10,13 @@ import io.gossip.config.InvalidSettingException;
  */
 public sealed interface SeedSource {
 
-	/** A host. If it has several addresses, each of them is a seed. */
-	record Host(SeedAddress address) implements SeedSource {
+	/**
+	 * A host. If it has several addresses, each of them is a seed.
+	 *
+	 * @param address the host and port
+	 * @param isOptional whether a node does not wait for this host if it does not answer
+	 */
+	record Host(SeedAddress address, boolean isOptional) implements SeedSource {
 
 		/** Returns the name or the IP address, without brackets. */
 		public String name() {
@@ -45,8 +50,11 @@ public sealed interface SeedSource {
 			if (kind.equals("file")) {
 				return new ListFile(path(text, rest));
 			}
+			if (kind.equals("optional")) {
+				return new Host(SeedAddress.parse(rest), true);
+			}
 		}
-		return new Host(SeedAddress.parse(text));
+		return new Host(SeedAddress.parse(text), false);
 	}
 
 	private static String domainName(String text, String name) {

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * left to the JVM: IP addresses, names in the hosts file, and names that DNS does not
  * know, because the operating system may have other sources.
  */
-final class UncachedResolver implements SeedResolver.Lookup {
+public final class UncachedResolver implements SeedResolver.Lookup {
 
 	private static final Pattern NAME = Pattern.compile("(?![0-9.]+$)[A-Za-z0-9_-]{1,63}(\\.[A-Za-z0-9_-]{1,63})*\\.?");
 
@@ -38,10 +38,11 @@ final class UncachedResolver implements SeedResolver.Lookup {
 		this.hosts = hosts;
 	}
 
-	static SeedResolver.Lookup ofHost(DnsServices dns) {
+	/** Returns a lookup that uses the name servers of this host. */
+	public static SeedResolver.Lookup ofHost() {
 		// With this property, the JVM uses that file and nothing else.
-		return (System.getProperty("jdk.net.hosts.file") != null) ? InetAddress::getAllByName
-				: new UncachedResolver(dns, Path.of("/etc/resolv.conf"), Path.of("/etc/hosts"));
+		return (System.getProperty("jdk.net.hosts.file") != null) ? InetAddress::getAllByName : new UncachedResolver(
+				new DnsServices(DnsServices.HOST_SERVERS), Path.of("/etc/resolv.conf"), Path.of("/etc/hosts"));
 	}
 
 	@Override

@@ -30,6 +30,9 @@ public enum Warning {
 	/** This node has not joined through its seeds within the join timeout. */
 	NOT_JOINED(null),
 
+	/** This node sees members, but has not received their snapshot. */
+	NO_SNAPSHOT(null),
+
 	/** All other members have gone silent. */
 	ISOLATED(null),
 
@@ -62,6 +65,9 @@ public enum Warning {
 
 	/** The process cannot open sockets. */
 	NO_FILE_DESCRIPTOR(Duration.ofMinutes(1)),
+
+	/** Connections to some live members fail or stall. */
+	TCP_FAILS(null),
 
 	/** Some members answer only over TCP. */
 	TCP_ONLY(null),

@@ -102,8 +102,11 @@ final class Inbox {
 		proceed(isInOrder);
 	}
 
+	/**
+	 * The announcement of a replay is no progress, because it is small and may pass where
+	 * the messages get stuck.
+	 */
 	void onReplay(Control.Replay replay) {
-		this.fetches = 0;
 		this.isFetching = false;
 		this.replayEnd = Math.max(this.replayEnd, replay.to());
 		this.known = Math.max(this.known, replay.to());
@@ -135,6 +138,7 @@ final class Inbox {
 				this.channel.report(MessagesMissed.Cause.LOST, this.publisher);
 			}
 			this.next = number;
+			this.fetches = 0;
 			while (!this.early.isEmpty() && this.early.firstKey() < number) {
 				remove(this.early.firstKey());
 			}
@@ -183,7 +187,6 @@ final class Inbox {
 				fetch();
 			}
 			else {
-				this.fetches = 0;
 				skipTo(this.early.isEmpty() ? this.known : this.early.firstKey(), true);
 			}
 		}

@@ -37,7 +37,7 @@ final class AddressWatch {
 
 	private volatile @Nullable Consumer<Address> listener;
 
-	private List<Address> seeds = List.of();
+	private volatile List<Address> seeds = List.of();
 
 	/**
 	 * Chooses the first address.
@@ -86,9 +86,12 @@ final class AddressWatch {
 	}
 
 	/** Chooses the address by the route to these seeds from now on. This may block. */
-	synchronized void routeTo(List<Address> found) {
-		this.seeds = found;
-		update();
+	void routeTo(List<Address> found) {
+		// Otherwise, the seeds would wait for the lookup of this node's own name.
+		if (this.host.followsRoutes()) {
+			this.seeds = found;
+			update();
+		}
 	}
 
 	private synchronized void update() {

@@ -19,6 +19,7 @@ import io.gossip.Address;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
+import io.gossip.internal.seeds.UncachedResolver;
 import io.gossip.internal.support.SocketAddresses;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +59,7 @@ final class HostAddresses {
 	static InetAddress toBind(GossipConfig transport) {
 		String text = transport.get(Settings.BIND_ADDRESS);
 		try {
-			InetAddress host = InetAddress.getByName(text);
+			InetAddress host = UncachedResolver.ofHost().addresses(text)[0];
 			if (!host.isAnyLocalAddress() && !host.isLoopbackAddress() && !isAssigned(host)) {
 				throw new InvalidSettingException(Settings.BIND_ADDRESS.name(), "'" + text + "'",
 						"must be an address of this host, such as 0.0.0.0 for all of them");
@@ -80,6 +81,22 @@ final class HostAddresses {
 		}
 	}
 
+	/** Returns whether the value of a setting is neither an address nor an interface. */
+	static boolean isHostName(@Nullable String text) {
+		try {
+			return text != null && !text.isEmpty() && !text.contains("/") && !LITERAL.matcher(text).matches()
+					&& NetworkInterface.getByName(text) == null;
+		}
+		catch (SocketException ex) {
+			return false;
+		}
+	}
+
+	/** Returns whether the routes to the seeds decide which address to advertise. */
+	boolean followsRoutes() {
+		return this.setting == null;
+	}
+
 	/** Returns whether {@link #toAdvertise} may have another result later. */
 	boolean mayChange() {
 		return (this.setting != null) ? !LITERAL.matcher(this.setting).matches() : this.bound.isAnyLocalAddress();
@@ -93,6 +110,10 @@ final class HostAddresses {
 	 * @throws IOException if the operating system cannot be asked at the moment
 	 */
 	InetAddress toAdvertise(List<Address> seeds, @Nullable InetAddress current) throws IOException {
+		if (current != null && isHostName(this.setting) && isAssigned(current)) {
+			// Another answer for the name could only be stale, or wrong.
+			return current;
+		}
 		List<InetAddress> choices = (this.setting != null) ? matching(this.setting)
 				: this.bound.isAnyLocalAddress() ? detected(seeds, current) : List.of(this.bound);
 		return (current != null && choices.contains(current)) ? current : choices.get(0);
@@ -146,7 +167,7 @@ final class HostAddresses {
 			return ofThisHost(text, (candidate) -> candidate.network().equals(text));
 		}
 		try {
-			List<InetAddress> named = List.of(InetAddress.getAllByName(text));
+			List<InetAddress> named = List.of(UncachedResolver.ofHost().addresses(text));
 			if (text.isEmpty()
 					|| named.stream().anyMatch((host) -> host.isAnyLocalAddress() || host.isMulticastAddress())) {
 				throw invalid(text,

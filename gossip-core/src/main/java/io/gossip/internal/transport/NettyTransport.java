@@ -1,16 +1,27 @@
 package io.gossip.internal.transport;
 
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import javax.net.ssl.SSLContext;
 
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
+import io.gossip.config.Settings;
 import io.gossip.internal.runtime.Transport;
 import io.gossip.internal.security.CertificateSource;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The production {@link Transport}: UDP and TCP on one port number. */
 public final class NettyTransport implements Transport {
+
+	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.node.GossipNode");
+
+	private static final Duration NAME_PAUSE = Duration.ofMillis(250);
 
 	private final EventLoopScheduler scheduler;
 
@@ -24,6 +35,33 @@ public final class NettyTransport implements Transport {
 			throw new IllegalStateException("The node cannot start, because its event loop group is shut down");
 		}
 		CertificateSource certificate = config.sslContext().map((source) -> certificate(source, config)).orElse(null);
+		long endNanos = this.scheduler.nanoTime() + config.get(Settings.JOIN_TIMEOUT).toNanos();
+		for (int attempt = 0;; attempt++) {
+			try {
+				return bind(config, certificate);
+			}
+			catch (InvalidSettingException ex) {
+				if (!isAboutOwnName(ex, config) || endNanos - this.scheduler.nanoTime() <= 0
+						|| this.scheduler.isNodeThread() || Thread.currentThread().isInterrupted()) {
+					throw ex;
+				}
+				if (attempt == 0) {
+					LOGGER.info("Waiting up to {} ms (gossip.join.timeout) for DNS to know gossip.{} {}",
+							config.get(Settings.JOIN_TIMEOUT).toMillis(), ex.setting(), ex.value());
+				}
+				this.scheduler.awaitQuietly(new CompletableFuture<>(), NAME_PAUSE);
+			}
+		}
+	}
+
+	/** The name of a pod that has just been created is missing or stale for a while. */
+	private static boolean isAboutOwnName(InvalidSettingException failure, GossipConfig config) {
+		return Stream.of(Settings.BIND_ADDRESS, Settings.ADVERTISE_ADDRESS)
+			.filter((setting) -> setting.name().equals(failure.setting()))
+			.anyMatch((setting) -> HostAddresses.isHostName(config.find(setting).map(String::strip).orElse(null)));
+	}
+
+	private Endpoint bind(GossipConfig config, @Nullable CertificateSource certificate) {
 		BoundPort port = BoundPort.bind(HostAddresses.toBind(config), config);
 		try {
 			return new NettyEndpoint(config, this.scheduler, port, new AddressWatch(config, this.scheduler, port),

@@ -33,7 +33,7 @@ public final class ProtectedMode {
 			return;
 		}
 		if (seeds == null) {
-			throw keyNeeded("the seeds come from a SeedProvider or a bean, which may name other hosts");
+			throw keyNeeded("the seeds come from a SeedProvider, a bean or the database, which may name other hosts");
 		}
 		for (String seed : seeds) {
 			if (!(SeedSource.parse(seed) instanceof SeedSource.Host host && isLoopback(host.name()))) {

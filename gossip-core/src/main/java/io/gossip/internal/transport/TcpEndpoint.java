@@ -276,7 +276,7 @@ public final class TcpEndpoint {
 	void renew(TcpConnection connection) {
 		if (connection.state() == State.OPEN) {
 			disconnect(connection.remote());
-			this.inbound.onUnreachable(connection.remote(), UnreachableReason.BROKEN);
+			this.inbound.onUnreachable(connection.remote(), UnreachableReason.REPLACED);
 		}
 	}
 

@@ -91,7 +91,7 @@ class JoinMonitorTests {
 
 	@ParameterizedTest
 	@CsvSource({ "1, false, now works as a cluster of one", "2, false, gossip.ownership.quorum is 2",
-			"1, true, TCP passes" })
+			"1, true, gossip.join.timeout" })
 	void silentSeedsAreOneWarningFromTheJoinTimeoutUntilTheJoin(int quorum, boolean isRequired, String consequence) {
 		GossipNode first = start(this.one,
 				named("first").set(Settings.QUORUM, quorum).set(Settings.JOIN_REQUIRED, isRequired));
@@ -102,7 +102,7 @@ class JoinMonitorTests {
 		run(600);
 		assertThat(warningsOf(first)).singleElement()
 			.asString()
-			.contains(this.two.address().toString(), "No seed answers", consequence);
+			.contains(this.two.address() + " refused the connection", consequence);
 		assertThat(this.log.text().lines()).singleElement().asString().endsWith(warningsOf(first).get(0));
 		start(this.two, named("second"));
 		run(5);
@@ -138,7 +138,7 @@ class JoinMonitorTests {
 		run(1);
 		assertThat(warningsOf(node)).singleElement().asString().contains("belongs to another cluster");
 		run(600);
-		assertThat(warningsOf(node)).hasSize(2).noneMatch((warning) -> warning.contains("No seed answers"));
+		assertThat(warningsOf(node)).hasSize(2).anyMatch((warning) -> warning.contains("did not match this node"));
 		assertThat(this.log.text().lines()).hasSize(2);
 		assertThat(warningsOf(other)).isEmpty();
 	}

@@ -150,7 +150,7 @@ class NodeRuntimeTests {
 	@Test
 	void aSeedThatDoesNotAnswerCausesAWarningUntilAnotherMemberJoins() {
 		GossipNode node = this.hosts.started(named("first"), through(this.spare));
-		assertThat(awaitWarning(node)).contains(this.spare.address().toString(), "gossip.seeds");
+		assertThat(awaitWarning(node)).contains(this.spare.address() + " refused the connection");
 		this.hosts.joined("second", node);
 		this.hosts.run(Duration.ofSeconds(1));
 		assertThat(warningsOf(node)).isEmpty();

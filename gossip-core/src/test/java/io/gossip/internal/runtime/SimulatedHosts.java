@@ -9,6 +9,7 @@ import io.gossip.config.SeedProvider;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.world.Node;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,11 @@ final class SimulatedHosts {
 	/** Returns a new host, which refuses connections until a node runs on it. */
 	Node host() {
 		return this.world.addNode();
+	}
+
+	/** Blocks all traffic between two hosts. */
+	Cut separate(Node one, Node two) {
+		return this.world.partitionPairs((from, to) -> (from == one && to == two) || (from == two && to == one));
 	}
 
 	GossipNode node(GossipConfig.Builder config, @Nullable SeedProvider seeds) {

@@ -215,7 +215,7 @@ class StartAndStopTests {
 			this.hosts.run(Duration.ofMinutes(5));
 			assertThat(log.linesWith("cluster of one")).singleElement().asString().contains("WARN", firstSeed);
 		}
-		assertThat(warningsOf(node)).singleElement().asString().contains("No seed");
+		assertThat(warningsOf(node)).singleElement().asString().contains("could not join");
 		assertThat(node.diagnostics().status().isolated()).isTrue();
 		GossipNode late = startTheOnlySeed("seed");
 		seed.set(addressOf(late).toString());

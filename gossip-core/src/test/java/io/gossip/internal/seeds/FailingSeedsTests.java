@@ -111,7 +111,7 @@ class FailingSeedsTests {
 		Files.writeString(file, "good2:81");
 		assertThat(found()).containsExactly(SECOND);
 		Files.writeString(file, "");
-		assertThat(this.resolver.resolve()).matches(SeedResolver.Seeds::isNone);
+		assertThat(this.resolver.resolve()).matches(SeedResolver.Seeds::mayBeFirst);
 	}
 
 	@Test

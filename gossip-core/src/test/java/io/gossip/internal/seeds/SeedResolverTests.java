@@ -82,7 +82,14 @@ class SeedResolverTests {
 			.anyMatch((problem) -> problem.contains("'unknown' cannot be resolved"))
 			.anyMatch((problem) -> problem.contains("'one:x'"))
 			.anyMatch((problem) -> problem.contains("wildcard"));
-		assertThat(seeds.isNone()).isFalse();
+		assertThat(seeds.mayBeFirst()).isFalse();
+	}
+
+	@Test
+	void anOptionalSeedIsNoneToWaitForEvenIfItsNameIsGone() {
+		Seeds seeds = resolver(() -> List.of("optional:one:81", "optional:unknown")).resolve();
+		assertThat(seeds.addresses()).extracting(Address::toString).containsExactly("10.0.0.1:81");
+		assertThat(seeds.mayBeFirst()).isTrue();
 	}
 
 	@Test
@@ -105,9 +112,9 @@ class SeedResolverTests {
 		Path file = this.directory.resolve("seeds");
 		SeedResolver ofFile = resolver(() -> List.of("file:" + file));
 		assertThat(ofFile.resolve().problems()).containsExactly("'file:" + file + "' does not exist");
-		assertThat(ofFile.resolve().isNone()).isFalse();
+		assertThat(ofFile.resolve().mayBeFirst()).isFalse();
 		Files.writeString(file, "# nobody yet\n\n");
-		assertThat(ofFile.resolve()).matches(Seeds::isNone);
+		assertThat(ofFile.resolve()).matches(Seeds::mayBeFirst);
 		Files.writeString(file, "\n# the seeds\n  one:81 # the first\r\nsrv:_g._udp.one\n#many\n");
 		assertThat(ofFile.resolve().addresses()).extracting(Address::toString).containsExactly("10.0.0.1:81");
 		Files.writeString(file, "many");
@@ -144,21 +151,21 @@ class SeedResolverTests {
 		Seeds failed = resolver(() -> {
 			throw new IllegalStateException("planted");
 		}).resolve();
-		assertThat(failed.isNone()).isFalse();
+		assertThat(failed.mayBeFirst()).isFalse();
 		assertThat(failed.problems()).singleElement().asString().contains("planted");
-		assertThat(resolver(List::of).resolve().isNone()).isTrue();
+		assertThat(resolver(List::of).resolve().mayBeFirst()).isTrue();
 	}
 
 	@Test
 	void theOwnAddressesOfANodeAreRemovedFromItsSeeds() throws Exception {
 		OwnAddresses own = new OwnAddresses(InetAddress.getByName("0.0.0.0"), 81, Address.ofIpv4(0x0A000001, 82));
-		assertThat(resolved(List.of("127.0.1.1:81", "[::1]:81", "one:82", "127.0.0.1:81"), own).isNone()).isTrue();
+		assertThat(resolved(List.of("127.0.1.1:81", "[::1]:81", "one:82", "127.0.0.1:81"), own).mayBeFirst()).isTrue();
 		Seeds beside = resolved(List.of("127.0.1.1:81", "127.0.1.1:80"), own);
 		assertThat(beside.addresses()).extracting(Address::toString).containsExactly("127.0.1.1:80");
-		assertThat(beside.isNone()).isFalse();
+		assertThat(beside.mayBeFirst()).isFalse();
 		Seeds unknown = resolved(List.of("127.0.1.1:81", "unknown"), own);
 		assertThat(unknown.addresses()).isEmpty();
-		assertThat(unknown.isNone()).as("there is another seed, which does not resolve yet").isFalse();
+		assertThat(unknown.mayBeFirst()).as("there is another seed, which does not resolve yet").isFalse();
 	}
 
 	private static Seeds resolved(List<String> seeds, OwnAddresses own) {

@@ -30,7 +30,7 @@ class SeedSourceTests {
 	@CsvSource({ "srv:7946,srv,7946", "file:1,file,1", "srv,srv,7946", "2001:db8::1,2001:db8::1,7946",
 			"host:81,host,81", "[::1]:5,::1,5" })
 	void anythingElseIsAHostEvenIfItIsNamedSrvOrFile(String text, String host, int port) {
-		assertThat(SeedSource.parse(text)).isEqualTo(new SeedSource.Host(new SeedAddress(host, port)));
+		assertThat(SeedSource.parse(text)).isEqualTo(new SeedSource.Host(new SeedAddress(host, port), false));
 	}
 
 	@ParameterizedTest

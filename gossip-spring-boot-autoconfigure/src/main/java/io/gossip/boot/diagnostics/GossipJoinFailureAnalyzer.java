@@ -57,6 +57,9 @@ final class GossipJoinFailureAnalyzer extends AbstractFailureAnalyzer<GossipJoin
 		List<String> known = (this.environment != null)
 				? Binder.get(this.environment).bind("gossip.seeds", Bindable.listOf(String.class)).orElseGet(List::of)
 				: List.of();
+		if (Boolean.parseBoolean(property("gossip.jdbc-seeds.enabled", "false"))) {
+			return "from the table gossip_seeds";
+		}
 		return known.isEmpty() ? "defined by a bean" : String.join(", ", known);
 	}
 

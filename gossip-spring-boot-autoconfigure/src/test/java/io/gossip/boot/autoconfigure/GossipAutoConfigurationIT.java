@@ -231,7 +231,7 @@ class GossipAutoConfigurationIT {
 			this.runner.withUserConfiguration(bean)
 				.run((context) -> assertThat(context).getFailure()
 					.rootCause()
-					.hasMessageContainingAll("'security.key' is not set", "SeedProvider or a bean"));
+					.hasMessageContainingAll("'security.key' is not set", "SeedProvider, a bean or the database"));
 		}
 	}
 

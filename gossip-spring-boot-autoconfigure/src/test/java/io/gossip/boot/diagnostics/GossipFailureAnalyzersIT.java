@@ -182,7 +182,7 @@ class GossipFailureAnalyzersIT {
 		assertFailsToStart(Application.class, "--gossip.seeds=127.0.0.1:1", "--gossip.cluster=blue",
 				"--gossip.join.required=true", "--gossip.join.timeout=300ms");
 		assertThat(output).contains("APPLICATION FAILED TO START")
-			.contains("The gossip node could not join cluster 'blue'. No seed has answered within 300 ms")
+			.contains("The gossip node could not join cluster 'blue'. No attempt has succeeded within 300 ms")
 			.contains("Seeds: 127.0.0.1:1")
 			.contains("Check that the seeds run, that 'gossip.cluster' is 'blue' and 'gossip.security.key' the same");
 	}

@@ -1,7 +1,5 @@
 package io.gossip.internal.protocol.engine;
 
-import java.util.random.RandomGenerator;
-
 import io.gossip.MemberState;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
@@ -34,6 +32,7 @@ import io.gossip.internal.protocol.join.Healing;
 import io.gossip.internal.protocol.join.Isolation;
 import io.gossip.internal.protocol.join.JoinProtocol;
 import io.gossip.internal.protocol.join.LeaveProtocol;
+import io.gossip.internal.protocol.join.SeedSchedule;
 import io.gossip.internal.protocol.join.SnapshotServer;
 import io.gossip.internal.protocol.membership.Divergence;
 import io.gossip.internal.protocol.membership.MemberInterner;
@@ -46,6 +45,7 @@ import io.gossip.internal.protocol.membership.UnreachableZones;
 import io.gossip.internal.protocol.peer.RandomMembers;
 import io.gossip.internal.protocol.peer.RingNeighbours;
 import io.gossip.internal.protocol.probe.AddressCheck;
+import io.gossip.internal.protocol.probe.ConnectionChecks;
 import io.gossip.internal.protocol.probe.CrashWatch;
 import io.gossip.internal.protocol.probe.FailureDetector;
 import io.gossip.internal.protocol.probe.Heartbeats;
@@ -129,6 +129,8 @@ class EngineParts implements ProbeActions {
 
 	final PathChecks paths;
 
+	final ConnectionChecks connections;
+
 	final AddressCheck addressCheck;
 
 	final Sync sync;
@@ -167,6 +169,8 @@ class EngineParts implements ProbeActions {
 
 	final Healing healing;
 
+	final SeedSchedule seeds;
+
 	final Isolation isolation;
 
 	final Dissemination dissemination;
@@ -182,11 +186,10 @@ class EngineParts implements ProbeActions {
 	@SuppressWarnings("this-escape")
 	EngineParts(EngineSetup setup) {
 		GossipConfig config = setup.config();
-		RandomGenerator random = setup.random();
-		int zoneSequence = random.nextInt();
-		int probeSequence = random.nextInt();
-		int joinSequence = random.nextInt();
-		int refutationSequence = random.nextInt();
+		int zoneSequence = setup.random().nextInt();
+		int probeSequence = setup.random().nextInt();
+		int joinSequence = setup.random().nextInt();
+		int refutationSequence = setup.random().nextInt();
 		this.node = node(setup);
 		MembershipState membership = membership(setup);
 		this.table = membership.table();
@@ -194,7 +197,7 @@ class EngineParts implements ProbeActions {
 		this.divergence = new Divergence(config.get(Settings.PROBE_INTERVAL).toNanos());
 		this.unreachableZones = membership.zones();
 		this.suspicions = membership.suspicions();
-		RandomMembers randomMembers = new RandomMembers(this.table, this::isWorthTelling, random);
+		RandomMembers randomMembers = new RandomMembers(this.table, this::isWorthTelling, setup.random());
 		RingNeighbours rings = rings();
 		this.budgets = new ByteBudgets(config, setup.counters(), this.node.lifecycle());
 		PacketEncoder encoder = new PacketEncoder(setup.scratch(), this.node.clusterId());
@@ -216,6 +219,7 @@ class EngineParts implements ProbeActions {
 		this.helper = new ProbeHelper(this.node, this.table, this.detector, this.peers, this.outbox);
 		this.heartbeats = new Heartbeats(this.table, this.peers, ~refutationSequence);
 		this.paths = new PathChecks(this.node, this.table, this.tunnels, this.outbox, joinSequence);
+		this.connections = connections(membership, refutationSequence);
 		this.addressCheck = addressCheck(randomMembers, zoneSequence);
 		this.sync = new Sync(this.node, membership, this.budgets, this.outbox, setup.address());
 		this.syncs = syncs(randomMembers);
@@ -246,7 +250,8 @@ class EngineParts implements ProbeActions {
 		this.snapshots = snapshots(randomMembers);
 		this.leave = new LeaveProtocol(this.node, this.table, randomMembers, this.self, this.outbox);
 		this.move = new AddressChange(this.node, this.table, this.self, this.outbox, this.addressCheck);
-		this.healing = new Healing(this.node, membership, this.states, this.join, this.peers);
+		this.healing = new Healing(this.node, membership, this.states, this.peers);
+		this.seeds = new SeedSchedule(this.node, membership, this.join, this.peers);
 		this.isolation = new Isolation(this.node, membership, this.states, this.peers, this.detector);
 	}
 
@@ -258,6 +263,10 @@ class EngineParts implements ProbeActions {
 	private FailureDetector detector(RandomMembers randomMembers, RingNeighbours rings, int firstSequence) {
 		return new FailureDetector(this.node.config(), this.table, randomMembers, rings, this.health, this.roundTrips,
 				firstSequence, this, this.node.counters());
+	}
+
+	private ConnectionChecks connections(MembershipState membership, int sequence) {
+		return new ConnectionChecks(this.node, membership, this.outbox, this.detector, this, sequence);
 	}
 
 	private SelfClaims selfClaims() {
@@ -379,6 +388,7 @@ class EngineParts implements ProbeActions {
 		this.node.report(new Finding.Stalled(stallNanos));
 		this.detector.voidRounds();
 		this.zoneProbes.onStall();
+		this.snapshots.onStall(nowNanos, stallNanos);
 		this.stateClaims.extendSuspicions(stallNanos);
 	}
 

@@ -19,6 +19,7 @@ import io.gossip.diagnostics.Observations;
 import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.Finding;
+import io.gossip.internal.protocol.FoundSeeds;
 import io.gossip.internal.protocol.MemberMetadata;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
@@ -102,19 +103,26 @@ public final class GossipEngine {
 		this.roundsTimer = this.node.timer(Timer.Kind.PROBE_ROUNDS, parts.detector::onRoundsTimer);
 	}
 
-	/**
-	 * Starts the node. If it has started already, this only replaces its seeds.
-	 * @param nowNanos the current time
-	 * @param seeds the addresses at which to look for the cluster, empty for the first
-	 * node
-	 */
+	/** Like {@link #onSeeds}, for fixed addresses. The first node has none. */
 	public void join(long nowNanos, List<Address> seeds) {
+		onSeeds(nowNanos, FoundSeeds.of(seeds, self().address()));
+	}
+
+	/**
+	 * Handles the result of a lookup of the seeds. The first one starts the node, and the
+	 * engine asks for all others through its effects.
+	 */
+	public void onSeeds(long nowNanos, FoundSeeds found) {
 		try (Step unused = enter(nowNanos)) {
-			this.parts.join.seeds(nowNanos, seeds);
 			if (this.node.phase() == NodePhase.STOPPED) {
 				this.parts.self.enter(nowNanos);
+				this.parts.seeds.begin(nowNanos);
+				this.parts.seeds.onFound(nowNanos, found);
 				this.parts.join.begin(nowNanos);
 				startTimers(nowNanos);
+			}
+			else if (this.node.lifecycle().isTakingPart()) {
+				this.parts.seeds.onFound(nowNanos, found);
 			}
 		}
 	}
@@ -141,9 +149,12 @@ public final class GossipEngine {
 				throw new IllegalStateException("the node has started already");
 			}
 			// No member counts as just started, because the cluster is an hour old.
-			this.parts.self.enter(nowNanos - Duration.ofHours(1).toNanos());
+			long startedNanos = nowNanos - Duration.ofHours(1).toNanos();
+			this.parts.self.enter(startedNanos);
 			this.parts.states.adoptAll(nowNanos, members);
-			this.parts.join.skip(seeds);
+			this.parts.join.skip();
+			this.parts.seeds.begin(startedNanos);
+			this.parts.seeds.onFound(nowNanos, FoundSeeds.of(seeds, self().address()));
 			startTimers(nowNanos);
 		}
 	}
@@ -237,6 +248,7 @@ public final class GossipEngine {
 			this.parts.crashes.onConnectionEnded(nowNanos, to, why);
 			this.parts.detector.onConnectionFailed(nowNanos, to, why);
 			this.parts.healing.onUnreachable(to, why);
+			this.parts.connections.onFailure(nowNanos, to, why);
 			if (why == UnreachableReason.REFUSED) {
 				this.parts.isolation.onViewChanged(nowNanos);
 				this.parts.duplicate.onRefused(nowNanos, to);
@@ -345,17 +357,6 @@ public final class GossipEngine {
 					outbox.sendFrame(receiver.address(), TrafficClass.RUMOR);
 				}
 			}
-		}
-	}
-
-	/**
-	 * Replaces the seeds by ones that have just been looked up, and pings those at which
-	 * no member is known. After the first call, the engine pings seeds only here.
-	 */
-	public void confirmSeeds(long nowNanos, List<Address> seeds) {
-		try (Step unused = enter(nowNanos)) {
-			this.parts.join.seeds(nowNanos, seeds);
-			this.parts.healing.onSeedsConfirmed();
 		}
 	}
 
@@ -525,6 +526,16 @@ public final class GossipEngine {
 		return this.node.lifecycle().isTakingPart() && this.parts.isolation.isIsolated();
 	}
 
+	/** Returns whether this node has received the members and values of another. */
+	public boolean hasSnapshot() {
+		return this.parts.join.hasSnapshot();
+	}
+
+	/** Returns whether an attempt to join has failed at every known address. */
+	public boolean hasTriedAllSeeds() {
+		return this.parts.join.hasTriedAll();
+	}
+
 	/** Returns the number of attempts to join since the last success. */
 	public int joinAttempts() {
 		return this.parts.join.attempts();
@@ -576,13 +587,14 @@ public final class GossipEngine {
 			this.parts.crashes.onViewChanged(nowNanos);
 			this.authentications.onViewChanged(nowNanos);
 			this.parts.isolation.onViewChanged(nowNanos);
+			this.parts.seeds.onViewChanged(nowNanos);
 			this.lastViewHash = hash;
 		}
 		// Once this node has joined and knows other members, skip what only a join needs.
 		boolean isSettled = this.node.phase() == NodePhase.JOINED && this.table.sizeIn() > 1;
 		if (!isSettled && this.node.lifecycle().isActive()) {
 			if (this.parts.join.completeIfSettled(nowNanos, this.parts.duplicate.isChecking())) {
-				this.parts.healing.onJoined(nowNanos);
+				this.parts.seeds.onJoined(nowNanos);
 				this.parts.syncs.lookCloser(nowNanos);
 			}
 			this.parts.join.resumeIfNeeded(nowNanos);

@@ -113,6 +113,7 @@ final class InboundRouter implements MessageHandler {
 		}
 		if (reason == null && overConnection) {
 			this.authentications.onFrame(header.sender(), header.startId());
+			this.parts.connections.onFrame(source, header.sender());
 		}
 		this.decoder.release();
 	}
@@ -327,13 +328,18 @@ final class InboundRouter implements MessageHandler {
 
 	@Override
 	public void onEcho(PacketHeader header, int sequence, boolean isAnswer) {
-		if (this.packet.isDuplicate || !this.packet.takes(MessageType.ECHO)) {
+		if (this.packet.isIgnored() || !this.packet.takes(MessageType.ECHO)) {
 			return;
 		}
 		if (!isAnswer) {
 			this.parts.paths.answer(this.packet.from, this.packet.isFrame, header.sender(), sequence);
 		}
-		else if (!this.parts.paths.onAnswer(this.packet.nowNanos, this.packet.isFrame, header.sender(), sequence)) {
+		else if (this.packet.isFrame && this.parts.join.onEcho(this.packet.nowNanos, this.packet.from, sequence)) {
+			// The snapshot will bring the record of the seed, so do not ask for it.
+			this.packet.isVoid = true;
+		}
+		else if (!(this.packet.isFrame && this.parts.connections.onAnswer(header.sender(), sequence))
+				&& !this.parts.paths.onAnswer(this.packet.nowNanos, this.packet.isFrame, header.sender(), sequence)) {
 			this.parts.addressCheck.onCall(this.packet.nowNanos, this.packet.isFrame, header.sender(), sequence);
 		}
 	}
@@ -372,6 +378,7 @@ final class InboundRouter implements MessageHandler {
 		int slot = this.table.slotOf(target);
 		if (slot != MembershipTable.NO_SLOT) {
 			this.table.silent().onRumorOfLife(slot);
+			this.parts.connections.onRelayedAck(this.packet.nowNanos, target);
 		}
 		if (!this.packet.isDuplicate
 				&& !this.parts.detector.onRelayedAck(this.packet.nowNanos, sequence, header.sender(), target)) {

@@ -1,13 +1,12 @@
 package io.gossip.internal.protocol.join;
 
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.random.RandomGenerator;
 
 import io.gossip.Address;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
-import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
@@ -20,15 +19,10 @@ import io.gossip.internal.protocol.send.PeerExchange;
 
 /**
  * Finds lost members again, for example after a partition. At regular intervals, this
- * node pings failed members, and seeds that are not the address of a live member. It
- * never stops doing so. The attempts also reveal that a silent member has ended later.
+ * node pings failed members, and it never stops doing so. The attempts also reveal that a
+ * silent member has ended later. {@link SeedSchedule} does the same for seeds.
  */
 public final class Healing {
-
-	/**
-	 * The maximum delay from the join to the first ping of a seed that is not a member.
-	 */
-	private static final long SEEDS_NANOS = 250_000_000L;
 
 	/**
 	 * In an interval, about this many members open connections to a recently failed
@@ -44,8 +38,6 @@ public final class Healing {
 
 	private final MemberStates states;
 
-	private final JoinProtocol join;
-
 	private final PeerExchange peers;
 
 	private final Timer timer;
@@ -58,15 +50,11 @@ public final class Healing {
 	 */
 	private final Map<NodeId, Boolean> unrefused = new TreeMap<>();
 
-	private boolean isDriverConfirmingSeeds;
-
-	public Healing(NodeContext node, MembershipState membership, MemberStates states, JoinProtocol join,
-			PeerExchange peers) {
+	public Healing(NodeContext node, MembershipState membership, MemberStates states, PeerExchange peers) {
 		this.node = node;
 		this.table = membership.table();
 		this.times = membership.times();
 		this.states = states;
-		this.join = join;
 		this.peers = peers;
 		this.timer = node.timer(Timer.Kind.HEAL, this::onTimer);
 		this.intervalNanos = node.config().get(AdvancedSettings.HEALING_INTERVAL).toNanos();
@@ -75,25 +63,6 @@ public final class Healing {
 	/** Schedules the next pings. */
 	public void begin(long nowNanos) {
 		this.timer.arm(nowNanos + this.node.jitter(this.intervalNanos));
-	}
-
-	/**
-	 * Schedules an early ping if some seed is not the address of a live member. If seeds
-	 * start together, they may first form several clusters. The ping unites them.
-	 */
-	public void onJoined(long nowNanos) {
-		if (!this.join.strangersAmongSeeds().isEmpty()) {
-			this.timer.armBy(nowNanos + this.node.jitter(SEEDS_NANOS));
-		}
-	}
-
-	/**
-	 * Pings seeds that the driver has just looked up. From then on, the timer no longer
-	 * pings them, because their addresses may have gone to another cluster meanwhile.
-	 */
-	public void onSeedsConfirmed() {
-		this.isDriverConfirmingSeeds = true;
-		pingSeeds();
 	}
 
 	/**
@@ -127,28 +96,18 @@ public final class Healing {
 		if (this.table.count(MemberState.FAILED) > 0) {
 			this.peers.askToRefute(nowNanos,
 					this.table.findFrom(this.node.random().nextInt(this.table.slots()), this::hasFailed));
-			if (isSeeker()) {
+			if (isSeeker(this.table, this.node.random())) {
 				int slot = recentlyFailed(nowNanos);
 				this.unrefused.merge(this.table.member(slot).id(), false, (earlier, now) -> true);
 				this.peers.askToRefuteOnNewConnection(slot);
 			}
 		}
-		if (!this.isDriverConfirmingSeeds) {
-			pingSeeds();
-		}
 		begin(nowNanos);
 	}
 
-	private void pingSeeds() {
-		List<Address> strangers = (this.node.phase() == NodePhase.JOINED) ? this.join.strangersAmongSeeds() : List.of();
-		int count = (strangers.size() <= 1 || isSeeker()) ? strangers.size() : 1;
-		for (int i = 0; i < count; i++) {
-			this.peers.pingSeed(strangers.get(i));
-		}
-	}
-
-	private boolean isSeeker() {
-		return this.table.sizeIn() <= SEEKERS || this.node.random().nextInt(this.table.sizeIn()) < SEEKERS;
+	/** Draws whether this node is among the {@link #SEEKERS} this time. */
+	static boolean isSeeker(MembershipTable table, RandomGenerator random) {
+		return table.sizeIn() <= SEEKERS || random.nextInt(table.sizeIn()) < SEEKERS;
 	}
 
 	/**

@@ -2,6 +2,7 @@ package io.gossip.internal.protocol.join;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 import io.gossip.Address;
 import io.gossip.NodePhase;
@@ -9,7 +10,9 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.internal.counters.Counter;
 import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.Finding;
+import io.gossip.internal.protocol.FoundSeeds;
 import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.SeedOutcome;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.claim.SelfRecord;
@@ -22,16 +25,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Joins the cluster. This node asks a seed, which is a configured address, for the
- * records of all members. If the seed is silent, this node asks another seed. If the seed
- * is busy, this node asks members that the seed names. Attempts repeat with growing
- * pauses. If this node loses all other members later, it joins again.
+ * records of all members (a snapshot). As long as no seed shows that it runs, this node
+ * asks more and more of them at once. If a seed is busy, this node asks members that the
+ * seed names. Attempts repeat with growing pauses. If this node loses all other members
+ * later, it joins again.
  */
 public final class JoinProtocol {
 
-	/**
-	 * An attempt has the time to ask this many seeds that stay silent. Seeds that refuse
-	 * the connection take no time, so it may ask more of those.
-	 */
+	/** The time between two batches of seeds, each twice as large as the last. */
+	private static final long BATCH_NANOS = 200_000_000L;
+
+	/** Larger batches to dead hosts would use up the default number of connections. */
+	private static final int BATCH_MAX = 16;
+
+	/** A seed that runs has the attempt timeout divided by this, before the next one. */
 	private static final int SEEDS_PER_ATTEMPT = 3;
 
 	/** An attempt ends after this many attempt timeouts, even if peers keep answering. */
@@ -82,7 +89,11 @@ public final class JoinProtocol {
 	/** When the current attempt fails in any case. */
 	private long attemptEndNanos;
 
-	private int seedsAsked;
+	/** The number of seeds to ask next, or 0 if one has just shown that it runs. */
+	private int batch;
+
+	/** See {@link FoundSeeds#mayBeFirst()}. */
+	private boolean mayBeFirst;
 
 	/** How often a peer was busy in the current attempt. */
 	private int timesBusy;
@@ -93,7 +104,10 @@ public final class JoinProtocol {
 
 	private int attempts;
 
-	private boolean answered;
+	/** Whether the last attempt has failed although other members were known. */
+	private boolean hasFailedInCompany;
+
+	private Origin origin = Origin.NONE;
 
 	/** The shares (parts) of the member table that are still missing. */
 	private final MissingSnapshotParts shares = new MissingSnapshotParts();
@@ -113,51 +127,82 @@ public final class JoinProtocol {
 	}
 
 	/**
-	 * Replaces the seeds. This node itself does not count as one. If it is alone, it asks
-	 * new seeds without waiting for the end of its backoff.
+	 * Replaces the seeds. If this node is alone, it asks new ones without waiting for the
+	 * end of its backoff.
 	 */
-	public void seeds(long nowNanos, List<Address> fresh) {
-		boolean hasNew = this.seeds.set(fresh, this.self.member().address());
-		if (hasNew && needsSeed() && this.timer.isArmed()) {
-			this.seedsAsked = 0;
+	void seeds(long nowNanos, List<Address> fresh, boolean mayFound) {
+		boolean hasNew = this.seeds.set(fresh);
+		this.mayBeFirst = mayFound;
+		if ((hasNew || (mayFound && fresh.isEmpty())) && this.table.sizeIn() <= 1 && this.timer.isArmed()) {
+			extend(nowNanos);
 			this.timer.armBy(nowNanos);
 		}
 	}
 
+	/** Drops the addresses of the seeds until the next lookup. */
+	void forgetSeeds() {
+		this.seeds.set(List.of());
+	}
+
 	/** Ends the pause between two attempts, if this node is still waiting for a seed. */
 	public void retry(long nowNanos) {
-		if (this.node.phase() == NodePhase.JOINING && !this.waiting && !this.answered) {
+		if (this.node.phase() == NodePhase.JOINING && !this.waiting && isUnjoined()) {
 			this.timer.armBy(nowNanos);
 		}
 	}
 
 	/** Starts to join. Without seeds, this node is a cluster of its own. */
 	public void begin(long nowNanos) {
-		this.node.lifecycle().start(!this.seeds.isEmpty());
-		if (!this.seeds.isEmpty()) {
+		boolean isFirst = this.mayBeFirst && this.seeds.isEmpty();
+		this.node.lifecycle().start(!isFirst);
+		if (isFirst) {
+			this.origin = Origin.FOUNDER;
+		}
+		else {
 			this.timer.arm(nowNanos);
 		}
 	}
 
-	/**
-	 * Makes a simulated node a member without asking the seeds. A later join uses them.
-	 */
-	public void skip(List<Address> fresh) {
-		this.seeds.set(fresh, this.self.member().address());
-		this.answered = true;
+	/** Makes a simulated node a member without asking the seeds. */
+	public void skip() {
+		this.origin = Origin.SNAPSHOT;
 		this.node.lifecycle().start(false);
+	}
+
+	public boolean hasSnapshot() {
+		return this.origin == Origin.SNAPSHOT;
+	}
+
+	/** Returns whether this node has neither got a snapshot nor founded the cluster. */
+	private boolean isUnjoined() {
+		return this.origin == Origin.NONE;
+	}
+
+	/**
+	 * Even a founder needs a snapshot once it meets others, who may be the older ones.
+	 */
+	private boolean needsSnapshot() {
+		return isUnjoined() || (!hasSnapshot() && this.table.sizeIn() > 1);
+	}
+
+	/**
+	 * Returns whether an attempt has failed at every seed. If this node knows members,
+	 * further seeds are unlikely to do better than these.
+	 */
+	public boolean hasTriedAll() {
+		return (this.table.sizeIn() <= 1) ? this.seeds.areAllTried()
+				: this.hasFailedInCompany || this.seeds.stalled() >= SEEDS_PER_ATTEMPT;
 	}
 
 	/** Begins, continues or ends an attempt. Does nothing if the join is complete. */
 	private void onTimer(long nowNanos) {
-		boolean isComplete = !needsSeed() && !this.shares.isAny() && !this.wantsWhole;
+		boolean isComplete = !needsSeed() && !needsSnapshot() && !this.shares.isAny() && !this.wantsWhole;
 		if (!this.node.lifecycle().isTakingPart() || (this.node.phase() == NodePhase.JOINED && isComplete)) {
 			this.attempts = 0;
 			stop();
 		}
-		else if (this.seeds.isEmpty()) {
-			// There are no seeds any more, so this node is a cluster of its own.
-			onAnswered();
+		else if (this.seeds.isEmpty() && mayFound()) {
+			end(Origin.FOUNDER);
 		}
 		else if (!this.waiting) {
 			beginAttempt(nowNanos);
@@ -177,6 +222,10 @@ public final class JoinProtocol {
 		}
 	}
 
+	private boolean mayFound() {
+		return this.mayBeFirst && isUnjoined() && this.table.sizeIn() <= 1;
+	}
+
 	private void stop() {
 		this.waiting = false;
 		this.wantsWhole = false;
@@ -186,10 +235,11 @@ public final class JoinProtocol {
 	private void beginAttempt(long nowNanos) {
 		this.attempts++;
 		expectAnswers(nowNanos);
-		this.seeds.shuffle(this.node.random());
-		this.seedsAsked = 0;
+		this.seeds.begin();
+		this.batch = 1;
 		this.timesBusy = 0;
-		int slot = (this.attempts > 1) ? this.randomMembers.random() : MembershipTable.NO_SLOT;
+		int slot = (this.attempts > 1 || this.node.phase() == NodePhase.JOINED) ? this.randomMembers.random()
+				: MembershipTable.NO_SLOT;
 		if (slot != MembershipTable.NO_SLOT) {
 			// The seeds may be gone for good, so ask a known member as well.
 			ask(nowNanos, this.table.member(slot).address(), true, wanted());
@@ -199,6 +249,8 @@ public final class JoinProtocol {
 
 	private void expectAnswers(long nowNanos) {
 		this.waiting = true;
+		this.batch = 0;
+		this.seeds.skipRest();
 		this.asked.clear();
 		this.referrals.clear();
 		this.attemptEndNanos = nowNanos + TIMEOUTS_PER_ATTEMPT * timeoutNanos();
@@ -224,19 +276,52 @@ public final class JoinProtocol {
 			ask(nowNanos, this.referrals.remove(this.node.random().nextInt(this.referrals.size())), true, wanted());
 			nextNanos = nowNanos + MissingSnapshotParts.PATIENCE_NANOS;
 		}
-		else if (this.seedsAsked < this.seeds.size()) {
-			Address seed = this.seeds.next();
-			if (this.timesBusy == 0 && !this.asked.contains(seed)) {
-				// Behind a virtual address, only a new connection can reach another
-				// member.
-				this.node.effects().disconnect(seed);
+		else if (this.seeds.hasUnasked()) {
+			for (int left = Math.max(this.batch, 1); left > 0 && this.seeds.hasUnasked(); left--) {
+				askSeed(nowNanos);
 			}
-			ask(nowNanos, seed, false, wanted());
-			this.seedsAsked++;
-			nextNanos = nowNanos + timeoutNanos() / SEEDS_PER_ATTEMPT;
+			boolean isSearching = this.timesBusy == 0;
+			this.batch = isSearching ? Math.min(2 * Math.max(this.batch, 1), BATCH_MAX) : 0;
+			nextNanos = nowNanos
+					+ Math.min(timeoutNanos() / SEEDS_PER_ATTEMPT, isSearching ? BATCH_NANOS : Long.MAX_VALUE);
 		}
 		this.timer.arm(this.deadlineNanos);
 		this.timer.armBy(nextNanos);
+	}
+
+	/**
+	 * A snapshot may have to wait in the queue of the seed. The request therefore comes
+	 * with an echo, whose prompt answer keeps this node from asking all other seeds too.
+	 */
+	private void askSeed(long nowNanos) {
+		Address seed = this.seeds.takeUnasked(this.node.random());
+		boolean isSearching = this.timesBusy == 0;
+		if (isSearching && !this.asked.contains(seed)) {
+			// Behind a virtual address, only a new connection can reach another member.
+			this.node.effects().disconnect(seed);
+		}
+		PacketEncoder packet = beginRequest(nowNanos, seed, false, wanted());
+		if (isSearching) {
+			packet.echo(~this.sequence, false);
+			extend(nowNanos);
+		}
+		this.outbox.sendFrame(seed, TrafficClass.BULK);
+	}
+
+	/**
+	 * Handles the answer to an echo, and returns whether it came with a request to join.
+	 */
+	public boolean onEcho(long nowNanos, Address from, int answered) {
+		boolean isOwn = answered == ~this.sequence;
+		if (isOwn && isAsking(from)) {
+			this.seeds.onOutcome(from, SeedOutcome.STALLED);
+			if (this.batch > 0 && !this.shares.isAny()) {
+				this.batch = 0;
+				this.timer.arm(this.deadlineNanos);
+				this.timer.armBy(nowNanos + timeoutNanos() / SEEDS_PER_ATTEMPT);
+			}
+		}
+		return isOwn;
 	}
 
 	private SnapshotShare wanted() {
@@ -280,16 +365,28 @@ public final class JoinProtocol {
 			onShareRefused(nowNanos, to);
 			return;
 		}
-		if (!this.asked.remove(to) || !this.asked.isEmpty()) {
+		if (!this.asked.remove(to)) {
 			return;
 		}
-		boolean isCrowded = why == UnreachableReason.BROKEN || why == UnreachableReason.CLOSED
-				|| why == UnreachableReason.OVERLOAD;
-		if (isCrowded && this.timesBusy < BUSY_MAX) {
-			// The peer seems to run, but it or this node has too many open connections.
-			onBusy(nowNanos, to);
+		SeedOutcome outcome = SeedOutcome.of(why);
+		this.seeds.onOutcome(to, outcome);
+		if (this.batch > 0 && this.seeds.hasUnasked()) {
+			askSeed(nowNanos);
 		}
-		else if (this.referrals.isEmpty() && this.seedsAsked >= this.seeds.size()) {
+		else if (this.asked.isEmpty()) {
+			onAllFailed(nowNanos, outcome == SeedOutcome.CLOSED || outcome == SeedOutcome.NOT_ASKED);
+		}
+	}
+
+	/**
+	 * @param isCrowded whether the last peer seems to run, but it or this node has too
+	 * many open connections
+	 */
+	private void onAllFailed(long nowNanos, boolean isCrowded) {
+		if (isCrowded && this.timesBusy < BUSY_MAX) {
+			askAgainSoon(nowNanos);
+		}
+		else if (this.referrals.isEmpty() && !this.seeds.hasUnasked()) {
 			giveUp(nowNanos);
 		}
 		else {
@@ -312,10 +409,16 @@ public final class JoinProtocol {
 			return;
 		}
 		this.asked.remove(by);
+		this.seeds.onOutcome(by, SeedOutcome.BUSY);
+		askAgainSoon(nowNanos);
+	}
+
+	private void askAgainSoon(long nowNanos) {
 		this.timesBusy++;
+		this.batch = 0;
 		extend(nowNanos);
 		// If all named members are busy too, ask the seeds again.
-		this.seedsAsked = 0;
+		this.seeds.askAgain();
 		// Half of the pause is random, so that joiners do not all return at once.
 		this.timer.arm(nowNanos + (long) ((1 + this.node.random().nextDouble()) * BUSY_PAUSE_NANOS / 2));
 	}
@@ -343,7 +446,7 @@ public final class JoinProtocol {
 	public void onSnapshot(long nowNanos, SnapshotShare share, boolean isLast) {
 		if (!share.isPart()) {
 			if (isLast) {
-				onAnswered();
+				end(Origin.SNAPSHOT);
 			}
 			else if (!this.shares.isAny()) {
 				onProgress(nowNanos);
@@ -352,7 +455,7 @@ public final class JoinProtocol {
 		else if (this.node.lifecycle().isTakingPart() && this.waiting && !this.wantsWhole) {
 			boolean isOneMore = this.shares.onTold(nowNanos, share, isLast);
 			if (!this.shares.isAny()) {
-				onAnswered();
+				end(Origin.SNAPSHOT);
 				return;
 			}
 			if (isOneMore) {
@@ -366,24 +469,31 @@ public final class JoinProtocol {
 	/** Extends the attempt, and asks no other peer while this one is answering. */
 	private void onProgress(long nowNanos) {
 		if (this.waiting) {
+			this.batch = 0;
 			extend(nowNanos);
 			this.timer.arm(this.deadlineNanos);
 		}
 	}
 
 	private void giveUp(long nowNanos) {
-		if (this.node.phase() == NodePhase.JOINED && !needsSeed()) {
+		if (this.node.phase() == NodePhase.JOINED && !needsSeed() && !needsSnapshot()) {
 			// This node is a member, and only lacks a part of another snapshot. Syncs
 			// bring the rest.
 			stop();
 			return;
 		}
+		Map<Address, SeedOutcome> outcomes = this.seeds.end();
+		if (mayFound() && this.seeds.areAllTried() && outcomes.values().stream().noneMatch(SeedOutcome::isAnswer)) {
+			end(Origin.FOUNDER);
+			return;
+		}
+		this.hasFailedInCompany = this.table.sizeIn() > 1;
 		this.waiting = false;
 		this.wantsWhole = this.shares.isAny();
 		this.shares.clear();
 		this.timer.arm(nowNanos + retryDelayNanos());
 		this.node.count(Counter.JOIN_ATTEMPTS);
-		this.node.report(new Finding.JoinFailed());
+		this.node.report(new Finding.JoinFailed(outcomes));
 	}
 
 	/**
@@ -403,6 +513,11 @@ public final class JoinProtocol {
 	}
 
 	private void ask(long nowNanos, Address whom, boolean isReferred, SnapshotShare share) {
+		beginRequest(nowNanos, whom, isReferred, share);
+		this.outbox.sendFrame(whom, TrafficClass.BULK);
+	}
+
+	private PacketEncoder beginRequest(long nowNanos, Address whom, boolean isReferred, SnapshotShare share) {
 		if (this.waiting && !share.isPart()) {
 			this.asked.add(whom);
 		}
@@ -412,13 +527,13 @@ public final class JoinProtocol {
 		packet.viewHash(this.table.viewHash());
 		packet.join(this.sequence, isReferred, this.table.sizeIn(), share);
 		this.outbox.record(nowNanos, MembershipTable.SELF);
-		this.outbox.sendFrame(whom, TrafficClass.BULK);
+		return packet;
 	}
 
 	private long retryDelayNanos() {
 		long initial = this.node.config().get(AdvancedSettings.JOIN_INITIAL_RETRY_INTERVAL).toNanos();
 		long max = this.node.config().get(AdvancedSettings.JOIN_MAX_RETRY_INTERVAL).toNanos();
-		int doublings = Math.min(this.attempts - 1, 30);
+		int doublings = Math.min(Math.max(this.attempts - 1, 0), 30);
 		long delay = (initial > (max >> doublings)) ? max : initial << doublings;
 		return this.node.jitter(delay);
 	}
@@ -428,8 +543,8 @@ public final class JoinProtocol {
 		return answeredSequence == this.sequence;
 	}
 
-	private void onAnswered() {
-		this.answered = true;
+	private void end(Origin newOrigin) {
+		this.origin = newOrigin;
 		stop();
 		if (this.node.phase() == NodePhase.JOINING) {
 			// The join may still wait for the check that no other process has this node's
@@ -444,7 +559,7 @@ public final class JoinProtocol {
 	 * @return whether this node has just become a member
 	 */
 	public boolean completeIfSettled(long nowNanos, boolean isCheckingDuplicate) {
-		if (this.node.phase() != NodePhase.JOINING || !this.answered || isCheckingDuplicate) {
+		if (this.node.phase() != NodePhase.JOINING || isUnjoined() || isCheckingDuplicate) {
 			return false;
 		}
 		this.node.lifecycle().joined(nowNanos);
@@ -457,14 +572,14 @@ public final class JoinProtocol {
 
 	/** Makes this node a member without an answer. The attempts to join continue. */
 	public void proceedAlone(long nowNanos) {
-		if (this.node.phase() == NodePhase.JOINING && !this.answered) {
+		if (this.node.phase() == NodePhase.JOINING && isUnjoined()) {
 			this.node.lifecycle().joined(nowNanos);
 		}
 	}
 
 	/** Asks a random member for a snapshot, if this member has never received one. */
 	public void catchUp(long nowNanos) {
-		boolean isNeeded = this.node.phase() == NodePhase.JOINED && !this.answered;
+		boolean isNeeded = this.node.phase() == NodePhase.JOINED && !hasSnapshot();
 		int slot = isNeeded ? this.randomMembers.random() : MembershipTable.NO_SLOT;
 		if (slot != MembershipTable.NO_SLOT) {
 			expectAnswers(nowNanos);
@@ -477,7 +592,7 @@ public final class JoinProtocol {
 	public void resumeIfNeeded(long nowNanos) {
 		boolean inCompany = this.table.sizeIn() > 1;
 		if (this.node.phase() == NodePhase.JOINING && inCompany && !this.wasInCompany && !this.waiting
-				&& !this.answered) {
+				&& isUnjoined()) {
 			// This node has learned of a member since the last attempt, so seeds may run.
 			this.timer.arm(nowNanos);
 		}
@@ -489,21 +604,29 @@ public final class JoinProtocol {
 
 	/** Returns whether there are seeds, but no other live member is known. */
 	private boolean needsSeed() {
-		return !this.seeds.isEmpty() && this.table.sizeIn() <= 1;
+		return !this.mayBeFirst && this.table.sizeIn() <= 1;
 	}
 
 	public int attempts() {
 		return this.attempts;
 	}
 
-	/**
-	 * Returns some random seeds that are neither the address of a live member nor sending
-	 * a snapshot.
-	 */
-	List<Address> strangersAmongSeeds() {
-		List<Address> strangers = this.seeds.strangers(this.table, this.node.random());
-		boolean isReceiving = this.waiting && this.table.sizeIn() > 1;
-		return isReceiving ? strangers.stream().filter((seed) -> !this.asked.contains(seed)).toList() : strangers;
+	/** Returns whether a seed may be sending a snapshot, which a ping would cut off. */
+	boolean isReceivingFrom(Address seed) {
+		return isAsking(seed) && this.table.sizeIn() > 1;
+	}
+
+	/** Where the members and values of this node have come from. */
+	private enum Origin {
+
+		/** It is still waiting for them, even if it works alone meanwhile. */
+		NONE,
+
+		/** It has had no seed to wait for. */
+		FOUNDER,
+
+		SNAPSHOT
+
 	}
 
 }

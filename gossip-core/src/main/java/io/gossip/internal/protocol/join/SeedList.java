@@ -1,80 +1,99 @@
 package io.gossip.internal.protocol.join;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 import io.gossip.Address;
+import io.gossip.internal.protocol.SeedOutcome;
 import io.gossip.internal.protocol.membership.MembershipTable;
 
 /**
- * The seeds of a node, which are the addresses at which it looks for the cluster. The
- * list also knows which seed to ask next.
+ * The addresses at which a node looks for the cluster: which of them the current attempt
+ * still has to ask, and what became of the requests to the others.
  */
 final class SeedList {
 
-	/**
-	 * The maximum number of seeds that one call of {@link #strangers} compares with the
-	 * members. Each comparison reads the whole member table.
-	 */
-	private static final int STRANGERS_LOOKED_FOR = 8;
-
 	private List<Address> seeds = List.of();
 
-	private int next;
+	private final List<Address> unasked = new ArrayList<>(0);
 
-	/**
-	 * Replaces the seeds, and returns whether any of them is new.
-	 * @param own the address of this node, which is never one of its seeds
-	 */
-	boolean set(List<Address> fresh, Address own) {
-		List<Address> known = this.seeds;
-		this.seeds = fresh.stream().filter((seed) -> !seed.equals(own)).distinct().toList();
-		return !known.containsAll(this.seeds);
+	/** The outcomes of the current attempt, as far as they are known. */
+	private final Map<Address, SeedOutcome> current = new TreeMap<>(MembershipTable.BY_ADDRESS);
+
+	/** The latest outcomes of attempts that are over. */
+	private final SortedMap<Address, SeedOutcome> settled = new TreeMap<>(MembershipTable.BY_ADDRESS);
+
+	/** Replaces the seeds, and returns whether any of them is new. */
+	boolean set(List<Address> fresh) {
+		if (fresh.equals(this.seeds)) {
+			return false;
+		}
+		List<Address> added = fresh.stream().filter((seed) -> !this.seeds.contains(seed)).toList();
+		this.seeds = fresh;
+		this.unasked.retainAll(fresh);
+		this.unasked.addAll(added);
+		this.settled.keySet().retainAll(fresh);
+		return !added.isEmpty();
 	}
 
 	boolean isEmpty() {
 		return this.seeds.isEmpty();
 	}
 
-	int size() {
-		return this.seeds.size();
+	/** Begins an attempt. */
+	void begin() {
+		this.current.clear();
+		askAgain();
 	}
 
-	/**
-	 * Chooses a random seed as the next one, so that joiners do not all ask the same
-	 * seed.
-	 */
-	void shuffle(RandomGenerator random) {
-		this.next = random.nextInt(size());
+	/** Lets the current attempt ask all seeds once more. */
+	void askAgain() {
+		this.unasked.clear();
+		this.unasked.addAll(this.seeds);
 	}
 
-	/** Returns the next seed. After the last seed, it continues with the first one. */
-	Address next() {
-		return this.seeds.get(this.next++ % size());
+	/** Asks no further seed until the next attempt begins. */
+	void skipRest() {
+		this.unasked.clear();
 	}
 
-	/** Returns those of a few random seeds that are not the address of a live member. */
-	List<Address> strangers(MembershipTable table, RandomGenerator random) {
-		int start = isEmpty() ? 0 : random.nextInt(size());
-		// In an idle cluster there are none, and then nothing is allocated.
-		List<Address> found = List.of();
-		for (int i = 0; i < Math.min(size(), STRANGERS_LOOKED_FOR); i++) {
-			Address seed = this.seeds.get((start + i) % size());
-			if (!isMember(table, seed)) {
-				found = found.isEmpty() ? new ArrayList<>() : found;
-				found.add(seed);
-			}
-		}
-		return found;
+	boolean hasUnasked() {
+		return !this.unasked.isEmpty();
 	}
 
-	private static boolean isMember(MembershipTable table, Address address) {
-		boolean isFound = false;
-		for (int slot = 0; slot < table.slots() && !isFound; slot++) {
-			isFound = table.isIn(slot) && table.member(slot).address().equals(address);
-		}
-		return isFound;
+	/** Returns a random seed, so that joiners do not all ask the same one. */
+	Address takeUnasked(RandomGenerator random) {
+		Address seed = this.unasked.remove(random.nextInt(this.unasked.size()));
+		this.current.putIfAbsent(seed, SeedOutcome.SILENT);
+		return seed;
+	}
+
+	/** Records news of a request. A later failure does not hide that the seed runs. */
+	void onOutcome(Address peer, SeedOutcome outcome) {
+		this.current.computeIfPresent(peer,
+				(seed, known) -> (known.isAnswer() && !outcome.isAnswer()) ? known : outcome);
+	}
+
+	/** Ends an attempt, and returns the latest outcome of each seed that has one. */
+	Map<Address, SeedOutcome> end() {
+		this.settled.putAll(this.current);
+		this.settled.keySet().retainAll(this.seeds);
+		return Collections.unmodifiableMap(new TreeMap<>(this.settled));
+	}
+
+	/** Returns how many seeds of the current attempt run, but have sent no snapshot. */
+	int stalled() {
+		return Collections.frequency(this.current.values(), SeedOutcome.STALLED);
+	}
+
+	/** Returns whether a request to each seed has failed. */
+	boolean areAllTried() {
+		return this.settled.size() == this.seeds.size();
 	}
 
 }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.gossip.Address;
+import io.gossip.MemberState;
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.internal.counters.DropReason;
@@ -18,6 +19,7 @@ import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.send.TokenBucket;
 import io.gossip.internal.protocol.wire.PacketEncoder;
 import io.gossip.internal.protocol.wire.SnapshotShare;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers nodes that join. It sends each joiner a snapshot, which contains the records of
@@ -83,6 +85,15 @@ public final class SnapshotServer {
 	/** The maximum number of members that a BUSY answer names. */
 	private static final int NAMES = 4;
 
+	/** After a stall of this length, the table may list members that ended long ago. */
+	private static final long LONG_STALL_NANOS = 10_000_000_000L;
+
+	/**
+	 * A node that wakes up suspects those who have ended within this time, and sees them
+	 * fail within twice as long.
+	 */
+	private static final long CATCH_UP_NANOS = 5_000_000_000L;
+
 	private final NodeContext node;
 
 	private final MembershipTable table;
@@ -98,6 +109,9 @@ public final class SnapshotServer {
 	private final Preface preface;
 
 	private final Timer timer;
+
+	/** When the last long stall has ended, if there was one. */
+	private @Nullable Long wokeNanos;
 
 	/** The waiting requests in order of arrival: one for each joiner or share. */
 	private final List<JoinRequest> questions = new ArrayList<>();
@@ -160,6 +174,22 @@ public final class SnapshotServer {
 		this.timer.armBy(nowNanos);
 	}
 
+	/**
+	 * Lets the requests wait after a long stall. A joiner has no tombstones, so it would
+	 * report every member in an outdated snapshot as joined.
+	 */
+	public void onStall(long nowNanos, long stallNanos) {
+		if (stallNanos >= LONG_STALL_NANOS && this.table.sizeIn() > 1) {
+			this.wokeNanos = nowNanos;
+			this.syncs.lookCloser(nowNanos);
+		}
+	}
+
+	private boolean isCatchingUp(long nowNanos) {
+		return this.wokeNanos != null
+				&& nowNanos - this.wokeNanos < ((this.table.count(MemberState.SUSPECT) > 0) ? 2 : 1) * CATCH_UP_NANOS;
+	}
+
 	private int placeOf(JoinRequest question) {
 		int place = 0;
 		while (place < this.questions.size() && !question.replaces(this.questions.get(place))) {
@@ -180,6 +210,10 @@ public final class SnapshotServer {
 	 * allow it.
 	 */
 	private void onTimer(long nowNanos) {
+		if (isCatchingUp(nowNanos)) {
+			this.timer.armBy(nowNanos + CATCH_UP_NANOS / 20);
+			return;
+		}
 		for (int answers = 0; answers < ANSWERS_PER_STEP && !this.questions.isEmpty()
 				&& this.referrals.waitNanos(nowNanos, 1) == 0; answers++) {
 			answer(nowNanos, this.questions.remove(0));

@@ -1,6 +1,7 @@
 package io.gossip.internal.protocol.membership;
 
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.function.IntPredicate;
 
 import io.gossip.Address;
@@ -31,6 +32,11 @@ public final class MembershipTable {
 
 	/** The result of {@link #slotOf} for an unknown member. */
 	public static final int NO_SLOT = -1;
+
+	/** An order for sets of addresses, which is the same in every JVM. */
+	public static final Comparator<Address> BY_ADDRESS = Comparator.comparingLong(Address::high)
+		.thenComparingLong(Address::low)
+		.thenComparingInt(Address::port);
 
 	/** The slot of this node, which is the first in its own table. */
 	public static final int SELF = 0;

@@ -34,9 +34,12 @@ public final class SilentAddresses {
 	/** The slots of the members that have answered a ping at their current address. */
 	private final BitSet answered = new BitSet();
 
-	private final Map<Address, Attempts> unanswered = new TreeMap<>(TableView.BY_ADDRESS);
+	private final Map<Address, Attempts> unanswered = new TreeMap<>(MembershipTable.BY_ADDRESS);
 
 	private long nowNanos;
+
+	/** No pause ends later. Most of the time, this spares each packet a lookup. */
+	private long pausesEndNanos;
 
 	SilentAddresses(MembershipTable table) {
 		this.table = table;
@@ -45,6 +48,9 @@ public final class SilentAddresses {
 	/** Sets the time of the input that the engine is about to handle. */
 	public void onStep(long now) {
 		this.nowNanos = now;
+		if (this.unanswered.isEmpty()) {
+			this.pausesEndNanos = now;
+		}
 	}
 
 	void onNewAddress(int slot) {
@@ -97,7 +103,10 @@ public final class SilentAddresses {
 
 	/** Returns whether nothing may be sent to the address of a member now. */
 	public boolean isSilent(int slot) {
-		Attempts attempts = this.answered.get(slot) ? null : this.unanswered.get(this.table.member(slot).address());
+		if (this.pausesEndNanos - this.nowNanos <= 0 || this.answered.get(slot)) {
+			return false;
+		}
+		Attempts attempts = this.unanswered.get(this.table.member(slot).address());
 		return attempts != null && attempts.silentUntilNanos - this.nowNanos > 0;
 	}
 
@@ -121,6 +130,7 @@ public final class SilentAddresses {
 		int excess = ++attempts.count - ATTEMPTS_MAX;
 		if (excess >= 0 && excess % 2 == 0) {
 			attempts.silentUntilNanos = this.nowNanos + (FIRST_PAUSE_NANOS << Math.min(excess / 2, DOUBLINGS_MAX));
+			this.pausesEndNanos += Math.max(attempts.silentUntilNanos - this.pausesEndNanos, 0);
 		}
 	}
 

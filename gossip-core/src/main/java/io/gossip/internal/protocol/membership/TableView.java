@@ -32,10 +32,6 @@ final class TableView implements ClusterView {
 
 	private static final Comparator<MemberStatus> BY_ID = Comparator.comparing((status) -> status.member().id());
 
-	static final Comparator<Address> BY_ADDRESS = Comparator.comparingLong(Address::high)
-		.thenComparingLong(Address::low)
-		.thenComparingInt(Address::port);
-
 	private final @Nullable MemberStatus[][] chunks;
 
 	private final int[] counts;
@@ -105,7 +101,7 @@ final class TableView implements ClusterView {
 		if (this.counts[MemberState.FAILED.ordinal()] + this.counts[MemberState.LEFT.ordinal()] == 0) {
 			return Collections.unmodifiableList(all);
 		}
-		Set<Address> taken = new TreeSet<>(BY_ADDRESS);
+		Set<Address> taken = new TreeSet<>(MembershipTable.BY_ADDRESS);
 		for (MemberStatus status : all) {
 			if (status.state().isIn()) {
 				taken.add(status.member().address());

@@ -210,8 +210,8 @@ public final class FailureDetector {
 				continue;
 			}
 			round.closed |= why == UnreachableReason.CLOSED;
-			boolean isLost = why == UnreachableReason.CLOSED
-					|| (why == UnreachableReason.BROKEN && round.connectionPings > 0);
+			boolean isBroken = why == UnreachableReason.BROKEN || why == UnreachableReason.REPLACED;
+			boolean isLost = why == UnreachableReason.CLOSED || (isBroken && round.connectionPings > 0);
 			if (why == UnreachableReason.REFUSED && round.closed && !round.refused) {
 				round.refused = true;
 				if (this.actions.isTunneled(round.slot)) {

@@ -204,7 +204,8 @@ public final class PacketDecoder {
 			case WITNESS -> handler.onWitness(this.header, identity(), age());
 			case ZONE_UNREACHABLE -> handler.onZoneUnreachableClaim(this.header, reader.readLong());
 			case ECHO -> handler.onEcho(this.header, reader.readInt(), flag());
-			case TUNNELED, KEEPALIVE -> require(reader.remaining() == 0);
+			case TUNNELED -> require(reader.remaining() == 0);
+			case KEEPALIVE -> reader.skip(reader.remaining());
 			case CALL_BACK -> handler.onCallBack(this.header, reader.readInt(), MemberContent.readAddress(reader));
 			case SEEN_AT -> handler.onSeenAt(this.header, reader.readInt(), MemberContent.readAddress(reader));
 			case LIVENESS -> readLiveness(handler);

@@ -290,7 +290,15 @@ public final class PacketEncoder {
 
 	/** Adds a {@link MessageType#KEEPALIVE}. */
 	public boolean keepalive() {
+		return keepalive(0);
+	}
+
+	/** Adds a {@link MessageType#KEEPALIVE} that makes the packet longer. */
+	public boolean keepalive(int paddingBytes) {
 		begin(MessageType.KEEPALIVE);
+		for (int i = 0; i < paddingBytes; i++) {
+			this.writer.writeByte(0);
+		}
 		return end();
 	}
 

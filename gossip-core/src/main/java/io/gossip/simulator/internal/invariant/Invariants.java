@@ -23,9 +23,9 @@ public final class Invariants {
 	}
 
 	public static List<Invariant> standard(World world) {
-		return List.of(new PacketsWithinBudget(world), new StepsAreBounded(), new SelfIncarnationRises(),
-				new OnlyTheOwnerRaises(), new IncarnationsNeverFall(world), new AccusationsAreFinal(),
-				new AccusationsAreAnswered(), new PausesAreTolerated(), new EventsAreLegal(),
+		return List.of(new PacketsWithinBudget(world), new StepsAreBounded(), new PingsAreBounded(),
+				new SelfIncarnationRises(), new OnlyTheOwnerRaises(), new IncarnationsNeverFall(world),
+				new AccusationsAreFinal(), new AccusationsAreAnswered(), new PausesAreTolerated(), new EventsAreLegal(),
 				new QueuesWithinLimits(world));
 	}
 
@@ -39,7 +39,8 @@ public final class Invariants {
 		}
 
 		@Override
-		public @Nullable String onSend(World world, Node sender, boolean datagram, int length) {
+		public @Nullable String onSend(World world, Node sender, boolean datagram, byte[] buffer, int offset,
+				int length) {
 			int max = datagram ? this.transport.get(AdvancedSettings.MAX_DATAGRAM_SIZE)
 					: this.transport.get(AdvancedSettings.MAX_FRAME_SIZE);
 			if (length >= 1 && length <= max) {
@@ -62,7 +63,8 @@ public final class Invariants {
 		private int packets;
 
 		@Override
-		public @Nullable String onSend(World world, Node sender, boolean datagram, int length) {
+		public @Nullable String onSend(World world, Node sender, boolean datagram, byte[] buffer, int offset,
+				int length) {
 			return (++this.packets <= PACKETS_MAX) ? null
 					: sender.name() + " sends more than " + PACKETS_MAX + " packets in one step";
 		}

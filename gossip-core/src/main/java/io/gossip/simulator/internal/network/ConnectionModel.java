@@ -355,7 +355,9 @@ public final class ConnectionModel {
 			return false;
 		}
 		@Nullable NetworkNode server = this.hosts.resident(connection.serverHost);
-		if (server == null || isCut(connection, server, direction)) {
+		NetworkNode receiver = (direction == Connection.FROM_CLIENT) ? server : connection.client;
+		if (server == null || receiver == null || isCut(connection, server, direction)
+				|| this.packets.length(packet) > receiver.largestFrameBytes()) {
 			disturb(connection, server);
 			stall(nowNanos, connection, direction, packet, attempt);
 			return false;

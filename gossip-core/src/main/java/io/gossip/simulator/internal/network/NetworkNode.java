@@ -32,6 +32,11 @@ public interface NetworkNode {
 	/** Returns whether a firewall refuses TCP connections to the host. */
 	boolean refusesConnections();
 
+	/** Returns the size above which a frame to this node gets stuck. */
+	default int largestFrameBytes() {
+		return Integer.MAX_VALUE;
+	}
+
 	/** Returns the configuration of the current or last process. */
 	GossipConfig config();
 

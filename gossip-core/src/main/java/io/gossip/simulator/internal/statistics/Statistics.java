@@ -172,15 +172,6 @@ public final class Statistics implements Counters.Listener {
 	}
 
 	/**
-	 * Returns whether an attempt of the node to join has failed since the last call.
-	 */
-	public boolean takeJoinAttempt(ObservedNode node) {
-		boolean attempt = this.figures.get(node.index()).triesToJoin;
-		this.figures.get(node.index()).triesToJoin = false;
-		return attempt;
-	}
-
-	/**
 	 * Returns the node with the given identity, or null if it is not part of this
 	 * simulation.
 	 */
@@ -250,10 +241,7 @@ public final class Statistics implements Counters.Listener {
 
 	public void onFinding(ObservedNode node, Finding finding) {
 		NodeFigures of = this.figures.get(node.index());
-		if (finding instanceof Finding.JoinFailed) {
-			of.triesToJoin = true;
-		}
-		else if (finding instanceof Finding.Refuted refuted) {
+		if (finding instanceof Finding.Refuted refuted) {
 			if (refuted.incarnation() <= of.selfIncarnation && this.violation == null) {
 				this.violation = of.name + " refuted with incarnation " + refuted.incarnation() + " after it had "
 						+ of.selfIncarnation;
@@ -446,9 +434,6 @@ public final class Statistics implements Counters.Listener {
 		private int membersIn;
 
 		private long selfIncarnation;
-
-		/** Whether an attempt of the node to join has failed. */
-		private boolean triesToJoin;
 
 		/** One bit for each zone that the node has found unreachable since it started. */
 		private long zonesCut;

@@ -36,10 +36,12 @@ public interface Invariant {
 	 * @param world the simulated world
 	 * @param sender the node that sends the packet
 	 * @param datagram whether the packet is a UDP datagram rather than a TCP frame
+	 * @param buffer the packet; valid only during this call
+	 * @param offset the position of its first byte
 	 * @param length the length of the packet in bytes
 	 * @return a description of the violation, or null if the rule holds
 	 */
-	default @Nullable String onSend(World world, Node sender, boolean datagram, int length) {
+	default @Nullable String onSend(World world, Node sender, boolean datagram, byte[] buffer, int offset, int length) {
 		return null;
 	}
 

@@ -93,6 +93,8 @@ public final class Node implements ObservedNode {
 
 	private boolean refusesConnections;
 
+	private int largestFrameBytes = Integer.MAX_VALUE;
+
 	private boolean stopsWhenLeft;
 
 	private final ProcessHealth processHealth;
@@ -251,7 +253,7 @@ public final class Node implements ObservedNode {
 		this.config = (this.engine != null) ? this.config.toBuilder()
 			.set(Settings.METADATA, MemberMetadata.labelsOf(this.engine.self().metadata()))
 			.build() : this.world.configOf(this);
-		SeedProvider seeds = () -> this.world.seedsOf(this).stream().map(Address::toString).toList();
+		SeedProvider seeds = () -> this.world.seeds().stream().map(Address::toString).toList();
 		boolean isOnlySeed = this.index == 0 && this.world.settings().seeds() == 1;
 		SimulatedRuntime created = new SimulatedRuntime(this.world, this, this.effects, this.config,
 				isOnlySeed ? null : seeds, (setup) -> engineFor(setup, this.id, this.name));
@@ -403,7 +405,6 @@ public final class Node implements ObservedNode {
 		// Another node may have taken the address meanwhile, see restartAt.
 		if (this.world.hosts().resident(this.host) != this) {
 			this.host = this.world.hosts().add(this);
-			this.world.moved(this);
 		}
 		this.epoch++;
 		this.hostUp = true;
@@ -439,6 +440,19 @@ public final class Node implements ObservedNode {
 	}
 
 	/**
+	 * Lets larger frames to this host get stuck, with all that follow them on their
+	 * connection, as on a path with the wrong MTU.
+	 */
+	public void largestFrameBytes(int bytes) {
+		this.largestFrameBytes = bytes;
+	}
+
+	@Override
+	public int largestFrameBytes() {
+		return this.largestFrameBytes;
+	}
+
+	/**
 	 * Restarts the process without persisted state, so that it loses its incarnation and
 	 * content version.
 	 */
@@ -468,7 +482,6 @@ public final class Node implements ObservedNode {
 		stop();
 		this.world.hosts().vacate(this.host, this);
 		this.host = this.world.hosts().add(this);
-		this.world.moved(this);
 		start();
 	}
 
@@ -482,7 +495,6 @@ public final class Node implements ObservedNode {
 		this.world.connections().closeAll(this);
 		this.world.hosts().vacate(this.host, this);
 		this.host = this.world.hosts().add(this);
-		this.world.moved(this);
 		if (this.runtime != null) {
 			this.runtime.moved();
 		}
@@ -504,7 +516,6 @@ public final class Node implements ObservedNode {
 		this.world.hosts().vacate(this.host, this);
 		this.host = former.host;
 		this.world.hosts().occupy(this.host, this);
-		this.world.moved(this);
 		start();
 	}
 

@@ -73,6 +73,16 @@ final class NodeEffects implements Effects {
 	}
 
 	@Override
+	public void lookUpSeeds() {
+		if (this.runtime != null) {
+			this.runtime.lookUpSeeds();
+		}
+		else {
+			this.world.lookUpSeeds(this.node);
+		}
+	}
+
+	@Override
 	public void deliver(GossipMessage message) {
 		this.world.delivered(this.node, message);
 		if (this.runtime != null) {

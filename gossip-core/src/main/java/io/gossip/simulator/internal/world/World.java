@@ -99,8 +99,6 @@ public final class World {
 
 	private long inputsLost;
 
-	private final SeedLookups seeds = new SeedLookups(this);
-
 	private final LivelockGuard livelockGuard = new LivelockGuard();
 
 	private BiConsumer<Node, GossipMessage> messageListener = (node, message) -> {
@@ -386,12 +384,6 @@ public final class World {
 			this.delivery.run();
 			return;
 		}
-		// If no seed has answered repeated attempts, look up the seeds again, as a real
-		// node does.
-		if (this.statistics.takeJoinAttempt(node) && node.runtime() == null && node.engine().joinAttempts() > 1) {
-			joinSeeds(node);
-			return;
-		}
 		for (int i = 0; i < this.invariants.size(); i++) {
 			fail(this.invariants.get(i).afterStep(this, node));
 		}
@@ -418,13 +410,13 @@ public final class World {
 	}
 
 	/** Returns the current addresses of the seeds, as a name lookup would. */
-	List<Address> seedsOf(Node node) {
-		return this.seeds.lookUp(node);
+	List<Address> seeds() {
+		return this.nodes.subList(0, this.settings.seeds()).stream().map(Node::address).toList();
 	}
 
 	/** Passes the current addresses of the seeds to a node, as a name lookup would. */
 	void joinSeeds(Node node) {
-		node.engine().join(node.clock().localNanos(this.nowNanos), this.seeds.lookUp(node));
+		node.engine().join(node.clock().localNanos(this.nowNanos), seeds());
 		afterStep(node);
 	}
 
@@ -432,16 +424,21 @@ public final class World {
 		this.nodes.forEach(Node::create);
 		List<Member> members = this.nodes.stream().map((node) -> this.interner.intern(node.engine().self())).toList();
 		for (Node node : this.nodes) {
-			node.startConverged(this.seeds.lookUp(node), members);
+			node.startConverged(seeds(), members);
 			this.statistics.knowsAll(node, members.size() - 1);
 			afterStep(node);
 		}
 		this.nodes.forEach(Node::startRuntime);
 	}
 
-	/** If the moved node is a seed, lets the other nodes look up its address later. */
-	void moved(Node node) {
-		this.seeds.moved(node);
+	/** Answers an engine without a runtime that has asked for its seeds. */
+	void lookUpSeeds(Node node) {
+		int epoch = node.epoch();
+		at(this.nowNanos, () -> runOn(node, () -> {
+			if (node.epoch() == epoch && node.runtime() == null) {
+				joinSeeds(node);
+			}
+		}));
 	}
 
 	/** Calls the engine of a node with the current time of the node's clock. */
@@ -467,14 +464,14 @@ public final class World {
 
 	public void sendDatagram(Node node, Address to, byte[] buffer, int offset, int length) {
 		for (int i = 0; i < this.invariants.size(); i++) {
-			fail(this.invariants.get(i).onSend(this, node, true, length));
+			fail(this.invariants.get(i).onSend(this, node, true, buffer, offset, length));
 		}
 		this.network.send(this.nowNanos, node, to, buffer, offset, length);
 	}
 
 	public @Nullable Connection sendFrame(Node node, Address to, byte[] buffer, int offset, int length) {
 		for (int i = 0; i < this.invariants.size(); i++) {
-			fail(this.invariants.get(i).onSend(this, node, false, length));
+			fail(this.invariants.get(i).onSend(this, node, false, buffer, offset, length));
 		}
 		return this.connections.send(this.nowNanos, node, to, buffer, offset, length);
 	}

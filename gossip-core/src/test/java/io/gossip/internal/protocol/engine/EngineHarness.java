@@ -174,7 +174,7 @@ final class EngineHarness {
 			}
 			else if (next != null) {
 				this.now = timer;
-				next.engine.onTimer(this.now);
+				next.onTimer();
 			}
 		}
 		return true;

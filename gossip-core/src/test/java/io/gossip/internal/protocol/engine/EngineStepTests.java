@@ -180,6 +180,8 @@ class EngineStepTests {
 		for (Node node : nodes) {
 			assertThat(node.engine.rumorsQueued()).as("rumors of a node about its only peer").isZero();
 		}
+		// For the first minute, the nodes also look up their seeds often.
+		harness.run(60 * EngineHarness.SECOND);
 		assertThat(steps(harness, 10 * EngineHarness.SECOND)).as("steps in ten seconds").isLessThan(100);
 	}
 

@@ -17,6 +17,7 @@ import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.counters.UpdateSource;
 import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.Finding;
+import io.gossip.internal.protocol.FoundSeeds;
 import io.gossip.internal.protocol.GossipMessage;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +42,11 @@ final class Node implements Effects, Counters.Listener {
 
 	int stalls;
 
+	int lookups;
+
+	/** What a lookup of the seeds finds. */
+	@Nullable FoundSeeds seeds;
+
 	GossipEngine engine;
 
 	@SuppressWarnings("NullAway.Init")
@@ -50,12 +56,27 @@ final class Node implements Effects, Counters.Listener {
 		this.counters.addListener(this);
 	}
 
-	void join(List<Address> seeds) {
-		this.engine.join(this.harness.now, seeds);
+	void join(List<Address> addresses) {
+		this.seeds = FoundSeeds.of(addresses, this.address);
+		this.engine.onSeeds(this.harness.now, this.seeds);
 	}
 
-	void join(Node... seeds) {
-		join(Arrays.stream(seeds).map((seed) -> seed.address).toList());
+	/** Fires the timers that are due, and answers a request for the seeds. */
+	void onTimer() {
+		int before = this.lookups;
+		this.engine.onTimer(this.harness.now);
+		if (this.lookups > before && this.seeds != null) {
+			this.engine.onSeeds(this.harness.now, this.seeds);
+		}
+	}
+
+	@Override
+	public void lookUpSeeds() {
+		this.lookups++;
+	}
+
+	void join(Node... nodes) {
+		join(Arrays.stream(nodes).map((seed) -> seed.address).toList());
 	}
 
 	void receive(EngineHarness.Packet packet) {

@@ -99,9 +99,13 @@ class SharedSnapshotTests {
 		join(joiner, nodes.get(0));
 		// The joiner learns the usual length of a record from the first snapshot that it
 		// sends.
-		join(this.harness.node("second"), joiner);
+		this.harness.node("second").join(joiner);
+		this.harness.run(EngineHarness.SECOND);
 		this.harness.sent.clear();
-		join(this.harness.node("third"), joiner);
+		Node third = this.harness.node("third");
+		third.join(joiner);
+		assertThat(this.harness.runUntil(() -> third.engine.phase() == NodePhase.JOINED, EngineHarness.SECOND))
+			.isTrue();
 		assertThat(bytesTold(joiner)).as("the joiner sends only a share, too").isBetween(1, 20_000);
 	}
 
