@@ -101,11 +101,11 @@ public final class AdvancedSettings {
 			Setting.number("advanced.failure-detection.max-suspicion-factor", 6, 1, 100));
 
 	/**
-	 * Number of confirmations that shorten a suspicion to its minimum. With 0, a single
-	 * accuser is enough, as in plain SWIM.
+	 * Number of further accusers with which a suspicion has its minimum timeout instead
+	 * of its maximum. With 0, a single accuser is enough, as in plain SWIM.
 	 */
 	public static final Setting<Integer> SUSPICION_CONFIRMATIONS = add(
-			Setting.number("advanced.failure-detection.suspicion-confirmations", 3, 0, 8));
+			Setting.number("advanced.failure-detection.suspicion-confirmations", 1, 0, 8));
 
 	/**
 	 * Upper limit of Lifeguard's local health score, or 0 to disable it. The score rises

@@ -17,21 +17,21 @@ class TraceTests {
 
 	@ParameterizedTest
 	@CsvSource(textBlock = """
-			fa7dfbbfa2297017, flap --nodes 30 --seed 10 --duration 30s
+			d2ad49f18bda3a0d, flap --nodes 30 --seed 10 --duration 30s
 			eb8ca2b5a46beadd, join --nodes 60 --seeds 1 --seed 7 --duration 1s
-			b8b85c96bd75cc2b, loss --nodes 30 --loss 0.2 --seed 8 --duration 30s
+			851105161f9493c3, loss --nodes 30 --loss 0.2 --seed 8 --duration 30s
 			ad79e91405c6f60e, mission --nodes 45 --seed 5 --duration 30s
 			64acd789a0270775, partition --nodes 18 --zones 3 --seed 2 --duration 20s
 			c1d9507ae94ff533, partition --nodes 45 --zones 3 --seed 6 --duration 20s
 			af5e10831c2eaca3, pause --nodes 30 --seed 11 --duration 30s
-			7a8b47a2efacf9c2, soak --nodes 12 --seed 1 --duration 20s
+			9a19b15b3fe3420e, soak --nodes 12 --seed 1 --duration 20s
 			4e4be0d13b9e0257, soak --nodes 14 --zones 3 --seed 21 --duration 15s
-			c026b8aed4f2bf91, soak --nodes 16 --zones 2 --seed 32 --duration 20s
-			f544ca7e72f43174, soak --nodes 16 --zones 3 --seed 31 --duration 20s
-			04c9700c61d47dc0, soak --nodes 20 --zones 3 --seed 33 --duration 30s
-			56d80fe44bd53df8, soak --nodes 20 --zones 3 --seed 34 --duration 30s
-			da8c0e2606f81648, soak --nodes 12 --seed 1 --duration 20s --encrypt real
-			5f909adef07c7939, soak --nodes 16 --zones 2 --seed 32 --duration 20s --encrypt size
+			21be25786b679f22, soak --nodes 16 --zones 2 --seed 32 --duration 20s
+			b30d5a8ff1b40f3b, soak --nodes 16 --zones 3 --seed 31 --duration 20s
+			0cfccffa8ff0dac0, soak --nodes 20 --zones 3 --seed 33 --duration 30s
+			878f9c580d3cc131, soak --nodes 20 --zones 3 --seed 34 --duration 30s
+			15d798e92c5ae0d3, soak --nodes 12 --seed 1 --duration 20s --encrypt real
+			3769aaf741ffcfc6, soak --nodes 16 --zones 2 --seed 32 --duration 20s --encrypt size
 			""")
 	void theTraceIsUnchanged(String hash, String command) {
 		ScenarioRun run = new ScenarioRun(SimulateCommand.parse(command.split(" ")));

@@ -113,7 +113,9 @@ public final class Isolation {
 	/** Checks whether this node seems to be cut off, or hears other members again. */
 	public void update(long nowNanos) {
 		if (!this.isIsolated && this.search == Search.NONE && seemsCutOff(nowNanos)) {
+			// The pings get a step of their own, since this one has sent those of probes.
 			begin(nowNanos, Search.SILENT);
+			this.timer.arm(nowNanos);
 		}
 		onViewChanged(nowNanos);
 	}
@@ -160,6 +162,8 @@ public final class Isolation {
 			this.states.reviveHere(nowNanos, slot);
 			if (this.search != Search.RETURNED) {
 				begin(nowNanos, Search.RETURNED);
+				this.pingSweep.askSample(nowNanos);
+				this.timer.arm(nowNanos + this.stepNanos);
 			}
 		}
 	}
@@ -169,9 +173,7 @@ public final class Isolation {
 		this.pingSweep.begin(nowNanos, ScatteredSlots.of(this.table.slots(), this.node.random()),
 				(what == Search.SILENT) ? (slot) -> this.table.isIn(slot) && this.zones.isReachable(slot)
 						: this::mayReturn);
-		this.pingSweep.askSample(nowNanos);
-		this.pings = 1;
-		this.timer.arm(nowNanos + this.stepNanos);
+		this.pings = 0;
 	}
 
 	private boolean mayReturn(int slot) {

@@ -105,9 +105,14 @@ public final class MemberTimes {
 		return this.hasHeard && this.lastHeardNanos - untilNanos <= 0;
 	}
 
-	/** Returns how long ago this node received the last packet from a member. */
+	/**
+	 * Returns how long ago this node received the last packet from a member. The time of
+	 * that packet is rounded down to a millisecond, but the current time is not, so that
+	 * a deadline which is computed from the result stays the same.
+	 */
 	public long heardAgoNanos(long nowNanos, int slot) {
-		return (millis(nowNanos) - this.table.heardMillis(slot)) * 1_000_000L;
+		return (millis(nowNanos) - this.table.heardMillis(slot)) * 1_000_000L
+				+ (nowNanos - this.startNanos) % 1_000_000L;
 	}
 
 	/**

@@ -162,8 +162,9 @@ public final class Suspicions {
 	 */
 	public long deadlineNanos(int slot, long excusedUntilNanos) {
 		Suspicion suspicion = get(slot);
-		long timeoutNanos = (suspicion.isHastened || suspicion.hasCrashed) ? suspicion.minNanos : SuspicionTimeout
-			.nanos(suspicion.accuserCount - 1, suspicion.expected, suspicion.minNanos, suspicion.maxNanos);
+		boolean isConfirmed = suspicion.isHastened || suspicion.hasCrashed
+				|| suspicion.accuserCount > suspicion.expected;
+		long timeoutNanos = isConfirmed ? suspicion.minNanos : suspicion.maxNanos;
 		if (!suspicion.hasCrashed) {
 			timeoutNanos = Math.max(timeoutNanos, excusedUntilNanos - suspicion.evidenceNanos + suspicion.minNanos);
 		}

@@ -6,6 +6,7 @@ import java.util.List;
 
 import io.gossip.MemberState;
 import io.gossip.Zone;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Records which zones are unreachable, and which failures this node has only
@@ -41,6 +42,17 @@ public final class UnreachableZones {
 		this.count -= contains(zone) ? 1 : 0;
 		this.reaches.of(zone).isUnreachable = false;
 		this.table.touch();
+	}
+
+	/** Records evidence of a crash in a zone, which only a reachable host can give. */
+	public void onCrash(long nowNanos, int zone) {
+		this.reaches.of(zone).crashNanos = nowNanos;
+	}
+
+	/** Returns whether a crash in a zone has been reported after the given time. */
+	public boolean hasCrashSince(long sinceNanos, int zone) {
+		Long crashNanos = this.reaches.of(zone).crashNanos;
+		return crashNanos != null && crashNanos - sinceNanos > 0;
 	}
 
 	/** Forgets a zone whose number is released. */
@@ -138,6 +150,8 @@ public final class UnreachableZones {
 		private long sinceNanos;
 
 		private boolean isExpired;
+
+		private @Nullable Long crashNanos;
 
 	}
 

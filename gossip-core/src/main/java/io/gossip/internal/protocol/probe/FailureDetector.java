@@ -153,6 +153,7 @@ public final class FailureDetector {
 		round.start(slot, this.table.id(slot), this.nextSequence, nowNanos,
 				nowNanos + this.health.scale(this.intervalNanos), place, silentIntervals > 1);
 		round.address = this.table.member(slot).address();
+		round.startId = this.table.startId(slot);
 		round.intervalsLeft = this.history.patience(silentIntervals, this.actions.patience(nowNanos, slot));
 		this.nextSequence += ProbeRound.PINGS_MAX;
 		round.dueNanos = nowNanos + timeoutNanos(slot);
@@ -175,7 +176,8 @@ public final class FailureDetector {
 	}
 
 	private int silentIntervals(int slot) {
-		return this.plan.silentIntervals(this.table.id(slot), this.roundTrips.usualNanos(this.table.zone(slot)));
+		return this.plan.silentIntervals(this.table.id(slot),
+				this.roundTrips.baseNanos(this.table.zone(slot), this.intervalNanos / 4));
 	}
 
 	/**
@@ -457,9 +459,10 @@ public final class FailureDetector {
 		this.running &= ~(1 << index);
 	}
 
-	/** Returns whether the target is still live, and at the address that was pinged. */
+	/** Returns whether the target is still the live process that was pinged. */
 	private boolean isStillTarget(ProbeRound round) {
 		return this.table.isIn(round.slot) && this.table.id(round.slot) == round.targetId
+				&& this.table.startId(round.slot) == round.startId
 				&& this.table.member(round.slot).address().equals(round.address);
 	}
 

@@ -146,8 +146,7 @@ final class ProbePlan {
 	 * member is <em>slow</em> if this is more than one. Its lag is how much longer its
 	 * last round trip took than those of its zone. If it has several places in the plan,
 	 * the shortest round trip counts.
-	 * @param zoneNanos the usual round trip to the member's zone. At most a quarter of an
-	 * interval counts, because the whole zone may be slow
+	 * @param zoneNanos the part of a round trip to the member's zone that is no lag
 	 */
 	int silentIntervals(long subject, long zoneNanos) {
 		long shortestNanos = Long.MAX_VALUE;
@@ -159,7 +158,7 @@ final class ProbePlan {
 		if (shortestNanos == Long.MAX_VALUE) {
 			return 1;
 		}
-		long lagNanos = Math.max(shortestNanos - Math.min(zoneNanos, this.intervalNanos / 4), 0);
+		long lagNanos = Math.max(shortestNanos - zoneNanos, 0);
 		return 1 + (int) (SILENT_TIMES * lagNanos / this.intervalNanos);
 	}
 

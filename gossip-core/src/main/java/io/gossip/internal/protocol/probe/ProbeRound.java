@@ -60,8 +60,11 @@ final class ProbeRound {
 	/** How many times the target was pinged over a connection. */
 	int connectionPings;
 
-	/** The address that is pinged. The target may restart at another one. */
+	/** The address that is pinged. The target may move to another one. */
 	@Nullable Address address;
+
+	/** The process that is pinged. Its silence says nothing about a successor. */
+	int startId;
 
 	/** Whether an established connection to the target was closed. */
 	boolean closed;

@@ -32,8 +32,8 @@ public final class RoundTripTimes {
 
 	/**
 	 * Starts with no known round trips.
-	 * @param ceilingNanos the maximum ping timeout, which also applies while no round
-	 * trip is known
+	 * @param ceilingNanos the maximum ping timeout unless even the fastest round trip
+	 * takes half of it. It also applies while no round trip is known.
 	 */
 	public RoundTripTimes(long ceilingNanos) {
 		this.ceilingNanos = ceilingNanos;
@@ -61,7 +61,21 @@ public final class RoundTripTimes {
 		if (path == null) {
 			return this.ceilingNanos;
 		}
-		return Math.min(Math.max(path.slowNanos(), FLOOR_NANOS), this.ceilingNanos);
+		long wantedNanos = Math.max(path.slowNanos(), FLOOR_NANOS);
+		// A ping is not late just because its target is far away.
+		return (wantedNanos <= this.ceilingNanos) ? wantedNanos
+				: Math.min(wantedNanos, Math.max(this.ceilingNanos, 2 * path.fastestNanos()));
+	}
+
+	/**
+	 * Returns how much of a round trip to a zone is no sign of a slow member. That is the
+	 * mean, up to a limit, because the whole zone may be slow. The fastest round trip
+	 * counts in full, because it shows the distance.
+	 */
+	long baseNanos(int zone, long limitNanos) {
+		Path path = path(zone);
+		return (path == null || path.meanNanos <= limitNanos) ? usualNanos(zone)
+				: Math.max(limitNanos, path.fastestNanos());
 	}
 
 	/**
@@ -128,6 +142,14 @@ public final class RoundTripTimes {
 				slow = Math.max(slow, this.micros[i]);
 			}
 			return slow;
+		}
+
+		long fastestNanos() {
+			int fastest = this.slowest;
+			for (int i = 0; i < this.count; i++) {
+				fastest = Math.min(fastest, this.micros[i]);
+			}
+			return fastest * 1000L;
 		}
 
 		long slowNanos() {

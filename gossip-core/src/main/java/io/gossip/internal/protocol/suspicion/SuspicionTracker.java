@@ -46,6 +46,12 @@ public final class SuspicionTracker {
 	 */
 	private static final int SUSPICIONS_OF_PARTITION = 3;
 
+	/**
+	 * A crash can be reported within a millisecond. The last packets of the process, and
+	 * the answers of witnesses about them, may take this much longer to be read.
+	 */
+	private static final long LAST_PACKETS_NANOS = 100_000_000L;
+
 	/** Flap damping lets a member be silent for at most this many probe intervals. */
 	private static final int DAMPED_INTERVALS_MAX = 32;
 
@@ -276,7 +282,8 @@ public final class SuspicionTracker {
 
 	private boolean putOffBy(long nowNanos, int slot, long heardAgoNanos) {
 		this.suspicions.onHeard(slot, nowNanos - heardAgoNanos);
-		if (nowNanos - heardAgoNanos - this.suspicions.evidenceNanos(slot) <= 0) {
+		long marginNanos = this.suspicions.hasCrashed(slot) ? LAST_PACKETS_NANOS : 0;
+		if (nowNanos - heardAgoNanos - this.suspicions.evidenceNanos(slot) <= marginNanos) {
 			return false;
 		}
 		putOff(slot, nowNanos);

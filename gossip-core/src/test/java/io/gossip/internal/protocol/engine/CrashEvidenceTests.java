@@ -50,7 +50,7 @@ class CrashEvidenceTests {
 	void aSignOfLifeCancelsTheEvidence() {
 		start(this.node);
 		reportCrash(this.node, this.peers.get(0));
-		this.harness.run(5 * EngineHarness.MILLI);
+		this.harness.run(150 * EngineHarness.MILLI);
 		this.subject.tell(this.node, (packet) -> packet.ping(7));
 		this.harness.run(10 * EngineHarness.SECOND);
 		assertThat(this.node.stateOf(this.subject.id)).isEqualTo(MemberState.SUSPECT);
@@ -78,6 +78,21 @@ class CrashEvidenceTests {
 		this.subject.tell(prober, (packet) -> packet.ping(5));
 		this.harness.run(3 * EngineHarness.SECOND);
 		assertThat(hasReportedCrash(prober)).isFalse();
+	}
+
+	@Test
+	void theProbeOfAProcessDoesNotAccuseItsSuccessorAtTheSameAddress() {
+		Node prober = probing();
+		int predecessor = this.subject.startId;
+		this.harness.run(EngineHarness.SECOND);
+
+		this.subject.restart();
+		this.subject.introduce(prober);
+		assertThat(prober.engine.view().find(this.subject.id).orElseThrow().member().startId())
+			.isNotEqualTo(predecessor);
+		this.harness.run(3 * EngineHarness.SECOND / 2);
+
+		assertThat(prober.stateOf(this.subject.id)).isEqualTo(MemberState.ALIVE);
 	}
 
 	@Test

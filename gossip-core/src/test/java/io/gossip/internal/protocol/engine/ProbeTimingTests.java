@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 class ProbeTimingTests {
 
@@ -85,18 +86,27 @@ class ProbeTimingTests {
 	}
 
 	/**
-	 * All members are equally far away. Up to 250 ms, that is no lag. The maximum is 32
-	 * s.
+	 * All members are equally far away, which is no lag.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "1,2", "100,2", "200,5", "650,32" })
-	void aMemberThatUsuallyAnswersSlowlyMayBeSilentForLonger(int latencyMillis, int expectedSeconds) {
+	@CsvSource({ "1,2", "100,2", "200,2", "650,2" })
+	void distantMembersAreNeitherSuspectedNorGivenMoreTime(int latencyMillis, int expectedSeconds) {
 		this.harness.latency = latencyMillis * EngineHarness.MILLI;
 		Node node = this.harness.node("node", ProbeTimingTests::withoutHelpers);
 		List<TestPeer> peers = peers(node, 5);
 		this.harness.run(60 * EngineHarness.SECOND);
 		assertThat(node.events).noneMatch((event) -> event instanceof MemberEvent.Suspected);
-		assertThat(silenceSeconds(node, peers.get(0))).isEqualTo(expectedSeconds);
+		assertThat(silenceSeconds(node, peers.get(0))).isCloseTo(expectedSeconds, within(0.5));
+	}
+
+	@Test
+	void membersThatHaveAllBecomeSlowMayBeSilentForLonger() {
+		Node node = this.harness.node("node", ProbeTimingTests::withoutHelpers);
+		List<TestPeer> peers = peers(node, 5);
+		this.harness.run(30 * EngineHarness.SECOND);
+		this.harness.latency = 200 * EngineHarness.MILLI;
+		this.harness.run(30 * EngineHarness.SECOND);
+		assertThat(silenceSeconds(node, peers.get(0))).as("32 times the lag beyond 250 ms").isEqualTo(5);
 	}
 
 	@Test

@@ -120,12 +120,12 @@ class RumorSpreadTests {
 	}
 
 	@Test
-	void eachConfirmationOfASuspicionIsPushedAtOnce() {
+	void anAccusationAndItsConfirmationArePushedAtOnce() {
 		Node node = this.harness.node("node", SuspicionTests::withRareProbes);
 		node.join();
 		List<TestPeer> peers = peers(node, 12);
 		this.harness.run(5 * EngineHarness.SECOND);
-		for (TestPeer accuser : peers.subList(1, 4)) {
+		for (TestPeer accuser : peers.subList(1, 3)) {
 			int before = node.sent().size();
 			accuser.accuse(node, peers.get(0));
 			this.harness.run(10 * EngineHarness.MILLI);

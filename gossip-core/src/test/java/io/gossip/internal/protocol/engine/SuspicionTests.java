@@ -14,7 +14,6 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.counters.ProbeOutcome;
-import io.gossip.internal.protocol.membership.SuspicionTimeout;
 import io.gossip.internal.protocol.suspicion.SuspicionTimes;
 import io.gossip.internal.protocol.wire.MemberRecord;
 import org.junit.jupiter.api.Test;
@@ -49,8 +48,8 @@ class SuspicionTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 1, 2, 3, 4, 7 })
-	void eachIndependentAccuserShortensTheSuspicionDownToItsMinimum(int confirmations) {
+	@ValueSource(ints = { 1, 7 })
+	void aSecondAccuserShortensTheSuspicionToItsMinimum(int confirmations) {
 		start();
 		long expected = timeoutNanos(confirmations);
 		long start = this.harness.now;
@@ -61,7 +60,7 @@ class SuspicionTests {
 		assertThat(this.node.engine.suspicionsRunning()).isOne();
 		assertThat(timeOfDeath() - start).isEqualTo(expected);
 		MemberEvent.Failed failed = (MemberEvent.Failed) lastEvent();
-		assertThat(failed.confirmations()).isEqualTo(Math.min(confirmations, 3));
+		assertThat(failed.confirmations()).isOne();
 		assertThat(failed.accuser()).isEqualTo(this.node.id());
 		assertThat(failed.suspectedFor()).isEqualTo(Duration.ofNanos(expected));
 		assertThat(this.node.engine.suspicionsRunning()).isZero();
@@ -97,24 +96,6 @@ class SuspicionTests {
 			.allSatisfy((delay) -> assertThat(delay).isBetween(0L, 2 * EngineHarness.SECOND));
 	}
 
-	@Test
-	void theTimeoutFallsWithConfirmationsFromMaximumToMinimum() {
-		SuspicionTimes times = new SuspicionTimes(GossipConfig.defaults());
-		long min = times.minNanos(100);
-		long max = times.maxNanos(100);
-		assertThat(max).isEqualTo(6 * min);
-		for (int expected = 1; expected <= 8; expected++) {
-			assertThat(SuspicionTimeout.nanos(0, expected, min, max)).isEqualTo(max);
-			assertThat(SuspicionTimeout.nanos(expected, expected, min, max)).isEqualTo(min);
-			for (int count = 1; count <= expected; count++) {
-				assertThat(SuspicionTimeout.nanos(count, expected, min, max))
-					.isLessThan(SuspicionTimeout.nanos(count - 1, expected, min, max))
-					.isBetween(min, max);
-			}
-		}
-		assertThat(SuspicionTimeout.nanos(0, 0, min, max)).as("if no confirmations are expected").isEqualTo(min);
-	}
-
 	@ParameterizedTest
 	@ValueSource(ints = { 0, 500, 2000, 60_000 })
 	void theSilenceBeforeTheAccusationCountsTowardsTheToleratedPause(int silentMillis) {
@@ -128,6 +109,30 @@ class SuspicionTests {
 		}
 		long leftMillis = Math.max(MemberRecord.USUAL_PAUSE_MILLIS - silentMillis, 0);
 		assertThat(timeOfDeath() - start).isEqualTo(leftMillis * EngineHarness.MILLI + timeoutNanos(3));
+	}
+
+	/**
+	 * The random delay of the node decides at which fractions of a millisecond it wakes.
+	 */
+	@Test
+	void theDeadlineForASuspectThatWasHeardDoesNotRecedeWheneverItIsDue() {
+		for (int seed = 0; seed < 100; seed++) {
+			EngineHarness world = new EngineHarness(seed);
+			Node observer = world.cluster(1, (config) -> config).get(0);
+			TestPeer accuser = world.peer("accuser");
+			TestPeer suspect = world.peer("suspect");
+			accuser.introduce(observer);
+			suspect.introduce(observer);
+			world.run(20 * EngineHarness.SECOND);
+			suspect.answersPings = false;
+			suspect.hear();
+			suspect.tell(observer, (packet) -> packet.ping(1));
+			accuser.accuse(observer, suspect);
+
+			world.run(5 * EngineHarness.SECOND);
+
+			assertThat(suspect.hear("ping")).as("seed %d", seed).hasSizeLessThan(25);
+		}
 	}
 
 	@Test
@@ -183,6 +188,22 @@ class SuspicionTests {
 		witnessesAsked().get(0).tell(this.node, (packet) -> packet.witness(this.subject.id.value(), 100));
 		assertThat(timeOfDeath() - answered).as("the rest of the tolerated pause, and the timeout")
 			.isEqualTo(1900 * EngineHarness.MILLI + timeoutNanos(3));
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 5, 200 })
+	void aPacketThatMayHaveBeenOnItsWayDoesNotDisproveACrash(int laterMillis) {
+		start();
+		this.peers.get(0)
+			.tell(this.node, (packet) -> packet.accusation(this.subject.id.value(), 1, this.subject.startId, 0,
+					this.node.id().value(), 0, true));
+		this.harness.run(laterMillis * EngineHarness.MILLI);
+
+		this.subject.tell(this.node, (packet) -> packet.ack(0));
+		this.harness.run(timeoutNanos(1));
+
+		assertThat(this.node.stateOf(this.subject.id))
+			.isEqualTo((laterMillis < 100) ? MemberState.FAILED : MemberState.SUSPECT);
 	}
 
 	@Test
@@ -278,7 +299,7 @@ class SuspicionTests {
 	}
 
 	private long timeoutNanos(int confirmations) {
-		return SuspicionTimeout.nanos(confirmations, 3, this.times.minNanos(PEERS + 2), this.times.maxNanos(PEERS + 2));
+		return (confirmations > 0) ? this.times.minNanos(PEERS + 2) : this.times.maxNanos(PEERS + 2);
 	}
 
 	private List<TestPeer> witnessesAsked() {
@@ -310,7 +331,7 @@ class SuspicionTests {
 	}
 
 	@Test
-	void theHelpersThatGotNoAnswerEitherConfirmTheAccusationInTheSamePacket() {
+	void aHelperThatGotNoAnswerEitherConfirmsTheAccusationInTheSamePacket() {
 		EngineHarness world = new EngineHarness(34);
 		List<Node> nodes = world.cluster(6, (config) -> config);
 		world.run(3 * EngineHarness.SECOND);
@@ -324,8 +345,8 @@ class SuspicionTests {
 			.findFirst()
 			.orElseThrow();
 		assertThat(first.lines()).filteredOn((line) -> line.startsWith(accusation))
-			.as("the accusations of the prober and of three helpers")
-			.hasSize(4)
+			.as("the accusations of the prober and of a helper")
+			.hasSize(2)
 			.doesNotHaveDuplicates();
 	}
 

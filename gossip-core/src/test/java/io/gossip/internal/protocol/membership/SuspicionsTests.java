@@ -94,8 +94,8 @@ class SuspicionsTests {
 			assertThat(suspicions.startNanos(slot)).isEqualTo(running.start);
 			assertThat(suspicions.accuser(slot)).isEqualTo(running.accusers.get(0));
 			assertThat(suspicions.confirmations(slot)).isEqualTo(running.accusers.size() - 1);
-			assertThat(suspicions.deadlineNanos(slot, 0)).isEqualTo(
-					running.start + SuspicionTimeout.nanos(running.accusers.size() - 1, running.expected, 1000, 6000));
+			assertThat(suspicions.deadlineNanos(slot, 0))
+				.isEqualTo(running.start + ((running.accusers.size() > running.expected) ? 1000 : 6000));
 		}
 		else {
 			assertThat(suspicions.accuser(slot)).isZero();

@@ -74,7 +74,7 @@ class ProbePlanTests {
 		assertThat(silentIntervals(INTERVAL / 32, 0)).isEqualTo(2);
 		assertThat(silentIntervals(INTERVAL / 32 - 1, 0)).isOne();
 		assertThat(silentIntervals(INTERVAL / 4, INTERVAL / 4)).isOne();
-		assertThat(silentIntervals(INTERVAL / 2, INTERVAL / 2)).as("a zone that is too far away").isEqualTo(9);
+		assertThat(silentIntervals(INTERVAL / 2, INTERVAL / 4)).isEqualTo(9);
 	}
 
 	private int silentIntervals(long roundTripNanos, long zoneNanos) {

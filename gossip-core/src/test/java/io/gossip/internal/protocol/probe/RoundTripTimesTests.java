@@ -42,8 +42,10 @@ class RoundTripTimesTests {
 	}
 
 	@Test
-	void theTimeoutIsAtLeastTheFloorAndNeverAboveTheCeiling() {
+	void theTimeoutIsAtLeastTheFloorAndAboveTheCeilingOnlyIfNoPingIsFaster() {
 		measure(ZoneIndex.NONE, 20, 5000);
+		assertThat(this.times.timeoutNanos(ZoneIndex.NONE)).isBetween(5000 * MILLI, 10_000 * MILLI);
+		measure(ZoneIndex.NONE, 1, 1);
 		assertThat(this.times.timeoutNanos(ZoneIndex.NONE)).isEqualTo(CEILING);
 		RoundTripTimes hasty = new RoundTripTimes(50 * MILLI);
 		for (int i = 0; i < 20; i++) {

@@ -1,0 +1,84 @@
+package io.gossip.simulator;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.LongStream;
+
+import io.gossip.MemberEvent;
+import io.gossip.MemberState;
+import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.network.LinkSettings;
+import io.gossip.simulator.internal.world.Node;
+import io.gossip.simulator.internal.world.RecordedEvent;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Situations in which one rule of failure detection could defeat another. */
+class DetectorFaultsTests {
+
+	static LongStream seeds() {
+		return LongStream.rangeClosed(1, 20);
+	}
+
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void theKilledProcessesOfAWholeZoneFailOnceAndSoon(long seed) {
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(15).zones(3).seed(seed));
+		List<Node> zone = world.zone(1);
+		long joined = Worlds.count(world, MemberEvent.Joined.class);
+
+		zone.forEach(Node::crash);
+		world.run(Duration.ofSeconds(10));
+
+		assertThat(zone)
+			.allMatch((dead) -> Worlds.allOthers(world, dead, (node) -> node.stateOf(dead) == MemberState.FAILED));
+		world.run(Duration.ofSeconds(30));
+		assertThat(Worlds.count(world, MemberEvent.Joined.class)).isEqualTo(joined);
+	}
+
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void aNodeThatWakesUpTellsARestartedOneOfNoProcessThatHasEnded(long seed) {
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(4).seeds(2).seed(seed));
+		world.run(Duration.ofSeconds(60));
+		Node sleeper = world.node((int) seed % 2 * 2);
+		Node restarted = world.node(1);
+		Node ended = world.node(3);
+		ended.vanish();
+		world.run(Duration.ofMillis((seed - 1) * 200));
+		sleeper.pause(Duration.ofSeconds(40));
+		world.run(Duration.ofMillis(40_000 - seed % 5 * 700 - 100));
+		int events = restarted.events().size();
+
+		restarted.restart();
+		world.run(Duration.ofSeconds(30));
+
+		assertThat(restarted.events().stream().skip(events).map(RecordedEvent::event)).noneMatch(
+				(event) -> event instanceof MemberEvent.Joined joined && joined.member().id().equals(ended.id()));
+		assertThat(restarted.view().size()).isEqualTo(3);
+	}
+
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void aSteadyLongRoundTripDoesNotDelayTheDetectionOfAKill(long seed) {
+		LinkSettings distant = new LinkSettings(Duration.ofMillis(295), Duration.ofMillis(300), Duration.ofMillis(310),
+				0, 0, 0, Duration.ZERO, 0, 0, Duration.ofSeconds(1), 125_000_000L, Integer.MAX_VALUE);
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(2).withinZone(distant).seed(seed));
+		world.run(Duration.ofMillis(60_000 + 370 * seed));
+		Node victim = world.node(1);
+
+		if (seed % 2 == 0) {
+			victim.crash();
+		}
+		else {
+			victim.vanish();
+		}
+		Duration start = world.now();
+		world.runUntil((all) -> world.node(0).stateOf(victim) == MemberState.FAILED, Duration.ofMinutes(1));
+
+		assertThat(world.now().minus(start)).isLessThan(Duration.ofSeconds((seed % 2 == 0) ? 3 : 5));
+	}
+
+}
