@@ -29,7 +29,7 @@ final class BuildTimeSwitches implements BeanFactoryPostProcessor {
 	/** The properties of all conditions but that of caches, with their defaults. */
 	static final Map<String, String> DEFAULTS = Map.of("enabled", "true", "discovery.enabled", "true",
 			"discovery.readiness", "true", "discovery.balancing", "round-robin", "endpoint.page", "true",
-			"revocation.store", "none");
+			"revocation.store", "none", "jdbc-seeds.enabled", "false");
 
 	private final Map<String, String> built;
 

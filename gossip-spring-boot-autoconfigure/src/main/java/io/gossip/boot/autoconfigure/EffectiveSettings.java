@@ -40,7 +40,7 @@ public final class EffectiveSettings implements SmartInitializingSingleton {
 	 */
 	EffectiveSettings(GossipConfig config, GossipProperties properties, boolean hasSeedBean) {
 		SortedMap<String, String> texts = describe(config, properties);
-		if (hasSeedBean) {
+		if (hasSeedBean && !properties.jdbcSeeds().enabled()) {
 			texts.put("gossip.seeds", "(from a bean)");
 		}
 		this.all = Collections.unmodifiableSortedMap(texts);

@@ -21,6 +21,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * srv:_gossip._udp.example.org for the SRV records of a fully qualified name, or
  * file:/etc/gossip/seeds for a file with one seed per line, which is read at every
  * attempt to join. Without seeds, a node waits for others to join it.
+ * @param jdbcSeeds Seeds from the application's database.
  * @param leave Graceful shutdown.
  * @param security Encryption.
  * @param discovery Service discovery, and the integration with Spring Cloud.
@@ -32,9 +33,20 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  */
 @ConfigurationProperties("gossip")
 public record GossipProperties(@DefaultValue("true") boolean enabled, @DefaultValue List<String> seeds,
-		@DefaultValue Leave leave, @DefaultValue Security security, @DefaultValue Discovery discovery,
-		@DefaultValue Health health, @DefaultValue Endpoint endpoint, @DefaultValue Gauges gauges,
-		@DefaultValue Cache cache, @DefaultValue Revocation revocation) {
+		@DefaultValue JdbcSeeds jdbcSeeds, @DefaultValue Leave leave, @DefaultValue Security security,
+		@DefaultValue Discovery discovery, @DefaultValue Health health, @DefaultValue Endpoint endpoint,
+		@DefaultValue Gauges gauges, @DefaultValue Cache cache, @DefaultValue Revocation revocation) {
+
+	/**
+	 * Seeds from the application's database.
+	 *
+	 * @param enabled Whether instances register their address in the table 'gossip_seeds'
+	 * of the application's DataSource, and find each other there.
+	 * @param initializeSchema Whether to create the table 'gossip_seeds' if it does not
+	 * exist.
+	 */
+	public record JdbcSeeds(@DefaultValue("false") boolean enabled, @DefaultValue("false") boolean initializeSchema) {
+	}
 
 	/**
 	 * Graceful shutdown.

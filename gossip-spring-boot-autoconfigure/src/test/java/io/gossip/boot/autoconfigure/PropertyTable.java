@@ -63,8 +63,8 @@ final class PropertyTable {
 	 * The headings of the ordinary properties, each with the prefixes of its names in
 	 * their order.
 	 */
-	private static final List<List<String>> GROUPS = List.of(List
-		.of("Cluster and node", "gossip.enabled", "gossip.preset", "gossip.cluster", "gossip.seeds", "gossip.node."),
+	private static final List<List<String>> GROUPS = List.of(List.of("Cluster and node", "gossip.enabled",
+			"gossip.preset", "gossip.cluster", "gossip.seeds", "gossip.jdbc-seeds.", "gossip.node."),
 			List.of("Network", "gossip.transport."),
 			List.of("Joining, failure detection and leaving", "gossip.join.", "gossip.failure-detection.",
 					"gossip.leave."),

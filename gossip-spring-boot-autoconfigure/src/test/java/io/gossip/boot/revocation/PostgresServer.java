@@ -28,7 +28,7 @@ import org.springframework.util.FileSystemUtils;
  * in a temporary folder. PostgreSQL refuses to run as root, so root starts it as the user
  * {@code nobody}.
  */
-final class PostgresServer implements AutoCloseable {
+public final class PostgresServer implements AutoCloseable {
 
 	/** Where Debian has the programs of each version. They are not on the path. */
 	private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
@@ -48,7 +48,7 @@ final class PostgresServer implements AutoCloseable {
 	}
 
 	/** Starts a server with an empty database. */
-	static PostgresServer start() throws IOException {
+	public static PostgresServer start() throws IOException {
 		Path folder = Path.of(command("mktemp", "-d", "-t", "gossip-postgres-XXXXXX").run().strip());
 		command("initdb", "-D", folder.resolve("data").toString(), "-U", "test", "-A", "trust", "-E", "UTF8",
 				"--no-sync", "--locale=C")
@@ -90,12 +90,12 @@ final class PostgresServer implements AutoCloseable {
 	}
 
 	/** Kills the server without a warning. */
-	void kill() {
+	public void kill() {
 		this.process.kill();
 	}
 
 	/** Starts the server again, on the same port and with its data. */
-	void restart() {
+	public void restart() {
 		TestNode.await("an answer of PostgreSQL", () -> {
 			if (!this.process.isAlive()) {
 				// Its old processes may still hold the shared memory for a moment.
@@ -114,7 +114,7 @@ final class PostgresServer implements AutoCloseable {
 		}
 	}
 
-	String url() {
+	public String url() {
 		return "jdbc:postgresql://127.0.0.1:" + this.port + "/postgres?user=test";
 	}
 

@@ -1,0 +1,89 @@
+package io.gossip.boot.seeds;
+
+import javax.sql.DataSource;
+
+import io.gossip.boot.GossipConnectionDetails;
+import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
+import io.gossip.boot.autoconfigure.GossipProperties;
+import io.gossip.boot.autoconfigure.NodeParticipant;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.InvalidSettingException;
+import io.gossip.config.SeedProvider;
+import io.gossip.config.Settings;
+import io.gossip.node.GossipNode;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.context.annotation.Primary;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} that finds the seeds in the
+ * application's database if {@code gossip.jdbc-seeds.enabled} is true.
+ */
+@AutoConfiguration(before = GossipAutoConfiguration.class)
+@ConditionalOnClass(GossipNode.class)
+@ConditionalOnBooleanProperty("gossip.jdbc-seeds.enabled")
+@ConditionalOnBooleanProperty(name = "gossip.enabled", matchIfMissing = true)
+@ImportRuntimeHints(GossipJdbcSeedsAutoConfiguration.SchemaHints.class)
+public final class GossipJdbcSeedsAutoConfiguration {
+
+	private static final String SETTING = "jdbc-seeds.enabled";
+
+	GossipJdbcSeedsAutoConfiguration() {
+	}
+
+	/** It is primary so that a rival leads to the message below, and not to Spring's. */
+	@Bean
+	@Primary
+	JdbcSeeds gossipJdbcSeeds(ObjectProvider<DataSource> dataSource, GossipConfig config, GossipProperties properties,
+			GossipConnectionDetails configured, ListableBeanFactory beans) {
+		DataSource unique = dataSource.getIfUnique();
+		if (unique == null) {
+			throw new InvalidSettingException(SETTING, "true",
+					"needs exactly one DataSource bean. Add a database to the"
+							+ " application. If it has several, mark one as @Primary");
+		}
+		if (beans.getBeanNamesForType(SeedProvider.class).length > 1) {
+			throw new InvalidSettingException(SETTING, "true", "must not be combined with a SeedProvider bean");
+		}
+		return new JdbcSeeds(
+				new SeedTable(unique, config.get(Settings.CLUSTER), properties.jdbcSeeds().initializeSchema()),
+				configured);
+	}
+
+	@Bean
+	Withdrawal gossipJdbcSeedsParticipant(JdbcSeeds seeds, GossipNode node) {
+		seeds.attach(node);
+		return new Withdrawal(seeds);
+	}
+
+	/** Deletes the row of this instance before its node leaves. */
+	record Withdrawal(JdbcSeeds seeds) implements NodeParticipant {
+
+		@Override
+		public void beforeLeave() {
+			this.seeds.withdraw();
+		}
+
+	}
+
+	/** Adds {@code schema.sql}, which creates the table, to native images. */
+	static class SchemaHints implements RuntimeHintsRegistrar {
+
+		@Override
+		public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
+			hints.resources().registerPattern("io/gossip/boot/seeds/schema.sql");
+		}
+
+	}
+
+}

@@ -1,0 +1,209 @@
+package io.gossip.boot.seeds;
+
+import java.io.IOException;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
+import io.gossip.NodePhase;
+import io.gossip.boot.GossipConnectionDetails;
+import io.gossip.boot.jdbc.JdbcTable;
+import io.gossip.config.IncompleteSeedsException;
+import io.gossip.config.SeedProvider;
+import io.gossip.node.GossipNode;
+import io.gossip.spi.NodeServices;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Registers the address of this instance in a {@link SeedTable}, and provides those of
+ * the others as seeds. An instance writes its row before it reads, so of two that start
+ * together, at least one finds the other.
+ */
+final class JdbcSeeds implements SeedProvider, AutoCloseable {
+
+	private static final Logger LOGGER = LoggerFactory.getLogger(JdbcSeeds.class);
+
+	/** A row survives two refreshes that fail. */
+	private static final Duration REFRESH = SeedTable.EXPIRY.dividedBy(3);
+
+	/** How long a shutdown waits for the row to be deleted. */
+	private static final Duration DELETION = Duration.ofSeconds(2);
+
+	private static final String WARNING = "jdbc-seeds";
+
+	private final SeedTable table;
+
+	/** Further seeds, usually those of {@code gossip.seeds}. */
+	private final GossipConnectionDetails configured;
+
+	private final AtomicBoolean isRefreshing = new AtomicBoolean();
+
+	/** Keeps a refresh from bringing back a row that is being deleted. */
+	private final Lock writing = new ReentrantLock();
+
+	private volatile @Nullable GossipNode node;
+
+	/** The address in the row of this instance, if it has one. */
+	private volatile @Nullable String registered;
+
+	/** The start of the node that is about to leave, or has left. */
+	private volatile @Nullable Integer withdrawnStartId;
+
+	JdbcSeeds(SeedTable table, GossipConnectionDetails configured) {
+		this.table = table;
+		this.configured = configured;
+	}
+
+	/** Sets the node, which cannot be built before its provider. */
+	void attach(GossipNode built) {
+		this.node = built;
+	}
+
+	private GossipNode node() {
+		return Objects.requireNonNull(this.node, "the node is attached before it starts");
+	}
+
+	@Override
+	public List<String> seeds() {
+		if (this.isRefreshing.compareAndSet(false, true)) {
+			refreshLater(node().services().newTaskQueue());
+		}
+		// The order of the rows changes with every refresh.
+		Set<String> seeds = new TreeSet<>(this.configured.getSeeds());
+		SQLException failure = null;
+		try {
+			if (!ownAddress().equals(this.registered)) {
+				updateRow();
+			}
+		}
+		catch (SQLException ex) {
+			// The rows of the others may be readable all the same.
+			failure = ex;
+		}
+		try {
+			if (!(failure instanceof SQLTransientConnectionException)) {
+				addRows(seeds);
+			}
+		}
+		catch (SQLException ex) {
+			failure = ex;
+		}
+		if (failure != null) {
+			throw new IncompleteSeedsException(describe(failure), failure, List.copyOf(seeds));
+		}
+		node().services().warn(WARNING, null);
+		return List.copyOf(seeds);
+	}
+
+	private void addRows(Set<String> seeds) throws SQLException {
+		// The address in an expired row may have gone to somebody else, so a member does
+		// not keep contacting it.
+		boolean isJoining = node().phase() != NodePhase.JOINED;
+		for (SeedTable.Row row : this.table.read()) {
+			if (!row.address().equals(ownAddress()) && (isJoining || !row.isExpired())) {
+				seeds.add((row.isExpired() ? "optional:" : "") + row.address());
+			}
+		}
+	}
+
+	/** An outage is no warning, because a running cluster does not need the table. */
+	private String describe(SQLException failure) {
+		if (!JdbcTable.isMissing(failure)) {
+			return "the table gossip_seeds cannot be used: " + failure.getMessage();
+		}
+		node().services()
+			.warn(WARNING,
+					"The table gossip_seeds does not exist, so instances cannot find each other. Set"
+							+ " gossip.jdbc-seeds.initialize-schema=true, or create it with the script"
+							+ " classpath:io/gossip/boot/seeds/schema.sql.");
+		return "the table gossip_seeds does not exist (see gossip.jdbc-seeds.initialize-schema)";
+	}
+
+	private String ownAddress() {
+		return node().cluster().localMember().address().toString();
+	}
+
+	private void refreshLater(NodeServices.TaskQueue queue) {
+		queue.schedule(REFRESH, () -> {
+			try {
+				updateRowQuietly();
+			}
+			finally {
+				refreshLater(queue);
+			}
+		});
+	}
+
+	private void updateRowQuietly() {
+		try {
+			updateRow();
+		}
+		catch (SQLException ex) {
+			LOGGER.debug("Cannot update the row of this instance in gossip_seeds", ex);
+		}
+	}
+
+	/** Makes the row match the node, which may have moved or left. */
+	private void updateRow() throws SQLException {
+		this.writing.lock();
+		try {
+			NodePhase phase = node().phase();
+			boolean isSeed = !Objects.equals(this.withdrawnStartId, node().cluster().localMember().startId())
+					&& (phase == NodePhase.JOINING || phase == NodePhase.JOINED);
+			String wanted = isSeed ? ownAddress() : null;
+			String previous = this.registered;
+			if (previous != null && !previous.equals(wanted)) {
+				this.table.delete(previous);
+				this.registered = null;
+			}
+			if (wanted != null) {
+				this.table.refresh(wanted);
+				this.registered = wanted;
+			}
+		}
+		finally {
+			this.writing.unlock();
+		}
+	}
+
+	/** Deletes the row, so that a successor does not wait for it to expire. */
+	void withdraw() {
+		if (!this.isRefreshing.get()) {
+			return;
+		}
+		this.withdrawnStartId = node().cluster().localMember().startId();
+		try {
+			if (this.registered != null) {
+				node().services()
+					.await(CompletableFuture.runAsync(this::updateRowQuietly, node().services().newTaskQueue()),
+							DELETION);
+			}
+		}
+		catch (ExecutionException | TimeoutException ex) {
+			LOGGER.debug("The row of this instance stays in gossip_seeds until it expires", ex);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		// The context may be stopping for a checkpoint, which allows no open socket.
+		this.table.disconnect();
+	}
+
+	@Override
+	public void close() throws IOException {
+		this.table.close();
+	}
+
+}

@@ -1,0 +1,144 @@
+package io.gossip.boot.seeds;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import com.zaxxer.hikari.HikariDataSource;
+import io.gossip.NodePhase;
+import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.testing.TestKeys;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.Environment;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** What seeds from the database must do with each kind of database. */
+abstract class JdbcSeedsContract {
+
+	private final List<ConfigurableApplicationContext> contexts = new CopyOnWriteArrayList<>();
+
+	abstract String url();
+
+	@AfterEach
+	void cleanUp() throws SQLException {
+		this.contexts.forEach(ConfigurableApplicationContext::close);
+		execute("DROP TABLE IF EXISTS gossip_seeds");
+	}
+
+	void execute(String sql) throws SQLException {
+		try (Connection connection = DriverManager.getConnection(url());
+				Statement statement = connection.createStatement()) {
+			statement.execute(sql);
+		}
+	}
+
+	/** Starts an application that would wait for a silent seed for longer than a test. */
+	ConfigurableApplicationContext start(String... arguments) {
+		ConfigurableApplicationContext context = TestNode.application(WithDatabase.class)
+			.properties("test.url=" + url(), "gossip.security.key=" + TestKeys.KEY, "gossip.cluster=shop",
+					"gossip.jdbc-seeds.enabled=true", "gossip.jdbc-seeds.initialize-schema=true",
+					"gossip.join.timeout=1h")
+			.web(WebApplicationType.NONE)
+			.run(arguments);
+		this.contexts.add(context);
+		return context;
+	}
+
+	<T> T withTable(TableWork<T> work) throws Exception {
+		try (HikariDataSource pool = new HikariDataSource()) {
+			pool.setJdbcUrl(url());
+			try (SeedTable table = new SeedTable(pool, "shop", true)) {
+				return work.apply(table);
+			}
+		}
+	}
+
+	static String unusedAddress() throws IOException {
+		try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+			return "127.0.0.1:" + socket.getLocalPort();
+		}
+	}
+
+	@Test
+	void instancesThatStartTogetherOnRandomPortsFormOneClusterAndRemoveTheirRows() throws Exception {
+		CompletableFuture<ConfigurableApplicationContext> other = CompletableFuture.supplyAsync(this::start,
+				(task) -> new Thread(task).start());
+		ConfigurableApplicationContext one = start();
+
+		TestNode.awaitAlive(one, 2);
+		TestNode.awaitAlive(other.join(), 2);
+		assertThat(TestNode.status(one).warnings()).isEmpty();
+
+		other.join().close();
+		assertThat(withTable(SeedTable::read))
+			.containsExactly(new SeedTable.Row(TestNode.cluster(one).localMember().address().toString(), false));
+	}
+
+	@Test
+	void rowsExpireByTheClockOfTheDatabaseAndAreDeletedLongAfterThat() throws Exception {
+		List<SeedTable.Row> rows = withTable((table) -> {
+			table.refresh("ancient:1");
+			table.refresh("expired:1");
+			table.refresh("back:1");
+			execute("UPDATE gossip_seeds SET refreshed = refreshed - " + SeedTable.EXPIRY.plusSeconds(1).toSeconds());
+			execute("UPDATE gossip_seeds SET refreshed = refreshed - " + SeedTable.RETENTION.toSeconds()
+					+ " WHERE address = 'ancient:1'");
+			execute("INSERT INTO gossip_seeds VALUES ('another', 'foreign:1', 9999999999)");
+			table.refresh("back:1");
+			table.refresh("new:1");
+			return table.read();
+		});
+
+		assertThat(rows).containsExactlyInAnyOrder(new SeedTable.Row("expired:1", true),
+				new SeedTable.Row("back:1", false), new SeedTable.Row("new:1", false));
+	}
+
+	@Test
+	void aMissingTableIsReportedWithItsRemedyUntilItExists() throws Exception {
+		ConfigurableApplicationContext context = start("--gossip.jdbc-seeds.initialize-schema=false");
+		assertThat(TestNode.status(context).warnings()).singleElement()
+			.asString()
+			.contains("gossip_seeds does not exist", "gossip.jdbc-seeds.initialize-schema=true");
+		assertThat(TestNode.node(context).phase()).isEqualTo(NodePhase.JOINING);
+
+		withTable(SeedTable::read);
+
+		TestNode.awaitPhase(context, NodePhase.JOINED);
+		assertThat(TestNode.status(context).warnings()).isEmpty();
+	}
+
+	interface TableWork<T> {
+
+		T apply(SeedTable table) throws SQLException;
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ImportAutoConfiguration(GossipJdbcSeedsAutoConfiguration.class)
+	static class WithDatabase {
+
+		@Bean
+		HikariDataSource dataSource(Environment environment) {
+			HikariDataSource pool = new HikariDataSource();
+			pool.setJdbcUrl(environment.getRequiredProperty("test.url"));
+			return pool;
+		}
+
+	}
+
+}
