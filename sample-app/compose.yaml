@@ -1,16 +1,17 @@
 # Two services in one gossip cluster: three instances of "quotes" and one of "storefront", which calls them.
 #
 #   mvn package -DskipTests
-#   export GOSSIP_KEY="$(openssl rand -base64 32)"
+#   echo "GOSSIP_KEY=$(openssl rand -base64 32)" > sample-app/.env
 #   docker compose -f sample-app/compose.yaml up
 #
+# Compose reads the key from that file, which git ignores, so later commands work in any shell.
 # Open http://localhost:8080/actuator/gossip to see the cluster.
 name: shop
 
 x-gossip: &gossip
   GOSSIP_CLUSTER: ${COMPOSE_PROJECT_NAME}
   GOSSIP_SEEDS: gossip
-  GOSSIP_SECURITY_KEY: ${GOSSIP_KEY:?set GOSSIP_KEY to 32 random bytes in Base64}
+  GOSSIP_SECURITY_KEY: ${GOSSIP_KEY:?create sample-app/.env as shown at the top of compose.yaml}
 
 x-member: &member
   image: eclipse-temurin:17-jre

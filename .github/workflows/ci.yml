@@ -30,7 +30,7 @@ jobs:
       - name: Install Git and Maven
         run: |
           apt-get -qq update
-          apt-get -qq install -y --no-install-recommends ca-certificates git maven
+          apt-get -qq install -y --no-install-recommends ca-certificates curl bzip2 git maven
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
         with:
@@ -43,6 +43,10 @@ jobs:
           java-version: |
             21
             ${{ matrix.java }}
+      # .ci/run gets the API server of Kubernetes from conda-forge.
+      - uses: mamba-org/setup-micromamba@v2
+        with:
+          init-shell: none
       - run: JAVA_21_HOME="$JAVA_HOME_21_X64" bash .ci/run
       - name: Keep the test reports
         if: failure()

@@ -9,6 +9,8 @@
 # To rotate the key, store the new one in the Secret's "key" entry and the old one in "previous-key", and restart both
 # Deployments. Once all pods use the new key, remove "previous-key" and restart them again.
 #
+# To see the cluster, run `kubectl port-forward deployment/quotes 8081`, and open http://localhost:8081/actuator/gossip.
+#
 # This headless Service is the seed: its DNS name resolves to the addresses of all members.
 apiVersion: v1
 kind: Service
@@ -42,7 +44,7 @@ spec:
       port: 80
       targetPort: http
 ---
-# Restricts the gossip port to members in this namespace, and leaves HTTP open.
+# Restricts the gossip port to members in this namespace and Actuator to the namespace "monitoring", and leaves HTTP open.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:
@@ -62,6 +64,13 @@ spec:
         - port: 7946
           protocol: UDP
         - port: 7946
+          protocol: TCP
+    - from:
+        - namespaceSelector:
+            matchLabels:
+              kubernetes.io/metadata.name: monitoring
+      ports:
+        - port: 8081
           protocol: TCP
     - ports:
         - port: 8080
@@ -86,12 +95,31 @@ spec:
       terminationGracePeriodSeconds: 75
       # The application does not need variables such as STOREFRONT_PORT.
       enableServiceLinks: false
+      automountServiceAccountToken: false
+      securityContext:
+        runAsNonRoot: true
+        seccompProfile:
+          type: RuntimeDefault
       containers:
         - name: quotes
           image: sample-app:0.1.0-SNAPSHOT
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+          # There is no CPU limit, because a throttled process looks paused to the other members.
+          resources:
+            requests:
+              cpu: 500m
+              memory: 1Gi
+            limits:
+              memory: 1Gi
           ports:
             - name: http
               containerPort: 8080
+            - name: management
+              containerPort: 8081
             - name: gossip-udp
               containerPort: 7946
               protocol: UDP
@@ -106,6 +134,12 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.namespace
+            # Actuator shows the members and can change feature flags, so it gets a port that no Service exposes.
+            # The probes stay on the application's port, as /livez and /readyz.
+            - name: MANAGEMENT_SERVER_PORT
+              value: "8081"
+            - name: MANAGEMENT_ENDPOINT_HEALTH_PROBES_ADDADDITIONALPATHS
+              value: "true"
             - name: GOSSIP_CLUSTER
               value: shop.$(NAMESPACE)
             - name: GOSSIP_SEEDS
@@ -132,14 +166,21 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
+          # Gives the start three minutes before the liveness probe begins.
+          startupProbe:
+            httpGet:
+              path: /livez
+              port: http
+            periodSeconds: 2
+            failureThreshold: 90
           readinessProbe:
             httpGet:
-              path: /actuator/health/readiness
+              path: /readyz
               port: http
           # Never add gossip to the liveness group: a network partition would restart every pod.
           livenessProbe:
             httpGet:
-              path: /actuator/health/liveness
+              path: /livez
               port: http
             periodSeconds: 10
             failureThreshold: 6
@@ -161,12 +202,30 @@ spec:
     spec:
       terminationGracePeriodSeconds: 75
       enableServiceLinks: false
+      automountServiceAccountToken: false
+      securityContext:
+        runAsNonRoot: true
+        seccompProfile:
+          type: RuntimeDefault
       containers:
         - name: storefront
           image: sample-app:0.1.0-SNAPSHOT
+          securityContext:
+            allowPrivilegeEscalation: false
+            capabilities:
+              drop:
+                - ALL
+          resources:
+            requests:
+              cpu: 500m
+              memory: 1Gi
+            limits:
+              memory: 1Gi
           ports:
             - name: http
               containerPort: 8080
+            - name: management
+              containerPort: 8081
             - name: gossip-udp
               containerPort: 7946
               protocol: UDP
@@ -180,6 +239,10 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.namespace
+            - name: MANAGEMENT_SERVER_PORT
+              value: "8081"
+            - name: MANAGEMENT_ENDPOINT_HEALTH_PROBES_ADDADDITIONALPATHS
+              value: "true"
             - name: GOSSIP_CLUSTER
               value: shop.$(NAMESPACE)
             - name: GOSSIP_SEEDS
@@ -205,13 +268,19 @@ spec:
               valueFrom:
                 fieldRef:
                   fieldPath: metadata.labels['topology.kubernetes.io/zone']
+          startupProbe:
+            httpGet:
+              path: /livez
+              port: http
+            periodSeconds: 2
+            failureThreshold: 90
           readinessProbe:
             httpGet:
-              path: /actuator/health/readiness
+              path: /readyz
               port: http
           livenessProbe:
             httpGet:
-              path: /actuator/health/liveness
+              path: /livez
               port: http
             periodSeconds: 10
             failureThreshold: 6

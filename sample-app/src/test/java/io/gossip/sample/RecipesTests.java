@@ -101,9 +101,16 @@ class RecipesTests {
 		this.documents.subList(0, 2)
 			.forEach((service) -> list(at(service, "spec"), "ports")
 				.forEach((port) -> used.add(port.get("targetPort"))));
+		used.add(at(container(), "startupProbe", "httpGet").get("port"));
 		used.add(at(container(), "readinessProbe", "httpGet").get("port"));
 		used.add(at(container(), "livenessProbe", "httpGet").get("port"));
 		assertThat(names).containsAll(used);
+	}
+
+	@Test
+	void actuatorHasAPortThatNoServiceExposes() {
+		assertThat(list(container(), "env")).contains(Map.of("name", "MANAGEMENT_SERVER_PORT", "value", "8081"));
+		assertThat(this.documents.subList(0, 2).toString()).doesNotContain("management").doesNotContain("8081");
 	}
 
 	@Test
