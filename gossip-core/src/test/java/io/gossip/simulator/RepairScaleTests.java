@@ -69,8 +69,18 @@ class RepairScaleTests {
 
 	@ParameterizedTest
 	@MethodSource("seeds")
+	void sixThousandNodesJoinThroughThreeSeeds(int seed) throws IOException {
+		joinThroughThreeSeeds(6000, seed);
+	}
+
+	@ParameterizedTest
+	@MethodSource("seeds")
 	void tenThousandNodesJoinThroughThreeSeeds(int seed) throws IOException {
-		String command = "join --nodes 10000 --seeds 3 --metadata 60 --duration 1s";
+		joinThroughThreeSeeds(10_000, seed);
+	}
+
+	private static void joinThroughThreeSeeds(int nodes, int seed) throws IOException {
+		String command = "join --nodes " + nodes + " --seeds 3 --metadata 60 --duration 1s";
 		String json = Reports.simulate(command + " --seed " + seed);
 		double seconds = Reports.figure(json, "joinMillis.max") / 1000;
 		double seedBytes = Reports.figure(json, "seedBytesInOneSecondMax");
