@@ -75,8 +75,7 @@ public final class Healing {
 				|| (why != UnreachableReason.CLOSED && why != UnreachableReason.REFUSED)) {
 			return;
 		}
-		int slot = this.table.findFrom(MembershipTable.SELF,
-				(each) -> hasFailed(each) && this.table.member(each).address().equals(to));
+		int slot = this.table.findAt(to, this::hasFailed);
 		if (slot == MembershipTable.NO_SLOT) {
 			return;
 		}

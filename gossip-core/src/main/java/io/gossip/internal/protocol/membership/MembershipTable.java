@@ -92,6 +92,9 @@ public final class MembershipTable {
 
 	private @Nullable Member[] members;
 
+	/** A hash of each address, so that a search by address reads few records. */
+	private byte[] addressHashes;
+
 	/** The hash index of the identities. An entry is a slot plus one, or zero if free. */
 	private int[] index;
 
@@ -118,6 +121,7 @@ public final class MembershipTable {
 		this.rows = new long[ROW * initial];
 		this.tags = new short[initial];
 		this.members = new Member[initial];
+		this.addressHashes = new byte[initial];
 		this.index = new int[indexCapacity(initial)];
 	}
 
@@ -164,6 +168,7 @@ public final class MembershipTable {
 		this.rows[ROW * slot + VERSION] = pair(incarnation, member.startId());
 		this.rows[ROW * slot + TIMES] = pair(nowMillis, nowMillis - NEVER_HEARD_MILLIS);
 		this.members[slot] = member;
+		this.addressHashes[slot] = hashOf(member.address());
 		this.silent.onNewAddress(slot);
 		setTag(slot, this.zoneIndex.acquire(member.zone()), state.ordinal());
 		countIn(slot, 1);
@@ -204,6 +209,7 @@ public final class MembershipTable {
 		long view = viewPart(slot);
 		countIn(slot, -1);
 		this.members[slot] = member;
+		this.addressHashes[slot] = hashOf(member.address());
 		this.rows[ROW * slot + VERSION] = pair(incarnation(slot), member.startId());
 		if (!member.address().equals(previous)) {
 			this.silent.onAddressGone(previous);
@@ -277,6 +283,22 @@ public final class MembershipTable {
 			}
 		}
 		return NO_SLOT;
+	}
+
+	/** Returns the first slot with a wanted member at an address, or {@link #NO_SLOT}. */
+	public int findAt(Address address, IntPredicate isWanted) {
+		byte hash = hashOf(address);
+		for (int slot = 0; slot < this.slots; slot++) {
+			if (this.addressHashes[slot] == hash && isUsed(slot) && member(slot).address().equals(address)
+					&& isWanted.test(slot)) {
+				return slot;
+			}
+		}
+		return NO_SLOT;
+	}
+
+	private static byte hashOf(Address address) {
+		return (byte) ViewHash.mix(address.hashCode());
 	}
 
 	/** Returns the identity of the member in a slot. */
@@ -468,6 +490,7 @@ public final class MembershipTable {
 		this.rows = Arrays.copyOf(this.rows, ROW * capacity);
 		this.tags = Arrays.copyOf(this.tags, capacity);
 		this.members = Arrays.copyOf(this.members, capacity);
+		this.addressHashes = Arrays.copyOf(this.addressHashes, capacity);
 		int wanted = indexCapacity(capacity);
 		if (wanted > this.index.length) {
 			this.index = new int[wanted];

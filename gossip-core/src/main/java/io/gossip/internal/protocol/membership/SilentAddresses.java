@@ -3,7 +3,6 @@ package io.gossip.internal.protocol.membership;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.IntStream;
 
 import io.gossip.Address;
 
@@ -69,8 +68,7 @@ public final class SilentAddresses {
 	}
 
 	private boolean isInUse(Address address) {
-		return IntStream.range(0, this.table.slots())
-			.anyMatch((slot) -> this.table.isUsed(slot) && this.table.member(slot).address().equals(address));
+		return this.table.findAt(address, (slot) -> true) != MembershipTable.NO_SLOT;
 	}
 
 	/** Ends the limit for good, because a member has answered a ping from its address. */

@@ -77,8 +77,7 @@ public final class ConnectionChecks {
 				|| this.node.phase() != NodePhase.JOINED || this.checks.size() == CHECKS_MAX) {
 			return;
 		}
-		int slot = this.table.findFrom(MembershipTable.SELF, (each) -> each != MembershipTable.SELF
-				&& this.table.isIn(each) && this.table.member(each).address().equals(to));
+		int slot = this.table.findAt(to, (each) -> each != MembershipTable.SELF && this.table.isIn(each));
 		if (slot != MembershipTable.NO_SLOT) {
 			// One close is normal for an idle connection, unlike a second soon after it.
 			boolean isFault = why != UnreachableReason.CLOSED || this.checks.containsKey(this.table.id(slot));

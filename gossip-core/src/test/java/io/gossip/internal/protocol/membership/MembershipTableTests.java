@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 
+import io.gossip.Address;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.internal.protocol.antientropy.DigestTree;
@@ -39,6 +40,18 @@ class MembershipTableTests {
 			check(seed, table, tree, model);
 			assertThat(table.slots()).as("slots are reused").isEqualTo(most);
 		}
+	}
+
+	@Test
+	void aMemberThatHasMovedIsFoundOnlyAtItsNewAddress() {
+		MembershipTable table = new MembershipTable(1);
+		Member before = TestMembers.member(1);
+		Address address = Address.ofIpv4(77, 7946);
+		int slot = table.add(before, MemberState.ALIVE, 1, 0);
+		table.setMember(slot,
+				new MemberRecord(before.id(), 1, before.name(), address, before.zone(), before.metadata(), 2, 1, 1));
+		assertThat(table.findAt(address, table::isIn)).isEqualTo(slot);
+		assertThat(table.findAt(before.address(), table::isIn)).isEqualTo(MembershipTable.NO_SLOT);
 	}
 
 	private static void change(Random random, MembershipTable table, Map<Long, Held> model, long id,
@@ -89,6 +102,7 @@ class MembershipTableTests {
 			assertThat(MemberRecord.isIdentical(table.member(slot), held.member)).isTrue();
 			assertThat(table.isIn(slot)).isEqualTo(held.state.isIn());
 
+			assertThat(table.findAt(held.member.address(), (each) -> each == slot)).isEqualTo(slot);
 			counts[held.state.ordinal()]++;
 			if (held.state.isIn()) {
 				hash ^= ViewHash.part(held.member);
