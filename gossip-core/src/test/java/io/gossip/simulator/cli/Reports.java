@@ -19,7 +19,9 @@ public final class Reports {
 		ByteArrayOutputStream err = new ByteArrayOutputStream();
 		int status = Simulate.run((command + " --format json").split(" "),
 				new PrintStream(out, true, StandardCharsets.UTF_8), new PrintStream(err, true, StandardCharsets.UTF_8));
-		assertThat(status).as("%s: %s", command, err.toString(StandardCharsets.UTF_8)).isZero();
+		assertThat(status)
+			.as("%s: %s%s", command, err.toString(StandardCharsets.UTF_8), out.toString(StandardCharsets.UTF_8))
+			.isZero();
 		return out.toString(StandardCharsets.UTF_8);
 	}
 

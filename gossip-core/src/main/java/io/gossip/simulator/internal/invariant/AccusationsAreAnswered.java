@@ -36,10 +36,10 @@ final class AccusationsAreAnswered implements Invariant {
 	@Override
 	public void onReceive(World world, Node receiver, byte[] buffer, int length) {
 		this.reader.accused = NOT_ACCUSED;
-		this.tooBusy = receiver.counters().drops(DropReason.TOO_BUSY);
 		if (!Watched.includes(world, receiver) || !isMember(receiver)) {
 			return;
 		}
+		this.tooBusy = receiver.counters().drops(DropReason.TOO_BUSY);
 		PacketHeader header = this.decoder.header();
 		this.reader.incarnation = receiver.engine().incarnation();
 		this.reader.self = receiver.id().value();

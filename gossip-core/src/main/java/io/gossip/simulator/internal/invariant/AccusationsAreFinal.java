@@ -60,7 +60,7 @@ final class AccusationsAreFinal implements Invariant {
 			return null;
 		}
 		Node subject = world.node(event.member().id());
-		if (subject == null || !observer.isRunning() || !Watched.includes(world, observer) || mayHaveForgotten(world)) {
+		if (subject == null || !observer.isRunning() || !Watched.includes(world, observer)) {
 			return null;
 		}
 		Pair pair = new Pair(observer.index(), observer.epoch(), subject.index());
@@ -75,11 +75,11 @@ final class AccusationsAreFinal implements Invariant {
 		if (this.isolated.get(observer.index()) || world.statistics().hasCut(observer, subject.zoneIndex())) {
 			return null;
 		}
-		if (event.incarnation() < before >> 1) {
+		if (event.incarnation() < before >> 1 && !mayHaveForgotten(world)) {
 			return observer.name() + " held " + subject.name() + " at incarnation " + (before >> 1) + ", but now at "
 					+ event.incarnation();
 		}
-		if (isAnswer && (before & 1) != 0 && event.incarnation() == before >> 1) {
+		if (isAnswer && (before & 1) != 0 && event.incarnation() == before >> 1 && !mayHaveForgotten(world)) {
 			return observer.name() + " takes back what it said of " + subject.name() + " at incarnation "
 					+ event.incarnation() + ", without a higher incarnation";
 		}
@@ -89,7 +89,7 @@ final class AccusationsAreFinal implements Invariant {
 	/**
 	 * Returns whether nodes may have dropped tombstones, the records of failed and left
 	 * members. If the tombstone of a member was dropped, the member may come back at an
-	 * old incarnation.
+	 * old incarnation. This reads the counters of all nodes, so ask it last.
 	 */
 	static boolean mayHaveForgotten(World world) {
 		return Duration.ofNanos(world.nowNanos())
