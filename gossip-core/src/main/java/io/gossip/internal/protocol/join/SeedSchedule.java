@@ -50,6 +50,12 @@ public final class SeedSchedule {
 	/** The number of seeds that a {@linkplain Healing#isSeeker seeker} pings at most. */
 	private static final int PINGS_MAX = 8;
 
+	/**
+	 * About this many other members ping one seed. If thousands did, they would flood it
+	 * with connections as soon as it can be reached again.
+	 */
+	private static final int PINGERS = 100;
+
 	private final NodeContext node;
 
 	private final MembershipTable table;
@@ -127,11 +133,19 @@ public final class SeedSchedule {
 		if (strangers.isEmpty()) {
 			return;
 		}
-		int count = Math.min(strangers.size(), Healing.isSeeker(this.table, this.node.random()) ? PINGS_MAX : 1);
+		int count = Math.min(strangers.size(), drawPings());
 		int first = this.node.random().nextInt(strangers.size());
 		for (int i = 0; i < count; i++) {
 			this.peers.pingSeed(strangers.get((first + i) % strangers.size()));
 		}
+	}
+
+	private int drawPings() {
+		if (Healing.isSeeker(this.table, this.node.random())) {
+			return PINGS_MAX;
+		}
+		int live = this.table.sizeIn();
+		return (live <= PINGERS || this.node.random().nextInt(live) < PINGERS) ? 1 : 0;
 	}
 
 	private long pauseNanos(long nowNanos, boolean isAtRest) {
