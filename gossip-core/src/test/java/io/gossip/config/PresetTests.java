@@ -60,7 +60,7 @@ class PresetTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "2, 1", "3, 2", "20, 3" })
+	@CsvSource({ "2, 1", "3, 2", "20, 3", "20, 15", "20, 22" })
 	void aWanClusterToleratesFifteenSecondsOfSilence(int nodes, long seed) {
 		assertThat(failuresAfterPauses(overTheInternet(Preset.WAN, nodes, seed))).isZero();
 	}

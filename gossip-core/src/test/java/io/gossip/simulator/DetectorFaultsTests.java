@@ -6,11 +6,13 @@ import java.util.stream.LongStream;
 
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
+import io.gossip.NodeEvent;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
 import io.gossip.simulator.internal.world.RecordedEvent;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -36,6 +38,35 @@ class DetectorFaultsTests {
 			.allMatch((dead) -> Worlds.allOthers(world, dead, (node) -> node.stateOf(dead) == MemberState.FAILED));
 		world.run(Duration.ofSeconds(30));
 		assertThat(Worlds.count(world, MemberEvent.Joined.class)).isEqualTo(joined);
+	}
+
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void oneCrashJustBeforeAPartitionNeitherHidesThePartitionNorIsTakenBack(long seed) {
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(18).zones(3).seed(seed));
+		Node victim = world.zone(1).get(3);
+		long joined = Worlds.count(world, MemberEvent.Joined.class);
+		victim.crash();
+		world.run(Duration.ofMillis((seed <= 10) ? 120 + 40 * seed : 200 * seed));
+		world.cutZone(1);
+		world.run(Duration.ofSeconds(20));
+		assertThat(Worlds.count(world, MemberEvent.Failed.class))
+			.isEqualTo(Worlds.count(world, MemberEvent.Failed.class, victim))
+			.isEqualTo(17);
+		assertThat(Worlds.count(world, MemberEvent.Joined.class)).isEqualTo(joined);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "12, 2, 0", "30, 3, 0", "30, 3, 150", "30, 2, 700", "120, 2, 0" })
+	void aLargerZoneWhoseProcessesAreKilledIsNotTakenForUnreachable(int nodes, int zones, int millisBetweenKills) {
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(nodes).zones(zones));
+		for (Node node : world.zone(1)) {
+			node.crash();
+			world.run(Duration.ofMillis(millisBetweenKills));
+		}
+		world.run(Duration.ofSeconds(15));
+		assertThat(Worlds.count(world, NodeEvent.ZoneUnreachable.class)).isZero();
+		assertThat(world.zone(0)).allMatch((node) -> node.view().size() == nodes - nodes / zones);
 	}
 
 	@ParameterizedTest

@@ -159,6 +159,21 @@ class UnreachableZoneTests {
 	}
 
 	@Test
+	void probesIntoAnUnreachableZoneCauseLittleTraffic() {
+		SimulatedCluster world = zones(30, 3, 1);
+		long idle = packetsInAMinute(world);
+		world.cutZone(0);
+		world.run(Duration.ofSeconds(20));
+		assertThat(packetsInAMinute(world)).isLessThan(idle * 3 / 2);
+	}
+
+	private static long packetsInAMinute(SimulatedCluster world) {
+		world.statistics().reset();
+		world.run(Duration.ofMinutes(1));
+		return world.nodes().stream().mapToLong((node) -> world.statistics().messagesSent(node.index())).sum();
+	}
+
+	@Test
 	void theOnlyZoneIsNeverUnreachable() {
 		SimulatedCluster world = zones(40, 1, 1);
 		world.partition((node) -> 1 + node.index() % 2);

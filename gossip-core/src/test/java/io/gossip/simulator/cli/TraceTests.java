@@ -20,18 +20,18 @@ class TraceTests {
 			d2ad49f18bda3a0d, flap --nodes 30 --seed 10 --duration 30s
 			eb8ca2b5a46beadd, join --nodes 60 --seeds 1 --seed 7 --duration 1s
 			851105161f9493c3, loss --nodes 30 --loss 0.2 --seed 8 --duration 30s
-			ad79e91405c6f60e, mission --nodes 45 --seed 5 --duration 30s
-			64acd789a0270775, partition --nodes 18 --zones 3 --seed 2 --duration 20s
-			c1d9507ae94ff533, partition --nodes 45 --zones 3 --seed 6 --duration 20s
+			52adf6b107592329, mission --nodes 45 --seed 5 --duration 30s
+			821be08d61ebd253, partition --nodes 18 --zones 3 --seed 2 --duration 20s
+			73ee1a6e358c1434, partition --nodes 45 --zones 3 --seed 6 --duration 20s
 			af5e10831c2eaca3, pause --nodes 30 --seed 11 --duration 30s
-			9a19b15b3fe3420e, soak --nodes 12 --seed 1 --duration 20s
-			4e4be0d13b9e0257, soak --nodes 14 --zones 3 --seed 21 --duration 15s
-			21be25786b679f22, soak --nodes 16 --zones 2 --seed 32 --duration 20s
-			b30d5a8ff1b40f3b, soak --nodes 16 --zones 3 --seed 31 --duration 20s
-			0cfccffa8ff0dac0, soak --nodes 20 --zones 3 --seed 33 --duration 30s
-			878f9c580d3cc131, soak --nodes 20 --zones 3 --seed 34 --duration 30s
-			15d798e92c5ae0d3, soak --nodes 12 --seed 1 --duration 20s --encrypt real
-			3769aaf741ffcfc6, soak --nodes 16 --zones 2 --seed 32 --duration 20s --encrypt size
+			b61cb319db934671, soak --nodes 12 --seed 1 --duration 20s
+			ea25a797e6a41786, soak --nodes 14 --zones 3 --seed 21 --duration 15s
+			ec399d245c5a92f1, soak --nodes 16 --zones 2 --seed 32 --duration 20s
+			5970c6e5fca82dfb, soak --nodes 16 --zones 3 --seed 31 --duration 20s
+			848c5789360b25b7, soak --nodes 20 --zones 3 --seed 33 --duration 30s
+			7b4db130890a5623, soak --nodes 20 --zones 3 --seed 34 --duration 30s
+			f3c0d6f430c633e4, soak --nodes 12 --seed 1 --duration 20s --encrypt real
+			e6a7bda80515d9a8, soak --nodes 16 --zones 2 --seed 32 --duration 20s --encrypt size
 			""")
 	void theTraceIsUnchanged(String hash, String command) {
 		ScenarioRun run = new ScenarioRun(SimulateCommand.parse(command.split(" ")));

@@ -157,7 +157,11 @@ public final class SyncSchedule {
 				|| nowNanos - this.lastTriggerNanos < Math.min(delayNanos, PAUSE_NANOS) << doublings) {
 			return false;
 		}
-		this.fruitless++;
+		if (this.fruitless++ == 0 && looksCloser(nowNanos) && this.timer.isArmed()) {
+			// One sync repairs only a part of a large difference, and the next view hash
+			// may be seconds away.
+			this.timer.armBy(nowNanos + 2 * PAUSE_NANOS);
+		}
 		this.lastTriggerNanos = nowNanos;
 		return true;
 	}

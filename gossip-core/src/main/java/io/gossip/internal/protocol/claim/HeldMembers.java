@@ -3,9 +3,10 @@ package io.gossip.internal.protocol.claim;
 import io.gossip.MemberState;
 import io.gossip.config.Settings;
 import io.gossip.internal.protocol.NodeContext;
-import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MemberTimes;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MembershipTable;
+import io.gossip.internal.protocol.membership.Suspicions;
 import io.gossip.internal.protocol.membership.UnreachableZones;
 
 /**
@@ -30,7 +31,15 @@ public final class HeldMembers {
 	 */
 	private static final long DISPUTED_NANOS = 60_000_000_000L;
 
+	/**
+	 * If all processes of a zone are killed, their watchers in other zones report at
+	 * least one in this many at once, unless those zones are tiny in comparison.
+	 */
+	private static final int MEMBERS_PER_CRASH = 5;
+
 	private final MembershipTable table;
+
+	private final Suspicions suspicions;
 
 	private final MemberTimes times;
 
@@ -42,6 +51,7 @@ public final class HeldMembers {
 
 	public HeldMembers(NodeContext node, MembershipState membership, MemberStates states) {
 		this.table = membership.table();
+		this.suspicions = membership.suspicions();
 		this.times = membership.times();
 		this.zones = membership.zones();
 		this.states = states;
@@ -49,8 +59,28 @@ public final class HeldMembers {
 	}
 
 	/**
+	 * Returns whether so many processes of a zone have just crashed that this explains
+	 * its silence. It takes a share of the zone, because a large one has single crashes
+	 * all the time.
+	 */
+	public boolean isBeingKilled(long nowNanos, int zone) {
+		int members = 0;
+		int crashes = 0;
+		for (int slot = 0; slot < this.table.slots(); slot++) {
+			if (this.table.isUsed(slot) && this.table.zone(slot) == zone) {
+				boolean hasJustCrashed = this.suspicions.hasCrashed(slot) || (this.zones.hasCrashed(slot)
+						&& this.times.stateAgeMillis(nowNanos, slot) <= LATE_NANOS / 1_000_000);
+				crashes += hasJustCrashed ? 1 : 0;
+				members += (hasJustCrashed || this.table.isIn(slot)) ? 1 : 0;
+			}
+		}
+		return crashes * MEMBERS_PER_CRASH >= members;
+	}
+
+	/**
 	 * Handles a zone that has just become unreachable. Recent failures of its members are
-	 * reverted, and suspicions of its members pause.
+	 * reverted, and suspicions of its members pause. Neither applies to crashes, which a
+	 * partition does not explain.
 	 */
 	public void holdZone(long nowNanos, int zone) {
 		for (int slot = 0; slot < this.table.slots(); slot++) {
@@ -92,7 +122,7 @@ public final class HeldMembers {
 		// as an int is still right.
 		int ageMillis = this.times.millis(this.zones.sinceNanos(this.table.zone(slot))) - this.table.sinceMillis(slot);
 		return this.table.state(slot) == MemberState.FAILED && !this.zones.isDeduced(slot)
-				&& ageMillis <= nanos / 1_000_000;
+				&& !this.zones.hasCrashed(slot) && ageMillis <= nanos / 1_000_000;
 	}
 
 }

@@ -153,6 +153,9 @@ public final class MemberStates {
 			return false;
 		}
 		change(nowNanos, slot, MemberState.FAILED, (int) event.incarnation(), 0);
+		if (event.processEnded() && this.table.isUsed(slot)) {
+			this.zones.markCrashed(slot);
+		}
 		this.isLastLossSilent = !event.processEnded();
 		this.node.count(Counter.FAILURES);
 		this.node.effects().emit(event);
@@ -277,14 +280,15 @@ public final class MemberStates {
 	}
 
 	/**
-	 * Pauses all suspicions of members of an unreachable zone. If the zone is still
-	 * unreachable at the given time, this node declares these members failed.
+	 * Pauses the suspicions of members of an unreachable zone, except of crashed ones. If
+	 * the zone is still unreachable at the given time, this node declares these members
+	 * failed.
 	 * @param untilNanos when the zone will have been unreachable for too long
 	 */
 	void restSuspicions(int zone, long untilNanos) {
 		for (int place = 0; place < this.suspicions.size(); place++) {
 			int slot = this.suspicions.slotAt(place);
-			if (this.table.zone(slot) == zone) {
+			if (this.table.zone(slot) == zone && !this.suspicions.hasCrashed(slot)) {
 				rest(slot, untilNanos);
 			}
 		}

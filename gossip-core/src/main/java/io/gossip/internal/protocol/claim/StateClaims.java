@@ -202,9 +202,6 @@ public class StateClaims {
 	 */
 	public int accuse(long nowNanos, int slot, int incarnation, long accuser, long bornNanos, long silentSinceNanos,
 			boolean hasCrashed) {
-		if (hasCrashed && incarnation == this.table.incarnation(slot)) {
-			this.zones.onCrash(nowNanos, this.table.zone(slot));
-		}
 		int order = merge(nowNanos, slot, MemberState.SUSPECT, incarnation, accuser, bornNanos, true);
 		if (incarnation != this.table.incarnation(slot) || this.zones.defers(slot, MemberState.SUSPECT)
 				|| !this.tracker.addEvidence(nowNanos, slot, silentSinceNanos, hasCrashed)) {

@@ -436,6 +436,11 @@ class EngineParts implements ProbeActions {
 	}
 
 	@Override
+	public boolean isZoneReachable(int slot) {
+		return this.unreachableZones.isReachable(slot);
+	}
+
+	@Override
 	public boolean isNeverHeard(long nowNanos, int slot) {
 		return this.times.isNeverHeard(nowNanos, slot);
 	}

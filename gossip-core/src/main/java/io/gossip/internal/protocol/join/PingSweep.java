@@ -6,10 +6,11 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 
-import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MemberTimes;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.ScatteredSlots;
+import io.gossip.internal.protocol.membership.UnreachableZones;
 import io.gossip.internal.protocol.send.PeerExchange;
 
 /**
@@ -24,6 +25,8 @@ final class PingSweep {
 	private final MembershipTable table;
 
 	private final MemberTimes times;
+
+	private final UnreachableZones zones;
 
 	private final PeerExchange peers;
 
@@ -41,6 +44,7 @@ final class PingSweep {
 	PingSweep(MembershipState membership, PeerExchange peers) {
 		this.table = membership.table();
 		this.times = membership.times();
+		this.zones = membership.zones();
 		this.peers = peers;
 	}
 
@@ -104,10 +108,17 @@ final class PingSweep {
 		this.peers.askDoubted(call.slot);
 	}
 
-	/** Returns the share of the sample that has been heard since the ping sweep began. */
+	/**
+	 * Returns the share of the sample that has been heard since the ping sweep began.
+	 * Members of zones that have turned out to be unreachable do not count, because their
+	 * silence is explained.
+	 */
 	double answeredShare(long nowNanos) {
-		return this.sample.stream().filter((call) -> isHeard(nowNanos, call)).count()
-				/ (double) Math.max(this.sample.size(), 1);
+		return this.sample.stream()
+			.filter((call) -> this.zones.isReachable(call.slot))
+			.mapToInt((call) -> isHeard(nowNanos, call) ? 1 : 0)
+			.average()
+			.orElse(0);
 	}
 
 	/** Returns the members of the last batch that have not answered. */

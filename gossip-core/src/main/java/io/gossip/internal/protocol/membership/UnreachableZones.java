@@ -6,7 +6,6 @@ import java.util.List;
 
 import io.gossip.MemberState;
 import io.gossip.Zone;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Records which zones are unreachable, and which failures this node has only
@@ -25,6 +24,9 @@ public final class UnreachableZones {
 	/** The slots of the members whose failure is only deduced, see {@link #deduce}. */
 	private final BitSet deduced = new BitSet();
 
+	/** The slots of the members that have failed with evidence of a crash. */
+	private final BitSet crashed = new BitSet();
+
 	public UnreachableZones(MembershipTable table) {
 		this.table = table;
 	}
@@ -42,17 +44,6 @@ public final class UnreachableZones {
 		this.count -= contains(zone) ? 1 : 0;
 		this.reaches.of(zone).isUnreachable = false;
 		this.table.touch();
-	}
-
-	/** Records evidence of a crash in a zone, which only a reachable host can give. */
-	public void onCrash(long nowNanos, int zone) {
-		this.reaches.of(zone).crashNanos = nowNanos;
-	}
-
-	/** Returns whether a crash in a zone has been reported after the given time. */
-	public boolean hasCrashSince(long sinceNanos, int zone) {
-		Long crashNanos = this.reaches.of(zone).crashNanos;
-		return crashNanos != null && crashNanos - sinceNanos > 0;
 	}
 
 	/** Forgets a zone whose number is released. */
@@ -110,12 +101,23 @@ public final class UnreachableZones {
 		this.deduced.set(slot);
 	}
 
+	/** Records that a member has failed with evidence of a crash. */
+	public void markCrashed(int slot) {
+		this.crashed.set(slot);
+	}
+
+	/** Returns whether a member has failed with evidence of a crash. */
+	public boolean hasCrashed(int slot) {
+		return this.crashed.get(slot);
+	}
+
 	/**
-	 * Removes the mark that {@link #deduce} has set, because the member has a new state
-	 * or leaves the table.
+	 * Removes the marks of {@link #deduce} and {@link #markCrashed}, because the member
+	 * has a new state or leaves the table.
 	 */
 	public void settle(int slot) {
 		this.deduced.clear(slot);
+		this.crashed.clear(slot);
 	}
 
 	/** Returns whether the failure of any member is only deduced, see {@link #deduce}. */
@@ -150,8 +152,6 @@ public final class UnreachableZones {
 		private long sinceNanos;
 
 		private boolean isExpired;
-
-		private @Nullable Long crashNanos;
 
 	}
 

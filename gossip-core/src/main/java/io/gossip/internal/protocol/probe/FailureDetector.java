@@ -32,6 +32,12 @@ public final class FailureDetector {
 	/** The maximum number of running probes: one for each bit of {@link #running}. */
 	private static final int ROUNDS = Integer.SIZE;
 
+	/**
+	 * The maximum number of probes that continue in one step, since each may ask many
+	 * helpers. If more are due, the timer fires again at once.
+	 */
+	private static final int ROUNDS_PER_STEP = 4;
+
 	/** A probe timer that fires this late shows that this process cannot keep up. */
 	private static final long LATE_NANOS = 100_000_000L;
 
@@ -236,9 +242,9 @@ public final class FailureDetector {
 		return this.health.scale(this.roundTrips.timeoutNanos(this.table.zone(slot)));
 	}
 
-	/** Continues or ends each probe whose next step is due. */
+	/** Continues or ends probes whose next step is due. */
 	public void onRoundsTimer(long nowNanos) {
-		while (isProbing() && nextDeadline() - nowNanos <= 0) {
+		for (int left = ROUNDS_PER_STEP; left > 0 && isProbing() && nextDeadline() - nowNanos <= 0; left--) {
 			int index = first();
 			ProbeRound round = this.rounds[index];
 			if (!isStillTarget(round)) {
@@ -260,6 +266,11 @@ public final class FailureDetector {
 			}
 			else if (nowNanos - round.endNanos < 0) {
 				round.dueNanos = round.endNanos;
+			}
+			else if (!this.actions.isZoneReachable(round.slot)) {
+				// The target cannot be accused, so helpers would have nothing to confirm.
+				close(index);
+				this.counters.countProbe(ProbeOutcome.TIMEOUT, nowNanos - round.sentNanos);
 			}
 			else if (--round.intervalsLeft > 0) {
 				askAgain(nowNanos, index);
@@ -343,6 +354,9 @@ public final class FailureDetector {
 	}
 
 	private void pingAgain(long nowNanos, ProbeRound round) {
+		if (round.repeats == 0) {
+			round.repeatedNanos = nowNanos;
+		}
 		round.repeats = Math.min(round.repeats + 1, ProbeRound.PINGS_MAX - 1);
 		this.actions.sendPing(nowNanos, round.slot, round.sequence + round.repeats, RingNeighbours.NO_RING);
 	}
@@ -447,12 +461,21 @@ public final class FailureDetector {
 			// The problem is probably this node itself.
 			return;
 		}
-		this.actions.accuse(nowNanos, round.slot, round.sentNanos, false);
+		this.actions.accuse(nowNanos, round.slot, silentSinceNanos(round), false);
 		for (int i = 0; i < round.helperCount; i++) {
 			if ((round.nackedHelpers & (1 << i)) != 0) {
 				this.actions.confirm(nowNanos, round.slot, round.helperIds[i]);
 			}
 		}
+	}
+
+	/**
+	 * The first ping may have been lost while the target was still running. Its tolerated
+	 * pause therefore counts from the repetition, which also went over a connection. The
+	 * shortest ping timeout is left out, since the time to refute covers it.
+	 */
+	private static long silentSinceNanos(ProbeRound round) {
+		return round.sentNanos + Math.max(round.repeatedNanos - round.sentNanos - RoundTripTimes.FLOOR_NANOS, 0);
 	}
 
 	private void close(int index) {

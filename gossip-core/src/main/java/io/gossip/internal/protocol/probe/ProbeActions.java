@@ -31,6 +31,9 @@ public interface ProbeActions {
 	/** Returns whether the datagrams to a member travel over a connection. */
 	boolean isTunneled(int slot);
 
+	/** Returns false if this node has found the whole zone of a member unreachable. */
+	boolean isZoneReachable(int slot);
+
 	/**
 	 * Returns whether this node has never heard directly from a member. Such a member may
 	 * not exist.
@@ -39,7 +42,7 @@ public interface ProbeActions {
 
 	/**
 	 * Accuses a member that did not answer this node's probe.
-	 * @param silentSinceNanos when the probe began
+	 * @param silentSinceNanos since when the member has left all pings unanswered
 	 * @param hasCrashed whether an established connection to the member was closed and a
 	 * new one refused
 	 */

@@ -25,6 +25,9 @@ final class ProbeRound {
 
 	long sentNanos;
 
+	/** When the target was first pinged again, if it was. */
+	long repeatedNanos;
+
 	/** When the current interval of the probe ends. */
 	long endNanos;
 

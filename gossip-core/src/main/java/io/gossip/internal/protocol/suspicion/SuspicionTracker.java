@@ -217,7 +217,7 @@ public final class SuspicionTracker {
 	 * slowly, so this node asks as many witnesses as it may.
 	 */
 	public Verdict verdict(long nowNanos, int slot, boolean isCongested) {
-		if (this.zones.defers(slot, MemberState.FAILED)) {
+		if (this.zones.defers(slot, MemberState.FAILED) && !this.suspicions.hasCrashed(slot)) {
 			// The suspect's zone is unreachable, so the suspicion waits until the zone
 			// has been unreachable for too long. This deadline came earlier, for example
 			// because a sign of life had restarted the suspicion.
@@ -247,7 +247,7 @@ public final class SuspicionTracker {
 		// Declare the suspect failed if it has crashed, if another member has confirmed
 		// the accusation, or if the cluster is too small for that.
 		if (this.suspicions.hasCrashed(slot) || !isUnconfirmed(slot)) {
-			return Verdict.FAILED;
+			return this.zones.isReachable(slot) ? Verdict.FAILED : Verdict.FAILED_HERE;
 		}
 		if (this.suspicions.answers(slot) == 0) {
 			// No other member can confirm. Either this node reaches no witness, or none
@@ -351,7 +351,8 @@ public final class SuspicionTracker {
 
 		/**
 		 * This node marks the member as failed, but does not tell the others, because
-		 * none of them could confirm it.
+		 * none of them could confirm it, or they ignore claims about its unreachable
+		 * zone.
 		 */
 		FAILED_HERE,
 

@@ -21,12 +21,6 @@ import io.gossip.internal.protocol.probe.FailureDetector;
  */
 public final class ZoneFailureDetector {
 
-	/**
-	 * For this long after a crash in a zone, its silence is not taken for a partition.
-	 * Its other processes may have been killed as well, and are found one by one.
-	 */
-	private static final long CRASH_NANOS = 10_000_000_000L;
-
 	private final NodeContext node;
 
 	private final MembershipTable table;
@@ -161,7 +155,7 @@ public final class ZoneFailureDetector {
 	public void onTimer(long nowNanos) {
 		for (int zone = 1; zone <= this.table.zones().count(); zone++) {
 			if (this.probes.end(nowNanos, zone) && this.probes.findsUnreachable(zone)
-					&& !this.zones.hasCrashSince(nowNanos - CRASH_NANOS, zone)) {
+					&& !this.held.isBeingKilled(nowNanos, zone)) {
 				setUnreachable(nowNanos, zone);
 			}
 			this.expired.onTimer(nowNanos, zone);
