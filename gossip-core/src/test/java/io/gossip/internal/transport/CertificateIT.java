@@ -135,7 +135,7 @@ class CertificateIT {
 		eventually("a warning", () -> warningsOf(second).stream()
 			.anyMatch(
 					(warning) -> warning.startsWith(addressOf(first) + " is not a gossip port, or uses certificates")));
-		assertThat(dropsOf(second, "malformed")).isPositive();
+		eventually("the drop is counted", () -> dropsOf(second, "malformed") > 0);
 		assertThat(first.cluster().view().all()).hasSize(1);
 	}
 

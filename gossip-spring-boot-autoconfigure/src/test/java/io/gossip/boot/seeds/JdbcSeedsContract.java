@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -49,11 +50,17 @@ abstract class JdbcSeedsContract {
 
 	/** Starts an application that would wait for a silent seed for longer than a test. */
 	ConfigurableApplicationContext start(String... arguments) {
+		return start((context) -> {
+		}, arguments);
+	}
+
+	private ConfigurableApplicationContext start(ApplicationContextInitializer<?> initializer, String... arguments) {
 		ConfigurableApplicationContext context = TestNode.application(WithDatabase.class)
 			.properties("test.url=" + url(), "gossip.security.key=" + TestKeys.KEY, "gossip.cluster=shop",
 					"gossip.jdbc-seeds.enabled=true", "gossip.jdbc-seeds.initialize-schema=true",
 					"gossip.join.timeout=1h")
 			.web(WebApplicationType.NONE)
+			.initializers(initializer)
 			.run(arguments);
 		this.contexts.add(context);
 		return context;
@@ -76,9 +83,14 @@ abstract class JdbcSeedsContract {
 
 	@Test
 	void instancesThatStartTogetherOnRandomPortsFormOneClusterAndRemoveTheirRows() throws Exception {
-		CompletableFuture<ConfigurableApplicationContext> other = CompletableFuture.supplyAsync(this::start,
-				(task) -> new Thread(task).start());
-		ConfigurableApplicationContext one = start();
+		// Two applications must not configure the logging of one JVM at the same time.
+		// They do that in turn, and then create their beans together.
+		CompletableFuture<ConfigurableApplicationContext> other = new CompletableFuture<>();
+		CompletableFuture<Void> prepared = new CompletableFuture<>();
+		ConfigurableApplicationContext one = start((first) -> CompletableFuture
+			.anyOf(prepared, other.completeAsync(() -> start((second) -> prepared.complete(null)),
+					(task) -> new Thread(task).start()))
+			.join());
 
 		TestNode.awaitAlive(one, 2);
 		TestNode.awaitAlive(other.join(), 2);
