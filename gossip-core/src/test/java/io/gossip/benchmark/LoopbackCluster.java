@@ -83,9 +83,20 @@ final class LoopbackCluster implements AutoCloseable {
 		return add(this.group);
 	}
 
+	/** Starts a node without the listener that {@link #traffic()} needs. */
+	GossipNode addUnobserved() {
+		return start(build(this.group));
+	}
+
 	private GossipNode add(EventLoopGroup loops) {
+		GossipNode node = build(loops);
+		this.traffic.add(node);
+		return start(node);
+	}
+
+	private GossipNode build(EventLoopGroup loops) {
 		String name = this.prefix + this.started++;
-		GossipNode node = GossipNode.builder()
+		return GossipNode.builder()
 			.config(this.change
 				.apply(GossipConfig.builder()
 					.set(Settings.CLUSTER, CLUSTER)
@@ -96,7 +107,9 @@ final class LoopbackCluster implements AutoCloseable {
 			.seeds(this.seeds)
 			.eventLoop(new SharedEventLoop(loops))
 			.build();
-		this.traffic.add(node);
+	}
+
+	private GossipNode start(GossipNode node) {
 		node.start();
 		if (this.seeds.length == 0) {
 			this.seeds = new String[] { node.cluster().localMember().address().toString() };

@@ -4,6 +4,7 @@ import java.lang.management.ManagementFactory;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
+import com.sun.management.UnixOperatingSystemMXBean;
 
 /**
  * The resources that this process has used until a moment.
@@ -35,6 +36,10 @@ record ProcessCost(long atNanos, long cpuNanos, long allocatedBytes) {
 			System.gc();
 		}
 		return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+	}
+
+	static long fileDescriptors() {
+		return ((UnixOperatingSystemMXBean) SYSTEM).getOpenFileDescriptorCount();
 	}
 
 	ProcessCost minus(ProcessCost before) {

@@ -11,6 +11,8 @@ import java.util.stream.IntStream;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.awaitility.Awaitility.await;
 
@@ -26,6 +28,8 @@ class EurekaBenchmark {
 	/** A trial ends early after this many calls in a row without a failure. */
 	private static final int CALM = 600;
 
+	private static final int PAUSES = 6;
+
 	@Test
 	void compare() {
 		String table = String.join("\n", "| | graceful stop | kill -9 | frozen process | ready until first call |",
@@ -33,6 +37,39 @@ class EurekaBenchmark {
 				row("Eureka, defaults", Library.EUREKA_CLIENT, List.of()),
 				row("Eureka, tuned", Library.EUREKA_CLIENT, Fleet.TUNED));
 		System.out.println(table);
+	}
+
+	/** Measures this library alone, with several trials and at a low rate too. */
+	@ParameterizedTest
+	@ValueSource(ints = { 100, 5 })
+	void freezes(int perSecond) {
+		try (Fleet fleet = new Fleet()) {
+			List<Fleet.Instance> callees = IntStream.rangeClosed(1, 3)
+				.mapToObj((i) -> fleet.callee("quotes-" + i, Set.of(Library.GOSSIP)).ready())
+				.toList();
+			Fleet.Instance caller = fleet.caller("caller", Set.of(Library.GOSSIP)).ready();
+			try (Load warmUp = new Load(caller)) {
+				warmUp.awaitCallees(callees);
+				warmUp.next(2 * CALM);
+			}
+			try (Load load = new Load(caller, perSecond)) {
+				for (int i = 0; i < PAUSES; i++) {
+					callees.get(0).process().freeze();
+					await().pollDelay(Duration.ofSeconds(1)).until(() -> true);
+					callees.get(0).process().resume();
+					load.next(9 * perSecond);
+				}
+				System.out.printf("%d calls a second, one instance pauses for 1 s every 10 s: p50 %d ms, p99 %d ms%n",
+						perSecond, load.percentileMillis(50), load.percentileMillis(99));
+				for (Fleet.Instance callee : callees) {
+					callee.process().freeze();
+					System.out.printf("%d calls a second, %s is frozen: %d lost%n", perSecond, callee.name(),
+							load.next(9 * perSecond).getOrDefault(Load.FAILED, 0L));
+					callee.process().resume();
+					load.awaitCallees(callees);
+				}
+			}
+		}
 	}
 
 	private static String row(String title, Library registry, List<String> settings) {

@@ -8,8 +8,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -17,7 +19,7 @@ import java.util.stream.Collectors;
 
 import static org.awaitility.Awaitility.await;
 
-/** Sends 100 requests a second to a caller, and records which callee has answered each. */
+/** Sends requests to a caller at a fixed rate, and records which callee has answered each. */
 final class Load implements AutoCloseable {
 
 	static final String FAILED = "failed";
@@ -28,11 +30,18 @@ final class Load implements AutoCloseable {
 
 	private final List<String> answers = Collections.synchronizedList(new ArrayList<>());
 
+	private final Queue<Long> latencies = new ConcurrentLinkedQueue<>();
+
 	private volatile URI target;
 
+	/** Begins to send 100 requests a second. */
 	Load(Fleet.Instance caller) {
+		this(caller, 100);
+	}
+
+	Load(Fleet.Instance caller, int perSecond) {
 		sendTo(caller);
-		this.clock.scheduleAtFixedRate(this::send, 0, 10, TimeUnit.MILLISECONDS);
+		this.clock.scheduleAtFixedRate(this::send, 0, 1000 / perSecond, TimeUnit.MILLISECONDS);
 	}
 
 	/** Waits until a caller reaches a callee, and then sends it all further requests. */
@@ -42,8 +51,16 @@ final class Load implements AutoCloseable {
 	}
 
 	private void send() {
+		long startNanos = System.nanoTime();
 		this.client.sendAsync(HttpRequest.newBuilder(this.target).build(), HttpResponse.BodyHandlers.ofString())
+			.whenComplete((response, failure) -> this.latencies.add(System.nanoTime() - startNanos))
 			.handle((response, failure) -> this.answers.add((failure == null && response.statusCode() == 200) ? response.body() : FAILED));
+	}
+
+	/** Returns a percentile of the latencies of all requests that have ended. */
+	long percentileMillis(double percent) {
+		List<Long> sorted = this.latencies.stream().sorted().toList();
+		return TimeUnit.NANOSECONDS.toMillis(sorted.get((int) (sorted.size() * percent / 100)));
 	}
 
 	/** Returns the number of requests that have ended. */

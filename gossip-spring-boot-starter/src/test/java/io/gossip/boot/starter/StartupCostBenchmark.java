@@ -9,10 +9,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import io.gossip.testing.ChildProcess;
+import io.gossip.testing.TestKeys;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -32,28 +34,33 @@ class StartupCostBenchmark {
 	/** The class path entries that only the starter adds. */
 	private static final Pattern OURS = Pattern.compile("gossip-core|gossip-spring-boot-autoconfigure|[/\\\\]netty-");
 
-	@Test
-	void whatTheStarterAddsToAnEmptyApplication() {
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void whatTheStarterAddsToAnEmptyApplication(boolean hasKey) {
+		List<String> key = hasKey ? List.of("--gossip.security.key=" + TestKeys.KEY) : List.of();
+		print(hasKey ? "With a key:%n" : "Without a key:%n");
 		String with = ChildProcess.classPath();
 		String without = Arrays.stream(with.split(File.pathSeparator))
 			.filter((entry) -> !OURS.matcher(entry).find())
 			.collect(Collectors.joining(File.pathSeparator));
-		run(without);
-		run(with);
+		run(without, key);
+		run(with, key);
 		List<Double> millis = new ArrayList<>();
+		List<Double> percents = new ArrayList<>();
 		List<Double> megabytes = new ArrayList<>();
 		for (int i = 0; i < PAIRS; i++) {
-			Cost bare = run(without);
-			Cost full = run(with);
+			Cost bare = run(without, key);
+			Cost full = run(with, key);
 			assertThat(bare.output).contains("without a node");
 			assertThat(full.output).contains("with a node");
 			millis.add(full.millis - bare.millis);
+			percents.add(100 * (full.millis / bare.millis - 1));
 			megabytes.add(full.megabytes - bare.megabytes);
 			print("pair %2d: %5.0f ms and %5.1f MB without, %5.0f ms and %5.1f MB with the starter%n", i + 1,
 					bare.millis, bare.megabytes, full.millis, full.megabytes);
 		}
-		print("the starter adds %.0f ms and %.1f MB (medians of %d pairs, JDK %s)%n", median(millis), median(megabytes),
-				PAIRS, System.getProperty("java.version"));
+		print("the starter adds %.0f ms (%.0f %%) and %.1f MB (medians of %d pairs, JDK %s)%n", median(millis),
+				median(percents), median(megabytes), PAIRS, System.getProperty("java.version"));
 	}
 
 	/** The time and memory of one process. */
@@ -61,10 +68,12 @@ class StartupCostBenchmark {
 	}
 
 	/** Runs a JVM with its default options, as an application would. */
-	private static Cost run(String classPath) {
-		ChildProcess.Command command = ChildProcess.jdkTool("java", "-cp", classPath, EmptyApplication.class.getName(),
-				"--gossip.transport.bind-address=127.0.0.1", "--gossip.transport.port=0",
-				"--spring.main.banner-mode=off");
+	private static Cost run(String classPath, List<String> arguments) {
+		ChildProcess.Command command = ChildProcess
+			.jdkTool("java", "-cp", classPath, EmptyApplication.class.getName(),
+					"--gossip.transport.bind-address=127.0.0.1", "--gossip.transport.port=0",
+					"--spring.main.banner-mode=off")
+			.arguments(arguments);
 		long startNanos = System.nanoTime();
 		String output = command.run();
 		double millis = (System.nanoTime() - startNanos) / 1e6;
