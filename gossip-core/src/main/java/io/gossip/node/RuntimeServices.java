@@ -77,6 +77,13 @@ final class RuntimeServices implements NodeServices {
 	}
 
 	@Override
+	public boolean ping(Member member, TaskQueue queue, Runnable onAnswer) {
+		Objects.requireNonNull(queue, "queue");
+		Objects.requireNonNull(onAnswer, "onAnswer");
+		return this.runtime.ping(member, () -> queue.execute(onAnswer));
+	}
+
+	@Override
 	public Subscription subscribe(Consumer<? super ClusterEvent> listener) {
 		return this.runtime.events().subscribeSeparately(Objects.requireNonNull(listener, "listener"));
 	}

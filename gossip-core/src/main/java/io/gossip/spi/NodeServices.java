@@ -64,6 +64,17 @@ public interface NodeServices {
 	boolean awaitJoinAttempt();
 
 	/**
+	 * Sends one ping to a member's node, without blocking. Unlike with
+	 * {@link GossipCluster#probe}, nothing follows if there is no answer. The caller
+	 * limits the rate, and repeats a ping that may have been lost.
+	 * @param queue runs {@code onAnswer}
+	 * @param onAnswer runs at most once, when the answer has arrived
+	 * @return false if nothing is sent, because the member is this node or this node is
+	 * not a member
+	 */
+	boolean ping(Member member, TaskQueue queue, Runnable onAnswer);
+
+	/**
 	 * Adds a listener for cluster events with a queue of its own, so that it never waits
 	 * for the listeners of the application.
 	 */

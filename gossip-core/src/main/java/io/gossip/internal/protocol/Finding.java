@@ -146,6 +146,14 @@ public sealed interface Finding {
 	record Stalled(long nanos) implements Finding {
 	}
 
+	/**
+	 * A member has answered a ping that the runtime has requested.
+	 *
+	 * @param sequence the sequence number of the ping
+	 */
+	record PingAnswered(int sequence) implements Finding {
+	}
+
 	/** This node is so far behind with its packets that it does not refute. */
 	record Overloaded() implements Finding {
 	}

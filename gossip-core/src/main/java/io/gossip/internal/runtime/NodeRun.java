@@ -41,6 +41,7 @@ import io.gossip.internal.protocol.FoundSeeds;
 import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.internal.protocol.probe.Heartbeats;
 import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.protocol.wire.WireLimits;
@@ -129,6 +130,9 @@ final class NodeRun implements EngineDriver.Listener, JoinMonitor.Node, Ownershi
 	private final AtomicReference<@Nullable Duration> workTimeout = new AtomicReference<>();
 
 	private final FormerMembers formerMembers = new FormerMembers();
+
+	/** What to do on the answer to each requested ping, by its sequence number. */
+	private final Map<Integer, Runnable> pings = new TreeMap<>();
 
 	private volatile @Nullable PublishedState state;
 
@@ -402,6 +406,17 @@ final class NodeRun implements EngineDriver.Listener, JoinMonitor.Node, Ownershi
 		return this.driver.read((engine) -> engine.reachedNanos(member));
 	}
 
+	/** Pings a member. Any thread may call this method. */
+	void ping(Member member, Runnable onAnswer) {
+		inputLater((engine, nowNanos) -> {
+			if (engine.phase() == NodePhase.JOINED) {
+				int sequence = engine.ping(nowNanos, member);
+				this.pings.put(sequence, onAnswer);
+				this.pings.remove(sequence - Heartbeats.SINGLE_PINGS);
+			}
+		});
+	}
+
 	@Override
 	public void onFinding(Finding finding) {
 		if (this.left.isDone()) {
@@ -421,6 +436,9 @@ final class NodeRun implements EngineDriver.Listener, JoinMonitor.Node, Ownershi
 		}
 		else if (finding instanceof Finding.Stalled stall) {
 			this.node.topics.onStall(stall.nanos());
+		}
+		else if (finding instanceof Finding.PingAnswered answer && this.pings.containsKey(answer.sequence())) {
+			this.pings.remove(answer.sequence()).run();
 		}
 	}
 

@@ -16,6 +16,7 @@ import java.util.function.ObjLongConsumer;
 
 import io.gossip.GossipCluster;
 import io.gossip.GossipException;
+import io.gossip.Member;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;
 import io.gossip.Ownership;
@@ -338,6 +339,20 @@ public final class NodeRuntime {
 		long pauseNanos = TimeUnit.NANOSECONDS.convert(pause);
 		this.calls.call(NodeCalls.Call.of(() -> running("announce a pause").driver()
 			.input((engine, nowNanos) -> engine.announcePause(nowNanos, pauseNanos))));
+	}
+
+	/**
+	 * Pings another member, unless this node is not a member itself.
+	 * @param onAnswer runs on the node thread
+	 * @return whether the ping is sent
+	 */
+	public boolean ping(Member member, Runnable onAnswer) {
+		NodeRun current = activeRun();
+		if (current == null || current.phase() != NodePhase.JOINED || member.id().equals(this.id)) {
+			return false;
+		}
+		current.ping(member, onAnswer);
+		return true;
 	}
 
 	public void drain(Duration timeout) {

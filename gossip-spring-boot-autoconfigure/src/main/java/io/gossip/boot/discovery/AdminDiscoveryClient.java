@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import io.gossip.ClusterView;
@@ -43,6 +44,8 @@ final class AdminDiscoveryClient implements DiscoveryClient {
 
 	private final GossipNode node;
 
+	private final Predicate<Member> isFrozen;
+
 	private final Runnable onExpiry;
 
 	private final NodeServices.TaskQueue timer;
@@ -50,9 +53,10 @@ final class AdminDiscoveryClient implements DiscoveryClient {
 	/** The members that Admin has been given. */
 	private final Map<Member, Shown> shown = new LinkedHashMap<>();
 
-	AdminDiscoveryClient(DiscoveryClient delegate, GossipNode node, Runnable onExpiry) {
+	AdminDiscoveryClient(DiscoveryClient delegate, GossipNode node, Predicate<Member> isFrozen, Runnable onExpiry) {
 		this.delegate = delegate;
 		this.node = node;
+		this.isFrozen = isFrozen;
 		this.onExpiry = onExpiry;
 		this.timer = node.services().newTaskQueue();
 	}
@@ -108,7 +112,8 @@ final class AdminDiscoveryClient implements DiscoveryClient {
 					|| (known.failedNanos != null && nowNanos - known.failedNanos >= RETENTION.toNanos())) {
 				each.remove();
 			}
-			else if (state != MemberState.ALIVE || view.unreachableZones().contains(member.zone())) {
+			else if (state != MemberState.ALIVE || this.isFrozen.test(member)
+					|| view.unreachableZones().contains(member.zone())) {
 				silent.add(known.instance);
 			}
 		}

@@ -52,6 +52,9 @@ public enum Availability {
 	/** The member has yet to present its certificate to this node. */
 	UNAUTHENTICATED,
 
+	/** The member's calls have stopped returning, and its node does not answer a ping. */
+	FROZEN,
+
 	/** The member has left this application's last three calls unanswered. */
 	EJECTED,
 

@@ -69,6 +69,9 @@ public final class CallTargets {
 			if (availability == Availability.AVAILABLE && !listed.contains(member)) {
 				availability = Availability.UNAUTHENTICATED;
 			}
+			else if (availability == Availability.AVAILABLE && this.outliers.isFrozen(member)) {
+				availability = Availability.FROZEN;
+			}
 			else if (availability == Availability.AVAILABLE && ejected.contains(member)) {
 				availability = Availability.EJECTED;
 			}
@@ -97,8 +100,8 @@ public final class CallTargets {
 	 *
 	 * @param availability the reason
 	 * @param getsCalls true if the member is available, and also if it is called for lack
-	 * of better ones: most of its service is suspected or ejected, or this node is
-	 * isolated
+	 * of better ones: most of its service is suspected, frozen or ejected, or this node
+	 * is isolated
 	 * @hidden
 	 */
 	@Internal

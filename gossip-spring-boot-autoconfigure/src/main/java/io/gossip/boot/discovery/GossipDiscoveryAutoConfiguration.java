@@ -124,8 +124,8 @@ public final class GossipDiscoveryAutoConfiguration {
 
 		@Bean(name = AdminDiscoveryClient.BEAN_NAME, autowireCandidate = false)
 		AdminDiscoveryClient gossipAdminDiscoveryClient(DiscoveryClient client, GossipNode node,
-				HeartbeatPublisher heartbeats) {
-			return new AdminDiscoveryClient(client, node, heartbeats::onChange);
+				OutlierDetector outliers, HeartbeatPublisher heartbeats) {
+			return new AdminDiscoveryClient(client, node, outliers::isFrozen, heartbeats::onChange);
 		}
 
 		@Bean

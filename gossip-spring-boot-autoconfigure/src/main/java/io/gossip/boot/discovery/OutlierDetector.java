@@ -8,10 +8,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.gossip.ClusterView;
 import io.gossip.Internal;
@@ -21,6 +23,7 @@ import io.gossip.MemberStatus;
 import io.gossip.NodeId;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.NodeServices;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Outlier detection for the calls of this application. When a member does not answer a
@@ -29,10 +32,11 @@ import io.gossip.spi.NodeServices;
  *
  * <p>
  * After three unanswered calls in a row, the member is ejected: it receives only an
- * occasional trial call, which checks whether it has recovered. No more than half of a
- * service is ever ejected, because beyond that the caller's own network is the likelier
- * culprit. The load balancer integration feeds this class, and applications do not need
- * it. It is thread-safe.
+ * occasional trial call, which checks whether it has recovered. A member that is
+ * {@linkplain FreezeDetector frozen} is avoided even before its calls fail. No more than
+ * half of a service is ever left out, because beyond that the caller's own network is the
+ * likelier culprit. The load balancer integration feeds this class, and applications do
+ * not need it. It is thread-safe.
  *
  * @hidden
  */
@@ -74,6 +78,8 @@ public class OutlierDetector {
 
 	private final NodeServices.TaskQueue timer;
 
+	private final FreezeDetector freezes;
+
 	/**
 	 * The members that have left a call unanswered. The entry that was used last is at
 	 * the end. If the map is full, it removes the first entry.
@@ -91,6 +97,8 @@ public class OutlierDetector {
 
 	/** The members about which there is a warning. Only the timer's tasks use it. */
 	private final Set<NodeId> warned = new HashSet<>();
+
+	private final List<Consumer<Member>> resumeListeners = new CopyOnWriteArrayList<>();
 
 	private boolean isReviewDue;
 
@@ -118,6 +126,7 @@ public class OutlierDetector {
 		this.services = services;
 		this.probe = probe;
 		this.timer = services.newTaskQueue();
+		this.freezes = new FreezeDetector(view, services, (member) -> this.listener.accept(member), this::resume);
 	}
 
 	static OutlierDetector of(GossipNode node) {
@@ -125,16 +134,38 @@ public class OutlierDetector {
 	}
 
 	/**
-	 * Sets the listener that is notified when a member is ejected or may be called again.
+	 * Sets the listener that is notified when a member is left out or may be called
+	 * again.
 	 */
 	public void onChange(Consumer<Member> newListener) {
 		this.listener = newListener;
 	}
 
+	/** Adds a listener that is notified when a frozen member answers again. */
+	public void onResume(Consumer<Member> resumeListener) {
+		this.resumeListeners.add(resumeListener);
+	}
+
+	/**
+	 * The freeze explains the calls that have failed, unless calls failed before it too.
+	 */
+	private void resume(Member member, long frozenNanos) {
+		synchronized (this) {
+			Failures known = this.failures.get(member.id());
+			if (known != null && known.sinceNanos - frozenNanos >= 0) {
+				known.end(member);
+			}
+		}
+		this.resumeListeners.forEach((each) -> each.accept(member));
+		this.listener.accept(member);
+	}
+
 	/**
 	 * Records that a call to a member starts.
+	 * @param call stands for the call until its end, and is compared by identity
 	 */
-	public void onStart(Member member) {
+	public void onStart(Member member, Object call) {
+		this.freezes.onStart(member, call);
 		long nowNanos = this.services.nanoTime();
 		long pauseNanos;
 		synchronized (this) {
@@ -153,7 +184,8 @@ public class OutlierDetector {
 	/**
 	 * Records that a member has answered a call.
 	 */
-	public void onAnswer(Member member) {
+	public void onAnswer(Member member, Object call) {
+		this.freezes.onEnd(member, call, true);
 		synchronized (this) {
 			Failures known = this.failures.get(member.id());
 			if (known == null || !known.end(member)) {
@@ -165,9 +197,13 @@ public class OutlierDetector {
 
 	/**
 	 * Records that a member did not answer a call.
-	 * @param failure how the call ended
+	 * @param failure how the call ended, or null if the member may not be the cause
 	 */
-	public void onFailure(Member member, Failure failure) {
+	public void onFailure(Member member, Object call, @Nullable Failure failure) {
+		this.freezes.onEnd(member, call, false);
+		if (failure == null) {
+			return;
+		}
 		long nowNanos = this.services.nanoTime();
 		boolean isProbeDue;
 		long pauseNanos;
@@ -213,7 +249,10 @@ public class OutlierDetector {
 		return without(members, (known, member) -> known.isReported(member, nowNanos));
 	}
 
-	/** Removes at most half of the members, beginning with the longest silence. */
+	/**
+	 * Removes at most half of the members, beginning with the longest silence. Frozen
+	 * members come last.
+	 */
 	private synchronized List<Member> without(List<Member> members, BiPredicate<Failures, Member> isEjected) {
 		List<Map.Entry<Member, Long>> ejected = new ArrayList<>();
 		for (Member member : members) {
@@ -224,8 +263,15 @@ public class OutlierDetector {
 		}
 		ejected.sort((one, other) -> Long.signum(one.getValue() - other.getValue()));
 		List<Member> answering = new ArrayList<>(members);
-		ejected.stream().limit(members.size() / 2).map(Map.Entry::getKey).forEach(answering::remove);
+		Stream.concat(ejected.stream().map(Map.Entry::getKey), members.stream().filter(this::isFrozen))
+			.distinct()
+			.limit(members.size() / 2)
+			.forEach(answering::remove);
 		return answering;
+	}
+
+	boolean isFrozen(Member member) {
+		return this.freezes.isFrozen(member);
 	}
 
 	/**

@@ -6,8 +6,8 @@ import java.util.concurrent.TimeoutException;
 
 import io.gossip.Member;
 import io.gossip.boot.discovery.MemberInstance;
-import io.gossip.boot.discovery.OutlierDetector.Failure;
 import io.gossip.boot.discovery.OutlierDetector;
+import io.gossip.boot.discovery.OutlierDetector.Failure;
 import io.netty.channel.ChannelException;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +46,7 @@ final class CallFeedback implements LoadBalancerLifecycle<Object, Object, Servic
 	public void onStartRequest(Request<Object> request, Response<ServiceInstance> response) {
 		Member member = member(response);
 		if (member != null) {
-			this.outliers.onStart(member);
+			this.outliers.onStart(member, request);
 		}
 	}
 
@@ -57,13 +57,10 @@ final class CallFeedback implements LoadBalancerLifecycle<Object, Object, Servic
 			return;
 		}
 		if (context.status() == CompletionContext.Status.SUCCESS) {
-			this.outliers.onAnswer(member);
+			this.outliers.onAnswer(member, context.getLoadBalancerRequest());
 		}
 		else if (context.status() == CompletionContext.Status.FAILED) {
-			Failure failure = failure(context.getThrowable());
-			if (failure != null) {
-				this.outliers.onFailure(member, failure);
-			}
+			this.outliers.onFailure(member, context.getLoadBalancerRequest(), failure(context.getThrowable()));
 		}
 	}
 

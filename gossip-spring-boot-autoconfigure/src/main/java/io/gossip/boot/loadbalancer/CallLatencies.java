@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
+import io.gossip.Member;
 import io.gossip.boot.discovery.MemberInstance;
 import org.jspecify.annotations.Nullable;
 
@@ -257,9 +258,20 @@ final class CallLatencies {
 		return isFirst ? one : other;
 	}
 
+	/**
+	 * Forgets the latency and the open calls of a member after a freeze, which would
+	 * otherwise keep calls away from it for another ten seconds.
+	 */
+	synchronized void forget(Member member) {
+		this.latencies.remove(keyOf(member));
+	}
+
+	private static Object keyOf(Member member) {
+		return List.of(member.id(), member.startId());
+	}
+
 	private Latency latency(ServiceInstance instance) {
-		Object key = (instance instanceof MemberInstance member)
-				? List.of(member.getMember().id(), member.getMember().startId())
+		Object key = (instance instanceof MemberInstance member) ? keyOf(member.getMember())
 				: List.of(instance.getHost(), instance.getPort());
 		return this.latencies.computeIfAbsent(key, (absent) -> new Latency());
 	}

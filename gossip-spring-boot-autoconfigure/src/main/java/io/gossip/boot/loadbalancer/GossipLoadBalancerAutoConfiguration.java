@@ -100,7 +100,8 @@ public final class GossipLoadBalancerAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean
-		LatencyFeedback gossipLatencyFeedback(CallLatencies latencies) {
+		LatencyFeedback gossipLatencyFeedback(CallLatencies latencies, OutlierDetector outliers) {
+			outliers.onResume(latencies::forget);
 			return new LatencyFeedback(latencies);
 		}
 

@@ -29,8 +29,10 @@ class AdminDiscoveryClientTests {
 
 	private final AtomicInteger refreshes = new AtomicInteger();
 
+	private final OutlierDetector outliers = this.context.getBean(OutlierDetector.class);
+
 	private final DiscoveryClient client = new AdminDiscoveryClient(this.ordinary, TestNode.node(this.context),
-			this.refreshes::incrementAndGet);
+			this.outliers::isFrozen, this.refreshes::incrementAndGet);
 
 	private final SimulatedNode quotes = this.applications.world().node(1);
 
@@ -60,6 +62,24 @@ class AdminDiscoveryClientTests {
 		this.applications.run(10);
 		assertThat(this.refreshes).hasValue(1);
 		assertThat(discover()).isEmpty();
+	}
+
+	@Test
+	void aFrozenMemberStays() {
+		for (SimulatedNode orders : this.applications.world().nodes().subList(2, 4)) {
+			orders.gossipNode().services().putLibraryMetadata(ServiceMetadata.HTTP_PORT, "80");
+			orders.start();
+		}
+		this.applications.run(5);
+		assertThat(discover()).hasSize(3);
+		SimulatedNode frozen = this.applications.world().node(2);
+
+		frozen.pause();
+		this.outliers.onStart(frozen.cluster().localMember(), "call");
+		this.applications.run(1.2);
+
+		assertThat(this.ordinary.getInstances("orders")).hasSize(1);
+		assertThat(discover()).hasSize(3);
 	}
 
 	@Test

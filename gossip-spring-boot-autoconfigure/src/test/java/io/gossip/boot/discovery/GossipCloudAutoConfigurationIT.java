@@ -153,7 +153,7 @@ class GossipCloudAutoConfigurationIT {
 			assertThat(context).doesNotHaveBean(LoadBalancerCacheManager.class);
 			OutlierDetector outliers = context.getBean(OutlierDetector.class);
 			for (int i = 0; i < OutlierDetector.FAILURES_MAX; i++) {
-				outliers.onFailure(TestNode.cluster(context).localMember(), OutlierDetector.Failure.REFUSED);
+				outliers.onFailure(TestNode.cluster(context).localMember(), "call", OutlierDetector.Failure.REFUSED);
 			}
 			assertThat(TestNode.status(context).listenerErrors()).isZero();
 		});

@@ -42,7 +42,7 @@ class OutlierDetectorTests {
 	@Test
 	void afterThreeUnansweredCallsInARowAMemberIsEjected() {
 		fail(this.first, 2);
-		this.calls.onAnswer(this.first);
+		this.calls.onAnswer(this.first, "call");
 		fail(this.first, 2);
 		assertThat(this.calls.withoutEjected(this.members)).isEqualTo(this.members);
 		fail(this.first, 1);
@@ -57,9 +57,9 @@ class OutlierDetectorTests {
 		this.probed.clear();
 		Member slow = this.members.get(1);
 		for (int second = 0; second < 30; second++) {
-			this.calls.onFailure(slow, Failure.SILENT);
-			this.calls.onFailure(slow, Failure.SILENT);
-			this.calls.onAnswer(slow);
+			this.calls.onFailure(slow, "call", Failure.SILENT);
+			this.calls.onFailure(slow, "call", Failure.SILENT);
+			this.calls.onAnswer(slow, "call");
 			run(SECOND);
 		}
 		assertThat(this.probed).hasSize(3).containsOnly(slow);
@@ -72,9 +72,9 @@ class OutlierDetectorTests {
 		run(SECOND);
 		assertThat(this.changed).as("it may be tried").hasSize(1);
 		assertThat(this.calls.withoutEjected(this.members)).contains(this.first);
-		this.calls.onStart(this.first);
+		this.calls.onStart(this.first, "call");
 		assertThat(this.calls.withoutEjected(this.members)).doesNotContain(this.first);
-		this.calls.onAnswer(this.first);
+		this.calls.onAnswer(this.first, "call");
 		assertThat(this.calls.withoutEjected(this.members)).contains(this.first);
 		assertThat(this.changed).as("tried, and back").hasSize(3);
 	}
@@ -86,8 +86,8 @@ class OutlierDetectorTests {
 		for (int i = 0; i < 600; i++) {
 			run(SECOND / 10);
 			if (this.calls.withoutEjected(this.members).contains(this.first)) {
-				this.calls.onStart(this.first);
-				this.calls.onFailure(this.first, Failure.SILENT);
+				this.calls.onStart(this.first, "call");
+				this.calls.onFailure(this.first, "call", Failure.SILENT);
 				tried++;
 			}
 		}
@@ -98,7 +98,7 @@ class OutlierDetectorTests {
 	void aTrialWhoseEndIsNeverReportedDoesNotExcludeTheMemberForEver() {
 		fail(this.first, 3);
 		run(SECOND);
-		this.calls.onStart(this.first);
+		this.calls.onStart(this.first, "call");
 		run(SECOND);
 		assertThat(this.calls.withoutEjected(this.members)).contains(this.first);
 	}
@@ -134,7 +134,7 @@ class OutlierDetectorTests {
 
 	private void fail(Member member, int times) {
 		for (int i = 0; i < times; i++) {
-			this.calls.onFailure(member, Failure.REFUSED);
+			this.calls.onFailure(member, "call", Failure.REFUSED);
 		}
 	}
 

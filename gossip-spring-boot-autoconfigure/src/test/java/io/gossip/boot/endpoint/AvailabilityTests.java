@@ -80,7 +80,7 @@ class AvailabilityTests {
 	private void failCalls(int seconds) {
 		for (int i = 0; i < seconds; i++) {
 			this.caller.getBean(OutlierDetector.class)
-				.onFailure(this.other.cluster().localMember(), OutlierDetector.Failure.SILENT);
+				.onFailure(this.other.cluster().localMember(), "call", OutlierDetector.Failure.SILENT);
 			this.applications.run(1);
 		}
 	}
@@ -134,7 +134,7 @@ class AvailabilityTests {
 		assertThat(health().get("warnings")).asString().contains("node-1", "has not answered any call");
 		assertThat(meter("gossip.warnings")).isOne();
 		assertThat(output.getOut()).containsOnlyOnce("Check that its web server responds");
-		this.caller.getBean(OutlierDetector.class).onAnswer(this.other.cluster().localMember());
+		this.caller.getBean(OutlierDetector.class).onAnswer(this.other.cluster().localMember(), "call");
 		this.applications.run(1);
 		assertThat(stateOfOther()).isEqualTo("AVAILABLE, called");
 		assertThat(health()).doesNotContainKeys("ejected", "warnings");

@@ -217,10 +217,15 @@ class CallFeedbackIT {
 	}
 
 	@Configuration(proxyBeanMethods = false)
+	@Import({ Clients.class, EndlessEjections.class })
+	static class Caller {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
 	@EnableAutoConfiguration
 	@EnableFeignClients(clients = ShopClient.class)
-	@Import(EndlessEjections.class)
-	static class Caller {
+	static class Clients {
 
 		@Bean
 		@LoadBalanced

@@ -2,11 +2,16 @@ package io.gossip.boot.loadbalancer;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.UnaryOperator;
 
+import io.gossip.Member;
+import io.gossip.ServiceMetadata;
+import io.gossip.boot.discovery.MemberInstance;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -68,6 +73,22 @@ class LatencyLoadBalancerTests {
 			run.calls(15 * SECOND);
 			assertThat(share(run.calls(5 * SECOND))).isGreaterThan(FAIR_SHARE / 2);
 		}
+	}
+
+	@Test
+	void theCallsThatAFreezeHasHeldUpDoNotCountAgainstTheInstance() {
+		AtomicLong nanos = new AtomicLong();
+		CallLatencies latencies = new CallLatencies(nanos::get);
+		MemberInstance resumed = new MemberInstance("quotes",
+				Member.of("one", "10.0.0.7:7946", Map.of(ServiceMetadata.HTTP_PORT, "80")));
+		latencies.onStart("answered", resumed);
+		latencies.onStart("cancelled", resumed);
+		nanos.set(SECOND);
+
+		latencies.forget(resumed.getMember());
+		latencies.onEnd("answered", false);
+
+		assertThat(latencies.quicker(resumed, this.healthy.get(1).instance, (double) MILLI)).isSameAs(resumed);
 	}
 
 	@Test

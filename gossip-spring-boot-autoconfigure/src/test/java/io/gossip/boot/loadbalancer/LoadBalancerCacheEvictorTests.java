@@ -89,7 +89,7 @@ class LoadBalancerCacheEvictorTests {
 	void anEjectedMemberIsEvictedAtOnceAndAgainWhenItMayBeTried() {
 		for (int i = 0; i < 3; i++) {
 			this.context.getBean(OutlierDetector.class)
-				.onFailure(TestNode.cluster(this.shop).localMember(), OutlierDetector.Failure.SILENT);
+				.onFailure(TestNode.cluster(this.shop).localMember(), "call", OutlierDetector.Failure.SILENT);
 		}
 		assertThat(this.cache.get("shop")).isNull();
 		this.applications.run(0.9);

@@ -414,6 +414,16 @@ public final class GossipEngine {
 		return this.parts.heartbeats.reachedNanos(member);
 	}
 
+	/**
+	 * Pings a member once, and concludes nothing from its silence.
+	 * @return the number that {@link Finding.PingAnswered} will have
+	 */
+	public int ping(long nowNanos, Member member) {
+		try (Step unused = enter(nowNanos)) {
+			return this.parts.heartbeats.sendSingle(member);
+		}
+	}
+
 	/** Probes a member at once, because the application got no answer from it. */
 	public void probe(long nowNanos, NodeId member) {
 		try (Step unused = enter(nowNanos)) {

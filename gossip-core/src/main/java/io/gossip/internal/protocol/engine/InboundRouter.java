@@ -317,8 +317,11 @@ final class InboundRouter implements MessageHandler {
 			this.packet.isAnswer = true;
 		}
 		else if (!this.parts.helper.onAck(sequence, header.sender())) {
-			this.node.drop(DropReason.UNMATCHED_REPLY);
-			return;
+			if (!this.parts.heartbeats.isSingle(sequence)) {
+				this.node.drop(DropReason.UNMATCHED_REPLY);
+				return;
+			}
+			this.node.report(new Finding.PingAnswered(sequence));
 		}
 		int slot = this.table.slotOf(header.sender());
 		if (slot != MembershipTable.NO_SLOT && this.table.member(slot).address().equals(this.source)) {

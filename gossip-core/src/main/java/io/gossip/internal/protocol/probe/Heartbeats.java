@@ -22,6 +22,9 @@ public final class Heartbeats {
 	/** Answers to older rounds are ignored. */
 	private static final int ROUNDS = 8;
 
+	/** Only the answers to this many of the latest single pings are recognized. */
+	public static final int SINGLE_PINGS = 1024;
+
 	private final MembershipTable table;
 
 	private final PeerExchange peers;
@@ -35,10 +38,13 @@ public final class Heartbeats {
 
 	private int sequence;
 
+	private int singleSequence;
+
 	public Heartbeats(MembershipTable table, PeerExchange peers, int firstSequence) {
 		this.table = table;
 		this.peers = peers;
 		this.sequence = firstSequence;
+		this.singleSequence = firstSequence + Integer.MIN_VALUE;
 	}
 
 	/** Pings members in any state, and forgets the answers of all others. */
@@ -68,6 +74,21 @@ public final class Heartbeats {
 	/** Returns when the last ping that a member has answered was sent, or null. */
 	public @Nullable Long reachedNanos(Member member) {
 		return this.reachedNanos.get(member.id().value());
+	}
+
+	/** Pings a member outside the rounds, and returns the sequence number. */
+	public int sendSingle(Member member) {
+		this.singleSequence++;
+		int slot = this.table.slotOf(member.id().value());
+		if (slot != MembershipTable.NO_SLOT) {
+			this.peers.sendPlainPing(slot, this.singleSequence);
+		}
+		return this.singleSequence;
+	}
+
+	/** Returns whether an ACK answers a ping of {@link #sendSingle}. */
+	public boolean isSingle(int answeredSequence) {
+		return Integer.compareUnsigned(this.singleSequence - answeredSequence, SINGLE_PINGS) < 0;
 	}
 
 }

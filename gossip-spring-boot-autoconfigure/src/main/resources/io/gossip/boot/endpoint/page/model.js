@@ -7,6 +7,7 @@ export const STATES = { SUSPECT: 'suspected', FAILED: 'failed', LEFT: 'left', AL
 
 /** Why a running member gets no calls, worst first: a symbol, a word, and what to say of one and of several. */
 export const REASONS = {
+	FROZEN: ['suspect', 'frozen', 'answers neither calls nor pings', 'answer neither calls nor pings'],
 	EJECTED: ['suspect', 'ejected', 'does not answer calls', 'do not answer calls'],
 	INVALID_ADDRESS: ['suspect', 'invalid address', 'has an invalid HTTP address', 'have an invalid HTTP address'],
 	REVOKED: ['failed', 'revoked', 'is revoked', 'are revoked'],
