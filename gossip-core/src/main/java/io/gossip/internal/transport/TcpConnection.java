@@ -154,6 +154,11 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 		return this.isInbound == (this.lastFrame == LastFrame.SENT);
 	}
 
+	/** Returns whether neither side owes an acknowledgement. */
+	boolean isSettled() {
+		return this.state == State.OPEN && this.unacknowledgedSweeps < 0 && this.lastFrame != LastFrame.RECEIVED;
+	}
+
 	void attach(Channel newChannel) {
 		this.channel = newChannel;
 	}

@@ -14,7 +14,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.gossip.Address;
 import io.gossip.GossipException;
@@ -86,7 +85,7 @@ public final class TcpEndpoint {
 	 */
 	private static final long ANSWERED_NANOS = TimeUnit.MILLISECONDS.toNanos(150);
 
-	/** The longest time between two sweeps, and thus until a frame is acknowledged. */
+	/** The longest time until a sweep acknowledges a frame. */
 	private static final long SWEEP_NANOS_MAX = TimeUnit.MILLISECONDS.toNanos(500);
 
 	/**
@@ -105,6 +104,13 @@ public final class TcpEndpoint {
 	private final ConnectionSecurity security;
 
 	private final Bootstrap connector;
+
+	private final long idleTimeoutNanos;
+
+	private final long sweepNanos;
+
+	/** How long a peer may owe an acknowledgement. */
+	private final long patienceNanos;
 
 	private final Map<Address, TcpConnection> connections = new HashMap<>();
 
@@ -131,6 +137,11 @@ public final class TcpEndpoint {
 		this.transport = transport;
 		this.inbound = inbound;
 		this.security = security;
+		this.idleTimeoutNanos = transport.get(AdvancedSettings.IDLE_TIMEOUT).toNanos();
+		this.sweepNanos = Math.min(this.idleTimeoutNanos / 4, SWEEP_NANOS_MAX);
+		// An answer may take as long as opening a connection, and the peer may be paused.
+		this.patienceNanos = SWEEP_NANOS_MAX + transport.get(AdvancedSettings.CONNECT_TIMEOUT).toNanos()
+				+ Math.min(transport.get(Settings.TOLERATED_PAUSE).toNanos(), this.idleTimeoutNanos);
 		this.connector = new Bootstrap().group(loop)
 			.channelFactory(sockets)
 			.disableResolver()
@@ -257,6 +268,7 @@ public final class TcpEndpoint {
 		this.unsentBytes += bytes;
 		connection.send(frame, result);
 		this.unflushed.add(connection);
+		sweepSoon();
 	}
 
 	/**
@@ -319,9 +331,7 @@ public final class TcpEndpoint {
 	private TcpConnection add(Address remote, boolean isInbound) {
 		TcpConnection connection = new TcpConnection(this, this.security, remote, isInbound, frameBytesMax());
 		this.connections.put(remote, connection);
-		if (this.nextSweep == null) {
-			scheduleSweep();
-		}
+		sweepSoon();
 		return connection;
 	}
 
@@ -371,6 +381,7 @@ public final class TcpEndpoint {
 
 	void received(TcpConnection connection, byte[] buffer, int offset, int length) {
 		this.strangers.remove(connection);
+		sweepSoon();
 		this.inbound.onFrame(connection.remote(), buffer, offset, length);
 	}
 
@@ -395,46 +406,64 @@ public final class TcpEndpoint {
 		return this.unsentBytes;
 	}
 
-	private void scheduleSweep() {
-		this.nextSweep = this.loop.schedule(this::sweep, sweepNanos(), TimeUnit.NANOSECONDS);
+	/** Makes sure that a sweep follows, because an acknowledgement may become due. */
+	private void sweepSoon() {
+		sweepWithin(this.sweepNanos);
 	}
 
-	private long sweepNanos() {
-		return Math.min(this.transport.get(AdvancedSettings.IDLE_TIMEOUT).toNanos() / 4, SWEEP_NANOS_MAX);
+	private void sweepWithin(long nanos) {
+		if (this.nextSweep != null) {
+			if (this.nextSweep.getDelay(TimeUnit.NANOSECONDS) <= nanos) {
+				return;
+			}
+			this.nextSweep.cancel(false);
+		}
+		this.nextSweep = this.closed ? null : this.loop.schedule(this::sweep, nanos, TimeUnit.NANOSECONDS);
 	}
 
+	/**
+	 * Without TLS, a connection on which nothing is owed needs no sweep until it is idle.
+	 */
 	private void sweep() {
-		all().stream().filter(TcpConnection::checkAccess).forEach(this::inspect);
 		this.nextSweep = null;
-		if (!this.closed && !(this.connections.isEmpty() && this.draining.isEmpty())) {
-			scheduleSweep();
+		long restNanos = Long.MAX_VALUE;
+		for (TcpConnection connection : all()) {
+			if (connection.checkAccess()) {
+				inspect(connection);
+			}
+			if (connection.state() != State.CLOSED) {
+				boolean mayRest = this.security.tls() == null && connection.isSettled();
+				restNanos = Math.min(restNanos,
+						mayRest ? this.idleTimeoutNanos - connection.idleNanos(System.nanoTime()) : 0);
+			}
+		}
+		if (restNanos != Long.MAX_VALUE) {
+			sweepWithin(Math.max(restNanos, this.sweepNanos));
 		}
 	}
 
 	/** Sends an acknowledgement, and ends the connection if it is idle or broken. */
 	private void inspect(TcpConnection connection) {
-		long timeoutNanos = this.transport.get(AdvancedSettings.IDLE_TIMEOUT).toNanos();
-		// An answer may take as long as opening a connection, and the peer may be paused.
-		long patienceNanos = SWEEP_NANOS_MAX + this.transport.get(AdvancedSettings.CONNECT_TIMEOUT).toNanos()
-				+ Math.min(this.transport.get(Settings.TOLERATED_PAUSE).toNanos(), timeoutNanos);
 		long idleNanos = connection.idleNanos(System.nanoTime());
 		boolean isKept = this.security.tls() != null && !connection.isInbound() && connection.isQuiet();
-		if (connection.sweep() * sweepNanos() >= patienceNanos) {
+		if (connection.sweep() * this.sweepNanos >= this.patienceNanos) {
 			end(connection, Ending.SILENT);
 		}
 		else if (connection.outdatedSweeps() > 0 && connection.state() == State.OPEN) {
 			renew(connection);
 		}
-		else if (isKept && idleNanos > timeoutNanos / 2) {
+		else if (isKept && idleNanos > this.idleTimeoutNanos / 2) {
 			connection.keepAlive();
 		}
-		else if (idleNanos > timeoutNanos || connection.outdatedSweeps() > OUTDATED_SWEEPS) {
+		else if (idleNanos > this.idleTimeoutNanos || connection.outdatedSweeps() > OUTDATED_SWEEPS) {
 			end(connection, Ending.UNUSED);
 		}
 	}
 
 	private List<TcpConnection> all() {
-		return Stream.concat(this.connections.values().stream(), this.draining.stream()).toList();
+		List<TcpConnection> all = new ArrayList<>(this.connections.values());
+		all.addAll(this.draining);
+		return all;
 	}
 
 	public void flush() {
