@@ -2,6 +2,7 @@ package io.gossip.boot.starter;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import io.gossip.boot.JsonCodec;
@@ -10,6 +11,7 @@ import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import io.gossip.testing.Eventually;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -104,6 +106,26 @@ class BareApplicationIT {
 					"gossipEffectiveSettings", "gossipReadiness", "gossipClusterValues", "gossipGauges",
 					"gossipOwnership", "gossipNodeShutdown", "gossipTypedValues", "gossipJobs", "gossipJobRegistrar",
 					"gossipNodeStarter", "gossipDrainDelay");
+		}
+	}
+
+	/**
+	 * It belongs to the slow tier, because idle background threads end after ten seconds.
+	 */
+	@Test
+	@Tag("system")
+	void aNodeThatOnlyServesMembershipKeepsItsOwnThreadAndOneForItsSeeds() {
+		Set<Thread> before = Thread.getAllStackTraces().keySet();
+		try (ConfigurableApplicationContext one = run("--gossip.node.name=one");
+				ConfigurableApplicationContext two = run("--gossip.node.name=two",
+						"--gossip.seeds=" + one.getBean(GossipNode.class).cluster().localMember().address())) {
+			assertThat(two.getBean(GossipNode.class).awaitJoined(Duration.ofSeconds(30))).isTrue();
+			Eventually.eventually("at most two threads for each node",
+					() -> Thread.getAllStackTraces()
+						.keySet()
+						.stream()
+						.filter((thread) -> !before.contains(thread))
+						.count() <= 4);
 		}
 	}
 

@@ -312,6 +312,11 @@ public final class Node implements ObservedNode {
 		return engine();
 	}
 
+	/** Returns how many timers and tasks the runtime has run, on any of its threads. */
+	public long tasksRun() {
+		return (this.runtime != null) ? this.runtime.tasksRun() : 0;
+	}
+
 	@Nullable SimulatedRuntime runtime() {
 		return this.runtime;
 	}

@@ -57,6 +57,8 @@ final class SimulatedRuntime implements Scheduler, Transport {
 
 	private boolean isClosed;
 
+	private long tasksRun;
+
 	SimulatedRuntime(World world, Node node, NodeEffects effects, GossipConfig config, @Nullable SeedProvider seeds,
 			Function<EngineSetup, GossipEngine> engines) {
 		this.world = world;
@@ -69,6 +71,10 @@ final class SimulatedRuntime implements Scheduler, Transport {
 
 	GossipNode gossipNode() {
 		return this.gossipNode;
+	}
+
+	long tasksRun() {
+		return this.tasksRun;
 	}
 
 	NodeRuntime runtime() {
@@ -147,6 +153,7 @@ final class SimulatedRuntime implements Scheduler, Transport {
 
 	@Override
 	public void executeInBackground(Runnable task) {
+		this.tasksRun++;
 		this.world.at(this.world.nowNanos(), () -> this.world.runOn(this.node, task));
 	}
 
@@ -266,6 +273,7 @@ final class SimulatedRuntime implements Scheduler, Transport {
 				plan();
 			}
 			else {
+				SimulatedRuntime.this.tasksRun++;
 				step(this.task);
 			}
 		}
