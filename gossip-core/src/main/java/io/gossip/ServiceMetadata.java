@@ -2,7 +2,6 @@ package io.gossip;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 import org.jspecify.annotations.Nullable;
 
@@ -119,7 +118,13 @@ public final class ServiceMetadata {
 	 */
 	@Internal
 	public static @Nullable String portOf(Map<String, String> metadata) {
-		return PORTS.stream().map(metadata::get).filter(Objects::nonNull).findFirst().orElse(null);
+		for (String key : PORTS) {
+			String port = metadata.get(key);
+			if (port != null) {
+				return port;
+			}
+		}
+		return null;
 	}
 
 }

@@ -3,6 +3,7 @@ package io.gossip.internal.crypto;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import javax.crypto.SecretKey;
 
@@ -20,7 +21,8 @@ public final class DatagramDecryptor {
 
 	private final int sessionsMax;
 
-	private final PacketCipher cipher = new PacketCipher();
+	/** Null without keys, which spares the start the loading of the ciphers. */
+	private final @Nullable PacketCipher cipher;
 
 	private final Map<SessionId, Session> sessions = new HashMap<>();
 
@@ -37,6 +39,7 @@ public final class DatagramDecryptor {
 	public DatagramDecryptor(List<ClusterKey> keys, int sessionsMax) {
 		this.keys = List.copyOf(keys);
 		this.sessionsMax = sessionsMax;
+		this.cipher = keys.isEmpty() ? null : new PacketCipher();
 	}
 
 	/** The 12 random bytes that identify a session of a sender. */
@@ -94,8 +97,8 @@ public final class DatagramDecryptor {
 		if (derived == null) {
 			derived = key.ofSession(buffer, offset + DatagramEncryptor.SESSION_AT);
 		}
-		int packetBytes = this.cipher.decrypt(derived, counter, buffer, offset, bytes, DatagramEncryptor.HEADER_BYTES,
-				target);
+		int packetBytes = Objects.requireNonNull(this.cipher)
+			.decrypt(derived, counter, buffer, offset, bytes, DatagramEncryptor.HEADER_BYTES, target);
 		if (packetBytes < 0) {
 			return DecryptResult.FORGED;
 		}

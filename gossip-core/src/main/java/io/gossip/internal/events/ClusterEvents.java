@@ -17,6 +17,8 @@ public final class ClusterEvents {
 
 	private final int queueMax;
 
+	private final EventQueue logged;
+
 	private final EventQueue application;
 
 	private final List<EventQueue> queues = new CopyOnWriteArrayList<>();
@@ -24,10 +26,10 @@ public final class ClusterEvents {
 	public ClusterEvents(Callbacks callbacks, int queueMax, MembershipLog log) {
 		this.callbacks = callbacks;
 		this.queueMax = queueMax;
-		EventQueue logged = newQueue();
-		logged.subscribe((event) -> {
+		this.logged = new EventQueue(callbacks, queueMax);
+		this.logged.subscribe((event) -> {
 			log.add(event);
-			if (logged.queued() == 0) {
+			if (this.logged.queued() == 0) {
 				log.flush();
 			}
 		});
@@ -56,6 +58,9 @@ public final class ClusterEvents {
 	}
 
 	public void publish(ClusterEvent event) {
+		if (MembershipLog.isEnabledFor(event)) {
+			this.logged.publish(event);
+		}
 		this.queues.forEach((queue) -> queue.publish(event));
 	}
 

@@ -54,6 +54,11 @@ public final class MembershipLog {
 		this.together.add(event);
 	}
 
+	/** Returns whether an event would be logged, and is thus worth waking a thread. */
+	static boolean isEnabledFor(ClusterEvent event) {
+		return (event instanceof Failed) ? LOGGER.isWarnEnabled() : LOGGER.isInfoEnabled();
+	}
+
 	/** Logs the events that are held back. */
 	void flush() {
 		if (this.together.isEmpty()) {

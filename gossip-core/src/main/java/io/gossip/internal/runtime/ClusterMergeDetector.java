@@ -51,6 +51,10 @@ final class ClusterMergeDetector {
 	 */
 	void onJoined(Member member, ClusterView before, GossipEngine engine) {
 		long nowNanos = this.scheduler.nanoTime();
+		if (this.strangers.isEmpty() && this.explainedNanos - nowNanos >= ARRIVAL_NANOS) {
+			// Nothing would follow, and the lookup sorts the view.
+			return;
+		}
 		Optional<MemberStatus> known = before.find(member.id());
 		if (known.isPresent() && known.get().member().startId() == member.startId()) {
 			this.strangers.clear();

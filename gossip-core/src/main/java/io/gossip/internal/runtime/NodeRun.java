@@ -610,6 +610,7 @@ final class NodeRun implements EngineDriver.Listener, JoinMonitor.Node, Ownershi
 	public void publish(ClusterEvent event) {
 		if (event instanceof MemberEvent change) {
 			this.networkMonitor.onEvent(change);
+			this.node.sentinels.onMember(change.member());
 		}
 		if (event instanceof MemberEvent.Suspected) {
 			this.node.diagnostics.countSuspicion();

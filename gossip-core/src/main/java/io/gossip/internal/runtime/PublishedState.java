@@ -82,8 +82,8 @@ final class PublishedState {
 		this.rumorsQueued = engine.rumorsQueued();
 		this.oldestRumorNanos = engine.oldestRumorNanos();
 		this.messagesQueued = engine.messagesQueued();
-		this.divergence = engine.divergence();
 		this.divergentPeers = engine.divergentPeers();
+		this.divergence = (this.divergentPeers > 0) ? engine.divergence() : 0;
 	}
 
 	/** Shows metadata in the local member that the engine cannot take at the moment. */

@@ -51,6 +51,12 @@ final class Sentinels {
 
 	private boolean isPublicationDue;
 
+	/**
+	 * False if no member watched this node at the last publication, and none has begun
+	 * to.
+	 */
+	private boolean mayBeWatched = true;
+
 	Sentinels(GossipConfig config, Scheduler scheduler, GossipCluster cluster, NodeTopics topics) {
 		this.scheduler = scheduler;
 		this.cluster = cluster;
@@ -74,6 +80,16 @@ final class Sentinels {
 		if (view.hash() != this.ownHash) {
 			this.sentinels.values().forEach(this::noteIfEqual);
 			this.ownHash = view.hash();
+			if (this.mayBeWatched) {
+				publishSoon();
+			}
+		}
+	}
+
+	/** Handles a member that has joined or changed. */
+	synchronized void onMember(Member member) {
+		if (!this.mayBeWatched && isWatchedBy(member)) {
+			this.mayBeWatched = true;
 			publishSoon();
 		}
 	}
@@ -98,7 +114,11 @@ final class Sentinels {
 	private synchronized void publish() {
 		this.isPublicationDue = false;
 		Member self = this.cluster.localMember();
-		if (this.cluster.view().members().stream().anyMatch((member) -> !member.equals(self) && isWatchedBy(member))) {
+		this.mayBeWatched = this.cluster.view()
+			.members()
+			.stream()
+			.anyMatch((member) -> !member.equals(self) && isWatchedBy(member));
+		if (this.mayBeWatched) {
 			// This fails only if the node has stopped being a member meanwhile.
 			var unused = this.topic.publishAsync(ByteBuffer.allocate(Long.BYTES).putLong(this.ownHash).array());
 		}

@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.probe;
 
+import java.util.Arrays;
 import java.util.random.RandomGenerator;
 
 import io.gossip.Address;
@@ -68,7 +69,8 @@ public final class FailureDetector {
 
 	private final int helpersWanted;
 
-	private final ProbeRound[] rounds = new ProbeRound[ROUNDS];
+	/** It grows on demand, because a healthy cluster needs only one or two. */
+	private ProbeRound[] rounds = {};
 
 	/** One bit for each position in {@link #rounds} that has a running probe. */
 	private int running;
@@ -91,9 +93,6 @@ public final class FailureDetector {
 		this.intervalNanos = config.get(Settings.PROBE_INTERVAL).toNanos();
 		this.helpersWanted = config.get(AdvancedSettings.INDIRECT_PROBES);
 		this.nextSequence = firstSequence;
-		for (int i = 0; i < ROUNDS; i++) {
-			this.rounds[i] = new ProbeRound();
-		}
 	}
 
 	/** Returns a sequence number that no other open request of this node has. */
@@ -152,6 +151,10 @@ public final class FailureDetector {
 		if (free == ROUNDS) {
 			this.counters.countDrop(DropReason.PROBES_LIMIT);
 			return;
+		}
+		if (free == this.rounds.length) {
+			this.rounds = Arrays.copyOf(this.rounds, free + 1);
+			this.rounds[free] = new ProbeRound();
 		}
 		this.running |= 1 << free;
 		ProbeRound round = this.rounds[free];

@@ -11,9 +11,10 @@ public final class RateLimiter {
 
 	private static final int PLACES = 64;
 
-	private final long[] keys = new long[PLACES];
+	/** The arrays are created on first use, because most limits concern rare faults. */
+	private long[] keys = {};
 
-	private final long[] times = new long[PLACES];
+	private long[] times = {};
 
 	private final long intervalNanos;
 
@@ -34,6 +35,13 @@ public final class RateLimiter {
 	 * @param key the identity of the member, not zero
 	 */
 	public boolean tryAcquire(long nowNanos, long key) {
+		if (this.intervalNanos == 0) {
+			return this.inAll.tryTake(nowNanos, 1);
+		}
+		if (this.keys.length == 0) {
+			this.keys = new long[PLACES];
+			this.times = new long[PLACES];
+		}
 		int place = (int) ViewHash.mix(key) & (PLACES - 1);
 		if (this.keys[place] == key && nowNanos - this.times[place] < this.intervalNanos) {
 			return false;
