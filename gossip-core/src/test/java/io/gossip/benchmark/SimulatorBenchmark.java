@@ -5,7 +5,9 @@ import java.time.Duration;
 
 import com.sun.management.ThreadMXBean;
 import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,7 +33,27 @@ class SimulatorBenchmark {
 	@ParameterizedTest
 	@CsvSource({ "100, PT20M", "1000, PT2M" })
 	void timePerEvent(int nodes, Duration duration) {
-		SimulatedCluster world = atRest(nodes, Duration.ofSeconds(30));
+		printTime(atRest(nodes, Duration.ofSeconds(30)), duration);
+	}
+
+	/**
+	 * Prints the same for {@code benchmark.runtimes} nodes that have their whole runtime.
+	 */
+	@Test
+	void timePerEventWithRuntimes() {
+		SimulatedCluster world = SimulatedCluster.builder()
+			.nodes(Integer.getInteger("benchmark.runtimes", 1000))
+			.recordsEvents(false)
+			.build();
+		world.nodes().forEach(Node::cluster);
+		world.startConverged();
+		world.run(Duration.ofSeconds(30));
+		System.out.println("With the whole runtime:");
+		printTime(world, Duration.ofMinutes(2));
+	}
+
+	private static void printTime(SimulatedCluster world, Duration duration) {
+		int nodes = world.nodes().size();
 		long events = world.eventsDone();
 		long startNanos = THREADS.getCurrentThreadCpuTime();
 		world.run(duration);
