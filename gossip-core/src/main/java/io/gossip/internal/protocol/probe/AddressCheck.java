@@ -10,7 +10,7 @@ import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.peer.RandomMembers;
 import io.gossip.internal.protocol.send.Outbox;
-import io.gossip.internal.protocol.send.RateLimiter;
+import io.gossip.internal.protocol.send.TokenBucket;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,7 +48,7 @@ public final class AddressCheck {
 
 	private final long intervalNanos;
 
-	private final RateLimiter calls = new RateLimiter(0, CALLS_PER_SECOND);
+	private final TokenBucket calls = new TokenBucket(CALLS_PER_SECOND, CALLS_PER_SECOND);
 
 	private int sequence;
 
@@ -136,7 +136,7 @@ public final class AddressCheck {
 
 	/** Calls the address of a known member that has asked for it on a connection. */
 	public void call(long nowNanos, Address connection, long member, int asked, Address address) {
-		if (!this.calls.tryAcquire(nowNanos, member)) {
+		if (!this.calls.tryTake(nowNanos, 1)) {
 			this.node.drop(DropReason.RATE_LIMIT);
 			return;
 		}

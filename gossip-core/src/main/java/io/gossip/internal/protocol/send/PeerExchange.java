@@ -65,7 +65,7 @@ public final class PeerExchange {
 
 	private final RateLimiter questions;
 
-	private final RateLimiter answers;
+	private final TokenBucket answers;
 
 	private final ReplyBatch answersDue = new ReplyBatch();
 
@@ -93,7 +93,7 @@ public final class PeerExchange {
 		this.corrections = new RateLimiter(SECOND_NANOS, perSecond);
 		this.refutationPings = new RateLimiter(SECOND_NANOS, perSecond);
 		this.questions = new RateLimiter(SECOND_NANOS / 5, QUESTIONS_PER_SECOND);
-		this.answers = new RateLimiter(0, ANSWERS_PER_SECOND);
+		this.answers = new TokenBucket(ANSWERS_PER_SECOND, ANSWERS_PER_SECOND);
 	}
 
 	/**
@@ -251,7 +251,7 @@ public final class PeerExchange {
 	public void flushAnswers(long nowNanos, Address to, boolean overConnection, long peer) {
 		int count = this.answersDue.size();
 		for (int first = 0; first < count;) {
-			if (!this.answers.tryAcquire(nowNanos, peer)) {
+			if (!this.answers.tryTake(nowNanos, 1)) {
 				this.node.drop(DropReason.RATE_LIMIT);
 				break;
 			}
@@ -377,7 +377,7 @@ public final class PeerExchange {
 	 * which state it sees the member.
 	 */
 	public void testify(long nowNanos, Address to, long asker, int slot) {
-		if (!this.answers.tryAcquire(nowNanos, asker)) {
+		if (!this.answers.tryTake(nowNanos, 1)) {
 			this.node.drop(DropReason.RATE_LIMIT);
 			return;
 		}

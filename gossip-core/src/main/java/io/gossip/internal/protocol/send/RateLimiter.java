@@ -35,9 +35,6 @@ public final class RateLimiter {
 	 * @param key the identity of the member, not zero
 	 */
 	public boolean tryAcquire(long nowNanos, long key) {
-		if (this.intervalNanos == 0) {
-			return this.inAll.tryTake(nowNanos, 1);
-		}
 		if (this.keys.length == 0) {
 			this.keys = new long[PLACES];
 			this.times = new long[PLACES];
