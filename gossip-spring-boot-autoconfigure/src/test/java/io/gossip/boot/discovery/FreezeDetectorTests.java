@@ -193,9 +193,10 @@ class FreezeDetectorTests {
 		warmUp();
 		this.latencyOfFirst = (call) -> TEN_SECONDS;
 		Partition cut = this.world.isolate(this.first);
-		while (this.pings == 0) {
+		for (int i = 0; i < 100 && this.pings == 0; i++) {
 			call(this.callInterval);
 		}
+		assertThat(this.pings).isOne();
 		cut.heal();
 		call(SECOND);
 		assertThat(this.changed).isEmpty();
@@ -294,6 +295,31 @@ class FreezeDetectorTests {
 		this.first.pause();
 		call(Duration.ofMillis(450));
 		assertThat(avoided()).containsExactly(this.first);
+	}
+
+	@Test
+	void anAnsweredCallEndsAFreezeAlthoughThePingsAreLost() {
+		warmUp();
+		this.latencyOfFirst = (call) -> SECOND;
+		this.world.isolate(this.first);
+		call(Duration.ofMillis(900));
+		assertThat(avoided()).containsExactly(this.first);
+		this.world.run(Duration.ofMillis(200));
+		assertThat(avoided()).isEmpty();
+	}
+
+	@Test
+	void theProcessThatReplacesAFrozenOneGetsCallsAtOnce() {
+		warmUp();
+		this.latencyOfFirst = (call) -> TEN_SECONDS;
+		Member frozen = memberOf(this.first);
+		this.first.vanish();
+		call(Duration.ofMillis(500));
+		assertThat(this.outliers.isFrozen(frozen)).isTrue();
+		this.first.restartElsewhere();
+		assertThat(this.world.runUntil((now) -> memberOf(this.first).startId() != frozen.startId(), TEN_SECONDS))
+			.isTrue();
+		assertThat(this.outliers.isFrozen(memberOf(this.first))).isFalse();
 	}
 
 	private void failThreeCalls(SimulatedNode node) {
