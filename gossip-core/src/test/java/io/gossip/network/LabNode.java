@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 import io.gossip.testing.ChildProcess;
+import io.gossip.testing.Lab;
 
 import static org.assertj.core.api.Assertions.fail;
 

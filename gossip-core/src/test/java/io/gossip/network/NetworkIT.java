@@ -8,6 +8,8 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.gossip.testing.ChildProcess;
+import io.gossip.testing.Lab;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -19,7 +21,7 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import static io.gossip.network.Lab.eventually;
+import static io.gossip.testing.Lab.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -45,8 +47,7 @@ class NetworkIT {
 
 	@BeforeEach
 	void createLab(@TempDir Path folder) {
-		this.lab = new Lab(folder,
-				this.isEncrypted ? Map.of("security.key", KEY) : Map.of("security.allow-unencrypted", "true"));
+		this.lab = new Lab(folder);
 	}
 
 	@AfterEach
@@ -56,8 +57,25 @@ class NetworkIT {
 		}
 	}
 
-	private static List<LabNode> start(List<Lab.Host> hosts, String... settings) {
-		return hosts.stream().map((host) -> host.node(settings)).toList();
+	/** Returns a JVM that caches names forever, and has few file descriptors. */
+	private static ChildProcess.Command java(Class<?> main) {
+		return ChildProcess.java("-Xmx64m", "-Dsun.net.inetaddr.ttl=-1", main.getName())
+			.through("prlimit", "--nofile=512");
+	}
+
+	/** Starts a node with the name of its host. Each setting has the form name=value. */
+	private LabNode node(Lab.Host host, String... settings) {
+		return namedNode(host, host.name(), settings);
+	}
+
+	private LabNode namedNode(Lab.Host host, String name, String... settings) {
+		String security = this.isEncrypted ? "security.key=" + KEY : "security.allow-unencrypted=true";
+		return new LabNode(name, host
+			.startInteractive(java(NodeProcess.class).arguments("node.name=" + name, security).arguments(settings)));
+	}
+
+	private List<LabNode> start(List<Lab.Host> hosts, String... settings) {
+		return hosts.stream().map((host) -> node(host, settings)).toList();
 	}
 
 	private static List<LabNode> united(List<LabNode> nodes) {
@@ -155,18 +173,18 @@ class NetworkIT {
 	@Test
 	void theAddressCanBeChosenBySubnetOrInterfaceAndIsOtherwiseThatOfTheDefaultRoute() {
 		List<Lab.Host> hosts = hostsInTwoNetworks();
-		assertThat(hosts.get(0).node("transport.advertise-address=10.0.0.0/8").ask("address")).isEqualTo("10.0.0.11");
-		assertThat(hosts.get(1).node("transport.advertise-address=eth1").ask("address")).isEqualTo("10.0.0.12");
+		assertThat(node(hosts.get(0), "transport.advertise-address=10.0.0.0/8").ask("address")).isEqualTo("10.0.0.11");
+		assertThat(node(hosts.get(1), "transport.advertise-address=eth1").ask("address")).isEqualTo("10.0.0.12");
 		hosts.get(2).run("ip route replace default via 10.0.0.1");
-		assertThat(hosts.get(2).node().ask("address")).isEqualTo("10.0.0.13");
+		assertThat(node(hosts.get(2)).ask("address")).isEqualTo("10.0.0.13");
 	}
 
 	@Test
 	void twoNodesOnALaptopStayTogetherWhenItChangesItsNetwork() {
 		Lab.Host laptop = this.lab.host("laptop").plug("wlan0", "lan", "192.168.1.7/24");
-		LabNode first = laptop.namedNode("n1", "seeds=localhost");
+		LabNode first = namedNode(laptop, "n1", "seeds=localhost");
 		first.await("members", "n1");
-		List<LabNode> nodes = united(List.of(first, laptop.namedNode("n2", "seeds=localhost")));
+		List<LabNode> nodes = united(List.of(first, namedNode(laptop, "n2", "seeds=localhost")));
 		laptop.run("ip addr flush dev wlan0; ip addr add 10.20.0.7/24 dev wlan0; ip route add default via 10.20.0.1");
 		nodes.forEach((node) -> node.await("address", "10.20.0.7"));
 		assertWorks(nodes);
@@ -179,7 +197,7 @@ class NetworkIT {
 			String second = host.ip().replace(".0.0.", ".0.0.1");
 			host.run("ip addr add " + second + "/24 dev eth0");
 			host.filter("input", "ip saddr != 10.0.0.111-10.0.0.112 drop");
-			nodes.add(host.node("seeds=10.0.0.111", "transport.bind-address=" + second));
+			nodes.add(node(host, "seeds=10.0.0.111", "transport.bind-address=" + second));
 		}
 		assertWorks(nodes);
 	}
@@ -198,8 +216,8 @@ class NetworkIT {
 	@Test
 	void aNodeBehindNatIsToldWhereItsSeedSeesIt() {
 		List<Lab.Host> hosts = this.lab.hosts(2);
-		hosts.get(0).node().await("members", "n1");
-		LabNode hidden = containerOn(hosts.get(1), "c2").node(SEED);
+		node(hosts.get(0)).await("members", "n1");
+		LabNode hidden = node(containerOn(hosts.get(1), "c2"), SEED);
 		String problem = "10.0.0.11:7946 sees this node at 10.0.0.12 but cannot reach it at its advertised address"
 				+ " 172.17.0.2:7946. Set gossip.transport.advertise-address";
 		hidden.await("warnings", problem);
@@ -210,8 +228,8 @@ class NetworkIT {
 	@Test
 	void runningMembersWithOneAddressAreReported() {
 		List<Lab.Host> hosts = this.lab.hosts(2);
-		List<LabNode> nodes = List.of(containerOn(hosts.get(0), "c1").node(),
-				containerOn(hosts.get(1), "c2").node(SEED));
+		List<LabNode> nodes = List.of(node(containerOn(hosts.get(0), "c1")),
+				node(containerOn(hosts.get(1), "c2"), SEED));
 		nodes.forEach((node) -> node.await("warnings", "advertise the same address 172.17.0.2:7946 (c1, c2)"));
 	}
 
@@ -228,8 +246,10 @@ class NetworkIT {
 	@Test
 	void aSeedThatIsDownBehindASidecarIsNotSaidToLackAKey() {
 		Lab.Host host = this.lab.hosts(2).get(1);
-		host.proxyWithNothingBehindIt();
-		LabNode node = host.node(SEED);
+		host.start(java(HangingUpProxy.class));
+		host.nat("output", "tcp dport 7946 redirect to " + HangingUpProxy.PORT);
+		eventually("the proxy listens", () -> host.run("ss -ltn").contains(":" + HangingUpProxy.PORT));
+		LabNode node = node(host, SEED);
 		node.await("warnings", "accepted the connection but did not answer");
 		assertThat(node.log() + node.ask("warnings")).doesNotContain("plaintext").doesNotContain("no key");
 	}
@@ -241,7 +261,7 @@ class NetworkIT {
 		LabNode starved = nodes.get(0);
 		int lines = starved.log().size();
 		starved.perform("hoard");
-		LabNode knocking = this.lab.host("n4").plug("eth0", "lan", "10.0.0.14/24").node(SEED);
+		LabNode knocking = node(this.lab.host("n4").plug("eth0", "lan", "10.0.0.14/24"), SEED);
 		starved.await("drops", (drops) -> drops.matches(".*no-file-descriptor=([3-9]|\\d\\d).*"));
 		assertThat(starved.log().stream().skip(lines)).singleElement().asString().contains("file descriptors");
 		starved.perform("release");
@@ -255,10 +275,10 @@ class NetworkIT {
 		List<LabNode> production = united(start(hosts.subList(0, 3), "seeds=production"));
 		production.get(2).perform("leave");
 		united(production.subList(0, 2));
-		LabNode staging = hosts.get(2).namedNode("staging");
+		LabNode staging = namedNode(hosts.get(2), "staging");
 		staging.await("members", "staging");
 		// The lookups that find this island also find the stale address.
-		LabNode island = hosts.get(3).node();
+		LabNode island = node(hosts.get(3));
 		island.await("members", "n4");
 		this.lab.dns(Map.of("production", hosts));
 		assertWorks(List.of(production.get(0), production.get(1), island));
@@ -310,9 +330,9 @@ class NetworkIT {
 	@Test
 	void aJoinerThatReachesItselfThroughAVirtualAddressKeepsCalmAndTriesANewConnection() {
 		List<Lab.Host> hosts = this.lab.hosts(2);
-		LabNode first = hosts.get(0).node();
+		LabNode first = node(hosts.get(0));
 		balance(hosts.get(1), hosts.subList(1, 2));
-		LabNode joiner = hosts.get(1).node("seeds=" + VIRTUAL, "join-timeout-ms=1000");
+		LabNode joiner = node(hosts.get(1), "seeds=" + VIRTUAL, "join-timeout-ms=1000");
 		joiner.await("attempts", (attempts) -> Integer.parseInt(attempts) >= 4);
 		assertThat(joiner.ask("warnings")).as("after the join timeout").isEmpty();
 		balance(hosts.get(1), hosts);
@@ -334,10 +354,10 @@ class NetworkIT {
 	void namesThatDnsDoesNotAnswerKeepNoNodeFromJoiningThroughAnother() {
 		List<Lab.Host> hosts = this.lab.hosts(2);
 		this.lab.dns(Map.of("orders", hosts.subList(0, 1)));
-		LabNode first = hosts.get(0).node();
+		LabNode first = node(hosts.get(0));
 		first.await("members", "n1");
 
-		LabNode joiner = hosts.get(1).node("seeds=a.silent.,b.silent.,orders", "join-timeout-ms=5000");
+		LabNode joiner = node(hosts.get(1), "seeds=a.silent.,b.silent.,orders", "join-timeout-ms=5000");
 
 		assertWorks(List.of(first, joiner));
 		assertThat(joiner.log()).isEmpty();
@@ -347,7 +367,7 @@ class NetworkIT {
 	void aNodeWaitsForItsOwnNameAndFollowsItFromAStaleAddress() {
 		List<Lab.Host> hosts = this.lab.hosts(2);
 		this.lab.dns(Map.of("other", hosts.subList(1, 2)));
-		LabNode node = hosts.get(0).node("transport.advertise-address=pod", "join-timeout-ms=600000");
+		LabNode node = node(hosts.get(0), "transport.advertise-address=pod", "join-timeout-ms=600000");
 		this.lab.awaitQuestionAbout("pod");
 
 		this.lab.dns(Map.of("pod", hosts.subList(1, 2)));
@@ -360,12 +380,12 @@ class NetworkIT {
 	@Test
 	void aPathThatDropsLargePacketsIsReportedOnBothSides() {
 		List<Lab.Host> hosts = this.lab.hosts(2);
-		LabNode first = hosts.get(0).node();
+		LabNode first = node(hosts.get(0));
 		first.await("members", "n1");
 		first.perform("value " + "x".repeat(250));
 		hosts.get(1).filter("input", "meta l4proto tcp meta length > 300 drop");
 
-		LabNode joiner = hosts.get(1).node(SEED, "join-timeout-ms=1000");
+		LabNode joiner = node(hosts.get(1), SEED, "join-timeout-ms=1000");
 		joiner.await("warnings", "has not received the members and values");
 		assertThat(joiner.ask("owns")).isEqualTo("false");
 		first.perform("publish " + "x".repeat(2000));

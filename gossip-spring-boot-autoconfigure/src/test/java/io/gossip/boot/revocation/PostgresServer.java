@@ -1,6 +1,5 @@
 package io.gossip.boot.revocation;
 
-import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -8,9 +7,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -19,19 +16,16 @@ import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.boot.revocation.jdbc.JdbcRevocationStore;
 import io.gossip.revocation.RevocationStore;
 import io.gossip.testing.ChildProcess;
+import io.gossip.testing.Postgres;
 import org.postgresql.ds.PGSimpleDataSource;
 
 import org.springframework.util.FileSystemUtils;
 
 /**
  * A PostgreSQL server of a test, on a free port of the loopback interface, with its data
- * in a temporary folder. PostgreSQL refuses to run as root, so root starts it as the user
- * {@code nobody}.
+ * in a temporary folder.
  */
 public final class PostgresServer implements AutoCloseable {
-
-	/** Where Debian has the programs of each version. They are not on the path. */
-	private static final Path VERSIONS = Path.of("/usr/lib/postgresql");
 
 	private final Path folder;
 
@@ -49,11 +43,7 @@ public final class PostgresServer implements AutoCloseable {
 
 	/** Starts a server with an empty database. */
 	public static PostgresServer start() throws IOException {
-		Path folder = Path.of(command("mktemp", "-d", "-t", "gossip-postgres-XXXXXX").run().strip());
-		command("initdb", "-D", folder.resolve("data").toString(), "-U", "test", "-A", "trust", "-E", "UTF8",
-				"--no-sync", "--locale=C")
-			.run();
-		PostgresServer server = new PostgresServer(folder, freePort());
+		PostgresServer server = new PostgresServer(Postgres.initialize(), freePort());
 		TestNode.await("an answer of PostgreSQL", server::isAnswering);
 		return server;
 	}
@@ -64,29 +54,8 @@ public final class PostgresServer implements AutoCloseable {
 		}
 	}
 
-	/** Returns a program on the path, or else that of Debian's newest version. */
-	private static String program(String name) {
-		File[] versions = VERSIONS.toFile().listFiles();
-		if (versions == null || ChildProcess.isInstalled(name)) {
-			return name;
-		}
-		return Stream.of(versions)
-			.map((version) -> version + "/bin/" + name)
-			.filter(ChildProcess::isInstalled)
-			.max(Comparator.naturalOrder())
-			.orElse(name);
-	}
-
-	private static ChildProcess.Command command(String name, String... arguments) {
-		ChildProcess.Command command = ChildProcess.command(program(name), arguments).directory(Path.of("/"));
-		boolean isRoot = System.getProperty("user.name").equals("root");
-		return isRoot ? command.through("setpriv", "--reuid=nobody", "--regid=nogroup", "--clear-groups") : command;
-	}
-
 	private ChildProcess launch() {
-		return command("postgres", "-D", this.folder.resolve("data").toString(), "-p", Integer.toString(this.port),
-				"-c", "listen_addresses=127.0.0.1", "-c", "unix_socket_directories=", "-c", "max_connections=200")
-			.start();
+		return Postgres.server(this.folder, "127.0.0.1", this.port).start();
 	}
 
 	/** Kills the server without a warning. */

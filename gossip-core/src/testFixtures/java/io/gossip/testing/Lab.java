@@ -1,4 +1,4 @@
-package io.gossip.network;
+package io.gossip.testing;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -13,25 +13,20 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
-import io.gossip.testing.ChildProcess;
-import io.gossip.testing.Eventually;
-
 /**
  * The hosts and networks of one test. Each host is an anonymous network namespace that
  * lasts as long as its processes, and those end with the JVM of the test, so that nothing
  * outlives a run or touches the machine's own network.
  */
-final class Lab implements AutoCloseable {
+public final class Lab implements AutoCloseable {
 
 	private static final String NAME_SERVER = "10.0.0.253";
 
 	/** The programs that the scripts of the tests call. */
-	private static final List<String> PROGRAMS = List.of("unshare", "nsenter", "setpriv", "prlimit", "mount", "ip",
+	private static final List<String> PROGRAMS = List.of("unshare", "nsenter", "setpriv", "mount", "ip",
 			"ss", "nft", "dnsmasq");
 
 	private final Path folder;
-
-	private final Map<String, String> commonSettings;
 
 	private final List<ChildProcess> processes = new ArrayList<>();
 
@@ -45,29 +40,28 @@ final class Lab implements AutoCloseable {
 	private int cables;
 
 	/** Fails the test unless it runs as root on Linux, with the programs installed. */
-	Lab(Path folder, Map<String, String> commonSettings) {
+	public Lab(Path folder) {
 		this.folder = folder;
-		this.commonSettings = commonSettings;
 		PROGRAMS.forEach(ChildProcess::require);
 		write("resolv.conf", "nameserver " + NAME_SERVER + "\nsearch test\noptions timeout:1\n");
 		this.fabric = host("fabric");
 	}
 
 	/** Waits for a condition that asks another process, which may still be starting. */
-	static void eventually(String claim, BooleanSupplier condition) {
+	public static void eventually(String claim, BooleanSupplier condition) {
 		Eventually.eventually(claim, Duration.ofMinutes(2), Duration.ofMillis(50), condition);
 	}
 
 	/** Returns a host without a network. */
-	Host host(String name) {
+	public Host host(String name) {
 		ChildProcess holder = start(
 				ChildProcess.command("unshare", "--net", "sh", "-ec", "ip link set lo up; echo ready; exec cat"));
 		holder.awaitOutput("ready");
-		return new Host(name, holder.pid());
+		return new Host(name, holder);
 	}
 
 	/** Returns hosts n1, n2 and so on, at 10.0.0.11, 10.0.0.12 and so on. */
-	List<Host> hosts(int count) {
+	public List<Host> hosts(int count) {
 		return IntStream.rangeClosed(1, count)
 			.mapToObj((i) -> host("n" + i).plug("eth0", "lan", "10.0.0." + (10 + i) + "/24"))
 			.toList();
@@ -77,7 +71,7 @@ final class Lab implements AutoCloseable {
 	 * Replaces the DNS records. Each name is in the search domain of all hosts. Questions
 	 * about the domain {@code silent} get no answer.
 	 */
-	void dns(Map<String, List<Host>> names) {
+	public void dns(Map<String, List<Host>> names) {
 		StringBuilder text = new StringBuilder();
 		names.forEach((name, hosts) -> hosts.forEach((host) -> text.append(host.ip + " " + name + ".test\n")));
 		Path records = write("records", text.toString());
@@ -93,7 +87,7 @@ final class Lab implements AutoCloseable {
 	}
 
 	/** Waits until a host has asked the name server about a name. */
-	void awaitQuestionAbout(String name) {
+	public void awaitQuestionAbout(String name) {
 		this.nameServer.awaitOutput("query[A] " + name + ".test");
 	}
 
@@ -121,31 +115,35 @@ final class Lab implements AutoCloseable {
 	}
 
 	/** A network namespace. */
-	final class Host {
+	public final class Host {
 
 		private final String name;
 
-		private final long pid;
+		private final ChildProcess holder;
 
 		private String ip;
 
-		private Host(String name, long pid) {
+		private Host(String name, ChildProcess holder) {
 			this.name = name;
-			this.pid = pid;
+			this.holder = holder;
+		}
+
+		public String name() {
+			return this.name;
 		}
 
 		/** Returns the address of the interface that was plugged in last. */
-		String ip() {
+		public String ip() {
 			return this.ip;
 		}
 
 		/** Connects a new interface to a network, which exists from its first use. */
-		Host plug(String device, String network, String address) {
+		public Host plug(String device, String network, String address) {
 			String port = "port" + ++Lab.this.cables;
 			if (Lab.this.networks.add(network)) {
 				Lab.this.fabric.run("ip link add name " + network + " up type bridge");
 			}
-			Lab.this.fabric.run("ip link add " + port + " type veth peer name " + device + " netns " + this.pid
+			Lab.this.fabric.run("ip link add " + port + " type veth peer name " + device + " netns " + this.holder.pid()
 					+ "; ip link set " + port + " master " + network + " up");
 			run("ip addr add " + address + " dev " + device + "; ip link set " + device + " up");
 			this.ip = address.substring(0, address.indexOf('/'));
@@ -153,12 +151,12 @@ final class Lab implements AutoCloseable {
 		}
 
 		/** Replaces the nftables rules of one hook, such as input or output. */
-		void filter(String hook, String rules) {
+		public void filter(String hook, String rules) {
 			chain("inet", "filter", hook, ((hook.equals("input")) ? "iif lo accept; " : "") + rules);
 		}
 
 		/** Replaces the address translation rules of one hook. */
-		void nat(String hook, String rules) {
+		public void nat(String hook, String rules) {
 			chain("ip", "nat", hook, rules);
 		}
 
@@ -169,7 +167,7 @@ final class Lab implements AutoCloseable {
 			command("nft", "-f", file.toString()).run();
 		}
 
-		String run(String script) {
+		public String run(String script) {
 			return command("sh", "-ec", script).run();
 		}
 
@@ -178,41 +176,28 @@ final class Lab implements AutoCloseable {
 		}
 
 		private ChildProcess.Command onThisHost(ChildProcess.Command command) {
-			return command.through("nsenter", "--target", Long.toString(this.pid), "--net");
+			return command.through("nsenter", "--target", Long.toString(this.holder.pid()), "--net");
 		}
 
-		/** Starts a node with the name of this host. */
-		LabNode node(String... settings) {
-			return namedNode(this.name, settings);
+		/** Starts a process on this host, where it uses the name server of the lab. */
+		public ChildProcess start(ChildProcess.Command command) {
+			return own(withNameServer(command).start());
 		}
 
-		/**
-		 * Starts a node.
-		 * @param settings each as name=value
-		 */
-		LabNode namedNode(String nodeName, String... settings) {
-			ChildProcess.Command command = java(NodeProcess.class).arguments("node.name=" + nodeName);
-			Lab.this.commonSettings.forEach((key, value) -> command.arguments(key + "=" + value));
-			return new LabNode(nodeName, own(command.arguments(settings).startInteractive()));
+		/** Starts an {@linkplain ChildProcess.Command#startInteractive interactive} one. */
+		public ChildProcess startInteractive(ChildProcess.Command command) {
+			return own(withNameServer(command).startInteractive());
 		}
 
-		/**
-		 * Redirects the outgoing connections of this host to a {@link HangingUpProxy}.
-		 */
-		void proxyWithNothingBehindIt() {
-			start(java(HangingUpProxy.class));
-			nat("output", "tcp dport 7946 redirect to " + HangingUpProxy.PORT);
-			eventually("the proxy listens", () -> run("ss -ltn").contains(":" + HangingUpProxy.PORT));
+		private ChildProcess.Command withNameServer(ChildProcess.Command command) {
+			return onThisHost(command.through("unshare", "--mount", "sh", "-ec",
+					"mount --bind \"$0\" /etc/resolv.conf; exec \"$@\"",
+					Lab.this.folder.resolve("resolv.conf").toString()));
 		}
 
-		/**
-		 * Returns a JVM that uses the name server of the lab, and has few descriptors.
-		 */
-		private ChildProcess.Command java(Class<?> main) {
-			return onThisHost(ChildProcess.java("-Xmx64m", "-Dsun.net.inetaddr.ttl=-1", main.getName())
-				.through("unshare", "--mount", "sh", "-ec",
-						"mount --bind \"$0\" /etc/resolv.conf; exec prlimit --nofile=512 \"$@\"",
-						Lab.this.folder.resolve("resolv.conf").toString()));
+		/** Removes this host from all networks, provided that its processes have ended. */
+		public void remove() {
+			this.holder.kill();
 		}
 
 	}
