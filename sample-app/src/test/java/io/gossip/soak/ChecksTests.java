@@ -1,0 +1,220 @@
+package io.gossip.soak;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+import io.gossip.soak.Event.Call;
+import io.gossip.soak.Event.Fault;
+import io.gossip.soak.Event.FlagWriting;
+import io.gossip.soak.Event.FlagWritten;
+import io.gossip.soak.Event.FlagsRead;
+import io.gossip.soak.Event.Health;
+import io.gossip.soak.Event.JobRun;
+import io.gossip.soak.Event.Logged;
+import io.gossip.soak.Event.Missed;
+import io.gossip.soak.Event.PriceWritten;
+import io.gossip.soak.Event.PricesRead;
+import io.gossip.soak.Event.Published;
+import io.gossip.soak.Event.Received;
+import io.gossip.soak.Event.Resources;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Shows that each check of the soak test can fail. Every test starts from a history that
+ * passes, in which {@link #A} and {@link #B} are cut off from {@link #C} between the
+ * seconds 100 and 130, and adds what the check must notice.
+ */
+class ChecksTests {
+
+	private static final String A = "orders-1";
+
+	private static final String B = "orders-2";
+
+	private static final String C = "billing-3";
+
+	private static final long END = 1_000_000;
+
+	private static final String ISOLATED = "This node is isolated: all went silent, which may be a network partition.";
+
+	private final List<Event> events = new ArrayList<>(
+			List.of(new Event.Ready(0, A), new Event.Ready(0, B), new Event.Ready(0, C), new Event.Formed(0),
+					new Fault(100_000, Fault.Kind.PARTITION, Set.of(C), 125_000, 130_000), new Event.Rotation(END)));
+
+	private Function<History, Check> check;
+
+	private void passes(Function<History, Check> check, Event... events) {
+		this.check = check;
+		this.events.addAll(List.of(events));
+		assertThat(violationsWith()).isEmpty();
+	}
+
+	private void fails(String problem, Event... more) {
+		assertThat(violationsWith(more)).isNotEmpty().allSatisfy((each) -> assertThat(each).contains(problem));
+	}
+
+	private List<String> violationsWith(Event... more) {
+		History history = new History(Stream.concat(this.events.stream(), Stream.of(more)).toList());
+		return this.check.apply(history).verdict().violations();
+	}
+
+	@Test
+	void noCheckPassesWithoutItsLoad() {
+		assertThat(Check.verdicts(new History(this.events))).hasSize(7)
+			.allSatisfy((verdict) -> assertThat(verdict.violations()).as(verdict.guarantee()).isNotEmpty());
+	}
+
+	@Test
+	void aLostCallNeedsAFaultBetweenTheCallerAndItsTarget() {
+		passes(CallsCheck::new, new Call(1, 2, A, C, null), new Call(99_000, 104_000, A, C, "timeout"),
+				new Call(110_000, 110_001, A, null, "no instance"),
+				new Fault(200_000, Fault.Kind.KILL, Set.of(B), 200_001, 201_000));
+		fails("lost without a fault", new Call(50_000, 50_001, A, C, "refused"));
+		fails("lost without a fault", new Call(141_000, 141_001, A, C, "refused"));
+		fails("lost without a fault", new Call(200_100, 200_101, C, A, "refused"));
+		fails("lost without a fault", new Call(200_100, 200_101, C, null, "no instance"));
+	}
+
+	@Test
+	void aPriceMayBeStaleOnlyUntilItsDeadline() {
+		passes(CacheCheck::new, new PriceWritten(105_000, A, 0, 1), prices(0, 0, 1), prices(114_000, 0, 0));
+		fails("stale price", prices(116_000, 0, 0));
+	}
+
+	@Test
+	void aFaultPostponesTheDeadlineOfAPriceButDoesNotLiftIt() {
+		passes(CacheCheck::new, new Fault(200_000, Fault.Kind.FREEZE, Set.of(B), 220_000, 221_000),
+				new PriceWritten(205_000, A, 0, 1), prices(0, 0, 1), prices(230_000, 0, 0));
+		fails("stale price", prices(232_000, 0, 0));
+	}
+
+	@Test
+	void aCacheMayBeClearedOnlyAroundAFault() {
+		passes(CacheCheck::new, new PriceWritten(1, A, 0, 1), prices(2, 1, 1), prices(131_000, 1, 1));
+		fails("cleared", prices(50_000, 1, 1));
+	}
+
+	private static PricesRead prices(long time, int version, int loads) {
+		return new PricesRead(time, time, B, List.of(version), loads);
+	}
+
+	@Test
+	void aFlagMayBeOldOnlyUntilItsDeadline() {
+		passes(FlagsCheck::new, new FlagWriting(105_000, A, 0), new FlagWritten(105_000, 105_001, A, 0),
+				flag(139_000, C, 0));
+		fails("old value", flag(116_000, B, 0));
+		fails("old value", flag(141_000, C, 0));
+	}
+
+	@Test
+	void eitherOfTwoConcurrentWritesMayWinButNotBoth() {
+		passes(FlagsCheck::new, new FlagWriting(1, A, 0), new FlagWritten(1, 5, A, 0), new FlagWriting(2, B, 0),
+				new FlagWritten(2, 5, B, 0), flag(20_000, A, 1));
+		fails("disagree", flag(20_000, B, 2));
+	}
+
+	private static FlagsRead flag(long time, String instance, long value) {
+		return new FlagsRead(time, time, instance, List.of(value));
+	}
+
+	@Test
+	void aMessageNeedsADeliveryOrATimelyNoticeAboutItsSender() {
+		passes(MessagesCheck::new, new Published(1, 1, A), new Received(2, B, A, 1), new Missed(3, C, A));
+		Published second = new Published(20_000, 20_000, A);
+		Received atB = new Received(20_001, B, A, 20_000);
+		fails("neither", second, atB);
+		fails("neither", second, atB, new Missed(20_001, C, B));
+		fails("neither", second, atB, new Missed(31_000, C, null));
+		fails("neither", second, atB, new Received(31_000, C, A, 20_000));
+	}
+
+	@Test
+	void aMessageMayNotArriveTwiceOrOutOfOrder() {
+		passes(MessagesCheck::new, new Published(5, 5, A), new Received(6, B, A, 5), new Received(6, C, A, 5));
+		fails("twice or out of order", new Received(7, B, A, 5));
+		fails("twice or out of order", new Received(7, B, A, 4));
+	}
+
+	@Test
+	void aScheduledTimeMustBeRunOrMadeUpByItsDeadline() {
+		addRunsOfAllJobs();
+		this.events.removeIf((event) -> event instanceof JobRun && event.time() >= 100_000 && event.time() < 135_000);
+		passes(JobsCheck::new);
+		this.events.removeIf((event) -> event instanceof JobRun && event.time() >= 200_000 && event.time() < 215_000);
+		fails("neither run nor made up");
+	}
+
+	@Test
+	void runsMayRepeatOrOverlapOnlyAroundAFault() {
+		addRunsOfAllJobs();
+		passes(JobsCheck::new, new JobRun(110_500, 111_000, B, "job-0", 110_000));
+		fails("repeats or overlaps", new JobRun(53_000, 53_001, B, "job-0", 50_000));
+		this.events.remove(new JobRun(50_000, 51_000, A, "job-0", 50_000));
+		fails("repeats or overlaps", new JobRun(50_000, 55_500, B, "job-0", 50_000));
+	}
+
+	private void addRunsOfAllJobs() {
+		for (long time = 0; time < END; time += 5000) {
+			for (int job = 0; job < 4; job++) {
+				this.events.add(new JobRun(time, time + 1000, A, "job-" + job, time));
+			}
+		}
+	}
+
+	@Test
+	void eachSideOfAPartitionMustWarnAsDocumented() {
+		passes(WarningsCheck::new, health(110_000, A), health(110_000, B), health(110_000, C, ISOLATED));
+		fails("does not describe", health(120_000, C));
+		fails("does not describe", health(120_000, A, C + " went silent, which may be a network partition."));
+	}
+
+	@Test
+	void aPartitionWarningMustNameTheSilentMembers() {
+		String together = " went silent together, which may be a network partition.";
+		this.events.replaceAll((event) -> (event instanceof Fault)
+				? new Fault(100_000, Fault.Kind.PARTITION, Set.of(A, B), 125_000, 130_000) : event);
+		passes(WarningsCheck::new, health(110_000, A, C + ", billing-4" + together),
+				health(110_000, B, C + ", billing-4" + together), health(110_000, C, A + ", " + B + together),
+				health(110_000, "billing-4", A + ", " + B + together));
+		fails("does not describe", health(120_000, A));
+		fails("does not describe", health(120_000, A, C + ", " + B + together));
+	}
+
+	@Test
+	void aWarningMustEndAfterItsDocumentedTime() {
+		passes(WarningsCheck::new, health(110_000, A), health(110_000, B), health(110_000, C, ISOLATED),
+				health(259_000, A, "was stalled for"), health(739_000, A, "repeatedly stopped answering"),
+				new Logged(110_000, C, false, ISOLATED));
+		fails("without a cause", health(50_000, C, ISOLATED));
+		fails("without a cause", health(141_000, C, ISOLATED));
+		fails("without a cause", health(261_000, A, "was stalled for"));
+		fails("without a cause", health(741_000, A, "repeatedly stopped answering"));
+		fails("not up", new Health(50_000, 50_000, A, "DOWN", 3, 0, "1", List.of(), "key", List.of()));
+		fails("The log has", new Logged(50_000, A, false, "orders-2 failed"));
+		fails("The log has", new Logged(110_000, A, true, "a bug"));
+	}
+
+	private static Health health(long time, String instance, String... warnings) {
+		return new Health(time, time, instance, "UP", 3, 0, "1", List.of(warnings), "key", List.of());
+	}
+
+	@Test
+	void heapThreadsAndDescriptorsMayGrowOnlyDuringTheWarmUp() {
+		this.check = ResourcesCheck::new;
+		assertThat(violationsWith(samples((i) -> new Resources(i, 1000 * Math.min(i, 25), 30, 100)))).isEmpty();
+		fails("KiB of heap", samples((i) -> new Resources(i, 30_000 + 50 * i, 30, 100)));
+		fails("threads", samples((i) -> new Resources(i, 30_000, 30 + i / 5, 100)));
+		fails("file descriptors", samples((i) -> new Resources(i, 30_000, 30, 100 + i / 4)));
+	}
+
+	private static Event[] samples(LongFunction<Event> sample) {
+		return LongStream.range(0, 100).mapToObj(sample).toArray(Event[]::new);
+	}
+
+}
