@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A scheduled job of this node's service, as this node sees it.
  *
- * @see ClusterJobs
+ * @see io.gossip.ClusterJobs
  */
 public final class JobStatus {
 
