@@ -1,0 +1,1 @@
+# docs: orders-1.internal
