@@ -22,6 +22,8 @@ export default {
 	outDir: `${here}/../target/site`,
 	base: process.env.SITE_BASE || '/',
 	globalStyles: `${here}/site.css`,
+	// With .html in its links, the site works on any web server.
+	route: { cleanUrls: false },
 	llms: false,
 	// A sitemap needs absolute addresses, and the host of the site is not known here.
 	sitemap: false,
@@ -31,7 +33,8 @@ export default {
 	},
 	builderConfig: {
 		output: { cleanDistPath: true },
-		performance: { printFileSize: false },
+		// With the cache, a link to a missing anchor passes if the page that it leads to has not changed.
+		performance: { buildCache: false, printFileSize: false },
 	},
 	themeConfig: {
 		nav: [
