@@ -103,6 +103,25 @@ class ReadmeTests {
 	}
 
 	/**
+	 * A guide may name a test in a hidden comment, or in a command that its reader can
+	 * run.
+	 */
+	@Test
+	void noGuideNamesATestClassInItsText() throws IOException {
+		List<String> named = new ArrayList<>();
+		for (Path document : documents()) {
+			if (document.getParent().endsWith("docs") || document.endsWith("README.md")) {
+				String text = Files.readString(document).replaceAll("(?s)<!--.*?-->|```.*?```|-Dtest=\\S+", "");
+				Pattern.compile("\\b(?!SpringBootTest\\b)[A-Z]\\w*[a-z](Tests?|IT|Benchmark)\\b")
+					.matcher(text)
+					.results()
+					.forEach((name) -> named.add(document.getFileName() + ": " + name.group()));
+			}
+		}
+		assertThat(named).isEmpty();
+	}
+
+	/**
 	 * Meters also begin with {@code gossip.}, so a name may instead be a string literal
 	 * of the library. A guide may also name a group of properties.
 	 */
