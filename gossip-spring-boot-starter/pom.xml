@@ -69,7 +69,7 @@
 				</plugins>
 			</build>
 		</profile>
-		<!-- Builds src/it/readme, a project with every code block of the documents, and src/it/kotlin against installed artifacts. -->
+		<!-- Builds the projects in src/it, which contain every code block of the documents, against installed artifacts. -->
 		<profile>
 			<id>system</id>
 			<build>
@@ -80,6 +80,9 @@
 						<version>3.9.1</version>
 						<configuration>
 							<projectsDirectory>src/it</projectsDirectory>
+							<pomExcludes>
+								<pomExclude>spring-boot-3/pom.xml</pomExclude>
+							</pomExcludes>
 							<cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
 							<localRepositoryPath>${project.build.directory}/it-repository</localRepositoryPath>
 							<!-- The starter does not depend on the simulator, so it would not be installed. -->
@@ -109,13 +112,19 @@
 									<goal>install</goal>
 									<goal>run</goal>
 								</goals>
+								<configuration>
+									<!-- Built first and only once. The project recipes starts its jar, whatever its own versions are. -->
+									<setupIncludes>
+										<setupInclude>spring-boot-3/pom.xml</setupInclude>
+									</setupIncludes>
+								</configuration>
 							</execution>
 						</executions>
 					</plugin>
 				</plugins>
 			</build>
 		</profile>
-		<!-- Together with the profile system: builds that project with the other supported versions, too. -->
+		<!-- Together with the profile system: builds those projects with the other supported versions, too. -->
 		<profile>
 			<id>ecosystem</id>
 			<build>

@@ -1,0 +1,40 @@
+// Completes a project with the code blocks of its documents, word for word. A comment "docs: words" is replaced by the
+// block that contains these words. A whole class that no comment asks for becomes a file. An unused block fails the build.
+def documents = [new File(root, "README.md")]
+["gossip-core/docs", "gossip-spring-boot-starter/docs"].each { folder ->
+	documents.addAll(new File(root, folder).listFiles().findAll { it.name.endsWith(".md") })
+}
+// Each document belongs to one project, which is readme unless it is listed here.
+def projects = ["websocket-messages.md": "recipes", "configuration-refresh.md": "recipes", "spring-boot-3.md": "spring-boot-3"]
+documents.retainAll { projects.getOrDefault(it.name, "readme") == basedir.name }
+def blocks = documents.collectMany { document ->
+	(document.text =~ /(?s)```(java|xml|yaml)\n(.*?)```/).collect { [language: it[1], text: it[2]] }
+} as Set
+def used = [] as Set
+
+def block = { language, words ->
+	def found = blocks.findAll { it.language == language && it.text.contains(words) }
+	assert found.size() == 1 : "${found.size()} ${language} blocks of the documents contain '${words}'"
+	used.addAll(found)
+	return found[0].text
+}
+
+def comments = [java: ~/(?m)^\s*\/\/ docs: (.*)\n/, xml: ~/(?m)^\s*<!-- docs: (.*) -->\n/, yml: ~/(?m)^# docs: (.*)\n/]
+basedir.eachFileRecurse(groovy.io.FileType.FILES) { file ->
+	def extension = file.name.substring(file.name.lastIndexOf(".") + 1)
+	def comment = comments[extension]
+	if (comment != null) {
+		def language = extension.replace("yml", "yaml")
+		file.text = file.text.replaceAll(comment) { line, words -> block(language, words) }
+	}
+}
+
+(blocks - used).findAll { it.language == "java" && it.text.startsWith("import ") }.each {
+	def name = (it.text =~ /(?m)^public class (\w+)/)[0][1]
+	new File(basedir, "src/main/java/${name}.java").text = it.text
+	used << it
+}
+
+def unused = blocks - used
+assert unused.isEmpty() : "the project uses all code blocks but these:\n" + unused*.text.join("\n")
+return true

@@ -1,0 +1,3 @@
+package refresh;
+
+// docs: class RefreshBridge

@@ -1,0 +1,1 @@
+# docs: SHOP_GOSSIP_KEY
