@@ -117,6 +117,7 @@
 									<setupIncludes>
 										<setupInclude>spring-boot-3/pom.xml</setupInclude>
 									</setupIncludes>
+									<pomExcludes combine.self="override"/>
 								</configuration>
 							</execution>
 						</executions>

@@ -10,10 +10,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.jar.JarFile;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -113,7 +113,12 @@ class SpringBoot3Tests {
 			assertThat(added.get("/received")).as("calls before it is ready").isEqualTo("0");
 			added.becomeReady();
 			await().until(() -> load.answers().contains(name));
-			added.process.stop();
+			long signalledNanos = System.nanoTime();
+			added.process.signal("TERM");
+			added.process.awaitOutput("Commencing graceful shutdown");
+			// On loopback, callers hear of the stop so quickly that no lost call would reveal a missing delay.
+			assertThat(Duration.ofNanos(System.nanoTime() - signalledNanos)).isGreaterThanOrEqualTo(Duration.ofSeconds(2));
+			added.process.awaitExit();
 			await().until(() -> LEFT.contains(name));
 			load.awaitMoreCalls();
 			assertThat(load.finish().stream().distinct()).containsExactlyInAnyOrder(service + "-1", name);
@@ -194,6 +199,7 @@ class SpringBoot3Tests {
 		}
 
 		void becomeReady() {
+			started();
 			this.process.writeLine("");
 		}
 
