@@ -21,7 +21,8 @@ final class SpringBootVersionCheck implements ApplicationContextInitializer<Conf
 		if (version != null && version.matches("[1-3]\\..*")) {
 			throw new MissingRequirementException(
 					"The gossip starter needs Spring Boot 4.0 or later, but this application runs on " + version + ".",
-					"Upgrade Spring Boot, or replace the starter with gossip-core, which does not depend on Spring.");
+					"Upgrade Spring Boot, or replace the starter with gossip-core and the configuration class in the"
+							+ " guide \"A Spring Boot 3.5 service in the cluster\".");
 		}
 	}
 
