@@ -71,6 +71,15 @@ class OperationsTests {
 		}
 	}
 
+	@Test
+	void theSettingsForFasterDetectionTakeEffect() {
+		try (ConfigurableApplicationContext context = run("faster")) {
+			GossipConfig config = context.getBean(GossipNode.class).config();
+			assertThat(config.get(Settings.PROBE_INTERVAL)).isEqualTo(Duration.ofMillis(500));
+			assertThat(config.get(Settings.TOLERATED_PAUSE)).isEqualTo(Duration.ofSeconds(1));
+		}
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "default-security, secret, 401", "documented-security, secret, 204", "documented-security, wrong, 401" })
 	void aScriptCanChangeAValueOnlyIfTheEndpointNeedsNoCsrfToken(String profile, String password, int status) {

@@ -1,0 +1,1 @@
+# docs: silent members are suspected sooner
