@@ -267,7 +267,9 @@
 				<plugin>
 					<groupId>com.github.siom79.japicmp</groupId>
 					<artifactId>japicmp-maven-plugin</artifactId>
-					<version>0.27.0</version>
+					<!-- 0.24.2 to 0.27.0 miss a public field of a final class that becomes less accessible.
+						Run .ci/check-api-guard before you change the version. -->
+					<version>0.23.1</version>
 					<configuration>
 						<parameter>
 							<oldVersionPattern>\d+\.\d+\.\d+</oldVersionPattern>
