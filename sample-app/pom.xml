@@ -129,6 +129,17 @@
 	</build>
 
 	<profiles>
+		<!-- For the test with certificates. Outside this profile, its scope would take the jar away from ZooKeeper. -->
+		<profile>
+			<id>system</id>
+			<dependencies>
+				<dependency>
+					<groupId>io.netty</groupId>
+					<artifactId>netty-handler</artifactId>
+					<scope>test</scope>
+				</dependency>
+			</dependencies>
+		</profile>
 		<!-- The demo of revocations, with a ZooKeeper server. Only this profile downloads ZooKeeper. -->
 		<profile>
 			<id>revocation</id>

@@ -2,6 +2,8 @@ package io.gossip.simulator;
 
 import java.lang.reflect.Proxy;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +11,10 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import io.gossip.Address;
+import io.gossip.Codec;
 import io.gossip.MemberEvent;
+import io.gossip.NodePhase;
+import io.gossip.Topic;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.protocol.Effects;
@@ -19,6 +24,7 @@ import io.gossip.internal.protocol.wire.VersionRange;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.SimulatedClusterBuilder;
 import io.gossip.simulator.internal.world.Node;
+import io.gossip.testing.CapturedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -39,6 +45,8 @@ class ProtocolUpgradeTests {
 	/** The versions of all packets between two nodes, 0 for notices. */
 	private final Map<Route, Set<Integer>> sent = new HashMap<>();
 
+	private final GossipConfig.Builder config = GossipConfig.builder().set(Settings.SERVICE, "orders");
+
 	private SimulatedCluster world;
 
 	private void create(boolean isEncrypted, String... versions) {
@@ -47,9 +55,10 @@ class ProtocolUpgradeTests {
 			.seeds(1)
 			.recordsEvents(true);
 		if (isEncrypted) {
-			builder.encryptsDatagrams(true).config(GossipConfig.builder().set(Settings.KEY, KEY).build());
+			builder.encryptsDatagrams(true);
+			this.config.set(Settings.KEY, KEY);
 		}
-		this.world = builder.engines(this::engine).build();
+		this.world = builder.config(this.config.build()).engines(this::engine).build();
 		for (Node node : this.world.nodes()) {
 			install(node, versions[node.index()]);
 			node.cluster();
@@ -137,8 +146,13 @@ class ProtocolUpgradeTests {
 	void aRollingUpgradeAndItsRollbackMakeNobodyFailAndKeepTheValues(String older, String newer, boolean isEncrypted) {
 		create(isEncrypted, older, older, older, older, older);
 		start();
-		for (String build : List.of(newer, older)) {
-			for (Node node : this.world.nodes()) {
+		List<Node> order = new ArrayList<>(this.world.nodes());
+		for (String build : List.of(newer, older, newer, older)) {
+			// The seed is the last to be upgraded and rolled back, and then the first.
+			if (build.equals(newer)) {
+				Collections.reverse(order);
+			}
+			for (Node node : order) {
 				node.cluster().values().put("last", build + node.name());
 				node.leave();
 				this.world.run(Duration.ofSeconds(5));
@@ -184,6 +198,70 @@ class ProtocolUpgradeTests {
 		seed.restart();
 		this.world.run(Duration.ofMinutes(3));
 		assertOneCluster(LIMIT);
+	}
+
+	@Test
+	void withoutACommonVersionBothSidesLogItAndWarnUntilTwoMinutesAfterTheLastAttempt() {
+		create(false, "1-1", "2-3");
+		try (CapturedLog log = new CapturedLog()) {
+			start();
+			assertThat(log.text()).contains("Cannot communicate with " + this.world.node(0).address()
+					+ ": it speaks protocol version 1, but this node speaks versions 2 to 3. The gossip library of that"
+					+ " node is too old for the other. Upgrade the cluster by one minor version at a time.",
+					"it speaks protocol versions 2 to 3, but this node speaks version 1");
+		}
+		this.sent.clear();
+		assertThat(this.world.runUntil((cluster) -> !this.sent.isEmpty(), LIMIT)).as("another attempt").isTrue();
+		this.world.run(Duration.ofSeconds(1));
+		this.world.node(1).crash();
+		this.world.run(Duration.ofSeconds(115));
+		assertThat(warnings(this.world.node(0))).hasSize(1);
+		this.world.run(Duration.ofSeconds(10));
+		assertThat(warnings(this.world.node(0))).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1-2, false, 1", "2-3, false, 2", "2-3, true, 1" })
+	void withoutACommonVersionAJobRunsOnBothSidesUnlessTheJoinIsRequired(String newer, boolean isRequired, int runs) {
+		this.config.set(Settings.JOIN_REQUIRED, isRequired);
+		create(false, "1-1", newer);
+		List<String> runners = new ArrayList<>();
+		for (Node node : this.world.nodes()) {
+			node.cluster().jobs().scheduleAtFixedRate("daily", Duration.ofDays(1), (time) -> runners.add(node.name()));
+		}
+		start();
+		this.world.run(Duration.ofMinutes(5));
+		assertThat(runners).hasSize(runs).doesNotHaveDuplicates();
+		assertThat(this.world.node(1).gossipNode().phase())
+			.isEqualTo(isRequired ? NodePhase.JOINING : NodePhase.JOINED);
+	}
+
+	@Test
+	void rollingBackTheNodeThatHasSkippedAVersionReunitesTheCluster() {
+		create(false, "1-1", "1-1", "2-3");
+		start();
+		assertThat(this.world.nodes()).extracting((node) -> node.view().size()).containsExactly(2, 2, 1);
+		install(this.world.node(2), "1-1");
+		this.world.node(2).restart();
+		this.world.run(Duration.ofMinutes(2));
+		assertOneCluster(LIMIT);
+	}
+
+	@Test
+	void membersThatOnlyAThirdOneConnectsAreOneClusterButGetNoMessagesFromEachOther() {
+		create(false, "1-2", "1-1", "2-3");
+		List<String> received = new ArrayList<>();
+		List<Topic<String>> topics = new ArrayList<>();
+		for (Node node : this.world.nodes()) {
+			Topic<String> topic = node.cluster().topic("news", Codec.string());
+			topic.subscribe((message) -> received.add(message.payload() + " to " + node.index()));
+			topics.add(topic);
+		}
+		start();
+		this.world.nodes().forEach((node) -> topics.get(node.index()).publish(String.valueOf(node.index())));
+		this.world.run(Duration.ofMinutes(10));
+		assertThat(this.world.nodes()).extracting((node) -> node.view().size()).containsOnly(3);
+		assertThat(received).containsExactlyInAnyOrder("0 to 1", "0 to 2", "1 to 0", "2 to 0");
 	}
 
 	@Test
