@@ -3,17 +3,21 @@ package io.gossip.soak;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 import io.gossip.soak.Event.PriceWritten;
 import io.gossip.soak.Event.PricesRead;
 
 /**
  * No instance may read a price after the deadline of its next version. Because a cache
- * that keeps nothing would pass that, it may also be cleared only around a fault.
+ * that keeps nothing would pass that, it may also be cleared only around a fault in its
+ * service.
  */
 final class CacheCheck extends Check {
 
-	private final Map<Version, PriceWritten> writes = new HashMap<>();
+	/** The changes of each item, by version. */
+	private final Map<Item, NavigableMap<Integer, PriceWritten>> writes = new HashMap<>();
 
 	private final Delays staleness = new Delays();
 
@@ -23,25 +27,30 @@ final class CacheCheck extends Check {
 
 	@Override
 	String inspect() {
-		for (PriceWritten write : this.history.all(PriceWritten.class)) {
-			this.writes.put(new Version(History.serviceOf(write.instance()), write.item(), write.version()), write);
+		List<PriceWritten> changes = this.history.all(PriceWritten.class);
+		for (PriceWritten write : changes) {
+			writesOf(write.instance(), write.item()).put(write.version(), write);
 		}
 		List<PricesRead> reads = this.history.all(PricesRead.class);
-		requireSome(this.writes.size(), "change of a price");
-		requireSome(reads.size(), "read of the prices");
 		reads.forEach(this::inspectVersions);
 		this.history.uptimes().forEach((uptime) -> inspectLoads(uptime, reads));
 		long count = reads.stream().mapToLong((read) -> read.versions().size()).sum();
 		long loads = reads.stream().mapToLong(PricesRead::loads).sum();
-		return format("%,d changes and %,d reads, %.1f %% from the cache; stale for %s", this.writes.size(), count,
+		return format("%,d changes and %,d reads, %.1f %% from the cache; stale for %s", changes.size(), count,
 				100.0 * (count - loads) / count, this.staleness);
 	}
 
+	private NavigableMap<Integer, PriceWritten> writesOf(String instance, int item) {
+		return this.writes.computeIfAbsent(new Item(History.serviceOf(instance), item), (key) -> new TreeMap<>());
+	}
+
 	private void inspectVersions(PricesRead read) {
-		String service = History.serviceOf(read.instance());
 		for (int item = 0; item < read.versions().size(); item++) {
-			PriceWritten next = this.writes.get(new Version(service, item, read.versions().get(item) + 1));
-			if (next != null && next.time() < read.time()) {
+			// A version is missing if its writer was killed before it could record it.
+			Map.Entry<Integer, PriceWritten> later = writesOf(read.instance(), item)
+				.higherEntry(read.versions().get(item));
+			if (later != null && later.getValue().time() < read.time()) {
+				PriceWritten next = later.getValue();
 				long deadline = this.history.deadline(next.time(), next.instance(), read.instance());
 				this.staleness.add(next.time(), deadline, read.time());
 				if (read.time() > deadline) {
@@ -57,11 +66,12 @@ final class CacheCheck extends Check {
 			.filter((read) -> uptime.contains(read.instance(), read.time()))
 			.skip(1)
 			.filter((read) -> read.loads() >= read.versions().size() / 2.0)
-			.filter((read) -> !this.history.isNearFault(read.time(), read.end(), (fault) -> true))
+			.filter((read) -> !this.history.isNearFault(read.time(), read.end(),
+					this.history.splitsServiceOf(read.instance())))
 			.forEach((read) -> violation("A cache was cleared without a fault", read));
 	}
 
-	private record Version(String service, int item, int number) {
+	private record Item(String service, int number) {
 	}
 
 }

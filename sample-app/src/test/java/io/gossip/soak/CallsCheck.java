@@ -20,7 +20,6 @@ final class CallsCheck extends Check {
 		long formed = this.history.all(Event.Formed.class).get(0).time();
 		List<Call> calls = this.history.all(Call.class).stream().filter((call) -> call.time() >= formed).toList();
 		List<Call> lost = calls.stream().filter((call) -> call.error() != null).toList();
-		requireSome(calls.size() - lost.size(), "answered call");
 		Map<Fault.Kind, Integer> byKind = new EnumMap<>(Fault.Kind.class);
 		for (Call call : lost) {
 			this.history.faults()
@@ -40,11 +39,7 @@ final class CallsCheck extends Check {
 		if (call.target() != null) {
 			return fault.separates(call.instance(), call.target());
 		}
-		return this.history.uptimes()
-			.stream()
-			.filter((uptime) -> uptime.contains(uptime.instance(), fault.time()))
-			.map(History.Uptime::instance)
-			.filter((other) -> !History.serviceOf(other).equals(History.serviceOf(call.instance())))
+		return this.history.instancesAt(fault, Platform.otherService(History.serviceOf(call.instance())))
 			.allMatch((other) -> fault.separates(call.instance(), other));
 	}
 

@@ -22,7 +22,8 @@ abstract class Check {
 	static List<Verdict> verdicts(History history) {
 		return List
 			.of(new CallsCheck(history), new CacheCheck(history), new FlagsCheck(history), new MessagesCheck(history),
-					new JobsCheck(history), new WarningsCheck(history), new ResourcesCheck(history))
+					new JobsCheck(history), new WarningsCheck(history), new ResourcesCheck(history),
+					new ProgressCheck(history))
 			.stream()
 			.map(Check::verdict)
 			.toList();
@@ -37,13 +38,6 @@ abstract class Check {
 
 	final void violation(String problem, Object evidence) {
 		this.violations.add(problem + ": " + evidence);
-	}
-
-	/** Keeps a check from passing because the load that it inspects did not run. */
-	final void requireSome(long count, String what) {
-		if (count == 0) {
-			violation("The history is incomplete", "no " + what);
-		}
 	}
 
 	static String format(String pattern, Object... arguments) {

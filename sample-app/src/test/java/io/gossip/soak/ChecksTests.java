@@ -41,6 +41,8 @@ class ChecksTests {
 
 	private static final long END = 1_000_000;
 
+	private static final Fault KILL_OF_A = new Fault(300_000, Fault.Kind.KILL, Set.of(A), 300_001, 311_000);
+
 	private static final String ISOLATED = "This node is isolated: all went silent, which may be a network partition.";
 
 	private final List<Event> events = new ArrayList<>(
@@ -65,9 +67,21 @@ class ChecksTests {
 	}
 
 	@Test
-	void noCheckPassesWithoutItsLoad() {
-		assertThat(Check.verdicts(new History(this.events))).hasSize(7)
-			.allSatisfy((verdict) -> assertThat(verdict.violations()).as(verdict.guarantee()).isNotEmpty());
+	void everyOperationOfEveryInstanceMustKeepReturning() {
+		for (String name : List.of(A, B, C)) {
+			for (long time = 0; time < END; time += 20_000) {
+				this.events.addAll(List.of(new Call(time, time, name, C, null), new PriceWritten(time, name, 0, 1),
+						new PricesRead(time, time, name, List.of(), 0), new FlagWritten(time, time, name, 0),
+						flag(time, name, 0), new Published(time, time, name), health(time, name)));
+			}
+		}
+		passes(ProgressCheck::new);
+		this.events.remove(new Published(500_000, 500_000, B));
+		fails("no Published of " + B);
+		passes(ProgressCheck::new, new Fault(490_000, Fault.Kind.FREEZE, Set.of(B), 510_000, 511_000));
+		fails("recovery took too long", new Fault(700_000, Fault.Kind.PARTITION, Set.of(B), 710_000, 731_000));
+		this.events.removeIf((event) -> event instanceof Call && event.time() > 900_000);
+		fails("no Call of");
 	}
 
 	@Test
@@ -95,8 +109,15 @@ class ChecksTests {
 	}
 
 	@Test
-	void aCacheMayBeClearedOnlyAroundAFault() {
-		passes(CacheCheck::new, new PriceWritten(1, A, 0, 1), prices(2, 1, 1), prices(131_000, 1, 1));
+	void aVersionThatItsWriterCouldNotRecordHidesNoStalePrice() {
+		passes(CacheCheck::new, new PriceWritten(1, A, 0, 2), prices(0, 0, 1));
+		fails("stale price", prices(20_000, 0, 0));
+	}
+
+	@Test
+	void aCacheMayBeClearedOnlyAroundAFaultInItsService() {
+		passes(CacheCheck::new, KILL_OF_A, prices(2, 1, 1), prices(301_000, 1, 1));
+		fails("cleared", prices(131_000, 1, 1));
 		fails("cleared", prices(50_000, 1, 1));
 	}
 
@@ -125,10 +146,12 @@ class ChecksTests {
 
 	@Test
 	void aMessageNeedsADeliveryOrATimelyNoticeAboutItsSender() {
-		passes(MessagesCheck::new, new Published(1, 1, A), new Received(2, B, A, 1), new Missed(3, C, A));
+		passes(MessagesCheck::new, new Published(1, 1, A), new Received(2, B, A, 1), new Received(2, C, A, 1),
+				new Published(110_000, 110_000, A), new Received(110_001, B, A, 110_000), new Missed(131_000, C, A));
 		Published second = new Published(20_000, 20_000, A);
 		Received atB = new Received(20_001, B, A, 20_000);
 		fails("neither", second, atB);
+		fails("although nothing happened", second, atB, new Missed(20_001, C, A));
 		fails("neither", second, atB, new Missed(20_001, C, B));
 		fails("neither", second, atB, new Missed(31_000, C, null));
 		fails("neither", second, atB, new Received(31_000, C, A, 20_000));
@@ -144,16 +167,19 @@ class ChecksTests {
 	@Test
 	void aScheduledTimeMustBeRunOrMadeUpByItsDeadline() {
 		addRunsOfAllJobs();
-		this.events.removeIf((event) -> event instanceof JobRun && event.time() >= 100_000 && event.time() < 135_000);
-		passes(JobsCheck::new);
-		this.events.removeIf((event) -> event instanceof JobRun && event.time() >= 200_000 && event.time() < 215_000);
-		fails("neither run nor made up");
+		this.events.removeIf((event) -> event instanceof JobRun && event.time() >= 300_000 && event.time() < 320_000);
+		passes(JobsCheck::new, KILL_OF_A);
+		this.events.removeIf((event) -> event instanceof JobRun && event.time() == 205_000);
+		fails("skipped although nothing happened");
+		this.events.removeIf((event) -> event instanceof JobRun && event.time() >= 110_000 && event.time() < 125_000);
+		assertThat(violationsWith()).anyMatch((each) -> each.contains("neither run nor made up"));
 	}
 
 	@Test
 	void runsMayRepeatOrOverlapOnlyAroundAFault() {
 		addRunsOfAllJobs();
-		passes(JobsCheck::new, new JobRun(110_500, 111_000, B, "job-0", 110_000));
+		passes(JobsCheck::new, KILL_OF_A, new JobRun(300_500, 301_000, B, "job-0", 300_000));
+		fails("repeats or overlaps", new JobRun(110_500, 111_000, B, "job-0", 110_000));
 		fails("repeats or overlaps", new JobRun(53_000, 53_001, B, "job-0", 50_000));
 		this.events.remove(new JobRun(50_000, 51_000, A, "job-0", 50_000));
 		fails("repeats or overlaps", new JobRun(50_000, 55_500, B, "job-0", 50_000));

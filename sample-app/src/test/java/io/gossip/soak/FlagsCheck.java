@@ -26,8 +26,6 @@ final class FlagsCheck extends Check {
 		List<FlagWriting> begun = this.history.all(FlagWriting.class);
 		List<FlagWritten> writes = this.history.all(FlagWritten.class);
 		List<FlagsRead> reads = this.history.all(FlagsRead.class);
-		requireSome(writes.size(), "change of a flag");
-		requireSome(reads.size(), "read of the flags");
 		writes.stream().map(FlagWritten::flag).distinct().forEach((flag) -> {
 			inspectFreshness(flag, writes.stream().filter((write) -> write.flag() == flag).toList(), reads);
 			inspectAgreement(flag, begun.stream().filter((write) -> write.flag() == flag).toList(), reads);
@@ -54,12 +52,14 @@ final class FlagsCheck extends Check {
 		}
 	}
 
-	/** The guide gives a change one second to reach the other members. */
+	/** A change needs a second to spread, or has to wait for the end of a fault. */
 	private boolean mayHaveDiedWithItsWriter(FlagWritten write) {
+		long deadline = this.history.deadline(write.end(), (fault) -> fault.kind() != Fault.Kind.KILL);
+		long spread = (deadline > write.end() + History.BOUND_MILLIS) ? deadline : write.end() + 1000;
 		return this.history.faults()
 			.stream()
 			.anyMatch((fault) -> fault.kind() == Fault.Kind.KILL && fault.victims().contains(write.instance())
-					&& write.end() > fault.time() - 1000 && write.time() <= fault.repaired());
+					&& write.time() <= fault.repaired() && fault.time() < spread);
 	}
 
 	/** From the deadline of one write until the next write, all reads must be equal. */

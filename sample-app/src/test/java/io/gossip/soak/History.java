@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import io.gossip.soak.Event.Fault;
 
@@ -88,6 +89,24 @@ final class History {
 	/** Returns by when a change on one instance must have reached another. */
 	long deadline(long time, String from, String to) {
 		return deadline(time, (fault) -> fault.separates(from, to));
+	}
+
+	/** Returns the instances of a service that were running when a fault began. */
+	Stream<String> instancesAt(Fault fault, String service) {
+		return this.uptimes.stream()
+			.filter((uptime) -> uptime.from() <= fault.time() && fault.time() <= uptime.to())
+			.map(Uptime::instance)
+			.filter((instance) -> serviceOf(instance).equals(service));
+	}
+
+	/**
+	 * Selects the faults that separate any two instances of the service of an instance.
+	 */
+	Predicate<Fault> splitsServiceOf(String instance) {
+		return (fault) -> {
+			List<String> all = instancesAt(fault, serviceOf(instance)).toList();
+			return all.stream().anyMatch((other) -> fault.separates(all.get(0), other));
+		};
 	}
 
 	/** The time from the readiness of a process until it was stopped or killed. */

@@ -6,13 +6,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
+import io.gossip.soak.Event.Fault;
 import io.gossip.soak.Event.JobRun;
 
 /**
  * By the deadline of each scheduled time, a run for it or for a later time must have
- * begun. Runs may repeat or overlap only around a fault.
+ * begun. A time may be left to a later run only around a fault or a deployment, and runs
+ * may repeat or overlap only around a fault. Faults in the other service do not count.
  */
 final class JobsCheck extends Check {
 
@@ -50,9 +53,10 @@ final class JobsCheck extends Check {
 	}
 
 	private void inspectCoverage(List<JobRun> runs) {
+		Predicate<Fault> isRelevant = this.history.splitsServiceOf(runs.get(0).instance());
 		for (long next = runs.get(0).scheduled() + PERIOD_MILLIS;; next += PERIOD_MILLIS) {
 			long time = next;
-			long deadline = this.history.deadline(time, (fault) -> true);
+			long deadline = this.history.deadline(time, isRelevant);
 			// A run is recorded only when it has finished.
 			if (deadline + PERIOD_MILLIS > this.history.end()) {
 				return;
@@ -63,10 +67,22 @@ final class JobsCheck extends Check {
 				violation("A scheduled time was neither run nor made up in time", runs.get(0).job() + " at " + time);
 			}
 			else {
-				this.madeUp += (first.get().scheduled() > time) ? 1 : 0;
 				this.lateness.add(time, deadline, first.get().time());
+				if (first.get().scheduled() > time) {
+					this.madeUp++;
+					if (!this.history.isNearFault(time, first.get().time(), isRelevant) && !isNearStartOrStop(time)) {
+						violation("A scheduled time was skipped although nothing happened", first.get());
+					}
+				}
 			}
 		}
+	}
+
+	private boolean isNearStartOrStop(long time) {
+		return this.history.uptimes()
+			.stream()
+			.anyMatch((uptime) -> Math.min(Math.abs(uptime.from() - time),
+					Math.abs(uptime.to() - time)) <= History.BOUND_MILLIS);
 	}
 
 	private void inspectExclusion(List<JobRun> runs) {
@@ -76,7 +92,7 @@ final class JobsCheck extends Check {
 			boolean isRepeated = !times.add(run.scheduled());
 			this.repeated += isRepeated ? 1 : 0;
 			if ((isRepeated || run.time() < busyUntil)
-					&& !this.history.isNearFault(run.time(), run.end(), (fault) -> true)) {
+					&& !this.history.isNearFault(run.time(), run.end(), this.history.splitsServiceOf(run.instance()))) {
 				violation("A run repeats or overlaps another without a fault", run);
 			}
 			busyUntil = Math.max(busyUntil, run.end());

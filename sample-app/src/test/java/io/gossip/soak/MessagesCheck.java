@@ -10,7 +10,8 @@ import io.gossip.soak.Event.Received;
 
 /**
  * An instance that runs from the publication of a message until its deadline must receive
- * it, or a notice that covers its sender. No message may arrive twice or out of order.
+ * it, or, if there was a fault or the sender has stopped, a notice that covers that
+ * sender. No message may arrive twice or out of order.
  */
 final class MessagesCheck extends Check {
 
@@ -38,7 +39,6 @@ final class MessagesCheck extends Check {
 				}
 			}
 		}
-		requireSome(this.delivered, "delivered message");
 		return format("%,d messages; %,d deliveries and %,d reported as missed; under way for %s", messages.size(),
 				this.delivered, this.reported, this.delays);
 	}
@@ -71,11 +71,22 @@ final class MessagesCheck extends Check {
 						&& notice.time() <= deadline
 						&& (notice.sender() == null || notice.sender().equals(message.instance())))) {
 				this.reported++;
+				if (!mayBeLost(message, uptime.instance())) {
+					violation(uptime.instance() + " missed a message although nothing happened", message);
+				}
 			}
 			else {
 				violation(uptime.instance() + " got neither a message nor a notice in time", message);
 			}
 		}
+	}
+
+	private boolean mayBeLost(Published message, String receiver) {
+		return this.history.isNearFault(message.time(), message.end() + History.BOUND_MILLIS,
+				(fault) -> fault.separates(message.instance(), receiver))
+				|| this.history.uptimes()
+					.stream()
+					.noneMatch((uptime) -> uptime.contains(message.instance(), message.end() + History.BOUND_MILLIS));
 	}
 
 	private record Id(String sender, long payload) {

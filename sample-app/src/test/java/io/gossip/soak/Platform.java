@@ -84,6 +84,10 @@ final class Platform implements AutoCloseable {
 			.awaitOutput("ready to accept connections");
 	}
 
+	static String otherService(String service) {
+		return SERVICES.get(1 - SERVICES.indexOf(service));
+	}
+
 	/** Returns the names of the running instances, oldest first. */
 	List<String> instances() {
 		return List.copyOf(this.running.keySet());
@@ -126,7 +130,7 @@ final class Platform implements AutoCloseable {
 			.arguments(this.classes.options())
 			.arguments(ShopApplication.class.getName())
 			.arguments("--spring.application.name=" + service, "--gossip.node.name=" + name,
-					"--soak.other-service=" + SERVICES.get(1 - SERVICES.indexOf(service)),
+					"--soak.other-service=" + otherService(service),
 					"--soak.seed=" + (this.seed * 1_000_003 + this.startCount),
 					"--soak.journal=" + this.folder.resolve("history.jsonl"),
 					"--soak.database=jdbc:postgresql://" + DATABASE + "/postgres?user=test")

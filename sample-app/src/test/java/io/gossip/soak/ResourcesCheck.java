@@ -22,9 +22,9 @@ final class ResourcesCheck extends Check {
 			.stream()
 			.filter((sample) -> sample.time() < rotation)
 			.toList();
-		requireSome(samples.size() / 4, "measurement in some quarter");
 		if (samples.size() < 4) {
-			return "too few measurements";
+			violation("There are too few measurements", samples);
+			return "nothing";
 		}
 		return "from the second to the last quarter: " + compare(samples, "KiB of heap", Resources::heapKiB, 2048)
 				+ ", " + compare(samples, "threads", Resources::threads, 6) + ", "

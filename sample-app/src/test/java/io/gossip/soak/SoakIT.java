@@ -25,46 +25,53 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("system")
 class SoakIT {
 
+	private static final Path FOLDER = Path.of("target/soak").toAbsolutePath();
+
 	private static final int QUOTED_VIOLATIONS = 10;
 
 	@Test
 	void theGuaranteesHoldThroughDeploymentsFaultsAndAKeyRotation() throws IOException {
 		long seed = Long.getLong("soak.seed", 1);
-		Duration duration = DurationStyle.SIMPLE.parse(System.getProperty("soak.duration", "0s"));
-		List<String> settings = List.of(StringUtils.tokenizeToStringArray(System.getProperty("soak.arguments"), " "));
-		Path folder = Path.of("target/soak").toAbsolutePath();
-		FileSystemUtils.deleteRecursively(folder);
-		Files.createDirectories(folder);
-
-		History history;
-		try (Platform platform = new Platform(folder, seed)) {
-			new Operator(platform, seed, settings).run(duration);
-			history = platform.history();
-		}
+		String recorded = System.getProperty("soak.history");
+		History history = (recorded != null) ? read(Path.of(recorded)) : run(seed);
 
 		List<Verdict> verdicts = Check.verdicts(history);
 		String summary = summarize(seed, history, verdicts);
-		Files.writeString(folder.resolve("summary.md"), summary);
+		Files.writeString(Files.createDirectories(FOLDER).resolve("summary.md"), summary);
 		System.out.println(summary);
 		assertThat(verdicts.stream().flatMap((verdict) -> verdict.violations().stream().limit(QUOTED_VIOLATIONS)))
-			.as("the first violations of each guarantee, with the history in %s", folder)
+			.as("the first violations of each guarantee")
 			.isEmpty();
+	}
+
+	private static History run(long seed) throws IOException {
+		Duration duration = DurationStyle.SIMPLE.parse(System.getProperty("soak.duration", "0s"));
+		List<String> settings = List.of(StringUtils.tokenizeToStringArray(System.getProperty("soak.arguments"), " "));
+		FileSystemUtils.deleteRecursively(FOLDER);
+		try (Platform platform = new Platform(Files.createDirectories(FOLDER), seed)) {
+			new Operator(platform, seed, settings).run(duration);
+			return platform.history();
+		}
+	}
+
+	private static History read(Path file) throws IOException {
+		assertThat(file).isRegularFile();
+		try (Journal journal = new Journal(file)) {
+			return new History(journal.readNew());
+		}
 	}
 
 	static String summarize(long seed, History history, List<Verdict> verdicts) {
 		String run = Check.format("""
 				Seed %d ran for %d minutes on JDK %d, with %d processes in all. Rolling deployments: %d, kills: %d,
-				freezes: %d, long partitions: %d, brief partitions: %d. After each fault, all instances agreed on
-				the membership within %.1f s.
+				freezes: %d, long partitions: %d, brief partitions: %d.
 
 				| Guarantee | Measured | Violations |
 				|---|---|---|
 				""", seed, Duration.ofMillis(history.end() - history.start()).toMinutes(), Runtime.version().feature(),
 				history.uptimes().size(), history.all(Event.Deployment.class).size(), count(history, Fault.Kind.KILL),
 				count(history, Fault.Kind.FREEZE), count(history, Fault.Kind.PARTITION),
-				count(history, Fault.Kind.BRIEF_PARTITION),
-				history.faults().stream().mapToLong((fault) -> fault.end() - fault.repaired()).max().orElse(0)
-						/ 1000.0);
+				count(history, Fault.Kind.BRIEF_PARTITION));
 		return verdicts.stream()
 			.map((each) -> "| " + each.guarantee() + " | " + each.measured() + " | " + each.violations().size()
 					+ " |\n")

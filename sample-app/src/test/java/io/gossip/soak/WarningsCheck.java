@@ -14,7 +14,10 @@ import io.gossip.soak.Event.Logged;
 /** Compares health and the log with the section on warnings in {@code monitoring.md}. */
 final class WarningsCheck extends Check {
 
-	/** The warnings that outlast their cause, by a part of their text. */
+	/**
+	 * The warnings that outlast their cause, by a part of their text. The guide lists
+	 * more, for which these faults are no cause.
+	 */
 	private static final Map<String, Duration> LIFETIMES = Map.of("keep suspecting this node", Duration.ofMinutes(10),
 			"repeatedly stopped answering", Duration.ofMinutes(10), "was stalled for", Duration.ofMinutes(2),
 			"handles packets too late", Duration.ofMinutes(2));
@@ -31,7 +34,6 @@ final class WarningsCheck extends Check {
 	@Override
 	String inspect() {
 		List<Health> samples = this.history.all(Health.class);
-		requireSome(samples.size(), "health response");
 		samples.forEach(this::inspectQuiet);
 		this.history.all(Logged.class).forEach(this::inspectLog);
 		this.history.faults()
@@ -76,7 +78,9 @@ final class WarningsCheck extends Check {
 			.filter((sample) -> sample.time() > partition.time()
 					&& sample.end() < partition.repaired() - BEFORE_HEAL_MILLIS)
 			.collect(Collectors.toMap(Health::instance, (sample) -> sample, (earlier, later) -> later, TreeMap::new));
-		requireSome(last.size(), "health response in " + partition);
+		if (last.isEmpty()) {
+			violation("No health response was recorded", partition);
+		}
 		for (Health sample : last.values()) {
 			List<String> silent = last.keySet()
 				.stream()
