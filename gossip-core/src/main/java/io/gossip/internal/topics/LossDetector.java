@@ -24,8 +24,9 @@ import io.gossip.internal.support.Scheduler;
  *
  * <p>
  * One that has left has not, if this node had all of them when its last summary arrived.
- * One that has failed may have, and it may even go on publishing behind a partition. If
- * others return from that partition without it, it is therefore reported a second time.
+ * One that has failed may have. Unless its process is known to have ended, it may even go
+ * on publishing behind a partition. If others return from that partition without it, it
+ * is therefore reported a second time.
  */
 final class LossDetector {
 
@@ -94,8 +95,8 @@ final class LossDetector {
 		else if (event instanceof MemberEvent.Updated updated && updated.isRestart()) {
 			onEnded(updated.previous());
 		}
-		else if (event instanceof MemberEvent.Failed) {
-			onFailed(member);
+		else if (event instanceof MemberEvent.Failed failure) {
+			onFailed(member, failure.processEnded());
 		}
 		else if (event instanceof MemberEvent.Joined) {
 			onJoined(member);
@@ -119,12 +120,12 @@ final class LossDetector {
 		return !isFinished;
 	}
 
-	private void onFailed(Member member) {
+	private void onFailed(Member member, boolean hasEnded) {
 		if (!reportUnlessFinished(member)) {
 			forget(member);
 			return;
 		}
-		this.failed.put(member.id(), new Failure(member, this.scheduler.nanoTime()));
+		this.failed.put(member.id(), new Failure(member, this.scheduler.nanoTime(), hasEnded));
 		if (this.failed.size() > REMEMBERED_MAX) {
 			Member oldest = this.failed.values().iterator().next().member;
 			this.failed.remove(oldest.id());
@@ -144,10 +145,10 @@ final class LossDetector {
 		Failure earlier = this.failed.get(member.id());
 		if (earlier != null && earlier.member.startId() == member.startId()) {
 			this.failed.remove(member.id());
-			onHealed(earlier.failedNanos - INCIDENT_NANOS);
+			onHealed(earlier.failedNanos - INCIDENT_NANOS, earlier.hasEnded);
 		}
 		else if (hasStartedBefore(member, this.scheduler.now().minus(HIDDEN_AGE))) {
-			onHealed(this.joinedNanos);
+			onHealed(this.joinedNanos, false);
 			onHiddenMember(member);
 		}
 	}
@@ -175,10 +176,15 @@ final class LossDetector {
 		}
 	}
 
-	/** Reports the members that have failed since a time, unless they return soon. */
-	private void onHealed(long sinceNanos) {
+	/**
+	 * Reports the members that have gone silent since a time, unless they return soon.
+	 * @param includesEnded whether a member has returned whose process seemed to have
+	 * ended. A firewall that resets connections has that effect, and may have had it on
+	 * other members too.
+	 */
+	private void onHealed(long sinceNanos, boolean includesEnded) {
 		for (Failure failure : this.failed.values()) {
-			if (!failure.isInDoubt && failure.failedNanos - sinceNanos >= 0) {
+			if (!failure.isInDoubt && failure.failedNanos - sinceNanos >= 0 && (includesEnded || !failure.hasEnded)) {
 				failure.isInDoubt = true;
 				this.scheduler.schedule(RETURN_GRACE_NANOS, () -> {
 					// Clear the mark, so that this failure is checked again if another
@@ -210,11 +216,14 @@ final class LossDetector {
 
 		private final long failedNanos;
 
+		private final boolean hasEnded;
+
 		private boolean isInDoubt;
 
-		private Failure(Member member, long failedNanos) {
+		private Failure(Member member, long failedNanos, boolean hasEnded) {
 			this.member = member;
 			this.failedNanos = failedNanos;
+			this.hasEnded = hasEnded;
 		}
 
 	}

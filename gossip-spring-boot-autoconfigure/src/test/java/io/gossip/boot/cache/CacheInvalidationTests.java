@@ -135,6 +135,20 @@ class CacheInvalidationTests {
 	}
 
 	@Test
+	void aCrashDoesNotClearTheCachesAgainWhenAnotherServiceReturnsFromAPartition() {
+		start();
+		this.one.node.crash();
+		run(10);
+		this.one.node.start();
+		run(10);
+		Partition cut = this.world.isolate(this.world.node(3));
+		run(20);
+		cut.heal();
+		run(60);
+		assertThat(this.two.clears(this.two.prices)).containsExactly(ClearCause.GONE);
+	}
+
+	@Test
 	void aThousandEvictionsPerSecondClearNothing() {
 		start();
 		for (int i = 0; i < 20_000; i++) {

@@ -1,0 +1,63 @@
+package io.gossip.internal.topics;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+
+import io.gossip.Member;
+import io.gossip.MemberEvent;
+import io.gossip.MessagesMissed;
+import io.gossip.MessagesMissed.Cause;
+import io.gossip.internal.events.Callbacks;
+import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.support.Warnings;
+import io.gossip.testing.VirtualTime;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class LossDetectorTests {
+
+	private static final Member LOST = Member.of("orders-1", "10.0.0.1:7946");
+
+	private static final Member RETURNING = Member.of("orders-2", "10.0.0.2:7946");
+
+	private final VirtualTime time = new VirtualTime();
+
+	/** Lets two members fail and one return, and returns the reports about the other. */
+	private List<Cause> reportsAboutTheLostMember(boolean hasLostEnded, boolean hasReturningEnded) {
+		Scheduler scheduler = this.time.newScheduler();
+		TopicChannel channel = new TopicChannel("prices", scheduler,
+				new Callbacks(scheduler, new Warnings(() -> 0, () -> "node")), null, 16, LOST::equals);
+		List<Cause> causes = new ArrayList<>();
+		channel.subscribe((event) -> causes.add(((MessagesMissed) event).cause()));
+		LossDetector detector = new LossDetector(scheduler, List.of(channel), false);
+		for (MemberEvent event : List.of(failed(LOST, hasLostEnded), failed(RETURNING, hasReturningEnded),
+				new MemberEvent.Joined(RETURNING, 2))) {
+			this.time.run(Duration.ofSeconds(10));
+			detector.onEvent(event);
+		}
+		this.time.run(Duration.ofSeconds(10));
+		return causes;
+	}
+
+	private static MemberEvent failed(Member member, boolean hasEnded) {
+		return new MemberEvent.Failed(member, 1, hasEnded, null, 0, Duration.ZERO);
+	}
+
+	@Test
+	void aSilentMemberThatDoesNotReturnWithTheOthersIsReportedAgain() {
+		assertThat(reportsAboutTheLostMember(false, false)).containsExactly(Cause.GONE, Cause.PARTITION);
+	}
+
+	@Test
+	void aProcessThatHasEndedIsReportedOnlyOnce() {
+		assertThat(reportsAboutTheLostMember(true, false)).containsExactly(Cause.GONE);
+	}
+
+	@Test
+	void afterAPartitionThatLookedLikeCrashesAMissingMemberIsReportedAgain() {
+		assertThat(reportsAboutTheLostMember(true, true)).containsExactly(Cause.GONE, Cause.PARTITION);
+	}
+
+}
