@@ -35,6 +35,11 @@ final class NetworkMonitor {
 
 	private static final long RECENT_NANOS = TimeUnit.MINUTES.toNanos(2);
 
+	/**
+	 * A node refutes the suspicions that a pause has caused within this time after it.
+	 */
+	private static final long AFTER_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
 	private final Warnings warnings;
 
 	private final LongSupplier clockNanos;
@@ -54,7 +59,7 @@ final class NetworkMonitor {
 		this.warnings = warnings;
 		this.clockNanos = clockNanos;
 		this.advertised = advertised;
-		this.stalledNanos = clockNanos.getAsLong() - RECENT_NANOS;
+		this.stalledNanos = clockNanos.getAsLong() - AFTER_PAUSE_NANOS;
 	}
 
 	void onFinding(Finding finding) {
@@ -181,11 +186,11 @@ final class NetworkMonitor {
 				|| isAddressAtFault()) {
 			return;
 		}
-		String cause = (nowNanos - this.stalledNanos < RECENT_NANOS)
+		String cause = (nowNanos - this.stalledNanos < AFTER_PAUSE_NANOS)
 				? "This process has paused. Check its CPU limit and garbage collection, or raise"
 						+ " gossip.failure-detection.tolerated-pause."
-				: "It has not noticed any pause of its own, so look for packet loss, and for members that cannot reach "
-						+ this.advertised.get() + ".";
+				: "It had not paused before the last suspicion, so look for packet loss, for partitions, and for"
+						+ " members that cannot reach " + this.advertised.get() + ".";
 		this.warnings.raise(Warning.SUSPECTED,
 				"Other members keep suspecting this node although it is running. " + cause);
 	}

@@ -62,6 +62,17 @@ class NetworkMonitorTests {
 	}
 
 	@Test
+	void anEarlierPauseIsNotBlamedForTheSuspicionsOfAPartition() {
+		this.monitor.onFinding(new Finding.Stalled(TimeUnit.SECONDS.toNanos(3)));
+		this.nowNanos.addAndGet(TimeUnit.MINUTES.toNanos(1));
+		refuteThreeTimes();
+		assertThat(this.warnings.texts()).singleElement()
+			.asString()
+			.contains("packet loss")
+			.doesNotContain("garbage collection");
+	}
+
+	@Test
 	void anUnreachableAddressExplainsTheSuspicions() {
 		this.monitor.onFinding(new Finding.AddressUnreachable(Address.parse("10.0.0.11:7946"),
 				Address.parse("127.0.0.6:40000"), false));
