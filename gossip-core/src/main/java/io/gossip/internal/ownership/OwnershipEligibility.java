@@ -178,8 +178,7 @@ final class OwnershipEligibility {
 			// As long as a peer does not answer, the keys are better left where they are.
 			ask(State.CONFIRMING);
 		}
-		if ((this.state == State.SETTLING || this.state == State.CONFIRMING)
-				&& this.peers.haveConfirmed(nowNanos, this.askedVersion)) {
+		if (this.state.awaitsPeers() && this.peers.haveConfirmed(nowNanos, this.askedVersion)) {
 			this.state = State.ELIGIBLE;
 			this.term++;
 		}
@@ -282,6 +281,11 @@ final class OwnershipEligibility {
 		/** Returns the end of "This instance owns no keys, because ...", or null. */
 		@Nullable String obstacle() {
 			return this.obstacle;
+		}
+
+		/** Returns whether the node becomes a candidate only when its peers answer. */
+		boolean awaitsPeers() {
+			return this == SETTLING || this == CONFIRMING;
 		}
 
 		boolean isEstablished() {

@@ -144,10 +144,12 @@ final class OwnershipMonitor {
 
 	private void checkHandovers(Assignment assignment) {
 		for (Member silent : this.peers.silent()) {
-			add(Warning.HANDOVER_HANGS, silent.name(),
-					() -> "Keys and jobs cannot be handed over between this instance and " + silent.name()
-							+ ", because it is a member but has not answered for 30 s. Check whether it is paused,"
-							+ " and whether TCP passes both ways.");
+			boolean isWaiting = assignment.state().awaitsPeers();
+			add(isWaiting ? Warning.OWNS_NOTHING : Warning.HANDOVER_HANGS, silent.name(),
+					() -> (isWaiting ? describeStandstill(assignment) : "Keys and jobs cannot be handed over")
+							+ ", because " + silent.name()
+							+ " is a member but has not answered this instance for 30 s. Check whether it is paused,"
+							+ " and whether TCP passes in both directions, or stop it.");
 		}
 		assignment.present()
 			.forEach((rival) -> rival.statement()
@@ -166,6 +168,13 @@ final class OwnershipMonitor {
 								+ " instance.");
 			}
 		}
+	}
+
+	/** An instance starts no work while it cannot rule out that a peer does it. */
+	private String describeStandstill(Assignment assignment) {
+		List<Key> jobs = this.parts.jobs().declarations().stream().map(NodeJobs.Declaration::key).toList();
+		return "This instance cannot " + (jobs.isEmpty() ? "own keys" : "run " + Key.list(jobs))
+				+ ((assignment.candidates() == 0) ? ", and knows of no other instance that can" : "");
 	}
 
 	private void checkListeners() {

@@ -220,7 +220,9 @@ class HandoverTests {
 		this.fleet.run(35);
 		assertThat(keysOf(other)).as("a newcomer takes nothing that it cannot use").isEqualTo(expected);
 		assertThat(Fleet.warningsOf(fresh))
-			.anyMatch((text) -> text.contains(paused.name() + ", because it is a member"));
+			.anyMatch((text) -> text.contains("cannot own keys, because " + paused.name() + " is a member"));
+		assertThat(Fleet.warningsOf(other))
+			.anyMatch((text) -> text.contains("cannot be handed over, because " + paused.name() + " is a member"));
 		paused.resume();
 		this.fleet.run(2);
 		assertThat(keysOf(fresh)).isNotEmpty();
