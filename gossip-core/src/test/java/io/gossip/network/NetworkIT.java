@@ -244,6 +244,16 @@ class NetworkIT {
 	}
 
 	@Test
+	void aNodeWhoseTcpPortIsBlockedWhileItRunsSaysSo() {
+		List<Lab.Host> hosts = this.lab.hosts(2);
+		List<LabNode> nodes = start(hosts, SEED);
+		assertWorks(nodes);
+		hosts.get(1).filter("input", "tcp dport 7946 drop");
+		nodes.get(0).perform("publish blocked");
+		nodes.get(1).await("warnings", "over UDP, but not over TCP");
+	}
+
+	@Test
 	void aSeedThatIsDownBehindASidecarIsNotSaidToLackAKey() {
 		Lab.Host host = this.lab.hosts(2).get(1);
 		host.start(java(HangingUpProxy.class));

@@ -40,6 +40,9 @@ final class NetworkMonitor {
 	 */
 	private static final long AFTER_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+	/** Tells an operator who has made a repair why the warning is still there. */
+	private static final String LINGERS = " This warning ends 10 minutes after it last happened.";
+
 	private final Warnings warnings;
 
 	private final LongSupplier clockNanos;
@@ -108,7 +111,7 @@ final class NetworkMonitor {
 		}
 		this.warnings.raise(Warning.TCP_ONLY,
 				"UDP does not pass between this node and " + MembershipLog.namesOf(members)
-						+ ", so their gossip is carried over TCP. Everything works, with more traffic and connections."
+						+ ", so their gossip is carried over TCP, with more traffic and connections."
 						+ " Publish or allow the gossip port for UDP as well, if you can.");
 	}
 
@@ -129,8 +132,8 @@ final class NetworkMonitor {
 		Address seenAt = finding.seenAt();
 		if (finding.passesUdp()) {
 			return finding.member() + " reaches this node at its advertised address " + own
-					+ " over UDP, but not over TCP, so joins through this node and messages to it fail."
-					+ " Publish or allow that port for TCP.";
+					+ " over UDP, but not over TCP, so messages and cache evictions do not arrive here, and joins"
+					+ " through this node fail. Publish or allow that port for both TCP and UDP.";
 		}
 		// A sidecar connects from a loopback address, which says nothing about this node.
 		if (!seenAt.host().equals(own.host()) && !seenAt.isLoopback()) {
@@ -192,7 +195,7 @@ final class NetworkMonitor {
 				: "It had not paused before the last suspicion, so look for packet loss, for partitions, and for"
 						+ " members that cannot reach " + this.advertised.get() + ".";
 		this.warnings.raise(Warning.SUSPECTED,
-				"Other members keep suspecting this node although it is running. " + cause);
+				"Other members keep suspecting this node although it is running. " + cause + LINGERS);
 	}
 
 	private void onFlapping(List<Member> members) {
@@ -200,7 +203,7 @@ final class NetworkMonitor {
 			this.flapping = members;
 			this.warnings.raise(Warning.FLAPPING, MembershipLog.namesOf(members)
 					+ " repeatedly stopped answering for a while. Look for long pauses in the log of such a member, and"
-					+ " for packet loss or partitions in the network.");
+					+ " for a firewall, packet loss or partitions in the network." + LINGERS);
 		}
 	}
 

@@ -1,6 +1,7 @@
 package io.gossip.internal.runtime;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -148,6 +149,52 @@ class HalfConnectionTests {
 
 		cut.heal();
 		run(15);
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(warningsOf(node)).isEmpty());
+	}
+
+	@Test
+	void aMemberWhosePortIsClosedWhileItRunsLearnsOfItFromTheOthers() {
+		startAll();
+		this.machines.get(3).refuseConnections(true);
+		// Breaks the connection that is already open.
+		Cut cut = this.hosts.separate(this.machines.get(1), this.machines.get(3));
+		topicOf(1).publish("lost");
+		run(6);
+		cut.heal();
+		Cut other = this.hosts.separate(this.machines.get(0), this.machines.get(3));
+		topicOf(0).publish("lost");
+		run(6);
+		other.heal();
+		run(30);
+
+		assertThat(warningsOf(this.nodes.get(3))).singleElement().asString().contains("over UDP, but not over TCP");
+
+		this.machines.get(3).refuseConnections(false);
+		run(15);
+		assertThat(this.nodes).allSatisfy((node) -> assertThat(warningsOf(node)).isEmpty());
+	}
+
+	@Test
+	void anInstanceThatWaitsForAnUnreachableOneSaysWhichJobsDoNotRun() {
+		List<Instant> runs = new ArrayList<>();
+		this.machines.get(1).refuseConnections(true);
+		for (int index = 0; index < 3; index++) {
+			start(index).cluster().jobs().scheduleAtFixedRate("report", Duration.ofSeconds(10), runs::add);
+			run(20);
+		}
+		// A deployment ends the only instance that had started before the blocked one.
+		this.nodes.remove(0).leaveAsync();
+		run(20);
+		runs.clear();
+		run(40);
+
+		assertThat(runs).isEmpty();
+		assertThat(warningsOf(this.nodes.get(1))).anySatisfy((warning) -> assertThat(warning)
+			.contains("cannot run job 'report'", "knows of no other instance that can", "n1 is a member"));
+
+		this.machines.get(1).refuseConnections(false);
+		run(30);
+		assertThat(runs).isNotEmpty();
 		assertThat(this.nodes).allSatisfy((node) -> assertThat(warningsOf(node)).isEmpty());
 	}
 

@@ -381,9 +381,7 @@ public final class GossipEngine {
 	 */
 	public void checkAddress(long nowNanos) {
 		try (Step unused = enter(nowNanos)) {
-			if (this.node.phase() == NodePhase.JOINED) {
-				this.parts.addressCheck.begin(nowNanos);
-			}
+			this.parts.addressCheck.begin(nowNanos);
 		}
 	}
 

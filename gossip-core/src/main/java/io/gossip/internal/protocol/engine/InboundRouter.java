@@ -361,6 +361,13 @@ final class InboundRouter implements MessageHandler {
 	}
 
 	@Override
+	public void onCannotConnect(PacketHeader header) {
+		if (!isUnknown(header)) {
+			this.parts.addressCheck.begin(this.packet.nowNanos);
+		}
+	}
+
+	@Override
 	public void onPingRequest(PacketHeader header, int sequence, long target, int budgetMillis) {
 		if (this.packet.isDuplicate || !this.packet.takes(MessageType.PING_REQUEST)) {
 			return;

@@ -1,6 +1,7 @@
 package io.gossip.internal.protocol.probe;
 
 import io.gossip.Address;
+import io.gossip.NodePhase;
 import io.gossip.config.Settings;
 import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.counters.TrafficClass;
@@ -89,9 +90,9 @@ public final class AddressCheck {
 		this.seed = new Peer(address, member);
 	}
 
-	/** Begins a check, unless one is running. */
+	/** Begins a check, unless one is running or this node is not a member. */
 	public void begin(long nowNanos) {
-		if (!this.timer.isArmed()) {
+		if (!this.timer.isArmed() && this.node.phase() == NodePhase.JOINED) {
 			restart(nowNanos);
 		}
 	}

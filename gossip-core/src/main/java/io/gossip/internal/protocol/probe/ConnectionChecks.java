@@ -137,12 +137,22 @@ public final class ConnectionChecks {
 			.map((check) -> check.member)
 			.toList();
 		if (!failing.equals(this.reported)) {
+			failing.stream().filter((member) -> !this.reported.contains(member)).forEach(this::tell);
 			this.reported = failing;
 			this.node.report(new Finding.TcpFails(failing));
 		}
 		if (!this.checks.isEmpty()) {
 			this.timer.arm(nowNanos + TICK_NANOS);
 		}
+	}
+
+	/**
+	 * Lets the member check its address. Its own connections may all work, so it would
+	 * not notice a firewall in front of its port.
+	 */
+	private void tell(Member member) {
+		this.outbox.begin(member.id().value()).cannotConnect();
+		this.outbox.send(member.address(), TrafficClass.PROBE);
 	}
 
 	private void sendLargeEcho(Check check) {

@@ -204,6 +204,10 @@ public interface MessageHandler {
 	default void onSeenAt(PacketHeader header, int sequence, Address source) {
 	}
 
+	/** Handles a CANNOT_CONNECT: TCP from the sender to this node fails. */
+	default void onCannotConnect(PacketHeader header) {
+	}
+
 	/** Handles a ZONE_UNREACHABLE: the sender cannot reach any member of a zone. */
 	default void onZoneUnreachableClaim(PacketHeader header, long zoneHash) {
 	}

@@ -103,7 +103,10 @@ public enum MessageType {
 	SEEN_AT(32),
 
 	/** Keeps an idle connection open. It has no answer. */
-	KEEPALIVE(33);
+	KEEPALIVE(33),
+
+	/** Tells the receiver that the sender cannot connect to it. */
+	CANNOT_CONNECT(34);
 
 	/**
 	 * Carries cluster values. A {@link MessageReader} reads this and the next two codes.
@@ -139,7 +142,7 @@ public enum MessageType {
 	}
 
 	private static @Nullable MessageType[] byCode() {
-		@Nullable MessageType[] types = new MessageType[KEEPALIVE.code + 1];
+		@Nullable MessageType[] types = new MessageType[CANNOT_CONNECT.code + 1];
 		for (MessageType type : values()) {
 			types[type.code] = type;
 		}

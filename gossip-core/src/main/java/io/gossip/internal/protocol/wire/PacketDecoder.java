@@ -208,6 +208,7 @@ public final class PacketDecoder {
 			case KEEPALIVE -> reader.skip(reader.remaining());
 			case CALL_BACK -> handler.onCallBack(this.header, reader.readInt(), MemberContent.readAddress(reader));
 			case SEEN_AT -> handler.onSeenAt(this.header, reader.readInt(), MemberContent.readAddress(reader));
+			case CANNOT_CONNECT -> handler.onCannotConnect(this.header);
 			case LIVENESS -> readLiveness(handler);
 			case ACCUSATION -> handler.onAccusation(this.header, identity(), version(), reader.readInt(), age(),
 					reader.readLong(), age(), flag());

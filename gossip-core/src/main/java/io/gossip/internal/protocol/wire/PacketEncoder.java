@@ -217,6 +217,12 @@ public final class PacketEncoder {
 		return end();
 	}
 
+	/** Adds a {@link MessageType#CANNOT_CONNECT}. */
+	public boolean cannotConnect() {
+		begin(MessageType.CANNOT_CONNECT);
+		return end();
+	}
+
 	/** Adds a {@link MessageType#SEEN_AT}. */
 	public boolean seenAt(int sequence, Address source) {
 		MemberContent.writeAddress(begin(MessageType.SEEN_AT).writeInt(sequence), source);

@@ -31,7 +31,8 @@ final class FuzzedMessages {
 			List.of(MessageType.CORRECTION), List.of(MessageType.JOIN), List.of(MessageType.SNAPSHOT),
 			List.of(MessageType.DIGEST, MessageType.SALT),
 			List.of(MessageType.LEAVES, MessageType.VERSIONS, MessageType.HASH_REQUEST, MessageType.ECHO,
-					MessageType.TUNNELED, MessageType.CALL_BACK, MessageType.SEEN_AT, MessageType.KEEPALIVE),
+					MessageType.TUNNELED, MessageType.CALL_BACK, MessageType.SEEN_AT, MessageType.KEEPALIVE,
+					MessageType.CANNOT_CONNECT),
 			List.of(MessageType.NOTICE), List.of(MessageType.WITNESS_REQUEST), List.of(MessageType.WITNESS),
 			List.of(MessageType.ZONE_UNREACHABLE), List.of(MessageType.ACCUSATION), List.of(MessageType.PAUSE),
 			List.of(MessageType.BROADCAST), List.of(MessageType.DIRECT), List.of(MessageType.BUSY));
@@ -69,6 +70,7 @@ final class FuzzedMessages {
 			case ACCUSATION -> packet.accusation(subject(), this.input.version(), startId(), this.input.ageMillis(),
 					subject(), this.input.ageMillis(), this.input.flag());
 			case KEEPALIVE -> packet.keepalive();
+			case CANNOT_CONNECT -> packet.cannotConnect();
 			case PAUSE ->
 				packet.pause(subject(), this.input.version(), startId(), this.input.version(), this.input.ageMillis());
 			case RECORD -> record(packet);

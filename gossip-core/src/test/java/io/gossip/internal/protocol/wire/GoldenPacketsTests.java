@@ -111,6 +111,7 @@ class GoldenPacketsTests {
 		message(MessageType.SEEN_AT, "", (out) -> out.seenAt(SEQUENCE, ipv4));
 		message(MessageType.KEEPALIVE, "", PacketEncoder::keepalive);
 		message(MessageType.KEEPALIVE, ".padded", (out) -> out.keepalive(3));
+		message(MessageType.CANNOT_CONNECT, "", PacketEncoder::cannotConnect);
 		message(MessageType.BROADCAST, "", (out) -> out.broadcast(SUBJECT, INSTANCE, 7, 500, BODY));
 		message(MessageType.DIRECT, "", (out) -> out.direct(BODY));
 	}

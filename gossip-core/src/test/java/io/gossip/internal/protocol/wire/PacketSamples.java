@@ -82,6 +82,7 @@ final class PacketSamples {
 			case HASH_REQUEST -> note(packet.hashRequest(sequence), expected, "hashRequest " + sequence);
 			case ECHO -> note(packet.echo(sequence, target < 0), expected, "echo " + sequence + " " + (target < 0));
 			case KEEPALIVE -> packet.keepalive();
+			case CANNOT_CONNECT -> note(packet.cannotConnect(), expected, "CANNOT_CONNECT");
 			case TUNNELED -> {
 				packet.beginOther(type.code());
 				yield packet.endOther();

@@ -178,4 +178,9 @@ public final class Transcript implements MessageHandler {
 		add("SEEN_AT", sequence, source);
 	}
 
+	@Override
+	public void onCannotConnect(PacketHeader header) {
+		add("CANNOT_CONNECT");
+	}
+
 }
