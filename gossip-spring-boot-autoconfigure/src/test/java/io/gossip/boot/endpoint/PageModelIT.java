@@ -113,6 +113,18 @@ class PageModelIT {
 				""".formatted(hasEnded))).contains(cause);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "JOINED, 0, 0, well this node false", "JOINED, 1, 0, probes late or unanswered true",
+			"JOINED, 5, 3, probes late or unanswered true", "JOINED, 0, 4, 4 warnings on this node true",
+			"BROKEN, 0, 0, broken this node true" })
+	void theFigureOfThisNodeSaysOnlyWhatIsKnown(String phase, int localHealth, int warnings, String figure) {
+		assertThat(evaluate("""
+				answer.node.phase = '%s';
+				Object.assign(answer.status, { localHealth: %d, warnings: Array(%d).fill('TCP fails.') });
+				return Object.values(figures(read(answer)).at(-1)).join(' ');
+				""".formatted(phase, localHealth, warnings))).isEqualTo(figure);
+	}
+
 	@Test
 	void oneMemberIsSingular() {
 		assertThat(evaluate("""

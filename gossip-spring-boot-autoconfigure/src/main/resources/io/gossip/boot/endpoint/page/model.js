@@ -178,14 +178,13 @@ export function cause({ processEnded, accuser, suspectedMillis, confirmations })
 }
 
 /** Returns the five figures: a value, what it is part of, and what it means. */
-export function figures({ status, members, zones, spread }) {
+export function figures({ node, status, members, zones, spread }) {
 	const known = members.filter((member) => member.state !== 'LEFT' && (member.state !== 'FAILED' || isRecent(member)))
 		.length;
 	const alive = members.filter((member) => member.state === 'ALIVE' && !member.isCut).length;
 	const noun = Math.max(alive, known) === 1 ? 'member' : 'members';
 	const agree = Math.floor(100 * (1 - status.divergence));
-	const { localHealth, maxLocalHealth, suspicionsPerMinute } = status;
-	const health = !localHealth ? 'well' : localHealth < maxLocalHealth / 2 ? 'slow' : 'overloaded';
+	const { suspicionsPerMinute } = status;
 	return [
 		{ value: digits(alive), of: alive < known && `of ${digits(known)}`, isBad: alive < known,
 			text: zones.every((zone) => zone.reachable) ? `${noun} alive` : `${noun} in reach` },
@@ -194,8 +193,16 @@ export function figures({ status, members, zones, spread }) {
 			text: 'for updates to arrive' },
 		{ value: digits(suspicionsPerMinute), text: `suspicion${suspicionsPerMinute === 1 ? '' : 's'} a minute`,
 			isBad: suspicionsPerMinute > 0 },
-		{ value: health, text: 'this node', isBad: health !== 'well' }
+		ownFigure(node, status)
 	];
+}
+
+/** Names no cause for a raised local health score, because a slow node and an unreachable peer both raise it. */
+function ownFigure({ phase }, { localHealth, warnings }) {
+	const [value, text] = phase !== 'JOINED' ? [phase.toLowerCase(), 'this node']
+		: localHealth ? ['probes late', 'or unanswered']
+			: warnings.length ? [count(warnings.length, 'warning'), 'on this node'] : ['well', 'this node'];
+	return { value, text, isBad: value !== 'well' };
 }
 
 /** Returns the services, and how many members run each of their versions, the newest first. */
