@@ -85,8 +85,8 @@ class GossipPageInBrowserIT {
 			TestNode.cluster(one).jobs().scheduleAtFixedRate("Reports.send", Duration.ofHours(24), (time) -> {
 			});
 			open(one);
-			browser.await("#side", "Scheduled jobsReports.sendsucceeded ");
-			browser.await("#side", " on onenext in 24 hone");
+			browser.await("#side", "Scheduled jobsReports.sendowned by onesucceeded ");
+			browser.await("#side", " on onenext in 24 h");
 			browser.await("#side", "Who owns whatclean-uponeimporterone");
 			TestNode.cluster(one).values().put("checkout.flow", "new");
 			browser.await("#side", "Who set whatcheckout.flow = ");

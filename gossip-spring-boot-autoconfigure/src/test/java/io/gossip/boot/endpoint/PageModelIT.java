@@ -22,6 +22,7 @@ class PageModelIT {
 	private static final String PRELUDE = """
 			(async () => {
 				const { figures, matches, read } = await import('./gossip/page/model.js');
+				const { happened } = await import('./gossip/page/side.js');
 				const { times } = await import('./gossip/page/times.js');
 				const { tiles } = await import('./gossip/page/tiles.js');
 				const answer = await (await fetch(location.href, { headers: { Accept: 'application/json' } })).json();
@@ -123,6 +124,21 @@ class PageModelIT {
 				Object.assign(answer.status, { localHealth: %d, warnings: Array(%d).fill('TCP fails.') });
 				return Object.values(figures(read(answer)).at(-1)).join(' ');
 				""".formatted(phase, localHealth, warnings))).isEqualTo(figure);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "orders-1, 0, All 12 members are well", "'', 5000, All 12 members are well|has no owner|overdue by 5 s",
+			"orders-1, 120000, All 12 members are well|overdue by 2 min",
+			"'', 120000, 1 job is overdue|has no owner|overdue by 2 min" })
+	void aJobThatIsOverdueOrHasNoOwnerIsAProblem(String owner, int overdueMillis, String headlineAndProblems) {
+		assertThat(evaluate("""
+				allAlive();
+				answer.jobs = [{ name: 'Nightly.run', owner: '%s', nextTime: answer.time, overdueMillis: %d }];
+				const cluster = read(answer);
+				const problems = happened(cluster).flat(9).filter(Boolean)
+					.flatMap((each) => [...each.querySelectorAll('.problem')]);
+				return [cluster.facts[0].title, ...problems.map((each) => each.textContent.trim())].join('|');
+				""".formatted(owner, overdueMillis))).isEqualTo(headlineAndProblems);
 	}
 
 	@Test

@@ -28,6 +28,9 @@ export function look({ state, availability }) {
 /** After ten minutes, a failure is no headline any more, and a member that left is no longer on the map. */
 const RECENT_MILLIS = 600_000;
 
+/** A job that waits longer than this for an owner is not merely being handed over. */
+const OVERDUE_MILLIS = 30_000;
+
 /** The words of a search: key="whole value", key=beginning, or any text. */
 const WORDS = /([^\s=]+)=(?:("(?:\\.|[^"\\])*")|(\S*))|\S+/g;
 
@@ -114,6 +117,11 @@ function* facts(cluster) {
 	const { warnings } = cluster.status;
 	if (warnings.length) {
 		yield { symbol: 'suspect', title: `This node has ${count(warnings.length, 'warning')}`, text: warnings[0] };
+	}
+	const stuck = cluster.jobs.filter(({ owner, overdueMillis }) => !owner && overdueMillis > OVERDUE_MILLIS);
+	if (stuck.length) {
+		yield { symbol: 'suspect', title: `${count(stuck.length, 'job')} ${stuck.length === 1 ? 'is' : 'are'} overdue`,
+			text: `This node knows no owner for ${list(stuck.map(({ name }) => name))}.` };
 	}
 	const others = members.filter((member) => member.heard?.isOther);
 	if (others.length) {

@@ -51,10 +51,12 @@ const ownedBy = (owner, named) => (owner ? button({ 'data-open': named.get(owner
 const jobs = (cluster) => cluster.jobs.length > 0 && [
 	html('h2', {}, 'Scheduled jobs'),
 	html('ul', {}, cluster.jobs.map((job) => html('li', {},
-		html('div', {}, html('b', {}, job.name), lastRun(job.lastRun, Date.parse(cluster.time)),
-			nextRun(job, Date.parse(cluster.time))),
-		ownedBy(job.owner, cluster.named))))
+		html('div', {}, html('b', {}, job.name),
+			job.owner ? html('small', {}, 'owned by ', ownedBy(job.owner, cluster.named)) : problem('has no owner'),
+			lastRun(job.lastRun, cluster.now), nextRun(job, cluster.now)))))
 ];
+
+const problem = (text, title) => html('p', { class: 'problem', title }, icon('suspect', 14), ` ${text}`);
 
 function lastRun(run, now) {
 	if (!run) {
@@ -66,8 +68,9 @@ function lastRun(run, now) {
 	return html('small', { title: `scheduled for ${run.scheduledTime}` }, `${text} on ${run.instance}`);
 }
 
-const nextRun = ({ nextTime, overdueMillis }, now) => nextTime && html('small', { title: nextTime },
-	overdueMillis >= 1000 ? `overdue by ${span(overdueMillis)}` : `next in ${span(Math.max(0, Date.parse(nextTime) - now))}`);
+const nextRun = ({ nextTime, overdueMillis }, now) => nextTime && (overdueMillis >= 1000
+	? problem(`overdue by ${span(overdueMillis)}`, nextTime)
+	: html('small', { title: nextTime }, `next in ${span(Math.max(0, Date.parse(nextTime) - now))}`));
 
 /** Returns the keys that this application uses, with their owners. */
 const owners = ({ ownership: { keys, obstacle }, named }) => keys.length > 0 && [
