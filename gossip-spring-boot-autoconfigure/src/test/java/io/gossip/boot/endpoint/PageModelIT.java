@@ -142,6 +142,27 @@ class PageModelIT {
 	}
 
 	@Test
+	void aRefutedSuspicionDoesNotShortenTheLifeOfThisNode() {
+		assertThat(evaluate("""
+				const self = answer.members.find(({ id }) => id === answer.node.id);
+				self.since = ago(0.1);
+				self.metadata['gossip.started'] = ago(2);
+				return String(read(answer).named.get(self.name).sinceMillis);
+				""")).isEqualTo("120000");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "6, 1, FAILED", "1, 6, LEFT" })
+	void onlyTheLastProcessOfANameIsOnTheMap(int leftMinutesAgo, int failedMinutesAgo, String state) {
+		assertThat(evaluate("""
+				const name = 'prices@10.0.0.3:7946';
+				Object.assign(answer.members[0], { name, state: 'LEFT', since: ago(%d) });
+				Object.assign(answer.members[1], { name, state: 'FAILED', since: ago(%d) });
+				return read(answer).members.filter((member) => member.name === name).map(({ state }) => state).join();
+				""".formatted(leftMinutesAgo, failedMinutesAgo))).isEqualTo(state);
+	}
+
+	@Test
 	void oneMemberIsSingular() {
 		assertThat(evaluate("""
 				answer.members = answer.members.slice(0, 1);

@@ -43,14 +43,14 @@ export function read(answer) {
 	const heard = new Map(answer.views.flatMap((view, i) => Object.entries(view.heardMillisAgo)
 		.map(([name, millis]) => [name, { millis, view: view.viewHash, isOther: i > 0 }])));
 	const unreachable = answer.zones.filter((zone) => !zone.reachable).map((zone) => zone.name);
-	const all = answer.members.map((member) => ({
+	const all = withoutReplaced(answer.members.map((member) => ({
 		...member,
 		isSelf: member.id === answer.node.id,
 		isCut: unreachable.includes(member.zone),
-		sinceMillis: member.since && now - Date.parse(member.since),
+		sinceMillis: member.since && now - Date.parse(since(member, answer.node)),
 		heard: heard.get(member.name),
 		accusers: member.accusers ?? []
-	})).sort((a, b) => byName(a.name, b.name));
+	}))).sort((a, b) => byName(a.name, b.name));
 	const members = all.filter((member) => member.state !== 'LEFT' || isRecent(member));
 	const zones = new Map(answer.zones.map((zone) => [zone.name, { ...zone, members: [] }]));
 	members.forEach((member) => zones.get(member.zone)?.members.push(member));
@@ -58,6 +58,21 @@ export function read(answer) {
 		zones: [...zones.values()].filter((zone) => zone.members.length).sort((a, b) => byName(a.name, b.name)) };
 	const found = [...facts(cluster)];
 	return { ...cluster, facts: found.length ? found : [allIsWell(cluster)] };
+}
+
+/** In its own view, a node is alive from its start, although its state is renewed whenever it refutes a suspicion. */
+const since = (member, node) => (member.id === node.id && member.state === 'ALIVE' && member.metadata['gossip.started'])
+	|| member.since;
+
+/**
+ * Keeps only the last process of each name among those that have failed or left. A node without a configured name is a
+ * new member after each restart, and the view hides the earlier ones only while their successor is running.
+ */
+function withoutReplaced(members) {
+	const isGone = ({ state }) => state === 'FAILED' || state === 'LEFT';
+	const last = new Map(members.filter(isGone).sort((a, b) => b.sinceMillis - a.sinceMillis)
+		.map((member) => [member.name, member]));
+	return members.filter((member) => !isGone(member) || last.get(member.name) === member);
 }
 
 const isRecent = ({ sinceMillis }) => !(sinceMillis > RECENT_MILLIS);
