@@ -127,7 +127,8 @@ class PageModelIT {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "orders-1, 0, All 12 members are well", "'', 5000, All 12 members are well|has no owner|overdue by 5 s",
+	@CsvSource({ "orders-1, 0, All 12 members are well",
+			"'', 5000, All 12 members are well|has no owner|overdue by 5 s",
 			"orders-1, 120000, All 12 members are well|overdue by 2 min",
 			"'', 120000, 1 job is overdue|has no owner|overdue by 2 min" })
 	void aJobThatIsOverdueOrHasNoOwnerIsAProblem(String owner, int overdueMillis, String headlineAndProblems) {
