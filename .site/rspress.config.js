@@ -24,6 +24,7 @@ export default {
 	globalStyles: `${here}/site.css`,
 	// With .html in its links, the site works on any web server.
 	route: { cleanUrls: false },
+	search: { searchHooks: `${here}/search.js` },
 	llms: false,
 	// A sitemap needs absolute addresses, and the host of the site is not known here.
 	sitemap: false,
