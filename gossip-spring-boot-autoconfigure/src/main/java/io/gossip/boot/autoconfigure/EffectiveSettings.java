@@ -1,12 +1,12 @@
 package io.gossip.boot.autoconfigure;
 
 import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 import io.gossip.Internal;
 import io.gossip.config.GossipConfig;
@@ -18,11 +18,16 @@ import org.slf4j.LoggerFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyState;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ReflectionUtils;
 
 /**
  * The values of all {@code gossip.*} properties as they took effect, without secrets.
- * Those that differ from the defaults are logged at startup.
+ * Those that are set or differ from the defaults are logged at startup.
  *
  * @hidden
  */
@@ -35,10 +40,13 @@ public final class EffectiveSettings implements SmartInitializingSingleton {
 
 	private final SortedMap<String, String> all;
 
+	private final Environment environment;
+
 	/**
 	 * @param hasSeedBean whether the seeds come from elsewhere than the properties
 	 */
-	EffectiveSettings(GossipConfig config, GossipProperties properties, boolean hasSeedBean) {
+	EffectiveSettings(GossipConfig config, GossipProperties properties, boolean hasSeedBean, Environment environment) {
+		this.environment = environment;
 		SortedMap<String, String> texts = describe(config, properties);
 		if (hasSeedBean && !properties.jdbcSeeds().enabled()) {
 			texts.put("gossip.seeds", "(from a bean)");
@@ -55,15 +63,41 @@ public final class EffectiveSettings implements SmartInitializingSingleton {
 	public void afterSingletonsInstantiated() {
 		Map<String, String> defaults = describe(GossipConfig.defaults(),
 				new Binder(List.of()).bindOrCreate(PREFIX, GossipProperties.class));
-		String changed = this.all.entrySet()
-			.stream()
-			.filter((entry) -> !entry.getValue().equals(defaults.get(entry.getKey())))
+		List<String> set = new ArrayList<>();
+		List<String> derived = new ArrayList<>();
+		this.all.forEach((name, text) -> {
 			// Only the failed start advertises this way around the key. The node itself
 			// logs that it does not encrypt.
-			.filter((entry) -> !entry.getKey().equals(PREFIX + "." + Settings.ALLOW_UNENCRYPTED))
-			.map(Map.Entry::toString)
-			.collect(Collectors.joining(", "));
-		LOGGER.info("Gossip settings that differ from the defaults: {}", changed.isEmpty() ? "none" : changed);
+			if (name.equals(PREFIX + "." + Settings.ALLOW_UNENCRYPTED)) {
+				return;
+			}
+			// A property matters even with its default value: a port that is set
+			// narrows the port range.
+			if (!text.isEmpty() && isProperty(name)) {
+				set.add(name + "=" + text);
+			}
+			else if (!text.equals(defaults.get(name))) {
+				derived.add(name + "=" + text);
+			}
+		});
+		LOGGER.info("Gossip settings from properties: {}. Derived from other settings or set in code: {}", join(set),
+				join(derived));
+	}
+
+	private static String join(List<String> settings) {
+		return settings.isEmpty() ? "none" : String.join(", ", settings);
+	}
+
+	/** Lists and maps may be given as one property for each element. */
+	private boolean isProperty(String setting) {
+		ConfigurationPropertyName name = ConfigurationPropertyName.of(setting);
+		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.environment)) {
+			if (source.getConfigurationProperty(name) != null
+					|| source.containsDescendantOf(name) == ConfigurationPropertyState.PRESENT) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	private static SortedMap<String, String> describe(GossipConfig config, GossipProperties properties) {

@@ -138,7 +138,8 @@ public final class GossipAutoConfiguration {
 			ObjectProvider<SeedProvider> seeds, Environment environment) {
 		SeedProvider provider = seeds.getIfUnique();
 		return new EffectiveSettings(node.config(), properties,
-				properties.enabled() && (provider == null || !IsolatedSeeds.usesProperties(provider, environment)));
+				properties.enabled() && (provider == null || !IsolatedSeeds.usesProperties(provider, environment)),
+				environment);
 	}
 
 	@Bean

@@ -105,18 +105,20 @@ class PropertyCheckTests {
 	}
 
 	@Test
-	void theSettingsThatDifferFromTheDefaultsAreLoggedInOneLineWithoutTheKey(CapturedOutput output) {
+	void propertiesAreLoggedApartFromDerivedSettingsAndWithoutTheKey(CapturedOutput output) {
 		String key = "q3Jk0b5m8VnXc2PzR7tYw1LsD9fGh4AeU6iO0xNvBjM=";
 		this.runner
 			.withPropertyValues("gossip.cluster=shop", "gossip.join.timeout=20s", "gossip.leave.drain-delay=500ms",
-					"gossip.seeds=a:1,b:2", "gossip.security.key=" + key)
+					"gossip.seeds[0]=a:1", "gossip.seeds[1]=b:2", "gossip.transport.port=7946", "gossip.node.name=",
+					"gossip.security.key=" + key)
 			.run((context) -> {
-				assertThat(output.getOut().lines().filter((line) -> line.contains("differ from the defaults")))
-					.singleElement()
+				assertThat(output.getOut().lines().filter((line) -> line.contains("Gossip settings"))).singleElement()
 					.asString()
-					.endsWith(": gossip.cluster=shop, gossip.leave.drain-delay=500ms, gossip.node.service=application,"
-							+ " gossip.security.key=******, gossip.seeds=a:1,b:2,"
-							+ " gossip.transport.bind-address=0.0.0.0");
+					.endsWith("from properties: gossip.cluster=shop, gossip.join.timeout=20s,"
+							+ " gossip.leave.drain-delay=500ms, gossip.security.key=******, gossip.seeds=a:1,b:2,"
+							+ " gossip.transport.port=7946. Derived from other settings or set in code:"
+							+ " gossip.node.service=application, gossip.transport.bind-address=0.0.0.0,"
+							+ " gossip.transport.port-range=1");
 				assertThat(context.getBean(EffectiveSettings.class).all()).containsEntry("gossip.join.timeout", "20s")
 					.containsEntry("gossip.discovery.balancing", "round-robin")
 					.doesNotContainValue(key);
