@@ -221,8 +221,6 @@ class HandoverTests {
 		assertThat(keysOf(other)).as("a newcomer takes nothing that it cannot use").isEqualTo(expected);
 		assertThat(Fleet.warningsOf(fresh))
 			.anyMatch((text) -> text.contains("cannot own keys, because " + paused.name() + " is a member"));
-		assertThat(Fleet.warningsOf(other))
-			.anyMatch((text) -> text.contains("cannot be handed over, because " + paused.name() + " is a member"));
 		paused.resume();
 		this.fleet.run(2);
 		assertThat(keysOf(fresh)).isNotEmpty();

@@ -182,6 +182,9 @@ class HalfConnectionTests {
 			start(index).cluster().jobs().scheduleAtFixedRate("report", Duration.ofSeconds(10), runs::add);
 			run(20);
 		}
+		assertThat(warningsOf(this.nodes.get(0)))
+			.anyMatch((warning) -> warning.contains("cannot be handed over, because n1 is a member"));
+
 		// A deployment ends the only instance that had started before the blocked one.
 		this.nodes.remove(0).leaveAsync();
 		run(20);
