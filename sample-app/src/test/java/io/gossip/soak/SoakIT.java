@@ -32,15 +32,14 @@ class SoakIT {
 	@Test
 	void theGuaranteesHoldThroughDeploymentsFaultsAndAKeyRotation() throws IOException {
 		long seed = Long.getLong("soak.seed", 1);
-		String recorded = System.getProperty("soak.history");
-		History history = (recorded != null) ? read(Path.of(recorded)) : run(seed);
+		History history = run(seed);
 
 		List<Verdict> verdicts = Check.verdicts(history);
 		String summary = summarize(seed, history, verdicts);
-		Files.writeString(Files.createDirectories(FOLDER).resolve("summary.md"), summary);
+		Files.writeString(FOLDER.resolve("summary.md"), summary);
 		System.out.println(summary);
 		assertThat(verdicts.stream().flatMap((verdict) -> verdict.violations().stream().limit(QUOTED_VIOLATIONS)))
-			.as("the first violations of each guarantee")
+			.as("the first violations of each guarantee, with the history in %s", FOLDER)
 			.isEmpty();
 	}
 
@@ -54,14 +53,7 @@ class SoakIT {
 		}
 	}
 
-	private static History read(Path file) throws IOException {
-		assertThat(file).isRegularFile();
-		try (Journal journal = new Journal(file)) {
-			return new History(journal.readNew());
-		}
-	}
-
-	static String summarize(long seed, History history, List<Verdict> verdicts) {
+	private static String summarize(long seed, History history, List<Verdict> verdicts) {
 		String run = Check.format("""
 				Seed %d ran for %d minutes on JDK %d, with %d processes in all. Rolling deployments: %d, kills: %d,
 				freezes: %d, long partitions: %d, brief partitions: %d.
