@@ -3,6 +3,7 @@ name: Site
 on:
   push:
     branches: [main]
+    tags: ['v*']
   pull_request:
   workflow_dispatch:
 
@@ -29,20 +30,20 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 24
-      # Other branches and pull requests only check the links, which works without Pages.
+      # The documents on main name the next snapshot version, so a push to main or a pull request only checks the links.
       - id: pages
-        if: github.ref == 'refs/heads/main'
+        if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'
         uses: actions/configure-pages@v6
       - run: bash .site/build
         env:
           SITE_BASE: ${{ steps.pages.outputs.base_path }}/
-      - if: github.ref == 'refs/heads/main'
+      - if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'
         uses: actions/upload-pages-artifact@v5
         with:
           path: target/site
 
   deploy:
-    if: github.ref == 'refs/heads/main'
+    if: github.ref_type == 'tag' || github.event_name == 'workflow_dispatch'
     needs: build
     runs-on: ubuntu-latest
     timeout-minutes: 15
