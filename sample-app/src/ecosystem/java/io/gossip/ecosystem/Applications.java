@@ -4,6 +4,7 @@ import java.time.Duration;
 
 import de.codecentric.boot.admin.server.config.EnableAdminServer;
 import org.apache.catalina.startup.Tomcat;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
@@ -69,10 +70,10 @@ final class Applications {
 		/** As a default candidate, Eureka's client would use it for its own requests. */
 		@Bean(defaultCandidate = false)
 		@LoadBalanced
-		RestClient.Builder builder() {
+		RestClient.Builder builder(@Value("${read-timeout:3s}") Duration readTimeout) {
 			SimpleClientHttpRequestFactory requests = new SimpleClientHttpRequestFactory();
 			requests.setConnectTimeout(Duration.ofSeconds(1));
-			requests.setReadTimeout(Duration.ofSeconds(3));
+			requests.setReadTimeout(readTimeout);
 			return RestClient.builder().requestFactory(requests);
 		}
 
@@ -91,6 +92,7 @@ final class Applications {
 					return this.client.get().uri("/who").retrieve().body(String.class);
 				}
 				catch (RuntimeException ex) {
+					LoggerFactory.getLogger(Forwarder.class).warn("A call has failed: {}", ex.toString());
 					return Load.FAILED;
 				}
 			}

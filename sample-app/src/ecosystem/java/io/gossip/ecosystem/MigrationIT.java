@@ -36,7 +36,11 @@ class MigrationIT {
 	@Test
 	void noCallFailsAndAllInstancesGetTheirShareAtEveryStep() {
 		// A lease of two seconds would expire while other processes start on two cores.
-		this.fleet.startEureka(Fleet.TUNED.stream().filter((setting) -> !setting.contains("expiration")).toList());
+		List<String> settings = new ArrayList<>(Fleet.TUNED);
+		settings.removeIf((setting) -> setting.contains("expiration"));
+		// Eureka sends calls to an instance that is still starting, which may take long.
+		settings.add("--read-timeout=1m");
+		this.fleet.startEureka(settings);
 		for (int i = 0; i < 3; i++) {
 			this.callees.add(this.fleet.callee("quotes-" + ++this.started, EUREKA).ready());
 		}
