@@ -109,6 +109,24 @@ class ValueConvergenceTests {
 		agreeAfterAPartition(1000, 1, false);
 	}
 
+	/** Each node keeps hearing its own hash from the nodes that were on its side. */
+	@ParameterizedTest
+	@ValueSource(ints = { 200, 700 })
+	void aSmallClusterCatchesUpAfterAPartitionWhileOtherValuesKeepChanging(int intervalMillis) {
+		for (long seed = 1; seed <= 10; seed++) {
+			SimulatedCluster world = world(6, seed, 0);
+			Cut cut = world.partition((node) -> 1 + node.index() % 2);
+			put(world.node(0), "flag", "on");
+			world.run(Duration.ofSeconds(4));
+			cut.heal();
+			for (int millis = 0; millis < 10_000; millis += intervalMillis) {
+				put(world.node(millis % 7 % 6), "other-" + millis, "value");
+				world.run(Duration.ofMillis(intervalMillis));
+			}
+			assertThat(world.nodes()).as("seed %d", seed).allMatch((node) -> has(node, "flag", "on"));
+		}
+	}
+
 	private void agreeAfterAPartition(int nodes, long seed, boolean isRestless) {
 		SimulatedCluster world = world(nodes, seed, 0);
 		put(world.node(0), "flag", "before");

@@ -61,6 +61,12 @@ public final class ValueSync implements ProbePiggyback {
 	 */
 	private static final long RESTLESS_NANOS = 5_000_000_000L;
 
+	/**
+	 * After a partition, the peers on this node's side keep confirming its hash. It
+	 * therefore also asks a peer that has had another hash this many times in a row.
+	 */
+	private static final int MISMATCHES = 3;
+
 	private final NodeContext node;
 
 	private final MembershipTable members;
@@ -83,6 +89,13 @@ public final class ValueSync implements ProbePiggyback {
 
 	/** When a peer last had the same hash, or this node asked one for its values. */
 	private long agreedNanos;
+
+	/** The peer whose hashes are being counted, until it agrees or is no longer heard. */
+	private long doubted;
+
+	private long doubtedNanos;
+
+	private int mismatches;
 
 	private boolean hasAgreed;
 
@@ -153,6 +166,7 @@ public final class ValueSync implements ProbePiggyback {
 			this.hasAgreed = true;
 			this.agreedNanos = nowNanos;
 		}
+		boolean keepsDiffering = keepsDiffering(nowNanos, this.members.id(slot), hash != own);
 		if (hash == own) {
 			return;
 		}
@@ -161,7 +175,7 @@ public final class ValueSync implements ProbePiggyback {
 			this.ownHash = own;
 			this.differsSinceNanos = nowNanos;
 			this.pauseNanos = PAUSE_NANOS_MIN;
-			if (nowNanos - this.agreedNanos >= RESTLESS_NANOS) {
+			if (keepsDiffering || nowNanos - this.agreedNanos >= RESTLESS_NANOS) {
 				ask(nowNanos, slot);
 			}
 		}
@@ -171,7 +185,21 @@ public final class ValueSync implements ProbePiggyback {
 		}
 	}
 
+	private boolean keepsDiffering(long nowNanos, long peer, boolean differs) {
+		if (this.mismatches == 0 || nowNanos - this.doubtedNanos >= RESTLESS_NANOS) {
+			this.doubted = peer;
+			this.mismatches = 0;
+		}
+		if (peer != this.doubted) {
+			return false;
+		}
+		this.doubtedNanos = nowNanos;
+		this.mismatches = differs ? this.mismatches + 1 : 0;
+		return this.mismatches >= MISMATCHES;
+	}
+
 	private void ask(long nowNanos, int slot) {
+		this.mismatches = 0;
 		this.hasAsked = true;
 		this.askedNanos = nowNanos;
 		this.agreedNanos = nowNanos;
