@@ -36,7 +36,7 @@ final class Platform implements AutoCloseable {
 
 	private static final String DATABASE = "10.0.0.250";
 
-	/** So few that addresses are reused within an hour. */
+	/** The pool is small, so that addresses are reused within an hour. */
 	private static final int ADDRESSES = 40;
 
 	private final Path folder;
@@ -167,22 +167,16 @@ final class Platform implements AutoCloseable {
 
 	/** Drops all packets between some instances and the others. */
 	void partition(Set<String> side) {
-		String others = this.hosts.values()
+		Map<Boolean, List<Lab.Host>> sides = this.hosts.values()
 			.stream()
-			.filter((host) -> !side.contains(host.name()))
-			.map(Lab.Host::ip)
-			.collect(Collectors.joining(", ", "{ ", " }"));
-		for (String name : side) {
-			this.hosts.get(name).filter("input", "ip saddr " + others + " drop");
-		}
-		String addresses = side.stream()
-			.map((name) -> this.hosts.get(name).ip())
-			.collect(Collectors.joining(", ", "{ ", " }"));
-		for (Lab.Host host : this.hosts.values()) {
-			if (!side.contains(host.name())) {
-				host.filter("input", "ip saddr " + addresses + " drop");
-			}
-		}
+			.collect(Collectors.partitioningBy((host) -> side.contains(host.name())));
+		drop(sides.get(false), sides.get(true));
+		drop(sides.get(true), sides.get(false));
+	}
+
+	private static void drop(List<Lab.Host> senders, List<Lab.Host> receivers) {
+		String addresses = senders.stream().map(Lab.Host::ip).collect(Collectors.joining(", ", "{ ", " }"));
+		receivers.forEach((host) -> host.filter("input", "ip saddr " + addresses + " drop"));
 	}
 
 	void heal() {

@@ -10,8 +10,8 @@ import org.springframework.transaction.annotation.Transactional;
 class Prices {
 
 	/**
-	 * So many that an item changes only twice a minute. Otherwise, its next eviction
-	 * would hide a lost one.
+	 * With this many items, each changes only twice a minute. If it changed more often,
+	 * its next eviction would hide a lost one.
 	 */
 	static final int ITEMS = 100;
 

@@ -29,7 +29,7 @@ import org.springframework.web.client.RestClient;
  */
 class Workload {
 
-	/** So many that the next write of a flag does not hide a lost one. */
+	/** Enough flags that the next write of one does not hide a lost write. */
 	static final int FLAGS = 20;
 
 	static final int JOB_PERIOD_SECONDS = 5;
