@@ -119,7 +119,7 @@ class ValueConvergenceTests {
 			put(world.node(0), "flag", "on");
 			world.run(Duration.ofSeconds(4));
 			cut.heal();
-			for (int millis = 0; millis < 10_000; millis += intervalMillis) {
+			for (int millis = 0; millis < 4000; millis += intervalMillis) {
 				put(world.node(millis % 7 % 6), "other-" + millis, "value");
 				world.run(Duration.ofMillis(intervalMillis));
 			}

@@ -14,12 +14,14 @@ import io.gossip.internal.protocol.wire.PacketHeader;
 import io.gossip.internal.protocol.wire.ProbePiggyback;
 import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.internal.protocol.wire.WireReader;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Compares the values of this node with those of its peers. If there are values, each
- * ping and ack has the hash of those that have not changed lately. If a peer keeps to
- * another hash, this node asks it for all values over a connection, and answers with its
- * own if they still differ. A joiner gets all values before it is a member.
+ * Compares the values of this node with those of its peers (anti-entropy). If there are
+ * values, each ping and ack carries the hash of those that have not changed lately. Two
+ * hashes also differ while a change is spreading, so a node that sees a difference lets
+ * that peer compare again a little later. If the peer confirms the difference, the two
+ * exchange all values over a connection. A joiner gets all values before it is a member.
  */
 public final class ValueSync implements ProbePiggyback {
 
@@ -41,31 +43,22 @@ public final class ValueSync implements ProbePiggyback {
 	private static final int ANSWER = 2;
 
 	/**
-	 * If a peer still has the same other hash after this time, this node asks for values.
+	 * This kind of message repeats the sender's hash to a peer whose hash has differed.
+	 * If it still does, that peer asks for all values.
 	 */
-	static final long PATIENCE_NANOS = 500_000_000L;
+	private static final int RECHECK = 3;
+
+	/** The time between a difference and its recheck, in which a change can spread. */
+	private static final long RECHECK_DELAY_NANOS = 500_000_000L;
 
 	/**
-	 * The minimum pause between two questions. Each question doubles the pause. It
-	 * returns to the minimum when the hash of this node changes, or when a peer has yet
-	 * another hash.
+	 * The minimum pause between two questions. The pause doubles with each question about
+	 * the same difference, which an exchange has evidently not repaired.
 	 */
-	private static final long PAUSE_NANOS_MIN = 1_000_000_000L;
+	private static final long PAUSE_NANOS_MIN = 2_000_000_000L;
 
 	/** The maximum pause between two questions, see {@link #PAUSE_NANOS_MIN}. */
 	private static final long PAUSE_NANOS_MAX = 60_000_000_000L;
-
-	/**
-	 * While values keep changing, no two hashes stay the same. This node then asks when
-	 * no peer has had its hash for this long.
-	 */
-	private static final long RESTLESS_NANOS = 5_000_000_000L;
-
-	/**
-	 * After a partition, the peers on this node's side keep confirming its hash. It
-	 * therefore also asks a peer that has had another hash this many times in a row.
-	 */
-	private static final int MISMATCHES = 3;
 
 	private final NodeContext node;
 
@@ -78,32 +71,9 @@ public final class ValueSync implements ProbePiggyback {
 	/** Limits the bytes that this node sends per second to answer questions. */
 	private final TokenBucket allowance = new TokenBucket(Values.BYTES_MAX, Values.MERGED_BYTES_MAX);
 
-	/** The hash of this node when it last saw another one. */
-	private int ownHash;
+	private @Nullable Recheck recheck;
 
-	/** The last hash of a peer that was not that of this node. */
-	private int otherHash;
-
-	/** Since when this node has seen these two hashes. */
-	private long differsSinceNanos;
-
-	/** When a peer last had the same hash, or this node asked one for its values. */
-	private long agreedNanos;
-
-	/** The peer whose hashes are being counted, until it agrees or is no longer heard. */
-	private long doubted;
-
-	private long doubtedNanos;
-
-	private int mismatches;
-
-	private boolean hasAgreed;
-
-	private boolean hasAsked;
-
-	private long askedNanos;
-
-	private long pauseNanos = PAUSE_NANOS_MIN;
+	private @Nullable Question lastQuestion;
 
 	public ValueSync(NodeContext node, MembershipTable members, Values values, Outbox outbox) {
 		this.node = node;
@@ -132,7 +102,7 @@ public final class ValueSync implements ProbePiggyback {
 
 	@Override
 	public void check(WireReader body) {
-		if (body.readByte() > ANSWER) {
+		if (body.readByte() > RECHECK) {
 			body.fail();
 		}
 		body.readInt();
@@ -143,16 +113,18 @@ public final class ValueSync implements ProbePiggyback {
 		int kind = body.readByte();
 		int hash = body.readInt();
 		int slot = this.members.slotOf(header.sender());
-		if (this.node.phase() != NodePhase.JOINED || slot == MembershipTable.NO_SLOT || !this.members.isIn(slot)) {
+		if (this.node.phase() != NodePhase.JOINED || !isMember(slot)) {
 			return;
 		}
 		if (kind == HASH) {
 			onHash(nowNanos, slot, hash);
 		}
+		else if (kind == RECHECK) {
+			onRecheck(nowNanos, slot, hash);
+		}
 		else if (!isFrame) {
 			// Answer only questions that come over a connection. The source of a datagram
-			// can
-			// be forged, and the long answer would then flood a victim.
+			// can be forged, and the long answer would then flood a victim.
 			this.node.drop(DropReason.IMPLAUSIBLE);
 		}
 		else if (hash != this.values.hash()) {
@@ -160,50 +132,40 @@ public final class ValueSync implements ProbePiggyback {
 		}
 	}
 
+	private boolean isMember(int slot) {
+		return slot != MembershipTable.NO_SLOT && this.members.isIn(slot);
+	}
+
 	private void onHash(long nowNanos, int slot, int hash) {
 		int own = this.values.settledHash(nowNanos);
-		if (hash == own || !this.hasAgreed) {
-			this.hasAgreed = true;
-			this.agreedNanos = nowNanos;
+		if (this.recheck != null && nowNanos - this.recheck.dueNanos >= 0) {
+			sendRecheck(this.recheck.peer, own);
+			this.recheck = null;
 		}
-		boolean keepsDiffering = keepsDiffering(nowNanos, this.members.id(slot), hash != own);
-		if (hash == own) {
+		if (this.recheck == null && hash != own) {
+			this.recheck = new Recheck(this.members.id(slot), nowNanos + RECHECK_DELAY_NANOS);
+		}
+	}
+
+	private void sendRecheck(long peer, int own) {
+		int slot = this.members.slotOf(peer);
+		if (isMember(slot)) {
+			write(this.outbox.begin(peer), RECHECK, own);
+			this.outbox.send(this.members.member(slot).address(), TrafficClass.PROBE);
+		}
+	}
+
+	private void onRecheck(long nowNanos, int slot, int hash) {
+		// The values that both nodes have cancel out, so this number identifies the
+		// difference even while other values change.
+		int difference = hash ^ this.values.settledHash(nowNanos);
+		Question last = this.lastQuestion;
+		long pauseNanos = (last != null && last.difference == difference)
+				? Math.min(2 * last.pauseNanos, PAUSE_NANOS_MAX) : PAUSE_NANOS_MIN;
+		if (difference == 0 || (last != null && nowNanos - last.askedNanos < pauseNanos)) {
 			return;
 		}
-		if (hash != this.otherHash || own != this.ownHash) {
-			this.otherHash = hash;
-			this.ownHash = own;
-			this.differsSinceNanos = nowNanos;
-			this.pauseNanos = PAUSE_NANOS_MIN;
-			if (keepsDiffering || nowNanos - this.agreedNanos >= RESTLESS_NANOS) {
-				ask(nowNanos, slot);
-			}
-		}
-		else if (nowNanos - this.differsSinceNanos >= PATIENCE_NANOS
-				&& (!this.hasAsked || nowNanos - this.askedNanos >= this.pauseNanos)) {
-			ask(nowNanos, slot);
-		}
-	}
-
-	private boolean keepsDiffering(long nowNanos, long peer, boolean differs) {
-		if (this.mismatches == 0 || nowNanos - this.doubtedNanos >= RESTLESS_NANOS) {
-			this.doubted = peer;
-			this.mismatches = 0;
-		}
-		if (peer != this.doubted) {
-			return false;
-		}
-		this.doubtedNanos = nowNanos;
-		this.mismatches = differs ? this.mismatches + 1 : 0;
-		return this.mismatches >= MISMATCHES;
-	}
-
-	private void ask(long nowNanos, int slot) {
-		this.mismatches = 0;
-		this.hasAsked = true;
-		this.askedNanos = nowNanos;
-		this.agreedNanos = nowNanos;
-		this.pauseNanos = Math.min(2 * this.pauseNanos, PAUSE_NANOS_MAX);
+		this.lastQuestion = new Question(difference, nowNanos, pauseNanos);
 		write(this.outbox.beginFrame(this.members.id(slot)), QUESTION, this.values.hash());
 		this.outbox.sendFrame(this.members.member(slot).address(), TrafficClass.BULK);
 	}
@@ -252,6 +214,14 @@ public final class ValueSync implements ProbePiggyback {
 	private int send(Address to, PacketEncoder packet) {
 		this.outbox.sendFrame(to, TrafficClass.BULK);
 		return packet.length();
+	}
+
+	/** A peer whose hash has differed, and when to let it compare again. */
+	private record Recheck(long peer, long dueNanos) {
+	}
+
+	/** A question that this node has asked, with the pause that had to precede it. */
+	private record Question(int difference, long askedNanos, long pauseNanos) {
 	}
 
 }

@@ -33,14 +33,17 @@ class GoldenPiggybacksTests {
 		this.harness.run(EngineHarness.SECOND / 4);
 		this.harness.sent.clear();
 		this.peer.tell(this.node, (packet) -> packet.ping(1));
-		this.peer.tellByConnection(this.node, (packet) -> {
-			packet.beginOther(MessageType.VALUE_SYNC).writeByte(1).writeInt(0);
-			packet.endOther();
-		});
+		this.peer.tellByConnection(this.node, ValueSyncTests.sync(ValueSyncTests.QUESTION, 0));
+		this.peer.tell(this.node, ValueSyncTests.sync(ValueSyncTests.HASH, 0));
+		this.harness.run(EngineHarness.SECOND);
+		this.peer.tell(this.node, ValueSyncTests.sync(ValueSyncTests.HASH, 0));
+		this.peer.tell(this.node, ValueSyncTests.sync(ValueSyncTests.RECHECK, 0));
 		List<byte[]> syncs = sent(MessageType.VALUE_SYNC);
 		List<byte[]> values = sent(MessageType.VALUES);
 		new Golden().add("VALUE_SYNC.hash", syncs.get(0))
 			.add("VALUE_SYNC.answer", syncs.get(1))
+			.add("VALUE_SYNC.recheck", syncs.get(2))
+			.add("VALUE_SYNC.question", syncs.get(3))
 			.add("VALUES.set", values.get(0))
 			.add("VALUES.removed", values.get(1))
 			.add("READINGS", sent(MessageType.READINGS).get(0))
