@@ -40,9 +40,6 @@ final class NetworkMonitor {
 	 */
 	private static final long AFTER_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-	/** Tells an operator who has made a repair why the warning is still there. */
-	private static final String LINGERS = " This warning ends 10 minutes after it last happened.";
-
 	private final Warnings warnings;
 
 	private final LongSupplier clockNanos;
@@ -195,7 +192,7 @@ final class NetworkMonitor {
 				: "It had not paused before the last suspicion, so look for packet loss, for partitions, and for"
 						+ " members that cannot reach " + this.advertised.get() + ".";
 		this.warnings.raise(Warning.SUSPECTED,
-				"Other members keep suspecting this node although it is running. " + cause + LINGERS);
+				"Other members keep suspecting this node although it is running. " + cause + endOf(Warning.SUSPECTED));
 	}
 
 	private void onFlapping(List<Member> members) {
@@ -203,8 +200,14 @@ final class NetworkMonitor {
 			this.flapping = members;
 			this.warnings.raise(Warning.FLAPPING, MembershipLog.namesOf(members)
 					+ " repeatedly stopped answering for a while. Look for long pauses in the log of such a member, and"
-					+ " for a firewall, packet loss or partitions in the network." + LINGERS);
+					+ " for a firewall, packet loss or partitions in the network." + endOf(Warning.FLAPPING));
 		}
+	}
+
+	/** Tells an operator who has made a repair why the warning is still there. */
+	private static String endOf(Warning kind) {
+		return " This warning ends " + TimeUnit.NANOSECONDS.toMinutes(kind.lifetimeNanos())
+				+ " minutes after it last happened.";
 	}
 
 	private boolean isAddressAtFault() {

@@ -140,7 +140,7 @@ public enum Warning {
 	}
 
 	/** Returns how long the warning lasts unless it is raised again. */
-	long lifetimeNanos() {
+	public long lifetimeNanos() {
 		return (this.lifetime != null) ? this.lifetime.toNanos() : Long.MAX_VALUE;
 	}
 

@@ -1,5 +1,7 @@
 package io.gossip.internal.protocol.wire;
 
+import java.util.Arrays;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -142,7 +144,8 @@ public enum MessageType {
 	}
 
 	private static @Nullable MessageType[] byCode() {
-		@Nullable MessageType[] types = new MessageType[CANNOT_CONNECT.code + 1];
+		int highest = Arrays.stream(values()).mapToInt(MessageType::code).max().orElseThrow();
+		@Nullable MessageType[] types = new MessageType[highest + 1];
 		for (MessageType type : values()) {
 			types[type.code] = type;
 		}

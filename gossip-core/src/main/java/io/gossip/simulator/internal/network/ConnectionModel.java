@@ -231,8 +231,7 @@ public final class ConnectionModel {
 		for (Connection connection : candidates) {
 			long quietNanos = connection.answered ? ANSWERED_NANOS : QUIET_NANOS;
 			// Each open connection has one queued event that checks whether it is idle.
-			// If
-			// there is no other event, no frame is on its way.
+			// If there is no other event, no frame is on its way.
 			boolean quiet = connection.phase == Connection.Phase.OPEN && connection.eventsPending <= 1
 					&& nowNanos - connection.usedNanos >= quietNanos;
 			if (quiet && (quietest == null || connection.usedNanos < quietest.usedNanos)) {
