@@ -254,6 +254,17 @@ class NetworkIT {
 	}
 
 	@Test
+	void aMemberWhoseOutgoingTcpIsBlockedIsNamedByTheOneThatMissesItsMessages() {
+		List<Lab.Host> hosts = this.lab.hosts(3);
+		List<LabNode> nodes = start(hosts, SEED);
+		assertWorks(nodes);
+		hosts.get(1).filter("output", "ip daddr 10.0.0.13 tcp dport 7946 drop");
+		nodes.get(1).perform("publish blocked");
+		nodes.get(2).await("warnings", "outgoing TCP on 10.0.0.12");
+		assertThat(nodes.get(0).ask("warnings")).isEmpty();
+	}
+
+	@Test
 	void aSeedThatIsDownBehindASidecarIsNotSaidToLackAKey() {
 		Lab.Host host = this.lab.hosts(2).get(1);
 		host.start(java(HangingUpProxy.class));

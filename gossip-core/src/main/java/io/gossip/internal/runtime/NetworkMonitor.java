@@ -129,8 +129,9 @@ final class NetworkMonitor {
 		Address seenAt = finding.seenAt();
 		if (finding.passesUdp()) {
 			return finding.member() + " reaches this node at its advertised address " + own
-					+ " over UDP, but not over TCP, so messages and cache evictions do not arrive here, and joins"
-					+ " through this node fail. Publish or allow that port for both TCP and UDP.";
+					+ " over UDP, but not over TCP, so its messages and cache evictions do not arrive here."
+					+ " Publish or allow that port for both TCP and UDP. If it is open, look for a rule that blocks"
+					+ " outgoing TCP on " + finding.member().host() + ".";
 		}
 		// A sidecar connects from a loopback address, which says nothing about this node.
 		if (!seenAt.host().equals(own.host()) && !seenAt.isLoopback()) {

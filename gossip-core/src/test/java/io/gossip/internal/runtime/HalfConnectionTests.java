@@ -158,16 +158,14 @@ class HalfConnectionTests {
 		this.machines.get(3).refuseConnections(true);
 		// Breaks the connection that is already open.
 		Cut cut = this.hosts.separate(this.machines.get(1), this.machines.get(3));
-		topicOf(1).publish("lost");
-		run(6);
+		topicOf(1).publish(LARGE);
+		run(15);
 		cut.heal();
-		Cut other = this.hosts.separate(this.machines.get(0), this.machines.get(3));
-		topicOf(0).publish("lost");
-		run(6);
-		other.heal();
 		run(30);
 
-		assertThat(warningsOf(this.nodes.get(3))).singleElement().asString().contains("over UDP, but not over TCP");
+		assertThat(warningsOf(this.nodes.get(3))).singleElement()
+			.asString()
+			.contains(this.machines.get(1).address() + " reaches this node", "over UDP, but not over TCP");
 
 		this.machines.get(3).refuseConnections(false);
 		run(15);

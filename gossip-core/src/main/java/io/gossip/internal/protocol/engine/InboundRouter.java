@@ -362,9 +362,7 @@ final class InboundRouter implements MessageHandler {
 
 	@Override
 	public void onCannotConnect(PacketHeader header) {
-		if (!isUnknown(header)) {
-			this.parts.addressCheck.begin(this.packet.nowNanos);
-		}
+		this.parts.addressCheck.onCannotConnect(this.packet.nowNanos, header.sender());
 	}
 
 	@Override

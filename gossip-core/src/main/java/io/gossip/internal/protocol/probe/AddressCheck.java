@@ -53,8 +53,11 @@ public final class AddressCheck {
 
 	private int sequence;
 
-	/** The member through which this node has joined. */
-	private @Nullable Peer seed;
+	/**
+	 * The member to ask first: the last one that could not connect to this node, or else
+	 * the one through which this node has joined.
+	 */
+	private @Nullable Peer preferred;
 
 	/** The member that this node has asked last. */
 	private @Nullable Peer caller;
@@ -87,7 +90,19 @@ public final class AddressCheck {
 	 * work, whereas the one that the member advertises may be as wrong as this node's.
 	 */
 	public void onSeedAnswered(Address address, long member) {
-		this.seed = new Peer(address, member);
+		this.preferred = new Peer(address, member);
+	}
+
+	/**
+	 * Begins a check with a member that cannot connect to this node. Any other member
+	 * might get through, because of another route or a connection that is already open.
+	 */
+	public void onCannotConnect(long nowNanos, long member) {
+		int slot = this.table.slotOf(member);
+		if (slot != MembershipTable.NO_SLOT) {
+			this.preferred = peerAt(slot);
+			begin(nowNanos);
+		}
 	}
 
 	/** Begins a check, unless one is running or this node is not a member. */
@@ -110,7 +125,7 @@ public final class AddressCheck {
 	private void onTimer(long nowNanos) {
 		Peer peer = this.caller;
 		if (peer == null || this.seenAt == null) {
-			peer = (this.seed != null && this.requests % 2 == 0) ? this.seed : randomMember();
+			peer = (this.preferred != null && this.requests % 2 == 0) ? this.preferred : randomMember();
 		}
 		else if (++this.lostCalls == LOST_CALLS) {
 			this.node.report(new Finding.AddressUnreachable(peer.address, this.seenAt, this.isReachedByUdp));
@@ -131,8 +146,11 @@ public final class AddressCheck {
 
 	private @Nullable Peer randomMember() {
 		int slot = this.randomMembers.any();
-		return (slot != MembershipTable.NO_SLOT) ? new Peer(this.table.member(slot).address(), this.table.id(slot))
-				: this.seed;
+		return (slot != MembershipTable.NO_SLOT) ? peerAt(slot) : this.preferred;
+	}
+
+	private Peer peerAt(int slot) {
+		return new Peer(this.table.member(slot).address(), this.table.id(slot));
 	}
 
 	/** Calls the address of a known member that has asked for it on a connection. */
