@@ -214,6 +214,22 @@ class ValueConvergenceTests {
 		assertThat(world.nodes()).allMatch((node) -> node.engine().values().get("flag") == null);
 	}
 
+	/** Nodes without values send no hash, so they hear one only from the stale node. */
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 2, 3, 4, 5 })
+	void aNodeThatMissedTheRemovalOfTheLastValueLearnsOfItAtItsNextProbe(long seed) {
+		SimulatedCluster world = world(30, seed, 0);
+		put(world.node(0), "flag", "on");
+		world.run(FIVE_SECONDS);
+		Cut cut = world.isolate(world.node(7));
+		put(world.node(3), "flag", null);
+		world.run(Duration.ofSeconds(40));
+		cut.heal();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofMinutes(5))).isTrue();
+		world.run(Duration.ofSeconds(2));
+		assertThat(world.nodes()).allMatch((node) -> node.engine().values().get("flag") == null);
+	}
+
 	@Test
 	void aClusterWithoutValuesSendsNoByteForThem() {
 		SimulatedCluster world = world(10, 1, 0);

@@ -104,6 +104,9 @@ public final class Timer {
 		/** Compares the member table with that of a random member. */
 		SYNC(false),
 
+		/** Lets a peer whose cluster values have differed compare them again. */
+		VALUES(false),
+
 		/**
 		 * Ends the test whether a zone is unreachable, and tells other members of
 		 * unreachable zones. If a zone has been unreachable for too long, marks its

@@ -5,6 +5,7 @@ import io.gossip.NodePhase;
 import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.NodeContext;
+import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.send.TokenBucket;
@@ -71,7 +72,10 @@ public final class ValueSync implements ProbePiggyback {
 	/** Limits the bytes that this node sends per second to answer questions. */
 	private final TokenBucket allowance = new TokenBucket(Values.BYTES_MAX, Values.MERGED_BYTES_MAX);
 
-	private @Nullable Recheck recheck;
+	private final Timer recheckTimer;
+
+	/** The peer that gets the next recheck. Valid only while the timer is armed. */
+	private long differingPeer;
 
 	private @Nullable Question lastQuestion;
 
@@ -80,6 +84,7 @@ public final class ValueSync implements ProbePiggyback {
 		this.members = members;
 		this.values = values;
 		this.outbox = outbox;
+		this.recheckTimer = node.timer(Timer.Kind.VALUES, this::sendRecheck);
 		outbox.add(this);
 	}
 
@@ -137,20 +142,16 @@ public final class ValueSync implements ProbePiggyback {
 	}
 
 	private void onHash(long nowNanos, int slot, int hash) {
-		int own = this.values.settledHash(nowNanos);
-		if (this.recheck != null && nowNanos - this.recheck.dueNanos >= 0) {
-			sendRecheck(this.recheck.peer, own);
-			this.recheck = null;
-		}
-		if (this.recheck == null && hash != own) {
-			this.recheck = new Recheck(this.members.id(slot), nowNanos + RECHECK_DELAY_NANOS);
+		if (!this.recheckTimer.isArmed() && hash != this.values.settledHash(nowNanos)) {
+			this.differingPeer = this.members.id(slot);
+			this.recheckTimer.arm(nowNanos + RECHECK_DELAY_NANOS);
 		}
 	}
 
-	private void sendRecheck(long peer, int own) {
-		int slot = this.members.slotOf(peer);
+	private void sendRecheck(long nowNanos) {
+		int slot = this.members.slotOf(this.differingPeer);
 		if (isMember(slot)) {
-			write(this.outbox.begin(peer), RECHECK, own);
+			write(this.outbox.begin(this.differingPeer), RECHECK, this.values.settledHash(nowNanos));
 			this.outbox.send(this.members.member(slot).address(), TrafficClass.PROBE);
 		}
 	}
@@ -214,10 +215,6 @@ public final class ValueSync implements ProbePiggyback {
 	private int send(Address to, PacketEncoder packet) {
 		this.outbox.sendFrame(to, TrafficClass.BULK);
 		return packet.length();
-	}
-
-	/** A peer whose hash has differed, and when to let it compare again. */
-	private record Recheck(long peer, long dueNanos) {
 	}
 
 	/** A question that this node has asked, with the pause that had to precede it. */

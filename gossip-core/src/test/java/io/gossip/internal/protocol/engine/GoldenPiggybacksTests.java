@@ -36,7 +36,6 @@ class GoldenPiggybacksTests {
 		this.peer.tellByConnection(this.node, ValueSyncTests.sync(ValueSyncTests.QUESTION, 0));
 		this.peer.tell(this.node, ValueSyncTests.sync(ValueSyncTests.HASH, 0));
 		this.harness.run(EngineHarness.SECOND);
-		this.peer.tell(this.node, ValueSyncTests.sync(ValueSyncTests.HASH, 0));
 		this.peer.tell(this.node, ValueSyncTests.sync(ValueSyncTests.RECHECK, 0));
 		List<byte[]> syncs = sent(MessageType.VALUE_SYNC);
 		List<byte[]> values = sent(MessageType.VALUES);
