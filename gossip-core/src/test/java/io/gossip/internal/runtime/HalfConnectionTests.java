@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -11,6 +12,7 @@ import io.gossip.Codec;
 import io.gossip.MessagesMissed;
 import io.gossip.NodePhase;
 import io.gossip.Topic;
+import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import io.gossip.simulator.internal.network.Cut;
@@ -44,9 +46,12 @@ class HalfConnectionTests {
 	@AutoClose
 	private final CapturedLog log = new CapturedLog();
 
+	private UnaryOperator<GossipConfig.Builder> settings = UnaryOperator.identity();
+
 	private GossipNode start(int index) {
 		GossipNode node = this.hosts.started(this.machines.get(index),
-				named("n" + index).set(Settings.SERVICE, (index < 3) ? "orders" : "billing")
+				this.settings.apply(named("n" + index))
+					.set(Settings.SERVICE, (index < 3) ? "orders" : "billing")
 					.set(Settings.TOLERATED_PAUSE, Duration.ofMinutes(1)),
 				(index == 0) ? null : through(this.machines.get(0)));
 		this.nodes.add(node);
@@ -152,16 +157,12 @@ class HalfConnectionTests {
 		assertThat(this.nodes).allSatisfy((node) -> assertThat(warningsOf(node)).isEmpty());
 	}
 
-	@Test
-	void aMemberWhosePortIsClosedWhileItRunsLearnsOfItFromTheOthers() {
+	/** In the longer cut, the first notices to the member are lost. */
+	@ParameterizedTest
+	@ValueSource(ints = { 15, 30 })
+	void aMemberWhosePortIsClosedWhileItRunsLearnsOfItFromTheOthers(int cutSeconds) {
 		startAll();
-		this.machines.get(3).refuseConnections(true);
-		// Breaks the connection that is already open.
-		Cut cut = this.hosts.separate(this.machines.get(1), this.machines.get(3));
-		topicOf(1).publish(LARGE);
-		run(15);
-		cut.heal();
-		run(30);
+		closeLastPort(cutSeconds);
 
 		assertThat(warningsOf(this.nodes.get(3))).singleElement()
 			.asString()
@@ -170,6 +171,38 @@ class HalfConnectionTests {
 		this.machines.get(3).refuseConnections(false);
 		run(15);
 		assertThat(this.nodes).allSatisfy((node) -> assertThat(warningsOf(node)).isEmpty());
+	}
+
+	@Test
+	void aMemberLearnsOfItsClosedPortWithCertificatesWhichUseNoUdp() {
+		this.settings = (config) -> config.sslContext(() -> null);
+		startAll();
+		closeLastPort(15);
+
+		assertThat(warningsOf(this.nodes.get(3))).anyMatch((warning) -> warning.contains("advertised address"));
+	}
+
+	@Test
+	void theWarningAboutAClosedPortHasNoGapsWithALongProbeInterval() {
+		this.settings = (config) -> config.set(Settings.PROBE_INTERVAL, Duration.ofSeconds(10));
+		this.machines.get(3).refuseConnections(true);
+		startAll();
+		run(60);
+
+		for (int second = 0; second < 200; second++) {
+			assertThat(warningsOf(this.nodes.get(3))).anyMatch((warning) -> warning.contains("advertised address"));
+			run(1);
+		}
+	}
+
+	/** Closes the port of n3, and breaks the open connection from n1 with a cut. */
+	private void closeLastPort(int cutSeconds) {
+		this.machines.get(3).refuseConnections(true);
+		Cut cut = this.hosts.separate(this.machines.get(1), this.machines.get(3));
+		topicOf(1).publish(LARGE);
+		run(cutSeconds);
+		cut.heal();
+		run(30);
 	}
 
 	@Test

@@ -30,8 +30,14 @@ public final class AddressCheck {
 	/** A check in which nobody confirms a call ends without a result. */
 	private static final int REQUESTS_MAX = 16;
 
-	/** An unreachable address is checked again after this many probe intervals. */
+	/** An unreachable address is checked again after this many intervals. */
 	private static final int RECHECK_INTERVALS = 10;
+
+	/**
+	 * Requests follow the probe interval up to this limit, with which the next check ends
+	 * before the warning of the last one expires.
+	 */
+	private static final long INTERVAL_NANOS_MAX = 3_000_000_000L;
 
 	private static final int CALLS_PER_SECOND = 50;
 
@@ -82,7 +88,7 @@ public final class AddressCheck {
 		this.paths = paths;
 		this.sequence = firstSequence;
 		this.timer = node.timer(Timer.Kind.ADDRESS, this::onTimer);
-		this.intervalNanos = node.config().get(Settings.PROBE_INTERVAL).toNanos();
+		this.intervalNanos = Math.min(node.config().get(Settings.PROBE_INTERVAL).toNanos(), INTERVAL_NANOS_MAX);
 	}
 
 	/**

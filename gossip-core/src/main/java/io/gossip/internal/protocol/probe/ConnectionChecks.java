@@ -19,6 +19,7 @@ import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.UnreachableZones;
 import io.gossip.internal.protocol.send.Outbox;
 import io.gossip.internal.protocol.wire.PacketEncoder;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the members that are alive, although TCP to them does not work. After a
@@ -98,6 +99,9 @@ public final class ConnectionChecks {
 				this.checks.remove(sender);
 			}
 		}
+		else if (check != null) {
+			check.inbound = from;
+		}
 	}
 
 	/** Notes that a member has answered the ping of a helper. */
@@ -124,6 +128,9 @@ public final class ConnectionChecks {
 				this.outbox.beginFrame(check.member.id().value()).echo(this.sequence, false);
 				this.outbox.sendFrame(check.member.address(), TrafficClass.PROBE);
 			}
+			if (check.isFailing) {
+				tell(check);
+			}
 		}
 		// Many connections stall together in a partition, so the large echoes take turns.
 		this.checks.values()
@@ -137,7 +144,6 @@ public final class ConnectionChecks {
 			.map((check) -> check.member)
 			.toList();
 		if (!failing.equals(this.reported)) {
-			failing.stream().filter((member) -> !this.reported.contains(member)).forEach(this::tell);
 			this.reported = failing;
 			this.node.report(new Finding.TcpFails(failing));
 		}
@@ -148,11 +154,18 @@ public final class ConnectionChecks {
 
 	/**
 	 * Lets the member check its address. Its own connections may all work, so it would
-	 * not notice a firewall in front of its port.
+	 * not notice a firewall in front of its port. Where datagrams travel over TCP, as
+	 * with certificates, those connections are also the only way to reach it.
 	 */
-	private void tell(Member member) {
-		this.outbox.begin(member.id().value()).cannotConnect();
-		this.outbox.send(member.address(), TrafficClass.PROBE);
+	private void tell(Check check) {
+		this.outbox.begin(check.member.id().value()).cannotConnect();
+		if (check.inbound != null) {
+			this.outbox.sendFrame(check.inbound, TrafficClass.PROBE);
+			check.inbound = null;
+		}
+		else {
+			this.outbox.send(check.member.address(), TrafficClass.PROBE);
+		}
 	}
 
 	private void sendLargeEcho(Check check) {
@@ -210,6 +223,9 @@ public final class ConnectionChecks {
 		private long sinceNanos;
 
 		private long relayedNanos;
+
+		/** A connection from the member that it has used since it was last told. */
+		private @Nullable Address inbound;
 
 		/** Whether there is enough reason to send echoes. */
 		private boolean isActive;
