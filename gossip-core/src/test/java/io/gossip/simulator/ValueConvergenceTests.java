@@ -11,6 +11,7 @@ import io.gossip.Address;
 import io.gossip.ClusterEvent;
 import io.gossip.ClusterValueChanged;
 import io.gossip.NodePhase;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.counters.TrafficClass;
@@ -230,6 +231,22 @@ class ValueConvergenceTests {
 		assertThat(world.nodes()).allMatch((node) -> node.engine().values().get("flag") == null);
 	}
 
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 2, 3 })
+	void expiredTombstonesDoNotHoldUpTheOneThatAnswersAStaleValue(long seed) {
+		SimulatedCluster world = world(30, seed, 0,
+				GossipConfig.builder().set(AdvancedSettings.RETENTION, Duration.ofMinutes(5)).build());
+		put(world.node(0), "flag", "on");
+		world.run(FIVE_SECONDS);
+		Cut cut = world.isolate(world.node(7));
+		world.node(3).tell((engine, nowNanos) -> engine.putValue(nowNanos, Instant.ofEpochSecond(5), "flag", null));
+		world.run(Duration.ofMinutes(6));
+		cut.heal();
+		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofMinutes(5))).isTrue();
+		world.run(FIVE_SECONDS);
+		assertThat(world.nodes()).allMatch((node) -> node.engine().values().get("flag") == null);
+	}
+
 	@Test
 	void aClusterWithoutValuesSendsNoByteForThem() {
 		SimulatedCluster world = world(10, 1, 0);
@@ -295,7 +312,10 @@ class ValueConvergenceTests {
 	}
 
 	private SimulatedCluster world(int nodes, long seed, double loss) {
-		GossipConfig config = GossipConfig.defaults();
+		return world(nodes, seed, loss, GossipConfig.defaults());
+	}
+
+	private SimulatedCluster world(int nodes, long seed, double loss, GossipConfig config) {
 		SimulatedCluster world = SimulatedCluster.builder()
 			.nodes(nodes)
 			.seed(seed)
@@ -327,6 +347,11 @@ class ValueConvergenceTests {
 		@Override
 		public void sendFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length) {
 			this.effects.sendFrame(to, trafficClass, buffer, offset, length);
+		}
+
+		@Override
+		public void lookUpSeeds() {
+			this.effects.lookUpSeeds();
 		}
 
 		@Override

@@ -273,6 +273,9 @@ public final class Values extends MessagePiggyback {
 	@Override
 	public void take(long now, PacketHeader header, boolean isFrame, WireReader body) {
 		ValueEntry entry = ValueEntry.read(now, body);
+		// An expired tombstone must not make the entry look old. Otherwise the tombstone
+		// that answers a stale value would stop here, and never reach its holder.
+		this.table.expire(now, this.retentionNanos, horizonMax());
 		if (!this.node.lifecycle().isActive() || !this.table.isNews(entry)) {
 			return;
 		}
@@ -284,7 +287,6 @@ public final class Values extends MessagePiggyback {
 			this.node.drop(DropReason.RATE_LIMIT);
 			return;
 		}
-		this.table.expire(now, this.retentionNanos, horizonMax());
 		if (entry.key.equals(ValueTable.HORIZON)) {
 			moveHorizon(now, entry);
 		}
