@@ -148,8 +148,9 @@ final class OwnershipMonitor {
 			add(isWaiting ? Warning.OWNS_NOTHING : Warning.HANDOVER_HANGS, silent.name(),
 					() -> (isWaiting ? describeStandstill(assignment) : "Keys and jobs cannot be handed over")
 							+ ", because " + silent.name()
-							+ " is a member but has not answered this instance for 30 s. Check whether it is paused,"
-							+ " and whether TCP passes in both directions, or stop it.");
+							+ " is a member but has not answered this instance for 30 s. Check whether TCP passes"
+							+ " in both directions, since the fault may be on either side. Stop that member only if"
+							+ " its process hangs.");
 		}
 		assignment.present()
 			.forEach((rival) -> rival.statement()

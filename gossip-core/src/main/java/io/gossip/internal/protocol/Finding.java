@@ -6,6 +6,7 @@ import java.util.Map;
 import io.gossip.Address;
 import io.gossip.Member;
 import io.gossip.internal.counters.DropReason;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Something that the engine or the transport has found out about this node or its
@@ -98,11 +99,13 @@ public sealed interface Finding {
 	 * A member has repeatedly failed to reach this node over TCP at its advertised
 	 * address, although this node reaches the member.
 	 *
+	 * @param name the name of the member, or null if this node does not know it
 	 * @param member the address at which this node reaches the member
 	 * @param seenAt the source address that the member sees in this node's connection
 	 * @param passesUdp whether the member's datagrams have arrived
 	 */
-	record AddressUnreachable(Address member, Address seenAt, boolean passesUdp) implements Finding {
+	record AddressUnreachable(@Nullable String name, Address member, Address seenAt,
+			boolean passesUdp) implements Finding {
 	}
 
 	/**

@@ -127,20 +127,21 @@ final class NetworkMonitor {
 	private String describe(Finding.AddressUnreachable finding) {
 		Address own = this.advertised.get();
 		Address seenAt = finding.seenAt();
+		String member = ((finding.name() != null) ? finding.name() + " at " : "") + finding.member();
 		if (finding.passesUdp()) {
-			return finding.member() + " reaches this node at its advertised address " + own
-					+ " over UDP, but not over TCP, so its messages and cache evictions do not arrive here."
-					+ " Publish or allow that port for both TCP and UDP. If it is open, look for a rule that blocks"
-					+ " outgoing TCP on " + finding.member().host() + ".";
+			return member + " reaches this node at its advertised address " + own
+					+ " over UDP, but not over TCP. Its messages and cache evictions do not arrive, so shared caches"
+					+ " here are stale or cleared repeatedly. Publish or allow that port for both TCP and UDP. If it"
+					+ " cannot connect to other instances either, allow outgoing TCP on " + finding.member().host()
+					+ ".";
 		}
 		// A sidecar connects from a loopback address, which says nothing about this node.
 		if (!seenAt.host().equals(own.host()) && !seenAt.isLoopback()) {
-			return finding.member() + " sees this node at " + seenAt.host()
-					+ " but cannot reach it at its advertised address " + own
-					+ ". Set gossip.transport.advertise-address to an address that the other members can"
+			return member + " sees this node at " + seenAt.host() + " but cannot reach it at its advertised address "
+					+ own + ". Set gossip.transport.advertise-address to an address that the other members can"
 					+ " reach, and gossip.transport.advertise-port if the port is published under another number.";
 		}
-		return finding.member() + " cannot reach this node at its advertised address " + own
+		return member + " cannot reach this node at its advertised address " + own
 				+ ", although this node reaches it. Allow incoming TCP and UDP on that port, or correct"
 				+ " gossip.transport.advertise-address and gossip.transport.advertise-port.";
 	}

@@ -166,7 +166,7 @@ class HalfConnectionTests {
 
 		assertThat(warningsOf(this.nodes.get(3))).singleElement()
 			.asString()
-			.contains(this.machines.get(1).address() + " reaches this node", "over UDP, but not over TCP");
+			.contains("n1 at " + this.machines.get(1).address() + " reaches this node", "over UDP, but not over TCP");
 
 		this.machines.get(3).refuseConnections(false);
 		run(15);

@@ -74,13 +74,13 @@ class NetworkMonitorTests {
 
 	@Test
 	void anUnreachableAddressExplainsTheSuspicions() {
-		this.monitor.onFinding(new Finding.AddressUnreachable(Address.parse("10.0.0.11:7946"),
+		this.monitor.onFinding(new Finding.AddressUnreachable("orders-2", Address.parse("10.0.0.11:7946"),
 				Address.parse("127.0.0.6:40000"), false));
 		refuteThreeTimes();
 		this.monitor.onFinding(new Finding.Flapping(List.of(FLAPPING)));
 		assertThat(this.warnings.texts()).singleElement()
 			.asString()
-			.startsWith("10.0.0.11:7946 cannot reach this node");
+			.startsWith("orders-2 at 10.0.0.11:7946 cannot reach this node");
 	}
 
 }

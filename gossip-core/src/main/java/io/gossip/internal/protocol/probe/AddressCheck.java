@@ -134,7 +134,9 @@ public final class AddressCheck {
 			peer = (this.preferred != null && this.requests % 2 == 0) ? this.preferred : randomMember();
 		}
 		else if (++this.lostCalls == LOST_CALLS) {
-			this.node.report(new Finding.AddressUnreachable(peer.address, this.seenAt, this.isReachedByUdp));
+			int slot = this.table.slotOf(peer.id);
+			String name = (slot != MembershipTable.NO_SLOT) ? this.table.member(slot).name() : null;
+			this.node.report(new Finding.AddressUnreachable(name, peer.address, this.seenAt, this.isReachedByUdp));
 			restart(nowNanos + RECHECK_INTERVALS * this.intervalNanos);
 			return;
 		}
