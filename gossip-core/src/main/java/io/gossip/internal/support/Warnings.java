@@ -51,7 +51,7 @@ public final class Warnings {
 	 * @param text the problem and what to do
 	 */
 	public void raise(Warning kind, String subject, String text) {
-		if (put(kind, subject, text) == null) {
+		if (put(kind, subject, text, false)) {
 			log(text);
 		}
 	}
@@ -65,7 +65,7 @@ public final class Warnings {
 		if (text == null) {
 			clear(kind, subject);
 		}
-		else if (!text.equals(put(kind, subject, text))) {
+		else if (put(kind, subject, text, true)) {
 			log(text);
 		}
 	}
@@ -74,10 +74,14 @@ public final class Warnings {
 		LOGGER.warn("Gossip node '{}': {}", this.nodeName.get(), text);
 	}
 
-	/** Returns the previous text, or null if the warning is new. */
-	private synchronized @Nullable String put(Warning kind, String subject, String text) {
+	/** Stores a warning, and returns whether the caller must log it. */
+	private synchronized boolean put(Warning kind, String subject, String text, boolean logsChanges) {
 		long nowNanos = this.clockNanos.getAsLong();
-		return textOf(kind, this.entries.put(new Key(kind, subject), new Entry(text, nowNanos)));
+		Key key = new Key(kind, subject);
+		Entry old = this.entries.get(key);
+		boolean isNew = old == null || textOf(kind, old) == null || (logsChanges && !text.equals(old.text));
+		this.entries.put(key, new Entry(text, (old == null || isNew) ? text : old.logged, nowNanos));
+		return isNew;
 	}
 
 	public void clear(Warning kind) {
@@ -86,12 +90,12 @@ public final class Warnings {
 
 	/** Ends a warning, if there is one. */
 	public void clear(Warning kind, String subject) {
-		String text;
+		Entry entry;
 		synchronized (this) {
-			text = textOf(kind, this.entries.remove(new Key(kind, subject)));
+			entry = this.entries.remove(new Key(kind, subject));
 		}
-		if (text != null) {
-			LOGGER.info("Gossip node '{}' no longer warns: {}", this.nodeName.get(), text.split("\\. ", 2)[0]);
+		if (entry != null && textOf(kind, entry) != null) {
+			LOGGER.info("Gossip node '{}' no longer warns: {}", this.nodeName.get(), entry.logged.split("\\. ", 2)[0]);
 		}
 	}
 
@@ -137,7 +141,8 @@ public final class Warnings {
 	private record Key(Warning kind, String subject) {
 	}
 
-	private record Entry(String text, long raisedNanos) {
+	/** The end of a warning quotes the text that was logged, so that the lines match. */
+	private record Entry(String text, String logged, long raisedNanos) {
 	}
 
 }
