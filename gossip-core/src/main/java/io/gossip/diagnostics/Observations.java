@@ -20,7 +20,7 @@ public final class Observations {
 	 * @hidden
 	 */
 	@Internal
-	public static final Observations NONE = new Observations(Map.of(), Map.of(), List.of(), Map.of(), null);
+	public static final Observations NONE = new Observations(Map.of(), Map.of(), List.of(), Map.of(), null, List.of());
 
 	private final Map<NodeId, Duration> stateAges;
 
@@ -32,18 +32,21 @@ public final class Observations {
 
 	private final @Nullable UpdateAges updateAges;
 
+	private final List<NodeId> tcpFails;
+
 	/**
 	 * Only the library creates this type.
 	 * @hidden
 	 */
 	@Internal
 	public Observations(Map<NodeId, Duration> stateAges, Map<NodeId, List<NodeId>> accusers, List<HeardView> heard,
-			Map<Zone, Duration> roundTrips, @Nullable UpdateAges updateAges) {
+			Map<Zone, Duration> roundTrips, @Nullable UpdateAges updateAges, List<NodeId> tcpFails) {
 		this.stateAges = stateAges;
 		this.accusers = accusers;
 		this.heard = heard;
 		this.roundTrips = roundTrips;
 		this.updateAges = updateAges;
+		this.tcpFails = tcpFails;
 	}
 
 	/** Returns how long each known member has been in its current state. */
@@ -84,10 +87,20 @@ public final class Observations {
 		return this.updateAges;
 	}
 
+	/**
+	 * Returns the live members to which connections from this node fail or stall, as its
+	 * warning says.
+	 */
+	@JsonProperty
+	public List<NodeId> tcpFails() {
+		return this.tcpFails;
+	}
+
 	@Override
 	public String toString() {
 		return "Observations[stateAges=" + this.stateAges + ", accusers=" + this.accusers + ", heard=" + this.heard
-				+ ", roundTrips=" + this.roundTrips + ", updateAges=" + this.updateAges + "]";
+				+ ", roundTrips=" + this.roundTrips + ", updateAges=" + this.updateAges + ", tcpFails=" + this.tcpFails
+				+ "]";
 	}
 
 	/**

@@ -29,6 +29,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param state the state
  * @param availability whether the member gets calls from this application, and why not
  * @param getsCalls true if the member is available, or is called for lack of better ones
+ * @param tcpFails true if connections from this node to its gossip port fail or stall
  * @param since when the member got this state, or null if this node does not know the
  * time
  * @param accusers the names of the members that suspect this one, the first accuser
@@ -42,9 +43,9 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * null if the client did not ask for a comparison
  */
 record MemberDescriptor(String id, String name, String address, String zone, MemberState state,
-		Availability availability, boolean getsCalls, @Nullable Instant since, @Nullable List<String> accusers,
-		long incarnation, String startId, int contentVersion, Map<String, String> metadata,
-		@Nullable ComparisonDescriptor comparison) implements OperationResponseBody {
+		Availability availability, boolean getsCalls, boolean tcpFails, @Nullable Instant since,
+		@Nullable List<String> accusers, long incarnation, String startId, int contentVersion,
+		Map<String, String> metadata, @Nullable ComparisonDescriptor comparison) implements OperationResponseBody {
 
 	/**
 	 * Describes a member.
@@ -64,7 +65,7 @@ record MemberDescriptor(String id, String name, String address, String zone, Mem
 		List<NodeId> accusers = observations.accusers().get(member.id());
 		return new MemberDescriptor(member.id().toString(), member.name(), member.address().toString(),
 				member.zone().name(), status.state(), call.availability(), call.getsCalls(),
-				(age != null) ? now.minus(age) : null,
+				observations.tcpFails().contains(member.id()), (age != null) ? now.minus(age) : null,
 				(accusers != null) ? accusers.stream().map((id) -> EventDescriptor.name(id, view)).toList() : null,
 				status.incarnation(), HexFormat.of().toHexDigits(member.startId()), member.contentVersion(),
 				member.metadata(), comparison);

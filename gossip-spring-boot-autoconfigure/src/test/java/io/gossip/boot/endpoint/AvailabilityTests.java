@@ -16,6 +16,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.InstanceStatus;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
+import io.gossip.simulator.Partition;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -118,6 +119,35 @@ class AvailabilityTests {
 		this.other.services().putLibraryMetadata(ServiceMetadata.READY, "starting");
 		startOther();
 		assertThat(stateOfOther()).isEqualTo("STARTING");
+	}
+
+	@Test
+	void aMemberToWhichConnectionsFailIsMarkedButStillCalled() {
+		this.applications.world().node(2).start();
+		startOther();
+		Partition cut = this.applications.world().partitionPairs((from, to) -> from.index() + to.index() == 1);
+		this.applications.run(60);
+		assertThat(json().at("/members/1/tcpFails").asBoolean()).isTrue();
+		assertThat(stateOfOther()).isEqualTo("AVAILABLE, called");
+		cut.heal();
+		this.applications.run(15);
+		assertThat(json().at("/members/1/tcpFails").asBoolean()).isFalse();
+	}
+
+	@Test
+	void theEndOfAWarningQuotesItsBeginningAlthoughItNamedOtherMembersMeanwhile(CapturedOutput output) {
+		this.applications.world().node(2).start();
+		startOther();
+		Partition first = this.applications.world().blockUdp((from, to) -> to.index() == 1);
+		this.applications.run(30);
+		Partition second = this.applications.world().blockUdp((from, to) -> to.index() == 2);
+		this.applications.run(30);
+		first.heal();
+		this.applications.run(30);
+		second.heal();
+		this.applications.run(30);
+		String warning = "UDP does not pass between this node and node-1,";
+		assertThat(output).contains("'node-0': " + warning, "'node-0' no longer warns: " + warning);
 	}
 
 	@Test

@@ -25,6 +25,7 @@ class PageModelIT {
 				const { happened } = await import('./gossip/page/side.js');
 				const { times } = await import('./gossip/page/times.js');
 				const { tiles } = await import('./gossip/page/tiles.js');
+				const { card } = await import('./gossip/page/shapes.js');
 				const answer = await (await fetch(location.href, { headers: { Accept: 'application/json' } })).json();
 				const ago = (minutes) => new Date(Date.parse(answer.time) - minutes * 60_000).toISOString();
 				const allAlive = () => answer.members.forEach((member) => Object.assign(member,
@@ -93,6 +94,17 @@ class PageModelIT {
 				Object.assign(answer.members[0], { availability: '%s', getsCalls: false });
 				return read(answer).facts[0].title;
 				""".formatted(availability))).isEqualTo(headline);
+	}
+
+	@Test
+	void aMemberToWhichConnectionsFailIsMarkedOnTheMap() {
+		assertThat(evaluate("""
+				allAlive();
+				answer.members[1].tcpFails = true;
+				const member = read(answer).members.find((each) => each.tcpFails);
+				const shape = card({ member, x: 0, y: 0, w: 240, h: 80 }, '', {});
+				return `${shape.classList[1]}: ${texts(shape).at(-1)}`;
+				""")).isEqualTo("suspect: TCP fails");
 	}
 
 	@Test

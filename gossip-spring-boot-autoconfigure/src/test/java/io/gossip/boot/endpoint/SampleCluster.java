@@ -92,8 +92,9 @@ final class SampleCluster {
 		List<Availability> reasons = List.of(Availability.DRAINING, Availability.EJECTED, Availability.STARTING);
 		for (int i = 0; i < Math.min(reasons.size(), size - 1); i++) {
 			MemberDescriptor old = cluster.members.get(i + 1);
-			cluster.members.set(i + 1, new MemberDescriptor(old.id(), old.name(), old.address(), old.zone(),
-					old.state(), reasons.get(i), false, old.since(), null, 1, old.startId(), 1, old.metadata(), null));
+			cluster.members.set(i + 1,
+					new MemberDescriptor(old.id(), old.name(), old.address(), old.zone(), old.state(), reasons.get(i),
+							false, false, old.since(), null, 1, old.startId(), 1, old.metadata(), null));
 		}
 		cluster.event("Joined", Math.min(3, size - 1), 14_000, null, null);
 		cluster.event("Updated", 1, 3000, null, "draining");
@@ -152,7 +153,7 @@ final class SampleCluster {
 		String address = (this.name.equals("sample")) ? "127.0.0.1:" + (7946 + i)
 				: "10.0." + i / 250 + "." + (1 + i % 250) + ":7946";
 		this.members.add(new MemberDescriptor(NodeId.ofName(this.name, member).toString(), member, address, zone,
-				MemberState.ALIVE, Availability.AVAILABLE, true, NOW.minus(age), null, 1, "00c0ffee", 1,
+				MemberState.ALIVE, Availability.AVAILABLE, true, false, NOW.minus(age), null, 1, "00c0ffee", 1,
 				new TreeMap<>(Map.of(ServiceMetadata.HTTP_PORT, "8080", ServiceMetadata.SERVICE, service, "version",
 						(i % 3 == 0) ? "2.14.0" : "2.14.1")),
 				null));
@@ -190,7 +191,7 @@ final class SampleCluster {
 		MemberDescriptor old = this.members.get(member);
 		this.members.set(member,
 				new MemberDescriptor(old.id(), old.name(), old.address(), old.zone(), state,
-						(state == MemberState.FAILED) ? Availability.FAILED : Availability.SUSPECTED, false,
+						(state == MemberState.FAILED) ? Availability.FAILED : Availability.SUSPECTED, false, false,
 						NOW.minusMillis(agoMillis), accusers, old.incarnation(), old.startId(), old.contentVersion(),
 						old.metadata(), null));
 	}

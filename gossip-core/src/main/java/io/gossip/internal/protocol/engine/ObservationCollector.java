@@ -22,7 +22,7 @@ final class ObservationCollector {
 
 	static Observations of(EngineParts parts, long nowNanos) {
 		return new Observations(stateAges(parts, nowNanos), accusers(parts), parts.divergence.heard(nowNanos),
-				roundTrips(parts), parts.packet.ages().summary());
+				roundTrips(parts), parts.packet.ages().summary(), parts.connections.failing());
 	}
 
 	private static Map<NodeId, Duration> stateAges(EngineParts parts, long nowNanos) {

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import io.gossip.Address;
 import io.gossip.Member;
 import io.gossip.MemberState;
+import io.gossip.NodeId;
 import io.gossip.NodePhase;
 import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.Finding;
@@ -118,6 +119,11 @@ public final class ConnectionChecks {
 			this.checks.remove(sender);
 		}
 		return answered == this.sequence || answered == this.sequence + 1;
+	}
+
+	/** Returns the members that are currently reported. */
+	public List<NodeId> failing() {
+		return this.reported.stream().map(Member::id).toList();
 	}
 
 	private void onTimer(long nowNanos) {

@@ -19,8 +19,11 @@ export const REASONS = {
 };
 
 /** Returns the one state of a member that the page shows: a symbol, a word, and a rank by which the worst come first. */
-export function look({ state, availability }) {
+export function look({ state, availability, tcpFails }) {
 	const reason = state === 'ALIVE' && REASONS[availability];
+	if (state === 'ALIVE' && !reason && tcpFails) {
+		return { symbol: 'suspect', word: 'TCP fails', rank: 2 };
+	}
 	return reason ? { symbol: reason[0], word: reason[1], rank: 2 + Object.keys(REASONS).indexOf(availability) }
 		: { symbol: state.toLowerCase(), word: STATES[state], rank: { SUSPECT: 0, FAILED: 1, LEFT: 98 }[state] ?? 99 };
 }
