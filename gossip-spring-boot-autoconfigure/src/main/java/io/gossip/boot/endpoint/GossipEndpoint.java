@@ -120,7 +120,7 @@ class GossipEndpoint {
 		int startId = (this.node.phase() != NodePhase.STOPPED) ? this.node.cluster().localMember().startId() : 0;
 		int accusers = observations.accusers().values().stream().mapToInt(List::size).sum();
 		return HexFormat.of().toHexDigits(startId) + "-" + view.version() + "-" + eventCount + "-" + accusers + "-"
-				+ HexFormat.of().toHexDigits(calls.hashCode());
+				+ HexFormat.of().toHexDigits(List.of(calls, observations.tcpFails()).hashCode());
 	}
 
 	/** Returns none if the node's thread is stuck, so that the rest can be shown. */

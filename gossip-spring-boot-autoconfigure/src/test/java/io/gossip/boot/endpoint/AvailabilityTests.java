@@ -129,8 +129,10 @@ class AvailabilityTests {
 		this.applications.run(60);
 		assertThat(json().at("/members/1/tcpFails").asBoolean()).isTrue();
 		assertThat(stateOfOther()).isEqualTo("AVAILABLE, called");
+		JsonNode version = json().required("version");
 		cut.heal();
 		this.applications.run(15);
+		assertThat(json().get("version")).as("an open page must fetch the members again").isNotEqualTo(version);
 		assertThat(json().at("/members/1/tcpFails").asBoolean()).isFalse();
 	}
 
