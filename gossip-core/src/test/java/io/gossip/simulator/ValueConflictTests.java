@@ -156,4 +156,21 @@ class ValueConflictTests {
 		assertThat(changes).isEmpty();
 	}
 
+	@Test
+	void twoNodesThatWereAwayWithDifferentVersionsBringNoRemovedValueBack() {
+		values(0).put("removed", "1");
+		run(5);
+		Cut first = this.world.isolate(this.world.node(2));
+		values(0).put("removed", "2");
+		run(5);
+		Cut second = this.world.isolate(this.world.node(1));
+		values(0).remove("removed");
+		run(2 * RETENTION.toSeconds());
+		first.heal();
+		run(30);
+		second.heal();
+		run(120);
+		assertThatAllHave(Map.of());
+	}
+
 }

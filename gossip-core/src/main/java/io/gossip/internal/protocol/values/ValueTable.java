@@ -74,9 +74,14 @@ final class ValueTable {
 		return this.revision;
 	}
 
-	/** Returns whether the table lacks an entry because it has forgotten its removal. */
+	/**
+	 * Returns whether the table may lack a value because it has forgotten its removal. An
+	 * older tombstone does not rule that out, since it may have answered an even older
+	 * stale value.
+	 */
 	boolean mayHaveForgottenRemovalOf(ValueEntry entry) {
-		return find(entry.key) == null && this.horizon != null && entry.timestamp < this.horizon.timestamp;
+		ValueEntry old = find(entry.key);
+		return (old == null || old.isRemoved()) && this.horizon != null && entry.timestamp < this.horizon.timestamp;
 	}
 
 	/**
