@@ -115,6 +115,21 @@ class TopicDeliveryTests {
 	}
 
 	@Test
+	void aPublisherThatRestartsRightAfterLeavingIsNotReportedAsGone() {
+		start(3, 0);
+		topic(1).publish("before");
+		this.world.node(1).gossipNode().leaveAsync();
+		run(0.1);
+		this.world.node(1).crash();
+		this.world.node(1).start();
+		run(0.1);
+		topic(1).publish("after");
+		run(5);
+		assertThat(this.heard).containsExactly("before", "after");
+		assertThat(this.missed).isEmpty();
+	}
+
+	@Test
 	void theMessagesOfALongPartitionArriveInOrderWhenItHeals() {
 		start(3, 0);
 		Cut cut = this.world.isolate(this.world.node(0));

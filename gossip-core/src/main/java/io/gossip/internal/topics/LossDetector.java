@@ -6,8 +6,8 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
@@ -58,7 +58,7 @@ final class LossDetector {
 	/**
 	 * The instances whose last summary has arrived, the oldest first.
 	 */
-	private final Map<NodeId, Integer> finished = new LinkedHashMap<>();
+	private final Set<Source> finished = new LinkedHashSet<>();
 
 	/** The failed members, the oldest first. */
 	private final Map<NodeId, Failure> failed = new LinkedHashMap<>();
@@ -75,16 +75,15 @@ final class LossDetector {
 
 	/** Records that this node has all messages that a member will ever publish. */
 	void onFinished(Member member) {
-		this.finished.remove(member.id());
-		this.finished.put(member.id(), member.startId());
+		this.finished.add(Source.of(member));
 		if (this.finished.size() > REMEMBERED_MAX) {
-			this.finished.remove(this.finished.keySet().iterator().next());
+			this.finished.remove(this.finished.iterator().next());
 		}
 	}
 
 	/** Records that a member still publishes, whatever an earlier summary has claimed. */
 	void onUnfinished(Member member) {
-		this.finished.remove(member.id());
+		this.finished.remove(Source.of(member));
 	}
 
 	void onEvent(MemberEvent event) {
@@ -109,7 +108,7 @@ final class LossDetector {
 	}
 
 	private boolean isFinished(Member member) {
-		return Objects.equals(this.finished.get(member.id()), member.startId());
+		return this.finished.contains(Source.of(member));
 	}
 
 	private boolean reportUnlessFinished(Member member) {

@@ -85,7 +85,7 @@ final class TopicChannel extends ListenerQueue<Object> {
 	 * @param sentNanos a recent time by the member's clock
 	 */
 	Inbox inboxOf(Member publisher, long sentNanos) {
-		Inbox inbox = this.inboxes.computeIfAbsent(new Source(publisher.id(), publisher.startId()),
+		Inbox inbox = this.inboxes.computeIfAbsent(Source.of(publisher),
 				(absent) -> new Inbox(this, this.scheduler, this.messenger, publisher));
 		inbox.open(sentNanos - (this.scheduler.nanoTime() - this.sinceNanos));
 		return inbox;
@@ -104,8 +104,9 @@ final class TopicChannel extends ListenerQueue<Object> {
 	 * its position is kept for as long as its history could repeat a message.
 	 */
 	void forget(Member publisher) {
-		this.lastDirect.remove(publisher.id());
-		Source source = new Source(publisher.id(), publisher.startId());
+		this.lastDirect.computeIfPresent(publisher.id(),
+				(id, last) -> (last.startId != publisher.startId()) ? last : null);
+		Source source = Source.of(publisher);
 		Inbox inbox = this.inboxes.get(source);
 		if (inbox != null) {
 			inbox.close();
@@ -189,9 +190,6 @@ final class TopicChannel extends ListenerQueue<Object> {
 	}
 
 	private record Direct(int startId, long number, long arrivedNanos) {
-	}
-
-	private record Source(NodeId member, int startId) {
 	}
 
 }
