@@ -33,6 +33,12 @@ final class NothingStaysStale implements Guarantee {
 	 */
 	private static final Duration BOUND = Duration.ofSeconds(9);
 
+	/**
+	 * The 30 seconds of {@code cache-invalidation.md}, less the second by which start
+	 * times are rounded.
+	 */
+	private static final Duration HIDDEN_AGE = Duration.ofSeconds(29);
+
 	private static final Duration EVER = Duration.ofDays(1);
 
 	private final Experiment experiment;
@@ -61,7 +67,8 @@ final class NothingStaysStale implements Guarantee {
 				(event) -> this.met.add(List.of(instance, instance.process(), event.member().startId())));
 		instance.cluster.subscribe(NodeEvent.PhaseChanged.class, (change) -> {
 			if (change.phase() == NodePhase.JOINED
-					&& instance.uptime().compareTo(this.experiment.plan.config().get(Settings.JOIN_TIMEOUT)) >= 0) {
+					&& Stream.of(HIDDEN_AGE, this.experiment.plan.config().get(Settings.JOIN_TIMEOUT))
+						.anyMatch((limit) -> instance.uptime().compareTo(limit) >= 0)) {
 				this.wasAnySeedless = true;
 			}
 		});
