@@ -4,6 +4,7 @@ import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -11,9 +12,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
+import io.gossip.ClusterEvent;
 import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.MessagesMissed;
+import io.gossip.NodeEvent;
 import io.gossip.NodeId;
 import io.gossip.ServiceMetadata;
 import io.gossip.internal.support.Scheduler;
@@ -63,6 +66,9 @@ final class LossDetector {
 	/** The failed members, the oldest first. */
 	private final Map<NodeId, Failure> failed = new LinkedHashMap<>();
 
+	/** Since when each suspected member (by id) and unreachable zone has been silent. */
+	private final Map<Object, Long> silentNanos = new HashMap<>();
+
 	private boolean hasStartedAlone;
 
 	LossDetector(Scheduler scheduler, Collection<TopicChannel> channels, boolean isAlone) {
@@ -86,7 +92,33 @@ final class LossDetector {
 		this.finished.remove(Source.of(member));
 	}
 
-	void onEvent(MemberEvent event) {
+	void onEvent(ClusterEvent event) {
+		if (event instanceof MemberEvent.Suspected suspected) {
+			this.silentNanos.putIfAbsent(suspected.member().id(), this.scheduler.nanoTime());
+		}
+		else if (event instanceof NodeEvent.ZoneUnreachable unreachable) {
+			this.silentNanos.putIfAbsent(unreachable.zone(), this.scheduler.nanoTime());
+		}
+		else if (event instanceof MemberEvent.Recovered recovered) {
+			onAnswersAgain(recovered.member().id());
+		}
+		else if (event instanceof NodeEvent.ZoneReachable reachable) {
+			onAnswersAgain(reachable.zone());
+		}
+		else if (event instanceof MemberEvent change) {
+			onChange(change);
+		}
+	}
+
+	/** A partition can heal when only some of the members behind it have failed. */
+	private void onAnswersAgain(Object memberOrZone) {
+		Long sinceNanos = this.silentNanos.remove(memberOrZone);
+		if (sinceNanos != null) {
+			onHealed(sinceNanos - INCIDENT_NANOS, false);
+		}
+	}
+
+	private void onChange(MemberEvent event) {
 		Member member = event.member();
 		if (event instanceof MemberEvent.Left) {
 			this.scheduler.schedule(LEAVE_GRACE_NANOS, () -> onEnded(member));
@@ -103,6 +135,7 @@ final class LossDetector {
 	}
 
 	private void onEnded(Member member) {
+		this.silentNanos.remove(member.id());
 		reportUnlessFinished(member);
 		forget(member);
 	}
@@ -120,6 +153,7 @@ final class LossDetector {
 	}
 
 	private void onFailed(Member member, boolean hasEnded) {
+		this.silentNanos.remove(member.id());
 		if (!reportUnlessFinished(member)) {
 			forget(member);
 			return;

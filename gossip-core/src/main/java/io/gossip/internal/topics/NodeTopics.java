@@ -296,6 +296,9 @@ public final class NodeTopics {
 				this.sender.fail(change.member(), "the receiver is not a member any more");
 			}
 		}
+		else if (current != null) {
+			current.lossDetector.onEvent(event);
+		}
 	}
 
 	/** Handles a pause of this process. */

@@ -4,10 +4,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.gossip.ClusterEvent;
 import io.gossip.Member;
 import io.gossip.MemberEvent;
 import io.gossip.MessagesMissed;
 import io.gossip.MessagesMissed.Cause;
+import io.gossip.NodeEvent;
+import io.gossip.Zone;
 import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warnings;
@@ -26,15 +29,19 @@ class LossDetectorTests {
 
 	/** Lets two members fail and one return, and returns the reports about the other. */
 	private List<Cause> reportsAboutTheLostMember(boolean hasLostEnded, boolean hasReturningEnded) {
+		return reportsAboutTheLostMember(10, failed(LOST, hasLostEnded), failed(RETURNING, hasReturningEnded),
+				new MemberEvent.Joined(RETURNING, 2));
+	}
+
+	private List<Cause> reportsAboutTheLostMember(int secondsApart, ClusterEvent... events) {
 		Scheduler scheduler = this.time.newScheduler();
 		TopicChannel channel = new TopicChannel("prices", scheduler,
 				new Callbacks(scheduler, new Warnings(() -> 0, () -> "node")), null, 16, LOST::equals);
 		List<Cause> causes = new ArrayList<>();
 		channel.subscribe((event) -> causes.add(((MessagesMissed) event).cause()));
 		LossDetector detector = new LossDetector(scheduler, List.of(channel), false);
-		for (MemberEvent event : List.of(failed(LOST, hasLostEnded), failed(RETURNING, hasReturningEnded),
-				new MemberEvent.Joined(RETURNING, 2))) {
-			this.time.run(Duration.ofSeconds(10));
+		for (ClusterEvent event : events) {
+			this.time.run(Duration.ofSeconds(secondsApart));
 			detector.onEvent(event);
 		}
 		this.time.run(Duration.ofSeconds(10));
@@ -48,6 +55,28 @@ class LossDetectorTests {
 	@Test
 	void aSilentMemberThatDoesNotReturnWithTheOthersIsReportedAgain() {
 		assertThat(reportsAboutTheLostMember(false, false)).containsExactly(Cause.GONE, Cause.PARTITION);
+	}
+
+	@Test
+	void aSilentMemberIsReportedAgainWhenOneReturnsThatWasOnlySuspected() {
+		assertThat(reportsAboutTheLostMember(100, new MemberEvent.Suspected(RETURNING, 1, LOST.id()),
+				failed(LOST, false), new MemberEvent.Recovered(RETURNING, 2)))
+			.containsExactly(Cause.GONE, Cause.PARTITION);
+	}
+
+	@Test
+	void aSilentMemberIsReportedAgainWhenAZoneReturnsWithoutIt() {
+		Zone zone = new Zone("east");
+		assertThat(reportsAboutTheLostMember(50, failed(LOST, false), new NodeEvent.ZoneUnreachable(zone),
+				new NodeEvent.ZoneReachable(zone)))
+			.containsExactly(Cause.GONE, Cause.PARTITION);
+	}
+
+	@Test
+	void aSuspicionLongAfterAFailureIsAnotherIncident() {
+		assertThat(reportsAboutTheLostMember(100, failed(LOST, false),
+				new MemberEvent.Suspected(RETURNING, 1, LOST.id()), new MemberEvent.Recovered(RETURNING, 2)))
+			.containsExactly(Cause.GONE);
 	}
 
 	@Test
