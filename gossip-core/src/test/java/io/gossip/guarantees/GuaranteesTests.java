@@ -43,6 +43,13 @@ class GuaranteesTests {
 		new Experiment(Plan.draw(seed).withDeploymentsAndCrashes(), false).run();
 	}
 
+	/** These seeds have found faults that depend on rare timing. */
+	@Test
+	void theGuaranteesHoldWithTheSeedsThatOnceFailed() {
+		theGuaranteesHoldThroughDeploymentsAndFaults(312);
+		startsGracefulStopsAndDeploymentsCauseNoWarning(730);
+	}
+
 	@Tag("scale")
 	@ParameterizedTest
 	@MethodSource("moreSeeds")

@@ -130,6 +130,20 @@ class TopicDeliveryTests {
 	}
 
 	@Test
+	void aMemberThatJoinsWhileAnotherIsAboutToLeaveMissesNothing() {
+		start(3, 0);
+		// The leave waits for the confirmation of the paused member.
+		this.world.node(2).pause(Duration.ofMillis(800));
+		this.world.node(1).gossipNode().leaveAsync();
+		run(0.1);
+		this.world.addNode();
+		topic(3).onMissed(this.missed::add);
+		this.world.node(3).start();
+		run(5);
+		assertThat(this.missed).extracting(MessagesMissed::cause).containsExactly(MessagesMissed.Cause.JOINED);
+	}
+
+	@Test
 	void theMessagesOfALongPartitionArriveInOrderWhenItHeals() {
 		start(3, 0);
 		Cut cut = this.world.isolate(this.world.node(0));

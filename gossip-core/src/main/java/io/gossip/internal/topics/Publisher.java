@@ -113,9 +113,10 @@ final class Publisher {
 		return (audience.size() <= DIRECT_MAX) ? audience : null;
 	}
 
-	private void expectFrom(Member member, long confirmedVersion) {
+	private Receiver expectFrom(Member member, long confirmedVersion) {
 		Receiver receiver = this.unconfirmed.computeIfAbsent(member.id(), (id) -> new Receiver());
 		receiver.confirmedVersion = Math.min(receiver.confirmedVersion, confirmedVersion);
+		return receiver;
 	}
 
 	private byte[] envelope(Envelope.Kind kind, long number, byte[] payload) {
@@ -128,6 +129,10 @@ final class Publisher {
 		if (event instanceof MemberEvent.Failed || event instanceof MemberEvent.Left) {
 			this.unconfirmed.remove(member.id());
 			finishIfConfirmed();
+		}
+		else if (event instanceof MemberEvent.Joined && this.isLeaving) {
+			// Without the last summary, the newcomer would report the leave as a loss.
+			sendSummary(member, expectFrom(member, 0));
 		}
 		else if ((event instanceof MemberEvent.Joined || event instanceof MemberEvent.Updated)
 				&& this.feeds.values().stream().anyMatch((feed) -> !feed.isGossiped && feed.channel.concerns(member))) {
@@ -168,6 +173,12 @@ final class Publisher {
 		for (History.Entry entry : entries) {
 			unused = this.messenger.send(sender, fetch.topic(),
 					envelope(Envelope.Kind.PUBLISHED, entry.number(), entry.payload()));
+		}
+		Receiver receiver = this.unconfirmed.get(sender.id());
+		if (this.isLeaving && receiver != null) {
+			// The last summary counts only once nothing is missing, and this node may be
+			// gone before it would repeat it.
+			sendSummary(sender, receiver);
 		}
 	}
 
@@ -255,21 +266,22 @@ final class Publisher {
 	private void sendSummaries() {
 		ClusterView view = this.messenger.view();
 		this.unconfirmed.forEach((id, receiver) -> view.find(id).ifPresent((status) -> {
-			Member member = status.member();
-			Map<String, Long> numbers = new TreeMap<>();
-			this.feeds.forEach((name, feed) -> {
-				if (feed.version > receiver.confirmedVersion && feed.channel.concerns(member)) {
-					numbers.put(name, feed.history.next());
-				}
-			});
 			receiver.unanswered = (status.state() == MemberState.ALIVE) ? receiver.unanswered + 1 : 0;
-			var unused = this.messenger
-				.send(member, null,
-						new Control.Summary(this.startId, this.version, this.scheduler.nanoTime(), this.isLeaving,
-								numbers)
-							.encode())
-				.exceptionally((failure) -> giveUpIfLeaving(id));
+			sendSummary(status.member(), receiver);
 		}));
+	}
+
+	private void sendSummary(Member member, Receiver receiver) {
+		Map<String, Long> numbers = new TreeMap<>();
+		this.feeds.forEach((name, feed) -> {
+			if (feed.version > receiver.confirmedVersion && feed.channel.concerns(member)) {
+				numbers.put(name, feed.history.next());
+			}
+		});
+		Control summary = new Control.Summary(this.startId, this.version, this.scheduler.nanoTime(), this.isLeaving,
+				numbers);
+		var unused = this.messenger.send(member, null, summary.encode())
+			.exceptionally((failure) -> giveUpIfLeaving(member.id()));
 	}
 
 	/**
