@@ -78,8 +78,9 @@ public final class MessagesMissed {
 
 		/**
 		 * A network partition has healed, and either a member did not return from it or
-		 * this node did not know the other side. Also reported after this node has
-		 * stalled for 20 seconds or more.
+		 * this node did not know the other side. Also reported when a member that had
+		 * gone silent is restarted, and after this node has stalled for 20 seconds or
+		 * more.
 		 */
 		PARTITION,
 

@@ -144,6 +144,21 @@ class TopicDeliveryTests {
 	}
 
 	@Test
+	void whatAnIsolatedMemberPublishedBeforeItsRestartIsReportedAsMissed() {
+		start(3, 0);
+		Cut cut = this.world.isolate(this.world.node(1));
+		run(30);
+		this.missed.clear();
+		topic(1).publish("unheard");
+		this.world.node(1).crash();
+		run(5);
+		cut.heal();
+		this.world.node(1).start();
+		run(10);
+		assertThat(this.missed).extracting(MessagesMissed::cause).containsExactly(MessagesMissed.Cause.PARTITION);
+	}
+
+	@Test
 	void theMessagesOfALongPartitionArriveInOrderWhenItHeals() {
 		start(3, 0);
 		Cut cut = this.world.isolate(this.world.node(0));

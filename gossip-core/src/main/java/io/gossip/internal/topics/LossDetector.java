@@ -28,8 +28,8 @@ import io.gossip.internal.support.Scheduler;
  * <p>
  * One that has left has not, if this node had all of them when its last summary arrived.
  * One that has failed may have. Unless its process is known to have ended, it may even go
- * on publishing behind a partition. If others return from that partition without it, it
- * is therefore reported a second time.
+ * on publishing behind a partition. If others return from that partition without it, or a
+ * new process takes its place, it is therefore reported a second time.
  */
 final class LossDetector {
 
@@ -179,8 +179,14 @@ final class LossDetector {
 		if (earlier != null && earlier.member.startId() == member.startId()) {
 			this.failed.remove(member.id());
 			onHealed(earlier.failedNanos - INCIDENT_NANOS, earlier.hasEnded);
+			return;
 		}
-		else if (hasStartedBefore(member, this.scheduler.now().minus(HIDDEN_AGE))) {
+		if (earlier != null && !earlier.hasEnded) {
+			this.failed.remove(member.id());
+			report(MessagesMissed.Cause.PARTITION, earlier.member);
+			forget(earlier.member);
+		}
+		if (hasStartedBefore(member, this.scheduler.now().minus(HIDDEN_AGE))) {
 			onHealed(this.joinedNanos, false);
 			onHiddenMember(member);
 		}
