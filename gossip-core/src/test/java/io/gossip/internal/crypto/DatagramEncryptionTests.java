@@ -1,6 +1,7 @@
 package io.gossip.internal.crypto;
 
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -212,10 +213,23 @@ class DatagramEncryptionTests {
 		assertThat(decrypt(decryptor, genuine)).isEqualTo(DecryptResult.DECRYPTED);
 	}
 
-	/** Returns the size of all objects that are in use. */
+	/**
+	 * Returns the size of all objects that are in use. The current usage would include
+	 * the allocation buffers that threads have taken since the collection, and the serial
+	 * collector leaves some garbage in place in three of four collections.
+	 */
 	private static long heapBytes() {
-		System.gc();
-		return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+		long bytes = Long.MAX_VALUE;
+		for (int i = 0; i < 4; i++) {
+			System.gc();
+			bytes = Math.min(bytes,
+					ManagementFactory.getMemoryPoolMXBeans()
+						.stream()
+						.filter((pool) -> pool.getType() == MemoryType.HEAP)
+						.mapToLong((pool) -> pool.getCollectionUsage().getUsed())
+						.sum());
+		}
+		return bytes;
 	}
 
 }
