@@ -42,6 +42,12 @@ final class LossDetector {
 	/** One partition makes members fail within this time of each other. */
 	private static final long INCIDENT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
+	/**
+	 * The members behind a partition are all suspected within this time of the first
+	 * failure. Suspicions are common, so a longer time would cause needless reports.
+	 */
+	private static final long SUSPICION_LAG_NANOS = TimeUnit.SECONDS.toNanos(10);
+
 	/** An unknown member that is older than this has been out of sight. */
 	private static final Duration HIDDEN_AGE = Duration.ofSeconds(30);
 
@@ -100,10 +106,10 @@ final class LossDetector {
 			this.silentNanos.putIfAbsent(unreachable.zone(), this.scheduler.nanoTime());
 		}
 		else if (event instanceof MemberEvent.Recovered recovered) {
-			onAnswersAgain(recovered.member().id());
+			onAnswersAgain(recovered.member().id(), SUSPICION_LAG_NANOS);
 		}
 		else if (event instanceof NodeEvent.ZoneReachable reachable) {
-			onAnswersAgain(reachable.zone());
+			onAnswersAgain(reachable.zone(), INCIDENT_NANOS);
 		}
 		else if (event instanceof MemberEvent change) {
 			onChange(change);
@@ -111,10 +117,10 @@ final class LossDetector {
 	}
 
 	/** A partition can heal when only some of the members behind it have failed. */
-	private void onAnswersAgain(Object memberOrZone) {
+	private void onAnswersAgain(Object memberOrZone, long lagNanos) {
 		Long sinceNanos = this.silentNanos.remove(memberOrZone);
 		if (sinceNanos != null) {
-			onHealed(sinceNanos - INCIDENT_NANOS, false);
+			onHealed(sinceNanos - lagNanos, false);
 		}
 	}
 

@@ -73,8 +73,8 @@ class LossDetectorTests {
 	}
 
 	@Test
-	void aSuspicionLongAfterAFailureIsAnotherIncident() {
-		assertThat(reportsAboutTheLostMember(100, failed(LOST, false),
+	void aSuspicionWellAfterAFailureIsAnotherIncident() {
+		assertThat(reportsAboutTheLostMember(15, failed(LOST, false),
 				new MemberEvent.Suspected(RETURNING, 1, LOST.id()), new MemberEvent.Recovered(RETURNING, 2)))
 			.containsExactly(Cause.GONE);
 	}
