@@ -47,6 +47,7 @@ class GuaranteesTests {
 	@Test
 	void theGuaranteesHoldWithTheSeedsThatOnceFailed() {
 		theGuaranteesHoldThroughDeploymentsAndFaults(312);
+		theGuaranteesHoldThroughDeploymentsAndFaults(1948);
 		startsGracefulStopsAndDeploymentsCauseNoWarning(730);
 	}
 

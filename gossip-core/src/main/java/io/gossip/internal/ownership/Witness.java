@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import io.gossip.ClusterView;
 import io.gossip.Member;
+import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.internal.support.Scheduler;
 
@@ -100,8 +101,12 @@ final class Witness {
 			.filter((member) -> KeyOwner.serviceOf(member).equals(service))
 			.filter((member) -> !view.unreachableZones().contains(member.zone()))
 			.toList();
-		return instances.stream().anyMatch((member) -> Role.of(member).takesPart()) ? List.of()
-				: Stream.concat(instances.stream(), of(view, service).stream()).toList();
+		// A suspected instance may be gone, and this node may leave before that is
+		// certain.
+		boolean isLookedAfter = instances.stream()
+			.flatMap((member) -> view.find(member.id()).stream())
+			.anyMatch((status) -> status.state() == MemberState.ALIVE && Role.of(status.member()).takesPart());
+		return isLookedAfter ? List.of() : Stream.concat(instances.stream(), of(view, service).stream()).toList();
 	}
 
 	private void retrySoon() {
