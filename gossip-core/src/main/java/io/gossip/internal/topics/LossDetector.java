@@ -39,14 +39,15 @@ final class LossDetector {
 	/** The members of one side of a partition return within this time of each other. */
 	private static final long RETURN_GRACE_NANOS = TimeUnit.SECONDS.toNanos(3);
 
-	/** One partition makes members fail within this time of each other. */
-	private static final long INCIDENT_NANOS = TimeUnit.MINUTES.toNanos(1);
+	/** One partition makes members fail within this many probe intervals. */
+	private static final int INCIDENT_INTERVALS = 60;
 
 	/**
-	 * The members behind a partition are all suspected within this time of the first
-	 * failure. Suspicions are common, so a longer time would cause needless reports.
+	 * The members behind a partition are normally suspected within this many probe
+	 * intervals of the first failure. Suspicions are common, so a longer time would cause
+	 * needless reports.
 	 */
-	private static final long SUSPICION_LAG_NANOS = TimeUnit.SECONDS.toNanos(10);
+	private static final int SUSPICION_LAG_INTERVALS = 10;
 
 	/** An unknown member that is older than this has been out of sight. */
 	private static final Duration HIDDEN_AGE = Duration.ofSeconds(30);
@@ -56,6 +57,9 @@ final class LossDetector {
 	private final Scheduler scheduler;
 
 	private final Collection<TopicChannel> channels;
+
+	/** The probe interval, but at least a second, since others may probe less often. */
+	private final long intervalNanos;
 
 	private final long joinedNanos;
 
@@ -77,10 +81,11 @@ final class LossDetector {
 
 	private boolean hasStartedAlone;
 
-	LossDetector(Scheduler scheduler, Collection<TopicChannel> channels, boolean isAlone) {
+	LossDetector(Scheduler scheduler, Collection<TopicChannel> channels, Duration probeInterval, boolean isAlone) {
 		this.hasStartedAlone = isAlone;
 		this.scheduler = scheduler;
 		this.channels = channels;
+		this.intervalNanos = Math.max(probeInterval.toNanos(), TimeUnit.SECONDS.toNanos(1));
 		this.joinedNanos = scheduler.nanoTime();
 		this.joined = scheduler.now();
 	}
@@ -106,10 +111,10 @@ final class LossDetector {
 			this.silentNanos.putIfAbsent(unreachable.zone(), this.scheduler.nanoTime());
 		}
 		else if (event instanceof MemberEvent.Recovered recovered) {
-			onAnswersAgain(recovered.member().id(), SUSPICION_LAG_NANOS);
+			onAnswersAgain(recovered.member().id(), SUSPICION_LAG_INTERVALS * this.intervalNanos);
 		}
 		else if (event instanceof NodeEvent.ZoneReachable reachable) {
-			onAnswersAgain(reachable.zone(), INCIDENT_NANOS);
+			onAnswersAgain(reachable.zone(), INCIDENT_INTERVALS * this.intervalNanos);
 		}
 		else if (event instanceof MemberEvent change) {
 			onChange(change);
@@ -184,7 +189,7 @@ final class LossDetector {
 		Failure earlier = this.failed.get(member.id());
 		if (earlier != null && earlier.member.startId() == member.startId()) {
 			this.failed.remove(member.id());
-			onHealed(earlier.failedNanos - INCIDENT_NANOS, earlier.hasEnded);
+			onHealed(earlier.failedNanos - INCIDENT_INTERVALS * this.intervalNanos, earlier.hasEnded);
 			return;
 		}
 		if (earlier != null && !earlier.hasEnded) {

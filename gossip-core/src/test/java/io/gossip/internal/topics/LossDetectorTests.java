@@ -27,6 +27,8 @@ class LossDetectorTests {
 
 	private final VirtualTime time = new VirtualTime();
 
+	private Duration probeInterval = Duration.ofSeconds(1);
+
 	/** Lets two members fail and one return, and returns the reports about the other. */
 	private List<Cause> reportsAboutTheLostMember(boolean hasLostEnded, boolean hasReturningEnded) {
 		return reportsAboutTheLostMember(10, failed(LOST, hasLostEnded), failed(RETURNING, hasReturningEnded),
@@ -39,7 +41,7 @@ class LossDetectorTests {
 				new Callbacks(scheduler, new Warnings(() -> 0, () -> "node")), null, 16, LOST::equals);
 		List<Cause> causes = new ArrayList<>();
 		channel.subscribe((event) -> causes.add(((MessagesMissed) event).cause()));
-		LossDetector detector = new LossDetector(scheduler, List.of(channel), false);
+		LossDetector detector = new LossDetector(scheduler, List.of(channel), this.probeInterval, false);
 		for (ClusterEvent event : events) {
 			this.time.run(Duration.ofSeconds(secondsApart));
 			detector.onEvent(event);
@@ -77,6 +79,22 @@ class LossDetectorTests {
 		assertThat(reportsAboutTheLostMember(15, failed(LOST, false),
 				new MemberEvent.Suspected(RETURNING, 1, LOST.id()), new MemberEvent.Recovered(RETURNING, 2)))
 			.containsExactly(Cause.GONE);
+	}
+
+	@Test
+	void withALongProbeIntervalALaterSuspicionBelongsToTheSameIncident() {
+		this.probeInterval = Duration.ofSeconds(10);
+		assertThat(reportsAboutTheLostMember(15, failed(LOST, false),
+				new MemberEvent.Suspected(RETURNING, 1, LOST.id()), new MemberEvent.Recovered(RETURNING, 2)))
+			.containsExactly(Cause.GONE, Cause.PARTITION);
+	}
+
+	@Test
+	void withALongProbeIntervalALaterFailureBelongsToTheSameIncident() {
+		this.probeInterval = Duration.ofSeconds(10);
+		assertThat(reportsAboutTheLostMember(90, failed(LOST, false), failed(RETURNING, false),
+				new MemberEvent.Joined(RETURNING, 2)))
+			.containsExactly(Cause.GONE, Cause.PARTITION);
 	}
 
 	@Test
