@@ -62,9 +62,11 @@ class EurekaBenchmark {
 				System.out.printf("%d calls a second, one instance pauses for 1 s every 10 s: p50 %d ms, p99 %d ms%n",
 						perSecond, load.percentileMillis(50), load.percentileMillis(99));
 				for (Fleet.Instance callee : callees) {
+					int start = load.count();
 					callee.process().freeze();
+					load.next(9 * perSecond);
 					System.out.printf("%d calls a second, %s is frozen: %d lost%n", perSecond, callee.name(),
-							load.next(9 * perSecond).getOrDefault(Load.FAILED, 0L));
+							Collections.frequency(load.since(start), Load.FAILED));
 					callee.process().resume();
 					load.awaitCallees(callees);
 				}

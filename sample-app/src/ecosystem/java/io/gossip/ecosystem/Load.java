@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -27,6 +28,8 @@ final class Load implements AutoCloseable {
 	private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
 	private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor();
+
+	private final List<CompletableFuture<String>> sent = Collections.synchronizedList(new ArrayList<>());
 
 	private final List<String> answers = Collections.synchronizedList(new ArrayList<>());
 
@@ -52,9 +55,10 @@ final class Load implements AutoCloseable {
 
 	private void send() {
 		long startNanos = System.nanoTime();
-		this.client.sendAsync(HttpRequest.newBuilder(this.target).build(), HttpResponse.BodyHandlers.ofString())
+		this.sent.add(this.client.sendAsync(HttpRequest.newBuilder(this.target).build(), HttpResponse.BodyHandlers.ofString())
 			.whenComplete((response, failure) -> this.latencies.add(System.nanoTime() - startNanos))
-			.handle((response, failure) -> this.answers.add((failure == null && response.statusCode() == 200) ? response.body() : FAILED));
+			.handle((response, failure) -> (failure == null && response.statusCode() == 200) ? response.body() : FAILED)
+			.whenComplete((answer, failure) -> this.answers.add(answer)));
 	}
 
 	/** Returns a percentile of the latencies of all requests that have ended. */
@@ -74,11 +78,16 @@ final class Load implements AutoCloseable {
 		return all.subList(count, all.size());
 	}
 
-	/** Waits for further requests, and counts them by their answer. */
+	/**
+	 * Waits for the requests that are sent next, and counts them by their answer. Those that
+	 * end next would include the backlog of a callee that was slow.
+	 */
 	Map<String, Long> next(int requests) {
-		int start = count();
-		await().atMost(Fleet.PATIENCE).until(() -> count() >= start + requests);
-		return since(start).stream().limit(requests).collect(Collectors.groupingBy((answer) -> answer, TreeMap::new, Collectors.counting()));
+		int start = this.sent.size();
+		await().atMost(Fleet.PATIENCE).until(() -> this.sent.size() >= start + requests);
+		List<CompletableFuture<String>> next = List.copyOf(this.sent).subList(start, start + requests);
+		await().atMost(Fleet.PATIENCE).until(() -> next.stream().allMatch(CompletableFuture::isDone));
+		return next.stream().collect(Collectors.groupingBy(CompletableFuture::join, TreeMap::new, Collectors.counting()));
 	}
 
 	/** Waits until exactly these callees answer. */
