@@ -14,6 +14,7 @@ import io.gossip.Topic;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import io.gossip.testing.ChildProcess;
+import io.gossip.testing.Heap;
 import io.gossip.testing.TestKeys;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -61,7 +62,7 @@ class ColdStartBenchmark {
 		boolean hasKey = Boolean.parseBoolean(args[1]);
 		FigureTable table = new FigureTable();
 		Semaphore received = new Semaphore(0);
-		long heapBytes = ProcessCost.heapBytes();
+		long heapBytes = Heap.liveBytes();
 		LoopbackCluster.Stopwatch watch = new LoopbackCluster.Stopwatch();
 		try (LoopbackCluster cluster = new LoopbackCluster("n",
 				(config) -> hasKey ? config.set(Settings.KEY, TestKeys.KEY) : config)) {
@@ -74,7 +75,7 @@ class ColdStartBenchmark {
 			LoopbackCluster.pass(SETTLE);
 			table.row(size, "open file descriptors after 15 s", "", ProcessCost.fileDescriptors());
 			idle(table, size);
-			table.row(size, "heap per node", "KiB", (ProcessCost.heapBytes() - heapBytes) / 1024.0 / size);
+			table.row(size, "heap per node", "KiB", (Heap.liveBytes() - heapBytes) / 1024.0 / size);
 			table.row(size, "a topic message reaches all", "ms", publish(cluster, received));
 		}
 	}

@@ -10,6 +10,7 @@ import java.util.function.UnaryOperator;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
+import io.gossip.testing.Heap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -85,7 +86,7 @@ class LoopbackBenchmark {
 	}
 
 	private void measure(int size) {
-		long heapBytes = ProcessCost.heapBytes();
+		long heapBytes = Heap.liveBytes();
 		LoopbackCluster.Stopwatch watch = new LoopbackCluster.Stopwatch();
 		try (LoopbackCluster cluster = new LoopbackCluster("n", UnaryOperator.identity())) {
 			cluster.start(size);
@@ -95,7 +96,7 @@ class LoopbackBenchmark {
 			long bytesJoining = cluster.traffic().bytesSent();
 			this.table.row(size, "bytes sent per node until then", "KiB", bytesJoining / 1024.0 / size);
 			LoopbackCluster.pass(SETTLE);
-			this.table.row(size, "heap per node", "KiB", (ProcessCost.heapBytes() - heapBytes) / 1024.0 / size);
+			this.table.row(size, "heap per node", "KiB", (Heap.liveBytes() - heapBytes) / 1024.0 / size);
 			atRest(cluster, size);
 			updates(cluster, size);
 			crashes(cluster, size);

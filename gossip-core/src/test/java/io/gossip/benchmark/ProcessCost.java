@@ -1,6 +1,8 @@
 package io.gossip.benchmark;
 
 import java.lang.management.ManagementFactory;
+import java.util.HashMap;
+import java.util.Map;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
@@ -11,40 +13,40 @@ import com.sun.management.UnixOperatingSystemMXBean;
  *
  * @param atNanos the moment
  * @param cpuNanos the processor time
- * @param allocatedBytes the heap bytes that the running threads have allocated
+ * @param bytesByThread the heap bytes that each running thread has allocated
  */
-record ProcessCost(long atNanos, long cpuNanos, long allocatedBytes) {
+record ProcessCost(long atNanos, long cpuNanos, Map<Long, Long> bytesByThread) {
 
 	private static final OperatingSystemMXBean SYSTEM = (OperatingSystemMXBean) ManagementFactory
 		.getOperatingSystemMXBean();
 
 	private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-	private static final int COLLECTIONS = 3;
-
 	static ProcessCost now() {
-		long allocated = 0;
-		for (long bytes : THREADS.getThreadAllocatedBytes(THREADS.getAllThreadIds())) {
-			allocated += Math.max(0, bytes);
+		long[] ids = THREADS.getAllThreadIds();
+		long[] bytes = THREADS.getThreadAllocatedBytes(ids);
+		Map<Long, Long> allocated = new HashMap<>();
+		for (int i = 0; i < ids.length; i++) {
+			if (bytes[i] >= 0) {
+				allocated.put(ids[i], bytes[i]);
+			}
 		}
 		return new ProcessCost(System.nanoTime(), SYSTEM.getProcessCpuTime(), allocated);
-	}
-
-	/** Returns the bytes in use on the heap after a garbage collection. */
-	static long heapBytes() {
-		for (int i = 0; i < COLLECTIONS; i++) {
-			System.gc();
-		}
-		return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
 	}
 
 	static long fileDescriptors() {
 		return ((UnixOperatingSystemMXBean) SYSTEM).getOpenFileDescriptorCount();
 	}
 
+	/** The allocation of a thread that has ended in the meantime is left out. */
 	ProcessCost minus(ProcessCost before) {
-		return new ProcessCost(this.atNanos - before.atNanos, this.cpuNanos - before.cpuNanos,
-				this.allocatedBytes - before.allocatedBytes);
+		Map<Long, Long> allocated = new HashMap<>(this.bytesByThread);
+		allocated.replaceAll((id, bytes) -> bytes - before.bytesByThread.getOrDefault(id, 0L));
+		return new ProcessCost(this.atNanos - before.atNanos, this.cpuNanos - before.cpuNanos, allocated);
+	}
+
+	long allocatedBytes() {
+		return this.bytesByThread.values().stream().mapToLong(Long::longValue).sum();
 	}
 
 	double seconds() {

@@ -6,6 +6,7 @@ import java.time.Duration;
 import com.sun.management.ThreadMXBean;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.world.Node;
+import io.gossip.testing.Heap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,9 +72,9 @@ class SimulatorBenchmark {
 	@ParameterizedTest
 	@ValueSource(ints = { 2000, 4000 })
 	void memoryPerNodeAndMember(int nodes) {
-		long before = ProcessCost.heapBytes();
+		long before = Heap.liveBytes();
 		SimulatedCluster world = atRest(nodes, Duration.ofSeconds(5));
-		double bytes = ProcessCost.heapBytes() - before;
+		double bytes = Heap.liveBytes() - before;
 		System.out.printf("%,7d nodes that know all: %,6.0f MB, %.1f B for each node and member%n",
 				world.nodes().size(), bytes / (1 << 20), bytes / nodes / nodes);
 	}

@@ -1,7 +1,5 @@
 package io.gossip.internal.crypto;
 
-import java.lang.management.ManagementFactory;
-import java.lang.management.MemoryType;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -10,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 
+import io.gossip.testing.Heap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -190,7 +189,7 @@ class DatagramEncryptionTests {
 		long heapBytes = 0;
 		for (int i = 0; i < count; i++) {
 			if (i == count / 10) {
-				heapBytes = heapBytes();
+				heapBytes = Heap.liveBytes();
 			}
 			if (i % 1000 == 0) {
 				genuine = next(encryptor);
@@ -208,28 +207,9 @@ class DatagramEncryptionTests {
 			assertThat(decryptor.decrypt(buffer, 0, length, this.decrypted)).isNotIn(DecryptResult.DECRYPTED,
 					DecryptResult.SECOND_COPY);
 		}
-		assertThat(heapBytes() - heapBytes).as("refused datagrams leave nothing in the memory").isLessThan(1_000_000);
+		assertThat(Heap.liveBytes() - heapBytes).as("refused datagrams leave nothing in the memory").isLessThan(1_000_000);
 		assertThat(decryptor.sessions()).isZero();
 		assertThat(decrypt(decryptor, genuine)).isEqualTo(DecryptResult.DECRYPTED);
-	}
-
-	/**
-	 * Returns the size of all objects that are in use. The current usage would include
-	 * the allocation buffers that threads have taken since the collection, and the serial
-	 * collector leaves some garbage in place in three of four collections.
-	 */
-	private static long heapBytes() {
-		long bytes = Long.MAX_VALUE;
-		for (int i = 0; i < 4; i++) {
-			System.gc();
-			bytes = Math.min(bytes,
-					ManagementFactory.getMemoryPoolMXBeans()
-						.stream()
-						.filter((pool) -> pool.getType() == MemoryType.HEAP)
-						.mapToLong((pool) -> pool.getCollectionUsage().getUsed())
-						.sum());
-		}
-		return bytes;
 	}
 
 }
