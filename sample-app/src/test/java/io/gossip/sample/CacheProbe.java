@@ -13,7 +13,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
-import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.springframework.boot.SpringApplication;
@@ -124,14 +123,15 @@ class CacheProbe implements SmartLifecycle {
 	public void stop() {
 		this.timer.shutdown();
 		double[] millis = this.latencyMicros.stream().mapToDouble((micros) -> micros / 1000.0).sorted().toArray();
-		double clears = this.context.getBean(MeterRegistry.class)
+		List<String> clears = this.context.getBean(MeterRegistry.class)
 			.get("gossip.cache.clears")
 			.functionCounters()
 			.stream()
-			.mapToDouble(FunctionCounter::count)
-			.sum();
+			.filter((counter) -> counter.count() > 0)
+			.map((counter) -> counter.getId().getTag("cause") + "=" + Math.round(counter.count()))
+			.toList();
 		System.out.printf(Locale.ROOT,
-				"%n%s: sent %d, measured %d, median %.1f ms, 99 %% %.1f ms, %.0f clears, %d extra loads%n", this.name,
+				"%n%s: sent %d, measured %d, median %.1f ms, 99 %% %.1f ms, clears %s, %d extra loads%n", this.name,
 				this.sent.get(), millis.length, millis[millis.length / 2], millis[millis.length * 99 / 100], clears,
 				this.loads.get() - STABLE_KEYS);
 	}

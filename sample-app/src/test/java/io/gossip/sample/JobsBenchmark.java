@@ -67,7 +67,7 @@ class JobsBenchmark {
 					.start();
 				InstanceProcesses processes = new InstanceProcesses(JobsProbe.class, seed.cluster(),
 						"--spring.main.web-application-type=none", "--spring.task.scheduling.pool.size=2",
-						"--logging.level.io.gossip.ownership=info",
+						"--gossip.cache.names=", "--logging.level.io.gossip.ownership=info",
 						"--locks.url=jdbc:h2:tcp://127.0.0.1:" + database.getPort() + "/mem:locks")) {
 			statement.execute("create table shedlock(name varchar(64) primary key, lock_until timestamp,"
 					+ " locked_at timestamp, locked_by varchar(255))");
