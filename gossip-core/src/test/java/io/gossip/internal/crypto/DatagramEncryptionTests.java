@@ -207,7 +207,8 @@ class DatagramEncryptionTests {
 			assertThat(decryptor.decrypt(buffer, 0, length, this.decrypted)).isNotIn(DecryptResult.DECRYPTED,
 					DecryptResult.SECOND_COPY);
 		}
-		assertThat(Heap.liveBytes() - heapBytes).as("refused datagrams leave nothing in the memory").isLessThan(1_000_000);
+		assertThat(Heap.liveBytes() - heapBytes).as("refused datagrams leave nothing in the memory")
+			.isLessThan(1_000_000);
 		assertThat(decryptor.sessions()).isZero();
 		assertThat(decrypt(decryptor, genuine)).isEqualTo(DecryptResult.DECRYPTED);
 	}
