@@ -56,3 +56,29 @@ jobs:
           path: |
             */target/surefire-reports
             */target/failsafe-reports
+
+  # The README's two commands. The system tests need Linux.
+  desktop:
+    name: ${{ matrix.os }}
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [macos-latest, windows-latest]
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+      - run: mvn -B -ntp verify
+      - run: mvn -q spring-boot:run "-Dmaven.test.skip" "-Dspring-boot.run.arguments=--demo.exit=true"
+      - name: Keep the test reports
+        if: failure()
+        uses: actions/upload-artifact@v4
+        with:
+          name: reports-${{ matrix.os }}
+          path: |
+            */target/surefire-reports
+            */target/failsafe-reports
