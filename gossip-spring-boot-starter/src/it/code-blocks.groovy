@@ -1,12 +1,13 @@
 // Completes a project with the code blocks of its documents, word for word. A comment "docs: words" is replaced by the
 // block that contains these words. A whole class that no comment asks for becomes a file. An unused block fails the build.
-def documents = [new File(root, "README.md")]
+def readme = new File(root, "README.md")
+def documents = [readme]
 ["gossip-core/docs", "gossip-spring-boot-starter/docs"].each { folder ->
 	documents.addAll(new File(root, folder).listFiles().findAll { it.name.endsWith(".md") })
 }
-// Each document belongs to one project, which is readme unless it is listed here.
+// Each document belongs to one project, which is guides unless it is listed here.
 def projects = ["websocket-messages.md": "recipes", "configuration-refresh.md": "recipes", "spring-boot-3.md": "spring-boot-3"]
-documents.retainAll { projects.getOrDefault(it.name, "readme") == basedir.name }
+documents.retainAll { (it == readme ? "readme" : projects.getOrDefault(it.name, "guides")) == basedir.name }
 def blocks = documents.collectMany { document ->
 	(document.text =~ /(?s)```(java|xml|yaml)\n(.*?)```/).collect { [language: it[1], text: it[2]] }
 } as Set

@@ -3,7 +3,7 @@
 		xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
 	<modelVersion>4.0.0</modelVersion>
 
-	<!-- The same parent as in a project from start.spring.io. -->
+	<!-- An empty web project. Add nothing to the application that the README does not show. -->
 	<parent>
 		<groupId>org.springframework.boot</groupId>
 		<artifactId>spring-boot-starter-parent</artifactId>
@@ -11,27 +11,15 @@
 		<relativePath/>
 	</parent>
 	<groupId>org.example</groupId>
-	<artifactId>orders</artifactId>
+	<artifactId>demo</artifactId>
 	<version>1</version>
 
-	<properties>
-		<spring-cloud.version>@cloud@</spring-cloud.version>
-	</properties>
-
-	<!-- docs: spring-cloud-dependencies -->
-
 	<dependencies>
-		<!-- docs: gossip-spring-boot-starter -->
-		<!-- docs: spring-boot-starter-webmvc -->
-		<!-- docs: spring-cloud-starter-loadbalancer -->
-		<!-- docs: spring-boot-starter-restclient -->
-		<!-- docs: spring-boot-starter-cache -->
-		<!-- docs: spring-retry -->
-		<!-- docs: <classifier>simulator -->
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
-			<artifactId>spring-boot-starter-security</artifactId>
+			<artifactId>spring-boot-starter-webmvc</artifactId>
 		</dependency>
+		<!-- docs: gossip-spring-boot-starter -->
 		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-test</artifactId>
@@ -41,33 +29,13 @@
 
 	<build>
 		<plugins>
-			<!-- Only the worker gets a key from the environment. Spring would give it to all other examples, too. -->
+			<plugin>
+				<groupId>org.springframework.boot</groupId>
+				<artifactId>spring-boot-maven-plugin</artifactId>
+			</plugin>
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-surefire-plugin</artifactId>
-				<executions>
-					<execution>
-						<id>default-test</id>
-						<configuration>
-							<excludes>
-								<exclude>**/WorkerTests.java</exclude>
-								<exclude>**/*$*</exclude>
-							</excludes>
-						</configuration>
-					</execution>
-					<execution>
-						<id>worker</id>
-						<goals>
-							<goal>test</goal>
-						</goals>
-						<configuration>
-							<test>WorkerTests</test>
-							<environmentVariables>
-								<GOSSIP_SECURITY_KEY>QSBrZXkgZm9yIHRoaXMgdGVzdCBvbmx5OiA3UXojJTk=</GOSSIP_SECURITY_KEY>
-							</environmentVariables>
-						</configuration>
-					</execution>
-				</executions>
+				<artifactId>maven-failsafe-plugin</artifactId>
 			</plugin>
 		</plugins>
 	</build>

@@ -62,7 +62,7 @@ class MonitoringIT {
 		Set<String> declared = new TreeSet<>();
 		for (String module : List.of("gossip-core", "gossip-spring-boot-autoconfigure")) {
 			try (Stream<Path> files = Files.walk(Path.of("..", module, "src/main/java"))) {
-				for (Path file : files.filter(Files::isRegularFile).toList()) {
+				for (Path file : files.filter((path) -> path.toString().endsWith(".java")).toList()) {
 					declaration.matcher(Files.readString(file))
 						.results()
 						.forEach((meter) -> declared.add(meter.group(1)));

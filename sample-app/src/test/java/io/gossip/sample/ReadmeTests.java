@@ -130,7 +130,7 @@ class ReadmeTests {
 		Set<String> known = knownSettings();
 		for (String module : List.of("gossip-core", "gossip-spring-boot-autoconfigure")) {
 			try (Stream<Path> files = Files.walk(ROOT.resolve(module).resolve("src/main/java"))) {
-				for (Path file : files.filter(Files::isRegularFile).toList()) {
+				for (Path file : files.filter((path) -> path.toString().endsWith(".java")).toList()) {
 					matches(file, "\"(gossip\\.[a-z.-]+)\"").forEach((literal) -> known.add(literal.group(1)));
 				}
 			}
@@ -165,9 +165,20 @@ class ReadmeTests {
 				.contains(name.startsWith("gossip.node.metadata.") ? "gossip.node.metadata" : name));
 	}
 
+	/** PowerShell splits an unquoted option at its first dot, and rejects a comma. */
+	@Test
+	void everyOptionWithADotOrCommaIsQuoted() throws IOException {
+		for (Path document : documents()) {
+			assertThat(matches(document, "[ `]-[DP][^\\s`]*[.,][^\\s`]+")).map(MatchResult::group)
+				.as(document.toString())
+				.isEmpty();
+		}
+	}
+
 	private static List<Path> documents() throws IOException {
 		List<Path> documents = new ArrayList<>();
-		for (String folder : List.of("", "gossip-core", "gossip-core/docs", "gossip-spring-boot-starter/docs")) {
+		for (String folder : List.of("", "gossip-core", "gossip-core/docs", "gossip-spring-boot-starter/docs",
+				"sample-app")) {
 			try (Stream<Path> files = Files.list(ROOT.resolve(folder))) {
 				documents.addAll(files.filter((file) -> file.toString().endsWith(".md")).toList());
 			}

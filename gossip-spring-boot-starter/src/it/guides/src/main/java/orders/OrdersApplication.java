@@ -25,7 +25,10 @@ public class OrdersApplication {
 		SpringApplication.run(OrdersApplication.class, args);
 	}
 
-	// docs: MemberEvent.Failed event
+	@EventListener
+	void failed(MemberEvent.Failed event) {
+		this.logger.warn("{} is gone", event.member());
+	}
 
 	// docs: GossipConfigCustomizer
 

@@ -47,22 +47,6 @@ class OperationsTests {
 	}
 
 	@Test
-	void theSettingsOfTheReadmeTakeEffectAndShowTheDetailsOfHealth() {
-		try (ConfigurableApplicationContext context = run("readme", "--cluster-key=" + newKey())) {
-			GossipNode node = context.getBean(GossipNode.class);
-			assertThat(node.config().get(Settings.PROBE_INTERVAL)).isEqualTo(Duration.ofMillis(750));
-			assertThat(node.config().get(Settings.TOLERATED_PAUSE)).isEqualTo(Duration.ofSeconds(4));
-			assertThat(node.diagnostics().security().encrypted()).isTrue();
-			String health = RestClient.create("http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port"))
-				.get()
-				.uri("/actuator/health/gossip")
-				.retrieve()
-				.body(String.class);
-			assertThat(health).contains("\"viewHash\":\"", "\"divergence\":0.0", "\"suspicionsPerMinute\":0");
-		}
-	}
-
-	@Test
 	void theExampleOfTheSettingsTakesEffect() {
 		try (ConfigurableApplicationContext context = run("wan")) {
 			GossipConfig config = context.getBean(GossipNode.class).config();

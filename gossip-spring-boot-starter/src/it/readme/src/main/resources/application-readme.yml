@@ -1,1 +1,0 @@
-# docs: orders-1.internal
