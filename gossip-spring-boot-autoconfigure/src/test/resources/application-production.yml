@@ -9,3 +9,6 @@ gossip:
   transport:
     port: 7999
     advertise-address: 192.0.2.1
+  security:
+    key: ${cluster-secret}
+    accept-plaintext: true

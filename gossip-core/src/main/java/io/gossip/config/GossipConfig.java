@@ -150,7 +150,7 @@ public final class GossipConfig {
 		 * @throws InvalidSettingException if the value is outside the setting's range
 		 */
 		public <T> Builder set(Setting<T> setting, @Nullable T value) {
-			if (value != null) {
+			if (value != null && !(setting.equals(Settings.PREVIOUS_KEY) && value.toString().isBlank())) {
 				this.values.put(setting, setting.check(value));
 			}
 			else {

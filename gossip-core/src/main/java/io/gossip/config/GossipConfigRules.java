@@ -4,6 +4,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import io.gossip.ServiceMetadata;
 import io.gossip.internal.crypto.ClusterKey;
@@ -25,6 +27,9 @@ final class GossipConfigRules {
 
 	private static final String KEY_RULE = "must be 32 random bytes in Base64;"
 			+ " generate a key with: openssl rand -base64 32";
+
+	/** What Spring and other tools leave of a reference to a variable that is not set. */
+	private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^{}]+)}");
 
 	private GossipConfigRules() {
 	}
@@ -141,6 +146,12 @@ final class GossipConfigRules {
 	private static void checkKey(String setting, String key) {
 		if (key.isBlank()) {
 			throw new InvalidSettingException(setting, "empty", KEY_RULE);
+		}
+		Matcher placeholder = PLACEHOLDER.matcher(key);
+		if (placeholder.find()) {
+			throw new InvalidSettingException(setting, "'" + placeholder.group() + "'",
+					"must not have an unresolved placeholder, but nothing defines '" + placeholder.group(1)
+							+ "'. Set that variable to the key");
 		}
 		byte[] bytes;
 		try {

@@ -218,7 +218,7 @@ public final class Settings {
 
 	/**
 	 * Old encryption key, which this node uses alongside the new one during a key
-	 * rotation.
+	 * rotation. A blank value counts as unset.
 	 */
 	public static final Setting<String> PREVIOUS_KEY = add(Setting.of("security.previous-key", String.class, null));
 

@@ -97,6 +97,16 @@ class SharedKeyIT {
 		assertThat(SECRETS).as("the log").noneMatch(output.getAll()::contains);
 	}
 
+	@Test
+	void aKeyStaysHiddenWhileGossipIsDisabled() throws Exception {
+		try (ConfigurableApplicationContext context = TestNode.web(Web.class, "--gossip.enabled=false",
+				"--management.endpoints.web.exposure.include=env", "--management.endpoint.env.show-values=always",
+				"--vault.key=" + KEY, "--gossip.security.key=${vault.key}", "--gossip.security.previous-key=")) {
+			assertThat(TestNode.get(context, "/actuator/env").body()).contains("vault.key", "always")
+				.doesNotContain(SECRETS);
+		}
+	}
+
 	/** Returns the paths of all endpoints, and those of the keys and of each meter. */
 	private static List<String> paths(ConfigurableApplicationContext context) throws Exception {
 		List<String> paths = new ArrayList<>();

@@ -15,6 +15,7 @@ import io.gossip.internal.support.Warning;
 import io.gossip.internal.support.Warnings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.helpers.NOPLogger;
 
 /**
  * Logs the steps of one run of a node, and raises the warnings about its own settings and
@@ -24,6 +25,9 @@ public final class NodeLog {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.node.GossipNode");
 
+	/** Logs joining and leaving, which mean nothing for a standalone node. */
+	private final Logger membership;
+
 	private final String cluster;
 
 	private final Warnings warnings;
@@ -32,7 +36,8 @@ public final class NodeLog {
 
 	private Address advertised;
 
-	NodeLog(String node, String cluster, Address advertised, Warnings warnings) {
+	NodeLog(String node, String cluster, Address advertised, boolean hasPeers, Warnings warnings) {
+		this.membership = hasPeers ? LOGGER : NOPLogger.NOP_LOGGER;
 		this.node = node;
 		this.cluster = cluster;
 		this.advertised = advertised;
@@ -114,11 +119,11 @@ public final class NodeLog {
 
 	void joined(ClusterView view) {
 		if (view.size() > 1) {
-			LOGGER.info("Gossip node '{}' joined cluster '{}'. {}", this.node, this.cluster,
+			this.membership.info("Gossip node '{}' joined cluster '{}'. {}", this.node, this.cluster,
 					MembershipLog.members(view));
 		}
 		else if (!this.warnings.has(Warning.NOT_JOINED)) {
-			LOGGER.info("Gossip node '{}' is the first member of cluster '{}'", this.node, this.cluster);
+			this.membership.info("Gossip node '{}' is the first member of cluster '{}'", this.node, this.cluster);
 		}
 	}
 
@@ -130,12 +135,12 @@ public final class NodeLog {
 	}
 
 	void draining() {
-		LOGGER.info("Gossip node '{}' is draining: the other members stop calling it, and it gives up its keys",
-				this.node);
+		this.membership.info(
+				"Gossip node '{}' is draining: the other members stop calling it, and it gives up its keys", this.node);
 	}
 
 	void left() {
-		LOGGER.info("Gossip node '{}' has left cluster '{}'", this.node, this.cluster);
+		this.membership.info("Gossip node '{}' has left cluster '{}'", this.node, this.cluster);
 	}
 
 	void failed(Throwable failure) {

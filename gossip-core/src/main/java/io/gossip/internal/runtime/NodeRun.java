@@ -162,7 +162,8 @@ final class NodeRun implements EngineDriver.Listener, JoinMonitor.Node, Ownershi
 		this.name = nameAt(own.advertised());
 		this.started = node.scheduler.now();
 		this.warnings = node.warnings;
-		this.log = new NodeLog(this.name, config.get(Settings.CLUSTER), own.advertised(), this.warnings);
+		this.log = new NodeLog(this.name, config.get(Settings.CLUSTER), own.advertised(), endpoint.hasPeers(),
+				this.warnings);
 		this.joinMonitor = new JoinMonitor(config, node.scheduler, this.warnings, this.log, this);
 		this.networkMonitor = new NetworkMonitor(this.warnings, node.scheduler::nanoTime, () -> self().address());
 		this.partitionMonitor = new PartitionMonitor(config, node.scheduler, this.warnings, this::view);
@@ -181,7 +182,9 @@ final class NodeRun implements EngineDriver.Listener, JoinMonitor.Node, Ownershi
 	}
 
 	private String nameAt(Address address) {
-		return this.node.config.find(Settings.NODE_NAME).orElse(NodeRuntime.label(this.node.config) + "@" + address);
+		String label = NodeRuntime.label(this.node.config);
+		return (this.node.config.find(Settings.NODE_NAME).isEmpty() && this.endpoint.hasPeers()) ? label + "@" + address
+				: label;
 	}
 
 	private SeedLookups lookupsOf(SeedProvider provider) {

@@ -21,7 +21,7 @@ class NodeLogTests {
 
 	private final Warnings warnings = new Warnings(this.nowNanos::get, () -> "node");
 
-	private final NodeLog log = new NodeLog("node", "orders", Address.ofIpv4(0x7F000001, 1), this.warnings);
+	private final NodeLog log = new NodeLog("node", "orders", Address.ofIpv4(0x7F000001, 1), true, this.warnings);
 
 	@Test
 	void aRefusedCertificateIsAWarningUntilItIsReplaced() {

@@ -27,7 +27,8 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * The values of all {@code gossip.*} properties as they took effect, without secrets.
- * Those that are set or differ from the defaults are logged at startup.
+ * Those that are set or differ from the defaults are logged at startup, unless gossip is
+ * disabled.
  *
  * @hidden
  */
@@ -42,11 +43,14 @@ public final class EffectiveSettings implements SmartInitializingSingleton {
 
 	private final Environment environment;
 
+	private final boolean isEnabled;
+
 	/**
 	 * @param hasSeedBean whether the seeds come from elsewhere than the properties
 	 */
 	EffectiveSettings(GossipConfig config, GossipProperties properties, boolean hasSeedBean, Environment environment) {
 		this.environment = environment;
+		this.isEnabled = properties.enabled();
 		SortedMap<String, String> texts = describe(config, properties);
 		if (hasSeedBean && !properties.jdbcSeeds().enabled()) {
 			texts.put("gossip.seeds", "(from a bean)");
@@ -61,6 +65,9 @@ public final class EffectiveSettings implements SmartInitializingSingleton {
 
 	@Override
 	public void afterSingletonsInstantiated() {
+		if (!this.isEnabled) {
+			return;
+		}
 		Map<String, String> defaults = describe(GossipConfig.defaults(),
 				new Binder(List.of()).bindOrCreate(PREFIX, GossipProperties.class));
 		List<String> set = new ArrayList<>();

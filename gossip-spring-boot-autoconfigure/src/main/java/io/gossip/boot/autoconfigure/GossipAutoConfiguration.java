@@ -18,6 +18,8 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.SeedProvider;
 import io.gossip.node.GossipNode;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
@@ -60,6 +62,8 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
 @Import(BuildTimeSwitches.Registrar.class)
 @ImportRuntimeHints(GossipRuntimeHints.class)
 public final class GossipAutoConfiguration {
+
+	private static final Logger LOGGER = LoggerFactory.getLogger(GossipAutoConfiguration.class);
 
 	GossipAutoConfiguration() {
 	}
@@ -125,7 +129,7 @@ public final class GossipAutoConfiguration {
 	@Lazy(false)
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
-	UnknownProperties gossipUnknownProperties(GossipNode node, Environment environment) {
+	UnknownProperties gossipUnknownProperties(GossipNode node, ConfigurableEnvironment environment) {
 		UnknownProperties unknown = new UnknownProperties(environment);
 		unknown.warnings().forEach((warning) -> node.services().warn(warning, warning));
 		return unknown;
@@ -251,6 +255,7 @@ public final class GossipAutoConfiguration {
 				IsolatedSeeds.apply(seeds.getObject(), properties, environment, builder);
 			}
 			else {
+				LOGGER.info("Gossip is disabled (gossip.enabled=false), so this instance works on its own");
 				builder.standalone();
 			}
 			if (Threading.VIRTUAL.isActive(environment)) {

@@ -8,7 +8,6 @@ import io.gossip.node.GossipNode;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 
 /**
@@ -20,9 +19,6 @@ import org.springframework.core.env.Environment;
 final class IsolatedSeeds {
 
 	static final String SEED_BEANS_PROPERTY = "gossip.test.seed-beans";
-
-	/** The name of the property source that only isolated tests have. */
-	private static final String ISOLATION_SOURCE = "gossipTestIsolation";
 
 	private static final Logger LOGGER = LoggerFactory.getLogger(IsolatedSeeds.class);
 
@@ -53,18 +49,13 @@ final class IsolatedSeeds {
 	 * Returns whether the node uses {@code gossip.seeds}, given the application's bean.
 	 */
 	static boolean usesProperties(SeedProvider seeds, Environment environment) {
-		return isOfProperties(seeds)
-				|| (isIsolated(environment) && !environment.getProperty(SEED_BEANS_PROPERTY, Boolean.class, false));
+		return isOfProperties(seeds) || (TestIsolation.isActive(environment)
+				&& !environment.getProperty(SEED_BEANS_PROPERTY, Boolean.class, false));
 	}
 
 	private static boolean isOfProperties(SeedProvider seeds) {
 		return seeds instanceof OfDetails details
 				&& details.connectionDetails() instanceof PropertiesGossipConnectionDetails;
-	}
-
-	private static boolean isIsolated(Environment environment) {
-		return environment instanceof ConfigurableEnvironment configurable
-				&& configurable.getPropertySources().contains(ISOLATION_SOURCE);
 	}
 
 	/**

@@ -35,7 +35,14 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 	private static final Set<Setting<?>> UNSET_IF_BLANK = Set.of(Settings.NODE_NAME, Settings.ADVERTISE_ADDRESS,
 			Settings.SERVICE, Settings.HTTP_HOST, Settings.MANAGEMENT_ADDRESS, Settings.MANAGEMENT_PATH);
 
+	/** The keys, and the setting that is invalid without one. */
+	private static final Set<Setting<?>> KEY_SETTINGS = Set.of(Settings.KEY, Settings.PREVIOUS_KEY,
+			Settings.ACCEPT_PLAINTEXT);
+
 	private final Binder binder;
+
+	/** A node that stays alone must start without the secrets of the real cluster. */
+	private final boolean readsKeys;
 
 	private final String applicationName;
 
@@ -47,7 +54,8 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 			@Nullable SslBundles bundles) {
 		this.binder = Binder.get(environment);
 		this.applicationName = environment.getProperty("spring.application.name", "");
-		this.sslBundle = properties.security().ssl().bundle();
+		this.readsKeys = properties.enabled() && !TestIsolation.hides(environment, "gossip." + Settings.KEY);
+		this.sslBundle = properties.enabled() ? properties.security().ssl().bundle() : null;
 		this.bundles = bundles;
 	}
 
@@ -64,7 +72,7 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 				bind(setting, Bindable.mapOf(String.class, String.class))
 					.ifPresent((metadata) -> metadata.forEach(builder::metadata));
 			}
-			else {
+			else if (this.readsKeys || !KEY_SETTINGS.contains(setting)) {
 				apply(setting, builder);
 			}
 		}

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import io.gossip.Internal;
 import io.gossip.config.GossipConfig;
@@ -38,6 +39,8 @@ public final class PropertyCheck {
 	private static final String PREFIX = "gossip.";
 
 	private static final Pattern NUMBER_OTHER_THAN_ZERO = Pattern.compile("\\s*[+-]?0*[1-9][0-9]*\\s*");
+
+	private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^${}:]+)");
 
 	/** The settings that still matter to a node that has no peers. */
 	private static final Pattern STANDALONE = Pattern.compile("(ownership|revocation)\\..*");
@@ -80,6 +83,11 @@ public final class PropertyCheck {
 		if (Setting.all().stream().anyMatch((each) -> each.name().equals(name) && each.type() == Duration.class)) {
 			check(name, Duration.class);
 		}
+	}
+
+	/** Returns the names to which the placeholders in a text refer. */
+	static Stream<String> placeholdersIn(String text) {
+		return PLACEHOLDER.matcher(text).results().map((match) -> match.group(1));
 	}
 
 	private static Bindable<?> bindable(Class<?> type) {

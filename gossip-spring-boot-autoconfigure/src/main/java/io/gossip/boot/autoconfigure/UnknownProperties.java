@@ -8,24 +8,31 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.ToIntBiFunction;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Setting;
 import io.gossip.config.Settings;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
 import org.springframework.boot.origin.Origin;
-import org.springframework.core.env.Environment;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 /**
- * Detects unknown {@code gossip.*} properties, such as {@code gossip.seed}, which Spring
- * Boot would ignore silently. Each warning suggests the property that was probably meant.
+ * Detects unknown {@code gossip.*} properties, such as {@code gossip.seed} or the
+ * environment variable {@code GOSSIP_SEED}, which Spring Boot would ignore silently. Each
+ * warning suggests the property that was probably meant.
  */
 final class UnknownProperties {
 
@@ -56,24 +63,35 @@ final class UnknownProperties {
 			new Synonym("retransmitmult|repeatmult", AdvancedSettings.MAX_SENDS),
 			new Synonym("(node|member|instance)(name|id)", Settings.NODE_NAME),
 			new Synonym("servicename", Settings.SERVICE), new Synonym("bindport", Settings.PORT),
-			new Synonym("secret|(secret|encryption)key|encrypt", Settings.KEY),
+			new Synonym("secret|(secret|encryption|cluster|shared)key|encrypt", Settings.KEY),
 			new Synonym("tags|labels", Settings.METADATA),
-			new Synonym("seed(nodes|members|hosts)|peers|contactpoints|initialhosts|retryjoin", "seeds"));
+			new Synonym(
+					"seed(nodes?|members|hosts?|list)|(cluster|discovery|join)seeds|peers|contactpoints|initialhosts|retryjoin",
+					"seeds"));
+
+	/**
+	 * The variables that Kubernetes injects for a service, as {@code property=value}:
+	 * {@code GOSSIP_SERVICE_HOST}, {@code GOSSIP_PORT_7946_TCP} and their relatives.
+	 */
+	private static final Pattern SERVICE_LINK = Pattern
+		.compile("\\.service\\.(host|port)\\b|\\.port(\\[\\d+]\\.|=(tcp|udp|sctp)://)");
 
 	private final List<String> warnings;
 
-	UnknownProperties(Environment environment) {
+	UnknownProperties(ConfigurableEnvironment environment) {
 		Map<String, String> found = new TreeMap<>();
 		List<Known> known = known();
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
-			// Skip environment variables. Kubernetes sets some, such as GOSSIP_PORT, for
-			// a service that is called gossip.
-			if (source instanceof IterableConfigurationPropertySource iterable
-					&& !(source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource)) {
+			if (source instanceof IterableConfigurationPropertySource iterable) {
+				boolean isVariable = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
 				iterable.stream()
 					.filter(ROOT::isAncestorOf)
-					.filter((name) -> known.stream().noneMatch((each) -> each.accepts(name)))
-					.forEach((name) -> found.putIfAbsent(name.toString(), warning(name, source, known)));
+					.filter((name) -> known.stream().noneMatch((each) -> each.accepts(name, isVariable)))
+					.flatMap((name) -> Stream.ofNullable(source.getConfigurationProperty(name)))
+					.forEach((
+							unknown) -> (isVariable ? variableWarning(unknown, known) : propertyWarning(unknown, known))
+								.filter((warning) -> !isUsedInPlaceholder(unknown.getName(), environment))
+								.ifPresent((warning) -> found.putIfAbsent(unknown.getName().toString(), warning)));
 			}
 		}
 		this.warnings = List.copyOf(found.values());
@@ -84,32 +102,75 @@ final class UnknownProperties {
 		return this.warnings;
 	}
 
-	private static String warning(ConfigurationPropertyName name, ConfigurationPropertySource source,
-			List<Known> known) {
-		Origin origin = Origin.from(source.getConfigurationProperty(name));
-		String text = "The property '" + name + "'" + ((origin != null) ? " (" + origin + ")" : "")
-				+ " does not exist and has no effect.";
-		return findSynonym(name).or(() -> findSimilar(name, known))
-			.map((meant) -> text + " Did you mean '" + meant + "'?")
-			.orElse(text);
+	private static Optional<String> propertyWarning(ConfigurationProperty property, List<Known> known) {
+		String name = property.getName().toString();
+		Optional<String> meant = findSynonym(name)
+			.or(() -> findNearest(name, known, UnknownProperties::distance, DISTANCE_MAX));
+		return Optional.of(warning(property, meant.orElse(null)));
 	}
 
-	private static Optional<String> findSynonym(ConfigurationPropertyName name) {
-		String letters = name.toString().toLowerCase(Locale.ROOT).replaceAll("[^a-z]", "");
+	/** Other programs own variables too, so one must closely resemble a property. */
+	private static Optional<String> variableWarning(ConfigurationProperty variable, List<Known> known) {
+		String name = variable.getName().toString();
+		if (SERVICE_LINK.matcher(name + "=" + variable.getValue()).find()) {
+			return Optional.empty();
+		}
+		int typosMax = Math.min(2, letters(name).length() / 3);
+		return findSynonym(name).or(() -> findNearest(name, known, UnknownProperties::typos, typosMax))
+			.map((meant) -> warning(variable, meant) + " Its environment variable is "
+					+ meant.replace('.', '_').replace("-", "").toUpperCase(Locale.ROOT) + ".");
+	}
+
+	private static String warning(ConfigurationProperty property, @Nullable String meant) {
+		Origin origin = property.getOrigin();
+		return "The property '" + property.getName() + "'" + ((origin != null) ? " (" + origin + ")" : "")
+				+ " does not exist and has no effect." + ((meant != null) ? " Did you mean '" + meant + "'?" : "");
+	}
+
+	private static boolean isUsedInPlaceholder(ConfigurationPropertyName name, ConfigurableEnvironment environment) {
+		return environment.getPropertySources()
+			.stream()
+			.flatMap((source) -> (source instanceof EnumerablePropertySource<?> enumerable)
+					? Stream.of(enumerable.getPropertyNames()).map(source::getProperty) : Stream.empty())
+			.flatMap((value) -> (value instanceof String text) ? PropertyCheck.placeholdersIn(text) : Stream.empty())
+			.anyMatch((used) -> uniform(used).equals(uniform(name.toString())));
+	}
+
+	private static Optional<String> findSynonym(String name) {
 		return SYNONYMS.stream()
-			.filter((synonym) -> letters.matches(".*(" + synonym.pattern + ")"))
+			.filter((synonym) -> (ROOT + letters(name)).matches(".*(" + synonym.pattern + ")"))
 			.map((synonym) -> ROOT + "." + synonym.property)
 			.findFirst();
 	}
 
-	private static Optional<String> findSimilar(ConfigurationPropertyName name, List<Known> known) {
+	private static Optional<String> findNearest(String name, List<Known> known,
+			ToIntBiFunction<String, String> distance, int distanceMax) {
 		return known.stream()
-			.map((each) -> each.suggestionFor(name.toString()))
+			.map((each) -> each.suggestionFor(name))
 			// Only the failed start, which explains the risk, names this setting.
 			.filter((candidate) -> !candidate.equals(ROOT + "." + Settings.ALLOW_UNENCRYPTED))
-			.min(Comparator.<String>comparingInt((candidate) -> distance(name.toString(), candidate))
-				.thenComparingInt((candidate) -> edits(name.toString(), candidate)))
-			.filter((nearest) -> distance(name.toString(), nearest) <= DISTANCE_MAX);
+			.min(Comparator.<String>comparingInt((candidate) -> distance.applyAsInt(name, candidate))
+				.thenComparingInt((candidate) -> edits(name, candidate)))
+			.filter((nearest) -> distance.applyAsInt(name, nearest) <= distanceMax);
+	}
+
+	/**
+	 * Returns how many letters of a variable differ from a property. Separators do not
+	 * count, nor do leading groups that the variable omits, as in {@code GOSSIP_ZONE}.
+	 */
+	private static int typos(String variable, String candidate) {
+		int typos = edits(letters(variable), letters(candidate));
+		String rest = candidate.substring(candidate.indexOf('.') + 1);
+		return rest.contains(".") ? Math.min(typos, typos(variable, rest)) : typos;
+	}
+
+	/** Returns the letters after the first dot, without a leading {@code advanced}. */
+	private static String letters(String name) {
+		return uniform(name.substring(name.indexOf('.') + 1)).replaceAll("^advanced|\\d", "");
+	}
+
+	private static String uniform(String name) {
+		return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
 	}
 
 	/**
@@ -189,9 +250,13 @@ final class UnknownProperties {
 			return (at >= 0) ? own + "." + other.substring(at + marker.length()) : own;
 		}
 
-		boolean accepts(ConfigurationPropertyName other) {
+		/** A variable either drops all dashes, or has an underscore for each of them. */
+		boolean accepts(ConfigurationPropertyName other, boolean isVariable) {
 			boolean hasElements = this.type == Map.class || this.type == List.class;
-			return this.name.equals(other) || (hasElements && this.name.isAncestorOf(other));
+			Predicate<ConfigurationPropertyName> matches = (own) -> own.equals(other)
+					|| (hasElements && own.isAncestorOf(other));
+			return matches.test(this.name) || (isVariable
+					&& matches.test(ConfigurationPropertyName.of(this.name.toString().replace('-', '.'))));
 		}
 
 	}

@@ -30,6 +30,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for the {@code gossip}, {@code
@@ -46,8 +47,8 @@ public final class GossipEndpointAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	GossipKeySanitizer gossipKeySanitizer(GossipConfig config) {
-		return new GossipKeySanitizer(config);
+	GossipKeySanitizer gossipKeySanitizer(GossipConfig config, Environment environment) {
+		return new GossipKeySanitizer(config, environment);
 	}
 
 	@Bean

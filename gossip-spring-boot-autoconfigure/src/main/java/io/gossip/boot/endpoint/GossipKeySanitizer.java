@@ -9,6 +9,9 @@ import io.gossip.config.Settings;
 
 import org.springframework.boot.actuate.endpoint.SanitizableData;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
+import org.springframework.util.StringUtils;
 
 /**
  * A {@link SanitizingFunction} that hides the shared keys of the cluster in all actuator
@@ -24,9 +27,13 @@ class GossipKeySanitizer implements SanitizingFunction {
 
 	private final List<String> keys;
 
-	GossipKeySanitizer(GossipConfig config) {
+	/** A key in the properties is a secret even if this node does not use it. */
+	GossipKeySanitizer(GossipConfig config, Environment environment) {
+		Binder binder = Binder.get(environment);
 		this.keys = Stream.of(Settings.KEY, Settings.PREVIOUS_KEY)
-			.flatMap((key) -> config.find(key).stream())
+			.flatMap((key) -> Stream.of(config.find(key).orElse(""),
+					binder.bind("gossip." + key, String.class).orElseGet(() -> "")))
+			.filter(StringUtils::hasText)
 			.map(String::strip)
 			.toList();
 	}

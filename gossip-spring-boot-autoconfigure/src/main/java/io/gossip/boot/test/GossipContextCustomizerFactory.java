@@ -8,10 +8,10 @@ import org.springframework.test.context.ContextCustomizerFactory;
 
 /**
  * Isolates the nodes of tests. Each node gets a free port on the loopback interface, no
- * seeds, no quorum and no state directory, even if {@code application.yml} sets others,
- * so that a test never joins a real cluster or the nodes of another build. It needs no
- * key. Properties that a test sets itself take precedence.
- * {@code gossip.test.isolated=false} turns the isolation off.
+ * seeds, no key, no quorum and no state directory, even if {@code application.yml} sets
+ * others, so that a test never joins a real cluster or the nodes of another build.
+ * Properties that a test sets itself take precedence. {@code gossip.test.isolated=false}
+ * turns the isolation off.
  *
  * <p>
  * Only the Spring TestContext Framework reads the entry in {@code spring.factories} that

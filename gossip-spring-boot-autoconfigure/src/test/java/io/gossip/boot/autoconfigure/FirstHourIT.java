@@ -39,6 +39,17 @@ class FirstHourIT {
 	}
 
 	@Test
+	void aDisabledNodeSaysSoOnceAndNothingAboutAddressesOrMembers(CapturedOutput output) {
+		this.runner.withPropertyValues("gossip.enabled=false", "gossip.seeds=orders-1").run((context) -> {
+			TestNode.cluster(context).values().put("flag", "on");
+			TestNode.await("the line", () -> output.getAll().contains("'flag' was set"));
+		});
+		assertThat(output).containsOnlyOnce("gossip.enabled=false")
+			.contains("Gossip is disabled")
+			.doesNotContain("127.0.0.1", "orders-1", "member", "cluster");
+	}
+
+	@Test
 	void theLogOfARunningNodeNeverNamesTheWayAroundTheKey(CapturedOutput output) {
 		this.runner.withPropertyValues("gossip.security.allow-unencrypted=true", "gossip.security.allow-encrypted=true")
 			.run((context) -> assertThat(context).hasNotFailed());
@@ -71,8 +82,8 @@ class FirstHourIT {
 		try (SimulatedApplications applications = new SimulatedApplications()) {
 			applications.start(Nothing.class);
 			applications.start(Nothing.class);
-			assertThat(output).contains(") joined. 2 members: node-0, node-1",
-					"joined cluster 'default-1'. 2 members: node-0, node-1");
+			assertThat(output).contains(") joined. 2 members: node-0, node-1", "joined cluster 'default-",
+					"'. 2 members: node-0, node-1");
 			applications.world().node(1).crash();
 			applications.run(10);
 			assertThat(output)

@@ -21,8 +21,10 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.core.env.MapPropertySource;
 
+import static io.gossip.testing.TestKeys.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Mistakes in properties that Spring Boot alone would accept. */
@@ -56,6 +58,10 @@ class PropertyCheckTests {
 			seeds                             | a:1,${PEER}:2  | nothing defines 'PEER'
 			seeds[0]                          | file:${SEEDS}  | nothing defines 'SEEDS'
 			sentinels                         | ${GATEWAY}     | nothing defines 'GATEWAY'
+			security.key                      | ${SECRET}      | nothing defines 'SECRET'
+			security.key                      | ${ONE:${TWO}}  | nothing defines 'TWO'
+			security.key                      | ${SECRET:}     | 32 random bytes
+			security.previous-key             | ${OLD}         | nothing defines 'OLD'
 			health.isolated-status            | DONW           | [UP, DOWN, OUT_OF_SERVICE, UNKNOWN]
 			health.diverged-status            | ${STATUS}      | nothing defines 'STATUS'
 			""")
@@ -67,6 +73,11 @@ class PropertyCheckTests {
 	@ValueSource(strings = { "gossip.leave.drain-delay=0", "gossip.join.timeout=PT10S", "gossip.cluster=${ENV:dev}",
 			"gossip.node.metadata.template=\\${literal}", "gossip.no-such-property=${ENV}",
 			"gossip.enabled=false gossip.cluster=${ENV} gossip.seeds=${SEEDS}",
+			"gossip.enabled=false gossip.security.key=${SECRET} gossip.security.previous-key=${OLD}",
+			"gossip.enabled=false gossip.security.key= gossip.security.accept-plaintext=true",
+			"gossip.enabled=false gossip.security.ssl.bundle=absent",
+			"gossip.enabled=false gossip.node.name=${POD} gossip.transport.advertise-address=${POD_IP}",
+			"gossip.security.previous-key=", "gossip.security.previous-key=${OLD:} gossip.security.key=" + KEY,
 			"gossip.revocation.zookeeper.connect-string=${ZK}", "gossip.health.isolated-status=down",
 			"gossip.health.isolated-status=FATAL management.endpoint.health.status.order=fatal,up",
 			"gossip.health.isolated-status=LONELY management.endpoint.health.group.lb.status.order[0]=lonely",
@@ -102,6 +113,49 @@ class PropertyCheckTests {
 			.run((context) -> assertThat(TestNode.status(context).warnings()).singleElement()
 				.asString()
 				.endsWith("Did you mean 'gossip." + meant + "'?"));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "SEED, SEEDS", "SEED_0, SEEDS", "CLUSTRE, CLUSTER", "CLUSTER_NAME, CLUSTER", "KEY, SECURITY_KEY",
+			"SECURTY_KEY, SECURITY_KEY", "PORT, TRANSPORT_PORT", "SERVICE_NAME, NODE_SERVICE", "ENABLE, ENABLED",
+			"PROBE_INTERVAL, FAILUREDETECTION_PROBEINTERVAL", "ADVANCED_LEAVE_TIMEOUT, LEAVE_TIMEOUT",
+			"FAILUREDETECTION_PROBE_INTERVAL, FAILUREDETECTION_PROBEINTERVAL", "METADATA_ROLE, NODE_METADATA_ROLE" })
+	void aVariableThatResemblesAPropertyIsNamedWithTheRightOneAndWithoutItsValue(String tried, String meant) {
+		withVariables("GOSSIP_" + tried + "=hidden")
+			.run((context) -> assertThat(TestNode.status(context).warnings()).singleElement()
+				.asString()
+				.contains("\"GOSSIP_" + tried + "\"", "has no effect")
+				.doesNotContain("hidden")
+				.endsWith("GOSSIP_" + meant + "."));
+	}
+
+	@Test
+	void variablesThatTakeEffectCauseNoWarning() {
+		withVariables("GOSSIP_SEEDS_0=localhost", "GOSSIP_NODE_METADATA_ROLE=reader", "GOSSIP_LEAVE_DRAIN_DELAY=0s",
+				"GOSSIP_FAILUREDETECTION_PROBEINTERVAL=2s", "GOSSIP_FAILURE_DETECTION_TOLERATED_PAUSE=9s",
+				"GOSSIP_KEY=" + KEY, "GOSSIP_CLUSTER_NAME=shop", "GOSSIP_ZONE=a")
+			.withPropertyValues("gossip.security.key=${GOSSIP_KEY}", "gossip.node.zone=${gossip.zone}",
+					"gossip.cluster=${CLUSTER:${GOSSIP_CLUSTER_NAME:dev}}")
+			.run((context) -> {
+				assertThat(TestNode.status(context).warnings()).isEmpty();
+				assertThat(context.getBean(EffectiveSettings.class).all()).containsValues("localhost", "9s", "shop",
+						"a");
+			});
+	}
+
+	@Test
+	void variablesOfKubernetesAndOtherProgramsCauseNoWarning() {
+		withVariables("GOSSIP_SERVICE_HOST=10.0.0.1", "GOSSIP_SERVICE_PORT=7946", "GOSSIP_SERVICE_PORT_PEERS=7946",
+				"GOSSIP_PORT=udp://10.0.0.1:7946", "GOSSIP_PORT_7946_UDP=udp://10.0.0.1:7946",
+				"GOSSIP_PORT_7946_UDP_PROTO=udp", "GOSSIP_PORT_7946_UDP_PORT=7946",
+				"GOSSIP_PORT_7946_UDP_ADDR=10.0.0.1", "GOSSIP_HTTP_PORT=tcp://10.0.0.2:80", "GOSSIP_HOME=/opt",
+				"GOSSIP_VERSION=1", "GOSSIP_OPTS=-v", "GOSSIP_ROUTER_PORT=12001", "GOSSIP_IMAGE=shop", "GOSSIP_=1")
+			.run((context) -> assertThat(TestNode.status(context).warnings()).isEmpty());
+	}
+
+	private ApplicationContextRunner withVariables(String... variables) {
+		return this.runner.withInitializer((context) -> TestPropertyValues.of(variables)
+			.applyTo(context.getEnvironment(), TestPropertyValues.Type.SYSTEM_ENVIRONMENT));
 	}
 
 	@Test

@@ -22,11 +22,13 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestPropertySource;
 
+import static io.gossip.testing.TestKeys.KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests the isolation of test nodes from a real cluster. The profile "production" has
- * settings as in a real {@code application.yml}: a fixed port, all interfaces and seeds.
+ * settings as in a real {@code application.yml}: a fixed port, seeds, and a key whose
+ * placeholder is not set.
  */
 class GossipTestIsolationIT {
 
@@ -65,13 +67,14 @@ class GossipTestIsolationIT {
 
 	@Nested
 	@SpringBootTest(classes = Application.class, webEnvironment = SpringBootTest.WebEnvironment.NONE,
-			properties = "gossip.seeds=127.0.0.1:1")
+			properties = { "gossip.seeds=127.0.0.1:1", "gossip.security.key=" + KEY })
 	@ActiveProfiles("production")
 	class ATestWithPropertiesOfItsOwn {
 
 		@Test
 		void getsThem(@Autowired GossipConfig config, @Autowired SeedProvider seeds) {
 			assertThat(seeds.seeds()).containsExactly("127.0.0.1:1");
+			assertThat(config.get(Settings.KEY)).isEqualTo(KEY);
 			assertThat(config.get(Settings.PORT)).isZero();
 		}
 
@@ -98,6 +101,12 @@ class GossipTestIsolationIT {
 		@DynamicPropertySource
 		static void seeds(DynamicPropertyRegistry registry) {
 			registry.add("gossip.seeds", () -> "127.0.0.1:3");
+			registry.add("cluster-secret", () -> KEY);
+		}
+
+		@Test
+		void getsTheKeyWhosePlaceholderItSets(@Autowired GossipConfig config) {
+			assertThat(config.get(Settings.KEY)).isEqualTo(KEY);
 		}
 
 		@Test
@@ -110,8 +119,7 @@ class GossipTestIsolationIT {
 	@Nested
 	@SpringBootTest(classes = Application.class, webEnvironment = SpringBootTest.WebEnvironment.NONE,
 			properties = { "gossip.test.isolated=false", "gossip.transport.bind-address=127.0.0.1",
-					"gossip.transport.port=0", "gossip.node.state-directory=",
-					"gossip.security.allow-unencrypted=true" })
+					"gossip.transport.port=0", "gossip.node.state-directory=", "cluster-secret=" + KEY })
 	@ActiveProfiles("production")
 	class ATestThatIsNotIsolated {
 
