@@ -18,6 +18,7 @@ import io.gossip.config.Settings;
 import io.gossip.simulator.LinkProfile;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.simulator.Simulation;
+import io.gossip.simulator.internal.network.SeededRandom;
 import io.gossip.simulator.internal.world.SimulationFailure;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +70,7 @@ final class Experiment {
 		long seed = plan.seed();
 		this.hasAllFeatures = hasAllFeatures;
 		this.plan = plan;
-		this.random = new SplittableRandom(~seed);
+		this.random = new SplittableRandom(~SeededRandom.shifted(seed));
 		this.plan.sizes().forEach((service, size) -> this.services.addAll(Collections.nCopies(size, service)));
 		Collections.shuffle(this.services, new Random(seed));
 		this.world = Simulation.builder()
@@ -224,8 +225,9 @@ final class Experiment {
 
 	private String report(@Nullable String violation) {
 		return "Seed " + this.plan.seed() + " at " + this.world.now().toMillis() / 1000.0 + " s: " + violation + "\n"
-				+ this.plan + "\nRepeat it with: mvn test -pl gossip-core -Dtest=GuaranteesTests -Dguarantees.seeds="
-				+ this.plan.seed() + "\n" + this.history;
+				+ this.plan + "\nRepeat it with: mvn test -pl gossip-core -Dtest=GuaranteesTests \"-Dguarantees.seeds="
+				+ this.plan.seed() + "\" \"-D" + SeededRandom.SHIFT_PROPERTY + "="
+				+ Long.getLong(SeededRandom.SHIFT_PROPERTY, 0) + "\"\n" + this.history;
 	}
 
 	/** Records whether an instance has joined the running cluster or founded another. */

@@ -2,6 +2,7 @@ package io.gossip.guarantees;
 
 import java.util.stream.LongStream;
 
+import io.gossip.testing.PinnedSeeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +44,7 @@ class GuaranteesTests {
 		new Experiment(Plan.draw(seed).withDeploymentsAndCrashes(), false).run();
 	}
 
-	/** These seeds have found faults that depend on rare timing. */
+	@PinnedSeeds("These seeds have found faults that depend on rare timing")
 	@Test
 	void theGuaranteesHoldWithTheSeedsThatOnceFailed() {
 		theGuaranteesHoldThroughDeploymentsAndFaults(312);

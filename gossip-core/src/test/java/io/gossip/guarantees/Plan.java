@@ -14,6 +14,7 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Setting;
 import io.gossip.config.Settings;
+import io.gossip.simulator.internal.network.SeededRandom;
 
 /**
  * The cluster of one experiment, drawn from its seed.
@@ -35,7 +36,7 @@ record Plan(long seed, SortedMap<String, Integer> sizes, int zones, int seeds, d
 	private static final int PAUSE_MILLIS_MAX = 15_000;
 
 	static Plan draw(long seed) {
-		RandomGenerator random = new SplittableRandom(seed);
+		RandomGenerator random = new SplittableRandom(SeededRandom.shifted(seed));
 		int nodes = random.nextInt(2, 13);
 		int orders = random.nextInt((nodes + 1) / 2, nodes);
 		boolean hasQuorum = random.nextInt(5) < 2;

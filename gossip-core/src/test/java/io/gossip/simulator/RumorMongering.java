@@ -66,8 +66,8 @@ final class RumorMongering {
 		this.interestMax = interestMax;
 		LinkSettings link = LinkSettings.ofLatency(Duration.ofMillis(1));
 		this.network = new Network(this.events, this.packets, hosts.world().hosts(), new Links(1, link, link),
-				new NetworkEncryption(false, this.packets, 0), SeededRandom.derive(seed, 1));
-		this.random = new SeededRandom(SeededRandom.derive(seed, 2));
+				new NetworkEncryption(false, this.packets, 0), SeededRandom.derive(SeededRandom.shifted(seed), 1));
+		this.random = new SeededRandom(SeededRandom.derive(SeededRandom.shifted(seed), 2));
 		this.heardIn = new int[this.sites];
 		this.interest = new int[this.sites];
 	}

@@ -23,6 +23,7 @@ import io.gossip.internal.runtime.NodeRuntime;
 import io.gossip.internal.runtime.StandaloneTransport;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.node.GossipNode;
+import io.gossip.simulator.internal.network.SeededRandom;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -37,7 +38,7 @@ public final class VirtualTime {
 	private final PriorityQueue<Task> tasks = new PriorityQueue<>(
 			Comparator.comparingLong(Task::dueNanos).thenComparingLong(Task::number));
 
-	private final RandomGenerator random = new SplittableRandom(1);
+	private final RandomGenerator random = new SplittableRandom(SeededRandom.shifted(1));
 
 	private long nowNanos;
 

@@ -9,6 +9,7 @@ import io.gossip.config.Settings;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.simulator.internal.network.LinkSettings;
+import io.gossip.simulator.internal.network.SeededRandom;
 import io.gossip.simulator.internal.world.Node;
 import io.gossip.simulator.internal.world.SimulationSettings;
 
@@ -180,17 +181,17 @@ public final class SimulatedClusterBuilder {
 			throw new IllegalArgumentException("zones " + this.zones + " must not exceed 64");
 		}
 		return new SimulatedCluster(new SimulationSettings(this.scenario, this.command, this.nodes, this.zones,
-				this.racksPerZone, Math.min(this.seeds, this.nodes), this.seed, this.startSpread, withClusterName(),
-				this.withinZone, this.betweenZones, this.recordsEvents, this.encryptsDatagrams, this.nodeConfig,
-				this.engines));
+				this.racksPerZone, Math.min(this.seeds, this.nodes), this.seed, this.startSpread,
+				withClusterName(), this.withinZone, this.betweenZones, this.recordsEvents, this.encryptsDatagrams,
+				this.nodeConfig, this.engines));
 	}
 
 	/** The identities of members, and thus the rings, follow from the cluster's name. */
 	private GossipConfig withClusterName() {
 		String name = this.config.get(Settings.CLUSTER);
-		return name.equals(GossipConfig.defaults().get(Settings.CLUSTER))
-				? this.config.toBuilder().set(Settings.CLUSTER, name + "-" + Long.toUnsignedString(this.seed)).build()
-				: this.config;
+		return name.equals(GossipConfig.defaults().get(Settings.CLUSTER)) ? this.config.toBuilder()
+			.set(Settings.CLUSTER, name + "-" + Long.toUnsignedString(SeededRandom.shifted(this.seed)))
+			.build() : this.config;
 	}
 
 	private static int atLeastOne(String name, int value) {

@@ -4,6 +4,7 @@ import java.util.HexFormat;
 
 import io.gossip.simulator.cli.scenario.ScenarioRun;
 import io.gossip.simulator.cli.scenario.Scenarios;
+import io.gossip.testing.PinnedSeeds;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -15,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class TraceTests {
 
+	@PinnedSeeds("Each hash belongs to one run")
 	@ParameterizedTest
 	@CsvSource(textBlock = """
 			d2ad49f18bda3a0d, flap --nodes 30 --seed 10 --duration 30s

@@ -13,6 +13,11 @@ import java.util.random.RandomGenerator;
  */
 public final class SeededRandom implements RandomGenerator {
 
+	/**
+	 * The system property that {@linkplain #shifted shifts} the seeds of all simulations.
+	 */
+	public static final String SHIFT_PROPERTY = "simulator.shift";
+
 	private static final long GAMMA = 0x9E3779B97F4A7C15L;
 
 	private static final double UNIT = 0x1.0p-53;
@@ -31,6 +36,15 @@ public final class SeededRandom implements RandomGenerator {
 	 */
 	public static long derive(long seed, long stream) {
 		return mix(mix(seed + GAMMA) ^ mix(stream * GAMMA + 1));
+	}
+
+	/**
+	 * Returns the seed to use in place of the one that a test names, which shows whether
+	 * the test passes only by luck. Each step of the shift adds a million, so that sweeps
+	 * over consecutive seeds do not overlap.
+	 */
+	public static long shifted(long seed) {
+		return seed + 1_000_000 * Long.parseLong(System.getProperty(SHIFT_PROPERTY, "0"));
 	}
 
 	static long mix(long value) {

@@ -127,7 +127,7 @@ public final class World {
 	}
 
 	private long stream(long number) {
-		return SeededRandom.derive(this.settings.seed(), number);
+		return SeededRandom.derive(SeededRandom.shifted(this.settings.seed()), number);
 	}
 
 	public Node addNode() {

@@ -20,6 +20,7 @@ import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketScratch;
 import io.gossip.internal.protocol.wire.VersionRange;
+import io.gossip.simulator.internal.network.SeededRandom;
 
 /**
  * Runs a few engines, and peers that the test controls, on a simulated network in virtual
@@ -72,7 +73,7 @@ final class EngineHarness {
 	private int hosts;
 
 	EngineHarness(long seed) {
-		this.random = new SplittableRandom(seed);
+		this.random = new SplittableRandom(SeededRandom.shifted(seed));
 	}
 
 	/** Creates a node with the default settings. It is not started. */
