@@ -181,9 +181,9 @@ public final class SimulatedClusterBuilder {
 			throw new IllegalArgumentException("zones " + this.zones + " must not exceed 64");
 		}
 		return new SimulatedCluster(new SimulationSettings(this.scenario, this.command, this.nodes, this.zones,
-				this.racksPerZone, Math.min(this.seeds, this.nodes), this.seed, this.startSpread,
-				withClusterName(), this.withinZone, this.betweenZones, this.recordsEvents, this.encryptsDatagrams,
-				this.nodeConfig, this.engines));
+				this.racksPerZone, Math.min(this.seeds, this.nodes), this.seed, this.startSpread, withClusterName(),
+				this.withinZone, this.betweenZones, this.recordsEvents, this.encryptsDatagrams, this.nodeConfig,
+				this.engines));
 	}
 
 	/** The identities of members, and thus the rings, follow from the cluster's name. */

@@ -34,7 +34,7 @@ final class AccusationsAreAnswered implements Invariant {
 	private long tooBusy;
 
 	@Override
-	public void onReceive(World world, Node receiver, byte[] buffer, int length) {
+	public void onReceive(World world, Node receiver, boolean datagram, byte[] buffer, int length, long arrivedNanos) {
 		this.reader.accused = NOT_ACCUSED;
 		if (!Watched.includes(world, receiver) || !isMember(receiver)) {
 			return;

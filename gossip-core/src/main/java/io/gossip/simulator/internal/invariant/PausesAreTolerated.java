@@ -6,8 +6,10 @@ import java.util.TreeMap;
 import io.gossip.ClusterEvent;
 import io.gossip.MemberEvent;
 import io.gossip.NodePhase;
+import io.gossip.internal.protocol.wire.MessageHandler;
 import io.gossip.internal.protocol.wire.PacketDecoder;
 import io.gossip.internal.protocol.wire.PacketHeader;
+import io.gossip.internal.protocol.wire.SnapshotShare;
 import io.gossip.simulator.internal.world.Invariant;
 import io.gossip.simulator.internal.world.Node;
 import io.gossip.simulator.internal.world.World;
@@ -30,17 +32,28 @@ final class PausesAreTolerated implements Invariant {
 	private final Map<Integer, Map<Integer, Long>> heard = new TreeMap<>();
 
 	@Override
-	public void onReceive(World world, Node receiver, byte[] buffer, int length) {
+	public void onReceive(World world, Node receiver, boolean datagram, byte[] buffer, int length, long arrivedNanos) {
 		if (!Watched.includes(world, receiver) || receiver.phase() != NodePhase.JOINED) {
 			return;
 		}
 		PacketHeader header = this.decoder.header();
 		if (this.decoder.open(buffer, 0, length) == null && header.destination() == receiver.id().value()
-				&& (!receiver.isEncrypted() || header.receiverStartId() == receiver.engine().self().startId())) {
-			this.heard.computeIfAbsent(receiver.index(), (node) -> new TreeMap<>())
-				.put(header.startId(), world.nowNanos());
+				&& (!receiver.isEncrypted() || header.receiverStartId() == receiver.engine().self().startId())
+				&& (datagram || !mayAnswerJoin())) {
+			this.heard.computeIfAbsent(receiver.index(), (node) -> new TreeMap<>()).put(header.startId(), arrivedNanos);
 		}
 		this.decoder.release();
+	}
+
+	/**
+	 * A node discards the answers to a join that is over, so they are no sign of life.
+	 */
+	private boolean mayAnswerJoin() {
+		JoinAnswer answer = new JoinAnswer();
+		if (this.decoder.validate() == null) {
+			this.decoder.dispatch(answer);
+		}
+		return answer.isFound;
 	}
 
 	@Override
@@ -50,9 +63,11 @@ final class PausesAreTolerated implements Invariant {
 
 	@Override
 	public @Nullable String onEvent(World world, Node observer, ClusterEvent event) {
-		if (event instanceof MemberEvent.Joined joined && this.heard.containsKey(observer.index())) {
-			// A node keeps no times for members that it does not know.
-			this.heard.get(observer.index()).remove(joined.member().startId());
+		boolean isNewProcess = event instanceof MemberEvent.Joined || (event instanceof MemberEvent.Updated updated
+				&& updated.previous().startId() != updated.member().startId());
+		if (isNewProcess && this.heard.containsKey(observer.index())) {
+			// A node keeps no times for processes that it does not know.
+			this.heard.get(observer.index()).remove(((MemberEvent) event).member().startId());
 		}
 		if (!(event instanceof MemberEvent.Failed failed)) {
 			return null;
@@ -77,6 +92,28 @@ final class PausesAreTolerated implements Invariant {
 		}
 		return observer.name() + " declares " + subject.name() + " failed after a silence of " + silentNanos / 1_000_000
 				+ " ms, although its tolerated pause is " + subject.toleratedNanos() / 1_000_000 + " ms";
+	}
+
+	/** Finds the messages with which a seed answers a request to join. */
+	private static final class JoinAnswer implements MessageHandler {
+
+		private boolean isFound;
+
+		@Override
+		public void onEcho(PacketHeader header, int sequence, boolean isAnswer) {
+			this.isFound |= isAnswer;
+		}
+
+		@Override
+		public void onSnapshot(PacketHeader header, int sequence, boolean last, SnapshotShare share) {
+			this.isFound = true;
+		}
+
+		@Override
+		public void onBusy(PacketHeader header, int sequence) {
+			this.isFound = true;
+		}
+
 	}
 
 }

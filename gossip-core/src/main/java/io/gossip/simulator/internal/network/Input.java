@@ -8,6 +8,7 @@ package io.gossip.simulator.internal.network;
  * @param argument the argument of the event
  * @param packet the packet, or {@link PacketSlab#NONE}
  * @param value the value of the event
+ * @param arrivedNanos when the event began to wait
  */
-public record Input(EventKind kind, int argument, int packet, long value) {
+public record Input(EventKind kind, int argument, int packet, long value, long arrivedNanos) {
 }

@@ -49,10 +49,13 @@ public interface Invariant {
 	 * Inspects a packet before its receiver handles it.
 	 * @param world the simulated world
 	 * @param receiver the node that receives the packet
+	 * @param datagram whether the packet is a UDP datagram rather than a TCP frame
 	 * @param buffer the packet, starting at offset zero; valid only during this call
 	 * @param length the length of the packet in bytes
+	 * @param arrivedNanos when the packet arrived, which is in the past if it has waited
+	 * for a paused or slow process
 	 */
-	default void onReceive(World world, Node receiver, byte[] buffer, int length) {
+	default void onReceive(World world, Node receiver, boolean datagram, byte[] buffer, int length, long arrivedNanos) {
 	}
 
 	/**

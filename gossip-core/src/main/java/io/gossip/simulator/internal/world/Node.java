@@ -726,6 +726,7 @@ public final class Node implements ObservedNode {
 	}
 
 	void workStarted() {
+		this.processHealth.onBacklog();
 		this.workScheduled = false;
 	}
 

@@ -61,6 +61,11 @@ public final class ProcessHealth {
 		}
 	}
 
+	/** Records that the process handles waiting inputs, which may outlast a slowdown. */
+	void onBacklog() {
+		this.unwellUntilNanos = this.clock.getAsLong() + CONVALESCENCE_NANOS;
+	}
+
 	/**
 	 * Records that the process has just started or stopped, runs at another speed, or was
 	 * paused for too long.

@@ -245,7 +245,7 @@ public final class World {
 
 	private void input(Node node, EventKind kind, int argument, int packet, long value) {
 		if (!node.mustQueue()) {
-			process(node, kind, argument, packet, value);
+			process(node, kind, argument, packet, value, this.nowNanos);
 			return;
 		}
 		if (kind == EventKind.DATAGRAM && node.inputs().size() >= DATAGRAMS_WAITING_MAX) {
@@ -253,7 +253,7 @@ public final class World {
 			release(packet);
 			return;
 		}
-		node.inputs().add(new Input(kind, argument, packet, value));
+		node.inputs().add(new Input(kind, argument, packet, value, this.nowNanos));
 		node.scheduleWork();
 	}
 
@@ -269,7 +269,7 @@ public final class World {
 		int batch = (node.isSlow()) ? 1 : WORK_BATCH;
 		while (batch-- > 0 && node.isResponsive() && !node.inputs().isEmpty()) {
 			Input input = node.inputs().remove();
-			process(node, input.kind(), input.argument(), input.packet(), input.value());
+			process(node, input.kind(), input.argument(), input.packet(), input.value(), input.arrivedNanos());
 		}
 		node.scheduleWork();
 	}
@@ -296,7 +296,7 @@ public final class World {
 			input(node, EventKind.TIMER, 0, PacketSlab.NONE, 0);
 		}
 		else {
-			process(node, EventKind.TIMER, 0, PacketSlab.NONE, 0);
+			process(node, EventKind.TIMER, 0, PacketSlab.NONE, 0, this.nowNanos);
 		}
 	}
 
@@ -317,7 +317,7 @@ public final class World {
 		}
 	}
 
-	private void process(Node node, EventKind kind, int argument, int arrived, long value) {
+	private void process(Node node, EventKind kind, int argument, int arrived, long value, long arrivedNanos) {
 		if (kind == EventKind.ACTION) {
 			this.script.take(argument).run();
 			return;
@@ -329,7 +329,9 @@ public final class World {
 			return;
 		}
 		for (int i = 0; packet != PacketSlab.NONE && i < this.invariants.size(); i++) {
-			this.invariants.get(i).onReceive(this, node, this.packets.bytes(packet), this.packets.length(packet));
+			this.invariants.get(i)
+				.onReceive(this, node, kind == EventKind.DATAGRAM, this.packets.bytes(packet),
+						this.packets.length(packet), arrivedNanos);
 		}
 		SimulatedRuntime runtime = node.runtime();
 		if (runtime != null) {
