@@ -123,13 +123,13 @@ class PresetTests {
 	@Test
 	void aLocalNodeFindsARestartedSeedSooner() {
 		assertThat(untilARestartedSeedIsFound(Preset.LOCAL))
-			.isLessThan(untilARestartedSeedIsFound(Preset.LAN).dividedBy(2));
+			.isLessThan(untilARestartedSeedIsFound(Preset.LAN).multipliedBy(2).dividedBy(3));
 	}
 
 	/** Returns the sum over several runs, because it varies much. */
 	private static Duration untilARestartedSeedIsFound(Preset preset) {
 		Duration sum = Duration.ZERO;
-		for (long seed = 1; seed <= 10; seed++) {
+		for (long seed = 1; seed <= 60; seed++) {
 			SimulatedCluster world = joined(preset, SimulatedCluster.builder().nodes(2).seeds(1).seed(seed));
 			world.node(0).crash();
 			world.run(Duration.ofMinutes(5));

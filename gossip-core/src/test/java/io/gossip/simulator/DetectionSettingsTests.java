@@ -91,8 +91,9 @@ class DetectionSettingsTests {
 	private static long meanMillisOfDetection(UnaryOperator<GossipConfig.Builder> change) {
 		SimulatedCluster world = world(change);
 		long millis = 0;
-		for (int i = 0; i < 6; i++) {
-			Node victim = world.node(i);
+		int samples = 30;
+		for (int i = 0; i < samples; i++) {
+			Node victim = world.node(i % NODES);
 			Duration start = world.now();
 			victim.vanish();
 			assertThat(world.runUntil(
@@ -103,7 +104,7 @@ class DetectionSettingsTests {
 			victim.start();
 			world.run(Duration.ofSeconds(15));
 		}
-		return millis / 6;
+		return millis / samples;
 	}
 
 	private static long probeMessages(UnaryOperator<GossipConfig.Builder> change) {

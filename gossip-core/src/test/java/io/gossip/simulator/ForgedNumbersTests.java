@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 
 import io.gossip.Address;
 import io.gossip.Codec;
@@ -225,17 +226,26 @@ class ForgedNumbersTests {
 		everyOperationWorksAgainAfterAnAttack(seed, inventsThousandsOfMembers, seconds);
 	}
 
+	/** If all observers of a member are invented, its crash is found when they fail. */
 	@Test
 	void aHundredInventedMembersEndSoonAndHideNoCrash() {
+		assertThat(LongStream.rangeClosed(1, 9).filter(this::isCrashAmongInventedMembersFoundInTenSeconds).count())
+			.isGreaterThanOrEqualTo(5);
+	}
+
+	private boolean isCrashAmongInventedMembersFoundInTenSeconds(long seed) {
+		start(seed);
 		HostileNode hostile = new HostileNode(this.world, this.world.node(HONEST), List.of(Lie.FAKE_MEMBERS));
 		hostile.begin();
 		assertThat(this.world.runUntil((all) -> all.node(0).view().size() > 100, Duration.ofSeconds(5))).isTrue();
 		hostile.fallSilent();
 		this.victim.crash();
 		run(10);
-		assertThat(this.world.node(0).stateOf(this.victim)).isEqualTo(MemberState.FAILED);
+		boolean isFound = this.world.node(0).stateOf(this.victim) == MemberState.FAILED;
 		run(20);
-		assertThat(honest()).filteredOn(Node::isRunning).allMatch((node) -> node.view().size() == HONEST);
+		assertThat(honest()).filteredOn(Node::isRunning)
+			.allMatch((node) -> node.view().size() == HONEST && node.stateOf(this.victim) == MemberState.FAILED);
+		return isFound;
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.LongStream;
 
 import io.gossip.ClusterEvent;
 import io.gossip.Member;
@@ -68,7 +69,7 @@ class GaugePropagationTests {
 	@Test
 	void aLargeClusterKnowsASampleThatTellsTheMean() {
 		SimulatedCluster world = sharing(200, 6);
-		assertThat(readings(world.node(0), world).coverage()).isLessThan(1);
+		assertThat(world.nodes()).filteredOn((node) -> readings(node, world).coverage() < 1).hasSizeGreaterThan(100);
 		checkMean(world);
 	}
 
@@ -93,13 +94,14 @@ class GaugePropagationTests {
 	 */
 	@Test
 	void hotMembersAreFoundAndTheSumIsEstimatedFromASample() {
-		assertThat(findHotMembers(200, 4).even()).isGreaterThanOrEqualTo(170);
+		assertThat(LongStream.rangeClosed(1, 6).map((seed) -> findHotMembers(200, 4, seed).even()).sum())
+			.isGreaterThanOrEqualTo(6 * 170);
 	}
 
 	@Test
 	@Tag("scale")
 	void hotMembersAreFoundAndTheSumIsEstimatedAmongAThousand() {
-		WithinStatedError within = findHotMembers(1000, 30);
+		WithinStatedError within = findHotMembers(1000, 30, 1);
 		assertThat(within.even()).isGreaterThanOrEqualTo(170);
 		assertThat(within.hot()).isGreaterThanOrEqualTo(170);
 	}
@@ -108,14 +110,14 @@ class GaugePropagationTests {
 	@Tag("scale")
 	void hotMembersAreFoundAndTheSumIsEstimatedAmongTenThousand() {
 		// Among 10,000, the sample has a bias that the stated error does not cover.
-		findHotMembers(10_000, 30);
+		findHotMembers(10_000, 30, 1);
 	}
 
 	/**
 	 * The readings are spread evenly from 0 to 100, until three of them rise to 5,000.
 	 */
-	private static WithinStatedError findHotMembers(int nodes, int evenSeconds) {
-		SimulatedCluster world = SimulatedCluster.builder().nodes(nodes).seed(1).recordsEvents(false).build();
+	private static WithinStatedError findHotMembers(int nodes, int evenSeconds, long seed) {
+		SimulatedCluster world = SimulatedCluster.builder().nodes(nodes).seed(seed).recordsEvents(false).build();
 		world.startConverged();
 		double[] values = world.random().doubles(nodes, 0, 100).toArray();
 		share(world, (node) -> values[node.index()]);
@@ -151,7 +153,10 @@ class GaugePropagationTests {
 				"%d nodes, %s: the sum is off by %.1f %% on average and %.1f %% at most;"
 						+ " %d of 200 are within their stated error%n",
 				values.length, kind, errors.getAverage(), errors.getMax(), within);
-		assertThat(errors.getMax()).isLessThan(10);
+		// A small sample may be further off, but not by five standard errors.
+		assertThat(all).allSatisfy((readings) -> assertThat(Math.abs(readings.sum() - sum))
+			.isLessThan(Math.max(0.1 * sum, 2.5 * readings.sumError())));
+		assertThat(errors.getAverage()).isLessThan(5);
 		return within;
 	}
 

@@ -7,6 +7,7 @@ import java.util.StringJoiner;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.gossip.testing.PinnedSeeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ class HardFaultsTests {
 	}
 
 	/** Such a node once began a ping sweep while 21 of its probes were overdue. */
+	@PinnedSeeds("A regression")
 	@Test
 	void aSlowNodeDoesNotTakeItsOwnDelayForTheSilenceOfOthers() {
 		check(HardFault.STORM_200_MS, 200, 6);

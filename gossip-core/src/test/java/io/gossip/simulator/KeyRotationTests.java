@@ -78,6 +78,7 @@ class KeyRotationTests {
 		LinkSettings narrow = LinkSettings.ofLatency(Duration.ofMillis(1)).withLargestDatagram(100);
 		SimulatedCluster world = builder.nodes(6).zones(2).betweenZones(narrow).build();
 		world.startConverged();
+		world.nodes().forEach((node) -> node.replaceMetadata(Map.of("too", "long for this link")));
 		world.run(Duration.ofSeconds(30));
 		return world;
 	}

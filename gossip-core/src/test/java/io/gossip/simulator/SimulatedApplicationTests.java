@@ -128,6 +128,9 @@ class SimulatedApplicationTests {
 			assertThat(node.gossipNode().diagnostics().status().listenerErrors()).isZero();
 		});
 		assertThat(world.nodes()).filteredOn((node) -> node.cluster().ownership().owns("job")).hasSize(1);
+		// The random faults need not include a failure.
+		world.node(0).crash();
+		world.run(Duration.ofSeconds(5));
 		history.add("trace " + world.traceHash());
 		return history;
 	}

@@ -81,9 +81,11 @@ class ManySeedsTests {
 
 		assertThat(warningsOf(node)).singleElement()
 			.asString()
-			.contains(this.seeds.get(0) + " refused the connection",
-					String.join(", ", this.seeds.subList(1, 5)) + " and 3 more did not answer",
-					"'not a seed' is not a seed");
+			.contains(this.seeds.get(0) + " refused the connection", "'not a seed' is not a seed")
+			// The last request into the black hole may or may not have timed out yet.
+			.containsPattern(
+					String.join(", ", this.seeds.subList(1, 5)) + " and (3 more did not answer|2 more did not answer.*"
+							+ behindBlackHole.address() + " accepted the connection but did not answer)");
 	}
 
 	@Test

@@ -172,9 +172,10 @@ class StartAndStopTests {
 		this.hosts.run(Duration.ofSeconds(downSeconds));
 		startTheOnlySeed(null);
 		GossipNode fresh = this.hosts.started(named("fresh").set(Settings.PORT, SEED_PORT), this.seeds);
-		this.hosts.until("found", () -> ownsAnyKey(fresh) || other.cluster().view().size() == 4);
+		this.hosts.until("found", () -> ownsAnyKey(fresh) || fresh.cluster().view().size() > 2);
 		assertThat(this.hosts.timeOf(() -> this.hosts.until("it owns keys", () -> ownsAnyKey(fresh))))
-			.isGreaterThan(Duration.ofMillis(4500));
+			.isGreaterThan(Duration.ofMillis(4900));
+		assertThat(other.cluster().view().size()).isEqualTo(4);
 	}
 
 	@Test

@@ -143,7 +143,7 @@ class SimulateTests {
 	void theReportBeginsWithTheAnswerAndJsonHasACurveForEachIncident() {
 		assertThat(run("crash --nodes 6 --duration 20s --format json")).as(errors()).isZero();
 		assertThat(output())
-			.containsPattern("^\\{\\s+\"answer\": \"All know of a crash after [0-9.]+ s; the slowest of 200 took ");
+			.containsPattern("^\\{\\s+\"answer\": \"All know of a crash after [0-9.]+ m?s; the slowest of 200 took ");
 		String curves = output().lines().filter((line) -> line.contains("crashCurvesMillis")).findFirst().orElseThrow();
 		assertThat(curves.split("], \\[")).hasSize(200).allSatisfy((curve) -> assertThat(curve.split(",")).hasSize(21));
 	}

@@ -5,6 +5,7 @@ import java.util.stream.LongStream;
 import io.gossip.simulator.cli.scenario.ScenarioRun;
 import io.gossip.simulator.cli.scenario.Scenarios;
 import io.gossip.simulator.cli.scenario.SimulateOptions;
+import io.gossip.testing.PinnedSeeds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -40,6 +41,7 @@ class SoakTests {
 	/**
 	 * These seeds once failed: a sign of life extended suspicions in an unreachable zone.
 	 */
+	@PinnedSeeds("A regression")
 	@ParameterizedTest
 	@ValueSource(longs = { 72, 98 })
 	void aClusterRecoversWithSeedsThatOnceFailed(long seed) {
@@ -57,6 +59,7 @@ class SoakTests {
 	 * Seed 2025 once failed: a suspicion that ended while its zone was unreachable kept a
 	 * node busy forever.
 	 */
+	@PinnedSeeds("A regression")
 	@Tag("scale")
 	@ParameterizedTest
 	@ValueSource(longs = 2025)

@@ -233,8 +233,9 @@ class LiesTests {
 		fake.answersPings = false;
 		this.liar.tell(this.node, fake::record);
 		assertThat(this.node.stateOf(fake.id)).isEqualTo(MemberState.ALIVE);
+		// The node may have only its random probe, which picks one of seven every 9 s.
 		assertThat(this.harness.runUntil(() -> this.node.stateOf(fake.id) == MemberState.FAILED,
-				180 * EngineHarness.SECOND))
+				100 * 9 * EngineHarness.SECOND))
 			.isTrue();
 		assertThat(this.peers).allMatch((peer) -> this.node.stateOf(peer.id) == MemberState.ALIVE);
 	}

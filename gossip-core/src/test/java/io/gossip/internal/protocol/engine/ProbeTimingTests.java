@@ -28,12 +28,9 @@ class ProbeTimingTests {
 	void withFastRoundTripsASilentMemberIsPingedOverAConnectionSooner() {
 		Node node = this.harness.node("node");
 		List<TestPeer> peers = peers(node, 5);
-		peers.forEach((peer) -> peer.answersPings = false);
-		assertThat(patienceMillis(node, peers.get(0))).as("before any round trip was measured").isEqualTo(500);
-		peers.forEach((peer) -> peer.answersPings = true);
+		assertThat(patienceMillis(node, peers)).as("before any round trip was measured").isEqualTo(500);
 		this.harness.run(30 * EngineHarness.SECOND);
-		peers.get(1).answersPings = false;
-		assertThat(patienceMillis(node, peers.get(1))).as("with round trips of 2 ms").isEqualTo(100);
+		assertThat(patienceMillis(node, peers)).as("with round trips of 2 ms").isEqualTo(100);
 	}
 
 	@Test
@@ -44,13 +41,10 @@ class ProbeTimingTests {
 		this.harness.delivers = (packet) -> packet.isFrame() || !packet.tells("ack ");
 		this.harness.run(10 * EngineHarness.SECOND);
 		this.harness.delivers = (packet) -> true;
-		peers.get(1).answersPings = false;
-		assertThat(patienceMillis(node, peers.get(1))).as("after answers over connections").isEqualTo(100);
-		peers.get(1).answersPings = true;
+		assertThat(patienceMillis(node, peers)).as("after answers over connections").isEqualTo(100);
 		this.harness.latency = 75 * EngineHarness.MILLI;
 		this.harness.run(20 * EngineHarness.SECOND);
-		peers.get(2).answersPings = false;
-		assertThat(patienceMillis(node, peers.get(2))).as("with round trips of 150 ms").isBetween(151L, 300L);
+		assertThat(patienceMillis(node, peers)).as("with round trips of 150 ms").isBetween(151L, 300L);
 	}
 
 	/**
@@ -77,10 +71,10 @@ class ProbeTimingTests {
 	void aMemberThatIsSlowerThanItsZoneGetsOneDatagramBeforeTheLastInterval() {
 		Node node = this.harness.node("node", ProbeTimingTests::withoutHelpers);
 		TestPeer target = peers(node, 5).get(0);
-		this.harness.delay = (packet) -> packet.to().equals(target.address) ? 100 * EngineHarness.MILLI : 0;
+		this.harness.delay = (packet) -> packet.to().equals(target.address) ? 90 * EngineHarness.MILLI : 0;
 		this.harness.run(60 * EngineHarness.SECOND);
 		int before = this.harness.sent.size();
-		assertThat(silenceSeconds(node, target)).as("32 times a lag of about 80 ms").isEqualTo(3);
+		assertThat(silenceSeconds(node, target)).as("32 times 90 ms less the usual round trip").isEqualTo(3);
 		assertThat(pings(node, target, before).limit(3)).extracting(EngineHarness.Packet::isFrame)
 			.containsExactly(false, true, false);
 	}
@@ -207,17 +201,28 @@ class ProbeTimingTests {
 	}
 
 	/**
-	 * Returns how many milliseconds the node waits for a silent peer before it also pings
-	 * it over a connection.
+	 * Loses the next ping that travels as a datagram, and returns how many milliseconds
+	 * the node waits before it pings the same peer over a connection.
 	 */
-	private long patienceMillis(Node node, TestPeer target) {
-		int before = this.harness.sent.size();
-		assertThat(this.harness.runUntil(() -> pings(node, target, before).anyMatch((packet) -> packet.isFrame()),
-				30 * EngineHarness.SECOND))
-			.isTrue();
-		List<EngineHarness.Packet> pings = pings(node, target, before).toList();
-		assertThat(pings).extracting(EngineHarness.Packet::isFrame).startsWith(false, true);
-		return (pings.get(1).sentNanos() - pings.get(0).sentNanos()) / EngineHarness.MILLI;
+	private long patienceMillis(Node node, List<TestPeer> peers) {
+		List<EngineHarness.Packet> lost = new ArrayList<>();
+		this.harness.delivers = (packet) -> {
+			if (!packet.isFrame() && packet.tells("ping ")) {
+				lost.add(packet);
+				return false;
+			}
+			return true;
+		};
+		assertThat(this.harness.runUntil(() -> !lost.isEmpty(), 30 * EngineHarness.SECOND)).isTrue();
+		this.harness.delivers = (packet) -> true;
+		EngineHarness.Packet ping = lost.get(0);
+		TestPeer target = peers.stream().filter((peer) -> peer.address.equals(ping.to())).findFirst().orElseThrow();
+		target.answersPings = false;
+		this.harness.run(600 * EngineHarness.MILLI);
+		target.answersPings = true;
+		EngineHarness.Packet next = pings(node, target, this.harness.sent.indexOf(ping) + 1).findFirst().orElseThrow();
+		assertThat(next.isFrame()).isTrue();
+		return (next.sentNanos() - ping.sentNanos()) / EngineHarness.MILLI;
 	}
 
 	private Stream<EngineHarness.Packet> pings(Node node, TestPeer target, int before) {

@@ -146,8 +146,11 @@ class RumorSpreadTests {
 		TestPeer suspect = peers.get(0);
 		peers.get(1).accuse(node, suspect);
 		peers.forEach(TestPeer::hear);
-		node.engine.updateMetadata(this.harness.now, new TreeMap<>(Map.of("k", "v")));
-		this.harness.run(2 * EngineHarness.SECOND);
+		// The receivers are random, so a single update may miss any of them.
+		for (int i = 0; i < 5; i++) {
+			node.engine.updateMetadata(this.harness.now, new TreeMap<>(Map.of("k", "v" + i)));
+			this.harness.run(2 * EngineHarness.SECOND);
+		}
 		assertThat(peers.subList(1, 4)).allMatch((peer) -> !peer.hear("record").isEmpty());
 		assertThat(suspect.hear("record")).isEmpty();
 	}
