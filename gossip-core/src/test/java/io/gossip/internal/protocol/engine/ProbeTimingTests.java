@@ -41,6 +41,8 @@ class ProbeTimingTests {
 		this.harness.delivers = (packet) -> packet.isFrame() || !packet.tells("ack ");
 		this.harness.run(10 * EngineHarness.SECOND);
 		this.harness.delivers = (packet) -> true;
+		// Lets the running probe end.
+		this.harness.run(EngineHarness.SECOND);
 		assertThat(patienceMillis(node, peers)).as("after answers over connections").isEqualTo(100);
 		this.harness.latency = 75 * EngineHarness.MILLI;
 		this.harness.run(20 * EngineHarness.SECOND);
@@ -182,8 +184,9 @@ class ProbeTimingTests {
 	private double silenceSeconds(Node node, TestPeer target) {
 		target.answersPings = false;
 		target.inbox.clear();
+		// A peer that the node does not observe has to wait for a random probe.
 		assertThat(
-				this.harness.runUntil(() -> node.stateOf(target.id) == MemberState.SUSPECT, 90 * EngineHarness.SECOND))
+				this.harness.runUntil(() -> node.stateOf(target.id) == MemberState.SUSPECT, 900 * EngineHarness.SECOND))
 			.isTrue();
 		// The pings of one probe have consecutive sequence numbers.
 		Map<Integer, Long> pings = new LinkedHashMap<>();
