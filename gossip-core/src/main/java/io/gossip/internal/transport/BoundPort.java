@@ -26,9 +26,10 @@ public record BoundPort(ServerSocketChannel connections, @Nullable DatagramChann
 
 	/**
 	 * The maximum number of free TCP ports to try if the settings allow any port. The
-	 * same port must be free for UDP as well.
+	 * same port must be free for UDP as well. Windows hands out ports in sequence, and
+	 * may have reserved several hundred in a row for UDP.
 	 */
-	private static final int FREE_PORT_TRIES = 32;
+	private static final int FREE_PORT_TRIES = 1024;
 
 	private static final int BACKLOG = 512;
 
