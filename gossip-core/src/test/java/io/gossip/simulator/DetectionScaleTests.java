@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ToDoubleFunction;
@@ -85,8 +86,8 @@ class DetectionScaleTests {
 		for (int nodes : new int[] { 100, 1000, 10_000 }) {
 			String command = "steady --nodes " + nodes + " --duration 60s";
 			sent.add(Reports.figure(Reports.simulate(command + " --seed " + seed), "bytesPerNodePerSecond.mean"));
-			ScaleRuns.print("| `%s` | %d | bytesPerNodePerSecond.mean <= 185: **%.1f** |".formatted(command, seed,
-					sent.get(sent.size() - 1)));
+			ScaleRuns.print(String.format(Locale.ROOT, "| `%s` | %d | bytesPerNodePerSecond.mean <= 185: **%.1f** |",
+					command, seed, sent.get(sent.size() - 1)));
 		}
 		assertThat(sent).allMatch((bytes) -> bytes <= 185);
 		assertThat(Collections.max(sent)).isLessThanOrEqualTo(1.1 * Collections.min(sent));

@@ -2,6 +2,7 @@ package io.gossip.simulator;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.stream.IntStream;
@@ -92,7 +93,7 @@ class HardFaultsTests {
 		StringJoiner cell = new StringJoiner("<br>");
 		for (Limit limit : fault.limits()) {
 			limit.check(figures.get(limit.figure()), "%s, %d nodes, seed %d".formatted(fault, nodes, seed));
-			cell.add("%s: **%.2f**".formatted(limit, figures.get(limit.figure())));
+			cell.add(String.format(Locale.ROOT, "%s: **%.2f**", limit, figures.get(limit.figure())));
 		}
 		return cell.toString();
 	}

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -63,7 +64,7 @@ final class ScaleTable {
 		}
 		StringBuilder table = new StringBuilder("| scenario | the worst of the seeds | seeds |\n|---|---|---|\n");
 		figures.forEach((scenario, each) -> table
-			.append("| %s | %s | %s |%n".formatted(scenario, worst(each), text(seeds.get(scenario)))));
+			.append("| %s | %s | %s |\n".formatted(scenario, worst(each), text(seeds.get(scenario)))));
 		return table.toString().replace(System.lineSeparator(), "\n");
 	}
 
@@ -112,7 +113,7 @@ final class ScaleTable {
 	private static String rounded(String figure) {
 		double value = number(figure);
 		boolean saysNothing = value >= 100 || value == Math.rint(value);
-		return (figure.contains(".") && saysNothing) ? "%,d".formatted(Math.round(value)) : figure;
+		return (figure.contains(".") && saysNothing) ? String.format(Locale.ROOT, "%,d", Math.round(value)) : figure;
 	}
 
 	private static double number(String figure) {

@@ -93,7 +93,7 @@ public final class ClusterDemo {
 		DemoNode first = this.nodes.get(0);
 		this.console.line("The nodes keep running. Open " + first.page() + " in a browser and try to break them:");
 		this.keys.explain();
-		this.console.line("For JSON: curl -s " + first.page());
+		this.console.line("For JSON: curl " + first.page());
 		this.console.line("Press Ctrl-C to shut down gracefully.");
 	}
 

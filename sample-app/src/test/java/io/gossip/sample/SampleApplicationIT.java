@@ -6,9 +6,11 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 
 import io.gossip.ClusterValues;
+import io.gossip.testing.Eventually;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -41,6 +43,7 @@ class SampleApplicationIT {
 		values.put("greeting.loud", "true");
 		assertThat(greetings.greet("Ada")).containsEntry("text", "Hello, Ada!")
 			.containsEntry("cachedAt", first.get("cachedAt"));
+		Eventually.eventually("the clock ticks", () -> Instant.now().isAfter(Instant.parse(first.get("cachedAt"))));
 		greetings.forget("Ada");
 		assertThat(greetings.greet("Ada")).doesNotContainEntry("cachedAt", first.get("cachedAt"));
 	}

@@ -19,6 +19,7 @@ import io.gossip.testing.Eventually;
 import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -172,6 +173,7 @@ class StateDirectoryIT {
 			.matches((ex) -> ex.setting().equals("node.state-directory"));
 	}
 
+	@Tag("system") // Windows cannot move a directory with an open file
 	@Test
 	void aWriteThatFailsLaterCausesOneWarningAndTheNodeRunsOn() throws Exception {
 		GossipNode node = node("n");

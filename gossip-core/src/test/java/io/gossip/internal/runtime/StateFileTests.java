@@ -17,9 +17,8 @@ import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
 import io.gossip.internal.runtime.StateFile.Versions;
 import io.gossip.internal.support.ChecksummedFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -134,7 +133,7 @@ class StateFileTests {
 			String text = "gossip node state 1\ncluster=c\nname=n\n" + numbers;
 			CRC32 crc = new CRC32();
 			crc.update(text.getBytes(StandardCharsets.UTF_8));
-			Files.writeString(file.path(), text + String.format("crc32=%08x%n", crc.getValue()));
+			Files.writeString(file.path(), text + String.format("crc32=%08x\n", crc.getValue()));
 			assertThat(problem(file)).contains(
 					"'" + (numbers.startsWith("incarnation=1\n") ? "content-version=" : "incarnation=") + number + "'");
 		}
@@ -161,14 +160,26 @@ class StateFileTests {
 	}
 
 	@Test
-	void theDirectoryIsCreatedWithItsParentsAndMayBeALink() throws Exception {
+	void theDirectoryIsCreatedWithItsParents() throws Exception {
 		Path deep = this.directory.resolve("a/b/c");
 		GossipConfig node = GossipConfig.builder()
 			.set(Settings.NODE_NAME, "n")
 			.set(Settings.STATE_DIRECTORY, deep)
 			.build();
 		Objects.requireNonNull(StateFile.open(node)).write(new Versions(2, 3));
-		Path link = Files.createSymbolicLink(this.directory.resolve("link"), deep);
+		assertThat(deep).isNotEmptyDirectory();
+	}
+
+	@Test
+	@Tag("system") // Windows reserves symbolic links for administrators
+	void theDirectoryMayBeALink() throws Exception {
+		Path target = this.directory.resolve("target");
+		GossipConfig node = GossipConfig.builder()
+			.set(Settings.NODE_NAME, "n")
+			.set(Settings.STATE_DIRECTORY, target)
+			.build();
+		Objects.requireNonNull(StateFile.open(node)).write(new Versions(2, 3));
+		Path link = Files.createSymbolicLink(this.directory.resolve("link"), target);
 		assertThat(Objects.requireNonNull(StateFile.open(node.toBuilder().set(Settings.STATE_DIRECTORY, link).build()))
 			.read()).isEqualTo(new Versions(2, 3));
 	}
@@ -188,7 +199,7 @@ class StateFileTests {
 	}
 
 	@Test
-	@EnabledOnOs(OS.LINUX)
+	@Tag("system")
 	void aReadOnlyDirectoryIsAnInvalidSetting() {
 		// Nobody can write to this directory. The tests may run as root, which ignores
 		// file permissions.

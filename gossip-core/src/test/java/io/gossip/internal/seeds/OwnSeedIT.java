@@ -11,9 +11,8 @@ import io.gossip.node.GossipNode;
 import io.gossip.testing.Eventually;
 import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -73,7 +72,7 @@ class OwnSeedIT {
 	}
 
 	@Test
-	@EnabledOnOs(value = { OS.LINUX, OS.WINDOWS }, disabledReason = "127.0.0.2 is not a loopback address there")
+	@Tag("system") // macOS has no 127.0.0.2
 	void nodesWithTheFirstNodeAsTheirSeedFindEachOther() throws Exception {
 		GossipNode first = startedFirst("0.0.0.0", "127.0.0.2", "localhost");
 		assertThat(first.awaitJoined(Eventually.LIMIT)).isTrue();

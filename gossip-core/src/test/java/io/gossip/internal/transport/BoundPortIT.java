@@ -51,10 +51,11 @@ class BoundPortIT {
 
 	@Test
 	void theFirstFreePortOfTheRangeIsBound() {
-		BoundPort first = BoundPort.bind(this.host, GossipConfig.builder().set(Settings.PORT, 0).build());
+		BoundPort first = BoundPort.bind(this.host,
+				GossipConfig.builder().set(Settings.PORT, TestNodes.unusedPort()).build());
 		GossipConfig range = GossipConfig.builder()
 			.set(Settings.PORT, first.port())
-			.set(Settings.PORT_RANGE, Math.min(50, 65_536 - first.port()))
+			.set(Settings.PORT_RANGE, 50)
 			.build();
 		BoundPort second = BoundPort.bind(this.host, range);
 		try {

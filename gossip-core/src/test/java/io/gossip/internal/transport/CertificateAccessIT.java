@@ -37,9 +37,8 @@ import io.gossip.testing.Eventually;
 import io.gossip.testing.TestAuthority;
 import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -262,7 +261,7 @@ class CertificateAccessIT {
 	}
 
 	@Test
-	@EnabledOnOs(value = { OS.LINUX, OS.WINDOWS }, disabledReason = "127.0.0.2 is not a loopback address there")
+	@Tag("system") // macOS has no 127.0.0.2
 	void manyConnectionsFromOneHostDoNotDisplaceAnother() throws Exception {
 		GossipNode first = start("first");
 		int port = first.diagnostics().boundPort();

@@ -3,7 +3,6 @@ package io.gossip.internal.transport;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -197,14 +196,10 @@ class EndpointIT {
 	@Test
 	void aRefusedConnectionIsReported() throws Exception {
 		Node node = node();
-		// A socket that does not listen keeps other processes from taking the port.
-		try (Socket reserved = new Socket()) {
-			reserved.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
-			Address nobody = node.address.withPort(reserved.getLocalPort());
-			sendFrame(node, nobody, bytes("x"));
-			eventually("it is reported", () -> !node.inbound.unreachable.isEmpty());
-			assertThat(node.inbound.unreachable).containsExactly(nobody + " REFUSED");
-		}
+		Address nobody = node.address.withPort(TestNodes.unusedPort());
+		sendFrame(node, nobody, bytes("x"));
+		eventually("it is reported", () -> !node.inbound.unreachable.isEmpty());
+		assertThat(node.inbound.unreachable).containsExactly(nobody + " REFUSED");
 		assertThat(onLoop(node.connections::openConnections)).isZero();
 		assertThat(onLoop(node.connections::unsentBytes)).isZero();
 	}

@@ -50,6 +50,9 @@ class StrangersIT {
 		int connections = 3 * 256;
 		for (int i = 0; i < connections; i++) {
 			this.sockets.add(new Socket(InetAddress.getLoopbackAddress(), first.diagnostics().boundPort()));
+			// Stays within the backlog of the socket, which macOS limits to 128.
+			int due = i - TcpEndpoint.STRANGERS_MAX - 32;
+			eventually("the node keeps up", () -> dropsOf(first, "connections-limit") >= due);
 		}
 		eventually("the oldest strangers are closed",
 				() -> dropsOf(first, "connections-limit") == connections - TcpEndpoint.STRANGERS_MAX);

@@ -3,7 +3,6 @@ package io.gossip.simulator.cli;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -81,7 +80,8 @@ class SeedRangeTests {
 	}
 
 	private String[] reproductions() {
-		return Arrays.stream(this.err.toString(StandardCharsets.UTF_8).split("\n"))
+		return this.err.toString(StandardCharsets.UTF_8)
+			.lines()
 			.filter((line) -> line.startsWith("reproduce: "))
 			.map((line) -> line.substring(line.lastIndexOf(' ') + 1))
 			.toArray(String[]::new);

@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Settings;
@@ -40,7 +41,7 @@ class SimulateTests {
 			"steady --duration 0s|option --duration is '0s': it must be more than zero",
 			"steady --loss 1|option --loss is '1': it must be 0 or more and less than 1",
 			"steady --format xml|option --format is 'xml': it must be text or json",
-			"steady --picture no/such.svg|option --picture is 'no/such.svg': there is no such folder",
+			"steady --picture no/such.svg|such.svg': there is no such folder",
 			"steady --picture a.svg --runs 2|option --picture needs a single run, but --runs is 2",
 			"steady --encrypt no|option --encrypt is 'no': it must be size or real",
 			"steady --nodes 101 --encrypt real|--nodes must not exceed 100, but is 101; use --encrypt size",
@@ -155,7 +156,7 @@ class SimulateTests {
 		assertThat(run(command)).as(errors()).isZero();
 		String trace = output().lines().filter((line) -> line.startsWith("  trace ")).findFirst().orElseThrow();
 		this.out.reset();
-		assertThat(run(command + " --picture " + file)).as(errors()).isZero();
+		assertThat(run(command + " --picture", file)).as(errors()).isZero();
 		assertThat(output()).contains(trace);
 		assertThat(file).content()
 			.startsWith("<svg ")
@@ -199,10 +200,10 @@ class SimulateTests {
 	@Test
 	void anErrorInASettingsFileNamesTheFile(@TempDir Path folder) throws IOException {
 		Path file = Files.writeString(folder.resolve("mine.properties"), "gossip.colour=blue\n");
-		assertThat(run("steady --config " + file)).isEqualTo(2);
+		assertThat(run("steady --config", file)).isEqualTo(2);
 		assertThat(errors()).startsWith("simulate: file " + file + ", setting 'colour' is unknown").hasLineCount(1);
 		Files.writeString(file, "name=\\u00zz\n");
-		assertThat(run("steady --config " + file)).isEqualTo(2);
+		assertThat(run("steady --config", file)).isEqualTo(2);
 		assertThat(errors()).contains("simulate: file " + file + " is no properties file").hasLineCount(2);
 	}
 
@@ -264,18 +265,20 @@ class SimulateTests {
 		assertThat(output()).startsWith("Usage: gossip-core/simulate SCENARIO").contains("steady, crash", "--nodes=N");
 	}
 
-	private int run(String line) {
-		String[] arguments = (line.isEmpty()) ? new String[0] : line.split(" ");
+	private int run(String line, Path... files) {
+		String[] arguments = Stream
+			.concat(line.isEmpty() ? Stream.empty() : Stream.of(line.split(" ")), Stream.of(files).map(Path::toString))
+			.toArray(String[]::new);
 		return Simulate.run(arguments, new PrintStream(this.out, true, StandardCharsets.UTF_8),
 				new PrintStream(this.err, true, StandardCharsets.UTF_8));
 	}
 
 	private String output() {
-		return this.out.toString(StandardCharsets.UTF_8);
+		return this.out.toString(StandardCharsets.UTF_8).replace("\r\n", "\n");
 	}
 
 	private String errors() {
-		return this.err.toString(StandardCharsets.UTF_8);
+		return this.err.toString(StandardCharsets.UTF_8).replace("\r\n", "\n");
 	}
 
 }

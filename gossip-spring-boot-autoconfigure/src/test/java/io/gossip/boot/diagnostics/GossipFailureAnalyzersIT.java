@@ -3,6 +3,7 @@ package io.gossip.boot.diagnostics;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 
@@ -98,7 +99,7 @@ class GossipFailureAnalyzersIT {
 	@Test
 	void aStateDirectoryThatCannotBeCreatedFailsTheStartWithItsOrigin(CapturedOutput output) {
 		assertFailsToStart(Application.class, "--gossip.node.name=n", "--gossip.node.state-directory=pom.xml/below");
-		assertThat(output).contains("The property 'gossip.node.state-directory' is 'pom.xml/below'")
+		assertThat(output).contains("The property 'gossip.node.state-directory' is '" + Path.of("pom.xml/below") + "'")
 			.contains("must be a directory that this process can create and write to")
 			.contains("Origin: \"gossip.node.state-directory\" from property source \"commandLineArgs\"")
 			.contains("a volume that outlives the container");

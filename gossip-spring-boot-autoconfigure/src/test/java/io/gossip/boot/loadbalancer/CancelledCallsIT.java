@@ -25,7 +25,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Checks how long a cancelled call counts as open. */
 class CancelledCallsIT {
 
-	private static final int CALLS = 1000;
+	/** They must fit into the backlog of a socket, which macOS limits to 128. */
+	private static final int CALLS = 100;
 
 	@Test
 	void noCancelledCallCountsAsOpenAfterOneMinute() throws Exception {

@@ -8,6 +8,7 @@ import io.gossip.ServiceMetadata;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.node.GossipNode;
 import io.gossip.simulator.Simulation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -28,6 +29,7 @@ class HttpAddressIT {
 		}
 	}
 
+	@Tag("system") // macOS has only one loopback address
 	@Test
 	void theAddressOfTheWebServerWinsOverThatOfGossip() {
 		assertThat(published("--server.address=127.0.0.2").uri()).hasHost("127.0.0.2");
@@ -61,6 +63,7 @@ class HttpAddressIT {
 			.withMessageContainingAll("discovery.host", "without scheme");
 	}
 
+	@Tag("system") // macOS has only one loopback address
 	@Test
 	void theManagementPathIncludesTheContextPathUnlessActuatorHasItsOwnServer() {
 		assertThat(published("--server.servlet.context-path=/shop", "--management.endpoints.web.base-path=/manage")
