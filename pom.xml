@@ -67,11 +67,12 @@
 
 		<!-- The tests to run, as a JUnit tag expression. Each tier after `verify` has a tag and a profile. -->
 		<test.tier>none()</test.tier>
+		<test.full>false</test.full>
 		<maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
 		<test.forks>2</test.forks>
 		<test.heap>768m</test.heap>
 		<test.jvm/>
-		<test.arguments>-Xmx${test.heap} ${test.jvm} -XX:+UseSerialGC -Xshare:off -XX:+EnableDynamicAgentLoading -Dfile.encoding=UTF-8</test.arguments>
+		<test.arguments>-Xmx${test.heap} ${test.jvm} -XX:+UseSerialGC -Xshare:off -XX:+EnableDynamicAgentLoading -Dfile.encoding=UTF-8 -Dtest.full=${test.full}</test.arguments>
 
 		<!-- Checks of Error Prone that are matters of style here: ordinals index arrays, and brackets help.
 			It does not know the Javadoc tag @hidden, and the Javadoc tool checks the tags anyway. -->
@@ -532,6 +533,14 @@
 					</plugins>
 				</pluginManagement>
 			</build>
+		</profile>
+		<!-- Adds the slow tests, and all cases of the sweeps over seeds and sizes. CI uses it. -->
+		<profile>
+			<id>full</id>
+			<properties>
+				<test.tier>none() | slow</test.tier>
+				<test.full>true</test.full>
+			</properties>
 		</profile>
 		<!-- Tests that need other processes, a browser, a database or network namespaces. -->
 		<profile>

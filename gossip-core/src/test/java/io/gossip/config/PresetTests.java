@@ -9,6 +9,7 @@ import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.SimulatedClusterBuilder;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,7 +61,7 @@ class PresetTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "2, 1", "3, 2", "20, 3", "20, 15", "20, 22" })
+	@Sweep(sample = "2, 1", rest = { "3, 2", "20, 3", "20, 15", "20, 22" })
 	void aWanClusterToleratesFifteenSecondsOfSilence(int nodes, long seed) {
 		assertThat(failuresAfterPauses(overTheInternet(Preset.WAN, nodes, seed))).isZero();
 	}

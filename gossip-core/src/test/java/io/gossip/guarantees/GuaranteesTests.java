@@ -3,6 +3,7 @@ package io.gossip.guarantees;
 import java.util.stream.LongStream;
 
 import io.gossip.testing.PinnedSeeds;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,7 +19,7 @@ class GuaranteesTests {
 
 	/** Seed 1 runs in {@link #theSameSeedGivesTheSameHistory}. */
 	static LongStream seeds() {
-		String[] range = System.getProperty("guarantees.seeds", "2-3").split("-", -1);
+		String[] range = System.getProperty("guarantees.seeds", Sweep.Cases.isFull() ? "2-3" : "3").split("-", -1);
 		return LongStream.rangeClosed(Long.parseLong(range[0]), Long.parseLong(range[range.length - 1]));
 	}
 
@@ -44,6 +45,7 @@ class GuaranteesTests {
 		new Experiment(Plan.draw(seed).withDeploymentsAndCrashes(), false).run();
 	}
 
+	@Tag("slow")
 	@PinnedSeeds("These seeds have found faults that depend on rare timing")
 	@Test
 	void theGuaranteesHoldWithTheSeedsThatOnceFailed() {
@@ -61,6 +63,7 @@ class GuaranteesTests {
 		jobsNeitherSkipNorOverlapInDeploymentsAndCrashes(seed);
 	}
 
+	@Tag("slow")
 	@Test
 	void theSameSeedGivesTheSameHistory() {
 		Experiment first = new Experiment(Plan.draw(1));

@@ -14,6 +14,7 @@ import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class CrashDetectionTests {
 
 	@ParameterizedTest
-	@ValueSource(ints = { 2, 3, 5, 40 })
+	@Sweep(sample = "2", rest = { "3", "5", "40" })
 	void aCrashedProcessIsDetectedWithinASecondAndASilentHostWithinSix(int nodes) {
 		assertThat(medianMillis(nodes, Node::crash)).isLessThanOrEqualTo(800);
 		assertThat(medianMillis(nodes, Node::vanish)).isBetween(2000L, 6000L);
@@ -80,7 +81,7 @@ class CrashDetectionTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "3,0,1", "40,0,2", "40,0.2,3", "40,0.2,4", "10,0.2,5" })
+	@Sweep(sample = "3,0,1", rest = { "40,0,2", "40,0.2,3", "40,0.2,4", "10,0.2,5" })
 	void aMemberWhoseConnectionsAreAllRefusedIsNeverDeclaredFailed(int nodes, double loss, long seed) {
 		LinkSettings lossy = LinkSettings.ofLatency(Duration.ofMillis(1)).withLoss(loss);
 		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(nodes).seed(seed));

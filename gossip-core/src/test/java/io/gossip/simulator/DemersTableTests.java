@@ -1,9 +1,9 @@
 package io.gossip.simulator;
 
 import io.gossip.simulator.internal.SimulatedCluster;
+import io.gossip.testing.Sweep;
 import org.assertj.core.data.Offset;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,8 +35,8 @@ class DemersTableTests {
 	private final Sampled lastCycle = new Sampled();
 
 	@ParameterizedTest(name = "k = {0}")
-	@CsvSource({ "1, 0.18, 1.7, 16.8", "2, 0.037, 3.3, 16.9", "3, 0.011, 4.5, 17.4", "4, 0.0036, 5.6, 17.5",
-			"5, 0.0012, 6.7, 17.7" })
+	@Sweep(sample = "1, 0.18, 1.7, 16.8",
+			rest = { "2, 0.037, 3.3, 16.9", "3, 0.011, 4.5, 17.4", "4, 0.0036, 5.6, 17.5", "5, 0.0012, 6.7, 17.7" })
 	void pushWithCounterMatchesTheTable(int k, String residueOfTable, String trafficOfTable, String lastOfTable) {
 		RumorMongering epidemic = new RumorMongering(HOSTS, k, 1987);
 		for (int run = 0; run < RUNS; run++) {

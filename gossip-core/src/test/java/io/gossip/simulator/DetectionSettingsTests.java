@@ -15,6 +15,7 @@ import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
 import io.gossip.simulator.internal.world.RecordedEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -24,6 +25,7 @@ class DetectionSettingsTests {
 
 	private static final int NODES = 20;
 
+	@Tag("slow")
 	@Test
 	void aShorterProbeIntervalFindsASilentHostSoonerAndCostsMore() {
 		UnaryOperator<GossipConfig.Builder> fast = (old) -> old
@@ -75,6 +77,7 @@ class DetectionSettingsTests {
 							- 500);
 	}
 
+	@Tag("slow")
 	@Test
 	void aNodeThatReceivesLittleAccusesLessIfItsLocalHealthCounts() {
 		assertThat(accusationsByADeafNode(8)).isLessThan(accusationsByADeafNode(0) / 2);

@@ -11,8 +11,8 @@ import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
 import io.gossip.simulator.internal.world.RecordedEvent;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -57,7 +57,7 @@ class DetectorFaultsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "12, 2, 0", "30, 3, 0", "30, 3, 150", "30, 2, 700", "120, 2, 0" })
+	@Sweep(sample = "12, 2, 0", rest = { "30, 3, 0", "30, 3, 150", "30, 2, 700", "120, 2, 0" })
 	void aLargerZoneWhoseProcessesAreKilledIsNotTakenForUnreachable(int nodes, int zones, int millisBetweenKills) {
 		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(nodes).zones(zones));
 		for (Node node : world.zone(1)) {

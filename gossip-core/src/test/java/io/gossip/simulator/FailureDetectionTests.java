@@ -11,6 +11,7 @@ import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
 import io.gossip.simulator.internal.world.RecordedEvent;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,7 +53,7 @@ class FailureDetectionTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = { 1, 2, 3, 4, 5 })
+	@Sweep(sample = "1", rest = { "2", "3", "4", "5" })
 	void aMemberThatReturnsIsNotDeclaredFailedByNodesThatRestartedMeanwhile(long seed) {
 		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(30).seed(seed));
 		Node phoenix = world.node(29);
@@ -73,7 +74,7 @@ class FailureDetectionTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = { 1, 2, 3 })
+	@Sweep(sample = "1", rest = { "2", "3" })
 	void noHealthyMemberIsDeclaredFailedAtFivePercentLoss(long seed) {
 		LinkSettings lossy = LinkSettings.ofLatency(Duration.ofMillis(1)).withLoss(0.05);
 		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(40).seed(seed).withinZone(lossy));
@@ -82,7 +83,7 @@ class FailureDetectionTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = { 1, 2, 3 })
+	@Sweep(sample = "1", rest = { "2", "3" })
 	void aMemberIsNotDeclaredFailedForAToleratedPause(long seed) {
 		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(20).seed(seed));
 		for (int i = 0; i < 40; i++) {

@@ -92,6 +92,7 @@ class GaugePropagationTests {
 	 * By the time they know the hot members, 200 nodes have nearly all readings. The
 	 * stated error is then smaller than that of rounding, so it is checked only before.
 	 */
+	@Tag("slow")
 	@Test
 	void hotMembersAreFoundAndTheSumIsEstimatedFromASample() {
 		assertThat(LongStream.rangeClosed(1, 6).map((seed) -> findHotMembers(200, 4, seed).even()).sum())

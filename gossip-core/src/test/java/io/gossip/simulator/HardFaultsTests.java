@@ -9,11 +9,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.gossip.testing.PinnedSeeds;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -26,15 +26,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 class HardFaultsTests {
 
 	@ParameterizedTest
-	@CsvSource({ "STORM_50_MS, 60", "STORM_400_MS, 60", "VANISHING_HOSTS, 100", "PAUSES, 40",
-			"MASS_FAILURE_90_PERCENT, 60", "ISLAND_OF_1, 40", "ISLAND_OF_5, 40", "BLACK_HOLE, 20", "LOSSY_MEMBERS, 60",
-			"FLIP_FLOP, 40", "UNHEARD_MEMBERS, 100", "DEAF_MEMBERS, 100", "MASS_RETURN, 60", "ROLLING_RESTART, 60",
-			"STALL, 60", "MASS_FAILURE_50_PERCENT, 60" })
+	@Sweep(sample = "STORM_50_MS, 60",
+			rest = { "STORM_400_MS, 60", "VANISHING_HOSTS, 100", "PAUSES, 40", "MASS_FAILURE_90_PERCENT, 60",
+					"ISLAND_OF_1, 40", "ISLAND_OF_5, 40", "BLACK_HOLE, 20", "LOSSY_MEMBERS, 60", "FLIP_FLOP, 40",
+					"UNHEARD_MEMBERS, 100", "DEAF_MEMBERS, 100", "MASS_RETURN, 60", "ROLLING_RESTART, 60", "STALL, 60",
+					"MASS_FAILURE_50_PERCENT, 60" })
 	void theClusterKeepsTheLimitsOfEachFaultWithFewNodes(HardFault fault, int nodes) {
 		check(fault, nodes, 1);
 	}
 
 	/** Such a node once began a ping sweep while 21 of its probes were overdue. */
+	@Tag("slow")
 	@PinnedSeeds("A regression")
 	@Test
 	void aSlowNodeDoesNotTakeItsOwnDelayForTheSilenceOfOthers() {

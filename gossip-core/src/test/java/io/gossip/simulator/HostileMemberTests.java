@@ -66,6 +66,7 @@ class HostileMemberTests {
 		assertHardlyAnybody(suspicions, deaths);
 	}
 
+	@Tag("slow")
 	@Test
 	void falseDeparturesAreRefuted() {
 		nothingLasts(12, 1, Duration.ofMinutes(1));

@@ -6,8 +6,8 @@ import java.util.stream.IntStream;
 import io.gossip.Codec;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.world.Node;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,7 +17,7 @@ class IdleCostTests {
 	private static final int MINUTES = 4;
 
 	@ParameterizedTest
-	@ValueSource(ints = { 3, 12, 64 })
+	@Sweep(sample = "3", rest = { "12", "64" })
 	void anIdleNodeWithATopicDoesLittleMoreThanOneProbeASecond(int nodes) {
 		SimulatedCluster world = SimulatedCluster.builder().nodes(nodes).build();
 		world.nodes().forEach((node) -> node.cluster().topic("news", Codec.string()).subscribe((message) -> {

@@ -15,6 +15,7 @@ import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
 import io.gossip.simulator.internal.world.RecordedEvent;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -165,7 +166,7 @@ class OrdinaryClusterTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "12,1", "12,3", "30,1" })
+	@Sweep(sample = "12,1", rest = { "12,3", "30,1" })
 	void nobodyFailsWhileAThirdOfThePairsCannotReachEachOther(int nodes, int seed) {
 		assertThat(HardFault.BROKEN_PAIRS.play(nodes, seed)).containsEntry("failed", 0.0);
 	}

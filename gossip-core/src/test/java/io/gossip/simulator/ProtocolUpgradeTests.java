@@ -25,6 +25,7 @@ import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.SimulatedClusterBuilder;
 import io.gossip.simulator.internal.world.Node;
 import io.gossip.testing.CapturedLog;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -142,7 +143,7 @@ class ProtocolUpgradeTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "1-1, 1-2, false", "1-1, 1-2, true", "1-2, 2-3, false", "1-2, 2-3, true" })
+	@Sweep(sample = "1-1, 1-2, false", rest = { "1-1, 1-2, true", "1-2, 2-3, false", "1-2, 2-3, true" })
 	void aRollingUpgradeAndItsRollbackMakeNobodyFailAndKeepTheValues(String older, String newer, boolean isEncrypted) {
 		create(isEncrypted, older, older, older, older, older);
 		start();

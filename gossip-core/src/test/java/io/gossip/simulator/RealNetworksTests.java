@@ -21,6 +21,7 @@ import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
 import io.gossip.testing.CapturedLog;
 import io.gossip.testing.PinnedSeeds;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -89,7 +90,7 @@ class RealNetworksTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 4, 50 })
+	@Sweep(sample = "4", rest = "50")
 	void everyFeatureWorksIfOnlyTcpPasses(int nodes) {
 		create(SimulatedCluster.builder().nodes(nodes));
 		this.world.blockUdp((from, to) -> true);
@@ -99,7 +100,7 @@ class RealNetworksTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "true, false", "false, true", "true, true" })
+	@Sweep(sample = "true, false", rest = { "false, true", "true, true" })
 	void everyFeatureWorksIfOneMemberLosesUdpAmongOthers(boolean isIncoming, boolean isOutgoing) {
 		create(SimulatedCluster.builder().nodes(50));
 		start();

@@ -12,6 +12,7 @@ import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.SimulatedClusterBuilder;
 import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.world.Node;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,7 +88,7 @@ class SentinelViewTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "3, 1", "3, 2", "60, 1", "60, 2", "200, 3" })
+	@Sweep(sample = "3, 1", rest = { "3, 2", "60, 1", "60, 2", "200, 3" })
 	void theViewOfASentinelIsKnownWithinFiveSeconds(int nodes, long seed) {
 		allAreRightWithinFiveSeconds(nodes, seed);
 	}

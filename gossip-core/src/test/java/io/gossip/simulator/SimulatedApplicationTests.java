@@ -44,6 +44,7 @@ import io.gossip.simulator.internal.world.World;
 import io.gossip.spi.NodeServices;
 import io.gossip.testing.CapturedLog;
 import io.gossip.testing.Contents;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -140,7 +141,7 @@ class SimulatedApplicationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = { 3, 4 })
+	@Sweep(sample = "3", rest = "4")
 	void applicationsRecoverFromRandomFaults(long seed) {
 		soak(seed);
 	}

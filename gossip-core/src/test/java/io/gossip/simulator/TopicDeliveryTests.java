@@ -14,11 +14,11 @@ import io.gossip.Topic;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.network.LinkSettings;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -75,7 +75,7 @@ class TopicDeliveryTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 3, 80 })
+	@Sweep(sample = "3", rest = "80")
 	void aFirstAndOnlyMessageThatIsLostIsFetched(int nodes) {
 		start(nodes, 0);
 		Cut cut = this.world.isolate(this.world.node(0));
@@ -89,7 +89,7 @@ class TopicDeliveryTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "10, 400", "10, 16384" })
+	@Sweep(sample = "10, 400", rest = "10, 16384")
 	void tenMembersThatPublishFifteenMessagesPerSecondLoseNone(int nodes, int bytes) {
 		start(nodes, 0.01);
 		for (int i = 0; i < 60; i++) {

@@ -23,10 +23,10 @@ import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.statistics.Statistics;
 import io.gossip.simulator.internal.world.Node;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,7 +43,7 @@ class ValueConvergenceTests {
 	private final Map<String, List<ClusterValueChanged>> changes = new TreeMap<>();
 
 	@ParameterizedTest
-	@CsvSource({ "3, 1", "100, 1", "100, 2", "300, 3" })
+	@Sweep(sample = "3, 1", rest = { "100, 1", "100, 2", "300, 3" })
 	void aChangeReachesMostNodesSoonAndAllWithinFiveSeconds(int nodes, long seed) {
 		spread(nodes, seed, 5);
 	}
@@ -165,7 +165,7 @@ class ValueConvergenceTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = { 1, 2, 3, 4, 5 })
+	@Sweep(sample = "1", rest = { "2", "3", "4", "5" })
 	void aJoinerHasAllValuesWhenItHasJoined(long seed) {
 		joinWithValues(20, 150, seed);
 	}

@@ -37,6 +37,7 @@ class WidespreadSuspicionTests {
 	 * The subject is unreachable until just before all others would ask it. The first
 	 * ones to ask get an answer, and this answer reaches the others before they ask.
 	 */
+	@Tag("slow")
 	@ParameterizedTest
 	@ValueSource(longs = 1)
 	void aLiveMemberThatAllSuspectIsAskedByOnlyAFew(long seed) {

@@ -35,7 +35,7 @@ class ClusterDemoIT {
 
 	@Test
 	void aStepThatDoesNotHappenIsNamedAndEndsWithStatusOne() {
-		int status = run("--demo.step-limit=200ms", "--gossip.seeds=127.0.0.1:1");
+		int status = run("--demo.step-limit=200ms", "--gossip.seeds=127.0.0.1:1", "--gossip.join.timeout=100ms");
 		assertThat(status).as(output()).isOne();
 		assertThat(output()).contains("FAILED step \"node-1 sees node-2 join\" did not complete within 200 ms",
 				"node-1 sees node-1 ALIVE;");

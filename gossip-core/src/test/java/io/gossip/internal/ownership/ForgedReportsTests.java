@@ -15,6 +15,7 @@ import io.gossip.internal.counters.Counter;
 import io.gossip.simulator.Forger;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.world.Node;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -168,6 +169,7 @@ class ForgedReportsTests {
 			.isEqualTo(received);
 	}
 
+	@Tag("slow")
 	@Test
 	void inventedJobsThatNeverExpireLeaveRoomForARealOne() {
 		start();

@@ -8,6 +8,7 @@ import io.gossip.internal.seeds.DnsResponder.Srv;
 import io.gossip.internal.seeds.SeedResolver.NotFound;
 import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -73,6 +74,7 @@ class DnsServicesIT {
 		assertThat(this.services.services(NAME)).containsExactly(new SeedAddress("b.example.org", 7946));
 	}
 
+	@Tag("slow")
 	@Test
 	void aLookupFailsIfTheServerDoesNotAnswer() {
 		this.server.isSilent = true;

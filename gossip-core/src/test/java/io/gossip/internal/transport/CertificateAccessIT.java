@@ -161,6 +161,7 @@ class CertificateAccessIT {
 	}
 
 	/** The peers are silent, so nothing but the node itself can end their connections. */
+	@Tag("slow")
 	@Test
 	void anOpenConnectionEndsAfterARevocationOrAnExpiry() throws Exception {
 		GossipNode node = start("first");
@@ -197,6 +198,7 @@ class CertificateAccessIT {
 	 * The node prepares a handshake when it accepts the connection. The connection of the
 	 * witness is the younger one, so its end shows that the time for both is over.
 	 */
+	@Tag("slow")
 	@Test
 	void aCertificateOfAReplacedAuthorityCannotKeepItsHandshakeForLater() throws Exception {
 		AtomicReference<SSLContext> bundle = new AtomicReference<>(this.authority.issue("first"));

@@ -33,6 +33,7 @@ import io.gossip.testing.Eventually;
 import io.gossip.testing.TestAuthority;
 import io.gossip.testing.TestNodes;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -153,6 +154,7 @@ class CertificateIT {
 		eventually("others still join through this node", () -> isOneView(first, second));
 	}
 
+	@Tag("slow")
 	@Test
 	void aRefusedCertificateStaysAWarningUntilAValidOneReplacesIt() throws Exception {
 		AtomicReference<SSLContext> current = new AtomicReference<>(this.authority.issueNearlyExpired("first"));
@@ -209,6 +211,7 @@ class CertificateIT {
 	}
 
 	/** The peer then refuses connections, as a crashed process would. */
+	@Tag("slow")
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void aConnectionThatTlsEndsIsNoEvidenceOfACrash(boolean completesHandshake) throws Exception {
@@ -236,6 +239,7 @@ class CertificateIT {
 		assertThat(TestNodes.statusOf(node, "other").state()).isEqualTo(MemberState.SUSPECT);
 	}
 
+	@Tag("slow")
 	@Test
 	void aMemberWhoseCertificateHasExpiredIsOutUntilItIsRenewed() throws Exception {
 		SSLContext own = this.authority.issue("first");

@@ -15,6 +15,7 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Settings;
 import io.gossip.simulator.cli.scenario.Scenarios;
 import io.gossip.simulator.cli.scenario.SimulateOptions;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,7 +114,7 @@ class SimulateTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "crash", "update", "leave", "restart" })
+	@Sweep(sample = "crash", rest = { "update", "leave", "restart" })
 	void evenAShortRunMeasuresAtLeastTwoHundredIncidents(String scenario) {
 		assertThat(run(scenario + " --nodes 20 --duration 10s --format json")).as(errors()).isZero();
 		Matcher measured = Pattern.compile("\"incidents\": ([0-9]+)").matcher(output());

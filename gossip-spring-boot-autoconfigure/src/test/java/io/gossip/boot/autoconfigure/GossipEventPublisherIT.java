@@ -30,7 +30,7 @@ class GossipEventPublisherIT {
 	void contextsOfDifferentClustersDoNotSeeEachOther() {
 		try (ConfigurableApplicationContext one = TestNode.run(Recorder.class, "--gossip.cluster=blue");
 				ConfigurableApplicationContext two = TestNode.run(Recorder.class, "--gossip.cluster=green",
-						TestNode.SHORT_JOIN_ATTEMPTS, TestNode.seed(one))) {
+						"--gossip.join.timeout=200ms", TestNode.SHORT_JOIN_ATTEMPTS, TestNode.seed(one))) {
 			TestNode.await("a packet dropped as one of another cluster",
 					() -> TestNode.status(one).drops().containsKey("wrong-cluster"));
 			TestNode.await("isolated", () -> TestNode.status(two).isolated());

@@ -68,7 +68,8 @@ class MisbehavingListenersTests {
 	@ParameterizedTest
 	@ValueSource(classes = { ThrowingContributor.class, ThrowingStartListener.class })
 	void anExceptionFromAContributorOrAListenerOfTheStartFailsTheStart(Class<?> source) {
-		assertThat(catchThrowable(() -> this.applications.start(source))).hasRootCauseMessage("planted");
+		// Spring would wait in real time for a simulated node to stop.
+		assertThat(catchThrowable(() -> TestNode.run(source, "--gossip.enabled=false"))).hasRootCauseMessage("planted");
 	}
 
 	private static ApplicationListener<ApplicationEvent> recorder(String name, List<String> seen) {

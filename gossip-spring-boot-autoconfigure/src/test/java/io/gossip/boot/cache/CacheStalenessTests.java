@@ -11,6 +11,7 @@ import io.gossip.config.Settings;
 import io.gossip.simulator.LinkProfile;
 import io.gossip.simulator.Partition;
 import io.gossip.simulator.Simulation;
+import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,7 +50,7 @@ class CacheStalenessTests {
 	private int misses;
 
 	@ParameterizedTest
-	@CsvSource({ "1, 0.02, 5", "1, 0.2, 20" })
+	@Sweep(sample = "1, 0.02, 5", rest = "1, 0.2, 20")
 	void noOldValueOutlivesItsBoundAfterTheViewsAgree(long seed, double loss, int seconds) {
 		play(seed, loss, true);
 		System.out.printf("seed %d, loss %.2f: %.0f %% hits, oldest value %.2f s%n", seed, loss,

@@ -12,6 +12,7 @@ import io.gossip.NodePhase;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.config.SeedProvider;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -76,6 +77,7 @@ class JdbcSeedsIT extends JdbcSeedsContract {
 		TestNode.awaitPhase(context, NodePhase.JOINED);
 	}
 
+	@Tag("slow")
 	@Test
 	void anErrorOfTheDatabaseIsReportedAtTheJoinTimeout() {
 		ConfigurableApplicationContext context = start(UNREACHABLE, "--gossip.join.timeout=100ms");
@@ -88,6 +90,7 @@ class JdbcSeedsIT extends JdbcSeedsContract {
 		TestNode.awaitPhase(context, NodePhase.JOINED);
 	}
 
+	@Tag("slow")
 	@Test
 	void configuredSeedsWorkBesideTheTableEvenIfTheDatabaseIsDown() {
 		ConfigurableApplicationContext running = start("--gossip.jdbc-seeds.enabled=false");
@@ -95,6 +98,7 @@ class JdbcSeedsIT extends JdbcSeedsContract {
 		TestNode.awaitAlive(start(UNREACHABLE, TestNode.seed(running)), 2);
 	}
 
+	@Tag("slow")
 	@Test
 	void anInstanceWhoseOtherSeedsAreGoneIsNotTheFirstWhileTheDatabaseIsDown() throws Exception {
 		ConfigurableApplicationContext context = start(UNREACHABLE, "--gossip.seeds=optional:" + unusedAddress());

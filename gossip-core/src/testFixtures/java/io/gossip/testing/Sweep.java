@@ -1,0 +1,47 @@
+package io.gossip.testing;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import java.util.stream.Stream;
+
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.params.provider.AnnotationBasedArgumentsProvider;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.ArgumentsSource;
+import org.junit.jupiter.params.support.ParameterDeclarations;
+
+/**
+ * The cases of a parameterized test that sweeps over seeds or sizes. Each case lists its
+ * arguments with commas between them.
+ */
+@Target(ElementType.METHOD)
+@Retention(RetentionPolicy.RUNTIME)
+@ArgumentsSource(Sweep.Cases.class)
+public @interface Sweep {
+
+	/** The case that always runs. */
+	String sample();
+
+	/** The cases that run only with the profile {@code full}, which CI uses. */
+	String[] rest();
+
+	/** Provides the cases for this build. */
+	final class Cases extends AnnotationBasedArgumentsProvider<Sweep> {
+
+		/** Returns whether this build runs all cases. */
+		public static boolean isFull() {
+			return Boolean.getBoolean("test.full");
+		}
+
+		@Override
+		protected Stream<Arguments> provideArguments(ParameterDeclarations parameters, ExtensionContext context,
+				Sweep sweep) {
+			return Stream.concat(Stream.of(sweep.sample()), isFull() ? Stream.of(sweep.rest()) : Stream.empty())
+				.map((row) -> Arguments.of((Object[]) row.split(", *")));
+		}
+
+	}
+
+}
