@@ -328,8 +328,8 @@ public final class GossipNode implements AutoCloseable {
 
 		/**
 		 * Makes the node a cluster of one that opens no sockets and ignores its seeds,
-		 * its quorum and its state directory. Everything else, including limits and
-		 * exceptions, is as in a real cluster.
+		 * its quorum and its state directory. Its default name has no address. Everything
+		 * else, including limits and exceptions, is as in a real cluster.
 		 */
 		public Builder standalone() {
 			this.isStandalone = true;

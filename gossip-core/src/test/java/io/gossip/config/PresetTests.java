@@ -10,6 +10,7 @@ import io.gossip.simulator.internal.SimulatedClusterBuilder;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
 import io.gossip.testing.Sweep;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -121,6 +122,7 @@ class PresetTests {
 		}
 	}
 
+	@Tag("slow")
 	@Test
 	void aLocalNodeFindsARestartedSeedSooner() {
 		assertThat(untilARestartedSeedIsFound(Preset.LOCAL))

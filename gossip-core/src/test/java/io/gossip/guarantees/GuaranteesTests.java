@@ -19,7 +19,7 @@ class GuaranteesTests {
 
 	/** Seed 1 runs in {@link #theSameSeedGivesTheSameHistory}. */
 	static LongStream seeds() {
-		String[] range = System.getProperty("guarantees.seeds", Sweep.Cases.isFull() ? "2-3" : "3").split("-", -1);
+		String[] range = System.getProperty("guarantees.seeds", Sweep.Cases.isFull() ? "2-3" : "2").split("-", -1);
 		return LongStream.rangeClosed(Long.parseLong(range[0]), Long.parseLong(range[range.length - 1]));
 	}
 

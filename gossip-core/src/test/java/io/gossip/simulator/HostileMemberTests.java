@@ -44,6 +44,7 @@ class HostileMemberTests {
 	 */
 	private static final Set<Lie> NO_DEPARTURES = EnumSet.complementOf(EnumSet.of(Lie.DEPARTURES, Lie.FAR_VERSIONS));
 
+	@Tag("slow")
 	@Test
 	void aLyingMemberMakesHardlyAnyHealthyMemberFailAndTheClusterRecovers() {
 		hardlyAnyOfTwelveFails(1);

@@ -153,6 +153,7 @@ class SimulatedApplicationTests {
 		soak(seed);
 	}
 
+	@Tag("slow")
 	@Test
 	void theSameSeedGivesApplicationsTheSameHistory() {
 		List<String> history = soak(1);

@@ -169,6 +169,7 @@ class DatagramEncryptionTests {
 
 	}
 
+	@Tag("slow")
 	@Test
 	void aChangedDatagramIsNeverDecrypted() {
 		decryptChanged(100_000);

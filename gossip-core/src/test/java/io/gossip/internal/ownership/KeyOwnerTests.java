@@ -13,6 +13,7 @@ import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.ServiceMetadata;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,6 +44,7 @@ class KeyOwnerTests {
 		return KeyOwner.among(view, "key-" + key, ANY).orElseThrow();
 	}
 
+	@Tag("slow")
 	@Test
 	void ifOneOfTenLeavesATenthOfTheKeysMoveAndNoOthers() {
 		List<Member> members = members(10);

@@ -8,6 +8,7 @@ import io.gossip.internal.protocol.wire.MessageType;
 import io.gossip.internal.runtime.FuzzedFormats;
 import io.gossip.simulator.FuzzedRuntime;
 import io.gossip.testing.Fuzz;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,6 +21,7 @@ class FuzzedInputsTests {
 		Fuzz.replay("decoder", FuzzedDecoder::fuzzerTestOneInput);
 	}
 
+	@Tag("slow")
 	@Test
 	void theEngineStaysWithinItsLimitsForEverySavedInput() throws IOException {
 		Fuzz.replay("engine", FuzzedEngine::fuzzerTestOneInput);

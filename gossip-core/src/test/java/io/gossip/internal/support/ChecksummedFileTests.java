@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
-@Tag("system")
+@Tag("system") // Windows lacks POSIX permissions, and restricts symbolic links
 class ChecksummedFileTests {
 
 	@TempDir

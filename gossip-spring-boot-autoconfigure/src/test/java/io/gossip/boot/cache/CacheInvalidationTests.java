@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import io.gossip.config.Settings;
 import io.gossip.simulator.Partition;
 import io.gossip.simulator.Simulation;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -148,6 +149,7 @@ class CacheInvalidationTests {
 		assertThat(this.two.clears(this.two.prices)).containsExactly(ClearCause.GONE);
 	}
 
+	@Tag("slow")
 	@Test
 	void aThousandEvictionsPerSecondClearNothing() {
 		start();

@@ -17,11 +17,11 @@ import io.gossip.boot.discovery.CallTargets;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.SharedEventLoop;
+import io.gossip.testing.Sweep;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
@@ -36,7 +36,7 @@ class FrozenInstanceIT {
 	private static final String NO_SUSPICION = "--gossip.failure-detection.probe-interval=1m";
 
 	@ParameterizedTest
-	@ValueSource(strings = { "round-robin", "latency" })
+	@Sweep(sample = "round-robin", rest = "latency")
 	void aFrozenInstanceGetsNoCallsUntilItsNodeAnswersAgain(String balancing) throws Exception {
 		EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
 		HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);

@@ -17,6 +17,7 @@ import io.gossip.internal.crypto.DatagramEncryptor;
 import io.gossip.internal.protocol.membership.ViewHash;
 import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.protocol.wire.SnapshotShare;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -441,6 +442,7 @@ class LimitsTests {
 		assertThat(joiner.hear("snapshot")).hasSize(1);
 	}
 
+	@Tag("slow")
 	@Test
 	void anOverloadedSeedServesSomeJoinersAndRefersOthers() {
 		Node node = this.harness.node("node");
