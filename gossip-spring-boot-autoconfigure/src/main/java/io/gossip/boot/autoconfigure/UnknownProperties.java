@@ -65,9 +65,8 @@ final class UnknownProperties {
 			new Synonym("servicename", Settings.SERVICE), new Synonym("bindport", Settings.PORT),
 			new Synonym("secret|(secret|encryption|cluster|shared)key|encrypt", Settings.KEY),
 			new Synonym("tags|labels", Settings.METADATA),
-			new Synonym(
-					"seed(nodes?|members|hosts?|list)|(cluster|discovery|join)seeds|peers|contactpoints|initialhosts|retryjoin",
-					"seeds"));
+			new Synonym("seed(nodes?|members|hosts?|list)|(cluster|discovery|join)seeds"
+					+ "|peers|contactpoints|initialhosts|retryjoin", "seeds"));
 
 	/**
 	 * The variables that Kubernetes injects for a service, as {@code property=value}:
