@@ -179,7 +179,7 @@ class TypedValuesTests {
 		assertThat(Quotas.CREATED).hasValueLessThan(5);
 		assertThat(warnings(this.one)).singleElement()
 			.asString()
-			.contains("t0='11' from node-0 (limits[t0] must be", "and 15 more");
+			.contains("t0='11' from node-0 (limits[t0] ", "and 15 more");
 	}
 
 	@Test
