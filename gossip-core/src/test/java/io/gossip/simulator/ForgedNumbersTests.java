@@ -229,7 +229,7 @@ class ForgedNumbersTests {
 	/** If all observers of a member are invented, its crash is found when they fail. */
 	@Tag("slow")
 	@Test
-	void aHundredInventedMembersEndSoonAndHideNoCrash() {
+	void aHundredInventedMembersEndSoonAndUsuallyHideNoCrashUntilThen() {
 		assertThat(LongStream.rangeClosed(1, 9).filter(this::isCrashAmongInventedMembersFoundInTenSeconds).count())
 			.isGreaterThanOrEqualTo(5);
 	}

@@ -154,9 +154,11 @@ class GaugePropagationTests {
 				"%d nodes, %s: the sum is off by %.1f %% on average and %.1f %% at most;"
 						+ " %d of 200 are within their stated error%n",
 				values.length, kind, errors.getAverage(), errors.getMax(), within);
-		// A small sample may be further off, but not by five standard errors.
+		// The early sample of 200 nodes may be further off, by up to five standard
+		// errors.
+		double statedErrors = (values.length <= 200) ? 2.5 : 0;
 		assertThat(all).allSatisfy((readings) -> assertThat(Math.abs(readings.sum() - sum))
-			.isLessThan(Math.max(0.1 * sum, 2.5 * readings.sumError())));
+			.isLessThan(Math.max(0.1 * sum, statedErrors * readings.sumError())));
 		assertThat(errors.getAverage()).isLessThan(5);
 		return within;
 	}

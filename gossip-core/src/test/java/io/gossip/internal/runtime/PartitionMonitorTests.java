@@ -91,15 +91,21 @@ class PartitionMonitorTests {
 		assertThatAllRunningNodesAreQuiet();
 	}
 
-	@PinnedSeeds("A known fault: a process that is killed with all members that watch it counts as silent")
 	@ParameterizedTest
-	@CsvSource({ "2, 1, 1", "3, 2, 1", "3, 2, 2", "4, 2, 1", "4, 2, 2", "4, 3, 3", "12, 2, 1", "12, 3, 2" })
+	@CsvSource({ "2, 1, 1", "3, 2, 1", "3, 2, 2", "4, 2, 1", "4, 2, 2", "12, 2, 1" })
 	void killedProcessesAreNeitherAPartitionNorAnIsolation(int nodes, int killed, long seed) {
 		start(nodes, 1, seed);
 		this.world.nodes().subList(nodes - killed, nodes).forEach(Node::crash);
 		run(60);
 		assertThat(this.failures).hasSize(killed * (nodes - killed)).allMatch(MemberEvent.Failed::processEnded);
 		assertThatAllRunningNodesAreQuiet();
+	}
+
+	@PinnedSeeds("A known fault: a process that is killed with all members that watch it counts as silent")
+	@ParameterizedTest
+	@CsvSource({ "4, 3", "12, 2" })
+	void threeKilledProcessesAreNoPartitionIfASurvivorWatchesEach(int nodes, long seed) {
+		killedProcessesAreNeitherAPartitionNorAnIsolation(nodes, 3, seed);
 	}
 
 	@ParameterizedTest
