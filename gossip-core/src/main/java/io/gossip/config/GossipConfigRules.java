@@ -28,8 +28,11 @@ final class GossipConfigRules {
 	private static final String KEY_RULE = "must be 32 random bytes in Base64;"
 			+ " generate a key with: openssl rand -base64 32";
 
-	/** What Spring and other tools leave of a reference to a variable that is not set. */
-	private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^{}]+)}");
+	/**
+	 * What Spring and other tools leave of a reference to a variable that is not set. A
+	 * name with a long run of Base64 may be a key, and must not appear in a message.
+	 */
+	private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(?![^}]*[A-Za-z0-9+/]{40})([^{}]+)}");
 
 	private GossipConfigRules() {
 	}

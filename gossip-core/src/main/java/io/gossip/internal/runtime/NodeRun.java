@@ -183,8 +183,8 @@ final class NodeRun implements EngineDriver.Listener, JoinMonitor.Node, Ownershi
 
 	private String nameAt(Address address) {
 		String label = NodeRuntime.label(this.node.config);
-		return (this.node.config.find(Settings.NODE_NAME).isEmpty() && this.endpoint.hasPeers()) ? label + "@" + address
-				: label;
+		return this.node.config.find(Settings.NODE_NAME)
+			.orElse(this.endpoint.hasPeers() ? label + "@" + address : label);
 	}
 
 	private SeedLookups lookupsOf(SeedProvider provider) {

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.gossip.boot.GossipConfigCustomizer;
 import io.gossip.config.GossipConfig;
@@ -41,8 +42,9 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 
 	private final Binder binder;
 
-	/** A node that stays alone must start without the secrets of the real cluster. */
-	private final boolean readsKeys;
+	private final Environment environment;
+
+	private final boolean isEnabled;
 
 	private final String applicationName;
 
@@ -54,7 +56,8 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 			@Nullable SslBundles bundles) {
 		this.binder = Binder.get(environment);
 		this.applicationName = environment.getProperty("spring.application.name", "");
-		this.readsKeys = properties.enabled() && !TestIsolation.hides(environment, "gossip." + Settings.KEY);
+		this.environment = environment;
+		this.isEnabled = properties.enabled();
 		this.sslBundle = properties.enabled() ? properties.security().ssl().bundle() : null;
 		this.bundles = bundles;
 	}
@@ -72,13 +75,19 @@ final class PropertiesGossipConfigCustomizer implements GossipConfigCustomizer, 
 				bind(setting, Bindable.mapOf(String.class, String.class))
 					.ifPresent((metadata) -> metadata.forEach(builder::metadata));
 			}
-			else if (this.readsKeys || !KEY_SETTINGS.contains(setting)) {
+			else if (!isIgnored(setting)) {
 				apply(setting, builder);
 			}
 		}
 		if (StringUtils.hasText(this.sslBundle)) {
 			builder.sslContext(SslBundleContext.of(this.sslBundle, this.bundles));
 		}
+	}
+
+	/** A node that stays alone must start without the secrets of the real cluster. */
+	private boolean isIgnored(Setting<?> setting) {
+		return KEY_SETTINGS.contains(setting) && (!this.isEnabled || Stream.of(Settings.KEY, setting)
+			.allMatch((each) -> TestIsolation.hides(this.environment, "gossip." + each)));
 	}
 
 	@SuppressWarnings("unchecked") // read() converts to the type of the setting

@@ -64,9 +64,11 @@ final class UnknownProperties {
 			new Synonym("(node|member|instance)(name|id)", Settings.NODE_NAME),
 			new Synonym("servicename", Settings.SERVICE), new Synonym("bindport", Settings.PORT),
 			new Synonym("secret|(secret|encryption|cluster|shared)key|encrypt", Settings.KEY),
-			new Synonym("tags|labels", Settings.METADATA),
-			new Synonym("seed(nodes?|members|hosts?|list)|(cluster|discovery|join)seeds"
-					+ "|peers|contactpoints|initialhosts|retryjoin", "seeds"));
+			new Synonym("tags|labels", Settings.METADATA), new Synonym("bind(addr|host|ip)", Settings.BIND_ADDRESS),
+			new Synonym("advertised?(addr|host|ip)", Settings.ADVERTISE_ADDRESS),
+			new Synonym(
+					"seeds?(nodes?|members|hosts?|address(es)?|list|dns)?|peers|contactpoints|initialhosts|retryjoin",
+					"seeds"));
 
 	/**
 	 * The variables that Kubernetes injects for a service, as {@code property=value}:
@@ -87,10 +89,10 @@ final class UnknownProperties {
 					.filter(ROOT::isAncestorOf)
 					.filter((name) -> known.stream().noneMatch((each) -> each.accepts(name, isVariable)))
 					.flatMap((name) -> Stream.ofNullable(source.getConfigurationProperty(name)))
-					.forEach((
-							unknown) -> (isVariable ? variableWarning(unknown, known) : propertyWarning(unknown, known))
-								.filter((warning) -> !isUsedInPlaceholder(unknown.getName(), environment))
-								.ifPresent((warning) -> found.putIfAbsent(unknown.getName().toString(), warning)));
+					.filter((unknown) -> !(isVariable && isServiceLink(unknown)))
+					.filter((unknown) -> !isUsedInPlaceholder(unknown.getName(), environment))
+					.forEach((unknown) -> found.computeIfAbsent(unknown.getName().toString(),
+							(name) -> isVariable ? variableWarning(unknown, known) : propertyWarning(unknown, known)));
 			}
 		}
 		this.warnings = List.copyOf(found.values());
@@ -101,23 +103,26 @@ final class UnknownProperties {
 		return this.warnings;
 	}
 
-	private static Optional<String> propertyWarning(ConfigurationProperty property, List<Known> known) {
+	private static String propertyWarning(ConfigurationProperty property, List<Known> known) {
 		String name = property.getName().toString();
-		Optional<String> meant = findSynonym(name)
+		Optional<String> meant = findSynonym(name, ".*")
 			.or(() -> findNearest(name, known, UnknownProperties::distance, DISTANCE_MAX));
-		return Optional.of(warning(property, meant.orElse(null)));
+		return warning(property, meant.orElse(null));
 	}
 
 	/** Other programs own variables too, so one must closely resemble a property. */
-	private static Optional<String> variableWarning(ConfigurationProperty variable, List<Known> known) {
+	private static @Nullable String variableWarning(ConfigurationProperty variable, List<Known> known) {
 		String name = variable.getName().toString();
-		if (SERVICE_LINK.matcher(name + "=" + variable.getValue()).find()) {
-			return Optional.empty();
-		}
 		int typosMax = Math.min(2, letters(name).length() / 3);
-		return findSynonym(name).or(() -> findNearest(name, known, UnknownProperties::typos, typosMax))
+		return findSynonym(name, "(gossip|advanced|cluster|discovery|failure|detection|node|security|transport)*")
+			.or(() -> findNearest(name, known, UnknownProperties::typos, typosMax))
 			.map((meant) -> warning(variable, meant) + " Its environment variable is "
-					+ meant.replace('.', '_').replace("-", "").toUpperCase(Locale.ROOT) + ".");
+					+ meant.replace('.', '_').replace("-", "").toUpperCase(Locale.ROOT) + ".")
+			.orElse(null);
+	}
+
+	private static boolean isServiceLink(ConfigurationProperty variable) {
+		return SERVICE_LINK.matcher(variable.getName() + "=" + variable.getValue()).find();
 	}
 
 	private static String warning(ConfigurationProperty property, @Nullable String meant) {
@@ -135,9 +140,13 @@ final class UnknownProperties {
 			.anyMatch((used) -> uniform(used).equals(uniform(name.toString())));
 	}
 
-	private static Optional<String> findSynonym(String name) {
+	/**
+	 * Finds a synonym at the end of a name.
+	 * @param lead a pattern for the letters that may precede it
+	 */
+	private static Optional<String> findSynonym(String name, String lead) {
 		return SYNONYMS.stream()
-			.filter((synonym) -> (ROOT + letters(name)).matches(".*(" + synonym.pattern + ")"))
+			.filter((synonym) -> uniform(name).matches(lead + "(" + synonym.pattern + ")\\d*"))
 			.map((synonym) -> ROOT + "." + synonym.property)
 			.findFirst();
 	}
@@ -251,7 +260,8 @@ final class UnknownProperties {
 
 		/** A variable either drops all dashes, or has an underscore for each of them. */
 		boolean accepts(ConfigurationPropertyName other, boolean isVariable) {
-			boolean hasElements = this.type == Map.class || this.type == List.class;
+			boolean hasElements = this.type == Map.class
+					|| (this.type == List.class && other.isNumericIndex(other.getNumberOfElements() - 1));
 			Predicate<ConfigurationPropertyName> matches = (own) -> own.equals(other)
 					|| (hasElements && own.isAncestorOf(other));
 			return matches.test(this.name) || (isVariable

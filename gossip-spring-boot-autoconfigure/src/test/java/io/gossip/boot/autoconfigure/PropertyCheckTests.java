@@ -87,6 +87,15 @@ class PropertyCheckTests {
 	}
 
 	@Test
+	void aKeyThatWasPastedIntoAPlaceholderIsNotRevealed() {
+		this.runner.withPropertyValues("gossip.security.key=${" + KEY + "}")
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContaining("not in Base64")
+				.hasMessageNotContaining(KEY));
+	}
+
+	@Test
 	void aValueThatAnotherSourceOrABeanReplacesIsAccepted() {
 		this.runner
 			.withInitializer((context) -> context.getEnvironment()
@@ -116,7 +125,8 @@ class PropertyCheckTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "SEED, SEEDS", "SEED_0, SEEDS", "CLUSTRE, CLUSTER", "CLUSTER_NAME, CLUSTER", "KEY, SECURITY_KEY",
+	@CsvSource({ "SEED, SEEDS", "SEED_0, SEEDS", "SEEDS_HOSTS, SEEDS", "ADVERTISE_HOST, TRANSPORT_ADVERTISEADDRESS",
+			"SECURITY_SECRET, SECURITY_KEY", "CLUSTRE, CLUSTER", "CLUSTER_NAME, CLUSTER", "KEY, SECURITY_KEY",
 			"SECURTY_KEY, SECURITY_KEY", "PORT, TRANSPORT_PORT", "SERVICE_NAME, NODE_SERVICE", "ENABLE, ENABLED",
 			"PROBE_INTERVAL, FAILUREDETECTION_PROBEINTERVAL", "ADVANCED_LEAVE_TIMEOUT, LEAVE_TIMEOUT",
 			"FAILUREDETECTION_PROBE_INTERVAL, FAILUREDETECTION_PROBEINTERVAL", "METADATA_ROLE, NODE_METADATA_ROLE" })
@@ -149,7 +159,8 @@ class PropertyCheckTests {
 				"GOSSIP_PORT=udp://10.0.0.1:7946", "GOSSIP_PORT_7946_UDP=udp://10.0.0.1:7946",
 				"GOSSIP_PORT_7946_UDP_PROTO=udp", "GOSSIP_PORT_7946_UDP_PORT=7946",
 				"GOSSIP_PORT_7946_UDP_ADDR=10.0.0.1", "GOSSIP_HTTP_PORT=tcp://10.0.0.2:80", "GOSSIP_HOME=/opt",
-				"GOSSIP_VERSION=1", "GOSSIP_OPTS=-v", "GOSSIP_ROUTER_PORT=12001", "GOSSIP_IMAGE=shop", "GOSSIP_=1")
+				"GOSSIP_VERSION=1", "GOSSIP_OPTS=-v", "GOSSIP_ROUTER_PORT=12001", "GOSSIP_IMAGE=shop",
+				"GOSSIP_DB_SECRET=x", "GOSSIP_K8S_NAMESPACE=x", "GOSSIP_=1")
 			.run((context) -> assertThat(TestNode.status(context).warnings()).isEmpty());
 	}
 

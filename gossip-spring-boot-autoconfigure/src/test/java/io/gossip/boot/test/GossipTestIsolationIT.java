@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.gossip.GossipCluster;
+import io.gossip.boot.GossipConfigCustomizer;
 import io.gossip.boot.GossipConnectionDetails;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.config.GossipConfig;
@@ -23,6 +24,7 @@ import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestPropertySource;
 
 import static io.gossip.testing.TestKeys.KEY;
+import static io.gossip.testing.TestKeys.OTHER_KEY;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -162,6 +164,28 @@ class GossipTestIsolationIT {
 		@Test
 		void asksThemForNoSeeds(@Autowired DetailsOfARealCluster details, @Autowired GossipNode node) {
 			assertThat(details.isAskedBy(node)).isFalse();
+		}
+
+	}
+
+	@Nested
+	@SpringBootTest(classes = { Application.class, KeyInCode.class },
+			webEnvironment = SpringBootTest.WebEnvironment.NONE,
+			properties = "gossip.security.previous-key=" + OTHER_KEY)
+	class ATestThatSetsOnlyThePreviousKey {
+
+		@Test
+		void getsIt(@Autowired GossipConfig config) {
+			assertThat(config.get(Settings.PREVIOUS_KEY)).isEqualTo(OTHER_KEY);
+		}
+
+	}
+
+	static class KeyInCode implements GossipConfigCustomizer {
+
+		@Override
+		public void customize(GossipConfig.Builder builder) {
+			builder.set(Settings.KEY, KEY);
 		}
 
 	}
