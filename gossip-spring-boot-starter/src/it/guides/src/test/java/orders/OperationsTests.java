@@ -81,7 +81,7 @@ class OperationsTests {
 	@Test
 	void aMissingSecretFailsTheStartup() {
 		assertThatException().isThrownBy(() -> run("key").close())
-			.withStackTraceContaining("32 random bytes in Base64");
+			.withStackTraceContaining("nothing defines 'cluster-secret'");
 	}
 
 	private static ConfigurableApplicationContext run(String profiles, String... arguments) {
