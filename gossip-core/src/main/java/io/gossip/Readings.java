@@ -17,9 +17,6 @@ public final class Readings {
 	/** These readings travel with priority, so they are not part of the sample. */
 	private static final int HIGHEST = 10;
 
-	/** The number of standard errors in a confidence interval of 95 %. */
-	private static final double CONFIDENCE = 1.96;
-
 	/** The readings, the highest first. */
 	private final List<Reading> readings;
 
@@ -76,24 +73,6 @@ public final class Readings {
 	 */
 	public double sum() {
 		return this.readings.stream().mapToDouble(Reading::value).sum() + this.unsampled * sampleMean();
-	}
-
-	/**
-	 * Returns the sampling error of {@link #sum()}, as half the width of its 95%
-	 * confidence interval. The error is 0 if no reading is missing, and infinite if there
-	 * is no sample. It does not account for the age or rounding of the readings, or for
-	 * bias in the sample, so with 10,000 members the actual error is a few percent
-	 * larger.
-	 */
-	public double sumError() {
-		int size = sampleSize();
-		if (this.unsampled == 0 || size < 2) {
-			return (this.unsampled == 0) ? 0 : Double.POSITIVE_INFINITY;
-		}
-		double mean = sampleMean();
-		double squares = sample().stream().mapToDouble((each) -> each.value() * each.value()).sum();
-		double variance = Math.max(0, squares - size * mean * mean) / (size - 1);
-		return CONFIDENCE * Math.sqrt(variance * this.unsampled * (size + this.unsampled) / size);
 	}
 
 	private List<Reading> sample() {

@@ -49,14 +49,10 @@ final class WarningsEnd implements Guarantee {
 			.orElse(null);
 	}
 
-	/**
-	 * A firewall that blocks UDP is a fault that never ends, and the warning about a
-	 * merge may last a day, which is longer than an experiment.
-	 */
+	/** A firewall that blocks UDP is a fault that never ends. */
 	private Stream<String> warningsThatMustEnd(Instance instance) {
 		return instance.warnings()
 			.stream()
-			.filter((warning) -> !warning.contains("has merged with another"))
 			.filter((warning) -> this.experiment.plan.firewalled() == 0 || !warning.startsWith("UDP does not pass"));
 	}
 

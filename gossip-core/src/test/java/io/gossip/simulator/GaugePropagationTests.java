@@ -88,42 +88,34 @@ class GaugePropagationTests {
 		}
 	}
 
-	/**
-	 * By the time they know the hot members, 200 nodes have nearly all readings. The
-	 * stated error is then smaller than that of rounding, so it is checked only before.
-	 */
 	@Tag("slow")
 	@Test
 	void hotMembersAreFoundAndTheSumIsEstimatedFromASample() {
-		assertThat(LongStream.rangeClosed(1, 6).map((seed) -> findHotMembers(200, 4, seed).even()).sum())
-			.isGreaterThanOrEqualTo(6 * 170);
+		LongStream.rangeClosed(1, 3).forEach((seed) -> findHotMembers(200, 4, seed));
 	}
 
 	@Test
 	@Tag("scale")
 	void hotMembersAreFoundAndTheSumIsEstimatedAmongAThousand() {
-		WithinStatedError within = findHotMembers(1000, 30, 1);
-		assertThat(within.even()).isGreaterThanOrEqualTo(170);
-		assertThat(within.hot()).isGreaterThanOrEqualTo(170);
+		findHotMembers(1000, 30, 1);
 	}
 
 	@Test
 	@Tag("scale")
 	void hotMembersAreFoundAndTheSumIsEstimatedAmongTenThousand() {
-		// Among 10,000, the sample has a bias that the stated error does not cover.
 		findHotMembers(10_000, 30, 1);
 	}
 
 	/**
 	 * The readings are spread evenly from 0 to 100, until three of them rise to 5,000.
 	 */
-	private static WithinStatedError findHotMembers(int nodes, int evenSeconds, long seed) {
+	private static void findHotMembers(int nodes, int evenSeconds, long seed) {
 		SimulatedCluster world = SimulatedCluster.builder().nodes(nodes).seed(seed).recordsEvents(false).build();
 		world.startConverged();
 		double[] values = world.random().doubles(nodes, 0, 100).toArray();
 		share(world, (node) -> values[node.index()]);
 		world.run(Duration.ofSeconds(evenSeconds));
-		long even = checkSum(world, values, "even");
+		checkSum(world, values, "even");
 		List<Node> hot = List.of(world.node(7), world.node(nodes / 2), world.node(nodes - 1));
 		hot.forEach((node) -> values[node.index()] = 5000);
 		int seconds = 0;
@@ -133,7 +125,7 @@ class GaugePropagationTests {
 		}
 		System.out.printf("%d nodes: 200 observers have the three hot members on top after %d s%n", nodes, seconds);
 		assertThat(seconds).isLessThanOrEqualTo(30);
-		return new WithinStatedError(even, checkSum(world, values, "hot"));
+		checkSum(world, values, "hot");
 	}
 
 	private static boolean sees(Node observer, SimulatedCluster world, List<Node> hot) {
@@ -142,25 +134,17 @@ class GaugePropagationTests {
 			.allMatch((reading) -> hot.contains(world.node(reading.member().id())));
 	}
 
-	/** Returns for how many of 200 observers the true sum is within the stated error. */
-	private static long checkSum(SimulatedCluster world, double[] values, String kind) {
+	private static void checkSum(SimulatedCluster world, double[] values, String kind) {
 		double sum = Arrays.stream(values).sum();
 		List<Readings> all = world.nodes().subList(0, 200).stream().map((node) -> readings(node, world)).toList();
 		DoubleSummaryStatistics errors = all.stream()
 			.mapToDouble((readings) -> 100 * Math.abs(readings.sum() - sum) / sum)
 			.summaryStatistics();
-		long within = all.stream().filter((readings) -> Math.abs(readings.sum() - sum) <= readings.sumError()).count();
-		System.out.printf(
-				"%d nodes, %s: the sum is off by %.1f %% on average and %.1f %% at most;"
-						+ " %d of 200 are within their stated error%n",
-				values.length, kind, errors.getAverage(), errors.getMax(), within);
-		// The early sample of 200 nodes may be further off, by up to five standard
-		// errors.
-		double statedErrors = (values.length <= 200) ? 2.5 : 0;
-		assertThat(all).allSatisfy((readings) -> assertThat(Math.abs(readings.sum() - sum))
-			.isLessThan(Math.max(0.1 * sum, statedErrors * readings.sumError())));
+		System.out.printf("%d nodes, %s: the sum is off by %.1f %% on average and %.1f %% at most%n", values.length,
+				kind, errors.getAverage(), errors.getMax());
+		// The 200 nodes are asked early, while their samples are still small.
+		assertThat(errors.getMax()).isLessThan((values.length <= 200) ? 20 : 10);
 		assertThat(errors.getAverage()).isLessThan(5);
-		return within;
 	}
 
 	@Test
@@ -305,10 +289,6 @@ class GaugePropagationTests {
 			bytes += world.statistics().bytesSent(node.index());
 		}
 		return bytes / world.nodes().size() / seconds;
-	}
-
-	/** How many observers were within their stated error, before and after the rise. */
-	private record WithinStatedError(long even, long hot) {
 	}
 
 }

@@ -25,7 +25,6 @@ import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -216,24 +215,16 @@ class RealNetworksTests {
 		}
 	}
 
-	@ParameterizedTest
-	@CsvSource({ "true, 300, true", "true, 40, false", "false, 300, false" })
-	void onlyEstablishedClustersWithoutACommonMemberWarnWhenTheyMerge(boolean isFromTheStart, int seconds,
-			boolean warns) {
+	@Test
+	void twoPartsOfAClusterThatHaveStartedApartMergeWithoutAWarning() {
 		create(SimulatedCluster.builder().nodes(6).seeds(6));
-		if (!isFromTheStart) {
-			start();
-		}
 		Cut partition = this.world.partitionHalves();
 		this.world.startAll();
-		this.world.run(Duration.ofSeconds(seconds));
+		this.world.run(Duration.ofMinutes(5));
 		partition.heal();
 		this.world.run(Duration.ofMinutes(1));
 		assertThat(this.world.nodes()).allMatch((node) -> node.view().size() == 6)
-			.allMatch((node) -> warnings(node).contains("has merged with another") == warns);
-		this.world.nodes().subList(1, 6).forEach(Node::leave);
-		this.world.run(Duration.ofSeconds(10));
-		assertThat(warnings(this.world.node(0))).as("once the others are gone").isEmpty();
+			.allSatisfy((node) -> assertThat(warnings(node)).isEmpty());
 	}
 
 	@ParameterizedTest

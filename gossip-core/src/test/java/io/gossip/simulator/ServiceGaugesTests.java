@@ -40,7 +40,6 @@ class ServiceGaugesTests {
 		start();
 		Readings own = gauges(0).readings("queue");
 		assertThat(own.sum()).isEqualTo(20);
-		assertThat(own.sumError()).isZero();
 		assertThat(own.coverage()).isOne();
 		assertThat(gauges(0).readingsOf("quotes", "queue").sum()).isEqualTo(4000);
 	}

@@ -41,12 +41,12 @@ class EcosystemIT {
 	}
 
 	@Test
-	void aGatewayWithoutALoadBalancerSaysWhatToAdd() {
+	void aGatewayWithoutALoadBalancerComplainsOnlyIfARouteNeedsOne() {
 		Set<Library> libraries = Set.of(Library.GATEWAY, Library.GOSSIP);
 		assertThat(this.fleet.start("routes", "gateway", Applications.Plain.class, libraries, GATEWAY).failure())
 			.contains("APPLICATION FAILED TO START", "is 'lb://QUOTES'", "spring-cloud-starter-loadbalancer");
 		assertThat(this.fleet.start("code", "gateway", Applications.Plain.class, libraries, GATEWAY[0]).ready().get("/actuator/health"))
-			.contains("spring-cloud-starter-loadbalancer");
+			.doesNotContain("spring-cloud-starter-loadbalancer");
 	}
 
 	@Test

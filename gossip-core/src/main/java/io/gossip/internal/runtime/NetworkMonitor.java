@@ -1,9 +1,7 @@
 package io.gossip.internal.runtime;
 
 import java.util.ArrayDeque;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -51,9 +49,6 @@ final class NetworkMonitor {
 	private long stalledNanos;
 
 	private List<Member> flapping = List.of();
-
-	/** The members that came with another cluster and are still here. */
-	private final Set<Member> merged = new HashSet<>();
 
 	NetworkMonitor(Warnings warnings, LongSupplier clockNanos, Supplier<Address> advertised) {
 		this.warnings = warnings;
@@ -171,16 +166,6 @@ final class NetworkMonitor {
 						+ " gossip.transport.advertise-address on each to an address that the others can reach.");
 	}
 
-	void onMerged(List<Member> newcomers, String cluster) {
-		this.merged.addAll(newcomers);
-		this.warnings.raise(Warning.MERGED,
-				"This cluster has merged with another one that was already running and had"
-						+ " no member in common with it: " + MembershipLog.namesOf(newcomers)
-						+ ". If that is another deployment, a seed has led"
-						+ " to it. Give each deployment its own gossip.cluster (here '" + cluster
-						+ "') or gossip.security.key, and check the cluster values, which both now share.");
-	}
-
 	private void onRefuted() {
 		long nowNanos = this.clockNanos.getAsLong();
 		this.refutationNanos.addLast(nowNanos);
@@ -226,9 +211,6 @@ final class NetworkMonitor {
 					+ ". Correct server.address or gossip.discovery.host there.")
 			.orElse(null);
 		this.warnings.set(Warning.INVALID_METADATA, member.id().toString(), problem);
-		if (isGone && this.merged.remove(member) && this.merged.isEmpty()) {
-			this.warnings.clear(Warning.MERGED);
-		}
 		if (!this.flapping.isEmpty()) {
 			this.flapping = this.flapping.stream().filter((each) -> !hasEnded(each, event)).toList();
 			if (this.flapping.isEmpty()) {

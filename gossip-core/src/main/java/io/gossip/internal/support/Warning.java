@@ -60,9 +60,6 @@ public enum Warning {
 	/** Several running members advertise one address. */
 	SHARED_ADDRESS(Duration.ofMinutes(1)),
 
-	/** Two unrelated clusters have become one. */
-	MERGED(Duration.ofDays(1)),
-
 	/** The process cannot open sockets. */
 	NO_FILE_DESCRIPTOR(Duration.ofMinutes(1)),
 

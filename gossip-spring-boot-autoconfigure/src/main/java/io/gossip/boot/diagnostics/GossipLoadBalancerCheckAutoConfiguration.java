@@ -32,8 +32,8 @@ public final class GossipLoadBalancerCheckAutoConfiguration {
 
 	@Bean
 	@Lazy(false)
-	LoadBalancerCheck gossipLoadBalancerCheck(GossipNode node, ApplicationContext context) {
-		return new LoadBalancerCheck(node, context);
+	LoadBalancerCheck gossipLoadBalancerCheck(ApplicationContext context) {
+		return new LoadBalancerCheck(context);
 	}
 
 }

@@ -3,8 +3,6 @@ package io.gossip.boot.diagnostics;
 import java.lang.annotation.Annotation;
 import java.util.List;
 
-import io.gossip.node.GossipNode;
-
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -16,7 +14,7 @@ import org.springframework.util.ClassUtils;
  * brings one along, so replacing that starter removes it, and the application would start
  * and then fail every call.
  */
-record LoadBalancerCheck(GossipNode node, ApplicationContext context) implements InitializingBean {
+record LoadBalancerCheck(ApplicationContext context) implements InitializingBean {
 
 	static final String LOAD_BALANCED = "org.springframework.cloud.client.loadbalancer.LoadBalanced";
 
@@ -41,10 +39,6 @@ record LoadBalancerCheck(GossipNode node, ApplicationContext context) implements
 			Binder.get(this.context.getEnvironment())
 				.bind("spring.cloud.gateway", Bindable.mapOf(String.class, String.class))
 				.ifBound((properties) -> properties.forEach(LoadBalancerCheck::checkGatewayProperty));
-			// Routes in Java code cannot be inspected, and may not need a load balancer.
-			this.node.services()
-				.warn("load-balancer", "This gateway has no load balancer, so routes to lb:// fail. " + ACTION
-						+ " If it has no such routes, set " + ENABLED + "=false.");
 		}
 	}
 
