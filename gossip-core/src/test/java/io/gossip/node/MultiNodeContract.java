@@ -353,6 +353,15 @@ abstract class MultiNodeContract extends GossipNodeContract {
 	}
 
 	@Test
+	void aBurstOfValuesArrivesAlthoughTheWriterLeavesAtOnce() {
+		GossipNode first = join(node());
+		GossipNode second = beside(first);
+		IntStream.range(0, 150).forEach((i) -> second.cluster().values().put("key-" + i, "v".repeat(300)));
+		second.close();
+		eventually("all arrive", () -> first.cluster().values().all().size() == 150);
+	}
+
+	@Test
 	void aNodeThatComesBackReportsTheValuesThatWereRemovedMeanwhile() {
 		GossipNode first = join(node());
 		first.cluster().values().put("flag", "on");

@@ -70,7 +70,7 @@ public final class Forger {
 	void value(String key, @Nullable String text, long timestamp) {
 		datagram((encoder) -> {
 			WireWriter writer = encoder.beginOther(MessageType.VALUES);
-			writer.writeLong(this.member.id().value()).writeByte(0).writeVarint(0).writeLong(timestamp);
+			writer.writeLong(this.member.id().value()).writeVarint(0).writeLong(timestamp);
 			writer.writeByte((text != null) ? 1 : 0)
 				.writeByte(key.length())
 				.writeBytes(key.getBytes(StandardCharsets.UTF_8));

@@ -217,13 +217,8 @@ final class HostileNode {
 							this.random.nextInt(), this.random.nextInt() >>> (1 + this.random.nextInt(30)), age(),
 							MessageBody.encode("lies", new byte[this.random.nextInt(400)])));
 			case FAR_VERSIONS -> forger(victim).record(MemberState.of(this.random.nextInt(4)), version(1), version(1));
-			case VALUES -> {
-				// The horizon is valid only as a tombstone.
-				boolean isHorizon = !this.random.nextBoolean();
-				forger(victim).value(isHorizon ? "\0" : KEY,
-						(this.random.nextBoolean() && !isHorizon) ? "forged" : null,
-						TIMESTAMP_MAX >> this.random.nextInt(10));
-			}
+			case VALUES -> forger(victim).value(KEY, this.random.nextBoolean() ? "forged" : null,
+					TIMESTAMP_MAX >> this.random.nextInt(10));
 			case TOPICS -> {
 				forger(victim).envelope(TOPIC, this.random.nextInt(3), number(), number());
 				forger(victim).replay(TOPIC, number());

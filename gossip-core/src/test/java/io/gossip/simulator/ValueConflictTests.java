@@ -173,4 +173,32 @@ class ValueConflictTests {
 		assertThatAllHave(Map.of());
 	}
 
+	@Test
+	void twoNodesThatWereAwayTogetherBringNoRemovedValueBack() {
+		values(0).put("removed", "1");
+		run(5);
+		Cut cut = this.world.isolate(this.world.node(0));
+		values(0).remove("removed");
+		run(2 * RETENTION.toSeconds());
+		cut.heal();
+		run(120);
+		assertThatAllHave(Map.of());
+	}
+
+	@Test
+	void aValueThatOnlyOneSideHasSurvivesALongCutInWhichTheOtherRemovesSomethingElse() {
+		values(2).put("kept", "1");
+		run(5);
+		Cut cut = this.world.isolate(this.world.node(2));
+		this.world.nodes().subList(0, 2).forEach(Node::crash);
+		this.world.nodes().subList(0, 2).forEach(Node::start);
+		run(60);
+		assertThat(values(0).get("kept")).isEmpty();
+		values(0).remove("removed");
+		run(2 * RETENTION.toSeconds());
+		cut.heal();
+		run(120);
+		assertThatAllHave(Map.of("kept", "1"));
+	}
+
 }

@@ -233,7 +233,7 @@ class ValueConvergenceTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3 })
-	void expiredTombstonesDoNotHoldUpTheOneThatAnswersAStaleValue(long seed) {
+	void aNodeThatTheOthersHaveForgottenLearnsOfARemovalAsSoon(long seed) {
 		SimulatedCluster world = world(30, seed, 0,
 				GossipConfig.builder().set(AdvancedSettings.RETENTION, Duration.ofMinutes(5)).build());
 		put(world.node(0), "flag", "on");

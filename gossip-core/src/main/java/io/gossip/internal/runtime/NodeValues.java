@@ -201,13 +201,9 @@ final class NodeValues implements ClusterValues {
 					+ ". Store a reference instead");
 		}
 		String action = "change the value '" + key + "'";
-		return NodeCalls.Call.of(() -> {
-			NodeRun run = this.node.running(action);
-			run.driver()
-				.request(action,
-						(engine, nowNanos) -> engine.putValue(nowNanos, this.node.scheduler.now(), key, value));
-			run.lingerBeforeLeaving();
-		});
+		return NodeCalls.Call.of(() -> this.node.running(action)
+			.driver()
+			.request(action, (engine, nowNanos) -> engine.putValue(nowNanos, this.node.scheduler.now(), key, value)));
 	}
 
 	@Override

@@ -84,7 +84,6 @@ class AttacksIT {
 			packet.liveness(member.id().value(), MemberState.LEFT, incarnation + 100, member.startId(), 0, 0);
 			packet.beginOther(MessageType.VALUES)
 				.writeLong(1)
-				.writeByte(0)
 				.writeVarint(0)
 				.writeLong(1)
 				.writeBytes("\1\4mode\0forged".getBytes(StandardCharsets.UTF_8));

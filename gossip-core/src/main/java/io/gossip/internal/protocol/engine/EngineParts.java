@@ -248,7 +248,7 @@ class EngineParts implements ProbeActions {
 		this.zones = zones(membership, rings, held, lastHeard, zoneTimer);
 		this.join = new JoinProtocol(this.node, this.table, randomMembers, this.self, this.outbox, joinSequence);
 		this.snapshots = snapshots(randomMembers);
-		this.leave = new LeaveProtocol(this.node, this.table, randomMembers, this.self, this.outbox);
+		this.leave = leave(randomMembers);
 		this.move = new AddressChange(this.node, this.table, this.self, this.outbox, this.addressCheck);
 		this.healing = new Healing(this.node, membership, this.states, this.peers);
 		this.seeds = new SeedSchedule(this.node, membership, this.join, this.peers);
@@ -284,7 +284,7 @@ class EngineParts implements ProbeActions {
 
 	private SnapshotServer snapshots(RandomMembers randomMembers) {
 		return new SnapshotServer(this.node, this.table, randomMembers, this.budgets, this.outbox, this.syncs,
-				this.valueSync::tellJoiner);
+				this.valueSync::sendAll);
 	}
 
 	private SyncSchedule syncs(RandomMembers randomMembers) {
@@ -304,6 +304,10 @@ class EngineParts implements ProbeActions {
 			SuspicionTracker tracker) {
 		return new Retention(this.node, membership, new Tombstones(this.table, heap), deadlines, tracker, this.updates,
 				this.peers);
+	}
+
+	private LeaveProtocol leave(RandomMembers randomMembers) {
+		return new LeaveProtocol(this.node, this.table, randomMembers, this.self, this.outbox, this.valueSync::sendAll);
 	}
 
 	private ZoneFailureDetector zones(MembershipState membership, RingNeighbours rings, HeldMembers held,

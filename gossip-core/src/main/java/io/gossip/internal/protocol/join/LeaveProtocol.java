@@ -3,9 +3,11 @@ package io.gossip.internal.protocol.join;
 import java.util.Set;
 import java.util.TreeSet;
 
+import io.gossip.Address;
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Settings;
+import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.claim.SelfRecord;
@@ -16,6 +18,8 @@ import io.gossip.internal.protocol.send.Outbox;
 /**
  * Leaves the cluster gracefully. This node tells several members directly that it leaves.
  * It repeats this until enough members that stay have acknowledged it or the time is up.
+ * One of them must also confirm that it has the cluster values, because gossip may not
+ * have spread the latest changes yet.
  */
 public final class LeaveProtocol {
 
@@ -31,6 +35,11 @@ public final class LeaveProtocol {
 	 */
 	private static final int ANSWERS_WANTED = 3;
 
+	/** The number of members that get the values at a time. */
+	private static final int VALUE_RECEIVERS = 3;
+
+	private static final long HANDOVER_RETRY_NANOS = 500_000_000L;
+
 	private final NodeContext node;
 
 	private final MembershipTable table;
@@ -41,23 +50,33 @@ public final class LeaveProtocol {
 
 	private final Outbox outbox;
 
+	private final ValueSender values;
+
 	private final Timer timer;
 
 	private final int[] peers = new int[PEERS];
 
 	private final Set<Long> answered = new TreeSet<>();
 
+	/**
+	 * The sequence number of the pings. Those that follow the values have the next one.
+	 */
 	private int sequence;
 
 	private long endNanos;
 
+	private long nextHandoverNanos;
+
+	private boolean areValuesSafe;
+
 	public LeaveProtocol(NodeContext node, MembershipTable table, RandomMembers randomMembers, SelfRecord self,
-			Outbox outbox) {
+			Outbox outbox, ValueSender values) {
 		this.node = node;
 		this.table = table;
 		this.randomMembers = randomMembers;
 		this.self = self;
 		this.outbox = outbox;
+		this.values = values;
 		this.timer = node.timer(Timer.Kind.LEAVE, this::onTimer);
 	}
 
@@ -66,6 +85,7 @@ public final class LeaveProtocol {
 		this.node.lifecycle().leaving();
 		this.sequence = this.node.random().nextInt();
 		this.endNanos = nowNanos + this.node.config().get(Settings.LEAVE_TIMEOUT).toNanos();
+		this.nextHandoverNanos = nowNanos;
 		this.self.leave(nowNanos);
 		tellSome(nowNanos);
 	}
@@ -98,19 +118,45 @@ public final class LeaveProtocol {
 			this.outbox.encoder().ping(this.sequence);
 			this.outbox.sendProbe(nowNanos, this.table.member(slot).address(), this.table.id(slot));
 		}
+		if (!this.areValuesSafe && nowNanos - this.nextHandoverNanos >= 0) {
+			handOverValues(nowNanos);
+		}
 		long again = nowNanos + this.node.config().get(AdvancedSettings.GOSSIP_INTERVAL).toNanos();
 		this.timer.arm((again - this.endNanos < 0) ? again : this.endNanos);
 	}
 
 	/**
-	 * Handles an ACK. It may answer a ping that told a member that this node leaves.
+	 * A ping follows the values on their connection, so that its ACK is their receipt.
+	 */
+	private void handOverValues(long nowNanos) {
+		this.nextHandoverNanos = nowNanos + HANDOVER_RETRY_NANOS;
+		int count = this.randomMembers.sample(this.peers, VALUE_RECEIVERS, MembershipTable.NO_SLOT);
+		for (int i = 0; i < count; i++) {
+			Address to = this.table.member(this.peers[i]).address();
+			long receiver = this.table.id(this.peers[i]);
+			if (this.values.send(nowNanos, to, receiver) == 0) {
+				this.areValuesSafe = true;
+				return;
+			}
+			this.outbox.beginFrame(receiver).ping(this.sequence + 1);
+			this.outbox.sendFrame(to, TrafficClass.BULK);
+		}
+	}
+
+	/**
+	 * Handles an ACK. It may answer a ping that told a member that this node leaves, or
+	 * that followed the values.
 	 * @return whether the ACK answers such a ping
 	 */
 	public boolean onAck(int answeredSequence, long sender) {
-		if (this.node.phase() != NodePhase.LEAVING || answeredSequence != this.sequence) {
+		boolean isReceipt = answeredSequence == this.sequence + 1;
+		if (this.node.phase() != NodePhase.LEAVING || (answeredSequence != this.sequence && !isReceipt)) {
 			return false;
 		}
-		if (isIn(sender)) {
+		if (isReceipt) {
+			this.areValuesSafe |= isIn(sender);
+		}
+		else if (isIn(sender)) {
 			this.answered.add(sender);
 		}
 		if (isAcknowledgedBy(PEERS)) {
@@ -125,7 +171,8 @@ public final class LeaveProtocol {
 	 * anybody.
 	 */
 	private boolean isAcknowledgedBy(int wanted) {
-		return this.answered.stream().filter(this::isIn).count() >= Math.min(wanted, this.table.sizeIn());
+		return (this.areValuesSafe || this.table.sizeIn() == 0)
+				&& this.answered.stream().filter(this::isIn).count() >= Math.min(wanted, this.table.sizeIn());
 	}
 
 	private boolean isIn(long member) {

@@ -106,7 +106,7 @@ public final class SnapshotServer {
 
 	private final SyncSchedule syncs;
 
-	private final Preface preface;
+	private final ValueSender values;
 
 	private final Timer timer;
 
@@ -135,18 +135,18 @@ public final class SnapshotServer {
 	private int recordBytes = 100;
 
 	/**
-	 * @param preface sends what a joiner must know besides the members, which is the
+	 * @param values sends what a joiner must know besides the members, which is the
 	 * cluster values
 	 */
 	public SnapshotServer(NodeContext node, MembershipTable table, RandomMembers randomMembers, ByteBudgets budgets,
-			Outbox outbox, SyncSchedule syncs, Preface preface) {
+			Outbox outbox, SyncSchedule syncs, ValueSender values) {
 		this.node = node;
 		this.table = table;
 		this.randomMembers = randomMembers;
 		this.budgets = budgets;
 		this.outbox = outbox;
 		this.syncs = syncs;
-		this.preface = preface;
+		this.values = values;
 		this.bytesPerSecond = node.config().get(AdvancedSettings.MAX_SNAPSHOT_TRAFFIC);
 		this.asSeed = new SnapshotQueue(this.bytesPerSecond);
 		this.asHelper = new SnapshotQueue(this.bytesPerSecond / HELPER_PART);
@@ -296,12 +296,12 @@ public final class SnapshotServer {
 	}
 
 	/**
-	 * Sends a joiner the preface: what it must know besides the members. If the joiner
-	 * asks for one share of the table, it has got the preface with an earlier share.
+	 * Sends a joiner the values: what it must know besides the members. If the joiner
+	 * asks for one share of the table, it has got the values with an earlier share.
 	 * @return the number of bytes sent
 	 */
 	private int sendPreface(long nowNanos, JoinRequest question) {
-		return question.share().isPart() ? 0 : this.preface.send(nowNanos, question.from(), question.joiner());
+		return question.share().isPart() ? 0 : this.values.send(nowNanos, question.from(), question.joiner());
 	}
 
 	private PacketEncoder beginSnapshot(JoinRequest question, SnapshotShare share) {
@@ -382,7 +382,7 @@ public final class SnapshotServer {
 	}
 
 	private int sendFrame(long nowNanos, SnapshotTransfer transfer) {
-		int prefaceBytes = transfer.joinerTold ? 0 : sendPreface(nowNanos, transfer.question);
+		int valueBytes = transfer.joinerTold ? 0 : sendPreface(nowNanos, transfer.question);
 		PacketEncoder packet = beginSnapshot(transfer.question, transfer.share);
 		if (!transfer.joinerTold) {
 			addJoiner(nowNanos, transfer.question);
@@ -405,19 +405,7 @@ public final class SnapshotServer {
 		}
 		transfer.sentBytes += packet.length();
 		this.outbox.sendFrame(transfer.question.from(), TrafficClass.BULK);
-		return prefaceBytes + packet.length();
-	}
-
-	/** Sends a joiner what it must know besides the members: the cluster values. */
-	@FunctionalInterface
-	public interface Preface {
-
-		/**
-		 * Sends frames to a joiner. The snapshot follows on the same connection.
-		 * @return the number of bytes sent
-		 */
-		int send(long nowNanos, Address to, long joiner);
-
+		return valueBytes + packet.length();
 	}
 
 }

@@ -41,7 +41,6 @@ class SharedStateTests {
 		this.peer.tellByConnection(this.node, (packet) -> {
 			packet.beginOther(VALUE)
 				.writeLong(7)
-				.writeByte(0)
 				.writeVarint(0)
 				.writeLong(1)
 				.writeByte(1)

@@ -10,8 +10,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ValueEntryTests {
 
 	private static boolean isAccepted(byte[] body) {
-		// The writer, the stale flag and the age precede the entry.
-		byte[] message = ByteBuffer.allocate(10 + body.length).putLong(1).putShort((short) 0).put(body).array();
+		// The writer and the age precede the entry.
+		byte[] message = ByteBuffer.allocate(9 + body.length).putLong(1).put((byte) 0).put(body).array();
 		WireReader reader = new WireReader().wrap(message, 0, message.length);
 		ValueEntry.check(reader);
 		return !reader.isFailed();
@@ -33,9 +33,9 @@ class ValueEntryTests {
 	}
 
 	@Test
-	void theHorizonMustBeATombstone() {
-		assertThat(isAccepted(ValueEntry.of(ValueTable.HORIZON, null, 1, 1, "", 0).body)).isTrue();
-		assertThat(isAccepted(ValueEntry.of(ValueTable.HORIZON, "", 1, 1, "", 0).body)).isFalse();
+	void theKeyOfATombstoneMustBeValid() {
+		assertThat(isAccepted(ValueEntry.of("k", null, 1, 1, "", 0).body)).isTrue();
+		assertThat(isAccepted(ValueEntry.of("\0", null, 1, 1, "", 0).body)).isFalse();
 	}
 
 }

@@ -1,8 +1,10 @@
 package io.gossip.internal.protocol.values;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 
 import io.gossip.internal.protocol.wire.PacketEncoder;
@@ -59,12 +61,12 @@ class ValueTableTests {
 	void removedValuesLeaveTheirRoomToNewOnes() {
 		ValueTable table = new ValueTable();
 		for (int i = 0; i < 10; i++) {
-			table.put(ValueEntry.of("key-" + i, "v".repeat(100), 1, 7, "w", 0), DAY);
+			table.put(ValueEntry.of("key-" + i, "v".repeat(100), 1, 7, "w", 0));
 		}
 		ValueEntry next = ValueEntry.of("next", "v".repeat(100), 1, 7, "w", 0);
 		assertThat(table.hasRoomForValue(next, 1500)).isFalse();
 		for (int i = 0; i < 10; i++) {
-			table.put(ValueEntry.of("key-" + i, null, 2, 7, "w", 0), DAY);
+			table.put(ValueEntry.of("key-" + i, null, 2, 7, "w", 0));
 		}
 		assertThat(table.hasRoomForValue(next, 1500)).isTrue();
 	}
@@ -83,7 +85,7 @@ class ValueTableTests {
 				case 1, 2, 3 -> {
 					ValueEntry old = table.find(key);
 					String value = (random.nextInt(4) == 0) ? null : "value-" + random.nextInt(100);
-					table.put(ValueEntry.of(key, value, (old != null) ? old.timestamp + 1 : 1, 1 + node, "w", 0), DAY);
+					table.put(ValueEntry.of(key, value, (old != null) ? old.timestamp + 1 : 1, 1 + node, "w", 0));
 				}
 				default -> {
 					ValueEntry heard = tables.get(random.nextInt(tables.size())).find(key);
@@ -98,7 +100,7 @@ class ValueTableTests {
 
 	private static void merge(ValueTable table, ValueEntry entry) {
 		if (table.isNews(entry)) {
-			table.put(entry, DAY);
+			table.put(entry);
 		}
 	}
 
@@ -106,37 +108,38 @@ class ValueTableTests {
 	void theHashIsThatOfTheValuesThatAreSet() {
 		ValueTable table = new ValueTable();
 		assertThat(table.hash()).isZero();
-		table.put(ValueEntry.of("a", "1", 1, 1, "w", 0), DAY);
+		table.put(ValueEntry.of("a", "1", 1, 1, "w", 0));
 		int one = table.hash();
-		table.put(ValueEntry.of("b", "", 1, 1, "w", 0), DAY);
+		table.put(ValueEntry.of("b", "", 1, 1, "w", 0));
 		assertThat(table.hash()).isNotEqualTo(one).isNotZero();
-		table.put(ValueEntry.of("b", null, 2, 1, "w", 0), DAY);
+		table.put(ValueEntry.of("b", null, 2, 1, "w", 0));
 		assertThat(table.hash()).isEqualTo(one);
-		table.put(ValueEntry.of("a", null, 2, 1, "w", 0), DAY);
+		table.put(ValueEntry.of("a", null, 2, 1, "w", 0));
 		assertThat(table.hash()).isZero();
 		assertThat(table.entries()).hasSize(2);
 	}
 
 	@Test
-	void tombstonesAreForgottenAfterTheRetentionAndValuesNever() {
+	void tombstonesFromTheFutureAreTrimmedFirstThenTheOldestAndValuesNever() {
+		Instant now = Instant.parse("2026-01-01T00:00:00Z");
 		ValueTable table = new ValueTable();
-		table.put(ValueEntry.of("set", "1", 1, 1, "w", 0), DAY);
-		table.put(ValueEntry.of("early", null, 1, 1, "w", 100), DAY);
-		table.put(ValueEntry.of("late", null, 1, 1, "w", 200), DAY);
-		table.expire(DAY + 99, DAY, Long.MAX_VALUE);
-		assertThat(table.entries()).hasSize(3);
-		table.expire(DAY + 100, DAY, Long.MAX_VALUE);
-		assertThat(table.entries()).extracting((entry) -> entry.key).containsExactly("late", "set", ValueTable.HORIZON);
-		table.expire(DAY + 200, DAY, Long.MAX_VALUE);
-		assertThat(table.entries()).extracting((entry) -> entry.key).containsExactly("set", ValueTable.HORIZON);
-		table.expire(100 * DAY, DAY, Long.MAX_VALUE);
-		assertThat(table.entries()).hasSize(2);
+		table.put(ValueEntry.of("value", "", 1, 1, "w", 0));
+		Map.of("older", -100, "newer", -10, "skews", 10, "wrong", 86_400)
+			.forEach((key, seconds) -> table
+				.put(ValueEntry.of(key, null, ValueEntry.timestampOf(now.plusSeconds(seconds)), 1, "w", 0)));
+		int entryBytes = 39;
+		table.trim(4 * entryBytes, now);
+		assertThat(table.entries()).extracting((entry) -> entry.key).containsOnly("value", "older", "newer", "skews");
+		table.trim(2 * entryBytes, now);
+		assertThat(table.entries()).extracting((entry) -> entry.key).containsOnly("value", "skews");
+		table.trim(0, now);
+		assertThat(table.entries()).extracting((entry) -> entry.key).containsOnly("value");
 	}
 
 	@Test
 	void anEntryThatMakesTheTableSmallerAlwaysHasRoom() {
 		ValueTable table = new ValueTable();
-		table.put(ValueEntry.of("a", "x".repeat(100), 1, 1, "w", 0), DAY);
+		table.put(ValueEntry.of("a", "x".repeat(100), 1, 1, "w", 0));
 		assertThat(table.hasRoomForValue(ValueEntry.of("b", "", 1, 1, "w", 0), 150)).isFalse();
 		assertThat(table.hasRoomForValue(ValueEntry.of("b", "", 1, 1, "w", 0), 170)).isTrue();
 		assertThat(table.hasRoomForValue(ValueEntry.of("a", "x".repeat(99), 2, 1, "w", 0), 1)).isTrue();
@@ -162,12 +165,12 @@ class ValueTableTests {
 		int unencryptedBytes = entry.body.length + Values.PACKET_BYTES - 64;
 		PacketEncoder packet = new PacketEncoder(new PacketScratch(unencryptedBytes), 1);
 		packet.start(unencryptedBytes, -1, -1, -1, WireLimits.VERSION_MAX);
-		assertThat(Values.write(packet, DAY, entry.writer, false, 0, entry.body)).isTrue();
+		assertThat(Values.write(packet, DAY, entry.writer, 0, entry.body)).isTrue();
 		checked(body(entry, 0));
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 0, 8, 10, 18, 19, 20, 21 })
+	@ValueSource(ints = { 0, 9, 17, 18, 19, 20 })
 	void aDamagedChangeIsMalformed(int position) {
 		byte[] body = body(ValueEntry.of("a", "1", 1, 1, "w", 0), 0);
 		if (position == 0) {
@@ -183,7 +186,7 @@ class ValueTableTests {
 	@Test
 	void aRemovedValueHasNoText() {
 		byte[] body = body(ValueEntry.of("a", "1", 1, 1, "w", 0), 0);
-		body[18] = 0;
+		body[17] = 0;
 		assertThat(isMalformed(body)).isTrue();
 	}
 
@@ -191,7 +194,7 @@ class ValueTableTests {
 		byte[] buffer = new byte[1024];
 		WireWriter writer = new WireWriter(buffer);
 		writer.start(buffer.length);
-		ValueEntry.write(writer, entry.writer, false, ageMillis, entry.body);
+		ValueEntry.write(writer, entry.writer, ageMillis, entry.body);
 		return Arrays.copyOf(buffer, writer.length());
 	}
 
