@@ -77,10 +77,11 @@ public final class MessagesMissed {
 		GONE,
 
 		/**
-		 * A network partition has healed, and either a member did not return from it or
-		 * this node did not know the other side. Also reported when a member that had
-		 * gone silent is restarted, and after this node has stalled for 20 seconds or
-		 * more.
+		 * A member may have published behind a network partition. While a failed member
+		 * is not known to have ended, this is reported after 30 seconds and whenever its
+		 * absence has doubled, for a day. It is also reported when such a member is
+		 * restarted, when members or zones return, and after this node has stalled for 20
+		 * seconds or more.
 		 */
 		PARTITION,
 

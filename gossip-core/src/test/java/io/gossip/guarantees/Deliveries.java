@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 import io.gossip.MessagesMissed;
 import io.gossip.NodePhase;
@@ -68,8 +68,7 @@ final class Deliveries {
 			if (subscriber != publisher && subscriber.node.phase() == NodePhase.JOINED
 					&& this.isAudience.test(publisher, subscriber)) {
 				this.debts.add(new Debt(number, this.experiment.world.now(), publisher, publisher.process(),
-						publisher.cluster.localMember().startId(), subscriber, subscriber.process(),
-						otherSideOf(subscriber, publisher)));
+						publisher.cluster.localMember().startId(), subscriber, subscriber.process()));
 			}
 		}
 		var unused = topic.publishAsync(Integer.toString(number)).exceptionally((refusal) -> {
@@ -79,25 +78,13 @@ final class Deliveries {
 	}
 
 	/**
-	 * Returns the processes behind a partition that are too old to pass for new ones when
-	 * it heals, or null if there is no partition between the two.
-	 */
-	private @Nullable Map<Instance, Integer> otherSideOf(Instance subscriber, Instance publisher) {
-		return this.experiment.isConnected(subscriber, publisher) ? null
-				: this.subscribers.stream()
-					.filter((each) -> each.node.phase() == NodePhase.JOINED && each.uptime().toSeconds() > 30
-							&& this.experiment.isConnected(each, publisher))
-					.collect(Collectors.toMap((each) -> each, Instance::process));
-	}
-
-	/**
 	 * Returns a message that is still owed after a bound, or null.
 	 * @param isForgiven tells which messages are no longer owed
 	 */
-	@Nullable String findOverdue(Duration bound, Predicate<Debt> isForgiven) {
+	@Nullable String findOverdue(Function<Debt, Duration> bound, Predicate<Debt> isForgiven) {
 		this.debts.removeIf((debt) -> debt.subscriberProcess != debt.subscriber.process() || isForgiven.test(debt));
 		return this.debts.stream()
-			.filter((debt) -> debt.subscriber.isMember() && this.experiment.isOverdue(debt.time, bound))
+			.filter((debt) -> debt.subscriber.isMember() && this.experiment.isOverdue(debt.time, bound.apply(debt)))
 			.map((debt) -> debt.subscriber + " knows nothing of what " + debt.publisher + " published at "
 					+ debt.time.toMillis() / 1000.0 + " s")
 			.findFirst()
@@ -105,13 +92,7 @@ final class Deliveries {
 	}
 
 	record Debt(int number, Duration time, Instance publisher, int publisherProcess, int publisherInstance,
-			Instance subscriber, int subscriberProcess, @Nullable Map<Instance, Integer> otherSide) {
-
-		boolean isWholeSideGone() {
-			return this.otherSide != null && this.otherSide.entrySet()
-				.stream()
-				.allMatch((each) -> each.getKey().process() != each.getValue());
-		}
+			Instance subscriber, int subscriberProcess) {
 
 		boolean isPublisherGone() {
 			return this.publisherProcess != this.publisher.process();

@@ -29,7 +29,7 @@ final class NoMessageIsLostSilently implements Guarantee {
 
 	@Override
 	public @Nullable String violation() {
-		return this.deliveries.findOverdue(BOUND, Deliveries.Debt::isPublisherGone);
+		return this.deliveries.findOverdue((debt) -> BOUND, Deliveries.Debt::isPublisherGone);
 	}
 
 }

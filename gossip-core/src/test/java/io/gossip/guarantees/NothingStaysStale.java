@@ -1,8 +1,11 @@
 package io.gossip.guarantees;
 
 import java.time.Duration;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -22,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  * What shared caches rely on. An eviction reaches every instance of its service, or that
  * instance gets a report that makes it clear its cache, whatever becomes of the
  * publisher. The exception is a publisher that is gone before that instance has ever seen
- * it, or behind a partition from which only new processes return. Neither another service
- * nor a graceful deployment causes such a report.
+ * it. Neither another service nor a graceful deployment causes such a report.
  */
 final class NothingStaysStale implements Guarantee {
 
@@ -39,6 +41,8 @@ final class NothingStaysStale implements Guarantee {
 	 */
 	private static final Duration HIDDEN_AGE = Duration.ofSeconds(29);
 
+	private static final Duration FIRST_REPEAT = Duration.ofSeconds(30);
+
 	private static final Duration EVER = Duration.ofDays(1);
 
 	private final Experiment experiment;
@@ -47,6 +51,12 @@ final class NothingStaysStale implements Guarantee {
 
 	/** Which process of which instance has had which process in its view. */
 	private final Set<List<Object>> met = new HashSet<>();
+
+	/** When each of these processes was declared failed there, unless it has returned. */
+	private final Map<List<Object>, Duration> failures = new HashMap<>();
+
+	/** When each instance last saw a failed member return. */
+	private final Map<Instance, Duration> returns = new HashMap<>();
 
 	/**
 	 * An instance that reaches no seed in time looks like the far side of a partition.
@@ -63,8 +73,7 @@ final class NothingStaysStale implements Guarantee {
 		Predicate<Member> isPeer = (member) -> instance.service.equals(member.metadata().get(ServiceMetadata.SERVICE));
 		Topic<String> topic = instance.node.gossipNode().services().reservedTopic("cache", Codec.string(), isPeer);
 		this.deliveries.observe(instance, topic, (missed, debt) -> true);
-		instance.cluster.subscribe(MemberEvent.class,
-				(event) -> this.met.add(List.of(instance, instance.process(), event.member().startId())));
+		instance.cluster.subscribe(MemberEvent.class, (event) -> onEvent(instance, event));
 		instance.cluster.subscribe(NodeEvent.PhaseChanged.class, (change) -> {
 			if (change.phase() == NodePhase.JOINED
 					&& Stream.of(HIDDEN_AGE, this.experiment.plan.config().get(Settings.JOIN_TIMEOUT))
@@ -77,6 +86,17 @@ final class NothingStaysStale implements Guarantee {
 				this.experiment.fail("NothingStaysStale: " + instance + " clears its cache without need: " + missed);
 			}
 		});
+	}
+
+	private void onEvent(Instance instance, MemberEvent event) {
+		List<Object> pair = List.of(instance, instance.process(), event.member().startId());
+		this.met.add(pair);
+		if (event instanceof MemberEvent.Failed) {
+			this.failures.put(pair, this.experiment.world.now());
+		}
+		else if (event instanceof MemberEvent.Joined && this.failures.remove(pair) != null) {
+			this.returns.put(instance, this.experiment.world.now());
+		}
 	}
 
 	private boolean isJustified(Instance instance, MessagesMissed missed, Predicate<Member> isPeer) {
@@ -93,12 +113,22 @@ final class NothingStaysStale implements Guarantee {
 
 	@Override
 	public @Nullable String violation() {
-		return this.deliveries.findOverdue(BOUND,
-				(debt) -> debt.isPublisherGone() && (!haveMet(debt) || debt.isWholeSideGone()));
+		return this.deliveries.findOverdue(this::boundOf,
+				(debt) -> debt.isPublisherGone() && !this.met.contains(pairOf(debt)));
 	}
 
-	private boolean haveMet(Deliveries.Debt debt) {
-		return this.met.contains(List.of(debt.subscriber(), debt.subscriberProcess(), debt.publisherInstance()));
+	/** If nobody returns, the report comes when the publisher's absence has doubled. */
+	private Duration boundOf(Deliveries.Debt debt) {
+		Duration failed = this.failures.get(pairOf(debt));
+		if (failed == null || !debt.isPublisherGone()
+				|| this.returns.getOrDefault(debt.subscriber(), Duration.ZERO).compareTo(debt.time()) > 0) {
+			return BOUND;
+		}
+		return BOUND.plus(Collections.max(List.of(FIRST_REPEAT, debt.time().minus(failed))));
+	}
+
+	private static List<Object> pairOf(Deliveries.Debt debt) {
+		return List.of(debt.subscriber(), debt.subscriberProcess(), debt.publisherInstance());
 	}
 
 }

@@ -172,7 +172,8 @@ class RevocationsTests {
 		Revocations one = first(RARELY);
 		Revocations two = started(1);
 		Partition cut = this.world.isolate(this.world.node(1));
-		pass(120);
+		// The silent member causes a read after 480 and 960 seconds anyway.
+		pass(520);
 		one.revoke("three", "");
 		pass(120);
 		assertThat(two.isRevoked("three")).isFalse();

@@ -159,6 +159,18 @@ class TopicDeliveryTests {
 	}
 
 	@Test
+	void whatAnIsolatedMemberPublishedIsReportedAsMissedAlthoughNobodyReturns() {
+		start(3, 0);
+		this.world.isolate(this.world.node(1));
+		run(100);
+		this.missed.clear();
+		topic(1).publish("unheard");
+		this.world.node(1).crash();
+		run(100);
+		assertThat(this.missed).extracting(MessagesMissed::cause).containsExactly(MessagesMissed.Cause.PARTITION);
+	}
+
+	@Test
 	void theMessagesOfALongPartitionArriveInOrderWhenItHeals() {
 		start(3, 0);
 		Cut cut = this.world.isolate(this.world.node(0));
@@ -169,7 +181,7 @@ class TopicDeliveryTests {
 		cut.heal();
 		run(30);
 		assertThat(this.heard).isEqualTo(numbers(100));
-		assertThat(this.missed).extracting(MessagesMissed::cause).containsOnly(MessagesMissed.Cause.GONE);
+		assertThat(this.missed).extracting(MessagesMissed::cause).doesNotContain(MessagesMissed.Cause.LOST);
 	}
 
 	@Test
@@ -181,7 +193,8 @@ class TopicDeliveryTests {
 		numbers(400).forEach((number) -> topic(1).publish(number + " ".repeat(16 * 1024)));
 		cut.heal();
 		run(30);
-		assertThat(this.missed).containsExactly(new MessagesMissed("prices", MessagesMissed.Cause.LOST, member(1)));
+		assertThat(this.missed).filteredOn((each) -> each.cause() != MessagesMissed.Cause.PARTITION)
+			.containsExactly(new MessagesMissed("prices", MessagesMissed.Cause.LOST, member(1)));
 		assertThat(this.heard).hasSizeBetween(250, 256).isEqualTo(numbers(400).subList(400 - this.heard.size(), 400));
 	}
 

@@ -5,10 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.gossip.ClusterEvent;
+import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.MemberEvent;
-import io.gossip.MessagesMissed;
-import io.gossip.MessagesMissed.Cause;
+import io.gossip.MemberState;
+import io.gossip.MemberStatus;
 import io.gossip.NodeEvent;
 import io.gossip.Zone;
 import io.gossip.internal.events.Callbacks;
@@ -21,90 +22,103 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class LossDetectorTests {
 
-	private static final Member LOST = Member.of("orders-1", "10.0.0.1:7946");
+	private static final Member PUBLISHER = Member.of("orders-1", "10.0.0.1:7946");
 
-	private static final Member RETURNING = Member.of("orders-2", "10.0.0.2:7946");
+	private static final Member SECOND = Member.of("orders-2", "10.0.0.2:7946");
+
+	/** A member that the topic does not concern. */
+	private static final Member OUTSIDER = Member.of("quotes-1", "10.0.0.3:7946");
 
 	private final VirtualTime time = new VirtualTime();
 
-	private Duration probeInterval = Duration.ofSeconds(1);
+	private final List<Long> secondsOfReports = new ArrayList<>();
 
-	/** Lets two members fail and one return, and returns the reports about the other. */
-	private List<Cause> reportsAboutTheLostMember(boolean hasLostEnded, boolean hasReturningEnded) {
-		return reportsAboutTheLostMember(10, failed(LOST, hasLostEnded), failed(RETURNING, hasReturningEnded),
-				new MemberEvent.Joined(RETURNING, 2));
-	}
+	private final LossDetector detector;
 
-	private List<Cause> reportsAboutTheLostMember(int secondsApart, ClusterEvent... events) {
+	LossDetectorTests() {
 		Scheduler scheduler = this.time.newScheduler();
 		TopicChannel channel = new TopicChannel("prices", scheduler,
-				new Callbacks(scheduler, new Warnings(() -> 0, () -> "node")), null, 16, LOST::equals);
-		List<Cause> causes = new ArrayList<>();
-		channel.subscribe((event) -> causes.add(((MessagesMissed) event).cause()));
-		LossDetector detector = new LossDetector(scheduler, List.of(channel), this.probeInterval, false);
+				new Callbacks(scheduler, new Warnings(() -> 0, () -> "node")), null, 16,
+				(member) -> !member.equals(OUTSIDER));
+		long startNanos = scheduler.nanoTime();
+		channel.subscribe(
+				(missed) -> this.secondsOfReports.add(Duration.ofNanos(scheduler.nanoTime() - startNanos).toSeconds()));
+		this.detector = new LossDetector(scheduler, List.of(channel), () -> ClusterView
+			.of(new MemberStatus(SECOND, MemberState.ALIVE, 1), new MemberStatus(OUTSIDER, MemberState.ALIVE, 1)));
+	}
+
+	/** Plays events from second 0 on, and then waits for three days. */
+	private List<Long> secondsOfReports(int secondsApart, ClusterEvent... events) {
 		for (ClusterEvent event : events) {
+			this.detector.onEvent(event);
 			this.time.run(Duration.ofSeconds(secondsApart));
-			detector.onEvent(event);
 		}
-		this.time.run(Duration.ofSeconds(10));
-		return causes;
+		this.time.run(Duration.ofDays(3));
+		return this.secondsOfReports;
 	}
 
-	private static MemberEvent failed(Member member, boolean hasEnded) {
-		return new MemberEvent.Failed(member, 1, hasEnded, null, 0, Duration.ZERO);
+	private static MemberEvent silent(Member member) {
+		return new MemberEvent.Failed(member, 1, false, null, 0, Duration.ZERO);
 	}
 
-	@Test
-	void aSilentMemberThatDoesNotReturnWithTheOthersIsReportedAgain() {
-		assertThat(reportsAboutTheLostMember(false, false)).containsExactly(Cause.GONE, Cause.PARTITION);
+	private static MemberEvent killed(Member member) {
+		return new MemberEvent.Failed(member, 1, true, null, 0, Duration.ZERO);
 	}
 
-	@Test
-	void aSilentMemberIsReportedAgainWhenOneReturnsThatWasOnlySuspected() {
-		assertThat(reportsAboutTheLostMember(100, new MemberEvent.Suspected(RETURNING, 1, LOST.id()),
-				failed(LOST, false), new MemberEvent.Recovered(RETURNING, 2)))
-			.containsExactly(Cause.GONE, Cause.PARTITION);
+	private static MemberEvent back(Member member) {
+		return new MemberEvent.Joined(member, 2);
 	}
 
 	@Test
-	void aSilentMemberIsReportedAgainWhenAZoneReturnsWithoutIt() {
-		Zone zone = new Zone("east");
-		assertThat(reportsAboutTheLostMember(50, failed(LOST, false), new NodeEvent.ZoneUnreachable(zone),
-				new NodeEvent.ZoneReachable(zone)))
-			.containsExactly(Cause.GONE, Cause.PARTITION);
+	void aSilentMemberIsReportedWheneverItsAbsenceHasDoubledForADay() {
+		assertThat(secondsOfReports(0, silent(PUBLISHER))).startsWith(0L, 33L, 63L, 123L, 243L)
+			.endsWith(61_443L, 86_403L)
+			.hasSize(14);
 	}
 
 	@Test
-	void aSuspicionWellAfterAFailureIsAnotherIncident() {
-		assertThat(reportsAboutTheLostMember(15, failed(LOST, false),
-				new MemberEvent.Suspected(RETURNING, 1, LOST.id()), new MemberEvent.Recovered(RETURNING, 2)))
-			.containsExactly(Cause.GONE);
-	}
-
-	@Test
-	void withALongProbeIntervalALaterSuspicionBelongsToTheSameIncident() {
-		this.probeInterval = Duration.ofSeconds(10);
-		assertThat(reportsAboutTheLostMember(15, failed(LOST, false),
-				new MemberEvent.Suspected(RETURNING, 1, LOST.id()), new MemberEvent.Recovered(RETURNING, 2)))
-			.containsExactly(Cause.GONE, Cause.PARTITION);
-	}
-
-	@Test
-	void withALongProbeIntervalALaterFailureBelongsToTheSameIncident() {
-		this.probeInterval = Duration.ofSeconds(10);
-		assertThat(reportsAboutTheLostMember(90, failed(LOST, false), failed(RETURNING, false),
-				new MemberEvent.Joined(RETURNING, 2)))
-			.containsExactly(Cause.GONE, Cause.PARTITION);
+	void membersThatWentSilentTogetherShareTheRepeatedReports() {
+		assertThat(secondsOfReports(2, silent(PUBLISHER), silent(SECOND))).startsWith(0L, 2L, 33L, 63L).hasSize(15);
 	}
 
 	@Test
 	void aProcessThatHasEndedIsReportedOnlyOnce() {
-		assertThat(reportsAboutTheLostMember(true, false)).containsExactly(Cause.GONE);
+		assertThat(secondsOfReports(10, killed(PUBLISHER), silent(OUTSIDER), back(OUTSIDER))).containsExactly(0L);
+	}
+
+	@Test
+	void aMemberThatReturnsIsReportedOnceMore() {
+		assertThat(secondsOfReports(1, silent(PUBLISHER), back(PUBLISHER))).containsExactly(0L, 4L);
+	}
+
+	@Test
+	void aMemberThatFailsAgainStartsANewSeries() {
+		assertThat(secondsOfReports(10, silent(PUBLISHER), back(PUBLISHER), silent(PUBLISHER))).startsWith(0L, 13L, 20L,
+				53L, 83L);
+	}
+
+	@Test
+	void aSilentMemberIsReportedWhenAnotherReturnsWithoutIt() {
+		assertThat(secondsOfReports(10, silent(PUBLISHER), silent(OUTSIDER), back(OUTSIDER))).startsWith(0L, 23L, 33L);
+	}
+
+	@Test
+	void aZoneThatReturnsIsReportedOnceIfItHasPublishers() {
+		assertThat(secondsOfReports(10, new NodeEvent.ZoneReachable(SECOND.zone()),
+				new NodeEvent.ZoneReachable(new Zone("other"))))
+			.containsExactly(3L);
 	}
 
 	@Test
 	void afterAPartitionThatLookedLikeCrashesAMissingMemberIsReportedAgain() {
-		assertThat(reportsAboutTheLostMember(true, true)).containsExactly(Cause.GONE, Cause.PARTITION);
+		assertThat(secondsOfReports(10, killed(PUBLISHER), killed(OUTSIDER), back(OUTSIDER))).containsExactly(0L, 23L);
+	}
+
+	@Test
+	void aNodeThatHasStoppedRepeatsNothing() {
+		this.detector.onEvent(silent(PUBLISHER));
+		this.detector.stop();
+		assertThat(secondsOfReports(0)).containsExactly(0L);
 	}
 
 }

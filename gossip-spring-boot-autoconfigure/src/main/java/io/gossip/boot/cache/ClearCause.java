@@ -17,7 +17,7 @@ enum ClearCause {
 
 	GONE("an instance is gone, and its last evictions may not have arrived", true),
 
-	PARTITION("this instance was cut off or paused, and may have missed evictions", true),
+	PARTITION("an instance has been unreachable, and evictions may be missing", true),
 
 	JOINED("it was filled before this instance joined the cluster", false);
 
