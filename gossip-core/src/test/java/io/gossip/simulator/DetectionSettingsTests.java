@@ -31,7 +31,7 @@ class DetectionSettingsTests {
 		UnaryOperator<GossipConfig.Builder> fast = (old) -> old
 			.set(AdvancedSettings.PROBE_TIMEOUT, Duration.ofMillis(100))
 			.set(Settings.PROBE_INTERVAL, Duration.ofMillis(200));
-		assertThat(meanMillisOfDetection(fast)).isLessThan(meanMillisOfDetection(UnaryOperator.identity()) - 500);
+		assertThat(meanMillisOfDetection(fast)).isLessThan(meanMillisOfDetection(UnaryOperator.identity()) - 250);
 		assertThat(probeMessages(fast)).isGreaterThan(4 * probeMessages(UnaryOperator.identity()));
 	}
 

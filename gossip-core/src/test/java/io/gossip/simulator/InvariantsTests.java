@@ -65,7 +65,7 @@ class InvariantsTests {
 		world.node(1).slow(Duration.ofMillis(1600));
 		world.run(Duration.ofMillis(4));
 		world.node(0).restart();
-		world.run(Duration.ofSeconds(4));
+		world.run(Duration.ofMillis(4250));
 		assertThat(world.node(0).stateOf(world.node(1))).isEqualTo(MemberState.FAILED);
 	}
 

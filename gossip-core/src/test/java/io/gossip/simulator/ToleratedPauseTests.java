@@ -10,10 +10,13 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Cut;
+import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -104,6 +107,46 @@ class ToleratedPauseTests {
 			world.run(Duration.ofMillis(20_000 + world.random().nextInt(1000)));
 		}
 		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
+	}
+
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void aPauseIsToleratedAlthoughThePacketsJustBeforeItWereLost(long seed) {
+		SimulatedCluster world = up(6, seed, (node) -> false);
+		for (Node node : world.nodes()) {
+			Cut cut = world.isolate(node);
+			world.run(Duration.ofMillis(600));
+			cut.heal();
+			pauseForTheToleratedTime(world, node);
+		}
+		assertThat(Worlds.count(world, MemberEvent.Failed.class)).isZero();
+	}
+
+	/** A silence can begin any time before the pause, so no margin covers all losses. */
+	@Tag("scale")
+	@ParameterizedTest
+	@ValueSource(doubles = { 0.01, 0.05, 0.1 })
+	void hardlyAnyPauseFailsAMemberInALossyNetwork(double loss) {
+		int failed = 0;
+		for (int seed = 1; seed <= 1000; seed++) {
+			SimulatedCluster world = Worlds.up(SimulatedCluster.builder()
+				.nodes(8)
+				.seed(seed)
+				.recordsEvents(false)
+				.withinZone(LinkSettings.ofLatency(Duration.ofMillis(1)).withLoss(loss)));
+			for (int i = 0; i < 100; i++) {
+				long before = world.statistics().failures();
+				pauseForTheToleratedTime(world, world.node(i % 8));
+				failed += (world.statistics().failures() > before) ? 1 : 0;
+			}
+		}
+		System.out.printf("%.0f %% loss: %d of 100,000 pauses fail a member%n", 100 * loss, failed);
+		assertThat(failed).isLessThanOrEqualTo((int) (200 * loss));
+	}
+
+	private static void pauseForTheToleratedTime(SimulatedCluster world, Node node) {
+		node.pause(world.config().get(Settings.TOLERATED_PAUSE));
+		world.run(Duration.ofMillis(8000 + world.random().nextInt(1000)));
 	}
 
 	@ParameterizedTest

@@ -19,21 +19,21 @@ class TraceTests {
 	@PinnedSeeds("Each hash belongs to one run")
 	@ParameterizedTest
 	@CsvSource(textBlock = """
-			d2ad49f18bda3a0d, flap --nodes 30 --seed 10 --duration 30s
+			b08ff401e6d004f2, flap --nodes 30 --seed 10 --duration 30s
 			eb8ca2b5a46beadd, join --nodes 60 --seeds 1 --seed 7 --duration 1s
-			851105161f9493c3, loss --nodes 30 --loss 0.2 --seed 8 --duration 30s
+			e51f7781fe5747f3, loss --nodes 30 --loss 0.2 --seed 8 --duration 30s
 			52adf6b107592329, mission --nodes 45 --seed 5 --duration 30s
 			821be08d61ebd253, partition --nodes 18 --zones 3 --seed 2 --duration 20s
 			73ee1a6e358c1434, partition --nodes 45 --zones 3 --seed 6 --duration 20s
 			af5e10831c2eaca3, pause --nodes 30 --seed 11 --duration 30s
-			b61cb319db934671, soak --nodes 12 --seed 1 --duration 20s
+			6de928bb263bae5d, soak --nodes 12 --seed 1 --duration 20s
 			ea25a797e6a41786, soak --nodes 14 --zones 3 --seed 21 --duration 15s
-			ec399d245c5a92f1, soak --nodes 16 --zones 2 --seed 32 --duration 20s
-			5970c6e5fca82dfb, soak --nodes 16 --zones 3 --seed 31 --duration 20s
-			848c5789360b25b7, soak --nodes 20 --zones 3 --seed 33 --duration 30s
-			7b4db130890a5623, soak --nodes 20 --zones 3 --seed 34 --duration 30s
-			f3c0d6f430c633e4, soak --nodes 12 --seed 1 --duration 20s --encrypt real
-			e6a7bda80515d9a8, soak --nodes 16 --zones 2 --seed 32 --duration 20s --encrypt size
+			9e064e8d48e8137d, soak --nodes 16 --zones 2 --seed 32 --duration 20s
+			31699b2cfda819bd, soak --nodes 16 --zones 3 --seed 31 --duration 20s
+			0a05f0d34860659d, soak --nodes 20 --zones 3 --seed 33 --duration 30s
+			c98e86f9324175db, soak --nodes 20 --zones 3 --seed 34 --duration 30s
+			1c6705cea49560bb, soak --nodes 12 --seed 1 --duration 20s --encrypt real
+			bc600a05eb1c3e10, soak --nodes 16 --zones 2 --seed 32 --duration 20s --encrypt size
 			""")
 	void theTraceIsUnchanged(String hash, String command) {
 		ScenarioRun run = new ScenarioRun(SimulateCommand.parse(command.split(" ")));

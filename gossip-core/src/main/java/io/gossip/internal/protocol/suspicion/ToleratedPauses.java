@@ -1,7 +1,7 @@
 package io.gossip.internal.protocol.suspicion;
 
-import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MemberTimes;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.membership.Suspicions;
 
@@ -15,6 +15,12 @@ public final class ToleratedPauses {
 
 	/** The table rounds the time of a member's last packet down to this unit. */
 	private static final long MILLI_NANOS = 1_000_000L;
+
+	/**
+	 * The verdict waits this much longer, because a silence begins before the pause if
+	 * the last pings to a running member were lost.
+	 */
+	private static final long MARGIN_NANOS = 250 * MILLI_NANOS;
 
 	private final MembershipTable table;
 
@@ -39,11 +45,12 @@ public final class ToleratedPauses {
 		return this.suspicions.hasCrashed(slot) || nowNanos - endNanos(nowNanos, slot, silentSinceNanos) >= 0;
 	}
 
-	/** Returns when the tolerated pause of a silent member is over. */
+	/** Returns when the tolerated pause of a silent member is over, with a margin. */
 	public long endNanos(long nowNanos, int slot, long silentSinceNanos) {
 		long heardAgoNanos = this.times.heardAgoNanos(nowNanos, slot);
 		boolean isHeard = heardAgoNanos >= 0 && nowNanos - heardAgoNanos - silentSinceNanos > 0;
-		long endNanos = (isHeard ? nowNanos - heardAgoNanos + MILLI_NANOS : silentSinceNanos) + lengthNanos(slot);
+		long endNanos = (isHeard ? nowNanos - heardAgoNanos + MILLI_NANOS : silentSinceNanos) + lengthNanos(slot)
+				+ MARGIN_NANOS;
 		boolean isExtended = this.announced.isAnnounced(slot) && this.announced.endNanos(slot) - endNanos > 0;
 		return isExtended ? this.announced.endNanos(slot) : endNanos;
 	}

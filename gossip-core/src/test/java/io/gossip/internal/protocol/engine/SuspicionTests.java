@@ -27,6 +27,9 @@ class SuspicionTests {
 
 	private static final int PEERS = 8;
 
+	/** What a verdict waits beyond the tolerated pause. */
+	private static final int MARGIN_MILLIS = 250;
+
 	private final EngineHarness harness = new EngineHarness(22);
 
 	private final List<TestPeer> peers = new ArrayList<>();
@@ -86,7 +89,7 @@ class SuspicionTests {
 			TestPeer suspect = accusers.remove(0);
 			suspect.answersPings = false;
 			world.run(3 * EngineHarness.SECOND);
-			long due = world.now + this.times.minNanos(PEERS + 2);
+			long due = world.now + MARGIN_MILLIS * EngineHarness.MILLI + this.times.minNanos(PEERS + 2);
 			accusers.forEach((accuser) -> accuser.accuse(other, suspect));
 			assertThat(world.runUntil(() -> other.stateOf(suspect.id) == MemberState.FAILED, 60 * EngineHarness.SECOND))
 				.isTrue();
@@ -107,7 +110,7 @@ class SuspicionTests {
 				.tell(this.node, (packet) -> packet.accusation(this.subject.id.value(), 1, this.subject.startId, 0,
 						accuser, silentMillis, false));
 		}
-		long leftMillis = Math.max(MemberRecord.USUAL_PAUSE_MILLIS - silentMillis, 0);
+		long leftMillis = Math.max(MemberRecord.USUAL_PAUSE_MILLIS + MARGIN_MILLIS - silentMillis, 0);
 		assertThat(timeOfDeath() - start).isEqualTo(leftMillis * EngineHarness.MILLI + timeoutNanos(3));
 	}
 
@@ -187,7 +190,7 @@ class SuspicionTests {
 		long answered = this.harness.now;
 		witnessesAsked().get(0).tell(this.node, (packet) -> packet.witness(this.subject.id.value(), 100));
 		assertThat(timeOfDeath() - answered).as("the rest of the tolerated pause, and the timeout")
-			.isEqualTo(1900 * EngineHarness.MILLI + timeoutNanos(3));
+			.isEqualTo((1900 + MARGIN_MILLIS) * EngineHarness.MILLI + timeoutNanos(3));
 	}
 
 	@ParameterizedTest
@@ -295,7 +298,7 @@ class SuspicionTests {
 	private void accuseByThisNode(TestPeer suspect) {
 		this.peers.get(0)
 			.tell(this.node, (packet) -> packet.accusation(suspect.id.value(), 1, suspect.startId, 0,
-					this.node.id().value(), MemberRecord.USUAL_PAUSE_MILLIS, false));
+					this.node.id().value(), MemberRecord.USUAL_PAUSE_MILLIS + MARGIN_MILLIS, false));
 	}
 
 	private long timeoutNanos(int confirmations) {
