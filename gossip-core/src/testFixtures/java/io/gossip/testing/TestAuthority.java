@@ -15,9 +15,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.Deque;
 import java.util.HexFormat;
+import java.util.stream.Stream;
 
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -44,13 +47,26 @@ public final class TestAuthority {
 
 	private final KeyPair keys = newKeys();
 
-	private final Certificate certificate;
+	/** The certificate of this authority, followed by those of its issuers. */
+	private final Deque<Certificate> chain = new ArrayDeque<>();
 
 	private byte serialNumber;
 
 	public TestAuthority(String name) {
 		this.name = name + "-authority";
-		this.certificate = sign(this.name, this.keys, FRESH, Duration.ofDays(30), IS_AUTHORITY);
+		this.chain.add(sign(this.name, this.keys, FRESH, Duration.ofDays(30), IS_AUTHORITY));
+	}
+
+	/** Creates an intermediate authority that has been valid for a year. */
+	public TestAuthority(String name, TestAuthority issuer, Duration validity) {
+		this.name = name + "-authority";
+		this.chain.add(issuer.sign(this.name, this.keys, Duration.ofDays(365), validity, IS_AUTHORITY));
+		this.chain.addAll(issuer.chain);
+	}
+
+	/** Issues a certificate that becomes valid after a delay. */
+	public SSLContext issueEarly(String dnsName, Duration delay) throws GeneralSecurityException, IOException {
+		return issue(dnsName, delay.negated(), Duration.ofDays(30), new byte[0]);
 	}
 
 	/** Issues a certificate that is valid for 30 days. */
@@ -79,10 +95,11 @@ public final class TestAuthority {
 		Certificate issued = sign("node", own, age, validity, alternativeName(dnsName), usage);
 		KeyStore store = KeyStore.getInstance("JKS");
 		store.load(null, null);
-		store.setCertificateEntry("authority", this.certificate);
+		store.setCertificateEntry("authority", this.chain.getLast());
 		TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
 		trust.init(store);
-		store.setKeyEntry("node", own.getPrivate(), PASSWORD, new Certificate[] { issued, this.certificate });
+		store.setKeyEntry("node", own.getPrivate(), PASSWORD,
+				Stream.concat(Stream.of(issued), this.chain.stream()).toArray(Certificate[]::new));
 		KeyManagerFactory key = KeyManagerFactory.getInstance(KeyManagerFactory.getDefaultAlgorithm());
 		key.init(store, PASSWORD);
 		SSLContext context = SSLContext.getInstance("TLS");
@@ -99,7 +116,7 @@ public final class TestAuthority {
 		KeyPair own = newKeys();
 		Certificate issued = sign("node", own, age, validity, alternativeName(dnsName));
 		return new Pem(pem("CERTIFICATE", issued.getEncoded()), pem("PRIVATE KEY", own.getPrivate().getEncoded()),
-				pem("CERTIFICATE", this.certificate.getEncoded()));
+				pem("CERTIFICATE", this.chain.getLast().getEncoded()));
 	}
 
 	private static String pem(String type, byte[] content) {

@@ -1,5 +1,6 @@
 package io.gossip.internal.runtime;
 
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -111,9 +112,12 @@ public final class NodeLog {
 				"The new certificate cannot be used, so the old one stays. " + reason.getMessage() + ".");
 	}
 
-	/** Warns that the certificate expires soon, until it is replaced. */
-	public void certificateEnds(Instant end) {
-		this.warnings.raise(Warning.CERTIFICATE_EXPIRES, "The certificate of this node expires on " + end
+	/** Warns that a certificate of the chain expires soon, until it is replaced. */
+	public void certificateEnds(X509Certificate certificate, boolean isIssuer) {
+		String owner = isIssuer ? "the authority '" + certificate.getSubjectX500Principal() + "' in this node's chain"
+				: "this node";
+		this.warnings.set(Warning.CERTIFICATE_EXPIRES, "", "The certificate of " + owner + " expires on "
+				+ certificate.getNotAfter().toInstant()
 				+ ". Renew it in the bundle of gossip.security.ssl.bundle, or the other members shut this node out.");
 	}
 

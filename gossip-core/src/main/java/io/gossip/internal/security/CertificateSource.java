@@ -24,12 +24,6 @@ public final class CertificateSource implements Supplier<NodeCertificate> {
 	private volatile NodeCertificate current;
 
 	/**
-	 * The context that was checked last, even if its certificate was refused, so that a
-	 * refused certificate is checked only once.
-	 */
-	private volatile SSLContext checked;
-
-	/**
 	 * Reads the certificate. This may take a second.
 	 * @param contexts returns the certificate with its key and the trusted authorities
 	 * @param node the settings of the node, which contain its name
@@ -40,8 +34,7 @@ public final class CertificateSource implements Supplier<NodeCertificate> {
 		this.contexts = contexts;
 		this.node = node;
 		this.clock = clock;
-		this.checked = contexts.get();
-		this.current = NodeCertificate.of(this.checked, node, clock.get());
+		this.current = NodeCertificate.of(contexts.get(), node, clock.get());
 	}
 
 	@Override
@@ -50,11 +43,12 @@ public final class CertificateSource implements Supplier<NodeCertificate> {
 	}
 
 	/**
-	 * Returns whether the application has replaced the certificate since the last check.
+	 * Returns whether the application has another certificate than the one in use. That
+	 * includes a refused one, which may only have been early.
 	 */
 	public boolean isReplaced() {
 		try {
-			return !this.checked.equals(this.contexts.get());
+			return !this.current.context().equals(this.contexts.get());
 		}
 		catch (RuntimeException ex) {
 			// The refresh meets the same exception, and reports it.
@@ -68,8 +62,7 @@ public final class CertificateSource implements Supplier<NodeCertificate> {
 	 * keeps the old one.
 	 */
 	public void refresh() {
-		this.checked = this.contexts.get();
-		this.current = NodeCertificate.of(this.checked, this.node, this.clock.get());
+		this.current = NodeCertificate.of(this.contexts.get(), this.node, this.clock.get());
 	}
 
 }

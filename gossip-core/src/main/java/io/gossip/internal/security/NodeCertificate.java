@@ -6,7 +6,11 @@ import java.security.cert.CertificateNotYetValidException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.Date;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
@@ -20,9 +24,9 @@ import io.gossip.config.Settings;
  * The certificate with which a node opens and accepts connections.
  *
  * @param context creates the TLS engines
- * @param certificate the certificate itself
+ * @param chain the certificate itself, followed by those of its issuers
  */
-public record NodeCertificate(SSLContext context, X509Certificate certificate) {
+public record NodeCertificate(SSLContext context, List<X509Certificate> chain) {
 
 	private static final String SETTING = "security.ssl.bundle";
 
@@ -38,14 +42,14 @@ public record NodeCertificate(SSLContext context, X509Certificate certificate) {
 	 * @throws InvalidSettingException if other members would refuse the certificate
 	 */
 	public static NodeCertificate of(SSLContext context, GossipConfig node, Instant now) {
-		X509Certificate certificate = ownCertificate(context);
+		List<X509Certificate> chain = ownChain(context);
 		try {
-			certificate.checkValidity(Date.from(now));
+			chain.get(0).checkValidity(Date.from(now));
 		}
 		catch (CertificateExpiredException | CertificateNotYetValidException ex) {
 			throw notValidNow(ex);
 		}
-		PeerIdentity identity = PeerIdentity.of(new Certificate[] { certificate }, node.get(Settings.CLUSTER));
+		PeerIdentity identity = PeerIdentity.of(chain.toArray(Certificate[]::new), node.get(Settings.CLUSTER));
 		if (!identity.names().contains(node.find(Settings.NODE_NAME).orElse(null))) {
 			throw new InvalidSettingException(SETTING,
 					"a bundle with a certificate for "
@@ -53,16 +57,16 @@ public record NodeCertificate(SSLContext context, X509Certificate certificate) {
 					"must have one for gossip.node.name, which is '" + node.find(Settings.NODE_NAME).orElse(null)
 							+ "': as a subject alternative name of type DNS or URI, without a wildcard");
 		}
-		return new NodeCertificate(context, certificate);
+		return new NodeCertificate(context, chain);
 	}
 
-	private static X509Certificate ownCertificate(SSLContext context) {
+	private static List<X509Certificate> ownChain(SSLContext context) {
 		SSLEngine opener = engine(context, true);
 		try {
 			MemoryHandshake.run(opener, engine(context, false));
 			Certificate[] chain = opener.getSession().getLocalCertificates();
-			if (chain != null && chain[0] instanceof X509Certificate own) {
-				return own;
+			if (chain != null && chain[0] instanceof X509Certificate) {
+				return Stream.of(chain).map(X509Certificate.class::cast).toList();
 			}
 			throw new SSLException("there is no certificate for clients");
 		}
@@ -117,15 +121,23 @@ public record NodeCertificate(SSLContext context, X509Certificate certificate) {
 
 	/** Returns when the certificate expires. */
 	public Instant end() {
-		return this.certificate.getNotAfter().toInstant();
+		return this.chain.get(0).getNotAfter().toInstant();
+	}
+
+	/** Returns the first to expire of the certificates in the chain that do so soon. */
+	public Optional<X509Certificate> findExpiring(Instant now) {
+		return this.chain.stream()
+			.filter((each) -> endsSoon(each, now))
+			.min(Comparator.comparing(X509Certificate::getNotAfter));
 	}
 
 	/**
 	 * Returns whether less than a fifth of the lifetime is left, and less than 14 days.
 	 */
-	public boolean endsSoon(Instant now) {
-		Duration left = Duration.between(now, end());
-		Duration lifetime = Duration.between(this.certificate.getNotBefore().toInstant(), end());
+	private static boolean endsSoon(X509Certificate certificate, Instant now) {
+		Instant end = certificate.getNotAfter().toInstant();
+		Duration left = Duration.between(now, end);
+		Duration lifetime = Duration.between(certificate.getNotBefore().toInstant(), end);
 		return left.compareTo(lifetime.dividedBy(5)) < 0 && left.toDays() < 14;
 	}
 

@@ -23,8 +23,6 @@ final class CertificateWatch {
 
 	private NodeCertificate current;
 
-	private boolean hasWarned;
-
 	/**
 	 * @param executor checks new certificates, which would block the event loop for too
 	 * long
@@ -48,13 +46,10 @@ final class CertificateWatch {
 		NodeCertificate previous = this.current;
 		this.current = this.certificate.get();
 		if (!this.current.equals(previous)) {
-			this.hasWarned = false;
 			this.log.certificateReplaced(this.current.end());
 		}
-		if (!this.hasWarned && this.current.endsSoon(this.clock.instant())) {
-			this.hasWarned = true;
-			this.log.certificateEnds(this.current.end());
-		}
+		this.current.findExpiring(this.clock.instant())
+			.ifPresent((expiring) -> this.log.certificateEnds(expiring, !expiring.equals(this.current.chain().get(0))));
 	}
 
 	private void refresh() {

@@ -288,8 +288,8 @@ class CertificateAccessIT {
 		SSLContext context = this.authority.issue("first", Duration.ofHours(1));
 		NodeCertificate certificate = NodeCertificate.of(context, TestNodes.patient(CLUSTER, "first").build(),
 				Instant.now());
-		assertThat(certificate.endsSoon(certificate.end().minus(Duration.ofMinutes(15)))).isFalse();
-		assertThat(certificate.endsSoon(certificate.end().minus(Duration.ofMinutes(10)))).isTrue();
+		assertThat(certificate.findExpiring(certificate.end().minus(Duration.ofMinutes(15)))).isEmpty();
+		assertThat(certificate.findExpiring(certificate.end().minus(Duration.ofMinutes(10)))).isPresent();
 	}
 
 }

@@ -171,6 +171,26 @@ class CertificateIT {
 	}
 
 	@Test
+	void theWarningNamesAnIntermediateAuthorityThatExpiresBeforeTheCertificate() throws Exception {
+		SSLContext context = new TestAuthority("issuing", this.authority, Duration.ofDays(2)).issue("first");
+		GossipNode first = node("first", () -> context);
+		first.start();
+		eventually("a warning", () -> !warningsOf(first).isEmpty());
+		assertThat(warningsOf(first)).singleElement().asString().contains("'CN=issuing-authority'", "expires on");
+	}
+
+	@Tag("slow")
+	@Test
+	void aRenewedCertificateThatIsEarlyIsUsedOnceItIsValid() throws Exception {
+		AtomicReference<SSLContext> current = new AtomicReference<>(this.authority.issueNearlyExpired("first"));
+		GossipNode first = node("first", current::get);
+		first.start();
+		eventually("the old one ends soon", () -> !warningsOf(first).isEmpty());
+		current.set(this.authority.issueEarly("first", Duration.ofSeconds(4)));
+		eventually("the new one is in use", () -> warningsOf(first).isEmpty());
+	}
+
+	@Test
 	void reloadingAllBundlesAtOnceLosesNoMessage() throws Exception {
 		AtomicReferenceArray<SSLContext> bundles = new AtomicReferenceArray<>(issue(4));
 		SSLContext[] renewed = issue(4);
