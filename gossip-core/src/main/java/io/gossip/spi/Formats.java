@@ -1,5 +1,9 @@
 package io.gossip.spi;
 
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
 import io.gossip.ClusterView;
 import io.gossip.internal.text.HttpAddresses;
 import io.gossip.internal.text.SettingTexts;
@@ -34,6 +38,20 @@ public final class Formats {
 	/** Returns the value of a setting as people write it, such as {@code 500ms}. */
 	public static String settingValue(Object value) {
 		return SettingTexts.format(value);
+	}
+
+	/** Returns a copy of some labels that masks those whose name suggests a secret. */
+	public static Map<String, String> labels(Map<String, String> labels) {
+		return SettingTexts.mask(labels);
+	}
+
+	/** Describes a failure together with its root cause, which a wrapper often hides. */
+	public static String withRootCause(Throwable failure) {
+		return failure + Stream.iterate(failure.getCause(), Objects::nonNull, Throwable::getCause)
+			.limit(100)
+			.reduce((outer, inner) -> inner)
+			.map((root) -> ", caused by " + root)
+			.orElse("");
 	}
 
 }

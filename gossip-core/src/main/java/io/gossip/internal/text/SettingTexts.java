@@ -3,10 +3,17 @@ package io.gossip.internal.text;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Writes the values of settings as people write them. */
+/** Writes the values of settings as people write them, without secret labels. */
 public final class SettingTexts {
+
+	private static final Pattern SECRET = Pattern.compile(
+			"passw|passphrase|pwd|secret|token|credential|authorization|(key|(\\b|_)(pass|auth))s?(\\b|_|\\d)",
+			Pattern.CASE_INSENSITIVE);
 
 	private SettingTexts() {
 	}
@@ -19,6 +26,9 @@ public final class SettingTexts {
 		if (value instanceof List<?> list) {
 			return list.stream().map(String::valueOf).collect(Collectors.joining(","));
 		}
+		if (value instanceof Map<?, ?> labels) {
+			return mask(labels).toString();
+		}
 		if (!(value instanceof Duration duration) || duration.abs().toDays() > 100_000) {
 			return value.toString();
 		}
@@ -30,6 +40,16 @@ public final class SettingTexts {
 			return duration.toSeconds() + "s";
 		}
 		return (nanos % 1_000_000L == 0) ? duration.toMillis() + "ms" : nanos + "ns";
+	}
+
+	/**
+	 * Returns a sorted copy of some labels that masks those whose name suggests a secret.
+	 */
+	public static Map<String, String> mask(Map<?, ?> labels) {
+		Map<String, String> masked = new TreeMap<>();
+		labels.forEach((name, value) -> masked.put(name.toString(),
+				SECRET.matcher(name.toString()).find() ? "******" : String.valueOf(value)));
+		return masked;
 	}
 
 }

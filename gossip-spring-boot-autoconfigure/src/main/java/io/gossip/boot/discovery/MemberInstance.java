@@ -76,4 +76,10 @@ public final class MemberInstance extends DefaultServiceInstance {
 		return this.member;
 	}
 
+	/** Leaves out the metadata, which may contain credentials. */
+	@Override
+	public String toString() {
+		return getServiceId() + " instance " + getInstanceId() + " at " + getHost() + ":" + getPort();
+	}
+
 }

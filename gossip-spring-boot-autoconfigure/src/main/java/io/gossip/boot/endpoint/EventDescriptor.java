@@ -115,8 +115,8 @@ record EventDescriptor(Instant time, String kind, String member, String id, long
 		Stream<String> address = before.address().equals(after.address()) ? Stream.empty()
 				: Stream.of("address: " + before.address() + " -> " + after.address());
 		Stream<String> entries = changedKeys(before, after)
-			.map((key) -> key + ": " + before.metadata().getOrDefault(key, "(none)") + " -> "
-					+ after.metadata().getOrDefault(key, "(none)"));
+			.map((key) -> key + ": " + Formats.labels(before.metadata()).getOrDefault(key, "(none)") + " -> "
+					+ Formats.labels(after.metadata()).getOrDefault(key, "(none)"));
 		return Stream.concat(address, entries).limit(DETAILS_MAX).map(ValueDescriptor::shorten).toList();
 	}
 

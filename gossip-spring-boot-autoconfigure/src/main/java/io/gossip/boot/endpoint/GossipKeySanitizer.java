@@ -1,11 +1,14 @@
 package io.gossip.boot.endpoint;
 
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
+import io.gossip.spi.Formats;
 
 import org.springframework.boot.actuate.endpoint.SanitizableData;
 import org.springframework.boot.actuate.endpoint.SanitizingFunction;
@@ -14,9 +17,9 @@ import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
 
 /**
- * A {@link SanitizingFunction} that hides the shared keys of the cluster in all actuator
- * endpoints. By default, Spring Boot hides all values of {@code env} and
- * {@code configprops}. This function hides the keys even if
+ * A {@link SanitizingFunction} that hides the shared keys of the cluster and secret
+ * labels in all actuator endpoints. By default, Spring Boot hides all values of
+ * {@code env} and {@code configprops}. This function hides the keys even if
  * {@code management.endpoint.env.show-values} is {@code always}.
  */
 class GossipKeySanitizer implements SanitizingFunction {
@@ -25,14 +28,17 @@ class GossipKeySanitizer implements SanitizingFunction {
 	private static final Pattern NAME = Pattern.compile("gossip[._]security[._](previous[-_]?)?key",
 			Pattern.CASE_INSENSITIVE);
 
-	private final List<String> keys;
+	private final List<String> secrets;
 
 	/** A key in the properties is a secret even if this node does not use it. */
 	GossipKeySanitizer(GossipConfig config, Environment environment) {
 		Binder binder = Binder.get(environment);
-		this.keys = Stream.of(Settings.KEY, Settings.PREVIOUS_KEY)
+		Stream<String> shared = Stream.of(Settings.KEY, Settings.PREVIOUS_KEY)
 			.flatMap((key) -> Stream.of(config.find(key).orElse(""),
-					binder.bind("gossip." + key, String.class).orElseGet(() -> "")))
+					binder.bind("gossip." + key, String.class).orElseGet(() -> "")));
+		Map<String, String> secret = new TreeMap<>(config.get(Settings.METADATA));
+		Formats.labels(secret).forEach(secret::remove);
+		this.secrets = Stream.concat(shared, secret.values().stream())
 			.filter(StringUtils::hasText)
 			.map(String::strip)
 			.toList();
@@ -46,7 +52,7 @@ class GossipKeySanitizer implements SanitizingFunction {
 	@Override
 	public SanitizableData apply(SanitizableData data) {
 		String value = String.valueOf(data.getValue());
-		boolean isSecret = NAME.matcher(data.getKey()).find() || this.keys.stream().anyMatch(value::contains);
+		boolean isSecret = NAME.matcher(data.getKey()).find() || this.secrets.stream().anyMatch(value::contains);
 		return isSecret ? data.withSanitizedValue() : data;
 	}
 

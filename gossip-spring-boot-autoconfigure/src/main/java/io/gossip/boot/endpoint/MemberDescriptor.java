@@ -15,6 +15,7 @@ import io.gossip.NodeId;
 import io.gossip.boot.discovery.Availability;
 import io.gossip.boot.discovery.CallTargets.CallStatus;
 import io.gossip.diagnostics.Observations;
+import io.gossip.spi.Formats;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -38,7 +39,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param startId a random number that is new at each start of the node
  * @param contentVersion the version of address, zone and metadata, which grows with each
  * change of them
- * @param metadata the keys and values that the member publishes
+ * @param metadata the keys and values that the member publishes, with secrets masked
  * @param comparison how the view of the member differs from the view of this node, or
  * null if the client did not ask for a comparison
  */
@@ -68,7 +69,7 @@ record MemberDescriptor(String id, String name, String address, String zone, Mem
 				observations.tcpFails().contains(member.id()), (age != null) ? now.minus(age) : null,
 				(accusers != null) ? accusers.stream().map((id) -> EventDescriptor.name(id, view)).toList() : null,
 				status.incarnation(), HexFormat.of().toHexDigits(member.startId()), member.contentVersion(),
-				member.metadata(), comparison);
+				Formats.labels(member.metadata()), comparison);
 	}
 
 }

@@ -101,7 +101,7 @@ class PrometheusTargetsEndpoint {
 		}
 		// The keys are sorted, so the library's gossip.ready wins over a label
 		// gossip_ready.
-		member.metadata()
+		Formats.labels(metadata)
 			.forEach((key, value) -> labels.putIfAbsent(META + "metadata_" + key.replaceAll("\\W", "_"), value));
 		return labels;
 	}
