@@ -78,12 +78,21 @@ final class SharingInterceptor extends CacheInterceptor {
 			public void put(Object key, @Nullable Object value) {
 				channel.caches().forEach((targets) -> targets.loads.invalidate(key));
 				cache.put(key, value);
-				if (!commit.test(() -> channel.evicted(key))) {
-					channel.evicted(key);
+				if (!commit.test(() -> evictEverywhere(channel, key))) {
+					evictEverywhere(channel, key);
 				}
 			}
 
 		};
+	}
+
+	/** The local level may have got an older value meanwhile, here as well. */
+	private static void evictEverywhere(CacheChannel channel, Object key) {
+		for (CacheTargets targets : channel.caches()) {
+			targets.loads.invalidate(key);
+			targets.all().forEach((local) -> SharedCache.remove(local, key));
+		}
+		channel.evicted(key);
 	}
 
 }
