@@ -61,6 +61,25 @@ final class Binding<T> {
 		update();
 	}
 
+	/** Binds the current values again, because the defaults may have changed. */
+	void refresh() {
+		try {
+			State<T> old;
+			do {
+				old = this.state;
+			}
+			while (!replace(old, new State<>(old.wanted, old.accepted, old.reasons, this.binder.bind(old.accepted))));
+		}
+		catch (RuntimeException ex) {
+			this.services.warn("defaults " + this.binder,
+					"The settings " + this.binder + " ignore their refreshed properties (" + RecordBinder.reasonOf(ex)
+							+ "). They cannot change until you correct that.");
+		}
+		// Values that were rejected may be valid with the new defaults.
+		State<T> current = this.state;
+		replace(current, rebind(current, current.wanted, (key) -> true));
+	}
+
 	/**
 	 * Tries the keys that have changed, and those that were rejected before. If these are
 	 * many, that happens later, so that they do not delay a valid change.
@@ -91,6 +110,9 @@ final class Binding<T> {
 			return false;
 		}
 		this.state = next;
+		if (next.bound != old.bound) {
+			this.services.warn("defaults " + this.binder, null);
+		}
 		Map<String, String> ignored = new TreeMap<>(next.bound.ineffective());
 		ignored.putAll(next.reasons);
 		List<String> named = ignored.keySet()

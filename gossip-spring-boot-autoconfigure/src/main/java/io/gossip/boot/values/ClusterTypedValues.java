@@ -11,12 +11,15 @@ import io.gossip.node.GossipNode;
 
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.context.ApplicationListener;
-import org.springframework.core.Ordered;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.event.SmartApplicationListener;
 import org.springframework.core.env.ConfigurableEnvironment;
 
 /** The {@link TypedValues} of a node. Equal requests share one binding. */
-final class ClusterTypedValues implements TypedValues, ApplicationListener<ApplicationReadyEvent>, Ordered {
+final class ClusterTypedValues implements TypedValues, SmartApplicationListener {
+
+	/** Spring Cloud is optional, so its event is known only by name. */
+	private static final String REFRESH = "org.springframework.cloud.context.environment.EnvironmentChangeEvent";
 
 	private final GossipNode node;
 
@@ -54,14 +57,19 @@ final class ClusterTypedValues implements TypedValues, ApplicationListener<Appli
 		};
 	}
 
-	/**
-	 * Keeps the application from becoming ready with the defaults, which could undo a
-	 * kill switch. Spring Boot accepts traffic when the listeners of this event have
-	 * returned.
-	 */
 	@Override
-	public void onApplicationEvent(ApplicationReadyEvent event) {
-		if (!this.bindings.isEmpty()) {
+	public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
+		return type == ApplicationReadyEvent.class || type.getName().equals(REFRESH);
+	}
+
+	@Override
+	public void onApplicationEvent(ApplicationEvent event) {
+		if (!(event instanceof ApplicationReadyEvent)) {
+			this.bindings.values().forEach(Binding::refresh);
+		}
+		else if (!this.bindings.isEmpty()) {
+			// Spring Boot accepts traffic when this returns. Doing so with the defaults
+			// could undo a kill switch.
 			this.starter.awaitValues();
 		}
 	}

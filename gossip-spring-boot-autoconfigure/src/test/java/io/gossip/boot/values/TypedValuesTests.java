@@ -20,8 +20,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -66,6 +68,29 @@ class TypedValuesTests {
 		assertThat(this.checkout.get().countries()).isUnmodifiable();
 		this.values.all().keySet().forEach(this.values::remove);
 		assertThat(this.checkout.get()).isEqualTo(defaults);
+	}
+
+	@Test
+	void aRefreshedDefaultAppliesAtOnceUnlessAValueOverridesIt() {
+		this.values.put("checkout.flow", "new");
+		refresh(Map.of("checkout.limit", 30, "checkout.flow", "refreshed"));
+		assertThat(this.checkout.get()).extracting(Checkout::flow, Checkout::limit).containsExactly("new", 30);
+	}
+
+	@Test
+	void anInvalidRefreshedDefaultIsReportedUntilItIsCorrected() {
+		refresh(Map.of("checkout.limit", -1));
+		assertThat(this.checkout.get().limit()).isEqualTo(10);
+		assertThat(warnings(this.one)).singleElement().asString().contains("refreshed properties", "must be positive");
+		this.values.put("checkout.flow", "new");
+		refresh(Map.of("checkout.limit", 30));
+		assertThat(this.checkout.get()).extracting(Checkout::flow, Checkout::limit).containsExactly("new", 30);
+		assertThat(warnings(this.one)).isEmpty();
+	}
+
+	private void refresh(Map<String, Object> properties) {
+		this.one.getEnvironment().getPropertySources().addFirst(new MapPropertySource("refreshed", properties));
+		this.one.publishEvent(new EnvironmentChangeEvent(properties.keySet()));
 	}
 
 	@ParameterizedTest
