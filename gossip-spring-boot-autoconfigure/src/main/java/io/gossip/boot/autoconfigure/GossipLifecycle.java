@@ -11,11 +11,11 @@ import io.gossip.Internal;
 import io.gossip.boot.GossipStartedEvent;
 import io.gossip.boot.MemberMetadataContributor;
 import io.gossip.config.InvalidSettingException;
-import io.gossip.internal.protocol.Lifecycle;
 import io.gossip.node.GossipNode;
 
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;

@@ -1,7 +1,12 @@
 package io.gossip.boot.autoconfigure;
 
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
 
 import io.gossip.NodePhase;
 import io.gossip.node.GossipNode;
@@ -21,8 +26,8 @@ import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
  *
  * <p>
  * If the context is closing, the node leaves only when this bean is destroyed, after the
- * executors and schedulers. Those that await termination run their last tasks only when
- * they are destroyed themselves.
+ * beans that use the node, and after the executors and schedulers. Those that await
+ * termination run their last tasks only when they are destroyed themselves.
  */
 final class NodeShutdown implements SmartLifecycle, BeanNameAware, DisposableBean {
 
@@ -99,13 +104,36 @@ final class NodeShutdown implements SmartLifecycle, BeanNameAware, DisposableBea
 			leave();
 			return;
 		}
-		ConfigurableListableBeanFactory beans = this.context.getBeanFactory();
-		for (String name : beans.getSingletonNames()) {
+		outliveUsers(this.context.getBeanFactory());
+	}
+
+	/**
+	 * Makes Spring destroy the users of the node first, and what the leave needs last.
+	 */
+	private void outliveUsers(ConfigurableListableBeanFactory beans) {
+		Set<String> users = new HashSet<>();
+		List<String> names = Arrays.asList(beans.getSingletonNames());
+		for (String name : names) {
 			Object bean = beans.getSingleton(name);
-			if (bean instanceof Executor || bean instanceof TaskScheduler
+			if (this.node.equals(bean) || bean instanceof Executor || bean instanceof TaskScheduler
 					|| bean instanceof ExecutorConfigurationSupport) {
-				beans.registerDependentBean(this.beanName, name);
+				collect(name, beans::getDependentBeans, users);
 			}
+			else if (bean instanceof NodeParticipant) {
+				beans.registerDependentBean(name, this.beanName);
+			}
+		}
+		Set<String> needed = new HashSet<>();
+		collect(this.beanName, beans::getDependenciesForBean, needed);
+		users.removeAll(needed);
+		// This keeps Spring's order, in which the youngest bean is destroyed first.
+		Collections.reverse(names);
+		names.stream().filter(users::contains).forEach((name) -> beans.registerDependentBean(this.beanName, name));
+	}
+
+	private static void collect(String name, Function<String, String[]> neighbors, Set<String> found) {
+		if (found.add(name)) {
+			Arrays.stream(neighbors.apply(name)).forEach((next) -> collect(next, neighbors, found));
 		}
 	}
 
