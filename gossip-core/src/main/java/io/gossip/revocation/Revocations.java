@@ -34,6 +34,7 @@ import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
 import io.gossip.config.WhenUnconfirmed;
 import io.gossip.node.GossipNode;
+import io.gossip.spi.Formats;
 import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -129,6 +130,12 @@ public final class Revocations implements AutoCloseable {
 	/** Null unless this object is started. */
 	private volatile @Nullable ReadSchedule schedule;
 
+	/** Completes when {@link #start()} need not wait any longer. */
+	private volatile CompletableFuture<Void> firstRead = new CompletableFuture<>();
+
+	/** The thread that is reading the store, if any. */
+	private volatile @Nullable Thread reading;
+
 	private final Queue<Subscription> subscriptions = new ConcurrentLinkedQueue<>();
 
 	/**
@@ -159,11 +166,37 @@ public final class Revocations implements AutoCloseable {
 	}
 
 	/**
-	 * Starts polling the store, and waits up to two seconds for the first read, so that a
-	 * revoked node does not begin to serve. If it is already started, this method does
-	 * nothing.
+	 * Starts polling the store unless that has been done, and waits up to two seconds for
+	 * the first read. Call this before starting the node, so that a revoked node does not
+	 * begin to serve, and no revoked member gets in.
+	 * @throws IllegalStateException if the first read of the store calls this method, as
+	 * it does if it starts the node on demand
 	 */
 	public void start() {
+		startPolling();
+		CompletableFuture<Void> first = this.firstRead;
+		if (this.reading == Thread.currentThread()) {
+			first.completeExceptionally(new IllegalStateException("The revocation store needs the running cluster,"
+					+ " but the node must read the revocations before it starts. Do not use cluster values or"
+					+ " service discovery in the store"));
+		}
+		try {
+			this.services.await(first, FIRST_READ_TIMEOUT);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		catch (ExecutionException ex) {
+			throw new IllegalStateException("The revocations cannot be started", ex.getCause());
+		}
+		catch (TimeoutException ex) {
+			first.complete(null);
+			this.services.warn(UNREADABLE, "The revocation store has not answered within "
+					+ FIRST_READ_TIMEOUT.toMillis() + " ms. " + consequence());
+		}
+	}
+
+	private void startPolling() {
 		CompletableFuture<Void> first = new CompletableFuture<>();
 		synchronized (this) {
 			if (this.schedule != null) {
@@ -171,6 +204,7 @@ public final class Revocations implements AutoCloseable {
 			}
 			restore();
 			this.failure = null;
+			this.firstRead = first;
 			this.schedule = new ReadSchedule(this.interval, this.services.nanoTime());
 		}
 		enforce();
@@ -182,16 +216,6 @@ public final class Revocations implements AutoCloseable {
 		});
 		Collections.addAll(this.subscriptions, this.hints.subscribe(this::onHint), this.hints.onMissed(this::onMissed),
 				this.store.watch(this::readSoon));
-		try {
-			this.services.await(first, FIRST_READ_TIMEOUT);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
-		catch (ExecutionException | TimeoutException ex) {
-			this.services.warn(UNREADABLE, "The revocation store has not answered within "
-					+ FIRST_READ_TIMEOUT.toMillis() + " ms. " + consequence());
-		}
 	}
 
 	private void restore() {
@@ -374,12 +398,16 @@ public final class Revocations implements AutoCloseable {
 
 	private RevocationList ask() throws Exception {
 		this.reads.incrementAndGet();
+		this.reading = Thread.currentThread();
 		try {
 			return this.store.read();
 		}
 		catch (Exception ex) {
 			onFailedRead(ex);
 			throw ex;
+		}
+		finally {
+			this.reading = null;
 		}
 	}
 
@@ -414,9 +442,10 @@ public final class Revocations implements AutoCloseable {
 		this.failedReads.incrementAndGet();
 		bringForward(RETRY_NANOS);
 		boolean isFirst = this.failure == null;
-		this.failure = cause.toString();
+		this.failure = Formats.withRootCause(cause);
 		if (isFirst && this.schedule != null) {
-			this.services.warn(UNREADABLE, "The revocation store cannot be read: " + cause + ". " + consequence());
+			this.services.warn(UNREADABLE,
+					"The revocation store cannot be read: " + this.failure + ". " + consequence());
 			changed();
 		}
 	}

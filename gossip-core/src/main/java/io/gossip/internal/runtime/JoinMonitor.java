@@ -137,7 +137,12 @@ final class JoinMonitor {
 	}
 
 	void onSeeds(SeedResolver.Seeds found) {
+		boolean isLate = this.seeds == null && this.isIsolated;
 		this.seeds = found;
+		if (isLate && !found.problems().isEmpty()) {
+			// The log so far only says that the lookup has not finished.
+			this.warnings.set(Warning.NOT_JOINED, "", describeTimeout());
+		}
 		this.ownSeeds.retainAll(found.addresses());
 		if (found.problems().isEmpty()) {
 			List.copyOf(this.misfits.keySet()).stream().filter((peer) -> !matters(peer)).forEach(this::forget);
@@ -204,7 +209,8 @@ final class JoinMonitor {
 			warnAbout(peer, Warning.OTHER_CLUSTER,
 					"The seed " + peer + " belongs to another cluster: gossip.cluster is '"
 							+ this.config.get(Settings.CLUSTER)
-							+ "' here. Set the same name on all nodes, or correct gossip.seeds.");
+							+ "' here. If it belongs to this cluster after all, set the same name on both."
+							+ " Otherwise, correct gossip.seeds.");
 		}
 	}
 
@@ -242,7 +248,7 @@ final class JoinMonitor {
 		}
 		else {
 			this.warnings.notice(rejected.reason().label(), "Ignoring a peer that is no member, and counting it as '"
-					+ rejected.reason().label() + "'. If it should be one: " + rejected.problem());
+					+ rejected.reason().label() + "': " + rejected.problem());
 		}
 		// A seed without encryption may be an instance that is about to be replaced.
 		if (isAskedSeed
@@ -262,7 +268,7 @@ final class JoinMonitor {
 	void onTimeout() {
 		if (hasOtherSeeds()) {
 			this.isIsolated = true;
-			warnOfTimeout();
+			this.warnings.raise(Warning.NOT_JOINED, describeTimeout());
 			this.node.publish(new NodeEvent.Isolated());
 		}
 	}
@@ -301,7 +307,7 @@ final class JoinMonitor {
 			endIsolation();
 		}
 		else if (this.isIsolated) {
-			warnOfTimeout();
+			this.warnings.raise(Warning.NOT_JOINED, describeTimeout());
 		}
 	}
 
@@ -313,10 +319,9 @@ final class JoinMonitor {
 		}
 	}
 
-	private void warnOfTimeout() {
-		this.warnings.raise(Warning.NOT_JOINED,
-				"This node could not join within " + this.config.get(Settings.JOIN_TIMEOUT).toMillis()
-						+ " ms (gossip.join.timeout). " + describeSeeds() + consequence());
+	private String describeTimeout() {
+		return "This node could not join within " + this.config.get(Settings.JOIN_TIMEOUT).toMillis()
+				+ " ms (gossip.join.timeout). " + describeSeeds() + consequence();
 	}
 
 	private String consequence() {

@@ -1,6 +1,5 @@
 package io.gossip.boot.jdbc;
 
-import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -8,15 +7,15 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.Objects;
 import java.util.Set;
 
 import javax.sql.DataSource;
 
 import io.gossip.Internal;
+import io.gossip.config.InvalidSettingException;
 
-import org.springframework.util.ClassUtils;
+import org.springframework.beans.factory.ObjectProvider;
 
 /**
  * Gives access to a table of the library in the application's database. Each statement
@@ -25,7 +24,7 @@ import org.springframework.util.ClassUtils;
  * @hidden
  */
 @Internal
-public final class JdbcTable implements Closeable {
+public final class JdbcTable {
 
 	/** The maximum time to wait for the server, if the driver supports a limit. */
 	private static final int TIMEOUT_MILLIS = 5000;
@@ -38,31 +37,30 @@ public final class JdbcTable implements Closeable {
 	/** An SQL state that begins with these digits reports a violated constraint. */
 	private static final String CONSTRAINT = "23";
 
-	private static final boolean IS_HIKARI_PRESENT = ClassUtils.isPresent("com.zaxxer.hikari.HikariDataSource",
-			JdbcTable.class.getClassLoader());
-
-	private final DataSource shared;
-
 	private final DataSource dataSource;
 
 	private final Class<?> owner;
 
-	private final boolean initializeSchema;
-
 	/**
 	 * Prepares the access without connecting.
 	 * @param dataSource the database
-	 * @param poolName the name under which the connection appears in logs
-	 * @param connect how long to wait for a connection from HikariCP
 	 * @param owner the class beside which {@code schema.sql} defines the table
-	 * @param initializeSchema whether to create the table if it does not exist
 	 */
-	public JdbcTable(DataSource dataSource, String poolName, Duration connect, Class<?> owner,
-			boolean initializeSchema) {
-		this.shared = dataSource;
-		this.dataSource = IS_HIKARI_PRESENT ? DedicatedPool.derivedFrom(dataSource, poolName, connect) : dataSource;
+	public JdbcTable(DataSource dataSource, Class<?> owner) {
+		this.dataSource = dataSource;
 		this.owner = owner;
-		this.initializeSchema = initializeSchema;
+	}
+
+	/**
+	 * Returns the qualified data source, or else the application's.
+	 * @throws InvalidSettingException about the given setting, if there is none
+	 */
+	public static DataSource choose(ObjectProvider<DataSource> qualified, ObjectProvider<DataSource> main,
+			String setting, String value) {
+		return qualified.getIfAvailable(() -> main.getIfUnique(() -> {
+			throw new InvalidSettingException(setting, value, "needs exactly one DataSource bean. Add a database"
+					+ " to the application. If it has several, mark one as @Primary or @GossipDataSource");
+		}));
 	}
 
 	/** Returns whether a statement has failed because its table does not exist. */
@@ -78,15 +76,16 @@ public final class JdbcTable implements Closeable {
 	/**
 	 * Runs statements on a connection. The table is created only when they miss it,
 	 * because even {@code CREATE TABLE IF NOT EXISTS} fails for a user who may only read.
+	 * @param mayCreate whether to create the table if it does not exist
 	 */
 	@SuppressWarnings("try") // the block only closes what prepare() returns
-	public <T> T use(Work<T> work) throws SQLException {
+	public <T> T use(boolean mayCreate, Work<T> work) throws SQLException {
 		try (Connection connection = this.dataSource.getConnection(); Restored unused = prepare(connection)) {
 			try {
 				return work.apply(connection);
 			}
 			catch (SQLException ex) {
-				if (!this.initializeSchema || !isMissing(ex)) {
+				if (!mayCreate || !isMissing(ex)) {
 					throw ex;
 				}
 				create(connection);
@@ -158,21 +157,6 @@ public final class JdbcTable implements Closeable {
 		}
 		catch (IOException ex) {
 			throw new IllegalStateException("The schema.sql of " + this.owner.getName() + " cannot be read", ex);
-		}
-	}
-
-	/** Closes the library's connection until it is needed again. */
-	public void disconnect() {
-		if (this.dataSource != this.shared) {
-			DedicatedPool.disconnect(this.dataSource);
-		}
-	}
-
-	/** Closes the library's connection, but not the application's connection pool. */
-	@Override
-	public void close() throws IOException {
-		if (this.dataSource != this.shared && this.dataSource instanceof Closeable pool) {
-			pool.close();
 		}
 	}
 

@@ -3,9 +3,11 @@ package io.gossip.boot.seeds;
 import javax.sql.DataSource;
 
 import io.gossip.boot.GossipConnectionDetails;
+import io.gossip.boot.GossipDataSource;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.boot.autoconfigure.NodeParticipant;
+import io.gossip.boot.jdbc.JdbcTable;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.SeedProvider;
@@ -44,19 +46,15 @@ public final class GossipJdbcSeedsAutoConfiguration {
 	/** It is primary so that a rival leads to the message below, and not to Spring's. */
 	@Bean
 	@Primary
-	JdbcSeeds gossipJdbcSeeds(ObjectProvider<DataSource> dataSource, GossipConfig config, GossipProperties properties,
-			GossipConnectionDetails configured, ListableBeanFactory beans) {
-		DataSource unique = dataSource.getIfUnique();
-		if (unique == null) {
-			throw new InvalidSettingException(SETTING, "true",
-					"needs exactly one DataSource bean. Add a database to the"
-							+ " application. If it has several, mark one as @Primary");
-		}
+	JdbcSeeds gossipJdbcSeeds(@GossipDataSource ObjectProvider<DataSource> qualified, ObjectProvider<DataSource> main,
+			GossipConfig config, GossipProperties properties, GossipConnectionDetails configured,
+			ListableBeanFactory beans) {
+		DataSource dataSource = JdbcTable.choose(qualified, main, SETTING, "true");
 		if (beans.getBeanNamesForType(SeedProvider.class).length > 1) {
 			throw new InvalidSettingException(SETTING, "true", "must not be combined with a SeedProvider bean");
 		}
 		return new JdbcSeeds(
-				new SeedTable(unique, config.get(Settings.CLUSTER), properties.jdbcSeeds().initializeSchema()),
+				new SeedTable(dataSource, config.get(Settings.CLUSTER), properties.jdbcSeeds().initializeSchema()),
 				configured);
 	}
 

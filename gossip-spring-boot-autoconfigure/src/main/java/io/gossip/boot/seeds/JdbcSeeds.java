@@ -1,9 +1,11 @@
 package io.gossip.boot.seeds;
 
-import java.io.IOException;
 import java.sql.SQLException;
 import java.sql.SQLTransientConnectionException;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Collections;
+import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -15,12 +17,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.gossip.Member;
 import io.gossip.NodePhase;
 import io.gossip.boot.GossipConnectionDetails;
 import io.gossip.boot.jdbc.JdbcTable;
 import io.gossip.config.IncompleteSeedsException;
 import io.gossip.config.SeedProvider;
 import io.gossip.node.GossipNode;
+import io.gossip.spi.Formats;
 import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,7 +35,7 @@ import org.slf4j.LoggerFactory;
  * the others as seeds. An instance writes its row before it reads, so of two that start
  * together, at least one finds the other.
  */
-final class JdbcSeeds implements SeedProvider, AutoCloseable {
+final class JdbcSeeds implements SeedProvider {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger(JdbcSeeds.class);
 
@@ -42,6 +46,9 @@ final class JdbcSeeds implements SeedProvider, AutoCloseable {
 	private static final Duration DELETION = Duration.ofSeconds(2);
 
 	private static final String WARNING = "jdbc-seeds";
+
+	/** Two overwrites within this many refreshes show another running process. */
+	private static final int WATCHED_REFRESHES = 4;
 
 	private final SeedTable table;
 
@@ -55,8 +62,11 @@ final class JdbcSeeds implements SeedProvider, AutoCloseable {
 
 	private volatile @Nullable GossipNode node;
 
-	/** The address in the row of this instance, if it has one. */
-	private volatile @Nullable String registered;
+	/** This node as its row describes it, if it has one. */
+	private volatile @Nullable Member registered;
+
+	/** For each of the last refreshes, whether another process had written the row. */
+	private final Deque<Boolean> overwrites = new ArrayDeque<>();
 
 	/** The start of the node that is about to leave, or has left. */
 	private volatile @Nullable Integer withdrawnStartId;
@@ -82,13 +92,13 @@ final class JdbcSeeds implements SeedProvider, AutoCloseable {
 		}
 		// The order of the rows changes with every refresh.
 		Set<String> seeds = new TreeSet<>(this.configured.getSeeds());
-		SQLException failure = null;
+		Exception failure = null;
 		try {
-			if (!ownAddress().equals(this.registered)) {
+			if (!isRegistered(self())) {
 				updateRow();
 			}
 		}
-		catch (SQLException ex) {
+		catch (SQLException | RuntimeException ex) {
 			// The rows of the others may be readable all the same.
 			failure = ex;
 		}
@@ -97,7 +107,7 @@ final class JdbcSeeds implements SeedProvider, AutoCloseable {
 				addRows(seeds);
 			}
 		}
-		catch (SQLException ex) {
+		catch (SQLException | RuntimeException ex) {
 			failure = ex;
 		}
 		if (failure != null) {
@@ -112,16 +122,16 @@ final class JdbcSeeds implements SeedProvider, AutoCloseable {
 		// not keep contacting it.
 		boolean isJoining = node().phase() != NodePhase.JOINED;
 		for (SeedTable.Row row : this.table.read()) {
-			if (!row.address().equals(ownAddress()) && (isJoining || !row.isExpired())) {
+			if (!row.address().equals(self().address()) && (isJoining || !row.isExpired())) {
 				seeds.add((row.isExpired() ? "optional:" : "") + row.address());
 			}
 		}
 	}
 
 	/** An outage is no warning, because a running cluster does not need the table. */
-	private String describe(SQLException failure) {
-		if (!JdbcTable.isMissing(failure)) {
-			return "the table gossip_seeds cannot be used: " + failure.getMessage();
+	private String describe(Exception failure) {
+		if (!(failure instanceof SQLException sql && JdbcTable.isMissing(sql))) {
+			return "the table gossip_seeds cannot be used: " + Formats.withRootCause(failure);
 		}
 		node().services()
 			.warn(WARNING,
@@ -131,8 +141,13 @@ final class JdbcSeeds implements SeedProvider, AutoCloseable {
 		return "the table gossip_seeds does not exist (see gossip.jdbc-seeds.initialize-schema)";
 	}
 
-	private String ownAddress() {
-		return node().cluster().localMember().address().toString();
+	private Member self() {
+		return node().cluster().localMember();
+	}
+
+	private boolean isRegistered(Member self) {
+		Member row = this.registered;
+		return row != null && row.address().equals(self.address()) && row.startId() == self.startId();
 	}
 
 	private void refreshLater(NodeServices.TaskQueue queue) {
@@ -150,7 +165,7 @@ final class JdbcSeeds implements SeedProvider, AutoCloseable {
 		try {
 			updateRow();
 		}
-		catch (SQLException ex) {
+		catch (SQLException | RuntimeException ex) {
 			LOGGER.debug("Cannot update the row of this instance in gossip_seeds", ex);
 		}
 	}
@@ -160,22 +175,35 @@ final class JdbcSeeds implements SeedProvider, AutoCloseable {
 		this.writing.lock();
 		try {
 			NodePhase phase = node().phase();
-			boolean isSeed = !Objects.equals(this.withdrawnStartId, node().cluster().localMember().startId())
+			Member self = self();
+			boolean isSeed = !Objects.equals(this.withdrawnStartId, self.startId())
 					&& (phase == NodePhase.JOINING || phase == NodePhase.JOINED);
-			String wanted = isSeed ? ownAddress() : null;
-			String previous = this.registered;
-			if (previous != null && !previous.equals(wanted)) {
-				this.table.delete(previous);
+			Member previous = this.registered;
+			if (previous != null && !(isSeed && isRegistered(self))) {
+				this.table.delete(previous.address(), previous.startId());
 				this.registered = null;
 			}
-			if (wanted != null) {
-				this.table.refresh(wanted);
-				this.registered = wanted;
-			}
+			// The first write may find the row of a predecessor that has crashed.
+			boolean isOverwritten = isSeed && this.table.refresh(self.address(), self.startId()) && isRegistered(self);
+			this.registered = isSeed ? self : null;
+			watchOverwrites(isOverwritten);
 		}
 		finally {
 			this.writing.unlock();
 		}
+	}
+
+	private void watchOverwrites(boolean isOverwritten) {
+		this.overwrites.addLast(isOverwritten);
+		if (this.overwrites.size() > WATCHED_REFRESHES) {
+			this.overwrites.removeFirst();
+		}
+		node().services()
+			.warn(WARNING + " address", (Collections.frequency(this.overwrites, true) < 2) ? null
+					: "Another running process keeps registering this instance's address " + self().address()
+							+ " in gossip_seeds, so the two cannot find each other, and both run every job. They"
+							+ " probably run in containers on different hosts. Set"
+							+ " gossip.transport.advertise-address on each to an address that the others reach.");
 	}
 
 	/** Deletes the row, so that a successor does not wait for it to expire. */
@@ -183,7 +211,7 @@ final class JdbcSeeds implements SeedProvider, AutoCloseable {
 		if (!this.isRefreshing.get()) {
 			return;
 		}
-		this.withdrawnStartId = node().cluster().localMember().startId();
+		this.withdrawnStartId = self().startId();
 		try {
 			if (this.registered != null) {
 				node().services()
@@ -197,13 +225,6 @@ final class JdbcSeeds implements SeedProvider, AutoCloseable {
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
-		// The context may be stopping for a checkpoint, which allows no open socket.
-		this.table.disconnect();
-	}
-
-	@Override
-	public void close() throws IOException {
-		this.table.close();
 	}
 
 }

@@ -1,7 +1,5 @@
 package io.gossip.boot.seeds;
 
-import java.io.Closeable;
-import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -9,25 +7,24 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 import javax.sql.DataSource;
 
+import io.gossip.Address;
 import io.gossip.boot.jdbc.JdbcTable;
 
 /**
  * The rows of one cluster in the table {@code gossip_seeds}. All times are those of the
  * database, so the clocks and time zones of the instances do not matter.
  */
-final class SeedTable implements Closeable {
+final class SeedTable {
 
 	/** A crashed instance must expire before the join timeout of its successor. */
 	static final Duration EXPIRY = Duration.ofSeconds(15);
 
 	/** Expired rows stay this long, because an outage of the database expires all. */
 	static final Duration RETENTION = Duration.ofDays(7);
-
-	/** The start waits for the first connection, which is slow in a JVM that is cold. */
-	private static final Duration CONNECT = Duration.ofSeconds(3);
 
 	/** A node reads this many rows, those refreshed last. */
 	private static final int ROWS_MAX = 64;
@@ -36,27 +33,39 @@ final class SeedTable implements Closeable {
 
 	private final String cluster;
 
+	private final boolean initializeSchema;
+
 	SeedTable(DataSource dataSource, String cluster, boolean initializeSchema) {
-		this.table = new JdbcTable(dataSource, "gossip-seeds", CONNECT, SeedTable.class, initializeSchema);
+		this.table = new JdbcTable(dataSource, SeedTable.class);
+		this.initializeSchema = initializeSchema;
 		this.cluster = cluster;
 	}
 
-	/** Adds or refreshes a row. Adding one also deletes those that expired long ago. */
-	void refresh(String address) throws SQLException {
-		this.table.use((connection) -> {
+	/**
+	 * Adds or refreshes a row. Adding one also deletes those that expired long ago.
+	 * @return whether another process had written the row
+	 */
+	boolean refresh(Address address, int startId) throws SQLException {
+		return this.table.use(this.initializeSchema, (connection) -> {
 			long now = now(connection);
-			if (update(connection, "UPDATE gossip_seeds SET refreshed = ? WHERE cluster_name = ? AND address = ?", now,
-					this.cluster, address) == 0) {
-				insert(connection, address, now);
+			String sql = "UPDATE gossip_seeds SET refreshed = ?, start_id = ? WHERE cluster_name = ? AND address = ?";
+			Object[] arguments = { now, startId, this.cluster, address.toString(), startId };
+			if (update(connection, sql + " AND start_id = ?", arguments) > 0) {
+				return false;
 			}
-			return now;
+			boolean wasForeign = update(connection, sql + " AND start_id <> ?", arguments) > 0;
+			if (!wasForeign) {
+				insert(connection, address, startId, now);
+			}
+			return wasForeign;
 		});
 	}
 
-	private void insert(Connection connection, String address, long now) throws SQLException {
+	private void insert(Connection connection, Address address, int startId, long now) throws SQLException {
 		try {
-			update(connection, "INSERT INTO gossip_seeds (cluster_name, address, refreshed) VALUES (?, ?, ?)",
-					this.cluster, address, now);
+			update(connection,
+					"INSERT INTO gossip_seeds (cluster_name, address, refreshed, start_id) VALUES (?, ?, ?, ?)",
+					this.cluster, address.toString(), now, startId);
 		}
 		catch (SQLException ex) {
 			// MySQL can be set to count no row for an update that changes nothing.
@@ -68,13 +77,16 @@ final class SeedTable implements Closeable {
 				now - RETENTION.toSeconds());
 	}
 
-	void delete(String address) throws SQLException {
-		this.table.use((connection) -> update(connection,
-				"DELETE FROM gossip_seeds WHERE cluster_name = ? AND address = ?", this.cluster, address));
+	/** Deletes a row, unless a successor has taken it over. */
+	void delete(Address address, int startId) throws SQLException {
+		this.table.use(this.initializeSchema,
+				(connection) -> update(connection,
+						"DELETE FROM gossip_seeds WHERE cluster_name = ? AND address = ? AND start_id = ?",
+						this.cluster, address.toString(), startId));
 	}
 
 	List<Row> read() throws SQLException {
-		return this.table.use((connection) -> {
+		return this.table.use(this.initializeSchema, (connection) -> {
 			long oldest = now(connection) - EXPIRY.toSeconds();
 			List<Row> rows = new ArrayList<>();
 			try (PreparedStatement statement = connection.prepareStatement(
@@ -83,12 +95,23 @@ final class SeedTable implements Closeable {
 				statement.setMaxRows(ROWS_MAX);
 				try (ResultSet result = statement.executeQuery()) {
 					while (result.next()) {
-						rows.add(new Row(result.getString(1), result.getLong(2) < oldest));
+						boolean isExpired = result.getLong(2) < oldest;
+						parse(result.getString(1)).ifPresent((address) -> rows.add(new Row(address, isExpired)));
 					}
 				}
 			}
 			return rows;
 		});
+	}
+
+	/** Whoever can write a row must not make this node read a file or look up a name. */
+	private static Optional<Address> parse(String text) {
+		try {
+			return Optional.of(Address.parse(text)).filter((address) -> address.port() != 0);
+		}
+		catch (IllegalArgumentException ex) {
+			return Optional.empty();
+		}
 	}
 
 	private static long now(Connection connection) throws SQLException {
@@ -110,22 +133,13 @@ final class SeedTable implements Closeable {
 		}
 	}
 
-	void disconnect() {
-		this.table.disconnect();
-	}
-
-	@Override
-	public void close() throws IOException {
-		this.table.close();
-	}
-
 	/**
 	 * The row of an instance.
 	 *
 	 * @param address its advertised host and port
 	 * @param isExpired whether it is no longer being refreshed
 	 */
-	record Row(String address, boolean isExpired) {
+	record Row(Address address, boolean isExpired) {
 	}
 
 }

@@ -109,7 +109,7 @@ enum AutoConfigurationRule {
 				only("org.springframework.web..", root, "revocation"), only("jakarta.servlet..", root, "revocation"),
 				only("org.springframework.transaction..", root, "cache"),
 				only("org.springframework.cache.transaction..", root, "cache"),
-				only("com.zaxxer.hikari..", root, "jdbc"), only("org.apache.curator..", root, "revocation.zookeeper"),
+				only("org.apache.curator..", root, "revocation.zookeeper"),
 				only("org.apache.zookeeper..", root, "revocation.zookeeper"),
 				noClasses().that()
 					.doNotHaveSimpleName("JsonCodec")

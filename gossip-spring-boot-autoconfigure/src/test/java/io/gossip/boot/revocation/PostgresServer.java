@@ -31,7 +31,7 @@ public final class PostgresServer implements AutoCloseable {
 
 	private final int port;
 
-	private final List<JdbcRevocationStore> stores = new ArrayList<>();
+	private final List<HikariDataSource> pools = new ArrayList<>();
 
 	private ChildProcess process;
 
@@ -94,20 +94,20 @@ public final class PostgresServer implements AutoCloseable {
 		return source;
 	}
 
-	/** Returns a store with a connection pool of its own, as an application has. */
+	/** Returns a store with a connection pool of its own, as in the guide. */
 	RevocationStore newStore() {
 		HikariDataSource pool = new HikariDataSource();
 		pool.setJdbcUrl(url());
-		JdbcRevocationStore store = new JdbcRevocationStore(pool, "fleet", true);
-		this.stores.add(store);
-		return store;
+		pool.setMaximumPoolSize(1);
+		pool.setConnectionTimeout(1000);
+		pool.setInitializationFailTimeout(-1);
+		this.pools.add(pool);
+		return new JdbcRevocationStore(pool, "fleet", true);
 	}
 
 	@Override
 	public void close() throws IOException {
-		for (JdbcRevocationStore store : this.stores) {
-			store.close();
-		}
+		this.pools.forEach(HikariDataSource::close);
 		kill();
 		FileSystemUtils.deleteRecursively(this.folder);
 	}

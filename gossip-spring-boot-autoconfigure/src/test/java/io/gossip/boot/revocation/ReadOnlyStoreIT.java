@@ -41,17 +41,15 @@ class ReadOnlyStoreIT {
 	@Tag("system")
 	void aPostgresRoleWithSelectAloneReadsButCannotWrite() throws Exception {
 		try (PostgresServer server = PostgresServer.start();
-				JdbcRevocationStore admin = new JdbcRevocationStore(server.dataSource(), "default", true);
 				Connection connection = server.dataSource().getConnection();
 				Statement statement = connection.createStatement()) {
+			JdbcRevocationStore admin = new JdbcRevocationStore(server.dataSource(), "default", true);
 			admin.replace(RevocationList.NONE, RevocationList.parse(1, "orders-3"));
 			statement.execute("REVOKE CREATE ON SCHEMA public FROM PUBLIC; CREATE ROLE orders LOGIN");
 			statement.execute("GRANT SELECT ON gossip_revocations TO orders");
 			PGSimpleDataSource reader = new PGSimpleDataSource();
 			reader.setURL(server.url().replace("user=test", "user=orders"));
-			try (JdbcRevocationStore store = new JdbcRevocationStore(reader, "default", true)) {
-				assertThatItOnlyReads(store);
-			}
+			assertThatItOnlyReads(new JdbcRevocationStore(reader, "default", true));
 		}
 	}
 

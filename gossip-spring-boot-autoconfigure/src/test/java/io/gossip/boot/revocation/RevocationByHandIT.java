@@ -27,9 +27,9 @@ class RevocationByHandIT {
 	void theDocumentedSqlRevokesTheFirstNodeAndAnotherOne() throws Exception {
 		String sql = documentedSql();
 		try (PostgresServer server = PostgresServer.start();
-				JdbcRevocationStore store = new JdbcRevocationStore(server.dataSource(), "default", true);
 				Connection connection = server.dataSource().getConnection();
 				Statement statement = connection.createStatement()) {
+			JdbcRevocationStore store = new JdbcRevocationStore(server.dataSource(), "default", true);
 			assertThat(store.read()).isEqualTo(RevocationList.NONE);
 			assertThat(statement.executeUpdate(sql)).isOne();
 			assertThat(store.read().revocations()).containsOnlyKeys("orders-3");

@@ -1,6 +1,8 @@
 package io.gossip.boot.revocation;
 
 import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Checks that each store keeps the contract. */
 class RevocationStoresIT {
@@ -51,15 +54,17 @@ class RevocationStoresIT {
 	}
 
 	@Test
-	void aDatabaseStoreWorksWhileThePoolOfTheApplicationIsExhausted() throws Exception {
+	void aTableThatGoesMissingAfterItWasReadIsNotCreatedAgain() throws Exception {
 		try (HikariDataSource pool = new HikariDataSource()) {
-			pool.setJdbcUrl("jdbc:h2:mem:exhausted");
-			pool.setMaximumPoolSize(1);
-			try (Connection only = pool.getConnection();
-					JdbcRevocationStore store = new JdbcRevocationStore(pool, "test", true)) {
-				assertThat(store.read()).isEqualTo(RevocationList.NONE);
-				assertThat(only.isClosed()).isFalse();
+			pool.setJdbcUrl("jdbc:h2:mem:dropped");
+			JdbcRevocationStore store = new JdbcRevocationStore(pool, "test", true);
+			assertThat(store.read()).isEqualTo(RevocationList.NONE);
+			try (Connection connection = pool.getConnection(); Statement statement = connection.createStatement()) {
+				statement.execute("DROP TABLE gossip_revocations");
 			}
+			assertThatExceptionOfType(SQLException.class)
+				.isThrownBy(() -> store.replace(RevocationList.NONE, RevocationList.NONE));
+			assertThatExceptionOfType(SQLException.class).isThrownBy(store::read);
 		}
 	}
 

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import com.zaxxer.hikari.HikariDataSource;
+import io.gossip.Address;
 import io.gossip.NodePhase;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.testing.TestKeys;
@@ -69,9 +70,7 @@ abstract class JdbcSeedsContract {
 	<T> T withTable(TableWork<T> work) throws Exception {
 		try (HikariDataSource pool = new HikariDataSource()) {
 			pool.setJdbcUrl(url());
-			try (SeedTable table = new SeedTable(pool, "shop", true)) {
-				return work.apply(table);
-			}
+			return work.apply(new SeedTable(pool, "shop", true));
 		}
 	}
 
@@ -98,26 +97,43 @@ abstract class JdbcSeedsContract {
 
 		other.join().close();
 		assertThat(withTable(SeedTable::read))
-			.containsExactly(new SeedTable.Row(TestNode.cluster(one).localMember().address().toString(), false));
+			.containsExactly(new SeedTable.Row(TestNode.cluster(one).localMember().address(), false));
 	}
 
 	@Test
 	void rowsExpireByTheClockOfTheDatabaseAndAreDeletedLongAfterThat() throws Exception {
+		Address ancient = Address.parse("10.0.0.1:1");
+		Address expired = Address.parse("10.0.0.2:1");
+		Address back = Address.parse("10.0.0.3:1");
+		Address added = Address.parse("10.0.0.4:1");
 		List<SeedTable.Row> rows = withTable((table) -> {
-			table.refresh("ancient:1");
-			table.refresh("expired:1");
-			table.refresh("back:1");
+			table.refresh(ancient, 1);
+			table.refresh(expired, 1);
+			table.refresh(back, 1);
 			execute("UPDATE gossip_seeds SET refreshed = refreshed - " + SeedTable.EXPIRY.plusSeconds(1).toSeconds());
 			execute("UPDATE gossip_seeds SET refreshed = refreshed - " + SeedTable.RETENTION.toSeconds()
-					+ " WHERE address = 'ancient:1'");
-			execute("INSERT INTO gossip_seeds VALUES ('another', 'foreign:1', 9999999999)");
-			table.refresh("back:1");
-			table.refresh("new:1");
+					+ " WHERE address = '10.0.0.1:1'");
+			execute("INSERT INTO gossip_seeds VALUES ('another', '10.0.0.5:1', 9999999999, 1)");
+			table.refresh(back, 1);
+			table.refresh(added, 1);
 			return table.read();
 		});
 
-		assertThat(rows).containsExactlyInAnyOrder(new SeedTable.Row("expired:1", true),
-				new SeedTable.Row("back:1", false), new SeedTable.Row("new:1", false));
+		assertThat(rows).containsExactlyInAnyOrder(new SeedTable.Row(expired, true), new SeedTable.Row(back, false),
+				new SeedTable.Row(added, false));
+	}
+
+	@Test
+	void aProcessNoticesThatAnotherHasWrittenItsRowAndDeletesOnlyItsOwn() throws Exception {
+		Address address = Address.parse("172.17.0.2:7946");
+		List<SeedTable.Row> rows = withTable((table) -> {
+			assertThat(table.refresh(address, 1)).isFalse();
+			assertThat(table.refresh(address, 1)).isFalse();
+			assertThat(table.refresh(address, -2)).isTrue();
+			table.delete(address, 1);
+			return table.read();
+		});
+		assertThat(rows).hasSize(1);
 	}
 
 	@Test

@@ -1,10 +1,5 @@
 package io.gossip.boot.seeds;
 
-import java.sql.Connection;
-import java.sql.DriverManager;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.List;
 import java.util.UUID;
 
@@ -40,7 +35,8 @@ class JdbcSeedsIT extends JdbcSeedsContract {
 
 	private void insert(String address, long refreshed) throws Exception {
 		withTable(SeedTable::read);
-		execute("INSERT INTO gossip_seeds VALUES ('shop', '" + address + "', " + refreshed + ")");
+		execute("INSERT INTO gossip_seeds (cluster_name, address, refreshed) VALUES ('shop', '" + address + "', "
+				+ refreshed + ")");
 	}
 
 	private static long anHourAgo() {
@@ -75,6 +71,33 @@ class JdbcSeedsIT extends JdbcSeedsContract {
 		execute("UPDATE gossip_seeds SET refreshed = " + anHourAgo() + " WHERE refreshed = " + Integer.MAX_VALUE);
 
 		TestNode.awaitPhase(context, NodePhase.JOINED);
+	}
+
+	@Test
+	void aRowThatIsNoAddressIsSkipped() throws Exception {
+		for (String row : List.of("file:pom.xml", "optional:file:pom.xml", "srv:example.invalid", "localhost:1", "")) {
+			insert(row, Integer.MAX_VALUE);
+		}
+		ConfigurableApplicationContext context = start();
+		assertThat(context.getBean(SeedProvider.class).seeds()).isEmpty();
+		assertThat(TestNode.node(context).phase()).isEqualTo(NodePhase.JOINED);
+	}
+
+	@Tag("slow")
+	@Test
+	void twoInstancesThatAdvertiseOneAddressWarnButASuccessorDoesNot() {
+		String[] shared = { "--gossip.transport.advertise-address=127.0.0.1", "--gossip.transport.advertise-port=1" };
+		String[] reused = { shared[0], shared[1], "--gossip.cluster=other" };
+		TestNode.node(start(reused)).halt();
+		ConfigurableApplicationContext successor = start(reused);
+		for (ConfigurableApplicationContext context : List.of(start(shared), start(shared))) {
+			TestNode.await("the warning",
+					() -> TestNode.status(context)
+						.warnings()
+						.toString()
+						.matches(".*gossip_seeds.*advertise-address.*"));
+		}
+		assertThat(TestNode.status(successor).warnings()).isEmpty();
 	}
 
 	@Tag("slow")
@@ -117,24 +140,14 @@ class JdbcSeedsIT extends JdbcSeedsContract {
 	}
 
 	@Test
-	void aContextThatIsStoppedHoldsNeitherARowNorAConnectionUntilItIsStarted() throws Exception {
+	void aContextThatIsStoppedHasNoRowUntilItIsStarted() throws Exception {
 		ConfigurableApplicationContext context = start();
 
 		context.stop();
 		assertThat(withTable(SeedTable::read)).isEmpty();
-		TestNode.await("no other session", () -> sessions() == 1);
 
 		context.start();
 		assertThat(withTable(SeedTable::read)).hasSize(1);
-	}
-
-	private int sessions() throws SQLException {
-		try (Connection connection = DriverManager.getConnection(url());
-				Statement statement = connection.createStatement();
-				ResultSet result = statement.executeQuery("SELECT COUNT(*) FROM INFORMATION_SCHEMA.SESSIONS")) {
-			result.next();
-			return result.getInt(1);
-		}
 	}
 
 	@Test

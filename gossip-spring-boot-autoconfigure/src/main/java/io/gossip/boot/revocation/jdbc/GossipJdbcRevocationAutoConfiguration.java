@@ -2,10 +2,11 @@ package io.gossip.boot.revocation.jdbc;
 
 import javax.sql.DataSource;
 
+import io.gossip.boot.GossipDataSource;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
+import io.gossip.boot.jdbc.JdbcTable;
 import io.gossip.boot.revocation.GossipRevocationAutoConfiguration;
-import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import io.gossip.revocation.RevocationStore;
@@ -40,15 +41,10 @@ public final class GossipJdbcRevocationAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(RevocationStore.class)
-	JdbcRevocationStore gossipJdbcStore(ObjectProvider<DataSource> dataSource, GossipNode node,
-			GossipProperties properties) {
-		DataSource unique = dataSource.getIfUnique();
-		if (unique == null) {
-			throw new InvalidSettingException("revocation.store", "'jdbc'",
-					"needs exactly one DataSource bean. Add a database to the application. If it has several, mark one"
-							+ " as @Primary, or define a JdbcRevocationStore bean");
-		}
-		return new JdbcRevocationStore(unique, node.config().get(Settings.CLUSTER),
+	JdbcRevocationStore gossipJdbcStore(@GossipDataSource ObjectProvider<DataSource> qualified,
+			ObjectProvider<DataSource> main, GossipNode node, GossipProperties properties) {
+		DataSource dataSource = JdbcTable.choose(qualified, main, "revocation.store", "'jdbc'");
+		return new JdbcRevocationStore(dataSource, node.config().get(Settings.CLUSTER),
 				properties.revocation().jdbc().initializeSchema());
 	}
 

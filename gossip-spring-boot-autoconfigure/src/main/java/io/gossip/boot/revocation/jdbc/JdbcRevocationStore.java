@@ -1,11 +1,9 @@
 package io.gossip.boot.revocation.jdbc;
 
-import java.io.IOException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.Set;
 
 import javax.sql.DataSource;
@@ -28,15 +26,7 @@ import io.gossip.revocation.RevocationStore;
  * @hidden
  */
 @Internal
-public final class JdbcRevocationStore implements RevocationStore, AutoCloseable {
-
-	/**
-	 * The maximum time that the node waits for a connection. During one wait, the pool
-	 * doubles its pause after each failed attempt to connect. The next wait begins with a
-	 * short pause again. After an outage, several short waits therefore find the database
-	 * sooner than a long one.
-	 */
-	private static final Duration CONNECT = Duration.ofSeconds(1);
+public final class JdbcRevocationStore implements RevocationStore {
 
 	private static final String READ = "SELECT version, decisions FROM gossip_revocations WHERE cluster_name = ?";
 
@@ -53,30 +43,28 @@ public final class JdbcRevocationStore implements RevocationStore, AutoCloseable
 
 	private final String cluster;
 
+	/** Once the table has been read, creating it again would reinstate everybody. */
+	private volatile boolean mayCreate;
+
 	/**
 	 * Creates a store for the given cluster.
 	 * @param dataSource the database
 	 * @param cluster the name of the cluster
-	 * @param initializeSchema whether to create the table if it does not exist
+	 * @param initializeSchema whether to create the table if the first read misses it
 	 */
 	public JdbcRevocationStore(DataSource dataSource, String cluster, boolean initializeSchema) {
-		this.table = new JdbcTable(dataSource, "gossip-revocations", CONNECT, JdbcRevocationStore.class,
-				initializeSchema);
+		this.table = new JdbcTable(dataSource, JdbcRevocationStore.class);
+		this.mayCreate = initializeSchema;
 		this.cluster = cluster;
-	}
-
-	/** Closes this store's connection, but not the application's connection pool. */
-	@Override
-	public void close() throws IOException {
-		this.table.close();
 	}
 
 	@Override
 	public RevocationList read() throws SQLException {
-		return this.table.use((connection) -> {
+		return this.table.use(this.mayCreate, (connection) -> {
 			try (PreparedStatement statement = connection.prepareStatement(READ)) {
 				statement.setString(1, this.cluster);
 				try (ResultSet rows = statement.executeQuery()) {
+					this.mayCreate = false;
 					return rows.next() ? RevocationList.parse(rows.getLong(1), rows.getString(2)) : RevocationList.NONE;
 				}
 			}
@@ -98,7 +86,7 @@ public final class JdbcRevocationStore implements RevocationStore, AutoCloseable
 	}
 
 	private boolean write(RevocationList expected, RevocationList next) throws SQLException {
-		return this.table.use((connection) -> {
+		return this.table.use(this.mayCreate, (connection) -> {
 			try (PreparedStatement statement = connection.prepareStatement(UPDATE)) {
 				set(statement, next);
 				statement.setLong(4, expected.version());

@@ -1,0 +1,121 @@
+package io.gossip.boot;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLTransientConnectionException;
+import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.util.Credentials;
+import io.gossip.NodePhase;
+import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
+import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.boot.revocation.GossipRevocationAutoConfiguration;
+import io.gossip.boot.revocation.jdbc.GossipJdbcRevocationAutoConfiguration;
+import io.gossip.boot.seeds.GossipJdbcSeedsAutoConfiguration;
+import io.gossip.config.SeedProvider;
+import io.gossip.revocation.RevocationList;
+import io.gossip.revocation.RevocationStore;
+import io.gossip.testing.TestKeys;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** How the tables of seeds and revocations reach the database. */
+@ExtendWith(OutputCaptureExtension.class)
+class DataSourcesIT {
+
+	private final String url = "jdbc:h2:mem:" + UUID.randomUUID();
+
+	private final ApplicationContextRunner runner = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(GossipAutoConfiguration.class, GossipJdbcSeedsAutoConfiguration.class,
+				GossipJdbcRevocationAutoConfiguration.class, GossipRevocationAutoConfiguration.class))
+		.withPropertyValues(TestNode.properties())
+		.withPropertyValues("gossip.node.name=orders", "gossip.security.key=" + TestKeys.KEY,
+				"gossip.jdbc-seeds.enabled=true", "gossip.jdbc-seeds.initialize-schema=true",
+				"gossip.revocation.store=jdbc", "gossip.revocation.jdbc.initialize-schema=true");
+
+	private static void assertThatBothTablesWork(ApplicationContext context) throws Exception {
+		TestNode.awaitPhase(context, NodePhase.JOINED);
+		assertThat(context.getBean(SeedProvider.class).seeds()).isEmpty();
+		assertThat(context.getBean(RevocationStore.class).read()).isEqualTo(RevocationList.NONE);
+	}
+
+	@Test
+	void aPoolThatSuppliesItsOwnCredentialsIsUsedAsItIs() throws SQLException {
+		HikariDataSource pool = new HikariDataSource() {
+			@Override
+			public Credentials getCredentials() {
+				return Credentials.of("orders", "token");
+			}
+		};
+		pool.setJdbcUrl(this.url);
+		// The first user becomes the only one of this database.
+		pool.getConnection().close();
+		this.runner.withBean(HikariDataSource.class, () -> pool).run(DataSourcesIT::assertThatBothTablesWork);
+	}
+
+	@Test
+	void aQualifiedPoolWorksWhileThatOfTheApplicationIsExhausted() throws SQLException {
+		HikariDataSource pool = new HikariDataSource();
+		pool.setJdbcUrl(this.url);
+		pool.setMaximumPoolSize(1);
+		try (Connection only = pool.getConnection()) {
+			this.runner.withBean(HikariDataSource.class, () -> pool)
+				.withUserConfiguration(SeparatePool.class)
+				.run((context) -> {
+					assertThatBothTablesWork(context);
+					assertThat(only.isClosed()).isFalse();
+				});
+		}
+	}
+
+	@Tag("slow")
+	@Test
+	void theWarningsQuoteTheRootCauseEvenIfThePoolGivesUpAfterTheJoinTimeout(CapturedOutput output) {
+		CompletableFuture<Void> givenUp = new CompletableFuture<>();
+		HikariDataSource pool = new HikariDataSource() {
+			@Override
+			public Connection getConnection() throws SQLException {
+				givenUp.join();
+				throw new SQLTransientConnectionException("timed out", new SQLException("wrong password"));
+			}
+		};
+		this.runner.withBean(HikariDataSource.class, () -> pool)
+			.withPropertyValues("gossip.join.timeout=100ms")
+			.run((context) -> {
+				TestNode.await("the timeout", () -> output.getAll().contains("could not join"));
+				givenUp.complete(null);
+				for (String subject : List.of("could not join", "revocation store")) {
+					TestNode.await(subject,
+							() -> output.getAll()
+								.lines()
+								.anyMatch((line) -> line.contains(subject) && line.contains("wrong password")));
+				}
+			});
+	}
+
+	static class SeparatePool {
+
+		@Bean(defaultCandidate = false)
+		@GossipDataSource
+		HikariDataSource gossipDataSource(HikariDataSource main) {
+			HikariDataSource pool = new HikariDataSource();
+			pool.setJdbcUrl(main.getJdbcUrl());
+			return pool;
+		}
+
+	}
+
+}
