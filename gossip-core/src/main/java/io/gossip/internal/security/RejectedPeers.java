@@ -15,7 +15,8 @@ import io.gossip.internal.protocol.Finding.Rejected.Contact;
 /**
  * Reports the peers whose packets this node refuses, because their keys or certificates
  * do not match. A description names the peer, the key ids of both sides and the setting
- * to change, but never one that weakens security, because anybody may be the peer.
+ * to change. Anybody may be the peer, so the advice is conditional, and never weakens
+ * security.
  */
 public final class RejectedPeers {
 
@@ -29,6 +30,8 @@ public final class RejectedPeers {
 	private static final int SOURCES_MAX = 64;
 
 	private static final String SSL_BUNDLE = "gossip.security.ssl.bundle";
+
+	private static final String IF_OURS = ". If it belongs to this cluster, ";
 
 	/** The ids of the keys in the settings of this node, or empty if there are none. */
 	private final String own;
@@ -83,10 +86,9 @@ public final class RejectedPeers {
 	public void unknownKey(Address peer, List<Integer> keyIds, boolean isAsked) {
 		String problem = "Cannot decrypt packets from " + peer + ": it uses key " + ids(keyIds)
 				+ ", but this node has ";
-		String sentence = this.own.isEmpty() ? problem + "no key. Set gossip.security.key." : problem + "key "
-				+ this.own
-				+ ". Set the same gossip.security.key and gossip.cluster on both. To change the key of a running"
-				+ " cluster, follow the steps in the security guide.";
+		String sentence = this.own.isEmpty() ? problem + "no key" + IF_OURS + "set gossip.security.key."
+				: problem + "key " + this.own + IF_OURS + "set the same gossip.security.key and gossip.cluster on both."
+						+ " To change the key of a running cluster, follow the steps in the security guide.";
 		report(peer, DropReason.UNKNOWN_KEY, contact(isAsked), sentence);
 	}
 
@@ -96,16 +98,15 @@ public final class RejectedPeers {
 	 */
 	public void notEncrypted(Address peer, boolean isAsked) {
 		report(peer, DropReason.NOT_ENCRYPTED, contact(isAsked),
-				peer + (isAsked ? " has no key" : " sends plaintext") + ", but this node has key " + this.own
-						+ ". Set gossip.security.key there. To encrypt a cluster that is already"
+				peer + (isAsked ? " has no key" : " sends plaintext") + ", but this node has key " + this.own + IF_OURS
+						+ "set gossip.security.key there. To encrypt a cluster that is already"
 						+ " running, follow the steps in the security guide.");
 	}
 
 	/** Describes a peer that has answered the hello of this node with something else. */
 	public void noHello(Address peer) {
-		report(peer, DropReason.MALFORMED, Contact.ASKED,
-				peer + " is not a gossip port, or uses certificates. Check the address, and set " + SSL_BUNDLE
-						+ " on all members or on none.");
+		report(peer, DropReason.MALFORMED, Contact.ASKED, peer + " is not a gossip port, or uses certificates" + IF_OURS
+				+ "check the address, and set " + SSL_BUNDLE + " on all members or on none.");
 	}
 
 	/** Reports a peer that has declined the hello of this node. */
@@ -128,10 +129,10 @@ public final class RejectedPeers {
 	public void notTrusted(Address peer, Problem problem, Throwable cause, boolean isAsked) {
 		String sentence = peer + switch (problem) {
 			case NOT_TRUSTED_HERE -> " has a certificate that this node does not trust ("
-					+ NodeCertificate.rootOf(cause) + "). " + sameAuthority();
+					+ NodeCertificate.rootOf(cause) + ")" + sameAuthority();
 			case NOT_TRUSTED_THERE -> " does not trust the certificate of this node (" + NodeCertificate.rootOf(cause)
-					+ "). " + sameAuthority();
-			case NO_CERTIFICATE -> " does not use TLS. Set " + SSL_BUNDLE + " there.";
+					+ ")" + sameAuthority();
+			case NO_CERTIFICATE -> " does not use TLS" + IF_OURS + "set " + SSL_BUNDLE + " there.";
 		};
 		report(peer, DropReason.NOT_TRUSTED, contact(isAsked), sentence);
 	}
@@ -146,8 +147,8 @@ public final class RejectedPeers {
 	}
 
 	private static String sameAuthority() {
-		return "On both, the truststore of " + SSL_BUNDLE
-				+ " must have the authority that has issued the certificate of the other.";
+		return IF_OURS + "the truststore of " + SSL_BUNDLE
+				+ " on each must have the authority that has issued the certificate of the other.";
 	}
 
 	/**

@@ -37,9 +37,10 @@ final class GossipJoinFailureAnalyzer extends AbstractFailureAnalyzer<GossipJoin
 		if (cause.foreignPackets() > 0) {
 			description += separator + "    Packets of another cluster that arrived meanwhile: "
 					+ cause.foreignPackets();
-			return new FailureAnalysis(
-					description, "The seeds run, but their cluster has another name: set 'gossip.cluster' (now '"
-							+ cluster + "') to the same name on all nodes, or 'gossip.seeds' to members of this one.",
+			return new FailureAnalysis(description,
+					"The seeds run, but their cluster has another name. If they belong to this cluster, set"
+							+ " 'gossip.cluster' (now '" + cluster + "') to the same name on all nodes."
+							+ " Otherwise, correct 'gossip.seeds'.",
 					cause);
 		}
 		String action = "Check that the seeds run, that 'gossip.cluster' is '" + cluster

@@ -14,8 +14,8 @@ final class GossipNotTrustedFailureAnalyzer extends AbstractFailureAnalyzer<Goss
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, GossipException.NotTrusted cause) {
 		String description = "The gossip node could not join, because its seeds do not trust it. " + cause.getMessage();
-		String action = "Use the same 'gossip.security' settings and 'gossip.cluster' as the seeds, or set"
-				+ " 'gossip.join.required' to false to start without them.";
+		String action = "If they belong to this cluster, use the same 'gossip.security' settings and 'gossip.cluster'."
+				+ " Otherwise, correct 'gossip.seeds', or set 'gossip.join.required' to false to start without them.";
 		return new FailureAnalysis(description, action, cause);
 	}
 
