@@ -6,15 +6,15 @@ tests:
   - name: two of three nodes die
     interval: 15s
     input_series:
-      - series: 'gossip_members{job="shop", instance="a", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="a", state="alive"}'
         values: '3x8 1x30'
-      - series: 'gossip_members{job="shop", instance="b", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="b", state="alive"}'
         values: '3x8 stale'
-      - series: 'gossip_members{job="shop", instance="c", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="c", state="alive"}'
         values: '3x8 stale'
-      - series: 'gossip_failures_total{job="shop", instance="a"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="a"}'
         values: '0x8 2x30'
-      - series: 'gossip_view_hash{job="shop", instance="a"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="a"}'
         values: '11x8 12x30'
     alert_rule_test:
       - eval_time: 2m
@@ -22,7 +22,7 @@ tests:
       - eval_time: 4m
         alertname: GossipManyMembersLost
         exp_alerts:
-          - exp_labels: { job: shop, severity: critical }
+          - exp_labels: { gossip_cluster: shop, severity: critical }
             exp_annotations:
               summary: "No node of shop sees more than 1 members"
               description: "More than 40% of the members were lost within ten minutes, through failures or a network partition. /actuator/gossip lists the failed members."
@@ -31,65 +31,65 @@ tests:
   - name: a cluster of four is cut into halves
     interval: 15s
     input_series:
-      - series: 'gossip_members{job="shop", instance="a", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="a", state="alive"}'
         values: '4x8 2x30'
-      - series: 'gossip_failures_total{job="shop", instance="a"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="a"}'
         values: '0x8 2x30'
-      - series: 'gossip_view_hash{job="shop", instance="a"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="a"}'
         values: '11x8 20x30'
-      - series: 'gossip_members{job="shop", instance="b", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="b", state="alive"}'
         values: '4x8 2x30'
-      - series: 'gossip_failures_total{job="shop", instance="b"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="b"}'
         values: '0x8 2x30'
-      - series: 'gossip_view_hash{job="shop", instance="b"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="b"}'
         values: '11x8 20x30'
-      - series: 'gossip_members{job="shop", instance="c", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="c", state="alive"}'
         values: '4x8 2x30'
-      - series: 'gossip_failures_total{job="shop", instance="c"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="c"}'
         values: '0x8 2x30'
-      - series: 'gossip_view_hash{job="shop", instance="c"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="c"}'
         values: '11x8 21x30'
-      - series: 'gossip_members{job="shop", instance="d", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="d", state="alive"}'
         values: '4x8 2x30'
-      - series: 'gossip_failures_total{job="shop", instance="d"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="d"}'
         values: '0x8 2x30'
-      - series: 'gossip_view_hash{job="shop", instance="d"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="d"}'
         values: '11x8 21x30'
     alert_rule_test:
       - eval_time: 4m
         alertname: GossipManyMembersLost
         exp_alerts:
-          - exp_labels: { job: shop, severity: critical }
+          - exp_labels: { gossip_cluster: shop, severity: critical }
             exp_annotations:
               summary: "No node of shop sees more than 2 members"
               description: "More than 40% of the members were lost within ten minutes, through failures or a network partition. /actuator/gossip lists the failed members."
       - eval_time: 5m
         alertname: GossipViewsDiffer
         exp_alerts:
-          - exp_labels: { job: shop, severity: warning }
+          - exp_labels: { gossip_cluster: shop, severity: warning }
             exp_annotations:
               summary: "The nodes of shop have 2 different views"
               description: "The nodes have disagreed on the membership for two minutes, so the cluster may be partitioned. Open /actuator/gossip on one of them, or request /actuator/gossip/{member}?compare=true to list the differences, including suspicions."
   - name: a healthy cold start
     interval: 15s
     input_series:
-      - series: 'gossip_members{job="shop", instance="a", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="a", state="alive"}'
         values: '1x4 3x80'
-      - series: 'gossip_members{job="shop", instance="b", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="b", state="alive"}'
         values: '_x4 3x80'
-      - series: 'gossip_members{job="shop", instance="c", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="c", state="alive"}'
         values: '_x4 3x80'
-      - series: 'gossip_join_attempts_total{job="shop", instance="a"}'
+      - series: 'gossip_join_attempts_total{gossip_cluster="shop", instance="a"}'
         values: '0 2 4 6 6x80'
-      - series: 'gossip_join_attempts_total{job="shop", instance="b"}'
+      - series: 'gossip_join_attempts_total{gossip_cluster="shop", instance="b"}'
         values: '_x4 0x80'
-      - series: 'gossip_failures_total{job="shop", instance="a"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="a"}'
         values: '0x84'
-      - series: 'gossip_view_hash{job="shop", instance="a"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="a"}'
         values: '9x4 11x80'
-      - series: 'gossip_view_hash{job="shop", instance="b"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="b"}'
         values: '_x4 11x80'
-      - series: 'gossip_view_hash{job="shop", instance="c"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="c"}'
         values: '_x4 11x80'
     promql_expr_test:
       - expr: count_over_time(ALERTS{alertstate="firing"}[20m])
@@ -98,125 +98,125 @@ tests:
   - name: a rolling restart of 20 nodes
     interval: 15s
     input_series:
-      - series: 'gossip_members{job="shop", instance="n0", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="n0", state="alive"}'
         values: '20x3 stale _ 19x40 20x20'
-      - series: 'gossip_failures_total{job="shop", instance="n0"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="n0"}'
         values: '0x66'
-      - series: 'gossip_view_hash{job="shop", instance="n0"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="n0"}'
         values: '11x3 12+1x41 53x20'
-      - series: 'gossip_members{job="shop", instance="n1", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="n1", state="alive"}'
         values: '20x3 19x2 stale _ 19x38 20x20'
-      - series: 'gossip_failures_total{job="shop", instance="n1"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="n1"}'
         values: '0x66'
-      - series: 'gossip_view_hash{job="shop", instance="n1"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="n1"}'
         values: '11x4 12+1x41 53x19'
-      - series: 'gossip_members{job="shop", instance="n2", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="n2", state="alive"}'
         values: '20x3 19x4 stale _ 19x36 20x20'
-      - series: 'gossip_failures_total{job="shop", instance="n2"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="n2"}'
         values: '0x66'
-      - series: 'gossip_view_hash{job="shop", instance="n2"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="n2"}'
         values: '11x3 12+1x41 53x20'
-      - series: 'gossip_members{job="shop", instance="n3", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="n3", state="alive"}'
         values: '20x3 19x6 stale _ 19x34 20x20'
-      - series: 'gossip_failures_total{job="shop", instance="n3"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="n3"}'
         values: '0x66'
-      - series: 'gossip_view_hash{job="shop", instance="n3"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="n3"}'
         values: '11x4 12+1x41 53x19'
-      - series: 'gossip_members{job="shop", instance="n4", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="n4", state="alive"}'
         values: '20x3 19x8 stale _ 19x32 20x20'
-      - series: 'gossip_failures_total{job="shop", instance="n4"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="n4"}'
         values: '0x66'
-      - series: 'gossip_view_hash{job="shop", instance="n4"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="n4"}'
         values: '11x3 12+1x41 53x20'
-      - series: 'gossip_members{job="shop", instance="n5", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="n5", state="alive"}'
         values: '20x3 19x10 stale _ 19x30 20x20'
-      - series: 'gossip_failures_total{job="shop", instance="n5"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="n5"}'
         values: '0x66'
-      - series: 'gossip_view_hash{job="shop", instance="n5"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="n5"}'
         values: '11x4 12+1x41 53x19'
-      - series: 'gossip_members{job="shop", instance="n6", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="n6", state="alive"}'
         values: '20x3 19x12 stale _ 19x28 20x20'
-      - series: 'gossip_failures_total{job="shop", instance="n6"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="n6"}'
         values: '0x66'
-      - series: 'gossip_view_hash{job="shop", instance="n6"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="n6"}'
         values: '11x3 12+1x41 53x20'
-      - series: 'gossip_members{job="shop", instance="n7", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="n7", state="alive"}'
         values: '20x3 19x14 stale _ 19x26 20x20'
-      - series: 'gossip_failures_total{job="shop", instance="n7"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="n7"}'
         values: '0x66'
-      - series: 'gossip_view_hash{job="shop", instance="n7"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="n7"}'
         values: '11x4 12+1x41 53x19'
-      - series: 'gossip_members{job="shop", instance="n8", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="n8", state="alive"}'
         values: '20x3 19x16 stale _ 19x24 20x20'
-      - series: 'gossip_failures_total{job="shop", instance="n8"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="n8"}'
         values: '0x66'
-      - series: 'gossip_view_hash{job="shop", instance="n8"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="n8"}'
         values: '11x3 12+1x41 53x20'
-      - series: 'gossip_members{job="shop", instance="n9", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="n9", state="alive"}'
         values: '20x3 19x18 stale _ 19x22 20x20'
-      - series: 'gossip_failures_total{job="shop", instance="n9"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="n9"}'
         values: '0x66'
-      - series: 'gossip_view_hash{job="shop", instance="n9"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="n9"}'
         values: '11x4 12+1x41 53x19'
-      - series: 'gossip_members{job="shop", instance="n10", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="n10", state="alive"}'
         values: '20x3 19x20 stale _ 19x20 20x20'
-      - series: 'gossip_failures_total{job="shop", instance="n10"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="n10"}'
         values: '0x66'
-      - series: 'gossip_view_hash{job="shop", instance="n10"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="n10"}'
         values: '11x3 12+1x41 53x20'
-      - series: 'gossip_members{job="shop", instance="n11", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="n11", state="alive"}'
         values: '20x3 19x22 stale _ 19x18 20x20'
-      - series: 'gossip_failures_total{job="shop", instance="n11"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="n11"}'
         values: '0x66'
-      - series: 'gossip_view_hash{job="shop", instance="n11"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="n11"}'
         values: '11x4 12+1x41 53x19'
-      - series: 'gossip_members{job="shop", instance="n12", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="n12", state="alive"}'
         values: '20x3 19x24 stale _ 19x16 20x20'
-      - series: 'gossip_failures_total{job="shop", instance="n12"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="n12"}'
         values: '0x66'
-      - series: 'gossip_view_hash{job="shop", instance="n12"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="n12"}'
         values: '11x3 12+1x41 53x20'
-      - series: 'gossip_members{job="shop", instance="n13", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="n13", state="alive"}'
         values: '20x3 19x26 stale _ 19x14 20x20'
-      - series: 'gossip_failures_total{job="shop", instance="n13"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="n13"}'
         values: '0x66'
-      - series: 'gossip_view_hash{job="shop", instance="n13"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="n13"}'
         values: '11x4 12+1x41 53x19'
-      - series: 'gossip_members{job="shop", instance="n14", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="n14", state="alive"}'
         values: '20x3 19x28 stale _ 19x12 20x20'
-      - series: 'gossip_failures_total{job="shop", instance="n14"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="n14"}'
         values: '0x66'
-      - series: 'gossip_view_hash{job="shop", instance="n14"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="n14"}'
         values: '11x3 12+1x41 53x20'
-      - series: 'gossip_members{job="shop", instance="n15", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="n15", state="alive"}'
         values: '20x3 19x30 stale _ 19x10 20x20'
-      - series: 'gossip_failures_total{job="shop", instance="n15"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="n15"}'
         values: '0x66'
-      - series: 'gossip_view_hash{job="shop", instance="n15"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="n15"}'
         values: '11x4 12+1x41 53x19'
-      - series: 'gossip_members{job="shop", instance="n16", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="n16", state="alive"}'
         values: '20x3 19x32 stale _ 19x8 20x20'
-      - series: 'gossip_failures_total{job="shop", instance="n16"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="n16"}'
         values: '0x66'
-      - series: 'gossip_view_hash{job="shop", instance="n16"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="n16"}'
         values: '11x3 12+1x41 53x20'
-      - series: 'gossip_members{job="shop", instance="n17", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="n17", state="alive"}'
         values: '20x3 19x34 stale _ 19x6 20x20'
-      - series: 'gossip_failures_total{job="shop", instance="n17"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="n17"}'
         values: '0x66'
-      - series: 'gossip_view_hash{job="shop", instance="n17"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="n17"}'
         values: '11x4 12+1x41 53x19'
-      - series: 'gossip_members{job="shop", instance="n18", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="n18", state="alive"}'
         values: '20x3 19x36 stale _ 19x4 20x20'
-      - series: 'gossip_failures_total{job="shop", instance="n18"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="n18"}'
         values: '0x66'
-      - series: 'gossip_view_hash{job="shop", instance="n18"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="n18"}'
         values: '11x3 12+1x41 53x20'
-      - series: 'gossip_members{job="shop", instance="n19", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="n19", state="alive"}'
         values: '20x3 19x38 stale _ 19x2 20x20'
-      - series: 'gossip_failures_total{job="shop", instance="n19"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="n19"}'
         values: '0x66'
-      - series: 'gossip_view_hash{job="shop", instance="n19"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="n19"}'
         values: '11x4 12+1x41 53x19'
     promql_expr_test:
       - expr: count_over_time(ALERTS{alertstate="firing"}[16m])
@@ -225,11 +225,11 @@ tests:
   - name: ten nodes become five, and one of those that go crashes
     interval: 15s
     input_series:
-      - series: 'gossip_members{job="shop", instance="a", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="shop", instance="a", state="alive"}'
         values: '10x8 5x60'
-      - series: 'gossip_failures_total{job="shop", instance="a"}'
+      - series: 'gossip_failures_total{gossip_cluster="shop", instance="a"}'
         values: '0x8 1x60'
-      - series: 'gossip_view_hash{job="shop", instance="a"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="a"}'
         values: '11x8 12x60'
     promql_expr_test:
       - expr: count_over_time(ALERTS{alertstate="firing"}[16m])
@@ -238,11 +238,11 @@ tests:
   - name: one node has another view
     interval: 15s
     input_series:
-      - series: 'gossip_view_hash{job="shop", instance="a"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="a"}'
         values: '11x8 11x30'
-      - series: 'gossip_view_hash{job="shop", instance="b"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="b"}'
         values: '11x8 11x30'
-      - series: 'gossip_view_hash{job="shop", instance="c"}'
+      - series: 'gossip_view_hash{gossip_cluster="shop", instance="c"}'
         values: '11x8 12x30'
     alert_rule_test:
       - eval_time: 3m
@@ -250,20 +250,20 @@ tests:
       - eval_time: 5m
         alertname: GossipViewsDiffer
         exp_alerts:
-          - exp_labels: { job: shop, severity: warning }
+          - exp_labels: { gossip_cluster: shop, severity: warning }
             exp_annotations:
               summary: "The nodes of shop have 2 different views"
               description: "The nodes have disagreed on the membership for two minutes, so the cluster may be partitioned. Open /actuator/gossip on one of them, or request /actuator/gossip/{member}?compare=true to list the differences, including suspicions."
   - name: the revocation store is dead for three minutes, and comes back with an old backup
     interval: 15s
     input_series:
-      - series: 'gossip_revocation_unconfirmed{job="shop", instance="a"}'
+      - series: 'gossip_revocation_unconfirmed{gossip_cluster="shop", instance="a"}'
         values: '0x7 1x12 0x20'
-      - series: 'gossip_revocation_unconfirmed{job="shop", instance="b"}'
+      - series: 'gossip_revocation_unconfirmed{gossip_cluster="shop", instance="b"}'
         values: '0x7 1x12 0x20'
-      - series: 'gossip_revocation_lost{job="shop", instance="a"}'
+      - series: 'gossip_revocation_lost{gossip_cluster="shop", instance="a"}'
         values: '0x20 1x20'
-      - series: 'gossip_revocation_lost{job="shop", instance="b"}'
+      - series: 'gossip_revocation_lost{gossip_cluster="shop", instance="b"}'
         values: '0x20 1x20'
     alert_rule_test:
       - eval_time: 1m
@@ -271,7 +271,7 @@ tests:
       - eval_time: 4m
         alertname: GossipRevocationsUnconfirmed
         exp_alerts:
-          - exp_labels: { job: shop, severity: critical }
+          - exp_labels: { gossip_cluster: shop, severity: critical }
             exp_annotations:
               summary: "2 instances of shop cannot read the revocation list"
               description: "They cannot reach the revocation store. If gossip.revocation.when-unconfirmed is 'refuse', they answer requests with 503. See 'When the store is unreachable' in the revocation guide."
@@ -282,14 +282,14 @@ tests:
       - eval_time: 6m
         alertname: GossipRevocationsLost
         exp_alerts:
-          - exp_labels: { job: shop, severity: critical }
+          - exp_labels: { gossip_cluster: shop, severity: critical }
             exp_annotations:
               summary: "The revocation store of shop has lost 1 revocations"
               description: "An old backup may have been restored. The affected instances are serving again, so look them up in the log or at /actuator/revocations and revoke them again."
   - name: two members go silent together for three minutes
     interval: 15s
     input_series:
-      - series: 'gossip_partition_silent{job="shop", instance="a"}'
+      - series: 'gossip_partition_silent{gossip_cluster="shop", instance="a"}'
         values: '0x4 2x12 0x20'
     alert_rule_test:
       - eval_time: 2m
@@ -297,7 +297,7 @@ tests:
       - eval_time: 3m
         alertname: GossipPartition
         exp_alerts:
-          - exp_labels: { job: shop, severity: critical }
+          - exp_labels: { gossip_cluster: shop, severity: critical }
             exp_annotations:
               summary: "Members of shop went silent together"
               description: "The network may be partitioned, or a host with several instances is down. The health detail silentTogether names them."
@@ -306,23 +306,23 @@ tests:
   - name: one node is isolated, and another is alone after a scale-down
     interval: 15s
     input_series:
-      - series: 'gossip_isolated{job="shop", instance="a"}'
+      - series: 'gossip_isolated{gossip_cluster="shop", instance="a"}'
         values: '0x4 1x80'
-      - series: 'gossip_warnings{job="shop", instance="a"}'
+      - series: 'gossip_warnings{gossip_cluster="shop", instance="a"}'
         values: '0x4 1x80'
-      - series: 'gossip_isolated{job="blog", instance="b"}'
+      - series: 'gossip_isolated{gossip_cluster="blog", instance="b"}'
         values: '0x84'
-      - series: 'gossip_warnings{job="blog", instance="b"}'
+      - series: 'gossip_warnings{gossip_cluster="blog", instance="b"}'
         values: '0x84'
-      - series: 'gossip_join_attempts_total{job="blog", instance="b"}'
+      - series: 'gossip_join_attempts_total{gossip_cluster="blog", instance="b"}'
         values: '0+1x84'
-      - series: 'gossip_members{job="blog", instance="b", state="alive"}'
+      - series: 'gossip_members{gossip_cluster="blog", instance="b", state="alive"}'
         values: '1x84'
     alert_rule_test:
       - eval_time: 15m
         alertname: GossipIsolated
         exp_alerts:
-          - exp_labels: { job: shop, instance: a, severity: warning }
+          - exp_labels: { gossip_cluster: shop, instance: a, severity: warning }
             exp_annotations:
               summary: "a is isolated"
               description: "All other members went silent, or it has not reached a seed since it started. Its warnings in /actuator/health say which."
@@ -331,20 +331,20 @@ tests:
       - eval_time: 20m
         alertname: GossipWarning
         exp_alerts:
-          - exp_labels: { job: shop, instance: a, severity: warning }
+          - exp_labels: { gossip_cluster: shop, instance: a, severity: warning }
             exp_annotations:
               summary: "a has gossip warnings"
               description: "The warnings in /actuator/health, and the log, say what to do."
   - name: one service has no eligible instance, one is deployed, and one does not use ownership
     interval: 15s
     input_series:
-      - series: 'gossip_ownership_eligible{job="shop", instance="a", service="orders"}'
+      - series: 'gossip_ownership_eligible{gossip_cluster="shop", instance="a", gossip_service="orders"}'
         values: '2x4 0x30'
-      - series: 'gossip_ownership_eligible{job="shop", instance="b", service="orders"}'
+      - series: 'gossip_ownership_eligible{gossip_cluster="shop", instance="b", gossip_service="orders"}'
         values: 'NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN'
-      - series: 'gossip_ownership_eligible{job="shop", instance="c", service="billing"}'
+      - series: 'gossip_ownership_eligible{gossip_cluster="shop", instance="c", gossip_service="billing"}'
         values: '1x8 0x4 1x20'
-      - series: 'gossip_ownership_eligible{job="shop", instance="d", service="quotes"}'
+      - series: 'gossip_ownership_eligible{gossip_cluster="shop", instance="d", gossip_service="quotes"}'
         values: 'NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN'
     alert_rule_test:
       - eval_time: 3m
@@ -352,18 +352,18 @@ tests:
       - eval_time: 4m
         alertname: GossipNoEligibleOwner
         exp_alerts:
-          - exp_labels: { job: shop, service: orders, severity: critical }
+          - exp_labels: { gossip_cluster: shop, gossip_service: orders, severity: critical }
             exp_annotations:
               summary: "No instance of orders can own keys"
               description: "Its singleton jobs do not run, because every instance is not ready, out of service, without a quorum or declines ownership. /actuator/gossip says why."
   - name: one job hangs, and another is made up after a crash
     interval: 15s
     input_series:
-      - series: 'gossip_jobs_overdue_seconds{job="shop", instance="a", service="orders", name="Reports.send"}'
+      - series: 'gossip_jobs_overdue_seconds{gossip_cluster="shop", instance="a", gossip_service="orders", name="Reports.send"}'
         values: '0+15x40'
-      - series: 'gossip_jobs_overdue_seconds{job="shop", instance="b", service="orders", name="Reports.send"}'
+      - series: 'gossip_jobs_overdue_seconds{gossip_cluster="shop", instance="b", gossip_service="orders", name="Reports.send"}'
         values: '0+15x40'
-      - series: 'gossip_jobs_overdue_seconds{job="shop", instance="a", service="orders", name="CleanUp.run"}'
+      - series: 'gossip_jobs_overdue_seconds{gossip_cluster="shop", instance="a", gossip_service="orders", name="CleanUp.run"}'
         values: '0+15x4 0x35'
     alert_rule_test:
       - eval_time: 6m
@@ -371,22 +371,73 @@ tests:
       - eval_time: 7m
         alertname: GossipJobOverdue
         exp_alerts:
-          - exp_labels: { job: shop, service: orders, name: Reports.send, severity: critical }
+          - exp_labels: { gossip_cluster: shop, gossip_service: orders, name: Reports.send, severity: critical }
             exp_annotations:
               summary: "The job Reports.send of orders is overdue"
               description: "It should have begun more than five minutes ago. Its last run may hang, or it has no owner. /actuator/gossip shows which."
   - name: one caller has ejected an instance for good, and another for a moment
     interval: 15s
     input_series:
-      - series: 'gossip_discovery_ejected{job="shop", instance="a"}'
+      - series: 'gossip_discovery_ejected{gossip_cluster="shop", instance="a"}'
         values: '0x4 1x30'
-      - series: 'gossip_discovery_ejected{job="shop", instance="b"}'
+      - series: 'gossip_discovery_ejected{gossip_cluster="shop", instance="b"}'
         values: '0x14 1x2 0x20'
     alert_rule_test:
       - eval_time: 4m
         alertname: GossipInstanceEjected
         exp_alerts:
-          - exp_labels: { job: shop, instance: a, severity: warning }
+          - exp_labels: { gossip_cluster: shop, instance: a, severity: warning }
             exp_annotations:
               summary: "a gets no answer to its calls from a running member"
               description: "The member answers gossip, but not HTTP. The health detail ejected names it. Check its web server, and the firewall in between."
+  - name: one instance of two is killed, and in another cluster just after a deployment
+    interval: 15s
+    input_series:
+      - series: 'gossip_members{namespace="one", job="orders", service="orders", instance="a", gossip_cluster="shop", state="alive"}'
+        values: '2x8 1x60'
+      - series: 'gossip_failures_total{namespace="one", job="orders", service="orders", instance="a", gossip_cluster="shop"}'
+        values: '0x8 1x60'
+      - series: 'gossip_members{namespace="two", job="orders", service="orders", instance="b", gossip_cluster="shop", state="alive"}'
+        values: '2x2 3x2 2x2 1x60'
+      - series: 'gossip_failures_total{namespace="two", job="orders", service="orders", instance="b", gossip_cluster="shop"}'
+        values: '0x8 1x60'
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[16m])
+        eval_time: 16m
+        exp_samples: []
+  - name: clusters share a job, and differ in namespace or in name
+    interval: 15s
+    input_series:
+      - series: 'gossip_members{namespace="production", job="orders", service="orders", instance="a", gossip_cluster="shop", state="alive"}'
+        values: '12x70'
+      - series: 'gossip_view_hash{namespace="production", job="orders", service="orders", instance="a", gossip_cluster="shop"}'
+        values: '12x70'
+      - series: 'gossip_members{namespace="staging", job="orders", service="orders", instance="b", gossip_cluster="shop", state="alive"}'
+        values: '5x70'
+      - series: 'gossip_view_hash{namespace="staging", job="orders", service="orders", instance="b", gossip_cluster="shop"}'
+        values: '5x70'
+      - series: 'gossip_members{namespace="staging", job="orders", service="orders", instance="c", gossip_cluster="preview", state="alive"}'
+        values: '2x70'
+      - series: 'gossip_view_hash{namespace="staging", job="orders", service="orders", instance="c", gossip_cluster="preview"}'
+        values: '2x70'
+    promql_expr_test:
+      - expr: count_over_time(ALERTS{alertstate="firing"}[16m])
+        eval_time: 16m
+        exp_samples: []
+  - name: two services of one cluster have their own jobs and disagree, and staging does not hide a fault of production
+    interval: 15s
+    input_series:
+      - series: 'gossip_view_hash{namespace="production", job="orders-http", service="orders-http", instance="a", gossip_cluster="shop"}'
+        values: '11x30'
+      - series: 'gossip_view_hash{namespace="production", job="quotes-http", service="quotes-http", instance="b", gossip_cluster="shop"}'
+        values: '12x30'
+      - series: 'gossip_ownership_eligible{namespace="production", job="orders-http", service="orders-http", instance="a", gossip_cluster="shop", gossip_service="orders"}'
+        values: '0x30'
+      - series: 'gossip_ownership_eligible{namespace="staging", job="orders-http", service="orders-http", instance="c", gossip_cluster="shop", gossip_service="orders"}'
+        values: '1x30'
+    promql_expr_test:
+      - expr: count by (alertname, namespace, gossip_service) (ALERTS{alertstate="firing"})
+        eval_time: 5m
+        exp_samples:
+          - { labels: '{alertname="GossipViewsDiffer", namespace="production"}', value: 1 }
+          - { labels: '{alertname="GossipNoEligibleOwner", namespace="production", gossip_service="orders"}', value: 1 }

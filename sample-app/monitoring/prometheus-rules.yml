@@ -1,24 +1,26 @@
-# Alerts for gossip clusters. The rules assume one Prometheus job per cluster. Validate changes with `promtool check rules`.
+# Alerts for gossip clusters. A cluster is identified by the tag gossip_cluster and, in Kubernetes, by the namespace.
+# The job says nothing about it: the Prometheus Operator names jobs after Services, which repeat in every namespace.
+# Validate changes with `promtool check rules`.
 groups:
   - name: gossip
     rules:
       - alert: GossipViewsDiffer
         # Every restart changes the view, so a hash counts only after it has been stable for a minute.
-        expr: count by (job) (count_values by (job) ("view", gossip_view_hash == gossip_view_hash offset 1m)) > 1
+        expr: count by (namespace, gossip_cluster) (count_values by (namespace, gossip_cluster) ("view", gossip_view_hash == gossip_view_hash offset 1m)) > 1
         for: 1m
         labels:
           severity: warning
         annotations:
-          summary: "The nodes of {{ $labels.job }} have {{ $value }} different views"
+          summary: "The nodes of {{ $labels.gossip_cluster }} have {{ $value }} different views"
           description: "The nodes have disagreed on the membership for two minutes, so the cluster may be partitioned. Open /actuator/gossip on one of them, or request /actuator/gossip/{member}?compare=true to list the differences, including suspicions."
 
       - alert: GossipPartition
-        expr: max by (job) (gossip_partition_silent) > 0
+        expr: max by (namespace, gossip_cluster) (gossip_partition_silent) > 0
         for: 1m
         labels:
           severity: critical
         annotations:
-          summary: "Members of {{ $labels.job }} went silent together"
+          summary: "Members of {{ $labels.gossip_cluster }} went silent together"
           description: "The network may be partitioned, or a host with several instances is down. The health detail silentTogether names them."
 
       - alert: GossipIsolated
@@ -31,21 +33,21 @@ groups:
           description: "All other members went silent, or it has not reached a seed since it started. Its warnings in /actuator/health say which."
 
       - alert: GossipNoEligibleOwner
-        expr: max by (job, service) (gossip_ownership_eligible) == 0
+        expr: max by (namespace, gossip_cluster, gossip_service) (gossip_ownership_eligible) == 0
         for: 2m
         labels:
           severity: critical
         annotations:
-          summary: "No instance of {{ $labels.service }} can own keys"
+          summary: "No instance of {{ $labels.gossip_service }} can own keys"
           description: "Its singleton jobs do not run, because every instance is not ready, out of service, without a quorum or declines ownership. /actuator/gossip says why."
 
       - alert: GossipJobOverdue
-        expr: min by (job, service, name) (gossip_jobs_overdue_seconds) > 300
+        expr: min by (namespace, gossip_cluster, gossip_service, name) (gossip_jobs_overdue_seconds) > 300
         for: 1m
         labels:
           severity: critical
         annotations:
-          summary: "The job {{ $labels.name }} of {{ $labels.service }} is overdue"
+          summary: "The job {{ $labels.name }} of {{ $labels.gossip_service }} is overdue"
           description: "It should have begun more than five minutes ago. Its last run may hang, or it has no owner. /actuator/gossip shows which."
 
       - alert: GossipInstanceEjected
@@ -67,25 +69,30 @@ groups:
           description: "The warnings in /actuator/health, and the log, say what to do."
 
       - alert: GossipMembersMissing
-        expr: min by (job) (gossip_members{state="alive"}) < 0.5 * max by (job) (gossip_members{state="alive"})
+        expr: min by (namespace, gossip_cluster) (gossip_members{state="alive"}) < 0.5 * max by (namespace, gossip_cluster) (gossip_members{state="alive"})
         for: 2m
         labels:
           severity: critical
         annotations:
-          summary: "A node of {{ $labels.job }} sees fewer than half of the members that another one sees"
+          summary: "A node of {{ $labels.gossip_cluster }} sees fewer than half of the members that another one sees"
           description: "The cluster is partitioned, or the nodes' seeds belong to different clusters. Check the network and gossip.seeds."
 
       - alert: GossipManyMembersLost
-        expr: max by (job) (gossip_members{state="alive"}) < 0.6 * max by (job) (max_over_time(gossip_members{state="alive"}[10m])) and max by (job) (increase(gossip_failures_total[10m])) > 0.35 * max by (job) (max_over_time(gossip_members{state="alive"}[10m]))
+        # One crash never counts, nor does a scale-down. increase() extrapolates, so 1.5 separates one failure from two.
+        expr: >-
+          max by (namespace, gossip_cluster) (gossip_members{state="alive"})
+            < 0.6 * max by (namespace, gossip_cluster) (max_over_time(gossip_members{state="alive"}[10m]) > 2)
+          and max by (namespace, gossip_cluster) (increase(gossip_failures_total[10m]) > 1.5)
+            > 0.35 * max by (namespace, gossip_cluster) (max_over_time(gossip_members{state="alive"}[10m]))
         for: 30s
         labels:
           severity: critical
         annotations:
-          summary: "No node of {{ $labels.job }} sees more than {{ $value }} members"
+          summary: "No node of {{ $labels.gossip_cluster }} sees more than {{ $value }} members"
           description: "More than 40% of the members were lost within ten minutes, through failures or a network partition. /actuator/gossip lists the failed members."
 
       - alert: GossipNodeEnded
-        expr: max by (instance, job, phase) (gossip_phase{phase=~"broken|conflict"}) > 0
+        expr: max by (namespace, gossip_cluster, instance, phase) (gossip_phase{phase=~"broken|conflict"}) > 0
         labels:
           severity: critical
         annotations:
@@ -93,28 +100,28 @@ groups:
           description: "Its phase is {{ $labels.phase }}: 'broken' means an internal error, and 'conflict' that another live process has the same name. Its view is no longer updated. See /actuator/health for the reason."
 
       - alert: GossipFailures
-        expr: avg by (job) (increase(gossip_failures_total[10m])) > 2
+        expr: avg by (namespace, gossip_cluster) (increase(gossip_failures_total[10m])) > 2
         labels:
           severity: warning
         annotations:
-          summary: "Members of {{ $labels.job }} failed"
+          summary: "Members of {{ $labels.gossip_cluster }} failed"
           description: "More than two members were declared failed within ten minutes. /actuator/gossip lists them."
 
       - alert: GossipFalseAlarms
-        expr: sum by (job) (rate(gossip_suspicions_refuted_total[10m])) > 0.5 * sum by (job) (rate(gossip_suspicions_total[10m])) and sum by (job) (increase(gossip_suspicions_total[10m])) > 10
+        expr: sum by (namespace, gossip_cluster) (rate(gossip_suspicions_refuted_total[10m])) > 0.5 * sum by (namespace, gossip_cluster) (rate(gossip_suspicions_total[10m])) and sum by (namespace, gossip_cluster) (increase(gossip_suspicions_total[10m])) > 10
         for: 10m
         labels:
           severity: info
         annotations:
-          summary: "Most suspicions in {{ $labels.job }} are false positives"
+          summary: "Most suspicions in {{ $labels.gossip_cluster }} are false positives"
           description: "The suspected members refuted them. Check for packet loss, and for processes that pause for longer than the probe timeout."
 
       - alert: GossipFalseFailures
-        expr: avg by (job) (increase(gossip_failures_refuted_total[10m])) > 1
+        expr: avg by (namespace, gossip_cluster) (increase(gossip_failures_refuted_total[10m])) > 1
         labels:
           severity: warning
         annotations:
-          summary: "Members of {{ $labels.job }} were declared failed, but had not crashed"
+          summary: "Members of {{ $labels.gossip_cluster }} were declared failed, but had not crashed"
           description: "They came back without a restart. The network was partitioned, or they paused for longer than gossip.failure-detection.tolerated-pause."
 
       - alert: GossipNodeUnwell
@@ -127,21 +134,21 @@ groups:
           description: "The node is slow or is losing packets. Check its CPU, garbage collection and network."
 
       - alert: GossipZoneUnreachable
-        expr: max by (job) (gossip_zones_unreachable) > 0
+        expr: max by (namespace, gossip_cluster) (gossip_zones_unreachable) > 0
         for: 30s
         labels:
           severity: critical
         annotations:
-          summary: "A zone of {{ $labels.job }} is unreachable"
+          summary: "A zone of {{ $labels.gossip_cluster }} is unreachable"
           description: "No member of the zone answers, so its instances receive no load-balanced calls. /actuator/gossip shows which zone it is."
 
       - alert: GossipSentinelDiverges
-        expr: max by (job) (gossip_sentinels_divergent) > 0
+        expr: max by (namespace, gossip_cluster) (gossip_sentinels_divergent) > 0
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "A sentinel of {{ $labels.job }} has a different view or has not reported one"
+          summary: "A sentinel of {{ $labels.gossip_cluster }} has a different view or has not reported one"
           description: "/actuator/gossip shows which sentinel it is, and /actuator/gossip/{member}?compare=true lists the differences."
 
       - alert: GossipIdentityConflict
@@ -153,12 +160,12 @@ groups:
           description: "Give each instance a unique gossip.node.name."
 
       - alert: GossipForeignPackets
-        expr: sum by (job) (rate(gossip_drops_total{reason="wrong-cluster"}[10m])) > 1
+        expr: sum by (namespace, gossip_cluster) (rate(gossip_drops_total{reason="wrong-cluster"}[10m])) > 1
         for: 10m
         labels:
           severity: info
         annotations:
-          summary: "Nodes of another cluster are sending packets to {{ $labels.job }}"
+          summary: "Nodes of another cluster are sending packets to {{ $labels.gossip_cluster }}"
           description: "An IP address was reused, or the seeds of those nodes are members of this cluster. Check gossip.cluster and gossip.seeds."
 
       - alert: GossipListenersSlow
@@ -170,12 +177,12 @@ groups:
           description: "Events about the same member are being merged. Move long-running work out of the listeners to another thread."
 
       - alert: GossipUpdatesDelayed
-        expr: max by (job) (gossip_rumors_oldest_seconds) > 60
+        expr: max by (namespace, gossip_cluster) (gossip_rumors_oldest_seconds) > 60
         for: 2m
         labels:
           severity: warning
         annotations:
-          summary: "Membership updates are queued for more than a minute in {{ $labels.job }}"
+          summary: "Membership updates are queued for more than a minute in {{ $labels.gossip_cluster }}"
           description: "There are more updates than gossip.advanced.dissemination.max-traffic-per-second allows. Look for members that change their metadata frequently."
 
       - alert: GossipStateNotKept
@@ -195,7 +202,7 @@ groups:
           description: "The stack trace is logged under the listener's class."
 
       - alert: GossipMessagesLost
-        expr: sum by (instance, job) (increase(gossip_drops_total{reason=~"message-queue-full|message-rate-limit|message-stale"}[10m])) > 0
+        expr: sum by (namespace, gossip_cluster, instance) (increase(gossip_drops_total{reason=~"message-queue-full|message-rate-limit|message-stale"}[10m])) > 0
         labels:
           severity: warning
         annotations:
@@ -203,7 +210,7 @@ groups:
           description: "Its listeners are too slow, it sends more than gossip.advanced.limits.max-broadcasts-per-second, or broadcasts arrive too late."
 
       - alert: GossipLimitReached
-        expr: sum by (instance, job, reason) (increase(gossip_drops_total{reason=~"members-limit|tombstones-limit|suspicions-limit|zones-limit"}[10m])) > 0
+        expr: sum by (namespace, gossip_cluster, instance, reason) (increase(gossip_drops_total{reason=~"members-limit|tombstones-limit|suspicions-limit|zones-limit"}[10m])) > 0
         labels:
           severity: warning
         annotations:
@@ -211,7 +218,7 @@ groups:
           description: "The cluster is larger than gossip.advanced.limits allow, or a faulty node reports members that do not exist. This node may not see new members."
 
       - alert: GossipSendFailures
-        expr: sum by (instance, job) (increase(gossip_drops_total{reason=~"send-failed|send-queue-full"}[5m])) > 50
+        expr: sum by (namespace, gossip_cluster, instance) (increase(gossip_drops_total{reason=~"send-failed|send-queue-full"}[5m])) > 50
         for: 5m
         labels:
           severity: warning
@@ -228,27 +235,27 @@ groups:
           description: "The process was paused for a total of more than ten seconds within ten minutes. Check garbage collection, CPU limits and VM migrations."
 
       - alert: GossipUpdatesSlow
-        expr: max by (job) (gossip_convergence_seconds_max) > 10
+        expr: max by (namespace, gossip_cluster) (gossip_convergence_seconds_max) > 10
         for: 5m
         labels:
           severity: warning
         annotations:
-          summary: "Membership updates take more than ten seconds in {{ $labels.job }}"
+          summary: "Membership updates take more than ten seconds in {{ $labels.gossip_cluster }}"
           description: "Check for packet loss, a recent network partition, and traffic limits that are too low for the rate of changes."
 
       - alert: GossipRevocationsUnconfirmed
-        expr: sum by (job) (gossip_revocation_unconfirmed) > 0
+        expr: sum by (namespace, gossip_cluster) (max by (namespace, gossip_cluster, instance) (gossip_revocation_unconfirmed)) > 0
         for: 30s
         labels:
           severity: critical
         annotations:
-          summary: "{{ $value }} instances of {{ $labels.job }} cannot read the revocation list"
+          summary: "{{ $value }} instances of {{ $labels.gossip_cluster }} cannot read the revocation list"
           description: "They cannot reach the revocation store. If gossip.revocation.when-unconfirmed is 'refuse', they answer requests with 503. See 'When the store is unreachable' in the revocation guide."
 
       - alert: GossipRevocationsLost
-        expr: max by (job) (gossip_revocation_lost) > 0
+        expr: max by (namespace, gossip_cluster) (gossip_revocation_lost) > 0
         labels:
           severity: critical
         annotations:
-          summary: "The revocation store of {{ $labels.job }} has lost {{ $value }} revocations"
+          summary: "The revocation store of {{ $labels.gossip_cluster }} has lost {{ $value }} revocations"
           description: "An old backup may have been restored. The affected instances are serving again, so look them up in the log or at /actuator/revocations and revoke them again."

@@ -223,7 +223,7 @@ public enum GossipMeters implements MeterDocumentation {
 
 	@Override
 	public KeyName[] getKeyNames() {
-		return this.tags.clone();
+		return KeyName.merge(new KeyName[] { Tags.CLUSTER }, this.tags);
 	}
 
 	/**
@@ -234,6 +234,9 @@ public enum GossipMeters implements MeterDocumentation {
 	 */
 	@Internal
 	public enum Tags implements KeyName {
+
+		/** The name of the cluster, which every meter has. */
+		CLUSTER,
 
 		/** The name of this node, or of a scheduled job. */
 		NAME,
@@ -277,7 +280,9 @@ public enum GossipMeters implements MeterDocumentation {
 
 		@Override
 		public String asString() {
-			return name().toLowerCase(Locale.ROOT);
+			// Prometheus often attaches these two names to its targets, and wins.
+			String prefix = (this == CLUSTER || this == SERVICE) ? "gossip." : "";
+			return prefix + name().toLowerCase(Locale.ROOT);
 		}
 
 	}

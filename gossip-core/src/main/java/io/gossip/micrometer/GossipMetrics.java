@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.LongStream;
 
+import io.gossip.Internal;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
@@ -95,10 +96,19 @@ public final class GossipMetrics implements MeterBinder {
 	 */
 	public GossipMetrics(GossipNode node, Iterable<Tag> tags) {
 		this.node = node;
-		this.tags = Tags.of(tags);
+		this.tags = clusterTag(node).and(tags);
 		this.counters = Counters.of(node.diagnostics());
 		this.counters.addListener(new Recorder(node.services()));
 		node.services().subscribe((event) -> describe());
+	}
+
+	/**
+	 * Returns the tag that all meters of the library have.
+	 * @hidden
+	 */
+	@Internal
+	public static Tags clusterTag(GossipNode node) {
+		return Tags.of(GossipMeters.Tags.CLUSTER.asString(), node.config().get(Settings.CLUSTER));
 	}
 
 	/**

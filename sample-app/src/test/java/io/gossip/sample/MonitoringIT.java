@@ -46,6 +46,10 @@ class MonitoringIT {
 	void everySeriesAndTagValueExists() throws IOException {
 		String scraped = scrape(EmptyStore.class);
 		Set<String> known = SERIES.matcher(scraped).results().map(MatchResult::group).collect(Collectors.toSet());
+		assertThat(scraped.lines()).filteredOn((line) -> line.startsWith("gossip_"))
+			.as("every series names its cluster, and has no label that the Prometheus Operator attaches")
+			.allSatisfy((line) -> assertThat(line).contains("gossip_cluster=")
+				.doesNotContainPattern("[{,](job|instance|namespace|service|pod|container|endpoint)="));
 		for (Path file : List.of(RULES, DASHBOARD)) {
 			String text = Files.readString(file);
 			Set<String> used = SERIES.matcher(text).results().map(MatchResult::group).collect(Collectors.toSet());
@@ -85,7 +89,7 @@ class MonitoringIT {
 	}
 
 	@Test
-	void everyPanelOfTheDashboardAsksForOneJob() throws IOException {
+	void everyPanelOfTheDashboardAsksForOneCluster() throws IOException {
 		Set<String> shown = SERIES.matcher(Files.readString(DASHBOARD))
 			.results()
 			.map(MatchResult::group)
@@ -96,7 +100,8 @@ class MonitoringIT {
 		for (JsonNode panel : dashboard.path("panels")) {
 			assertThat(panel.path("targets").size()).as(panel.path("title").asString()).isPositive();
 			assertThat(panel.path("targets").valueStream().map((target) -> target.path("expr").asString()))
-				.allSatisfy((expression) -> assertThat(expression).contains("job=\"$job\""));
+				.allSatisfy((expression) -> assertThat(expression)
+					.contains("namespace=\"$namespace\",gossip_cluster=\"$cluster\""));
 		}
 	}
 
@@ -143,26 +148,31 @@ class MonitoringIT {
 			.readTree(DASHBOARD)
 			.findValues("expr")
 			.stream()
-			.map((expression) -> expression.asString().replace("$job", "shop"))
+			.map((expression) -> expression.asString().replace("$cluster", "shop").replace("$namespace", ""))
 			.filter((expression) -> expression.startsWith("max by (instance, name, version)"))
 			.findFirst()
 			.orElseThrow();
-		Path file = Files.writeString(folder.resolve("names.yml"), """
-				tests:
-				  - interval: 15s
-				    input_series:
-				      - { series: 'up{job="shop", instance="a"}', values: '1x8 0x40' }
-				      - { series: 'gossip_node{job="shop", instance="a", name="old"}', values: '1x4 stale' }
-				      - { series: 'gossip_node{job="shop", instance="a", name="new"}', values: '_x5 1x2 stale' }
-				      - { series: 'up{job="shop", instance="b"}', values: '1x50' }
-				      - { series: 'gossip_node{job="shop", instance="b", name="other"}', values: '1x50' }
-				    promql_expr_test:
-				      - expr: '0 * %s'
-				        eval_time: 10m
-				        exp_samples:
-				          - { labels: '{instance="a", name="new"}', value: 0 }
-				          - { labels: '{instance="b", name="other"}', value: 0 }
-				""".formatted(query));
+		Path file = Files.writeString(folder.resolve("names.yml"),
+				"""
+						tests:
+						  - interval: 15s
+						    input_series:
+						      - { series: 'up{job="shop", instance="a"}', values: '1x8 0x40' }
+						      - series: 'gossip_node{gossip_cluster="shop", instance="a", name="old"}'
+						        values: '1x4 stale'
+						      - series: 'gossip_node{gossip_cluster="shop", instance="a", name="new"}'
+						        values: '_x5 1x2 stale'
+						      - { series: 'up{job="shop", instance="b"}', values: '1x50' }
+						      - series: 'gossip_node{gossip_cluster="shop", instance="b", name="other"}'
+						        values: '1x50'
+						    promql_expr_test:
+						      - expr: '0 * %s'
+						        eval_time: 10m
+						        exp_samples:
+						          - { labels: '{instance="a", name="new"}', value: 0 }
+						          - { labels: '{instance="b", name="other"}', value: 0 }
+						"""
+					.formatted(query));
 		promtool("test", file);
 	}
 

@@ -178,6 +178,24 @@ class ScheduledJobsTests {
 	}
 
 	@Test
+	void theLastHolderOfARecordPassesItOnAlthoughAVanishedInstanceStillSeemsAlive() {
+		this.fleet = new Fleet(
+				(node, config) -> config.set(Settings.SERVICE, (node.index() == 2) ? "quotes" : "orders"),
+				(node) -> node.cluster().jobs().scheduleAtFixedRate("job", HOUR, recording("job", node)));
+		this.fleet.start(1).instances.remove(0).vanish();
+		SimulatedNode quotes = this.fleet.world.addNode();
+		quotes.cluster();
+		quotes.start();
+		this.fleet.run(0.1);
+		this.fleet.gateway().leave();
+		this.fleet.run(30);
+		this.fleet.gateway().start();
+		this.fleet.run(30);
+		this.fleet.start(1);
+		assertThat(this.runs).hasSize(1);
+	}
+
+	@Test
 	void aJobThatIsDeclaredLongAfterTheStartAsksTheWitnessesFirst() {
 		this.fleet = new Fleet((node) -> node.cluster().ownership());
 		for (int i = 0; i < 2; i++) {
@@ -370,9 +388,10 @@ class ScheduledJobsTests {
 		}
 		assertThat(times()).containsExactly(minute(1), minute(2));
 		assertThat(statusAt(node).lastRun().outcome()).isEqualTo(JobStatus.Outcome.FAILED);
-		assertThat(Stream.of("runs", "failures")).allSatisfy((meter) -> assertThat(
-				registry.get("gossip.jobs." + meter).tags("name", "job", "service", "orders").functionCounter().count())
-			.isEqualTo(2));
+		assertThat(Stream.of("runs", "failures")).allSatisfy((meter) -> assertThat(registry.get("gossip.jobs." + meter)
+			.tags("name", "job", "gossip.service", "orders")
+			.functionCounter()
+			.count()).isEqualTo(2));
 		assertThat(registry.get("gossip.jobs.lateness").timer().count()).isEqualTo(2);
 		assertThat(registry.get("gossip.jobs.overdue").gauge().value()).isZero();
 	}

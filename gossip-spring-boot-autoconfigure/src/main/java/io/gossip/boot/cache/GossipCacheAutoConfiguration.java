@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.boot.autoconfigure.PropertyCheck;
+import io.gossip.micrometer.GossipMetrics;
 import io.gossip.node.GossipNode;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Tag;
@@ -94,13 +95,14 @@ public final class GossipCacheAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean(name = "gossipCacheMetrics")
-		MeterBinder gossipCacheMetrics(SharedCaches caches) {
+		MeterBinder gossipCacheMetrics(SharedCaches caches, GossipNode node) {
 			return (registry) -> {
 				for (CacheChannel channel : caches.channels()) {
 					for (ClearCause cause : ClearCause.values()) {
 						FunctionCounter.builder("gossip.cache.clears", channel, (each) -> each.clears(cause))
 							.description("How often a shared cache was cleared on this instance")
 							.tags("cache", channel.name(), "cause", cause.tag())
+							.tags(GossipMetrics.clusterTag(node))
 							.register(registry);
 					}
 				}

@@ -46,10 +46,11 @@ public final class GossipMetricsAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean(name = "gossipDiscoveryMeters")
-	MeterBinder gossipDiscoveryMeters(ObjectProvider<OutlierDetector> outliers) {
+	MeterBinder gossipDiscoveryMeters(ObjectProvider<OutlierDetector> outliers, GossipNode node) {
 		return (registry) -> outliers.ifAvailable(
 				(detector) -> Gauge.builder("gossip.discovery.ejected", detector, (each) -> each.ejected().size())
 					.description("Running members that have left this instance's last three calls unanswered")
+					.tags(GossipMetrics.clusterTag(node))
 					.register(registry));
 	}
 
