@@ -25,13 +25,6 @@ public interface CallFilter {
 	boolean mayCall(Member member);
 
 	/**
-	 * Loads what the filter must know. It is called before each lookup that precedes the
-	 * normal start of the node, and may block.
-	 */
-	default void prepare() {
-	}
-
-	/**
 	 * Adds a listener, which the filter must call as soon as its answer for any member
 	 * has changed, so that the load balancer can invalidate its cache.
 	 */

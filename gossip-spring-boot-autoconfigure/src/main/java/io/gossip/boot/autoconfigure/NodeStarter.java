@@ -15,13 +15,15 @@ import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.NodeServices;
 
+import org.springframework.beans.factory.BeanCreationException;
+import org.springframework.beans.factory.BeanCurrentlyInCreationException;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
  * Starts the node, either in its lifecycle phase or early, when the application first
  * looks up instances or reads a value. After an early start, the instance is not ready
- * and its events are held until the normal start. This class calls no code of the
- * application and creates no beans, so any thread may use it during the refresh.
+ * and its events are held until the normal start. Any thread may use this class during
+ * the refresh. The only beans that it creates are the {@linkplain Guard guards}.
  *
  * @hidden
  */
@@ -65,6 +67,7 @@ public final class NodeStarter {
 		if (this.hasAttempted || this.context.isClosed()) {
 			return;
 		}
+		startGuards();
 		synchronized (this) {
 			if (this.stage == Stage.NEW) {
 				this.stage = Stage.EARLY;
@@ -76,6 +79,21 @@ public final class NodeStarter {
 		}
 		this.node.start();
 		awaitAttempt();
+	}
+
+	/** They are looked up this late so that their dependencies may inject the cluster. */
+	private void startGuards() {
+		try {
+			this.context.getBeanProvider(Guard.class).forEach(Guard::start);
+		}
+		catch (BeanCreationException ex) {
+			if (!ex.contains(BeanCurrentlyInCreationException.class)) {
+				throw ex;
+			}
+			throw new IllegalStateException("The revocation store needs the running cluster, but the node must read"
+					+ " the revocations before it starts. Neither the store nor a bean that it depends on may use"
+					+ " cluster values or service discovery while it is being created", ex);
+		}
 	}
 
 	/**
@@ -95,6 +113,7 @@ public final class NodeStarter {
 
 	/** Performs the normal start, without waiting for the join. */
 	void start() {
+		startGuards();
 		Stage previous;
 		synchronized (this) {
 			previous = this.stage;
@@ -169,6 +188,19 @@ public final class NodeStarter {
 		finally {
 			subscription.close();
 		}
+	}
+
+	/**
+	 * A bean that must be in force before the node opens its port.
+	 *
+	 * @hidden
+	 */
+	@Internal
+	public interface Guard {
+
+		/** Returns when it is in force. Several threads may call this, and repeatedly. */
+		void start();
+
 	}
 
 	private enum Stage {

@@ -1,21 +1,16 @@
 package io.gossip.boot.discovery;
 
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-import io.gossip.boot.CallFilter;
 import io.gossip.boot.autoconfigure.NodeStarter;
 import io.gossip.spi.NodeServices;
 
 /** Makes a lookup work while the context is still starting, as in a constructor. */
-record FirstLookup(NodeServices services, NodeStarter starter, List<CallFilter> filters) {
+record FirstLookup(NodeServices services, NodeStarter starter) {
 
 	/** Blocks until the node has tried to join, and returns at once from then on. */
 	void prepare() {
-		if (this.starter.isStarting()) {
-			this.filters.forEach(CallFilter::prepare);
-			this.starter.startOnDemand();
-		}
+		this.starter.startOnDemand();
 	}
 
 	/** Like {@link #prepare()}, but without blocking. */

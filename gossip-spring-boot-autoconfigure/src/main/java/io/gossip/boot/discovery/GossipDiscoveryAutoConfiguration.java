@@ -65,8 +65,8 @@ public final class GossipDiscoveryAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	FirstLookup gossipFirstLookup(GossipNode node, NodeStarter starter, ObjectProvider<CallFilter> filters) {
-		return new FirstLookup(node.services(), starter, filters.stream().toList());
+	FirstLookup gossipFirstLookup(GossipNode node, NodeStarter starter) {
+		return new FirstLookup(node.services(), starter);
 	}
 
 	@Bean

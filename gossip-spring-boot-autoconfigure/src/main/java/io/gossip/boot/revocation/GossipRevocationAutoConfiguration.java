@@ -2,6 +2,7 @@ package io.gossip.boot.revocation;
 
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipEventPublisher;
+import io.gossip.micrometer.GossipMetrics;
 import io.gossip.node.GossipNode;
 import io.gossip.revocation.RevocationStore;
 import io.gossip.revocation.Revocations;
@@ -21,6 +22,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplicat
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.env.Environment;
@@ -49,9 +51,10 @@ public final class GossipRevocationAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	RevocationLifecycle gossipRevocationLifecycle(Revocations revocations, GossipEventPublisher publisher) {
+	RevocationLifecycle gossipRevocationLifecycle(Revocations revocations, GossipEventPublisher publisher,
+			ConfigurableApplicationContext context) {
 		revocations.subscribe(publisher.newSource());
-		return new RevocationLifecycle(revocations);
+		return new RevocationLifecycle(revocations, context);
 	}
 
 	@Bean
@@ -116,8 +119,8 @@ public final class GossipRevocationAutoConfiguration {
 
 		@Bean
 		@ConditionalOnMissingBean
-		RevocationMeters gossipRevocationMeters(Revocations revocations) {
-			return new RevocationMeters(revocations::status);
+		RevocationMeters gossipRevocationMeters(Revocations revocations, GossipNode node) {
+			return new RevocationMeters(revocations::status, GossipMetrics.clusterTag(node));
 		}
 
 	}

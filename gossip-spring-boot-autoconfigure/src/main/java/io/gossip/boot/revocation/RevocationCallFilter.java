@@ -1,7 +1,5 @@
 package io.gossip.boot.revocation;
 
-import java.util.concurrent.atomic.AtomicBoolean;
-
 import io.gossip.Member;
 import io.gossip.Subscription;
 import io.gossip.boot.CallFilter;
@@ -12,8 +10,6 @@ final class RevocationCallFilter implements CallFilter {
 
 	private final Revocations revocations;
 
-	private final AtomicBoolean isPrepared = new AtomicBoolean();
-
 	RevocationCallFilter(Revocations revocations) {
 		this.revocations = revocations;
 	}
@@ -21,13 +17,6 @@ final class RevocationCallFilter implements CallFilter {
 	@Override
 	public boolean mayCall(Member member) {
 		return this.revocations.mayCall(member);
-	}
-
-	@Override
-	public void prepare() {
-		if (!this.isPrepared.getAndSet(true)) {
-			this.revocations.start();
-		}
 	}
 
 	@Override

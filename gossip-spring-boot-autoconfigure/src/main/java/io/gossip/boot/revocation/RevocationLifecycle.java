@@ -1,14 +1,17 @@
 package io.gossip.boot.revocation;
 
+import io.gossip.boot.autoconfigure.NodeStarter;
 import io.gossip.revocation.Revocations;
 
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 
 /**
- * Starts and stops the revocations with their context. They start before the web server,
- * so that a revoked instance answers no request, and stop after it.
+ * Starts and stops the revocations with their context. They start before the node, so
+ * that no revoked member gets in, and before the web server, so that a revoked instance
+ * answers no request.
  */
-final class RevocationLifecycle implements SmartLifecycle {
+final class RevocationLifecycle implements SmartLifecycle, NodeStarter.Guard {
 
 	/**
 	 * The lifecycle phase of the revocations. Spring starts beans with a low phase first.
@@ -19,9 +22,12 @@ final class RevocationLifecycle implements SmartLifecycle {
 
 	private final Revocations revocations;
 
+	private final ConfigurableApplicationContext context;
+
 	private volatile boolean isRunning;
 
-	RevocationLifecycle(Revocations revocations) {
+	RevocationLifecycle(Revocations revocations, ConfigurableApplicationContext context) {
+		this.context = context;
 		this.revocations = revocations;
 	}
 
@@ -39,7 +45,10 @@ final class RevocationLifecycle implements SmartLifecycle {
 	@Override
 	public void stop() {
 		this.isRunning = false;
-		this.revocations.stop();
+		// A context that closes stops them after destroying the beans that use them.
+		if (!this.context.isClosed()) {
+			this.revocations.stop();
+		}
 	}
 
 	@Override
