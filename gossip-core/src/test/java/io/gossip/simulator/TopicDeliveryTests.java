@@ -144,6 +144,20 @@ class TopicDeliveryTests {
 	}
 
 	@Test
+	void aMemberThatJoinsInTheMomentInWhichAnotherLeavesMissesNothing() {
+		for (int millis = 0; millis < 20; millis++) {
+			start(6, 0);
+			this.world.addNode();
+			topic(6).onMissed(this.missed::add);
+			this.world.node(6).start();
+			run(millis / 1000.0);
+			this.world.node(5).leave();
+			run(5);
+		}
+		assertThat(this.missed).extracting(MessagesMissed::cause).containsOnly(MessagesMissed.Cause.JOINED);
+	}
+
+	@Test
 	void whatAnIsolatedMemberPublishedBeforeItsRestartIsReportedAsMissed() {
 		start(3, 0);
 		Cut cut = this.world.isolate(this.world.node(1));

@@ -34,6 +34,12 @@ final class Publisher {
 	/** The largest audience to which messages are sent directly. */
 	static final int DIRECT_MAX = 64;
 
+	/**
+	 * A node leaves no sooner than this after its last message. A member that has joined
+	 * within this time has thus missed nothing, even if it gets no summary.
+	 */
+	static final long QUIET_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
 	private static final long TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
 	private static final long LEAVING_TICK_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -214,7 +220,9 @@ final class Publisher {
 	}
 
 	private void finishIfConfirmed() {
-		if (this.isLeaving && this.unconfirmed.isEmpty()) {
+		long nowNanos = this.scheduler.nanoTime();
+		if (this.isLeaving && this.unconfirmed.isEmpty()
+				&& this.feeds.values().stream().allMatch((feed) -> nowNanos - feed.publishedNanos >= QUIET_NANOS)) {
 			this.finished.complete(null);
 		}
 	}
