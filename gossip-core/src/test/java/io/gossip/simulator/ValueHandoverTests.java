@@ -88,4 +88,20 @@ class ValueHandoverTests {
 		assertThat(this.world.node(0).isRunning()).isFalse();
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 2, 3, 6, 12 })
+	void nobodyWaitsForAReceiptWhenAllLeave(int nodes) {
+		for (int seed = 1; seed <= 10; seed++) {
+			SimulatedCluster all = SimulatedCluster.builder().nodes(nodes).seed(seed).build();
+			all.nodes().forEach(Node::cluster);
+			all.startAll();
+			all.run(Duration.ofSeconds(20));
+			all.node(0).cluster().values().put("flag", "on");
+			all.run(Duration.ofSeconds(5));
+			all.nodes().forEach(Node::leave);
+			all.run(Duration.ofSeconds(1));
+			assertThat(all.nodes()).as("seed %d", seed).noneMatch(Node::isRunning);
+		}
+	}
+
 }

@@ -191,6 +191,14 @@ class CertificateIT {
 	}
 
 	@Test
+	void aNodeThatLeavesHandsItsValuesOver() throws Exception {
+		GossipNode[] both = cluster(new AtomicReferenceArray<>(issue(2)));
+		IntStream.range(0, 150).forEach((i) -> both[1].cluster().values().put("key-" + i, "v".repeat(300)));
+		both[1].close();
+		eventually("all arrive", () -> both[0].cluster().values().all().size() == 150);
+	}
+
+	@Test
 	void reloadingAllBundlesAtOnceLosesNoMessage() throws Exception {
 		AtomicReferenceArray<SSLContext> bundles = new AtomicReferenceArray<>(issue(4));
 		SSLContext[] renewed = issue(4);

@@ -248,7 +248,7 @@ class EngineParts implements ProbeActions {
 		this.zones = zones(membership, rings, held, lastHeard, zoneTimer);
 		this.join = new JoinProtocol(this.node, this.table, randomMembers, this.self, this.outbox, joinSequence);
 		this.snapshots = snapshots(randomMembers);
-		this.leave = leave(randomMembers);
+		this.leave = leave(membership, randomMembers);
 		this.move = new AddressChange(this.node, this.table, this.self, this.outbox, this.addressCheck);
 		this.healing = new Healing(this.node, membership, this.states, this.peers);
 		this.seeds = new SeedSchedule(this.node, membership, this.join, this.peers);
@@ -306,8 +306,8 @@ class EngineParts implements ProbeActions {
 				this.peers);
 	}
 
-	private LeaveProtocol leave(RandomMembers randomMembers) {
-		return new LeaveProtocol(this.node, this.table, randomMembers, this.self, this.outbox, this.valueSync::sendAll);
+	private LeaveProtocol leave(MembershipState membership, RandomMembers randomMembers) {
+		return new LeaveProtocol(this.node, membership, randomMembers, this.self, this.outbox, this.valueSync::sendAll);
 	}
 
 	private ZoneFailureDetector zones(MembershipState membership, RingNeighbours rings, HeldMembers held,

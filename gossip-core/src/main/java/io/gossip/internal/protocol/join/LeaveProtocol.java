@@ -2,8 +2,10 @@ package io.gossip.internal.protocol.join;
 
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 import io.gossip.Address;
+import io.gossip.MemberState;
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Settings;
@@ -11,6 +13,8 @@ import io.gossip.internal.counters.TrafficClass;
 import io.gossip.internal.protocol.NodeContext;
 import io.gossip.internal.protocol.Timer;
 import io.gossip.internal.protocol.claim.SelfRecord;
+import io.gossip.internal.protocol.membership.MemberTimes;
+import io.gossip.internal.protocol.membership.MembershipState;
 import io.gossip.internal.protocol.membership.MembershipTable;
 import io.gossip.internal.protocol.peer.RandomMembers;
 import io.gossip.internal.protocol.send.Outbox;
@@ -44,6 +48,8 @@ public final class LeaveProtocol {
 
 	private final MembershipTable table;
 
+	private final MemberTimes times;
+
 	private final RandomMembers randomMembers;
 
 	private final SelfRecord self;
@@ -69,10 +75,11 @@ public final class LeaveProtocol {
 
 	private boolean areValuesSafe;
 
-	public LeaveProtocol(NodeContext node, MembershipTable table, RandomMembers randomMembers, SelfRecord self,
+	public LeaveProtocol(NodeContext node, MembershipState membership, RandomMembers randomMembers, SelfRecord self,
 			Outbox outbox, ValueSender values) {
 		this.node = node;
-		this.table = table;
+		this.table = membership.table();
+		this.times = membership.times();
 		this.randomMembers = randomMembers;
 		this.self = self;
 		this.outbox = outbox;
@@ -87,7 +94,19 @@ public final class LeaveProtocol {
 		this.endNanos = nowNanos + this.node.config().get(Settings.LEAVE_TIMEOUT).toNanos();
 		this.nextHandoverNanos = nowNanos;
 		this.self.leave(nowNanos);
+		tellLeavers(nowNanos);
 		tellSome(nowNanos);
+	}
+
+	/** A member that is still leaving must not wait for this node to take its values. */
+	private void tellLeavers(long nowNanos) {
+		long timeoutMillis = this.node.config().get(Settings.LEAVE_TIMEOUT).toMillis();
+		IntStream.range(0, this.table.slots())
+			.filter((slot) -> slot != MembershipTable.SELF && this.table.isUsed(slot)
+					&& this.table.state(slot) == MemberState.LEFT
+					&& this.times.stateAgeMillis(nowNanos, slot) < timeoutMillis)
+			.limit(PEERS)
+			.forEach((slot) -> tell(nowNanos, slot));
 	}
 
 	private void onTimer(long nowNanos) {
@@ -112,17 +131,20 @@ public final class LeaveProtocol {
 			return;
 		}
 		for (int i = 0; i < count; i++) {
-			int slot = this.peers[i];
-			this.outbox.begin(this.table.id(slot));
-			this.outbox.liveness(nowNanos, MembershipTable.SELF);
-			this.outbox.encoder().ping(this.sequence);
-			this.outbox.sendProbe(nowNanos, this.table.member(slot).address(), this.table.id(slot));
+			tell(nowNanos, this.peers[i]);
 		}
 		if (!this.areValuesSafe && nowNanos - this.nextHandoverNanos >= 0) {
 			handOverValues(nowNanos);
 		}
 		long again = nowNanos + this.node.config().get(AdvancedSettings.GOSSIP_INTERVAL).toNanos();
 		this.timer.arm((again - this.endNanos < 0) ? again : this.endNanos);
+	}
+
+	private void tell(long nowNanos, int slot) {
+		this.outbox.begin(this.table.id(slot));
+		this.outbox.liveness(nowNanos, MembershipTable.SELF);
+		this.outbox.encoder().ping(this.sequence);
+		this.outbox.sendProbe(nowNanos, this.table.member(slot).address(), this.table.id(slot));
 	}
 
 	/**
