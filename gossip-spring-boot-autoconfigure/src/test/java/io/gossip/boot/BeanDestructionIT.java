@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 
@@ -30,7 +31,7 @@ class BeanDestructionIT {
 				leaver.getBeansOfType(DisposableBean.class);
 				TestNode.awaitAlive(other, 2);
 			}
-			TestNode.await("the values", () -> TestNode.cluster(other).values().all().size() == 3);
+			TestNode.await("the values", () -> TestNode.cluster(other).values().all().size() == 4);
 			TestNode.await("the message", () -> heard.contains("bye"));
 		}
 	}
@@ -45,6 +46,11 @@ class BeanDestructionIT {
 		@Bean
 		DisposableBean ofValues(ClusterValues values) {
 			return () -> values.put("values", "bye");
+		}
+
+		@Bean
+		DisposableBean ofProvider(ObjectProvider<GossipCluster> cluster) {
+			return () -> cluster.getObject().values().put("provider", "bye");
 		}
 
 		@Bean

@@ -6,9 +6,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import java.util.function.Function;
 
 import io.gossip.NodePhase;
+import io.gossip.boot.GossipNodeBuilderCustomizer;
+import io.gossip.config.SeedProvider;
 import io.gossip.node.GossipNode;
 
 import org.springframework.beans.factory.BeanNameAware;
@@ -16,8 +17,6 @@ import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.scheduling.TaskScheduler;
-import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
 
 /**
  * The last step of the shutdown that {@link GossipLifecycle} describes. It is a bean of
@@ -25,9 +24,9 @@ import org.springframework.scheduling.concurrent.ExecutorConfigurationSupport;
  * Spring would then stop it first.
  *
  * <p>
- * If the context is closing, the node leaves only when this bean is destroyed, after the
- * beans that use the node, and after the executors and schedulers. Those that await
- * termination run their last tasks only when they are destroyed themselves.
+ * If the context is closing, the node leaves only when this bean is destroyed, after all
+ * beans that the node does not need. Their destroy methods may still use the cluster or
+ * evict from a cache, and so may the last tasks of executors.
  */
 final class NodeShutdown implements SmartLifecycle, BeanNameAware, DisposableBean {
 
@@ -104,36 +103,32 @@ final class NodeShutdown implements SmartLifecycle, BeanNameAware, DisposableBea
 			leave();
 			return;
 		}
-		outliveUsers(this.context.getBeanFactory());
+		outliveOthers(this.context.getBeanFactory());
 	}
 
-	/**
-	 * Makes Spring destroy the users of the node first, and what the leave needs last.
-	 */
-	private void outliveUsers(ConfigurableListableBeanFactory beans) {
-		Set<String> users = new HashSet<>();
+	private void outliveOthers(ConfigurableListableBeanFactory beans) {
 		List<String> names = Arrays.asList(beans.getSingletonNames());
 		for (String name : names) {
+			// Spring does not know of these dependencies, because they were looked up.
 			Object bean = beans.getSingleton(name);
-			if (this.node.equals(bean) || bean instanceof Executor || bean instanceof TaskScheduler
-					|| bean instanceof ExecutorConfigurationSupport) {
-				collect(name, beans::getDependentBeans, users);
-			}
-			else if (bean instanceof NodeParticipant) {
+			if (bean instanceof NodeParticipant || bean instanceof SeedProvider
+					|| bean instanceof GossipNodeBuilderCustomizer) {
 				beans.registerDependentBean(name, this.beanName);
 			}
 		}
 		Set<String> needed = new HashSet<>();
-		collect(this.beanName, beans::getDependenciesForBean, needed);
-		users.removeAll(needed);
+		addWithDependencies(this.beanName, beans, needed);
 		// This keeps Spring's order, in which the youngest bean is destroyed first.
 		Collections.reverse(names);
-		names.stream().filter(users::contains).forEach((name) -> beans.registerDependentBean(this.beanName, name));
+		names.stream()
+			.filter((name) -> !needed.contains(name))
+			.forEach((name) -> beans.registerDependentBean(this.beanName, name));
 	}
 
-	private static void collect(String name, Function<String, String[]> neighbors, Set<String> found) {
+	private static void addWithDependencies(String name, ConfigurableListableBeanFactory beans, Set<String> found) {
 		if (found.add(name)) {
-			Arrays.stream(neighbors.apply(name)).forEach((next) -> collect(next, neighbors, found));
+			Arrays.stream(beans.getDependenciesForBean(name))
+				.forEach((next) -> addWithDependencies(next, beans, found));
 		}
 	}
 

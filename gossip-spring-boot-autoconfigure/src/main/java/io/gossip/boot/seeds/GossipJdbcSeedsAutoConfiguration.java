@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -48,10 +48,14 @@ public final class GossipJdbcSeedsAutoConfiguration {
 	@Primary
 	JdbcSeeds gossipJdbcSeeds(@GossipDataSource ObjectProvider<DataSource> qualified, ObjectProvider<DataSource> main,
 			GossipConfig config, GossipProperties properties, GossipConnectionDetails configured,
-			ListableBeanFactory beans) {
+			ConfigurableListableBeanFactory beans) {
 		DataSource dataSource = JdbcTable.choose(qualified, main, SETTING, "true");
 		if (beans.getBeanNamesForType(SeedProvider.class).length > 1) {
 			throw new InvalidSettingException(SETTING, "true", "must not be combined with a SeedProvider bean");
+		}
+		// The pool must stay open until the row has been deleted.
+		for (String pool : beans.getBeanNamesForType(DataSource.class)) {
+			beans.registerDependentBean(pool, "gossipJdbcSeeds");
 		}
 		return new JdbcSeeds(
 				new SeedTable(dataSource, config.get(Settings.CLUSTER), properties.jdbcSeeds().initializeSchema()),

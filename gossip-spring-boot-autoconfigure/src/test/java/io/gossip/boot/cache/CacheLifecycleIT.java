@@ -5,6 +5,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -12,6 +13,7 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
 
@@ -62,6 +64,17 @@ class CacheLifecycleIT {
 	}
 
 	@Test
+	void anEvictionByABeanThatIsBeingDestroyedArrives() {
+		try (ConfigurableApplicationContext one = TestNode.run(Shop.class, NAMES)) {
+			cache(one).put("tea", 1);
+			try (ConfigurableApplicationContext two = TestNode.run(EvictingShop.class, NAMES, TestNode.seed(one))) {
+				TestNode.awaitAlive(two, 2);
+			}
+			TestNode.await("the eviction", () -> cache(one).get("tea") == null);
+		}
+	}
+
+	@Test
 	void aSharedCacheKeepsItsMetrics() {
 		try (ConfigurableApplicationContext context = TestNode.run(Shop.class, NAMES,
 				"--spring.cache.caffeine.spec=recordStats")) {
@@ -78,6 +91,15 @@ class CacheLifecycleIT {
 	@EnableAutoConfiguration
 	@EnableCaching
 	static class Shop {
+
+	}
+
+	static class EvictingShop extends Shop {
+
+		@Bean
+		DisposableBean lastEviction(CacheManager manager) {
+			return () -> manager.getCache("prices").evict("tea");
+		}
 
 	}
 
