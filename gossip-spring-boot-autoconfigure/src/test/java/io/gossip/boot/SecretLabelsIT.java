@@ -49,8 +49,8 @@ class SecretLabelsIT {
 
 	@ParameterizedTest
 	@CsvSource({ "user.password, true", "API_KEY, true", "apiKey, true", "client-secret, true", "db_pass, true",
-			"accessToken, true", "credentials.basic, true", "user.name, false", "keyspace, false", "author, false",
-			"bypass, false" })
+			"accessToken, true", "credentials.basic, true", "dbPass, true", "basicAuth, true", "apiKeyValue, true",
+			"user.name, false", "keyspace, false", "author, false", "bypass, false" })
 	void theNameDecidesWhatIsASecret(String name, boolean isSecret) {
 		assertThat(GossipConfig.builder().metadata(name, "hunter2").build().toString())
 			.contains(name + "=" + (isSecret ? "******" : "hunter2"));

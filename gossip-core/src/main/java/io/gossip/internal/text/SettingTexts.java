@@ -11,9 +11,10 @@ import java.util.stream.Collectors;
 /** Writes the values of settings as people write them, without secret labels. */
 public final class SettingTexts {
 
-	private static final Pattern SECRET = Pattern.compile(
-			"passw|passphrase|pwd|secret|token|credential|authorization|(key|(\\b|_)(pass|auth))s?(\\b|_|\\d)",
-			Pattern.CASE_INSENSITIVE);
+	/** The short words count only where they are not part of another, as in "author". */
+	private static final Pattern SECRET = Pattern
+		.compile("(?i:passw|passphrase|pwd|secret|token|credential|authorization)"
+				+ "|((?i:keys?)|(?<![a-zA-Z])(?i:pass|auth)|Pass|Auth)(?![a-z])");
 
 	private SettingTexts() {
 	}

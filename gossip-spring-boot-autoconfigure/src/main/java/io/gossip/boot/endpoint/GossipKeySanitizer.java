@@ -28,20 +28,21 @@ class GossipKeySanitizer implements SanitizingFunction {
 	private static final Pattern NAME = Pattern.compile("gossip[._]security[._](previous[-_]?)?key",
 			Pattern.CASE_INSENSITIVE);
 
-	private final List<String> secrets;
+	private final List<String> keys;
+
+	private final Map<String, String> secretLabels;
 
 	/** A key in the properties is a secret even if this node does not use it. */
 	GossipKeySanitizer(GossipConfig config, Environment environment) {
 		Binder binder = Binder.get(environment);
-		Stream<String> shared = Stream.of(Settings.KEY, Settings.PREVIOUS_KEY)
+		this.keys = Stream.of(Settings.KEY, Settings.PREVIOUS_KEY)
 			.flatMap((key) -> Stream.of(config.find(key).orElse(""),
-					binder.bind("gossip." + key, String.class).orElseGet(() -> "")));
-		Map<String, String> secret = new TreeMap<>(config.get(Settings.METADATA));
-		Formats.labels(secret).forEach(secret::remove);
-		this.secrets = Stream.concat(shared, secret.values().stream())
+					binder.bind("gossip." + key, String.class).orElseGet(() -> "")))
 			.filter(StringUtils::hasText)
 			.map(String::strip)
 			.toList();
+		this.secretLabels = new TreeMap<>(config.get(Settings.METADATA));
+		Formats.labels(this.secretLabels).forEach(this.secretLabels::remove);
 	}
 
 	/**
@@ -52,7 +53,12 @@ class GossipKeySanitizer implements SanitizingFunction {
 	@Override
 	public SanitizableData apply(SanitizableData data) {
 		String value = String.valueOf(data.getValue());
-		boolean isSecret = NAME.matcher(data.getKey()).find() || this.secrets.stream().anyMatch(value::contains);
+		boolean isSecret = NAME.matcher(data.getKey()).find() || this.keys.stream().anyMatch(value::contains);
+		// A label may be as short as "1", so a longer text must also have its name.
+		isSecret |= this.secretLabels.entrySet()
+			.stream()
+			.anyMatch((label) -> value.equals(label.getValue())
+					|| (value.contains(label.getValue()) && value.contains(StringUtils.unqualify(label.getKey()))));
 		return isSecret ? data.withSanitizedValue() : data;
 	}
 
