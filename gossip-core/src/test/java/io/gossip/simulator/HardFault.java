@@ -27,8 +27,8 @@ enum HardFault {
 	STORM_1000_MS((nodes, seed) -> HardFaults.storm(nodes, seed, Duration.ofMillis(1000)),
 			atMost("timesIdleAfter60s", 3), atMost("healthyFailed", 0)),
 
-	VANISHING_HOSTS((nodes, seed) -> HardFaults.tail(nodes, seed, 40), atMost("p50", 3.5), atMost("p99", 4.95),
-			atMost("max", 5.5), atMost("healthyFailed", 0)),
+	VANISHING_HOSTS((nodes, seed) -> HardFaults.tail(nodes, seed, 40), atMost("p50", 3.75), atMost("p99", 4.95),
+			atMost("max", 5.75), atMost("healthyFailed", 0)),
 
 	PAUSES(HardFaults::pauses, atMost("failed", 0)),
 

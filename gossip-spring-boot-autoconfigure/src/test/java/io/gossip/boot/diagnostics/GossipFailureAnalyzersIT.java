@@ -196,7 +196,7 @@ class GossipFailureAnalyzersIT {
 			assertThat(output).contains("APPLICATION FAILED TO START")
 				.containsPattern("could not join, because its seeds do not trust it. Cannot decrypt packets from"
 						+ " 127.0.0.1:[0-9]+: it uses key [0-9a-f]{4}, but this node has key [0-9a-f]{4}")
-				.contains("Use the same 'gossip.security' settings")
+				.contains("If they belong to this cluster, use the same 'gossip.security' settings")
 				.doesNotContain(KEY.substring(0, 8), OTHER_KEY.substring(0, 8));
 		}
 	}
@@ -221,8 +221,8 @@ class GossipFailureAnalyzersIT {
 		assertThat(analysis.getDescription()).contains("The gossip node could not join cluster 'blue'.",
 				"attempts: " + status.joinAttempts(), "Seeds: host-a:7946, host-b:7946, file:/etc/seeds",
 				"Packets of another cluster that arrived meanwhile: " + status.drops().get("wrong-cluster"));
-		assertThat(analysis.getAction()).startsWith("The seeds run, but their cluster has another name: set"
-				+ " 'gossip.cluster' (now 'blue') to the same name on all nodes");
+		assertThat(analysis.getAction()).startsWith("The seeds run, but their cluster has another name."
+				+ " If they belong to this cluster, set 'gossip.cluster' (now 'blue') to the same name on all nodes");
 	}
 
 	@Test
