@@ -134,6 +134,11 @@ final class RuntimeServices implements NodeServices {
 	}
 
 	@Override
+	public void beforeStart(Runnable guard) {
+		this.runtime.beforeStart(guard);
+	}
+
+	@Override
 	public void reportFailure(Object event, Throwable failure) {
 		this.runtime.callbacks().failed(event, failure);
 	}

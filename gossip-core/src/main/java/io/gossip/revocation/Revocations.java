@@ -68,6 +68,9 @@ public final class Revocations implements AutoCloseable {
 	/** How long {@link #start()} waits for the first read. */
 	private static final Duration FIRST_READ_TIMEOUT = Duration.ofSeconds(2);
 
+	/** The same with certificates, where a slow read would let revoked members in. */
+	private static final Duration CERTIFIED_READ_TIMEOUT = Duration.ofSeconds(20);
+
 	private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(10);
 
 	/** How often a write is attempted while other nodes change the list, too. */
@@ -95,6 +98,8 @@ public final class Revocations implements AutoCloseable {
 	private final Duration interval;
 
 	private final Duration maxAge;
+
+	private final Duration firstReadTimeout;
 
 	private final WhenUnconfirmed whenUnconfirmed;
 
@@ -154,6 +159,7 @@ public final class Revocations implements AutoCloseable {
 		this.store = Objects.requireNonNull(store, "store");
 		this.interval = config.get(Settings.REVOCATION_INTERVAL);
 		this.maxAge = config.get(Settings.REVOCATION_MAX_AGE);
+		this.firstReadTimeout = config.sslContext().isPresent() ? CERTIFIED_READ_TIMEOUT : FIRST_READ_TIMEOUT;
 		this.whenUnconfirmed = config.get(Settings.WHEN_UNCONFIRMED);
 		this.file = config.find(Settings.STATE_DIRECTORY)
 			.map((directory) -> new RevocationFile(directory, NodeId.ofName(config.get(Settings.CLUSTER), this.self)))
@@ -167,8 +173,8 @@ public final class Revocations implements AutoCloseable {
 
 	/**
 	 * Starts polling the store unless that has been done, and waits up to two seconds for
-	 * the first read. Call this before starting the node, so that a revoked node does not
-	 * begin to serve, and no revoked member gets in.
+	 * the first read, or twenty with certificates. Call this before starting the node, so
+	 * that a revoked node does not begin to serve, and no revoked member gets in.
 	 * @throws IllegalStateException if the first read of the store calls this method, as
 	 * it does if it starts the node on demand
 	 */
@@ -181,7 +187,7 @@ public final class Revocations implements AutoCloseable {
 					+ " service discovery in the store"));
 		}
 		try {
-			this.services.await(first, FIRST_READ_TIMEOUT);
+			this.services.await(first, this.firstReadTimeout);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -192,7 +198,7 @@ public final class Revocations implements AutoCloseable {
 		catch (TimeoutException ex) {
 			first.complete(null);
 			this.services.warn(UNREADABLE, "The revocation store has not answered within "
-					+ FIRST_READ_TIMEOUT.toMillis() + " ms. " + consequence());
+					+ this.firstReadTimeout.toMillis() + " ms. " + consequence());
 		}
 	}
 

@@ -152,6 +152,12 @@ public interface NodeServices {
 	void refuseCertificates(Set<String> names);
 
 	/**
+	 * Sets what each call of the node's {@code start()} runs first. If that throws, the
+	 * node does not start.
+	 */
+	void beforeStart(Runnable guard);
+
+	/**
 	 * Logs and counts an exception of an application's listener, as the node does for its
 	 * own listeners.
 	 * @param event what the listener was handling

@@ -152,27 +152,25 @@ class MonitoringIT {
 			.filter((expression) -> expression.startsWith("max by (instance, name, version)"))
 			.findFirst()
 			.orElseThrow();
-		Path file = Files.writeString(folder.resolve("names.yml"),
-				"""
-						tests:
-						  - interval: 15s
-						    input_series:
-						      - { series: 'up{job="shop", instance="a"}', values: '1x8 0x40' }
-						      - series: 'gossip_node{gossip_cluster="shop", instance="a", name="old"}'
-						        values: '1x4 stale'
-						      - series: 'gossip_node{gossip_cluster="shop", instance="a", name="new"}'
-						        values: '_x5 1x2 stale'
-						      - { series: 'up{job="shop", instance="b"}', values: '1x50' }
-						      - series: 'gossip_node{gossip_cluster="shop", instance="b", name="other"}'
-						        values: '1x50'
-						    promql_expr_test:
-						      - expr: '0 * %s'
-						        eval_time: 10m
-						        exp_samples:
-						          - { labels: '{instance="a", name="new"}', value: 0 }
-						          - { labels: '{instance="b", name="other"}', value: 0 }
-						"""
-					.formatted(query));
+		Path file = Files.writeString(folder.resolve("names.yml"), """
+				tests:
+				  - interval: 15s
+				    input_series:
+				      - { series: 'up{job="shop", instance="a"}', values: '1x8 0x40' }
+				      - series: 'gossip_node{gossip_cluster="shop", instance="a", name="old"}'
+				        values: '1x4 stale'
+				      - series: 'gossip_node{gossip_cluster="shop", instance="a", name="new"}'
+				        values: '_x5 1x2 stale'
+				      - { series: 'up{job="shop", instance="b"}', values: '1x50' }
+				      - series: 'gossip_node{gossip_cluster="shop", instance="b", name="other"}'
+				        values: '1x50'
+				    promql_expr_test:
+				      - expr: '0 * %s'
+				        eval_time: 10m
+				        exp_samples:
+				          - { labels: '{instance="a", name="new"}', value: 0 }
+				          - { labels: '{instance="b", name="other"}', value: 0 }
+				""".formatted(query));
 		promtool("test", file);
 	}
 

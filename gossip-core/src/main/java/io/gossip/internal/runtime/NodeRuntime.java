@@ -104,6 +104,9 @@ public final class NodeRuntime {
 
 	private volatile Set<String> revoked = Set.of();
 
+	private volatile Runnable guard = () -> {
+	};
+
 	private volatile NodeId id;
 
 	/**
@@ -265,7 +268,12 @@ public final class NodeRuntime {
 
 	/** Starts a run that continues with what the previous one knew, if there was one. */
 	public void start() {
+		this.guard.run();
 		start(true);
+	}
+
+	public void beforeStart(Runnable newGuard) {
+		this.guard = newGuard;
 	}
 
 	/**

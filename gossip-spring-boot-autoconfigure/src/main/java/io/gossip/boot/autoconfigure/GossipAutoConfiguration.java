@@ -248,7 +248,7 @@ public final class GossipAutoConfiguration {
 		@Bean
 		GossipNode gossipNode(GossipConfig config, ObjectProvider<SeedProvider> seeds,
 				ObjectProvider<GossipNodeBuilderCustomizer> customizers, GossipProperties properties,
-				Environment environment) {
+				Environment environment, ApplicationContext context) {
 			new PropertyCheck(environment).checkSettings(config, properties.enabled());
 			GossipNode.Builder builder = GossipNode.builder().config(config);
 			if (properties.enabled()) {
@@ -262,7 +262,10 @@ public final class GossipAutoConfiguration {
 				builder.threadFactory(new VirtualThreadTaskExecutor("gossip-").getVirtualThreadFactory());
 			}
 			customizers.orderedStream().forEach((customizer) -> customizer.customize(builder));
-			return builder.build();
+			GossipNode node = builder.build();
+			// A bean may inject the node, and start it by itself.
+			node.services().beforeStart(() -> NodeStarter.startGuards(context));
+			return node;
 		}
 
 	}

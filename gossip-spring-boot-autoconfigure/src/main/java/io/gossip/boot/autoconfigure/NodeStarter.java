@@ -17,6 +17,7 @@ import io.gossip.spi.NodeServices;
 
 import org.springframework.beans.factory.BeanCreationException;
 import org.springframework.beans.factory.BeanCurrentlyInCreationException;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /**
@@ -67,7 +68,7 @@ public final class NodeStarter {
 		if (this.hasAttempted || this.context.isClosed()) {
 			return;
 		}
-		startGuards();
+		startGuards(this.context);
 		synchronized (this) {
 			if (this.stage == Stage.NEW) {
 				this.stage = Stage.EARLY;
@@ -82,9 +83,9 @@ public final class NodeStarter {
 	}
 
 	/** They are looked up this late so that their dependencies may inject the cluster. */
-	private void startGuards() {
+	static void startGuards(ApplicationContext context) {
 		try {
-			this.context.getBeanProvider(Guard.class).forEach(Guard::start);
+			context.getBeanProvider(Guard.class).forEach(Guard::start);
 		}
 		catch (BeanCreationException ex) {
 			if (!ex.contains(BeanCurrentlyInCreationException.class)) {
@@ -113,7 +114,7 @@ public final class NodeStarter {
 
 	/** Performs the normal start, without waiting for the join. */
 	void start() {
-		startGuards();
+		startGuards(this.context);
 		Stage previous;
 		synchronized (this) {
 			previous = this.stage;

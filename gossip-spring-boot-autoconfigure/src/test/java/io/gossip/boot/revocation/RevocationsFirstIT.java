@@ -1,12 +1,17 @@
 package io.gossip.boot.revocation;
 
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+
+import javax.net.ssl.SSLContext;
 
 import io.gossip.ClusterValues;
 import io.gossip.GossipCluster;
 import io.gossip.NodePhase;
+import io.gossip.boot.GossipConfigCustomizer;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipLifecycle;
 import io.gossip.boot.autoconfigure.TestNode;
@@ -14,6 +19,8 @@ import io.gossip.node.GossipNode;
 import io.gossip.revocation.RevocationList;
 import io.gossip.revocation.RevocationStore;
 import io.gossip.revocation.Revocations;
+import io.gossip.testing.TestAuthority;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,9 +41,10 @@ class RevocationsFirstIT {
 		.withPropertyValues(TestNode.properties())
 		.withPropertyValues("gossip.node.name=orders");
 
-	@Test
-	void theStoreIsReadBeforeAConstructorStartsTheNodeAndAgainAfterAStop() {
-		this.runner.withBean(FlagReader.class).withBean(Store.class).run((context) -> {
+	@ParameterizedTest
+	@ValueSource(classes = { FlagReader.class, Impatient.class })
+	void theStoreIsReadBeforeAConstructorStartsTheNodeAndAgainAfterAStop(Class<?> starter) {
+		this.runner.withBean(starter).withBean(Store.class).run((context) -> {
 			List<NodePhase> phases = context.getBean(Store.class).phases;
 			assertThat(phases).startsWith(NodePhase.STOPPED);
 			context.stop();
@@ -66,12 +74,38 @@ class RevocationsFirstIT {
 		assertThat(hasRevoked).isTrue();
 	}
 
+	@Tag("slow")
+	@Test
+	void withCertificatesTheNodeWaitsForASlowStore() throws Exception {
+		SSLContext certificate = new TestAuthority("own").issue("orders");
+		Store store = new Store() {
+			@Override
+			public RevocationList read() {
+				return CompletableFuture
+					.supplyAsync(super::read, CompletableFuture.delayedExecutor(4, TimeUnit.SECONDS))
+					.join();
+			}
+		};
+		this.runner.withBean(FlagReader.class)
+			.withBean(Store.class, () -> store)
+			.withBean(GossipConfigCustomizer.class, () -> (config) -> config.sslContext(() -> certificate))
+			.run((context) -> assertThat(store.phases).startsWith(NodePhase.STOPPED));
+	}
+
 	record LastDecision(Revocations revocations, AtomicBoolean hasRevoked) implements DisposableBean {
 
 		@Override
 		public void destroy() {
 			this.revocations.revoke("orders", "retired");
 			this.hasRevoked.set(true);
+		}
+
+	}
+
+	static class Impatient {
+
+		Impatient(GossipNode node) {
+			node.start();
 		}
 
 	}
