@@ -91,7 +91,7 @@ class GaugePropagationTests {
 	@Tag("slow")
 	@Test
 	void hotMembersAreFoundAndTheSumIsEstimatedFromASample() {
-		LongStream.rangeClosed(1, 3).forEach((seed) -> findHotMembers(200, 4, seed));
+		LongStream.rangeClosed(1, 6).forEach((seed) -> findHotMembers(200, 4, seed));
 	}
 
 	@Test

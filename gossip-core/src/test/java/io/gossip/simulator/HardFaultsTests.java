@@ -70,7 +70,7 @@ class HardFaultsTests {
 	/** With the usual settings, a host may stand still for two seconds. */
 	@Tag("scale")
 	@Test
-	void aVanishedHostIsNoticedWithinSixSeconds() throws IOException {
+	void aVanishedHostIsNoticedWithinFiveAndAHalfSeconds() throws IOException {
 		List<Double> seconds = IntStream.rangeClosed(1, 20)
 			.mapToObj((seed) -> HardFaults.secondsUntilNoticed(HardFaults.world(100, 1, seed), 100))
 			.flatMap(List::stream)
@@ -80,11 +80,11 @@ class HardFaultsTests {
 		double rare = seconds.get(seconds.size() * 99 / 100);
 		double longest = seconds.get(seconds.size() - 1);
 		ScaleRuns.print(("| %,d vanished hosts, 100 nodes, s until noticed | 1 to 20 | p50 **%.2f** (3.45),"
-				+ " p99 **%.2f** (4.5), longest **%.2f** (5.75) |")
+				+ " p99 **%.2f** (4.5), longest **%.2f** (5.5) |")
 			.formatted(seconds.size(), median, rare, longest));
 		assertThat(median).isLessThan(3.45);
 		assertThat(rare).isLessThan(4.5);
-		assertThat(longest).isLessThan(5.75);
+		assertThat(longest).isLessThan(5.5);
 	}
 
 	/**

@@ -195,7 +195,8 @@ class TopicDeliveryTests {
 		cut.heal();
 		run(30);
 		assertThat(this.heard).isEqualTo(numbers(100));
-		assertThat(this.missed).extracting(MessagesMissed::cause).doesNotContain(MessagesMissed.Cause.LOST);
+		assertThat(this.missed).extracting(MessagesMissed::cause)
+			.containsOnly(MessagesMissed.Cause.GONE, MessagesMissed.Cause.PARTITION);
 	}
 
 	@Test
