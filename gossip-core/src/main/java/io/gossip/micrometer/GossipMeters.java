@@ -280,7 +280,7 @@ public enum GossipMeters implements MeterDocumentation {
 
 		@Override
 		public String asString() {
-			// Prometheus often attaches these two names to its targets, and wins.
+			// Without a prefix, these two would collide with common target labels.
 			String prefix = (this == CLUSTER || this == SERVICE) ? "gossip." : "";
 			return prefix + name().toLowerCase(Locale.ROOT);
 		}

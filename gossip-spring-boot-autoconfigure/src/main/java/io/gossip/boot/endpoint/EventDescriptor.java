@@ -2,6 +2,7 @@ package io.gossip.boot.endpoint;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
@@ -114,9 +115,10 @@ record EventDescriptor(Instant time, String kind, String member, String id, long
 	private static List<String> differences(Member before, Member after) {
 		Stream<String> address = before.address().equals(after.address()) ? Stream.empty()
 				: Stream.of("address: " + before.address() + " -> " + after.address());
+		Map<String, String> old = Formats.labels(before.metadata());
+		Map<String, String> current = Formats.labels(after.metadata());
 		Stream<String> entries = changedKeys(before, after)
-			.map((key) -> key + ": " + Formats.labels(before.metadata()).getOrDefault(key, "(none)") + " -> "
-					+ Formats.labels(after.metadata()).getOrDefault(key, "(none)"));
+			.map((key) -> key + ": " + old.getOrDefault(key, "(none)") + " -> " + current.getOrDefault(key, "(none)"));
 		return Stream.concat(address, entries).limit(DETAILS_MAX).map(ValueDescriptor::shorten).toList();
 	}
 

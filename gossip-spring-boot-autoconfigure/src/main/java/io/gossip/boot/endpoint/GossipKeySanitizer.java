@@ -42,6 +42,7 @@ class GossipKeySanitizer implements SanitizingFunction {
 			.map(String::strip)
 			.toList();
 		this.secretLabels = new TreeMap<>(config.get(Settings.METADATA));
+		// Remove the labels that masking leaves unchanged.
 		Formats.labels(this.secretLabels).forEach(this.secretLabels::remove);
 	}
 

@@ -183,9 +183,13 @@ final class JdbcSeeds implements SeedProvider {
 				this.table.delete(previous.address(), previous.startId());
 				this.registered = null;
 			}
-			// The first write may find the row of a predecessor that has crashed.
-			boolean isOverwritten = isSeed && this.table.refresh(self.address(), self.startId()) && isRegistered(self);
-			this.registered = isSeed ? self : null;
+			boolean isOverwritten = false;
+			if (isSeed) {
+				boolean wasForeign = this.table.refresh(self.address(), self.startId());
+				// The first write may find the row of a predecessor that has crashed.
+				isOverwritten = wasForeign && isRegistered(self);
+				this.registered = self;
+			}
 			watchOverwrites(isOverwritten);
 		}
 		finally {

@@ -104,7 +104,10 @@ final class SeedTable {
 		});
 	}
 
-	/** Whoever can write a row must not make this node read a file or look up a name. */
+	/**
+	 * Accepts only an IP address and a port. Rows are untrusted, and other forms of seeds
+	 * would make this node read a file or query DNS.
+	 */
 	private static Optional<Address> parse(String text) {
 		try {
 			return Optional.of(Address.parse(text)).filter((address) -> address.port() != 0);

@@ -227,7 +227,7 @@ public final class SnapshotServer {
 
 	private void answer(long nowNanos, JoinRequest question) {
 		if (question.viewHash() == this.table.viewHash()) {
-			this.referrals.take(nowNanos, sendPreface(nowNanos, question));
+			this.referrals.take(nowNanos, sendValues(nowNanos, question));
 			beginSnapshot(question, question.share().isPart() ? question.share() : SnapshotShare.WHOLE);
 			addJoiner(nowNanos, question);
 			this.outbox.encoder().markLast();
@@ -296,11 +296,11 @@ public final class SnapshotServer {
 	}
 
 	/**
-	 * Sends a joiner the values: what it must know besides the members. If the joiner
-	 * asks for one share of the table, it has got the values with an earlier share.
+	 * Sends a joiner the cluster values. If the joiner asks for one share of the table,
+	 * it has got the values with an earlier share.
 	 * @return the number of bytes sent
 	 */
-	private int sendPreface(long nowNanos, JoinRequest question) {
+	private int sendValues(long nowNanos, JoinRequest question) {
 		return question.share().isPart() ? 0 : this.values.send(nowNanos, question.from(), question.joiner());
 	}
 
@@ -382,7 +382,7 @@ public final class SnapshotServer {
 	}
 
 	private int sendFrame(long nowNanos, SnapshotTransfer transfer) {
-		int valueBytes = transfer.joinerTold ? 0 : sendPreface(nowNanos, transfer.question);
+		int valueBytes = transfer.joinerTold ? 0 : sendValues(nowNanos, transfer.question);
 		PacketEncoder packet = beginSnapshot(transfer.question, transfer.share);
 		if (!transfer.joinerTold) {
 			addJoiner(nowNanos, transfer.question);
