@@ -287,6 +287,14 @@
 								<exclude>io.gossip.simulator.internal</exclude>
 								<exclude>io.gossip.simulator.cli</exclude>
 								<exclude>io.gossip.simulator.SimulationStatistics</exclude>
+								<!-- Status snapshots are records, which cannot gain a component compatibly. -->
+								<exclude>io.gossip.diagnostics.JobStatus</exclude>
+								<exclude>io.gossip.diagnostics.Observations</exclude>
+								<exclude>io.gossip.diagnostics.OwnershipStatus</exclude>
+								<exclude>io.gossip.diagnostics.SecurityStatus</exclude>
+								<exclude>io.gossip.diagnostics.SentinelStatus</exclude>
+								<exclude>io.gossip.diagnostics.ViewComparison</exclude>
+								<exclude>io.gossip.revocation.RevocationStatus</exclude>
 								<!-- Tuning knobs may change. Properties are kept by name, not by their Java signature. -->
 								<exclude>io.gossip.config.AdvancedSettings</exclude>
 								<exclude>io.gossip.boot.autoconfigure.GossipProperties</exclude>

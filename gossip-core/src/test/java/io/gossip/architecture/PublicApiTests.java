@@ -1,5 +1,8 @@
 package io.gossip.architecture;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -17,10 +20,15 @@ class PublicApiTests {
 		.filter((type) -> !type.getPackageName().matches(".*\\.(internal|spi|cli)\\b.*"))
 		.toList();
 
-	/** A new component would break the constructor and the patterns of a record. */
+	/**
+	 * A new component would break the constructor and the patterns of a record, so all
+	 * others must be excluded from the compatibility check.
+	 */
 	@Test
-	void onlyTypesThatWillNeverGainAFieldAreRecords() {
+	void onlyTypesThatWillNeverGainAFieldAreRecords() throws IOException {
+		String pom = Files.readString(Path.of("../pom.xml"));
 		assertThat(this.api).filteredOn(JavaClass::isRecord)
+			.filteredOn((type) -> !pom.contains("<exclude>" + type.getEnclosingClass().orElse(type).getName() + "<"))
 			.extracting(JavaClass::getSimpleName)
 			.containsExactlyInAnyOrder("NodeId", "Zone");
 	}
