@@ -21,6 +21,9 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 	private static final String[] ABOVE_THE_ENGINE = { "", "config", "internal.counters", "diagnostics",
 			"internal.protocol..", "internal.support", "internal.text" };
 
+	private static final String[] WITHOUT_THE_ENGINE = { "", "config", "internal.counters", "diagnostics",
+			"internal.support", "internal.events", "internal.text" };
+
 	private static final String JSON = "com.fasterxml.jackson.annotation..";
 
 	private static final String LOGGING = "org.slf4j..";
@@ -61,18 +64,16 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 						"internal.protocol.suspicion", "internal.protocol.claim"),
 			layer("internal.protocol.engine").uses("", "config", "internal.counters", "diagnostics",
 					"internal.protocol.."),
-			layer("internal.support").uses("").with(LOGGING),
+			layer("internal.support").uses("", "internal.text").with(LOGGING),
 			layer("internal.events").uses(ABOVE_THE_ENGINE).with(LOGGING),
 			layer("internal.seeds").uses("", "config", "internal.support").with(LOGGING, "javax.naming.."),
 			layer("internal.security").uses(ABOVE_THE_ENGINE).and("internal.crypto").with("javax.net.ssl.."),
 			layer("internal.topics").uses(ABOVE_THE_ENGINE).and("internal.events"),
-			layer("internal.ownership")
-				.uses("", "config", "internal.counters", "diagnostics", "internal.support", "internal.events",
-						"internal.text")
-				.with(LOGGING),
+			layer("internal.jobs").uses(WITHOUT_THE_ENGINE).with(LOGGING),
+			layer("internal.ownership").uses(WITHOUT_THE_ENGINE).and("internal.jobs").with(LOGGING),
 			layer("internal.runtime").uses(ABOVE_THE_ENGINE)
 				.and("internal.crypto", "internal.events", "internal.seeds", "internal.security", "internal.topics",
-						"internal.ownership")
+						"internal.jobs", "internal.ownership")
 				.with(LOGGING),
 			layer("internal.transport").uses(ABOVE_THE_ENGINE)
 				.and("internal.crypto", "internal.seeds", "internal.security", "internal.runtime")

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
-import io.gossip.internal.ownership.NodeJobs;
+import io.gossip.internal.jobs.NodeJobs;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 import io.gossip.Member;
+import io.gossip.internal.jobs.JobRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,14 @@ record Assignment(Member self, OwnershipEligibility.State state, int term, Set<K
 	@Nullable Member ownerOf(Key key) {
 		Member assignee = (this.state != OwnershipEligibility.State.NO_QUORUM) ? assignee(key) : null;
 		return (this.self.equals(assignee) && !isGranted(key)) ? null : assignee;
+	}
+
+	/** Returns whether the instance that began the last run of a job is still at it. */
+	boolean isRunning(JobRecord record) {
+		Key key = Key.ofJob(record.job());
+		return record.stage() == JobRecord.Stage.RUNNING && (this.self.name().equals(record.runner())
+				|| present().anyMatch((rival) -> rival.member.name().equals(record.runner())
+						&& (rival.statement.wants(key) || rival.statement.busy().contains(key))));
 	}
 
 	boolean isCandidate() {

@@ -14,6 +14,8 @@ import io.gossip.Subscription;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warning;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The wait of a stopping node for its jobs and listeners. Only the node thread calls the
@@ -21,10 +23,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class Drain {
 
+	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.ownership");
+
 	/** A listener that merely stops a consumer is not worth a line in the log. */
 	private static final long QUIET_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
-	private final NodeParts parts;
+	private final OwnershipContext context;
 
 	private final List<Subscription> timers = new ArrayList<>();
 
@@ -32,8 +36,8 @@ final class Drain {
 
 	private volatile boolean isAnnounced;
 
-	Drain(NodeParts parts) {
-		this.parts = parts;
+	Drain(OwnershipContext context) {
+		this.context = context;
 	}
 
 	boolean hasBegun() {
@@ -52,9 +56,9 @@ final class Drain {
 
 	CompletableFuture<Void> begin(Duration timeout) {
 		if (this.drained == null) {
-			Scheduler scheduler = this.parts.scheduler();
+			Scheduler scheduler = this.context.scheduler();
 			this.drained = new CompletableFuture<>();
-			this.timers.add(scheduler.schedule(QUIET_NANOS, () -> NodeParts.LOGGER
+			this.timers.add(scheduler.schedule(QUIET_NANOS, () -> LOGGER
 				.info("The shutdown waits up to {} ms for the work on {}", timeout.toMillis(), Key.list(running()))));
 			this.timers.add(scheduler.schedule(TimeUnit.NANOSECONDS.convert(timeout), () -> giveUp(timeout)));
 		}
@@ -68,7 +72,7 @@ final class Drain {
 	}
 
 	private Set<Key> running() {
-		return this.parts.work()
+		return this.context.work()
 			.items()
 			.stream()
 			.map((item) -> item.key)
@@ -78,13 +82,13 @@ final class Drain {
 	private void giveUp(Duration timeout) {
 		Set<Key> running = running();
 		if (!running.isEmpty()) {
-			this.parts.warnings()
+			this.context.warnings()
 				.raise(Warning.SHUTDOWN_GAVE_UP, "The shutdown has given up waiting for the work on "
 						+ Key.list(running) + " after " + timeout.toMillis()
 						+ " ms, and interrupts the jobs among it. Another instance"
 						+ " takes over as after a crash. Let the work end sooner, or allow the shutdown more time,"
 						+ " which in Spring Boot is spring.lifecycle.timeout-per-shutdown-phase.");
-			this.parts.work().interrupt();
+			this.context.work().interrupt();
 		}
 		end();
 	}
@@ -94,7 +98,7 @@ final class Drain {
 		CompletableFuture<Void> over = Objects.requireNonNull(this.drained);
 		this.timers.forEach(Subscription::close);
 		this.timers.clear();
-		this.parts.scheduler().execute(() -> over.complete(null));
+		this.context.scheduler().execute(() -> over.complete(null));
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 import io.gossip.Ownership;
+import io.gossip.internal.support.DataStreams;
 import io.gossip.internal.text.Names;
 
 /**
@@ -39,8 +40,8 @@ record Key(boolean isJob, String name) implements Comparable<Key> {
 	}
 
 	static Key read(DataInput in) throws IOException {
-		return in.readBoolean() ? ofJob(Bytes.readText(in, "job", NodeJobs::isName))
-				: new Key(false, Bytes.readText(in, "key", (name) -> name.length() <= ABBREVIATED_CHARS_MAX));
+		return in.readBoolean() ? ofJob(DataStreams.readText(in, "job", Names::isJob))
+				: new Key(false, DataStreams.readText(in, "key", (name) -> name.length() <= ABBREVIATED_CHARS_MAX));
 	}
 
 	/** Returns the first few of some keys, for a message. */

@@ -58,7 +58,7 @@ public final class NodeOwnership implements Ownership {
 
 	private final Callbacks callbacks;
 
-	private final Work work;
+	private final RunningWork work;
 
 	private final Supplier<ClusterView> view;
 
@@ -78,7 +78,7 @@ public final class NodeOwnership implements Ownership {
 
 	private volatile long usedNanos;
 
-	NodeOwnership(Scheduler scheduler, Callbacks callbacks, Work work, Supplier<ClusterView> view) {
+	NodeOwnership(Scheduler scheduler, Callbacks callbacks, RunningWork work, Supplier<ClusterView> view) {
 		this.scheduler = scheduler;
 		this.callbacks = callbacks;
 		this.work = work;
@@ -93,9 +93,10 @@ public final class NodeOwnership implements Ownership {
 	public Ownership use() {
 		if (this.isUsed.compareAndSet(false, true)) {
 			this.usedNanos = this.scheduler.nanoTime();
-			OwnershipRun run = this.work.run();
+			RunningWork.Coordinator coordinator = this.work.coordinator();
 			this.work.changed();
-			if (run == null || !run.isMember() || !this.scheduler.execute(() -> awaitDecision(run))) {
+			if (coordinator == null || !coordinator.isMember()
+					|| !this.scheduler.execute(() -> awaitDecision(coordinator))) {
 				this.decided.complete(null);
 			}
 		}
@@ -106,8 +107,8 @@ public final class NodeOwnership implements Ownership {
 		return this;
 	}
 
-	private void awaitDecision(OwnershipRun run) {
-		var unused = run.whenDecided(FIRST_USE_TIMEOUT).thenRun(() -> this.decided.complete(null));
+	private void awaitDecision(RunningWork.Coordinator coordinator) {
+		var unused = coordinator.whenDecided(FIRST_USE_TIMEOUT).thenRun(() -> this.decided.complete(null));
 	}
 
 	boolean isUsed() {
@@ -165,7 +166,7 @@ public final class NodeOwnership implements Ownership {
 		Key wanted = Key.of(key);
 		boolean isOwner = !isSkipped(wanted) && this.work.owns(wanted);
 		// The first use may come from a trigger that has yet to fire on other instances.
-		if (isOwner && this.scheduler.nanoTime() - this.usedNanos < Work.RECENT_NANOS) {
+		if (isOwner && this.scheduler.nanoTime() - this.usedNanos < RunningWork.RECENT_NANOS) {
 			this.work.remember(wanted);
 		}
 		return isOwner;
@@ -195,7 +196,7 @@ public final class NodeOwnership implements Ownership {
 		if (this.jobKeys.size() < JOB_KEYS_MAX) {
 			this.jobKeys.add(wanted);
 		}
-		Work.Item item = isSkipped(wanted) ? null : this.work.tryBegin(wanted, false);
+		RunningWork.Item item = isSkipped(wanted) ? null : this.work.tryBegin(wanted, false);
 		if (item == null) {
 			return false;
 		}
@@ -268,7 +269,7 @@ public final class NodeOwnership implements Ownership {
 		private @Nullable Member announced;
 
 		/** Set from before the listener gains the key until it has handled its loss. */
-		private Work.@Nullable Item held;
+		private RunningWork.@Nullable Item held;
 
 		private long calls;
 
@@ -293,7 +294,7 @@ public final class NodeOwnership implements Ownership {
 
 		private void announce() {
 			this.isAnnouncementDue.set(false);
-			Work.Item item = this.held;
+			RunningWork.Item item = this.held;
 			if (item != null) {
 				if (!this.isClosed && item.isPermitted()) {
 					return;
@@ -304,7 +305,7 @@ public final class NodeOwnership implements Ownership {
 			}
 			item = this.isClosed ? null : NodeOwnership.this.work.tryBegin(this.key, true);
 			this.held = item;
-			tell((item != null) ? item.permit.self() : otherOwner(), item != null);
+			tell((item != null) ? item.begunUnder.self() : otherOwner(), item != null);
 		}
 
 		private @Nullable Member otherOwner() {

@@ -14,9 +14,12 @@ import java.util.function.Supplier;
 import io.gossip.Member;
 import io.gossip.ServiceMetadata;
 import io.gossip.config.Settings;
+import io.gossip.internal.jobs.JobRecord;
 import io.gossip.internal.support.Warning;
 import io.gossip.internal.support.Warnings;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Logs handovers, and warns when a key or job stays unserved. Only the node thread calls
@@ -24,10 +27,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class OwnershipMonitor {
 
+	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.ownership");
+
 	/** Starts, handovers and failovers are over well within this time. */
 	private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
-	private final NodeParts parts;
+	private final OwnershipContext context;
 
 	private final OwnershipNode node;
 
@@ -41,16 +46,17 @@ final class OwnershipMonitor {
 	/** The texts of the problems that the current check has found. */
 	private final Map<Problem, Supplier<String>> found = new LinkedHashMap<>();
 
-	OwnershipMonitor(NodeParts parts, OwnershipNode node, Peers peers, Function<String, @Nullable JobRecord> records) {
-		this.parts = parts;
+	OwnershipMonitor(OwnershipContext context, OwnershipNode node, Peers peers,
+			Function<String, @Nullable JobRecord> records) {
+		this.context = context;
 		this.node = node;
 		this.peers = peers;
 		this.records = records;
 	}
 
 	void onAssignment(@Nullable Assignment previous, Assignment next) {
-		Set<Key> keys = this.parts.keys().knownKeys();
-		this.parts.jobs().declarations().forEach((job) -> keys.add(job.key()));
+		Set<Key> keys = this.context.keys().knownKeys();
+		keys.addAll(this.context.jobKeys());
 		Map<String, List<Key>> changes = new TreeMap<>();
 		for (Key key : keys) {
 			String change = describeChange(key, previous, next);
@@ -58,7 +64,7 @@ final class OwnershipMonitor {
 				changes.computeIfAbsent(change, (absent) -> new ArrayList<>()).add(key);
 			}
 		}
-		changes.forEach((change, changed) -> NodeParts.LOGGER.info("{} {}", change, Key.list(changed)));
+		changes.forEach((change, changed) -> LOGGER.info("{} {}", change, Key.list(changed)));
 	}
 
 	private static @Nullable String describeChange(Key key, @Nullable Assignment previous, Assignment next) {
@@ -90,10 +96,10 @@ final class OwnershipMonitor {
 			checkEligibility(assignment);
 			checkHandovers(assignment);
 			checkListeners();
-			this.parts.jobs().declarations().forEach((job) -> checkJob(job.key(), assignment));
+			this.context.jobKeys().forEach((job) -> checkJob(job, assignment));
 		}
-		long nowNanos = this.parts.scheduler().nanoTime();
-		Warnings warnings = this.parts.warnings();
+		long nowNanos = this.context.scheduler().nanoTime();
+		Warnings warnings = this.context.warnings();
 		for (Problem problem : List.copyOf(this.sinceNanos.keySet())) {
 			if (!this.found.containsKey(problem)) {
 				this.sinceNanos.remove(problem);
@@ -119,7 +125,7 @@ final class OwnershipMonitor {
 		Member informed = (state == OwnershipEligibility.State.SETTLING) ? this.peers.findBetterInformed() : null;
 		if (state == OwnershipEligibility.State.NO_QUORUM) {
 			this.found.put(new Problem(Warning.OWNS_NOTHING, "quorum", hasBeenCandidate),
-					() -> "This instance owns no keys, because fewer than " + this.parts.config().get(Settings.QUORUM)
+					() -> "This instance owns no keys, because fewer than " + this.context.config().get(Settings.QUORUM)
 							+ " instances of its service answer, itself included. Start more instances, check the"
 							+ " network between them, or lower gossip.ownership.quorum.");
 		}
@@ -161,7 +167,7 @@ final class OwnershipMonitor {
 						() -> "The handover of " + key + " to this instance hangs, because a job or listener of "
 								+ rival.member().name() + " has been working on it for more than 30 s since it moved."
 								+ " If that is not normal, take a thread dump there, and restart it.")));
-		for (Work.Item item : this.parts.work().items()) {
+		for (RunningWork.Item item : this.context.work().items()) {
 			if (!item.isListener && !assignment.isAssigned(item.key) && !isRunningAsUsual(item.key)) {
 				add(Warning.HANDOVER_HANGS, item.key.toString(),
 						() -> "The handover of " + item.key + " hangs, because its job is still running here more than"
@@ -173,17 +179,17 @@ final class OwnershipMonitor {
 
 	/** An instance starts no work while it cannot rule out that a peer does it. */
 	private String describeStandstill(Assignment assignment) {
-		List<Key> jobs = this.parts.jobs().declarations().stream().map(NodeJobs.Declaration::key).toList();
+		List<Key> jobs = this.context.jobKeys();
 		return "This instance cannot " + (jobs.isEmpty() ? "own keys" : "run " + Key.list(jobs))
 				+ ((assignment.candidates() == 0) ? ", and knows of no other instance that can" : "");
 	}
 
 	private void checkListeners() {
-		this.parts.keys()
+		this.context.keys()
 			.forEachCall((key, call) -> add(Warning.HANDOVER_HANGS, key + " " + call,
 					() -> "A listener for " + key + " has not returned for 30 s, so the key can neither be handed over"
 							+ " nor taken up. Let the listener hand long work to another thread."));
-		for (Key key : this.parts.keys().failedToStart()) {
+		for (Key key : this.context.keys().failedToStart()) {
 			this.found.put(new Problem(Warning.HANDOVER_HANGS, key + " failed", true),
 					() -> "A listener threw an exception when this instance gained " + key + ", so its work may not be"
 							+ " running, and no other instance takes it over. See the log, and restart this instance.");
@@ -197,13 +203,13 @@ final class OwnershipMonitor {
 	}
 
 	private boolean isWithinUsualDuration(Instant since, JobRecord record) {
-		return this.parts.scheduler().now().isBefore(since.plus(record.duration().multipliedBy(2)));
+		return this.context.scheduler().now().isBefore(since.plus(record.duration().multipliedBy(2)));
 	}
 
 	/** Only the instance that should run a job warns, or all if there is none. */
 	private void checkJob(Key key, Assignment assignment) {
 		JobRecord record = this.records.apply(key.name());
-		Instant due = (record != null) ? NodeJobs.dueTime(record, assignment) : null;
+		Instant due = (record != null) ? record.dueTime(assignment.isRunning(record)) : null;
 		boolean isOrphaned = assignment.assignee(key) == null && assignment.candidates() > 0;
 		if (record == null || due == null || isWithinUsualDuration(due, record)
 				|| !(assignment.isAssigned(key) || isOrphaned)) {
@@ -214,7 +220,7 @@ final class OwnershipMonitor {
 			if (isOrphaned) {
 				cause = "no instance that declares it can own it. Bring one into service.";
 			}
-			else if (NodeJobs.isRunning(record, assignment)) {
+			else if (assignment.isRunning(record)) {
 				cause = "its run for " + record.time() + " is still going on at " + record.runner()
 						+ ". If that is not normal, take a thread dump there, and restart that instance.";
 			}

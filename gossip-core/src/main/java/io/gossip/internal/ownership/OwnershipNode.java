@@ -1,17 +1,16 @@
 package io.gossip.internal.ownership;
 
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 import io.gossip.ClusterView;
 import io.gossip.Member;
+import io.gossip.internal.jobs.JobMemory;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What ownership needs from a run of the node. Only the node thread calls the methods.
  */
-public interface OwnershipNode {
+public interface OwnershipNode extends JobMemory.Storage {
 
 	ClusterView view();
 
@@ -37,11 +36,5 @@ public interface OwnershipNode {
 
 	/** Returns when the last heartbeat that a member answered was sent, or null. */
 	@Nullable Long reachedNanos(Member member);
-
-	/**
-	 * Writes the records of jobs to the state directory, if there is one.
-	 * @return completes when they have been written, or the attempt has failed
-	 */
-	CompletableFuture<Void> saveJobs(Supplier<List<byte[]>> entries);
 
 }

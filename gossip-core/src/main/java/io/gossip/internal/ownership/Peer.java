@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The exchange of reports with one start of another member, which is an instance of this
- * node's service or one of its {@linkplain Witness witnesses}. All versions but
+ * node's service or one of its {@linkplain JobRecordBackups backups}. All versions but
  * {@link #heardVersion} are those of this node's reports.
  */
 final class Peer {
@@ -23,7 +23,7 @@ final class Peer {
 	/** How often a statement is repeated, so that a forged one does not last. */
 	private static final long REFRESH_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-	final boolean isWitness;
+	final boolean isBackup;
 
 	/**
 	 * The version at which this node met the peer. What it had claimed before needs no
@@ -74,9 +74,9 @@ final class Peer {
 	/** When the settling time ends, once the peer has gone without confirming. */
 	long settledNanos;
 
-	Peer(Member member, boolean isWitness, long nowNanos, long version) {
+	Peer(Member member, boolean isBackup, long nowNanos, long version) {
 		this.member = member;
-		this.isWitness = isWitness;
+		this.isBackup = isBackup;
 		this.metNanos = nowNanos;
 		this.metVersion = version;
 		this.fullVersion = version;
@@ -93,7 +93,7 @@ final class Peer {
 
 	/** Returns whether the peer uses ownership, so that it may hold or want keys. */
 	boolean takesPart() {
-		return !this.isWitness && (Role.of(this.member).takesPart() || !statement().scopes().isEmpty());
+		return !this.isBackup && (Role.of(this.member).takesPart() || !statement().scopes().isEmpty());
 	}
 
 	/** Returns whether this node cannot do without the peer's confirmation. */

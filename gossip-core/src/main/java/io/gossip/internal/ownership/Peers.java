@@ -14,13 +14,14 @@ import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.MemberStatus;
 import io.gossip.NodeId;
+import io.gossip.internal.jobs.JobMemory;
+import io.gossip.internal.jobs.JobRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Exchanges statements and the records of jobs with the other instances of this node's
- * service, and records with its witnesses. A node that takes part repeats each report
- * until it is confirmed. Any other node only answers. Only the node thread calls the
- * methods.
+ * service, and records with its backups. A node that takes part repeats each report until
+ * it is confirmed. Any other node only answers. Only the node thread calls the methods.
  */
 final class Peers {
 
@@ -29,7 +30,7 @@ final class Peers {
 
 	private final OwnershipNode node;
 
-	private final Channel channel;
+	private final ReportChannel channel;
 
 	private final JobMemory memory;
 
@@ -50,7 +51,7 @@ final class Peers {
 
 	private long version;
 
-	Peers(OwnershipNode node, Channel channel, JobMemory memory, String service, long takeoverNanos) {
+	Peers(OwnershipNode node, ReportChannel channel, JobMemory memory, String service, long takeoverNanos) {
 		this.node = node;
 		this.channel = channel;
 		this.memory = memory;
@@ -65,23 +66,23 @@ final class Peers {
 	/**
 	 * Follows the view.
 	 * @param takesPart whether to contact all instances of the service
-	 * @param hasJobs whether to contact its witnesses too
+	 * @param hasJobs whether to contact its backups too
 	 */
 	void scan(long nowNanos, boolean takesPart, boolean hasJobs) {
 		ClusterView view = this.node.view();
-		List<Member> witnesses = hasJobs ? Witness.of(view, this.service) : List.of();
+		List<Member> backups = hasJobs ? JobRecordBackups.of(view, this.service) : List.of();
 		for (Peer peer : List.copyOf(this.present.values())) {
 			MemberStatus status = view.find(peer.member.id()).filter((each) -> peer.is(each.member())).orElse(null);
 			if (status != null) {
 				peer.member = status.member();
 			}
 			if (status == null || !status.state().isIn() || !isReachable(peer.member)
-					|| (peer.isWitness && !witnesses.contains(peer.member))) {
+					|| (peer.isBackup && !backups.contains(peer.member))) {
 				onGone(nowNanos, peer);
 			}
 		}
 		for (Member member : takesPart ? view.members() : List.<Member>of()) {
-			if ((isInstance(member) || witnesses.contains(member)) && isReachable(member)) {
+			if ((isInstance(member) || backups.contains(member)) && isReachable(member)) {
 				meet(nowNanos, member);
 			}
 		}
@@ -149,9 +150,9 @@ final class Peers {
 	}
 
 	/** Applies a report about this node's service, except for its records. */
-	void onReport(long nowNanos, Channel.Delivery delivery) {
+	void onReport(long nowNanos, ReportChannel.Delivery delivery) {
 		Member sender = delivery.sender();
-		Report report = delivery.report();
+		OwnershipReport report = delivery.report();
 		if (!isReachable(sender) || !(isInstance(sender) || this.present.containsKey(sender.id()))) {
 			return;
 		}
@@ -170,7 +171,7 @@ final class Peers {
 			return;
 		}
 		peer.heardVersion = report.version();
-		peer.heard = (report.statement() != null && !peer.isWitness) ? report.statement() : peer.statement();
+		peer.heard = (report.statement() != null && !peer.isBackup) ? report.statement() : peer.statement();
 		if (report.confirmed() != peer.confirmedVersion && report.confirmed() <= this.version) {
 			peer.confirmedVersion = report.confirmed();
 			peer.unanswered = 0;
@@ -187,7 +188,7 @@ final class Peers {
 			updateRoster();
 		}
 		for (Peer peer : this.present.values()) {
-			Statement statement = (takesPart && !peer.isWitness) ? adapt(own, peer, recent) : Statement.NONE;
+			Statement statement = (takesPart && !peer.isBackup) ? adapt(own, peer, recent) : Statement.NONE;
 			if (!statement.equals(peer.told) || (takesPart && peer.isRefreshDue(nowNanos))) {
 				peer.told = statement;
 				tellEverything(peer);
@@ -239,8 +240,8 @@ final class Peers {
 			.filter((record) -> isFull || this.written.getOrDefault(record.job(), 0L) > peer.confirmedVersion)
 			.toList();
 		this.channel.send(peer.member, peer.relay,
-				new Report(this.service, nextVersion(), Math.max(peer.confirmedVersion, peer.forgedVersion),
-						peer.heardVersion, wantsReply, (isFull && !peer.isWitness) ? peer.told : null, records));
+				new OwnershipReport(this.service, nextVersion(), Math.max(peer.confirmedVersion, peer.forgedVersion),
+						peer.heardVersion, wantsReply, (isFull && !peer.isBackup) ? peer.told : null, records));
 		peer.wantsReply = false;
 		if (isFull) {
 			peer.fullSentNanos = nowNanos;

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import io.gossip.NodeId;
+import io.gossip.internal.support.DataStreams;
 
 /**
  * What one instance tells another of its service about the keys that it wants and holds.
@@ -66,7 +67,7 @@ record Statement(boolean isEstablished, boolean isCandidate, boolean isFirstUse,
 		Set<Key> busy = readKeys(in);
 		Set<NodeId> roster = new TreeSet<>();
 		for (int left = in.readInt(); left > 0; left--) {
-			roster.add(Bytes.readId(in));
+			roster.add(DataStreams.readId(in));
 		}
 		return new Statement((flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0, scopes, busy, roster);
 	}

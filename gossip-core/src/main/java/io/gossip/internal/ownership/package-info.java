@@ -1,6 +1,7 @@
 /**
- * Key ownership and scheduled jobs: which instance of a service may work on a key, how it
- * hands the key over, and what the cluster remembers of each job. Not part of the API.
+ * Key ownership: which instance of a service may work on a key or a job, and how it hands
+ * that over. {@link io.gossip.internal.ownership.OwnershipRun} is the place to begin. Not
+ * part of the API.
  */
 @NullMarked
 package io.gossip.internal.ownership;

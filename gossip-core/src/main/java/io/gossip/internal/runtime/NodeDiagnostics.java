@@ -87,7 +87,7 @@ final class NodeDiagnostics implements Diagnostics, Counters.Owner {
 
 	@Override
 	public List<JobStatus> jobs() {
-		return this.node.ownership.jobs().status();
+		return this.node.ownership.jobStatus();
 	}
 
 	@Override

@@ -30,7 +30,7 @@ import io.gossip.internal.counters.Counters;
 import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.events.ClusterEvents;
 import io.gossip.internal.events.MembershipLog;
-import io.gossip.internal.ownership.NodeParts;
+import io.gossip.internal.ownership.OwnershipContext;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.support.NodeCalls;
@@ -84,7 +84,7 @@ public final class NodeRuntime {
 
 	final NodeGauges gauges;
 
-	final NodeParts ownership;
+	final OwnershipContext ownership;
 
 	final Sentinels sentinels;
 
@@ -142,7 +142,8 @@ public final class NodeRuntime {
 		this.sentinels = new Sentinels(config, scheduler, this.cluster, this.topics);
 		this.values = new NodeValues(this);
 		this.gauges = new NodeGauges(this);
-		this.ownership = NodeParts.of(config, scheduler, this.callbacks, this.warnings, counters, this.cluster::view);
+		this.ownership = OwnershipContext.of(config, scheduler, this.callbacks, this.warnings, counters,
+				this.cluster::view);
 	}
 
 	/**

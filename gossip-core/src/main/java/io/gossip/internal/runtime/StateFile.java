@@ -13,7 +13,7 @@ import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
-import io.gossip.internal.ownership.OwnershipRun;
+import io.gossip.internal.jobs.JobMemory;
 import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.support.ChecksummedFile;
 import io.gossip.internal.text.Names;
@@ -67,7 +67,7 @@ final class StateFile {
 				"gossip cluster values 1", Values::isRestorable);
 		this.jobs = new Entries(
 				new ChecksummedFile(directory.resolve(fileName(cluster, name) + ".jobs"), ENTRIES_BYTES_MAX),
-				"gossip scheduled jobs 1", OwnershipRun::isRestorable);
+				"gossip scheduled jobs 1", JobMemory::isRestorable);
 	}
 
 	/**

@@ -20,6 +20,9 @@ public final class Names {
 	/** The maximum length of the name of a service in bytes of UTF-8. */
 	public static final int SERVICE_BYTES_MAX = 255;
 
+	/** The maximum length of the name of a scheduled job. */
+	public static final int JOB_CHARS_MAX = 200;
+
 	private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}]+");
 
 	private Names() {
@@ -42,6 +45,10 @@ public final class Names {
 	 */
 	public static boolean isService(String name) {
 		return !name.isEmpty() && name.length() <= SERVICE_BYTES_MAX && isValid(name);
+	}
+
+	public static boolean isJob(String name) {
+		return !name.isEmpty() && name.length() <= JOB_CHARS_MAX && isValid(name);
 	}
 
 	/**

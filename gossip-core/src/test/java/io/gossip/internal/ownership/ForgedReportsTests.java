@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.JobStatus;
 import io.gossip.internal.counters.Counter;
+import io.gossip.internal.jobs.JobRecord;
 import io.gossip.simulator.Forger;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.world.Node;
@@ -38,7 +39,7 @@ class ForgedReportsTests {
 
 	private final Node two = this.world.node(1);
 
-	private final Node witness = this.world.node(2);
+	private final Node backup = this.world.node(2);
 
 	private final List<Node> runs = new ArrayList<>();
 
@@ -46,33 +47,33 @@ class ForgedReportsTests {
 		return JobRecord.declared(job, Fleet.EPOCH, runner, JobRecord.TIME_MAX);
 	}
 
-	private static Report copy(String service, List<JobRecord> records) {
-		return new Report(service, 0, 0, 0, false, null, records);
+	private static OwnershipReport copy(String service, List<JobRecord> records) {
+		return new OwnershipReport(service, 0, 0, 0, false, null, records);
 	}
 
-	private static Report busyWith(Key key) {
-		return new Report("", 1, 0, 0, false, Statement.NONE.with(Set.of(key), Set.of()), List.of());
+	private static OwnershipReport busyWith(Key key) {
+		return new OwnershipReport("", 1, 0, 0, false, Statement.NONE.with(Set.of(key), Set.of()), List.of());
 	}
 
-	static Stream<Report> invalidReports() {
+	static Stream<OwnershipReport> invalidReports() {
 		return Stream.of(copy("a\nb", List.of()), copy("s".repeat(256), List.of()),
 				copy("orders", List.of(record("", "a"))), copy("orders", List.of(record("job", ""))),
 				copy("orders", List.of(record("job", "r".repeat(129)))), busyWith(Key.ofJob("a\nb")),
 				busyWith(Key.ofJob("j".repeat(201))), busyWith(new Key(false, "k".repeat(220))),
-				new Report("orders", -1, 0, 0, false, null, List.of()));
+				new OwnershipReport("orders", -1, 0, 0, false, null, List.of()));
 	}
 
 	@ParameterizedTest
 	@MethodSource("invalidReports")
-	void aReportThatNoMemberCouldHaveWrittenIsMalformed(Report report) {
-		assertThatIOException().isThrownBy(() -> Report.decode(report.encode()));
+	void aReportThatNoMemberCouldHaveWrittenIsMalformed(OwnershipReport report) {
+		assertThatIOException().isThrownBy(() -> OwnershipReport.decode(report.encode()));
 	}
 
 	@Test
 	void theLongestFieldsThatAMemberWritesAreAccepted() throws IOException {
-		for (Report report : List.of(copy("s".repeat(255), List.of(record("j".repeat(200), "r".repeat(128)))),
+		for (OwnershipReport report : List.of(copy("s".repeat(255), List.of(record("j".repeat(200), "r".repeat(128)))),
 				busyWith(Key.of("\n".repeat(1000))))) {
-			assertThat(Report.decode(report.encode())).isEqualTo(report);
+			assertThat(OwnershipReport.decode(report.encode())).isEqualTo(report);
 		}
 	}
 
@@ -80,7 +81,7 @@ class ForgedReportsTests {
 	void nanosecondsCannotCarryATimeBeyondItsLimit() {
 		byte[] bytes = copy("orders", List.of(record("job", "a"))).encode();
 		ByteBuffer.wrap(bytes).putInt(bytes.length - Integer.BYTES, 1_000_000_000);
-		assertThatIOException().isThrownBy(() -> Report.decode(bytes));
+		assertThatIOException().isThrownBy(() -> OwnershipReport.decode(bytes));
 	}
 
 	@Test
@@ -104,7 +105,7 @@ class ForgedReportsTests {
 		this.world.run(Duration.ofSeconds(20));
 	}
 
-	private void forge(Node attacker, Node sender, Node receiver, Report report) {
+	private void forge(Node attacker, Node sender, Node receiver, OwnershipReport report) {
 		new Forger(this.world, attacker, sender).frame(FuzzedReports.message(sender.cluster().localMember(),
 				receiver.cluster().localMember(), report.encode()));
 	}
@@ -124,9 +125,9 @@ class ForgedReportsTests {
 		schedule("job");
 		Node owner = owner();
 		Node other = this.world.node(1 - owner.index());
-		Report resignation = new Report("orders", version, 0, 0, false, Statement.NONE, List.of());
-		forge(this.witness, owner, other, resignation);
-		forge(this.witness, other, owner, resignation);
+		OwnershipReport resignation = new OwnershipReport("orders", version, 0, 0, false, Statement.NONE, List.of());
+		forge(this.backup, owner, other, resignation);
+		forge(this.backup, other, owner, resignation);
 		owner.pause(Duration.ofMillis(100));
 		this.world.run(Duration.ofMillis(50));
 		assertThat(statusAt(other).owner()).as("the forgery has arrived").isNotEqualTo(owner.cluster().localMember());
@@ -147,7 +148,8 @@ class ForgedReportsTests {
 		// The lowest version that is accepted is one that the owner will use itself.
 		for (long version = 1; !other.cluster().ownership().owns("key"); version++) {
 			assertThat(version).as("a forgery arrives").isLessThan(2000);
-			forge(this.witness, owner, other, new Report("orders", version, 0, 0, false, Statement.NONE, List.of()));
+			forge(this.backup, owner, other,
+					new OwnershipReport("orders", version, 0, 0, false, Statement.NONE, List.of()));
 			this.world.run(Duration.ofMillis(20));
 		}
 		this.world.run(Duration.ofSeconds(62));
@@ -156,16 +158,16 @@ class ForgedReportsTests {
 	}
 
 	@Test
-	void aHugeVersionInTheNameOfAWitnessDelaysNoLaterRun() {
+	void aHugeVersionInTheNameOfABackupDelaysNoLaterRun() {
 		start();
 		schedule("job");
 		Node owner = owner();
-		forge(this.world.node(1 - owner.index()), this.witness, owner,
-				new Report("orders", Long.MAX_VALUE, 0, 0, false, null, List.of()));
+		forge(this.world.node(1 - owner.index()), this.backup, owner,
+				new OwnershipReport("orders", Long.MAX_VALUE, 0, 0, false, null, List.of()));
 		this.world.run(PERIOD);
-		long received = this.witness.counters().get(Counter.MESSAGES_RECEIVED);
+		long received = this.backup.counters().get(Counter.MESSAGES_RECEIVED);
 		this.world.run(Duration.ofSeconds(30));
-		assertThat(this.witness.counters().get(Counter.MESSAGES_RECEIVED)).as("no report is repeated")
+		assertThat(this.backup.counters().get(Counter.MESSAGES_RECEIVED)).as("no report is repeated")
 			.isEqualTo(received);
 	}
 
@@ -175,10 +177,10 @@ class ForgedReportsTests {
 		start();
 		for (int batch = 0; batch < 250; batch++) {
 			int first = 20 * batch;
-			Report report = copy("orders",
+			OwnershipReport report = copy("orders",
 					IntStream.range(first, first + 20).mapToObj((i) -> record("j" + i, "a")).toList());
-			forge(this.witness, this.one, this.two, report);
-			forge(this.witness, this.two, this.one, report);
+			forge(this.backup, this.one, this.two, report);
+			forge(this.backup, this.two, this.one, report);
 			this.world.run(Duration.ofMillis(100));
 		}
 		schedule("job");

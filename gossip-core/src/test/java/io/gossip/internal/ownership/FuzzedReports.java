@@ -5,6 +5,7 @@ import java.util.List;
 
 import io.gossip.Member;
 import io.gossip.internal.protocol.wire.MessageBody;
+import io.gossip.internal.support.DataStreams;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,19 +17,19 @@ public final class FuzzedReports {
 
 	/** Checks that a report is either refused, or can be passed on unchanged. */
 	public static void decode(byte[] input) throws IOException {
-		Report report;
+		OwnershipReport report;
 		try {
-			report = Report.decode(input);
+			report = OwnershipReport.decode(input);
 		}
 		catch (IOException ex) {
 			return;
 		}
-		assertThat(Report.decode(report.encode())).isEqualTo(report);
+		assertThat(OwnershipReport.decode(report.encode())).isEqualTo(report);
 	}
 
 	/** Returns the body of the direct message that carries a report in one part. */
 	public static byte[] message(Member sender, Member receiver, byte[] report) {
-		return MessageBody.encodeReserved(OwnershipRun.TOPIC, Bytes.of((out) -> {
+		return MessageBody.encodeReserved(OwnershipRun.TOPIC, DataStreams.toBytes((out) -> {
 			for (Member member : List.of(sender, receiver)) {
 				out.writeLong(member.id().value());
 				out.writeInt(member.startId());

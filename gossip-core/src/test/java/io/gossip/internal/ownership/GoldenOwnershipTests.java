@@ -17,6 +17,7 @@ import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.NodeId;
 import io.gossip.ServiceMetadata;
+import io.gossip.internal.jobs.JobRecord;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.simulator.Simulation;
 import io.gossip.testing.Golden;
@@ -56,14 +57,14 @@ class GoldenOwnershipTests {
 	@Test
 	void aReportKeepsItsBytes() throws IOException {
 		Instant time = Instant.parse("2026-05-01T03:00:00.000000007Z");
-		Report report = new Report("orders", 9, 5, 3, true,
+		OwnershipReport report = new OwnershipReport("orders", 9, 5, 3, true,
 				new Statement(true, false, true, new TreeSet<>(Set.of(Key.UNDECLARED, Key.ofJob("report"))),
 						Set.of(Key.of("shard-1")), Set.of(new NodeId(77))),
 				List.of(new JobRecord("report", JobRecord.Stage.FAILED, time, 2, 1, "a", time.plusSeconds(6),
 						Duration.ofMillis(1500), time.plusSeconds(60))));
 		byte[] bytes = report.encode();
 		new Golden().add("report", bytes).add("long-key", Key.of("k".repeat(300)).name()).assertMatches("ownership-v1");
-		assertThat(Report.decode(Arrays.copyOf(bytes, bytes.length + 4))).isEqualTo(report);
+		assertThat(OwnershipReport.decode(Arrays.copyOf(bytes, bytes.length + 4))).isEqualTo(report);
 	}
 
 }

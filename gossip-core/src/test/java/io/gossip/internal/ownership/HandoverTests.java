@@ -339,15 +339,15 @@ class HandoverTests {
 		GossipConfig config = GossipConfig.builder().set(Settings.QUORUM, quorum).build();
 		Warnings warnings = new Warnings(scheduler::nanoTime, () -> "a");
 		LoneNode node = new LoneNode();
-		NodeParts parts = NodeParts.of(config, scheduler, new Callbacks(scheduler, warnings), warnings, new Counters(),
-				node::view);
-		OwnershipRun run = new OwnershipRun(parts, node, true);
+		OwnershipContext context = OwnershipContext.of(config, scheduler, new Callbacks(scheduler, warnings), warnings,
+				new Counters(), node::view);
+		OwnershipRun run = new OwnershipRun(context, node, true);
 		run.start(List.of());
 		run.joined();
 		run.onView();
 		time.runDue();
 		assertThat(time.pending()).isZero();
-		parts.jobs().scheduleAtFixedRate("job", Duration.ofHours(1), (scheduled) -> {
+		context.jobs().scheduleAtFixedRate("job", Duration.ofHours(1), (scheduled) -> {
 		});
 		time.runDue();
 		assertThat(time.pending()).isOne();

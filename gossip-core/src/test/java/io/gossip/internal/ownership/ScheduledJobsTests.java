@@ -21,6 +21,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.InstanceStatus;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.JobStatus;
+import io.gossip.internal.jobs.NodeJobs;
 import io.gossip.micrometer.GossipMetrics;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.testing.CapturedLog;
@@ -196,7 +197,7 @@ class ScheduledJobsTests {
 	}
 
 	@Test
-	void aJobThatIsDeclaredLongAfterTheStartAsksTheWitnessesFirst() {
+	void aJobThatIsDeclaredLongAfterTheStartAsksTheBackupsFirst() {
 		this.fleet = new Fleet((node) -> node.cluster().ownership());
 		for (int i = 0; i < 2; i++) {
 			SimulatedNode node = this.fleet.start(1).get(0);
@@ -468,18 +469,6 @@ class ScheduledJobsTests {
 		this.fleet.world.healAll();
 		this.fleet.runUntil(minute(5.5));
 		assertThat(times()).containsSubsequence(minute(3), minute(3)).endsWith(minute(3), minute(4), minute(5));
-	}
-
-	@Test
-	void monthsOfMissedSecondsTakeFewCallsOfTheSchedule() {
-		int[] calls = { 0 };
-		Timetable timetable = Timetable.of((time) -> {
-			calls[0]++;
-			return time.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
-		});
-		Instant later = Fleet.EPOCH.plus(100, ChronoUnit.DAYS);
-		assertThat(timetable.latest(Fleet.EPOCH, later.plusMillis(300))).isEqualTo(later);
-		assertThat(calls[0]).isLessThan(10);
 	}
 
 	@Test

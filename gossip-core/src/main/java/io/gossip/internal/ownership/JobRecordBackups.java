@@ -10,15 +10,17 @@ import java.util.stream.Stream;
 import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.NodeId;
+import io.gossip.internal.jobs.JobMemory;
 import io.gossip.internal.support.Scheduler;
 
 /**
- * Keeps the records of jobs alive while no instance of their service takes part, because
- * all are down or have no jobs. Only the node thread calls the methods.
+ * Copies the records of jobs to <em>backups</em>, which are members of other services,
+ * and serves as a backup itself. The records thus survive while all instances of their
+ * service are down or have no jobs. Only the node thread calls the methods.
  */
-final class Witness {
+final class JobRecordBackups {
 
-	private static final int WITNESSES = 3;
+	private static final int BACKUPS = 3;
 
 	private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -26,7 +28,7 @@ final class Witness {
 
 	private final OwnershipNode node;
 
-	private final Channel channel;
+	private final ReportChannel channel;
 
 	private final JobMemory memory;
 
@@ -40,7 +42,8 @@ final class Witness {
 
 	private boolean isRetryDue;
 
-	Witness(Scheduler scheduler, OwnershipNode node, Channel channel, JobMemory memory, BooleanSupplier isMember) {
+	JobRecordBackups(Scheduler scheduler, OwnershipNode node, ReportChannel channel, JobMemory memory,
+			BooleanSupplier isMember) {
 		this.scheduler = scheduler;
 		this.node = node;
 		this.channel = channel;
@@ -55,22 +58,22 @@ final class Witness {
 			.filter((member) -> !KeyOwner.serviceOf(member).equals(service))
 			.filter((member) -> !view.unreachableZones().contains(member.zone()))
 			.sorted(KeyOwner.ranking(service).reversed())
-			.limit(WITNESSES)
+			.limit(BACKUPS)
 			.toList();
 	}
 
 	/**
 	 * Answers a report about another service or a copy, whose records have been merged.
 	 */
-	void onReport(Channel.Delivery delivery) {
-		Report report = delivery.report();
+	void onReport(ReportChannel.Delivery delivery) {
+		OwnershipReport report = delivery.report();
 		if (report.wantsReply()) {
 			boolean isNew = report.base() == 0 && !report.isCopy();
 			// With this base, the answer is applied even after a forged one with a huge
 			// version.
 			this.channel.send(delivery.sender(), delivery.relay(),
-					new Report(report.service(), report.version(), report.confirmed(), report.version(), false, null,
-							isNew ? this.memory.all(report.service()) : List.of()));
+					new OwnershipReport(report.service(), report.version(), report.confirmed(), report.version(), false,
+							null, isNew ? this.memory.all(report.service()) : List.of()));
 		}
 		else if (report.isCopy() && this.memory.services().contains(report.service())) {
 			this.confirmed.add(Copy.of(report.service(), delivery.sender()));
@@ -78,7 +81,7 @@ final class Witness {
 	}
 
 	/**
-	 * Copies the records to the instances and witnesses of their service. It does so even
+	 * Copies the records to the instances and backups of their service. It does so even
 	 * while an instance seems to run, which may just have vanished.
 	 */
 	void passOn() {
@@ -89,7 +92,8 @@ final class Witness {
 				Copy copy = Copy.of(service, keeper);
 				this.wanted.add(copy);
 				if (!sent.contains(copy) && !this.confirmed.contains(copy)) {
-					this.channel.send(keeper, null, new Report(service, 0, 0, 0, true, null, this.memory.all(service)));
+					this.channel.send(keeper, null,
+							new OwnershipReport(service, 0, 0, 0, true, null, this.memory.all(service)));
 					retrySoon();
 				}
 			}

@@ -1,4 +1,4 @@
-package io.gossip.internal.ownership;
+package io.gossip.internal.support;
 
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -13,13 +13,13 @@ import java.util.function.Predicate;
 import io.gossip.NodeId;
 import io.gossip.internal.text.Names;
 
-/** Adapts {@link DataOutput} and {@link DataInput} to arrays. */
-final class Bytes {
+/** Adapts {@link DataOutput} and {@link DataInput} to arrays, and validates fields. */
+public final class DataStreams {
 
-	private Bytes() {
+	private DataStreams() {
 	}
 
-	static byte[] of(Content content) {
+	public static byte[] toBytes(Content content) {
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 		try {
 			content.write(new DataOutputStream(bytes));
@@ -30,12 +30,12 @@ final class Bytes {
 		return bytes.toByteArray();
 	}
 
-	static DataInputStream reader(byte[] bytes) {
+	public static DataInputStream reader(byte[] bytes) {
 		return new DataInputStream(new ByteArrayInputStream(bytes));
 	}
 
 	/** Reads a text, which must follow the same rule as in the API. */
-	static String readText(DataInput in, String field, Predicate<String> isValid) throws IOException {
+	public static String readText(DataInput in, String field, Predicate<String> isValid) throws IOException {
 		String text = in.readUTF();
 		if (!isValid.test(text)) {
 			throw new IOException("the " + field + " is invalid");
@@ -44,11 +44,11 @@ final class Bytes {
 	}
 
 	/** Reads the name of a service, which is empty for members without one. */
-	static String readService(DataInput in) throws IOException {
+	public static String readService(DataInput in) throws IOException {
 		return readText(in, "service", (name) -> name.isEmpty() || Names.isService(name));
 	}
 
-	static NodeId readId(DataInput in) throws IOException {
+	public static NodeId readId(DataInput in) throws IOException {
 		long value = in.readLong();
 		if (value == 0) {
 			throw new IOException("an identity is 0");
@@ -57,7 +57,7 @@ final class Bytes {
 	}
 
 	@FunctionalInterface
-	interface Content {
+	public interface Content {
 
 		void write(DataOutput out) throws IOException;
 

@@ -1,4 +1,4 @@
-package io.gossip.internal.ownership;
+package io.gossip.internal.jobs;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -13,15 +13,21 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 
 import io.gossip.GossipException;
+import io.gossip.internal.counters.Counters;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warning;
+import io.gossip.internal.support.Warnings;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs the scheduled jobs that this node owns, during one of its runs. The node thread
  * decides, and each job's lane evaluates its schedule and runs it.
  */
-final class JobRunner {
+public final class JobRunner {
+
+	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.ownership");
 
 	/** How long a run waits for its record to reach the peers and the disk. */
 	private static final Duration RECORD_TIMEOUT = Duration.ofSeconds(1);
@@ -34,32 +40,40 @@ final class JobRunner {
 
 	private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-	private final NodeParts parts;
+	private final NodeJobs jobs;
+
+	private final JobHost host;
 
 	private final Scheduler scheduler;
 
-	private final OwnershipRun run;
+	private final Warnings warnings;
+
+	private final Counters counters;
 
 	private final Instant started;
 
 	private final Map<NodeJobs.Declaration, Plan> plans = new LinkedHashMap<>();
 
-	JobRunner(NodeParts parts, OwnershipRun run) {
-		this.parts = parts;
-		this.scheduler = parts.scheduler();
-		this.run = run;
+	public JobRunner(NodeJobs jobs, JobHost host, Scheduler scheduler, Warnings warnings, Counters counters) {
+		this.jobs = jobs;
+		this.host = host;
+		this.scheduler = scheduler;
+		this.warnings = warnings;
+		this.counters = counters;
 		this.started = this.scheduler.now();
 	}
 
-	/** Begins whatever is due. */
-	void check() {
-		this.plans.keySet().removeIf((job) -> !this.parts.jobs().isDeclared(job));
-		for (NodeJobs.Declaration job : this.parts.jobs().declarations()) {
+	/**
+	 * Begins whatever is due.
+	 * @param runner the name of this member
+	 */
+	public void check(String runner) {
+		this.plans.keySet().removeIf((job) -> !this.jobs.isDeclared(job));
+		for (NodeJobs.Declaration job : this.jobs.declarations()) {
 			Plan plan = this.plans.computeIfAbsent(job, (absent) -> new Plan());
-			JobRecord last = this.run.recordOf(job.name());
+			JobRecord last = this.host.recordOf(job.name());
 			if (!plan.isPending && (last == null || isToBeAdvanced(job, plan, last))) {
 				plan.isPending = true;
-				String runner = Objects.requireNonNull(this.parts.work().assignment()).self().name();
 				job.lane().execute(() -> evaluate(job, plan, last, runner));
 			}
 		}
@@ -67,12 +81,11 @@ final class JobRunner {
 
 	private boolean isToBeAdvanced(NodeJobs.Declaration job, Plan plan, JobRecord last) {
 		boolean isDue = last.next() != null && !last.next().isAfter(this.scheduler.now());
-		return (isDue || !last.equals(plan.checked)) && this.parts.work().owns(job.key())
-				&& !this.parts.work().isRunning(job.key());
+		return (isDue || !last.equals(plan.checked)) && this.host.owns(job.name()) && !this.host.isRunning(job.name());
 	}
 
 	/** Returns the time until the next run, or a limit if that is shorter. */
-	long nanosUntilDue(long limitNanos) {
+	public long nanosUntilDue(long limitNanos) {
 		Instant now = this.scheduler.now();
 		long nanos = limitNanos;
 		for (Plan plan : this.plans.values()) {
@@ -96,15 +109,15 @@ final class JobRunner {
 		catch (Throwable ex) {
 			this.scheduler.schedule(RETRY_NANOS, () -> plan.isPending = false);
 			// The lane logs it like the exception of a listener.
-			throw new GossipException("Cannot compute the next time of " + job.key(), ex);
+			throw new GossipException("Cannot compute the next time of " + job, ex);
 		}
 	}
 
 	private void apply(NodeJobs.Declaration job, Plan plan, @Nullable JobRecord last, JobRecord next) {
 		plan.isPending = false;
-		this.run.updateSoon();
-		if (!this.run.isMember() || !this.parts.jobs().isDeclared(job)
-				|| !Objects.equals(last, this.run.recordOf(job.name()))) {
+		this.host.updateSoon();
+		if (!this.host.isMember() || !this.jobs.isDeclared(job)
+				|| !Objects.equals(last, this.host.recordOf(job.name()))) {
 			return;
 		}
 		if (last == null) {
@@ -119,14 +132,14 @@ final class JobRunner {
 		else {
 			plan.checked = next;
 			if (!next.equals(last)) {
-				this.run.write(next);
+				this.host.write(next);
 			}
 		}
 	}
 
 	private void declare(Plan plan, JobRecord declared) {
-		this.run.write(declared);
-		if (this.run.recordOf(declared.job()) == null) {
+		this.host.write(declared);
+		if (this.host.recordOf(declared.job()) == null) {
 			// The memory has refused the record, because the clock was set back.
 			plan.isPending = true;
 			this.scheduler.schedule(RETRY_NANOS, () -> plan.isPending = false);
@@ -134,30 +147,29 @@ final class JobRunner {
 	}
 
 	private void abandon(NodeJobs.Declaration job, JobRecord abandoned) {
-		if (this.parts.work().owns(job.key())) {
-			this.run.write(abandoned);
-			this.parts.counters().countJobFailure(job.name());
-			this.parts.warnings()
-				.raise(Warning.JOB_ABANDONED, job.name(), "The run of " + job.key() + " was interrupted twice, last at "
-						+ abandoned.runner()
-						+ ", so the job now waits for its next time. Check whether it crashes its process, or takes"
-						+ " longer than a shutdown may.");
+		if (this.host.owns(job.name())) {
+			this.host.write(abandoned);
+			this.counters.countJobFailure(job.name());
+			this.warnings.raise(Warning.JOB_ABANDONED, job.name(),
+					"The run of " + job + " was interrupted twice, last at " + abandoned.runner()
+							+ ", so the job now waits for its next time. Check whether it crashes its process, or takes"
+							+ " longer than a shutdown may.");
 		}
 	}
 
 	/** The record is written first, because the job may end this process at once. */
 	private void begin(NodeJobs.Declaration job, JobRecord last, JobRecord running) {
-		Work.Item item = this.parts.work().tryBegin(job.key(), false);
-		if (item == null) {
+		JobHost.Permit permit = this.host.tryBegin(job.name());
+		if (permit == null) {
 			return;
 		}
-		this.parts.counters().countJobRun(job.name(), logLateness(job, last, running));
-		var unused = this.run.writeDurably(running, RECORD_TIMEOUT).thenRun(() -> {
-			if (this.run.isMember()) {
-				job.lane().execute(() -> execute(job, running, item));
+		this.counters.countJobRun(job.name(), logLateness(job, last, running));
+		var unused = this.host.writeDurably(running, RECORD_TIMEOUT).thenRun(() -> {
+			if (this.host.isMember()) {
+				job.lane().execute(() -> execute(job, running, permit));
 			}
 			else {
-				item.end();
+				permit.end();
 			}
 		});
 	}
@@ -174,22 +186,20 @@ final class JobRunner {
 		Duration lateness = Duration.between(owed, running.started());
 		String later = owed.equals(running.time()) ? "" : ", together with all runs up to " + running.time();
 		if (isRepeated) {
-			NodeParts.LOGGER.info("Repeating the run of {} for {}, which {} did not finish{}", job.key(), owed,
-					last.runner(), later);
+			LOGGER.info("Repeating the run of {} for {}, which {} did not finish{}", job, owed, last.runner(), later);
 		}
 		else if (lateness.compareTo(PUNCTUAL) > 0 || !later.isEmpty()) {
-			NodeParts.LOGGER.info("Making up the run of {} for {}, {} ms late{}", job.key(), owed, lateness.toMillis(),
-					later);
+			LOGGER.info("Making up the run of {} for {}, {} ms late{}", job, owed, lateness.toMillis(), later);
 		}
 		return TimeUnit.NANOSECONDS.convert(lateness);
 	}
 
 	/** Runs in the job's lane. */
-	private void execute(NodeJobs.Declaration job, JobRecord running, Work.Item item) {
+	private void execute(NodeJobs.Declaration job, JobRecord running, JobHost.Permit permit) {
 		long startNanos = this.scheduler.nanoTime();
 		CompletionStage<?> stage;
 		try {
-			stage = item.run(() -> job.task().apply(running.time()));
+			stage = permit.run(() -> job.task().apply(running.time()));
 		}
 		catch (Throwable ex) {
 			stage = CompletableFuture.failedStage(ex);
@@ -197,25 +207,25 @@ final class JobRunner {
 		var unused = stage.whenComplete((result, failure) -> {
 			Duration duration = Duration.ofNanos(this.scheduler.nanoTime() - startNanos);
 			// An interrupted run stays unfinished in the record, so that it is repeated.
-			boolean isFinished = !item.isInterrupted();
+			boolean isFinished = !permit.isInterrupted();
 			JobRecord ended = running.ended((failure != null) ? JobRecord.Stage.FAILED : JobRecord.Stage.SUCCEEDED,
 					duration.truncatedTo(ChronoUnit.MILLIS));
-			this.scheduler.execute(() -> finish(isFinished ? ended : null, item));
+			this.scheduler.execute(() -> finish(isFinished ? ended : null, permit));
 			if (failure != null && isFinished) {
-				NodeParts.LOGGER.error("The run of {} for {} has failed. The job runs again at its next time",
-						job.key(), running.time(), failure);
+				LOGGER.error("The run of {} for {} has failed. The job runs again at its next time", job,
+						running.time(), failure);
 			}
 		});
 	}
 
-	private void finish(@Nullable JobRecord ended, Work.Item item) {
-		if (ended != null && this.run.isMember()) {
-			this.run.write(ended);
+	private void finish(@Nullable JobRecord ended, JobHost.Permit permit) {
+		if (ended != null && this.host.isMember()) {
+			this.host.write(ended);
 		}
 		if (ended != null && ended.stage() == JobRecord.Stage.FAILED) {
-			this.parts.counters().countJobFailure(ended.job());
+			this.counters.countJobFailure(ended.job());
 		}
-		item.end();
+		permit.end();
 	}
 
 	private static final class Plan {

@@ -1,13 +1,11 @@
-package io.gossip.internal.ownership;
+package io.gossip.internal.jobs;
 
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -17,7 +15,6 @@ import java.util.function.Function;
 import io.gossip.ClusterJobs;
 import io.gossip.GossipException;
 import io.gossip.Subscription;
-import io.gossip.diagnostics.JobStatus;
 import io.gossip.internal.counters.Counters;
 import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.support.Scheduler;
@@ -26,8 +23,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The jobs that the application has declared. Any thread may call the methods. */
 public final class NodeJobs implements ClusterJobs {
-
-	private static final int NAME_CHARS_MAX = 200;
 
 	private static final int JOBS_MAX = 500;
 
@@ -39,17 +34,17 @@ public final class NodeJobs implements ClusterJobs {
 
 	private final Counters counters;
 
-	private final Work work;
+	private final Runnable onChange;
 
 	private final Map<String, Declaration> declarations = new ConcurrentSkipListMap<>();
 
 	private volatile boolean isUsed;
 
-	NodeJobs(Scheduler scheduler, Callbacks callbacks, Counters counters, Work work) {
+	public NodeJobs(Scheduler scheduler, Callbacks callbacks, Counters counters, Runnable onChange) {
 		this.scheduler = scheduler;
 		this.callbacks = callbacks;
 		this.counters = counters;
-		this.work = work;
+		this.onChange = onChange;
 	}
 
 	@Override
@@ -86,14 +81,10 @@ public final class NodeJobs implements ClusterJobs {
 		};
 	}
 
-	static boolean isName(String name) {
-		return !name.isEmpty() && name.length() <= NAME_CHARS_MAX && Names.isValid(name);
-	}
-
 	private Subscription declare(String name, Timetable timetable, Function<Instant, CompletionStage<?>> task) {
-		if (!isName(name)) {
+		if (!Names.isJob(name)) {
 			throw new IllegalArgumentException("The job name '" + Names.clean(name) + "' must have 1 to "
-					+ NAME_CHARS_MAX + " characters, " + Names.RULE);
+					+ Names.JOB_CHARS_MAX + " characters, " + Names.RULE);
 		}
 		if (this.declarations.size() >= JOBS_MAX) {
 			throw new GossipException.LimitReached("jobs", "The job '" + name + "' cannot be scheduled, because there"
@@ -106,15 +97,15 @@ public final class NodeJobs implements ClusterJobs {
 					"There already is a job named '" + name + "'. Give each job its own name");
 		}
 		this.isUsed = true;
-		this.work.changed();
+		this.onChange.run();
 		return () -> {
 			this.declarations.remove(name, job);
-			this.work.changed();
+			this.onChange.run();
 		};
 	}
 
 	/** Returns whether the application has ever declared a job. */
-	boolean isUsed() {
+	public boolean isUsed() {
 		return this.isUsed;
 	}
 
@@ -122,65 +113,13 @@ public final class NodeJobs implements ClusterJobs {
 		return this.declarations.values();
 	}
 
-	boolean isDeclared(String job) {
-		return this.declarations.containsKey(job);
+	/** Returns a live view of the names of the jobs, in alphabetical order. */
+	public Set<String> names() {
+		return this.declarations.keySet();
 	}
 
 	boolean isDeclared(Declaration job) {
 		return job.equals(this.declarations.get(job.name));
-	}
-
-	/** Returns the jobs that any instance of this node's service declares. */
-	public List<JobStatus> status() {
-		Assignment assignment = this.work.assignment();
-		Set<String> names = new TreeSet<>(this.declarations.keySet());
-		if (assignment != null) {
-			assignment.rivals()
-				.forEach((rival) -> rival.statement()
-					.scopes()
-					.stream()
-					.filter(Key::isJob)
-					.map(Key::name)
-					.forEach(names::add));
-		}
-		return names.stream().map((name) -> statusOf(name, assignment)).toList();
-	}
-
-	private JobStatus statusOf(String name, @Nullable Assignment assignment) {
-		OwnershipRun run = this.work.run();
-		JobRecord record = (run != null) ? run.recordOf(name) : null;
-		if (record == null || assignment == null) {
-			return new JobStatus(name, null, null, null, Duration.ZERO);
-		}
-		JobStatus.Outcome outcome = switch (record.stage()) {
-			case DECLARED -> null;
-			case RUNNING -> isRunning(record, assignment) ? JobStatus.Outcome.RUNNING : JobStatus.Outcome.INTERRUPTED;
-			case SUCCEEDED -> JobStatus.Outcome.SUCCEEDED;
-			case FAILED -> JobStatus.Outcome.FAILED;
-			case ABANDONED -> JobStatus.Outcome.ABANDONED;
-		};
-		boolean hasFinished = outcome == JobStatus.Outcome.SUCCEEDED || outcome == JobStatus.Outcome.FAILED;
-		JobStatus.Run lastRun = (outcome != null) ? new JobStatus.Run(record.time(), record.started(),
-				hasFinished ? record.duration() : null, record.runner(), outcome) : null;
-		Instant due = dueTime(record, assignment);
-		Instant now = this.scheduler.now();
-		return new JobStatus(name, assignment.ownerOf(Key.ofJob(name)), lastRun, due,
-				(due != null && due.isBefore(now)) ? Duration.between(due, now) : Duration.ZERO);
-	}
-
-	/** Returns whether the instance that began the last run is still at it. */
-	static boolean isRunning(JobRecord record, Assignment assignment) {
-		Key key = Key.ofJob(record.job());
-		return record.stage() == JobRecord.Stage.RUNNING
-				&& (assignment.self().name().equals(record.runner()) || assignment.present()
-					.anyMatch((rival) -> rival.member().name().equals(record.runner())
-							&& (rival.statement().wants(key) || rival.statement().busy().contains(key))));
-	}
-
-	/** Returns the first time for which a run has yet to begin, or null. */
-	static @Nullable Instant dueTime(JobRecord record, Assignment assignment) {
-		return (record.stage() == JobRecord.Stage.RUNNING && !isRunning(record, assignment)) ? record.time()
-				: record.next();
 	}
 
 	/**
@@ -195,8 +134,9 @@ public final class NodeJobs implements ClusterJobs {
 	record Declaration(String name, Timetable timetable, Function<Instant, CompletionStage<?>> task,
 			Callbacks.Lane lane, Instant declared) {
 
-		Key key() {
-			return Key.ofJob(this.name);
+		@Override
+		public String toString() {
+			return "job '" + this.name + "'";
 		}
 
 	}

@@ -1,4 +1,4 @@
-package io.gossip.internal.ownership;
+package io.gossip.internal.jobs;
 
 import java.io.DataInput;
 import java.io.DataOutput;
@@ -9,7 +9,10 @@ import java.util.Comparator;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import io.gossip.Member;
+import io.gossip.diagnostics.JobStatus;
 import io.gossip.internal.protocol.wire.WireLimits;
+import io.gossip.internal.support.DataStreams;
 import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  * @param duration how long the last finished run took
  * @param next the first scheduled time after {@code time}, or null if there is none
  */
-record JobRecord(String job, Stage stage, Instant time, int attempt, int revision, String runner, Instant started,
-		Duration duration, @Nullable Instant next) {
+public record JobRecord(String job, Stage stage, Instant time, int attempt, int revision, String runner,
+		Instant started, Duration duration, @Nullable Instant next) {
 
 	/**
 	 * Any run beats a declaration, and the earliest declaration wins, because the times
@@ -36,7 +39,7 @@ record JobRecord(String job, Stage stage, Instant time, int attempt, int revisio
 	 * break ties after a partition. Revisions are compared like serial numbers (RFC
 	 * 1982), so that even a forged one has a successor.
 	 */
-	static final Comparator<JobRecord> ORDER = Comparator
+	public static final Comparator<JobRecord> ORDER = Comparator
 		.comparing((JobRecord record) -> record.stage != Stage.DECLARED)
 		.thenComparing((one, other) -> one.time.compareTo(other.time) * ((one.stage == Stage.DECLARED) ? -1 : 1))
 		.thenComparing((record) -> record.stage != Stage.RUNNING)
@@ -47,13 +50,13 @@ record JobRecord(String job, Stage stage, Instant time, int attempt, int revisio
 		.thenComparing(JobRecord::next, Comparator.nullsFirst(Comparator.naturalOrder()));
 
 	/** Far enough from the limits of {@link Instant} that no calculation overflows. */
-	static final Instant TIME_MAX = Instant.parse("9999-12-31T23:59:59Z");
+	public static final Instant TIME_MAX = Instant.parse("9999-12-31T23:59:59Z");
 
-	static JobRecord declared(String job, Instant since, String runner, @Nullable Instant next) {
+	public static JobRecord declared(String job, Instant since, String runner, @Nullable Instant next) {
 		return new JobRecord(job, Stage.DECLARED, since, 0, 0, runner, since, Duration.ZERO, next);
 	}
 
-	JobRecord withNext(@Nullable Instant other) {
+	public JobRecord withNext(@Nullable Instant other) {
 		return Objects.equals(other, this.next) ? this : new JobRecord(this.job, this.stage, this.time, this.attempt,
 				this.revision + 1, this.runner, this.started, this.duration, other);
 	}
@@ -63,7 +66,32 @@ record JobRecord(String job, Stage stage, Instant time, int attempt, int revisio
 				this.next);
 	}
 
-	void write(DataOutput out) throws IOException {
+	/**
+	 * Returns the first time for which a run has yet to begin, or null.
+	 * @param isRunning whether the instance that began the last run is still at it
+	 */
+	public @Nullable Instant dueTime(boolean isRunning) {
+		return (this.stage == Stage.RUNNING && !isRunning) ? this.time : this.next;
+	}
+
+	public JobStatus toStatus(@Nullable Member owner, boolean isRunning, Instant now) {
+		JobStatus.Outcome outcome = switch (this.stage) {
+			case DECLARED -> null;
+			case RUNNING -> isRunning ? JobStatus.Outcome.RUNNING : JobStatus.Outcome.INTERRUPTED;
+			case SUCCEEDED -> JobStatus.Outcome.SUCCEEDED;
+			case FAILED -> JobStatus.Outcome.FAILED;
+			case ABANDONED -> JobStatus.Outcome.ABANDONED;
+		};
+		boolean hasFinished = this.stage == Stage.SUCCEEDED || this.stage == Stage.FAILED;
+		JobStatus.Run lastRun = (outcome != null)
+				? new JobStatus.Run(this.time, this.started, hasFinished ? this.duration : null, this.runner, outcome)
+				: null;
+		Instant due = dueTime(isRunning);
+		return new JobStatus(this.job, owner, lastRun, due,
+				(due != null && due.isBefore(now)) ? Duration.between(due, now) : Duration.ZERO);
+	}
+
+	public void write(DataOutput out) throws IOException {
 		out.writeUTF(this.job);
 		out.writeByte(this.stage.code);
 		writeTime(out, this.time);
@@ -83,11 +111,11 @@ record JobRecord(String job, Stage stage, Instant time, int attempt, int revisio
 		out.writeInt(time.getNano());
 	}
 
-	static JobRecord read(DataInput in) throws IOException {
-		return new JobRecord(Bytes.readText(in, "job", NodeJobs::isName), Stage.of(in.readByte()), readTime(in),
+	public static JobRecord read(DataInput in) throws IOException {
+		return new JobRecord(DataStreams.readText(in, "job", Names::isJob), Stage.of(in.readByte()), readTime(in),
 				in.readUnsignedByte(), in.readInt(),
-				Bytes.readText(in, "runner", (name) -> Names.isValid(name, 1, WireLimits.NAME_BYTES_MAX)), readTime(in),
-				Duration.ofMillis(Math.max(0, in.readInt())), in.readBoolean() ? readTime(in) : null);
+				DataStreams.readText(in, "runner", (name) -> Names.isValid(name, 1, WireLimits.NAME_BYTES_MAX)),
+				readTime(in), Duration.ofMillis(Math.max(0, in.readInt())), in.readBoolean() ? readTime(in) : null);
 	}
 
 	private static Instant readTime(DataInput in) throws IOException {
@@ -99,7 +127,7 @@ record JobRecord(String job, Stage stage, Instant time, int attempt, int revisio
 		return Instant.ofEpochSecond(seconds, nanos);
 	}
 
-	enum Stage {
+	public enum Stage {
 
 		DECLARED(0), RUNNING(1), SUCCEEDED(2), FAILED(3), ABANDONED(4);
 

@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.gossip.internal.jobs.JobRecord;
+import io.gossip.internal.support.DataStreams;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param statement the sender's statement, or null if it is unchanged
  * @param records what the sender remembers of some jobs
  */
-record Report(String service, long version, long base, long confirmed, boolean wantsReply,
+record OwnershipReport(String service, long version, long base, long confirmed, boolean wantsReply,
 		@Nullable Statement statement, List<JobRecord> records) {
 
 	/**
@@ -33,7 +35,7 @@ record Report(String service, long version, long base, long confirmed, boolean w
 	}
 
 	byte[] encode() {
-		return Bytes.of((out) -> {
+		return DataStreams.toBytes((out) -> {
 			out.writeUTF(this.service);
 			out.writeLong(this.version);
 			out.writeLong(this.base);
@@ -51,10 +53,10 @@ record Report(String service, long version, long base, long confirmed, boolean w
 	}
 
 	/** Reads a report, and ignores further bytes, which a later version may add. */
-	static Report decode(byte[] bytes) throws IOException {
-		DataInput in = Bytes.reader(bytes);
-		Report report = new Report(Bytes.readService(in), in.readLong(), in.readLong(), in.readLong(), in.readBoolean(),
-				in.readBoolean() ? Statement.read(in) : null, new ArrayList<>());
+	static OwnershipReport decode(byte[] bytes) throws IOException {
+		DataInput in = DataStreams.reader(bytes);
+		OwnershipReport report = new OwnershipReport(DataStreams.readService(in), in.readLong(), in.readLong(),
+				in.readLong(), in.readBoolean(), in.readBoolean() ? Statement.read(in) : null, new ArrayList<>());
 		if (report.version < 0 || report.base < 0 || report.confirmed < 0) {
 			throw new IOException("a version is negative");
 		}

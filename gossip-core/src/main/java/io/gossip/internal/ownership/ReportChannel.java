@@ -11,14 +11,15 @@ import java.util.TreeMap;
 import io.gossip.Member;
 import io.gossip.MemberStatus;
 import io.gossip.NodeId;
+import io.gossip.internal.support.DataStreams;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries {@linkplain Report reports} between two members, in parts that fit into any
- * frame. A report can also travel through a third member, because two members that cannot
- * reach each other both stay alive, and must still be able to hand keys over.
+ * Carries {@linkplain OwnershipReport reports} between two members, in parts that fit
+ * into any frame. A report can also travel through a third member, because two members
+ * that cannot reach each other both stay alive, and must still be able to hand keys over.
  */
-final class Channel {
+final class ReportChannel {
 
 	private static final int PART_BYTES = 16 * 1024;
 
@@ -34,12 +35,12 @@ final class Channel {
 
 	private int serial;
 
-	Channel(OwnershipNode node) {
+	ReportChannel(OwnershipNode node) {
 		this.node = node;
 	}
 
 	/** Sends a report directly and, if a relay is given, through that as well. */
-	void send(Member receiver, @Nullable Member relay, Report report) {
+	void send(Member receiver, @Nullable Member relay, OwnershipReport report) {
 		byte[] bytes = report.encode();
 		int count = (bytes.length + PART_BYTES - 1) / PART_BYTES;
 		Member self = this.node.self();
@@ -48,7 +49,7 @@ final class Channel {
 			Header header = new Header(self.id(), self.startId(), receiver.id(), receiver.startId(), this.serial, i,
 					count);
 			int offset = i * PART_BYTES;
-			byte[] part = Bytes.of((out) -> {
+			byte[] part = DataStreams.toBytes((out) -> {
 				header.write(out);
 				out.write(bytes, offset, Math.min(PART_BYTES, bytes.length - offset));
 			});
@@ -64,7 +65,7 @@ final class Channel {
 	 * @return the report that the part completes, or null
 	 */
 	@Nullable Delivery receive(Member origin, byte[] part) throws IOException {
-		DataInputStream in = Bytes.reader(part);
+		DataInputStream in = DataStreams.reader(part);
 		Header header = Header.read(in);
 		Member sender = find(header.sender, header.senderStart);
 		Member receiver = find(header.receiver, header.receiverStart);
@@ -78,8 +79,8 @@ final class Channel {
 			return null;
 		}
 		byte[] bytes = assemble(origin, header, in.readAllBytes());
-		return (bytes != null) ? new Delivery(sender, sender.equals(origin) ? null : origin, Report.decode(bytes))
-				: null;
+		return (bytes != null)
+				? new Delivery(sender, sender.equals(origin) ? null : origin, OwnershipReport.decode(bytes)) : null;
 	}
 
 	private @Nullable Member find(NodeId id, int startId) {
@@ -116,7 +117,7 @@ final class Channel {
 	 * @param relay the member that has passed it on, or null
 	 * @param report the report
 	 */
-	record Delivery(Member sender, @Nullable Member relay, Report report) {
+	record Delivery(Member sender, @Nullable Member relay, OwnershipReport report) {
 
 	}
 
@@ -143,7 +144,7 @@ final class Channel {
 		}
 
 		static Header read(DataInput in) throws IOException {
-			return new Header(Bytes.readId(in), in.readInt(), Bytes.readId(in), in.readInt(), in.readInt(),
+			return new Header(DataStreams.readId(in), in.readInt(), DataStreams.readId(in), in.readInt(), in.readInt(),
 					in.readUnsignedByte(), in.readUnsignedByte());
 		}
 

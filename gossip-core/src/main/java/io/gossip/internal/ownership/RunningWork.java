@@ -1,17 +1,21 @@
 package io.gossip.internal.ownership;
 
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.gossip.Member;
+import io.gossip.internal.jobs.JobHost;
+import io.gossip.internal.jobs.JobRecord;
 import io.gossip.internal.support.Scheduler;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * permits them. One lock covers both, so that a new assignment either prevents a piece of
  * work or reports it as busy. Any thread may call the methods.
  */
-public final class Work {
+public final class RunningWork {
 
 	/** Longer than the triggers of one schedule are apart on different instances. */
 	static final long RECENT_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -36,24 +40,24 @@ public final class Work {
 
 	private volatile @Nullable Grant grant;
 
-	private volatile @Nullable OwnershipRun run;
+	private volatile @Nullable Coordinator coordinator;
 
-	Work(Scheduler scheduler) {
+	RunningWork(Scheduler scheduler) {
 		this.scheduler = scheduler;
 	}
 
-	void attach(OwnershipRun current) {
-		this.run = current;
+	void attach(Coordinator current) {
+		this.coordinator = current;
 	}
 
-	/** Returns the current or last run of the node, or null before the first. */
-	@Nullable OwnershipRun run() {
-		return this.run;
+	/** Returns the coordinator of the latest run, or null before the first. */
+	@Nullable Coordinator coordinator() {
+		return this.coordinator;
 	}
 
-	/** Tells the current run that the application has declared or finished something. */
+	/** Tells the coordinator that the application has declared or finished something. */
 	void changed() {
-		OwnershipRun current = this.run;
+		Coordinator current = this.coordinator;
 		if (current != null) {
 			current.updateSoon();
 		}
@@ -155,34 +159,50 @@ public final class Work {
 		}
 	}
 
+	/** Agrees on the assignment with the other instances during one run of the node. */
+	interface Coordinator {
+
+		boolean isMember();
+
+		/** Derives the assignment again, in a task of the node thread. */
+		void updateSoon();
+
+		/**
+		 * Completes when this node knows which keys it owns, or must wait for long
+		 * anyway. Only the node thread may call this method.
+		 */
+		CompletableFuture<Void> whenDecided(Duration timeout);
+
+		@Nullable JobRecord recordOf(String job);
+
+	}
+
 	private record Grant(Assignment assignment, long expiryNanos) {
 
 	}
 
 	/** A running job, or a listener that has been told that it owns a key. */
-	final class Item {
+	final class Item implements JobHost.Permit {
 
 		final Key key;
 
 		final boolean isListener;
 
 		/** The assignment under which the work began. */
-		final Assignment permit;
+		final Assignment begunUnder;
 
 		private @Nullable Thread thread;
 
 		private volatile boolean isInterrupted;
 
-		private Item(Key key, boolean isListener, Assignment permit) {
+		private Item(Key key, boolean isListener, Assignment begunUnder) {
 			this.key = key;
 			this.isListener = isListener;
-			this.permit = permit;
+			this.begunUnder = begunUnder;
 		}
 
-		/**
-		 * Runs the application's code on this thread, where a shutdown can interrupt it.
-		 */
-		<T> T run(Supplier<T> code) {
+		@Override
+		public <T> T run(Supplier<T> code) {
 			setThread(Thread.currentThread());
 			try {
 				return code.get();
@@ -193,12 +213,13 @@ public final class Work {
 		}
 
 		private void setThread(@Nullable Thread current) {
-			synchronized (Work.this) {
+			synchronized (RunningWork.this) {
 				this.thread = current;
 			}
 		}
 
-		boolean isInterrupted() {
+		@Override
+		public boolean isInterrupted() {
 			return this.isInterrupted;
 		}
 
@@ -206,16 +227,17 @@ public final class Work {
 		 * Returns whether this node has owned the key without a break since the start.
 		 */
 		boolean isPermitted() {
-			synchronized (Work.this) {
+			synchronized (RunningWork.this) {
 				Assignment current = assignment();
-				return current != null && current.term() == this.permit.term()
-						&& current.self().startId() == this.permit.self().startId() && owns(this.key);
+				return current != null && current.term() == this.begunUnder.term()
+						&& current.self().startId() == this.begunUnder.self().startId() && owns(this.key);
 			}
 		}
 
-		void end() {
-			synchronized (Work.this) {
-				Work.this.items.remove(this);
+		@Override
+		public void end() {
+			synchronized (RunningWork.this) {
+				RunningWork.this.items.remove(this);
 				if (!this.isListener && !this.key.isJob()) {
 					remember(this.key);
 				}

@@ -1,4 +1,4 @@
-package io.gossip.internal.ownership;
+package io.gossip.internal.jobs;
 
 import java.io.DataInput;
 import java.io.IOException;
@@ -14,17 +14,19 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
+import io.gossip.internal.support.DataStreams;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warning;
 import io.gossip.internal.support.Warnings;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records of jobs that this node keeps, for its own service and as a {@link Witness}
- * of others. Only the node thread changes them, and any thread may read them.
+ * The records of jobs that this node keeps, for its own service and as a backup of
+ * others. Only the node thread changes them, and any thread may read them.
  */
-final class JobMemory {
+public final class JobMemory {
 
 	/** A record is forgotten this long after its job was due, because nobody runs it. */
 	private static final Duration RETENTION = Duration.ofDays(30);
@@ -45,31 +47,31 @@ final class JobMemory {
 
 	private final Warnings warnings;
 
-	private final OwnershipNode node;
+	private final Storage storage;
 
 	private final Map<String, Map<String, JobRecord>> services = new ConcurrentSkipListMap<>();
 
 	private CompletableFuture<Void> saved = CompletableFuture.completedFuture(null);
 
-	JobMemory(String ownService, Predicate<String> isDeclared, Scheduler scheduler, Warnings warnings,
-			OwnershipNode node) {
+	public JobMemory(String ownService, Predicate<String> isDeclared, Scheduler scheduler, Warnings warnings,
+			Storage storage) {
 		this.ownService = ownService;
 		this.isDeclared = isDeclared;
 		this.scheduler = scheduler;
 		this.warnings = warnings;
-		this.node = node;
+		this.storage = storage;
 	}
 
-	@Nullable JobRecord find(String service, String job) {
+	public @Nullable JobRecord find(String service, String job) {
 		JobRecord record = this.services.getOrDefault(service, Map.of()).get(job);
 		return (record != null && isCurrent(record)) ? record : null;
 	}
 
-	List<JobRecord> all(String service) {
+	public List<JobRecord> all(String service) {
 		return this.services.getOrDefault(service, Map.of()).values().stream().filter(this::isCurrent).toList();
 	}
 
-	Set<String> services() {
+	public Set<String> services() {
 		return this.services.keySet();
 	}
 
@@ -80,7 +82,7 @@ final class JobMemory {
 	}
 
 	/** Keeps a record unless a greater one is known. */
-	void merge(String service, JobRecord record) {
+	public void merge(String service, JobRecord record) {
 		JobRecord known = find(service, record.job());
 		if (known != null && JobRecord.ORDER.compare(record, known) <= 0) {
 			return;
@@ -96,7 +98,7 @@ final class JobMemory {
 				makeRoom(service);
 			}
 			this.services.computeIfAbsent(service, (absent) -> new ConcurrentSkipListMap<>()).put(record.job(), record);
-			this.saved = this.node.saveJobs(this::export);
+			this.saved = this.storage.saveJobs(this::export);
 		}
 	}
 
@@ -130,13 +132,13 @@ final class JobMemory {
 	}
 
 	/** Completes when the state directory, if there is one, has all current records. */
-	CompletableFuture<Void> saved() {
+	public CompletableFuture<Void> saved() {
 		return this.saved;
 	}
 
-	List<byte[]> export() {
+	public List<byte[]> export() {
 		List<byte[]> entries = new ArrayList<>();
-		services().forEach((service) -> all(service).forEach((record) -> entries.add(Bytes.of((out) -> {
+		services().forEach((service) -> all(service).forEach((record) -> entries.add(DataStreams.toBytes((out) -> {
 			out.writeUTF(service);
 			record.write(out);
 		}))));
@@ -144,19 +146,35 @@ final class JobMemory {
 	}
 
 	/** Adds the valid entries that an earlier start of this node has saved. */
-	void restore(List<byte[]> entries) {
+	public void restore(List<byte[]> entries) {
 		entries.forEach((entry) -> parse(entry).ifPresent((parsed) -> merge(parsed.getKey(), parsed.getValue())));
 	}
 
+	/** Returns whether {@link #restore} can take an entry that was read from a file. */
+	public static boolean isRestorable(byte[] entry) {
+		return parse(entry).isPresent();
+	}
+
 	/** Returns the service and the record of a saved entry, unless it is malformed. */
-	static Optional<Map.Entry<String, JobRecord>> parse(byte[] entry) {
-		DataInput in = Bytes.reader(entry);
+	private static Optional<Map.Entry<String, JobRecord>> parse(byte[] entry) {
+		DataInput in = DataStreams.reader(entry);
 		try {
-			return Optional.of(Map.entry(Bytes.readService(in), JobRecord.read(in)));
+			return Optional.of(Map.entry(DataStreams.readService(in), JobRecord.read(in)));
 		}
 		catch (IOException ex) {
 			return Optional.empty();
 		}
+	}
+
+	/** Keeps the records beyond the end of this process. */
+	public interface Storage {
+
+		/**
+		 * Writes the records to the state directory, if there is one.
+		 * @return completes when they have been written, or the attempt has failed
+		 */
+		CompletableFuture<Void> saveJobs(Supplier<List<byte[]>> entries);
+
 	}
 
 }
