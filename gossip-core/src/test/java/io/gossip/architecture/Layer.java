@@ -69,14 +69,22 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 			layer("internal.seeds").uses("", "config", "internal.support").with(LOGGING, "javax.naming.."),
 			layer("internal.security").uses(ABOVE_THE_ENGINE).and("internal.crypto").with("javax.net.ssl.."),
 			layer("internal.topics").uses(ABOVE_THE_ENGINE).and("internal.events"),
+			layer("internal.values").uses(ABOVE_THE_ENGINE).and("internal.events").with(LOGGING),
+			layer("internal.gauges").uses(WITHOUT_THE_ENGINE).and("internal.protocol.gauges"),
 			layer("internal.jobs").uses(WITHOUT_THE_ENGINE).with(LOGGING),
 			layer("internal.ownership").uses(WITHOUT_THE_ENGINE).and("internal.jobs").with(LOGGING),
+			layer("internal.comparison").uses(ABOVE_THE_ENGINE).and("internal.events", "internal.topics"),
+			layer("internal.state").uses(WITHOUT_THE_ENGINE).and("internal.protocol.values", "internal.jobs"),
+			layer("internal.monitor").uses(WITHOUT_THE_ENGINE)
+				.and("internal.protocol", "internal.protocol.wire", "internal.protocol.send", "internal.crypto",
+						"internal.seeds", "internal.security")
+				.with(LOGGING),
 			layer("internal.runtime").uses(ABOVE_THE_ENGINE)
 				.and("internal.crypto", "internal.events", "internal.seeds", "internal.security", "internal.topics",
-						"internal.jobs", "internal.ownership")
-				.with(LOGGING),
+						"internal.values", "internal.gauges", "internal.jobs", "internal.ownership",
+						"internal.comparison", "internal.state", "internal.monitor"),
 			layer("internal.transport").uses(ABOVE_THE_ENGINE)
-				.and("internal.crypto", "internal.seeds", "internal.security", "internal.runtime")
+				.and("internal.crypto", "internal.seeds", "internal.security", "internal.monitor", "internal.runtime")
 				.with("io.netty..", LOGGING, "javax.net.ssl..", "reactor.blockhound.."),
 			layer("node").uses("", "config", "internal.counters", "diagnostics", "spi", "internal..")
 				.with("io.netty.channel"),

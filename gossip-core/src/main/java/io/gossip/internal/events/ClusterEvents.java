@@ -11,7 +11,7 @@ import io.gossip.Subscription;
  * Distributes the events of a node. The application's listeners share one queue, and each
  * listener of the library has its own, so that the application cannot delay it.
  */
-public final class ClusterEvents {
+public final class ClusterEvents implements RunListener {
 
 	private final Callbacks callbacks;
 
@@ -57,7 +57,8 @@ public final class ClusterEvents {
 		};
 	}
 
-	public void publish(ClusterEvent event) {
+	@Override
+	public void onEvent(ClusterEvent event) {
 		if (MembershipLog.isEnabledFor(event)) {
 			this.logged.publish(event);
 		}

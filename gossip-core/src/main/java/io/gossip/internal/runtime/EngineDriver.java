@@ -116,7 +116,7 @@ final class EngineDriver implements Inbound, Effects {
 	void input(ObjLongConsumer<GossipEngine> input) {
 		GossipEngine running = this.engine;
 		if (this.isStepping) {
-			this.scheduler.execute(() -> input(input));
+			inputLater(input);
 		}
 		else if (running != null) {
 			begin();
@@ -129,6 +129,14 @@ final class EngineDriver implements Inbound, Effects {
 			}
 			this.isStepping = false;
 		}
+	}
+
+	/**
+	 * Like {@link #input}, but in a task of its own, so that the view does not change in
+	 * the middle of the caller. Any thread may call this method.
+	 */
+	void inputLater(ObjLongConsumer<GossipEngine> input) {
+		this.scheduler.execute(() -> input(input));
 	}
 
 	/**

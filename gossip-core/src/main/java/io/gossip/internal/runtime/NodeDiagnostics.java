@@ -33,15 +33,8 @@ final class NodeDiagnostics implements Diagnostics, Counters.Owner {
 
 	private final NodeRuntime node;
 
-	private final SuspicionRate suspicionRate;
-
 	NodeDiagnostics(NodeRuntime node) {
 		this.node = node;
-		this.suspicionRate = new SuspicionRate(node.scheduler::nanoTime);
-	}
-
-	void countSuspicion() {
-		this.suspicionRate.add();
 	}
 
 	@Override
@@ -56,13 +49,13 @@ final class NodeDiagnostics implements Diagnostics, Counters.Owner {
 		PublishedState.Figures figures = (run != null) ? run.state().figures(this.node.scheduler.nanoTime())
 				: PublishedState.Figures.NONE;
 		boolean isIsolated = run != null && (phase == NodePhase.JOINING || phase == NodePhase.JOINED)
-				&& (figures.isolated() || run.joinMonitor().isIsolated());
+				&& (figures.isolated() || run.startup().isIsolated());
 		EventQueue events = this.node.events.application();
 		Counters counters = counters();
 		return new Status(phase, isIsolated, (run != null) ? run.partitionMonitor().silentNames() : List.of(),
 				figures.joinAttempts(), figures.localHealth(), figures.divergence(), figures.divergentPeers(),
 				figures.rumorsQueued(), figures.oldestRumorAge(), figures.messagesQueued(), events.queued(),
-				events.coalesced(), this.node.callbacks.errorCount(), this.suspicionRate.perMinute(),
+				events.coalesced(), this.node.callbacks.errorCount(), this.node.suspicionRate.perMinute(),
 				counters.get(Counter.SUSPICIONS), counters.get(Counter.SUSPICIONS_REFUTED),
 				counters.get(Counter.FAILURES), counters.get(Counter.FAILURES_REFUTED), drops(),
 				(run != null) ? run.joinMonitor().duplicate() : null, this.node.warnings.texts(),

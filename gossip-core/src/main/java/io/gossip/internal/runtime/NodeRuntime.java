@@ -26,19 +26,24 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.Diagnostics;
+import io.gossip.internal.comparison.Sentinels;
 import io.gossip.internal.counters.Counters;
 import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.events.ClusterEvents;
 import io.gossip.internal.events.MembershipLog;
+import io.gossip.internal.gauges.NodeGauges;
+import io.gossip.internal.monitor.SuspicionRate;
 import io.gossip.internal.ownership.OwnershipContext;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.internal.state.StateFile;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warning;
 import io.gossip.internal.support.Warnings;
 import io.gossip.internal.text.Names;
 import io.gossip.internal.topics.NodeTopics;
+import io.gossip.internal.values.NodeValues;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,6 +93,8 @@ public final class NodeRuntime {
 
 	final Sentinels sentinels;
 
+	final SuspicionRate suspicionRate;
+
 	private final Transport transport;
 
 	private final GossipCluster cluster = new RuntimeCluster(this);
@@ -133,15 +140,16 @@ public final class NodeRuntime {
 		this.warnings = new Warnings(scheduler::nanoTime, this::name);
 		this.callbacks = new Callbacks(scheduler, this.warnings);
 		this.calls = new NodeCalls(scheduler);
+		this.suspicionRate = new SuspicionRate(scheduler::nanoTime);
 		this.diagnostics = new NodeDiagnostics(this);
 		this.metadata = new NodeMetadata(config);
 		this.events = new ClusterEvents(this.callbacks, config.get(AdvancedSettings.MAX_QUEUED_EVENTS),
 				new MembershipLog(this.cluster::view, this.cluster::localMember));
-		this.topics = new NodeTopics(scheduler, this.calls, this.callbacks, new EngineMessenger(this), config,
-				this::id);
+		NodeAdapter adapter = new NodeAdapter(this);
+		this.topics = new NodeTopics(scheduler, this.calls, this.callbacks, adapter, config, this::id);
 		this.sentinels = new Sentinels(config, scheduler, this.cluster, this.topics);
-		this.values = new NodeValues(this);
-		this.gauges = new NodeGauges(this);
+		this.values = new NodeValues(scheduler, this.calls, this.callbacks, adapter);
+		this.gauges = new NodeGauges(config, scheduler, this.callbacks, adapter);
 		this.ownership = OwnershipContext.of(config, scheduler, this.callbacks, this.warnings, counters,
 				this.cluster::view);
 	}
@@ -254,10 +262,10 @@ public final class NodeRuntime {
 			return;
 		}
 		if (this.scheduler.isNodeThread() || !current.driver().isOpen()) {
-			current.publishMetadata();
+			current.metadata().publish();
 		}
 		else {
-			this.scheduler.awaitQuietly(this.calls.submit(NodeCalls.Call.of(current::publishMetadata)),
+			this.scheduler.awaitQuietly(this.calls.submit(NodeCalls.Call.of(current.metadata()::publish)),
 					NodeCalls.TIMEOUT);
 		}
 	}
@@ -293,18 +301,17 @@ public final class NodeRuntime {
 				if (phase() == NodePhase.JOINING || phase() == NodePhase.JOINED) {
 					return;
 				}
-				previous.halt();
+				previous.shutdown().halt();
 				if (this.joined.isDone()) {
 					this.joined = new CompletableFuture<>();
 				}
 			}
 			this.id = chooseId();
 			StateFile file = StateFile.open(this.config);
-			new NodeRun(this, this.transport.bind(this.config), file, this.joined).start(isContinued ? previous : null,
-					(opened) -> {
-						checkOpen();
-						this.run = opened;
-					});
+			new NodeRun(this, this.transport.bind(this.config), file).start(isContinued ? previous : null, (opened) -> {
+				checkOpen();
+				this.run = opened;
+			});
 		}
 		finally {
 			this.starting.unlock();
@@ -315,6 +322,11 @@ public final class NodeRuntime {
 		if (this.isClosed.get()) {
 			throw new IllegalStateException("The node is closed and cannot be started again: build a new one");
 		}
+	}
+
+	/** Returns the join that the application awaits, which it may do before a start. */
+	CompletableFuture<Void> joined() {
+		return this.joined;
 	}
 
 	public boolean awaitJoined(Duration timeout) {
@@ -331,7 +343,7 @@ public final class NodeRuntime {
 	public boolean awaitJoinAttempt() {
 		try {
 			// A node that must join reports its timeout itself, together with the cause.
-			this.calls.await(startedRun().attempted(), this.config.get(Settings.JOIN_TIMEOUT)
+			this.calls.await(startedRun().startup().attempted(), this.config.get(Settings.JOIN_TIMEOUT)
 				.plus(this.config.get(Settings.JOIN_REQUIRED) ? NodeCalls.TIMEOUT : Duration.ZERO));
 		}
 		catch (TimeoutException ex) {
@@ -360,7 +372,7 @@ public final class NodeRuntime {
 		if (current == null || current.phase() != NodePhase.JOINED || member.id().equals(this.id)) {
 			return false;
 		}
-		current.ping(member, onAnswer);
+		current.pings().send(member, onAnswer);
 		return true;
 	}
 
@@ -377,34 +389,35 @@ public final class NodeRuntime {
 		if (timeout.isNegative() || timeout.compareTo(WORK_TIMEOUT_MAX) > 0) {
 			throw new IllegalArgumentException("The timeout must be between zero and a year, not " + timeout);
 		}
-		return begin((current) -> current.drain(timeout));
+		return begin((shutdown) -> shutdown.drain(timeout));
 	}
 
 	public void leave() {
 		this.calls.checkMayBlock();
-		this.scheduler.awaitQuietly(begin(NodeRun::leave), shutdownTimeout());
+		this.scheduler.awaitQuietly(begin(Shutdown::leave), shutdownTimeout());
 	}
 
 	/** The steps of a shutdown end by themselves, unless the node thread is stuck. */
 	private Duration shutdownTimeout() {
 		NodeRun current = this.run;
-		return ((current != null) ? current.workTimeout() : Duration.ZERO).plus(this.config.get(Settings.LEAVE_TIMEOUT))
+		return ((current != null) ? current.shutdown().workTimeout() : Duration.ZERO)
+			.plus(this.config.get(Settings.LEAVE_TIMEOUT))
 			.plus(NodeCalls.TIMEOUT);
 	}
 
 	public CompletionStage<Void> leaveAsync() {
-		return NodeCalls.completedBy(this.scheduler::executeInBackground, begin(NodeRun::leave));
+		return NodeCalls.completedBy(this.scheduler::executeInBackground, begin(Shutdown::leave));
 	}
 
-	private CompletableFuture<Void> begin(Function<NodeRun, CompletableFuture<Void>> step) {
+	private CompletableFuture<Void> begin(Function<Shutdown, CompletableFuture<Void>> step) {
 		NodeRun current = activeRun();
-		return (current != null) ? step.apply(current) : CompletableFuture.completedFuture(null);
+		return (current != null) ? step.apply(current.shutdown()) : CompletableFuture.completedFuture(null);
 	}
 
 	public void halt() {
 		NodeRun current = this.run;
 		if (current != null) {
-			current.halt();
+			current.shutdown().halt();
 		}
 	}
 
@@ -446,7 +459,7 @@ public final class NodeRuntime {
 	public void tell(ObjLongConsumer<GossipEngine> input) {
 		NodeRun current = activeRun();
 		if (current != null) {
-			this.scheduler.execute(() -> current.driver().input(input));
+			current.driver().inputLater(input);
 		}
 	}
 

@@ -2,6 +2,7 @@ package io.gossip.internal.runtime;
 
 import java.time.Duration;
 import java.util.Collections;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 
@@ -21,13 +22,13 @@ import org.jspecify.annotations.Nullable;
  */
 final class PublishedState {
 
-	private volatile ClusterView view;
+	private volatile ClusterView view = ClusterView.of();
 
 	private volatile NodePhase phase = NodePhase.STOPPED;
 
-	private volatile Member self;
+	private volatile @Nullable Member self;
 
-	private Member engineSelf;
+	private @Nullable Member engineSelf;
 
 	private volatile @Nullable Throwable failure;
 
@@ -47,11 +48,11 @@ final class PublishedState {
 
 	private int messagesQueued;
 
-	PublishedState(GossipEngine engine) {
+	void open(GossipEngine engine) {
 		this.engineSelf = engine.self();
 		this.self = this.engineSelf;
 		this.view = (engine.phase() != NodePhase.STOPPED) ? engine.view()
-				: ClusterView.of(new MemberStatus(this.self, MemberState.ALIVE, engine.incarnation()));
+				: ClusterView.of(new MemberStatus(engine.self(), MemberState.ALIVE, engine.incarnation()));
 	}
 
 	/** Copies what the last step has changed, except for the phase. */
@@ -88,7 +89,7 @@ final class PublishedState {
 
 	/** Shows metadata in the local member that the engine cannot take at the moment. */
 	synchronized void announceLater(Supplier<SortedMap<String, String>> metadata) {
-		MemberRecord old = (MemberRecord) this.self;
+		MemberRecord old = (MemberRecord) self();
 		this.self = new MemberRecord(old.id(), old.startId(), old.name(), old.address(), old.zone(),
 				Collections.unmodifiableSortedMap(metadata.get()), old.contentVersion(), old.protocolMin(),
 				old.protocolMax(), old.toleratedPauseMillis(), old.predecessors(), old.keyId());
@@ -107,7 +108,7 @@ final class PublishedState {
 	}
 
 	Member self() {
-		return this.self;
+		return Objects.requireNonNull(this.self, "a run is published only after it has been opened");
 	}
 
 	@Nullable Throwable failure() {

@@ -14,6 +14,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.diagnostics.SecurityStatus;
 import io.gossip.internal.counters.TrafficClass;
+import io.gossip.internal.monitor.NodeLog;
 import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.membership.MemberInterner;
 import io.gossip.internal.protocol.wire.PacketScratch;

@@ -3,7 +3,7 @@ package io.gossip.internal.transport;
 import java.time.Clock;
 import java.util.concurrent.Executor;
 
-import io.gossip.internal.runtime.NodeLog;
+import io.gossip.internal.monitor.NodeLog;
 import io.gossip.internal.security.CertificateSource;
 import io.gossip.internal.security.NodeCertificate;
 

@@ -107,7 +107,7 @@ class EventQueueTests {
 	void theEventsThatTheLogHoldsBackAreLoggedWhenTheNodeIsClosed() {
 		ClusterEvents events = new ClusterEvents(this.callbacks, QUEUE_MAX,
 				new MembershipLog(ClusterView::of, () -> Events.member(9)));
-		List.of(failed(1), failed(2)).forEach(events::publish);
+		List.of(failed(1), failed(2)).forEach(events::onEvent);
 		try (CapturedLog log = new CapturedLog()) {
 			this.callbacks.close(Duration.ofSeconds(2));
 			assertThat(log.linesWith("failed: the process")).singleElement().asString().contains("m1, m2");

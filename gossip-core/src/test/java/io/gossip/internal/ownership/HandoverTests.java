@@ -23,6 +23,7 @@ import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.NodeId;
+import io.gossip.NodePhase;
 import io.gossip.Ownership;
 import io.gossip.Zone;
 import io.gossip.config.GossipConfig;
@@ -343,8 +344,8 @@ class HandoverTests {
 				new Counters(), node::view);
 		OwnershipRun run = new OwnershipRun(context, node, true);
 		run.start(List.of());
-		run.joined();
-		run.onView();
+		run.beforePhase(NodePhase.JOINED);
+		run.onView(ClusterView.of(), node.view());
 		time.runDue();
 		assertThat(time.pending()).isZero();
 		context.jobs().scheduleAtFixedRate("job", Duration.ofHours(1), (scheduled) -> {

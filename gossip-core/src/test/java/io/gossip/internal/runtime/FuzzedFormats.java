@@ -1,35 +1,18 @@
 package io.gossip.internal.runtime;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Base64;
-import java.util.HexFormat;
-import java.util.stream.Stream;
-import java.util.zip.CRC32;
 
-import io.gossip.ClusterView;
-import io.gossip.MemberState;
-import io.gossip.MemberStatus;
+import io.gossip.internal.comparison.FuzzedViews;
 import io.gossip.internal.ownership.FuzzedReports;
-import io.gossip.internal.protocol.membership.TestMembers;
-import io.gossip.internal.text.Names;
+import io.gossip.internal.state.FuzzedFiles;
 import io.gossip.internal.topics.FuzzedTopics;
-import io.gossip.revocation.FuzzedRevocations;
-
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The decoders of payloads and state files as a fuzz target. The first byte of an input
  * chooses one. It may refuse the rest, but only in the way that its caller expects.
  */
 public final class FuzzedFormats {
-
-	private static final ClusterView VIEW = ClusterView
-		.of(new MemberStatus(TestMembers.member(1), MemberState.ALIVE, 1));
 
 	private FuzzedFormats() {
 	}
@@ -44,69 +27,11 @@ public final class FuzzedFormats {
 		switch (input[0]) {
 			case 0 -> FuzzedTopics.decode(bytes);
 			case 1 -> FuzzedReports.decode(bytes);
-			case 2 -> compareViews(bytes);
-			case 3, 4, 5, 6, 7, 8 -> readFile(input[0], bytes);
+			case 2 -> FuzzedViews.compareViews(bytes);
+			case 3, 4, 5, 6, 7, 8 -> FuzzedFiles.readFile(input[0], bytes);
 			default -> {
 			}
 		}
-	}
-
-	private static void compareViews(byte[] answer) {
-		try {
-			assertThat(ViewLeaves.compare(VIEW, "peer", ByteBuffer.wrap(answer)).differences())
-				.allMatch(Names::isValid);
-		}
-		catch (IOException ex) {
-			// The answer is refused.
-		}
-	}
-
-	private static void readFile(int kind, byte[] bytes) throws IOException {
-		Path directory = Files.createTempDirectory("fuzz-");
-		try {
-			StateFile file = new StateFile(directory, "c", "n");
-			String text = new String(bytes, StandardCharsets.UTF_8);
-			String entry = "\n" + Base64.getEncoder().encodeToString(bytes) + "\n";
-			StateFile.Entries values = file.values();
-			StateFile.Entries jobs = file.jobs();
-			switch (kind) {
-				case 3 -> read(file.path(), text, file::read);
-				case 4 -> read(values.file().path(), text, values::read);
-				case 5 -> read(values.file().path(), values.title() + entry, values::read);
-				case 6 -> read(jobs.file().path(), text, jobs::read);
-				case 7 -> read(jobs.file().path(), jobs.title() + entry, jobs::read);
-				default -> read(FuzzedRevocations.path(directory), text, () -> FuzzedRevocations.read(directory));
-			}
-		}
-		finally {
-			try (Stream<Path> files = Files.list(directory)) {
-				for (Path each : files.toList()) {
-					Files.delete(each);
-				}
-			}
-			Files.delete(directory);
-		}
-	}
-
-	/** Adds the checksum, which the fuzzer would never guess. */
-	private static void read(Path path, String text, Reader reader) throws IOException {
-		CRC32 crc = new CRC32();
-		crc.update(text.getBytes(StandardCharsets.UTF_8));
-		Files.writeString(path, text + "crc32=" + HexFormat.of().toHexDigits((int) crc.getValue()) + "\n");
-		try {
-			reader.read();
-		}
-		catch (IOException ex) {
-			assertThat(path).as("a refused file is set aside").doesNotExist();
-			assertThat(ex.getMessage()).isEqualTo(Names.clean(ex.getMessage()));
-		}
-	}
-
-	@FunctionalInterface
-	private interface Reader {
-
-		void read() throws IOException;
-
 	}
 
 }

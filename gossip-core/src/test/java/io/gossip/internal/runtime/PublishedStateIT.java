@@ -27,7 +27,8 @@ class PublishedStateIT {
 		GossipEngine engine = new GossipEngine(new EngineSetup(GossipConfig.defaults(), new NodeId(1), 1, "n",
 				Address.ofIpv4(0x7F000001, 1), new SplittableRandom(1), new MemberInterner(16), new NoEffects(),
 				new Counters(), new PacketScratch(65536)));
-		PublishedState state = new PublishedState(engine);
+		PublishedState state = new PublishedState();
+		state.open(engine);
 		ClusterView before = state.view();
 		engine.join(0, List.of());
 		Thread publisher = new Thread(() -> state.publish(engine));

@@ -17,11 +17,11 @@ import static io.gossip.testing.TestNodes.addressOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A simulation in which the test chooses the name and the seeds of each node. */
-final class SimulatedHosts {
+public final class SimulatedHosts {
 
 	private final SimulatedCluster world = SimulatedCluster.builder().nodes(1).build();
 
-	SimulatedHosts() {
+	public SimulatedHosts() {
 		// The invariants know each node by the name that the simulation gave it.
 		this.world.world().invariants().clear();
 	}
@@ -30,72 +30,72 @@ final class SimulatedHosts {
 	 * Returns the default settings of a node on a random port. The port decides only how
 	 * soon a first instance owns keys, because every simulated host uses 7946.
 	 */
-	static GossipConfig.Builder named(@Nullable String name) {
+	public static GossipConfig.Builder named(@Nullable String name) {
 		return GossipConfig.builder()
 			.set(Settings.CLUSTER, "virtual")
 			.set(Settings.NODE_NAME, name)
 			.set(Settings.PORT, 0);
 	}
 
-	static SeedProvider through(GossipNode seed) {
+	public static SeedProvider through(GossipNode seed) {
 		return () -> List.of(addressOf(seed).toString());
 	}
 
-	static SeedProvider through(Node host) {
+	public static SeedProvider through(Node host) {
 		return () -> List.of(host.address().toString());
 	}
 
 	/** Returns a new host, which refuses connections until a node runs on it. */
-	Node host() {
+	public Node host() {
 		return this.world.addNode();
 	}
 
 	/** Blocks all traffic between two hosts. */
-	Cut separate(Node one, Node two) {
+	public Cut separate(Node one, Node two) {
 		return this.world.partitionPairs((from, to) -> (from == one && to == two) || (from == two && to == one));
 	}
 
-	GossipNode node(GossipConfig.Builder config, @Nullable SeedProvider seeds) {
+	public GossipNode node(GossipConfig.Builder config, @Nullable SeedProvider seeds) {
 		return host().install(config.build(), seeds);
 	}
 
-	GossipNode started(GossipConfig.Builder config, @Nullable SeedProvider seeds) {
+	public GossipNode started(GossipConfig.Builder config, @Nullable SeedProvider seeds) {
 		return started(host(), config, seeds);
 	}
 
-	GossipNode started(Node host, GossipConfig.Builder config, @Nullable SeedProvider seeds) {
+	public GossipNode started(Node host, GossipConfig.Builder config, @Nullable SeedProvider seeds) {
 		GossipNode node = host.install(config.build(), seeds);
 		node.start();
 		return node;
 	}
 
 	/** Starts a node without seeds. */
-	GossipNode first(String name) {
+	public GossipNode first(String name) {
 		return started(named(name), null);
 	}
 
 	/** Starts a node, and waits until it has joined. */
-	GossipNode joined(String name, GossipNode seed) {
+	public GossipNode joined(String name, GossipNode seed) {
 		GossipNode node = started(named(name), through(seed));
 		assertThat(node.awaitJoined(Duration.ofMinutes(1))).isTrue();
 		return node;
 	}
 
-	void run(Duration duration) {
+	public void run(Duration duration) {
 		this.world.run(duration);
 	}
 
 	/** Runs until a condition holds, and fails if that takes ten minutes. */
-	void until(String claim, BooleanSupplier condition) {
+	public void until(String claim, BooleanSupplier condition) {
 		assertThat(this.world.runUntil((now) -> condition.getAsBoolean(), Duration.ofMinutes(10))).as(claim).isTrue();
 	}
 
-	void after(Duration delay, Runnable action) {
+	public void after(Duration delay, Runnable action) {
 		this.world.after(delay, action);
 	}
 
 	/** Returns how much virtual time an action takes. */
-	Duration timeOf(Runnable action) {
+	public Duration timeOf(Runnable action) {
 		Duration start = this.world.now();
 		action.run();
 		return this.world.now().minus(start);

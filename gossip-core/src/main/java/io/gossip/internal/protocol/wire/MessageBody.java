@@ -36,6 +36,11 @@ public final class MessageBody {
 		return join((RESERVED + name).getBytes(StandardCharsets.UTF_8), payload);
 	}
 
+	/** Returns the name with which a reserved topic was encoded. */
+	public static String reservedName(String topic) {
+		return topic.substring(1);
+	}
+
 	/** Returns whether a text can be the name of a topic. */
 	public static boolean isTopic(String name) {
 		return Names.isValid(name, 1, WireLimits.TOPIC_BYTES_MAX);
@@ -80,7 +85,7 @@ public final class MessageBody {
 			reader.fail();
 		}
 		String topic = reader.readCheckedText(1, WireLimits.TOPIC_BYTES_MAX);
-		if (!reader.isFailed() && !isTopic(isReserved(topic) ? topic.substring(1) : topic)) {
+		if (!reader.isFailed() && !isTopic(isReserved(topic) ? reservedName(topic) : topic)) {
 			reader.fail();
 		}
 		reader.skip(reader.remaining());

@@ -1,0 +1,25 @@
+package io.gossip.internal.monitor;
+
+import io.gossip.ClusterView;
+import io.gossip.Member;
+import io.gossip.NodePhase;
+
+/** What monitors may read of a run. Only the node thread calls the methods. */
+public interface MonitoredNode {
+
+	NodePhase phase();
+
+	Member self();
+
+	ClusterView view();
+
+	/** Returns whether this node had other members, and all have gone silent. */
+	boolean isCutOff();
+
+	/** Returns whether this node refuses the certificate of a member. */
+	boolean isShutOut(Member member);
+
+	/** Returns whether a packet from a member has arrived after the given time. */
+	boolean hasHeardSince(Member member, long sinceNanos);
+
+}

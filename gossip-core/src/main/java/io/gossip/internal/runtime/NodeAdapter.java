@@ -1,0 +1,93 @@
+package io.gossip.internal.runtime;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.function.ObjLongConsumer;
+
+import io.gossip.ClusterView;
+import io.gossip.Member;
+import io.gossip.NodePhase;
+import io.gossip.ServiceMetadata;
+import io.gossip.internal.gauges.NodeGauges;
+import io.gossip.internal.protocol.gauges.SharedReadings;
+import io.gossip.internal.protocol.wire.MessageBody;
+import io.gossip.internal.topics.Messenger;
+import io.gossip.internal.topics.NodeTopics;
+import io.gossip.internal.values.NodeValues;
+import org.jspecify.annotations.Nullable;
+
+/** Connects the features that outlive a restart to the engine of the current run. */
+final class NodeAdapter implements Messenger, NodeValues.Node, NodeGauges.Node {
+
+	private final NodeRuntime node;
+
+	NodeAdapter(NodeRuntime node) {
+		this.node = node;
+	}
+
+	@Override
+	public void checkJoined(String action) {
+		NodePhase phase = this.node.running(action).state().phase();
+		if (phase != NodePhase.JOINED) {
+			throw SendErrors.notJoined(action, phase);
+		}
+	}
+
+	@Override
+	public Member self() {
+		return this.node.startedRun().state().self();
+	}
+
+	@Override
+	public ClusterView view() {
+		return this.node.startedRun().state().view();
+	}
+
+	@Override
+	public void broadcast(String topic, byte[] payload) {
+		NodeRun run = this.node.startedRun();
+		byte[] body = MessageBody.encode(topic, payload);
+		run.shutdown().lingerBeforeLeaving();
+		// If the engine rejects the broadcast because of a limit, the message is not
+		// lost: subscribers notice the gap and fetch it from the publisher's history.
+		run.driver().input((engine, nowNanos) -> engine.broadcast(nowNanos, body));
+	}
+
+	@Override
+	public CompletableFuture<Void> send(Member receiver, @Nullable String topic, byte[] payload) {
+		NodeRun run = this.node.startedRun();
+		byte[] body = (topic != null) ? MessageBody.encode(topic, payload)
+				: MessageBody.encodeReserved(NodeTopics.CONTROL, payload);
+		// A task of its own, because topics also send in the middle of a step.
+		return this.node.calls
+			.submit((written) -> run.driver().send("send to " + receiver, receiver.id(), body, written));
+	}
+
+	@Override
+	public NodePhase phase() {
+		return this.node.phase();
+	}
+
+	@Override
+	public void putValue(String key, @Nullable String value) {
+		String action = "change the value '" + key + "'";
+		this.node.running(action)
+			.driver()
+			.request(action, (engine, nowNanos) -> engine.putValue(nowNanos, this.node.scheduler.now(), key, value));
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.node.activeRun() != null;
+	}
+
+	@Override
+	public @Nullable String service() {
+		return this.node.libraryMetadata().get(ServiceMetadata.SERVICE);
+	}
+
+	@Override
+	public void withReadings(ObjLongConsumer<SharedReadings> action) {
+		this.node.tell((engine, nowNanos) -> action.accept(engine.readings(), nowNanos));
+	}
+
+}

@@ -1,0 +1,403 @@
+package io.gossip.internal.runtime;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+import io.gossip.ClusterView;
+import io.gossip.GossipException;
+import io.gossip.NodeEvent;
+import io.gossip.NodePhase;
+import io.gossip.ServiceMetadata;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.SeedProvider;
+import io.gossip.config.Settings;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.events.RunListener;
+import io.gossip.internal.monitor.JoinMonitor;
+import io.gossip.internal.monitor.NodeLog;
+import io.gossip.internal.protocol.Finding;
+import io.gossip.internal.protocol.FoundSeeds;
+import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.internal.seeds.KnownSeeds;
+import io.gossip.internal.seeds.SeedLookups;
+import io.gossip.internal.seeds.SeedResolver;
+import io.gossip.internal.support.Scheduler;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Gets a run into its cluster. The engine asks the seeds and retries. This class supplies
+ * their addresses, decides how long the application waits, and handles
+ * {@linkplain #onJoinTimeout() the join timeout}. It listens for the whole run, because a
+ * node that works alone may find its cluster at any time. Only the node thread calls the
+ * methods, unless noted.
+ */
+final class Startup implements RunListener {
+
+	/**
+	 * This long before the join timeout, a node asks its seeds once more, so that it does
+	 * not give up on one that has started during the backoff.
+	 */
+	private static final long LAST_ATTEMPT_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+	private final GossipConfig config;
+
+	private final Scheduler scheduler;
+
+	private final EngineDriver driver;
+
+	private final PublishedState state;
+
+	private final NodeLog log;
+
+	private final JoinMonitor monitor;
+
+	private final MetadataPublisher metadata;
+
+	private final Consumer<NodeEvent> events;
+
+	/** Null if the node has no seeds. */
+	private final @Nullable SeedLookups lookups;
+
+	/** Completes with the join, or fails with the reason why there will be none. */
+	private final CompletableFuture<Void> joined;
+
+	private final CompletableFuture<Void> attempted = new CompletableFuture<>();
+
+	private volatile Search search = Search.FIRST_LOOKUP;
+
+	private volatile Problem problem = Problem.NONE;
+
+	private KnownSeeds seeds = KnownSeeds.NONE;
+
+	/** Why a seed has not trusted this node during the current attempt. */
+	private @Nullable String mismatch;
+
+	Startup(NodeRuntime node, Transport.Endpoint endpoint, EngineDriver driver, PublishedState state, NodeLog log,
+			JoinMonitor monitor, MetadataPublisher metadata, Consumer<NodeEvent> events) {
+		this.config = node.config;
+		this.scheduler = node.scheduler;
+		this.driver = driver;
+		this.state = state;
+		this.log = log;
+		this.monitor = monitor;
+		this.metadata = metadata;
+		this.events = events;
+		this.lookups = (node.seeds != null) ? lookupsOf(node.seeds, endpoint) : null;
+		this.joined = node.joined();
+	}
+
+	private SeedLookups lookupsOf(SeedProvider provider, Transport.Endpoint endpoint) {
+		return new SeedLookups(this.scheduler,
+				(executor, onAnswer) -> SeedResolver.ofHost(provider, endpoint::addresses, executor, onAnswer),
+				(found) -> {
+					if (!found.routes().isEmpty()) {
+						endpoint.routeTo(found.routes());
+					}
+					this.scheduler.execute(() -> onLookup(found));
+				});
+	}
+
+	void begin() {
+		if (this.lookups == null) {
+			join(new FoundSeeds(List.of(), List.of(), true, false));
+		}
+		else {
+			this.lookups.search();
+			this.scheduler.schedule(SeedLookups.PATIENCE_NANOS, this::stopWaitingForNames);
+		}
+		long timeoutNanos = this.config.get(Settings.JOIN_TIMEOUT).toNanos();
+		this.scheduler.schedule(Math.max(0, timeoutNanos - LAST_ATTEMPT_NANOS),
+				() -> this.driver.input(GossipEngine::retryJoin));
+		this.scheduler.schedule(timeoutNanos, this::onJoinTimeout);
+	}
+
+	void lookUpSeeds() {
+		if (this.lookups != null) {
+			this.lookups.search();
+		}
+	}
+
+	private void onLookup(SeedResolver.Seeds found) {
+		if (this.driver.isOpen() && this.search != Search.ENDED) {
+			this.seeds = this.seeds.withLookup(found);
+			this.monitor.onLookup(this.seeds);
+			reviewIsolation();
+			join(new FoundSeeds(found.addresses(), found.bySeed(), found.mayBeFirst(), !found.problems().isEmpty()));
+			this.driver.input(this::reviewAttempt);
+		}
+	}
+
+	private void stopWaitingForNames() {
+		if (this.search == Search.FIRST_LOOKUP) {
+			// The provider blocks, but members may already be trying to reach this node.
+			join(new FoundSeeds(List.of(), List.of(), false, true));
+		}
+		if (this.search == Search.AWAITING_NAMES) {
+			this.search = Search.IN_BACKGROUND;
+			this.driver.input(this::reviewAttempt);
+		}
+	}
+
+	private void join(FoundSeeds found) {
+		this.driver.input((engine, nowNanos) -> engine.onSeeds(nowNanos, found));
+		if (this.search == Search.FIRST_LOOKUP) {
+			this.search = Search.AWAITING_NAMES;
+			this.driver.replayEarlyFrames();
+			this.metadata.publish();
+		}
+	}
+
+	/**
+	 * Ends the wait of an application that requires the join. Any other node goes on
+	 * without its seeds, but only once it has tried them all.
+	 */
+	private void onJoinTimeout() {
+		if (this.state.phase() != NodePhase.JOINING) {
+			return;
+		}
+		if (isJoinRequired()) {
+			becomeIsolated();
+			this.attempted.complete(null);
+		}
+		else {
+			this.problem = Problem.OVERDUE;
+			this.driver.input(this::reviewAttempt);
+		}
+	}
+
+	/** Lets the application start once every address has been tried in vain. */
+	private void reviewAttempt(GossipEngine engine, long nowNanos) {
+		if (isJoinRequired() || engine.phase() != NodePhase.JOINING || engine.hasSnapshot()
+				|| !engine.hasTriedAllSeeds() || this.seeds.isNoneLeft()
+				|| (this.search == Search.AWAITING_NAMES && this.seeds.awaitsDns())) {
+			return;
+		}
+		this.attempted.complete(null);
+		if (this.problem == Problem.OVERDUE) {
+			proceedWithoutSeeds(engine, nowNanos);
+		}
+	}
+
+	private void proceedWithoutSeeds(GossipEngine engine, long nowNanos) {
+		if (engine.view().size() > 1) {
+			missSnapshot();
+		}
+		else {
+			becomeIsolated();
+		}
+		if (this.config.get(Settings.QUORUM) <= 1) {
+			engine.proceedAlone(nowNanos);
+		}
+	}
+
+	@Override
+	public void onFinding(Finding finding) {
+		if (finding instanceof Finding.JoinFailed) {
+			onAttemptFailed();
+		}
+		else if (finding instanceof Finding.OwnAddress own && this.seeds.contains(own.address())) {
+			this.seeds = this.seeds.withOwn(own.address());
+			this.monitor.onOwnSeed(this.seeds);
+			reviewIsolation();
+		}
+		else if (finding instanceof Finding.Rejected rejected && isMismatch(rejected)) {
+			this.mismatch = rejected.problem();
+		}
+		else if (finding instanceof Finding.Refuted) {
+			// A firewall or a route may have changed since the check at the join.
+			this.driver.input(GossipEngine::checkAddress);
+		}
+	}
+
+	/**
+	 * A seed without encryption does not count, because it may be about to be replaced.
+	 */
+	private boolean isMismatch(Finding.Rejected rejected) {
+		return rejected.contact() == Finding.Rejected.Contact.ASKED && this.seeds.contains(rejected.peer())
+				&& (rejected.reason() == DropReason.UNKNOWN_KEY || rejected.reason() == DropReason.NOT_TRUSTED);
+	}
+
+	private void onAttemptFailed() {
+		if (this.state.phase() == NodePhase.JOINED && knowsOlderMember()) {
+			// A member goes on trying only while it is alone, or has no snapshot.
+			missSnapshot();
+		}
+		reviewIsolation();
+		if (this.mismatch != null) {
+			fail(new GossipException.NotTrusted(this.mismatch));
+			this.mismatch = null;
+			if (isJoinRequired()) {
+				this.attempted.complete(null);
+			}
+		}
+		this.driver.input(this::reviewAttempt);
+	}
+
+	/**
+	 * A node that has worked alone misses nothing if all others came later. One of them
+	 * that cannot be reached must not cost it its keys.
+	 */
+	private boolean knowsOlderMember() {
+		// The times are in ISO format, and rounded down to a second.
+		String own = this.state.self().metadata().getOrDefault(ServiceMetadata.STARTED, "");
+		return this.state.view()
+			.members()
+			.stream()
+			.anyMatch((member) -> member.metadata().getOrDefault(ServiceMetadata.STARTED, own).compareTo(own) < 0);
+	}
+
+	private void missSnapshot() {
+		this.problem = Problem.NO_SNAPSHOT;
+		this.monitor.onSnapshotMissing();
+	}
+
+	/** Ends the wait for a snapshot if it has arrived, or if the members are gone. */
+	void reviewSnapshot(GossipEngine engine) {
+		if (lacksSnapshot() && (engine.hasSnapshot() || this.state.view().size() <= 1)) {
+			this.problem = Problem.NONE;
+			this.monitor.onSnapshotSettled();
+			if (!engine.hasSnapshot()) {
+				becomeIsolated();
+			}
+			else if (this.state.phase() == NodePhase.JOINED) {
+				this.log.joined(this.state.view());
+			}
+		}
+	}
+
+	/** A node that is its own only seed is simply the first. */
+	private void becomeIsolated() {
+		this.problem = this.seeds.hasOthers() ? Problem.ISOLATED : Problem.NONE;
+		if (isIsolated()) {
+			this.monitor.onIsolated();
+			this.events.accept(new NodeEvent.Isolated());
+		}
+	}
+
+	private void reviewIsolation() {
+		if (!this.seeds.hasOthers()) {
+			endIsolation();
+		}
+		else if (isIsolated()) {
+			this.monitor.onIsolated();
+		}
+	}
+
+	private void endIsolation() {
+		if (isIsolated()) {
+			this.problem = Problem.NONE;
+			this.monitor.onReconnected();
+			this.events.accept(new NodeEvent.Reconnected());
+		}
+	}
+
+	@Override
+	public void onView(ClusterView previous, ClusterView view) {
+		if (previous.size() <= 1 && view.size() > 1) {
+			endIsolation();
+			this.driver.input(GossipEngine::catchUp);
+			this.driver.input(GossipEngine::checkAddress);
+		}
+	}
+
+	@Override
+	public void afterPhase(NodePhase phase) {
+		switch (phase) {
+			case JOINED -> onJoined();
+			case CONFLICT -> fail(new GossipException.NameConflict(this.monitor.nameConflict()));
+			case LEFT -> fail(new GossipException("The node left before it had joined"));
+			case STOPPED -> fail(new GossipException("The node was stopped before it had joined"));
+			default -> {
+				// The other phases do not decide the join.
+			}
+		}
+		if (phase != NodePhase.JOINING) {
+			this.attempted.complete(null);
+		}
+	}
+
+	private void onJoined() {
+		if (this.problem == Problem.OVERDUE) {
+			this.problem = Problem.NONE;
+		}
+		if (!lacksSnapshot()) {
+			this.log.joined(this.state.view());
+		}
+		if (this.state.view().size() > 1) {
+			endIsolation();
+			this.driver.input(GossipEngine::checkAddress);
+		}
+		this.joined.complete(null);
+	}
+
+	/** Throws an exception at those who wait for the join, unless it has happened. */
+	void fail(GossipException reason) {
+		this.joined.completeExceptionally(reason);
+	}
+
+	/** Stops looking for seeds. Any thread may call this method. */
+	void endSearch() {
+		this.search = Search.ENDED;
+		if (this.lookups != null) {
+			this.lookups.end();
+		}
+	}
+
+	private boolean isJoinRequired() {
+		return this.config.get(Settings.JOIN_REQUIRED);
+	}
+
+	/**
+	 * Completes when the start of the application need not wait any longer: with the
+	 * join, or else after the first attempt or, if the join is required, at its timeout.
+	 * Any thread may call this method.
+	 */
+	CompletableFuture<Void> attempted() {
+		return this.attempted;
+	}
+
+	/** Any thread may call this method. */
+	boolean isIsolated() {
+		return this.problem == Problem.ISOLATED;
+	}
+
+	boolean lacksSnapshot() {
+		return this.problem == Problem.NO_SNAPSHOT;
+	}
+
+	/** The stages of the search for seeds, in order. */
+	private enum Search {
+
+		/** The engine has not started, because it has no addresses yet. */
+		FIRST_LOOKUP,
+
+		/** The engine has started, and a slow name still prolongs its first attempt. */
+		AWAITING_NAMES,
+
+		/** The lookups go on, but nobody waits for them. */
+		IN_BACKGROUND,
+
+		/** The node has left or stopped. */
+		ENDED
+
+	}
+
+	/** What keeps the node from being an ordinary member. */
+	private enum Problem {
+
+		NONE,
+
+		/** The join timeout is over, but the first attempt is not. */
+		OVERDUE,
+
+		/** No seed has let this node in within the join timeout, nor since. */
+		ISOLATED,
+
+		/** This node sees members, but has failed to get their snapshot. */
+		NO_SNAPSHOT
+
+	}
+
+}

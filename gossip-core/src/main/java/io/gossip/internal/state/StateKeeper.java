@@ -1,0 +1,220 @@
+package io.gossip.internal.state;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.protocol.values.Values;
+import io.gossip.internal.state.StateFile.Versions;
+import io.gossip.internal.support.LimitedExecutor;
+import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.support.Warning;
+import io.gossip.internal.support.Warnings;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the node's incarnation and content version to its state file whenever one of
+ * them grows. After a restart, the node begins well above them, so that the others accept
+ * its updates at once, even if the last few writes are missing. The cluster values and
+ * the records of jobs are written in the same way. Only the node thread calls the
+ * methods, unless noted, and the writes run in the background.
+ */
+public final class StateKeeper {
+
+	/** What a restarted node adds to each version in the file. */
+	static final int SKIP = 64;
+
+	private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+	private static final long PAUSE_AFTER_FAILURE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+	private static final Duration LAST_WRITE_TIMEOUT = Duration.ofSeconds(2);
+
+	private final StateFile file;
+
+	private final Scheduler scheduler;
+
+	private final Warnings warnings;
+
+	private final Counters counters;
+
+	private final Executor writer;
+
+	private final CompletableFuture<Void> closed = new CompletableFuture<>();
+
+	private Versions newest = Versions.NONE;
+
+	private Versions handedOver = Versions.NONE;
+
+	private @Nullable Values values;
+
+	private Supplier<List<byte[]>> jobs = List::of;
+
+	/** Null unless the records of jobs have changed since the last write began. */
+	private @Nullable CompletableFuture<Void> jobsWritten;
+
+	private int handedOverRevision;
+
+	/** Whether a write is running, or the pause that follows each write. */
+	private boolean isBusy;
+
+	private boolean isClosed;
+
+	public StateKeeper(StateFile file, Scheduler scheduler, Warnings warnings, Counters counters) {
+		this.file = file;
+		this.scheduler = scheduler;
+		this.warnings = warnings;
+		this.counters = counters;
+		this.writer = new LimitedExecutor(scheduler, 1);
+	}
+
+	/** Reads the state with which this run begins. It blocks the starting thread. */
+	public Saved read() {
+		return new Saved(readVersions(), read(this.file.values(), "the cluster values"),
+				read(this.file.jobs(), "the scheduled jobs"));
+	}
+
+	private Versions readVersions() {
+		try {
+			Versions kept = this.file.read();
+			return kept.equals(Versions.NONE) ? kept
+					: new Versions(kept.incarnation() + SKIP, kept.contentVersion() + SKIP);
+		}
+		catch (IOException ex) {
+			this.warnings.raise(Warning.STATE_UNUSABLE, "versions", "This node cannot use its state file "
+					+ this.file.path() + ": " + ex.getMessage()
+					+ ". It replaces the file and learns its version numbers from the other members."
+					+ " If this happens again, check whether another process writes to gossip.node.state-directory.");
+			return Versions.NONE;
+		}
+	}
+
+	private List<byte[]> read(StateFile.Entries entries, String content) {
+		try {
+			return entries.read();
+		}
+		catch (IOException ex) {
+			this.warnings.raise(Warning.STATE_UNUSABLE, content, "This node cannot restore " + content + " from "
+					+ entries.file().path() + ": " + ex.getMessage() + ". It has only those that other members know.");
+			return List.of();
+		}
+	}
+
+	/**
+	 * Writes the records of jobs, at once or after the current write.
+	 * @return completes when that write is over, whether or not it has succeeded
+	 */
+	public CompletableFuture<Void> keepJobs(Supplier<List<byte[]>> entries) {
+		this.jobs = entries;
+		if (this.jobsWritten == null) {
+			this.jobsWritten = new CompletableFuture<>();
+			this.scheduler.execute(() -> {
+				if (!this.isBusy) {
+					writeNext();
+				}
+			});
+		}
+		return this.jobsWritten;
+	}
+
+	/** Writes what has changed, at once or after the current write. */
+	public void keep(int incarnation, int contentVersion, Values current) {
+		this.values = current;
+		if (incarnation != this.newest.incarnation() || contentVersion != this.newest.contentVersion()) {
+			this.newest = new Versions(incarnation, contentVersion);
+		}
+		if (!this.isBusy) {
+			writeNext();
+		}
+	}
+
+	private void writeNext() {
+		Values current = this.values;
+		boolean hasNewValues = current != null && current.revision() != this.handedOverRevision;
+		CompletableFuture<Void> written = this.jobsWritten;
+		this.isBusy = !this.isClosed && current != null
+				&& (hasNewValues || written != null || !this.newest.equals(this.handedOver));
+		if (this.isBusy && current != null) {
+			Versions versions = this.newest.equals(this.handedOver) ? null : this.newest;
+			List<byte[]> entries = hasNewValues ? current.export() : null;
+			List<byte[]> records = (written != null) ? this.jobs.get() : null;
+			this.jobsWritten = null;
+			this.handedOver = this.newest;
+			this.handedOverRevision = current.revision();
+			this.writer.execute(() -> {
+				Exception failure = write(versions, entries, records);
+				this.scheduler.execute(() -> onWritten(failure, written));
+			});
+		}
+	}
+
+	private @Nullable Exception write(@Nullable Versions versions, @Nullable List<byte[]> entries,
+			@Nullable List<byte[]> records) {
+		try {
+			if (records != null) {
+				this.file.jobs().write(records);
+			}
+			if (entries != null) {
+				this.file.values().write(entries);
+			}
+			if (versions != null) {
+				this.file.write(versions);
+			}
+			return null;
+		}
+		catch (IOException | RuntimeException ex) {
+			return ex;
+		}
+	}
+
+	private void onWritten(@Nullable Exception failure, @Nullable CompletableFuture<Void> written) {
+		if (written != null) {
+			written.complete(null);
+		}
+		if (this.isClosed) {
+			return;
+		}
+		if (failure != null) {
+			this.handedOver = Versions.NONE;
+			this.handedOverRevision = 0;
+			if (written != null && this.jobsWritten == null) {
+				this.jobsWritten = written;
+			}
+			this.warnings.raise(Warning.STATE_NOT_WRITTEN, "This node cannot write its state file " + this.file.path()
+					+ ": " + failure
+					+ ". Check the free space and the permissions of gossip.node.state-directory. The node keeps"
+					+ " running, but after a restart it may have to learn its state from the other members.");
+			this.counters.countDrop(DropReason.STATE_WRITE_FAILED);
+		}
+		else {
+			this.warnings.clear(Warning.STATE_NOT_WRITTEN);
+		}
+		this.scheduler.schedule((failure != null) ? PAUSE_AFTER_FAILURE_NANOS : PAUSE_NANOS, this::writeNext);
+	}
+
+	/** Starts the last write, and ignores later versions. */
+	public void close() {
+		writeNext();
+		this.isClosed = true;
+		this.writer.execute(() -> this.closed.complete(null));
+	}
+
+	/** Waits for the last write. Any thread but the node thread may call this method. */
+	public void awaitClosed() {
+		this.scheduler.awaitQuietly(this.closed, LAST_WRITE_TIMEOUT);
+	}
+
+	/** The versions, cluster values and records of jobs in a state directory. */
+	public record Saved(Versions versions, List<byte[]> values, List<byte[]> jobs) {
+
+		public static final Saved NONE = new Saved(Versions.NONE, List.of(), List.of());
+
+	}
+
+}

@@ -1,0 +1,241 @@
+package io.gossip.internal.values;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
+import java.util.Collections;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+
+import io.gossip.ClusterValue;
+import io.gossip.ClusterValueChanged;
+import io.gossip.ClusterValues;
+import io.gossip.Member;
+import io.gossip.NodePhase;
+import io.gossip.Subscription;
+import io.gossip.internal.events.Callbacks;
+import io.gossip.internal.events.Listeners;
+import io.gossip.internal.events.RunListener;
+import io.gossip.internal.events.ValueQueue;
+import io.gossip.internal.protocol.values.Values;
+import io.gossip.internal.protocol.wire.WireLimits;
+import io.gossip.internal.support.NodeCalls;
+import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.text.Names;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The cluster values for the application: a copy of the engine's for all threads. */
+public final class NodeValues implements ClusterValues, RunListener {
+
+	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.values");
+
+	/** How long writers and listeners wait for a derivation that is stuck. */
+	private static final Duration DERIVATION_TIMEOUT = Duration.ofSeconds(10);
+
+	private final Scheduler scheduler;
+
+	private final NodeCalls calls;
+
+	private final Node node;
+
+	private final SortedMap<String, ClusterValue> values = new ConcurrentSkipListMap<>();
+
+	/** The values of the previous run, until the node has joined again. */
+	private final SortedMap<String, ClusterValue> before = new TreeMap<>();
+
+	private final ValueQueue listeners;
+
+	private final ValueQueue logged;
+
+	private final Listeners<String> derivations;
+
+	private final Callbacks.Lane deriving;
+
+	private final AtomicBoolean isDerivationDue = new AtomicBoolean();
+
+	/** Completes when the derivations have seen the latest change. */
+	private volatile CompletableFuture<Void> derived = CompletableFuture.completedFuture(null);
+
+	private volatile @Nullable SortedMap<String, ClusterValue> snapshot;
+
+	public NodeValues(Scheduler scheduler, NodeCalls calls, Callbacks callbacks, Node node) {
+		this.scheduler = scheduler;
+		this.calls = calls;
+		this.node = node;
+		this.listeners = new ValueQueue(callbacks);
+		this.logged = new ValueQueue(callbacks);
+		this.logged.subscribe(NodeValues::log);
+		this.derivations = new Listeners<>(callbacks);
+		this.deriving = callbacks.newLane();
+	}
+
+	/** Replaces the values by those of a new engine that does not continue a run. */
+	public void started(Map<String, ClusterValue> initial) {
+		this.before.putAll(this.values);
+		this.values.clear();
+		this.values.putAll(initial);
+		changed();
+	}
+
+	/** Reports the values that were removed while the node was stopped. */
+	@Override
+	public void afterPhase(NodePhase phase) {
+		if (phase != NodePhase.JOINED) {
+			return;
+		}
+		this.before.keySet().removeAll(this.values.keySet());
+		this.before.forEach((key, value) -> this.listeners
+			.publish(new ClusterValueChanged(key, value.value(), null, this.node.self().name(), this.scheduler.now())));
+		this.before.clear();
+	}
+
+	@Override
+	public void onValue(ClusterValueChanged change) {
+		String value = change.newValue();
+		ClusterValue old = (value != null)
+				? this.values.put(change.key(), new ClusterValue(value, change.writer(), change.time()))
+				: this.values.remove(change.key());
+		changed();
+		if (change.oldValue() == null && old != null && old.value().equals(value)) {
+			// The engine has only restored what the previous run knew.
+			return;
+		}
+		this.listeners.publish(change);
+		// Log only changes after the join. The values that a node loads while it starts
+		// are not news.
+		if (this.node.phase() == NodePhase.JOINED) {
+			this.logged.publish(change);
+		}
+	}
+
+	private static void log(ClusterValueChanged change) {
+		LOGGER.info("{}",
+				printable("'" + change.key() + "' was "
+						+ ((change.newValue() != null) ? "set to '" + change.newValue() + "'" : "removed") + " by "
+						+ change.writer() + " at " + change.time().truncatedTo(ChronoUnit.MILLIS)));
+	}
+
+	private static String printable(String text) {
+		return text.replaceAll("\\p{Cntrl}", "?");
+	}
+
+	@Override
+	public Optional<String> get(String key) {
+		return Optional.ofNullable(this.values.get(key)).map(ClusterValue::value);
+	}
+
+	@Override
+	public SortedMap<String, String> all() {
+		SortedMap<String, String> all = new TreeMap<>();
+		this.values.forEach((key, value) -> all.put(key, value.value()));
+		return all;
+	}
+
+	@Override
+	public SortedMap<String, ClusterValue> entries() {
+		SortedMap<String, ClusterValue> current = this.snapshot;
+		return (current != null) ? current : takeSnapshot();
+	}
+
+	private synchronized SortedMap<String, ClusterValue> takeSnapshot() {
+		SortedMap<String, ClusterValue> current = Collections.unmodifiableSortedMap(new TreeMap<>(this.values));
+		this.snapshot = current;
+		return current;
+	}
+
+	private void changed() {
+		synchronized (this) {
+			this.snapshot = null;
+		}
+		if (!this.derivations.isEmpty() && this.isDerivationDue.compareAndSet(false, true)) {
+			this.derived = CompletableFuture.runAsync(() -> {
+				this.isDerivationDue.set(false);
+				this.derivations.deliver("a change of the cluster values");
+			}, this.deriving);
+		}
+	}
+
+	public Subscription derive(Runnable update) {
+		return this.derivations.subscribe((change) -> update.run());
+	}
+
+	public void awaitDerivations() {
+		CompletableFuture<Void> latest = this.derived;
+		if (!latest.isDone()) {
+			this.scheduler.awaitQuietly(latest, DERIVATION_TIMEOUT);
+		}
+	}
+
+	public void setHeld(boolean isHeld) {
+		this.listeners.setHeld(isHeld);
+	}
+
+	@Override
+	public void put(String key, String value) {
+		this.calls.call(write(key, Objects.requireNonNull(value, "value")));
+		awaitDerivations();
+	}
+
+	@Override
+	public CompletionStage<Void> putAsync(String key, String value) {
+		return this.calls.callAsync(write(key, Objects.requireNonNull(value, "value")));
+	}
+
+	@Override
+	public void remove(String key) {
+		this.calls.call(write(key, null));
+		awaitDerivations();
+	}
+
+	@Override
+	public CompletionStage<Void> removeAsync(String key) {
+		return this.calls.callAsync(write(key, null));
+	}
+
+	private NodeCalls.Call<Void> write(String key, @Nullable String value) {
+		int keyBytes = key.getBytes(StandardCharsets.UTF_8).length;
+		int valueBytes = (value != null) ? value.getBytes(StandardCharsets.UTF_8).length : 0;
+		if (!Values.isKey(key)) {
+			throw new IllegalArgumentException("The key '" + printable(key) + "' has " + keyBytes
+					+ " bytes of UTF-8, but must have 1 to " + WireLimits.VALUE_KEY_BYTES_MAX + ", " + Names.RULE);
+		}
+		if (valueBytes > WireLimits.VALUE_BYTES_MAX - keyBytes) {
+			throw new IllegalArgumentException("The value of '" + key + "' has " + valueBytes
+					+ " bytes, but key and value" + " together must not exceed " + WireLimits.VALUE_BYTES_MAX
+					+ ". Store a reference instead");
+		}
+		return NodeCalls.Call.of(() -> this.node.putValue(key, value));
+	}
+
+	@Override
+	public Subscription subscribe(Consumer<? super ClusterValueChanged> listener) {
+		Objects.requireNonNull(listener, "listener");
+		return this.listeners.subscribe((change) -> {
+			awaitDerivations();
+			listener.accept(change);
+		});
+	}
+
+	/** What the values need from the node. Only the node thread calls the methods. */
+	public interface Node {
+
+		NodePhase phase();
+
+		Member self();
+
+		/** Writes a value, or removes it for null, and throws if the engine refuses. */
+		void putValue(String key, @Nullable String value);
+
+	}
+
+}
