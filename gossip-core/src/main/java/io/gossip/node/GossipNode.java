@@ -26,9 +26,12 @@ import io.gossip.config.SeedProvider;
 import io.gossip.config.Setting;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.Diagnostics;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.monitor.NodeLog;
 import io.gossip.internal.protocol.MemberMetadata;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.runtime.NodeRuntime;
+import io.gossip.internal.runtime.RuntimeServices;
 import io.gossip.internal.runtime.StandaloneTransport;
 import io.gossip.internal.runtime.Transport;
 import io.gossip.internal.seeds.SeedSource;
@@ -145,7 +148,7 @@ public final class GossipNode implements AutoCloseable {
 	 */
 	public InstanceStatus instanceStatus() {
 		return InstanceStatus
-			.valueOf(this.runtime.libraryMetadata().getOrDefault(ServiceMetadata.STATUS, InstanceStatus.UP.name()));
+			.valueOf(services().libraryMetadata().getOrDefault(ServiceMetadata.STATUS, InstanceStatus.UP.name()));
 	}
 
 	/**
@@ -155,7 +158,7 @@ public final class GossipNode implements AutoCloseable {
 	 */
 	public void setInstanceStatus(InstanceStatus status) {
 		Objects.requireNonNull(status, "status");
-		this.runtime.updateLibraryMetadata((entries) -> MemberMetadata.putStatus(entries, status));
+		services().updateLibraryMetadata((entries) -> MemberMetadata.putStatus(entries, status));
 	}
 
 	/**
@@ -366,11 +369,11 @@ public final class GossipNode implements AutoCloseable {
 				settings.set(Settings.STATE_DIRECTORY, null).set(Settings.QUORUM, null);
 			}
 			GossipConfig built = settings.build();
-			EventLoopScheduler scheduler = new EventLoopScheduler("gossip-" + NodeRuntime.label(built),
+			EventLoopScheduler scheduler = new EventLoopScheduler("gossip-" + NodeLog.label(built),
 					(this.eventLoop != null) ? this.eventLoop.group() : null, !this.isStandalone, this.threadFactory);
 			Transport transport = this.isStandalone ? new StandaloneTransport() : sockets(scheduler, this.fixedSeeds);
 			return new GossipNode(new NodeRuntime(built, this.isStandalone ? null : this.seeds, scheduler, transport,
-					GossipEngine::new));
+					GossipEngine::new, new Counters()));
 		}
 
 		private static Transport sockets(EventLoopScheduler scheduler, @Nullable List<String> fixedSeeds) {

@@ -81,7 +81,7 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 				.with(LOGGING),
 			layer("internal.runtime").uses(ABOVE_THE_ENGINE)
 				.and("internal.crypto", "internal.events", "internal.seeds", "internal.security", "internal.topics",
-						"internal.values", "internal.gauges", "internal.jobs", "internal.ownership",
+						"spi", "internal.values", "internal.gauges", "internal.jobs", "internal.ownership",
 						"internal.comparison", "internal.state", "internal.monitor"),
 			layer("internal.transport").uses(ABOVE_THE_ENGINE)
 				.and("internal.crypto", "internal.seeds", "internal.security", "internal.monitor", "internal.runtime")

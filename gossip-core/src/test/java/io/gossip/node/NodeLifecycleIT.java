@@ -18,6 +18,7 @@ import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InvalidSettingException;
 import io.gossip.config.Settings;
+import io.gossip.internal.counters.Counters;
 import io.gossip.internal.protocol.engine.PlantedFaults;
 import io.gossip.internal.runtime.NodeRuntime;
 import io.gossip.internal.transport.EventLoopScheduler;
@@ -145,8 +146,9 @@ class NodeLifecycleIT {
 		};
 		EventLoopScheduler scheduler = new EventLoopScheduler("gossip-second", null, true, null);
 		GossipConfig config = TestNodes.patient(CLUSTER, "second").set(Settings.PORT, TestNodes.unusedPort()).build();
-		try (GossipNode second = GossipNode.of(new NodeRuntime(config, () -> List.of(addressOf(first).toString()),
-				scheduler, new NettyTransport(scheduler), (setup) -> PlantedFaults.spiedOn(setup, bug)))) {
+		try (GossipNode second = GossipNode
+			.of(new NodeRuntime(config, () -> List.of(addressOf(first).toString()), scheduler,
+					new NettyTransport(scheduler), (setup) -> PlantedFaults.spiedOn(setup, bug), new Counters()))) {
 			second.start();
 			eventually("the node stops", () -> second.phase() == NodePhase.BROKEN);
 			assertThat(second.diagnostics().status().failure()).hasMessage("planted");

@@ -17,6 +17,7 @@ import java.util.random.RandomGenerator;
 
 import io.gossip.Subscription;
 import io.gossip.config.GossipConfig;
+import io.gossip.internal.counters.Counters;
 import io.gossip.internal.protocol.engine.EngineSetup;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.runtime.NodeRuntime;
@@ -51,7 +52,8 @@ public final class VirtualTime {
 
 	/** Returns a node on this clock that has no network. It is not started. */
 	public GossipNode standalone(GossipConfig config, Function<EngineSetup, GossipEngine> engines) {
-		return GossipNode.of(new NodeRuntime(config, null, newScheduler(), new StandaloneTransport(), engines));
+		return GossipNode
+			.of(new NodeRuntime(config, null, newScheduler(), new StandaloneTransport(), engines, new Counters()));
 	}
 
 	public GossipNode standalone(GossipConfig config) {

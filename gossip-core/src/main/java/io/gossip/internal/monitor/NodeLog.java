@@ -14,6 +14,7 @@ import io.gossip.internal.events.MembershipLog;
 import io.gossip.internal.security.NodeKeys;
 import io.gossip.internal.support.Warning;
 import io.gossip.internal.support.Warnings;
+import io.gossip.internal.text.Names;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.helpers.NOPLogger;
@@ -25,6 +26,9 @@ import org.slf4j.helpers.NOPLogger;
 public final class NodeLog {
 
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.node.GossipNode");
+
+	/** Unnamed nodes are called {@code label@address}, and names have 128 bytes. */
+	private static final int LABEL_CHARS_MAX = 24;
 
 	/** Logs joining and leaving, which mean nothing for a standalone node. */
 	private final Logger membership;
@@ -43,6 +47,16 @@ public final class NodeLog {
 		this.cluster = cluster;
 		this.advertised = advertised;
 		this.warnings = warnings;
+	}
+
+	/**
+	 * Returns what threads and logs call a node before it has an address: its name, or
+	 * else its service or cluster.
+	 */
+	public static String label(GossipConfig config) {
+		String service = config.find(Settings.SERVICE).orElse(config.get(Settings.CLUSTER));
+		return config.find(Settings.NODE_NAME)
+			.orElse(Names.clean(service.substring(0, Math.min(service.length(), LABEL_CHARS_MAX))));
 	}
 
 	/**

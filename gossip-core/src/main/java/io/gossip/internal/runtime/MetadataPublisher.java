@@ -9,19 +9,7 @@ import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
 
 /** Keeps the metadata of the local member up to date during a run. */
-final class MetadataPublisher {
-
-	private final EngineDriver driver;
-
-	private final PublishedState state;
-
-	private final Supplier<SortedMap<String, String>> source;
-
-	MetadataPublisher(EngineDriver driver, PublishedState state, Supplier<SortedMap<String, String>> source) {
-		this.driver = driver;
-		this.state = state;
-		this.source = source;
-	}
+record MetadataPublisher(EngineDriver driver, PublishedState state, Supplier<SortedMap<String, String>> source) {
 
 	/**
 	 * Passes the metadata to the engine, if it has changed. Once the run has ended, any

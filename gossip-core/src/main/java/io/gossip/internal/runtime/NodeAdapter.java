@@ -16,17 +16,11 @@ import io.gossip.internal.values.NodeValues;
 import org.jspecify.annotations.Nullable;
 
 /** Connects the features that outlive a restart to the engine of the current run. */
-final class NodeAdapter implements Messenger, NodeValues.Node, NodeGauges.Node {
-
-	private final NodeRuntime node;
-
-	NodeAdapter(NodeRuntime node) {
-		this.node = node;
-	}
+record NodeAdapter(NodeRuntime node) implements Messenger, NodeValues.Node, NodeGauges.Node {
 
 	@Override
 	public void checkJoined(String action) {
-		NodePhase phase = this.node.running(action).state().phase();
+		NodePhase phase = this.node.running(action).state.phase();
 		if (phase != NodePhase.JOINED) {
 			throw SendErrors.notJoined(action, phase);
 		}
@@ -34,22 +28,22 @@ final class NodeAdapter implements Messenger, NodeValues.Node, NodeGauges.Node {
 
 	@Override
 	public Member self() {
-		return this.node.startedRun().state().self();
+		return this.node.startedRun().state.self();
 	}
 
 	@Override
 	public ClusterView view() {
-		return this.node.startedRun().state().view();
+		return this.node.startedRun().state.view();
 	}
 
 	@Override
 	public void broadcast(String topic, byte[] payload) {
 		NodeRun run = this.node.startedRun();
 		byte[] body = MessageBody.encode(topic, payload);
-		run.shutdown().lingerBeforeLeaving();
+		run.shutdown.lingerBeforeLeaving();
 		// If the engine rejects the broadcast because of a limit, the message is not
 		// lost: subscribers notice the gap and fetch it from the publisher's history.
-		run.driver().input((engine, nowNanos) -> engine.broadcast(nowNanos, body));
+		run.driver.input((engine, nowNanos) -> engine.broadcast(nowNanos, body));
 	}
 
 	@Override
@@ -58,8 +52,8 @@ final class NodeAdapter implements Messenger, NodeValues.Node, NodeGauges.Node {
 		byte[] body = (topic != null) ? MessageBody.encode(topic, payload)
 				: MessageBody.encodeReserved(NodeTopics.CONTROL, payload);
 		// A task of its own, because topics also send in the middle of a step.
-		return this.node.calls
-			.submit((written) -> run.driver().send("send to " + receiver, receiver.id(), body, written));
+		return this.node.components.calls()
+			.submit((written) -> run.driver.send("send to " + receiver, receiver.id(), body, written));
 	}
 
 	@Override
@@ -70,9 +64,8 @@ final class NodeAdapter implements Messenger, NodeValues.Node, NodeGauges.Node {
 	@Override
 	public void putValue(String key, @Nullable String value) {
 		String action = "change the value '" + key + "'";
-		this.node.running(action)
-			.driver()
-			.request(action, (engine, nowNanos) -> engine.putValue(nowNanos, this.node.scheduler.now(), key, value));
+		this.node.running(action).driver.request(action,
+				(engine, nowNanos) -> engine.putValue(nowNanos, this.node.components.scheduler().now(), key, value));
 	}
 
 	@Override
@@ -82,7 +75,7 @@ final class NodeAdapter implements Messenger, NodeValues.Node, NodeGauges.Node {
 
 	@Override
 	public @Nullable String service() {
-		return this.node.libraryMetadata().get(ServiceMetadata.SERVICE);
+		return this.node.components.metadata().library.current().get(ServiceMetadata.SERVICE);
 	}
 
 	@Override

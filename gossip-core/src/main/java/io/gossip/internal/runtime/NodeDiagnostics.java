@@ -39,27 +39,27 @@ final class NodeDiagnostics implements Diagnostics, Counters.Owner {
 
 	@Override
 	public Counters counters() {
-		return this.node.counters;
+		return this.node.components.counters();
 	}
 
 	@Override
 	public NodeStatus status() {
 		NodeRun run = this.node.lastRun();
 		NodePhase phase = this.node.phase();
-		PublishedState.Figures figures = (run != null) ? run.state().figures(this.node.scheduler.nanoTime())
+		PublishedState.Figures figures = (run != null) ? run.state.figures(this.node.components.scheduler().nanoTime())
 				: PublishedState.Figures.NONE;
 		boolean isIsolated = run != null && (phase == NodePhase.JOINING || phase == NodePhase.JOINED)
-				&& (figures.isolated() || run.startup().isIsolated());
-		EventQueue events = this.node.events.application();
+				&& (figures.isolated() || run.startup.isIsolated());
+		EventQueue events = this.node.components.events().application();
 		Counters counters = counters();
-		return new Status(phase, isIsolated, (run != null) ? run.partitionMonitor().silentNames() : List.of(),
+		return new Status(phase, isIsolated, (run != null) ? run.partitionMonitor.silentNames() : List.of(),
 				figures.joinAttempts(), figures.localHealth(), figures.divergence(), figures.divergentPeers(),
 				figures.rumorsQueued(), figures.oldestRumorAge(), figures.messagesQueued(), events.queued(),
-				events.coalesced(), this.node.callbacks.errorCount(), this.node.suspicionRate.perMinute(),
-				counters.get(Counter.SUSPICIONS), counters.get(Counter.SUSPICIONS_REFUTED),
-				counters.get(Counter.FAILURES), counters.get(Counter.FAILURES_REFUTED), drops(),
-				(run != null) ? run.joinMonitor().duplicate() : null, this.node.warnings.texts(),
-				(run != null) ? run.state().failure() : null);
+				events.coalesced(), this.node.components.callbacks().errorCount(),
+				this.node.components.suspicionRate().perMinute(), counters.get(Counter.SUSPICIONS),
+				counters.get(Counter.SUSPICIONS_REFUTED), counters.get(Counter.FAILURES),
+				counters.get(Counter.FAILURES_REFUTED), drops(), (run != null) ? run.joinMonitor.duplicate() : null,
+				this.node.components.warnings().texts(), (run != null) ? run.state.failure() : null);
 	}
 
 	private SortedMap<String, Long> drops() {
@@ -75,30 +75,30 @@ final class NodeDiagnostics implements Diagnostics, Counters.Owner {
 
 	@Override
 	public OwnershipStatus ownership() {
-		return this.node.ownership.keys().status();
+		return this.node.components.ownership().keys().status();
 	}
 
 	@Override
 	public List<JobStatus> jobs() {
-		return this.node.ownership.jobStatus();
+		return this.node.components.ownership().jobStatus();
 	}
 
 	@Override
 	public SecurityStatus security() {
 		NodeRun run = this.node.lastRun();
-		SecurityStatus status = (run != null) ? run.endpoint().security(run.state().view()) : null;
-		return (status != null) ? status
-				: NodeKeys.of(this.node.config).status((run != null) ? run.state().view() : ClusterView.of(), 0);
+		SecurityStatus status = (run != null) ? run.endpoint.security(run.state.view()) : null;
+		return (status != null) ? status : NodeKeys.of(this.node.components.config())
+			.status((run != null) ? run.state.view() : ClusterView.of(), 0);
 	}
 
 	@Override
 	public List<SentinelStatus> sentinels() {
-		return this.node.sentinels.status();
+		return this.node.components.sentinels().status();
 	}
 
 	@Override
 	public int boundPort() {
-		return this.node.startedRun().endpoint().addresses().port();
+		return this.node.startedRun().endpoint.addresses().port();
 	}
 
 	@Override
@@ -107,8 +107,8 @@ final class NodeDiagnostics implements Diagnostics, Counters.Owner {
 		if (run == null) {
 			return CompletableFuture.completedStage(Observations.NONE);
 		}
-		return this.node.calls.callAsync((result) -> {
-			run.driver().input((engine, nowNanos) -> result.complete(engine.observations(nowNanos)));
+		return this.node.components.calls().callAsync((result) -> {
+			run.driver.input((engine, nowNanos) -> result.complete(engine.observations(nowNanos)));
 			result.complete(Observations.NONE);
 		});
 	}
@@ -116,7 +116,8 @@ final class NodeDiagnostics implements Diagnostics, Counters.Owner {
 	@Override
 	public CompletionStage<ViewComparison> compareWith(Member member) {
 		Objects.requireNonNull(member, "member");
-		return this.node.calls.callAsync((result) -> this.node.running("compare views").exchange().ask(member, result));
+		return this.node.components.calls()
+			.callAsync((result) -> this.node.running("compare views").exchange.ask(member, result));
 	}
 
 	private record Status(NodePhase phase, boolean isolated, List<String> silentTogether, int joinAttempts,

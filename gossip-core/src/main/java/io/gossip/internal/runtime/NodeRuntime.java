@@ -19,8 +19,6 @@ import io.gossip.GossipException;
 import io.gossip.Member;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;
-import io.gossip.Ownership;
-import io.gossip.Subscription;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
@@ -32,6 +30,7 @@ import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.events.ClusterEvents;
 import io.gossip.internal.events.MembershipLog;
 import io.gossip.internal.gauges.NodeGauges;
+import io.gossip.internal.monitor.NodeLog;
 import io.gossip.internal.monitor.SuspicionRate;
 import io.gossip.internal.ownership.OwnershipContext;
 import io.gossip.internal.protocol.engine.EngineSetup;
@@ -39,9 +38,7 @@ import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.state.StateFile;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
-import io.gossip.internal.support.Warning;
 import io.gossip.internal.support.Warnings;
-import io.gossip.internal.text.Names;
 import io.gossip.internal.topics.NodeTopics;
 import io.gossip.internal.values.NodeValues;
 import org.jspecify.annotations.Nullable;
@@ -53,47 +50,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NodeRuntime {
 
-	/** Unnamed nodes are called {@code label@address}, and names have 128 bytes. */
-	private static final int LABEL_CHARS_MAX = 24;
-
 	/** How long {@link #close()} waits for listeners. */
 	private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
 
 	private static final Duration WORK_TIMEOUT_MAX = Duration.ofDays(365);
 
-	final Scheduler scheduler;
+	final NodeComponents components;
 
-	final GossipConfig config;
+	private final Scheduler scheduler;
 
-	final @Nullable SeedProvider seeds;
+	private final GossipConfig config;
 
-	final Function<EngineSetup, GossipEngine> engines;
+	private final NodeCalls calls;
 
-	final Counters counters;
-
-	final Warnings warnings;
-
-	final Callbacks callbacks;
-
-	final NodeCalls calls;
-
-	final NodeDiagnostics diagnostics;
-
-	final NodeMetadata metadata;
-
-	final ClusterEvents events;
-
-	final NodeTopics topics;
-
-	final NodeValues values;
-
-	final NodeGauges gauges;
-
-	final OwnershipContext ownership;
-
-	final Sentinels sentinels;
-
-	final SuspicionRate suspicionRate;
+	private final NodeDiagnostics diagnostics = new NodeDiagnostics(this);
 
 	private final Transport transport;
 
@@ -121,47 +91,27 @@ public final class NodeRuntime {
 	 * @param seeds the source of seeds, or null if there are none
 	 * @param engines creates the engine of each run. The simulator may return one that is
 	 * already running, which the runtime then takes over.
+	 * @param counters the counters, which such an engine is already using
 	 */
-	public NodeRuntime(GossipConfig config, @Nullable SeedProvider seeds, Scheduler scheduler, Transport transport,
-			Function<EngineSetup, GossipEngine> engines) {
-		this(config, seeds, scheduler, transport, engines, new Counters());
-	}
-
-	/** Creates a node with the counters that its first engine may already be using. */
 	public NodeRuntime(GossipConfig config, @Nullable SeedProvider seeds, Scheduler scheduler, Transport transport,
 			Function<EngineSetup, GossipEngine> engines, Counters counters) {
 		this.config = config;
-		this.seeds = seeds;
 		this.scheduler = scheduler;
 		this.transport = transport;
-		this.engines = engines;
 		this.id = chooseId();
-		this.counters = counters;
-		this.warnings = new Warnings(scheduler::nanoTime, this::name);
-		this.callbacks = new Callbacks(scheduler, this.warnings);
 		this.calls = new NodeCalls(scheduler);
-		this.suspicionRate = new SuspicionRate(scheduler::nanoTime);
-		this.diagnostics = new NodeDiagnostics(this);
-		this.metadata = new NodeMetadata(config);
-		this.events = new ClusterEvents(this.callbacks, config.get(AdvancedSettings.MAX_QUEUED_EVENTS),
-				new MembershipLog(this.cluster::view, this.cluster::localMember));
+		Warnings warnings = new Warnings(scheduler::nanoTime, this::name);
+		Callbacks callbacks = new Callbacks(scheduler, warnings);
 		NodeAdapter adapter = new NodeAdapter(this);
-		this.topics = new NodeTopics(scheduler, this.calls, this.callbacks, adapter, config, this::id);
-		this.sentinels = new Sentinels(config, scheduler, this.cluster, this.topics);
-		this.values = new NodeValues(scheduler, this.calls, this.callbacks, adapter);
-		this.gauges = new NodeGauges(config, scheduler, this.callbacks, adapter);
-		this.ownership = OwnershipContext.of(config, scheduler, this.callbacks, this.warnings, counters,
-				this.cluster::view);
-	}
-
-	/**
-	 * Returns what threads and logs call a node before it has an address: its name, or
-	 * else its service or cluster.
-	 */
-	public static String label(GossipConfig config) {
-		String service = config.find(Settings.SERVICE).orElse(config.get(Settings.CLUSTER));
-		return config.find(Settings.NODE_NAME)
-			.orElse(Names.clean(service.substring(0, Math.min(service.length(), LABEL_CHARS_MAX))));
+		ClusterEvents events = new ClusterEvents(callbacks, config.get(AdvancedSettings.MAX_QUEUED_EVENTS),
+				new MembershipLog(this.cluster::view, this.cluster::localMember));
+		NodeTopics topics = new NodeTopics(scheduler, this.calls, callbacks, adapter, config, () -> this.id);
+		this.components = new NodeComponents(config, scheduler, seeds, engines, counters, warnings, callbacks,
+				this.calls, new NodeMetadata(config), () -> this.revoked, new SuspicionRate(scheduler::nanoTime),
+				events, topics, new Sentinels(config, scheduler, this.cluster, topics),
+				new NodeValues(scheduler, this.calls, callbacks, adapter),
+				new NodeGauges(config, scheduler, callbacks, adapter),
+				OwnershipContext.of(config, scheduler, callbacks, warnings, counters, this.cluster::view));
 	}
 
 	/**
@@ -174,13 +124,9 @@ public final class NodeRuntime {
 			.orElseGet(() -> NodeId.random(this.scheduler.random()));
 	}
 
-	NodeId id() {
-		return this.id;
-	}
-
 	private String name() {
 		NodeRun current = this.run;
-		return (current != null) ? current.name() : label(this.config);
+		return (current != null) ? current.log.name() : NodeLog.label(this.config);
 	}
 
 	public GossipCluster cluster() {
@@ -195,62 +141,9 @@ public final class NodeRuntime {
 		return this.diagnostics;
 	}
 
-	public void warn(String subject, @Nullable String problem) {
-		this.warnings.set(Warning.INTEGRATION, subject, problem);
-	}
-
 	/** Replaces the names whose certificates this node refuses. */
-	public void revoked(Set<String> names) {
+	void revoked(Set<String> names) {
 		this.revoked = Set.copyOf(names);
-	}
-
-	Set<String> revoked() {
-		return this.revoked;
-	}
-
-	public Scheduler scheduler() {
-		return this.scheduler;
-	}
-
-	public Callbacks callbacks() {
-		return this.callbacks;
-	}
-
-	public ClusterEvents events() {
-		return this.events;
-	}
-
-	/** Returns ownership without making this node a candidate. */
-	public Ownership ownership() {
-		return this.ownership.keys();
-	}
-
-	public NodeTopics topics() {
-		return this.topics;
-	}
-
-	public void setEventsHeld(boolean isHeld) {
-		this.events.application().setHeld(isHeld);
-		this.values.setHeld(isHeld);
-		this.topics.setHeld(isHeld);
-	}
-
-	public Subscription deriveFromValues(Runnable update) {
-		return this.values.derive(update);
-	}
-
-	/** Returns the labels that the application has set. */
-	public Map<String, String> labels() {
-		return this.metadata.labels.current();
-	}
-
-	/** Returns the library's entries, without those that each run adds. */
-	public Map<String, String> libraryMetadata() {
-		return this.metadata.library.current();
-	}
-
-	public void updateLibraryMetadata(Consumer<Map<String, String>> change) {
-		updateMetadata(this.metadata.library, change);
 	}
 
 	/** Changes one part of the metadata, and waits until the local member shows it. */
@@ -261,18 +154,18 @@ public final class NodeRuntime {
 		if (current == null) {
 			return;
 		}
-		if (this.scheduler.isNodeThread() || !current.driver().isOpen()) {
-			current.metadata().publish();
+		if (this.scheduler.isNodeThread() || !current.driver.isOpen()) {
+			current.metadata.publish();
 		}
 		else {
-			this.scheduler.awaitQuietly(this.calls.submit(NodeCalls.Call.of(current.metadata()::publish)),
+			this.scheduler.awaitQuietly(this.calls.submit(NodeCalls.Call.of(current.metadata::publish)),
 					NodeCalls.TIMEOUT);
 		}
 	}
 
 	public NodePhase phase() {
 		NodeRun current = this.run;
-		return (current != null) ? current.state().phase() : NodePhase.STOPPED;
+		return (current != null) ? current.state.phase() : NodePhase.STOPPED;
 	}
 
 	/** Starts a run that continues with what the previous one knew, if there was one. */
@@ -281,7 +174,7 @@ public final class NodeRuntime {
 		start(true);
 	}
 
-	public void beforeStart(Runnable newGuard) {
+	void beforeStart(Runnable newGuard) {
 		this.guard = newGuard;
 	}
 
@@ -301,17 +194,18 @@ public final class NodeRuntime {
 				if (phase() == NodePhase.JOINING || phase() == NodePhase.JOINED) {
 					return;
 				}
-				previous.shutdown().halt();
+				previous.shutdown.halt();
 				if (this.joined.isDone()) {
 					this.joined = new CompletableFuture<>();
 				}
 			}
 			this.id = chooseId();
 			StateFile file = StateFile.open(this.config);
-			new NodeRun(this, this.transport.bind(this.config), file).start(isContinued ? previous : null, (opened) -> {
-				checkOpen();
-				this.run = opened;
-			});
+			new NodeRun(this.components, this.id, this.transport.bind(this.config), file, this.joined)
+				.start(isContinued ? previous : null, (opened) -> {
+					checkOpen();
+					this.run = opened;
+				});
 		}
 		finally {
 			this.starting.unlock();
@@ -324,15 +218,10 @@ public final class NodeRuntime {
 		}
 	}
 
-	/** Returns the join that the application awaits, which it may do before a start. */
-	CompletableFuture<Void> joined() {
-		return this.joined;
-	}
-
 	public boolean awaitJoined(Duration timeout) {
 		try {
 			this.calls.await(this.joined, timeout);
-			this.values.awaitDerivations();
+			this.components.values().awaitDerivations();
 			return true;
 		}
 		catch (TimeoutException ex) {
@@ -343,13 +232,13 @@ public final class NodeRuntime {
 	public boolean awaitJoinAttempt() {
 		try {
 			// A node that must join reports its timeout itself, together with the cause.
-			this.calls.await(startedRun().startup().attempted(), this.config.get(Settings.JOIN_TIMEOUT)
+			this.calls.await(startedRun().startup.attempted(), this.config.get(Settings.JOIN_TIMEOUT)
 				.plus(this.config.get(Settings.JOIN_REQUIRED) ? NodeCalls.TIMEOUT : Duration.ZERO));
 		}
 		catch (TimeoutException ex) {
 			return false;
 		}
-		this.values.awaitDerivations();
+		this.components.values().awaitDerivations();
 		return awaitJoined(Duration.ZERO);
 	}
 
@@ -358,7 +247,7 @@ public final class NodeRuntime {
 			throw new IllegalArgumentException("The pause must be longer than zero, not " + pause);
 		}
 		long pauseNanos = TimeUnit.NANOSECONDS.convert(pause);
-		this.calls.call(NodeCalls.Call.of(() -> running("announce a pause").driver()
+		this.calls.call(NodeCalls.Call.of(() -> running("announce a pause").driver
 			.input((engine, nowNanos) -> engine.announcePause(nowNanos, pauseNanos))));
 	}
 
@@ -367,12 +256,12 @@ public final class NodeRuntime {
 	 * @param onAnswer runs on the node thread
 	 * @return whether the ping is sent
 	 */
-	public boolean ping(Member member, Runnable onAnswer) {
+	boolean ping(Member member, Runnable onAnswer) {
 		NodeRun current = activeRun();
 		if (current == null || current.phase() != NodePhase.JOINED || member.id().equals(this.id)) {
 			return false;
 		}
-		current.pings().send(member, onAnswer);
+		current.pings.send(member, onAnswer);
 		return true;
 	}
 
@@ -400,7 +289,7 @@ public final class NodeRuntime {
 	/** The steps of a shutdown end by themselves, unless the node thread is stuck. */
 	private Duration shutdownTimeout() {
 		NodeRun current = this.run;
-		return ((current != null) ? current.shutdown().workTimeout() : Duration.ZERO)
+		return ((current != null) ? current.shutdown.workTimeout() : Duration.ZERO)
 			.plus(this.config.get(Settings.LEAVE_TIMEOUT))
 			.plus(NodeCalls.TIMEOUT);
 	}
@@ -411,20 +300,20 @@ public final class NodeRuntime {
 
 	private CompletableFuture<Void> begin(Function<Shutdown, CompletableFuture<Void>> step) {
 		NodeRun current = activeRun();
-		return (current != null) ? step.apply(current.shutdown()) : CompletableFuture.completedFuture(null);
+		return (current != null) ? step.apply(current.shutdown) : CompletableFuture.completedFuture(null);
 	}
 
 	public void halt() {
 		NodeRun current = this.run;
 		if (current != null) {
-			current.shutdown().halt();
+			current.shutdown.halt();
 		}
 	}
 
 	public void close() {
 		if (!this.isClosed.compareAndSet(false, true)) {
 			// The thread that closes the node waits for its listeners, not vice versa.
-			if (!this.scheduler.isNodeThread() && !this.callbacks.isInLane()) {
+			if (!this.scheduler.isNodeThread() && !this.components.callbacks().isInLane()) {
 				this.scheduler.awaitQuietly(this.terminated, shutdownTimeout());
 			}
 			return;
@@ -450,7 +339,7 @@ public final class NodeRuntime {
 		leave();
 		halt();
 		lastJoin.completeExceptionally(new GossipException("The node was closed before it had joined"));
-		this.callbacks.close(DRAIN_TIMEOUT);
+		this.components.callbacks().close(DRAIN_TIMEOUT);
 		this.scheduler.close();
 		this.terminated.complete(null);
 	}
@@ -459,7 +348,7 @@ public final class NodeRuntime {
 	public void tell(ObjLongConsumer<GossipEngine> input) {
 		NodeRun current = activeRun();
 		if (current != null) {
-			current.driver().inputLater(input);
+			current.driver.inputLater(input);
 		}
 	}
 
@@ -480,7 +369,7 @@ public final class NodeRuntime {
 	/** Returns the current run, or null if the node is stopped or broken. */
 	@Nullable NodeRun activeRun() {
 		NodeRun current = this.run;
-		return (current != null && current.driver().isOpen()) ? current : null;
+		return (current != null && current.driver.isOpen()) ? current : null;
 	}
 
 	/**
@@ -497,7 +386,7 @@ public final class NodeRuntime {
 	@Override
 	public String toString() {
 		NodeRun current = this.run;
-		return ((current != null) ? current.state().self() : label(this.config)) + " of cluster '"
+		return ((current != null) ? current.state.self() : NodeLog.label(this.config)) + " of cluster '"
 				+ this.config.get(Settings.CLUSTER) + "': " + phase().name().toLowerCase(Locale.ROOT) + ", "
 				+ this.cluster.view().size() + " members";
 	}

@@ -16,81 +16,70 @@ import io.gossip.internal.state.StateKeeper;
 import org.jspecify.annotations.Nullable;
 
 /** Gives ownership and the monitors what they need from one run. */
-final class RunAdapter implements OwnershipNode, MonitoredNode {
-
-	private final NodeRuntime node;
-
-	private final NodeRun run;
-
-	private final @Nullable StateKeeper keeper;
-
-	RunAdapter(NodeRuntime node, NodeRun run, @Nullable StateKeeper keeper) {
-		this.node = node;
-		this.run = run;
-		this.keeper = keeper;
-	}
+record RunAdapter(NodeComponents node, NodeRun run,
+		@Nullable StateKeeper keeper) implements OwnershipNode, MonitoredNode {
 
 	@Override
 	public NodePhase phase() {
-		return this.run.state().phase();
+		return this.run.state.phase();
 	}
 
 	@Override
 	public Member self() {
-		return this.run.state().self();
+		return this.run.state.self();
 	}
 
 	@Override
 	public ClusterView view() {
-		return this.run.state().view();
+		return this.run.state.view();
 	}
 
 	@Override
 	public boolean isCutOff() {
-		return Boolean.TRUE.equals(this.run.driver().read(GossipEngine::isolated));
+		return Boolean.TRUE.equals(this.run.driver.read(GossipEngine::isolated));
 	}
 
 	@Override
 	public boolean isShutOut(Member member) {
-		return this.node.config.sslContext().isPresent() && this.node.revoked().contains(member.name());
+		return this.node.config().sslContext().isPresent() && this.node.revoked().get().contains(member.name());
 	}
 
 	@Override
 	public boolean hasHeardSince(Member member, long sinceNanos) {
-		long nowNanos = this.node.scheduler.nanoTime();
+		long nowNanos = this.node.scheduler().nanoTime();
 		return Boolean.TRUE
-			.equals(this.run.driver().read((engine) -> engine.hasHeardSince(nowNanos, member, sinceNanos)));
+			.equals(this.run.driver.read((engine) -> engine.hasHeardSince(nowNanos, member, sinceNanos)));
 	}
 
 	@Override
 	public boolean lacksSnapshot() {
-		return this.run.startup().lacksSnapshot();
+		return this.run.startup.lacksSnapshot();
 	}
 
 	@Override
 	public void publishMetadata() {
-		this.run.metadata().publish();
+		this.run.metadata.publish();
 	}
 
 	@Override
 	public void introduceTo(Member receiver) {
-		this.run.driver().inputLater((engine, nowNanos) -> engine.sendRecord(nowNanos, List.of(receiver)));
+		this.run.driver.inputLater((engine, nowNanos) -> engine.sendRecord(nowNanos, List.of(receiver)));
 	}
 
 	@Override
 	public void send(Member receiver, byte[] payload) {
 		byte[] body = MessageBody.encodeReserved(OwnershipRun.TOPIC, payload);
-		this.run.driver().inputLater((engine, nowNanos) -> engine.send(nowNanos, receiver.id(), body));
+		this.run.driver.inputLater((engine, nowNanos) -> engine.send(nowNanos, receiver.id(), body));
 	}
 
 	@Override
 	public void sendHeartbeats(List<Member> members) {
-		this.run.driver().inputLater((engine, nowNanos) -> engine.sendHeartbeats(nowNanos, members));
+		this.run.driver.inputLater((engine, nowNanos) -> engine.sendHeartbeats(nowNanos, members));
 	}
 
 	@Override
 	public @Nullable Long reachedNanos(Member member) {
-		return this.run.driver().read((engine) -> engine.reachedNanos(member));
+		return this.run.driver.read((engine) -> engine.reachedNanos(member));
 	}
 
 	@Override

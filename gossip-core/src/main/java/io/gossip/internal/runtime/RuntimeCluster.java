@@ -27,23 +27,23 @@ final class RuntimeCluster implements GossipCluster {
 
 	@Override
 	public Member localMember() {
-		return this.node.startedRun().state().self();
+		return this.node.startedRun().state.self();
 	}
 
 	@Override
 	public ClusterView view() {
 		NodeRun run = this.node.lastRun();
-		return (run != null) ? run.state().view() : ClusterView.of();
+		return (run != null) ? run.state.view() : ClusterView.of();
 	}
 
 	@Override
 	public Subscription subscribe(Consumer<? super ClusterEvent> listener) {
-		return this.node.events.application().subscribe(listener);
+		return this.node.components.events().application().subscribe(listener);
 	}
 
 	@Override
 	public void updateMetadata(Consumer<Map<String, String>> change) {
-		this.node.updateMetadata(this.node.metadata.labels, change);
+		this.node.updateMetadata(this.node.components.metadata().labels, change);
 	}
 
 	@Override
@@ -54,27 +54,27 @@ final class RuntimeCluster implements GossipCluster {
 
 	@Override
 	public <T> Topic<T> topic(String name, Codec<T> codec) {
-		return this.node.topics.topic(name, codec);
+		return this.node.components.topics().topic(name, codec);
 	}
 
 	@Override
 	public ClusterValues values() {
-		return this.node.values;
+		return this.node.components.values();
 	}
 
 	@Override
 	public Gauges gauges() {
-		return this.node.gauges;
+		return this.node.components.gauges();
 	}
 
 	@Override
 	public ClusterJobs jobs() {
-		return this.node.ownership.jobs();
+		return this.node.components.ownership().jobs();
 	}
 
 	@Override
 	public Ownership ownership() {
-		return this.node.ownership.keys().use();
+		return this.node.components.ownership().keys().use();
 	}
 
 	@Override

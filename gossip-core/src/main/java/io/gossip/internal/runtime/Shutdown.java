@@ -50,7 +50,7 @@ final class Shutdown implements RunListener {
 
 	private final Scheduler scheduler;
 
-	private final NodeRuntime node;
+	private final NodeComponents node;
 
 	private final EngineDriver driver;
 
@@ -81,9 +81,9 @@ final class Shutdown implements RunListener {
 	/** When the last broadcast of this node has had the time to spread. */
 	private long spreadNanos;
 
-	Shutdown(NodeRuntime node, EngineDriver driver, PublishedState state, NodeLog log, Startup startup,
+	Shutdown(NodeComponents node, EngineDriver driver, PublishedState state, NodeLog log, Startup startup,
 			OwnershipRun ownership, Resources resources, Consumer<NodePhase> changePhase) {
-		this.scheduler = node.scheduler;
+		this.scheduler = node.scheduler();
 		this.node = node;
 		this.driver = driver;
 		this.state = state;
@@ -92,7 +92,7 @@ final class Shutdown implements RunListener {
 		this.ownership = ownership;
 		this.resources = resources;
 		this.changePhase = changePhase;
-		this.spreadNanos = node.scheduler.nanoTime();
+		this.spreadNanos = node.scheduler().nanoTime();
 	}
 
 	/** Takes the node out of service, while it stays a member. */
@@ -120,10 +120,11 @@ final class Shutdown implements RunListener {
 	/** Completes in a task of its own, because confirmations arrive within a step. */
 	private CompletableFuture<Void> sendLastMessages() {
 		CompletableFuture<Void> confirmed = new CompletableFuture<>();
-		long timeoutNanos = Math.min(CONFIRMATION_NANOS, this.node.config.get(Settings.LEAVE_TIMEOUT).toNanos());
+		long timeoutNanos = Math.min(CONFIRMATION_NANOS, this.node.config().get(Settings.LEAVE_TIMEOUT).toNanos());
 		this.scheduler.schedule(timeoutNanos, () -> confirmed.complete(null));
 		if (this.driver.isOpen()) {
-			var unused = this.node.topics.finish()
+			var unused = this.node.topics()
+				.finish()
 				.thenRun(() -> this.scheduler.execute(() -> confirmed.complete(null)));
 		}
 		return CompletableFuture.allOf(confirmed, this.ownership.whenTold(Duration.ofNanos(timeoutNanos)));
@@ -142,7 +143,7 @@ final class Shutdown implements RunListener {
 	private void announceLeave() {
 		this.driver.input(GossipEngine::leave);
 		if (this.state.phase() == NodePhase.LEAVING) {
-			this.scheduler.schedule(this.node.config.get(Settings.LEAVE_TIMEOUT).plus(LEAVE_SLACK).toNanos(),
+			this.scheduler.schedule(this.node.config().get(Settings.LEAVE_TIMEOUT).plus(LEAVE_SLACK).toNanos(),
 					this::finishLeave);
 		}
 		else if (this.state.phase() == NodePhase.JOINING) {
@@ -158,7 +159,7 @@ final class Shutdown implements RunListener {
 	public void afterPhase(NodePhase phase) {
 		if (phase == NodePhase.LEFT) {
 			this.log.left();
-			this.node.warnings.reset();
+			this.node.warnings().reset();
 			finishLeave();
 		}
 	}
@@ -176,7 +177,7 @@ final class Shutdown implements RunListener {
 			end(NodePhase.STOPPED);
 			return;
 		}
-		CompletableFuture<Void> ended = this.node.calls.submit(NodeCalls.Call.of(() -> end(NodePhase.STOPPED)));
+		CompletableFuture<Void> ended = this.node.calls().submit(NodeCalls.Call.of(() -> end(NodePhase.STOPPED)));
 		if (!this.scheduler.awaitQuietly(ended, NodeCalls.TIMEOUT)) {
 			this.log.stuck();
 		}
@@ -202,7 +203,7 @@ final class Shutdown implements RunListener {
 			this.driver.close();
 			this.startup.endSearch();
 			this.resources.exchange.close();
-			this.node.warnings.reset();
+			this.node.warnings().reset();
 			if (this.resources.keeper != null) {
 				this.resources.keeper.close();
 			}
@@ -225,7 +226,7 @@ final class Shutdown implements RunListener {
 	/** Delays a leave until what the node thread has just begun to gossip has spread. */
 	void lingerBeforeLeaving() {
 		this.spreadNanos = this.scheduler.nanoTime()
-				+ LINGER_INTERVALS * this.node.config.get(AdvancedSettings.GOSSIP_INTERVAL).toNanos();
+				+ LINGER_INTERVALS * this.node.config().get(AdvancedSettings.GOSSIP_INTERVAL).toNanos();
 	}
 
 	/** Returns whether the node has left or halted. */

@@ -74,18 +74,19 @@ final class Startup implements RunListener {
 	/** Why a seed has not trusted this node during the current attempt. */
 	private @Nullable String mismatch;
 
-	Startup(NodeRuntime node, Transport.Endpoint endpoint, EngineDriver driver, PublishedState state, NodeLog log,
-			JoinMonitor monitor, MetadataPublisher metadata, Consumer<NodeEvent> events) {
-		this.config = node.config;
-		this.scheduler = node.scheduler;
+	Startup(NodeComponents node, Transport.Endpoint endpoint, EngineDriver driver, PublishedState state, NodeLog log,
+			JoinMonitor monitor, MetadataPublisher metadata, Consumer<NodeEvent> events,
+			CompletableFuture<Void> joined) {
+		this.config = node.config();
+		this.scheduler = node.scheduler();
 		this.driver = driver;
 		this.state = state;
 		this.log = log;
 		this.monitor = monitor;
 		this.metadata = metadata;
 		this.events = events;
-		this.lookups = (node.seeds != null) ? lookupsOf(node.seeds, endpoint) : null;
-		this.joined = node.joined();
+		this.lookups = (node.seeds() != null) ? lookupsOf(node.seeds(), endpoint) : null;
+		this.joined = joined;
 	}
 
 	private SeedLookups lookupsOf(SeedProvider provider, Transport.Endpoint endpoint) {

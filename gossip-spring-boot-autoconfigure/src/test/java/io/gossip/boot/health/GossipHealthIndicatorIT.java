@@ -17,6 +17,7 @@ import io.gossip.boot.autoconfigure.SimulatedApplications;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
+import io.gossip.internal.counters.Counters;
 import io.gossip.internal.protocol.engine.GossipEngine;
 import io.gossip.internal.runtime.NodeRuntime;
 import io.gossip.internal.runtime.StandaloneTransport;
@@ -226,7 +227,7 @@ class GossipHealthIndicatorIT {
 		// internals.
 		NodeRuntime runtime = new NodeRuntime(GossipConfig.defaults(), null,
 				new EventLoopScheduler("gossip-broken", null, false, null), new StandaloneTransport(),
-				GossipEngine::new);
+				GossipEngine::new, new Counters());
 		this.runner.withBean(GossipNode.class, () -> GossipNode.of(runtime)).run((context) -> {
 			runtime.tell((engine, nowNanos) -> {
 				throw new IllegalStateException("planted failure of the engine");

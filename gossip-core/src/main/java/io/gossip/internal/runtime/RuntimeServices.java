@@ -1,4 +1,4 @@
-package io.gossip.node;
+package io.gossip.internal.runtime;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -19,37 +19,40 @@ import io.gossip.OwnerChanged;
 import io.gossip.Subscription;
 import io.gossip.Topic;
 import io.gossip.internal.events.Callbacks;
-import io.gossip.internal.runtime.NodeRuntime;
+import io.gossip.internal.support.Warning;
 import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
 
 /** The services of a node, which its runtime provides. */
-final class RuntimeServices implements NodeServices {
+public final class RuntimeServices implements NodeServices {
 
 	private final NodeRuntime runtime;
 
-	RuntimeServices(NodeRuntime runtime) {
+	private final NodeComponents node;
+
+	public RuntimeServices(NodeRuntime runtime) {
 		this.runtime = runtime;
+		this.node = runtime.components;
 	}
 
 	@Override
 	public long nanoTime() {
-		return this.runtime.scheduler().nanoTime();
+		return this.node.scheduler().nanoTime();
 	}
 
 	@Override
 	public Instant now() {
-		return this.runtime.scheduler().now();
+		return this.node.scheduler().now();
 	}
 
 	@Override
 	public RandomGenerator random() {
-		return this.runtime.scheduler().random();
+		return this.node.scheduler().random();
 	}
 
 	@Override
 	public TaskQueue newTaskQueue() {
-		Callbacks.Lane lane = this.runtime.callbacks().newLane();
+		Callbacks.Lane lane = this.node.callbacks().newLane();
 		return new TaskQueue() {
 
 			@Override
@@ -68,7 +71,7 @@ final class RuntimeServices implements NodeServices {
 	@Override
 	public <T> T await(Future<T> future, Duration timeout)
 			throws InterruptedException, ExecutionException, TimeoutException {
-		return this.runtime.scheduler().await(future, timeout);
+		return this.node.scheduler().await(future, timeout);
 	}
 
 	@Override
@@ -85,47 +88,49 @@ final class RuntimeServices implements NodeServices {
 
 	@Override
 	public Subscription subscribe(Consumer<? super ClusterEvent> listener) {
-		return this.runtime.events().subscribeSeparately(Objects.requireNonNull(listener, "listener"));
+		return this.node.events().subscribeSeparately(Objects.requireNonNull(listener, "listener"));
 	}
 
 	@Override
 	public Subscription deriveFromValues(Runnable update) {
-		return this.runtime.deriveFromValues(Objects.requireNonNull(update, "update"));
+		return this.node.values().derive(Objects.requireNonNull(update, "update"));
 	}
 
 	@Override
 	public void setEventsHeld(boolean isHeld) {
-		this.runtime.setEventsHeld(isHeld);
+		this.node.events().application().setHeld(isHeld);
+		this.node.values().setHeld(isHeld);
+		this.node.topics().setHeld(isHeld);
 	}
 
 	@Override
 	public Map<String, String> labels() {
-		return this.runtime.labels();
+		return this.node.metadata().labels.current();
 	}
 
 	@Override
 	public Subscription subscribeToOwners(Consumer<? super OwnerChanged> listener) {
-		return this.runtime.ownership().subscribe(listener);
+		return this.node.ownership().keys().subscribe(listener);
 	}
 
 	@Override
 	public <T> Topic<T> reservedTopic(String name, Codec<T> codec, Predicate<Member> audience) {
-		return this.runtime.topics().reserved(name, codec, Objects.requireNonNull(audience, "audience"));
+		return this.node.topics().reserved(name, codec, Objects.requireNonNull(audience, "audience"));
 	}
 
 	@Override
 	public Map<String, String> libraryMetadata() {
-		return this.runtime.libraryMetadata();
+		return this.node.metadata().library.current();
 	}
 
 	@Override
 	public void updateLibraryMetadata(Consumer<Map<String, String>> change) {
-		this.runtime.updateLibraryMetadata(Objects.requireNonNull(change, "change"));
+		this.runtime.updateMetadata(this.node.metadata().library, Objects.requireNonNull(change, "change"));
 	}
 
 	@Override
 	public void warn(String subject, @Nullable String problem) {
-		this.runtime.warn(Objects.requireNonNull(subject, "subject"), problem);
+		this.node.warnings().set(Warning.INTEGRATION, Objects.requireNonNull(subject, "subject"), problem);
 	}
 
 	@Override
@@ -140,7 +145,7 @@ final class RuntimeServices implements NodeServices {
 
 	@Override
 	public void reportFailure(Object event, Throwable failure) {
-		this.runtime.callbacks().failed(event, failure);
+		this.node.callbacks().failed(event, failure);
 	}
 
 }

@@ -1,0 +1,35 @@
+package io.gossip.internal.runtime;
+
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import io.gossip.config.GossipConfig;
+import io.gossip.config.SeedProvider;
+import io.gossip.internal.comparison.Sentinels;
+import io.gossip.internal.counters.Counters;
+import io.gossip.internal.events.Callbacks;
+import io.gossip.internal.events.ClusterEvents;
+import io.gossip.internal.gauges.NodeGauges;
+import io.gossip.internal.monitor.SuspicionRate;
+import io.gossip.internal.ownership.OwnershipContext;
+import io.gossip.internal.protocol.engine.EngineSetup;
+import io.gossip.internal.protocol.engine.GossipEngine;
+import io.gossip.internal.support.NodeCalls;
+import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.support.Warnings;
+import io.gossip.internal.topics.NodeTopics;
+import io.gossip.internal.values.NodeValues;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The parts of a node that outlive a restart. {@link NodeRuntime} creates them once, and
+ * each {@link NodeRun} connects them to its engine.
+ */
+record NodeComponents(GossipConfig config, Scheduler scheduler, @Nullable SeedProvider seeds,
+		Function<EngineSetup, GossipEngine> engines, Counters counters, Warnings warnings, Callbacks callbacks,
+		NodeCalls calls, NodeMetadata metadata, Supplier<Set<String>> revoked, SuspicionRate suspicionRate,
+		ClusterEvents events, NodeTopics topics, Sentinels sentinels, NodeValues values, NodeGauges gauges,
+		OwnershipContext ownership) {
+
+}
