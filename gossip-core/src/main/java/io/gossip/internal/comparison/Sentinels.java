@@ -22,6 +22,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.SentinelStatus;
 import io.gossip.internal.events.RunListener;
+import io.gossip.internal.support.CoalescingTask;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.topics.NodeTopics;
 import org.jspecify.annotations.Nullable;
@@ -51,9 +52,9 @@ public final class Sentinels implements RunListener {
 
 	private final Map<String, Sentinel> sentinels = new LinkedHashMap<>();
 
-	private long ownHash;
+	private final CoalescingTask publication;
 
-	private boolean isPublicationDue;
+	private long ownHash;
 
 	/**
 	 * False if no member watched this node at the last publication, and none has begun
@@ -63,6 +64,7 @@ public final class Sentinels implements RunListener {
 
 	public Sentinels(GossipConfig config, Scheduler scheduler, GossipCluster cluster, NodeTopics topics) {
 		this.scheduler = scheduler;
+		this.publication = CoalescingTask.delayed(scheduler, SETTLING_NANOS, this::publish);
 		this.cluster = cluster;
 		config.get(Settings.SENTINELS).forEach((name) -> this.sentinels.put(name, new Sentinel()));
 		config.find(Settings.NODE_NAME).ifPresent(this.sentinels::remove);
@@ -96,7 +98,7 @@ public final class Sentinels implements RunListener {
 			this.sentinels.values().forEach(this::noteIfEqual);
 			this.ownHash = view.hash();
 			if (this.mayBeWatched) {
-				publishSoon();
+				this.publication.request();
 			}
 		}
 	}
@@ -105,7 +107,7 @@ public final class Sentinels implements RunListener {
 	public synchronized void onEvent(ClusterEvent event) {
 		if (event instanceof MemberEvent change && !this.mayBeWatched && isWatchedBy(change.member())) {
 			this.mayBeWatched = true;
-			publishSoon();
+			this.publication.request();
 		}
 	}
 
@@ -119,15 +121,7 @@ public final class Sentinels implements RunListener {
 		return sentinel.hash != null && sentinel.hash == this.ownHash;
 	}
 
-	private void publishSoon() {
-		if (!this.isPublicationDue) {
-			this.isPublicationDue = true;
-			this.scheduler.schedule(SETTLING_NANOS, this::publish);
-		}
-	}
-
 	private synchronized void publish() {
-		this.isPublicationDue = false;
 		Member self = this.cluster.localMember();
 		this.mayBeWatched = this.cluster.view()
 			.members()
@@ -142,7 +136,7 @@ public final class Sentinels implements RunListener {
 	private synchronized void onMessage(TopicMessage<byte[]> message) {
 		Sentinel sentinel = this.sentinels.get(message.sender().name());
 		if (message.payload().length == 0) {
-			publishSoon();
+			this.publication.request();
 		}
 		else if (sentinel != null && message.payload().length == Long.BYTES) {
 			noteIfEqual(sentinel);

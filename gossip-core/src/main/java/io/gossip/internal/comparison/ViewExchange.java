@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.gossip.ClusterView;
@@ -83,7 +82,11 @@ public final class ViewExchange {
 		this.background.execute(() -> {
 			ByteBuffer payload = ByteBuffer.allocate(Integer.BYTES + ViewLeaves.HASHES_BYTES).putInt(number);
 			ViewLeaves.putHashes(this.view.get(), payload);
-			send(member.id(), QUESTION, payload.array(), result::completeExceptionally);
+			var unused = this.sender.send(member.id(), MessageBody.encodeReserved(QUESTION, payload.array()))
+				.exceptionally((failure) -> {
+					result.completeExceptionally(failure);
+					return null;
+				});
 		});
 	}
 
@@ -136,35 +139,16 @@ public final class ViewExchange {
 	private void answer(NodeId asker, ByteBuffer question) {
 		int number = question.getInt();
 		byte[] members = ViewLeaves.differing(this.view.get(), question, this.answerBytesMax - Integer.BYTES);
-		send(asker, ANSWER, ByteBuffer.allocate(Integer.BYTES + members.length).putInt(number).put(members).array(),
-				(failure) -> {
-					// Nothing to do: the member that asked gets no answer, and reports a
-					// timeout.
-				});
+		byte[] payload = ByteBuffer.allocate(Integer.BYTES + members.length).putInt(number).put(members).array();
+		// If this fails, the member that asked reports a timeout.
+		var unused = this.sender.send(asker, MessageBody.encodeReserved(ANSWER, payload));
 	}
 
-	private void send(NodeId receiver, String topic, byte[] payload, Consumer<Throwable> onFailure) {
-		CompletableFuture<Void> written = new CompletableFuture<>();
-		var unused = written.whenComplete((nothing, failure) -> {
-			if (failure != null) {
-				onFailure.accept(failure);
-			}
-		});
-		this.scheduler.execute(() -> {
-			try {
-				this.sender.send(receiver, MessageBody.encodeReserved(topic, payload), written);
-			}
-			catch (GossipException | IllegalStateException ex) {
-				written.completeExceptionally(ex);
-			}
-		});
-	}
-
-	/** Sends a direct message on the node thread, and throws if it is rejected. */
+	/** Sends a direct message from any thread, and completes when it is written. */
 	@FunctionalInterface
 	public interface Sender {
 
-		void send(NodeId receiver, byte[] body, CompletableFuture<Void> written);
+		CompletableFuture<Void> send(NodeId receiver, byte[] body);
 
 	}
 

@@ -1,11 +1,8 @@
 package io.gossip.internal.comparison;
 
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,6 +18,7 @@ import io.gossip.MemberStatus;
 import io.gossip.diagnostics.ViewComparison;
 import io.gossip.internal.protocol.membership.ViewHash;
 import io.gossip.internal.protocol.wire.WireLimits;
+import io.gossip.internal.support.DataStreams;
 import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
@@ -97,8 +95,7 @@ final class ViewLeaves {
 	}
 
 	private static byte[] encode(int leaf, List<MemberStatus> members) {
-		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-		try (DataOutputStream out = new DataOutputStream(bytes)) {
+		return DataStreams.toBytes((out) -> {
 			out.writeByte(leaf);
 			out.writeInt(members.size());
 			for (MemberStatus status : members) {
@@ -108,11 +105,7 @@ final class ViewLeaves {
 				out.writeInt(status.member().contentVersion());
 				out.writeUTF(status.member().name());
 			}
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-		return bytes.toByteArray();
+		});
 	}
 
 	/**
@@ -127,7 +120,7 @@ final class ViewLeaves {
 		boolean[] isCompared = new boolean[LEAVES];
 		byte[] bytes = new byte[answer.remaining()];
 		answer.get(bytes);
-		DataInputStream in = new DataInputStream(new ByteArrayInputStream(bytes));
+		DataInputStream in = DataStreams.reader(bytes);
 		boolean isComplete = in.readBoolean();
 		while (in.available() > 0) {
 			isCompared[in.readUnsignedByte()] = true;
@@ -196,10 +189,8 @@ final class ViewLeaves {
 			}
 			int startId = in.readInt();
 			int contentVersion = in.readInt();
-			String name = in.readUTF();
-			if (!Names.isValid(name, 1, WireLimits.NAME_BYTES_MAX)) {
-				throw new IOException("the name of a member is invalid");
-			}
+			String name = DataStreams.readText(in, "name of a member",
+					(text) -> Names.isValid(text, 1, WireLimits.NAME_BYTES_MAX));
 			return new Entry(name, MemberState.values()[state], startId, contentVersion);
 		}
 

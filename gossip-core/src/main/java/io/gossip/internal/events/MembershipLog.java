@@ -14,6 +14,7 @@ import io.gossip.MemberEvent.Left;
 import io.gossip.MemberEvent.Recovered;
 import io.gossip.MemberEvent.Suspected;
 import io.gossip.MemberEvent.Updated;
+import io.gossip.internal.text.Names;
 import io.gossip.internal.text.ViewHashes;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,9 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class MembershipLog {
 
-	static final String LOGGER_NAME = "io.gossip.membership";
-
-	private static final Logger LOGGER = LoggerFactory.getLogger(LOGGER_NAME);
+	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.membership");
 
 	/** The maximum number of members that one log line names. */
 	private static final int NAMES_MAX = 5;
@@ -70,7 +69,7 @@ public final class MembershipLog {
 		}
 		else if (first instanceof Joined || first instanceof Left || first instanceof Failed
 				|| first instanceof Recovered) {
-			log(first, names(this.together.stream().map((event) -> subjectOf(event).name()).toList()));
+			log(first, namesOf(this.together.stream().map(this::subjectOf).toList()));
 		}
 		else {
 			this.together.forEach((event) -> log(event, subjectOf(event).toString()));
@@ -121,21 +120,14 @@ public final class MembershipLog {
 	 * the same view hash have the same members.
 	 */
 	public static String members(ClusterView view) {
-		List<String> names = view.members().stream().map(Member::name).toList();
-		return ((names.size() == 1) ? "1 member: " : names.size() + " members: ") + names(names) + " (view hash "
+		List<Member> all = view.members();
+		return ((all.size() == 1) ? "1 member: " : all.size() + " members: ") + namesOf(all) + " (view hash "
 				+ ViewHashes.format(view.hash()) + ")";
 	}
 
 	/** Like {@link #names}, for the names of members. */
 	public static String namesOf(List<Member> members) {
-		return names(members.stream().map(Member::name).toList());
-	}
-
-	/** Returns the names of a few members, and the number of the others. */
-	public static String names(List<String> all) {
-		List<String> shown = all.stream().sorted().limit(NAMES_MAX).toList();
-		String text = String.join(", ", shown);
-		return (all.size() > shown.size()) ? text + " and " + (all.size() - shown.size()) + " more" : text;
+		return Names.list(members.stream().map(Member::name).sorted().toList(), NAMES_MAX);
 	}
 
 }

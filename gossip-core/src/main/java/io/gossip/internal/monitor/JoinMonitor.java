@@ -26,6 +26,7 @@ import io.gossip.internal.seeds.SeedResolver;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warning;
 import io.gossip.internal.support.Warnings;
+import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -260,18 +261,14 @@ public final class JoinMonitor implements RunListener {
 		found.addresses()
 			.forEach((seed) -> byFate.computeIfAbsent(fateOf(seed), (fate) -> new ArrayList<>()).add(seed.toString()));
 		List<String> parts = new ArrayList<>();
-		byFate.forEach((fate, addresses) -> parts.add(someOf(addresses) + " " + fate));
+		byFate.forEach((fate, addresses) -> parts.add(Names.list(addresses, SHOWN_MAX) + " " + fate));
 		parts.addAll(found.problems());
 		List<String> names = found.texts()
 			.stream()
 			.filter((text) -> found.addresses().stream().noneMatch((seed) -> text.endsWith(seed.toString())))
 			.toList();
-		return "Seeds" + (names.isEmpty() ? "" : " (" + someOf(names) + ")") + ": " + String.join("; ", parts) + ".";
-	}
-
-	private static String someOf(List<String> all) {
-		return String.join(", ", all.subList(0, Math.min(all.size(), SHOWN_MAX)))
-				+ ((all.size() > SHOWN_MAX) ? " and " + (all.size() - SHOWN_MAX) + " more" : "");
+		return "Seeds" + (names.isEmpty() ? "" : " (" + Names.list(names, SHOWN_MAX) + ")") + ": "
+				+ String.join("; ", parts) + ".";
 	}
 
 	private String fateOf(Address seed) {

@@ -85,7 +85,8 @@ public final class NodeLog {
 		}
 		List<ClusterKey> keys = NodeKeys.of(config).all();
 		if (!keys.isEmpty()) {
-			encrypts(keys);
+			LOGGER.info("Gossip node '{}' encrypts its packets with {}", this.node,
+					(keys.size() == 1) ? "key " + keys.get(0) : "keys " + keys.get(0) + " and " + keys.get(1));
 			if (config.get(Settings.ACCEPT_PLAINTEXT)) {
 				this.warnings.raise(Warning.ACCEPTS_PLAINTEXT,
 						"The cluster is not protected yet, because this node also sends and accepts plaintext. Remove"
@@ -105,12 +106,6 @@ public final class NodeLog {
 	/** Returns the name of the node. Any thread may call this method. */
 	public String name() {
 		return this.node;
-	}
-
-	/** Logs the ids of the one or two keys that encrypt the packets of this node. */
-	private void encrypts(List<ClusterKey> keys) {
-		LOGGER.info("Gossip node '{}' encrypts its packets with {}", this.node,
-				(keys.size() == 1) ? "key " + keys.get(0) : "keys " + keys.get(0) + " and " + keys.get(1));
 	}
 
 	/** Logs that this node uses a new certificate. */

@@ -27,6 +27,7 @@ import io.gossip.internal.events.MembershipLog;
 import io.gossip.internal.events.RunListener;
 import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.wire.MemberRecord;
+import io.gossip.internal.support.CoalescingTask;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warning;
 import io.gossip.internal.support.Warnings;
@@ -61,11 +62,11 @@ public final class PartitionMonitor implements RunListener {
 	/** The zones about which there is a warning. */
 	private final Set<Zone> zones = new LinkedHashSet<>();
 
+	private final CoalescingTask checks;
+
 	private volatile List<String> silentNames = List.of();
 
 	private boolean isIsolated;
-
-	private boolean isCheckDue;
 
 	private boolean isEnded;
 
@@ -74,6 +75,7 @@ public final class PartitionMonitor implements RunListener {
 		this.warnings = warnings;
 		this.node = node;
 		this.intervalNanos = config.get(Settings.PROBE_INTERVAL).toNanos();
+		this.checks = CoalescingTask.delayed(scheduler, this.intervalNanos, this::check);
 	}
 
 	/**
@@ -122,14 +124,12 @@ public final class PartitionMonitor implements RunListener {
 	private void checkSoon() {
 		boolean isNeeded = !this.silences.isEmpty() || !this.silentNames.isEmpty() || !this.zones.isEmpty()
 				|| !this.node.view().unreachableZones().isEmpty();
-		if (isNeeded && !this.isCheckDue) {
-			this.isCheckDue = true;
-			this.scheduler.schedule(this.intervalNanos, this::check);
+		if (isNeeded) {
+			this.checks.request();
 		}
 	}
 
 	private void check() {
-		this.isCheckDue = false;
 		if (this.isEnded) {
 			return;
 		}

@@ -15,6 +15,7 @@ import io.gossip.MemberStatus;
 import io.gossip.NodePhase;
 import io.gossip.internal.events.MembershipLog;
 import io.gossip.internal.events.RunListener;
+import io.gossip.internal.support.CoalescingTask;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warning;
 import io.gossip.internal.support.Warnings;
@@ -39,12 +40,13 @@ public final class SharedAddressMonitor implements RunListener {
 
 	private final MonitoredNode node;
 
-	private Map<Address, Clash> clashes = Map.of();
+	private final CoalescingTask comparison;
 
-	private boolean isPlanned;
+	private Map<Address, Clash> clashes = Map.of();
 
 	public SharedAddressMonitor(Scheduler scheduler, Warnings warnings, MonitoredNode node) {
 		this.scheduler = scheduler;
+		this.comparison = CoalescingTask.delayed(scheduler, PAUSE_NANOS, this::compare);
 		this.warnings = warnings;
 		this.node = node;
 	}
@@ -53,14 +55,7 @@ public final class SharedAddressMonitor implements RunListener {
 	public void onEvent(ClusterEvent event) {
 		if (event instanceof MemberEvent.Joined || (event instanceof MemberEvent.Updated update
 				&& !update.previous().address().equals(update.member().address()))) {
-			compareSoon();
-		}
-	}
-
-	private void compareSoon() {
-		if (!this.isPlanned) {
-			this.isPlanned = true;
-			this.scheduler.schedule(PAUSE_NANOS, this::compare);
+			this.comparison.request();
 		}
 	}
 
@@ -92,9 +87,8 @@ public final class SharedAddressMonitor implements RunListener {
 			found.put(address, clash);
 		});
 		this.clashes = found;
-		this.isPlanned = false;
 		if (!found.isEmpty()) {
-			compareSoon();
+			this.comparison.request();
 		}
 	}
 

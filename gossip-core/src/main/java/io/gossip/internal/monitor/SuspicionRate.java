@@ -26,15 +26,11 @@ public final class SuspicionRate implements RunListener {
 		this.originNanos = clockNanos.getAsLong();
 	}
 
-	synchronized void add() {
-		advance();
-		this.counts[(int) (this.second % SECONDS)]++;
-	}
-
 	@Override
-	public void onEvent(ClusterEvent event) {
+	public synchronized void onEvent(ClusterEvent event) {
 		if (event instanceof MemberEvent.Suspected) {
-			add();
+			advance();
+			this.counts[(int) (this.second % SECONDS)]++;
 		}
 	}
 

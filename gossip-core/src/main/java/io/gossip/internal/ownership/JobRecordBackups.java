@@ -11,6 +11,7 @@ import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.NodeId;
 import io.gossip.internal.jobs.JobMemory;
+import io.gossip.internal.support.CoalescingTask;
 import io.gossip.internal.support.Scheduler;
 
 /**
@@ -24,8 +25,6 @@ final class JobRecordBackups {
 
 	private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-	private final Scheduler scheduler;
-
 	private final OwnershipNode node;
 
 	private final ReportChannel channel;
@@ -37,26 +36,23 @@ final class JobRecordBackups {
 	/** The copies that other members have confirmed. */
 	private final Set<Copy> confirmed = new LinkedHashSet<>();
 
+	private final CoalescingTask retry;
+
 	/** The copies that other members should have, all of which have been sent. */
 	private Set<Copy> wanted = Set.of();
 
-	private boolean isRetryDue;
-
 	JobRecordBackups(Scheduler scheduler, OwnershipNode node, ReportChannel channel, JobMemory memory,
 			BooleanSupplier isMember) {
-		this.scheduler = scheduler;
 		this.node = node;
 		this.channel = channel;
 		this.memory = memory;
 		this.isMember = isMember;
+		this.retry = CoalescingTask.delayed(scheduler, RETRY_NANOS, this::repeat);
 	}
 
 	/** Returns the members of other services that keep the records of a service. */
 	static List<Member> of(ClusterView view, String service) {
-		return view.members()
-			.stream()
-			.filter((member) -> !KeyOwner.serviceOf(member).equals(service))
-			.filter((member) -> !view.unreachableZones().contains(member.zone()))
+		return reachable(view).filter((member) -> !KeyOwner.serviceOf(member).equals(service))
 			.sorted(KeyOwner.ranking(service).reversed())
 			.limit(BACKUPS)
 			.toList();
@@ -94,7 +90,7 @@ final class JobRecordBackups {
 				if (!sent.contains(copy) && !this.confirmed.contains(copy)) {
 					this.channel.send(keeper, null,
 							new OwnershipReport(service, 0, 0, 0, true, null, this.memory.all(service)));
-					retrySoon();
+					this.retry.request();
 				}
 			}
 		}
@@ -103,8 +99,10 @@ final class JobRecordBackups {
 
 	/** Sends the copies again that have not been confirmed. */
 	void repeat() {
-		this.wanted = Set.of();
-		passOn();
+		if (this.isMember.getAsBoolean()) {
+			this.wanted = Set.of();
+			passOn();
+		}
 	}
 
 	/** Returns whether all members have confirmed their copies. */
@@ -114,26 +112,15 @@ final class JobRecordBackups {
 
 	private List<Member> findKeepers(String service) {
 		ClusterView view = this.node.view();
-		List<Member> instances = view.members()
-			.stream()
-			.filter((member) -> KeyOwner.serviceOf(member).equals(service))
-			.filter((member) -> !view.unreachableZones().contains(member.zone()))
-			.toList();
-		return Stream.concat(instances.stream(), of(view, service).stream())
+		return Stream
+			.concat(reachable(view).filter((member) -> KeyOwner.serviceOf(member).equals(service)),
+					of(view, service).stream())
 			.filter((member) -> !member.equals(this.node.self()))
 			.toList();
 	}
 
-	private void retrySoon() {
-		if (!this.isRetryDue) {
-			this.isRetryDue = true;
-			this.scheduler.schedule(RETRY_NANOS, () -> {
-				this.isRetryDue = false;
-				if (this.isMember.getAsBoolean()) {
-					repeat();
-				}
-			});
-		}
+	private static Stream<Member> reachable(ClusterView view) {
+		return view.members().stream().filter((member) -> !view.unreachableZones().contains(member.zone()));
 	}
 
 	private record Copy(String service, NodeId keeper, int startId) {

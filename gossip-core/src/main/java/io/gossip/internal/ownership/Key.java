@@ -4,7 +4,6 @@ import java.io.DataInput;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Objects;
-import java.util.stream.Collectors;
 
 import io.gossip.Ownership;
 import io.gossip.internal.support.DataStreams;
@@ -46,8 +45,7 @@ record Key(boolean isJob, String name) implements Comparable<Key> {
 
 	/** Returns the first few of some keys, for a message. */
 	static String list(Collection<Key> keys) {
-		String first = keys.stream().limit(LISTED_MAX).map(Key::toString).collect(Collectors.joining(", "));
-		return (keys.size() > LISTED_MAX) ? first + " and " + (keys.size() - LISTED_MAX) + " more" : first;
+		return Names.list(keys, LISTED_MAX);
 	}
 
 	/** Returns what an instance must have declared in order to own this key. */

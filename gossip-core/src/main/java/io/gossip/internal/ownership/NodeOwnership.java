@@ -28,6 +28,7 @@ import io.gossip.Subscription;
 import io.gossip.diagnostics.OwnershipStatus;
 import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.events.Listeners;
+import io.gossip.internal.support.CoalescingTask;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
@@ -156,7 +157,7 @@ public final class NodeOwnership implements Ownership {
 	void announce(Predicate<Key> mayHaveMoved) {
 		for (Watch watch : this.watches) {
 			if (mayHaveMoved.test(watch.key)) {
-				watch.announceSoon();
+				watch.announcement.request();
 			}
 		}
 	}
@@ -219,7 +220,7 @@ public final class NodeOwnership implements Ownership {
 					+ " already are " + WATCHES_MAX + " watches. Close some, or call owns(key) when you need to know");
 		}
 		this.watches.add(watch);
-		watch.announceSoon();
+		watch.announcement.request();
 		return watch;
 	}
 
@@ -264,7 +265,7 @@ public final class NodeOwnership implements Ownership {
 
 		private final Callbacks.Lane lane = NodeOwnership.this.callbacks.newLane();
 
-		private final AtomicBoolean isAnnouncementDue = new AtomicBoolean();
+		private final CoalescingTask announcement = new CoalescingTask(this.lane, this::announce);
 
 		private @Nullable Member announced;
 
@@ -286,14 +287,7 @@ public final class NodeOwnership implements Ownership {
 			this.listener = listener;
 		}
 
-		private void announceSoon() {
-			if (this.isAnnouncementDue.compareAndSet(false, true)) {
-				this.lane.execute(this::announce);
-			}
-		}
-
 		private void announce() {
-			this.isAnnouncementDue.set(false);
 			RunningWork.Item item = this.held;
 			if (item != null) {
 				if (!this.isClosed && item.isPermitted()) {
@@ -330,7 +324,7 @@ public final class NodeOwnership implements Ownership {
 		public void close() {
 			this.isClosed = true;
 			remove(this);
-			announceSoon();
+			this.announcement.request();
 		}
 
 	}

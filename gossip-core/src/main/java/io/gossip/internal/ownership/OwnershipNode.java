@@ -17,9 +17,7 @@ public interface OwnershipNode extends JobMemory.Storage {
 	Member self();
 
 	/** Returns whether this node sees members, but has failed to get a snapshot. */
-	default boolean lacksSnapshot() {
-		return false;
-	}
+	boolean lacksSnapshot();
 
 	/**
 	 * Publishes the metadata again, because {@link OwnershipRun#describe} has changed.

@@ -47,6 +47,8 @@ final class EngineDriver implements Inbound, Effects {
 
 	private final Counters counters;
 
+	private final PublishedState state;
+
 	private final Listener listener;
 
 	private final List<Runnable> early = new ArrayList<>();
@@ -73,10 +75,12 @@ final class EngineDriver implements Inbound, Effects {
 
 	private long armedNanos;
 
-	EngineDriver(Scheduler scheduler, Transport.Endpoint endpoint, Counters counters, Listener listener) {
+	EngineDriver(Scheduler scheduler, Transport.Endpoint endpoint, Counters counters, PublishedState state,
+			Listener listener) {
 		this.scheduler = scheduler;
 		this.endpoint = endpoint;
 		this.counters = counters;
+		this.state = state;
 		this.listener = listener;
 	}
 
@@ -149,7 +153,7 @@ final class EngineDriver implements Inbound, Effects {
 		input((running, nowNanos) -> reason[0] = request.apply(running, nowNanos));
 		DropReason rejection = reason[0];
 		if (rejection != null) {
-			throw SendErrors.rejected(action, rejection, this.listener.phase());
+			throw SendErrors.rejected(action, rejection, this.state.phase());
 		}
 	}
 
@@ -338,9 +342,6 @@ final class EngineDriver implements Inbound, Effects {
 
 		/** Handles an internal error, and must close the driver. */
 		void onFailure(Throwable failure);
-
-		/** Returns the phase that the application sees. */
-		NodePhase phase();
 
 	}
 

@@ -1,8 +1,8 @@
 package io.gossip.internal.runtime;
 
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 import io.gossip.config.GossipConfig;
 import io.gossip.config.SeedProvider;
@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 record NodeComponents(GossipConfig config, Scheduler scheduler, @Nullable SeedProvider seeds,
 		Function<EngineSetup, GossipEngine> engines, Counters counters, Warnings warnings, Callbacks callbacks,
-		NodeCalls calls, NodeMetadata metadata, Supplier<Set<String>> revoked, SuspicionRate suspicionRate,
+		NodeCalls calls, NodeMetadata metadata, AtomicReference<Set<String>> revoked, SuspicionRate suspicionRate,
 		ClusterEvents events, NodeTopics topics, Sentinels sentinels, NodeValues values, NodeGauges gauges,
 		OwnershipContext ownership) {
 

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -16,7 +17,6 @@ import java.util.function.ObjLongConsumer;
 
 import io.gossip.GossipCluster;
 import io.gossip.GossipException;
-import io.gossip.Member;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
@@ -44,14 +44,14 @@ import io.gossip.internal.values.NodeValues;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node, from the moment it is built until it is closed. It owns what outlives a
- * restart, such as listeners, topics, metadata and counters, and starts one
- * {@link NodeRun} at a time. {@code GossipNode} documents the lifecycle methods.
+ * A node, from the moment it is built until it is closed. It owns its
+ * {@link NodeComponents}, which outlive a restart, and starts one {@link NodeRun} at a
+ * time. {@code GossipNode} documents the lifecycle methods.
  */
 public final class NodeRuntime {
 
 	/** How long {@link #close()} waits for listeners. */
-	private static final Duration DRAIN_TIMEOUT = Duration.ofSeconds(2);
+	private static final Duration LISTENER_TIMEOUT = Duration.ofSeconds(2);
 
 	private static final Duration WORK_TIMEOUT_MAX = Duration.ofDays(365);
 
@@ -79,8 +79,6 @@ public final class NodeRuntime {
 
 	private volatile @Nullable NodeRun run;
 
-	private volatile Set<String> revoked = Set.of();
-
 	private volatile Runnable guard = () -> {
 	};
 
@@ -107,8 +105,9 @@ public final class NodeRuntime {
 				new MembershipLog(this.cluster::view, this.cluster::localMember));
 		NodeTopics topics = new NodeTopics(scheduler, this.calls, callbacks, adapter, config, () -> this.id);
 		this.components = new NodeComponents(config, scheduler, seeds, engines, counters, warnings, callbacks,
-				this.calls, new NodeMetadata(config), () -> this.revoked, new SuspicionRate(scheduler::nanoTime),
-				events, topics, new Sentinels(config, scheduler, this.cluster, topics),
+				this.calls, new NodeMetadata(config), new AtomicReference<>(Set.of()),
+				new SuspicionRate(scheduler::nanoTime), events, topics,
+				new Sentinels(config, scheduler, this.cluster, topics),
 				new NodeValues(scheduler, this.calls, callbacks, adapter),
 				new NodeGauges(config, scheduler, callbacks, adapter),
 				OwnershipContext.of(config, scheduler, callbacks, warnings, counters, this.cluster::view));
@@ -139,11 +138,6 @@ public final class NodeRuntime {
 
 	public Diagnostics diagnostics() {
 		return this.diagnostics;
-	}
-
-	/** Replaces the names whose certificates this node refuses. */
-	void revoked(Set<String> names) {
-		this.revoked = Set.copyOf(names);
 	}
 
 	/** Changes one part of the metadata, and waits until the local member shows it. */
@@ -251,20 +245,6 @@ public final class NodeRuntime {
 			.input((engine, nowNanos) -> engine.announcePause(nowNanos, pauseNanos))));
 	}
 
-	/**
-	 * Pings another member, unless this node is not a member itself.
-	 * @param onAnswer runs on the node thread
-	 * @return whether the ping is sent
-	 */
-	boolean ping(Member member, Runnable onAnswer) {
-		NodeRun current = activeRun();
-		if (current == null || current.phase() != NodePhase.JOINED || member.id().equals(this.id)) {
-			return false;
-		}
-		current.pings.send(member, onAnswer);
-		return true;
-	}
-
 	public void drain(Duration timeout) {
 		this.calls.checkMayBlock();
 		this.scheduler.awaitQuietly(beginDrain(timeout), shutdownTimeout());
@@ -339,7 +319,7 @@ public final class NodeRuntime {
 		leave();
 		halt();
 		lastJoin.completeExceptionally(new GossipException("The node was closed before it had joined"));
-		this.components.callbacks().close(DRAIN_TIMEOUT);
+		this.components.callbacks().close(LISTENER_TIMEOUT);
 		this.scheduler.close();
 		this.terminated.complete(null);
 	}

@@ -1,6 +1,7 @@
 package io.gossip.internal.runtime;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -41,7 +42,8 @@ record RunAdapter(NodeComponents node, NodeRun run,
 
 	@Override
 	public boolean isShutOut(Member member) {
-		return this.node.config().sslContext().isPresent() && this.node.revoked().get().contains(member.name());
+		return this.node.config().sslContext().isPresent()
+				&& Objects.requireNonNull(this.node.revoked().get()).contains(member.name());
 	}
 
 	@Override

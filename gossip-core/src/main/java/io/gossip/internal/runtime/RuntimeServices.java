@@ -15,6 +15,7 @@ import java.util.random.RandomGenerator;
 import io.gossip.ClusterEvent;
 import io.gossip.Codec;
 import io.gossip.Member;
+import io.gossip.NodePhase;
 import io.gossip.OwnerChanged;
 import io.gossip.Subscription;
 import io.gossip.Topic;
@@ -83,7 +84,12 @@ public final class RuntimeServices implements NodeServices {
 	public boolean ping(Member member, TaskQueue queue, Runnable onAnswer) {
 		Objects.requireNonNull(queue, "queue");
 		Objects.requireNonNull(onAnswer, "onAnswer");
-		return this.runtime.ping(member, () -> queue.execute(onAnswer));
+		NodeRun run = this.runtime.activeRun();
+		if (run == null || run.state.phase() != NodePhase.JOINED || member.id().equals(run.state.self().id())) {
+			return false;
+		}
+		run.pings.send(member, () -> queue.execute(onAnswer));
+		return true;
 	}
 
 	@Override
@@ -135,7 +141,7 @@ public final class RuntimeServices implements NodeServices {
 
 	@Override
 	public void refuseCertificates(Set<String> names) {
-		this.runtime.revoked(names);
+		this.node.revoked().set(Set.copyOf(names));
 	}
 
 	@Override

@@ -17,40 +17,35 @@ public final class StandaloneTransport implements Transport {
 	@Override
 	public Endpoint bind(GossipConfig config) {
 		int port = config.get(Settings.PORT);
-		OwnAddresses addresses = new OwnAddresses(InetAddress.getLoopbackAddress(), port,
-				Address.ofIpv4(0x7F000001, port));
-		return new Endpoint() {
+		return new NoPeers(new OwnAddresses(InetAddress.getLoopbackAddress(), port, Address.ofIpv4(0x7F000001, port)));
+	}
 
-			@Override
-			public OwnAddresses addresses() {
-				return addresses;
-			}
+	private record NoPeers(OwnAddresses addresses) implements Endpoint {
 
-			@Override
-			public boolean hasPeers() {
-				return false;
-			}
+		@Override
+		public boolean hasPeers() {
+			return false;
+		}
 
-			@Override
-			public void open(Host host) {
-			}
+		@Override
+		public void open(Host host) {
+		}
 
-			@Override
-			public void sendDatagram(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length) {
-			}
+		@Override
+		public void sendDatagram(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length) {
+		}
 
-			@Override
-			public void sendFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length,
-					@Nullable CompletableFuture<Void> written) {
-				SendErrors.lose(written, "a standalone node has no peers");
-			}
+		@Override
+		public void sendFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length,
+				@Nullable CompletableFuture<Void> written) {
+			SendErrors.lose(written, "a standalone node has no peers");
+		}
 
-			@Override
-			public Future<?> close() {
-				return CompletableFuture.completedFuture(null);
-			}
+		@Override
+		public Future<?> close() {
+			return CompletableFuture.completedFuture(null);
+		}
 
-		};
 	}
 
 }

@@ -6,7 +6,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 
 /** Reads a list of seeds from a file. This may block. */
@@ -32,19 +31,11 @@ final class SeedFile {
 		if (bytes.length > BYTES_MAX) {
 			throw new IOException("has more than " + BYTES_MAX + " bytes; a few seeds are enough");
 		}
-		List<String> seeds = new ArrayList<>();
-		int lines = 0;
-		for (String line : (Iterable<String>) new String(bytes, StandardCharsets.UTF_8).lines()::iterator) {
-			if (++lines > LINES_MAX) {
-				throw new IOException("has more than " + LINES_MAX + " lines; a few seeds are enough");
-			}
-			int comment = line.indexOf('#');
-			String seed = ((comment < 0) ? line : line.substring(0, comment)).strip();
-			if (!seed.isEmpty()) {
-				seeds.add(seed);
-			}
+		List<String> lines = new String(bytes, StandardCharsets.UTF_8).lines().toList();
+		if (lines.size() > LINES_MAX) {
+			throw new IOException("has more than " + LINES_MAX + " lines; a few seeds are enough");
 		}
-		return seeds;
+		return lines.stream().map((line) -> line.split("#", 2)[0].strip()).filter((seed) -> !seed.isEmpty()).toList();
 	}
 
 	private static byte[] bytes(Path path) throws IOException {

@@ -4,12 +4,11 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 
 import io.gossip.internal.seeds.SeedResolver.Seeds;
+import io.gossip.internal.support.CoalescingTask;
 import io.gossip.internal.support.LimitedExecutor;
 import io.gossip.internal.support.Scheduler;
 import org.jspecify.annotations.Nullable;
@@ -42,9 +41,9 @@ public final class SeedLookups {
 	/** Runs the calls of the resolver in order. */
 	private final Executor lane;
 
-	private final AtomicBoolean isSearchDue = new AtomicBoolean();
+	private final CoalescingTask searches = new CoalescingTask(this::run, this::resolve);
 
-	private final AtomicBoolean isCollectionDue = new AtomicBoolean();
+	private final CoalescingTask collections = new CoalescingTask(this::run, this::collect);
 
 	private volatile @Nullable Future<?> running;
 
@@ -67,24 +66,23 @@ public final class SeedLookups {
 		this.scheduler = scheduler;
 		this.onFound = onFound;
 		this.lane = new LimitedExecutor(scheduler, 1);
-		this.resolver = resolvers.apply(LimitedExecutor.elastic(scheduler, THREADS), this::collect);
+		this.resolver = resolvers.apply(LimitedExecutor.elastic(scheduler, THREADS), this.collections::request);
 	}
 
 	/** Begins a search, unless one is waiting to begin. */
 	public void search() {
-		if (this.isSearchDue.compareAndSet(false, true)) {
-			run(() -> {
-				this.isSearchDue.set(false);
-				this.hasResult = false;
-				this.begunNanos = this.scheduler.nanoTime();
-				Seeds found = this.resolver.resolve();
-				if (!found.isComplete()) {
-					this.scheduler.schedule(graceNanos(), this::collect);
-					this.scheduler.schedule(PATIENCE_NANOS, this::collect);
-				}
-				return found;
-			});
+		this.searches.request();
+	}
+
+	private void resolve() {
+		this.hasResult = false;
+		this.begunNanos = this.scheduler.nanoTime();
+		Seeds found = this.resolver.resolve();
+		if (!found.isComplete()) {
+			this.scheduler.schedule(graceNanos(), this.collections::request);
+			this.scheduler.schedule(PATIENCE_NANOS, this.collections::request);
 		}
+		passOn(found);
 	}
 
 	private long graceNanos() {
@@ -92,16 +90,11 @@ public final class SeedLookups {
 	}
 
 	private void collect() {
-		if (this.isCollectionDue.compareAndSet(false, true)) {
-			run(() -> {
-				this.isCollectionDue.set(false);
-				return this.resolver.collect();
-			});
-		}
+		passOn(this.resolver.collect());
 	}
 
-	private void run(Supplier<Seeds> step) {
-		FutureTask<@Nullable Void> task = new FutureTask<>(() -> passOn(step.get()), null);
+	private void run(Runnable step) {
+		FutureTask<@Nullable Void> task = new FutureTask<>(step, null);
 		this.lane.execute(() -> {
 			this.running = task;
 			if (!this.isEnded) {

@@ -61,12 +61,6 @@ public final class SeedResolver {
 
 	private final Map<String, List<String>> lastLines = new HashMap<>();
 
-	/** Creates a resolver whose caller waits for the name servers. */
-	SeedResolver(SeedProvider provider, Lookup lookup, ServiceLookup services, Supplier<OwnAddresses> own) {
-		this(provider, lookup, services, own, Runnable::run, () -> {
-		});
-	}
-
 	/**
 	 * Creates a resolver that does not wait for the name servers.
 	 * @param executor runs the lookups of names

@@ -61,12 +61,11 @@ public final class StateFile {
 	StateFile(Path directory, String cluster, String name) {
 		this.cluster = cluster;
 		this.name = name;
-		this.file = new ChecksummedFile(directory.resolve(fileName(cluster, name) + ".state"), BYTES_MAX);
-		this.values = new Entries(
-				new ChecksummedFile(directory.resolve(fileName(cluster, name) + ".values"), ENTRIES_BYTES_MAX),
+		String base = fileName(cluster, name);
+		this.file = new ChecksummedFile(directory.resolve(base + ".state"), BYTES_MAX);
+		this.values = new Entries(new ChecksummedFile(directory.resolve(base + ".values"), ENTRIES_BYTES_MAX),
 				"gossip cluster values 1", Values::isRestorable);
-		this.jobs = new Entries(
-				new ChecksummedFile(directory.resolve(fileName(cluster, name) + ".jobs"), ENTRIES_BYTES_MAX),
+		this.jobs = new Entries(new ChecksummedFile(directory.resolve(base + ".jobs"), ENTRIES_BYTES_MAX),
 				"gossip scheduled jobs 1", JobMemory::isRestorable);
 	}
 

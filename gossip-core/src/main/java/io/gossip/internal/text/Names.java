@@ -1,6 +1,7 @@
 package io.gossip.internal.text;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -57,6 +58,12 @@ public final class Names {
 	 */
 	public static @Nullable String normalizeService(@Nullable String service) {
 		return (service != null) ? service.toLowerCase(Locale.ROOT) : null;
+	}
+
+	/** Lists the first few of some things for a message, and counts the others. */
+	public static String list(Collection<?> all, int shownMax) {
+		String shown = String.join(", ", all.stream().limit(shownMax).map(Object::toString).toList());
+		return (all.size() > shownMax) ? shown + " and " + (all.size() - shownMax) + " more" : shown;
 	}
 
 	/** Makes any text a valid name, which may be empty. */

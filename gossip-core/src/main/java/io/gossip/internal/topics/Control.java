@@ -1,17 +1,13 @@
 package io.gossip.internal.topics;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.DataInput;
-import java.io.DataInputStream;
 import java.io.DataOutput;
-import java.io.DataOutputStream;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.Map;
 import java.util.TreeMap;
 
 import io.gossip.internal.protocol.wire.MessageBody;
+import io.gossip.internal.support.DataStreams;
 import org.jspecify.annotations.Nullable;
 
 /** The messages with which the topics of two nodes acknowledge and repair. */
@@ -19,21 +15,14 @@ sealed interface Control {
 
 	/** Returns the message as bytes, beginning with its code. */
 	default byte[] encode() {
-		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-		try {
-			write(new DataOutputStream(bytes));
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-		return bytes.toByteArray();
+		return DataStreams.toBytes(this::write);
 	}
 
 	void write(DataOutput out) throws IOException;
 
 	/** Returns null if the message is malformed, or of a later version. */
 	static @Nullable Control decode(byte[] bytes) {
-		DataInput in = new DataInputStream(new ByteArrayInputStream(bytes));
+		DataInput in = DataStreams.reader(bytes);
 		try {
 			return switch (in.readByte()) {
 				case 0 -> Summary.read(in);
@@ -52,11 +41,7 @@ sealed interface Control {
 	}
 
 	private static String readTopic(DataInput in) throws IOException {
-		String topic = in.readUTF();
-		if (!MessageBody.isTopic(topic)) {
-			throw new IOException("the name of a topic is invalid");
-		}
-		return topic;
+		return DataStreams.readText(in, "topic", MessageBody::isTopic);
 	}
 
 	/**

@@ -16,6 +16,7 @@ import io.gossip.MemberEvent;
 import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.internal.protocol.wire.WireLimits;
+import io.gossip.internal.support.CoalescingTask;
 import io.gossip.internal.support.Scheduler;
 import org.jspecify.annotations.Nullable;
 
@@ -65,14 +66,15 @@ final class Publisher {
 
 	private final CompletableFuture<Void> finished = new CompletableFuture<>();
 
-	private long version;
+	private final CoalescingTask ticks;
 
-	private boolean isTicking;
+	private long version;
 
 	private boolean isLeaving;
 
 	Publisher(Scheduler scheduler, Messenger messenger) {
 		this.scheduler = scheduler;
+		this.ticks = CoalescingTask.delayed(scheduler, TICK_NANOS, this::tick);
 		this.messenger = messenger;
 		this.startId = messenger.self().startId();
 	}
@@ -104,7 +106,7 @@ final class Publisher {
 		else {
 			remind(nowNanos, feed);
 		}
-		tickSoon();
+		this.ticks.request();
 	}
 
 	/** Returns the members that a topic concerns, or null if they are too many. */
@@ -143,7 +145,7 @@ final class Publisher {
 		else if ((event instanceof MemberEvent.Joined || event instanceof MemberEvent.Updated)
 				&& this.feeds.values().stream().anyMatch((feed) -> !feed.isGossiped && feed.channel.concerns(member))) {
 			expectFrom(member, 0);
-			tickSoon();
+			this.ticks.request();
 		}
 	}
 
@@ -232,15 +234,7 @@ final class Publisher {
 		this.finished.complete(null);
 	}
 
-	private void tickSoon() {
-		if (!this.isTicking) {
-			this.isTicking = true;
-			this.scheduler.schedule(TICK_NANOS, this::tick);
-		}
-	}
-
 	private void tick() {
-		this.isTicking = false;
 		if (this.isLeaving) {
 			return;
 		}
@@ -260,7 +254,7 @@ final class Publisher {
 			}
 		}
 		if (isNeeded) {
-			tickSoon();
+			this.ticks.request();
 		}
 	}
 

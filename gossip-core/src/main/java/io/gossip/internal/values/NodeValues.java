@@ -24,7 +24,6 @@ import io.gossip.Subscription;
 import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.events.Listeners;
 import io.gossip.internal.events.RunListener;
-import io.gossip.internal.events.ValueQueue;
 import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.internal.support.NodeCalls;

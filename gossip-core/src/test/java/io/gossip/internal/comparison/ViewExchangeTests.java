@@ -21,6 +21,7 @@ import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.protocol.wire.MemberRecord;
 import io.gossip.internal.protocol.wire.MessageBody;
+import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.testing.VirtualTime;
 import org.junit.jupiter.api.Test;
@@ -61,7 +62,7 @@ class ViewExchangeTests {
 	private ViewExchange exchange(ClusterView view, Consumer<byte[]> sender) {
 		Scheduler scheduler = this.time.newScheduler();
 		return new ViewExchange(scheduler, scheduler::executeInBackground, () -> view,
-				(to, body, written) -> sender.accept(body), BYTES, this.counters);
+				(to, body) -> new NodeCalls(scheduler).submit((written) -> sender.accept(body)), BYTES, this.counters);
 	}
 
 	private ViewExchange unheard() {

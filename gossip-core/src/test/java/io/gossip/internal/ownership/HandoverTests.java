@@ -396,6 +396,11 @@ class HandoverTests {
 		}
 
 		@Override
+		public boolean lacksSnapshot() {
+			return false;
+		}
+
+		@Override
 		public void publishMetadata() {
 		}
 

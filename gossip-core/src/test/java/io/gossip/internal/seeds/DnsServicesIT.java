@@ -85,8 +85,8 @@ class DnsServicesIT {
 	@Test
 	void aSeedIsFoundByItsServiceName() throws Exception {
 		tell(new Srv(0, 0, 81, "127.0.0.1"));
-		SeedResolver resolver = new SeedResolver(() -> List.of("srv:" + NAME), InetAddress::getAllByName, this.services,
-				() -> TestNodes.NO_OWN_ADDRESSES);
+		SeedResolver resolver = Resolvers.blocking(() -> List.of("srv:" + NAME), InetAddress::getAllByName,
+				this.services, () -> TestNodes.NO_OWN_ADDRESSES);
 		assertThat(resolver.resolve().addresses()).extracting(Address::toString).containsExactly("127.0.0.1:81");
 
 	}

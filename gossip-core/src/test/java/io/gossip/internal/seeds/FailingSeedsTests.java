@@ -44,7 +44,7 @@ class FailingSeedsTests {
 
 	private final Map<String, List<SeedAddress>> services = new HashMap<>();
 
-	private final SeedResolver resolver = new SeedResolver(this::provide, this::addresses, this::services,
+	private final SeedResolver resolver = Resolvers.blocking(this::provide, this::addresses, this::services,
 			() -> TestNodes.NO_OWN_ADDRESSES);
 
 	private List<String> provide() {

@@ -50,7 +50,7 @@ class SeedResolverTests {
 	}
 
 	private static SeedResolver resolver(SeedProvider provider) {
-		return new SeedResolver(provider, SeedResolverTests::lookup, SeedResolverTests::services,
+		return Resolvers.blocking(provider, SeedResolverTests::lookup, SeedResolverTests::services,
 				() -> TestNodes.NO_OWN_ADDRESSES);
 
 	}
@@ -67,8 +67,9 @@ class SeedResolverTests {
 	void aNodeOnLoopbackIgnoresTheOtherAddressFamilyOfLocalhost() throws Exception {
 		InetAddress[] both = { InetAddress.getByName("::1"), InetAddress.getByName("127.0.0.1") };
 		OwnAddresses own = new OwnAddresses(both[1], 7946, Address.parse("127.0.0.1:7946"));
-		Seeds seeds = new SeedResolver(() -> List.of("localhost", "localhost:7947"), (host) -> both,
-				SeedResolverTests::services, () -> own)
+		Seeds seeds = Resolvers
+			.blocking(() -> List.of("localhost", "localhost:7947"), (host) -> both, SeedResolverTests::services,
+					() -> own)
 			.resolve();
 		assertThat(seeds.own()).containsExactly(own.advertised());
 		assertThat(seeds.addresses()).extracting(Address::toString).containsExactly("127.0.0.1:7947");
@@ -136,7 +137,7 @@ class SeedResolverTests {
 	@Test
 	void limitsTheNumberOfLookupsAndOfReportedProblems() {
 		List<String> asked = new ArrayList<>();
-		SeedResolver resolver = new SeedResolver(() -> IntStream.range(0, 1000).mapToObj((i) -> "h" + i).toList(),
+		SeedResolver resolver = Resolvers.blocking(() -> IntStream.range(0, 1000).mapToObj((i) -> "h" + i).toList(),
 				(host) -> {
 					asked.add(host);
 					throw new UnknownHostException(host);
@@ -169,7 +170,7 @@ class SeedResolverTests {
 	}
 
 	private static Seeds resolved(List<String> seeds, OwnAddresses own) {
-		return new SeedResolver(() -> seeds, SeedResolverTests::lookup, SeedResolverTests::services, () -> own)
+		return Resolvers.blocking(() -> seeds, SeedResolverTests::lookup, SeedResolverTests::services, () -> own)
 			.resolve();
 	}
 

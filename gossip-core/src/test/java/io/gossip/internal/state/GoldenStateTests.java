@@ -56,7 +56,7 @@ class GoldenStateTests {
 		ClusterView view = ClusterView.of(new MemberStatus(TestMembers.member(5, 6, 7), MemberState.SUSPECT, 8));
 		VirtualTime time = new VirtualTime();
 		List<byte[]> sent = new ArrayList<>();
-		ViewExchange.Sender sender = (to, body, written) -> sent.add(body);
+		ViewExchange.Sender sender = (to, body) -> CompletableFuture.runAsync(() -> sent.add(body), Runnable::run);
 		Member asker = TestMembers.member(9);
 		new ViewExchange(time.newScheduler(), Runnable::run,
 				() -> ClusterView.of(new MemberStatus(asker, MemberState.ALIVE, 1)), sender, 1000, new Counters())

@@ -4,7 +4,6 @@ import java.util.HashMap;
 import java.util.Map;
 
 import io.gossip.boot.GossipStartedEvent;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationContextInitializer;
@@ -37,13 +36,8 @@ final class GossipPortInfoApplicationContextInitializer
 		applicationContext.addApplicationListener(new PortListener(applicationContext));
 	}
 
-	private static final class PortListener implements ApplicationListener<GossipStartedEvent> {
-
-		private final ConfigurableApplicationContext context;
-
-		private PortListener(ConfigurableApplicationContext context) {
-			this.context = context;
-		}
+	private record PortListener(
+			ConfigurableApplicationContext context) implements ApplicationListener<GossipStartedEvent> {
 
 		@Override
 		public void onApplicationEvent(GossipStartedEvent event) {
@@ -61,11 +55,7 @@ final class GossipPortInfoApplicationContextInitializer
 				others.forEach((name, value) -> ports.put(String.valueOf(name), value));
 			}
 			ports.put(PROPERTY_NAME, port);
-			replaceOrAdd(sources, present, new MapPropertySource(PROPERTY_SOURCE_NAME, ports));
-		}
-
-		private static void replaceOrAdd(MutablePropertySources sources, @Nullable PropertySource<?> present,
-				MapPropertySource source) {
+			MapPropertySource source = new MapPropertySource(PROPERTY_SOURCE_NAME, ports);
 			if (present != null) {
 				sources.replace(PROPERTY_SOURCE_NAME, source);
 			}

@@ -39,11 +39,6 @@ final class LastKnownView implements Supplier<ClusterView> {
 		return view;
 	}
 
-	/** Returns the last view before an isolation, or null if none was read. */
-	@Nullable ClusterView last() {
-		return this.last;
-	}
-
 	@Override
 	public ClusterView get() {
 		// Read the view first. If it is small because the node has just become isolated,

@@ -63,11 +63,14 @@ class LastKnownViewTests {
 
 	@Test
 	void theLastViewIsKnownWithoutALookup() {
-		Simulation world = Simulation.builder().nodes(2).build();
+		Simulation world = Simulation.builder().nodes(5).build();
 		LastKnownView known = LastKnownView.of(world.node(0).gossipNode());
 		world.startAll();
 		world.run(Duration.ofSeconds(5));
-		assertThat(known.last()).isNotNull().extracting(ClusterView::size).isEqualTo(2);
+		world.isolate(world.node(0));
+		world.run(Duration.ofMinutes(2));
+		assertThat(world.node(0).cluster().view().size()).isOne();
+		assertThat(known.get().size()).isEqualTo(5);
 	}
 
 	private static ClusterView viewOf(int members) {

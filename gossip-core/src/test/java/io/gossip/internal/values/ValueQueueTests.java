@@ -1,10 +1,11 @@
-package io.gossip.internal.events;
+package io.gossip.internal.values;
 
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 
 import io.gossip.ClusterValueChanged;
+import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.support.Warnings;
 import io.gossip.testing.VirtualTime;
 import org.junit.jupiter.api.BeforeEach;

@@ -1,21 +1,23 @@
-package io.gossip.internal.events;
+package io.gossip.internal.values;
 
 import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.Objects;
 
 import io.gossip.ClusterValueChanged;
+import io.gossip.internal.events.Callbacks;
+import io.gossip.internal.events.ListenerQueue;
 
 /**
  * A queue of changed cluster values. When it is long, changes of the same key are merged,
  * so that slow listeners may skip intermediate values but never the last one.
  */
-public final class ValueQueue extends ListenerQueue<ClusterValueChanged> {
+final class ValueQueue extends ListenerQueue<ClusterValueChanged> {
 
 	/** The number of waiting changes from which on they are merged. */
 	static final int QUEUED_MAX = 1000;
 
-	public ValueQueue(Callbacks callbacks) {
+	ValueQueue(Callbacks callbacks) {
 		super(callbacks, "cluster values");
 	}
 
