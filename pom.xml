@@ -41,6 +41,8 @@
 		<!-- The public address of this repository. The profile `release` refuses to install or deploy with this one. -->
 		<repository.url>https://example.org/gossip</repository.url>
 
+		<!-- The root of the repository, as a module sees it. -->
+		<root.directory>${project.basedir}/..</root.directory>
 		<maven.compiler.release>17</maven.compiler.release>
 		<project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
 		<project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -173,7 +175,7 @@
 			</resource>
 			<!-- Every jar carries the licence. -->
 			<resource>
-				<directory>${project.basedir}/..</directory>
+				<directory>${root.directory}</directory>
 				<includes>
 					<include>LICENSE</include>
 				</includes>
@@ -361,7 +363,7 @@
 						</goals>
 						<configuration>
 							<sources>
-								<source>${project.basedir}/../gossip-core/src/testFixtures/java</source>
+								<source>${root.directory}/gossip-core/src/testFixtures/java</source>
 							</sources>
 						</configuration>
 					</execution>
@@ -545,6 +547,9 @@
 		<!-- Adds the slow tests, and all cases of the sweeps over seeds and sizes. CI uses it. -->
 		<profile>
 			<id>full</id>
+			<modules>
+				<module>gossip-spring-boot-starter/src/it/field-tests</module>
+			</modules>
 			<properties>
 				<test.tier>none() | slow</test.tier>
 				<test.full>true</test.full>
@@ -553,6 +558,9 @@
 		<!-- Tests that need other processes, a browser, a database or network namespaces. -->
 		<profile>
 			<id>system</id>
+			<modules>
+				<module>gossip-spring-boot-starter/src/it/field-tests</module>
+			</modules>
 			<properties>
 				<test.tier>system</test.tier>
 				<surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
@@ -573,6 +581,9 @@
 		<!-- Measurements in real time, one at a time. They print their figures and have no limits. -->
 		<profile>
 			<id>benchmark</id>
+			<modules>
+				<module>gossip-spring-boot-starter/src/it/field-tests</module>
+			</modules>
 			<properties>
 				<test.tier>benchmark</test.tier>
 				<surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>

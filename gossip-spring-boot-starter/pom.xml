@@ -81,6 +81,7 @@
 						<configuration>
 							<projectsDirectory>src/it</projectsDirectory>
 							<pomExcludes>
+								<pomExclude>field-tests/pom.xml</pomExclude>
 								<pomExclude>spring-boot-3/pom.xml</pomExclude>
 							</pomExcludes>
 							<cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
@@ -117,7 +118,9 @@
 									<setupIncludes>
 										<setupInclude>spring-boot-3/pom.xml</setupInclude>
 									</setupIncludes>
-									<pomExcludes combine.self="override"/>
+									<pomExcludes combine.self="override">
+										<pomExclude>field-tests/pom.xml</pomExclude>
+									</pomExcludes>
 								</configuration>
 							</execution>
 						</executions>

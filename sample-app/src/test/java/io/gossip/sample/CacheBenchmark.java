@@ -5,6 +5,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 import io.gossip.GossipCluster;
+import io.gossip.testing.InstanceProcesses;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

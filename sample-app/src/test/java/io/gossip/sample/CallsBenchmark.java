@@ -12,6 +12,7 @@ import java.util.Locale;
 
 import io.gossip.GossipCluster;
 import io.gossip.Member;
+import io.gossip.testing.InstanceProcesses;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

@@ -7,6 +7,7 @@ import io.gossip.GossipCluster;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.node.GossipNode;
+import io.gossip.testing.InstanceProcesses;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

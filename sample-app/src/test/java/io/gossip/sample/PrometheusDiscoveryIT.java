@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import io.gossip.GossipCluster;
 import io.gossip.Member;
 import io.gossip.testing.ChildProcess;
+import io.gossip.testing.InstanceProcesses;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

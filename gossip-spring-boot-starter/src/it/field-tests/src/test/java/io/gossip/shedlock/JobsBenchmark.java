@@ -1,4 +1,4 @@
-package io.gossip.sample;
+package io.gossip.shedlock;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
+import io.gossip.testing.InstanceProcesses;
 import org.h2.tools.Server;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,7 +68,7 @@ class JobsBenchmark {
 					.start();
 				InstanceProcesses processes = new InstanceProcesses(JobsProbe.class, seed.cluster(),
 						"--spring.main.web-application-type=none", "--spring.task.scheduling.pool.size=2",
-						"--gossip.cache.names=", "--logging.level.io.gossip.ownership=info",
+						"--spring.application.name=jobs", "--logging.level.io.gossip.ownership=info",
 						"--locks.url=jdbc:h2:tcp://127.0.0.1:" + database.getPort() + "/mem:locks")) {
 			statement.execute("create table shedlock(name varchar(64) primary key, lock_until timestamp,"
 					+ " locked_at timestamp, locked_by varchar(255))");

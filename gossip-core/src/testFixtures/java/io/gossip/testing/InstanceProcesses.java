@@ -1,18 +1,16 @@
-package io.gossip.sample;
+package io.gossip.testing;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
+import java.util.function.BooleanSupplier;
 
 import io.gossip.GossipCluster;
-import io.gossip.testing.ChildProcess;
-import org.awaitility.Awaitility;
 
-/** Instances of the sample, each in a process of its own on the loopback interface. */
-final class InstanceProcesses implements AutoCloseable {
+/** Instances of an application, each in a process of its own on the loopback interface. */
+public final class InstanceProcesses implements AutoCloseable {
 
 	private static final Duration DEADLINE = Duration.ofMinutes(3);
 
@@ -30,14 +28,14 @@ final class InstanceProcesses implements AutoCloseable {
 	 * @param seed the node through which they join
 	 * @param settings the arguments of all processes
 	 */
-	InstanceProcesses(Class<?> application, GossipCluster seed, String... settings) {
+	public InstanceProcesses(Class<?> application, GossipCluster seed, String... settings) {
 		this.application = application;
 		this.seed = seed;
 		this.settings = List.of(settings);
 	}
 
 	/** Returns the arguments of a node that others on this host can join. */
-	static String[] arguments(String cluster, String name, String... more) {
+	public static String[] arguments(String cluster, String name, String... more) {
 		List<String> arguments = new ArrayList<>(List.of("--server.address=127.0.0.1", "--server.port=0",
 				"--gossip.cluster=" + cluster, "--gossip.node.name=" + name,
 				"--gossip.transport.bind-address=127.0.0.1", "--gossip.transport.advertise-address=127.0.0.1",
@@ -47,7 +45,7 @@ final class InstanceProcesses implements AutoCloseable {
 	}
 
 	/** Starts an instance. Returns before it has joined. */
-	void start(String name) {
+	public void start(String name) {
 		ChildProcess.Command command = ChildProcess.java("-Xmx128m", this.application.getName())
 			.arguments(arguments("calls", name, "--gossip.seeds=" + this.seed.localMember().address()))
 			.arguments(this.settings);
@@ -55,17 +53,17 @@ final class InstanceProcesses implements AutoCloseable {
 	}
 
 	/** Kills an instance like {@code kill -9}. */
-	void kill(String name) {
+	public void kill(String name) {
 		this.running.get(name).kill();
 	}
 
 	/** Lets an instance shut down gracefully, and waits until it has ended. */
-	void stop(String name) {
+	public void stop(String name) {
 		this.running.get(name).stop();
 	}
 
 	/** Returns what the instances have printed. */
-	String output() {
+	public String output() {
 		StringBuilder text = new StringBuilder();
 		this.running
 			.forEach((name, process) -> text.append(name).append(" said: ").append(process.output()).append('\n'));
@@ -73,11 +71,11 @@ final class InstanceProcesses implements AutoCloseable {
 	}
 
 	/** Waits until a condition holds. A failure quotes the output of the instances. */
-	void await(String what, Callable<Boolean> condition) {
+	public void await(String what, BooleanSupplier condition) {
 		try {
-			Awaitility.await(what).atMost(DEADLINE).pollInterval(Duration.ofMillis(20)).until(condition);
+			Eventually.eventually(what, DEADLINE, Duration.ofMillis(20), condition);
 		}
-		catch (RuntimeException ex) {
+		catch (RuntimeException | AssertionError ex) {
 			throw new AssertionError(what + " did not happen; " + output(), ex);
 		}
 	}

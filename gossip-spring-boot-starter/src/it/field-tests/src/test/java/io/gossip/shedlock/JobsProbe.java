@@ -1,4 +1,4 @@
-package io.gossip.sample;
+package io.gossip.shedlock;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -22,8 +22,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 
 /**
  * An instance that has the same short jobs three times: as cluster jobs, guarded by
- * ownership, and guarded by ShedLock. It prints each run. It has no stereotype, so that
- * the sample does not find it.
+ * ownership, and guarded by ShedLock. It prints each run.
  */
 @EnableAutoConfiguration
 @EnableScheduling

@@ -1,0 +1,5 @@
+/** Compares scheduled jobs with ShedLock, through deployments and crashes. */
+@NullMarked
+package io.gossip.shedlock;
+
+import org.jspecify.annotations.NullMarked;
