@@ -13,6 +13,7 @@ import io.gossip.config.Settings;
 import io.gossip.diagnostics.JobStatus;
 import io.gossip.internal.counters.Counter;
 import io.gossip.internal.jobs.JobRecord;
+import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.simulator.Forger;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.world.Node;
@@ -67,6 +68,16 @@ class ForgedReportsTests {
 	@MethodSource("invalidReports")
 	void aReportThatNoMemberCouldHaveWrittenIsMalformed(OwnershipReport report) {
 		assertThatIOException().isThrownBy(() -> OwnershipReport.decode(report.encode()));
+	}
+
+	@Test
+	void aReservedTopicThatOnlyEndsLikeAKnownOneIsMalformed() {
+		this.world.nodes().forEach(Node::cluster);
+		this.world.startAll();
+		this.world.run(PERIOD);
+		new Forger(this.world, this.backup, this.one).frame(MessageBody.encodeReserved("other-topics", new byte[1]));
+		this.world.run(Duration.ofSeconds(1));
+		assertThat(this.two.gossipNode().diagnostics().status().drops()).containsEntry("malformed", 1L);
 	}
 
 	@Test
