@@ -125,7 +125,7 @@ public final class MembershipLog {
 				+ ViewHashes.format(view.hash()) + ")";
 	}
 
-	/** Like {@link #names}, for the names of members. */
+	/** Returns the first few names of some members, sorted, and counts the others. */
 	public static String namesOf(List<Member> members) {
 		return Names.list(members.stream().map(Member::name).sorted().toList(), NAMES_MAX);
 	}

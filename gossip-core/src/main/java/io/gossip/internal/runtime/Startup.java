@@ -151,8 +151,8 @@ final class Startup implements RunListener {
 	}
 
 	/**
-	 * Ends the wait of an application that requires the join. Any other node goes on
-	 * without its seeds, but only once it has tried them all.
+	 * Ends the wait of an application that requires the join. Otherwise, the timeout
+	 * takes effect in {@link #reviewAttempt}, once all seeds have been tried.
 	 */
 	private void onJoinTimeout() {
 		if (this.state.phase() != NodePhase.JOINING) {
@@ -168,11 +168,11 @@ final class Startup implements RunListener {
 		}
 	}
 
-	/** Lets the application start once every address has been tried in vain. */
+	/** After a failed attempt, lets the application start and applies the timeout. */
 	private void reviewAttempt(GossipEngine engine, long nowNanos) {
-		if (isJoinRequired() || engine.phase() != NodePhase.JOINING || engine.hasSnapshot()
-				|| !engine.hasTriedAllSeeds() || this.seeds.isNoneLeft()
-				|| (this.search == Search.AWAITING_NAMES && this.seeds.awaitsDns())) {
+		boolean mayStillSucceed = engine.hasSnapshot() || !engine.hasTriedAllSeeds() || this.seeds.isNoneLeft()
+				|| (this.search == Search.AWAITING_NAMES && this.seeds.awaitsDns());
+		if (isJoinRequired() || engine.phase() != NodePhase.JOINING || mayStillSucceed) {
 			return;
 		}
 		this.attempted.complete(null);
@@ -270,7 +270,7 @@ final class Startup implements RunListener {
 
 	/** A node that is its own only seed is simply the first. */
 	private void becomeIsolated() {
-		this.problem = this.seeds.hasOthers() ? Problem.ISOLATED : Problem.NONE;
+		this.problem = this.seeds.hasOthers() ? Problem.NOT_JOINED : Problem.NONE;
 		if (isIsolated()) {
 			this.monitor.onIsolated();
 			this.events.accept(new NodeEvent.Isolated());
@@ -333,7 +333,7 @@ final class Startup implements RunListener {
 		this.joined.complete(null);
 	}
 
-	/** Throws an exception at those who wait for the join, unless it has happened. */
+	/** Fails the wait for the join, unless the node has joined already. */
 	void fail(GossipException reason) {
 		this.joined.completeExceptionally(reason);
 	}
@@ -361,7 +361,7 @@ final class Startup implements RunListener {
 
 	/** Any thread may call this method. */
 	boolean isIsolated() {
-		return this.problem == Problem.ISOLATED;
+		return this.problem == Problem.NOT_JOINED;
 	}
 
 	boolean lacksSnapshot() {
@@ -394,7 +394,7 @@ final class Startup implements RunListener {
 		OVERDUE,
 
 		/** No seed has let this node in within the join timeout, nor since. */
-		ISOLATED,
+		NOT_JOINED,
 
 		/** This node sees members, but has failed to get their snapshot. */
 		NO_SNAPSHOT

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.gossip.Address;
-import io.gossip.internal.seeds.SeedResolver.Seeds;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -23,15 +23,15 @@ import org.springframework.core.Ordered;
 /**
  * Starts the node once the web server accepts requests, unless the application has needed
  * it {@linkplain NodeStarter earlier}, and takes it out of service before the web server
- * shuts down. A shutdown has four steps:
- * <ol>
+ * shuts down. Spring takes these steps:
+ * <ul>
  * <li>The instance tells the others that it is not ready, gives up its keys, and waits
  * for the {@link DrainDelay}.
  * <li>It waits for its jobs and listeners, in {@link #PHASE}.
  * <li>Spring drains the web server and stops the other beans, while the node is still a
  * working member.
  * <li>The node leaves the cluster and stops, see {@link NodeShutdown}.
- * </ol>
+ * </ul>
  *
  * <p>
  * The node can be started again after a stop, as Spring's test framework does with cached

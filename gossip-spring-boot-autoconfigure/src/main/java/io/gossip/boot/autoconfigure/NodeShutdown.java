@@ -53,7 +53,7 @@ final class NodeShutdown implements SmartLifecycle, BeanNameAware, DisposableBea
 		this.beanName = name;
 	}
 
-	/** Runs a step of the shutdown on a thread of the node, if that is running. */
+	/** Runs a step of the shutdown in a lane of the node, if that is running. */
 	static void inBackground(GossipNode node, Runnable step, Runnable callback) {
 		Executor executor = isRunning(node) ? node.services().newTaskQueue() : Runnable::run;
 		executor.execute(() -> {
