@@ -695,7 +695,7 @@
 						<version>0.12.0</version>
 						<extensions>true</extensions>
 						<configuration>
-							<excludeArtifacts>gossip-parent,sample-app</excludeArtifacts>
+							<excludeArtifacts>gossip-parent,sample-app,field-tests</excludeArtifacts>
 						</configuration>
 					</plugin>
 				</plugins>

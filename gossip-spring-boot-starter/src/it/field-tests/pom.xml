@@ -66,6 +66,11 @@
 			<artifactId>caffeine</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<dependency>
+			<groupId>io.micrometer</groupId>
+			<artifactId>micrometer-registry-prometheus</artifactId>
+			<scope>test</scope>
+		</dependency>
 		<!-- The benchmark of scheduled jobs compares them with ShedLock on H2. -->
 		<dependency>
 			<groupId>net.javacrumbs.shedlock</groupId>

@@ -133,7 +133,8 @@ final class Applications {
 			tomcat.setBaseDir(settings.getProperty("base"));
 			tomcat.setPort(0);
 			tomcat.getConnector().setProperty("address", "127.0.0.1");
-			tomcat.addContext("/shop", null).addServletContainerInitializer((types, context) -> new War().onStartup(context), null);
+			tomcat.addContext("/shop", null)
+				.addServletContainerInitializer((types, context) -> new War().onStartup(context), null);
 			tomcat.start();
 			System.out.println("Tomcat started on port " + tomcat.getConnector().getLocalPort());
 			tomcat.getServer().await();
@@ -142,12 +143,15 @@ final class Applications {
 		@Override
 		protected SpringApplicationBuilder configure(SpringApplicationBuilder builder) {
 			return builder.sources(Callee.class)
-				.initializers((context) -> context.getEnvironment().getPropertySources().addFirst(new SimpleCommandLinePropertySource(arguments)));
+				.initializers((context) -> context.getEnvironment()
+					.getPropertySources()
+					.addFirst(new SimpleCommandLinePropertySource(arguments)));
 		}
 
 		@Override
 		protected SpringApplicationBuilder createSpringApplicationBuilder() {
-			return super.createSpringApplicationBuilder().properties("spring.config.name=none", "spring.cloud.compatibility-verifier.enabled=false");
+			return super.createSpringApplicationBuilder().properties("spring.config.name=none",
+					"spring.cloud.compatibility-verifier.enabled=false");
 		}
 
 	}

@@ -31,13 +31,16 @@ class EcosystemIT {
 		List<Fleet.Instance> callees = List.of(this.fleet.callee("old", Set.of(Library.EUREKA_CLIENT)).ready(),
 				this.fleet.callee("both", Set.of(Library.EUREKA_CLIENT, Library.GOSSIP)).ready(),
 				this.fleet.callee("new", Set.of(Library.GOSSIP)).ready());
-		Fleet.Instance gateway = this.fleet.start("gateway", "gateway", Applications.Plain.class,
-				Set.of(Library.GATEWAY, Library.LOAD_BALANCER, Library.EUREKA_CLIENT, Library.GOSSIP), GATEWAY).ready();
+		Fleet.Instance gateway = this.fleet
+			.start("gateway", "gateway", Applications.Plain.class,
+					Set.of(Library.GATEWAY, Library.LOAD_BALANCER, Library.EUREKA_CLIENT, Library.GOSSIP), GATEWAY)
+			.ready();
 		try (Load load = new Load(gateway)) {
 			load.awaitCallees(callees);
 			assertThat(load.next(300).values()).hasSize(3).allMatch((count) -> count >= 80 && count <= 120);
 		}
-		assertThat(gateway.log()).contains("'quotes' come from Spring Cloud Eureka Reactive Discovery Client, and gossip");
+		assertThat(gateway.log())
+			.contains("'quotes' come from Spring Cloud Eureka Reactive Discovery Client, and gossip");
 	}
 
 	@Test
@@ -45,16 +48,19 @@ class EcosystemIT {
 		Set<Library> libraries = Set.of(Library.GATEWAY, Library.GOSSIP);
 		assertThat(this.fleet.start("routes", "gateway", Applications.Plain.class, libraries, GATEWAY).failure())
 			.contains("APPLICATION FAILED TO START", "is 'lb://QUOTES'", "spring-cloud-starter-loadbalancer");
-		assertThat(this.fleet.start("code", "gateway", Applications.Plain.class, libraries, GATEWAY[0]).ready().get("/actuator/health"))
-			.doesNotContain("spring-cloud-starter-loadbalancer");
+		assertThat(this.fleet.start("code", "gateway", Applications.Plain.class, libraries, GATEWAY[0])
+			.ready()
+			.get("/actuator/health")).doesNotContain("spring-cloud-starter-loadbalancer");
 	}
 
 	@Test
 	void adminShowsACrashedInstanceAsOfflineAndForgetsOneThatHasLeft() {
 		Fleet.Instance crashing = this.fleet.callee("crashing", Set.of(Library.GOSSIP)).ready();
 		Fleet.Instance leaving = this.fleet.callee("leaving", Set.of(Library.GOSSIP)).ready();
-		Fleet.Instance admin = this.fleet.start("admin", "admin", Applications.Admin.class, Set.of(Library.ADMIN, Library.GOSSIP),
-				"--spring.boot.admin.discovery.ignored-services=admin").ready();
+		Fleet.Instance admin = this.fleet
+			.start("admin", "admin", Applications.Admin.class, Set.of(Library.ADMIN, Library.GOSSIP),
+					"--spring.boot.admin.discovery.ignored-services=admin")
+			.ready();
 		awaitStatuses(admin, "UP", "UP");
 		crashing.process().kill();
 		await().atMost(Fleet.PATIENCE).until(() -> admin.log().contains(" failed: "));
@@ -72,9 +78,10 @@ class EcosystemIT {
 
 	@Test
 	void discoveryFirstConfigurationIsExplained() {
-		assertThat(this.fleet.start("client", "quotes", Applications.Plain.class, Set.of(Library.CONFIG_CLIENT, Library.GOSSIP),
-				"--spring.cloud.config.discovery.enabled=true", "--spring.config.import=configserver:").failure())
-			.contains("APPLICATION FAILED TO START", "gossip cannot find the config server");
+		assertThat(this.fleet
+			.start("client", "quotes", Applications.Plain.class, Set.of(Library.CONFIG_CLIENT, Library.GOSSIP),
+					"--spring.cloud.config.discovery.enabled=true", "--spring.config.import=configserver:")
+			.failure()).contains("APPLICATION FAILED TO START", "gossip cannot find the config server");
 	}
 
 	@Test

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Prints how many of 100 calls a second to three instances are lost, without retries, when
- * one instance stops, freezes or is killed. Each figure is one trial.
+ * Prints how many of 100 calls a second to three instances are lost, without retries,
+ * when one instance stops, freezes or is killed. Each figure is one trial.
  */
 @Tag("benchmark")
 class EurekaBenchmark {
@@ -80,7 +80,8 @@ class EurekaBenchmark {
 				fleet.startEureka(settings);
 			}
 			List<Fleet.Instance> callees = new ArrayList<>();
-			IntStream.rangeClosed(1, 3).forEach((i) -> callees.add(fleet.callee("quotes-" + i, Set.of(registry)).ready()));
+			IntStream.rangeClosed(1, 3)
+				.forEach((i) -> callees.add(fleet.callee("quotes-" + i, Set.of(registry)).ready()));
 			try (Load load = new Load(fleet.caller("caller", Set.of(registry)).ready())) {
 				load.awaitCallees(callees);
 				load.next(CALM);
@@ -110,10 +111,12 @@ class EurekaBenchmark {
 
 	private static String lost(Load load, int start) {
 		long endNanos = System.nanoTime() + CAP.toNanos();
-		BooleanSupplier isCalm = () -> load.count() - start > CALM && !load.since(load.count() - CALM).contains(Load.FAILED);
+		BooleanSupplier isCalm = () -> load.count() - start > CALM
+				&& !load.since(load.count() - CALM).contains(Load.FAILED);
 		await().atMost(Fleet.PATIENCE).until(() -> isCalm.getAsBoolean() || System.nanoTime() - endNanos > 0);
 		boolean goesOn = load.since(load.count() - 50).contains(Load.FAILED);
-		return String.format(Locale.ROOT, "%,d%s", Collections.frequency(load.since(start), Load.FAILED), goesOn ? " and counting" : "");
+		return String.format(Locale.ROOT, "%,d%s", Collections.frequency(load.since(start), Load.FAILED),
+				goesOn ? " and counting" : "");
 	}
 
 	private static String untilFirstCall(Load load, Fleet.Instance fresh) {
@@ -123,7 +126,8 @@ class EurekaBenchmark {
 			.pollInterval(Duration.ofMillis(10))
 			.until(() -> load.since(start).contains(fresh.name()) || System.nanoTime() - startNanos > CAP.toNanos());
 		double seconds = (System.nanoTime() - startNanos) / 1e9;
-		return (seconds > CAP.toSeconds()) ? "over " + CAP.toSeconds() + " s" : String.format(Locale.ROOT, "%.1f s", seconds);
+		return (seconds > CAP.toSeconds()) ? "over " + CAP.toSeconds() + " s"
+				: String.format(Locale.ROOT, "%.1f s", seconds);
 	}
 
 }

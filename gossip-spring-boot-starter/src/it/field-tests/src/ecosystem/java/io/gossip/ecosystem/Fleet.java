@@ -30,9 +30,9 @@ final class Fleet implements AutoCloseable {
 	static final List<String> TUNED = List.of("--eureka.client.registry-fetch-interval-seconds=1",
 			"--eureka.client.instance-info-replication-interval-seconds=1",
 			"--eureka.instance.lease-renewal-interval-in-seconds=1",
-			"--eureka.instance.lease-expiration-duration-in-seconds=2", "--eureka.server.enable-self-preservation=false",
-			"--eureka.server.eviction-interval-timer-in-ms=1000", "--eureka.server.use-read-only-response-cache=false",
-			"--spring.cloud.loadbalancer.cache.ttl=1s");
+			"--eureka.instance.lease-expiration-duration-in-seconds=2",
+			"--eureka.server.enable-self-preservation=false", "--eureka.server.eviction-interval-timer-in-ms=1000",
+			"--eureka.server.use-read-only-response-cache=false", "--spring.cloud.loadbalancer.cache.ttl=1s");
 
 	private static final Pattern PORT = Pattern.compile("started on port (\\d+)");
 
@@ -42,7 +42,10 @@ final class Fleet implements AutoCloseable {
 
 	private final List<ChildProcess> processes = new ArrayList<>();
 
-	private final GossipNode seed = GossipNode.builder().set(Settings.BIND_ADDRESS, "127.0.0.1").set(Settings.PORT, 0).start();
+	private final GossipNode seed = GossipNode.builder()
+		.set(Settings.BIND_ADDRESS, "127.0.0.1")
+		.set(Settings.PORT, 0)
+		.start();
 
 	Fleet() {
 		try {
@@ -54,7 +57,8 @@ final class Fleet implements AutoCloseable {
 		this.common.addAll(List.of("--spring.config.name=none", "--server.address=127.0.0.1", "--server.port=0",
 				"--management.endpoints.web.exposure.include=*", "--management.endpoint.health.show-details=always",
 				"--gossip.transport.bind-address=127.0.0.1", "--gossip.transport.port=0",
-				"--gossip.seeds=" + this.seed.cluster().localMember().address(), "--base=" + this.logs.toAbsolutePath()));
+				"--gossip.seeds=" + this.seed.cluster().localMember().address(),
+				"--base=" + this.logs.toAbsolutePath()));
 	}
 
 	GossipCluster cluster() {
@@ -66,8 +70,9 @@ final class Fleet implements AutoCloseable {
 		this.common.addAll(settings);
 		// The host name differs from the gossip address, as it does in production.
 		this.common.add("--eureka.instance.hostname=localhost");
-		Instance server = start("eureka", "eureka", Applications.Registry.class, Set.of(Library.EUREKA_SERVER, Library.EUREKA_CLIENT),
-				"--eureka.client.register-with-eureka=false", "--eureka.client.fetch-registry=false",
+		Instance server = start("eureka", "eureka", Applications.Registry.class,
+				Set.of(Library.EUREKA_SERVER, Library.EUREKA_CLIENT), "--eureka.client.register-with-eureka=false",
+				"--eureka.client.fetch-registry=false",
 				"--eureka.client.service-url.defaultZone=http://localhost:1/eureka")
 			.ready();
 		this.common.add("--eureka.client.service-url.defaultZone=" + server.uri("/eureka"));
@@ -86,7 +91,8 @@ final class Fleet implements AutoCloseable {
 	/** Starts a process, without waiting for it. */
 	Instance start(String name, String service, Class<?> main, Set<Library> libraries, String... arguments) {
 		ChildProcess process = ChildProcess.java("-cp", Library.classPathWith(libraries), main.getName())
-			.arguments("--instance=" + name, "--eureka.instance.instance-id=" + name, "--spring.application.name=" + service)
+			.arguments("--instance=" + name, "--eureka.instance.instance-id=" + name,
+					"--spring.application.name=" + service)
 			.arguments(this.common)
 			.arguments(arguments)
 			.log(this.logs.resolve(name + ".log"))
@@ -122,15 +128,26 @@ final class Fleet implements AutoCloseable {
 		}
 
 		URI uri(String path) {
-			return URI.create("http://127.0.0.1:" + PORT.matcher(log()).results().findFirst().orElseThrow().group(1) + path);
+			return URI
+				.create("http://127.0.0.1:" + PORT.matcher(log()).results().findFirst().orElseThrow().group(1) + path);
 		}
 
 		String get(String path) {
-			return RestClient.create().get().uri(uri(path)).accept(MediaType.APPLICATION_JSON).retrieve().body(String.class);
+			return RestClient.create()
+				.get()
+				.uri(uri(path))
+				.accept(MediaType.APPLICATION_JSON)
+				.retrieve()
+				.body(String.class);
 		}
 
 		void takeOutOfService() {
-			RestClient.create().post().uri(uri("/actuator/serviceregistry")).body(Map.of("status", "OUT_OF_SERVICE")).retrieve().toBodilessEntity();
+			RestClient.create()
+				.post()
+				.uri(uri("/actuator/serviceregistry"))
+				.body(Map.of("status", "OUT_OF_SERVICE"))
+				.retrieve()
+				.toBodilessEntity();
 		}
 
 		void stop() {

@@ -10,7 +10,9 @@ import java.util.stream.Stream;
 
 import io.gossip.testing.ChildProcess;
 
-/** What an application may have on its class path besides Spring Boot and Spring Cloud. */
+/**
+ * What an application may have on its class path besides Spring Boot and Spring Cloud.
+ */
 enum Library {
 
 	GOSSIP("gossip-.*"),
@@ -40,7 +42,8 @@ enum Library {
 	static String classPathWith(Set<Library> wanted) {
 		return Pattern.compile(File.pathSeparator)
 			.splitAsStream(ChildProcess.classPath())
-			.filter((entry) -> Stream.of(values()).noneMatch((library) -> !wanted.contains(library) && library.has(Path.of(entry))))
+			.filter((entry) -> Stream.of(values())
+				.noneMatch((library) -> !wanted.contains(library) && library.has(Path.of(entry))))
 			.collect(Collectors.joining(File.pathSeparator));
 	}
 

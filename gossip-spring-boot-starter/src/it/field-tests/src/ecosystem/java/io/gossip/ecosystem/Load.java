@@ -20,7 +20,9 @@ import java.util.stream.Collectors;
 
 import static org.awaitility.Awaitility.await;
 
-/** Sends requests to a caller at a fixed rate, and records which callee has answered each. */
+/**
+ * Sends requests to a caller at a fixed rate, and records which callee has answered each.
+ */
 final class Load implements AutoCloseable {
 
 	static final String FAILED = "failed";
@@ -55,7 +57,8 @@ final class Load implements AutoCloseable {
 
 	private void send() {
 		long startNanos = System.nanoTime();
-		this.sent.add(this.client.sendAsync(HttpRequest.newBuilder(this.target).build(), HttpResponse.BodyHandlers.ofString())
+		this.sent.add(this.client
+			.sendAsync(HttpRequest.newBuilder(this.target).build(), HttpResponse.BodyHandlers.ofString())
 			.whenComplete((response, failure) -> this.latencies.add(System.nanoTime() - startNanos))
 			.handle((response, failure) -> (failure == null && response.statusCode() == 200) ? response.body() : FAILED)
 			.whenComplete((answer, failure) -> this.answers.add(answer)));
@@ -79,15 +82,16 @@ final class Load implements AutoCloseable {
 	}
 
 	/**
-	 * Waits for the requests that are sent next, and counts them by their answer. Those that
-	 * end next would include the backlog of a callee that was slow.
+	 * Waits for the requests that are sent next, and counts them by their answer. Those
+	 * that end next would include the backlog of a callee that was slow.
 	 */
 	Map<String, Long> next(int requests) {
 		int start = this.sent.size();
 		await().atMost(Fleet.PATIENCE).until(() -> this.sent.size() >= start + requests);
 		List<CompletableFuture<String>> next = List.copyOf(this.sent).subList(start, start + requests);
 		await().atMost(Fleet.PATIENCE).until(() -> next.stream().allMatch(CompletableFuture::isDone));
-		return next.stream().collect(Collectors.groupingBy(CompletableFuture::join, TreeMap::new, Collectors.counting()));
+		return next.stream()
+			.collect(Collectors.groupingBy(CompletableFuture::join, TreeMap::new, Collectors.counting()));
 	}
 
 	/** Waits until exactly these callees answer. */

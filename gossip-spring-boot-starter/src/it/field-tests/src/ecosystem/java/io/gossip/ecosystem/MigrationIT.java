@@ -51,7 +51,8 @@ class MigrationIT {
 		deployCaller(BOTH);
 		deployCallees(BOTH);
 		deployCallees(GOSSIP);
-		assertThat(this.caller.log()).containsSubsequence("'quotes' come from Spring Cloud Eureka", "and gossip for those", "'quotes' come from gossip");
+		assertThat(this.caller.log()).containsSubsequence("'quotes' come from Spring Cloud Eureka",
+				"and gossip for those", "'quotes' come from gossip");
 		deployCaller(GOSSIP);
 
 		deployCaller(BOTH);

@@ -1,6 +1,7 @@
 /**
- * Tests with the real Eureka, Spring Cloud Gateway, Spring Cloud Config, Spring Boot Admin
- * and Tomcat. Each application is a process with only the libraries that it would have.
+ * Tests with the real Eureka, Spring Cloud Gateway, Spring Cloud Config, Spring Boot
+ * Admin and Tomcat. Each application is a process with only the libraries that it would
+ * have.
  */
 @NullMarked
 package io.gossip.ecosystem;
