@@ -30,6 +30,7 @@ class ClassCycleTests {
 			.filter((cycle) -> cycle.size() > 1)
 			.distinct()
 			.toList();
+		// The report shows how close each cycle is to the limit.
 		cycles.forEach((cycle) -> System.out.println(cycle.size() + " " + cycle));
 		assertThat(cycles).isNotEmpty().allSatisfy((cycle) -> assertThat(cycle).hasSizeLessThanOrEqualTo(8));
 	}

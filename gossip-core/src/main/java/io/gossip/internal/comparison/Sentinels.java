@@ -104,8 +104,14 @@ public final class Sentinels implements RunListener {
 	}
 
 	@Override
-	public synchronized void onEvent(ClusterEvent event) {
-		if (event instanceof MemberEvent change && !this.mayBeWatched && isWatchedBy(change.member())) {
+	public void onEvent(ClusterEvent event) {
+		if (event instanceof MemberEvent change) {
+			onMember(change.member());
+		}
+	}
+
+	private synchronized void onMember(Member member) {
+		if (!this.mayBeWatched && isWatchedBy(member)) {
 			this.mayBeWatched = true;
 			this.publication.request();
 		}

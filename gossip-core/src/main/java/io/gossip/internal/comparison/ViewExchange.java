@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 import io.gossip.ClusterView;
@@ -45,7 +46,8 @@ public final class ViewExchange {
 
 	private final Supplier<ClusterView> view;
 
-	private final Sender sender;
+	/** Sends a direct message from any thread, and completes when it is written. */
+	private final BiFunction<NodeId, byte[], CompletableFuture<Void>> sender;
 
 	private final int answerBytesMax;
 
@@ -57,8 +59,8 @@ public final class ViewExchange {
 
 	private int lastNumber;
 
-	public ViewExchange(Scheduler scheduler, Executor background, Supplier<ClusterView> view, Sender sender,
-			int answerBytesMax, Counters counters) {
+	public ViewExchange(Scheduler scheduler, Executor background, Supplier<ClusterView> view,
+			BiFunction<NodeId, byte[], CompletableFuture<Void>> sender, int answerBytesMax, Counters counters) {
 		this.scheduler = scheduler;
 		this.background = background;
 		this.view = view;
@@ -82,7 +84,7 @@ public final class ViewExchange {
 		this.background.execute(() -> {
 			ByteBuffer payload = ByteBuffer.allocate(Integer.BYTES + ViewLeaves.HASHES_BYTES).putInt(number);
 			ViewLeaves.putHashes(this.view.get(), payload);
-			var unused = this.sender.send(member.id(), MessageBody.encodeReserved(QUESTION, payload.array()))
+			var unused = this.sender.apply(member.id(), MessageBody.encodeReserved(QUESTION, payload.array()))
 				.exceptionally((failure) -> {
 					result.completeExceptionally(failure);
 					return null;
@@ -141,15 +143,7 @@ public final class ViewExchange {
 		byte[] members = ViewLeaves.differing(this.view.get(), question, this.answerBytesMax - Integer.BYTES);
 		byte[] payload = ByteBuffer.allocate(Integer.BYTES + members.length).putInt(number).put(members).array();
 		// If this fails, the member that asked reports a timeout.
-		var unused = this.sender.send(asker, MessageBody.encodeReserved(ANSWER, payload));
-	}
-
-	/** Sends a direct message from any thread, and completes when it is written. */
-	@FunctionalInterface
-	public interface Sender {
-
-		CompletableFuture<Void> send(NodeId receiver, byte[] body);
-
+		var unused = this.sender.apply(asker, MessageBody.encodeReserved(ANSWER, payload));
 	}
 
 	private record Question(Member member, CompletableFuture<ViewComparison> result) {

@@ -5,12 +5,14 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import io.gossip.ClusterView;
 import io.gossip.MemberState;
@@ -47,15 +49,17 @@ final class ViewLeaves {
 
 	/** Writes one hash for each leaf (group of members) of a view. */
 	static void putHashes(ClusterView view, ByteBuffer to) {
+		Arrays.stream(hashesOf(view)).forEach(to::putInt);
+	}
+
+	private static int[] hashesOf(ClusterView view) {
 		int[] hashes = new int[LEAVES];
 		for (MemberStatus status : view.all().stream().filter((each) -> each.state().isIn()).toList()) {
 			long id = status.member().id().value();
 			hashes[leafOf(id)] ^= ViewHash
 				.fold(ViewHash.mix(ViewHash.part(status.member()) + status.state().ordinal()));
 		}
-		for (int hash : hashes) {
-			to.putInt(hash);
-		}
+		return hashes;
 	}
 
 	/**
@@ -65,12 +69,10 @@ final class ViewLeaves {
 	 * are left out.
 	 */
 	static byte[] differing(ClusterView view, ByteBuffer hashes, int bytesMax) {
-		ByteBuffer own = ByteBuffer.allocate(HASHES_BYTES);
-		putHashes(view, own);
-		own.flip();
+		int[] own = hashesOf(view);
 		Map<Integer, List<MemberStatus>> leaves = new TreeMap<>();
 		for (int leaf = 0; leaf < LEAVES; leaf++) {
-			if (own.getInt() != hashes.getInt()) {
+			if (own[leaf] != hashes.getInt()) {
 				leaves.put(leaf, new ArrayList<>());
 			}
 		}
@@ -128,19 +130,14 @@ final class ViewLeaves {
 				there.put(in.readLong(), Entry.read(in));
 			}
 		}
-		List<String> differences = new ArrayList<>();
 		Map<Long, Entry> all = new HashMap<>(there);
 		all.putAll(here);
-		all.entrySet()
+		List<String> differences = all.entrySet()
 			.stream()
 			.filter((entry) -> isCompared[leafOf(entry.getKey())])
 			.sorted(Comparator.comparing((entry) -> entry.getValue().name))
-			.forEach((entry) -> {
-				String difference = describe(here.get(entry.getKey()), there.get(entry.getKey()), peer);
-				if (difference != null) {
-					differences.add(difference);
-				}
-			});
+			.flatMap((entry) -> Stream.ofNullable(describe(here.get(entry.getKey()), there.get(entry.getKey()), peer)))
+			.toList();
 		boolean isShort = differences.size() <= DIFFERENCES_MAX;
 		return new ViewComparison(List.copyOf(isShort ? differences : differences.subList(0, DIFFERENCES_MAX)),
 				isComplete && isShort);

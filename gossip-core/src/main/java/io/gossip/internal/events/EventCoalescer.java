@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import io.gossip.ClusterEvent;
 import io.gossip.Member;
@@ -103,9 +104,8 @@ final class EventCoalescer {
 
 		private @Nullable Joined joined;
 
-		private @Nullable Suspected suspected;
-
-		private @Nullable MemberEvent recovered;
+		/** The last suspicion or recovery of the current membership. */
+		private @Nullable MemberEvent suspicion;
 
 		private MemberEvent last;
 
@@ -118,24 +118,16 @@ final class EventCoalescer {
 			this.last = event;
 			if (event instanceof Joined opening) {
 				this.joined = opening;
-				this.suspected = null;
-				this.recovered = null;
+				this.suspicion = null;
 			}
 			else if (event instanceof Failed || event instanceof Left) {
 				this.closing = event;
 				this.joined = null;
-				this.suspected = null;
-				this.recovered = null;
+				this.suspicion = null;
 			}
-			else if (event instanceof Suspected accusation) {
-				this.wasSuspect = (this.wasSuspect != null) ? this.wasSuspect : Boolean.FALSE;
-				this.suspected = accusation;
-				this.recovered = null;
-			}
-			else if (event instanceof Recovered) {
-				this.wasSuspect = (this.wasSuspect != null) ? this.wasSuspect : Boolean.TRUE;
-				this.suspected = null;
-				this.recovered = event;
+			else if (event instanceof Suspected || event instanceof Recovered) {
+				this.wasSuspect = Objects.requireNonNullElse(this.wasSuspect, event instanceof Recovered);
+				this.suspicion = event;
 			}
 			else if (event instanceof Updated update && this.previous == null && this.closing == null) {
 				this.previous = update.previous();
@@ -158,11 +150,8 @@ final class EventCoalescer {
 				events.add(new Updated(this.last.member(), this.last.incarnation(), this.previous));
 			}
 			boolean toldSuspect = this.joined == null && Boolean.TRUE.equals(this.wasSuspect);
-			if (this.suspected != null && !toldSuspect) {
-				events.add(this.suspected);
-			}
-			else if (this.recovered != null && toldSuspect) {
-				events.add(this.recovered);
+			if (this.suspicion != null && (this.suspicion instanceof Suspected) != toldSuspect) {
+				events.add(this.suspicion);
 			}
 			return events;
 		}

@@ -1,6 +1,7 @@
 /**
- * Calls the application's listeners: ordering, bounded queues, error handling and
- * shutdown. It also logs membership changes. Not part of the API.
+ * Delivers events: to features and monitors on the node thread, through
+ * {@link io.gossip.internal.events.RunListener}, and to the application through bounded
+ * queues. Not part of the API.
  */
 @NullMarked
 package io.gossip.internal.events;

@@ -204,13 +204,10 @@ public final class NetworkMonitor implements RunListener {
 	}
 
 	@Override
-	public void onEvent(ClusterEvent event) {
-		if (event instanceof MemberEvent change) {
-			onMember(change);
+	public void onEvent(ClusterEvent any) {
+		if (!(any instanceof MemberEvent event)) {
+			return;
 		}
-	}
-
-	private void onMember(MemberEvent event) {
 		Member member = event.member();
 		boolean isGone = event instanceof MemberEvent.Failed || event instanceof MemberEvent.Left;
 		String problem = HttpAddresses

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The wait of a stopping node for its jobs and listeners. Only the node thread calls the
- * methods, unless noted.
+ * methods.
  */
 final class Drain {
 
@@ -34,24 +34,12 @@ final class Drain {
 
 	private @Nullable CompletableFuture<Void> drained;
 
-	private volatile boolean isAnnounced;
-
 	Drain(OwnershipContext context) {
 		this.context = context;
 	}
 
 	boolean hasBegun() {
 		return this.drained != null;
-	}
-
-	/** Records that the other members are to stop calling this one. */
-	void announce() {
-		this.isAnnounced = true;
-	}
-
-	/** Any thread may call this method. */
-	boolean isAnnounced() {
-		return this.isAnnounced;
 	}
 
 	CompletableFuture<Void> begin(Duration timeout) {

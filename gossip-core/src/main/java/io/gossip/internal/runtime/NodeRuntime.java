@@ -140,6 +140,11 @@ public final class NodeRuntime {
 		return this.diagnostics;
 	}
 
+	/** Returns the labels that the application has set. */
+	public Map<String, String> labels() {
+		return this.components.metadata().labels.current();
+	}
+
 	/** Changes one part of the metadata, and waits until the local member shows it. */
 	void updateMetadata(NodeMetadata.Part part, Consumer<Map<String, String>> change) {
 		part.update(change);

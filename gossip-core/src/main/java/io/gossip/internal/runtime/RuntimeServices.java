@@ -111,7 +111,7 @@ public final class RuntimeServices implements NodeServices {
 
 	@Override
 	public Map<String, String> labels() {
-		return this.node.metadata().labels.current();
+		return this.runtime.labels();
 	}
 
 	@Override

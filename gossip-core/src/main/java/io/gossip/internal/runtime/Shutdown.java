@@ -73,7 +73,7 @@ final class Shutdown implements RunListener {
 	/** How long the shutdown waits for jobs and listeners, once it has begun. */
 	private final AtomicReference<@Nullable Duration> workTimeout = new AtomicReference<>();
 
-	private volatile Stage stage = Stage.IN_SERVICE;
+	private volatile Stage stage = Stage.RUNNING;
 
 	/** After the halt, this completes when the port is free. */
 	private volatile Future<?> released = CompletableFuture.completedFuture(null);
@@ -160,6 +160,7 @@ final class Shutdown implements RunListener {
 		if (phase == NodePhase.LEFT) {
 			this.log.left();
 			this.node.warnings().reset();
+			this.startup.fail(new GossipException("The node left before it had joined"));
 			finishLeave();
 		}
 	}
@@ -246,7 +247,7 @@ final class Shutdown implements RunListener {
 	/** The stages in order, of which any may be skipped. */
 	private enum Stage {
 
-		IN_SERVICE, DRAINING, LEFT, HALTED
+		RUNNING, DRAINING, LEFT, HALTED
 
 	}
 

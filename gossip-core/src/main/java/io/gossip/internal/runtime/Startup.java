@@ -227,7 +227,7 @@ final class Startup implements RunListener {
 		}
 		reviewIsolation();
 		if (this.mismatch != null) {
-			fail(new GossipException.NotTrusted(this.mismatch));
+			this.joined.completeExceptionally(new GossipException.NotTrusted(this.mismatch));
 			this.mismatch = null;
 			if (isJoinRequired()) {
 				this.attempted.complete(null);
@@ -305,16 +305,16 @@ final class Startup implements RunListener {
 
 	@Override
 	public void afterPhase(NodePhase phase) {
-		switch (phase) {
-			case JOINED -> onJoined();
-			case CONFLICT -> fail(new GossipException.NameConflict(this.monitor.nameConflict()));
-			case LEFT -> fail(new GossipException("The node left before it had joined"));
-			case STOPPED -> fail(new GossipException("The node was stopped before it had joined"));
-			default -> {
-				// The other phases do not decide the join.
-			}
+		if (phase == NodePhase.JOINED) {
+			onJoined();
 		}
-		if (phase != NodePhase.JOINING) {
+		else if (phase == NodePhase.CONFLICT) {
+			fail(new GossipException.NameConflict(this.monitor.nameConflict()));
+		}
+		else if (phase == NodePhase.STOPPED) {
+			fail(new GossipException("The node was stopped before it had joined"));
+		}
+		else if (phase == NodePhase.LEAVING) {
 			this.attempted.complete(null);
 		}
 	}
@@ -331,11 +331,13 @@ final class Startup implements RunListener {
 			this.driver.input(GossipEngine::checkAddress);
 		}
 		this.joined.complete(null);
+		this.attempted.complete(null);
 	}
 
-	/** Fails the wait for the join, unless the node has joined already. */
+	/** Fails all waits for a join that will not happen. Any thread may call this. */
 	void fail(GossipException reason) {
 		this.joined.completeExceptionally(reason);
+		this.attempted.complete(null);
 	}
 
 	/** Stops looking for seeds. Any thread may call this method. */
@@ -351,9 +353,9 @@ final class Startup implements RunListener {
 	}
 
 	/**
-	 * Completes when the start of the application need not wait any longer: with the
-	 * join, or else after the first attempt or, if the join is required, at its timeout.
-	 * Any thread may call this method.
+	 * Completes when the start of the application need not wait any longer: when the join
+	 * is decided, or else after the first attempt or, if the join is required, at its
+	 * timeout. Any thread may call this method.
 	 */
 	CompletableFuture<Void> attempted() {
 		return this.attempted;

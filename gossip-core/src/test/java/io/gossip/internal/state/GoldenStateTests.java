@@ -6,11 +6,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 
 import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
+import io.gossip.NodeId;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
 import io.gossip.internal.comparison.ViewExchange;
@@ -56,7 +58,8 @@ class GoldenStateTests {
 		ClusterView view = ClusterView.of(new MemberStatus(TestMembers.member(5, 6, 7), MemberState.SUSPECT, 8));
 		VirtualTime time = new VirtualTime();
 		List<byte[]> sent = new ArrayList<>();
-		ViewExchange.Sender sender = (to, body) -> CompletableFuture.runAsync(() -> sent.add(body), Runnable::run);
+		BiFunction<NodeId, byte[], CompletableFuture<Void>> sender = (to, body) -> CompletableFuture
+			.runAsync(() -> sent.add(body), Runnable::run);
 		Member asker = TestMembers.member(9);
 		new ViewExchange(time.newScheduler(), Runnable::run,
 				() -> ClusterView.of(new MemberStatus(asker, MemberState.ALIVE, 1)), sender, 1000, new Counters())

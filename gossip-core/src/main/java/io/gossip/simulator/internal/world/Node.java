@@ -386,7 +386,7 @@ public final class Node implements ObservedNode {
 		}
 		boot();
 		createEngine((this.runtime != null)
-				? this.config.toBuilder().set(Settings.METADATA, this.runtime.gossipNode().services().labels()).build()
+				? this.config.toBuilder().set(Settings.METADATA, this.runtime.runtime().labels()).build()
 				: this.world.configOf(this), this.id, this.name);
 	}
 
