@@ -85,6 +85,8 @@ record Layer(String name, List<String> uses, List<String> libraries) {
 						"internal.comparison", "internal.state", "internal.monitor"),
 			layer("internal.transport").uses(ABOVE_THE_ENGINE)
 				.and("internal.crypto", "internal.seeds", "internal.security", "internal.monitor", "internal.runtime")
+				// BlockHoundRules names methods of these two.
+				.and("internal.gauges", "internal.ownership")
 				.with("io.netty..", LOGGING, "javax.net.ssl..", "reactor.blockhound.."),
 			layer("node").uses("", "config", "internal.counters", "diagnostics", "spi", "internal..")
 				.with("io.netty.channel"),

@@ -14,7 +14,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Pins the traces of whole nodes, with their starts, stops and features, whereas
  * {@code TraceTests} runs bare engines. A refactoring leaves every hash as it is. A
- * commit that changes behaviour replaces hashes and says why.
+ * commit that changes behaviour replaces hashes and says why. They hold for the default
+ * log level of the tests, because logging takes tasks of its own.
  */
 class RuntimeTraceTests {
 

@@ -1,5 +1,8 @@
 package io.gossip.internal.transport;
 
+import io.gossip.internal.gauges.NodeGauges;
+import io.gossip.internal.ownership.NodeOwnership;
+import io.gossip.internal.runtime.NodeRuntime;
 import reactor.blockhound.BlockHound;
 import reactor.blockhound.integration.BlockHoundIntegration;
 
@@ -10,14 +13,12 @@ import reactor.blockhound.integration.BlockHoundIntegration;
  */
 public final class BlockHoundRules implements BlockHoundIntegration {
 
-	private static final String INTERNAL = "io.gossip.internal.";
-
 	@Override
 	public void applyTo(BlockHound.Builder builder) {
 		// These wait for the node thread, the first two only at their first use.
-		builder.allowBlockingCallsInside(INTERNAL + "ownership.NodeOwnership", "use");
-		builder.allowBlockingCallsInside(INTERNAL + "runtime.NodeGauges", "readings");
-		builder.allowBlockingCallsInside(INTERNAL + "runtime.NodeRuntime", "updateMetadata");
+		builder.allowBlockingCallsInside(NodeOwnership.class.getName(), "use");
+		builder.allowBlockingCallsInside(NodeGauges.class.getName(), "readings");
+		builder.allowBlockingCallsInside(NodeRuntime.class.getName(), "updateMetadata");
 		// A thread pool takes a lock when it grows.
 		builder.allowBlockingCallsInside(EventLoopScheduler.class.getName(), "executeInBackground");
 	}
