@@ -27,11 +27,15 @@ public final class SuspicionRate implements RunListener {
 	}
 
 	@Override
-	public synchronized void onEvent(ClusterEvent event) {
+	public void onEvent(ClusterEvent event) {
 		if (event instanceof MemberEvent.Suspected) {
-			advance();
-			this.counts[(int) (this.second % SECONDS)]++;
+			add();
 		}
+	}
+
+	private synchronized void add() {
+		advance();
+		this.counts[(int) (this.second % SECONDS)]++;
 	}
 
 	/** Returns the number of suspicions within the last minute. */

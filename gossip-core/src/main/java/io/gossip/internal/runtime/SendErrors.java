@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import io.gossip.GossipException;
 import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
+import io.gossip.config.Setting;
 import io.gossip.internal.counters.DropReason;
 import org.jspecify.annotations.Nullable;
 
@@ -25,13 +26,16 @@ public final class SendErrors {
 			case NOT_READY -> notJoined(action, phase);
 			case UNKNOWN_MEMBER -> new GossipException(cannot + "the receiver is not a member in this node's view");
 			case SILENT_ADDRESS -> new GossipException(cannot + "the receiver has never answered at its address");
-			case MESSAGE_RATE_LIMIT -> new GossipException.LimitReached(
-					AdvancedSettings.MAX_BROADCASTS_PER_SECOND.name(), cannot + "this node has reached "
-							+ AdvancedSettings.MAX_BROADCASTS_PER_SECOND + ". Slow down, or raise the limit");
+			case MESSAGE_RATE_LIMIT ->
+				limit(AdvancedSettings.MAX_BROADCASTS_PER_SECOND, cannot + "this node has reached ");
 			case VALUES_LIMIT -> new GossipException.LimitReached("cluster values", cannot
 					+ "all values together would exceed 64 KB. Remove some, or keep larger content in a database");
 			default -> new GossipException(cannot + reason.label());
 		};
+	}
+
+	private static GossipException limit(Setting<?> setting, String problem) {
+		return new GossipException.LimitReached(setting.name(), problem + setting + ". Slow down, or raise the limit");
 	}
 
 	/** Returns the exception for a request that needs a member of a cluster. */

@@ -12,7 +12,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import io.gossip.ClusterValue;
@@ -26,6 +25,7 @@ import io.gossip.internal.events.Listeners;
 import io.gossip.internal.events.RunListener;
 import io.gossip.internal.protocol.values.Values;
 import io.gossip.internal.protocol.wire.WireLimits;
+import io.gossip.internal.support.CoalescingTask;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.text.Names;
@@ -58,9 +58,7 @@ public final class NodeValues implements ClusterValues, RunListener {
 
 	private final Listeners<String> derivations;
 
-	private final Callbacks.Lane deriving;
-
-	private final AtomicBoolean isDerivationDue = new AtomicBoolean();
+	private final CoalescingTask deriving;
 
 	/** Completes when the derivations have seen the latest change. */
 	private volatile CompletableFuture<Void> derived = CompletableFuture.completedFuture(null);
@@ -75,7 +73,9 @@ public final class NodeValues implements ClusterValues, RunListener {
 		this.logged = new ValueQueue(callbacks);
 		this.logged.subscribe(NodeValues::log);
 		this.derivations = new Listeners<>(callbacks);
-		this.deriving = callbacks.newLane();
+		Callbacks.Lane lane = callbacks.newLane();
+		this.deriving = new CoalescingTask((task) -> this.derived = CompletableFuture.runAsync(task, lane),
+				() -> this.derivations.deliver("a change of the cluster values"));
 	}
 
 	/** Replaces the values by those of a new engine that does not continue a run. */
@@ -156,11 +156,8 @@ public final class NodeValues implements ClusterValues, RunListener {
 		synchronized (this) {
 			this.snapshot = null;
 		}
-		if (!this.derivations.isEmpty() && this.isDerivationDue.compareAndSet(false, true)) {
-			this.derived = CompletableFuture.runAsync(() -> {
-				this.isDerivationDue.set(false);
-				this.derivations.deliver("a change of the cluster values");
-			}, this.deriving);
+		if (!this.derivations.isEmpty()) {
+			this.deriving.request();
 		}
 	}
 
