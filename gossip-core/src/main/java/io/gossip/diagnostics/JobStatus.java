@@ -37,7 +37,7 @@ public record JobStatus(String name, @Nullable Member owner, @Nullable Run lastR
 		/** The instance has gone before the run had finished, so it will be repeated. */
 		INTERRUPTED,
 
-		/** The run was interrupted twice, and is not repeated again. */
+		/** The run was interrupted, and is not repeated any more. */
 		ABANDONED
 
 	}

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * In deployments and crashes, a scheduled job never overlaps itself and no scheduled time
  * stays unserved. Only a crash, a stall or a partition causes a repeated run. A time is
  * served when a run for it or for a later time finishes, and a shutdown that gives up
- * counts as a crash.
+ * leaves its run unfinished.
  */
 final class JobsRunOnce implements Guarantee {
 
@@ -138,7 +138,7 @@ final class JobsRunOnce implements Guarantee {
 				checkRepetition(run, last);
 			}
 			if (last != null && last.mayBeUnfinished()) {
-				run.attempt = last.attempt + 1;
+				run.earlierCrashes = last.crashes();
 			}
 			if (last == null || !time.isBefore(last.time)) {
 				this.latest = run;
@@ -149,7 +149,7 @@ final class JobsRunOnce implements Guarantee {
 		}
 
 		private void checkRepetition(Run run, Run last) {
-			run.repetitions = last.repetitions + 1;
+			run.repetitions = last.repetitions + (last.isStopped ? 0 : 1);
 			if (wasDividedSince(last.started) || this.founded.compareTo(last.started) >= 0) {
 				return;
 			}
@@ -159,6 +159,7 @@ final class JobsRunOnce implements Guarantee {
 		}
 
 		private void dropInterrupted() {
+			this.running.forEach((run) -> run.isStopped |= run.instance.isStopping() || run.isGivenUp());
 			this.running.stream().filter(Run::isInterrupted).toList().forEach(Run::finish);
 		}
 
@@ -170,10 +171,9 @@ final class JobsRunOnce implements Guarantee {
 				this.founded = now();
 			}
 			// Nothing is owed by a cluster that has never seen the job or has lost its
-			// memory, nor after two interrupted runs in a row.
+			// memory, nor after two crashes in a row.
 			if (this.latest == null || this.founded.compareTo(this.latest.started) >= 0
-					|| wasDividedSince(this.latest.started)
-					|| (this.latest.attempt > 1 && this.latest.mayBeUnfinished())) {
+					|| wasDividedSince(this.latest.started) || this.latest.crashes() > 1) {
 				Instant lastTime = EPOCH.plus(this.excused).plusMillis(SKEW_MILLIS);
 				this.served = lastTime.isAfter(this.served) ? lastTime : this.served;
 			}
@@ -199,10 +199,13 @@ final class JobsRunOnce implements Guarantee {
 
 			private final Duration started = now();
 
+			/** How often the time has been repeated, other than after a stop. */
 			private int repetitions;
 
-			/** Is above 1 if this run may be the one that makes up an interrupted one. */
-			private int attempt = 1;
+			/** How many crashes may have interrupted the runs that this one makes up. */
+			private int earlierCrashes;
+
+			private boolean isStopped;
 
 			private @Nullable Duration ended;
 
@@ -222,9 +225,17 @@ final class JobsRunOnce implements Guarantee {
 					.anyMatch((stop) -> stop.instance() == this.instance && stop.start().compareTo(end) <= 0);
 			}
 
-			/** An instance may crash before the news of a finished run has left it. */
 			private boolean mayBeUnfinished() {
-				return isGivenUp() || JobsRunOnce.this.history.recent(History.Kind.CRASH, now().minus(this.started))
+				return isGivenUp() || mayHaveCrashed();
+			}
+
+			private int crashes() {
+				return this.earlierCrashes + (mayHaveCrashed() ? 1 : 0);
+			}
+
+			/** An instance may crash before the news of a finished run has left it. */
+			private boolean mayHaveCrashed() {
+				return JobsRunOnce.this.history.recent(History.Kind.CRASH, now().minus(this.started))
 					.anyMatch((crash) -> crash.instance() == this.instance
 							&& (this.ended == null || crash.start().compareTo(this.ended.plusSeconds(1)) <= 0));
 			}

@@ -22,7 +22,7 @@ class RuntimeTraceTests {
 	@Tag("slow")
 	@PinnedSeeds("Each hash belongs to one run")
 	@ParameterizedTest
-	@CsvSource({ "4, a0d9d8cf6c61a4d3", "5, eb4ea427d1b9a09b", "6, b5f0095b004df977" })
+	@CsvSource({ "4, 354be33031e5157d", "5, 19b66fe5a0729be6", "6, 2ad6cdad660f1fd9" })
 	void theTraceIsUnchanged(long seed, String hash) {
 		Experiment experiment = new Experiment(Plan.draw(seed));
 		experiment.run();

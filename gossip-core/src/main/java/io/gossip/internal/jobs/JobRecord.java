@@ -23,14 +23,16 @@ import org.jspecify.annotations.Nullable;
  * @param job the name of the job
  * @param stage how far the last run has come
  * @param time the scheduled time of the last run, or when the job was declared
- * @param attempt 1, or 2 if the run repeats an interrupted one
- * @param revision how often a changed schedule has moved {@code next}
+ * @param attempt 1, or more if the run repeats an interrupted one
+ * @param crashes how many of the attempts count as crashes. A run is counted in advance,
+ * until its instance is asked to stop.
+ * @param revision how often {@code crashes} or {@code next} has been corrected
  * @param runner the name of the instance that ran or declared the job
  * @param started when it did so, by its own clock
  * @param duration how long the last finished run took
  * @param next the first scheduled time after {@code time}, or null if there is none
  */
-public record JobRecord(String job, Stage stage, Instant time, int attempt, int revision, String runner,
+public record JobRecord(String job, Stage stage, Instant time, int attempt, int crashes, int revision, String runner,
 		Instant started, Duration duration, @Nullable Instant next) {
 
 	/**
@@ -53,17 +55,23 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 	public static final Instant TIME_MAX = Instant.parse("9999-12-31T23:59:59Z");
 
 	public static JobRecord declared(String job, Instant since, String runner, @Nullable Instant next) {
-		return new JobRecord(job, Stage.DECLARED, since, 0, 0, runner, since, Duration.ZERO, next);
+		return new JobRecord(job, Stage.DECLARED, since, 0, 0, 0, runner, since, Duration.ZERO, next);
 	}
 
 	public JobRecord withNext(@Nullable Instant other) {
 		return Objects.equals(other, this.next) ? this : new JobRecord(this.job, this.stage, this.time, this.attempt,
-				this.revision + 1, this.runner, this.started, this.duration, other);
+				this.crashes, this.revision + 1, this.runner, this.started, this.duration, other);
+	}
+
+	/** Returns the record of a running job whose instance has been asked to stop. */
+	JobRecord stopping() {
+		return new JobRecord(this.job, this.stage, this.time, this.attempt, this.crashes - 1, this.revision + 1,
+				this.runner, this.started, this.duration, this.next);
 	}
 
 	JobRecord ended(Stage outcome, Duration took) {
-		return new JobRecord(this.job, outcome, this.time, this.attempt, this.revision, this.runner, this.started, took,
-				this.next);
+		return new JobRecord(this.job, outcome, this.time, this.attempt, this.crashes, this.revision, this.runner,
+				this.started, took, this.next);
 	}
 
 	/**
@@ -96,6 +104,7 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 		out.writeByte(this.stage.code);
 		writeTime(out, this.time);
 		out.writeByte(this.attempt);
+		out.writeByte(this.crashes);
 		out.writeInt(this.revision);
 		out.writeUTF(this.runner);
 		writeTime(out, this.started);
@@ -113,7 +122,7 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 
 	public static JobRecord read(DataInput in) throws IOException {
 		return new JobRecord(DataStreams.readText(in, "job", Names::isJob), Stage.of(in.readByte()), readTime(in),
-				in.readUnsignedByte(), in.readInt(),
+				in.readUnsignedByte(), in.readUnsignedByte(), in.readInt(),
 				DataStreams.readText(in, "runner", (name) -> Names.isValid(name, 1, WireLimits.NAME_BYTES_MAX)),
 				readTime(in), Duration.ofMillis(Math.max(0, in.readInt())), in.readBoolean() ? readTime(in) : null);
 	}

@@ -3,6 +3,7 @@ package io.gossip.internal.jobs;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,6 +55,9 @@ public final class JobRunner {
 
 	private final Map<NodeJobs.Declaration, Plan> plans = new LinkedHashMap<>();
 
+	/** The records of the runs that are going on here. */
+	private final List<JobRecord> unfinished = new ArrayList<>();
+
 	public JobRunner(NodeJobs jobs, JobHost host, Scheduler scheduler, Warnings warnings, Counters counters) {
 		this.jobs = jobs;
 		this.host = host;
@@ -95,6 +99,14 @@ public final class JobRunner {
 			}
 		}
 		return nanos;
+	}
+
+	/**
+	 * Records that an interruption of the current runs is not a crash. That cannot wait
+	 * for the interruption, because the process may be killed when its grace period ends.
+	 */
+	public void onStopRequested() {
+		this.unfinished.forEach((running) -> this.host.write(running.stopping()));
 	}
 
 	/** Runs in the job's lane. */
@@ -151,9 +163,10 @@ public final class JobRunner {
 			this.host.write(abandoned);
 			this.counters.countJobFailure(job.name());
 			this.warnings.raise(Warning.JOB_ABANDONED, job.name(),
-					"The run of " + job + " was interrupted twice, last at " + abandoned.runner()
-							+ ", so the job now waits for its next time. Check whether it crashes its process, or takes"
-							+ " longer than a shutdown may.");
+					"The run of " + job + " was interrupted " + abandoned.attempt() + " times, last at "
+							+ abandoned.runner()
+							+ ", so the job now waits for its next time. Check whether it crashes its process, or makes"
+							+ " its liveness probe fail.");
 		}
 	}
 
@@ -164,12 +177,13 @@ public final class JobRunner {
 			return;
 		}
 		this.counters.countJobRun(job.name(), logLateness(job, last, running));
+		this.unfinished.add(running);
 		var unused = this.host.writeDurably(running, RECORD_TIMEOUT).thenRun(() -> {
-			if (this.host.isMember()) {
+			if (this.host.isMember() && !permit.isInterrupted()) {
 				job.lane().execute(() -> execute(job, running, permit));
 			}
 			else {
-				permit.end();
+				finish(running, null, permit);
 			}
 		});
 	}
@@ -210,7 +224,7 @@ public final class JobRunner {
 			boolean isFinished = !permit.isInterrupted();
 			JobRecord ended = running.ended((failure != null) ? JobRecord.Stage.FAILED : JobRecord.Stage.SUCCEEDED,
 					duration.truncatedTo(ChronoUnit.MILLIS));
-			this.scheduler.execute(() -> finish(isFinished ? ended : null, permit));
+			this.scheduler.execute(() -> finish(running, isFinished ? ended : null, permit));
 			if (failure != null && isFinished) {
 				LOGGER.error("The run of {} for {} has failed. The job runs again at its next time", job,
 						running.time(), failure);
@@ -218,7 +232,8 @@ public final class JobRunner {
 		});
 	}
 
-	private void finish(@Nullable JobRecord ended, JobHost.Permit permit) {
+	private void finish(JobRecord running, @Nullable JobRecord ended, JobHost.Permit permit) {
+		this.unfinished.remove(running);
 		if (ended != null && this.host.isMember()) {
 			this.host.write(ended);
 		}

@@ -14,7 +14,13 @@ import org.jspecify.annotations.Nullable;
 abstract class Timetable {
 
 	/** A run that a crash has interrupted is repeated once. */
-	private static final int ATTEMPTS_MAX = 2;
+	private static final int CRASHES_MAX = 2;
+
+	/**
+	 * Enough for a run to be stopped on every instance of a deployment. Without a limit,
+	 * a job that makes liveness probes fail would move on for ever.
+	 */
+	private static final int ATTEMPTS_MAX = 16;
 
 	static Timetable of(Function<Instant, @Nullable Instant> nextTime) {
 		return new Calendar(nextTime);
@@ -47,15 +53,15 @@ abstract class Timetable {
 			Instant time = latest(last.time(), now);
 			// The attempts add up even if later times have come, because a job that kills
 			// its process may take longer to do so than its period.
-			return (last.attempt() < ATTEMPTS_MAX) ? start(last, time, last.attempt() + 1, now, runner)
-					: new JobRecord(last.job(), JobRecord.Stage.ABANDONED, time, last.attempt(), 0, last.runner(),
-							last.started(), last.duration(), next(time));
+			return (last.crashes() < CRASHES_MAX && last.attempt() < ATTEMPTS_MAX) ? start(last, time, now, runner)
+					: new JobRecord(last.job(), JobRecord.Stage.ABANDONED, time, last.attempt(), last.crashes(), 0,
+							last.runner(), last.started(), last.duration(), next(time));
 		}
 		Instant due = dueAfter(last, declared, now);
 		if (due == null || due.isAfter(now)) {
 			return last.withNext(due);
 		}
-		return start(last, isFirstAtOnce(last) ? now : latest(due, now), 1, now, runner);
+		return start(last, isFirstAtOnce(last) ? now : latest(due, now), now, runner);
 	}
 
 	boolean isFirstAtOnce(JobRecord last) {
@@ -70,9 +76,10 @@ abstract class Timetable {
 		return (due != null && due.isBefore(declared) && !isOwed && !beginsAtOnce()) ? next(declared) : due;
 	}
 
-	private JobRecord start(JobRecord last, Instant time, int attempt, Instant now, String runner) {
-		return new JobRecord(last.job(), JobRecord.Stage.RUNNING, time, attempt, 0, runner, now, last.duration(),
-				next(time));
+	private JobRecord start(JobRecord last, Instant time, Instant now, String runner) {
+		boolean isRepeated = last.stage() == JobRecord.Stage.RUNNING;
+		return new JobRecord(last.job(), JobRecord.Stage.RUNNING, time, isRepeated ? last.attempt() + 1 : 1,
+				isRepeated ? last.crashes() + 1 : 1, 0, runner, now, last.duration(), next(time));
 	}
 
 	private static final class Calendar extends Timetable {

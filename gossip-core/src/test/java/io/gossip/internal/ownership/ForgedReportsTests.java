@@ -97,7 +97,7 @@ class ForgedReportsTests {
 
 	@Test
 	void aScheduleCanBeCorrectedAfterTheHighestRevision() {
-		JobRecord forged = new JobRecord("job", JobRecord.Stage.SUCCEEDED, Fleet.EPOCH, 1, Integer.MAX_VALUE, "a",
+		JobRecord forged = new JobRecord("job", JobRecord.Stage.SUCCEEDED, Fleet.EPOCH, 1, 1, Integer.MAX_VALUE, "a",
 				Fleet.EPOCH, Duration.ZERO, null);
 		assertThat(JobRecord.ORDER.compare(forged.withNext(Fleet.EPOCH.plus(PERIOD)), forged)).isPositive();
 	}

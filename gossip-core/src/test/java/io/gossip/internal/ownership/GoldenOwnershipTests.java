@@ -60,7 +60,7 @@ class GoldenOwnershipTests {
 		OwnershipReport report = new OwnershipReport("orders", 9, 5, 3, true,
 				new Statement(true, false, true, new TreeSet<>(Set.of(Key.UNDECLARED, Key.ofJob("report"))),
 						Set.of(Key.of("shard-1")), Set.of(new NodeId(77))),
-				List.of(new JobRecord("report", JobRecord.Stage.FAILED, time, 2, 1, "a", time.plusSeconds(6),
+				List.of(new JobRecord("report", JobRecord.Stage.FAILED, time, 3, 2, 1, "a", time.plusSeconds(6),
 						Duration.ofMillis(1500), time.plusSeconds(60))));
 		byte[] bytes = report.encode();
 		new Golden().add("report", bytes).add("long-key", Key.of("k".repeat(300)).name()).assertMatches("ownership-v1");

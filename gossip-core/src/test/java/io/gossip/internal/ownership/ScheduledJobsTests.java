@@ -256,7 +256,8 @@ class ScheduledJobsTests {
 		assertThat(times()).containsExactly(minute(1), minute(1));
 		assertThat(statusAt(owner()).lastRun().outcome()).isEqualTo(JobStatus.Outcome.ABANDONED);
 		assertThat(statusAt(owner()).nextTime()).isEqualTo(minute(11));
-		assertThat(Fleet.warningsOf(owner())).anyMatch((text) -> text.contains("job 'job'") && text.contains("twice"));
+		assertThat(Fleet.warningsOf(owner()))
+			.anyMatch((text) -> text.contains("job 'job'") && text.contains("2 times"));
 	}
 
 	@Test
@@ -268,6 +269,43 @@ class ScheduledJobsTests {
 		assertThat(statusAt(this.fleet.get(0)).lastRun().outcome()).isEqualTo(JobStatus.Outcome.INTERRUPTED);
 		this.fleet.run(5);
 		assertThat(times()).containsExactly(minute(1), minute(1));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void requestedStopsLeaveARunItsRepetitionAfterACrash(boolean isKilledWhileWaiting) {
+		this.fleet = new Fleet(endlessJob());
+		this.fleet.start(6).runUntil(minute(1.1));
+		for (int i = 0; i < 3; i++) {
+			SimulatedNode owner = owner();
+			if (isKilledWhileWaiting) {
+				owner.leave();
+				this.fleet.run(10);
+				this.fleet.crash(owner);
+			}
+			else {
+				this.fleet.stop(owner);
+			}
+			this.fleet.run(10);
+		}
+		for (int i = 0; i < 2; i++) {
+			this.fleet.crash(owner());
+			this.fleet.run(10);
+		}
+		assertThat(times()).hasSize(5).containsOnly(minute(1));
+		assertThat(statusAt(owner()).lastRun().outcome()).isEqualTo(JobStatus.Outcome.ABANDONED);
+	}
+
+	@Test
+	void aJobThatGetsEveryInstanceStoppedIsAbandonedInTheEnd() {
+		this.fleet = new Fleet(endlessJob());
+		this.fleet.start(2).runUntil(minute(1.1));
+		for (int i = 0; i < 16; i++) {
+			this.fleet.stop(this.runs.get(i).node);
+			this.fleet.start(1);
+		}
+		assertThat(this.runs).hasSize(16);
+		assertThat(this.fleet.warnings()).singleElement().asString().contains("interrupted 16 times", "liveness");
 	}
 
 	@Test
