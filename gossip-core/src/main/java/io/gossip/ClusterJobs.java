@@ -2,6 +2,7 @@ package io.gossip;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -16,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * The cluster remembers the last run of each job, so a time that falls into a handover or
  * an outage is made up by the next owner. If several times have been missed, one run for
- * the latest makes up all of them. A run that a crash has interrupted is repeated once. A
- * job receives its scheduled time, which allows it to be idempotent.
+ * the latest makes up all of them. A run that a crash has interrupted is repeated once,
+ * and one that shutdowns interrupt is begun up to 16 times. A job receives its scheduled
+ * time, which allows it to be idempotent.
  *
  * <p>
  * Each job runs on a background thread of its own and never overlaps itself. An exception
@@ -27,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  * continues a run that another instance may have repeated.
  *
  * <p>
- * All methods are thread-safe and do not block. Jobs can be declared before the node
- * starts.
+ * All methods are thread-safe, and only {@link #runNow} blocks. Jobs can be declared
+ * before the node starts.
  */
 public interface ClusterJobs {
 
@@ -51,10 +53,51 @@ public interface ClusterJobs {
 
 	/**
 	 * Declares a job whose scheduled times are a fixed duration apart. If the cluster
-	 * does not remember the job, it runs at once. In all other respects, this method is
-	 * like {@link #schedule}.
+	 * does not remember the job, it runs as soon as it has an owner. In all other
+	 * respects, this method is like {@link #schedule}.
+	 * @param initialDelay how long this instance leaves the job to the others, from this
+	 * call or from the join of the node, whichever is later; zero or more
 	 * @param rate at least 100 ms
 	 */
-	Subscription scheduleAtFixedRate(String name, Duration rate, Consumer<Instant> job);
+	Subscription scheduleAtFixedRate(String name, Duration initialDelay, Duration rate, Consumer<Instant> job);
+
+	/** Declares a job with a fixed rate and no initial delay. */
+	default Subscription scheduleAtFixedRate(String name, Duration rate, Consumer<Instant> job) {
+		return scheduleAtFixedRate(name, Duration.ZERO, rate, job);
+	}
+
+	/**
+	 * Declares a job that is due a fixed duration after its last scheduled run has ended
+	 * on any instance, even if that run has failed. In all other respects, this method is
+	 * like {@link #scheduleAtFixedRate(String, Duration, Duration, Consumer)}.
+	 * @param delay at least 100 ms
+	 */
+	Subscription scheduleWithFixedDelay(String name, Duration initialDelay, Duration delay, Consumer<Instant> job);
+
+	/** Declares a job with a fixed delay and no initial delay. */
+	default Subscription scheduleWithFixedDelay(String name, Duration delay, Consumer<Instant> job) {
+		return scheduleWithFixedDelay(name, Duration.ZERO, delay, job);
+	}
+
+	/**
+	 * Asks the owner of a job for one extra run, and waits up to ten seconds until it has
+	 * received the request. The run begins when no other run of the job is going on, and
+	 * serves all requests that have waited for it. It receives the current time, does not
+	 * move the schedule and is never repeated. A waiting request is lost if the owner
+	 * crashes or hands the job over.
+	 * @param name a job that this instance declares
+	 * @return the owner, which may be this node
+	 * @throws IllegalArgumentException if this instance does not declare the job
+	 * @throws IllegalStateException if the node has not joined, or has left
+	 * @throws GossipException if the job has no owner, or the owner has not confirmed the
+	 * request, in which case it may still arrive
+	 */
+	Member runNow(String name);
+
+	/**
+	 * Like {@link #runNow}, but without blocking.
+	 * @throws IllegalArgumentException if this instance does not declare the job
+	 */
+	CompletionStage<Member> runNowAsync(String name);
 
 }

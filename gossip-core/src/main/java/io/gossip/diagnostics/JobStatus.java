@@ -13,14 +13,17 @@ import org.jspecify.annotations.Nullable;
  * @param name the name of the job
  * @param owner the instance that runs the job next, or null as in
  * {@link OwnerChanged#owner()}
- * @param lastRun the run that began last, or null if the cluster remembers none
+ * @param awaitsInitialDelay whether the job has no owner only because an initial delay
+ * has yet to pass
+ * @param lastRun the run that began last, on schedule or on request, or null if the
+ * cluster remembers none
  * @param nextTime the first scheduled time for which a run has yet to begin, which may be
  * in the past, or null if there is none or it is not known yet
- * @param overdue how long ago {@link #nextTime()} was, or zero
+ * @param overdue how long ago the next run should have begun, or zero
  * @see io.gossip.ClusterJobs
  */
-public record JobStatus(String name, @Nullable Member owner, @Nullable Run lastRun, @Nullable Instant nextTime,
-		Duration overdue) {
+public record JobStatus(String name, @Nullable Member owner, boolean awaitsInitialDelay, @Nullable Run lastRun,
+		@Nullable Instant nextTime, Duration overdue) {
 
 	/** How a run has ended. */
 	public enum Outcome {
@@ -34,7 +37,7 @@ public record JobStatus(String name, @Nullable Member owner, @Nullable Run lastR
 		/** The job has thrown an exception. */
 		FAILED,
 
-		/** The instance has gone before the run had finished, so it will be repeated. */
+		/** The instance has gone before the run had finished. */
 		INTERRUPTED,
 
 		/** The run was interrupted, and is not repeated any more. */

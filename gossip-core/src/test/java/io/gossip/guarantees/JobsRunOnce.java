@@ -4,20 +4,25 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
+import io.gossip.NodeEvent;
 import io.gossip.internal.jobs.NodeJobs;
+import io.gossip.internal.jobs.Timetable;
 import org.jspecify.annotations.Nullable;
 
 /**
  * In deployments and crashes, a scheduled job never overlaps itself and no scheduled time
  * stays unserved. Only a crash, a stall or a partition causes a repeated run. A time is
  * served when a run for it or for a later time finishes, and a shutdown that gives up
- * leaves its run unfinished.
+ * leaves its run unfinished. A fixed delay and an initial delay are kept, and a request
+ * causes one extra run unless its job moves.
  */
 final class JobsRunOnce implements Guarantee {
 
@@ -28,6 +33,10 @@ final class JobsRunOnce implements Guarantee {
 
 	/** How long an owner may need to begin a run, including the error of its clock. */
 	private static final Duration PROMPT = Duration.ofSeconds(3);
+
+	private static final Duration FIXED_DELAY = Duration.ofSeconds(9);
+
+	private static final Duration INITIAL_DELAY = Duration.ofSeconds(12);
 
 	private final Experiment experiment;
 
@@ -49,6 +58,7 @@ final class JobsRunOnce implements Guarantee {
 			this.jobs.add(new Job(service, "long", 20, 2.0 * this.plan.settlingTime().toSeconds(), 1));
 			this.jobs.add(new Job(service, "rare", 90, 3, 1));
 			this.jobs.add(new Job(service, "canary", 45, 3, 2));
+			this.jobs.add(new PollingJob(service));
 		}
 	}
 
@@ -57,15 +67,15 @@ final class JobsRunOnce implements Guarantee {
 		instance.node.setClockOffset(Duration.ofMillis(this.experiment.random.nextInt(-SKEW_MILLIS, SKEW_MILLIS + 1)));
 		for (Job job : this.jobs) {
 			if (job.isDeclaredBy(instance)) {
-				((NodeJobs) instance.cluster.jobs()).scheduleAsync(job.name, job::next,
-						(time) -> job.begin(instance, time));
+				job.declare(instance);
+				instance.repeat(300, () -> job.request(instance));
 			}
 		}
 	}
 
 	@Override
 	public @Nullable String violation() {
-		return this.jobs.stream().map(Job::findUnservedTime).filter(Objects::nonNull).findFirst().orElse(null);
+		return this.jobs.stream().map(Job::violation).filter(Objects::nonNull).findFirst().orElse(null);
 	}
 
 	private Duration now() {
@@ -81,7 +91,7 @@ final class JobsRunOnce implements Guarantee {
 					.anyMatch((kind) -> this.history.isRecent(kind, within.plus(this.plan.healing())));
 	}
 
-	private final class Job {
+	private class Job {
 
 		private final String service;
 
@@ -96,7 +106,14 @@ final class JobsRunOnce implements Guarantee {
 
 		private final List<Run> running = new ArrayList<>();
 
+		/** The scheduled run for the latest time. */
 		private @Nullable Run latest;
+
+		/** The requests that have not caused a run, including lost ones. */
+		private int openRequests;
+
+		/** When the request was made whose run is owed, or null. */
+		private @Nullable Duration requested;
 
 		private Instant served = EPOCH;
 
@@ -124,33 +141,64 @@ final class JobsRunOnce implements Guarantee {
 						* this.periodSeconds);
 		}
 
-		private CompletionStage<?> begin(Instance instance, Instant time) {
-			Run run = new Run(instance, time);
-			JobsRunOnce.this.history.log(instance, "runs " + run);
+		void declare(Instance instance) {
+			// Only the current time is not a whole second.
+			((NodeJobs) instance.cluster.jobs()).declare(this.name, Duration.ZERO, Timetable.of(this::next),
+					(time) -> begin(new Run(instance, time, time.getNano() != 0)));
+		}
+
+		private void request(Instance instance) {
+			JobsRunOnce.this.history.log(instance, "requests " + this.name);
+			this.openRequests++;
+			this.requested = now();
+			instance.cluster.jobs().runNowAsync(this.name);
+		}
+
+		CompletionStage<?> begin(Run run) {
+			JobsRunOnce.this.history.log(run.instance, "runs " + run);
 			dropInterrupted();
 			for (Run other : this.running) {
 				if (!other.isGivenUp() && !wasDividedSince(other.started)) {
 					JobsRunOnce.this.experiment.fail(run + " overlaps " + other);
 				}
 			}
-			Run last = this.latest;
-			if (last != null && !time.isAfter(last.time)) {
-				checkRepetition(run, last);
+			if (run.isRequested) {
+				onRequestedRun(run);
 			}
-			if (last != null && last.mayBeUnfinished()) {
-				run.earlierCrashes = last.crashes();
-			}
-			if (last == null || !time.isBefore(last.time)) {
-				this.latest = run;
+			else {
+				onScheduledRun(run, this.latest);
 			}
 			this.running.add(run);
 			JobsRunOnce.this.experiment.world.after(JobsRunOnce.this.experiment.upTo(this.secondsMax), run::finish);
 			return run.done;
 		}
 
+		private void onRequestedRun(Run run) {
+			this.requested = null;
+			if (--this.openRequests < 0 && !wasDividedSince(Duration.ZERO)) {
+				JobsRunOnce.this.experiment.fail("nobody has asked for " + run);
+			}
+		}
+
+		void onScheduledRun(Run run, @Nullable Run last) {
+			if (last != null && !run.time.isAfter(last.time)) {
+				checkRepetition(run, last);
+			}
+			if (last != null && last.mayBeUnfinished()) {
+				run.earlierCrashes = last.crashes();
+			}
+			if (last == null || !run.time.isBefore(last.time)) {
+				this.latest = run;
+			}
+		}
+
+		boolean mayBeForgotten(Run run) {
+			return wasDividedSince(run.started) || this.founded.compareTo(run.started) >= 0;
+		}
+
 		private void checkRepetition(Run run, Run last) {
 			run.repetitions = last.repetitions + (last.isStopped ? 0 : 1);
-			if (wasDividedSince(last.started) || this.founded.compareTo(last.started) >= 0) {
+			if (mayBeForgotten(last)) {
 				return;
 			}
 			if (!last.mayBeUnfinished() || run.repetitions > 1) {
@@ -163,7 +211,7 @@ final class JobsRunOnce implements Guarantee {
 			this.running.stream().filter(Run::isInterrupted).toList().forEach(Run::finish);
 		}
 
-		private @Nullable String findUnservedTime() {
+		private @Nullable String violation() {
 			dropInterrupted();
 			List<Instance> instances = JobsRunOnce.this.experiment.running(this.service);
 			if (Stream.of(History.Kind.FOUNDING, History.Kind.ALONE)
@@ -172,22 +220,45 @@ final class JobsRunOnce implements Guarantee {
 			}
 			// Nothing is owed by a cluster that has never seen the job or has lost its
 			// memory, nor after two crashes in a row.
-			if (this.latest == null || this.founded.compareTo(this.latest.started) >= 0
-					|| wasDividedSince(this.latest.started) || this.latest.crashes() > 1) {
-				Instant lastTime = EPOCH.plus(this.excused).plusMillis(SKEW_MILLIS);
-				this.served = lastTime.isAfter(this.served) ? lastTime : this.served;
-			}
-			Duration due = Duration.between(EPOCH, next(this.served));
-			if (!this.running.isEmpty() || JobsRunOnce.this.owners.isMoving(this.service) || instances.stream()
-				.noneMatch((each) -> isDeclaredBy(each) && JobsRunOnce.this.owners.isEligible(each, instances))) {
+			boolean isOwed = this.latest != null && !mayBeForgotten(this.latest) && this.latest.crashes() <= 1;
+			Duration due = due(isOwed ? this.latest : null, this.excused);
+			boolean isUnowned = isMoving(instances) || instances.stream()
+				.noneMatch((each) -> canOwn(each) && JobsRunOnce.this.owners.isEligible(each, instances));
+			if (isUnowned || !this.running.isEmpty()) {
 				this.excused = now();
 			}
-			return (now().minus(Collections.max(List.of(due, this.excused))).compareTo(PROMPT) > 0)
+			if (isUnowned || wasDividedSince(now())) {
+				this.requested = null;
+			}
+			if (this.requested != null && isLate(this.requested)) {
+				return "the request for " + this.name + "/" + this.service + " is not served";
+			}
+			return isLate(due)
 					? "the time " + due.toSeconds() + " s of " + this.name + "/" + this.service + " is not served"
 					: null;
 		}
 
-		private final class Run {
+		private boolean isLate(Duration due) {
+			return now().minus(Collections.max(List.of(due, this.excused))).compareTo(PROMPT) > 0;
+		}
+
+		/** Returns when the next run is due after the last one, if that counts. */
+		Duration due(@Nullable Run last, Duration idleSince) {
+			if (last == null) {
+				this.served = Collections.max(List.of(this.served, EPOCH.plus(idleSince).plusMillis(SKEW_MILLIS)));
+			}
+			return Duration.between(EPOCH, next(this.served));
+		}
+
+		boolean canOwn(Instance instance) {
+			return isDeclaredBy(instance);
+		}
+
+		boolean isMoving(List<Instance> instances) {
+			return JobsRunOnce.this.owners.isMoving(this.service);
+		}
+
+		final class Run {
 
 			private final CompletableFuture<Void> done = new CompletableFuture<>();
 
@@ -196,6 +267,8 @@ final class JobsRunOnce implements Guarantee {
 			private final int process;
 
 			private final Instant time;
+
+			private final boolean isRequested;
 
 			private final Duration started = now();
 
@@ -209,10 +282,11 @@ final class JobsRunOnce implements Guarantee {
 
 			private @Nullable Duration ended;
 
-			private Run(Instance instance, Instant time) {
+			private Run(Instance instance, Instant time, boolean isRequested) {
 				this.instance = instance;
 				this.process = instance.process();
 				this.time = time;
+				this.isRequested = isRequested;
 			}
 
 			private boolean isInterrupted() {
@@ -247,7 +321,7 @@ final class JobsRunOnce implements Guarantee {
 				this.ended = now();
 				boolean isFinished = !isInterrupted() && !isGivenUp();
 				JobsRunOnce.this.history.log(this.instance, (isFinished ? "finishes " : "does not finish ") + this);
-				if (isFinished && this.time.isAfter(Job.this.served)) {
+				if (isFinished && !this.isRequested && this.time.isAfter(Job.this.served)) {
 					Job.this.served = this.time;
 				}
 				this.done.complete(null);
@@ -255,10 +329,75 @@ final class JobsRunOnce implements Guarantee {
 
 			@Override
 			public String toString() {
-				return Job.this.name + " for " + Duration.between(EPOCH, this.time).toSeconds() + " s on "
-						+ this.instance;
+				return Job.this.name + (this.isRequested ? " on request at " : " for ")
+						+ Duration.between(EPOCH, this.time).toSeconds() + " s on " + this.instance;
 			}
 
+		}
+
+	}
+
+	/** A job with a fixed delay and an initial delay. */
+	private final class PollingJob extends Job {
+
+		private static final String NAME = "polling";
+
+		private final Map<Instance, Duration> joined = new HashMap<>();
+
+		private PollingJob(String service) {
+			super(service, NAME, 0, 12, 1);
+		}
+
+		@Override
+		void declare(Instance instance) {
+			instance.cluster.subscribe(NodeEvent.PhaseChanged.class, (change) -> this.joined.put(instance, now()));
+			((NodeJobs) instance.cluster.jobs()).declare(NAME, INITIAL_DELAY, Timetable.ofDelay(FIXED_DELAY),
+					(time) -> begin(new Run(instance, time, hasNextTime(instance))));
+		}
+
+		/** During a scheduled run, the next time is not known yet. */
+		private boolean hasNextTime(Instance instance) {
+			return instance.node.gossipNode()
+				.diagnostics()
+				.jobs()
+				.stream()
+				.anyMatch((job) -> job.name().equals(NAME) && job.nextTime() != null);
+		}
+
+		@Override
+		void onScheduledRun(Run run, @Nullable Run last) {
+			if (run.instance.uptime().compareTo(INITIAL_DELAY) < 0) {
+				JobsRunOnce.this.experiment.fail(run + " begins within the initial delay");
+			}
+			if (last != null && last.ended != null && !last.mayBeUnfinished() && !mayBeForgotten(last)) {
+				Duration pause = now().minus(last.ended)
+					.plusMillis((run.instance != last.instance) ? 2 * SKEW_MILLIS : 0);
+				if (pause.compareTo(FIXED_DELAY) < 0) {
+					JobsRunOnce.this.experiment.fail(run + " begins too soon after " + last);
+				}
+			}
+			super.onScheduledRun(run, last);
+		}
+
+		@Override
+		Duration due(@Nullable Run last, Duration idleSince) {
+			return ((last != null && last.ended != null) ? last.ended : idleSince).plus(FIXED_DELAY)
+				.plusMillis(SKEW_MILLIS);
+		}
+
+		@Override
+		boolean canOwn(Instance instance) {
+			return !sinceInitialDelay(instance).isNegative();
+		}
+
+		@Override
+		boolean isMoving(List<Instance> instances) {
+			return super.isMoving(instances) || instances.stream()
+				.anyMatch((each) -> canOwn(each) && sinceInitialDelay(each).compareTo(PROMPT) < 0);
+		}
+
+		private Duration sinceInitialDelay(Instance instance) {
+			return now().minus(this.joined.getOrDefault(instance, now())).minus(INITIAL_DELAY);
 		}
 
 	}

@@ -22,7 +22,7 @@ class RuntimeTraceTests {
 	@Tag("slow")
 	@PinnedSeeds("Each hash belongs to one run")
 	@ParameterizedTest
-	@CsvSource({ "4, 354be33031e5157d", "5, 19b66fe5a0729be6", "6, 2ad6cdad660f1fd9" })
+	@CsvSource({ "4, a1806804a405c6e5", "5, bbf90972335496f7", "6, 227f16f80bbbf903" })
 	void theTraceIsUnchanged(long seed, String hash) {
 		Experiment experiment = new Experiment(Plan.draw(seed));
 		experiment.run();

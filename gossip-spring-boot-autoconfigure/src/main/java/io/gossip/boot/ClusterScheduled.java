@@ -16,9 +16,9 @@ import org.springframework.scheduling.support.CronExpression;
 
 /**
  * Runs a method of a bean on a schedule, like {@link Scheduled}, but only once for all
- * instances of the service. Exactly one of {@link #cron}, {@link #fixedRate} and
- * {@link #fixedRateString} must be set, and all texts may contain placeholders.
- * {@link ClusterJobs} describes the guarantees.
+ * instances of the service. It needs exactly one of {@link #cron}, a {@link #fixedRate}
+ * and a {@link #fixedDelay}, and all texts may contain placeholders. {@link ClusterJobs}
+ * describes the guarantees.
  *
  * <p>
  * The method takes no parameter, or an {@link Instant} for the scheduled time of the run.
@@ -53,7 +53,7 @@ public @interface ClusterScheduled {
 
 	/**
 	 * The time between two scheduled times, in {@link #timeUnit}, and at least 100 ms.
-	 * The first run begins at once.
+	 * The first run begins as soon as the job has an owner.
 	 */
 	long fixedRate() default -1;
 
@@ -63,7 +63,26 @@ public @interface ClusterScheduled {
 	 */
 	String fixedRateString() default "";
 
-	/** The unit of a rate that is a plain number. */
+	/**
+	 * The time from the end of a scheduled run, on any instance, to the next one, in
+	 * {@link #timeUnit}, and at least 100 ms. The first run begins as soon as the job has
+	 * an owner.
+	 */
+	long fixedDelay() default -1;
+
+	/** Like {@link #fixedDelay}, in the format of {@link #fixedRateString}. */
+	String fixedDelayString() default "";
+
+	/**
+	 * How long after its start this instance leaves the job to the others, in
+	 * {@link #timeUnit}. It needs a fixed rate or a fixed delay.
+	 */
+	long initialDelay() default -1;
+
+	/** Like {@link #initialDelay}, in the format of {@link #fixedRateString}. */
+	String initialDelayString() default "";
+
+	/** The unit of a rate or delay that is a plain number. */
 	TimeUnit timeUnit() default TimeUnit.MILLISECONDS;
 
 }

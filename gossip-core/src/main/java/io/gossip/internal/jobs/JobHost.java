@@ -22,7 +22,11 @@ public interface JobHost {
 	/** Registers a run, or returns null if this node does not own the job. */
 	@Nullable Permit tryBegin(String job);
 
-	@Nullable JobRecord recordOf(String job);
+	/** Returns whether an extra run has been requested, and forgets the request. */
+	boolean takeRequest(String job);
+
+	/** Returns the record with an {@link JobRecord#id()}, such as the name of a job. */
+	@Nullable JobRecord recordOf(String id);
 
 	/** Remembers a record, and passes it on to the other instances. */
 	void write(JobRecord record);

@@ -62,8 +62,8 @@ public final class JobMemory {
 		this.storage = storage;
 	}
 
-	public @Nullable JobRecord find(String service, String job) {
-		JobRecord record = this.services.getOrDefault(service, Map.of()).get(job);
+	public @Nullable JobRecord find(String service, String id) {
+		JobRecord record = this.services.getOrDefault(service, Map.of()).get(id);
 		return (record != null && isCurrent(record)) ? record : null;
 	}
 
@@ -77,17 +77,17 @@ public final class JobMemory {
 
 	private boolean isCurrent(JobRecord record) {
 		Instant now = this.scheduler.now();
-		return !record.time().isAfter(now.plus(AHEAD_MAX))
+		return !record.end().isAfter(now.plus(AHEAD_MAX))
 				&& !Objects.requireNonNullElse(record.next(), record.time()).isBefore(now.minus(RETENTION));
 	}
 
 	/** Keeps a record unless a greater one is known. */
 	public void merge(String service, JobRecord record) {
-		JobRecord known = find(service, record.job());
+		JobRecord known = find(service, record.id());
 		if (known != null && JobRecord.ORDER.compare(record, known) <= 0) {
 			return;
 		}
-		Duration ahead = Duration.between(this.scheduler.now(), record.time());
+		Duration ahead = Duration.between(this.scheduler.now(), record.end());
 		if (ahead.compareTo(AHEAD_TOLERATED) > 0) {
 			this.warnings.raise(Warning.CLOCKS_DIFFER,
 					"The clock of " + record.runner() + " was at least " + ahead.toMinutes() + " min ahead of this"
@@ -97,7 +97,7 @@ public final class JobMemory {
 			if (known == null) {
 				makeRoom(service);
 			}
-			this.services.computeIfAbsent(service, (absent) -> new ConcurrentSkipListMap<>()).put(record.job(), record);
+			this.services.computeIfAbsent(service, (absent) -> new ConcurrentSkipListMap<>()).put(record.id(), record);
 			this.saved = this.storage.saveJobs(this::export);
 		}
 	}
@@ -123,7 +123,7 @@ public final class JobMemory {
 			.flatMap((records) -> records.values().stream())
 			.filter((record) -> !isOwn || !this.isDeclared.test(record.job()))
 			.min(Comparator.comparing(JobRecord::time))
-			.ifPresent((oldest) -> sharing.forEach((records) -> records.remove(oldest.job(), oldest)));
+			.ifPresent((oldest) -> sharing.forEach((records) -> records.remove(oldest.id(), oldest)));
 		if (isOwn) {
 			this.warnings.raise(Warning.TOO_MANY_JOBS, "This service has had " + RECORDS_MAX
 					+ " different scheduled jobs within " + RETENTION.toDays()

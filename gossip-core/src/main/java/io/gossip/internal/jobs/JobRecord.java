@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-import io.gossip.Member;
 import io.gossip.diagnostics.JobStatus;
 import io.gossip.internal.protocol.wire.WireLimits;
 import io.gossip.internal.support.DataStreams;
@@ -18,19 +17,22 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the cluster remembers of a job. Records are totally ordered, and each replica
- * keeps the greatest, so that all agree in whatever order the records arrive.
+ * keeps the greatest, so that all agree in whatever order the records arrive. Runs on
+ * request have a record of their own, so that they leave the schedule alone.
  *
  * @param job the name of the job
  * @param stage how far the last run has come
  * @param time the scheduled time of the last run, or when the job was declared
- * @param attempt 1, or more if the run repeats an interrupted one
+ * @param attempt 1, or more if the run repeats an interrupted one, or 0 if it was
+ * requested
  * @param crashes how many of the attempts count as crashes. A run is counted in advance,
  * until its instance is asked to stop.
  * @param revision how often {@code crashes} or {@code next} has been corrected
  * @param runner the name of the instance that ran or declared the job
  * @param started when it did so, by its own clock
  * @param duration how long the last finished run took
- * @param next the first scheduled time after {@code time}, or null if there is none
+ * @param next the first scheduled time after {@code time}, or null if there is none or it
+ * depends on the end of the run
  */
 public record JobRecord(String job, Stage stage, Instant time, int attempt, int crashes, int revision, String runner,
 		Instant started, Duration duration, @Nullable Instant next) {
@@ -58,6 +60,24 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 		return new JobRecord(job, Stage.DECLARED, since, 0, 0, 0, runner, since, Duration.ZERO, next);
 	}
 
+	static JobRecord requested(JobRecord last, Instant now, String runner) {
+		return new JobRecord(last.job, Stage.RUNNING, now, 0, 0, 0, runner, now, last.duration, null);
+	}
+
+	boolean isRequested() {
+		return this.attempt == 0 && this.stage != Stage.DECLARED;
+	}
+
+	/** Records with the same id replace each other. */
+	public String id() {
+		return isRequested() ? requestId(this.job) : this.job;
+	}
+
+	/** No name of a job ends in a space, so this is not the id of another job. */
+	public static String requestId(String job) {
+		return job + " ";
+	}
+
 	public JobRecord withNext(@Nullable Instant other) {
 		return Objects.equals(other, this.next) ? this : new JobRecord(this.job, this.stage, this.time, this.attempt,
 				this.crashes, this.revision + 1, this.runner, this.started, this.duration, other);
@@ -69,9 +89,15 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 				this.runner, this.started, this.duration, this.next);
 	}
 
-	JobRecord ended(Stage outcome, Duration took) {
+	JobRecord ended(Stage outcome, Instant end, Duration took) {
 		return new JobRecord(this.job, outcome, this.time, this.attempt, this.crashes, this.revision, this.runner,
-				this.started, took, this.next);
+				end.minus(took), took, this.next);
+	}
+
+	/** Returns when the run ended, but at least its scheduled time. */
+	Instant end() {
+		Instant end = this.started.plus(this.duration);
+		return (this.stage != Stage.RUNNING && end.isAfter(this.time)) ? end : this.time;
 	}
 
 	/**
@@ -82,7 +108,7 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 		return (this.stage == Stage.RUNNING && !isRunning) ? this.time : this.next;
 	}
 
-	public JobStatus toStatus(@Nullable Member owner, boolean isRunning, Instant now) {
+	public JobStatus.@Nullable Run toRun(boolean isRunning) {
 		JobStatus.Outcome outcome = switch (this.stage) {
 			case DECLARED -> null;
 			case RUNNING -> isRunning ? JobStatus.Outcome.RUNNING : JobStatus.Outcome.INTERRUPTED;
@@ -91,12 +117,9 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 			case ABANDONED -> JobStatus.Outcome.ABANDONED;
 		};
 		boolean hasFinished = this.stage == Stage.SUCCEEDED || this.stage == Stage.FAILED;
-		JobStatus.Run lastRun = (outcome != null)
+		return (outcome != null)
 				? new JobStatus.Run(this.time, this.started, hasFinished ? this.duration : null, this.runner, outcome)
 				: null;
-		Instant due = dueTime(isRunning);
-		return new JobStatus(this.job, owner, lastRun, due,
-				(due != null && due.isBefore(now)) ? Duration.between(due, now) : Duration.ZERO);
 	}
 
 	public void write(DataOutput out) throws IOException {

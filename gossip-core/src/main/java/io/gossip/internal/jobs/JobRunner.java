@@ -76,16 +76,44 @@ public final class JobRunner {
 		for (NodeJobs.Declaration job : this.jobs.declarations()) {
 			Plan plan = this.plans.computeIfAbsent(job, (absent) -> new Plan());
 			JobRecord last = this.host.recordOf(job.name());
-			if (!plan.isPending && (last == null || isToBeAdvanced(job, plan, last))) {
-				plan.isPending = true;
-				job.lane().execute(() -> evaluate(job, plan, last, runner));
+			if (plan.isPending) {
+				continue;
+			}
+			if (last == null) {
+				evaluateSoon(job, plan, null, runner);
+			}
+			else if (this.host.owns(job.name()) && !this.host.isRunning(job.name())) {
+				serve(job, plan, last, runner);
 			}
 		}
 	}
 
-	private boolean isToBeAdvanced(NodeJobs.Declaration job, Plan plan, JobRecord last) {
-		boolean isDue = last.next() != null && !last.next().isAfter(this.scheduler.now());
-		return (isDue || !last.equals(plan.checked)) && this.host.owns(job.name()) && !this.host.isRunning(job.name());
+	/** The schedule and requests take turns, so that neither starves the other. */
+	private void serve(NodeJobs.Declaration job, Plan plan, JobRecord last, String runner) {
+		abandonInterruptedRequest(job);
+		Instant now = this.scheduler.now();
+		boolean mayBeDue = !last.equals(plan.checked) || (last.next() != null && !last.next().isAfter(now));
+		if ((plan.isTurnOfRequests || !mayBeDue) && this.host.takeRequest(job.name())) {
+			plan.isTurnOfRequests = false;
+			begin(job, last, JobRecord.requested(last, now, runner));
+		}
+		else if (mayBeDue) {
+			plan.isTurnOfRequests = true;
+			evaluateSoon(job, plan, last, runner);
+		}
+	}
+
+	private void evaluateSoon(NodeJobs.Declaration job, Plan plan, @Nullable JobRecord last, String runner) {
+		plan.isPending = true;
+		job.lane().execute(() -> evaluate(job, plan, last, runner));
+	}
+
+	private void abandonInterruptedRequest(NodeJobs.Declaration job) {
+		JobRecord run = this.host.recordOf(JobRecord.requestId(job.name()));
+		if (run != null && run.stage() == JobRecord.Stage.RUNNING) {
+			LOGGER.info("The requested run of {}, which {} did not finish, is not repeated", job, run.runner());
+			this.host.write(run.ended(JobRecord.Stage.ABANDONED, run.time(), Duration.ZERO));
+		}
 	}
 
 	/** Returns the time until the next run, or a limit if that is shorter. */
@@ -106,7 +134,9 @@ public final class JobRunner {
 	 * for the interruption, because the process may be killed when its grace period ends.
 	 */
 	public void onStopRequested() {
-		this.unfinished.forEach((running) -> this.host.write(running.stopping()));
+		this.unfinished.stream()
+			.filter((running) -> !running.isRequested())
+			.forEach((running) -> this.host.write(running.stopping()));
 	}
 
 	/** Runs in the job's lane. */
@@ -176,7 +206,7 @@ public final class JobRunner {
 		if (permit == null) {
 			return;
 		}
-		this.counters.countJobRun(job.name(), logLateness(job, last, running));
+		this.counters.countJobRun(job.name(), running.isRequested() ? 0 : logLateness(job, last, running));
 		this.unfinished.add(running);
 		var unused = this.host.writeDurably(running, RECORD_TIMEOUT).thenRun(() -> {
 			if (this.host.isMember() && !permit.isInterrupted()) {
@@ -223,8 +253,9 @@ public final class JobRunner {
 			// An interrupted run stays unfinished in the record, so that it is repeated.
 			boolean isFinished = !permit.isInterrupted();
 			JobRecord ended = running.ended((failure != null) ? JobRecord.Stage.FAILED : JobRecord.Stage.SUCCEEDED,
-					duration.truncatedTo(ChronoUnit.MILLIS));
-			this.scheduler.execute(() -> finish(running, isFinished ? ended : null, permit));
+					this.scheduler.now(), duration.truncatedTo(ChronoUnit.MILLIS));
+			JobRecord complete = running.isRequested() ? ended : job.timetable().onEnded(ended);
+			this.scheduler.execute(() -> finish(running, isFinished ? complete : null, permit));
 			if (failure != null && isFinished) {
 				LOGGER.error("The run of {} for {} has failed. The job runs again at its next time", job,
 						running.time(), failure);
@@ -250,6 +281,8 @@ public final class JobRunner {
 
 		/** Whether the schedule is being evaluated, or that has just failed. */
 		private boolean isPending;
+
+		private boolean isTurnOfRequests;
 
 	}
 

@@ -11,12 +11,15 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 import io.gossip.ClusterJobs;
 import io.gossip.GossipException;
+import io.gossip.Member;
 import io.gossip.Subscription;
 import io.gossip.internal.counters.Counters;
 import io.gossip.internal.events.Callbacks;
+import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +29,7 @@ public final class NodeJobs implements ClusterJobs {
 
 	private static final int JOBS_MAX = 500;
 
-	private static final Duration RATE_MIN = Duration.ofMillis(100);
+	private static final Duration PERIOD_MIN = Duration.ofMillis(100);
 
 	private final Scheduler scheduler;
 
@@ -34,43 +37,49 @@ public final class NodeJobs implements ClusterJobs {
 
 	private final Counters counters;
 
+	private final NodeCalls calls;
+
+	private final Function<String, NodeCalls.Call<Member>> requests;
+
 	private final Runnable onChange;
 
 	private final Map<String, Declaration> declarations = new ConcurrentSkipListMap<>();
 
 	private volatile boolean isUsed;
 
-	public NodeJobs(Scheduler scheduler, Callbacks callbacks, Counters counters, Runnable onChange) {
+	public NodeJobs(Scheduler scheduler, Callbacks callbacks, Counters counters, NodeCalls calls,
+			Function<String, NodeCalls.Call<Member>> requests, Runnable onChange) {
 		this.scheduler = scheduler;
 		this.callbacks = callbacks;
 		this.counters = counters;
+		this.calls = calls;
+		this.requests = requests;
 		this.onChange = onChange;
 	}
 
 	@Override
 	public Subscription schedule(String name, Function<Instant, @Nullable Instant> nextTime, Consumer<Instant> job) {
-		return scheduleAsync(name, nextTime, blocking(job));
-	}
-
-	/**
-	 * Like {@link #schedule}, for a job that lasts until its stage completes. In virtual
-	 * time, that is the only way in which long jobs can overlap freely.
-	 */
-	public Subscription scheduleAsync(String name, Function<Instant, @Nullable Instant> nextTime,
-			Function<Instant, CompletionStage<?>> job) {
-		Timetable timetable = Timetable.of(Objects.requireNonNull(nextTime, "nextTime"));
-		// A function that cannot work at all fails the caller instead of the first run.
-		timetable.first(this.scheduler.now());
-		return declare(name, timetable, job);
+		return declare(name, Duration.ZERO, Timetable.of(Objects.requireNonNull(nextTime, "nextTime")), blocking(job));
 	}
 
 	@Override
-	public Subscription scheduleAtFixedRate(String name, Duration rate, Consumer<Instant> job) {
-		if (rate.compareTo(RATE_MIN) < 0) {
-			throw new IllegalArgumentException("The rate of the job '" + name + "' is " + rate.toMillis()
-					+ " ms, but must be at least " + RATE_MIN.toMillis() + " ms");
+	public Subscription scheduleAtFixedRate(String name, Duration initialDelay, Duration rate, Consumer<Instant> job) {
+		checkMinimum(name, "rate", rate, PERIOD_MIN);
+		return declare(name, initialDelay, Timetable.ofRate(rate), blocking(job));
+	}
+
+	@Override
+	public Subscription scheduleWithFixedDelay(String name, Duration initialDelay, Duration delay,
+			Consumer<Instant> job) {
+		checkMinimum(name, "fixed delay", delay, PERIOD_MIN);
+		return declare(name, initialDelay, Timetable.ofDelay(delay), blocking(job));
+	}
+
+	private static void checkMinimum(String job, String what, Duration value, Duration minimum) {
+		if (value.compareTo(minimum) < 0) {
+			throw new IllegalArgumentException("The " + what + " of the job '" + job + "' is " + value.toMillis()
+					+ " ms, but must be at least " + minimum.toMillis() + " ms");
 		}
-		return declare(name, Timetable.ofRate(rate), blocking(job));
 	}
 
 	private static Function<Instant, CompletionStage<?>> blocking(Consumer<Instant> job) {
@@ -81,7 +90,15 @@ public final class NodeJobs implements ClusterJobs {
 		};
 	}
 
-	private Subscription declare(String name, Timetable timetable, Function<Instant, CompletionStage<?>> task) {
+	/**
+	 * Declares a job whose runs last until their stages complete. In virtual time, that
+	 * is the only way in which long jobs can overlap freely.
+	 */
+	public Subscription declare(String name, Duration initialDelay, Timetable timetable,
+			Function<Instant, CompletionStage<?>> task) {
+		checkMinimum(name, "initial delay", initialDelay, Duration.ZERO);
+		// A function that cannot work at all fails the caller instead of the first run.
+		timetable.first(this.scheduler.now());
 		if (!Names.isJob(name)) {
 			throw new IllegalArgumentException("The job name '" + Names.clean(name) + "' must have 1 to "
 					+ Names.JOB_CHARS_MAX + " characters, " + Names.RULE);
@@ -90,7 +107,8 @@ public final class NodeJobs implements ClusterJobs {
 			throw new GossipException.LimitReached("jobs", "The job '" + name + "' cannot be scheduled, because there"
 					+ " already are " + JOBS_MAX + " jobs. Let one job do the work of several");
 		}
-		Declaration job = new Declaration(name, timetable, task, this.callbacks.newLane(), this.scheduler.now());
+		Declaration job = new Declaration(name, timetable, task, this.callbacks.newLane(), this.scheduler.now(),
+				this.scheduler.nanoTime(), initialDelay);
 		this.counters.addJob(name);
 		if (this.declarations.putIfAbsent(name, job) != null) {
 			throw new IllegalArgumentException(
@@ -102,6 +120,38 @@ public final class NodeJobs implements ClusterJobs {
 			this.declarations.remove(name, job);
 			this.onChange.run();
 		};
+	}
+
+	@Override
+	public Member runNow(String name) {
+		return this.calls.call(request(name));
+	}
+
+	@Override
+	public CompletionStage<Member> runNowAsync(String name) {
+		return this.calls.callAsync(request(name));
+	}
+
+	private NodeCalls.Call<Member> request(String name) {
+		if (!names().contains(name)) {
+			throw new IllegalArgumentException(
+					"This instance declares no job named '" + Names.clean(name) + "'. Its jobs are " + names());
+		}
+		return this.requests.apply(name);
+	}
+
+	/** Returns the names of the jobs whose initial delay has not passed. */
+	public Stream<String> delayed(long nowNanos, long joinedNanos) {
+		return declarations().stream().filter((job) -> {
+			long waitedNanos = Math.max(0, Math.min(nowNanos - joinedNanos, nowNanos - job.declaredNanos));
+			return Duration.ofNanos(waitedNanos).compareTo(job.initialDelay) < 0;
+		}).map(Declaration::name);
+	}
+
+	/** Returns from when a job is overdue if its current run goes on, or null. */
+	public @Nullable Instant deadlineOf(JobRecord running) {
+		Declaration job = this.declarations.get(running.job());
+		return (job != null) ? job.timetable.deadlineOf(running) : running.next();
 	}
 
 	/** Returns whether the application has ever declared a job. */
@@ -130,9 +180,11 @@ public final class NodeJobs implements ClusterJobs {
 	 * @param task runs it for a scheduled time
 	 * @param lane its own lane, so that it delays no other job
 	 * @param declared when the application declared it
+	 * @param declaredNanos the same, by the monotonic clock
+	 * @param initialDelay how long this instance leaves it to the others
 	 */
 	record Declaration(String name, Timetable timetable, Function<Instant, CompletionStage<?>> task,
-			Callbacks.Lane lane, Instant declared) {
+			Callbacks.Lane lane, Instant declared, long declaredNanos, Duration initialDelay) {
 
 		@Override
 		public String toString() {

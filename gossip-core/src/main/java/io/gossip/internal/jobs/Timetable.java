@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The scheduled times of a job, and what follows from them for its record. The methods
- * call the application's function, so they run in the job's lane.
+ * that compute times call the application's function, so they run in the job's lane.
  */
-abstract class Timetable {
+public abstract class Timetable {
 
 	/** A run that a crash has interrupted is repeated once. */
 	private static final int CRASHES_MAX = 2;
@@ -22,12 +22,16 @@ abstract class Timetable {
 	 */
 	private static final int ATTEMPTS_MAX = 16;
 
-	static Timetable of(Function<Instant, @Nullable Instant> nextTime) {
+	public static Timetable of(Function<Instant, @Nullable Instant> nextTime) {
 		return new Calendar(nextTime);
 	}
 
-	static Timetable ofRate(Duration rate) {
+	public static Timetable ofRate(Duration rate) {
 		return new FixedRate(rate);
+	}
+
+	public static Timetable ofDelay(Duration delay) {
+		return new FixedDelay(delay);
 	}
 
 	/** Returns the first scheduled time after a given one, or null if there is none. */
@@ -42,6 +46,21 @@ abstract class Timetable {
 	/** Returns whether the first run sets the phase of all later times. */
 	abstract boolean beginsAtOnce();
 
+	/** Returns the first scheduled time after a run, or null if none is known. */
+	@Nullable Instant nextAfter(JobRecord run) {
+		return next(run.time());
+	}
+
+	/** Completes the record of a run that has ended. Any thread may call it. */
+	JobRecord onEnded(JobRecord run) {
+		return run;
+	}
+
+	/** Returns from when a run makes its job overdue. Any thread may call it. */
+	@Nullable Instant deadlineOf(JobRecord running) {
+		return running.next();
+	}
+
 	/**
 	 * Returns the record that the owner of a job has to write now. It is that of a
 	 * running job if a run is due, and equal to the last one if there is nothing to do.
@@ -54,8 +73,7 @@ abstract class Timetable {
 			// The attempts add up even if later times have come, because a job that kills
 			// its process may take longer to do so than its period.
 			return (last.crashes() < CRASHES_MAX && last.attempt() < ATTEMPTS_MAX) ? start(last, time, now, runner)
-					: new JobRecord(last.job(), JobRecord.Stage.ABANDONED, time, last.attempt(), last.crashes(), 0,
-							last.runner(), last.started(), last.duration(), next(time));
+					: abandon(last, time, now);
 		}
 		Instant due = dueAfter(last, declared, now);
 		if (due == null || due.isAfter(now)) {
@@ -69,7 +87,7 @@ abstract class Timetable {
 	}
 
 	private @Nullable Instant dueAfter(JobRecord last, Instant declared, Instant now) {
-		Instant due = (last.stage() == JobRecord.Stage.DECLARED) ? first(last.time()) : next(last.time());
+		Instant due = (last.stage() == JobRecord.Stage.DECLARED) ? first(last.time()) : nextAfter(last);
 		// If the recorded schedule owes no run, a past time can only stem from a changed
 		// schedule. A job that is moved from 3:00 to 4:00 at noon has not missed 4:00.
 		boolean isOwed = last.next() != null && !last.next().isAfter(now);
@@ -78,8 +96,17 @@ abstract class Timetable {
 
 	private JobRecord start(JobRecord last, Instant time, Instant now, String runner) {
 		boolean isRepeated = last.stage() == JobRecord.Stage.RUNNING;
-		return new JobRecord(last.job(), JobRecord.Stage.RUNNING, time, isRepeated ? last.attempt() + 1 : 1,
-				isRepeated ? last.crashes() + 1 : 1, 0, runner, now, last.duration(), next(time));
+		JobRecord run = new JobRecord(last.job(), JobRecord.Stage.RUNNING, time, isRepeated ? last.attempt() + 1 : 1,
+				isRepeated ? last.crashes() + 1 : 1, 0, runner, now, last.duration(), null);
+		return run.withNext(nextAfter(run));
+	}
+
+	/** The run counts as ending now, so that a fixed delay passes before the next. */
+	private JobRecord abandon(JobRecord last, Instant time, Instant now) {
+		Duration took = Duration.ofMillis(Math.max(0, Duration.between(last.started(), now).toMillis()));
+		JobRecord run = new JobRecord(last.job(), JobRecord.Stage.ABANDONED, time, last.attempt(), last.crashes(), 0,
+				last.runner(), now.minus(took), took, null);
+		return run.withNext(nextAfter(run));
 	}
 
 	private static final class Calendar extends Timetable {
@@ -136,7 +163,7 @@ abstract class Timetable {
 
 	}
 
-	private static final class FixedRate extends Timetable {
+	private static class FixedRate extends Timetable {
 
 		private final Duration rate;
 
@@ -162,6 +189,40 @@ abstract class Timetable {
 		@Override
 		boolean beginsAtOnce() {
 			return true;
+		}
+
+	}
+
+	private static final class FixedDelay extends FixedRate {
+
+		/**
+		 * No run misses a time, however long it takes, but one that hangs must be
+		 * noticed.
+		 */
+		private static final Duration PATIENCE = Duration.ofMinutes(10);
+
+		private FixedDelay(Duration delay) {
+			super(delay);
+		}
+
+		@Override
+		Instant latest(Instant due, Instant now) {
+			return due;
+		}
+
+		@Override
+		@Nullable Instant nextAfter(JobRecord run) {
+			return (run.stage() != JobRecord.Stage.RUNNING) ? next(run.end()) : null;
+		}
+
+		@Override
+		JobRecord onEnded(JobRecord run) {
+			return run.withNext(nextAfter(run));
+		}
+
+		@Override
+		@Nullable Instant deadlineOf(JobRecord running) {
+			return next(running.started().plus(running.duration()).plus(PATIENCE));
 		}
 
 	}

@@ -18,16 +18,18 @@ import org.jspecify.annotations.Nullable;
  * @param state whether this node is a candidate, and why not
  * @param term a number that changes whenever this node becomes a candidate again
  * @param scopes the {@linkplain Key#scope() scopes} that this node has declared
- * @param respected those for which all rivals have confirmed its candidacy
+ * @param delayed the jobs among them whose initial delay has not passed
+ * @param respected the scopes for which all rivals have confirmed its candidacy
  * @param rivals the other instances that take part
  */
-record Assignment(Member self, OwnershipEligibility.State state, int term, Set<Key> scopes, Set<Key> respected,
-		List<Rival> rivals) {
+record Assignment(Member self, OwnershipEligibility.State state, int term, Set<Key> scopes, Set<Key> delayed,
+		Set<Key> respected, List<Rival> rivals) {
 
 	/** Returns the candidate to which a key is assigned, or null if there is none. */
 	@Nullable Member assignee(Key key) {
 		Comparator<Member> ranking = KeyOwner.ranking(key.name());
-		Member best = (isCandidate() && this.scopes.contains(key.scope())) ? this.self : null;
+		Member best = (isCandidate() && this.scopes.contains(key.scope()) && !this.delayed.contains(key)) ? this.self
+				: null;
 		for (Rival rival : this.rivals) {
 			if (!rival.isGone && rival.statement.wants(key)
 					&& (best == null || ranking.compare(rival.member, best) > 0)) {
@@ -58,9 +60,16 @@ record Assignment(Member self, OwnershipEligibility.State state, int term, Set<K
 	/** Returns whether the instance that began the last run of a job is still at it. */
 	boolean isRunning(JobRecord record) {
 		Key key = Key.ofJob(record.job());
-		return record.stage() == JobRecord.Stage.RUNNING && (this.self.name().equals(record.runner())
-				|| present().anyMatch((rival) -> rival.member.name().equals(record.runner())
-						&& (rival.statement.wants(key) || rival.statement.busy().contains(key))));
+		return record.stage() == JobRecord.Stage.RUNNING
+				&& ((this.self.name().equals(record.runner()) && !this.delayed.contains(key))
+						|| present().anyMatch((rival) -> rival.member.name().equals(record.runner())
+								&& (rival.statement.wants(key) || rival.statement.busy().contains(key))));
+	}
+
+	/** Returns whether only an initial delay keeps a job from having an owner. */
+	boolean awaitsInitialDelay(Key job) {
+		return assignee(job) == null && ((isCandidate() && this.delayed.contains(job)) || present()
+			.anyMatch((rival) -> rival.statement.isCandidate() && rival.statement.delayed().contains(job)));
 	}
 
 	boolean isCandidate() {

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.gossip.Member;
@@ -38,20 +37,16 @@ final class OwnershipMonitor {
 
 	private final Peers peers;
 
-	private final Function<String, @Nullable JobRecord> records;
-
 	/** Since when each problem has lasted. */
 	private final Map<Problem, Long> sinceNanos = new LinkedHashMap<>();
 
 	/** The texts of the problems that the current check has found. */
 	private final Map<Problem, Supplier<String>> found = new LinkedHashMap<>();
 
-	OwnershipMonitor(OwnershipContext context, OwnershipNode node, Peers peers,
-			Function<String, @Nullable JobRecord> records) {
+	OwnershipMonitor(OwnershipContext context, OwnershipNode node, Peers peers) {
 		this.context = context;
 		this.node = node;
 		this.peers = peers;
-		this.records = records;
 	}
 
 	void onAssignment(@Nullable Assignment previous, Assignment next) {
@@ -198,8 +193,8 @@ final class OwnershipMonitor {
 
 	/** Returns whether a scheduled job has not yet taken twice as long as last time. */
 	private boolean isRunningAsUsual(Key key) {
-		JobRecord record = key.isJob() ? this.records.apply(key.name()) : null;
-		return record != null && isWithinUsualDuration(record.started(), record);
+		JobRecord record = key.isJob() ? this.context.recordOf(key.name()) : null;
+		return record != null && isWithinUsualDuration(this.context.lastRun(record).started(), record);
 	}
 
 	private boolean isWithinUsualDuration(Instant since, JobRecord record) {
@@ -208,20 +203,21 @@ final class OwnershipMonitor {
 
 	/** Only the instance that should run a job warns, or all if there is none. */
 	private void checkJob(Key key, Assignment assignment) {
-		JobRecord record = this.records.apply(key.name());
-		Instant due = (record != null) ? record.dueTime(assignment.isRunning(record)) : null;
+		JobRecord record = this.context.recordOf(key.name());
+		Instant due = (record != null) ? this.context.deadlineOf(record, assignment) : null;
 		boolean isOrphaned = assignment.assignee(key) == null && assignment.candidates() > 0;
 		if (record == null || due == null || isWithinUsualDuration(due, record)
 				|| !(assignment.isAssigned(key) || isOrphaned)) {
 			return;
 		}
 		add(Warning.JOB_OVERDUE, key + " " + due, () -> {
+			JobRecord last = this.context.lastRun(record);
 			String cause = "its handover to this instance has not finished. See the other warnings.";
 			if (isOrphaned) {
 				cause = "no instance that declares it can own it. Bring one into service.";
 			}
-			else if (assignment.isRunning(record)) {
-				cause = "its run for " + record.time() + " is still going on at " + record.runner()
+			else if (assignment.isRunning(last)) {
+				cause = "its run for " + last.time() + " is still going on at " + last.runner()
 						+ ". If that is not normal, take a thread dump there, and restart that instance.";
 			}
 			else if (assignment.isGranted(key)) {

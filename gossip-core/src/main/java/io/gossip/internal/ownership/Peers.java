@@ -145,7 +145,7 @@ final class Peers {
 	long write(JobRecord record) {
 		this.memory.merge(this.service, record);
 		long asked = askAll();
-		this.written.put(record.job(), asked);
+		this.written.put(record.id(), asked);
 		return asked;
 	}
 
@@ -237,7 +237,7 @@ final class Peers {
 		boolean isFull = peer.confirmedVersion < peer.fullVersion;
 		List<JobRecord> records = this.memory.all(this.service)
 			.stream()
-			.filter((record) -> isFull || this.written.getOrDefault(record.job(), 0L) > peer.confirmedVersion)
+			.filter((record) -> isFull || this.written.getOrDefault(record.id(), 0L) > peer.confirmedVersion)
 			.toList();
 		this.channel.send(peer.member, peer.relay,
 				new OwnershipReport(this.service, nextVersion(), Math.max(peer.confirmedVersion, peer.forgedVersion),

@@ -144,7 +144,7 @@ public final class RunningWork {
 		return keys.filter((key) -> !isAssigned(key)).collect(Collectors.toCollection(TreeSet::new));
 	}
 
-	private boolean isAssigned(Key key) {
+	boolean isAssigned(Key key) {
 		Assignment current = assignment();
 		return current != null && current.isAssigned(key);
 	}
@@ -173,7 +173,7 @@ public final class RunningWork {
 		 */
 		CompletableFuture<Void> whenDecided(Duration timeout);
 
-		@Nullable JobRecord recordOf(String job);
+		@Nullable JobRecord recordOf(String id);
 
 	}
 

@@ -19,19 +19,20 @@ import io.gossip.internal.support.DataStreams;
  * start. The trigger that caused this may have fired on the receiver a moment ago, so the
  * receiver also reports as busy the keys that it has recently run.
  * @param scopes the {@linkplain Key#scope() scopes} that the sender has declared
+ * @param delayed the jobs among them whose initial delay has not passed
  * @param busy the keys on which the sender still works, although they are no longer
  * assigned to it
  * @param roster the identities of the other instances that may hold keys. It is empty
  * unless the sender is established and the receiver is not.
  */
-record Statement(boolean isEstablished, boolean isCandidate, boolean isFirstUse, Set<Key> scopes, Set<Key> busy,
-		Set<NodeId> roster) {
+record Statement(boolean isEstablished, boolean isCandidate, boolean isFirstUse, Set<Key> scopes, Set<Key> delayed,
+		Set<Key> busy, Set<NodeId> roster) {
 
 	/** The statement of an instance that takes no part. */
-	static final Statement NONE = new Statement(false, false, false, Set.of(), Set.of(), Set.of());
+	static final Statement NONE = new Statement(false, false, false, Set.of(), Set.of(), Set.of(), Set.of());
 
 	boolean wants(Key key) {
-		return this.isCandidate && this.scopes.contains(key.scope());
+		return this.isCandidate && this.scopes.contains(key.scope()) && !this.delayed.contains(key);
 	}
 
 	boolean mayHoldKeys() {
@@ -39,13 +40,14 @@ record Statement(boolean isEstablished, boolean isCandidate, boolean isFirstUse,
 	}
 
 	Statement with(Set<Key> otherBusy, Set<NodeId> otherRoster) {
-		return new Statement(this.isEstablished, this.isCandidate, this.isFirstUse, this.scopes, otherBusy,
-				otherRoster);
+		return new Statement(this.isEstablished, this.isCandidate, this.isFirstUse, this.scopes, this.delayed,
+				otherBusy, otherRoster);
 	}
 
 	void write(DataOutput out) throws IOException {
 		out.writeByte((this.isEstablished ? 1 : 0) | (this.isCandidate ? 2 : 0) | (this.isFirstUse ? 4 : 0));
 		writeKeys(out, this.scopes);
+		writeKeys(out, this.delayed);
 		writeKeys(out, this.busy);
 		out.writeInt(this.roster.size());
 		for (NodeId id : this.roster) {
@@ -64,12 +66,13 @@ record Statement(boolean isEstablished, boolean isCandidate, boolean isFirstUse,
 	static Statement read(DataInput in) throws IOException {
 		int flags = in.readByte();
 		Set<Key> scopes = readKeys(in);
+		Set<Key> delayed = readKeys(in);
 		Set<Key> busy = readKeys(in);
 		Set<NodeId> roster = new TreeSet<>();
 		for (int left = in.readInt(); left > 0; left--) {
 			roster.add(DataStreams.readId(in));
 		}
-		return new Statement((flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0, scopes, busy, roster);
+		return new Statement((flags & 1) != 0, (flags & 2) != 0, (flags & 4) != 0, scopes, delayed, busy, roster);
 	}
 
 	private static Set<Key> readKeys(DataInput in) throws IOException {

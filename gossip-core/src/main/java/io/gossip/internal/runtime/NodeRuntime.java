@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 
+import io.gossip.Codec;
 import io.gossip.GossipCluster;
 import io.gossip.GossipException;
 import io.gossip.NodeId;
@@ -110,7 +111,8 @@ public final class NodeRuntime {
 				new Sentinels(config, scheduler, this.cluster, topics),
 				new NodeValues(scheduler, this.calls, callbacks, adapter),
 				new NodeGauges(config, scheduler, callbacks, adapter),
-				OwnershipContext.of(config, scheduler, callbacks, warnings, counters, this.cluster::view));
+				OwnershipContext.of(config, scheduler, callbacks, warnings, counters, this.cluster::view, this.calls,
+						topics.reserved("jobs", Codec.string(), (member) -> false)));
 	}
 
 	/**

@@ -6,17 +6,22 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.JobStatus;
 import io.gossip.internal.counters.Counter;
+import io.gossip.internal.jobs.JobMemory;
 import io.gossip.internal.jobs.JobRecord;
 import io.gossip.internal.protocol.wire.MessageBody;
+import io.gossip.internal.support.Scheduler;
+import io.gossip.internal.support.Warnings;
 import io.gossip.simulator.Forger;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.world.Node;
+import io.gossip.testing.VirtualTime;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -100,6 +105,16 @@ class ForgedReportsTests {
 		JobRecord forged = new JobRecord("job", JobRecord.Stage.SUCCEEDED, Fleet.EPOCH, 1, 1, Integer.MAX_VALUE, "a",
 				Fleet.EPOCH, Duration.ZERO, null);
 		assertThat(JobRecord.ORDER.compare(forged.withNext(Fleet.EPOCH.plus(PERIOD)), forged)).isPositive();
+	}
+
+	@Test
+	void aRunThatClaimsToEndInTheFarFutureDoesNotSuspendAFixedDelay() {
+		Scheduler scheduler = new VirtualTime().newScheduler();
+		JobMemory memory = new JobMemory("orders", (job) -> true, scheduler,
+				new Warnings(scheduler::nanoTime, () -> "a"), (entries) -> new CompletableFuture<>());
+		memory.merge("orders", new JobRecord("job", JobRecord.Stage.SUCCEEDED, scheduler.now(), 1, 1, 0, "b",
+				scheduler.now(), Duration.ofDays(20), null));
+		assertThat(memory.all("orders")).isEmpty();
 	}
 
 	private void start() {

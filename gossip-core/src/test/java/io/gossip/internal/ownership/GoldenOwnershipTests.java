@@ -59,7 +59,7 @@ class GoldenOwnershipTests {
 		Instant time = Instant.parse("2026-05-01T03:00:00.000000007Z");
 		OwnershipReport report = new OwnershipReport("orders", 9, 5, 3, true,
 				new Statement(true, false, true, new TreeSet<>(Set.of(Key.UNDECLARED, Key.ofJob("report"))),
-						Set.of(Key.of("shard-1")), Set.of(new NodeId(77))),
+						Set.of(Key.ofJob("report")), Set.of(Key.of("shard-1")), Set.of(new NodeId(77))),
 				List.of(new JobRecord("report", JobRecord.Stage.FAILED, time, 3, 2, 1, "a", time.plusSeconds(6),
 						Duration.ofMillis(1500), time.plusSeconds(60))));
 		byte[] bytes = report.encode();

@@ -19,12 +19,14 @@ import java.util.random.RandomGenerator;
 import java.util.stream.IntStream;
 
 import io.gossip.ClusterView;
+import io.gossip.Codec;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.MemberStatus;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;
 import io.gossip.Ownership;
+import io.gossip.Topic;
 import io.gossip.Zone;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InstanceStatus;
@@ -32,9 +34,11 @@ import io.gossip.config.Settings;
 import io.gossip.internal.counters.Counters;
 import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.protocol.wire.MemberRecord;
+import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warnings;
 import io.gossip.simulator.SimulatedNode;
+import io.gossip.simulator.Simulation;
 import io.gossip.testing.CapturedLog;
 import io.gossip.testing.VirtualTime;
 import org.junit.jupiter.api.Test;
@@ -340,8 +344,9 @@ class HandoverTests {
 		GossipConfig config = GossipConfig.builder().set(Settings.QUORUM, quorum).build();
 		Warnings warnings = new Warnings(scheduler::nanoTime, () -> "a");
 		LoneNode node = new LoneNode();
+		Topic<String> requests = Simulation.builder().nodes(1).build().node(0).cluster().topic("jobs", Codec.string());
 		OwnershipContext context = OwnershipContext.of(config, scheduler, new Callbacks(scheduler, warnings), warnings,
-				new Counters(), node::view);
+				new Counters(), node::view, new NodeCalls(scheduler), requests);
 		OwnershipRun run = new OwnershipRun(context, node, true);
 		run.start(List.of());
 		run.beforePhase(NodePhase.JOINED);

@@ -16,12 +16,15 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.gossip.ClusterJobs;
+import io.gossip.GossipException;
+import io.gossip.Member;
 import io.gossip.Subscription;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.InstanceStatus;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.JobStatus;
 import io.gossip.internal.jobs.NodeJobs;
+import io.gossip.internal.jobs.Timetable;
 import io.gossip.micrometer.GossipMetrics;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.testing.CapturedLog;
@@ -31,10 +34,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.tuple;
 
 /** Each scheduled time runs once per service, through deployments and crashes. */
@@ -78,8 +84,8 @@ class ScheduledJobsTests {
 	 * Declares a job that runs every ten minutes, from minute 1, until its instance ends.
 	 */
 	private Consumer<SimulatedNode> endlessJob() {
-		return (node) -> ((NodeJobs) node.cluster().jobs()).scheduleAsync("job", every(Duration.ofMinutes(10), MINUTE),
-				(time) -> {
+		return (node) -> ((NodeJobs) node.cluster().jobs()).declare("job", Duration.ZERO,
+				Timetable.of(every(Duration.ofMinutes(10), MINUTE)), (time) -> {
 					recording("job", node).accept(time);
 					return new CompletableFuture<>();
 				});
@@ -320,13 +326,7 @@ class ScheduledJobsTests {
 
 	@Test
 	void aHandoverThatWaitsForAsLongAsTheJobUsuallyTakesIsNoWarning() {
-		this.fleet = new Fleet((node) -> ((NodeJobs) node.cluster().jobs()).scheduleAsync("job",
-				every(Duration.ofMinutes(5), MINUTE), (time) -> {
-					CompletableFuture<Void> done = new CompletableFuture<>();
-					recording("job", node).accept(time);
-					this.fleet.world.after(Duration.ofMinutes(2), () -> done.complete(null));
-					return done;
-				}));
+		this.fleet = new Fleet(lasting(120, Duration.ZERO, Timetable.of(every(Duration.ofMinutes(5), MINUTE))));
 		this.fleet.start(2).runUntil(minute(6.1));
 		owner().gossipNode().setInstanceStatus(InstanceStatus.OUT_OF_SERVICE);
 		this.fleet.runUntil(minute(7.9));
@@ -520,6 +520,206 @@ class ScheduledJobsTests {
 		assertThatIllegalArgumentException().isThrownBy(() -> jobs.scheduleAtFixedRate("other", Duration.ZERO, job));
 		assertThatIllegalArgumentException().isThrownBy(() -> jobs.schedule("other", (time) -> time, job))
 			.withMessageContaining("must be later");
+	}
+
+	/** Declares a job whose runs take some seconds. */
+	private Consumer<SimulatedNode> lasting(int seconds, Duration initialDelay, Timetable timetable) {
+		return (node) -> ((NodeJobs) node.cluster().jobs()).declare("job", initialDelay, timetable, (time) -> {
+			CompletableFuture<Void> done = new CompletableFuture<>();
+			recording("job", node).accept(time);
+			this.fleet.world.after(Duration.ofSeconds(seconds), () -> done.complete(null));
+			return done;
+		});
+	}
+
+	private List<Long> secondsBetweenStarts() {
+		return IntStream.range(1, this.runs.size())
+			.mapToObj((i) -> Duration.between(this.runs.get(i - 1).started, this.runs.get(i).started).toSeconds())
+			.toList();
+	}
+
+	@Test
+	void aFixedDelayCountsFromTheEndOfTheLastRunOnAnyInstance() {
+		this.fleet = new Fleet(lasting(20, Duration.ZERO, Timetable.ofDelay(MINUTE)));
+		this.fleet.start(2).deploy();
+		this.fleet.runUntil(minute(2.5));
+		this.fleet.crash(owner());
+		this.fleet.runUntil(minute(4));
+		assertThat(secondsBetweenStarts()).containsExactly(80L, 80L);
+		assertThat(this.runs).extracting(Run::node).doesNotHaveDuplicates();
+	}
+
+	@Test
+	void aFixedDelayAlsoFollowsAFailedRun() {
+		this.fleet = new Fleet((node) -> node.cluster()
+			.jobs()
+			.scheduleWithFixedDelay("job", MINUTE, recording("job", node).andThen((time) -> {
+				Fleet.block(node, 2);
+				throw new IllegalStateException("thrown by the test");
+			})));
+		this.fleet.start(1).runUntil(minute(2));
+		assertThat(secondsBetweenStarts()).containsExactly(62L);
+	}
+
+	@Test
+	void aFixedDelayAlsoFollowsAnAbandonedRun() {
+		this.fleet = new Fleet(lasting(3600, Duration.ZERO, Timetable.ofDelay(MINUTE)));
+		this.fleet.start(3);
+		for (int i = 0; i < 2; i++) {
+			this.fleet.run(90);
+			this.fleet.crash(owner());
+		}
+		this.fleet.run(60);
+		assertThat(times()).containsExactly(times().get(0), times().get(0));
+		this.fleet.run(10);
+		assertThat(times()).hasSize(3);
+	}
+
+	@Test
+	void aRunThatOutlastsItsFixedDelayIsOverdueOnlyAfterTenMinutes() {
+		this.fleet = new Fleet(lasting(3600, Duration.ZERO, Timetable.ofDelay(Duration.ofSeconds(1))));
+		this.fleet.start(2).runUntil(minute(10));
+		assertThat(statusAt(owner())).extracting(JobStatus::nextTime, JobStatus::overdue)
+			.containsExactly(null, Duration.ZERO);
+		assertThat(this.fleet.warnings()).isEmpty();
+		this.fleet.runUntil(minute(12));
+		assertThat(statusAt(owner()).overdue()).isGreaterThan(MINUTE);
+		assertThat(this.fleet.warnings()).singleElement().asString().contains("job 'job'", "still going on");
+	}
+
+	@Test
+	void anOlderInstanceKeepsAJobDuringTheInitialDelayOfNewOnes() {
+		this.fleet = new Fleet((node) -> node.cluster()
+			.jobs()
+			.scheduleWithFixedDelay("job", MINUTE, Duration.ofSeconds(5), recording("job", node)));
+		SimulatedNode old = this.fleet.add();
+		this.fleet.run(59);
+		assertThat(this.runs).isEmpty();
+		this.fleet.start(8).run(49);
+		assertThat(this.runs).hasSize(12).allMatch((run) -> run.node == old);
+	}
+
+	@Test
+	void aJobThatWaitsForAnInitialDelayIsNotOverdueAndCausesNoWarning() {
+		this.fleet = new Fleet((node) -> node.cluster()
+			.jobs()
+			.scheduleAtFixedRate("job", Duration.ofMinutes(3), MINUTE, recording("job", node)));
+		this.fleet.start(1).runUntil(minute(4));
+		this.fleet.start(1).get(0).gossipNode().setInstanceStatus(InstanceStatus.OUT_OF_SERVICE);
+		this.fleet.runUntil(minute(6.9));
+		assertThat(this.fleet.warnings()).isEmpty();
+		assertThat(this.fleet.instances).map(ScheduledJobsTests::statusAt)
+			.allMatch((job) -> job.awaitsInitialDelay() && job.overdue().isZero());
+		assertThatExceptionOfType(GossipException.class).isThrownBy(() -> runNow(this.fleet.get(1)))
+			.withMessageContainingAll("no owner", "initial delay");
+		this.fleet.runUntil(minute(7.1));
+		assertThat(this.runs).extracting(Run::node).isEqualTo(this.fleet.instances);
+	}
+
+	private static Member runNow(SimulatedNode node) {
+		return node.cluster().jobs().runNow("job");
+	}
+
+	static Stream<Timetable> hourlySchedules() {
+		return Stream.of(Timetable.of(every(HOUR, Duration.ZERO)), Timetable.ofRate(HOUR), Timetable.ofDelay(HOUR));
+	}
+
+	@ParameterizedTest
+	@MethodSource("hourlySchedules")
+	void anyInstanceCanRequestARunWhichIsShownEverywhereAndLeavesTheScheduleAlone(Timetable timetable) {
+		this.fleet = new Fleet((node, config) -> config.set(Settings.OWNERSHIP_ENABLED, node.index() != 3),
+				lasting(1, Duration.ZERO, timetable));
+		this.fleet.start(3);
+		Instant next = statusAt(owner()).nextTime();
+		for (SimulatedNode node : this.fleet.instances) {
+			this.runs.clear();
+			Instant now = this.fleet.now();
+			assertThat(runNow(node)).isEqualTo(owner().cluster().localMember());
+			this.fleet.run(5);
+			assertThat(this.runs).extracting(Run::node).containsExactly(owner());
+			assertThat(times().get(0)).isBetween(now, now.plusMillis(100));
+			assertThat(this.fleet.instances).map(ScheduledJobsTests::statusAt)
+				.extracting(JobStatus::nextTime, (job) -> job.lastRun().scheduledTime(),
+						(job) -> job.lastRun().outcome())
+				.containsOnly(tuple(next, times().get(0), JobStatus.Outcome.SUCCEEDED));
+		}
+	}
+
+	@Test
+	void requestsWaitForTheCurrentRunAndBecomeOneAndATimeThatFallsIntoItIsMadeUp() {
+		this.fleet = new Fleet(lasting(35, Duration.ZERO, Timetable.of(every(MINUTE, Duration.ZERO))));
+		this.fleet.start(3).runUntil(minute(1.1));
+		this.fleet.instances.forEach(ScheduledJobsTests::runNow);
+		this.fleet.runUntil(minute(3.5));
+		assertThat(times()).map((time) -> Duration.between(Fleet.EPOCH, time).toSeconds())
+			.containsExactly(60L, 95L, 120L, 180L);
+		assertThat(secondsBetweenStarts()).startsWith(35L, 35L);
+	}
+
+	@Test
+	void constantRequestsAndAScheduleThatIsAlwaysDueTakeTurns() {
+		this.fleet = new Fleet(lasting(3, Duration.ZERO, Timetable.of(every(Duration.ofSeconds(1), Duration.ZERO))));
+		this.fleet.start(1);
+		this.runs.clear();
+		for (int i = 0; i < 15; i++) {
+			runNow(owner());
+			this.fleet.run(1);
+		}
+		assertThat(times()).map((time) -> time.getNano() == 0).containsSequence(false, true, false, true);
+	}
+
+	@Test
+	void aSuccessorWaitsForARequestedRunAndAWaitingRequestDoesNotComeBackWithTheJob() {
+		this.fleet = new Fleet(lasting(20, Duration.ZERO, Timetable.of(every(HOUR, MINUTE))));
+		this.fleet.start(2).runUntil(minute(0.9));
+		SimulatedNode old = owner();
+		runNow(old);
+		this.fleet.run(1);
+		runNow(old);
+		old.gossipNode().setInstanceStatus(InstanceStatus.OUT_OF_SERVICE);
+		this.fleet.run(60);
+		old.gossipNode().setInstanceStatus(InstanceStatus.UP);
+		this.fleet.run(10);
+		assertThat(secondsBetweenStarts()).containsExactly(20L);
+	}
+
+	@Test
+	void aRequestedRunIsNotRepeatedAfterACrash() {
+		this.fleet = new Fleet(endlessJob());
+		runNow(this.fleet.start(2).get(0));
+		this.fleet.run(1);
+		this.fleet.crash(owner());
+		this.fleet.run(20);
+		assertThat(this.runs).hasSize(1);
+		assertThat(statusAt(owner()).lastRun().outcome()).isEqualTo(JobStatus.Outcome.ABANDONED);
+	}
+
+	@Test
+	void aRequestedRunThatHangsIsNamedAsTheCauseOfAnOverdueJob() {
+		this.fleet = new Fleet(endlessJob());
+		runNow(this.fleet.start(1).get(0));
+		this.fleet.runUntil(minute(2));
+		assertThat(this.fleet.warnings()).singleElement().asString().contains(times().get(0) + " is still going on");
+	}
+
+	@Test
+	void aRequestThatCannotBeServedSaysWhy() {
+		this.fleet = new Fleet(jobEveryMinute());
+		this.fleet.start(2);
+		SimulatedNode owner = owner();
+		this.fleet.instances.remove(owner);
+		SimulatedNode node = this.fleet.get(0);
+		assertThatIllegalArgumentException().isThrownBy(() -> node.cluster().jobs().runNow("other"))
+			.withMessageContainingAll("no job named 'other'", "[job]");
+		owner.vanish();
+		assertThatExceptionOfType(GossipException.class).isThrownBy(() -> runNow(node))
+			.withMessageContaining(owner.name() + ", has not confirmed");
+		node.gossipNode().setInstanceStatus(InstanceStatus.OUT_OF_SERVICE);
+		this.fleet.run(30);
+		assertThatExceptionOfType(GossipException.class).isThrownBy(() -> runNow(node))
+			.withMessageContainingAll("no owner", "out of service");
+		this.fleet.stop(node);
+		assertThatIllegalStateException().isThrownBy(() -> runNow(node)).withMessageContaining("has left");
 	}
 
 	private record Run(String job, Instant time, SimulatedNode node, Instant started) {

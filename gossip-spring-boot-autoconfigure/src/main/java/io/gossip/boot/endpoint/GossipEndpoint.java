@@ -13,6 +13,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 
 import io.gossip.ClusterView;
+import io.gossip.GossipException;
 import io.gossip.Member;
 import io.gossip.MemberStatus;
 import io.gossip.NodeId;
@@ -31,15 +32,18 @@ import io.gossip.spi.Formats;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.util.Assert;
 
 /**
  * An {@link Endpoint @Endpoint} that shows the cluster as this node knows it, including
  * addresses and metadata. If {@code management.endpoint.gossip.access} is
- * {@code unrestricted}, it can also make the node leave and rejoin.
+ * {@code unrestricted}, it can also run a job, and make the node leave and rejoin.
  */
 @Endpoint(id = "gossip", defaultAccess = Access.READ_ONLY)
 class GossipEndpoint {
@@ -143,14 +147,35 @@ class GossipEndpoint {
 		}
 	}
 
-	/** Makes the node leave or rejoin while the application keeps running. */
+	/**
+	 * Makes the node leave or rejoin while the application keeps running, or asks the
+	 * owner of a job for an extra run.
+	 * @param job the name of the job to run
+	 */
 	@WriteOperation
-	public NodeDescriptor change(Action action) {
+	public WebEndpointResponse<Object> change(Action action, @Nullable String job) {
 		switch (action) {
 			case LEAVE -> this.lifecycle.leave();
 			case REJOIN -> this.lifecycle.rejoin();
+			case RUN -> {
+				return run(job);
+			}
 		}
-		return describeNode(this.node.cluster().view());
+		return new WebEndpointResponse<>(describeNode(this.node.cluster().view()));
+	}
+
+	private WebEndpointResponse<Object> run(@Nullable String job) {
+		try {
+			Assert.notNull(job, "The body must name the job, as in {\"action\": \"run\", \"job\": \"Reports.send\"}");
+			Member owner = this.node.cluster().jobs().runNow(job);
+			return new WebEndpointResponse<>(OperationResponseBody.of(Map.of("owner", owner.name())));
+		}
+		catch (IllegalArgumentException | IllegalStateException | GossipException ex) {
+			return new WebEndpointResponse<>(
+					OperationResponseBody.of(Map.of("problem", String.valueOf(ex.getMessage()))),
+					(ex instanceof IllegalArgumentException) ? WebEndpointResponse.STATUS_BAD_REQUEST
+							: WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE);
+		}
 	}
 
 	/**
@@ -208,7 +233,7 @@ class GossipEndpoint {
 	/** What a write operation can do. */
 	enum Action {
 
-		LEAVE, REJOIN
+		LEAVE, REJOIN, RUN
 
 	}
 

@@ -13,18 +13,19 @@ import org.jspecify.annotations.Nullable;
  * @param name the name of the job
  * @param owner the name of the instance that runs it next, or null if this node knows of
  * none
+ * @param awaitsInitialDelay whether it has no owner only because of an initial delay
  * @param lastRun the run that began last, or null if the cluster remembers none
  * @param nextTime the first scheduled time for which a run has yet to begin, or null
- * @param overdueMillis how long ago that was, or 0
+ * @param overdueMillis how long ago the next run should have begun, or 0
  */
-record JobDescriptor(String name, @Nullable String owner, @Nullable Run lastRun, @Nullable Instant nextTime,
-		long overdueMillis) {
+record JobDescriptor(String name, @Nullable String owner, boolean awaitsInitialDelay, @Nullable Run lastRun,
+		@Nullable Instant nextTime, long overdueMillis) {
 
 	static JobDescriptor of(JobStatus job) {
 		Member owner = job.owner();
 		JobStatus.Run run = job.lastRun();
-		return new JobDescriptor(job.name(), (owner != null) ? owner.name() : null, (run != null) ? Run.of(run) : null,
-				job.nextTime(), job.overdue().toMillis());
+		return new JobDescriptor(job.name(), (owner != null) ? owner.name() : null, job.awaitsInitialDelay(),
+				(run != null) ? Run.of(run) : null, job.nextTime(), job.overdue().toMillis());
 	}
 
 	/**

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -12,22 +13,26 @@ import java.util.stream.Stream;
 import io.gossip.ClusterJobs;
 import io.gossip.Subscription;
 import io.gossip.boot.ClusterScheduled;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.format.annotation.DurationFormat;
 import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.support.CronExpression;
+import org.springframework.util.Assert;
 
 /** The schedule that a {@link ClusterScheduled} annotation describes. */
 final class JobSchedule {
-
-	private final ClusterScheduled annotation;
 
 	private final String cron;
 
 	private final String zone;
 
-	private final String rate;
+	private final @Nullable Duration rate;
+
+	private final @Nullable Duration delay;
+
+	private final Duration initialDelay;
 
 	/**
 	 * Reads an annotation.
@@ -35,15 +40,30 @@ final class JobSchedule {
 	 * @throws IllegalArgumentException unless it describes exactly one schedule
 	 */
 	JobSchedule(ClusterScheduled annotation, UnaryOperator<String> placeholders) {
-		this.annotation = annotation;
+		ChronoUnit unit = annotation.timeUnit().toChronoUnit();
 		this.cron = placeholders.apply(annotation.cron());
 		this.zone = placeholders.apply(annotation.zone());
-		this.rate = placeholders.apply(annotation.fixedRateString());
-		if (Stream.of(!this.cron.isEmpty(), !this.rate.isEmpty(), annotation.fixedRate() != -1)
+		this.rate = read("fixedRate", annotation.fixedRate(), placeholders.apply(annotation.fixedRateString()), unit);
+		this.delay = read("fixedDelay", annotation.fixedDelay(), placeholders.apply(annotation.fixedDelayString()),
+				unit);
+		Duration initial = read("initialDelay", annotation.initialDelay(),
+				placeholders.apply(annotation.initialDelayString()), unit);
+		boolean isDelayed = initial != null && !initial.isNegative();
+		Assert.isTrue(!isDelayed || this.rate != null || this.delay != null,
+				"An initialDelay needs a fixedRate or a fixedDelay, and cannot stand alone or with cron");
+		Assert.isTrue(Stream.of(!this.cron.isEmpty(), this.rate != null, this.delay != null)
 			.filter(Boolean::booleanValue)
-			.count() != 1) {
-			throw new IllegalArgumentException("Exactly one of cron, fixedRate and fixedRateString must be set");
+			.count() == 1, "Exactly one of cron, fixedRate and fixedDelay must be set");
+		this.initialDelay = isDelayed ? Objects.requireNonNull(initial) : Duration.ZERO;
+	}
+
+	/** As in {@link Scheduled}, a negative number and an empty text mean "not set". */
+	private static @Nullable Duration read(String attribute, long number, String text, ChronoUnit unit) {
+		if (text.isEmpty()) {
+			return (number >= 0) ? Duration.of(number, unit) : null;
 		}
+		Assert.isTrue(number < 0, "Set either " + attribute + " or " + attribute + "String, not both");
+		return DurationFormatterUtils.detectAndParse(text, DurationFormat.Unit.fromChronoUnit(unit));
 	}
 
 	boolean isDisabled() {
@@ -51,8 +71,11 @@ final class JobSchedule {
 	}
 
 	Subscription declare(ClusterJobs jobs, String name, Consumer<Instant> job) {
-		if (this.cron.isEmpty()) {
-			return jobs.scheduleAtFixedRate(name, rate(), job);
+		if (this.rate != null) {
+			return jobs.scheduleAtFixedRate(name, this.initialDelay, this.rate, job);
+		}
+		if (this.delay != null) {
+			return jobs.scheduleWithFixedDelay(name, this.initialDelay, this.delay, job);
 		}
 		CronExpression expression = CronExpression.parse(this.cron);
 		ZoneId zoneId = this.zone.isEmpty() ? ZoneId.systemDefault() : ZoneId.of(this.zone, ZoneId.SHORT_IDS);
@@ -63,12 +86,6 @@ final class JobSchedule {
 			ZonedDateTime next = expression.next(time.atZone(zoneId));
 			return (next != null) ? next.toInstant() : null;
 		}, job);
-	}
-
-	private Duration rate() {
-		ChronoUnit unit = this.annotation.timeUnit().toChronoUnit();
-		return this.rate.isEmpty() ? Duration.of(this.annotation.fixedRate(), unit)
-				: DurationFormatterUtils.detectAndParse(this.rate, DurationFormat.Unit.fromChronoUnit(unit));
 	}
 
 }

@@ -5,7 +5,11 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.gossip.GossipCluster;
 import io.gossip.MemberState;
@@ -140,6 +144,7 @@ class GossipEndpointIT {
 	void nothingCanBeChangedUnlessAccessIsUnrestricted() throws Exception {
 		try (ConfigurableApplicationContext one = TestNode.web(Web.class)) {
 			assertThat(post(one, "leave").statusCode()).isEqualTo(405);
+			assertThat(run(one, "report").statusCode()).isEqualTo(405);
 			assertThat(TestNode.node(one).phase()).isEqualTo(NodePhase.JOINED);
 		}
 	}
@@ -162,12 +167,45 @@ class GossipEndpointIT {
 		}
 	}
 
-	private static HttpResponse<String> post(ConfigurableApplicationContext context, String action)
-			throws IOException, InterruptedException {
+	@Test
+	void aJobCanBeRunThroughAnInstanceThatDoesNotOwnIt() throws Exception {
+		try (ConfigurableApplicationContext one = TestNode.run(Nothing.class, "--gossip.node.name=one")) {
+			List<Instant> runs = new CopyOnWriteArrayList<>();
+			TestNode.cluster(one).jobs().scheduleAtFixedRate("report", Duration.ofDays(1), runs::add);
+			TestNode.await("the scheduled run", () -> runs.size() == 1);
+			try (ConfigurableApplicationContext two = TestNode.web(Web.class, TestNode.seed(one),
+					"--management.endpoint.gossip.access=unrestricted", "--gossip.ownership.enabled=false")) {
+				TestNode.cluster(two).jobs().scheduleAtFixedRate("report", Duration.ofDays(1), runs::add);
+				TestNode.cluster(two).jobs().scheduleAtFixedRate("unowned", Duration.ofDays(1), runs::add);
+				TestNode.await("the owner", () -> TestNode.node(two).diagnostics().jobs().get(0).owner() != null);
+				assertAnswer(run(two, "report"), 200, "{\"owner\":\"one\"}");
+				TestNode.await("the extra run", () -> runs.size() == 2);
+				assertAnswer(run(two, "unowned"), 503, "has no owner");
+				assertAnswer(run(two, "other"), 400, "no job named 'other'");
+				assertAnswer(post(two, "run"), 400, "must name the job");
+			}
+		}
+	}
+
+	private static void assertAnswer(HttpResponse<String> response, int status, String text) {
+		assertThat(response.body()).contains(text);
+		assertThat(response.statusCode()).isEqualTo(status);
+	}
+
+	private static HttpResponse<String> run(ConfigurableApplicationContext context, String job) throws Exception {
+		return post(context, Map.of("action", "run", "job", job));
+	}
+
+	private static HttpResponse<String> post(ConfigurableApplicationContext context, String action) throws Exception {
+		return post(context, Map.of("action", action));
+	}
+
+	private static HttpResponse<String> post(ConfigurableApplicationContext context, Map<String, String> body)
+			throws Exception {
 		String port = context.getEnvironment().getRequiredProperty("local.server.port");
 		HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/actuator/gossip"))
 			.header("Content-Type", "application/json")
-			.POST(HttpRequest.BodyPublishers.ofString("{\"action\":\"" + action + "\"}"))
+			.POST(HttpRequest.BodyPublishers.ofString(JsonMapper.shared().writeValueAsString(body)))
 			.build();
 		return TestNode.HTTP.send(request, HttpResponse.BodyHandlers.ofString(StandardCharsets.UTF_8));
 	}

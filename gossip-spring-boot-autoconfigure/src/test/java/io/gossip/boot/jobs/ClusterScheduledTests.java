@@ -93,6 +93,18 @@ class ClusterScheduledTests {
 	}
 
 	@ParameterizedTest
+	@CsvSource({ "90,30", "PT1M30S,PT30S", "90s,30000ms", "1m30s,30s" })
+	void delaysAreReadInTheFormatsOfScheduled(String delay, String initial) {
+		ConfigurableApplicationContext context = start(Polling.class, "--delay=" + delay, "--initial=" + initial);
+		this.applications.run(19);
+		assertThat(jobsOf(context)).hasSize(2).allMatch(JobStatus::awaitsInitialDelay);
+		this.applications.run(2);
+		assertThat(jobsOf(context))
+			.extracting((job) -> Duration.between(job.lastRun().startTime(), job.nextTime()).toSeconds())
+			.containsExactly(90L, 90L);
+	}
+
+	@ParameterizedTest
 	@CsvSource({ "2026-03-28T12:00:00Z,2026-03-30T00:30:00Z,2026-03-31T00:30:00Z",
 			"2026-10-24T12:00:00Z,2026-10-25T00:30:00Z,2026-10-25T01:30:00Z" })
 	void daylightSavingTimeSkipsOrRepeatsALocalTimeAsInSpring(Instant now, Instant first, Instant second) {
@@ -144,6 +156,11 @@ class ClusterScheduledTests {
 				arguments(Various.class, "--rate=daily", "daily"),
 				arguments(Various.class, "--rate=24", "is 24 ms, but must be at least"),
 				arguments(Various.class, "--name=Scoped.run", "is also that of"),
+				arguments(Polling.class, "--delay=99ms", "fixed delay of the job 'Polling.poll' is 99 ms"),
+				arguments(Polling.class, "--delay=", "cannot stand alone"),
+				arguments(Polling.class, "--rate=1", "Exactly one of"),
+				arguments(Polling.class, "--also=1", "either fixedDelay or fixedDelayString"),
+				arguments(Reports.class, "--initial=0", "or with cron"),
 				arguments(WithParameter.class, "", "no parameter, or an Instant"),
 				arguments(Reactive.class, "", "before its work is done"),
 				arguments(Asynchronous.class, "", "before its work is done"),
@@ -162,9 +179,22 @@ class ClusterScheduledTests {
 
 		private final List<Instant> times = new ArrayList<>();
 
-		@ClusterScheduled(cron = "${cron:0 * * * * *}", zone = "${zone:}")
+		@ClusterScheduled(cron = "${cron:0 * * * * *}", zone = "${zone:}", initialDelayString = "${initial:}")
 		void send(Instant time) {
 			this.times.add(time);
+		}
+
+	}
+
+	static class Polling {
+
+		@ClusterScheduled(fixedDelayString = "${delay:90}", fixedRateString = "${rate:}",
+				initialDelayString = "${initial:30}", timeUnit = TimeUnit.SECONDS)
+		void poll() {
+		}
+
+		@ClusterScheduled(fixedDelay = 90_000, fixedDelayString = "${also:}", initialDelay = 30_000)
+		void withNumbers() {
 		}
 
 	}

@@ -52,9 +52,12 @@ const jobs = (cluster) => cluster.jobs.length > 0 && [
 	html('h2', {}, 'Scheduled jobs'),
 	html('ul', {}, cluster.jobs.map((job) => html('li', {},
 		html('div', {}, html('b', {}, job.name),
-			job.owner ? html('small', {}, 'owned by ', ownedBy(job.owner, cluster.named)) : problem('has no owner'),
-			lastRun(job.lastRun, cluster.now), nextRun(job, cluster.now)))))
+			job.owner ? html('small', {}, 'owned by ', ownedBy(job.owner, cluster.named)) : withoutOwner(job),
+			lastRun(job.lastRun, cluster.now), !job.awaitsInitialDelay && nextRun(job, cluster.now)))))
 ];
+
+const withoutOwner = (job) => (job.awaitsInitialDelay ? html('small', {}, 'waits for its initial delay')
+	: problem('has no owner'));
 
 const problem = (text, title) => html('p', { class: 'problem', title }, icon('suspect', 14), ` ${text}`);
 
