@@ -247,7 +247,7 @@ final class OwnershipEligibility {
 	}
 
 	/** Returns whether nobody else can have this node's keys, as in most tests. */
-	private boolean isSolitary() {
+	boolean isSolitary() {
 		return !this.isFindable && this.members <= 1;
 	}
 

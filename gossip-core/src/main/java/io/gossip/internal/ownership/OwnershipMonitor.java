@@ -37,16 +37,21 @@ final class OwnershipMonitor {
 
 	private final Peers peers;
 
+	private final OwnershipEligibility eligibility;
+
 	/** Since when each problem has lasted. */
 	private final Map<Problem, Long> sinceNanos = new LinkedHashMap<>();
 
 	/** The texts of the problems that the current check has found. */
 	private final Map<Problem, Supplier<String>> found = new LinkedHashMap<>();
 
-	OwnershipMonitor(OwnershipContext context, OwnershipNode node, Peers peers) {
+	private boolean hasExplainedWait;
+
+	OwnershipMonitor(OwnershipContext context, OwnershipNode node, Peers peers, OwnershipEligibility eligibility) {
 		this.context = context;
 		this.node = node;
 		this.peers = peers;
+		this.eligibility = eligibility;
 	}
 
 	void onAssignment(@Nullable Assignment previous, Assignment next) {
@@ -88,6 +93,7 @@ final class OwnershipMonitor {
 	/** Raises the warnings whose cause has lasted, and clears those that are over. */
 	void check(Assignment assignment, boolean isDraining) {
 		if (!isDraining) {
+			explainWait(assignment);
 			checkEligibility(assignment);
 			checkHandovers(assignment);
 			checkListeners();
@@ -114,6 +120,18 @@ final class OwnershipMonitor {
 		this.found.put(new Problem(kind, subject, false), text);
 	}
 
+	/** Says once why the first instances of a service do nothing for a while. */
+	private void explainWait(Assignment assignment) {
+		long seconds = Math.round((this.eligibility.settledNanos() - this.context.scheduler().nanoTime()) / 1e9);
+		if (!this.hasExplainedWait && assignment.state() == OwnershipEligibility.State.SETTLING
+				&& assignment.term() == 0 && seconds > 0 && this.peers.areUpToDate()
+				&& !this.peers.isAnyEstablished()) {
+			this.hasExplainedWait = true;
+			LOGGER.info("Waiting about {} s before running jobs or owning keys, because an older instance of this"
+					+ " service, which this one has not found yet, could be doing that work", seconds);
+		}
+	}
+
 	private void checkEligibility(Assignment assignment) {
 		OwnershipEligibility.State state = assignment.state();
 		boolean hasBeenCandidate = assignment.term() > 0;
@@ -134,8 +152,9 @@ final class OwnershipMonitor {
 					() -> "This instance owns no keys, because it has not become ready. A Spring Boot application"
 							+ " is ready once all its runners have returned and its readiness checks pass.");
 		}
-		else if (assignment.candidates() == 0
-				&& (state == OwnershipEligibility.State.UNAVAILABLE || state == OwnershipEligibility.State.DECLINED)) {
+		// A solitary node that declines ownership is a test that has turned its jobs off.
+		else if (assignment.candidates() == 0 && (state == OwnershipEligibility.State.UNAVAILABLE
+				|| (state == OwnershipEligibility.State.DECLINED && !this.eligibility.isSolitary()))) {
 			add(Warning.OWNS_NOTHING, "nobody",
 					() -> "No instance of this service can own keys, so its singleton jobs do not run."
 							+ " This instance cannot, because " + state.obstacle()

@@ -340,23 +340,39 @@ class HandoverTests {
 	@ValueSource(ints = { 1, 3 })
 	void anApplicationWithoutOwnershipRunsNoTimerForIt(int quorum) {
 		VirtualTime time = new VirtualTime();
-		Scheduler scheduler = time.newScheduler();
-		GossipConfig config = GossipConfig.builder().set(Settings.QUORUM, quorum).build();
-		Warnings warnings = new Warnings(scheduler::nanoTime, () -> "a");
-		LoneNode node = new LoneNode();
-		Topic<String> requests = Simulation.builder().nodes(1).build().node(0).cluster().topic("jobs", Codec.string());
-		OwnershipContext context = OwnershipContext.of(config, scheduler, new Callbacks(scheduler, warnings), warnings,
-				new Counters(), node::view, new NodeCalls(scheduler), requests);
-		OwnershipRun run = new OwnershipRun(context, node, true);
-		run.start(List.of());
-		run.beforePhase(NodePhase.JOINED);
-		run.onView(ClusterView.of(), node.view());
-		time.runDue();
+		OwnershipContext context = joinAlone(time, GossipConfig.builder().set(Settings.QUORUM, quorum).build(), true);
 		assertThat(time.pending()).isZero();
 		context.jobs().scheduleAtFixedRate("job", Duration.ofHours(1), (scheduled) -> {
 		});
 		time.runDue();
 		assertThat(time.pending()).isOne();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aLoneInstanceThatDeclinesItsJobsWarnsUnlessNobodyCouldFindIt(boolean isFindable) {
+		VirtualTime time = new VirtualTime();
+		OwnershipContext context = joinAlone(time,
+				GossipConfig.builder().set(Settings.OWNERSHIP_ENABLED, false).build(), isFindable);
+		context.jobs().scheduleAtFixedRate("job", Duration.ofHours(1), (scheduled) -> {
+		});
+		time.run(Duration.ofMinutes(1));
+		assertThat(context.warnings().texts()).hasSize(isFindable ? 1 : 0);
+	}
+
+	private static OwnershipContext joinAlone(VirtualTime time, GossipConfig config, boolean isFindable) {
+		Scheduler scheduler = time.newScheduler();
+		Warnings warnings = new Warnings(scheduler::nanoTime, () -> "a");
+		LoneNode node = new LoneNode();
+		Topic<String> requests = Simulation.builder().nodes(1).build().node(0).cluster().topic("jobs", Codec.string());
+		OwnershipContext context = OwnershipContext.of(config, scheduler, new Callbacks(scheduler, warnings), warnings,
+				new Counters(), node::view, new NodeCalls(scheduler), requests);
+		OwnershipRun run = new OwnershipRun(context, node, isFindable);
+		run.start(List.of());
+		run.beforePhase(NodePhase.JOINED);
+		run.onView(ClusterView.of(), node.view());
+		time.runDue();
+		return context;
 	}
 
 	/** The guide quotes these figures. */

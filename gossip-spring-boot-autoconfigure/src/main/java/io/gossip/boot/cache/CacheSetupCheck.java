@@ -132,8 +132,7 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 
 	private static Method[] methodsOf(Class<?> type) {
 		try {
-			return type.getName().startsWith("org.springframework.") ? new Method[0]
-					: ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS);
+			return ReflectionUtils.getUniqueDeclaredMethods(type, ReflectionUtils.USER_DECLARED_METHODS);
 		}
 		catch (IllegalStateException ex) {
 			// Some library beans have methods with types that are not on the class path.

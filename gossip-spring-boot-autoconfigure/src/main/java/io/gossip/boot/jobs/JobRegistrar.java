@@ -10,16 +10,21 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
+import io.gossip.ClusterJobs;
 import io.gossip.Subscription;
 import io.gossip.boot.ClusterScheduled;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
@@ -49,6 +54,8 @@ import org.springframework.util.ReflectionUtils;
  */
 final class JobRegistrar implements SmartInitializingSingleton, BeanPostProcessor, DisposableBean {
 
+	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.ownership");
+
 	private final ObjectProvider<GossipNode> node;
 
 	private final ConfigurableListableBeanFactory beans;
@@ -67,7 +74,12 @@ final class JobRegistrar implements SmartInitializingSingleton, BeanPostProcesso
 
 	private final CompletableFuture<Void> destroyed = new CompletableFuture<>();
 
-	private volatile boolean hasScanned;
+	/** The jobs with their schedules, until they have been logged. */
+	private final Set<String> unlogged = new ConcurrentSkipListSet<>();
+
+	private volatile boolean hasScanBegun;
+
+	private volatile boolean hasScanEnded;
 
 	JobRegistrar(ObjectProvider<GossipNode> node, ConfigurableListableBeanFactory beans) {
 		this.node = node;
@@ -76,7 +88,7 @@ final class JobRegistrar implements SmartInitializingSingleton, BeanPostProcesso
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		this.hasScanned = true;
+		this.hasScanBegun = true;
 		for (String beanName : this.beans.getBeanNamesForType(Object.class)) {
 			Class<?> type = AutoProxyUtils.determineTargetClass(this.beans, beanName);
 			if (type != null && Proxy.isProxyClass(type) && this.beans.containsSingleton(beanName)) {
@@ -86,19 +98,34 @@ final class JobRegistrar implements SmartInitializingSingleton, BeanPostProcesso
 				examine(beanName, type, () -> this.beans.getBean(beanName));
 			}
 		}
+		this.hasScanEnded = true;
+		logNewJobs();
 	}
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
-		if (this.hasScanned && this.beans.containsBeanDefinition(beanName)) {
+		if (this.hasScanBegun && this.beans.containsBeanDefinition(beanName)) {
 			examine(beanName, AopProxyUtils.ultimateTargetClass(bean), () -> bean);
+			logNewJobs();
 		}
 		return bean;
 	}
 
+	private void logNewJobs() {
+		if (this.hasScanEnded && !this.unlogged.isEmpty()) {
+			LOGGER.info("Scheduled jobs{}: {}",
+					canOwn() ? "" : " (not run here, because gossip.ownership.enabled is false)",
+					this.unlogged.stream().filter(this.unlogged::remove).collect(Collectors.joining(", ")));
+		}
+	}
+
+	private boolean canOwn() {
+		return this.node.getObject().config().get(Settings.OWNERSHIP_ENABLED);
+	}
+
 	private void examine(String beanName, Class<?> beanClass, Supplier<Object> bean) {
 		Class<?> type = ClassUtils.getUserClass(beanClass);
-		if (type.getName().startsWith("org.springframework.") || this.withoutJobs.contains(type)
+		if (this.withoutJobs.contains(type)
 				|| this.beans.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(beanName))) {
 			return;
 		}
@@ -133,18 +160,19 @@ final class JobRegistrar implements SmartInitializingSingleton, BeanPostProcesso
 		try {
 			check(type, method);
 			JobSchedule schedule = new JobSchedule(annotation, this::resolve);
+			String name = annotation.name().isEmpty() ? defaultName : resolve(annotation.name());
+			this.unlogged.add(name + " (" + schedule + ")");
 			if (schedule.isDisabled()) {
 				return;
 			}
-			String name = annotation.name().isEmpty() ? defaultName : resolve(annotation.name());
 			String other = this.sources.put(name, source);
 			if (other != null) {
 				throw new IllegalArgumentException(
 						"Its name '" + name + "' is also that of " + other + ". Give each job its own name");
 			}
-			GossipNode owner = this.node.getObject();
-			this.declarations.add(schedule.declare(owner.cluster().jobs(), name, invoker(beanName, bean, method)));
-			if (owner.config().get(Settings.OWNERSHIP_ENABLED)) {
+			ClusterJobs jobs = this.node.getObject().cluster().jobs();
+			this.declarations.add(schedule.declare(jobs, name, invoker(beanName, bean, method)));
+			if (canOwn()) {
 				keepAlive();
 			}
 		}

@@ -78,7 +78,7 @@ final class JobSchedule {
 			return jobs.scheduleWithFixedDelay(name, this.initialDelay, this.delay, job);
 		}
 		CronExpression expression = CronExpression.parse(this.cron);
-		ZoneId zoneId = this.zone.isEmpty() ? ZoneId.systemDefault() : ZoneId.of(this.zone, ZoneId.SHORT_IDS);
+		ZoneId zoneId = zoneId();
 		if (expression.next(Instant.EPOCH.atZone(zoneId)) == null) {
 			throw new IllegalArgumentException("The cron expression '" + this.cron + "' matches no date");
 		}
@@ -86,6 +86,24 @@ final class JobSchedule {
 			ZonedDateTime next = expression.next(time.atZone(zoneId));
 			return (next != null) ? next.toInstant() : null;
 		}, job);
+	}
+
+	private ZoneId zoneId() {
+		return this.zone.isEmpty() ? ZoneId.systemDefault() : ZoneId.of(this.zone, ZoneId.SHORT_IDS);
+	}
+
+	@Override
+	public String toString() {
+		Duration period = (this.rate != null) ? this.rate : this.delay;
+		if (period == null) {
+			return isDisabled() ? "disabled" : "cron '" + this.cron + "' in " + zoneId();
+		}
+		return ((this.rate != null) ? "fixed rate " : "fixed delay ") + print(period)
+				+ (this.initialDelay.isZero() ? "" : ", initial delay " + print(this.initialDelay));
+	}
+
+	private static String print(Duration duration) {
+		return DurationFormatterUtils.print(duration, DurationFormat.Style.COMPOSITE);
 	}
 
 }

@@ -65,6 +65,7 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Primary;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.samples.Clinic;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -282,6 +283,7 @@ class CacheManagersTests {
 				Arguments.of(FinalManager.class, "", "Declare the bean with the type CacheManager"),
 				Arguments.of(Persistence.class, "", "region of Hibernate"),
 				Arguments.of(JCachePut.class, "", "JCache's @CachePut on"),
+				Arguments.of(BelowSpring.class, "", "JCache's @CachePut on org.springframework.samples"),
 				Arguments.of(JCacheWithoutBean.class, "", "JCache's @CacheRemove on"),
 				Arguments.of(OtherManager.class, "", "takes the cache 'prices' from the manager 'second'"),
 				Arguments.of(ConfiguredSecond.class, "", "the annotations use [second]"),
@@ -495,6 +497,11 @@ class CacheManagersTests {
 		@javax.cache.annotation.CachePut
 		public void replace(String item, @CacheValue int price) {
 		}
+
+	}
+
+	@Import(Clinic.class)
+	static class BelowSpring extends FinalBehindInterface {
 
 	}
 

@@ -40,6 +40,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.annotation.ScopedProxyMode;
+import org.springframework.samples.Clinic;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 
@@ -90,6 +91,24 @@ class ClusterScheduledTests {
 		berlin.close();
 		this.applications.run(1);
 		assertThat(jobsOf(disabled)).isEmpty();
+	}
+
+	@Test
+	void aJobBelowSpringsOwnPackageRuns() {
+		ConfigurableApplicationContext context = start(Clinic.class);
+		this.applications.run(2);
+		assertThat(jobsOf(context)).extracting((job) -> job.lastRun().outcome()).containsExactly(Outcome.SUCCEEDED);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "0 0 3 * * *,cron '0 0 3 * * *' in UTC", "-,disabled" })
+	void oneLineListsAllJobsWithTheirSchedules(String cron, String schedule, CapturedOutput output) {
+		this.applications.start(
+				TestNode.application(Reports.class).sources(Clinic.class, Polling.class, WithJobs.class),
+				"--cron=" + cron, "--zone=UTC", "--initial=", "--spring.main.lazy-initialization=true");
+		assertThat(output).containsOnlyOnce("Scheduled jobs")
+			.contains("Scheduled jobs: Clinic.remind (fixed rate 1h), Polling.poll (fixed delay 1m30s),"
+					+ " Polling.withNumbers (fixed delay 1m30s, initial delay 30s), Reports.send (" + schedule + ")");
 	}
 
 	@ParameterizedTest

@@ -7,6 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
+import io.gossip.ClusterJobs;
+import io.gossip.GossipException;
 import io.gossip.Ownership;
 import io.gossip.boot.ClusterScheduled;
 import io.gossip.boot.autoconfigure.TestNode;
@@ -24,6 +26,7 @@ import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /** How a closing context treats jobs on real threads, in a cluster of one. */
@@ -63,6 +66,21 @@ class JobShutdownIT {
 		context.close();
 		assertThat(job.wasInterrupted.get(1, TimeUnit.MINUTES)).isTrue();
 		assertThat(output).containsOnlyOnce("has given up waiting for the work on ").contains("'import' after 300 ms");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void jobsCanBeTurnedOffWithOrWithoutGossip(boolean isEnabled, CapturedOutput output) {
+		try (ConfigurableApplicationContext context = TestNode.application(Declared.class)
+			.sources(WithJobs.class)
+			.web(WebApplicationType.NONE)
+			.run("--gossip.enabled=" + isEnabled, "--gossip.ownership.enabled=false")) {
+			assertThatExceptionOfType(GossipException.class)
+				.isThrownBy(() -> context.getBean(ClusterJobs.class).runNow("import"))
+				.withMessageContaining("declines ownership");
+			assertThat(context.getBean(Job.class).started).isNotDone();
+			assertThat(output).contains("Scheduled jobs (not run here");
+		}
 	}
 
 	@Test
