@@ -23,6 +23,7 @@ import io.gossip.Subscription;
 import io.gossip.boot.ClusterScheduled;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
+import io.micrometer.observation.ObservationRegistry;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,6 +45,9 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.Schedules;
+import org.springframework.scheduling.support.DefaultScheduledTaskObservationConvention;
+import org.springframework.scheduling.support.ScheduledTaskObservationContext;
+import org.springframework.scheduling.support.ScheduledTaskObservationDocumentation;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -211,8 +215,21 @@ final class JobRegistrar implements SmartInitializingSingleton, BeanPostProcesso
 	private Consumer<Instant> invoker(String beanName, Object bean, Method method) {
 		Method invocable = AopUtils.selectInvocableMethod(method, bean.getClass());
 		ReflectionUtils.makeAccessible(invocable);
-		return (time) -> ReflectionUtils.invokeMethod(invocable, this.beans.getBean(beanName),
-				(invocable.getParameterCount() > 0) ? new Object[] { time } : new Object[0]);
+		return (time) -> invoke(this.beans.getBean(beanName), invocable, time);
+	}
+
+	/** Observes a run as Spring's scheduler does, so that it has a trace and a timer. */
+	private void invoke(Object bean, Method method, Instant time) {
+		ScheduledTaskObservationContext context = new ScheduledTaskObservationContext(bean, method);
+		ObservationRegistry registry = this.beans.getBeanProvider(ObservationRegistry.class).getIfUnique();
+		ScheduledTaskObservationDocumentation.TASKS_SCHEDULED_EXECUTION
+			.observation(null, new DefaultScheduledTaskObservationConvention(), () -> context,
+					Objects.requireNonNullElse(registry, ObservationRegistry.NOOP))
+			.observe(() -> {
+				ReflectionUtils.invokeMethod(method, bean,
+						(method.getParameterCount() > 0) ? new Object[] { time } : new Object[0]);
+				context.setComplete(true);
+			});
 	}
 
 	/**
