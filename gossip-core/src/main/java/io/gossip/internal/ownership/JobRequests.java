@@ -54,8 +54,8 @@ final class JobRequests {
 				.thenRun(() -> received.complete(owner))
 				.exceptionally((failure) -> {
 					received.completeExceptionally(new GossipException("The owner of " + job + ", " + owner.name()
-							+ ", has not confirmed the request. It may still run the job, so check the last run before you ask again",
-							failure.getCause()));
+							+ ", has not confirmed the request. It may still run the job,"
+							+ " so check the last run before you ask again", failure.getCause()));
 					return null;
 				});
 		}

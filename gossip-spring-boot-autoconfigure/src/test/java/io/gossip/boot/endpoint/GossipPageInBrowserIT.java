@@ -98,6 +98,38 @@ class GossipPageInBrowserIT {
 	}
 
 	@Test
+	void jobsStayInSightAfterManyEventsAndNamesDoNotBreakWithinTheirAddress() throws Exception {
+		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--spring.application.name=order-service")) {
+			for (int i = 0; i < 6; i++) {
+				TestNode.cluster(one)
+					.jobs()
+					.scheduleWithFixedDelay("Outbox.poll" + i, Duration.ofHours(i), Duration.ofMinutes(5), (time) -> {
+					});
+				TestNode
+					.run(Object.class, TestNode.seed(one), "--spring.application.name=inventoryservice" + "s".repeat(i))
+					.close();
+			}
+			open(one);
+			browser.await("#side", "Outbox.poll5waits for its initial delay");
+			browser.await("#side", "inventoryservicesssss@");
+			browser.save(SCREENS.resolve("live-jobs.png"), false);
+			assertThat(browser.evaluate("""
+					[...document.querySelectorAll('#side h2')].slice(0, 2)
+						.filter((each) => each.getBoundingClientRect().bottom < innerHeight)
+						.map((each) => each.textContent).join()""").asString())
+				.isEqualTo("Scheduled jobs,What happened");
+			assertThat(browser.evaluate("""
+					Math.max(...[...document.querySelectorAll('#side *')].flatMap((each) => [...each.childNodes])
+						.filter((node) => /127.0.0.1:[0-9]+$/.test(node.data)).map((node) => {
+							const range = new Range();
+							range.setStart(node, node.data.lastIndexOf('127.'));
+							range.setEnd(node, node.length);
+							return range.getClientRects().length;
+						}))""").asInt()).as("the most lines of an address").isOne();
+		}
+	}
+
+	@Test
 	void hostileNamesAndMetadataAreOnlyText() throws Exception {
 		String image = "\"><img src=x onerror=window.hacked=1>";
 		String script = "</text><script>window.hacked=1</script>";

@@ -10,8 +10,15 @@ function create(element, attributes, children) {
 	return element;
 }
 
+/** Lets a name such as orders@10.0.0.7:7946 wrap after its @ or an IPv6 address, instead of within the port. */
+function wrappable(child) {
+	const parts = typeof child === 'string' ? child.split(/(?<=[@\]])/) : [];
+	return parts.length > 1 ? html('span', {}, parts.map((part, i) => [i > 0 && html('wbr', {}), part])) : child;
+}
+
 /** Returns a new HTML element. Children are elements or text. */
-export const html = (tag, attributes, ...children) => create(document.createElement(tag), attributes, children);
+export const html = (tag, attributes, ...children) =>
+	create(document.createElement(tag), attributes, children.flat(Infinity).map(wrappable));
 
 /** Returns a new SVG element. */
 export const svg = (tag, attributes, ...children) =>

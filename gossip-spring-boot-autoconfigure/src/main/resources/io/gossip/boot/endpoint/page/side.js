@@ -30,15 +30,15 @@ export function others(cluster) {
 	return links.length > 0 && [' Ask another: ', links.map((link, i) => [i > 0 && ', ', link]), '.'];
 }
 
-/** Returns the warnings of this node, what happened, and what runs. */
+/** Returns the warnings of this node, its jobs, what happened, and what runs. */
 export const happened = (cluster) => [
 	cluster.status.warnings.filter((warning) => warning !== cluster.facts[0].text)
 		.map((warning) => html('p', { class: 'warning' }, icon('suspect'), warning)),
+	jobs(cluster),
 	html('h2', {}, 'What happened'),
 	lines(cluster, cluster.events),
 	html('h2', {}, 'What runs'),
 	html('ul', {}, services(cluster).slice(0, LISTED_MAX).map(running)),
-	jobs(cluster),
 	owners(cluster),
 	values(cluster)
 ];
@@ -50,7 +50,7 @@ const ownedBy = (owner, named) => (owner ? button({ 'data-open': named.get(owner
 /** Returns the scheduled jobs of this node's service, with their owners, last runs and next times. */
 const jobs = (cluster) => cluster.jobs.length > 0 && [
 	html('h2', {}, 'Scheduled jobs'),
-	html('ul', {}, cluster.jobs.map((job) => html('li', {},
+	html('ul', { class: 'jobs', tabindex: 0 }, cluster.jobs.map((job) => html('li', {},
 		html('div', {}, html('b', {}, job.name),
 			job.owner ? html('small', {}, 'owned by ', ownedBy(job.owner, cluster.named)) : withoutOwner(job),
 			lastRun(job.lastRun, cluster.now), !job.awaitsInitialDelay && nextRun(job, cluster.now)))))
