@@ -71,11 +71,11 @@ final class Drain {
 		Set<Key> running = running();
 		if (!running.isEmpty()) {
 			this.context.warnings()
-				.raise(Warning.SHUTDOWN_GAVE_UP, "The shutdown has given up waiting for the work on "
-						+ Key.list(running) + " after " + timeout.toMillis()
-						+ " ms, and interrupts the jobs among it. Another instance"
-						+ " takes over as after a crash. Let the work end sooner, or allow the shutdown more time,"
-						+ " which in Spring Boot is spring.lifecycle.timeout-per-shutdown-phase.");
+				.raise(Warning.SHUTDOWN_GAVE_UP,
+						"The shutdown has given up waiting for the work on " + Key.list(running) + " after "
+								+ timeout.toMillis() + " ms, and interrupts the jobs among it. Another instance"
+								+ " takes that work over. Let the work end sooner, or allow the shutdown more time,"
+								+ " which in Spring Boot is spring.lifecycle.timeout-per-shutdown-phase.");
 			this.context.work().interrupt();
 		}
 		end();

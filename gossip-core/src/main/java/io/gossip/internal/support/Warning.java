@@ -100,7 +100,7 @@ public enum Warning {
 	/** A scheduled job should have run. */
 	JOB_OVERDUE(null),
 
-	/** A run of a scheduled job was interrupted twice. */
+	/** A run of a scheduled job was interrupted too often. */
 	JOB_ABANDONED(Duration.ofMinutes(10)),
 
 	/** The memory of scheduled jobs is full. */

@@ -141,15 +141,6 @@ class ScheduledJobsTests {
 	}
 
 	@Test
-	void onlyTheFirstInstancesOfAServiceSayWhyTheyWait() {
-		this.fleet = new Fleet(jobEveryMinute());
-		try (CapturedLog log = new CapturedLog()) {
-			this.fleet.start(2).deploy();
-			assertThat(log.linesWith("before running jobs")).hasSize(2).allMatch((line) -> line.contains("about 5 s"));
-		}
-	}
-
-	@Test
 	void aTimeThatFallsIntoACrashIsMadeUp() {
 		this.fleet = new Fleet(jobEveryMinute());
 		this.fleet.start(3).runUntil(minute(0.99));

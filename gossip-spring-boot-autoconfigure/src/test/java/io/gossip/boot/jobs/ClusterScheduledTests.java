@@ -94,6 +94,14 @@ class ClusterScheduledTests {
 	}
 
 	@Test
+	void onlyAfterAColdStartTheLogSaysWhyNoJobRuns(CapturedOutput output) {
+		start(Reports.class);
+		this.applications.run(2);
+		start(Reports.class);
+		assertThat(output).containsOnlyOnce("before running jobs").contains("Waiting about 11 s");
+	}
+
+	@Test
 	void aJobBelowSpringsOwnPackageRuns() {
 		ConfigurableApplicationContext context = start(Clinic.class);
 		this.applications.run(2);
