@@ -16,7 +16,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 import io.gossip.ClusterJobs;
 import io.gossip.Subscription;
@@ -116,10 +115,11 @@ final class JobRegistrar implements SmartInitializingSingleton, BeanPostProcesso
 	}
 
 	private void logNewJobs() {
-		if (this.hasScanEnded && !this.unlogged.isEmpty()) {
+		List<String> jobs = List.copyOf(this.unlogged);
+		if (this.hasScanEnded && this.unlogged.removeAll(jobs)) {
 			LOGGER.info("Scheduled jobs{}: {}",
 					canOwn() ? "" : " (not run here, because gossip.ownership.enabled is false)",
-					this.unlogged.stream().filter(this.unlogged::remove).collect(Collectors.joining(", ")));
+					String.join(", ", jobs));
 		}
 	}
 

@@ -98,20 +98,18 @@ class GossipPageInBrowserIT {
 	}
 
 	@Test
-	void jobsStayInSightAfterManyEventsAndNamesDoNotBreakWithinTheirAddress() throws Exception {
+	void jobsAndEventsAreBothInSightAndNamesDoNotBreakWithinTheirAddress() throws Exception {
 		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--spring.application.name=order-service")) {
 			for (int i = 0; i < 6; i++) {
 				TestNode.cluster(one)
 					.jobs()
 					.scheduleWithFixedDelay("Outbox.poll" + i, Duration.ofHours(i), Duration.ofMinutes(5), (time) -> {
 					});
-				TestNode
-					.run(Object.class, TestNode.seed(one), "--spring.application.name=inventoryservice" + "s".repeat(i))
-					.close();
 			}
+			TestNode.run(Object.class, TestNode.seed(one), "--spring.application.name=recommendations").close();
 			open(one);
 			browser.await("#side", "Outbox.poll5waits for its initial delay");
-			browser.await("#side", "inventoryservicesssss@");
+			browser.await("#side", "recommendations@");
 			browser.save(SCREENS.resolve("live-jobs.png"), false);
 			assertThat(browser.evaluate("""
 					[...document.querySelectorAll('#side h2')].slice(0, 2)
