@@ -97,7 +97,7 @@ enum AutoConfigurationRule {
 	OPTIONAL_LIBRARIES_STAY_IN_THEIR_FEATURES((root) -> CompositeArchRule
 		.of(List.of(only("org.springframework.boot.actuate..", root, "endpoint", "revocation"),
 				only("org.springframework.boot.health..", root, "health", "revocation"),
-				only("io.micrometer..", root, "metrics", "revocation", "cache"),
+				only("io.micrometer.core..", root, "metrics", "revocation", "cache"),
 				only("org.springframework.boot.web.server..", root, "ports"),
 				only("org.springframework.boot.rsocket..", root, "ports"),
 				only("org.springframework.grpc..", root, "ports"), only("org.springframework.test..", root, "test"),

@@ -47,7 +47,7 @@ class JobObservationIT {
 		try (ConfigurableApplicationContext context = TestNode.application(Tasks.class)
 			.sources(Observed.class)
 			.web(WebApplicationType.NONE)
-			.run("--fails=" + fails)) {
+			.run("--fails=" + fails, "--spring.autoconfigure.exclude=")) {
 			Search timers = context.getBean(MeterRegistry.class).find("tasks.scheduled.execution");
 			Map<String, String> spans = context.getBean(Observed.class).traceIds;
 			TestNode.await("both runs",
