@@ -86,7 +86,7 @@ public interface ClusterJobs {
 	 * move the schedule and is never repeated. A waiting request is lost if the owner
 	 * crashes or hands the job over.
 	 * @param name a job that this instance declares
-	 * @return the owner, which may be this node
+	 * @return the owner, which may be this node, or during a handover its successor
 	 * @throws IllegalArgumentException if this instance does not declare the job
 	 * @throws IllegalStateException if the node has not joined, or has left
 	 * @throws GossipException if the job has no owner, or the owner has not confirmed the

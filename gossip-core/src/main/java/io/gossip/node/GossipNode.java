@@ -181,8 +181,8 @@ public final class GossipNode implements AutoCloseable {
 	 * a working member, so that the application can finish its requests before it calls
 	 * {@link #leave()}. Only a restart puts the node back into service. If it is not
 	 * running, this method does nothing.
-	 * @param timeout how long to wait, after which the jobs are interrupted and count as
-	 * crashed. If the shutdown has already begun, its timeout stays.
+	 * @param timeout how long to wait, after which the jobs are interrupted and left to
+	 * the next owner. If the shutdown has already begun, its timeout stays.
 	 * @throws IllegalArgumentException if the timeout is negative or longer than a year
 	 */
 	public void drain(Duration timeout) {

@@ -2,8 +2,10 @@ package io.gossip.guarantees;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -109,8 +111,8 @@ final class JobsRunOnce implements Guarantee {
 		/** The scheduled run for the latest time. */
 		private @Nullable Run latest;
 
-		/** The requests that have not caused a run, including lost ones. */
-		private int openRequests;
+		/** When the requests were made that may still cause a run. */
+		private final Deque<Duration> openRequests = new ArrayDeque<>();
 
 		/** When the request was made whose run is owed, or null. */
 		private @Nullable Duration requested;
@@ -149,7 +151,7 @@ final class JobsRunOnce implements Guarantee {
 
 		private void request(Instance instance) {
 			JobsRunOnce.this.history.log(instance, "requests " + this.name);
-			this.openRequests++;
+			this.openRequests.add(now());
 			this.requested = now();
 			instance.cluster.jobs().runNowAsync(this.name);
 		}
@@ -175,9 +177,14 @@ final class JobsRunOnce implements Guarantee {
 
 		private void onRequestedRun(Run run) {
 			this.requested = null;
-			if (--this.openRequests < 0 && !wasDividedSince(Duration.ZERO)) {
+			if (wasDividedSince(now())) {
+				return;
+			}
+			if (this.openRequests.poll() == null) {
 				JobsRunOnce.this.experiment.fail("nobody has asked for " + run);
 			}
+			// The run serves all requests that have had the time to arrive.
+			this.openRequests.removeIf((time) -> now().minus(time).compareTo(PROMPT) > 0);
 		}
 
 		void onScheduledRun(Run run, @Nullable Run last) {
@@ -230,6 +237,7 @@ final class JobsRunOnce implements Guarantee {
 			if (isUnowned || wasDividedSince(now())) {
 				this.requested = null;
 			}
+			this.openRequests.removeIf(this::isLate);
 			if (this.requested != null && isLate(this.requested)) {
 				return "the request for " + this.name + "/" + this.service + " is not served";
 			}

@@ -78,7 +78,7 @@ public final class JobMemory {
 	private boolean isCurrent(JobRecord record) {
 		Instant now = this.scheduler.now();
 		return !record.end().isAfter(now.plus(AHEAD_MAX))
-				&& !Objects.requireNonNullElse(record.next(), record.time()).isBefore(now.minus(RETENTION));
+				&& !Objects.requireNonNullElse(record.next(), record.started()).isBefore(now.minus(RETENTION));
 	}
 
 	/** Keeps a record unless a greater one is known. */

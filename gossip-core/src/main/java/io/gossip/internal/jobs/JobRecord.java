@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param revision how often {@code crashes} or {@code next} has been corrected
  * @param runner the name of the instance that ran or declared the job
  * @param started when it did so, by its own clock
- * @param duration how long the last finished run took
+ * @param duration how long the last finished or abandoned run took
  * @param next the first scheduled time after {@code time}, or null if there is none or it
  * depends on the end of the run
  */
@@ -61,7 +61,7 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 	}
 
 	static JobRecord requested(JobRecord last, Instant now, String runner) {
-		return new JobRecord(last.job, Stage.RUNNING, now, 0, 0, 0, runner, now, last.duration, null);
+		return new JobRecord(last.job, Stage.RUNNING, now, 0, 0, 0, runner, now, last.usualDuration(), null);
 	}
 
 	boolean isRequested() {
@@ -92,6 +92,11 @@ public record JobRecord(String job, Stage stage, Instant time, int attempt, int 
 	JobRecord ended(Stage outcome, Instant end, Duration took) {
 		return new JobRecord(this.job, outcome, this.time, this.attempt, this.crashes, this.revision, this.runner,
 				end.minus(took), took, this.next);
+	}
+
+	/** Returns how long a run may be expected to take, or zero if that is not known. */
+	public Duration usualDuration() {
+		return (this.stage != Stage.ABANDONED) ? this.duration : Duration.ZERO;
 	}
 
 	/** Returns when the run ended, but at least its scheduled time. */

@@ -260,6 +260,9 @@ public final class JobRunner {
 				LOGGER.error("The run of {} for {} has failed. The job runs again at its next time", job,
 						running.time(), failure);
 			}
+			else if (running.isRequested() && isFinished) {
+				LOGGER.info("The requested run of {} has succeeded after {} ms", job, duration.toMillis());
+			}
 		});
 	}
 

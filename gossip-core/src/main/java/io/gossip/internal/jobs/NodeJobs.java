@@ -135,7 +135,7 @@ public final class NodeJobs implements ClusterJobs {
 	private NodeCalls.Call<Member> request(String name) {
 		if (!names().contains(name)) {
 			throw new IllegalArgumentException(
-					"This instance declares no job named '" + Names.clean(name) + "'. Its jobs are " + names());
+					"This instance declares no job named '" + Names.clean(name) + "'. Its enabled jobs are " + names());
 		}
 		return this.requests.apply(name);
 	}
@@ -149,9 +149,9 @@ public final class NodeJobs implements ClusterJobs {
 	}
 
 	/** Returns from when a job is overdue if its current run goes on, or null. */
-	public @Nullable Instant deadlineOf(JobRecord running) {
+	public @Nullable Instant deadlineOf(JobRecord running, @Nullable Instant due) {
 		Declaration job = this.declarations.get(running.job());
-		return (job != null) ? job.timetable.deadlineOf(running) : running.next();
+		return (job != null) ? job.timetable.deadlineOf(running, due) : due;
 	}
 
 	/** Returns whether the application has ever declared a job. */

@@ -51,14 +51,17 @@ public abstract class Timetable {
 		return next(run.time());
 	}
 
-	/** Completes the record of a run that has ended. Any thread may call it. */
+	/**
+	 * Adds a next time that depends on the end of a run, so that the job becomes overdue
+	 * even if no owner follows. Any thread may call it.
+	 */
 	JobRecord onEnded(JobRecord run) {
 		return run;
 	}
 
 	/** Returns from when a run makes its job overdue. Any thread may call it. */
-	@Nullable Instant deadlineOf(JobRecord running) {
-		return running.next();
+	@Nullable Instant deadlineOf(JobRecord running, @Nullable Instant due) {
+		return due;
 	}
 
 	/**
@@ -97,7 +100,7 @@ public abstract class Timetable {
 	private JobRecord start(JobRecord last, Instant time, Instant now, String runner) {
 		boolean isRepeated = last.stage() == JobRecord.Stage.RUNNING;
 		JobRecord run = new JobRecord(last.job(), JobRecord.Stage.RUNNING, time, isRepeated ? last.attempt() + 1 : 1,
-				isRepeated ? last.crashes() + 1 : 1, 0, runner, now, last.duration(), null);
+				isRepeated ? last.crashes() + 1 : 1, 0, runner, now, last.usualDuration(), null);
 		return run.withNext(nextAfter(run));
 	}
 
@@ -221,7 +224,7 @@ public abstract class Timetable {
 		}
 
 		@Override
-		@Nullable Instant deadlineOf(JobRecord running) {
+		@Nullable Instant deadlineOf(JobRecord running, @Nullable Instant due) {
 			return next(running.started().plus(running.duration()).plus(PATIENCE));
 		}
 

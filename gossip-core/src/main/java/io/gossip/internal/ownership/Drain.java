@@ -73,8 +73,8 @@ final class Drain {
 			this.context.warnings()
 				.raise(Warning.SHUTDOWN_GAVE_UP,
 						"The shutdown has given up waiting for the work on " + Key.list(running) + " after "
-								+ timeout.toMillis() + " ms, and interrupts the jobs among it. Another instance"
-								+ " takes that work over. Let the work end sooner, or allow the shutdown more time,"
+								+ timeout.toMillis() + " ms, and interrupts the jobs among it. The next owner"
+								+ " repeats scheduled runs. Let the work end sooner, or allow the shutdown more time,"
 								+ " which in Spring Boot is spring.lifecycle.timeout-per-shutdown-phase.");
 			this.context.work().interrupt();
 		}

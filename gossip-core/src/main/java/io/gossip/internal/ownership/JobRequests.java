@@ -55,7 +55,7 @@ final class JobRequests {
 				.exceptionally((failure) -> {
 					received.completeExceptionally(new GossipException("The owner of " + job + ", " + owner.name()
 							+ ", has not confirmed the request. It may still run the job,"
-							+ " so check the last run before you ask again", failure.getCause()));
+							+ " so check its log before you ask again", failure.getCause()));
 					return null;
 				});
 		}

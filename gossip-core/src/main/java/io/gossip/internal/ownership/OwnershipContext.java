@@ -90,7 +90,9 @@ public record OwnershipContext(GossipConfig config, Scheduler scheduler, Warning
 		if (assignment.awaitsInitialDelay(Key.ofJob(scheduled.job()))) {
 			return null;
 		}
-		return assignment.isRunning(scheduled) ? this.jobs.deadlineOf(scheduled) : scheduled.dueTime(false);
+		Instant due = scheduled.dueTime(assignment.isRunning(scheduled));
+		JobRecord last = lastRun(scheduled);
+		return assignment.isRunning(last) ? this.jobs.deadlineOf(last, due) : due;
 	}
 
 }

@@ -217,7 +217,7 @@ final class OwnershipMonitor {
 	}
 
 	private boolean isWithinUsualDuration(Instant since, JobRecord record) {
-		return this.context.scheduler().now().isBefore(since.plus(record.duration().multipliedBy(2)));
+		return this.context.scheduler().now().isBefore(since.plus(record.usualDuration().multipliedBy(2)));
 	}
 
 	/** Only the instance that should run a job warns, or all if there is none. */

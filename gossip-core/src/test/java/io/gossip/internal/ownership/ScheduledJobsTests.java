@@ -573,6 +573,9 @@ class ScheduledJobsTests {
 		assertThat(times()).containsExactly(times().get(0), times().get(0));
 		this.fleet.run(10);
 		assertThat(times()).hasSize(3);
+		this.fleet.run(12 * 60);
+		assertThat(this.fleet.warnings()).as("the abandoned run is no measure of a usual one")
+			.anyMatch((text) -> text.contains("still going on"));
 	}
 
 	@Test
@@ -585,6 +588,30 @@ class ScheduledJobsTests {
 		this.fleet.runUntil(minute(12));
 		assertThat(statusAt(owner()).overdue()).isGreaterThan(MINUTE);
 		assertThat(this.fleet.warnings()).singleElement().asString().contains("job 'job'", "still going on");
+	}
+
+	@Test
+	void aRequestedRunMayOutlastAFixedDelayToo() {
+		this.fleet = new Fleet((node) -> ((NodeJobs) node.cluster().jobs()).declare("job", Duration.ZERO,
+				Timetable.ofDelay(MINUTE), (time) -> {
+					recording("job", node).accept(time);
+					return (this.runs.size() == 1) ? CompletableFuture.completedStage(null) : new CompletableFuture<>();
+				}));
+		runNow(this.fleet.start(1).get(0));
+		this.fleet.runUntil(minute(5));
+		assertThat(this.runs).hasSize(2);
+		assertThat(this.fleet.warnings()).isEmpty();
+	}
+
+	@Test
+	void aRareJobThatChangesToAFixedDelayHasItsRunRecorded() {
+		this.fleet = new Fleet(lasting(1, Duration.ZERO, Timetable.ofRate(Duration.ofDays(90))));
+		this.fleet.start(1).stop(this.fleet.get(0));
+		this.fleet.gateway().setClockOffset(Duration.ofDays(40));
+		this.fleet.release(lasting(60, Duration.ZERO, Timetable.ofDelay(HOUR))
+			.andThen((node) -> node.setClockOffset(Duration.ofDays(40))));
+		this.fleet.start(1);
+		assertThat(statusAt(owner()).lastRun().outcome()).isEqualTo(JobStatus.Outcome.RUNNING);
 	}
 
 	@Test

@@ -155,6 +155,14 @@ class PageModelIT {
 	}
 
 	@Test
+	void aJobWithAFixedDelayCanBeOverdueWithoutANextTime() {
+		assertThat(evaluate("""
+				answer.jobs = [{ name: 'Outbox.poll', owner: 'orders-1', overdueMillis: 120000 }];
+				return happened(read(answer)).flat(9).map((each) => each.textContent).join();
+				""")).contains("overdue by 2 min");
+	}
+
+	@Test
 	void aRefutedSuspicionDoesNotShortenTheLifeOfThisNode() {
 		assertThat(evaluate("""
 				const self = answer.members.find(({ id }) => id === answer.node.id);

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.gossip.ClusterJobs;
 import io.gossip.Ownership;
 import io.gossip.boot.ClusterScheduled;
 import io.gossip.boot.autoconfigure.SimulatedApplications;
@@ -91,6 +92,15 @@ class ClusterScheduledTests {
 		berlin.close();
 		this.applications.run(1);
 		assertThat(jobsOf(disabled)).isEmpty();
+	}
+
+	@Test
+	void aRequestedRunIsLoggedWithItsOutcome(CapturedOutput output) {
+		ConfigurableApplicationContext context = start(Reports.class);
+		this.applications.run(2);
+		context.getBean(ClusterJobs.class).runNow("Reports.send");
+		this.applications.run(1);
+		assertThat(output).containsSubsequence("node-0 has requested an extra run", "'Reports.send' has succeeded");
 	}
 
 	@Test

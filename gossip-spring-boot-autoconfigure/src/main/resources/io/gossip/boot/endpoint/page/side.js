@@ -71,9 +71,9 @@ function lastRun(run, now) {
 	return html('small', { title: `scheduled for ${run.scheduledTime}` }, `${text} on ${run.instance}`);
 }
 
-const nextRun = ({ nextTime, overdueMillis }, now) => nextTime && (overdueMillis >= 1000
+const nextRun = ({ nextTime, overdueMillis }, now) => (overdueMillis >= 1000
 	? problem(`overdue by ${span(overdueMillis)}`, nextTime)
-	: html('small', { title: nextTime }, `next in ${span(Math.max(0, Date.parse(nextTime) - now))}`));
+	: nextTime && html('small', { title: nextTime }, `next in ${span(Math.max(0, Date.parse(nextTime) - now))}`));
 
 /** Returns the keys that this application uses, with their owners. */
 const owners = ({ ownership: { keys, obstacle }, named }) => keys.length > 0 && [
