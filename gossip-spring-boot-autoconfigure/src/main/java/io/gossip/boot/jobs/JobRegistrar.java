@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,6 +33,7 @@ import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.BeanInitializationException;
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -68,7 +70,7 @@ final class JobRegistrar implements SmartInitializingSingleton, BeanPostProcesso
 	/** The beans whose methods have been found. */
 	private final Set<String> withJobs = ConcurrentHashMap.newKeySet();
 
-	private final Set<Class<?>> withoutJobs = ConcurrentHashMap.newKeySet();
+	private final Map<Class<?>, Boolean> hasJobs = new ConcurrentHashMap<>();
 
 	/** Which method has each name. */
 	private final Map<String, String> sources = new ConcurrentHashMap<>();
@@ -92,7 +94,9 @@ final class JobRegistrar implements SmartInitializingSingleton, BeanPostProcesso
 	@Override
 	public void afterSingletonsInstantiated() {
 		this.hasScanBegun = true;
-		for (String beanName : this.beans.getBeanNamesForType(Object.class)) {
+		List<String> names = new ArrayList<>(List.of(this.beans.getBeanNamesForType(Object.class)));
+		names.addAll(List.of(this.beans.getBeanNamesForType(FactoryBean.class)));
+		for (String beanName : names) {
 			Class<?> type = AutoProxyUtils.determineTargetClass(this.beans, beanName);
 			if (type != null && Proxy.isProxyClass(type) && this.beans.containsSingleton(beanName)) {
 				type = AopProxyUtils.ultimateTargetClass(this.beans.getBean(beanName));
@@ -107,7 +111,14 @@ final class JobRegistrar implements SmartInitializingSingleton, BeanPostProcesso
 
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
-		if (this.hasScanBegun && this.beans.containsBeanDefinition(beanName)) {
+		if (beanName == null || !this.beans.containsBean(beanName)) {
+			Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
+			if (hasJobs(type) && this.withJobs.add(type.getName())) {
+				LOGGER.warn("Ignoring the @ClusterScheduled methods of a {}, because that object is not a bean with a"
+						+ " name. Declare it with @Component or @Bean", type.getName());
+			}
+		}
+		else if (this.hasScanBegun && this.beans.containsBeanDefinition(beanName) && !(bean instanceof FactoryBean)) {
 			examine(beanName, AopProxyUtils.ultimateTargetClass(bean), () -> bean);
 			logNewJobs();
 		}
@@ -128,21 +139,17 @@ final class JobRegistrar implements SmartInitializingSingleton, BeanPostProcesso
 	}
 
 	private void examine(String beanName, Class<?> beanClass, Supplier<Object> bean) {
-		Class<?> type = ClassUtils.getUserClass(beanClass);
-		if (this.withoutJobs.contains(type)
-				|| this.beans.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(beanName))) {
-			return;
-		}
-		Map<Method, ClusterScheduled> methods = findMethods(type);
-		if (methods.isEmpty()) {
-			this.withoutJobs.add(type);
-		}
-		else if (this.withJobs.add(beanName)) {
+		if (!this.beans.containsBeanDefinition(ScopedProxyUtils.getTargetBeanName(beanName)) && hasJobs(beanClass)
+				&& this.withJobs.add(beanName)) {
 			Object instance = bean.get();
 			// The declared type of a bean that did not exist yet may be a supertype.
 			Class<?> actual = ClassUtils.getUserClass(AopProxyUtils.ultimateTargetClass(instance));
 			findMethods(actual).forEach((method, annotation) -> register(beanName, instance, method, annotation));
 		}
+	}
+
+	private boolean hasJobs(Class<?> type) {
+		return this.hasJobs.computeIfAbsent(ClassUtils.getUserClass(type), (user) -> !findMethods(user).isEmpty());
 	}
 
 	private static Map<Method, ClusterScheduled> findMethods(Class<?> type) {

@@ -20,6 +20,7 @@ import org.springframework.format.datetime.standard.DurationFormatterUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.support.CronExpression;
 import org.springframework.util.Assert;
+import org.springframework.util.StringUtils;
 
 /** The schedule that a {@link ClusterScheduled} annotation describes. */
 final class JobSchedule {
@@ -80,7 +81,8 @@ final class JobSchedule {
 		CronExpression expression = CronExpression.parse(this.cron);
 		ZoneId zoneId = zoneId();
 		if (expression.next(Instant.EPOCH.atZone(zoneId)) == null) {
-			throw new IllegalArgumentException("The cron expression '" + this.cron + "' matches no date");
+			throw new IllegalArgumentException(
+					"The cron expression '" + this.cron + "' matches no date. Use '-' to disable a job");
 		}
 		return jobs.schedule(name, (time) -> {
 			ZonedDateTime next = expression.next(time.atZone(zoneId));
@@ -89,7 +91,7 @@ final class JobSchedule {
 	}
 
 	private ZoneId zoneId() {
-		return this.zone.isEmpty() ? ZoneId.systemDefault() : ZoneId.of(this.zone, ZoneId.SHORT_IDS);
+		return this.zone.isEmpty() ? ZoneId.systemDefault() : StringUtils.parseTimeZoneString(this.zone).toZoneId();
 	}
 
 	@Override

@@ -31,6 +31,7 @@ import reactor.core.publisher.Mono;
 
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.BeanInitializationException;
+import org.springframework.beans.factory.FactoryBean;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -116,6 +117,28 @@ class ClusterScheduledTests {
 		ConfigurableApplicationContext context = start(Clinic.class);
 		this.applications.run(2);
 		assertThat(jobsOf(context)).extracting((job) -> job.lastRun().outcome()).containsExactly(Outcome.SUCCEEDED);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true", "false" })
+	void aJobOfAFactoryBeanItselfRuns(boolean isLazy) {
+		ConfigurableApplicationContext context = start(Factory.class, "--spring.main.lazy-initialization=" + isLazy);
+		this.applications.run(2);
+		assertThat(jobsOf(context)).extracting((job) -> job.lastRun().outcome()).containsExactly(Outcome.SUCCEEDED);
+	}
+
+	@Test
+	void aJobOfAnObjectThatIsNoBeanCausesOneWarning(CapturedOutput output) {
+		ConfigurableApplicationContext context = start(Various.class);
+		context.getBeanFactory().createBean(Reports.class);
+		context.getBeanFactory().createBean(Reports.class);
+		assertThat(output).containsOnlyOnce("Ignoring the @ClusterScheduled").contains("Reports, because that object");
+	}
+
+	@Test
+	void aZoneIsReadAsScheduledReadsIt() {
+		ConfigurableApplicationContext context = start(Reports.class, "--cron=0 0 9 * * *", "--zone=GMT+5:30");
+		assertThat(jobsOf(context).get(0).nextTime()).isEqualTo("2026-01-01T03:30:00Z");
 	}
 
 	@ParameterizedTest
@@ -232,6 +255,20 @@ class ClusterScheduledTests {
 
 		@ClusterScheduled(fixedDelay = 90_000, fixedDelayString = "${also:}", initialDelay = 30_000)
 		void withNumbers() {
+		}
+
+	}
+
+	static class Factory extends Proxied implements FactoryBean<String> {
+
+		@Override
+		public String getObject() {
+			return "product";
+		}
+
+		@Override
+		public Class<?> getObjectType() {
+			return String.class;
 		}
 
 	}
