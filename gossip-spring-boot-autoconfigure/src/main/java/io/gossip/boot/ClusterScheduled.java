@@ -74,7 +74,7 @@ public @interface ClusterScheduled {
 	String fixedDelayString() default "";
 
 	/**
-	 * How long after its start this instance leaves the job to the others, in
+	 * How long after joining the cluster this instance leaves the job to the others, in
 	 * {@link #timeUnit}. It needs a fixed rate or a fixed delay.
 	 */
 	long initialDelay() default -1;

@@ -59,7 +59,10 @@ public abstract class Timetable {
 		return run;
 	}
 
-	/** Returns from when a run makes its job overdue. Any thread may call it. */
+	/**
+	 * Returns from when a run makes its job overdue. Any thread may call it.
+	 * @param due the first scheduled time that has not been served
+	 */
 	@Nullable Instant deadlineOf(JobRecord running, @Nullable Instant due) {
 		return due;
 	}

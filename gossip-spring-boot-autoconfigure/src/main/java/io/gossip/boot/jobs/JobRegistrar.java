@@ -67,7 +67,7 @@ final class JobRegistrar implements SmartInitializingSingleton, BeanPostProcesso
 
 	private final List<Subscription> declarations = new CopyOnWriteArrayList<>();
 
-	/** The beans whose methods have been found. */
+	/** The beans whose methods have been found, and the classes that were warned of. */
 	private final Set<String> withJobs = ConcurrentHashMap.newKeySet();
 
 	private final Map<Class<?>, Boolean> hasJobs = new ConcurrentHashMap<>();
