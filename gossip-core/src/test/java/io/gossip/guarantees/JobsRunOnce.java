@@ -36,6 +36,9 @@ final class JobsRunOnce implements Guarantee {
 	/** How long an owner may need to begin a run, including the error of its clock. */
 	private static final Duration PROMPT = Duration.ofSeconds(3);
 
+	/** How many members of other services keep the records of a service. */
+	private static final int BACKUPS = 3;
+
 	private static final Duration FIXED_DELAY = Duration.ofSeconds(9);
 
 	private static final Duration INITIAL_DELAY = Duration.ofSeconds(12);
@@ -221,7 +224,7 @@ final class JobsRunOnce implements Guarantee {
 		private @Nullable String violation() {
 			dropInterrupted();
 			List<Instance> instances = JobsRunOnce.this.experiment.running(this.service);
-			if (Stream.of(History.Kind.FOUNDING, History.Kind.ALONE)
+			if (mayHaveLostAllKeepers(instances) || Stream.of(History.Kind.FOUNDING, History.Kind.ALONE)
 				.anyMatch((kind) -> JobsRunOnce.this.history.isRecent(kind, Duration.ZERO))) {
 				this.founded = now();
 			}
@@ -244,6 +247,13 @@ final class JobsRunOnce implements Guarantee {
 			return isLate(due)
 					? "the time " + due.toSeconds() + " s of " + this.name + "/" + this.service + " is not served"
 					: null;
+		}
+
+		/** A former backup may then be left with a record that lacks the last runs. */
+		private boolean mayHaveLostAllKeepers(List<Instance> instances) {
+			return instances.isEmpty() && JobsRunOnce.this.history.recent(History.Kind.CRASH, Duration.ZERO)
+				.filter((crash) -> !crash.instance().service.equals(this.service))
+				.count() >= BACKUPS;
 		}
 
 		private boolean isLate(Duration due) {
