@@ -2,22 +2,17 @@ package io.gossip.boot.discovery;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 
 import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.MemberState;
-import io.gossip.NodeId;
 import io.gossip.spi.NodeServices;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds frozen members before their calls time out. If no call to a member has returned
@@ -26,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  * overdue.
  * <p>
  * Waiting is counted in the ticks of a timer, which runs only while some answer is
- * awaited. A pause of this process, however long, is therefore a single tick. The class
- * is thread-safe.
+ * awaited. A pause of this process, however long, is therefore a single tick.
  */
 final class FreezeDetector {
 
@@ -56,11 +50,7 @@ final class FreezeDetector {
 	/** The minimum time between two pings over a broken path. */
 	private static final long RECHECK_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-	/**
-	 * Beyond this many open calls to a member, the oldest is no longer timed. Spring
-	 * Cloud does not report the end of a cancelled call.
-	 */
-	private static final int TIMED_CALLS_MAX = 1024;
+	private final Object lock;
 
 	private final Supplier<ClusterView> view;
 
@@ -70,9 +60,7 @@ final class FreezeDetector {
 
 	private final Consumer<Member> onChange;
 
-	private final ObjLongConsumer<Member> onResumed;
-
-	private final Map<NodeId, Callee> callees = new HashMap<>();
+	private final Consumer<Member> onResumed;
 
 	/** The members that have got a call since their last sign of life. */
 	private final Map<Callee, Silence> silences = new LinkedHashMap<>();
@@ -80,13 +68,15 @@ final class FreezeDetector {
 	private boolean isTicking;
 
 	/**
-	 * Creates a detector, which calls its listeners without holding a lock.
+	 * Creates a detector, which calls its listeners without holding the lock.
+	 * @param lock guards the callees and this detector, and is held by its callers
 	 * @param onChange is told when a member begins to count as frozen, or ceases to
 	 * without having answered
-	 * @param onResumed is told when a frozen member answers, and when its silence began
+	 * @param onResumed is told when a frozen member answers a ping
 	 */
-	FreezeDetector(Supplier<ClusterView> view, NodeServices services, Consumer<Member> onChange,
-			ObjLongConsumer<Member> onResumed) {
+	FreezeDetector(Object lock, Supplier<ClusterView> view, NodeServices services, Consumer<Member> onChange,
+			Consumer<Member> onResumed) {
+		this.lock = lock;
 		this.view = view;
 		this.services = services;
 		this.timer = services.newTaskQueue();
@@ -94,16 +84,7 @@ final class FreezeDetector {
 		this.onResumed = onResumed;
 	}
 
-	synchronized void onStart(Member member, Object call) {
-		long nowNanos = this.services.nanoTime();
-		Callee callee = find(member);
-		if (callee == null) {
-			ClusterView current = this.view.get();
-			this.callees.keySet().removeIf((id) -> current.find(id).isEmpty());
-			callee = new Callee(member);
-			this.callees.put(member.id(), callee);
-		}
-		callee.onStart(nowNanos, call);
+	void onStart(Callee callee, long nowNanos) {
 		this.silences.computeIfAbsent(callee, (silent) -> new Silence(silent, nowNanos));
 		if (!this.isTicking) {
 			this.isTicking = true;
@@ -111,39 +92,25 @@ final class FreezeDetector {
 		}
 	}
 
-	void onEnd(Member member, Object call, boolean isAnswered) {
-		Silence ended;
-		synchronized (this) {
-			Callee callee = find(member);
-			if (callee != null) {
-				callee.onEnd(this.services.nanoTime(), call, isAnswered);
-			}
-			ended = isAnswered ? this.silences.remove(callee) : null;
-		}
-		if (ended != null) {
-			end(ended);
-		}
+	/** Returns whether the member was frozen. */
+	boolean onAnswer(Callee callee) {
+		Silence silence = this.silences.remove(callee);
+		return silence != null && silence.end();
 	}
 
-	synchronized boolean isFrozen(Member member) {
-		Silence silence = this.silences.get(find(member));
+	boolean isFrozen(Callee callee) {
+		Silence silence = this.silences.get(callee);
 		return silence != null && silence.isFrozen();
-	}
-
-	private @Nullable Callee find(Member member) {
-		Callee callee = this.callees.get(member.id());
-		return (callee != null && callee.member.startId() == member.startId()) ? callee : null;
 	}
 
 	private void tick() {
 		List<Member> changed = new ArrayList<>();
-		synchronized (this) {
+		synchronized (this.lock) {
 			for (Silence silence : List.copyOf(this.silences.values())) {
-				Member member = silence.callee.member;
-				boolean wasFrozen = isFrozen(member);
+				boolean wasFrozen = isFrozen(silence.callee);
 				advance(silence);
-				if (isFrozen(member) != wasFrozen) {
-					changed.add(member);
+				if (isFrozen(silence.callee) != wasFrozen) {
+					changed.add(silence.callee.member);
 				}
 			}
 			this.isTicking = !this.silences.isEmpty();
@@ -157,7 +124,7 @@ final class FreezeDetector {
 	private void advance(Silence silence) {
 		silence.ticks++;
 		if (!isAlive(silence.callee.member)) {
-			silence.callee.unanswered = 0;
+			silence.callee.unansweredPings = 0;
 			this.silences.remove(silence.callee);
 		}
 		else if (silence.isPingDue() && !ping(silence)) {
@@ -177,80 +144,30 @@ final class FreezeDetector {
 	private boolean ping(Silence silence) {
 		long nowNanos = this.services.nanoTime();
 		Callee callee = silence.callee;
-		if (callee.unanswered >= UNANSWERED_MAX && nowNanos - callee.pingedNanos < RECHECK_NANOS) {
+		if (callee.unansweredPings >= UNANSWERED_MAX && nowNanos - callee.pingedNanos < RECHECK_NANOS) {
 			return false;
 		}
 		callee.pingedNanos = nowNanos;
 		return this.services.ping(callee.member, this.timer, () -> onPingAnswered(silence, nowNanos))
-				&& ++callee.unanswered <= UNANSWERED_MAX;
+				&& ++callee.unansweredPings <= UNANSWERED_MAX;
 	}
 
 	private void onPingAnswered(Silence silence, long sentNanos) {
-		synchronized (this) {
-			silence.callee.unanswered = 0;
-			silence.callee.pings.add(this.services.nanoTime() - sentNanos);
-			this.silences.remove(silence.callee, silence);
-		}
-		end(silence);
-	}
-
-	/**
-	 * Handles an answer. Several pings of one silence may get one, but only the first
-	 * counts.
-	 */
-	private void end(Silence silence) {
-		synchronized (this) {
-			if (!silence.isFrozen()) {
+		Callee callee = silence.callee;
+		synchronized (this.lock) {
+			callee.unansweredPings = 0;
+			callee.pings.add(this.services.nanoTime() - sentNanos);
+			this.silences.remove(callee, silence);
+			if (!silence.end()) {
 				return;
 			}
-			silence.ticks = 0;
+			callee.onResumed(silence.sinceNanos);
 		}
-		this.onResumed.accept(silence.callee.member, silence.sinceNanos);
+		this.onResumed.accept(callee.member);
 	}
 
 	private static long patienceTicks(long nanos) {
 		return Math.max(PATIENCE_TICKS_MIN, nanos / TICK.toNanos() + 1);
-	}
-
-	/** What is usual for one process. */
-	private static final class Callee {
-
-		private final Member member;
-
-		private final Durations calls = new Durations();
-
-		private final Durations pings = new Durations();
-
-		/**
-		 * When each open call began, the oldest first. The key is its identity hash,
-		 * which keeps no request alive. A collision spoils one duration, but not the
-		 * median.
-		 */
-		private final Map<Integer, Long> startNanos = new LinkedHashMap<>();
-
-		/** The number of pings since the last answer to one. */
-		private int unanswered;
-
-		private long pingedNanos;
-
-		private Callee(Member member) {
-			this.member = member;
-		}
-
-		private void onStart(long nowNanos, Object call) {
-			this.startNanos.put(System.identityHashCode(call), nowNanos);
-			if (this.startNanos.size() > TIMED_CALLS_MAX) {
-				this.startNanos.remove(this.startNanos.keySet().iterator().next());
-			}
-		}
-
-		private void onEnd(long nowNanos, Object call, boolean isAnswered) {
-			Long sinceNanos = this.startNanos.remove(System.identityHashCode(call));
-			if (sinceNanos != null && isAnswered) {
-				this.calls.add(nowNanos - sinceNanos);
-			}
-		}
-
 	}
 
 	/** The time from the start of a call to the member's next sign of life. */
@@ -290,25 +207,11 @@ final class FreezeDetector {
 			return this.ticks >= this.pingPatience;
 		}
 
-	}
-
-	/** The last few durations of something, in nanoseconds. */
-	private static final class Durations {
-
-		private final long[] latest = new long[15];
-
-		private long count;
-
-		private long median;
-
-		private long shortest = Long.MAX_VALUE;
-
-		private void add(long nanos) {
-			this.latest[(int) (this.count++ % this.latest.length)] = nanos;
-			long[] sorted = Arrays.copyOf(this.latest, (int) Math.min(this.count, this.latest.length));
-			Arrays.sort(sorted);
-			this.shortest = sorted[0];
-			this.median = sorted[(sorted.length - 1) / 2];
+		/** Returns whether this answer is the first since the member froze. */
+		private boolean end() {
+			boolean wasFrozen = isFrozen();
+			this.ticks = 0;
+			return wasFrozen;
 		}
 
 	}

@@ -4,10 +4,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+import io.gossip.Internal;
 import io.gossip.Member;
 import io.gossip.ServiceMetadata;
 import io.gossip.Zone;
 import io.gossip.spi.Formats;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
@@ -37,8 +39,7 @@ public final class MemberInstance extends DefaultServiceInstance {
 	 */
 	public MemberInstance(String service, Member member) {
 		super(member.name(), service, host(member), port(member),
-				Boolean.parseBoolean(member.metadata().get(ServiceMetadata.SECURE)),
-				metadata(member.metadata(), member.zone()));
+				Boolean.parseBoolean(member.metadata().get(ServiceMetadata.SECURE)), new Metadata(member));
 		this.member = member;
 	}
 
@@ -76,10 +77,37 @@ public final class MemberInstance extends DefaultServiceInstance {
 		return this.member;
 	}
 
+	/**
+	 * Returns the member behind an instance, even if a client has wrapped it, as the
+	 * servlet gateway does. Returns null for an instance from another registry.
+	 * @hidden
+	 */
+	@Internal
+	public static @Nullable Member memberOf(@Nullable ServiceInstance instance) {
+		if (instance instanceof MemberInstance known) {
+			return known.member;
+		}
+		return (instance != null && instance.getMetadata() instanceof Metadata metadata) ? metadata.member : null;
+	}
+
 	/** Leaves out the metadata, which may contain credentials. */
 	@Override
 	public String toString() {
 		return getServiceId() + " instance " + getInstanceId() + " at " + getHost() + ":" + getPort();
+	}
+
+	/** A wrapper hides the instance, but passes its metadata on. */
+	private static final class Metadata extends TreeMap<String, String> {
+
+		private static final long serialVersionUID = 1L;
+
+		private final transient Member member;
+
+		private Metadata(Member member) {
+			super(metadata(member.metadata(), member.zone()));
+			this.member = member;
+		}
+
 	}
 
 }

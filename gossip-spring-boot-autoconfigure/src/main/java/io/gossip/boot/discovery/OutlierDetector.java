@@ -7,11 +7,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -31,44 +32,23 @@ import org.jspecify.annotations.Nullable;
  * probe.
  *
  * <p>
- * After three unanswered calls in a row, the member is ejected: it receives only an
- * occasional trial call, which checks whether it has recovered. A member that is
- * {@linkplain FreezeDetector frozen} is avoided even before its calls fail. No more than
- * half of a service is ever left out, because beyond that the caller's own network is the
- * likelier culprit. The load balancer integration feeds this class, and applications do
- * not need it. It is thread-safe.
+ * After three failed calls in a row, the member is ejected: it receives only an
+ * occasional trial call, which checks whether it has recovered. Spring Cloud does not
+ * report the end of a cancelled call, so a member is also ejected if its calls
+ * {@linkplain Callee#hangsBeside hang}. A member that is {@linkplain FreezeDetector
+ * frozen} is avoided even before that. No more than half of a service is ever left out,
+ * because beyond that the caller's own network is the likelier culprit. The load balancer
+ * integration feeds this class, and applications do not need it. It is thread-safe.
  *
  * @hidden
  */
 @Internal
 public class OutlierDetector {
 
-	/** The number of unanswered calls in a row after which a member is ejected. */
-	static final int FAILURES_MAX = 3;
-
-	/** How long a member is ejected before the first call tries it again. */
-	static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
-
-	/** The maximum time between two calls that try a member again. */
-	static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
-
-	/**
-	 * The minimum time between two probes of a member whose calls end as
-	 * {@link Failure#SILENT}. The member may be slow, and more packets would make it
-	 * slower.
-	 */
-	static final long SILENT_NANOS = TimeUnit.SECONDS.toNanos(10);
-
-	/** A member that had crashed would have been declared failed within this time. */
-	private static final long REPORT_NANOS = TimeUnit.SECONDS.toNanos(15);
-
-	/** Without further calls, an ejection is no longer reported after this time. */
-	private static final long STALE_NANOS = TimeUnit.MINUTES.toNanos(2);
-
 	private static final Duration REVIEW_INTERVAL = Duration.ofSeconds(1);
 
-	/** The maximum number of members whose unanswered calls are remembered. */
-	private static final int MEMBERS_MAX = 1024;
+	/** A process is forgotten once it has had no call for this long. */
+	private static final long FORGET_NANOS = TimeUnit.MINUTES.toNanos(15);
 
 	private final Consumer<Member> probe;
 
@@ -80,20 +60,7 @@ public class OutlierDetector {
 
 	private final FreezeDetector freezes;
 
-	/**
-	 * The members that have left a call unanswered. The entry that was used last is at
-	 * the end. If the map is full, it removes the first entry.
-	 */
-	private final Map<NodeId, Failures> failures = new LinkedHashMap<>(16, 0.75f, true) {
-
-		private static final long serialVersionUID = 1L;
-
-		@Override
-		protected boolean removeEldestEntry(Map.Entry<NodeId, Failures> eldest) {
-			return size() > MEMBERS_MAX;
-		}
-
-	};
+	private final Map<Key, Callee> callees = new LinkedHashMap<>();
 
 	/** The members about which there is a warning. Only the timer's tasks use it. */
 	private final Set<NodeId> warned = new HashSet<>();
@@ -116,7 +83,7 @@ public class OutlierDetector {
 		/** The host refused the connection, so the process has probably ended. */
 		REFUSED,
 
-		/** There was no answer in time, or the connection broke. */
+		/** The call has failed in any other way, such as by a timeout. */
 		SILENT
 
 	}
@@ -126,7 +93,7 @@ public class OutlierDetector {
 		this.services = services;
 		this.probe = probe;
 		this.timer = services.newTaskQueue();
-		this.freezes = new FreezeDetector(view, services, (member) -> this.listener.accept(member), this::resume);
+		this.freezes = new FreezeDetector(this, view, services, (member) -> this.listener.accept(member), this::resume);
 	}
 
 	static OutlierDetector of(GossipNode node) {
@@ -141,21 +108,12 @@ public class OutlierDetector {
 		this.listener = newListener;
 	}
 
-	/** Adds a listener that is notified when a frozen member answers again. */
+	/** Adds a listener that is notified when a frozen or ejected member answers. */
 	public void onResume(Consumer<Member> resumeListener) {
 		this.resumeListeners.add(resumeListener);
 	}
 
-	/**
-	 * The freeze explains the calls that have failed, unless calls failed before it too.
-	 */
-	private void resume(Member member, long frozenNanos) {
-		synchronized (this) {
-			Failures known = this.failures.get(member.id());
-			if (known != null && known.sinceNanos - frozenNanos >= 0) {
-				known.end(member);
-			}
-		}
+	private void resume(Member member) {
 		this.resumeListeners.forEach((each) -> each.accept(member));
 		this.listener.accept(member);
 	}
@@ -165,72 +123,81 @@ public class OutlierDetector {
 	 * @param call stands for the call until its end, and is compared by identity
 	 */
 	public void onStart(Member member, Object call) {
-		this.freezes.onStart(member, call);
-		long nowNanos = this.services.nanoTime();
-		long pauseNanos;
 		synchronized (this) {
-			Failures known = this.failures.get(member.id());
-			if (known == null || !known.isRetryDue(member, nowNanos)) {
+			long nowNanos = this.services.nanoTime();
+			Callee callee = callee(member);
+			this.freezes.onStart(callee, nowNanos);
+			boolean isTrial = callee.onStart(nowNanos, call);
+			watch(callee, nowNanos);
+			if (!isTrial) {
 				return;
 			}
-			// This call tries the member again. Until the next pause is over, the member
-			// gets no other calls.
-			known.isRetried = true;
-			pauseNanos = known.eject(nowNanos);
-		}
-		changed(member, pauseNanos);
-	}
-
-	/**
-	 * Records that a member has answered a call.
-	 */
-	public void onAnswer(Member member, Object call) {
-		this.freezes.onEnd(member, call, true);
-		synchronized (this) {
-			Failures known = this.failures.get(member.id());
-			if (known == null || !known.end(member)) {
-				return;
-			}
+			notifyAfterPause(callee, nowNanos);
 		}
 		this.listener.accept(member);
 	}
 
-	/**
-	 * Records that a member did not answer a call.
-	 * @param failure how the call ended, or null if the member may not be the cause
-	 */
-	public void onFailure(Member member, Object call, @Nullable Failure failure) {
-		this.freezes.onEnd(member, call, false);
-		if (failure == null) {
-			return;
-		}
-		long nowNanos = this.services.nanoTime();
-		boolean isProbeDue;
-		long pauseNanos;
+	/** Records that a member has answered a call. */
+	public void onAnswer(Member member, Object call) {
 		synchronized (this) {
-			Failures known = this.failures.computeIfAbsent(member.id(), (id) -> new Failures(member, nowNanos));
-			isProbeDue = known.isProbeDue(failure, nowNanos);
-			pauseNanos = known.add(member, nowNanos);
-			if (pauseNanos > 0 && !this.isReviewDue) {
-				this.isReviewDue = true;
-				this.timer.schedule(REVIEW_INTERVAL, this::review);
+			Callee callee = callee(member);
+			boolean wasFrozen = this.freezes.onAnswer(callee);
+			boolean wasEjected = callee.onAnswer(this.services.nanoTime(), call);
+			if (!wasFrozen && !wasEjected) {
+				return;
+			}
+		}
+		resume(member);
+	}
+
+	/** Records that a member did not answer a call. */
+	public void onFailure(Member member, Object call, Failure failure) {
+		boolean isProbeDue;
+		boolean beginsPause;
+		synchronized (this) {
+			long nowNanos = this.services.nanoTime();
+			Callee callee = callee(member);
+			isProbeDue = failure == Failure.REFUSED || callee.isProbeDue(nowNanos);
+			beginsPause = callee.onFailure(nowNanos, call);
+			watch(callee, nowNanos);
+			if (beginsPause) {
+				notifyAfterPause(callee, nowNanos);
 			}
 		}
 		if (isProbeDue) {
 			this.probe.accept(member);
 		}
-		if (pauseNanos > 0) {
-			changed(member, pauseNanos);
+		if (beginsPause) {
+			this.listener.accept(member);
 		}
 	}
 
-	/**
-	 * Notifies the listener that a member is ejected. After the pause, notifies it again,
-	 * because the member may then be called.
-	 */
-	private void changed(Member member, long pauseNanos) {
-		this.listener.accept(member);
-		this.timer.schedule(Duration.ofNanos(pauseNanos), () -> this.listener.accept(member));
+	private Callee callee(Member member) {
+		Callee callee = find(member);
+		if (callee == null) {
+			long nowNanos = this.services.nanoTime();
+			this.callees.values().removeIf((known) -> known.idleNanos(nowNanos) > FORGET_NANOS);
+			callee = new Callee(member, nowNanos);
+			this.callees.put(new Key(member.id(), member.startId()), callee);
+		}
+		return callee;
+	}
+
+	private @Nullable Callee find(Member member) {
+		return this.callees.get(new Key(member.id(), member.startId()));
+	}
+
+	private void notifyAfterPause(Callee callee, long nowNanos) {
+		this.timer.schedule(Duration.ofNanos(callee.retryNanos() - nowNanos),
+				() -> this.listener.accept(callee.member));
+	}
+
+	/** Makes sure that a review follows if a member is ejected, or may have to be. */
+	private void watch(Callee callee, long nowNanos) {
+		if (!this.isReviewDue && (callee.isReported(nowNanos) || callee.mayHang(nowNanos))) {
+			this.isReviewDue = true;
+			this.timer.schedule(REVIEW_INTERVAL, this::review);
+		}
 	}
 
 	/**
@@ -240,82 +207,90 @@ public class OutlierDetector {
 	 */
 	List<Member> withoutEjected(List<Member> members) {
 		long nowNanos = this.services.nanoTime();
-		return without(members, (known, member) -> known.isEjected(member, nowNanos));
+		return without(members, (callee) -> callee.isPausing(nowNanos));
 	}
 
 	/** Like {@link #withoutEjected}, but does not count trial calls. */
 	List<Member> regularlyCalled(List<Member> members) {
 		long nowNanos = this.services.nanoTime();
-		return without(members, (known, member) -> known.isReported(member, nowNanos));
+		return without(members, (callee) -> callee.isReported(nowNanos));
 	}
 
 	/**
 	 * Removes at most half of the members, beginning with the longest silence. Frozen
 	 * members come last.
 	 */
-	private synchronized List<Member> without(List<Member> members, BiPredicate<Failures, Member> isEjected) {
-		List<Map.Entry<Member, Long>> ejected = new ArrayList<>();
-		for (Member member : members) {
-			Failures known = this.failures.get(member.id());
-			if (known != null && isEjected.test(known, member)) {
-				ejected.add(Map.entry(member, known.sinceNanos));
-			}
-		}
-		ejected.sort((one, other) -> Long.signum(one.getValue() - other.getValue()));
+	private synchronized List<Member> without(List<Member> members, Predicate<Callee> isEjected) {
+		List<Callee> called = members.stream().map(this::find).filter(Objects::nonNull).toList();
+		Stream<Callee> ejected = called.stream()
+			.filter(isEjected)
+			.sorted((one, other) -> Long.signum(one.firstFailureNanos() - other.firstFailureNanos()));
 		List<Member> answering = new ArrayList<>(members);
-		Stream.concat(ejected.stream().map(Map.Entry::getKey), members.stream().filter(this::isFrozen))
+		Stream.concat(ejected, called.stream().filter(this.freezes::isFrozen))
 			.distinct()
 			.limit(members.size() / 2)
-			.forEach(answering::remove);
+			.forEach((callee) -> answering.remove(callee.member));
 		return answering;
 	}
 
-	boolean isFrozen(Member member) {
-		return this.freezes.isFrozen(member);
+	synchronized boolean isFrozen(Member member) {
+		Callee callee = find(member);
+		return callee != null && this.freezes.isFrozen(callee);
 	}
 
 	/**
-	 * Returns the members that answer gossip and want calls, but have left the last three
-	 * unanswered. This includes those that still get calls, because half of their service
-	 * is ejected already.
+	 * Returns the members that answer gossip and want calls, but have left at least the
+	 * last three unanswered. This includes those that still get calls, because half of
+	 * their service is ejected already.
 	 */
 	public synchronized List<Member> ejected() {
 		long nowNanos = this.services.nanoTime();
-		ClusterView current = this.view.get();
-		List<Member> ejected = new ArrayList<>();
-		this.failures.forEach((id, known) -> current.find(id)
-			.filter((status) -> status.state() == MemberState.ALIVE && current.isAvailable(status.member()))
-			.map(MemberStatus::member)
-			.filter((member) -> known.isReported(member, nowNanos))
-			.ifPresent(ejected::add));
-		return ejected;
+		return this.callees.values()
+			.stream()
+			.filter((callee) -> callee.isReported(nowNanos))
+			.flatMap((callee) -> available(callee).stream())
+			.toList();
 	}
 
-	/** Updates the warnings, and repeats itself for as long as any member is ejected. */
+	/** Returns the current record of a process, if it answers gossip and wants calls. */
+	private Optional<Member> available(Callee callee) {
+		ClusterView current = this.view.get();
+		return current.find(callee.member.id())
+			.filter((status) -> status.state() == MemberState.ALIVE)
+			.map(MemberStatus::member)
+			.filter((member) -> member.startId() == callee.member.startId() && current.isAvailable(member));
+	}
+
+	/** Ejects the members whose calls hang, and updates the warnings. */
 	private void review() {
-		long nowNanos = this.services.nanoTime();
+		List<Member> hanging = new ArrayList<>();
 		List<Member> lasting = new ArrayList<>();
 		synchronized (this) {
-			List<Member> ejected = ejected();
-			this.failures.forEach((id, known) -> {
-				// Calls that were lost during an outage say nothing about the time after
-				// it.
-				if (ejected.stream().noneMatch((member) -> member.id().equals(id)) && known.inRow >= FAILURES_MAX) {
-					known.lastNanos = nowNanos - STALE_NANOS;
+			long nowNanos = this.services.nanoTime();
+			this.isReviewDue = false;
+			for (Callee callee : this.callees.values()) {
+				Member member = available(callee).orElse(null);
+				if (member == null) {
+					callee.onUnavailable(nowNanos);
 				}
-			});
-			for (Member member : ejected) {
-				Failures known = Objects.requireNonNull(this.failures.get(member.id()));
-				if (known.lastNanos - known.sinceNanos >= REPORT_NANOS) {
+				else if (hangs(callee, nowNanos)) {
+					callee.onHang(nowNanos);
+					notifyAfterPause(callee, nowNanos);
+					hanging.add(member);
+				}
+				else if (callee.isReported(nowNanos) && callee.isFailureLasting()) {
 					lasting.add(member);
 				}
-			}
-			this.isReviewDue = !ejected.isEmpty();
-			if (this.isReviewDue) {
-				this.timer.schedule(REVIEW_INTERVAL, this::review);
+				watch(callee, nowNanos);
 			}
 		}
+		hanging.forEach(this.listener);
 		warnOf(lasting);
+	}
+
+	private boolean hangs(Callee callee, long nowNanos) {
+		return callee.mayHang(nowNanos) && !this.freezes.isFrozen(callee)
+				&& this.callees.values().stream().anyMatch((other) -> callee.hangsBeside(other, nowNanos));
 	}
 
 	private void warnOf(List<Member> members) {
@@ -326,113 +301,15 @@ public class OutlierDetector {
 			this.warned.add(member.id());
 			this.services.warn("calls to " + member.id(),
 					member + " is a running member, but has not answered any call at " + member.uri()
-							+ " for more than " + TimeUnit.NANOSECONDS.toSeconds(REPORT_NANOS) + " s. Check that"
+							+ " for more than " + TimeUnit.NANOSECONDS.toSeconds(Callee.LASTING_NANOS)
+							+ " s. Check that"
 							+ " its web server responds and can be reached from here. If the address is wrong, set"
 							+ " gossip.discovery.host or gossip.discovery.port there.");
 		}
 	}
 
-	/** The unanswered calls to one member. */
-	private static final class Failures {
-
-		/**
-		 * The {@link Member#startId()} of the process that did not answer. After a
-		 * restart, the member has another one, and these calls no longer count.
-		 */
-		private int startId;
-
-		/** The number of unanswered calls since the last answer. */
-		private int inRow;
-
-		/** When the first unanswered call since the last answer ended. */
-		private long sinceNanos;
-
-		private long pauseNanos = PAUSE_NANOS_MIN;
-
-		/** When a call may try the member again. Valid only if the member is ejected. */
-		private long retryNanos;
-
-		/** Whether a call is trying the member again. */
-		private boolean isRetried;
-
-		/** When a call that ended as {@link Failure#SILENT} last caused a probe. */
-		private long silentNanos;
-
-		/** When the last unanswered call ended. */
-		private long lastNanos;
-
-		private Failures(Member member, long nowNanos) {
-			this.startId = member.startId();
-			this.silentNanos = nowNanos - SILENT_NANOS;
-		}
-
-		private boolean isEjected(Member member, long nowNanos) {
-			return isUnanswering(member) && this.retryNanos - nowNanos > 0;
-		}
-
-		private boolean isReported(Member member, long nowNanos) {
-			return isUnanswering(member) && nowNanos - this.lastNanos < STALE_NANOS;
-		}
-
-		private boolean isRetryDue(Member member, long nowNanos) {
-			return isUnanswering(member) && this.retryNanos - nowNanos <= 0;
-		}
-
-		private boolean isUnanswering(Member member) {
-			return this.startId == member.startId() && this.inRow >= FAILURES_MAX;
-		}
-
-		private boolean isProbeDue(Failure failure, long nowNanos) {
-			if (failure == Failure.REFUSED) {
-				return true;
-			}
-			boolean isDue = nowNanos - this.silentNanos >= SILENT_NANOS;
-			this.silentNanos = isDue ? nowNanos : this.silentNanos;
-			return isDue;
-		}
-
-		/**
-		 * Counts an unanswered call.
-		 * @return for how many nanoseconds to eject the member from now on, or 0 if
-		 * nothing changes
-		 */
-		private long add(Member member, long nowNanos) {
-			if (this.startId != member.startId()) {
-				this.startId = member.startId();
-				end(member);
-			}
-			if (this.inRow == 0) {
-				this.sinceNanos = nowNanos;
-			}
-			this.inRow++;
-			this.lastNanos = nowNanos;
-			if (this.isRetried) {
-				this.isRetried = false;
-				this.pauseNanos = Math.min(2 * this.pauseNanos, PAUSE_NANOS_MAX);
-				return eject(nowNanos);
-			}
-			// Further unanswered calls change nothing, because most of them started
-			// before the member was ejected.
-			return (this.inRow == FAILURES_MAX) ? eject(nowNanos) : 0;
-		}
-
-		private long eject(long nowNanos) {
-			this.retryNanos = nowNanos + this.pauseNanos;
-			return this.pauseNanos;
-		}
-
-		/**
-		 * Forgets the unanswered calls, because the member has answered or was restarted.
-		 * @return whether the member was ejected
-		 */
-		private boolean end(Member member) {
-			boolean wasEjected = isUnanswering(member);
-			this.inRow = 0;
-			this.isRetried = false;
-			this.pauseNanos = PAUSE_NANOS_MIN;
-			return wasEjected;
-		}
-
+	/** After a restart, the calls to the previous process no longer count. */
+	private record Key(NodeId id, int startId) {
 	}
 
 }

@@ -1,14 +1,11 @@
 package io.gossip.boot.loadbalancer;
 
-import java.io.IOException;
 import java.net.ConnectException;
-import java.util.concurrent.TimeoutException;
 
 import io.gossip.Member;
 import io.gossip.boot.discovery.MemberInstance;
 import io.gossip.boot.discovery.OutlierDetector;
 import io.gossip.boot.discovery.OutlierDetector.Failure;
-import io.netty.channel.ChannelException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cloud.client.ServiceInstance;
@@ -20,8 +17,8 @@ import org.springframework.cloud.client.loadbalancer.Response;
 /**
  * Finds out which members do not answer the calls of this application. Spring Cloud
  * notifies this class at the start and the end of each call through its load balancer,
- * whether by {@code RestClient}, {@code WebClient} or Feign. Every HTTP response counts
- * as an answer, even if it is an error.
+ * whether by {@code RestClient}, {@code WebClient}, Feign or a gateway. Every HTTP
+ * response counts as an answer, even if it is an error.
  */
 final class CallFeedback implements LoadBalancerLifecycle<Object, Object, ServiceInstance> {
 
@@ -60,7 +57,10 @@ final class CallFeedback implements LoadBalancerLifecycle<Object, Object, Servic
 			this.outliers.onAnswer(member, context.getLoadBalancerRequest());
 		}
 		else if (context.status() == CompletionContext.Status.FAILED) {
-			this.outliers.onFailure(member, context.getLoadBalancerRequest(), failure(context.getThrowable()));
+			Failure failure = failure(context.getThrowable());
+			if (failure != null) {
+				this.outliers.onFailure(member, context.getLoadBalancerRequest(), failure);
+			}
 		}
 	}
 
@@ -69,16 +69,15 @@ final class CallFeedback implements LoadBalancerLifecycle<Object, Object, Servic
 	 * none, or an instance from another registry.
 	 */
 	private static @Nullable Member member(@Nullable Response<ServiceInstance> response) {
-		return (response != null && response.getServer() instanceof MemberInstance instance) ? instance.getMember()
-				: null;
+		return (response != null) ? MemberInstance.memberOf(response.getServer()) : null;
 	}
 
 	/**
-	 * Returns how the called member failed, judged by the exception that the call threw.
-	 * Returns null if the exception does not show that the member is the cause.
+	 * Returns how a call has failed, or null if it was interrupted, which is how a
+	 * blocking call is cancelled. Any other exception counts, because each client has its
+	 * own for a timeout.
 	 */
 	static @Nullable Failure failure(@Nullable Throwable thrown) {
-		Failure failure = null;
 		Throwable cause = thrown;
 		for (int i = 0; i < CAUSES_MAX && cause != null; i++) {
 			if (cause instanceof InterruptedException) {
@@ -89,13 +88,9 @@ final class CallFeedback implements LoadBalancerLifecycle<Object, Object, Servic
 			if (cause instanceof ConnectException && !String.valueOf(cause.getMessage()).contains("timed out")) {
 				return Failure.REFUSED;
 			}
-			if (cause instanceof IOException || cause instanceof TimeoutException
-					|| cause instanceof ChannelException) {
-				failure = Failure.SILENT;
-			}
 			cause = cause.getCause();
 		}
-		return failure;
+		return Thread.currentThread().isInterrupted() ? null : Failure.SILENT;
 	}
 
 }

@@ -259,8 +259,8 @@ final class CallLatencies {
 	}
 
 	/**
-	 * Forgets the latency and the open calls of a member after a freeze, which would
-	 * otherwise keep calls away from it for another ten seconds.
+	 * Forgets the latency and the open calls of a member after a freeze or an ejection,
+	 * which would otherwise keep calls away from it for another ten seconds.
 	 */
 	synchronized void forget(Member member) {
 		this.latencies.remove(keyOf(member));
@@ -271,8 +271,8 @@ final class CallLatencies {
 	}
 
 	private Latency latency(ServiceInstance instance) {
-		Object key = (instance instanceof MemberInstance member) ? keyOf(member.getMember())
-				: List.of(instance.getHost(), instance.getPort());
+		Member member = MemberInstance.memberOf(instance);
+		Object key = (member != null) ? keyOf(member) : List.of(instance.getHost(), instance.getPort());
 		return this.latencies.computeIfAbsent(key, (absent) -> new Latency());
 	}
 

@@ -11,6 +11,7 @@ import java.util.function.IntFunction;
 import io.gossip.ClusterEvent;
 import io.gossip.Member;
 import io.gossip.MemberState;
+import io.gossip.ServiceMetadata;
 import io.gossip.boot.discovery.OutlierDetector.Failure;
 import io.gossip.diagnostics.NodeStatus;
 import io.gossip.node.GossipNode;
@@ -177,6 +178,7 @@ class FreezeDetectorTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 40, 150, 300 })
 	void aDistantInstanceIsNotFrozen(int oneWayMillis) {
+		moveFirstToAServiceOfItsOwn();
 		LinkProfile far = LinkProfile.ofLatency(Duration.ofMillis(oneWayMillis));
 		this.world.linkFrom(this.first, far);
 		this.world.linkTo(this.first, far);
@@ -270,6 +272,7 @@ class FreezeDetectorTests {
 
 	@Test
 	void anInstanceThatOnlyTheCallerCannotPingGetsItsCallsBackAndIsWatchedAgainAfterTheRepair() {
+		moveFirstToAServiceOfItsOwn();
 		warmUp();
 		Set<SimulatedNode> pair = Set.of(this.caller, this.first);
 		Partition cut = this.world.partitionPairs((from, to) -> pair.contains(from) && pair.contains(to));
@@ -322,8 +325,16 @@ class FreezeDetectorTests {
 		assertThat(this.outliers.isFrozen(memberOf(this.first))).isFalse();
 	}
 
+	/** No other instance then shows that its calls hang, which would eject it. */
+	private void moveFirstToAServiceOfItsOwn() {
+		this.first.gossipNode().services().putLibraryMetadata(ServiceMetadata.SERVICE, "reports");
+		this.world.run(SECOND);
+		this.instances.remove(memberOf(this.first));
+		this.instances.put(memberOf(this.first), this.first);
+	}
+
 	private void failThreeCalls(SimulatedNode node) {
-		for (int i = 0; i < OutlierDetector.FAILURES_MAX; i++) {
+		for (int i = 0; i < Callee.UNANSWERED_MAX; i++) {
 			this.outliers.onFailure(memberOf(node), "call", Failure.SILENT);
 		}
 	}

@@ -11,6 +11,8 @@ import io.gossip.Zone;
 import io.gossip.internal.protocol.wire.MemberRecord;
 import org.junit.jupiter.api.Test;
 
+import org.springframework.cloud.client.DefaultServiceInstance;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests how Spring Cloud sees a member. */
@@ -62,6 +64,14 @@ class MemberInstanceTests {
 		assertThat(instance.getHost()).isEqualTo("shop_1");
 		assertThat(instance.getPort()).isEqualTo(8082);
 		assertThat(instance.getUri()).hasToString("http://shop_1:8082");
+	}
+
+	@Test
+	void theMemberIsFoundBehindAnotherInstanceThatPassesTheMetadataOn() {
+		MemberInstance instance = instance("10.0.0.7:7946", Zone.NONE, Map.of(ServiceMetadata.HTTP_PORT, "80"));
+		assertThat(MemberInstance.memberOf(new DefaultServiceInstance(null, "quotes", "10.0.0.7", 80, false, instance.getMetadata())))
+			.isSameAs(instance.getMember());
+		assertThat(MemberInstance.memberOf(new DefaultServiceInstance("a", "quotes", "10.0.0.7", 80, false))).isNull();
 	}
 
 	private static MemberInstance instance(String address, Zone zone, Map<String, String> metadata) {

@@ -152,19 +152,21 @@ class CallFeedbackIT {
 	}
 
 	@Test
-	void aRefusalIsToldFromSilenceAndFromErrorsOfTheCaller() {
+	void everyFailureCountsExceptAnInterruption() {
 		assertThat(CallFeedback.failure(new ResourceAccessException("", new ConnectException())))
 			.isEqualTo(Failure.REFUSED);
 		assertThat(CallFeedback.failure(new ConnectException("Connection refused"))).isEqualTo(Failure.REFUSED);
 		for (Exception silent : List.of(new ConnectException("Connection timed out"),
 				new ConnectTimeoutException("connection timed out after 1000 ms"),
 				new HttpConnectTimeoutException("HTTP connect timed out"), new SocketTimeoutException(),
-				new SocketException("Connection reset"), new TimeoutException())) {
+				new SocketException("Connection reset"), new TimeoutException(), new RuntimeException())) {
 			assertThat(CallFeedback.failure(new IllegalStateException(silent))).isEqualTo(Failure.SILENT);
 		}
-		assertThat(CallFeedback.failure(new IllegalStateException())).isNull();
 		assertThat(CallFeedback.failure(new IOException(new InterruptedException()))).isNull();
-		assertThat(CallFeedback.failure(null)).isNull();
+		Thread.currentThread().interrupt();
+		Failure ofVirtualThread = CallFeedback.failure(new SocketException("Closed by interrupt"));
+		assertThat(Thread.interrupted()).isTrue();
+		assertThat(ofVirtualThread).isNull();
 	}
 
 	@Test

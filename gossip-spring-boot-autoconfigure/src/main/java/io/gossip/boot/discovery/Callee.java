@@ -1,0 +1,269 @@
+package io.gossip.boot.discovery;
+
+import java.util.Arrays;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+import io.gossip.Member;
+
+/**
+ * The calls of this application to one process: how long they usually take, and what has
+ * happened since its last answer. The lock of the {@link OutlierDetector} guards it.
+ */
+final class Callee {
+
+	/** The number of unanswered calls in a row after which a member is ejected. */
+	static final int UNANSWERED_MAX = 3;
+
+	/** No call counts as hanging earlier, however quick its service usually is. */
+	private static final long HANG_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+	/** A call hangs only if it has waited this many times as long as is usual. */
+	private static final int HANG_FACTOR = 4;
+
+	/** How long a member is ejected before the first call tries it again. */
+	private static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
+
+	/** The maximum time between two calls that try a member again. */
+	private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+
+	/**
+	 * The minimum time between two probes of a member that is silent. It may be slow, and
+	 * more packets would make it slower.
+	 */
+	private static final long PROBE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+	/** A member that had crashed would have been declared failed within this time. */
+	static final long LASTING_NANOS = TimeUnit.SECONDS.toNanos(15);
+
+	/** Without further calls, those that went unanswered say nothing after this time. */
+	private static final long STALE_NANOS = TimeUnit.MINUTES.toNanos(2);
+
+	/**
+	 * Beyond this many open calls, the oldest is no longer timed. Spring Cloud does not
+	 * report the end of a cancelled call.
+	 */
+	private static final int TIMED_CALLS_MAX = 1024;
+
+	final Member member;
+
+	final Durations calls = new Durations();
+
+	final Durations pings = new Durations();
+
+	/** The number of pings since the last answer to one. */
+	int unansweredPings;
+
+	long pingedNanos;
+
+	private long probedNanos;
+
+	/**
+	 * When each open call began, the oldest first. The key is its identity hash, which
+	 * keeps no request alive. A collision spoils one duration, but not the median.
+	 */
+	private final Map<Integer, Long> startNanos = new LinkedHashMap<>();
+
+	private long calledNanos;
+
+	private long answeredNanos;
+
+	/** When the first few calls since the last answer began. */
+	private final long[] waitingNanos = new long[UNANSWERED_MAX];
+
+	private int waiting;
+
+	/** The number of failed calls since the last answer. */
+	private int failures;
+
+	private long firstFailureNanos;
+
+	private long lastFailureNanos;
+
+	private long pauseNanos = PAUSE_NANOS_MIN;
+
+	/** When a call may try the member again. Valid only if the member is ejected. */
+	private long retryNanos;
+
+	/** Whether a call is trying the member again. */
+	private boolean isRetried;
+
+	Callee(Member member, long nowNanos) {
+		this.member = member;
+		this.calledNanos = nowNanos;
+		this.probedNanos = nowNanos - PROBE_NANOS;
+	}
+
+	/** Returns whether the call tries an ejected member, which begins another pause. */
+	boolean onStart(long nowNanos, Object call) {
+		this.startNanos.put(System.identityHashCode(call), nowNanos);
+		if (this.startNanos.size() > TIMED_CALLS_MAX) {
+			this.startNanos.remove(this.startNanos.keySet().iterator().next());
+		}
+		this.calledNanos = nowNanos;
+		if (this.waiting < UNANSWERED_MAX) {
+			this.waitingNanos[this.waiting++] = nowNanos;
+		}
+		if (!isEjected() || isPausing(nowNanos)) {
+			return false;
+		}
+		if (this.isRetried) {
+			// The end of the previous trial may never be reported.
+			countFailure(nowNanos);
+		}
+		this.isRetried = true;
+		this.retryNanos = nowNanos + this.pauseNanos;
+		return true;
+	}
+
+	/** Returns whether the member was ejected. */
+	boolean onAnswer(long nowNanos, Object call) {
+		Long sinceNanos = this.startNanos.remove(System.identityHashCode(call));
+		if (sinceNanos != null) {
+			this.calls.add(nowNanos - sinceNanos);
+		}
+		this.answeredNanos = nowNanos;
+		boolean wasEjected = isEjected();
+		this.waiting = 0;
+		forgetFailures();
+		return wasEjected;
+	}
+
+	/** Returns whether a pause begins. */
+	boolean onFailure(long nowNanos, Object call) {
+		this.startNanos.remove(System.identityHashCode(call));
+		return countFailure(nowNanos);
+	}
+
+	/** Returns whether a failure other than a refusal causes a probe, and notes that. */
+	boolean isProbeDue(long nowNanos) {
+		boolean isDue = nowNanos - this.probedNanos >= PROBE_NANOS;
+		this.probedNanos = isDue ? nowNanos : this.probedNanos;
+		return isDue;
+	}
+
+	private boolean countFailure(long nowNanos) {
+		if (this.failures++ == 0) {
+			this.firstFailureNanos = nowNanos;
+		}
+		this.lastFailureNanos = nowNanos;
+		if (this.isRetried) {
+			this.isRetried = false;
+			this.pauseNanos = Math.min(2 * this.pauseNanos, PAUSE_NANOS_MAX);
+		}
+		else if (this.failures != UNANSWERED_MAX) {
+			// Most further failures are of calls that started before the ejection.
+			return false;
+		}
+		this.retryNanos = nowNanos + this.pauseNanos;
+		return true;
+	}
+
+	private void forgetFailures() {
+		this.failures = 0;
+		this.isRetried = false;
+		this.pauseNanos = PAUSE_NANOS_MIN;
+	}
+
+	/** A freeze explains the unanswered calls, unless there were some before it. */
+	void onResumed(long frozenNanos) {
+		if (this.waitingNanos[0] - frozenNanos >= 0) {
+			this.waiting = 0;
+		}
+		if (this.firstFailureNanos - frozenNanos >= 0) {
+			forgetFailures();
+		}
+	}
+
+	/** Calls that were lost during an outage say nothing about the time after it. */
+	void onUnavailable(long nowNanos) {
+		this.waiting = 0;
+		this.lastFailureNanos = nowNanos - STALE_NANOS;
+	}
+
+	/**
+	 * Returns whether enough calls are unanswered that the member may turn out to hang.
+	 */
+	boolean mayHang(long nowNanos) {
+		return this.waiting == UNANSWERED_MAX && !isEjected() && idleNanos(nowNanos) < STALE_NANOS;
+	}
+
+	/**
+	 * Returns whether the calls that {@link #mayHang} are far slower than those that
+	 * another instance of the service has answered meanwhile. Its latest call and those
+	 * that it has yet to answer count too, because the median does not show at once that
+	 * the whole service has become slow.
+	 */
+	boolean hangsBeside(Callee other, long nowNanos) {
+		long otherNanos = Math.max(other.calls.latest, (other.waiting > 0) ? nowNanos - other.waitingNanos[0] : 0);
+		long usualNanos = Math.max(otherNanos, Math.max(this.calls.median, other.calls.median));
+		return nowNanos - this.waitingNanos[0] >= HANG_NANOS
+				&& nowNanos - this.waitingNanos[UNANSWERED_MAX - 1] >= HANG_FACTOR * usualNanos && other.calls.count > 0
+				&& other.answeredNanos - this.waitingNanos[0] > 0
+				&& other.member.service().orElse("").equalsIgnoreCase(this.member.service().orElse(""));
+	}
+
+	/** Counts the calls that hang as failed, which ejects the member. */
+	void onHang(long nowNanos) {
+		while (!isEjected()) {
+			countFailure(nowNanos);
+		}
+		this.firstFailureNanos = this.waitingNanos[0];
+	}
+
+	boolean isEjected() {
+		return this.failures >= UNANSWERED_MAX;
+	}
+
+	/** Returns whether the member is ejected, and no trial call is due. */
+	boolean isPausing(long nowNanos) {
+		return isEjected() && this.retryNanos - nowNanos > 0;
+	}
+
+	/** Returns whether the member is ejected, and has recently left a call unanswered. */
+	boolean isReported(long nowNanos) {
+		return isEjected() && nowNanos - this.lastFailureNanos < STALE_NANOS;
+	}
+
+	boolean isFailureLasting() {
+		return this.lastFailureNanos - this.firstFailureNanos >= LASTING_NANOS;
+	}
+
+	long firstFailureNanos() {
+		return this.firstFailureNanos;
+	}
+
+	long retryNanos() {
+		return this.retryNanos;
+	}
+
+	long idleNanos(long nowNanos) {
+		return nowNanos - this.calledNanos;
+	}
+
+	/** The last few durations of something, in nanoseconds. */
+	static final class Durations {
+
+		private final long[] recent = new long[15];
+
+		private long count;
+
+		private long latest;
+
+		long median;
+
+		long shortest = Long.MAX_VALUE;
+
+		void add(long nanos) {
+			this.latest = nanos;
+			this.recent[(int) (this.count++ % this.recent.length)] = nanos;
+			long[] sorted = Arrays.copyOf(this.recent, (int) Math.min(this.count, this.recent.length));
+			Arrays.sort(sorted);
+			this.shortest = sorted[0];
+			this.median = sorted[(sorted.length - 1) / 2];
+		}
+
+	}
+
+}
