@@ -202,12 +202,12 @@ groups:
           description: "The stack trace is logged under the listener's class."
 
       - alert: GossipMessagesLost
-        expr: sum by (namespace, gossip_cluster, instance) (increase(gossip_drops_total{reason=~"message-queue-full|message-rate-limit|message-stale"}[10m])) > 0
+        expr: sum by (namespace, gossip_cluster, instance) (increase(gossip_drops_total{reason=~"message-queue-full|message-rate-limit|message-stale|calls-limit"}[10m])) > 0
         labels:
           severity: warning
         annotations:
           summary: "{{ $labels.instance }} is dropping broadcasts or direct messages"
-          description: "Its listeners are too slow, it sends more than gossip.advanced.limits.max-broadcasts-per-second, or broadcasts arrive too late."
+          description: "Its listeners are too slow, it publishes faster than its node can send or than gossip.advanced.limits.max-broadcasts-per-second allows, or broadcasts arrive too late."
 
       - alert: GossipLimitReached
         expr: sum by (namespace, gossip_cluster, instance, reason) (increase(gossip_drops_total{reason=~"members-limit|tombstones-limit|suspicions-limit|zones-limit"}[10m])) > 0

@@ -48,7 +48,10 @@ public interface Topic<T> {
 	void publish(T payload);
 
 	/**
-	 * Like {@link #publish}, but without blocking.
+	 * Like {@link #publish}, but without blocking. Up to 4 MB of a topic may wait for
+	 * this node, where each message counts 400 bytes extra. Beyond that, the message is
+	 * not sent and the stage fails with a {@link GossipException.LimitReached}, so a bulk
+	 * publisher must wait for earlier stages.
 	 * @throws IllegalArgumentException if the payload is too large
 	 */
 	CompletionStage<Void> publishAsync(T payload);
@@ -69,7 +72,8 @@ public interface Topic<T> {
 	void send(Member receiver, T payload);
 
 	/**
-	 * Like {@link #send}, but without blocking.
+	 * Like {@link #send}, but without blocking, and within the same limit as
+	 * {@link #publishAsync}.
 	 * @throws IllegalArgumentException if the payload is too large, or the receiver is
 	 * this node
 	 */

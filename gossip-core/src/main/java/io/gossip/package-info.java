@@ -29,7 +29,10 @@
  * <p>
  * The stages of {@code Async} methods complete on a few background threads. If
  * continuations block them all, another one is added every 100 ms. The library never uses
- * the JDK's common pool.
+ * the JDK's common pool. Each {@linkplain io.gossip.Topic#publishAsync topic} limits the
+ * messages that wait for the node, and 4,096 calls of the other {@code Async} methods may
+ * wait. Beyond that, the stage fails with a
+ * {@link io.gossip.GossipException.LimitReached}.
  */
 @NullMarked
 package io.gossip;

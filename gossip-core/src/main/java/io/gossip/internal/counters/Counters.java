@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import io.gossip.diagnostics.Diagnostics;
 
 /**
- * The counters of one node, which status, metrics and the simulator read. Only the node
- * thread counts, without allocating, and any thread may read.
+ * The counters of one node, which status, metrics and the simulator read. Unless noted,
+ * only the node thread counts, without allocating, and any thread may read.
  */
 public final class Counters {
 
@@ -45,9 +45,9 @@ public final class Counters {
 		return this.counts.get(counter.ordinal());
 	}
 
-	/** Counts an input that was dropped, or work that was skipped. */
+	/** Counts an input that was dropped, or work that was skipped, on any thread. */
 	public void countDrop(DropReason reason) {
-		if (add(this.drops, reason, 1) == 1) {
+		if (this.drops.incrementAndGet(reason.ordinal()) == 1) {
 			for (Listener listener : this.listeners) {
 				listener.onFirstDrop(reason);
 			}
@@ -146,10 +146,8 @@ public final class Counters {
 	}
 
 	/** There is one writer, so no atomic update is needed. */
-	private static long add(AtomicLongArray table, Enum<?> entry, long amount) {
-		long sum = table.getPlain(entry.ordinal()) + amount;
-		table.setRelease(entry.ordinal(), sum);
-		return sum;
+	private static void add(AtomicLongArray table, Enum<?> entry, long amount) {
+		table.setRelease(entry.ordinal(), table.getPlain(entry.ordinal()) + amount);
 	}
 
 	/**
@@ -174,7 +172,7 @@ public final class Counters {
 		default void onJobRun(String name, long latenessNanos) {
 		}
 
-		/** Lets a reader ignore the many drop reasons that never occur. */
+		/** Lets a reader ignore the many drop reasons that never occur, on any thread. */
 		default void onFirstDrop(DropReason reason) {
 		}
 

@@ -226,6 +226,12 @@ public enum DropReason {
 	MESSAGE_QUEUE_FULL,
 
 	/**
+	 * An asynchronous call of the application, such as {@code publishAsync}, was refused,
+	 * because too many wait for the node.
+	 */
+	CALLS_LIMIT,
+
+	/**
 	 * A cluster value was not set or not accepted, because all values together are too
 	 * large.
 	 */

@@ -26,12 +26,16 @@ import io.gossip.internal.counters.Counters;
 import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.events.EventQueue;
 import io.gossip.internal.security.NodeKeys;
+import io.gossip.internal.support.NodeCalls;
 import org.jspecify.annotations.Nullable;
 
 /** The diagnostics of a node, which only read its state, counters and warnings. */
 final class NodeDiagnostics implements Diagnostics, Counters.Owner {
 
 	private final NodeRuntime node;
+
+	/** The cluster page must keep working while the application floods the node. */
+	private final NodeCalls.Limit limit = NodeCalls.Limit.ofCalls();
 
 	NodeDiagnostics(NodeRuntime node) {
 		this.node = node;
@@ -110,14 +114,14 @@ final class NodeDiagnostics implements Diagnostics, Counters.Owner {
 		return this.node.components.calls().callAsync((result) -> {
 			run.driver.input((engine, nowNanos) -> result.complete(engine.observations(nowNanos)));
 			result.complete(Observations.NONE);
-		});
+		}, this.limit, 1);
 	}
 
 	@Override
 	public CompletionStage<ViewComparison> compareWith(Member member) {
 		Objects.requireNonNull(member, "member");
 		return this.node.components.calls()
-			.callAsync((result) -> this.node.running("compare views").exchange.ask(member, result));
+			.callAsync((result) -> this.node.running("compare views").exchange.ask(member, result), this.limit, 1);
 	}
 
 	private record Status(NodePhase phase, boolean isolated, List<String> silentTogether, int joinAttempts,

@@ -27,6 +27,7 @@ import io.gossip.config.Settings;
 import io.gossip.diagnostics.Diagnostics;
 import io.gossip.internal.comparison.Sentinels;
 import io.gossip.internal.counters.Counters;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.events.ClusterEvents;
 import io.gossip.internal.events.MembershipLog;
@@ -98,7 +99,7 @@ public final class NodeRuntime {
 		this.scheduler = scheduler;
 		this.transport = transport;
 		this.id = chooseId();
-		this.calls = new NodeCalls(scheduler);
+		this.calls = new NodeCalls(scheduler, () -> counters.countDrop(DropReason.CALLS_LIMIT));
 		Warnings warnings = new Warnings(scheduler::nanoTime, this::name);
 		Callbacks callbacks = new Callbacks(scheduler, warnings);
 		NodeAdapter adapter = new NodeAdapter(this);

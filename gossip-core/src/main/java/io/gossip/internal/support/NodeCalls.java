@@ -6,7 +6,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.gossip.GossipException;
 
@@ -26,8 +28,17 @@ public final class NodeCalls {
 
 	private final Executor completions;
 
-	public NodeCalls(Scheduler scheduler) {
+	private final Runnable onRefusal;
+
+	private final Limit shared = Limit.ofCalls();
+
+	/**
+	 * Creates the calls of one node.
+	 * @param onRefusal is run on the caller's thread when a call exceeds its limit
+	 */
+	public NodeCalls(Scheduler scheduler, Runnable onRefusal) {
 		this.scheduler = scheduler;
+		this.onRefusal = onRefusal;
 		this.completions = LimitedExecutor.elastic(scheduler, COMPLETION_THREADS);
 	}
 
@@ -43,9 +54,30 @@ public final class NodeCalls {
 		}
 	}
 
-	/** Runs a call, and completes the returned stage in the background. */
+	/** Runs an asynchronous call within the limit that all without their own share. */
 	public <T> CompletionStage<T> callAsync(Call<T> call) {
-		return completedBy(this.completions, submit(call));
+		return callAsync(call, this.shared, 1);
+	}
+
+	/**
+	 * Runs a call unless that would exceed a limit, and completes the returned stage in
+	 * the background. The call counts while it waits for the node thread and then for a
+	 * background thread, but not while it waits for another member.
+	 */
+	public <T> CompletionStage<T> callAsync(Call<T> call, Limit limit, int cost) {
+		if (!limit.room.tryAcquire(cost)) {
+			this.onRefusal.run();
+			return CompletableFuture.<T>failedFuture(new GossipException.LimitReached(limit.name, limit.problem))
+				.minimalCompletionStage();
+		}
+		AtomicInteger held = new AtomicInteger(cost);
+		Runnable release = () -> limit.room.release(held.getAndSet(0));
+		return completedBy(this.completions, submit((result) -> {
+			call.run(result);
+			if (!result.isDone()) {
+				release.run();
+			}
+		}), release);
 	}
 
 	/** Waits for a future, and rethrows its exception on the calling thread. */
@@ -101,8 +133,32 @@ public final class NodeCalls {
 
 	/** Returns a read-only stage whose continuations run on the given executor. */
 	public static <T> CompletionStage<T> completedBy(Executor executor, CompletableFuture<T> source) {
-		return (source.isDone() ? source : source.whenCompleteAsync((result, failure) -> {
-		}, executor)).minimalCompletionStage();
+		return completedBy(executor, source, () -> {
+		});
+	}
+
+	private static <T> CompletionStage<T> completedBy(Executor executor, CompletableFuture<T> source, Runnable first) {
+		return source.whenCompleteAsync((result, failure) -> first.run(), source.isDone() ? Runnable::run : executor)
+			.minimalCompletionStage();
+	}
+
+	/**
+	 * Limits the asynchronous calls that wait, so that a caller which is faster than the
+	 * node neither exhausts the memory nor delays other calls for long.
+	 *
+	 * @param name see {@link GossipException.LimitReached#limit()}
+	 * @param room what is left, in the unit of the calls' costs
+	 * @param problem the message for a call that is refused
+	 */
+	public record Limit(String name, Semaphore room, String problem) {
+
+		private static final int CALLS_MAX = 4096;
+
+		public static Limit ofCalls() {
+			return new Limit("asynchronous calls", new Semaphore(CALLS_MAX), "The call was refused, because "
+					+ CALLS_MAX + " others wait for this node. Wait for earlier stages before you make more calls");
+		}
+
 	}
 
 	/** Work for the node thread, which completes the result at once or later. */

@@ -24,6 +24,7 @@ import io.gossip.internal.protocol.wire.MessageBody;
 import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
 import io.gossip.testing.VirtualTime;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -62,7 +63,8 @@ class ViewExchangeTests {
 	private ViewExchange exchange(ClusterView view, Consumer<byte[]> sender) {
 		Scheduler scheduler = this.time.newScheduler();
 		return new ViewExchange(scheduler, scheduler::executeInBackground, () -> view,
-				(to, body) -> new NodeCalls(scheduler).submit((written) -> sender.accept(body)), BYTES, this.counters);
+				(to, body) -> new NodeCalls(scheduler, Assertions::fail).submit((written) -> sender.accept(body)),
+				BYTES, this.counters);
 	}
 
 	private ViewExchange unheard() {

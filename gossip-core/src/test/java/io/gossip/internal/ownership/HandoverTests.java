@@ -41,6 +41,7 @@ import io.gossip.simulator.SimulatedNode;
 import io.gossip.simulator.Simulation;
 import io.gossip.testing.CapturedLog;
 import io.gossip.testing.VirtualTime;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -366,7 +367,7 @@ class HandoverTests {
 		LoneNode node = new LoneNode();
 		Topic<String> requests = Simulation.builder().nodes(1).build().node(0).cluster().topic("jobs", Codec.string());
 		OwnershipContext context = OwnershipContext.of(config, scheduler, new Callbacks(scheduler, warnings), warnings,
-				new Counters(), node::view, new NodeCalls(scheduler), requests);
+				new Counters(), node::view, new NodeCalls(scheduler, Assertions::fail), requests);
 		OwnershipRun run = new OwnershipRun(context, node, isFindable);
 		run.start(List.of());
 		run.beforePhase(NodePhase.JOINED);
