@@ -11,6 +11,8 @@ import io.gossip.Codec;
 import io.gossip.Member;
 import io.gossip.MessagesMissed;
 import io.gossip.Topic;
+import io.gossip.internal.counters.Counter;
+import io.gossip.internal.counters.Counters;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.network.LinkSettings;
@@ -246,6 +248,17 @@ class TopicDeliveryTests {
 		run(60);
 		assertThat(this.heard).isEqualTo(numbers(5000));
 		assertThat(this.missed).isEmpty();
+	}
+
+	@Test
+	void aBurstThatExceedsTheQueueOfTheListenersNeedsNeitherATimerNorARepetition() {
+		start(2, 0);
+		topic(0).subscribe((message) -> block(message.payload().startsWith("0") ? 0.1 : 0));
+		numbers(6000).forEach((number) -> topic(1).publishAsync(number + " ".repeat(50)));
+		run(0.3);
+		assertThat(this.heard).isEqualTo(numbers(6000));
+		assertThat(Counters.of(this.world.node(1).gossipNode().diagnostics()).get(Counter.MESSAGES_SENT))
+			.isEqualTo(6000);
 	}
 
 	@Test

@@ -12,6 +12,7 @@ import java.util.function.ObjLongConsumer;
 import io.gossip.Address;
 import io.gossip.ClusterEvent;
 import io.gossip.ClusterValueChanged;
+import io.gossip.Member;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;
 import io.gossip.Subscription;
@@ -166,6 +167,18 @@ final class EngineDriver implements Inbound, Effects {
 		finally {
 			this.nextWritten = null;
 		}
+	}
+
+	/** Sends a direct message to several members in one step, and ignores failures. */
+	void sendLater(List<Member> receivers, byte[] body) {
+		inputLater((running, nowNanos) -> {
+			for (Member receiver : receivers) {
+				// The result subjects the frame to the transport's limit for messages.
+				this.nextWritten = new CompletableFuture<>();
+				running.send(nowNanos, receiver.id(), body);
+			}
+			this.nextWritten = null;
+		});
 	}
 
 	@Override

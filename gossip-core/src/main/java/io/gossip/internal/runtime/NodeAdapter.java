@@ -1,5 +1,6 @@
 package io.gossip.internal.runtime;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.ObjLongConsumer;
 
@@ -44,6 +45,11 @@ record NodeAdapter(NodeRuntime node) implements Messenger, NodeValues.Node, Node
 		// If the engine rejects the broadcast because of a limit, the message is not
 		// lost: subscribers notice the gap and fetch it from the publisher's history.
 		run.driver.input((engine, nowNanos) -> engine.broadcast(nowNanos, body));
+	}
+
+	@Override
+	public void sendToEach(List<Member> receivers, String topic, byte[] payload) {
+		this.node.startedRun().driver.sendLater(receivers, MessageBody.encode(topic, payload));
 	}
 
 	@Override

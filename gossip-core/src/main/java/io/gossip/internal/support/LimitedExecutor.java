@@ -42,7 +42,9 @@ public final class LimitedExecutor implements Executor {
 
 	/**
 	 * Creates an executor that exceeds its limit by one more worker whenever all workers
-	 * are stuck, because they may be waiting for a task that is still queued.
+	 * are stuck, because they may be waiting for a task that is still queued. The node
+	 * thread starts its workers after the work that waits for it, because waking one for
+	 * each task of a burst would cost more than the tasks.
 	 */
 	public static LimitedExecutor elastic(Scheduler scheduler, int limit) {
 		return new LimitedExecutor(scheduler, limit, true);
@@ -58,7 +60,10 @@ public final class LimitedExecutor implements Executor {
 			}
 			this.workers++;
 		}
-		this.scheduler.executeInBackground(this::work);
+		Runnable start = () -> this.scheduler.executeInBackground(this::work);
+		if (!this.isElastic || !this.scheduler.isNodeThread() || !this.scheduler.execute(start)) {
+			start.run();
+		}
 	}
 
 	private synchronized void watch() {

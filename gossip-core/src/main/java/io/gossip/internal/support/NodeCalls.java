@@ -54,7 +54,7 @@ public final class NodeCalls {
 		}
 	}
 
-	/** Runs an asynchronous call within the limit that all without their own share. */
+	/** Runs an asynchronous call within the limit that the application's calls share. */
 	public <T> CompletionStage<T> callAsync(Call<T> call) {
 		return callAsync(call, this.shared, 1);
 	}

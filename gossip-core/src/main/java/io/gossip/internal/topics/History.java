@@ -1,9 +1,9 @@
 package io.gossip.internal.topics;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /** The messages that this node has recently published on one topic. */
@@ -14,9 +14,9 @@ final class History {
 	static final long AGE_NANOS_MAX = TimeUnit.MINUTES.toNanos(5);
 
 	/** What keeping a message costs besides its payload. */
-	private static final int ENTRY_BYTES = 100;
+	static final int ENTRY_BYTES = 100;
 
-	private final NavigableMap<Long, Entry> entries = new TreeMap<>();
+	private final Deque<Entry> entries = new ArrayDeque<>();
 
 	private long next;
 
@@ -32,18 +32,18 @@ final class History {
 
 	void add(long nowNanos, byte[] payload) {
 		Entry entry = new Entry(this.next++, nowNanos, payload);
-		this.entries.put(entry.number, entry);
+		this.entries.add(entry);
 		this.bytes += entry.size();
 		trim(nowNanos);
 	}
 
 	private void trim(long nowNanos) {
 		while (!this.entries.isEmpty()) {
-			Entry oldest = this.entries.firstEntry().getValue();
+			Entry oldest = this.entries.getFirst();
 			if (this.bytes <= BYTES_MAX && nowNanos - oldest.publishedNanos <= AGE_NANOS_MAX) {
 				return;
 			}
-			this.entries.remove(oldest.number);
+			this.entries.removeFirst();
 			this.bytes -= oldest.size();
 			this.droppedNanos = oldest.publishedNanos;
 		}
@@ -54,11 +54,11 @@ final class History {
 		trim(nowNanos);
 		List<Entry> found = new ArrayList<>();
 		int foundBytes = 0;
-		for (Entry entry : this.entries.tailMap(wanted.from()).values()) {
+		for (Entry entry : this.entries) {
 			if (foundBytes >= bytesMax) {
 				break;
 			}
-			if (entry.publishedNanos - wanted.sinceNanos() >= 0) {
+			if (entry.number >= wanted.from() && entry.publishedNanos - wanted.sinceNanos() >= 0) {
 				found.add(entry);
 				foundBytes += entry.size();
 			}

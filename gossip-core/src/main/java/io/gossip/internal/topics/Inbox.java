@@ -21,8 +21,6 @@ final class Inbox {
 	/** Messages that are known to exist are given up after this many vain fetches. */
 	private static final int FETCHES_MAX = 10;
 
-	private static final int EARLY_BYTES_MAX = 256 * 1024;
-
 	private final TopicChannel channel;
 
 	private final Scheduler scheduler;
@@ -70,6 +68,11 @@ final class Inbox {
 		return this.publisher.startId();
 	}
 
+	/** Returns the size of the messages that wait for an earlier one, or for room. */
+	int earlyBytes() {
+		return this.earlyBytes;
+	}
+
 	boolean isComplete(long nextNumber) {
 		return this.next >= nextNumber;
 	}
@@ -81,10 +84,9 @@ final class Inbox {
 	void onMessage(Member sender, long number, byte[] payload, boolean isInOrder) {
 		this.publisher = sender;
 		this.ignored = (number < this.next) ? Math.min(this.ignored, number) : Long.MAX_VALUE;
-		int size = Envelope.HEADER_BYTES + payload.length;
-		if ((number == this.next || (number > this.next && this.earlyBytes + size <= EARLY_BYTES_MAX))
+		if ((number == this.next || (number > this.next && this.channel.hasRoomInInboxes()))
 				&& this.early.putIfAbsent(number, payload) == null) {
-			this.earlyBytes += size;
+			this.earlyBytes += History.ENTRY_BYTES + payload.length;
 		}
 		this.known = Math.max(this.known, number + 1);
 		// What only gossip has announced may still be on its way over a slow connection.
@@ -132,6 +134,18 @@ final class Inbox {
 		proceed(true);
 	}
 
+	/** Goes on after the queue of the listeners was full. */
+	void onRoom() {
+		if (this.early.containsKey(this.next)) {
+			// The messages after those that were held back will not be sent again
+			// unasked, so stop waiting for the rest of the replay.
+			this.replayEnd = Math.min(this.replayEnd, this.next);
+		}
+		if (!this.isClosed) {
+			proceed(true);
+		}
+	}
+
 	private void skipTo(long number, boolean isLost) {
 		if (number > this.next) {
 			if (isLost) {
@@ -147,7 +161,7 @@ final class Inbox {
 
 	private byte[] remove(long number) {
 		byte[] payload = Objects.requireNonNull(this.early.remove(number));
-		this.earlyBytes -= Envelope.HEADER_BYTES + payload.length;
+		this.earlyBytes -= History.ENTRY_BYTES + payload.length;
 		return payload;
 	}
 
@@ -176,13 +190,8 @@ final class Inbox {
 		if (this.isClosed) {
 			return;
 		}
-		boolean wasHeldBack = this.early.containsKey(this.next);
-		if (wasHeldBack) {
-			// The listeners' queue was full, so the next message was held back. It will
-			// not be sent again unasked, so stop waiting for the rest of the replay.
-			this.replayEnd = Math.min(this.replayEnd, this.next);
-		}
-		else if (this.next == nextBefore && this.next < this.known && this.channel.hasRoom()) {
+		if (this.next == nextBefore && this.next < this.known && !this.early.containsKey(this.next)
+				&& this.channel.hasRoom()) {
 			if (this.fetches < FETCHES_MAX) {
 				fetch();
 			}
@@ -190,7 +199,7 @@ final class Inbox {
 				skipTo(this.early.isEmpty() ? this.known : this.early.firstKey(), true);
 			}
 		}
-		proceed(wasHeldBack);
+		proceed(false);
 	}
 
 	private void fetch() {

@@ -1,5 +1,6 @@
 package io.gossip.internal.topics;
 
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.gossip.ClusterView;
@@ -24,6 +25,9 @@ public interface Messenger {
 
 	/** Gossips a small message to all members, unless a limit prevents that. */
 	void broadcast(String topic, byte[] payload);
+
+	/** Sends a message over TCP to each of some members that can take it. */
+	void sendToEach(List<Member> receivers, String topic, byte[] payload);
 
 	/**
 	 * Sends a message over TCP.

@@ -94,10 +94,8 @@ final class Publisher {
 		List<Member> audience = directAudience(channel);
 		feed.isGossiped |= audience == null;
 		if (audience != null) {
-			for (Member member : audience) {
-				expectFrom(member, this.version - 1);
-				var unused = this.messenger.send(member, channel.name(), message);
-			}
+			audience.forEach((member) -> expectFrom(member, this.version - 1));
+			this.messenger.sendToEach(audience, channel.name(), message);
 		}
 		else if (channel.name().getBytes(StandardCharsets.UTF_8).length
 				+ message.length <= WireLimits.BROADCAST_BYTES_MAX) {

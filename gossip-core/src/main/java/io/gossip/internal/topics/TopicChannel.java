@@ -47,6 +47,9 @@ final class TopicChannel extends ListenerQueue<Object> {
 
 	private long queuedBytes;
 
+	/** Whether the inboxes have to be told when there is room again. */
+	private boolean wasFull;
+
 	/** Messages that were published before this time do not concern this node. */
 	private long sinceNanos;
 
@@ -119,7 +122,17 @@ final class TopicChannel extends ListenerQueue<Object> {
 	}
 
 	synchronized boolean hasRoom() {
-		return queued() < this.queueMax && this.queuedBytes < QUEUED_BYTES_MAX;
+		boolean hasRoom = queued() < this.queueMax && this.queuedBytes < QUEUED_BYTES_MAX;
+		this.wasFull |= !hasRoom;
+		return hasRoom;
+	}
+
+	/**
+	 * Together, the inboxes keep as much as a publisher's history. A message that they
+	 * drop has to be fetched, which is slower than a fast publisher.
+	 */
+	boolean hasRoomInInboxes() {
+		return this.inboxes.values().stream().mapToLong(Inbox::earlyBytes).sum() < History.BYTES_MAX;
 	}
 
 	void deliver(Member publisher, byte[] payload) {
@@ -182,6 +195,11 @@ final class TopicChannel extends ListenerQueue<Object> {
 		Runnable receipt = this.receipts.poll();
 		if (receipt != null) {
 			this.scheduler.execute(receipt);
+		}
+		// A fast publisher would outrun its history while the inboxes wait for a timer.
+		if (this.wasFull && queued() <= this.queueMax / 2 && this.queuedBytes <= QUEUED_BYTES_MAX / 2) {
+			this.wasFull = false;
+			this.scheduler.execute(() -> this.inboxes.values().forEach(Inbox::onRoom));
 		}
 	}
 

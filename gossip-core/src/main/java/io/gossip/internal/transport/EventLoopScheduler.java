@@ -26,6 +26,7 @@ import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.channel.nio.NioEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.FastThreadLocalThread;
+import io.netty.util.concurrent.RejectedExecutionHandlers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -232,8 +233,15 @@ public final class EventLoopScheduler implements Scheduler {
 	/** Keeps the verifier from loading classes that Netty 4.1 does not have. */
 	private static final class Netty42 {
 
+		/**
+		 * How long tasks may keep the loop from its sockets and timers. With the default
+		 * of a second, a busy publisher would answer probes too late.
+		 */
+		private static final long TASK_MILLIS_MAX = 5;
+
 		static EventLoop selectorLoop(ThreadFactory thread) {
-			return new SingleThreadIoEventLoop(null, thread, NioIoHandler.newFactory());
+			return new SingleThreadIoEventLoop(null, thread, NioIoHandler.newFactory(), Integer.MAX_VALUE,
+					RejectedExecutionHandlers.reject(), TASK_MILLIS_MAX);
 		}
 
 	}

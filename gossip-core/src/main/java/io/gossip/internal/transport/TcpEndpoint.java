@@ -24,6 +24,7 @@ import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.runtime.Inbound;
 import io.gossip.internal.runtime.SendErrors;
+import io.gossip.internal.support.CoalescingTask;
 import io.gossip.internal.transport.TcpConnection.State;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.bootstrap.ServerBootstrap;
@@ -72,6 +73,9 @@ public final class TcpEndpoint {
 	 * {@link #UNSENT_BYTES_PER_CONNECTION_MAX}).
 	 */
 	static final int UNSENT_MESSAGE_BYTES_MAX = UNSENT_BYTES_PER_CONNECTION_MAX / 4;
+
+	/** Direct messages are flushed together until this many bytes wait. */
+	private static final int BATCH_BYTES = 32 * 1024;
 
 	/** The maximum number of connections whose peers have not sent a whole frame yet. */
 	static final int STRANGERS_MAX = 64;
@@ -122,6 +126,15 @@ public final class TcpEndpoint {
 
 	private final List<TcpConnection> unflushed = new ArrayList<>();
 
+	/** The connections with direct messages that wait for {@link #batchFlush}. */
+	private final Set<TcpConnection> batched = new LinkedHashSet<>();
+
+	/**
+	 * Runs after the tasks that already wait for the event loop, so that a burst of
+	 * messages shares its system calls, and a lone one waits for nothing.
+	 */
+	private final CoalescingTask batchFlush;
+
 	private @Nullable Channel server;
 
 	private long unsentBytes;
@@ -133,6 +146,7 @@ public final class TcpEndpoint {
 	private TcpEndpoint(EventLoop loop, LoopLocal local, GossipConfig transport, Inbound inbound,
 			ConnectionSecurity security, ChannelFactory<? extends SocketChannel> sockets) {
 		this.loop = loop;
+		this.batchFlush = new CoalescingTask(loop, this::flushBatches);
 		this.local = local;
 		this.transport = transport;
 		this.inbound = inbound;
@@ -267,7 +281,13 @@ public final class TcpEndpoint {
 		frame.writeBytes(buffer, offset, length);
 		this.unsentBytes += bytes;
 		connection.send(frame, result);
-		this.unflushed.add(connection);
+		if (result != null && connection.unsentBytes() < BATCH_BYTES && !this.loop.isShuttingDown()) {
+			this.batched.add(connection);
+			this.batchFlush.request();
+		}
+		else {
+			this.unflushed.add(connection);
+		}
 		sweepSoon();
 	}
 
@@ -473,7 +493,14 @@ public final class TcpEndpoint {
 		this.unflushed.clear();
 	}
 
+	private void flushBatches() {
+		List<TcpConnection> due = List.copyOf(this.batched);
+		this.batched.clear();
+		due.forEach(TcpConnection::flush);
+	}
+
 	public void close() {
+		flushBatches();
 		this.closed = true;
 		if (this.nextSweep != null) {
 			this.nextSweep.cancel(false);
