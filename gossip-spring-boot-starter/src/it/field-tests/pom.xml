@@ -107,7 +107,7 @@
 	</build>
 
 	<profiles>
-		<!-- With the profile system or benchmark: the real Eureka, gateway, config client and Spring Boot Admin. -->
+		<!-- With the profile system or benchmark: the real Eureka, gateways, circuit breaker, config client, Admin and Hazelcast. -->
 		<profile>
 			<id>ecosystem</id>
 			<properties>
@@ -140,6 +140,21 @@
 				<dependency>
 					<groupId>org.springframework.cloud</groupId>
 					<artifactId>spring-cloud-starter-gateway-server-webflux</artifactId>
+					<scope>test</scope>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.cloud</groupId>
+					<artifactId>spring-cloud-starter-gateway-server-webmvc</artifactId>
+					<scope>test</scope>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.cloud</groupId>
+					<artifactId>spring-cloud-starter-circuitbreaker-reactor-resilience4j</artifactId>
+					<scope>test</scope>
+				</dependency>
+				<dependency>
+					<groupId>com.hazelcast</groupId>
+					<artifactId>hazelcast</artifactId>
 					<scope>test</scope>
 				</dependency>
 				<dependency>

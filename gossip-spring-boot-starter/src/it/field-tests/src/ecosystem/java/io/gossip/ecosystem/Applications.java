@@ -1,10 +1,16 @@
 package io.gossip.ecosystem;
 
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.concurrent.Semaphore;
 
 import de.codecentric.boot.admin.server.config.EnableAdminServer;
 import org.apache.catalina.startup.Tomcat;
 import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+import reactor.netty.http.client.HttpClient;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
@@ -17,9 +23,11 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.SimpleCommandLinePropertySource;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
+import org.springframework.http.client.reactive.ReactorClientHttpConnector;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.RestClient;
+import org.springframework.web.reactive.function.client.WebClient;
 
 /** The main classes of the processes. */
 final class Applications {
@@ -37,9 +45,12 @@ final class Applications {
 
 	}
 
+	/** Each line of input lets its requests hang, or ends that. */
 	@EnableAutoConfiguration
 	@RestController
 	static class Callee {
+
+		private final Semaphore pool = new Semaphore(1);
 
 		private final String name;
 
@@ -48,11 +59,21 @@ final class Applications {
 		}
 
 		public static void main(String[] args) {
-			SpringApplication.run(Callee.class, args);
+			Semaphore pool = SpringApplication.run(Callee.class, args).getBean(Callee.class).pool;
+			new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines().forEach((line) -> {
+				if (line.equals("hang")) {
+					pool.acquireUninterruptibly();
+				}
+				else {
+					pool.release();
+				}
+			});
 		}
 
 		@GetMapping("/who")
 		String who() {
+			this.pool.acquireUninterruptibly();
+			this.pool.release();
 			return this.name;
 		}
 
@@ -95,6 +116,46 @@ final class Applications {
 					LoggerFactory.getLogger(Forwarder.class).warn("A call has failed: {}", ex.toString());
 					return Load.FAILED;
 				}
+			}
+
+		}
+
+	}
+
+	/** Passes each request on with a {@link WebClient} that has one of two timeouts. */
+	@EnableAutoConfiguration
+	@Import(ReactiveCaller.Forwarder.class)
+	static class ReactiveCaller {
+
+		public static void main(String[] args) {
+			SpringApplication.run(ReactiveCaller.class, args);
+		}
+
+		@Bean
+		@LoadBalanced
+		WebClient.Builder builder(@Value("${response-timeout:1h}") Duration timeout) {
+			return WebClient.builder()
+				.clientConnector(new ReactorClientHttpConnector(HttpClient.create().responseTimeout(timeout)));
+		}
+
+		@RestController
+		static class Forwarder {
+
+			private final Mono<String> call;
+
+			Forwarder(WebClient.Builder builder, @Value("${mono-timeout:1h}") Duration timeout) {
+				this.call = builder.build()
+					.get()
+					.uri("http://quotes/who")
+					.retrieve()
+					.bodyToMono(String.class)
+					.timeout(timeout)
+					.onErrorReturn(Load.FAILED);
+			}
+
+			@GetMapping("/who")
+			Mono<String> who() {
+				return this.call;
 			}
 
 		}

@@ -18,7 +18,7 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * Prints how many of 100 calls a second to three instances are lost, without retries,
- * when one instance stops, freezes or is killed. Each figure is one trial.
+ * when one instance stops, freezes, hangs or is killed. Each figure is one trial.
  */
 @Tag("benchmark")
 class EurekaBenchmark {
@@ -32,8 +32,9 @@ class EurekaBenchmark {
 
 	@Test
 	void compare() {
-		String table = String.join("\n", "| | graceful stop | kill -9 | frozen process | ready until first call |",
-				"|---|---|---|---|---|", row("this library, defaults", Library.GOSSIP, List.of()),
+		String table = String.join("\n",
+				"| | graceful stop | kill -9 | frozen process | hung requests | ready until first call |",
+				"|---|---|---|---|---|---|", row("this library, defaults", Library.GOSSIP, List.of()),
 				row("Eureka, defaults", Library.EUREKA_CLIENT, List.of()),
 				row("Eureka, tuned", Library.EUREKA_CLIENT, Fleet.TUNED));
 		System.out.println(table);
@@ -101,10 +102,17 @@ class EurekaBenchmark {
 				load.awaitCallees(callees);
 				load.next(CALM);
 
+				start = load.count();
+				callees.get(0).hang();
+				String hung = lost(load, start);
+				callees.get(0).recover();
+				load.awaitCallees(callees);
+				load.next(CALM);
+
 				// This comes last, because Eureka may offer the instance for ever.
 				start = load.count();
 				callees.get(1).process().kill();
-				return "| " + String.join(" | ", title, stopped, lost(load, start), frozen, ready) + " |";
+				return "| " + String.join(" | ", title, stopped, lost(load, start), frozen, hung, ready) + " |";
 			}
 		}
 	}

@@ -150,6 +150,15 @@ final class Fleet implements AutoCloseable {
 				.toBodilessEntity();
 		}
 
+		/** Lets the requests of a callee wait, as for an exhausted connection pool. */
+		void hang() {
+			this.process.writeLine("hang");
+		}
+
+		void recover() {
+			this.process.writeLine("recover");
+		}
+
 		void stop() {
 			this.process.stop();
 		}

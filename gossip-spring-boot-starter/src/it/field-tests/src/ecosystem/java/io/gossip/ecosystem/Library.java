@@ -23,7 +23,13 @@ enum Library {
 
 	LOAD_BALANCER("spring-cloud-loadbalancer-.*"),
 
-	GATEWAY("spring-cloud-gateway-.*"),
+	GATEWAY("spring-cloud-gateway-server-webflux-.*"),
+
+	SERVLET_GATEWAY("spring-cloud-gateway-server-webmvc-.*"),
+
+	CIRCUIT_BREAKER("spring-cloud-circuitbreaker-.*|resilience4j-.*"),
+
+	HAZELCAST("hazelcast-.*"),
 
 	CONFIG_CLIENT("spring-cloud-config-.*"),
 

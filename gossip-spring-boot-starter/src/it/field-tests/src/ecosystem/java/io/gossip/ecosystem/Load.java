@@ -4,6 +4,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -37,6 +38,8 @@ final class Load implements AutoCloseable {
 
 	private final Queue<Long> latencies = new ConcurrentLinkedQueue<>();
 
+	private final Duration timeout;
+
 	private volatile URI target;
 
 	/** Begins to send 100 requests a second. */
@@ -45,6 +48,12 @@ final class Load implements AutoCloseable {
 	}
 
 	Load(Fleet.Instance caller, int perSecond) {
+		this(caller, perSecond, Fleet.PATIENCE);
+	}
+
+	/** Begins to send requests, and closes the connection of each after a timeout. */
+	Load(Fleet.Instance caller, int perSecond, Duration timeout) {
+		this.timeout = timeout;
 		sendTo(caller);
 		this.clock.scheduleAtFixedRate(this::send, 0, 1000 / perSecond, TimeUnit.MILLISECONDS);
 	}
@@ -58,7 +67,8 @@ final class Load implements AutoCloseable {
 	private void send() {
 		long startNanos = System.nanoTime();
 		this.sent.add(this.client
-			.sendAsync(HttpRequest.newBuilder(this.target).build(), HttpResponse.BodyHandlers.ofString())
+			.sendAsync(HttpRequest.newBuilder(this.target).timeout(this.timeout).build(),
+					HttpResponse.BodyHandlers.ofString())
 			.whenComplete((response, failure) -> this.latencies.add(System.nanoTime() - startNanos))
 			.handle((response, failure) -> (failure == null && response.statusCode() == 200) ? response.body() : FAILED)
 			.whenComplete((answer, failure) -> this.answers.add(answer)));
