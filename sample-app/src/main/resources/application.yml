@@ -7,6 +7,7 @@ spring:
   http:
     clients:
       connect-timeout: 1s         # connections to a host that is down time out instead of being refused
+      read-timeout: 5s            # calls to an instance whose requests hang would otherwise wait for ever
   cloud:
     loadbalancer:
       eager-load:

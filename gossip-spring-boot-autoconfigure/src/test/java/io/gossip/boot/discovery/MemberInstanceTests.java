@@ -69,7 +69,8 @@ class MemberInstanceTests {
 	@Test
 	void theMemberIsFoundBehindAnotherInstanceThatPassesTheMetadataOn() {
 		MemberInstance instance = instance("10.0.0.7:7946", Zone.NONE, Map.of(ServiceMetadata.HTTP_PORT, "80"));
-		assertThat(MemberInstance.memberOf(new DefaultServiceInstance(null, "quotes", "10.0.0.7", 80, false, instance.getMetadata())))
+		assertThat(MemberInstance
+			.memberOf(new DefaultServiceInstance(null, "quotes", "10.0.0.7", 80, false, instance.getMetadata())))
 			.isSameAs(instance.getMember());
 		assertThat(MemberInstance.memberOf(new DefaultServiceInstance("a", "quotes", "10.0.0.7", 80, false))).isNull();
 	}

@@ -1,5 +1,9 @@
 package orders;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
 import io.gossip.GossipCluster;
 import io.gossip.Member;
 import io.gossip.MessagesMissed;
@@ -17,6 +21,10 @@ class Messages {
 
 	void tell(Topic<Price> prices, Member member) {
 		// docs: prices.send(
+	}
+
+	void tellAll(Topic<Price> prices, List<Price> allPrices) {
+		// docs: prices.publishAsync(
 	}
 
 	void changeMetadata(GossipCluster cluster) {

@@ -7,6 +7,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -15,6 +16,7 @@ import io.gossip.GossipCluster;
 import io.gossip.Member;
 import io.gossip.MemberState;
 import io.gossip.Topic;
+import io.gossip.boot.JsonCodec;
 import io.gossip.node.GossipNode;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
@@ -87,6 +89,13 @@ class TwoInstancesTests {
 		orders.getBean(Messages.class).tell(orders.getBean(Topic.class), member("quotes"));
 		await(() -> output.getOut().contains("Price[item=tea, cents=350] from orders")
 				&& output.getOut().contains("Price[item=rice, cents=120] from orders"));
+	}
+
+	@Test
+	void aBulkPublisherThatWaitsForEachBatchIsNotRefused() {
+		Topic<Price> bulk = orders.getBean(GossipCluster.class).topic("bulk", JsonCodec.of(Price.class));
+		orders.getBean(Messages.class).tellAll(bulk, Collections.nCopies(30_500, new Price("tea", 350)));
+		assertThat(orders.getBean(GossipNode.class).diagnostics().status().drops()).doesNotContainKey("calls-limit");
 	}
 
 	@Test

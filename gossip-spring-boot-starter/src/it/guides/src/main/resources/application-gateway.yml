@@ -1,0 +1,2 @@
+# HungInstanceIT runs this block in a real gateway.
+# docs: response-timeout
