@@ -16,11 +16,16 @@ final class Callee {
 	/** The number of unanswered calls in a row after which a member is ejected. */
 	static final int UNANSWERED_MAX = 3;
 
-	/** No call counts as hanging earlier, however quick its service usually is. */
+	/** How many calls show what is usual. */
+	private static final int SAMPLE = 15;
+
+	/** No member counts as hanging earlier, however quick its service usually is. */
 	private static final long HANG_NANOS = TimeUnit.SECONDS.toNanos(10);
 
-	/** A call hangs only if it has waited this many times as long as is usual. */
+	/** A call is overdue once it has waited this many times as long as is usual. */
 	private static final int HANG_FACTOR = 4;
+
+	private static final long OVERDUE_NANOS_MIN = TimeUnit.SECONDS.toNanos(3);
 
 	/** How long a member is ejected before the first call tries it again. */
 	private static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
@@ -67,10 +72,11 @@ final class Callee {
 
 	private long calledNanos;
 
-	private long answeredNanos;
+	/** When the call began that was answered last. */
+	private long answeredStartNanos;
 
 	/** When the first few calls since the last answer began. */
-	private final long[] waitingNanos = new long[UNANSWERED_MAX];
+	private final long[] waitingNanos = new long[SAMPLE];
 
 	private int waiting;
 
@@ -102,7 +108,7 @@ final class Callee {
 			this.startNanos.remove(this.startNanos.keySet().iterator().next());
 		}
 		this.calledNanos = nowNanos;
-		if (this.waiting < UNANSWERED_MAX) {
+		if (this.waiting < SAMPLE) {
 			this.waitingNanos[this.waiting++] = nowNanos;
 		}
 		if (!isEjected() || isPausing(nowNanos)) {
@@ -122,8 +128,8 @@ final class Callee {
 		Long sinceNanos = this.startNanos.remove(System.identityHashCode(call));
 		if (sinceNanos != null) {
 			this.calls.add(nowNanos - sinceNanos);
+			this.answeredStartNanos = sinceNanos;
 		}
-		this.answeredNanos = nowNanos;
 		boolean wasEjected = isEjected();
 		this.waiting = 0;
 		forgetFailures();
@@ -186,22 +192,29 @@ final class Callee {
 	 * Returns whether enough calls are unanswered that the member may turn out to hang.
 	 */
 	boolean mayHang(long nowNanos) {
-		return this.waiting == UNANSWERED_MAX && !isEjected() && idleNanos(nowNanos) < STALE_NANOS;
+		return this.waiting >= UNANSWERED_MAX && !isEjected() && idleNanos(nowNanos) < STALE_NANOS;
 	}
 
 	/**
-	 * Returns whether the calls that {@link #mayHang} are far slower than those that
-	 * another instance of the service has answered meanwhile. Its latest call and those
-	 * that it has yet to answer count too, because the median does not show at once that
-	 * the whole service has become slow.
+	 * Returns whether the calls that {@link #mayHang} are far slower than usual, although
+	 * another instance of the service has answered a later one. Its latest call and its
+	 * own silence count as usual too, because the median does not show at once that the
+	 * whole service has become slow. A few calls in a row may be long polls by chance, so
+	 * they must be far slower than even the slowest recent call.
 	 */
 	boolean hangsBeside(Callee other, long nowNanos) {
 		long otherNanos = Math.max(other.calls.latest, (other.waiting > 0) ? nowNanos - other.waitingNanos[0] : 0);
 		long usualNanos = Math.max(otherNanos, Math.max(this.calls.median, other.calls.median));
+		long slowestNanos = Math.max(otherNanos, Math.max(this.calls.longest, other.calls.longest));
 		return nowNanos - this.waitingNanos[0] >= HANG_NANOS
-				&& nowNanos - this.waitingNanos[UNANSWERED_MAX - 1] >= HANG_FACTOR * usualNanos && other.calls.count > 0
-				&& other.answeredNanos - this.waitingNanos[0] > 0
+				&& (areOverdue(UNANSWERED_MAX, slowestNanos, nowNanos) || areOverdue(SAMPLE, usualNanos, nowNanos))
+				&& other.calls.count > 0 && other.answeredStartNanos - this.waitingNanos[0] > 0
 				&& other.member.service().orElse("").equalsIgnoreCase(this.member.service().orElse(""));
+	}
+
+	private boolean areOverdue(int count, long usualNanos, long nowNanos) {
+		return this.waiting >= count
+				&& nowNanos - this.waitingNanos[count - 1] >= Math.max(OVERDUE_NANOS_MIN, HANG_FACTOR * usualNanos);
 	}
 
 	/** Counts the calls that hang as failed, which ejects the member. */
@@ -245,11 +258,13 @@ final class Callee {
 	/** The last few durations of something, in nanoseconds. */
 	static final class Durations {
 
-		private final long[] recent = new long[15];
+		private final long[] recent = new long[SAMPLE];
 
 		private long count;
 
 		private long latest;
+
+		private long longest;
 
 		long median;
 
@@ -261,6 +276,7 @@ final class Callee {
 			long[] sorted = Arrays.copyOf(this.recent, (int) Math.min(this.count, this.recent.length));
 			Arrays.sort(sorted);
 			this.shortest = sorted[0];
+			this.longest = sorted[sorted.length - 1];
 			this.median = sorted[(sorted.length - 1) / 2];
 		}
 

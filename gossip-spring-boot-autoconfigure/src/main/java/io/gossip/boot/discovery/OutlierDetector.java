@@ -290,7 +290,9 @@ public class OutlierDetector {
 
 	private boolean hangs(Callee callee, long nowNanos) {
 		return callee.mayHang(nowNanos) && !this.freezes.isFrozen(callee)
-				&& this.callees.values().stream().anyMatch((other) -> callee.hangsBeside(other, nowNanos));
+				&& this.callees.values()
+					.stream()
+					.anyMatch((other) -> callee.hangsBeside(other, nowNanos) && available(other).isPresent());
 	}
 
 	private void warnOf(List<Member> members) {

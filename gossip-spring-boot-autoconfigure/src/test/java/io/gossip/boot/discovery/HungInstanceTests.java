@@ -119,13 +119,44 @@ class HungInstanceTests {
 		assertThat(this.everEjected).isEmpty();
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 1000, 3000 })
+	void threeLongPollsInARowEjectNobodyAtALowRate(int intervalMillis) {
+		this.interval = Duration.ofMillis(intervalMillis);
+		call(MINUTE, (member) -> Duration.ofSeconds(30));
+		call(Duration.ofMinutes(20), (member) -> (this.random.nextDouble() < 0.3) ? Duration.ofSeconds(30) : QUICK);
+		assertThat(this.everEjected).isEmpty();
+	}
+
+	@Test
+	void anInstanceThatLeavesASlowServiceDoesNotMakeTheOthersLookHung() {
+		call(MINUTE, (member) -> QUICK);
+		call(Duration.ofSeconds(1), (member) -> member.equals(this.first) ? QUICK : MINUTE);
+		call(Duration.ofSeconds(5), (member) -> MINUTE);
+		this.world.node(1).gossipNode().leave();
+		this.instances.remove(this.first);
+		call(MINUTE, (member) -> MINUTE);
+		assertThat(this.everEjected).isEmpty();
+	}
+
+	@Test
+	void theAnswerToACallFromBeforeASlowdownProvesNothing() {
+		start(this.instances.get(1), Duration.ofMillis(600));
+		call(Duration.ofMillis(500), (member) -> MINUTE);
+		this.world.run(Duration.ofSeconds(30));
+		assertThat(this.everEjected).isEmpty();
+	}
+
 	@Test
 	void aCallThatWasCancelledLongAgoDoesNotMakeNewOnesOverdue() {
 		Duration slow = Duration.ofSeconds(2);
 		start(this.first, NEVER);
-		start(this.instances.get(1), slow);
+		this.world.run(QUICK);
+		start(this.instances.get(1), QUICK);
 		this.world.run(MINUTE);
-		call(Duration.ofSeconds(10), (member) -> slow);
+		start(this.first, slow);
+		start(this.first, slow);
+		this.world.run(MINUTE);
 		assertThat(this.everEjected).isEmpty();
 	}
 
