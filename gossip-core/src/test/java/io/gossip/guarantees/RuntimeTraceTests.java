@@ -22,7 +22,7 @@ class RuntimeTraceTests {
 	@Tag("slow")
 	@PinnedSeeds("Each hash belongs to one run")
 	@ParameterizedTest
-	@CsvSource({ "4, a1806804a405c6e5", "5, bbf90972335496f7", "6, 227f16f80bbbf903" })
+	@CsvSource({ "4, 719b3eb8f2dc1691", "5, b86ba67e850e7baf", "6, 46eb210cc11c5a01" })
 	void theTraceIsUnchanged(long seed, String hash) {
 		Experiment experiment = new Experiment(Plan.draw(seed));
 		experiment.run();

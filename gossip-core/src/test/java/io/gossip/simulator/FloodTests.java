@@ -96,14 +96,22 @@ class FloodTests {
 	}
 
 	@Test
-	void messagesThatWaitForTheirReceiverTakeNoRoom() {
+	void messagesThatWaitForTheirReceiverHaveALimitOfTheirOwnWhichSparesTheLibrary() {
 		Member slow = member(2);
 		this.world.node(2).pause(Duration.ofSeconds(1));
-		for (int round = 0; round < 3; round++) {
-			assertThat(flood(60, (i) -> this.prices.sendAsync(slow, " ".repeat(60_000))))
-				.noneMatch(CompletableFuture::isDone);
-			this.world.run(Duration.ofMillis(100));
+		List<CompletableFuture<?>> stages = new ArrayList<>();
+		for (int round = 0; round < 20; round++) {
+			stages.addAll(flood(60, (i) -> this.prices.sendAsync(slow, " ".repeat(60_000))));
+			this.world.run(Duration.ofMillis(10));
 		}
+		assertThat(stages.subList(0, 1000)).noneMatch(CompletableFuture::isDone);
+		assertThat(refusals()).isPositive().isEqualTo(stages.stream().filter(FloodTests::isRefused).count());
+		this.prices.publishAsync("published");
+		this.publisher.gossipNode()
+			.services()
+			.reservedTopic("requests", Codec.string(), (member) -> false)
+			.send(member(1), "run");
+		assertThat(this.heard).containsExactly("published");
 	}
 
 	private static List<CompletableFuture<?>> flood(int calls, IntFunction<CompletionStage<?>> call) {

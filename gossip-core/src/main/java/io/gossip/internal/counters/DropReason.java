@@ -226,8 +226,8 @@ public enum DropReason {
 	MESSAGE_QUEUE_FULL,
 
 	/**
-	 * An asynchronous call of the application, such as {@code publishAsync}, was refused,
-	 * because too many wait for the node.
+	 * A call of the application, such as {@code publishAsync}, was refused, because too
+	 * many wait for the node or for their receivers.
 	 */
 	CALLS_LIMIT,
 

@@ -34,7 +34,7 @@ public final class NodeCalls {
 
 	/**
 	 * Creates the calls of one node.
-	 * @param onRefusal is run on the caller's thread when a call exceeds its limit
+	 * @param onRefusal is run on any thread when a call exceeds its limit
 	 */
 	public NodeCalls(Scheduler scheduler, Runnable onRefusal) {
 		this.scheduler = scheduler;
@@ -66,9 +66,7 @@ public final class NodeCalls {
 	 */
 	public <T> CompletionStage<T> callAsync(Call<T> call, Limit limit, int cost) {
 		if (!limit.room.tryAcquire(cost)) {
-			this.onRefusal.run();
-			return CompletableFuture.<T>failedFuture(new GossipException.LimitReached(limit.name, limit.problem))
-				.minimalCompletionStage();
+			return CompletableFuture.<T>failedFuture(refuse(limit.name, limit.problem)).minimalCompletionStage();
 		}
 		AtomicInteger held = new AtomicInteger(cost);
 		Runnable release = () -> limit.room.release(held.getAndSet(0));
@@ -78,6 +76,12 @@ public final class NodeCalls {
 				release.run();
 			}
 		}), release);
+	}
+
+	/** Counts a call that exceeds a limit, and returns its exception. */
+	public GossipException refuse(String limit, String problem) {
+		this.onRefusal.run();
+		return new GossipException.LimitReached(limit, problem);
 	}
 
 	/** Waits for a future, and rethrows its exception on the calling thread. */

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import io.gossip.GossipException;
 import io.gossip.Member;
 import io.gossip.Subscription;
+import io.gossip.internal.support.NodeCalls;
 import io.gossip.internal.support.Scheduler;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +34,8 @@ final class DirectSender {
 
 	private final Scheduler scheduler;
 
+	private final NodeCalls calls;
+
 	private final Messenger messenger;
 
 	private final Map<Route, Flow> flows = new LinkedHashMap<>();
@@ -43,14 +46,15 @@ final class DirectSender {
 
 	private long waitingBytes;
 
-	DirectSender(Scheduler scheduler, Messenger messenger) {
+	DirectSender(Scheduler scheduler, NodeCalls calls, Messenger messenger) {
 		this.scheduler = scheduler;
+		this.calls = calls;
 		this.messenger = messenger;
 	}
 
 	void send(Member receiver, String topic, byte[] payload, CompletableFuture<Void> result) {
-		if (this.waitingBytes >= WAITING_BYTES_MAX) {
-			throw new GossipException.LimitReached("send queue", "The message for " + receiver + " was not sent,"
+		if (this.waitingBytes >= WAITING_BYTES_MAX && !topic.startsWith(NodeTopics.RESERVED)) {
+			throw this.calls.refuse("send queue", "The message for " + receiver + " was not sent,"
 					+ " because too many wait for their receivers. Wait for earlier messages before you send more");
 		}
 		Flow flow = this.flows.computeIfAbsent(new Route(receiver, topic), Flow::new);
