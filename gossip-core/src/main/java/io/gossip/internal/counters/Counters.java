@@ -172,7 +172,10 @@ public final class Counters {
 		default void onJobRun(String name, long latenessNanos) {
 		}
 
-		/** Lets a reader ignore the many drop reasons that never occur, on any thread. */
+		/**
+		 * Lets a reader ignore the many drop reasons that never occur. It is called on
+		 * the thread that counts the drop.
+		 */
 		default void onFirstDrop(DropReason reason) {
 		}
 

@@ -304,9 +304,8 @@ public class OutlierDetector {
 			this.services.warn("calls to " + member.id(),
 					member + " is a running member, but has not answered any call at " + member.uri()
 							+ " for more than " + TimeUnit.NANOSECONDS.toSeconds(Callee.LASTING_NANOS)
-							+ " s. Check that"
-							+ " its web server responds and can be reached from here. If the address is wrong, set"
-							+ " gossip.discovery.host or gossip.discovery.port there.");
+							+ " s. Check that its web server responds and can be reached from here. If the address is"
+							+ " wrong, set gossip.discovery.host or gossip.discovery.port there.");
 		}
 	}
 
