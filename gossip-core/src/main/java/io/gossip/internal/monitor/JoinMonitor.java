@@ -84,9 +84,10 @@ public final class JoinMonitor implements RunListener {
 	}
 
 	public void onSnapshotMissing() {
-		this.warnings.raise(Warning.NO_SNAPSHOT, "This node sees other members, but has not received the members and"
-				+ " values of the cluster, which come over TCP. Until they arrive, it owns no keys, and may lack"
-				+ " feature flags. Check the firewall, the routes and the MTU between the hosts.");
+		this.warnings.raise(Warning.NO_SNAPSHOT,
+				"This node sees other members, but has not received the members and"
+						+ " values of the cluster, which come over TCP. Until they arrive, it runs no singleton jobs,"
+						+ " and may lack feature flags. Check the firewall, the routes and the MTU between the hosts.");
 	}
 
 	/** Notes that the snapshot has arrived, or that the members are gone. */
@@ -248,7 +249,8 @@ public final class JoinMonitor implements RunListener {
 		return (quorum > 1)
 				? " It keeps trying, and does not work as a cluster of one, because gossip.ownership.quorum is "
 						+ quorum + "."
-				: " It now works as a cluster of one, in which it owns all keys, and keeps looking for its seeds.";
+				: " It now works as a cluster of one, in which it runs all singleton jobs and sharded work,"
+						+ " and keeps looking for its seeds.";
 	}
 
 	/** Returns a sentence that says what became of each seed. */

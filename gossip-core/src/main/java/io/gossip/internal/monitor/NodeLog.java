@@ -149,7 +149,8 @@ public final class NodeLog {
 
 	public void draining() {
 		this.membership.info(
-				"Gossip node '{}' is draining: the other members stop calling it, and it gives up its keys", this.node);
+				"Gossip node '{}' is draining: the other members stop calling it, and it hands over its jobs and sharded work",
+				this.node);
 	}
 
 	public void left() {

@@ -198,9 +198,9 @@ final class OwnershipEligibility {
 		if (this.state == State.ELIGIBLE) {
 			this.warnings.raise(Warning.STALLED_AS_OWNER, "This process was stalled for about "
 					+ TimeUnit.NANOSECONDS.toMillis(nowNanos - this.decidedNanos)
-					+ " ms, which is longer than gossip.failure-detection.tolerated-pause. It has given up its keys"
-					+ " until it knows that no other instance works on them. Check its CPU limit and garbage"
-					+ " collection.");
+					+ " ms, which is longer than gossip.failure-detection.tolerated-pause. It starts no"
+					+ " singleton jobs or sharded work until it knows that no other instance has taken them over."
+					+ " Check its CPU limit and garbage collection.");
 		}
 		// The others learn that this node is back when it sends its next probe.
 		settleUntil(nowNanos + this.probeNanos + this.takeoverNanos);
@@ -278,7 +278,7 @@ final class OwnershipEligibility {
 			this.obstacle = obstacle;
 		}
 
-		/** Returns the end of "This instance owns no keys, because ...", or null. */
+		/** Returns the end of "... owns no keys, because ...", or null. */
 		@Nullable String obstacle() {
 			return this.obstacle;
 		}

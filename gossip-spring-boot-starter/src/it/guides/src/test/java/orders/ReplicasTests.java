@@ -48,7 +48,7 @@ class ReplicasTests {
 		await(() -> owners() == 1);
 		this.replicas.remove(2).close();
 		await(() -> owners() == 0
-				&& output.getOut().contains("This instance owns no keys, because fewer than 3 instances"));
+				&& output.getOut().contains("owns no keys, because fewer than 3 instances"));
 	}
 
 	@Test
