@@ -5,11 +5,14 @@ def documents = [readme]
 ["gossip-core/docs", "gossip-spring-boot-starter/docs"].each { folder ->
 	documents.addAll(new File(root, folder).listFiles().findAll { it.name.endsWith(".md") })
 }
-// Each document belongs to one project, which is guides unless it is listed here.
+// Each block belongs to one project, which is guides unless its document is listed here or it configures Hibernate.
 def projects = ["websocket-messages.md": "recipes", "configuration-refresh.md": "recipes", "spring-boot-3.md": "spring-boot-3"]
-documents.retainAll { (it == readme ? "readme" : projects.getOrDefault(it.name, "guides")) == basedir.name }
+def projectOf = { document, text ->
+	(document == readme) ? "readme" : text.contains("hibernate.") ? "hibernate" : projects.getOrDefault(document.name, "guides")
+}
 def blocks = documents.collectMany { document ->
 	(document.text =~ /(?s)```(java|xml|yaml)\n(.*?)```/).collect { [language: it[1], text: it[2]] }
+		.findAll { projectOf(document, it.text) == basedir.name }
 } as Set
 def used = [] as Set
 

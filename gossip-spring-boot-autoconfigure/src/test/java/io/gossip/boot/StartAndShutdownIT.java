@@ -249,7 +249,7 @@ class StartAndShutdownIT {
 	}
 
 	/**
-	 * An application with the importer of {@code singleton-jobs.md}, a cache and a slow
+	 * An application with the importer of {@code sharding.md}, a cache and a slow
 	 * request.
 	 */
 	@Configuration(proxyBeanMethods = false)

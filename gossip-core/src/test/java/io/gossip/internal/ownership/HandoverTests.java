@@ -399,7 +399,7 @@ class HandoverTests {
 		String row = String.format(Locale.ROOT, "| %,d | %d | %.0f | %d to %d | %d to %d |", shards, instances,
 				(double) shards / instances, fewest[100], most[100], fewest[0], most[200]);
 		System.out.println(row);
-		assertThat(Files.readAllLines(Path.of("../gossip-spring-boot-starter/docs/singleton-jobs.md"))).contains(row);
+		assertThat(Files.readAllLines(Path.of("../gossip-spring-boot-starter/docs/sharding.md"))).contains(row);
 	}
 
 	/** A member that is alone, and therefore sends nothing. */

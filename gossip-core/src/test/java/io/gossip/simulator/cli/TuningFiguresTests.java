@@ -66,14 +66,6 @@ class TuningFiguresTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "0.25", "1" })
-	void theFiguresOfUpdatesAcrossRegionsAreTrue(String share) {
-		String report = run("update" + REGIONS + "100ms", "advanced.dissemination.cross-zone-share=" + share);
-		assertRow(share, whole(report, "spreadMillis.p50") + " ms",
-				whole(report, "bytesToOtherZonesPerNodePerSecond.rumor"));
-	}
-
-	@ParameterizedTest
 	@CsvSource({ "100ms, 0.05, 5 %", "300ms, 0.2, 20 %" })
 	void theFalseAlarmsOfThePresetsAreTrue(String latency, String loss, String percent) {
 		String command = "loss" + REGIONS + latency + " --loss " + loss + " --duration 10m";

@@ -2,6 +2,7 @@ package orders;
 
 import java.time.Instant;
 
+import io.gossip.ClusterJobs;
 import io.gossip.OwnerChanged;
 import io.gossip.Ownership;
 import io.gossip.boot.ClusterScheduled;
@@ -27,6 +28,10 @@ class Jobs {
 	}
 
 	// docs: void report(Instant
+
+	void reportNow(ClusterJobs jobs) {
+		// docs: jobs.runNow(
+	}
 
 	// docs: void processShards()
 

@@ -4,6 +4,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.gossip.config.GossipConfig;
@@ -15,7 +16,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.SpringApplication;
+import org.springframework.boot.http.client.HttpClientSettings;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
+import org.springframework.http.ResponseEntity;
 import org.springframework.web.client.RestClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -79,9 +84,42 @@ class OperationsTests {
 	}
 
 	@Test
+	void behindBearerTokensAPasswordOpensThePageAndNothingElse() {
+		try (ConfigurableApplicationContext context = run("bearer-tokens", "--cluster-page.password=secret")) {
+			ResponseEntity<Void> challenge = browse(context, "gossip", null);
+			assertThat(challenge.getStatusCode().value()).isEqualTo(401);
+			assertThat(challenge.getHeaders().get(HttpHeaders.WWW_AUTHENTICATE)).anyMatch((it) -> it.startsWith("Basic"));
+			assertThat(browse(context, "gossip", "secret").getStatusCode().value()).isEqualTo(200);
+			assertThat(browse(context, "gossip", "wrong").getStatusCode().value()).isEqualTo(401);
+			assertThat(browse(context, "health", "secret").getStatusCode().value()).isEqualTo(401);
+		}
+	}
+
+	@Test
+	void theTimeoutsOfTheGuideTakeEffect() {
+		try (ConfigurableApplicationContext context = run("timeouts")) {
+			HttpClientSettings settings = context.getBean(HttpClientSettings.class);
+			assertThat(settings.connectTimeout()).isEqualTo(Duration.ofSeconds(1));
+			assertThat(settings.readTimeout()).isEqualTo(Duration.ofSeconds(5));
+		}
+	}
+
+	@Test
 	void aMissingSecretFailsTheStartup() {
 		assertThatException().isThrownBy(() -> run("key").close())
 			.withStackTraceContaining("nothing defines 'cluster-secret'");
+	}
+
+	private static ResponseEntity<Void> browse(ConfigurableApplicationContext context, String endpoint, String password) {
+		return RestClient.create("http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port"))
+			.get()
+			.uri("/actuator/" + endpoint)
+			.accept(MediaType.TEXT_HTML)
+			.headers((headers) -> Optional.ofNullable(password).ifPresent((it) -> headers.setBasicAuth("operator", it)))
+			.retrieve()
+			.onStatus((status) -> true, (request, response) -> {
+			})
+			.toBodilessEntity();
 	}
 
 	private static ConfigurableApplicationContext run(String profiles, String... arguments) {

@@ -1,5 +1,7 @@
 package demo;
 
+import java.time.Duration;
+
 import io.gossip.testing.ChildProcess;
 import org.junit.jupiter.api.Test;
 
@@ -7,6 +9,7 @@ import org.springframework.http.MediaType;
 import org.springframework.web.client.RestClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /** Follows the README to the letter, so the ports 8080, 8081 and 7946 must be free. */
 class PastedReadmeIT {
@@ -29,6 +32,25 @@ class PastedReadmeIT {
 			assertThat(get(8080, "health/gossip", MediaType.APPLICATION_JSON)).contains("\"status\":\"UP\"",
 					"\"alive\":1", "\"failed\":1");
 		}
+	}
+
+	@Test
+	void theJobIsScheduledAndAnEvictionReachesTheOtherInstance() {
+		String profile = "--spring.profiles.active=orders";
+		try (ChildProcess first = start(profile); ChildProcess second = start(profile, "--server.port=8081")) {
+			first.awaitOutput("2 members");
+			second.awaitOutput("2 members");
+			assertThat(get(8080, "gossip", MediaType.APPLICATION_JSON)).contains("Orders.deleteExpiredOrders");
+			int before = loads();
+			assertThat(loads()).isEqualTo(before);
+			RestClient.create().post().uri("http://localhost:8081/price?item=tea&cents=350").retrieve().toBodilessEntity();
+			await().atMost(Duration.ofSeconds(60)).until(() -> loads() > before);
+		}
+	}
+
+	/** Reads the cache of the first instance, and returns how often that has loaded. */
+	private static int loads() {
+		return RestClient.create().get().uri("http://localhost:8080/loads?item=tea").retrieve().body(Integer.class);
 	}
 
 	private static ChildProcess start(String... arguments) {

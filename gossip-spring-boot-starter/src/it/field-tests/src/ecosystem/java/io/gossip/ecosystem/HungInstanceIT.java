@@ -89,8 +89,8 @@ class HungInstanceIT {
 			.findFirst()
 			.orElseThrow()
 			.group(1);
-		Fleet.Instance gateway = gateway(Set.of(),
-				"--spring.config.import=" + Files.writeString(directory.resolve("guide.yml"), yaml).toUri());
+		Fleet.Instance gateway = start(Applications.Plain.class, Set.of(Library.GATEWAY), Stream.concat(ON_NETTY.stream(),
+				Stream.of("--spring.config.import=" + Files.writeString(directory.resolve("guide.yml"), yaml).toUri())));
 		try (Load load = new Load(gateway, PER_SECOND)) {
 			load.awaitCallees(this.callees);
 		}

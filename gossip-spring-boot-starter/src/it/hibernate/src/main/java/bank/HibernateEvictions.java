@@ -1,0 +1,3 @@
+package bank;
+
+// docs: class HibernateEvictions

@@ -1,0 +1,1 @@
+# docs: use_second_level_cache

@@ -1,0 +1,217 @@
+package bank;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+import io.gossip.Codec;
+import io.gossip.Subscription;
+import jakarta.persistence.EntityManager;
+import jakarta.persistence.EntityManagerFactory;
+import jakarta.persistence.OptimisticLockException;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import support.Instances;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.orm.jpa.SharedEntityManagerCreator;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static support.Instances.await;
+
+/** Tests the recipe with two instances that share a database, and have a second-level cache each. */
+@ExtendWith(OutputCaptureExtension.class)
+class HibernateEvictionsTests {
+
+	private static Instances instances;
+
+	private static ConfigurableApplicationContext writer;
+
+	private static ConfigurableApplicationContext reader;
+
+	/** An account that the reader has cached, with its collections. */
+	private long id;
+
+	@BeforeAll
+	static void start() {
+		instances = new Instances(BankApplication.class, "--spring.datasource.url=jdbc:h2:mem:bank;DB_CLOSE_DELAY=-1");
+		writer = instances.join("bank");
+		reader = instances.join("bank");
+		awaitEvictions();
+	}
+
+	@AfterAll
+	static void stop() {
+		instances.close();
+	}
+
+	@BeforeEach
+	void createAccount() {
+		this.id = newCachedAccount();
+	}
+
+	@Test
+	void anUpdateEvictsThatEntityAndNoOther() {
+		long other = newCachedAccount();
+		change((account) -> account.balance = 70);
+		assertThat(balance()).isEqualTo(70);
+		assertThat(isCached(other)).isTrue();
+	}
+
+	@Test
+	void aDeletedEntityIsGone() {
+		Card card = new Card();
+		write(writer, (entities) -> entities.persist(card));
+		assertThat((Object) read(reader, (entities) -> entities.find(Card.class, card.id))).isNotNull();
+		write(writer, (entities) -> entities.remove(entities.find(Card.class, card.id)));
+		awaitEvictions();
+		assertThat((Object) read(reader, (entities) -> entities.find(Card.class, card.id))).isNull();
+	}
+
+	@Test
+	void aCollectionThatIsChangedOrReplacedIsEvicted() {
+		change((account) -> account.holders.add("Ada"));
+		assertThat(holders()).containsOnly("Ada");
+		change((account) -> account.holders = new HashSet<>(Set.of("Grace")));
+		assertThat(holders()).containsOnly("Grace");
+		change((account) -> account.holders.clear());
+		assertThat(holders()).isEmpty();
+		change((account) -> account.holders = new HashSet<>(Set.of("Edsger")));
+		assertThat(holders()).containsOnly("Edsger");
+	}
+
+	@Test
+	void aMappedByCollectionIsEvictedIfBothSidesAreChanged() {
+		write(writer, (entities) -> {
+			Card card = new Card();
+			card.account = entities.find(Account.class, this.id);
+			card.account.cards.add(card);
+			entities.persist(card);
+		});
+		awaitEvictions();
+		assertThat((int) read(reader, (entities) -> entities.find(Account.class, this.id).cards.size())).isOne();
+	}
+
+	@Test
+	void anEntityWithACompositeIdIsEvicted() {
+		Rate rate = new Rate();
+		rate.id = new Rate.Currencies("EUR", "USD");
+		write(writer, (entities) -> entities.persist(rate));
+		assertThat(read(reader, (entities) -> entities.find(Rate.class, rate.id)).percent).isZero();
+		write(writer, (entities) -> entities.find(Rate.class, rate.id).percent = 110);
+		awaitEvictions();
+		assertThat(read(reader, (entities) -> entities.find(Rate.class, rate.id)).percent).isEqualTo(110);
+	}
+
+	@Test
+	void aRollbackEvictsNothing() {
+		assertThatIllegalStateException().isThrownBy(() -> write(writer, (entities) -> {
+			entities.find(Account.class, this.id).balance = 70;
+			entities.flush();
+			throw new IllegalStateException();
+		}));
+		awaitEvictions();
+		assertThat(isCached(this.id)).isTrue();
+	}
+
+	/** This is also the control: without an eviction, the reader does keep the old state. */
+	@Test
+	void aBulkUpdateIsMissedButTheVersionKeepsTheOldStateFromBeingWrittenBack() {
+		write(writer, (entities) -> entities.createQuery("update versioned Account set balance = 70").executeUpdate());
+		awaitEvictions();
+		assertThat(balance()).isZero();
+		assertThatExceptionOfType(OptimisticLockException.class).isThrownBy(() -> write(reader, (entities) -> {
+			entities.find(Account.class, this.id).balance += 1;
+			entities.flush();
+		}));
+	}
+
+	@Test
+	void everythingIsEvictedAfterAMessageWasLost() {
+		Instances.cluster(writer).topic("hibernate/bank", Codec.string()).publish("not decodable");
+		await().until(() -> !isCached(this.id));
+		awaitEvictions();
+	}
+
+	@Test
+	void aCommitBeforeTheJoinSucceedsWithAWarning(CapturedOutput output) throws Exception {
+		try (ConfigurableApplicationContext alone = instances.startWithoutJoining("bank")) {
+			write(alone, (entities) -> entities.find(Account.class, this.id).balance = 70);
+		}
+		assertThat(output).contains("Other instances may keep an old bank.Account");
+	}
+
+	@Test
+	void thePropertiesOfTheCacheGuideTurnTheCacheOff() {
+		try (ConfigurableApplicationContext uncached = instances.join("other", "--spring.profiles.active=uncached")) {
+			assertThat(read(uncached, (entities) -> entities.find(Account.class, this.id)).balance).isZero();
+			change((account) -> account.balance = 70);
+			assertThat(read(uncached, (entities) -> entities.find(Account.class, this.id)).balance).isEqualTo(70);
+		}
+	}
+
+	private void change(Consumer<Account> change) {
+		write(writer, (entities) -> change.accept(entities.find(Account.class, this.id)));
+		awaitEvictions();
+	}
+
+	private int balance() {
+		return read(reader, (entities) -> entities.find(Account.class, this.id).balance);
+	}
+
+	private Set<String> holders() {
+		return read(reader, (entities) -> Set.copyOf(entities.find(Account.class, this.id).holders));
+	}
+
+	private static long newCachedAccount() {
+		Account created = new Account();
+		write(writer, (entities) -> entities.persist(created));
+		write(reader, (entities) -> {
+			Account account = entities.find(Account.class, created.id);
+			assertThat(account.holders).isEmpty();
+			assertThat(account.cards).isEmpty();
+		});
+		assertThat(isCached(created.id)).isTrue();
+		return created.id;
+	}
+
+	private static boolean isCached(long id) {
+		return reader.getBean(EntityManagerFactory.class).getCache().contains(Account.class, id);
+	}
+
+	/** Waits until the reader has handled all that the writer has sent, which arrives in order. */
+	private static void awaitEvictions() {
+		String marker = "{\"name\":\"" + UUID.randomUUID() + "\",\"id\":null}";
+		Set<String> received = ConcurrentHashMap.newKeySet();
+		try (Subscription subscription = Instances.cluster(reader)
+			.topic("hibernate/bank", Codec.string())
+			.subscribe((message) -> received.add(message.payload()))) {
+			Instances.cluster(writer).topic("hibernate/bank", Codec.string()).publish(marker);
+			await().until(() -> received.contains(marker));
+		}
+	}
+
+	private static void write(ConfigurableApplicationContext instance, Consumer<EntityManager> work) {
+		read(instance, (entities) -> {
+			work.accept(entities);
+			return null;
+		});
+	}
+
+	private static <T> T read(ConfigurableApplicationContext instance, Function<EntityManager, T> work) {
+		EntityManager entities = SharedEntityManagerCreator.createSharedEntityManager(instance.getBean(EntityManagerFactory.class));
+		return instance.getBean(TransactionTemplate.class).execute((status) -> work.apply(entities));
+	}
+
+}
