@@ -55,8 +55,9 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 				? Hibernate.regions(this.beans) : Set.of();
 		for (CacheChannel channel : this.caches.channels()) {
 			if (regions.contains(channel.name())) {
-				throw unshareable(channel.name(), "it is a region of Hibernate, which does not use Spring's caches. Use"
-						+ " a clustered provider for the second-level cache");
+				throw unshareable(channel.name(),
+						"it is a region of Hibernate, which does not use Spring's caches. Turn"
+								+ " the second-level cache off, or follow the recipe for Hibernate in the reference guide");
 			}
 			List<@Nullable Cache> found = managers.stream()
 				.<@Nullable Cache>map((manager) -> manager.getCache(channel.name()))

@@ -12,6 +12,7 @@ import io.gossip.Subscription;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.OptimisticLockException;
+import org.hibernate.SessionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -112,6 +113,19 @@ class HibernateEvictionsTests {
 		write(writer, (entities) -> entities.find(Rate.class, rate.id).percent = 110);
 		awaitEvictions();
 		assertThat(read(reader, (entities) -> entities.find(Rate.class, rate.id)).percent).isEqualTo(110);
+	}
+
+	@Test
+	void aStatelessSessionEvictsTheEntity() {
+		writer.getBean(EntityManagerFactory.class).unwrap(SessionFactory.class).inStatelessTransaction((session) -> {
+			Account account = session.get(Account.class, this.id);
+			session.fetch(account.holders);
+			session.fetch(account.cards);
+			account.balance = 70;
+			session.update(account);
+		});
+		awaitEvictions();
+		assertThat(balance()).isEqualTo(70);
 	}
 
 	@Test
