@@ -3,6 +3,7 @@ package io.gossip.internal.jobs;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -229,11 +230,12 @@ public final class JobRunner {
 		}
 		Duration lateness = Duration.between(owed, running.started());
 		String later = owed.equals(running.time()) ? "" : ", together with all runs up to " + running.time();
+		Instant time = owed.truncatedTo(ChronoUnit.MILLIS);
 		if (isRepeated) {
-			LOGGER.info("Repeating the run of {} for {}, which {} did not finish{}", job, owed, last.runner(), later);
+			LOGGER.info("Repeating the run of {} for {}, which {} did not finish{}", job, time, last.runner(), later);
 		}
 		else if (lateness.compareTo(PUNCTUAL) > 0 || !later.isEmpty()) {
-			LOGGER.info("Making up the run of {} for {}, {} ms late{}", job, owed, lateness.toMillis(), later);
+			LOGGER.info("Making up the run of {} for {}, {} ms late{}", job, time, lateness.toMillis(), later);
 		}
 		return TimeUnit.NANOSECONDS.convert(lateness);
 	}

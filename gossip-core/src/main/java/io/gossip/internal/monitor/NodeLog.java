@@ -141,15 +141,14 @@ public final class NodeLog {
 	}
 
 	void waitsForSeeds(String seeds, Duration timeout) {
-		LOGGER.info(
-				"Gossip node '{}' has not joined yet, and keeps trying. This is normal while the other instances are"
-						+ " starting, and becomes a warning after {} ms (gossip.join.timeout). {}",
-				this.node, timeout.toMillis(), seeds);
+		LOGGER.info("Gossip node '{}' has not joined yet, and runs no singleton jobs while it keeps trying. This is"
+				+ " normal while the other instances are starting, and becomes a warning after {} ms"
+				+ " (gossip.join.timeout). {}", this.node, timeout.toMillis(), seeds);
 	}
 
 	public void draining() {
 		this.membership.info(
-				"Gossip node '{}' is draining: the other members stop calling it, and it hands over its jobs and sharded work",
+				"Gossip node '{}' is draining: the other members stop calling it, and it hands over any jobs and sharded work",
 				this.node);
 	}
 

@@ -87,7 +87,8 @@ public final class EffectiveSettings implements SmartInitializingSingleton {
 				derived.add(name + "=" + text);
 			}
 		});
-		LOGGER.info("Gossip settings from properties: {}. Derived from other settings or set in code: {}", join(set),
+		LOGGER.info("Gossip settings from properties{}: {}. Derived from other settings or set in code: {}",
+				TestIsolation.isActive(this.environment) ? " and from the isolation of this test" : "", join(set),
 				join(derived));
 	}
 

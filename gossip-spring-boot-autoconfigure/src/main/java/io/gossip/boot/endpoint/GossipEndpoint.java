@@ -30,6 +30,8 @@ import io.gossip.diagnostics.Observations;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.Formats;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -47,6 +49,8 @@ import org.springframework.util.Assert;
  */
 @Endpoint(id = "gossip", defaultAccess = Access.READ_ONLY)
 class GossipEndpoint {
+
+	private static final Logger LOGGER = LoggerFactory.getLogger(GossipEndpoint.class);
 
 	/** Current members come before those that have failed or left. */
 	private static final Comparator<MemberStatus> ORDER = Comparator
@@ -155,7 +159,10 @@ class GossipEndpoint {
 	@WriteOperation
 	public WebEndpointResponse<Object> change(Action action, @Nullable String job) {
 		switch (action) {
-			case LEAVE -> this.lifecycle.leave();
+			case LEAVE -> {
+				LOGGER.info("Leaving the cluster, as requested through the Actuator endpoint 'gossip'");
+				this.lifecycle.leave();
+			}
 			case REJOIN -> this.lifecycle.rejoin();
 			case RUN -> {
 				return run(job);

@@ -17,6 +17,7 @@ import io.gossip.NodePhase;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.TestNode;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -25,6 +26,8 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
@@ -150,7 +153,8 @@ class GossipEndpointIT {
 	}
 
 	@Test
-	void aNodeCanLeaveAndRejoinWhereThatIsAllowed() throws Exception {
+	@ExtendWith(OutputCaptureExtension.class)
+	void aNodeCanLeaveAndRejoinWhereThatIsAllowed(CapturedOutput output) throws Exception {
 		try (ConfigurableApplicationContext one = TestNode.run(Nothing.class);
 				ConfigurableApplicationContext two = TestNode.web(Web.class, TestNode.seed(one),
 						"--management.endpoint.gossip.access=unrestricted", "--gossip.node.name=two")) {
@@ -160,6 +164,7 @@ class GossipEndpointIT {
 			assertThat(left.statusCode()).as(left.body()).isEqualTo(200);
 			assertThat(JsonMapper.shared().readTree(left.body()).get("phase").asString()).isEqualTo("LEFT");
 			TestNode.await("LEFT", () -> TestNode.cluster(one).view().count(MemberState.LEFT) == 1);
+			assertThat(output).containsOnlyOnce("Leaving the cluster, as requested through the Actuator endpoint");
 			assertThat(post(two, "rejoin").statusCode()).isEqualTo(200);
 			TestNode.awaitAlive(one, 2);
 			TestNode.awaitAlive(two, 2);

@@ -70,7 +70,7 @@ class GossipPageInBrowserIT {
 			browser.await("#headline", "three failed");
 			assertThat(browser.text("#headline")).containsPattern("suspected by (one|two)");
 			assertThat(browser.text("#side"))
-				.containsPattern("three failed(its process has ended|it went silent), suspected by (one|two)");
+				.containsPattern("three failed(its process has ended|it went silent)\\. It was suspected by (one|two)");
 			assertThat(browser.text("#figures")).contains("2 of 3");
 			browser.save(SCREENS.resolve("live-failed.png"), false);
 			assertThat(browser.errors()).isEmpty();

@@ -196,9 +196,9 @@ function whyFailed({ events }, failed) {
 		: `It failed ${when}${why}.`;
 }
 
-/** Returns "it went silent, suspected by a for 1.1 s, and 2 others confirmed it". */
+/** Returns "it went silent. It was suspected by a for 1.1 s, and 2 others confirmed it". */
 export function cause({ processEnded, accuser, suspectedMillis, confirmations }) {
-	return (processEnded ? 'its process has ended' : 'it went silent') + (accuser ? `, suspected by ${accuser}` : '')
+	return (processEnded ? 'its process has ended' : 'it went silent') + (accuser ? `. It was suspected by ${accuser}` : '')
 		+ (suspectedMillis ? ` for ${duration(suspectedMillis)}` : '')
 		+ (confirmations ? `, and ${count(confirmations, 'other')} confirmed it` : '');
 }
