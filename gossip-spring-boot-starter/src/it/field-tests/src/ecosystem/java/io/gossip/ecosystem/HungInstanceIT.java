@@ -88,9 +88,11 @@ class HungInstanceIT {
 			.results()
 			.findFirst()
 			.orElseThrow()
-			.group(1);
-		Fleet.Instance gateway = start(Applications.Plain.class, Set.of(Library.GATEWAY), Stream.concat(ON_NETTY.stream(),
-				Stream.of("--spring.config.import=" + Files.writeString(directory.resolve("guide.yml"), yaml).toUri())));
+			.group(1)
+			.replace("/quote/**", "/who");
+		Fleet.Instance gateway = start(Applications.Plain.class, Set.of(Library.GATEWAY),
+				Stream.concat(ON_NETTY.stream(), Stream
+					.of("--spring.config.import=" + Files.writeString(directory.resolve("guide.yml"), yaml).toUri())));
 		try (Load load = new Load(gateway, PER_SECOND)) {
 			load.awaitCallees(this.callees);
 		}
