@@ -23,7 +23,11 @@ spring:
   task:
     scheduling:
       pool:
-        size: 9                   # one thread for each task
+        size: 17                  # one thread for each task
+server:
+  tomcat:
+    threads:
+      max: 10                     # as many as at the start, so that a hang adds none
 management:
   endpoint:
     health:

@@ -7,11 +7,14 @@ import java.util.Map;
 import io.gossip.soak.Event.Call;
 import io.gossip.soak.Event.Fault;
 
-/** A call may be lost only to a fault that separates the caller from its target. */
+/**
+ * A call may be lost only to a fault that separates the caller from its target, or to a
+ * hang of its target.
+ */
 final class CallsCheck extends Check {
 
 	CallsCheck(History history) {
-		super("Calls are lost only around a kill, freeze or partition", history);
+		super("Calls are lost only around a kill, freeze, partition or hang", history);
 	}
 
 	@Override
@@ -21,7 +24,12 @@ final class CallsCheck extends Check {
 		List<Call> calls = this.history.all(Call.class).stream().filter((call) -> call.time() >= formed).toList();
 		List<Call> lost = calls.stream().filter((call) -> call.error() != null).toList();
 		Map<Fault.Kind, Integer> byKind = new EnumMap<>(Fault.Kind.class);
+		int hung = 0;
 		for (Call call : lost) {
+			if (this.history.hangs().stream().anyMatch((hang) -> hang.affects(call))) {
+				hung++;
+				continue;
+			}
 			this.history.faults()
 				.stream()
 				.filter((fault) -> fault.isNear(call.time(), call.end()) && explains(fault, call))
@@ -29,9 +37,10 @@ final class CallsCheck extends Check {
 				.ifPresentOrElse((fault) -> byKind.merge(fault.kind(), 1, Integer::sum),
 						() -> violation("A call was lost without a fault", call));
 		}
-		return format("%,d calls; lost: %,d to kills, %,d to freezes and %,d to partitions", calls.size(),
+		return format("%,d calls; lost: %,d to kills, %,d to freezes, %,d to partitions and %,d to hangs", calls.size(),
 				byKind.getOrDefault(Fault.Kind.KILL, 0), byKind.getOrDefault(Fault.Kind.FREEZE, 0),
-				byKind.getOrDefault(Fault.Kind.PARTITION, 0) + byKind.getOrDefault(Fault.Kind.BRIEF_PARTITION, 0));
+				byKind.getOrDefault(Fault.Kind.PARTITION, 0) + byKind.getOrDefault(Fault.Kind.BRIEF_PARTITION, 0),
+				hung);
 	}
 
 	/** Without a target, the caller must have lost all instances of the other service. */

@@ -21,9 +21,9 @@ abstract class Check {
 	/** Runs all checks. */
 	static List<Verdict> verdicts(History history) {
 		return List
-			.of(new CallsCheck(history), new CacheCheck(history), new FlagsCheck(history), new MessagesCheck(history),
-					new JobsCheck(history), new WarningsCheck(history), new ResourcesCheck(history),
-					new ProgressCheck(history))
+			.of(new CallsCheck(history), new HangsCheck(history), new CacheCheck(history), new FlagsCheck(history),
+					new MessagesCheck(history), new JobsCheck(history), new FixedDelayCheck(history),
+					new WarningsCheck(history), new ResourcesCheck(history), new ProgressCheck(history))
 			.stream()
 			.map(Check::verdict)
 			.toList();

@@ -9,10 +9,12 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import io.gossip.soak.Event.Call;
+import io.gossip.soak.Event.DelayedRun;
 import io.gossip.soak.Event.Fault;
 import io.gossip.soak.Event.FlagWriting;
 import io.gossip.soak.Event.FlagWritten;
 import io.gossip.soak.Event.FlagsRead;
+import io.gossip.soak.Event.Hang;
 import io.gossip.soak.Event.Health;
 import io.gossip.soak.Event.JobRun;
 import io.gossip.soak.Event.Logged;
@@ -42,6 +44,8 @@ class ChecksTests {
 	private static final long END = 1_000_000;
 
 	private static final Fault KILL_OF_A = new Fault(300_000, Fault.Kind.KILL, Set.of(A), 300_001, 311_000);
+
+	private static final Hang HANG_OF_A = new Hang(400_000, A, 440_000, 441_000);
 
 	private static final String ISOLATED = "This node is isolated: all went silent, which may be a network partition.";
 
@@ -93,6 +97,34 @@ class ChecksTests {
 		fails("lost without a fault", new Call(141_000, 141_001, A, C, "refused"));
 		fails("lost without a fault", new Call(200_100, 200_101, C, A, "refused"));
 		fails("lost without a fault", new Call(200_100, 200_101, C, null, "no instance"));
+	}
+
+	@Test
+	void aHangExcusesOnlyTheCallsToItsVictim() {
+		passes(CallsCheck::new, HANG_OF_A, timeout(400_000));
+		fails("lost without a fault", new Call(410_000, 420_000, C, B, "timeout"));
+		fails("lost without a fault", new Call(410_000, 420_000, A, C, "timeout"));
+		fails("lost without a fault", timeout(442_000));
+	}
+
+	@Test
+	void aHungInstanceGetsOnlyTrialCallsAfterThreeFailures() {
+		LongStream.of(400, 401, 402, 405, 409, 413, 414, 416, 420, 428, 438)
+			.forEach((second) -> this.events.add(timeout(second * 1000)));
+		passes(HangsCheck::new, HANG_OF_A);
+		fails("after the ejection was due", timeout(430_000), timeout(432_000));
+	}
+
+	@Test
+	void aHungInstanceMustStayAMemberAndGetCallsAgain() {
+		passes(HangsCheck::new, HANG_OF_A, health(410_000, C));
+		fails("suspected or had failed", new Health(420_000, 420_000, C, "UP", 3, 1, "1", List.of(), "key", List.of()));
+		fails("suspected or had failed", new Health(420_000, 420_000, C, "UP", 2, 0, "1", List.of(), "key", List.of()));
+		fails("too late", new Hang(500_000, B, 510_000, 531_000));
+	}
+
+	private static Call timeout(long time) {
+		return new Call(time, time + 10_000, C, A, "timeout");
 	}
 
 	@Test
@@ -194,6 +226,35 @@ class ChecksTests {
 	}
 
 	@Test
+	void aFixedDelayMayBeCutShortOnlyAroundAFaultInItsService() {
+		addDelayedRuns();
+		passes(FixedDelayCheck::new, KILL_OF_A, HANG_OF_A, new DelayedRun(302_000, 303_000, B));
+		fails("early", new DelayedRun(50_500, 51_000, B));
+		fails("early", new DelayedRun(55_999, 56_000, B));
+		fails("early", new DelayedRun(112_000, 113_000, B));
+		fails("early", new DelayedRun(412_000, 413_000, B));
+	}
+
+	@Test
+	void aJobWithAFixedDelayMustNotStall() {
+		addDelayedRuns();
+		this.events.remove(new DelayedRun(310_000, 311_000, A));
+		passes(FixedDelayCheck::new, KILL_OF_A, HANG_OF_A);
+		this.events.remove(new DelayedRun(410_000, 411_000, A));
+		fails("stalled before");
+		this.events.removeIf((event) -> event instanceof DelayedRun && event.time() > 400_000);
+		fails("stalled after");
+		this.events.removeIf(DelayedRun.class::isInstance);
+		fails("never ran");
+	}
+
+	private void addDelayedRuns() {
+		for (long time = 0; time < END; time += 10_000) {
+			this.events.addAll(List.of(new DelayedRun(time, time + 1000, A), new DelayedRun(time, time + 1000, C)));
+		}
+	}
+
+	@Test
 	void eachSideOfAPartitionMustWarnAsDocumented() {
 		passes(WarningsCheck::new, health(110_000, A), health(110_000, B), health(110_000, C, ISOLATED));
 		fails("does not describe", health(120_000, C));
@@ -224,6 +285,18 @@ class ChecksTests {
 		fails("not up", new Health(50_000, 50_000, A, "DOWN", 3, 0, "1", List.of(), "key", List.of()));
 		fails("The log has", new Logged(50_000, A, false, "orders-2 failed"));
 		fails("The log has", new Logged(110_000, A, true, "a bug"));
+	}
+
+	@Test
+	void aHangExcusesOnlyTheWarningAboutItsVictim() {
+		String unanswered = " (10.0.0.11:7946) is a running member, but has not answered any call";
+		passes(WarningsCheck::new, health(110_000, A), health(110_000, B), health(110_000, C, ISOLATED), HANG_OF_A,
+				health(450_000, C, A + unanswered),
+				new Logged(420_000, C, false, "Gossip node 'billing-3': " + A + unanswered));
+		fails("without a cause", health(452_000, C, A + unanswered));
+		fails("without a cause", health(420_000, C, B + unanswered));
+		fails("without a cause", health(420_000, C, ISOLATED));
+		fails("The log has", new Logged(420_000, C, false, A + " failed"));
 	}
 
 	private static Health health(long time, String instance, String... warnings) {

@@ -72,6 +72,25 @@ sealed interface Event {
 	}
 
 	/**
+	 * An instance has accepted requests without answering them. Unlike a {@link Fault},
+	 * this excuses nothing but lost calls to it, and the warning about those.
+	 *
+	 * @param repaired when it began to answer again
+	 * @param end when it had answered a new call of every caller
+	 */
+	record Hang(long time, String victim, long repaired, long end) implements Event {
+
+		boolean overlaps(long from, long to) {
+			return to >= this.time && from <= this.end;
+		}
+
+		boolean affects(Call call) {
+			return this.victim.equals(call.target()) && overlaps(call.time(), call.end());
+		}
+
+	}
+
+	/**
 	 * A call to the other service.
 	 *
 	 * @param target the instance that the load balancer chose, if it found any
@@ -125,8 +144,12 @@ sealed interface Event {
 	record Missed(long time, String instance, @Nullable String sender) implements Event {
 	}
 
-	/** A run of a job has finished. The name of the job includes its service. */
+	/** A run of a cron job has finished. The name of the job includes its service. */
 	record JobRun(long time, long end, String instance, String job, long scheduled) implements Event {
+	}
+
+	/** A run of the job with a fixed delay has finished. */
+	record DelayedRun(long time, long end, String instance) implements Event {
 	}
 
 	/** A response of the health indicator. */

@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.gossip.soak.Event.Fault;
+import io.gossip.soak.Event.Hang;
 
 /** The events of a run, in the order of their times. */
 final class History {
@@ -24,11 +25,14 @@ final class History {
 
 	private final List<Fault> faults;
 
+	private final List<Hang> hangs;
+
 	private final List<Uptime> uptimes = new ArrayList<>();
 
 	History(List<? extends Event> events) {
 		this.events = events.stream().map(Event.class::cast).sorted(Comparator.comparingLong(Event::time)).toList();
 		this.faults = all(Fault.class);
+		this.hangs = all(Hang.class);
 		Map<String, Long> ready = new HashMap<>();
 		for (Event event : this.events) {
 			if (event instanceof Event.Ready up) {
@@ -59,6 +63,10 @@ final class History {
 
 	List<Fault> faults() {
 		return this.faults;
+	}
+
+	List<Hang> hangs() {
+		return this.hangs;
 	}
 
 	List<Uptime> uptimes() {

@@ -54,7 +54,8 @@ final class Operator {
 		Instant start = Instant.now();
 		this.platform.record(new Event.Formed(start.toEpochMilli()));
 		do {
-			shuffled(List.<Runnable>of(this::deploy, this::kill, this::freeze, this::partition, this::partitionBriefly))
+			shuffled(List.<Runnable>of(this::deploy, this::kill, this::freeze, this::partition, this::partitionBriefly,
+					this::hang))
 				.forEach(this::perform);
 		}
 		while (Instant.now().isBefore(start.plus(duration.multipliedBy(3).dividedBy(4))));
@@ -146,6 +147,17 @@ final class Operator {
 		long repaired = System.currentTimeMillis();
 		this.platform.awaitAgreement();
 		this.platform.record(new Fault(start, kind, victims, repaired, System.currentTimeMillis()));
+	}
+
+	private void hang() {
+		String victim = shuffled(this.platform.instances()).get(0);
+		long start = System.currentTimeMillis();
+		this.platform.hang(victim);
+		this.platform.runFor(seconds(5, 40));
+		this.platform.recover(victim);
+		long repaired = System.currentTimeMillis();
+		this.platform.awaitCallsTo(victim);
+		this.platform.record(new Event.Hang(start, victim, repaired, System.currentTimeMillis()));
 	}
 
 	/** Follows the steps in {@code security.md}. */

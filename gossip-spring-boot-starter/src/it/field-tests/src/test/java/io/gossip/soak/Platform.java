@@ -165,6 +165,15 @@ final class Platform implements AutoCloseable {
 		this.running.get(name).resume();
 	}
 
+	/** Lets the requests to an instance wait, as for an exhausted connection pool. */
+	void hang(String name) {
+		this.running.get(name).writeLine("hang");
+	}
+
+	void recover(String name) {
+		this.running.get(name).writeLine("recover");
+	}
+
 	/** Drops all packets between some instances and the others. */
 	void partition(Set<String> side) {
 		Map<Boolean, List<Lab.Host>> sides = this.hosts.values()
@@ -195,6 +204,21 @@ final class Platform implements AutoCloseable {
 		long start = System.currentTimeMillis();
 		await(claim, Duration.ofMinutes(1), () -> instances().stream()
 			.allMatch((name) -> hasHealthSince(name, start) && condition.test(healthOf(name))));
+	}
+
+	/** Waits until an instance has answered a new call of each of its callers. */
+	void awaitCallsTo(String name) {
+		long start = System.currentTimeMillis();
+		int known = this.events.size();
+		String service = History.serviceOf(name);
+		List<String> callers = instances().stream().filter((each) -> !History.serviceOf(each).equals(service)).toList();
+		await(name + " gets calls again", Duration.ofMinutes(1),
+				() -> callers.stream()
+					.allMatch((caller) -> this.events.subList(known, this.events.size())
+						.stream()
+						.anyMatch((event) -> event instanceof Event.Call call && call.time() >= start
+								&& call.instance().equals(caller) && name.equals(call.target())
+								&& call.error() == null)));
 	}
 
 	Event.Health healthOf(String name) {

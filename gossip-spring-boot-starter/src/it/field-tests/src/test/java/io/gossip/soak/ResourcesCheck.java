@@ -7,7 +7,8 @@ import io.gossip.soak.Event.Resources;
 
 /**
  * Compares the medians of the second and the last quarter of the long-lived instance's
- * time before the rotation. The first quarter is its warm-up.
+ * time before the rotation. The first quarter is its warm-up, and the time of a hang is
+ * left out, because each waiting call holds a connection.
  */
 final class ResourcesCheck extends Check {
 
@@ -21,6 +22,9 @@ final class ResourcesCheck extends Check {
 		List<Resources> samples = this.history.all(Resources.class)
 			.stream()
 			.filter((sample) -> sample.time() < rotation)
+			.filter((sample) -> this.history.hangs()
+				.stream()
+				.noneMatch((hang) -> hang.overlaps(sample.time(), sample.time())))
 			.toList();
 		if (samples.size() < 4) {
 			violation("There are too few measurements", samples);

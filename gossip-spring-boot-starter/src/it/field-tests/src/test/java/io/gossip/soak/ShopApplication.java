@@ -1,7 +1,11 @@
 package io.gossip.soak;
 
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.concurrent.Semaphore;
 
 import javax.sql.DataSource;
 
@@ -27,7 +31,10 @@ import org.springframework.web.servlet.function.RouterFunction;
 import org.springframework.web.servlet.function.RouterFunctions;
 import org.springframework.web.servlet.function.ServerResponse;
 
-/** An instance of either service. Its settings are in {@code soak.yml}. */
+/**
+ * An instance of either service. Its settings are in {@code soak.yml}, and each line of
+ * input lets its requests hang, or ends that.
+ */
 @EnableAutoConfiguration
 @EnableCaching
 @EnableScheduling
@@ -35,9 +42,19 @@ import org.springframework.web.servlet.function.ServerResponse;
 @Import({ Prices.class, Workload.class, ChosenInstance.class, Vitals.class })
 class ShopApplication {
 
+	private static final Semaphore POOL = new Semaphore(1);
+
 	public static void main(String[] args) {
 		System.setProperty("spring.config.name", "soak");
 		SpringApplication.run(ShopApplication.class, args);
+		new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).lines().forEach((line) -> {
+			if (line.equals("hang")) {
+				POOL.acquireUninterruptibly();
+			}
+			else {
+				POOL.release();
+			}
+		});
 	}
 
 	@Bean
@@ -71,7 +88,11 @@ class ShopApplication {
 
 	@Bean
 	RouterFunction<ServerResponse> routes() {
-		return RouterFunctions.route().POST("/order", (request) -> ServerResponse.ok().body("accepted")).build();
+		return RouterFunctions.route().POST("/order", (request) -> {
+			POOL.acquireUninterruptibly();
+			POOL.release();
+			return ServerResponse.ok().body("accepted");
+		}).build();
 	}
 
 	@Bean

@@ -56,14 +56,14 @@ class SoakIT {
 	private static String summarize(long seed, History history, List<Verdict> verdicts) {
 		String run = Check.format("""
 				Seed %d ran for %d minutes on JDK %d, with %d processes in all. Rolling deployments: %d, kills: %d,
-				freezes: %d, long partitions: %d, brief partitions: %d.
+				freezes: %d, long partitions: %d, brief partitions: %d, hangs: %d.
 
 				| Guarantee | Measured | Violations |
 				|---|---|---|
 				""", seed, Duration.ofMillis(history.end() - history.start()).toMinutes(), Runtime.version().feature(),
 				history.uptimes().size(), history.all(Event.Deployment.class).size(), count(history, Fault.Kind.KILL),
 				count(history, Fault.Kind.FREEZE), count(history, Fault.Kind.PARTITION),
-				count(history, Fault.Kind.BRIEF_PARTITION));
+				count(history, Fault.Kind.BRIEF_PARTITION), history.hangs().size());
 		return verdicts.stream()
 			.map((each) -> "| " + each.guarantee() + " | " + each.measured() + " | " + each.violations().size()
 					+ " |\n")

@@ -24,6 +24,8 @@ final class WarningsCheck extends Check {
 
 	private static final String PARTITION = "may be a network partition";
 
+	private static final String HANG = " is a running member, but has not answered any call";
+
 	/** The monitor waits a probe interval for further failures, and a heal takes time. */
 	private static final long BEFORE_HEAL_MILLIS = 1000;
 
@@ -60,16 +62,24 @@ final class WarningsCheck extends Check {
 				.orElse(0);
 			// The end of a process is a fact, which needs no warning.
 			if (!this.history.isNearFault(sample.time() - lifetime, sample.end(),
-					(fault) -> fault.kind() != Fault.Kind.KILL)) {
+					(fault) -> fault.kind() != Fault.Kind.KILL) && !isAboutHang(warning, sample.time(), sample.end())) {
 				violation(sample.instance() + " warned without a cause at " + sample.time(), warning);
 			}
 		}
 	}
 
 	private void inspectLog(Logged line) {
-		if (line.error() || !this.history.isNearFault(line.time(), line.time(), (fault) -> true)) {
+		if (line.error() || (!this.history.isNearFault(line.time(), line.time(), (fault) -> true)
+				&& !isAboutHang(line.message(), line.time(), line.time()))) {
 			violation("The log has an error, or a warning without a fault", line);
 		}
+	}
+
+	private boolean isAboutHang(String warning, long from, long to) {
+		return warning.contains(HANG) && this.history.hangs()
+			.stream()
+			.anyMatch(
+					(hang) -> warning.contains(hang.victim() + " (") && hang.overlaps(from - History.BOUND_MILLIS, to));
 	}
 
 	/** Inspects the last response of each instance before the network was repaired. */

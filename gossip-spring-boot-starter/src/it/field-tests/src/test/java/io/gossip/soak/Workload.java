@@ -34,6 +34,10 @@ class Workload {
 
 	static final int JOB_PERIOD_SECONDS = 5;
 
+	static final long JOB_DELAY_MILLIS = 5000;
+
+	private static final int CALLERS = 10;
+
 	private static final String CRON = "*/" + JOB_PERIOD_SECONDS + " * * * * *";
 
 	private final Journal journal;
@@ -74,9 +78,14 @@ class Workload {
 	void begin(ApplicationReadyEvent event) {
 		this.journal.record(new Event.Ready(now(), this.instance));
 		TaskScheduler scheduler = event.getApplicationContext().getBean(TaskScheduler.class);
-		// Two callers, so that calls go on while one waits for a frozen instance.
-		repeat(scheduler, 400, this::call);
-		repeat(scheduler, 400, this::call);
+		// Many callers, so that calls go on while some wait for a hung instance. They
+		// begin one by one, to spare a cold JVM, and their delays differ, because a
+		// freeze
+		// would otherwise leave them in step.
+		for (int i = 0; i < CALLERS; i++) {
+			scheduler.scheduleWithFixedDelay(() -> call(now()), Instant.now().plusSeconds(i),
+					Duration.ofMillis(1550 + 100L * i));
+		}
 		repeat(scheduler, 1000, this::changePrice);
 		repeat(scheduler, 1000, this::readPrices);
 		repeat(scheduler, 10_000, this::setFlag);
@@ -155,11 +164,22 @@ class Workload {
 		runJob("report", scheduled, 2);
 	}
 
+	@ClusterScheduled(fixedDelay = JOB_DELAY_MILLIS)
+	void poll() {
+		long start = now();
+		work(1);
+		this.journal.record(new Event.DelayedRun(start, now(), this.instance));
+	}
+
 	private void runJob(String name, Instant scheduled, double seconds) {
 		long start = now();
-		this.jdbc.sql("select pg_sleep(?)").param(seconds).query().singleRow();
+		work(seconds);
 		this.journal.record(new Event.JobRun(start, now(), this.instance, History.serviceOf(this.instance) + "/" + name,
 				scheduled.toEpochMilli()));
+	}
+
+	private void work(double seconds) {
+		this.jdbc.sql("select pg_sleep(?)").param(seconds).query().singleRow();
 	}
 
 	private static long now() {
