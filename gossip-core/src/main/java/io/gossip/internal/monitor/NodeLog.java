@@ -147,9 +147,8 @@ public final class NodeLog {
 	}
 
 	public void draining() {
-		this.membership.info(
-				"Gossip node '{}' is draining: the other members stop calling it, and it hands over any jobs and sharded work",
-				this.node);
+		this.membership.info("Gossip node '{}' is draining: the other members stop calling it, and it hands over"
+				+ " any jobs and sharded work", this.node);
 	}
 
 	public void left() {

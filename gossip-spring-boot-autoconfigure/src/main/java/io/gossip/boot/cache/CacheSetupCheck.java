@@ -57,7 +57,7 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 			if (regions.contains(channel.name())) {
 				throw unshareable(channel.name(),
 						"it is a region of Hibernate, which does not use Spring's caches. Turn"
-								+ " the second-level cache off, or follow the recipe for Hibernate in the reference guide");
+								+ " the second-level cache off, or follow the recipe for Hibernate in the guides");
 			}
 			List<@Nullable Cache> found = managers.stream()
 				.<@Nullable Cache>map((manager) -> manager.getCache(channel.name()))
