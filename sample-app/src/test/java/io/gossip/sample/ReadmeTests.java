@@ -112,7 +112,7 @@ class ReadmeTests {
 		for (Path document : documents()) {
 			if (document.getParent().endsWith("docs") || document.endsWith("README.md")) {
 				String text = Files.readString(document).replaceAll("(?s)<!--.*?-->|```.*?```|-Dtest=\\S+", "");
-				Pattern.compile("\\b(?!SpringBootTest\\b)[A-Z]\\w*[a-z](Tests?|IT|Benchmark)\\b")
+				Pattern.compile("\\b(?!(SpringBoot|WebMvc|DataJpa)Test\\b)[A-Z]\\w*[a-z](Tests?|IT|Benchmark)\\b")
 					.matcher(text)
 					.results()
 					.forEach((name) -> named.add(document.getFileName() + ": " + name.group()));
