@@ -48,7 +48,8 @@ class ReplicasTests {
 		await(() -> owners() == 1);
 		this.replicas.remove(2).close();
 		await(() -> owners() == 0
-				&& output.getOut().contains("owns no keys, because fewer than 3 instances"));
+				&& output.getOut().contains(
+						"This instance runs no singleton jobs and owns no keys, because fewer than 3 instances"));
 	}
 
 	@Test
