@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
  */
 final class OwnershipMonitor {
 
-	private static final String OWNS_NOTHING = "This instance runs no singleton jobs and owns no keys, because ";
+	private static final String IDLE_BECAUSE = "This instance runs no singleton jobs and owns no keys, because ";
 
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.ownership");
 
@@ -140,17 +140,17 @@ final class OwnershipMonitor {
 		Member informed = (state == OwnershipEligibility.State.SETTLING) ? this.peers.findBetterInformed() : null;
 		if (state == OwnershipEligibility.State.NO_QUORUM) {
 			this.found.put(new Problem(Warning.OWNS_NOTHING, "quorum", hasBeenCandidate),
-					() -> OWNS_NOTHING + "fewer than " + this.context.config().get(Settings.QUORUM)
+					() -> IDLE_BECAUSE + "fewer than " + this.context.config().get(Settings.QUORUM)
 							+ " instances of its service answer, itself included. Start more instances, check the"
 							+ " network between them, or lower gossip.ownership.quorum.");
 		}
 		else if (informed != null) {
-			add(Warning.OWNS_NOTHING, "roster", () -> OWNS_NOTHING + informed.name()
+			add(Warning.OWNS_NOTHING, "roster", () -> IDLE_BECAUSE + informed.name()
 					+ " knows of an instance that this one cannot see. Compare the views of the two.");
 		}
 		else if (state == OwnershipEligibility.State.UNAVAILABLE && !hasBeenCandidate
 				&& this.node.self().metadata().containsKey(ServiceMetadata.READY)) {
-			add(Warning.OWNS_NOTHING, "ready", () -> OWNS_NOTHING + "it has not become ready. A Spring Boot application"
+			add(Warning.OWNS_NOTHING, "ready", () -> IDLE_BECAUSE + "it has not become ready. A Spring Boot application"
 					+ " is ready once all its runners have returned and its readiness checks pass.");
 		}
 		// A solitary node that declines ownership is a test that has turned its jobs off.

@@ -42,8 +42,7 @@ class OperationsTests {
 	@Test
 	void theConfigurationOfGettingStartedShowsHealthDetailsAndAMetric() {
 		try (ConfigurableApplicationContext context = run("started")) {
-			RestClient actuator = RestClient
-				.create("http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port") + "/actuator");
+			RestClient actuator = actuator(context);
 			assertThat(actuator.get().uri("/health").retrieve().body(String.class)).contains("\"phase\":\"joined\"",
 					"\"suspicionsPerMinute\":0");
 			assertThat(actuator.get().uri("/metrics/gossip.failures").retrieve().body(String.class))
@@ -73,9 +72,8 @@ class OperationsTests {
 	@CsvSource({ "default-security, secret, 401", "documented-security, secret, 204", "documented-security, wrong, 401" })
 	void aScriptCanChangeAValueOnlyIfTheEndpointNeedsNoCsrfToken(String profile, String password, int status) {
 		try (ConfigurableApplicationContext context = run("flags," + profile, "--spring.security.user.password=secret")) {
-			int answer = RestClient.create("http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port"))
-				.post()
-				.uri("/actuator/gossipvalues/checkout.flow")
+			int answer = actuator(context).post()
+				.uri("/gossipvalues/checkout.flow")
 				.headers((headers) -> headers.setBasicAuth("user", password))
 				.body(Map.of("value", "new"))
 				.exchange((request, response) -> response.getStatusCode().value());
@@ -110,10 +108,13 @@ class OperationsTests {
 			.withStackTraceContaining("nothing defines 'cluster-secret'");
 	}
 
+	private static RestClient actuator(ConfigurableApplicationContext context) {
+		return RestClient.create("http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port") + "/actuator");
+	}
+
 	private static ResponseEntity<Void> browse(ConfigurableApplicationContext context, String endpoint, String password) {
-		return RestClient.create("http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port"))
-			.get()
-			.uri("/actuator/" + endpoint)
+		return actuator(context).get()
+			.uri("/" + endpoint)
 			.accept(MediaType.TEXT_HTML)
 			.headers((headers) -> Optional.ofNullable(password).ifPresent((it) -> headers.setBasicAuth("operator", it)))
 			.retrieve()

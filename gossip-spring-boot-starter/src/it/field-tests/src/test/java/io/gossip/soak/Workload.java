@@ -80,8 +80,7 @@ class Workload {
 		TaskScheduler scheduler = event.getApplicationContext().getBean(TaskScheduler.class);
 		// Many callers, so that calls go on while some wait for a hung instance. They
 		// begin one by one, to spare a cold JVM, and their delays differ, because a
-		// freeze
-		// would otherwise leave them in step.
+		// freeze would otherwise leave them in step.
 		for (int i = 0; i < CALLERS; i++) {
 			scheduler.scheduleWithFixedDelay(() -> call(now()), Instant.now().plusSeconds(i),
 					Duration.ofMillis(1550 + 100L * i));
