@@ -50,6 +50,7 @@ class GuaranteesTests {
 	@Test
 	void theGuaranteesHoldWithTheSeedsThatOnceFailed() {
 		theGuaranteesHoldThroughDeploymentsAndFaults(312);
+		theGuaranteesHoldThroughDeploymentsAndFaults(1320);
 		theGuaranteesHoldThroughDeploymentsAndFaults(1948);
 		startsGracefulStopsAndDeploymentsCauseNoWarning(730);
 	}

@@ -337,6 +337,8 @@ final class JobsRunOnce implements Guarantee {
 					return;
 				}
 				this.ended = now();
+				// A short run can begin and end between two checks.
+				Job.this.excused = this.ended;
 				boolean isFinished = !isInterrupted() && !isGivenUp();
 				JobsRunOnce.this.history.log(this.instance, (isFinished ? "finishes " : "does not finish ") + this);
 				if (isFinished && !this.isRequested && this.time.isAfter(Job.this.served)) {
