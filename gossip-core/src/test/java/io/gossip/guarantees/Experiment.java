@@ -241,6 +241,7 @@ final class Experiment {
 		Duration established = this.plan.discovery().plus(this.plan.takeover(instance.service));
 		List<Instance> peers = this.members.stream()
 			.filter((other) -> other != instance && other.service.equals(instance.service) && !other.isStopping())
+			.filter((other) -> isConnected(instance, other))
 			.toList();
 		if (peers.stream().filter((peer) -> peer.uptime().compareTo(established) > 0).count() < this.plan
 			.quorum(instance.service)) {

@@ -51,6 +51,7 @@ class GuaranteesTests {
 	void theGuaranteesHoldWithTheSeedsThatOnceFailed() {
 		theGuaranteesHoldThroughDeploymentsAndFaults(312);
 		theGuaranteesHoldThroughDeploymentsAndFaults(1320);
+		theGuaranteesHoldThroughDeploymentsAndFaults(1777);
 		theGuaranteesHoldThroughDeploymentsAndFaults(1948);
 		startsGracefulStopsAndDeploymentsCauseNoWarning(730);
 	}
