@@ -89,8 +89,8 @@ public final class NetworkMonitor implements RunListener {
 			onFlapping(members.members());
 		}
 		else if (finding instanceof Finding.Overloaded) {
-			this.warnings.raise(Warning.OVERLOADED, "This node handles packets too late, so other members declare it"
-					+ " failed. It comes back when it keeps up. Give this process more CPU time.");
+			this.warnings.raise(Warning.OVERLOADED, "This node handles packets too late, so other members suspect it"
+					+ " or declare it failed. It comes back when it keeps up. Give this process more CPU time.");
 		}
 		else if (finding instanceof Finding.RateLimited) {
 			this.warnings
