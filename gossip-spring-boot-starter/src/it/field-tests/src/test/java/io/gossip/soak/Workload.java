@@ -25,7 +25,7 @@ import org.springframework.scheduling.TaskScheduler;
 import org.springframework.web.client.RestClient;
 
 /**
- * Uses every feature at a steady rate, as the guides show it, and records the results.
+ * Uses every feature continually, as the guides show it, and records the results.
  */
 class Workload {
 
@@ -82,19 +82,18 @@ class Workload {
 		// begin one by one, to spare a cold JVM, and their delays differ, because a
 		// freeze would otherwise leave them in step.
 		for (int i = 0; i < CALLERS; i++) {
-			scheduler.scheduleWithFixedDelay(() -> call(now()), Instant.now().plusSeconds(i),
-					Duration.ofMillis(1550 + 100L * i));
+			scheduler.schedule(() -> call(now()), new Pace(Instant.now().plusSeconds(i), 1550 + 100L * i));
 		}
 		repeat(scheduler, 1000, this::changePrice);
 		repeat(scheduler, 1000, this::readPrices);
-		repeat(scheduler, 10_000, this::setFlag);
 		repeat(scheduler, 1000, this::readFlags);
 		repeat(scheduler, 500, this::publish);
+		scheduler.scheduleWithFixedDelay(() -> setFlag(now()), Duration.ofSeconds(10));
 	}
 
 	/** Repeats a task, which receives the time at which it starts. */
 	private static void repeat(TaskScheduler scheduler, long delayMillis, LongConsumer task) {
-		scheduler.scheduleWithFixedDelay(() -> task.accept(now()), Duration.ofMillis(delayMillis));
+		scheduler.schedule(() -> task.accept(now()), new Pace(Instant.now(), delayMillis));
 	}
 
 	/** Uses POST, because HTTP clients repeat a failed GET by themselves. */
