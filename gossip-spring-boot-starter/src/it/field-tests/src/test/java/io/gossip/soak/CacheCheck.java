@@ -60,15 +60,19 @@ final class CacheCheck extends Check {
 		}
 	}
 
-	/** The first read of a process fills its cache. */
+	/**
+	 * The first read of a process fills its cache. A later one shows whether the cache
+	 * has been cleared at any time since the previous one.
+	 */
 	private void inspectLoads(History.Uptime uptime, List<PricesRead> reads) {
-		reads.stream()
-			.filter((read) -> uptime.contains(read.instance(), read.time()))
-			.skip(1)
-			.filter((read) -> read.loads() >= read.versions().size() / 2.0)
-			.filter((read) -> !this.history.isNearFault(read.time(), read.end(),
-					this.history.splitsServiceOf(read.instance())))
-			.forEach((read) -> violation("A cache was cleared without a fault", read));
+		List<PricesRead> own = reads.stream().filter((read) -> uptime.contains(read.instance(), read.time())).toList();
+		for (int i = 1; i < own.size(); i++) {
+			PricesRead read = own.get(i);
+			if (read.loads() >= read.versions().size() / 2.0 && !this.history.isNearFault(own.get(i - 1).time(),
+					read.end(), this.history.splitsServiceOf(read.instance()))) {
+				violation("A cache was cleared without a fault", read);
+			}
+		}
 	}
 
 	private record Item(String service, int number) {

@@ -153,6 +153,12 @@ class ChecksTests {
 		fails("cleared", prices(50_000, 1, 1));
 	}
 
+	@Test
+	void aClearAroundAFaultMayBeNoticedOnlyByTheNextRead() {
+		passes(CacheCheck::new, KILL_OF_A, prices(318_000, 1, 0), prices(323_000, 1, 1));
+		fails("cleared", prices(328_000, 1, 1));
+	}
+
 	private static PricesRead prices(long time, int version, int loads) {
 		return new PricesRead(time, time, B, List.of(version), loads);
 	}

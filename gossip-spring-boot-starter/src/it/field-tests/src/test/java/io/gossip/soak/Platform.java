@@ -127,6 +127,7 @@ final class Platform implements AutoCloseable {
 		long start = System.currentTimeMillis();
 		this.startCount++;
 		ChildProcess.Command command = ChildProcess.java("-Xmx128m", "-Xms128m")
+			.arguments(SharedCpu.JVM_OPTIONS)
 			.arguments(this.classes.options())
 			.arguments(ShopApplication.class.getName())
 			.arguments("--spring.application.name=" + service, "--gossip.node.name=" + name,

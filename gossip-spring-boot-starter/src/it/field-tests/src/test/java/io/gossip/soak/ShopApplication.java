@@ -39,7 +39,7 @@ import org.springframework.web.servlet.function.ServerResponse;
 @EnableCaching
 @EnableScheduling
 @EnableTransactionManagement
-@Import({ Prices.class, Workload.class, ChosenInstance.class, Vitals.class })
+@Import({ Prices.class, Workload.class, ChosenInstance.class, Vitals.class, SharedCpu.class })
 class ShopApplication {
 
 	private static final Semaphore POOL = new Semaphore(1);

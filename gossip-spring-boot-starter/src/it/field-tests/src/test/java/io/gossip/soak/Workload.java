@@ -80,9 +80,11 @@ class Workload {
 		TaskScheduler scheduler = event.getApplicationContext().getBean(TaskScheduler.class);
 		// Many callers, so that calls go on while some wait for a hung instance. They
 		// begin one by one, to spare a cold JVM, and their delays differ, because a
-		// freeze would otherwise leave them in step.
+		// freeze would otherwise leave them in step. They never slow down, because a few
+		// calls to a hung instance would pass for trial calls.
 		for (int i = 0; i < CALLERS; i++) {
-			scheduler.schedule(() -> call(now()), new Pace(Instant.now().plusSeconds(i), 1550 + 100L * i));
+			scheduler.scheduleWithFixedDelay(() -> call(now()), Instant.now().plusSeconds(i),
+					Duration.ofMillis(1550 + 100L * i));
 		}
 		repeat(scheduler, 1000, this::changePrice);
 		repeat(scheduler, 1000, this::readPrices);
@@ -93,7 +95,7 @@ class Workload {
 
 	/** Repeats a task, which receives the time at which it starts. */
 	private static void repeat(TaskScheduler scheduler, long delayMillis, LongConsumer task) {
-		scheduler.schedule(() -> task.accept(now()), new Pace(Instant.now(), delayMillis));
+		scheduler.scheduleWithFixedDelay(SharedCpu.throttle(() -> task.accept(now())), Duration.ofMillis(delayMillis));
 	}
 
 	/** Uses POST, because HTTP clients repeat a failed GET by themselves. */
