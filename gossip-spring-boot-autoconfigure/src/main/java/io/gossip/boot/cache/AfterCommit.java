@@ -7,8 +7,10 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.ClassUtils;
 
 /**
- * Defers actions until the transaction of the thread has been committed. If other
- * instances evicted a value before the commit, they could load the old value again.
+ * Defers actions until the transaction of the thread has ended. If other instances
+ * evicted a value before the commit, they could load the old value again. A rollback does
+ * not prove that nothing has changed, because the change may have had a transaction of
+ * its own, or none.
  */
 final class AfterCommit {
 
@@ -28,21 +30,26 @@ final class AfterCommit {
 	}
 
 	/**
-	 * Runs an action after the commit, and not at all after a rollback.
+	 * Runs an action when the transaction ends, however it ends.
 	 * @return false if there is no transaction, so that the caller must act at once
 	 */
 	static boolean defer(Runnable action) {
-		return TRANSACTIONS && Callback.register(action);
+		return defer(action, action);
+	}
+
+	/** Like {@link #defer(Runnable)}, but the outcome selects one of two actions. */
+	static boolean defer(Runnable ifCommitted, Runnable otherwise) {
+		return TRANSACTIONS && Callback.register(ifCommitted, otherwise);
 	}
 
 	/** This class is loaded only if there is a library for transactions. */
-	private record Callback(Runnable action) implements TransactionSynchronization {
+	private record Callback(Runnable ifCommitted, Runnable otherwise) implements TransactionSynchronization {
 
-		static boolean register(Runnable action) {
+		static boolean register(Runnable ifCommitted, Runnable otherwise) {
 			boolean isActive = TransactionSynchronizationManager.isSynchronizationActive()
 					&& TransactionSynchronizationManager.isActualTransactionActive();
 			if (isActive) {
-				TransactionSynchronizationManager.registerSynchronization(new Callback(action));
+				TransactionSynchronizationManager.registerSynchronization(new Callback(ifCommitted, otherwise));
 			}
 			return isActive;
 		}
@@ -50,9 +57,7 @@ final class AfterCommit {
 		/** If another callback defers an action after the commit, only this is called. */
 		@Override
 		public void afterCompletion(int status) {
-			if (status != STATUS_ROLLED_BACK) {
-				this.action.run();
-			}
+			((status == STATUS_COMMITTED) ? this.ifCommitted : this.otherwise).run();
 		}
 
 	}

@@ -6,11 +6,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 
 import io.gossip.config.InvalidSettingException;
 import jakarta.persistence.EntityManagerFactory;
 import org.hibernate.cache.spi.CacheImplementor;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
@@ -19,6 +22,7 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.interceptor.AbstractCacheResolver;
 import org.springframework.cache.interceptor.CacheAspectSupport;
+import org.springframework.cache.interceptor.CacheEvictOperation;
 import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.cache.interceptor.CachePutOperation;
@@ -31,7 +35,7 @@ import org.springframework.util.ReflectionUtils;
 
 /**
  * Fails the start if the choice of the manager is ambiguous, or a change of a listed
- * cache would not reach the other instances.
+ * cache would not reach the other instances. Otherwise it logs which caches are shared.
  *
  * @param beans the beans of the context
  * @param decorator what has chosen the managers
@@ -40,6 +44,10 @@ import org.springframework.util.ReflectionUtils;
  */
 record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator decorator, SharedCaches caches,
 		List<String> named) implements SmartInitializingSingleton {
+
+	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.cache");
+
+	private static final List<String> JCACHE_CHANGES = List.of("CachePut", "CacheRemove", "CacheRemoveAll");
 
 	private static final String NO_MANAGER = "there is no CacheManager bean in this context. Add"
 			+ " spring-boot-starter-cache and @EnableCaching, or list the cache only in the parent or child context"
@@ -71,17 +79,25 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 						+ this.decorator.candidates() + ". A cache on a server, such as Redis, must not be listed");
 			}
 		}
-		// JCache's annotations ask a CachingConfigurer for a manager of their own.
-		List<String> unsent = this.decorator.hasManagerWithoutBean()
-				? List.of("CachePut", "CacheRemove", "CacheRemoveAll") : List.of("CachePut");
+		Set<String> changed = new TreeSet<>();
 		for (String name : this.beans.getBeanDefinitionNames()) {
 			Class<?> type = ClassUtils
 				.getUserClass(Objects.requireNonNullElse(this.beans.getType(name, false), Object.class));
 			for (Method method : methodsOf(type)) {
-				unsent.forEach((annotation) -> checkJCache(annotation, method, type));
-				aspects.forEach((aspect) -> checkAnnotations(aspect, method, type));
+				checkJCache(method, type, changed);
+				aspects.forEach((aspect) -> checkAnnotations(aspect, method, type, changed));
 			}
 		}
+		logCaches(changed);
+	}
+
+	/** An unlisted cache is no reason for a warning, because it may be on a server. */
+	private void logCaches(Set<String> changed) {
+		List<String> shared = this.caches.channels().stream().map(CacheChannel::name).toList();
+		List<String> unshared = changed.stream().filter((name) -> !name.isEmpty() && !shared.contains(name)).toList();
+		LOGGER.info("Shared caches: {}{}", String.join(", ", shared),
+				unshared.isEmpty() ? "" : ". Changed by annotations, but not shared: " + String.join(", ", unshared)
+						+ ". Add those that are local to gossip.cache.names");
 	}
 
 	private CacheManager namedManager(String name) {
@@ -141,26 +157,35 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 		}
 	}
 
-	private void checkJCache(String annotation, Method method, Class<?> type) {
-		MergedAnnotation<?> found = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)
-			.get("javax.cache.annotation." + annotation);
-		if (found.isPresent()) {
+	private void checkJCache(Method method, Class<?> type, Set<String> changed) {
+		MergedAnnotations annotations = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY);
+		for (String annotation : JCACHE_CHANGES) {
+			MergedAnnotation<?> found = annotations.get("javax.cache.annotation." + annotation);
+			if (!found.isPresent()) {
+				continue;
+			}
 			String cache = found.hasNonDefaultValue("cacheName") ? found.getString("cacheName")
 					: MergedAnnotations.from(type, SearchStrategy.TYPE_HIERARCHY)
 						.get("javax.cache.annotation.CacheDefaults")
 						.getValue("cacheName", String.class)
 						.orElse("");
-			if (this.caches.find(cache) != null) {
+			changed.add(cache);
+			// JCache's annotations ask a CachingConfigurer for a manager of their own.
+			boolean isUnsent = annotation.equals("CachePut") || this.decorator.hasManagerWithoutBean();
+			if (isUnsent && this.caches.find(cache) != null) {
 				throw unshareable(cache, "JCache's @" + annotation + " on " + ClassUtils.getQualifiedMethodName(method)
 						+ " would not be sent. Use Spring's annotations, or @CacheRemove with a CacheManager bean");
 			}
 		}
 	}
 
-	private void checkAnnotations(CacheAspectSupport aspect, Method method, Class<?> type) {
+	private void checkAnnotations(CacheAspectSupport aspect, Method method, Class<?> type, Set<String> changed) {
 		CacheOperationSource source = aspect.getCacheOperationSource();
 		Collection<CacheOperation> operations = (source != null) ? source.getCacheOperations(method, type) : null;
 		for (CacheOperation operation : Objects.requireNonNullElse(operations, List.<CacheOperation>of())) {
+			if (operation instanceof CacheEvictOperation || operation instanceof CachePutOperation) {
+				changed.addAll(operation.getCacheNames());
+			}
 			String cache = operation.getCacheNames()
 				.stream()
 				.filter((name) -> this.caches.find(name) != null)

@@ -49,9 +49,7 @@ final class ReactiveCommit implements TransactionSynchronization {
 		return Mono.fromRunnable(() -> {
 			this.isInTransaction = false;
 			for (Runnable action = this.actions.poll(); action != null; action = this.actions.poll()) {
-				if (status != STATUS_ROLLED_BACK) {
-					action.run();
-				}
+				action.run();
 			}
 		});
 	}

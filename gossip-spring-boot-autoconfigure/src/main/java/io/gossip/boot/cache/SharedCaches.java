@@ -38,6 +38,8 @@ final class SharedCaches implements NodeParticipant, DisposableBean {
 	SharedCaches(GossipNode node, GossipProperties.Cache properties, BooleanSupplier isClosing) {
 		this.services = node.services();
 		this.hasNamedManagers = !properties.managers().isEmpty();
+		refusePatterns("cache.names", properties.names());
+		refusePatterns("cache.cross-service", properties.crossService());
 		List<String> names = Stream.concat(properties.names().stream(), properties.crossService().stream())
 			.distinct()
 			.toList();
@@ -52,6 +54,13 @@ final class SharedCaches implements NodeParticipant, DisposableBean {
 			.flatMap((channel) -> channel.ids().stream())
 			.forEach((id) -> entries.merge(ServiceMetadata.CACHES, id,
 					(old, same) -> old.contains(id) ? old : old + "," + id)));
+	}
+
+	private static void refusePatterns(String setting, List<String> names) {
+		if (names.stream().anyMatch((name) -> name.contains("*"))) {
+			throw new InvalidSettingException(setting, names,
+					"must list each cache by its full name, because '*' is not a wildcard here");
+		}
 	}
 
 	Collection<CacheChannel> channels() {

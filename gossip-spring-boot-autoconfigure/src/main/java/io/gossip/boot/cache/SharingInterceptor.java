@@ -78,12 +78,22 @@ final class SharingInterceptor extends CacheInterceptor {
 			public void put(Object key, @Nullable Object value) {
 				channel.caches().forEach((targets) -> targets.loads.invalidate(key));
 				cache.put(key, value);
-				if (!commit.test(() -> evictEverywhere(channel, key))) {
+				if (!commit.test(() -> evictFromBothLevels(cache, channel, key))) {
 					evictEverywhere(channel, key);
 				}
 			}
 
 		};
+	}
+
+	/** After a rollback, all instances would reload the value from the remote level. */
+	private static void evictFromBothLevels(Cache cache, CacheChannel channel, Object key) {
+		try {
+			SharedCache.remove(cache, key);
+		}
+		finally {
+			evictEverywhere(channel, key);
+		}
 	}
 
 	/** The local level may have got an older value meanwhile, here as well. */

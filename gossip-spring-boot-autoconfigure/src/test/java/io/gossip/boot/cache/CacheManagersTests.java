@@ -27,8 +27,10 @@ import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.jpa.HibernatePersistenceConfiguration;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -38,12 +40,16 @@ import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.annotation.AnnotationCacheOperationSource;
+import org.springframework.cache.annotation.CacheConfig;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
 import org.springframework.cache.annotation.Cacheable;
+import org.springframework.cache.annotation.Caching;
 import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
@@ -66,6 +72,7 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Primary;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.samples.Clinic;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -163,6 +170,52 @@ class CacheManagersTests {
 		assertThat(isPutSent((prices) -> prices.replace("milk", 2))).isTrue();
 		this.applications.run(5);
 		assertThat(cache(this.one, "composite").get("milk")).isNotNull();
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { AnnotatedTwoLevels.class, TransactionAware.class })
+	void aPutWhoseTransactionIsRolledBackLeavesNeitherValueOnAnyInstance(Class<?> source) {
+		start(source);
+		Prices writer = this.one.getBean(Prices.class);
+		writer.get("milk", 1);
+		assertThat(isPutSent((prices) -> rollBack(() -> prices.replace("milk", 7)))).isTrue();
+		assertThat(writer.get("milk", 2)).isEqualTo(2);
+	}
+
+	@Test
+	void aTransactionAwareManagerStoresOnlyAfterACommit() {
+		start(TransactionAware.class);
+		Prices prices = this.one.getBean(Prices.class);
+		assertThat(isPutSent((same) -> rollBack(() -> prices.get("milk", 7)))).isFalse();
+		assertThat(prices.get("milk", 1)).isOne();
+		new TransactionTemplate(new SharedCachesTests.NoTransactions()).execute((status) -> prices.replace("milk", 7));
+		assertThat(prices.get("milk", 1)).isEqualTo(7);
+	}
+
+	private static void rollBack(Runnable work) {
+		new TransactionTemplate(new SharedCachesTests.NoTransactions()).executeWithoutResult((status) -> {
+			work.run();
+			status.setRollbackOnly();
+		});
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|',
+			value = { "prices,users,orders,carts | carts, orders, prices, users",
+					"prices | prices. Changed by annotations, but not shared: carts, orders, users."
+							+ " Add those that are local to gossip.cache.names" })
+	@ExtendWith(OutputCaptureExtension.class)
+	void oneLineNamesTheSharedCachesAndThoseThatAreChangedButNotShared(String names, String text,
+			CapturedOutput output) {
+		this.two = this.applications.start(TestNode.application(ManyCaches.class).sources(Sharing.class),
+				"--gossip.cache.names=" + names, "--logging.level.io.gossip.cache=info",
+				"--spring.main.lazy-initialization=true");
+		assertThat(output.getOut().lines()).filteredOn((line) -> line.contains("Shared caches"))
+			.singleElement()
+			.asString()
+			.contains("INFO")
+			.endsWith("Shared caches: " + text);
+		assertThat(warnings()).isEmpty();
 	}
 
 	@Test
@@ -328,6 +381,38 @@ class CacheManagersTests {
 		@Bean
 		TransactionAwareCacheManagerProxy transactional(ConcurrentMapCacheManager plain) {
 			return new TransactionAwareCacheManagerProxy(plain);
+		}
+
+	}
+
+	@EnableCaching
+	@Import(Prices.class)
+	static class TransactionAware {
+
+		@Bean
+		CacheManager manager() {
+			return new TransactionAwareCacheManagerProxy(new CaffeineCacheManager());
+		}
+
+	}
+
+	@EnableCaching
+	@Import({ Prices.class, FinalBehindInterface.class })
+	@CacheConfig(cacheNames = "users")
+	static class ManyCaches {
+
+		@Caching(evict = @CacheEvict, put = @CachePut("orders"))
+		public int order(String user) {
+			return 1;
+		}
+
+		@javax.cache.annotation.CacheRemove(cacheName = "carts")
+		public void empty(String cart) {
+		}
+
+		@Cacheable("countries")
+		public int neverChanges(String country) {
+			return 1;
 		}
 
 	}

@@ -79,13 +79,14 @@ class ReactiveCachesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "mono", "flux", "put" })
-	void nothingIsSentAfterARollbackAndEverythingWithoutATransaction(String kind) {
+	void aChangeIsAlsoSentAfterARollbackAndWithoutATransaction(String kind) {
 		this.other.put("tea", 1);
 		change(kind).then(Mono.error(new IllegalStateException("planted")))
 			.as(this.transaction::transactional)
 			.onErrorComplete()
 			.block();
-		assertThat(isCachedElsewhere()).isTrue();
+		assertThat(isCachedElsewhere()).isFalse();
+		this.other.put("tea", 1);
 		change(kind).block();
 		assertThat(isCachedElsewhere()).isFalse();
 	}

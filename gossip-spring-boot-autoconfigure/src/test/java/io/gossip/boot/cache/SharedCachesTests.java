@@ -14,6 +14,9 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.logging.LogLevel;
@@ -126,20 +129,36 @@ class SharedCachesTests {
 	}
 
 	@Test
-	void theOthersHearOfAChangeAfterTheCommitAndNothingAfterARollback() {
-		TransactionTemplate transaction = new TransactionTemplate(new NoTransactions());
-		transaction.executeWithoutResult((status) -> {
-			prices(this.one).change("coffee", 5);
-			status.setRollbackOnly();
-		});
-		transaction.executeWithoutResult((status) -> {
+	void aPutDoesNotUndoAnEvictionThatArrivesWhileItsValueIsBeingStored() {
+		this.one.getBean(Shop.class).beforePut = () -> {
+			prices(this.two).change("tea", 3);
+			this.applications.run(0.3);
+		};
+		prices(this.one).replace("tea", 2);
+		assertThat(cache(this.one).get("tea")).isNull();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void theOthersHearOfAChangeWhenItsTransactionEnds(boolean isRolledBack) {
+		new TransactionTemplate(new NoTransactions()).executeWithoutResult((status) -> {
 			prices(this.one).change("tea", 2);
 			this.applications.run(2);
 			assertThat(prices(this.two).get("tea")).isEqualTo(1);
+			if (isRolledBack) {
+				status.setRollbackOnly();
+			}
 		});
 		this.applications.run(2);
 		assertThat(prices(this.two).get("tea")).isEqualTo(2);
-		assertThat(prices(this.two).get("coffee")).isEqualTo(1);
+	}
+
+	@Test
+	void aMethodThatThrowsEvictsNothing() {
+		assertThatIllegalStateException().isThrownBy(() -> new TransactionTemplate(new NoTransactions())
+			.executeWithoutResult((status) -> prices(this.one).refuseChange("tea")));
+		this.applications.run(2);
+		assertThat(List.of(this.one, this.two)).allMatch((each) -> cache(each).get("tea") != null);
 	}
 
 	@Test
@@ -184,6 +203,16 @@ class SharedCachesTests {
 			.withMessageContaining("no empty one");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "cache.names, *", "cache.names, 'prices,user*'", "cache.cross-service, *" })
+	void aWildcardFailsTheStart(String setting, String names) {
+		assertThatExceptionOfType(Exception.class)
+			.isThrownBy(() -> TestNode.run(Shop.class, "--gossip." + setting + "=" + names, "--gossip.enabled=false"))
+			.havingRootCause()
+			.isInstanceOf(InvalidSettingException.class)
+			.withMessageContainingAll(setting, "'*' is not a wildcard");
+	}
+
 	private static Cache cache(ConfigurableApplicationContext context) {
 		Cache cache = context.getBean(CacheManager.class).getCache("prices");
 		assertThat(cache).isNotNull();
@@ -195,9 +224,27 @@ class SharedCachesTests {
 	@EnableCaching
 	static class Shop {
 
+		private Runnable beforePut = () -> {
+		};
+
 		@Bean
 		ConcurrentMapCacheManager cacheManager() {
-			return new ConcurrentMapCacheManager();
+			return new ConcurrentMapCacheManager() {
+
+				@Override
+				protected Cache createConcurrentMapCache(String name) {
+					return new ConcurrentMapCache(name) {
+
+						@Override
+						public void put(Object key, Object value) {
+							Shop.this.beforePut.run();
+							super.put(key, value);
+						}
+
+					};
+				}
+
+			};
 		}
 
 		@Bean
@@ -236,6 +283,13 @@ class SharedCachesTests {
 		@CacheEvict(cacheNames = "prices", key = "#p0")
 		public void change(String item, int price) {
 			DATABASE.put(item, price);
+		}
+
+		@CacheEvict("prices")
+		public void refuseChange(String item) {
+			if (DATABASE.containsKey(item)) {
+				throw new IllegalStateException("planted");
+			}
 		}
 
 		@CachePut(cacheNames = "prices", key = "#p0")
