@@ -24,7 +24,10 @@ public enum NodePhase {
 	/** No longer a member. The node must be started again to rejoin. */
 	LEFT,
 
-	/** Stopped because of an internal error. */
+	/**
+	 * Stopped because of an internal error, or because the node's thread has ended. If
+	 * the thread has ended or the heap is full, this phase may come without an event.
+	 */
 	BROKEN
 
 }

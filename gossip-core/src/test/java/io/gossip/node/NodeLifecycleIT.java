@@ -23,9 +23,13 @@ import io.gossip.internal.protocol.engine.PlantedFaults;
 import io.gossip.internal.runtime.NodeRuntime;
 import io.gossip.internal.transport.EventLoopScheduler;
 import io.gossip.internal.transport.NettyTransport;
+import io.gossip.micrometer.GossipMetrics;
 import io.gossip.spi.SharedEventLoop;
+import io.gossip.testing.CapturedLog;
 import io.gossip.testing.Eventually;
 import io.gossip.testing.TestNodes;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SingleThreadIoEventLoop;
@@ -159,6 +163,39 @@ class NodeLifecycleIT {
 			eventually("one view again", () -> isOneView(first, second));
 			assertThat(second.diagnostics().status().failure()).isNull();
 		}
+	}
+
+	@Test
+	void aNodeWhoseThreadHasDiedIsBrokenAndLogsThatOnce() throws Exception {
+		AtomicBoolean isHeapFull = new AtomicBoolean();
+		EventLoopGroup loop = new SingleThreadIoEventLoop(null, TestNodes.daemons("dying"), NioIoHandler.newFactory()) {
+
+			@Override
+			protected int runIo() {
+				if (isHeapFull.get()) {
+					throw new OutOfMemoryError("planted");
+				}
+				return super.runIo();
+			}
+
+		};
+		GossipNode node = this.nodes.node(TestNodes.patient(CLUSTER, "dying"),
+				(builder) -> builder.eventLoop(new SharedEventLoop(loop)));
+		MeterRegistry registry = new SimpleMeterRegistry();
+		new GossipMetrics(node).bindTo(registry);
+		node.start();
+		eventually("the node joins", () -> node.phase() == NodePhase.JOINED);
+		try (CapturedLog log = new CapturedLog()) {
+			loop.execute(() -> isHeapFull.set(true));
+			loop.terminationFuture().await();
+			assertThat(result(node.diagnostics().observations())).as("what the page needs").isNotNull();
+			assertThat(registry.get("gossip.phase").tag("phase", "broken").gauge().value()).isOne();
+			assertThat(node.diagnostics().status().phase()).isEqualTo(NodePhase.BROKEN);
+			assertThat(node.diagnostics().status().failure()).hasMessageContaining("thread of the node has ended");
+			assertThat(log.linesWith("Restart the application")).hasSize(1);
+		}
+		node.close();
+		assertThat(node.phase()).isEqualTo(NodePhase.STOPPED);
 	}
 
 	@Test

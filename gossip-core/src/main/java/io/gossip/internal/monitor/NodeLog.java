@@ -155,11 +155,11 @@ public final class NodeLog {
 		this.membership.info("Gossip node '{}' has left cluster '{}'", this.node, this.cluster);
 	}
 
+	/** Any thread may call this method. */
 	public void failed(Throwable failure) {
-		LOGGER.error(
-				"Gossip node '" + this.node + "' of cluster '" + this.cluster
-						+ "' stopped because of an internal error (please report it). Restart the application.",
-				failure);
+		LOGGER.error("Gossip node '" + this.node + "' of cluster '" + this.cluster
+				+ "' stopped because of an internal error. Restart the application, and please report the error"
+				+ " unless the JVM has run out of memory.", failure);
 	}
 
 	/** Any thread may call this method. */

@@ -167,7 +167,10 @@ public final class NodeRuntime {
 
 	public NodePhase phase() {
 		NodeRun current = this.run;
-		return (current != null) ? current.state.phase() : NodePhase.STOPPED;
+		if (current == null || current.state.phase() == NodePhase.STOPPED) {
+			return NodePhase.STOPPED;
+		}
+		return current.shutdown.hasFailed() ? NodePhase.BROKEN : current.state.phase();
 	}
 
 	/** Starts a run that continues with what the previous one knew, if there was one. */
@@ -357,7 +360,7 @@ public final class NodeRuntime {
 	/** Returns the current run, or null if the node is stopped or broken. */
 	@Nullable NodeRun activeRun() {
 		NodeRun current = this.run;
-		return (current != null && current.driver.isOpen()) ? current : null;
+		return (current != null && !current.shutdown.hasFailed() && current.driver.isOpen()) ? current : null;
 	}
 
 	/**

@@ -115,8 +115,13 @@ final class PublishedState {
 		return this.failure;
 	}
 
-	void failure(Throwable cause) {
+	/** Records why the run has stopped, or returns false if that is already known. */
+	synchronized boolean fail(Throwable cause) {
+		if (this.failure != null) {
+			return false;
+		}
 		this.failure = cause;
+		return true;
 	}
 
 	synchronized Figures figures(long nowNanos) {

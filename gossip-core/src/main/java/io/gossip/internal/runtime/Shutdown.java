@@ -192,11 +192,36 @@ final class Shutdown implements RunListener {
 
 	/** Halts on the node thread because of an internal error. */
 	void abort(Throwable failure) {
-		this.log.failed(failure);
-		this.state.failure(failure);
+		recordFailure(failure);
 		this.startup.fail(new GossipException(
 				"The node stopped because of an internal error (please report it): " + failure, failure));
 		end(NodePhase.BROKEN);
+	}
+
+	/**
+	 * Returns whether an error has stopped the run, even if the node thread could not
+	 * {@link #abort} it. Any thread may call this method.
+	 */
+	boolean hasFailed() {
+		if (this.scheduler.hasEnded() && this.driver.isOpen()) {
+			recordFailure(new GossipException("The thread of the node has ended, which happens after an"
+					+ " OutOfMemoryError or when a shared event loop is shut down"));
+		}
+		return this.state.failure() != null;
+	}
+
+	/** Begins with the steps that allocate nothing, because the heap may be full. */
+	private void recordFailure(Throwable failure) {
+		boolean isFirst = this.state.fail(failure);
+		this.driver.refuseInput();
+		try {
+			if (isFirst) {
+				this.log.failed(failure);
+			}
+		}
+		catch (Throwable ex) {
+			// The status still shows the failure, and the port must still be released.
+		}
 	}
 
 	private synchronized void end(NodePhase phase) {

@@ -32,6 +32,11 @@ public interface Scheduler {
 	/** Returns whether the caller runs on the node thread. */
 	boolean isNodeThread();
 
+	/** Returns whether the node thread has ended, which an error in Netty can cause. */
+	default boolean hasEnded() {
+		return false;
+	}
+
 	/**
 	 * Runs a task on the node thread, after the current one and in order of submission.
 	 * @return false if the node thread has been shut down, so that the task will not run

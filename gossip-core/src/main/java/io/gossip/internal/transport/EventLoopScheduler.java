@@ -134,6 +134,11 @@ public final class EventLoopScheduler implements Scheduler {
 	}
 
 	@Override
+	public boolean hasEnded() {
+		return this.loop.isShuttingDown();
+	}
+
+	@Override
 	public boolean execute(Runnable task) {
 		try {
 			this.loop.execute(task);

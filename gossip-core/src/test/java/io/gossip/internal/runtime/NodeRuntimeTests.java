@@ -1,6 +1,9 @@
 package io.gossip.internal.runtime;
 
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -263,6 +266,38 @@ class NodeRuntimeTests {
 		node.start();
 		assertThat(node.phase()).isEqualTo(NodePhase.JOINED);
 		assertThat(statusOf(node).failure()).isNull();
+	}
+
+	@Test
+	void anErrorBreaksTheNodeAlthoughItCannotBeLogged() {
+		VirtualTime time = new VirtualTime();
+		NodeRuntime node = new NodeRuntime(named("first").build(), null, time.newScheduler(), new StandaloneTransport(),
+				GossipEngine::new, new Counters());
+		List<Object> heard = new ArrayList<>();
+		node.start();
+		time.runDue();
+		node.cluster().subscribe(heard::add);
+		node.tell((engine, nowNanos) -> {
+			throw new OutOfMemoryError("planted");
+		});
+		PrintStream systemErr = System.err;
+		System.setErr(new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8) {
+
+			@Override
+			public void flush() {
+				throw new InternalError("thrown by the logger");
+			}
+
+		});
+		try {
+			time.runDue();
+		}
+		finally {
+			System.setErr(systemErr);
+		}
+		assertThat(node.diagnostics().status().phase()).isEqualTo(NodePhase.BROKEN);
+		assertThat(node.diagnostics().status().failure()).hasMessage("planted");
+		assertThat(heard).containsExactly(new NodeEvent.PhaseChanged(NodePhase.JOINED, NodePhase.BROKEN));
 	}
 
 	@Test

@@ -24,6 +24,9 @@ import io.gossip.internal.runtime.StandaloneTransport;
 import io.gossip.internal.transport.EventLoopScheduler;
 import io.gossip.node.GossipNode;
 import io.gossip.simulator.Simulation;
+import io.gossip.spi.SharedEventLoop;
+import io.netty.channel.DefaultEventLoop;
+import io.netty.channel.EventLoopGroup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -237,6 +240,22 @@ class GossipHealthIndicatorIT {
 			assertThat(health.getStatus()).isEqualTo(Status.DOWN);
 			assertThat(health.getDetails().get("reason")).asString().contains("planted failure of the engine");
 		});
+	}
+
+	@Test
+	void aNodeWhoseThreadHasEndedIsDownAndSaysWhy() {
+		EventLoopGroup loop = new DefaultEventLoop();
+		this.runner
+			.withBean(GossipNode.class,
+					() -> GossipNode.builder().standalone().eventLoop(new SharedEventLoop(loop)).build())
+			.run((context) -> {
+				TestNode.awaitPhase(context, NodePhase.JOINED);
+				loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
+				Health health = health(context);
+				assertThat(health.getStatus()).isEqualTo(Status.DOWN);
+				assertThat(health.getDetails()).containsEntry("phase", "broken");
+				assertThat(health.getDetails().get("reason")).asString().contains("thread of the node has ended");
+			});
 	}
 
 	@Test
