@@ -83,7 +83,7 @@ public class OutlierDetector {
 		/** The host refused the connection, so the process has probably ended. */
 		REFUSED,
 
-		/** The call has failed in any other way, such as by a timeout. */
+		/** The call has timed out, or failed with another I/O error. */
 		SILENT
 
 	}

@@ -1,5 +1,6 @@
 package io.gossip.boot.loadbalancer;
 
+import java.io.IOException;
 import java.net.ConnectException;
 
 import io.gossip.Member;
@@ -73,11 +74,12 @@ final class CallFeedback implements LoadBalancerLifecycle<Object, Object, Servic
 	}
 
 	/**
-	 * Returns how a call has failed, or null if it was interrupted, which is how a
-	 * blocking call is cancelled. Any other exception counts, because each client has its
-	 * own for a timeout.
+	 * Returns how a call has failed, or null if that says nothing about the instance. An
+	 * interrupt is how a blocking call is cancelled, and an exception that is neither an
+	 * I/O error nor a timeout may come from the caller's own filter, after a response.
 	 */
 	static @Nullable Failure failure(@Nullable Throwable thrown) {
+		boolean isUnanswered = false;
 		Throwable cause = thrown;
 		for (int i = 0; i < CAUSES_MAX && cause != null; i++) {
 			if (cause instanceof InterruptedException) {
@@ -88,9 +90,11 @@ final class CallFeedback implements LoadBalancerLifecycle<Object, Object, Servic
 			if (cause instanceof ConnectException && !String.valueOf(cause.getMessage()).contains("timed out")) {
 				return Failure.REFUSED;
 			}
+			// The timeouts of the JDK, Netty and the gateway have no common superclass.
+			isUnanswered |= cause instanceof IOException || cause.getClass().getName().endsWith("TimeoutException");
 			cause = cause.getCause();
 		}
-		return Thread.currentThread().isInterrupted() ? null : Failure.SILENT;
+		return (isUnanswered && !Thread.currentThread().isInterrupted()) ? Failure.SILENT : null;
 	}
 
 }

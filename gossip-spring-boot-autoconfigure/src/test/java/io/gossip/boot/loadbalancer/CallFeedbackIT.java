@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NoSuchElementException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 
@@ -22,6 +23,7 @@ import io.gossip.boot.discovery.MemberInstance;
 import io.gossip.boot.discovery.OutlierDetector;
 import io.gossip.boot.discovery.OutlierDetector.Failure;
 import io.netty.channel.ConnectTimeoutException;
+import io.netty.handler.timeout.ReadTimeoutException;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -52,9 +54,11 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
+import org.springframework.web.reactive.function.client.ExchangeFilterFunctions;
 import org.springframework.web.reactive.function.client.WebClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Tests what an application learns from the calls that it makes with each client. */
 class CallFeedbackIT {
@@ -124,6 +128,27 @@ class CallFeedbackIT {
 	}
 
 	@Test
+	void aFilterThatThrowsOnAStatusEjectsNobody() {
+		try (ConfigurableApplicationContext shop = TestNode.web(Shop.class, "--spring.application.name=shop");
+				ConfigurableApplicationContext caller = TestNode.run(Caller.class, TestNode.ALL_AUTO_CONFIGURATIONS,
+						TestNode.seed(shop))) {
+			TestNode.await("the instance", () -> instances(caller).size() == 1);
+			WebClient client = caller.getBean(WebClient.Builder.class)
+				.filter(ExchangeFilterFunctions.statusError(HttpStatus.NOT_FOUND::equals,
+						(response) -> new NoSuchElementException()))
+				.build();
+			for (int i = 0; i < 5; i++) {
+				assertThatExceptionOfType(NoSuchElementException.class).isThrownBy(() -> client.get()
+					.uri("http://shop/missing")
+					.retrieve()
+					.toBodilessEntity()
+					.block(Duration.ofSeconds(30)));
+			}
+			assertThat(caller.getBean(OutlierDetector.class).ejected()).isEmpty();
+		}
+	}
+
+	@Test
 	void anErrorIsAnAnswerButAnInstanceThatSendsErrorsIsNotQuick() {
 		try (ConfigurableApplicationContext caller = TestNode.run(Caller.class, TestNode.ALL_AUTO_CONFIGURATIONS)) {
 			List<Member> ejected = new ArrayList<>();
@@ -152,16 +177,17 @@ class CallFeedbackIT {
 	}
 
 	@Test
-	void everyFailureCountsExceptAnInterruption() {
+	void onlyAnIoErrorOrATimeoutCountsUnlessTheCallWasInterrupted() {
 		assertThat(CallFeedback.failure(new ResourceAccessException("", new ConnectException())))
 			.isEqualTo(Failure.REFUSED);
 		assertThat(CallFeedback.failure(new ConnectException("Connection refused"))).isEqualTo(Failure.REFUSED);
 		for (Exception silent : List.of(new ConnectException("Connection timed out"),
 				new ConnectTimeoutException("connection timed out after 1000 ms"),
 				new HttpConnectTimeoutException("HTTP connect timed out"), new SocketTimeoutException(),
-				new SocketException("Connection reset"), new TimeoutException(), new RuntimeException())) {
+				new SocketException("Connection reset"), new TimeoutException(), ReadTimeoutException.INSTANCE)) {
 			assertThat(CallFeedback.failure(new IllegalStateException(silent))).isEqualTo(Failure.SILENT);
 		}
+		assertThat(CallFeedback.failure(new IllegalStateException(new RuntimeException()))).isNull();
 		assertThat(CallFeedback.failure(new IOException(new InterruptedException()))).isNull();
 		Thread.currentThread().interrupt();
 		Failure ofVirtualThread = CallFeedback.failure(new SocketException("Closed by interrupt"));
