@@ -57,7 +57,7 @@ public interface ClusterJobs {
 	 * respects, this method is like {@link #schedule}.
 	 * @param initialDelay how long this instance leaves the job to the others, from this
 	 * call or from the join of the node, whichever is later; zero or more
-	 * @param rate at least 100 ms
+	 * @param rate from 100 ms to a century
 	 */
 	Subscription scheduleAtFixedRate(String name, Duration initialDelay, Duration rate, Consumer<Instant> job);
 
@@ -70,7 +70,7 @@ public interface ClusterJobs {
 	 * Declares a job that is due a fixed duration after its last scheduled run has ended
 	 * on any instance, even if that run has failed. In all other respects, this method is
 	 * like {@link #scheduleAtFixedRate(String, Duration, Duration, Consumer)}.
-	 * @param delay at least 100 ms
+	 * @param delay from 100 ms to a century
 	 */
 	Subscription scheduleWithFixedDelay(String name, Duration initialDelay, Duration delay, Consumer<Instant> job);
 

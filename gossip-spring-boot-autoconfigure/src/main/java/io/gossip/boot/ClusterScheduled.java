@@ -52,8 +52,8 @@ public @interface ClusterScheduled {
 	String zone() default "";
 
 	/**
-	 * The time between two scheduled times, in {@link #timeUnit}, and at least 100 ms.
-	 * The first run begins as soon as the job has an owner.
+	 * The time between two scheduled times, in {@link #timeUnit}, from 100 ms to a
+	 * century. The first run begins as soon as the job has an owner.
 	 */
 	long fixedRate() default -1;
 
@@ -65,8 +65,8 @@ public @interface ClusterScheduled {
 
 	/**
 	 * The time from the end of a scheduled run, on any instance, to the next one, in
-	 * {@link #timeUnit}, and at least 100 ms. The first run begins as soon as the job has
-	 * an owner.
+	 * {@link #timeUnit}, from 100 ms to a century. The first run begins as soon as the
+	 * job has an owner.
 	 */
 	long fixedDelay() default -1;
 

@@ -31,6 +31,9 @@ public final class NodeJobs implements ClusterJobs {
 
 	private static final Duration PERIOD_MIN = Duration.ofMillis(100);
 
+	/** A longer period means "once", but a job without a next time is forgotten. */
+	private static final Duration PERIOD_MAX = Duration.ofDays(36_525);
+
 	private final Scheduler scheduler;
 
 	private final Callbacks callbacks;
@@ -64,15 +67,24 @@ public final class NodeJobs implements ClusterJobs {
 
 	@Override
 	public Subscription scheduleAtFixedRate(String name, Duration initialDelay, Duration rate, Consumer<Instant> job) {
-		checkMinimum(name, "rate", rate, PERIOD_MIN);
+		checkPeriod(name, "rate", rate);
 		return declare(name, initialDelay, Timetable.ofRate(rate), blocking(job));
 	}
 
 	@Override
 	public Subscription scheduleWithFixedDelay(String name, Duration initialDelay, Duration delay,
 			Consumer<Instant> job) {
-		checkMinimum(name, "fixed delay", delay, PERIOD_MIN);
+		checkPeriod(name, "fixed delay", delay);
 		return declare(name, initialDelay, Timetable.ofDelay(delay), blocking(job));
+	}
+
+	private static void checkPeriod(String job, String what, Duration period) {
+		checkMinimum(job, what, period, PERIOD_MIN);
+		if (period.compareTo(PERIOD_MAX) > 0) {
+			throw new IllegalArgumentException("The " + what + " of the job '" + job + "' is more than a century."
+					+ " A job cannot run just once after a start, because its period applies to the whole service,"
+					+ " across restarts. Give it a real period, or do the work at the start of each instance");
+		}
 	}
 
 	private static void checkMinimum(String job, String what, Duration value, Duration minimum) {

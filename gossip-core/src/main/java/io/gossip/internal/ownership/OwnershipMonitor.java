@@ -173,17 +173,18 @@ final class OwnershipMonitor {
 							+ " in both directions, since the fault may be on either side. Stop that member only if"
 							+ " its process hangs.");
 		}
+		// A scheduled job may take long, and is reported only once it is overdue.
 		assignment.present()
 			.forEach((rival) -> rival.statement()
 				.busy()
 				.stream()
-				.filter((key) -> assignment.isAssigned(key) && !isRunningAsUsual(key))
+				.filter((key) -> assignment.isAssigned(key) && !key.isJob())
 				.forEach((key) -> add(Warning.HANDOVER_HANGS, key.toString(),
 						() -> "The handover of " + key + " to this instance hangs, because a job or listener of "
 								+ rival.member().name() + " has been working on it for more than 30 s since it moved."
 								+ " If that is not normal, take a thread dump there, and restart it.")));
 		for (RunningWork.Item item : this.context.work().items()) {
-			if (!item.isListener && !assignment.isAssigned(item.key) && !isRunningAsUsual(item.key)) {
+			if (!item.isListener && !assignment.isAssigned(item.key) && !item.key.isJob()) {
 				add(Warning.HANDOVER_HANGS, item.key.toString(),
 						() -> "The handover of " + item.key + " hangs, because its job is still running here more than"
 								+ " 30 s after it moved. If that is not normal, take a thread dump, and restart this"
@@ -209,12 +210,6 @@ final class OwnershipMonitor {
 					() -> "A listener threw an exception when this instance gained " + key + ", so its work may not be"
 							+ " running, and no other instance takes it over. See the log, and restart this instance.");
 		}
-	}
-
-	/** Returns whether a scheduled job has not yet taken twice as long as last time. */
-	private boolean isRunningAsUsual(Key key) {
-		JobRecord record = key.isJob() ? this.context.recordOf(key.name()) : null;
-		return record != null && isWithinUsualDuration(this.context.lastRun(record).started(), record);
 	}
 
 	private boolean isWithinUsualDuration(Instant since, JobRecord record) {

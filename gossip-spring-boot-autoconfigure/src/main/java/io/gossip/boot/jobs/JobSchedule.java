@@ -6,6 +6,7 @@ import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -61,7 +62,8 @@ final class JobSchedule {
 	/** As in {@link Scheduled}, a negative number and an empty text mean "not set". */
 	private static @Nullable Duration read(String attribute, long number, String text, ChronoUnit unit) {
 		if (text.isEmpty()) {
-			return (number >= 0) ? Duration.of(number, unit) : null;
+			// TimeUnit saturates, so Long.MAX_VALUE means "too long" in every unit.
+			return (number >= 0) ? Duration.ofNanos(TimeUnit.of(unit).toNanos(number)) : null;
 		}
 		Assert.isTrue(number < 0, "Set either " + attribute + " or " + attribute + "String, not both");
 		return DurationFormatterUtils.detectAndParse(text, DurationFormat.Unit.fromChronoUnit(unit));

@@ -217,6 +217,9 @@ class ClusterScheduledTests {
 				arguments(Various.class, "--rate=24", "is 24 ms, but must be at least"),
 				arguments(Various.class, "--name=Scoped.run", "is also that of"),
 				arguments(Polling.class, "--delay=99ms", "fixed delay of the job 'Polling.poll' is 99 ms"),
+				arguments(Polling.class, "--delay=" + Long.MAX_VALUE, "more than a century"),
+				arguments(Various.class, "--rate=" + Long.MAX_VALUE, "more than a century"),
+				arguments(Once.class, "", "more than a century"),
 				arguments(Polling.class, "--delay=", "cannot stand alone"),
 				arguments(Polling.class, "--rate=1", "Exactly one of"),
 				arguments(Polling.class, "--also=1", "either fixedDelay or fixedDelayString"),
@@ -255,6 +258,14 @@ class ClusterScheduledTests {
 
 		@ClusterScheduled(fixedDelay = 90_000, fixedDelayString = "${also:}", initialDelay = 30_000)
 		void withNumbers() {
+		}
+
+	}
+
+	static class Once {
+
+		@ClusterScheduled(fixedDelay = Long.MAX_VALUE, timeUnit = TimeUnit.DAYS)
+		void warmUp() {
 		}
 
 	}
