@@ -259,6 +259,23 @@ class OwnershipTests {
 	}
 
 	@Test
+	void aSoleInstanceThatHasStalledWaitsToHearOfASuccessor() {
+		Fleet fleet = new Fleet(OwnershipTests::ownership).start(1);
+		SimulatedNode stalled = fleet.get(0);
+		stalled.pause();
+		fleet.run(30);
+		SimulatedNode successor = fleet.start(1).get(1);
+		assertThat(keysOf(successor)).isEqualTo(KEYS);
+		stalled.resume();
+		for (int i = 0; i < 100; i++) {
+			fleet.run(0.001 * i);
+			assertThat(keysOf(stalled)).noneMatch(ownership(successor)::owns);
+		}
+		fleet.run(20);
+		assertThat(keysOf(stalled)).isNotEmpty();
+	}
+
+	@Test
 	void aToleratedPauseMovesNoKey() {
 		this.config.set(Settings.TOLERATED_PAUSE, Duration.ofSeconds(30));
 		start(3);

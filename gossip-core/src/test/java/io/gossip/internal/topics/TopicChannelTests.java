@@ -11,7 +11,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class TopicChannelTests {
 
-	private final Scheduler scheduler = new VirtualTime().newScheduler();
+	private final VirtualTime time = new VirtualTime();
+
+	private final Scheduler scheduler = this.time.newScheduler();
 
 	private final TopicChannel channel = new TopicChannel("prices", this.scheduler,
 			new Callbacks(this.scheduler, new Warnings(() -> 0, () -> "node")), null, 16, (member) -> true);
@@ -19,6 +21,16 @@ class TopicChannelTests {
 	private boolean accepts(int startId, long number) {
 		return this.channel.checkOrder(Member.of("orders-1", "10.0.0.7:7946"),
 				new Envelope(Envelope.Kind.DIRECT, startId, number, 0, new byte[0])) == null;
+	}
+
+	@Test
+	void theBytesThatAListenerHasTakenMakeRoomAgain() {
+		this.channel.subscribe((message) -> {
+		});
+		this.channel.deliver(Member.of("orders-1", "10.0.0.7:7946"), new byte[16 << 20]);
+		assertThat(this.channel.hasRoom()).isFalse();
+		this.time.runDue();
+		assertThat(this.channel.hasRoom()).isTrue();
 	}
 
 	@Test
