@@ -271,7 +271,7 @@ class NetworkIT {
 		host.nat("output", "tcp dport 7946 redirect to " + HangingUpProxy.PORT);
 		eventually("the proxy listens", () -> host.run("ss -ltn").contains(":" + HangingUpProxy.PORT));
 		LabNode node = node(host, SEED);
-		node.await("warnings", "accepted the connection but did not answer");
+		node.await("warnings", "accepted the connection but did not answer (another program on that port");
 		assertThat(node.log() + node.ask("warnings")).doesNotContain("plaintext").doesNotContain("no key");
 	}
 

@@ -284,7 +284,8 @@ public final class JoinMonitor implements RunListener {
 		return (outcome == null) ? "had not answered yet" : switch (outcome) {
 			case SILENT -> "did not answer (the host is down, or a firewall drops TCP)";
 			case REFUSED -> "refused the connection (nothing listens there, or a firewall rejects it)";
-			case CLOSED -> "accepted the connection but did not answer (a paused process, or a proxy without a target)";
+			case CLOSED -> "accepted the connection but did not answer (another program on that port,"
+					+ " a paused process, or a proxy without a target)";
 			case NOT_ASKED -> "could not be asked, because this node had no connection to spare";
 			case BUSY -> "answered, but had no time for this node";
 			case STALLED -> "answered, but the members and values did not arrive (check the MTU)";
