@@ -22,7 +22,7 @@ class RuntimeTraceTests {
 	@Tag("slow")
 	@PinnedSeeds("Each hash belongs to one run")
 	@ParameterizedTest
-	@CsvSource({ "4, 719b3eb8f2dc1691", "5, b86ba67e850e7baf", "6, 46eb210cc11c5a01" })
+	@CsvSource({ "4, 524254f73cb77a5c", "5, d0c09c3d6d3eef65", "6, 9d7e9043b21a9cfa" })
 	void theTraceIsUnchanged(long seed, String hash) {
 		Experiment experiment = new Experiment(Plan.draw(seed));
 		experiment.run();

@@ -122,17 +122,18 @@ class CrashDetectionTests {
 		assertThat(Worlds.count(world, MemberEvent.Failed.class, victim)).isEqualTo(4);
 	}
 
-	@Test
-	void connectionsThatAProxyClosesCostOnlyProbes() {
-		SimulatedCluster world = Worlds.up(8);
+	/** The cost grows with the watched members, which are seven and three. */
+	@ParameterizedTest
+	@CsvSource({ "8, 600", "13, 350" })
+	void connectionsThatAProxyClosesCostOnlyProbes(int nodes, int bytesMax) {
+		SimulatedCluster world = Worlds.up(nodes);
 		world.statistics().reset();
 		for (int i = 0; i < 6000; i++) {
 			world.nodes().forEach((node) -> world.world().connections().closeAccepted(world.now().toNanos(), node));
 			world.run(Duration.ofMillis(10));
 		}
 		assertThat(Worlds.count(world, MemberEvent.Suspected.class)).isZero();
-		assertThat(world.statistics().bytesSent(3) / 60).as("bytes per second, twice the limit at rest")
-			.isLessThan(350);
+		assertThat(world.statistics().bytesSent(3) / 60).as("bytes per second").isLessThan(bytesMax);
 	}
 
 }

@@ -113,7 +113,7 @@ class RealNetworksTests {
 	@Test
 	void trafficReturnsToUdpAndTheLogHasOneWarningForEachNode() {
 		try (CapturedLog log = new CapturedLog()) {
-			create(SimulatedCluster.builder().nodes(5));
+			create(SimulatedCluster.builder().nodes(13));
 			Cut firewall = this.world.blockUdp((from, to) -> true);
 			start();
 			firewall.heal();
@@ -121,7 +121,7 @@ class RealNetworksTests {
 			this.world.run(Duration.ofMinutes(2));
 			assertThat(this.world.nodes()).as("open connections, besides those that watch for crashes")
 				.allMatch((node) -> node.connections().size() <= 3);
-			assertThat(log.linesWith("UDP does not pass")).hasSize(5);
+			assertThat(log.linesWith("UDP does not pass")).hasSize(13);
 		}
 	}
 

@@ -249,13 +249,13 @@ class ValueConvergenceTests {
 
 	@Test
 	void aClusterWithoutValuesSendsNoByteForThem() {
-		SimulatedCluster world = world(10, 1, 0);
+		SimulatedCluster world = world(13, 1, 0);
 		put(world.node(0), "flag", "on");
 		put(world.node(0), "flag", null);
 		world.run(Duration.ofSeconds(30));
 		world.statistics().reset();
 		world.run(Duration.ofMinutes(1));
-		SimulatedCluster unused = world(10, 1, 0);
+		SimulatedCluster unused = world(13, 1, 0);
 		unused.run(Duration.ofSeconds(30));
 		unused.statistics().reset();
 		unused.run(Duration.ofMinutes(1));

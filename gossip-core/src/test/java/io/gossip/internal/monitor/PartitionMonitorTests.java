@@ -9,7 +9,6 @@ import io.gossip.diagnostics.NodeStatus;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.world.Node;
-import io.gossip.testing.PinnedSeeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -92,7 +91,7 @@ class PartitionMonitorTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "2, 1, 1", "3, 2, 1", "3, 2, 2", "4, 2, 1", "4, 2, 2", "12, 2, 1" })
+	@CsvSource({ "2, 1, 1", "3, 2, 1", "3, 2, 2", "4, 2, 1", "4, 2, 2", "12, 2, 1", "13, 2, 1" })
 	void killedProcessesAreNeitherAPartitionNorAnIsolation(int nodes, int killed, long seed) {
 		start(nodes, 1, seed);
 		this.world.nodes().subList(nodes - killed, nodes).forEach(Node::crash);
@@ -101,11 +100,26 @@ class PartitionMonitorTests {
 		assertThatAllRunningNodesAreQuiet();
 	}
 
-	@PinnedSeeds("A known fault: a process that is killed with all members that watch it counts as silent")
 	@ParameterizedTest
-	@CsvSource({ "4, 3", "12, 2" })
-	void threeKilledProcessesAreNoPartitionIfASurvivorWatchesEach(int nodes, long seed) {
-		killedProcessesAreNeitherAPartitionNorAnIsolation(nodes, 3, seed);
+	@CsvSource({ "4, 3, 1", "6, 5, 1", "6, 5, 3", "12, 3, 1", "12, 9, 1", "12, 9, 3", "12, 11, 1", "12, 9, 2" })
+	void inAClusterOfUpToTwelveAnyNumberOfProcessesMayBeKilledTogether(int nodes, int killed, int zones) {
+		for (int seed = 1; seed <= 3; seed++) {
+			start(nodes, zones, seed);
+			this.world.nodes().subList(nodes - killed, nodes).forEach(Node::crash);
+			run(60);
+			assertThatAllRunningNodesAreQuiet();
+		}
+	}
+
+	@Test
+	void aClusterThatHasShrunkToTwelveWatchesAllItsMembers() {
+		start(14, 1, 1);
+		this.world.nodes().subList(1, 3).forEach(Node::crash);
+		run(60);
+		this.world.nodes().subList(3, 14).forEach(Node::crash);
+		run(60);
+		assertThat(this.failures).allMatch(MemberEvent.Failed::processEnded);
+		assertThatAllRunningNodesAreQuiet();
 	}
 
 	@ParameterizedTest

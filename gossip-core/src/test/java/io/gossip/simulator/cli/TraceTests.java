@@ -26,14 +26,14 @@ class TraceTests {
 			821be08d61ebd253, partition --nodes 18 --zones 3 --seed 2 --duration 20s
 			73ee1a6e358c1434, partition --nodes 45 --zones 3 --seed 6 --duration 20s
 			af5e10831c2eaca3, pause --nodes 30 --seed 11 --duration 30s
-			6de928bb263bae5d, soak --nodes 12 --seed 1 --duration 20s
+			0b30341aa8aa92ca, soak --nodes 12 --seed 1 --duration 20s
 			ea25a797e6a41786, soak --nodes 14 --zones 3 --seed 21 --duration 15s
-			9e064e8d48e8137d, soak --nodes 16 --zones 2 --seed 32 --duration 20s
-			31699b2cfda819bd, soak --nodes 16 --zones 3 --seed 31 --duration 20s
-			0a05f0d34860659d, soak --nodes 20 --zones 3 --seed 33 --duration 30s
+			1b20795c1c279af0, soak --nodes 16 --zones 2 --seed 32 --duration 20s
+			c018f9fcc0aec9e5, soak --nodes 16 --zones 3 --seed 31 --duration 20s
+			dc4b75e4c36702fc, soak --nodes 20 --zones 3 --seed 33 --duration 30s
 			c98e86f9324175db, soak --nodes 20 --zones 3 --seed 34 --duration 30s
-			1c6705cea49560bb, soak --nodes 12 --seed 1 --duration 20s --encrypt real
-			bc600a05eb1c3e10, soak --nodes 16 --zones 2 --seed 32 --duration 20s --encrypt size
+			db409b5794d4cdeb, soak --nodes 12 --seed 1 --duration 20s --encrypt real
+			4264d81d1b2b9d18, soak --nodes 16 --zones 2 --seed 32 --duration 20s --encrypt size
 			""")
 	void theTraceIsUnchanged(String hash, String command) {
 		ScenarioRun run = new ScenarioRun(SimulateCommand.parse(command.split(" ")));

@@ -16,14 +16,21 @@ import io.gossip.internal.protocol.send.RateLimiter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps a connection open to three of the members that this node observes, and probes a
- * member at once when its connection closes. The kernel closes the sockets of a killed
- * process immediately, but not those of a paused one (as in JGroups' FD_SOCK).
+ * Keeps a connection open to three of the members that this node observes, or to all in a
+ * small cluster, and probes a member at once when its connection closes. The kernel
+ * closes the sockets of a killed process immediately, but not those of a paused one (as
+ * in JGroups' FD_SOCK).
  */
 public final class CrashWatch {
 
 	/** A member needs only one watcher, but several processes may be killed together. */
 	private static final int WATCHES = 3;
+
+	/**
+	 * Up to this many members, a node watches all others. It may be the only survivor,
+	 * and would mistake the silence of those that nobody has watched for a partition.
+	 */
+	private static final int SMALL_CLUSTER = 12;
 
 	private final NodeContext node;
 
@@ -44,14 +51,14 @@ public final class CrashWatch {
 	private final RateLimiter probes;
 
 	/** The slots of the members to watch. */
-	private final int[] slots = new int[WATCHES];
+	private final int[] slots = new int[SMALL_CLUSTER];
 
 	/** The members that have got a keepalive, when, and when the next one is due. */
-	private final @Nullable Member[] watched = new Member[WATCHES];
+	private final @Nullable Member[] watched = new Member[SMALL_CLUSTER];
 
-	private final long[] sentNanos = new long[WATCHES];
+	private final long[] sentNanos = new long[SMALL_CLUSTER];
 
-	private final long[] dueNanos = new long[WATCHES];
+	private final long[] dueNanos = new long[SMALL_CLUSTER];
 
 	public CrashWatch(NodeContext node, MembershipTable table, RingNeighbours rings, FailureDetector detector,
 			Outbox outbox) {
@@ -82,11 +89,23 @@ public final class CrashWatch {
 		}
 	}
 
-	/**
-	 * Finds the first distinct successors, and returns their number. The first ring alone
-	 * covers every member.
-	 */
+	/** Finds the members to watch, and returns their number. */
 	private int choose() {
+		return (this.table.sizeIn() <= SMALL_CLUSTER) ? chooseAll() : chooseSuccessors();
+	}
+
+	private int chooseAll() {
+		int count = 0;
+		for (int slot = MembershipTable.SELF + 1; slot < this.table.slots(); slot++) {
+			if (this.table.isIn(slot)) {
+				this.slots[count++] = slot;
+			}
+		}
+		return count;
+	}
+
+	/** Takes the first distinct successors. The first ring alone covers every member. */
+	private int chooseSuccessors() {
 		int count = 0;
 		for (int ring = 0; ring < ProbePlan.RINGS && count < WATCHES; ring++) {
 			int slot = this.rings.observed(ring);
