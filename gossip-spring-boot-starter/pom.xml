@@ -170,6 +170,10 @@
 								</goals>
 								<configuration>
 									<cloneProjectsTo>${project.build.directory}/it-netty-4.1</cloneProjectsTo>
+									<!-- Lettuce needs Netty 4.2. -->
+									<pomExcludes combine.children="append">
+										<pomExclude>redis/pom.xml</pomExclude>
+									</pomExcludes>
 									<properties>
 										<netty.version>4.1.141.Final</netty.version>
 									</properties>

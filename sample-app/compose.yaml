@@ -15,9 +15,11 @@ x-gossip: &gossip
 
 x-member: &member
   image: eclipse-temurin:17-jre
-  command: java -jar /app.jar
+  command: java -XX:+ExitOnOutOfMemoryError -jar /app.jar
   volumes:
     - ./target/sample-app.jar:/app.jar:ro
+  # A JVM that has run out of memory exits, because it might keep serving without its gossip node.
+  restart: on-failure
   # With the default of 10 s, Docker may kill the instance before it has left the cluster.
   stop_grace_period: 75s
   networks:

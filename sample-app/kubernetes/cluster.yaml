@@ -129,6 +129,9 @@ spec:
           env:
             - name: SPRING_APPLICATION_NAME
               value: quotes
+            # A JVM that has run out of memory may keep serving without its gossip node.
+            - name: JAVA_TOOL_OPTIONS
+              value: -XX:+ExitOnOutOfMemoryError
             # The namespace in the cluster name keeps out pods of other environments that reuse a member's IP address.
             - name: NAMESPACE
               valueFrom:
@@ -235,6 +238,8 @@ spec:
           env:
             - name: SPRING_APPLICATION_NAME
               value: storefront
+            - name: JAVA_TOOL_OPTIONS
+              value: -XX:+ExitOnOutOfMemoryError
             - name: NAMESPACE
               valueFrom:
                 fieldRef:

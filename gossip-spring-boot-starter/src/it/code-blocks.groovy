@@ -5,10 +5,12 @@ def documents = [readme]
 ["gossip-core/docs", "gossip-spring-boot-starter/docs"].each { folder ->
 	documents.addAll(new File(root, folder).listFiles().findAll { it.name.endsWith(".md") })
 }
-// Each block belongs to one project, which is guides unless its document is listed here or it configures Hibernate.
-def projects = ["websocket-messages.md": "recipes", "configuration-refresh.md": "recipes", "spring-boot-3.md": "spring-boot-3"]
+// Each block belongs to one project, which is guides unless its document is listed here or it concerns Hibernate or Redis.
+def projects = ["websocket-messages.md": "recipes", "configuration-refresh.md": "recipes", "spring-boot-3.md": "spring-boot-3",
+		"hibernate-cache.md": "hibernate"]
 def projectOf = { document, text ->
-	(document == readme) ? "readme" : text.contains("hibernate.") ? "hibernate" : projects.getOrDefault(document.name, "guides")
+	(document == readme) ? "readme" : text.contains("hibernate.") ? "hibernate" :
+			(text =~ /RedisCache|this\.remote/) ? "redis" : projects.getOrDefault(document.name, "guides")
 }
 def blocks = documents.collectMany { document ->
 	(document.text =~ /(?s)```(java|xml|yaml)\n(.*?)```/).collect { [language: it[1], text: it[2]] }

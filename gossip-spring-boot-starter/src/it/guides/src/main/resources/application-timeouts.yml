@@ -1,1 +1,1 @@
-# docs: read-timeout
+# docs: read-timeout: 5s

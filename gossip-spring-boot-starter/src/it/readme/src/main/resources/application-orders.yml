@@ -1,1 +1,3 @@
+# A reader appends the second block to the first.
+# docs: seeds:
 # docs: names: prices

@@ -1,6 +1,7 @@
 package io.gossip.sample;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -111,6 +112,13 @@ class RecipesTests {
 	void actuatorHasAPortThatNoServiceExposes() {
 		assertThat(list(container(), "env")).contains(Map.of("name", "MANAGEMENT_SERVER_PORT", "value", "8081"));
 		assertThat(this.documents.subList(0, 2).toString()).doesNotContain("management").doesNotContain("8081");
+	}
+
+	@Test
+	void aJvmThatRunsOutOfMemoryExits() {
+		String option = "-XX:+ExitOnOutOfMemoryError";
+		assertThat(list(container(), "env")).contains(Map.of("name", "JAVA_TOOL_OPTIONS", "value", option));
+		assertThat(Path.of("compose.yaml")).content(StandardCharsets.UTF_8).contains("command: java " + option);
 	}
 
 	@Test

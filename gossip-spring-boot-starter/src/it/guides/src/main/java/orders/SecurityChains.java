@@ -13,6 +13,7 @@ import org.springframework.security.config.Customizer;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 import org.springframework.security.core.userdetails.User;
 import org.springframework.security.core.userdetails.UserDetails;
+import org.springframework.security.oauth2.server.resource.web.BearerTokenAuthenticationEntryPoint;
 import org.springframework.security.provisioning.InMemoryUserDetailsManager;
 import org.springframework.security.web.SecurityFilterChain;
 
@@ -34,6 +35,10 @@ class SecurityChains {
 	@Profile("bearer-tokens")
 	SecurityFilterChain resourceServer(HttpSecurity http) {
 		return http.authorizeHttpRequests((requests) -> requests.anyRequest().authenticated())
+			.formLogin(Customizer.withDefaults())
+			.csrf((csrf) -> csrf.ignoringRequestMatchers("/login"))
+			.userDetailsService(new InMemoryUserDetailsManager(User.withUsername("customer").password("{noop}tea").roles("USER").build()))
+			.exceptionHandling((errors) -> errors.authenticationEntryPoint(new BearerTokenAuthenticationEntryPoint()))
 			.oauth2ResourceServer((server) -> server.jwt((jwt) -> jwt.jwkSetUri("http://127.0.0.1:1/keys")))
 			.build();
 	}

@@ -2,11 +2,16 @@ package orders;
 
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
+import feign.Client;
+import feign.Request;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Preset;
 import io.gossip.config.Settings;
@@ -17,14 +22,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.http.client.HttpClientSettings;
+import org.springframework.cloud.openfeign.FeignClientBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.client.RestClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
+import static org.assertj.core.api.Assertions.tuple;
 
 /** Starts the application with the configuration from the guides to deployment, security and settings. */
 class OperationsTests {
@@ -69,9 +77,11 @@ class OperationsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "default-security, secret, 401", "documented-security, secret, 204", "documented-security, wrong, 401" })
-	void aScriptCanChangeAValueOnlyIfTheEndpointNeedsNoCsrfToken(String profile, String password, int status) {
-		try (ConfigurableApplicationContext context = run("flags," + profile, "--spring.security.user.password=secret")) {
+	@CsvSource({ "default-security, secret, CLUSTER_OPERATOR, 401", "documented-security, secret, CLUSTER_OPERATOR, 204",
+			"documented-security, wrong, CLUSTER_OPERATOR, 401", "documented-security, secret, USER, 403" })
+	void aScriptCanChangeAValueOnlyWithTheRoleAndIfTheEndpointNeedsNoCsrfToken(String profile, String password, String role, int status) {
+		try (ConfigurableApplicationContext context = run("flags," + profile, "--spring.security.user.password=secret",
+				"--spring.security.user.roles=" + role)) {
 			int answer = actuator(context).post()
 				.uri("/gossipvalues/checkout.flow")
 				.headers((headers) -> headers.setBasicAuth("user", password))
@@ -90,6 +100,42 @@ class OperationsTests {
 			assertThat(browse(context, "gossip", "secret").getStatusCode().value()).isEqualTo(200);
 			assertThat(browse(context, "gossip", "wrong").getStatusCode().value()).isEqualTo(401);
 			assertThat(browse(context, "health", "secret").getStatusCode().value()).isEqualTo(401);
+		}
+	}
+
+	@Test
+	void theSessionOfACustomerDoesNotOpenThePage() {
+		try (ConfigurableApplicationContext context = run("bearer-tokens", "--cluster-page.password=secret")) {
+			String session = RestClient.create()
+				.post()
+				.uri("http://127.0.0.1:{port}/login?username=customer&password=tea", context.getEnvironment().getProperty("local.server.port"))
+				.exchange((request, response) -> response.getHeaders().getFirst(HttpHeaders.SET_COOKIE).split(";")[0]);
+			Function<String, Integer> status = (path) -> actuator(context).get()
+				.uri(path)
+				.header(HttpHeaders.COOKIE, session)
+				.exchange((request, response) -> response.getStatusCode().value());
+			assertThat(status.apply("/health")).as("the control, which only needs authentication").isEqualTo(200);
+			assertThat(status.apply("/gossip")).isEqualTo(403);
+			assertThat(status.apply("/gossip/orders")).isEqualTo(403);
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "timeouts, 10000, 60000", "feign-timeouts, 1000, 5000" })
+	void feignTakesItsTimeoutsOnlyFromItsOwnProperties(String profile, int connectMillis, int readMillis) {
+		try (ConfigurableApplicationContext context = run(profile)) {
+			List<Request.Options> used = new ArrayList<>();
+			Client http = new Client.Default(null, null);
+			Actuator client = new FeignClientBuilder(context).forType(Actuator.class, "orders")
+				.url("http://127.0.0.1:" + context.getEnvironment().getProperty("local.server.port"))
+				.customize((feign) -> feign.client((request, options) -> {
+					used.add(options);
+					return http.execute(request, options);
+				}))
+				.build();
+			assertThat(client.health()).contains("UP");
+			assertThat(used).extracting(Request.Options::connectTimeoutMillis, Request.Options::readTimeoutMillis)
+				.containsExactly(tuple(connectMillis, readMillis));
 		}
 	}
 
@@ -135,6 +181,13 @@ class OperationsTests {
 		byte[] key = new byte[32];
 		new SecureRandom().nextBytes(key);
 		return Base64.getEncoder().encodeToString(key);
+	}
+
+	interface Actuator {
+
+		@GetMapping("/actuator/health")
+		String health();
+
 	}
 
 }

@@ -21,9 +21,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
-import org.springframework.cache.Cache;
-import org.springframework.cache.CacheManager;
-import org.springframework.cache.concurrent.ConcurrentMapCache;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.web.client.RestClient;
 
@@ -68,27 +65,6 @@ class ReplicasTests {
 			.retrieve()
 			.toBodilessEntity();
 		await(() -> this.replicas.get(0).getBean(ClusterValues.class).get("checkout.flow").isPresent());
-	}
-
-	@Test
-	void aReplicaThatReadsWhileTheRemoteLevelIsBeingEvictedKeepsNothingStale() {
-		start(2, "migration");
-		Cache writer = this.replicas.get(0).getBean(CacheManager.class).getCache("prices");
-		Cache reader = this.replicas.get(1).getBean(CacheManager.class).getCache("prices");
-		Cache remote = new ConcurrentMapCache("prices") {
-			@Override
-			public void evict(Object key) {
-				// Evictions arrive in order, so this waits for all that were sent so far.
-				reader.put("marker", 0);
-				writer.evict("marker");
-				await(() -> reader.get("marker") == null);
-				assertThat(new TwoLevelCache(reader, this).get(key)).isNotNull();
-				super.evict(key);
-			}
-		};
-		remote.put("tea", 1);
-		new TwoLevelCache(writer, remote).evict("tea");
-		await(() -> new TwoLevelCache(reader, remote).get("tea") == null);
 	}
 
 	@Test

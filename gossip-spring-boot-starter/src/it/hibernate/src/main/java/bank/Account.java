@@ -35,4 +35,8 @@ class Account {
 	@Cache(usage = CacheConcurrencyStrategy.READ_WRITE)
 	List<Card> cards = new ArrayList<>();
 
+	int getBalance() {
+		return this.balance;
+	}
+
 }

@@ -3,12 +3,17 @@ package bank;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongToIntFunction;
+import java.util.stream.Stream;
 
 import io.gossip.Codec;
 import io.gossip.Subscription;
+import io.gossip.Topic;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.OptimisticLockException;
@@ -18,10 +23,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import support.Instances;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cache.CacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -46,7 +54,8 @@ class HibernateEvictionsTests {
 
 	@BeforeAll
 	static void start() {
-		instances = new Instances(BankApplication.class, "--spring.datasource.url=jdbc:h2:mem:bank;DB_CLOSE_DELAY=-1");
+		instances = new Instances(BankApplication.class, "--spring.datasource.url=jdbc:h2:mem:bank;DB_CLOSE_DELAY=-1",
+				"--gossip.cache.names=balances");
 		writer = instances.join("bank");
 		reader = instances.join("bank");
 		awaitEvictions();
@@ -139,6 +148,58 @@ class HibernateEvictionsTests {
 		assertThat(isCached(this.id)).isTrue();
 	}
 
+	@Test
+	void aChangeWithItsOwnTransactionEvictsSpringsCacheAlthoughItsCallerRollsBack() {
+		Balances balances = reader.getBean(Balances.class);
+		assertThat(balances.balance(this.id)).isZero();
+		assertThatIllegalStateException().isThrownBy(() -> write(writer, (entities) -> {
+			writer.getBean(Balances.class).change(this.id, 70);
+			throw new IllegalStateException();
+		}));
+		await().until(() -> balances.balance(this.id) == 70);
+	}
+
+	@Test
+	void theSecondEvictionRemovesWhatAnOverlappingLoadHasPutBack() {
+		// All delayed executors share one thread, so blocking it holds the second eviction back until the load is over.
+		CompletableFuture<Void> loaded = new CompletableFuture<>();
+		CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS, Runnable::run).execute(loaded::join);
+		try {
+			write(reader, (entities) -> {
+				try (Stream<Account> rows = entities.createQuery("from Account where id = " + this.id, Account.class).getResultStream()) {
+					CompletableFuture.runAsync(() -> change((account) -> account.balance = 70), (task) -> new Thread(task).start()).join();
+					assertThat(isCached(this.id)).isFalse();
+					assertThat(rows).hasSize(1);
+				}
+			});
+			assertThat(balance()).as("the control, with the first eviction alone").isZero();
+		}
+		finally {
+			loaded.complete(null);
+		}
+		await().until(() -> balance() == 70);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, 70", "false, 0" })
+	void aCacheableMethodThatIsEvictedBeforeItsEntityIsFreshOnlyIfItBypassesTheCache(boolean bypasses, int expected) {
+		Balances balances = reader.getBean(Balances.class);
+		LongToIntFunction method = bypasses ? balances::balance : balances::balanceOfCachedEntity;
+		assertThat(method.applyAsInt(this.id)).isZero();
+		CompletableFuture<Void> reloaded = new CompletableFuture<>();
+		try (Subscription obstacle = topic(reader).subscribe((message) -> reloaded.join())) {
+			topic(writer).publish(newMarker());
+			writer.getBean(Balances.class).change(this.id, 70);
+			await().until(() -> reader.getBean(CacheManager.class).getCache("balances").get(this.id) == null);
+			method.applyAsInt(this.id);
+		}
+		finally {
+			reloaded.complete(null);
+		}
+		awaitEvictions();
+		assertThat(method.applyAsInt(this.id)).isEqualTo(expected);
+	}
+
 	/** This is also the control: without an eviction, the reader does keep the old state. */
 	@Test
 	void aBulkUpdateIsMissedButTheVersionKeepsTheOldStateFromBeingWrittenBack() {
@@ -153,7 +214,7 @@ class HibernateEvictionsTests {
 
 	@Test
 	void everythingIsEvictedAfterAMessageWasLost() {
-		Instances.cluster(writer).topic("hibernate/bank", Codec.string()).publish("not decodable");
+		topic(writer).publish("not decodable");
 		await().until(() -> !isCached(this.id));
 		awaitEvictions();
 	}
@@ -206,14 +267,20 @@ class HibernateEvictionsTests {
 
 	/** Waits until the reader has handled all that the writer has sent, which arrives in order. */
 	private static void awaitEvictions() {
-		String marker = "{\"name\":\"" + UUID.randomUUID() + "\",\"id\":null}";
+		String marker = newMarker();
 		Set<String> received = ConcurrentHashMap.newKeySet();
-		try (Subscription subscription = Instances.cluster(reader)
-			.topic("hibernate/bank", Codec.string())
-			.subscribe((message) -> received.add(message.payload()))) {
-			Instances.cluster(writer).topic("hibernate/bank", Codec.string()).publish(marker);
+		try (Subscription subscription = topic(reader).subscribe((message) -> received.add(message.payload()))) {
+			topic(writer).publish(marker);
 			await().until(() -> received.contains(marker));
 		}
+	}
+
+	private static String newMarker() {
+		return "{\"name\":\"" + UUID.randomUUID() + "\",\"id\":null}";
+	}
+
+	private static Topic<String> topic(ConfigurableApplicationContext instance) {
+		return Instances.cluster(instance).topic("hibernate/bank", Codec.string());
 	}
 
 	private static void write(ConfigurableApplicationContext instance, Consumer<EntityManager> work) {

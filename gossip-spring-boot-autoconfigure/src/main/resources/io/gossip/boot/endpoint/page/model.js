@@ -172,7 +172,7 @@ function* ownFacts({ node, status }) {
 	const text = status.warnings[0];
 	if (status.failure || node.phase === 'BROKEN') {
 		yield { symbol: 'failed', title: 'This node stopped because of an internal error',
-			text: `${status.failure}. Restart the application, and please report the error.` };
+			text: `${status.failure}. Restart the application, and please report the error unless the JVM has run out of memory.` };
 	}
 	else if (status.duplicate || node.phase === 'CONFLICT') {
 		yield { symbol: 'failed', title: `The name ${node.name} is taken`,

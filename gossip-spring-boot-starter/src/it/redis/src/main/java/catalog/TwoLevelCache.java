@@ -1,9 +1,9 @@
-package orders;
+package catalog;
 
 import org.springframework.cache.Cache;
 import org.springframework.cache.support.NoOpCache;
 
-/** As much of a two-level cache as the code block about its evictions needs. */
+/** As much of a two-level cache as Spring's annotations need. */
 class TwoLevelCache extends NoOpCache {
 
 	private final Cache local;
@@ -26,6 +26,18 @@ class TwoLevelCache extends NoOpCache {
 			}
 		}
 		return value;
+	}
+
+	@Override
+	public void put(Object key, Object value) {
+		this.remote.put(key, value);
+		this.local.put(key, value);
+	}
+
+	@Override
+	public void clear() {
+		this.remote.clear();
+		this.local.clear();
 	}
 
 	// docs: this.remote.evict(key)

@@ -1,0 +1,2 @@
+# docs: read-timeout: 5s
+# docs: openfeign

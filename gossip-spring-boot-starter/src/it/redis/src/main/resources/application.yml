@@ -1,0 +1,4 @@
+gossip:
+  cache:
+    names: prices
+    managers: local
