@@ -144,7 +144,7 @@ final class CacheDecorator implements BeanPostProcessor, PriorityOrdered {
 	}
 
 	private static boolean canShare(Cache cache) {
-		Cache actual = AfterCommit.unwrap(cache);
+		Cache actual = AfterCompletion.unwrap(cache);
 		return !(actual instanceof SharedCache) && Stream.of(actual, actual.getNativeCache())
 			.noneMatch((part) -> REMOTE.stream().anyMatch(part.getClass().getName()::startsWith));
 	}

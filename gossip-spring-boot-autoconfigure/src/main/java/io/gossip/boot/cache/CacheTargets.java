@@ -36,7 +36,7 @@ final class CacheTargets {
 	Cache add(Cache cache) {
 		Cache known = this.latest;
 		if (known == null || known.getNativeCache() != cache.getNativeCache()) {
-			Cache actual = AfterCommit.unwrap(cache);
+			Cache actual = AfterCompletion.unwrap(cache);
 			this.caches.add(actual);
 			this.latest = actual;
 		}

@@ -24,11 +24,12 @@ import org.springframework.util.ClassUtils;
 @SuppressWarnings("serial")
 final class SharingInterceptor extends CacheInterceptor {
 
-	private static final boolean REACTIVE = AfterCommit.TRANSACTIONS
+	private static final boolean REACTIVE = AfterCompletion.TRANSACTIONS
 			&& ClassUtils.isPresent("reactor.core.publisher.Mono", SharingInterceptor.class.getClassLoader());
 
-	/** Passes the commit of a reactive call to {@link #getCaches}. */
-	private static final ThreadLocal<Predicate<Runnable>> COMMIT = ThreadLocal.withInitial(() -> AfterCommit::defer);
+	/** Passes the transaction of a reactive call to {@link #getCaches}. */
+	private static final ThreadLocal<Predicate<Runnable>> COMPLETION = ThreadLocal
+		.withInitial(() -> AfterCompletion::defer);
 
 	private final Supplier<SharedCaches> caches;
 
@@ -41,34 +42,34 @@ final class SharingInterceptor extends CacheInterceptor {
 
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
-		COMMIT.remove();
+		COMPLETION.remove();
 		Method method = invocation.getMethod();
 		if (!REACTIVE || !(Publisher.class.isAssignableFrom(method.getReturnType())
 				|| KotlinDetector.isSuspendingFunction(method))) {
 			return super.invoke(invocation);
 		}
-		ReactiveCommit commit = new ReactiveCommit();
-		COMMIT.set(commit::defer);
+		ReactiveCompletion completion = new ReactiveCompletion();
+		COMPLETION.set(completion::defer);
 		try {
-			return commit.follow(super.invoke(invocation));
+			return completion.follow(super.invoke(invocation));
 		}
 		finally {
-			COMMIT.remove();
+			COMPLETION.remove();
 		}
 	}
 
 	@Override
 	protected Collection<? extends Cache> getCaches(CacheOperationInvocationContext<CacheOperation> context,
 			CacheResolver resolver) {
-		Predicate<Runnable> commit = COMMIT.get();
+		Predicate<Runnable> completion = COMPLETION.get();
 		return super.getCaches(context, resolver).stream()
-			.map((cache) -> forOperation(cache, context.getOperation(), commit))
+			.map((cache) -> forOperation(cache, context.getOperation(), completion))
 			.toList();
 	}
 
-	private Cache forOperation(Cache cache, CacheOperation operation, Predicate<Runnable> commit) {
+	private Cache forOperation(Cache cache, CacheOperation operation, Predicate<Runnable> completion) {
 		if (cache instanceof SharedCache shared) {
-			return shared.forInvocation(operation, commit);
+			return shared.forInvocation(operation, completion);
 		}
 		CacheChannel channel = this.caches.get().expectShared(cache);
 		// A cache with two levels would pass the value on like any other put.
@@ -78,7 +79,7 @@ final class SharingInterceptor extends CacheInterceptor {
 			public void put(Object key, @Nullable Object value) {
 				channel.caches().forEach((targets) -> targets.loads.invalidate(key));
 				cache.put(key, value);
-				if (!commit.test(() -> evictFromBothLevels(cache, channel, key))) {
+				if (!completion.test(() -> evictFromBothLevels(cache, channel, key))) {
 					evictEverywhere(channel, key);
 				}
 			}

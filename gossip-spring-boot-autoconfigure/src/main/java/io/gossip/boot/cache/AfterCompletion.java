@@ -12,16 +12,16 @@ import org.springframework.util.ClassUtils;
  * not prove that nothing has changed, because the change may have had a transaction of
  * its own, or none.
  */
-final class AfterCommit {
+final class AfterCompletion {
 
 	static final boolean TRANSACTIONS = ClassUtils.isPresent("org.springframework.transaction.TransactionManager",
-			AfterCommit.class.getClassLoader());
+			AfterCompletion.class.getClassLoader());
 
 	private static final boolean DECORATORS = TRANSACTIONS
 			&& ClassUtils.isPresent("org.springframework.cache.transaction.TransactionAwareCacheManagerProxy",
-					AfterCommit.class.getClassLoader());
+					AfterCompletion.class.getClassLoader());
 
-	private AfterCommit() {
+	private AfterCompletion() {
 	}
 
 	/** Returns a cache without the decorator of a transaction-aware manager. */

@@ -12,11 +12,11 @@ import org.springframework.transaction.reactive.TransactionSynchronization;
 import org.springframework.transaction.reactive.TransactionSynchronizationManager;
 
 /**
- * Like {@link AfterCommit}, for one call of a method that returns a {@code Mono} or
+ * Like {@link AfterCompletion}, for one call of a method that returns a {@code Mono} or
  * {@code Flux}. Its transaction is in Reactor's context, so it is known only at the
  * subscription.
  */
-final class ReactiveCommit implements TransactionSynchronization {
+final class ReactiveCompletion implements TransactionSynchronization {
 
 	/** Those from before the subscription have already run, and run again. */
 	private final Queue<Runnable> actions = new ConcurrentLinkedQueue<>();
@@ -41,7 +41,7 @@ final class ReactiveCommit implements TransactionSynchronization {
 
 	boolean defer(Runnable action) {
 		this.actions.add(action);
-		return this.isInTransaction || AfterCommit.defer(action);
+		return this.isInTransaction || AfterCompletion.defer(action);
 	}
 
 	@Override
