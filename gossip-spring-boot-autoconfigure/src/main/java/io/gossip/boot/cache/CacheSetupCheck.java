@@ -1,6 +1,7 @@
 package io.gossip.boot.cache;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.annotation.BeanFactoryAnnotationUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -81,8 +83,7 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 		}
 		Set<String> changed = new TreeSet<>();
 		for (String name : this.beans.getBeanDefinitionNames()) {
-			Class<?> type = ClassUtils
-				.getUserClass(Objects.requireNonNullElse(this.beans.getType(name, false), Object.class));
+			Class<?> type = userClassOf(name);
 			for (Method method : methodsOf(type)) {
 				checkJCache(method, type, changed);
 				aspects.forEach((aspect) -> checkAnnotations(aspect, method, type, changed));
@@ -145,6 +146,14 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 	private boolean isForeign(CacheManager manager) {
 		return this.decorator.candidates().isEmpty()
 				&& this.beans.getBeanProvider(CacheManager.class).getIfUnique() == manager;
+	}
+
+	private Class<?> userClassOf(String bean) {
+		Class<?> type = this.beans.getType(bean, false);
+		if (type != null && Proxy.isProxyClass(type)) {
+			type = AutoProxyUtils.determineTargetClass(this.beans, bean);
+		}
+		return (type != null) ? ClassUtils.getUserClass(type) : Object.class;
 	}
 
 	private static Method[] methodsOf(Class<?> type) {

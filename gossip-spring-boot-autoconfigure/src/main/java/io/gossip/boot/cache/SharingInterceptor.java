@@ -11,12 +11,12 @@ import org.reactivestreams.Publisher;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.cache.Cache;
+import org.springframework.cache.interceptor.CacheEvictOperation;
 import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationInvocationContext;
 import org.springframework.cache.interceptor.CachePutOperation;
 import org.springframework.cache.interceptor.CacheResolver;
-import org.springframework.cache.support.NoOpCache;
 import org.springframework.core.KotlinDetector;
 import org.springframework.util.ClassUtils;
 
@@ -72,38 +72,8 @@ final class SharingInterceptor extends CacheInterceptor {
 			return shared.forInvocation(operation, completion);
 		}
 		CacheChannel channel = this.caches.get().expectShared(cache);
-		// A cache with two levels would pass the value on like any other put.
-		return (channel == null || !(operation instanceof CachePutOperation)) ? cache : new NoOpCache(cache.getName()) {
-
-			@Override
-			public void put(Object key, @Nullable Object value) {
-				channel.caches().forEach((targets) -> targets.loads.invalidate(key));
-				cache.put(key, value);
-				if (!completion.test(() -> evictFromBothLevels(cache, channel, key))) {
-					evictEverywhere(channel, key);
-				}
-			}
-
-		};
-	}
-
-	/** After a rollback, all instances would reload the value from the remote level. */
-	private static void evictFromBothLevels(Cache cache, CacheChannel channel, Object key) {
-		try {
-			SharedCache.remove(cache, key);
-		}
-		finally {
-			evictEverywhere(channel, key);
-		}
-	}
-
-	/** The local level may have got an older value meanwhile, here as well. */
-	private static void evictEverywhere(CacheChannel channel, Object key) {
-		for (CacheTargets targets : channel.caches()) {
-			targets.loads.invalidate(key);
-			targets.all().forEach((local) -> SharedCache.remove(local, key));
-		}
-		channel.evicted(key);
+		boolean isChange = operation instanceof CachePutOperation || operation instanceof CacheEvictOperation;
+		return (channel != null && isChange) ? new TwoLevelChange(cache, channel, completion) : cache;
 	}
 
 }

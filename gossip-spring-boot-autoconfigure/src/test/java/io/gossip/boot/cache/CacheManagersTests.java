@@ -182,6 +182,17 @@ class CacheManagersTests {
 		assertThat(writer.get("milk", 2)).isEqualTo(2);
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "key", "all", "key first", "all first" })
+	void anEvictionThroughATransactionAwareWrapperIsSentAfterARollback(String kind) {
+		start(Layered.class, "--gossip.cache.managers=local");
+		Prices reader = this.two.getBean(Prices.class);
+		reader.get("milk", 1);
+		rollBack(() -> this.one.getBean(Prices.class).evict(kind));
+		this.applications.run(1);
+		assertThat(reader.get("milk", 2)).isEqualTo(2);
+	}
+
 	@Test
 	void aTransactionAwareManagerStoresOnlyAfterACommit() {
 		start(TransactionAware.class);
@@ -397,11 +408,11 @@ class CacheManagersTests {
 	}
 
 	@EnableCaching
-	@Import({ Prices.class, FinalBehindInterface.class })
-	@CacheConfig(cacheNames = "users")
+	@Import({ Prices.class, FinalBehindInterface.class, BehindJdkProxy.class })
+	@CacheConfig(cacheNames = "orders")
 	static class ManyCaches {
 
-		@Caching(evict = @CacheEvict, put = @CachePut("orders"))
+		@CachePut
 		public int order(String user) {
 			return 1;
 		}
@@ -413,6 +424,16 @@ class CacheManagersTests {
 		@Cacheable("countries")
 		public int neverChanges(String country) {
 			return 1;
+		}
+
+	}
+
+	@Lazy(false)
+	static class BehindJdkProxy implements Runnable {
+
+		@Override
+		@CacheEvict("users")
+		public void run() {
 		}
 
 	}
@@ -464,6 +485,15 @@ class CacheManagersTests {
 		@Cacheable(cacheNames = "prices", key = "#p0")
 		public int get(String item, int stored) {
 			return stored;
+		}
+
+		@Caching(evict = { @CacheEvict(cacheNames = "prices", condition = "#p0 == 'key'", key = "'milk'"),
+				@CacheEvict(cacheNames = "prices", condition = "#p0 == 'all'", allEntries = true),
+				@CacheEvict(cacheNames = "prices", condition = "#p0 == 'key first'", key = "'milk'",
+						beforeInvocation = true),
+				@CacheEvict(cacheNames = "prices", condition = "#p0 == 'all first'", allEntries = true,
+						beforeInvocation = true) })
+		public void evict(String kind) {
 		}
 
 		@CachePut(cacheNames = "prices", key = "#p0")

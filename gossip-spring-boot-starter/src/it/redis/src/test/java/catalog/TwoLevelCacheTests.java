@@ -90,6 +90,17 @@ class TwoLevelCacheTests {
 	}
 
 	@Test
+	void aValueThatIsLoadedBetweenAnEvictionAndItsCommitStaysInNeitherLevel() {
+		Prices prices = writer.getBean(Prices.class);
+		writer.getBean(TransactionTemplate.class).executeWithoutResult((status) -> {
+			prices.evict("tea");
+			CompletableFuture.runAsync(() -> prices.find("tea", OLD)).join();
+		});
+		awaitEvictions(writer);
+		assertThat(read()).isEqualTo(NEW);
+	}
+
+	@Test
 	void aPutThatIsRolledBackStaysInNeitherLevel() {
 		writer.getBean(TransactionTemplate.class).executeWithoutResult((status) -> {
 			writer.getBean(Prices.class).replace("tea", NEW);
