@@ -187,7 +187,7 @@ class NodeLifecycleIT {
 		eventually("the node joins", () -> node.phase() == NodePhase.JOINED);
 		try (CapturedLog log = new CapturedLog()) {
 			loop.execute(() -> isHeapFull.set(true));
-			loop.terminationFuture().await();
+			eventually("the thread ends", loop::isTerminated);
 			assertThat(result(node.diagnostics().observations())).as("what the page needs").isNotNull();
 			assertThat(registry.get("gossip.phase").tag("phase", "broken").gauge().value()).isOne();
 			assertThat(node.diagnostics().status().phase()).isEqualTo(NodePhase.BROKEN);

@@ -92,6 +92,28 @@ class OperationsTests {
 	}
 
 	@Test
+	void theProtectedEndpointsAdmitProbesAndTakeOnlyJsonFromAnOperator() {
+		try (ConfigurableApplicationContext context = run("flags,documented-security", "--spring.security.user.password=secret",
+				"--spring.security.user.roles=CLUSTER_OPERATOR", "--management.endpoint.gossip.access=unrestricted")) {
+			assertThat(actuator(context).get().uri("/health/liveness").retrieve().body(String.class)).contains("UP");
+			Function<MediaType, Integer> status = (type) -> actuator(context).post()
+				.uri("/gossip?action=leave")
+				.headers((headers) -> headers.setBasicAuth("user", "secret"))
+				.contentType(type)
+				.body("{}")
+				.exchange((request, response) -> response.getStatusCode().value());
+			assertThat(status.apply(MediaType.TEXT_PLAIN)).isEqualTo(415);
+			assertThat(status.apply(MediaType.APPLICATION_FORM_URLENCODED)).isEqualTo(415);
+			int withoutBody = actuator(context).post()
+				.uri("/gossip?action=leave")
+				.headers((headers) -> headers.setBasicAuth("user", "secret"))
+				.exchange((request, response) -> response.getStatusCode().value());
+			assertThat(withoutBody).isEqualTo(415);
+			assertThat(status.apply(MediaType.APPLICATION_JSON)).isBetween(200, 204);
+		}
+	}
+
+	@Test
 	void behindBearerTokensAPasswordOpensThePageAndNothingElse() {
 		try (ConfigurableApplicationContext context = run("bearer-tokens", "--cluster-page.password=secret")) {
 			ResponseEntity<Void> challenge = browse(context, "gossip", null);
