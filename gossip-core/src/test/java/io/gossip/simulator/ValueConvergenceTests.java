@@ -249,17 +249,19 @@ class ValueConvergenceTests {
 
 	@Test
 	void aClusterWithoutValuesSendsNoByteForThem() {
-		SimulatedCluster world = world(13, 1, 0);
+		// No keepalive falls into the measurement, because their number varies.
+		GossipConfig config = GossipConfig.builder().set(AdvancedSettings.IDLE_TIMEOUT, Duration.ofMinutes(10)).build();
+		SimulatedCluster world = world(10, 1, 0, config);
 		put(world.node(0), "flag", "on");
 		put(world.node(0), "flag", null);
 		world.run(Duration.ofSeconds(30));
 		world.statistics().reset();
 		world.run(Duration.ofMinutes(1));
-		SimulatedCluster unused = world(13, 1, 0);
+		SimulatedCluster unused = world(10, 1, 0, config);
 		unused.run(Duration.ofSeconds(30));
 		unused.statistics().reset();
 		unused.run(Duration.ofMinutes(1));
-		assertThat(bytesPerProbeMessage(world)).as("a hash would add 7 bytes, and the share of keepalives varies")
+		assertThat(bytesPerProbeMessage(world)).as("a hash would add 7 bytes")
 			.isCloseTo(bytesPerProbeMessage(unused), within(1.0));
 		assertThat(probeMessages(world)).as("a few pings may come a little later")
 			.isCloseTo(probeMessages(unused), within(10L));
