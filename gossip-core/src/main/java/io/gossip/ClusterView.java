@@ -3,6 +3,8 @@ package io.gossip;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 import com.fasterxml.jackson.annotation.JsonIncludeProperties;
@@ -81,6 +83,29 @@ public interface ClusterView {
 	 */
 	default List<Member> instancesOf(String service, Predicate<Member> filter) {
 		return ServiceMembers.of(this, service, filter);
+	}
+
+	/**
+	 * Returns the members of a service that are alive or suspected, ordered by id.
+	 * @param service the name in lower case, or empty for the members without a service
+	 * @hidden
+	 */
+	@Internal
+	default List<MemberStatus> membersOf(String service) {
+		return all().stream()
+			.filter((status) -> status.state().isIn()
+					&& ServiceMetadata.serviceOf(status.member().metadata()).equals(service))
+			.toList();
+	}
+
+	/**
+	 * Visits the {@link #members()} in any order, without the cost of sorting them.
+	 * @param isWanted tests the value of each id right before its member would be visited
+	 * @hidden
+	 */
+	@Internal
+	default void forEachMember(LongPredicate isWanted, Consumer<Member> action) {
+		members().stream().filter((member) -> isWanted.test(member.id().value())).forEach(action);
 	}
 
 	/**

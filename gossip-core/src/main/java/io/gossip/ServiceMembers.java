@@ -25,8 +25,8 @@ final class ServiceMembers {
 
 	/** Returns the members to call for a service, sorted by name. */
 	static List<Member> of(ClusterView view, String service, Predicate<Member> mayCall) {
-		List<MemberStatus> all = serving(view).filter((status) -> mayCall.test(status.member()))
-			.filter((status) -> belongsTo(status.member(), service))
+		List<MemberStatus> members = view.membersOf(Objects.requireNonNullElse(Names.normalizeService(service), ""));
+		List<MemberStatus> all = serving(view, members).filter((status) -> mayCall.test(status.member()))
 			.sorted(Comparator.comparing((MemberStatus status) -> status.member().name())
 				.thenComparing((status) -> status.member().id()))
 			.toList();
@@ -41,20 +41,14 @@ final class ServiceMembers {
 	/** Returns the sorted names of the services for which {@link #of} finds a member. */
 	static List<String> services(ClusterView view) {
 		Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-		serving(view).map((status) -> status.member().metadata().get(ServiceMetadata.SERVICE))
+		serving(view, view.all()).map((status) -> status.member().metadata().get(ServiceMetadata.SERVICE))
 			.sorted()
 			.forEach(names::add);
 		return List.copyOf(names);
 	}
 
-	private static boolean belongsTo(Member member, String service) {
-		return Objects.equals(Names.normalizeService(service),
-				Names.normalizeService(member.metadata().get(ServiceMetadata.SERVICE)));
-	}
-
-	private static Stream<MemberStatus> serving(ClusterView view) {
-		return view.all()
-			.stream()
+	private static Stream<MemberStatus> serving(ClusterView view, List<MemberStatus> members) {
+		return members.stream()
 			.filter((status) -> status.state().isIn())
 			.filter((status) -> isAvailable(view, status.member()) && isCallable(status.member()));
 	}

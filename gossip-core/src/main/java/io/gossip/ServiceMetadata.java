@@ -2,7 +2,9 @@ package io.gossip;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
+import io.gossip.internal.text.Names;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,6 +127,15 @@ public final class ServiceMetadata {
 			}
 		}
 		return null;
+	}
+
+	/**
+	 * Returns the service in lower case, or an empty string if there is none.
+	 * @hidden
+	 */
+	@Internal
+	public static String serviceOf(Map<String, String> metadata) {
+		return Objects.requireNonNullElse(Names.normalizeService(metadata.get(SERVICE)), "");
 	}
 
 }

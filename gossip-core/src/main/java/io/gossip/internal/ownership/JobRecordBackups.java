@@ -3,12 +3,14 @@ package io.gossip.internal.ownership;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import io.gossip.ClusterView;
 import io.gossip.Member;
+import io.gossip.MemberStatus;
 import io.gossip.NodeId;
 import io.gossip.internal.jobs.JobMemory;
 import io.gossip.internal.support.CoalescingTask;
@@ -52,10 +54,18 @@ final class JobRecordBackups {
 
 	/** Returns the members of other services that keep the records of a service. */
 	static List<Member> of(ClusterView view, String service) {
-		return reachable(view).filter((member) -> !KeyOwner.serviceOf(member).equals(service))
-			.sorted(KeyOwner.ranking(service).reversed())
-			.limit(BACKUPS)
-			.toList();
+		long hash = KeyOwner.hash(service);
+		TreeMap<Long, Member> best = new TreeMap<>();
+		// The score rules out almost every member, and needs only its id.
+		view.forEachMember((id) -> best.size() < BACKUPS || KeyOwner.score(hash, id) > best.firstKey(), (member) -> {
+			if (isReachable(view, member) && !KeyOwner.serviceOf(member).equals(service)) {
+				best.put(KeyOwner.score(hash, member.id().value()), member);
+			}
+			if (best.size() > BACKUPS) {
+				best.pollFirstEntry();
+			}
+		});
+		return List.copyOf(best.descendingMap().values());
 	}
 
 	/**
@@ -112,15 +122,13 @@ final class JobRecordBackups {
 
 	private List<Member> findKeepers(String service) {
 		ClusterView view = this.node.view();
-		return Stream
-			.concat(reachable(view).filter((member) -> KeyOwner.serviceOf(member).equals(service)),
-					of(view, service).stream())
-			.filter((member) -> !member.equals(this.node.self()))
+		return Stream.concat(view.membersOf(service).stream().map(MemberStatus::member), of(view, service).stream())
+			.filter((member) -> isReachable(view, member) && !member.equals(this.node.self()))
 			.toList();
 	}
 
-	private static Stream<Member> reachable(ClusterView view) {
-		return view.members().stream().filter((member) -> !view.unreachableZones().contains(member.zone()));
+	private static boolean isReachable(ClusterView view, Member member) {
+		return !view.unreachableZones().contains(member.zone());
 	}
 
 	private record Copy(String service, NodeId keeper, int startId) {

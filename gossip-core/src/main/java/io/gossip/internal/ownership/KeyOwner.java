@@ -1,12 +1,14 @@
 package io.gossip.internal.ownership;
 
 import java.util.Comparator;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 
 import io.gossip.ClusterView;
 import io.gossip.Member;
+import io.gossip.MemberStatus;
 import io.gossip.ServiceMetadata;
 import io.gossip.internal.text.Names;
 
@@ -25,9 +27,10 @@ public final class KeyOwner {
 	 * metadata tells, and regardless of any handover.
 	 */
 	public static Optional<Member> of(ClusterView view, String key, String service) {
-		String normalized = Names.normalizeService(service);
-		return among(view, Key.of(key).name(), (member) -> serviceOf(member).equals(normalized)
-				&& view.isAvailable(member) && Role.of(member) == Role.KEYS);
+		List<MemberStatus> instances = view
+			.membersOf(Objects.requireNonNull(Names.normalizeService(service), "service"));
+		return among(ClusterView.of(instances.toArray(MemberStatus[]::new)), Key.of(key).name(),
+				(member) -> view.isAvailable(member) && Role.of(member) == Role.KEYS);
 	}
 
 	/** Returns the member with the highest score among those that pass a test. */
@@ -38,13 +41,17 @@ public final class KeyOwner {
 	/** Orders members by their score for a key. The lower identity wins a tie. */
 	static Comparator<Member> ranking(String key) {
 		long hash = hash(key);
-		return Comparator.comparingLong((Member member) -> mix(hash ^ member.id().value()))
+		return Comparator.comparingLong((Member member) -> score(hash, member.id().value()))
 			.thenComparing(Member::id, Comparator.reverseOrder());
+	}
+
+	static long score(long keyHash, long id) {
+		return mix(keyHash ^ id);
 	}
 
 	/** Returns the normalized service of a member, which is empty if it has none. */
 	static String serviceOf(Member member) {
-		return Objects.requireNonNullElse(Names.normalizeService(member.metadata().get(ServiceMetadata.SERVICE)), "");
+		return ServiceMetadata.serviceOf(member.metadata());
 	}
 
 	/** Returns the same 64 bits for a key on every node (FNV-1a, then mixed). */

@@ -81,10 +81,12 @@ final class Peers {
 				onGone(nowNanos, peer);
 			}
 		}
-		for (Member member : takesPart ? view.members() : List.<Member>of()) {
-			if ((isInstance(member) || backups.contains(member)) && isReachable(member)) {
-				meet(nowNanos, member);
-			}
+		if (takesPart) {
+			Stream
+				.concat(view.membersOf(this.service).stream().map(MemberStatus::member).filter(this::isInstance),
+						backups.stream())
+				.filter(this::isReachable)
+				.forEach((member) -> meet(nowNanos, member));
 		}
 	}
 

@@ -3,7 +3,7 @@ package io.gossip.internal.ownership;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import io.gossip.Member;
 import io.gossip.MemberState;
@@ -55,9 +55,10 @@ final class QuorumLease {
 
 	private void sendHeartbeats(long nowNanos, boolean isSearching) {
 		this.dueNanos = nowNanos + this.intervalNanos / 2;
-		List<Member> receivers = new ArrayList<>(voters(MemberState::isIn));
+		List<Member> receivers = new ArrayList<>(liveVoters());
 		if (isSearching) {
-			List<Member> failed = voters((state) -> state == MemberState.FAILED);
+			List<Member> failed = voters(
+					this.node.view().all().stream().filter((status) -> status.state() == MemberState.FAILED));
 			for (int i = 0; i < Math.min(failed.size(), FAILED_MAX); i++) {
 				this.failedOffset = (this.failedOffset + 1) % failed.size();
 				receivers.add(failed.get(this.failedOffset));
@@ -67,7 +68,7 @@ final class QuorumLease {
 	}
 
 	private long remainingNanos(long nowNanos) {
-		long[] ages = voters(MemberState::isIn).stream()
+		long[] ages = liveVoters().stream()
 			.map(this.node::reachedNanos)
 			.filter(Objects::nonNull)
 			.mapToLong((reachedNanos) -> nowNanos - reachedNanos)
@@ -77,17 +78,17 @@ final class QuorumLease {
 		return (ages.length >= others) ? INTERVALS * this.intervalNanos - ages[others - 1] : 0;
 	}
 
+	private List<Member> liveVoters() {
+		return voters(this.node.view().membersOf(KeyOwner.serviceOf(this.node.self())).stream());
+	}
+
 	/**
 	 * One-off jobs decline ownership, and nobody plans for them when setting a quorum.
 	 */
-	private List<Member> voters(Predicate<MemberState> states) {
+	private List<Member> voters(Stream<MemberStatus> members) {
 		Member self = this.node.self();
 		String service = KeyOwner.serviceOf(self);
-		return this.node.view()
-			.all()
-			.stream()
-			.filter((status) -> states.test(status.state()))
-			.map(MemberStatus::member)
+		return members.map(MemberStatus::member)
 			.filter((member) -> !member.equals(self) && KeyOwner.serviceOf(member).equals(service)
 					&& Role.of(member) != Role.DECLINED)
 			.toList();

@@ -1,13 +1,14 @@
 package io.gossip.internal.protocol.membership;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -27,12 +28,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class TableView implements ClusterView {
 
-	static final TableView EMPTY = new TableView(new MemberStatus[0][], new int[MemberState.LEFT.ordinal() + 1],
-			List.of(), Set.of(), 0, 0);
+	static final TableView EMPTY = new TableView(new ViewChunk[0], new int[MemberState.LEFT.ordinal() + 1], List.of(),
+			Set.of(), 0, 0);
 
-	private static final Comparator<MemberStatus> BY_ID = Comparator.comparing((status) -> status.member().id());
-
-	private final @Nullable MemberStatus[][] chunks;
+	private final ViewChunk[] chunks;
 
 	private final int[] counts;
 
@@ -49,13 +48,17 @@ final class TableView implements ClusterView {
 	 * All members by identity, sorted on first use. Two threads may sort at the same
 	 * time, because their results are equal.
 	 */
-	private volatile MemberStatus @Nullable [] sorted;
+	private volatile @Nullable List<MemberStatus> sorted;
 
 	/** The result of {@link #all}, computed on first use. */
 	private volatile @Nullable List<MemberStatus> shown;
 
-	TableView(@Nullable MemberStatus[][] chunks, int[] counts, List<Zone> unreachableZones, Set<NodeId> unauthenticated,
-			long hash, long version) {
+	private volatile @Nullable List<Member> members;
+
+	private volatile @Nullable List<String> services;
+
+	TableView(ViewChunk[] chunks, int[] counts, List<Zone> unreachableZones, Set<NodeId> unauthenticated, long hash,
+			long version) {
 		this.chunks = chunks;
 		this.counts = counts;
 		this.unreachableZones = unreachableZones;
@@ -68,26 +71,37 @@ final class TableView implements ClusterView {
 		return this.chunks.length;
 	}
 
-	@Nullable MemberStatus[] chunk(int chunk) {
+	ViewChunk chunk(int chunk) {
 		return this.chunks[chunk];
 	}
 
 	@Override
 	public List<Member> members() {
-		List<Member> members = new ArrayList<>(size());
-		for (MemberStatus status : sorted()) {
-			if (status.state().isIn()) {
-				members.add(status.member());
-			}
+		List<Member> known = this.members;
+		if (known == null) {
+			known = sorted().stream().filter((status) -> status.state().isIn()).map(MemberStatus::member).toList();
+			this.members = known;
 		}
-		return Collections.unmodifiableList(members);
+		return known;
+	}
+
+	@Override
+	public List<MemberStatus> membersOf(String service) {
+		return merge((chunk) -> chunk.membersOf(service));
+	}
+
+	@Override
+	public void forEachMember(LongPredicate isWanted, Consumer<Member> action) {
+		for (ViewChunk chunk : this.chunks) {
+			chunk.forEachMember(isWanted, action);
+		}
 	}
 
 	@Override
 	public List<MemberStatus> all() {
 		List<MemberStatus> known = this.shown;
 		if (known == null) {
-			known = withoutReplaced(Arrays.asList(sorted()));
+			known = withoutReplaced(sorted());
 			this.shown = known;
 		}
 		return known;
@@ -99,35 +113,22 @@ final class TableView implements ClusterView {
 	 */
 	private List<MemberStatus> withoutReplaced(List<MemberStatus> all) {
 		if (this.counts[MemberState.FAILED.ordinal()] + this.counts[MemberState.LEFT.ordinal()] == 0) {
-			return Collections.unmodifiableList(all);
+			return all;
 		}
-		Set<Address> taken = new TreeSet<>(MembershipTable.BY_ADDRESS);
-		for (MemberStatus status : all) {
-			if (status.state().isIn()) {
-				taken.add(status.member().address());
-			}
-		}
+		Set<Address> vacant = new TreeSet<>(MembershipTable.BY_ADDRESS);
+		all.stream().filter((status) -> !status.state().isIn()).forEach((gone) -> vacant.add(gone.member().address()));
+		members().forEach((member) -> vacant.remove(member.address()));
 		return all.stream()
-			.filter((status) -> status.state().isIn() || !taken.contains(status.member().address()))
+			.filter((status) -> status.state().isIn() || vacant.contains(status.member().address()))
 			.toList();
 	}
 
 	@Override
 	public Optional<MemberStatus> find(NodeId id) {
-		MemberStatus[] statuses = sorted();
-		int low = 0;
-		int high = statuses.length - 1;
-		while (low <= high) {
-			int middle = (low + high) >>> 1;
-			int order = statuses[middle].member().id().compareTo(id);
-			if (order == 0) {
-				return Optional.of(statuses[middle]);
-			}
-			if (order < 0) {
-				low = middle + 1;
-			}
-			else {
-				high = middle - 1;
+		for (ViewChunk chunk : this.chunks) {
+			MemberStatus status = chunk.find(id);
+			if (status != null) {
+				return Optional.of(status);
 			}
 		}
 		return Optional.empty();
@@ -169,28 +170,32 @@ final class TableView implements ClusterView {
 
 	@Override
 	public List<String> services() {
-		List<String> all = ClusterView.super.services();
+		List<String> all = this.services;
+		if (all == null) {
+			all = ClusterView.super.services();
+			this.services = all;
+		}
 		return this.unauthenticated.isEmpty() ? all
 				: all.stream().filter((service) -> !instancesOf(service).isEmpty()).toList();
 	}
 
-	private MemberStatus[] sorted() {
-		MemberStatus[] known = this.sorted;
+	private List<MemberStatus> sorted() {
+		List<MemberStatus> known = this.sorted;
 		if (known == null) {
-			List<MemberStatus> all = new ArrayList<>();
-			for (@Nullable
-			MemberStatus[] chunk : this.chunks) {
-				for (MemberStatus status : chunk) {
-					if (status != null) {
-						all.add(status);
-					}
-				}
-			}
-			all.sort(BY_ID);
-			known = all.toArray(new MemberStatus[0]);
+			known = merge(ViewChunk::sorted);
 			this.sorted = known;
 		}
 		return known;
+	}
+
+	/** The parts are sorted already, so that the sort only has to merge them. */
+	private List<MemberStatus> merge(Function<ViewChunk, List<MemberStatus>> part) {
+		List<MemberStatus> all = new ArrayList<>();
+		for (ViewChunk chunk : this.chunks) {
+			all.addAll(part.apply(chunk));
+		}
+		all.sort(ViewChunk.BY_ID);
+		return Collections.unmodifiableList(all);
 	}
 
 	@JsonProperty

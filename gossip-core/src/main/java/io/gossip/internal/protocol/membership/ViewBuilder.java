@@ -40,7 +40,7 @@ public final class ViewBuilder {
 			return this.view;
 		}
 		int chunks = (this.table.slots() + MembershipTable.CHUNK_SLOTS - 1) / MembershipTable.CHUNK_SLOTS;
-		@Nullable MemberStatus[][] copied = new MemberStatus[chunks][];
+		ViewChunk[] copied = new ViewChunk[chunks];
 		for (int chunk = 0; chunk < chunks; chunk++) {
 			boolean dirty = this.table.takeDirtyChunk(chunk);
 			copied[chunk] = (dirty || chunk >= this.view.chunks()) ? copy(chunk) : this.view.chunk(chunk);
@@ -54,16 +54,16 @@ public final class ViewBuilder {
 		return this.view;
 	}
 
-	private @Nullable MemberStatus[] copy(int chunk) {
+	private ViewChunk copy(int chunk) {
 		@Nullable MemberStatus[] statuses = new MemberStatus[MembershipTable.CHUNK_SLOTS];
 		int base = chunk * MembershipTable.CHUNK_SLOTS;
-		@Nullable MemberStatus[] before = (chunk < this.view.chunks()) ? this.view.chunk(chunk) : statuses;
+		@Nullable MemberStatus[] before = (chunk < this.view.chunks()) ? this.view.chunk(chunk).slots() : statuses;
 		for (int i = 0; i < statuses.length; i++) {
 			if (this.table.isUsed(base + i)) {
 				statuses[i] = status(base + i, before[i]);
 			}
 		}
-		return statuses;
+		return new ViewChunk(statuses);
 	}
 
 	private MemberStatus status(int slot, @Nullable MemberStatus before) {
