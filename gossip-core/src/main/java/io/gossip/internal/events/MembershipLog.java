@@ -31,6 +31,11 @@ public final class MembershipLog {
 	/** The maximum number of members that one log line names. */
 	private static final int NAMES_MAX = 5;
 
+	/**
+	 * In a larger cluster, a few names say little, and sorting all for each line is slow.
+	 */
+	private static final int LISTED_CLUSTER_MAX = 100;
+
 	private final Supplier<ClusterView> view;
 
 	private final Supplier<Member> self;
@@ -120,8 +125,8 @@ public final class MembershipLog {
 	 * the same view hash have the same members.
 	 */
 	public static String members(ClusterView view) {
-		List<Member> all = view.members();
-		return ((all.size() == 1) ? "1 member: " : all.size() + " members: ") + namesOf(all) + " (view hash "
+		String names = (view.size() <= LISTED_CLUSTER_MAX) ? ": " + namesOf(view.members()) : "";
+		return ((view.size() == 1) ? "1 member" : view.size() + " members") + names + " (view hash "
 				+ ViewHashes.format(view.hash()) + ")";
 	}
 

@@ -62,11 +62,14 @@ final class OtherRegistries {
 	 */
 	List<ServiceInstance> withoutAnswer(String service, List<?> others) {
 		List<ServiceInstance> members = this.instances.instances(service);
+		if (others.stream().allMatch(OtherRegistries::isStatic)) {
+			return members;
+		}
 		if (!members.isEmpty()) {
 			log(service, "gossip");
 		}
 		List<ServiceInstance> own = members.stream().filter((member) -> !registersElsewhere(member)).toList();
-		return (own.isEmpty() || others.stream().allMatch(OtherRegistries::isStatic)) ? members : own;
+		return own.isEmpty() ? members : own;
 	}
 
 	/**

@@ -19,6 +19,8 @@ import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClientAutoConfiguration;
 import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClientAutoConfiguration;
+import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
+import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryProperties;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -98,6 +100,16 @@ class OtherRegistriesTests {
 	}
 
 	@Test
+	void theSourceOfAServiceIsNotLoggedWithoutAnotherRegistry(CapturedOutput output) {
+		this.caller = this.applications.start(PlainCaller.class);
+		this.applications.world().node(1).gossipNode().services().putLibraryMetadata(ServiceMetadata.HTTP_PORT, "80");
+		this.applications.world().node(1).start();
+		this.applications.run(5);
+		assertHosts("10.0.0.2");
+		assertThat(output).doesNotContain("The instances of service");
+	}
+
+	@Test
 	void gossipAnswersAloneIfItsOrderIsLower() {
 		start(List.of("old", "both"), "--gossip.discovery.order=-1");
 		assertHosts("10.0.0.2", "10.0.0.3");
@@ -128,6 +140,17 @@ class OtherRegistriesTests {
 				}
 
 			};
+		}
+
+	}
+
+	@ImportAutoConfiguration({ GossipDiscoveryAutoConfiguration.class, CompositeDiscoveryClientAutoConfiguration.class,
+			ReactiveCompositeDiscoveryClientAutoConfiguration.class })
+	static class PlainCaller {
+
+		@Bean
+		DiscoveryClient simpleClient() {
+			return new SimpleDiscoveryClient(new SimpleDiscoveryProperties());
 		}
 
 	}
