@@ -72,7 +72,8 @@ public final class MessagesMissed {
 
 		/**
 		 * A member failed, restarted, or left without this node having confirmed its last
-		 * messages. In a cluster of more than 65 members, that applies to every leave.
+		 * messages. In a cluster of more than 65 members, a leave is also reported if the
+		 * member's gossiped notice of those messages does not arrive.
 		 */
 		GONE,
 

@@ -103,11 +103,13 @@ public interface NodeServices {
 
 	/**
 	 * Returns a topic that applications cannot reach through {@link GossipCluster#topic}.
-	 * @param name the name, to which this method adds the prefix {@code gossip.}
-	 * @param audience selects the members that use the topic, for example by their
-	 * metadata. Other members neither receive its messages nor cause reports of missed
-	 * messages. The predicate runs on the node thread, so it must neither block nor
-	 * throw.
+	 * @param name the name, to which this method adds the prefix {@code gossip.}. If it
+	 * begins with {@code cache.}, the limit of connections decides how many members get
+	 * the messages directly.
+	 * @param audience selects the members that use the topic by their records alone, for
+	 * example by their metadata, because its answers are remembered. Other members
+	 * neither receive its messages nor cause reports of missed messages. The predicate
+	 * runs on the node thread, so it must neither block nor throw.
 	 */
 	<T> Topic<T> reservedTopic(String name, Codec<T> codec, Predicate<Member> audience);
 

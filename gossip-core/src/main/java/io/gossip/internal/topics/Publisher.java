@@ -1,7 +1,9 @@
 package io.gossip.internal.topics;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,8 +34,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class Publisher {
 
-	/** The largest audience to which messages are sent directly. */
+	/** The largest audience to which messages are sent directly, except for caches. */
 	static final int DIRECT_MAX = 64;
+
+	private static final String CACHE_PREFIX = NodeTopics.RESERVED + "cache.";
 
 	/**
 	 * A node leaves no sooner than this after its last message. A member that has joined
@@ -59,6 +63,8 @@ final class Publisher {
 
 	private final int startId;
 
+	private final int cacheDirectMax;
+
 	private final Map<String, Feed> feeds = new TreeMap<>();
 
 	/** The members from which a confirmation is due. */
@@ -72,7 +78,11 @@ final class Publisher {
 
 	private boolean isLeaving;
 
-	Publisher(Scheduler scheduler, Messenger messenger) {
+	private boolean isNoticeDue;
+
+	Publisher(Scheduler scheduler, Messenger messenger, int connectionsMax) {
+		// Each instance takes a connection in each direction, and a fifth stays free.
+		this.cacheDirectMax = 2 * connectionsMax / 5;
 		this.scheduler = scheduler;
 		this.ticks = CoalescingTask.delayed(scheduler, TICK_NANOS, this::tick);
 		this.messenger = messenger;
@@ -91,14 +101,14 @@ final class Publisher {
 		feed.version = ++this.version;
 		feed.publishedNanos = nowNanos;
 		feed.remindedNanos = nowNanos;
-		List<Member> audience = directAudience(channel);
-		feed.isGossiped |= audience == null;
+		List<Member> audience = directAudience(feed);
+		// If an audience has shrunk again, its summaries cover the gossiped messages too.
+		feed.isGossiped = audience == null;
 		if (audience != null) {
 			audience.forEach((member) -> expectFrom(member, this.version - 1));
 			this.messenger.sendToEach(audience, channel.name(), message);
 		}
-		else if (channel.name().getBytes(StandardCharsets.UTF_8).length
-				+ message.length <= WireLimits.BROADCAST_BYTES_MAX) {
+		else if (fitsBroadcast(channel.name(), message)) {
 			this.messenger.broadcast(channel.name(), message);
 		}
 		else {
@@ -107,16 +117,34 @@ final class Publisher {
 		this.ticks.request();
 	}
 
+	private static boolean fitsBroadcast(String topic, byte[] message) {
+		return topic.getBytes(StandardCharsets.UTF_8).length + message.length <= WireLimits.BROADCAST_BYTES_MAX;
+	}
+
+	private @Nullable List<Member> directAudience(Feed feed) {
+		if (!feed.isAudienceKnown) {
+			feed.isAudienceKnown = true;
+			feed.audience = findDirectAudience(feed.channel);
+		}
+		return feed.audience;
+	}
+
 	/** Returns the members that a topic concerns, or null if they are too many. */
-	private @Nullable List<Member> directAudience(TopicChannel channel) {
+	private @Nullable List<Member> findDirectAudience(TopicChannel channel) {
 		Member self = this.messenger.self();
-		List<Member> audience = this.messenger.view()
-			.members()
-			.stream()
-			.filter((member) -> !member.equals(self) && channel.concerns(member))
-			.limit(DIRECT_MAX + 1)
-			.toList();
-		return (audience.size() <= DIRECT_MAX) ? audience : null;
+		int max = directMax(channel);
+		List<Member> audience = new ArrayList<>();
+		this.messenger.view().forEachMember((id) -> audience.size() <= max, (member) -> {
+			if (!member.equals(self) && channel.concerns(member)) {
+				audience.add(member);
+			}
+		});
+		audience.sort(Comparator.comparing(Member::id));
+		return (audience.size() <= max) ? audience : null;
+	}
+
+	private int directMax(TopicChannel channel) {
+		return channel.name().startsWith(CACHE_PREFIX) ? this.cacheDirectMax : DIRECT_MAX;
 	}
 
 	private Receiver expectFrom(Member member, long confirmedVersion) {
@@ -132,6 +160,7 @@ final class Publisher {
 	/** A member that is new, back or changed may lack anything that was published. */
 	void onEvent(MemberEvent event) {
 		Member member = event.member();
+		this.feeds.values().forEach((feed) -> feed.onChangeOf(member));
 		if (event instanceof MemberEvent.Failed || event instanceof MemberEvent.Left) {
 			this.unconfirmed.remove(member.id());
 			finishIfConfirmed();
@@ -140,11 +169,21 @@ final class Publisher {
 			// Without the last summary, the newcomer would report the leave as a loss.
 			sendSummary(member, expectFrom(member, 0));
 		}
-		else if ((event instanceof MemberEvent.Joined || event instanceof MemberEvent.Updated)
-				&& this.feeds.values().stream().anyMatch((feed) -> !feed.isGossiped && feed.channel.concerns(member))) {
-			expectFrom(member, 0);
-			this.ticks.request();
+		else if (event instanceof MemberEvent.Joined || event instanceof MemberEvent.Updated) {
+			this.feeds.values()
+				.stream()
+				.filter((feed) -> !feed.isGossiped && feed.channel.concerns(member))
+				.forEach((feed) -> catchUp(member, feed));
 		}
+	}
+
+	private void catchUp(Member member, Feed feed) {
+		// When a partition heals, more members may return than there are connections.
+		feed.isGossiped = this.unconfirmed.size() >= directMax(feed.channel) && directAudience(feed) == null;
+		if (!feed.isGossiped) {
+			expectFrom(member, 0);
+		}
+		this.ticks.request();
 	}
 
 	void onConfirmation(Member sender, Control.Confirmation confirmation) {
@@ -200,8 +239,9 @@ final class Publisher {
 			this.isLeaving = true;
 			this.version++;
 			ClusterView view = this.messenger.view();
-			Stream<Member> receivers = (view.size() <= DIRECT_MAX + 1) ? view.members().stream()
-					: channels.stream().map(this::directAudience).filter(Objects::nonNull).flatMap(List::stream);
+			this.isNoticeDue = view.size() > DIRECT_MAX + 1;
+			Stream<Member> receivers = !this.isNoticeDue ? view.members().stream()
+					: channels.stream().map(this::findDirectAudience).filter(Objects::nonNull).flatMap(List::stream);
 			receivers.filter((member) -> !member.equals(this.messenger.self()))
 				.forEach((member) -> expectFrom(member, 0));
 			sendSummaries();
@@ -211,8 +251,24 @@ final class Publisher {
 		return this.finished;
 	}
 
+	/** Comes a tick after the last messages, which may have used up the rate limit. */
+	private void gossipLeaveNotice() {
+		this.isNoticeDue = false;
+		byte[] notice = new LeaveNotice(this.feeds.values()
+			.stream()
+			.map((feed) -> new LeaveNotice.Entry(feed.channel.name().hashCode(), feed.history.next(),
+					feed.publishedNanos))
+			.toList()).encode(this.scheduler.nanoTime());
+		if (fitsBroadcast(LeaveNotice.TOPIC, notice)) {
+			this.messenger.broadcast(LeaveNotice.TOPIC, notice);
+		}
+	}
+
 	private void repeatLastSummaries() {
 		if (!this.finished.isDone()) {
+			if (this.isNoticeDue) {
+				gossipLeaveNotice();
+			}
 			sendSummaries();
 			finishIfConfirmed();
 			this.scheduler.schedule(LEAVING_TICK_NANOS, this::repeatLastSummaries);
@@ -221,7 +277,7 @@ final class Publisher {
 
 	private void finishIfConfirmed() {
 		long nowNanos = this.scheduler.nanoTime();
-		if (this.isLeaving && this.unconfirmed.isEmpty()
+		if (this.isLeaving && !this.isNoticeDue && this.unconfirmed.isEmpty()
 				&& this.feeds.values().stream().allMatch((feed) -> nowNanos - feed.publishedNanos >= QUIET_NANOS)) {
 			this.finished.complete(null);
 		}
@@ -311,8 +367,12 @@ final class Publisher {
 
 		private long remindedVersion;
 
-		/** Whether the audience has ever been too large for confirmations. */
+		/** Whether the audience was last found too large for confirmations. */
 		private boolean isGossiped;
+
+		private @Nullable List<Member> audience;
+
+		private boolean isAudienceKnown;
 
 		private List<Object> lastFetch = List.of();
 
@@ -320,6 +380,12 @@ final class Publisher {
 
 		private Feed(TopicChannel channel) {
 			this.channel = channel;
+		}
+
+		private void onChangeOf(Member member) {
+			if (this.audience == null || this.audience.contains(member) || this.channel.concerns(member)) {
+				this.isAudienceKnown = false;
+			}
 		}
 
 		/** The retries of a subscriber arrive together when its connection recovers. */

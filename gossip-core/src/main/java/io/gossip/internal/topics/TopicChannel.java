@@ -94,6 +94,15 @@ final class TopicChannel extends ListenerQueue<Object> {
 		return inbox;
 	}
 
+	/**
+	 * Returns whether the messages below a number have arrived, or do not concern this
+	 * node because even the last was published before it listened.
+	 */
+	boolean hasAll(Source publisher, long nextNumber, long lastNanos) {
+		Inbox inbox = this.inboxes.get(publisher);
+		return lastNanos - this.sinceNanos < 0 || (inbox != null && inbox.isComplete(nextNumber));
+	}
+
 	/** Passes an answer of a publisher to its inbox, if that is open. */
 	void onAnswer(Member publisher, int startId, Consumer<Inbox> answer) {
 		Inbox inbox = this.inboxes.get(new Source(publisher.id(), startId));

@@ -14,6 +14,10 @@ public final class FuzzedTopics {
 		if (envelope != null) {
 			assertThat(envelope.encode()).isEqualTo(input);
 		}
+		LeaveNotice notice = LeaveNotice.decode(0, input);
+		if (notice != null) {
+			assertThat(notice.encode(0)).isEqualTo(input);
+		}
 		Control control = Control.decode(input);
 		if (control != null) {
 			assertThat(Control.decode(control.encode())).isEqualTo(control);

@@ -29,6 +29,9 @@ class GoldenTopicsTests {
 			golden.add("control." + control.encode()[0], control.encode());
 		}
 		assertThat(controls).hasSameSizeAs(Control.class.getPermittedSubclasses());
+		LeaveNotice notice = new LeaveNotice(List.of(new LeaveNotice.Entry("prices".hashCode(), 2, 0)));
+		assertThat(LeaveNotice.decode(3_000_000, notice.encode(3_000_000))).isEqualTo(notice);
+		golden.add("leave-topic", LeaveNotice.TOPIC).add("leave-notice", notice.encode(3_000_000));
 		golden.add("reserved-prefix", NodeTopics.RESERVED).assertMatches("topics-v1");
 	}
 

@@ -3,6 +3,7 @@ package io.gossip.internal.topics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import io.gossip.ClusterEvent;
 import io.gossip.ClusterView;
@@ -35,11 +36,15 @@ class LossDetectorTests {
 
 	private final LossDetector detector;
 
+	private int audienceTests;
+
 	LossDetectorTests() {
 		Scheduler scheduler = this.time.newScheduler();
 		TopicChannel channel = new TopicChannel("prices", scheduler,
-				new Callbacks(scheduler, new Warnings(() -> 0, () -> "node")), null, 16,
-				(member) -> !member.equals(OUTSIDER));
+				new Callbacks(scheduler, new Warnings(() -> 0, () -> "node")), null, 16, (member) -> {
+					this.audienceTests++;
+					return member.name().startsWith("orders");
+				});
 		long startNanos = scheduler.nanoTime();
 		channel.subscribe(
 				(missed) -> this.secondsOfReports.add(Duration.ofNanos(scheduler.nanoTime() - startNanos).toSeconds()));
@@ -89,6 +94,17 @@ class LossDetectorTests {
 	@Test
 	void aMemberThatReturnsIsReportedOnceMore() {
 		assertThat(secondsOfReports(1, silent(PUBLISHER), back(PUBLISHER))).containsExactly(0L, 4L);
+	}
+
+	@Test
+	void aZoneThatReturnsCostsAFewStepsForEachMemberAndHidesNoLaterFailure() {
+		List<Member> zone = IntStream.range(0, 2000)
+			.mapToObj((i) -> Member.of("quotes-" + i, "10.0.0.3:7946"))
+			.toList();
+		zone.forEach((member) -> this.detector.onEvent(silent(member)));
+		zone.forEach((member) -> this.detector.onEvent(back(member)));
+		assertThat(this.audienceTests).isLessThan(4 * zone.size());
+		assertThat(secondsOfReports(1, silent(PUBLISHER), silent(OUTSIDER), back(OUTSIDER))).startsWith(0L, 5L);
 	}
 
 	@Test
