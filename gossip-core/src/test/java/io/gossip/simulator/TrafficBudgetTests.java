@@ -7,6 +7,7 @@ import java.util.TreeMap;
 
 import io.gossip.MemberEvent;
 import io.gossip.MemberState;
+import io.gossip.NodePhase;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.GossipConfig;
 import io.gossip.config.Settings;
@@ -50,6 +51,43 @@ class TrafficBudgetTests {
 	void aNodeAtRestWithAKeySendsAtMost255BytesPerSecond() {
 		String json = Reports.simulate("steady --nodes 100 --seed 1 --encrypt size");
 		assertThat(Reports.figure(json, "bytesPerNodePerSecond.mean")).isLessThanOrEqualTo(255);
+	}
+
+	@Test
+	@Tag("slow")
+	void aSuspectThatWakesUpHasOnlyASampleOfALargeClusterToAnswer() {
+		SimulatedCluster world = SimulatedCluster.builder().nodes(1000).recordsEvents(false).build();
+		world.startConverged();
+		world.run(Duration.ofSeconds(3));
+		for (int step = 0; step <= 7; step++) {
+			Node suspect = world.node(10 + step);
+			suspect.pause();
+			assertThat(world.runUntil((all) -> all.node(0).stateOf(suspect) == MemberState.SUSPECT,
+					Duration.ofSeconds(10)))
+				.isTrue();
+			world.run(Duration.ofMillis(200L * step));
+			suspect.resume();
+			world.run(Duration.ofSeconds(1));
+		}
+		assertThat(world.statistics().bursts().max()).isLessThan(20_000);
+	}
+
+	@Test
+	void theRequestsOfAJoinerForSharesDoNotGrowWithItsMetadata() {
+		SimulatedCluster world = SimulatedCluster.builder()
+			.nodes(300)
+			.recordsEvents(false)
+			.config(GossipConfig.builder().set(Settings.METADATA, metadata("v".repeat(1000))).build())
+			.build();
+		world.startConverged();
+		// The seed nodes learn from their first snapshots how large the records are.
+		for (int i = 0; i < 20; i++) {
+			Node joiner = world.addNode();
+			joiner.start();
+			assertThat(world.runUntil((all) -> joiner.phase() == NodePhase.JOINED, Duration.ofSeconds(5))).isTrue();
+			assertThat(world.statistics().bytesSent(joiner.index(), TrafficClass.BULK)).isLessThan(20_000);
+			world.run(Duration.ofSeconds(1));
+		}
 	}
 
 	@Test

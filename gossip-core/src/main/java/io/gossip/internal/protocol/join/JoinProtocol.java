@@ -332,7 +332,8 @@ public final class JoinProtocol {
 		for (SnapshotShare share = this.shares.due(nowNanos); share != null; share = this.shares.due(nowNanos)) {
 			Address helper = helper();
 			if (helper != null) {
-				ask(nowNanos, helper, true, share);
+				beginRequest(nowNanos, helper, true, share);
+				this.outbox.sendShareRequest(nowNanos, helper);
 			}
 			this.shares.onAsked(nowNanos, share, helper);
 		}
@@ -526,7 +527,11 @@ public final class JoinProtocol {
 		// peer then sends only its record of this node, with the versions to exceed.
 		packet.viewHash(this.table.viewHash());
 		packet.join(this.sequence, isReferred, this.table.sizeIn(), share);
-		this.outbox.record(nowNanos, MembershipTable.SELF);
+		// The member that sent the first share has the record, so it need not be sent
+		// again for each of the others.
+		if (!share.isPart()) {
+			this.outbox.record(nowNanos, MembershipTable.SELF);
+		}
 		return packet;
 	}
 

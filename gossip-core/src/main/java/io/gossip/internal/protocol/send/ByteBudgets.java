@@ -223,6 +223,17 @@ public final class ByteBudgets {
 		}
 	}
 
+	/**
+	 * Charges a request for a share of the table to the budget for updates. A joiner
+	 * sends up to 64 at once, and never delays them. They delay its updates by a second
+	 * at most.
+	 */
+	void spendShareRequest(long nowNanos, int bytes) {
+		if (this.rumors.waitNanos(nowNanos, 0) < 1_000_000_000L) {
+			spendRumors(nowNanos, bytes + this.overheadBytes);
+		}
+	}
+
 	/** Charges sent broadcasts to their budget. */
 	public void spendMessages(long nowNanos, int bytes) {
 		this.messages.take(nowNanos, bytes);

@@ -447,6 +447,12 @@ public class Outbox {
 		return count;
 	}
 
+	/** Sends a request for a share of the table as a frame, and charges it. */
+	public void sendShareRequest(long nowNanos, Address to) {
+		sendFrame(to, TrafficClass.BULK);
+		this.budgets.spendShareRequest(nowNanos, this.encoder.length());
+	}
+
 	/** Sends the datagram and charges it to the budget of anti-entropy. */
 	public void sendBulk(long nowNanos, Address to) {
 		sendBulk(nowNanos, to, false);

@@ -32,6 +32,9 @@ public final class SuspicionTracker {
 	 */
 	private static final int WITNESS_QUESTIONS_MAX = 8;
 
+	/** About this many members ask the suspect itself at each step of a suspicion. */
+	private static final int ASKERS = 64;
+
 	/**
 	 * While a zone is unreachable, the suspicions of its members end this long after the
 	 * timeout of the zone (the setting {@code zone-unreachable-timeout}), so that the
@@ -230,7 +233,7 @@ public final class SuspicionTracker {
 			return Verdict.WAITS;
 		}
 		if (nextQuestionNanos(nowNanos, slot) - nowNanos > 0) {
-			this.peers.askDoubted(slot);
+			askSuspect(slot);
 			plan(nowNanos, slot);
 			return Verdict.WAITS;
 		}
@@ -238,7 +241,7 @@ public final class SuspicionTracker {
 				&& this.suspicions.asks(slot) < WITNESS_QUESTIONS_MAX && this.peers.askWitness(nowNanos, slot);
 		if (hasAskedWitness || this.suspicions.asks(slot) < WITNESS_ANSWERS) {
 			this.suspicions.countAsk(slot);
-			this.peers.askDoubted(slot);
+			askSuspect(slot);
 			long answered = nowNanos + this.suspicionTimes.witnessNanos();
 			long planned = nextQuestionNanos(nowNanos, slot);
 			this.deadlines.set(slot, (planned - answered > 0) ? planned : answered);
@@ -257,6 +260,18 @@ public final class SuspicionTracker {
 		// If the suspect has failed, its other observers will confirm that.
 		putOff(slot, nowNanos);
 		return Verdict.WAITS;
+	}
+
+	/**
+	 * A suspect that wakes up answers every ping at once, so in a large cluster only the
+	 * accuser and a random sample ask it. The others learn the answer from its refutation
+	 * or from witnesses.
+	 */
+	private void askSuspect(int slot) {
+		int members = this.table.sizeIn();
+		if (members <= ASKERS || accuser(slot) == this.node.selfId() || this.node.random().nextInt(members) < ASKERS) {
+			this.peers.askDoubted(slot);
+		}
 	}
 
 	/**

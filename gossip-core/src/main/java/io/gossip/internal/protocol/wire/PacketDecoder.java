@@ -34,6 +34,8 @@ public final class PacketDecoder {
 	/** Whether the packet has a JOIN, but not the record of its sender. */
 	private boolean isJoinWithoutRecord;
 
+	private boolean needsOwnRecord;
+
 	private boolean isTunneled;
 
 	private int messagesAt;
@@ -107,7 +109,7 @@ public final class PacketDecoder {
 	 */
 	public @Nullable DropReason validate() {
 		int messages = 0;
-		boolean isJoin = false;
+		this.needsOwnRecord = false;
 		boolean hasOwnRecord = false;
 		this.isTunneled = false;
 		while (this.packet.remaining() > 0) {
@@ -134,19 +136,18 @@ public final class PacketDecoder {
 			if (this.message.isFailed() || this.message.remaining() > 0) {
 				return DropReason.MALFORMED;
 			}
-			isJoin |= type == MessageType.JOIN;
 			this.isTunneled |= type == MessageType.TUNNELED;
 			hasOwnRecord |= type == MessageType.RECORD && this.record.subject() == this.header.sender;
 			this.packet.skip(length);
 		}
-		this.isJoinWithoutRecord = isJoin && !hasOwnRecord;
+		this.isJoinWithoutRecord = this.needsOwnRecord && !hasOwnRecord;
 		return (messages > 0) ? null : DropReason.TRUNCATED;
 	}
 
 	/**
 	 * Returns whether the validated packet has a JOIN, but not the record of its sender.
-	 * A joiner always sends both, so the caller must drop such a packet. Each message in
-	 * it is well formed.
+	 * Only a request for one share may lack it, so the caller must drop such a packet.
+	 * Each message in it is well formed.
 	 */
 	public boolean isJoinWithoutRecord() {
 		return this.isJoinWithoutRecord;
@@ -227,7 +228,7 @@ public final class PacketDecoder {
 			}
 			case CORRECTION -> handler.onCorrection(this.header, state(), version(), reader.readInt(), version());
 			case NOTICE -> handler.onNotice(this.header, identity(), reader.readInt(), version());
-			case JOIN -> handler.onJoin(this.header, reader.readInt(), flag(), version(), SnapshotShare.read(reader));
+			case JOIN -> handler.onJoin(this.header, reader.readInt(), flag(), version(), requestedShare());
 			case BUSY -> handler.onBusy(this.header, reader.readInt());
 			case SNAPSHOT -> handler.onSnapshot(this.header, reader.readInt(), flag(), SnapshotShare.read(reader));
 			case SALT -> handler.onSalt(this.header, reader.readInt());
@@ -321,6 +322,12 @@ public final class PacketDecoder {
 		int ordinal = this.message.readByte();
 		require(ordinal <= MemberState.LEFT.ordinal());
 		return MemberState.of(Math.min(ordinal, MemberState.LEFT.ordinal()));
+	}
+
+	private SnapshotShare requestedShare() {
+		SnapshotShare share = SnapshotShare.read(this.message);
+		this.needsOwnRecord |= !share.isPart();
+		return share;
 	}
 
 	private boolean flag() {
