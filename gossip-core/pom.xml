@@ -263,7 +263,7 @@
 								</goals>
 								<configuration>
 									<executable>${java.home}/bin/java</executable>
-									<commandlineArgs>${simulate} mission --nodes 45 --zone-latency 40ms --seed 5 --picture "${images}/mission.svg"</commandlineArgs>
+									<commandlineArgs>${simulate} mission --nodes 45 --seed 5 --picture "${images}/mission.svg"</commandlineArgs>
 								</configuration>
 							</execution>
 							<execution>

@@ -22,7 +22,7 @@ class TraceTests {
 			b08ff401e6d004f2, flap --nodes 30 --seed 10 --duration 30s
 			eb8ca2b5a46beadd, join --nodes 60 --seeds 1 --seed 7 --duration 1s
 			e51f7781fe5747f3, loss --nodes 30 --loss 0.2 --seed 8 --duration 30s
-			52adf6b107592329, mission --nodes 45 --seed 5 --duration 30s
+			ae93f92954948b44, mission --nodes 45 --seed 5 --duration 30s
 			821be08d61ebd253, partition --nodes 18 --zones 3 --seed 2 --duration 20s
 			73ee1a6e358c1434, partition --nodes 45 --zones 3 --seed 6 --duration 20s
 			af5e10831c2eaca3, pause --nodes 30 --seed 11 --duration 30s

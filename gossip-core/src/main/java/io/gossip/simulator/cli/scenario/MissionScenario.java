@@ -32,7 +32,7 @@ final class MissionScenario extends Scenario {
 
 	MissionScenario() {
 		super("mission", "loss, pauses, churn and updates all the time, and a zone that is partitioned and heals",
-				"--zones 3 --duration 10m --loss 0.01");
+				"--zones 3 --duration 10m --loss 0.01 --zone-latency 40ms --metadata 120 --encrypt size");
 	}
 
 	@Override

@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 
 import io.gossip.MemberEvent;
+import io.gossip.config.Settings;
 import io.gossip.simulator.cli.report.Durations;
 import io.gossip.simulator.cli.report.Report;
 import io.gossip.simulator.cli.report.StatusLine;
@@ -203,14 +205,16 @@ public final class ScenarioRun {
 	}
 
 	/**
-	 * Publishes new metadata at a node, and measures how soon the other nodes have it.
+	 * Changes one entry of a node's metadata, and measures how soon the others have it.
 	 */
 	void update(Node node) {
 		int version = node.engine().self().contentVersion() + 1;
 		this.spreads.watch(node, (event) -> event.member().contentVersion() >= version
 				&& (event instanceof MemberEvent.Updated || event instanceof MemberEvent.Joined), () -> {
 				});
-		node.replaceMetadata(Map.of("version", Integer.toString(version)));
+		Map<String, String> metadata = new TreeMap<>(this.options.config().get(Settings.METADATA));
+		metadata.put("version", Integer.toString(version));
+		node.replaceMetadata(metadata);
 	}
 
 	/**

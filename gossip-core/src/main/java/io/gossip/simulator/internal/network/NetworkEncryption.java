@@ -9,6 +9,7 @@ import io.gossip.Address;
 import io.gossip.config.AdvancedSettings;
 import io.gossip.internal.counters.Counters;
 import io.gossip.internal.counters.DropReason;
+import io.gossip.internal.crypto.ConnectionCipher;
 import io.gossip.internal.crypto.DatagramEncryptor;
 import io.gossip.internal.crypto.DecryptResult;
 import io.gossip.internal.security.DatagramCipher;
@@ -67,6 +68,11 @@ public final class NetworkEncryption {
 	/** Returns how much longer encryption makes a datagram of the node. */
 	int overheadBytes(NetworkNode from) {
 		return from.isEncrypted() ? DatagramEncryptor.OVERHEAD_BYTES : 0;
+	}
+
+	/** Returns how much longer encryption makes a frame of the node. */
+	public static int frameOverheadBytes(NetworkNode from) {
+		return from.isEncrypted() ? ConnectionCipher.OVERHEAD_BYTES : 0;
 	}
 
 	/** Begins a datagram, and returns in how many copies the node sends it. */

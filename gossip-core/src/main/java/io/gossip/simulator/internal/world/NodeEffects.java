@@ -10,6 +10,7 @@ import io.gossip.internal.protocol.Effects;
 import io.gossip.internal.protocol.Finding;
 import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.simulator.internal.network.Connection;
+import io.gossip.simulator.internal.network.NetworkEncryption;
 import io.gossip.simulator.internal.statistics.Statistics;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +64,8 @@ final class NodeEffects implements Effects {
 
 	/** Returns the connection that carries the frame, or null if there can be none. */
 	@Nullable Connection transmitFrame(Address to, TrafficClass trafficClass, byte[] buffer, int offset, int length) {
-		this.world.statistics().onSent(this.node, to, trafficClass, true, length + Statistics.FRAME_OVERHEAD_BYTES);
+		int overhead = Statistics.FRAME_OVERHEAD_BYTES + NetworkEncryption.frameOverheadBytes(this.node);
+		this.world.statistics().onSent(this.node, to, trafficClass, true, length + overhead);
 		return this.world.sendFrame(this.node, to, buffer, offset, length);
 	}
 
