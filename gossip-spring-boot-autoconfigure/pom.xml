@@ -373,6 +373,14 @@
 				</plugins>
 			</build>
 		</profile>
+		<!-- ClusterSizeBenchmark simulates 6,000 members, and measures fully compiled code. -->
+		<profile>
+			<id>benchmark</id>
+			<properties>
+				<test.heap>6g</test.heap>
+				<test.jvm>-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</test.jvm>
+			</properties>
+		</profile>
 	</profiles>
 
 </project>

@@ -5,20 +5,26 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 
 import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
+import io.gossip.simulator.internal.network.NetworkEncryption;
+import io.gossip.testing.ChildProcess;
 import io.gossip.testing.Heap;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Measures the cost and the speed of nodes on real sockets: nodes in this JVM, which
  * share their event loops, with default settings over loopback. {@code benchmark.nodes}
  * lists the sizes, and {@code benchmark.repetitions} says how often each event is
- * measured.
+ * measured. The clusters that need many sockets run in other JVMs.
  */
 @Tag("benchmark")
 class LoopbackBenchmark {
@@ -50,12 +56,109 @@ class LoopbackBenchmark {
 
 	private final FigureTable table = new FigureTable();
 
+	private final List<ChildProcess> processes = new ArrayList<>();
+
 	@Test
 	void costAndSpeed() {
 		warmUp();
 		for (String size : SIZES.split(",")) {
 			measure(Integer.parseInt(size));
 		}
+	}
+
+	/**
+	 * Ten nodes start per second, with a key. Processes of one node then join and are
+	 * killed.
+	 */
+	@Test
+	void thousandNodes() {
+		int size = 1000;
+		String seed = startInProcesses(size);
+		this.table.row(size, "all nodes agree after the last start", "s", secondsUntilAgreement(size));
+		this.table.row(size, "file descriptors", "", LoopbackProcess.sum(this.processes, "descriptors"));
+		LoopbackCluster.pass(REST.multipliedBy(3));
+		long bytes = LoopbackProcess.sum(this.processes, "bytes");
+		LoopbackCluster.pass(REST);
+		this.table.row(size, "at rest: bytes sent per node and second", "B",
+				(double) (LoopbackProcess.sum(this.processes, "bytes") - bytes) / size / REST.toSeconds());
+		kills(seed, size);
+		this.table.row(size, "false failures", "", LoopbackProcess.sum(this.processes, "false-failures"));
+	}
+
+	/** Returns the address of the seed node. */
+	private String startInProcesses(int size) {
+		this.processes.add(startProcess());
+		String seed = this.processes.get(0).ask("start 1");
+		while (this.processes.size() < 4) {
+			this.processes.add(startProcess(seed));
+		}
+		LoopbackCluster.Stopwatch watch = new LoopbackCluster.Stopwatch();
+		for (int i = 1; i < size; i++) {
+			LoopbackCluster.pass(Duration.ofMillis(100L * i - (long) watch.millis()));
+			this.processes.get(i % this.processes.size()).ask("start 1");
+		}
+		this.table.row(size, "all nodes have started", "s", watch.millis() / 1000);
+		return seed;
+	}
+
+	@AfterEach
+	void killProcesses() {
+		this.processes.forEach(ChildProcess::close);
+	}
+
+	private void kills(String seed, int size) {
+		List<Double> seconds = new ArrayList<>();
+		for (int i = 0; i < REPETITIONS; i++) {
+			try (ChildProcess victim = startProcess(seed)) {
+				victim.ask("start 1");
+				assertThat(secondsUntilAgreement(size + 1)).isFinite();
+				LoopbackCluster.pass(SETTLE);
+				LoopbackProcess.ask(this.processes, "excuse " + victim.ask("id"));
+			}
+			seconds.add(secondsUntilAgreement(size));
+		}
+		this.table.row(size, "killed process known to all", "s", seconds);
+	}
+
+	private static ChildProcess startProcess(String... seeds) {
+		return ChildProcess
+			.jdkTool("java", "-Xmx1g", "-XX:ActiveProcessorCount=2", "-Dkey=" + NetworkEncryption.KEY, "-cp",
+					ChildProcess.classPath(), LoopbackProcess.class.getName())
+			.arguments(seeds)
+			.startInteractive();
+	}
+
+	private double secondsUntilAgreement(int size) {
+		return LoopbackCluster.until(() -> {
+			Set<String> hashes = Set.copyOf(LoopbackProcess.ask(this.processes, "agree " + size));
+			return hashes.size() == 1 && !hashes.contains("never");
+		}, LIMIT) / 1000;
+	}
+
+	/**
+	 * Each instance of the largest service that gets a cache's messages directly sends
+	 * one in each round, all at the same moment. Half way, one is replaced.
+	 */
+	@Test
+	void largestDirectCache() {
+		int size = 103;
+		int rounds = 20;
+		startInProcesses(size);
+		for (int round = 1; round <= rounds; round++) {
+			if (round == rounds / 2) {
+				this.processes.get(1).ask("replace");
+			}
+			assertThat(secondsUntilAgreement(size)).isFinite();
+			LoopbackProcess.ask(this.processes, "subscribe");
+			// The nodes share two cores, which cannot make all the connections at once.
+			LoopbackProcess.ask(this.processes, "publish " + ((round == 1) ? 1500 : 0));
+			LoopbackCluster.pass(SETTLE);
+		}
+		this.table.row(size, "cache messages not received", "",
+				rounds * size * (size - 1) - LoopbackProcess.sum(this.processes, "received"));
+		this.table.row(size, "reports of missed messages", "", LoopbackProcess.sum(this.processes, "missed"));
+		this.table.row(size, "drops as connections-limit", "", LoopbackProcess.sum(this.processes, "refused"));
+		this.table.row(size, "file descriptors", "", LoopbackProcess.sum(this.processes, "descriptors"));
 	}
 
 	/**

@@ -38,40 +38,31 @@ class StarvationBenchmark {
 	@Test
 	void falseFailures() {
 		int nodes = PROCESSES * NODES_PER_PROCESS;
-		ChildProcess first = start(StarvedNodes.class);
-		String seed = first.readLine();
+		ChildProcess first = start(LoopbackProcess.class);
+		String seed = first.ask("start " + NODES_PER_PROCESS);
 		List<ChildProcess> members = new ArrayList<>(List.of(first));
 		for (int i = 1; i < PROCESSES; i++) {
-			ChildProcess next = start(StarvedNodes.class, seed);
-			next.readLine();
+			ChildProcess next = start(LoopbackProcess.class, seed);
+			next.ask("start " + NODES_PER_PROCESS);
 			members.add(next);
 		}
-		System.out.println("agreement: " + ask(members, "agree " + nodes));
+		System.out.println("agreement: " + LoopbackProcess.ask(members, "agree " + nodes));
 		long cpuNanos = busyNanos(members);
 		ChildProcess busy = start(BusyLoops.class, String.valueOf(BUSY_LOOPS));
 		busy.readLine();
 		LoopbackCluster.pass(STARVED);
-		System.out.println("while starved: " + ask(members, "report"));
+		System.out.println("while starved: " + report(members));
 		System.out.printf("processor time of the nodes %.1f s, of the loops %.1f s%n",
 				(busyNanos(members) - cpuNanos) / 1e9, busyNanos(List.of(busy)) / 1e9);
 		busy.close();
 		LoopbackCluster.pass(AFTERWARDS);
-		List<String> reports = ask(members, "report");
-		System.out.println("afterwards: " + reports);
-		System.out.println("agreement: " + ask(members, "agree " + nodes));
-		int removals = reports.stream().mapToInt(StarvedNodes::falseRemovals).sum();
-		System.out.println("false failures: " + removals);
+		System.out.println("afterwards: " + report(members));
+		System.out.println("agreement: " + LoopbackProcess.ask(members, "agree " + nodes));
 	}
 
-	private static List<String> ask(List<ChildProcess> children, String question) {
-		List<String> answers = new ArrayList<>();
-		for (ChildProcess child : children) {
-			child.writeLine(question);
-		}
-		for (ChildProcess child : children) {
-			answers.add(child.readLine());
-		}
-		return answers;
+	private static String report(List<ChildProcess> members) {
+		return LoopbackProcess.sum(members, "suspicions") + " suspicions, "
+				+ LoopbackProcess.sum(members, "false-failures") + " false failures";
 	}
 
 	private static long busyNanos(List<ChildProcess> children) {
