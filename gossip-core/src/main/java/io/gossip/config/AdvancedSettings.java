@@ -32,7 +32,8 @@ public final class AdvancedSettings {
 
 	/**
 	 * Maximum number of open TCP connections, incoming and outgoing together. With
-	 * certificates, a node needs two for each other member.
+	 * certificates, a node needs two for each other member. A cache's evictions go
+	 * directly to up to two fifths as many instances, and are gossiped to more.
 	 */
 	public static final Setting<Integer> MAX_CONNECTIONS = add(
 			Setting.number("advanced.transport.max-connections", 256, 2, 65536));
