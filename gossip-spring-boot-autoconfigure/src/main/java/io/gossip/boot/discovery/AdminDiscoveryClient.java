@@ -70,7 +70,7 @@ final class AdminDiscoveryClient implements DiscoveryClient {
 	public List<String> getServices() {
 		Set<String> services = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 		services.addAll(this.delegate.getServices());
-		retained().forEach((instance) -> services.add(instance.getServiceId()));
+		retained((service) -> true).forEach((instance) -> services.add(instance.getServiceId()));
 		return List.copyOf(services);
 	}
 
@@ -79,29 +79,34 @@ final class AdminDiscoveryClient implements DiscoveryClient {
 		List<ServiceInstance> instances = new ArrayList<>(this.delegate.getInstances(serviceId));
 		Set<URI> servers = instances.stream().map(ServiceInstance::getUri).collect(Collectors.toSet());
 		remember(instances);
-		retained().stream()
-			.filter((instance) -> serviceId.equalsIgnoreCase(instance.getServiceId()) && servers.add(instance.getUri()))
+		retained(serviceId::equalsIgnoreCase).stream()
+			.filter((instance) -> servers.add(instance.getUri()))
 			.forEach(instances::add);
 		return instances;
 	}
 
 	private synchronized void remember(List<ServiceInstance> instances) {
+		Map<URI, Shown> fresh = new LinkedHashMap<>();
 		for (ServiceInstance instance : instances) {
 			if (instance instanceof MemberInstance member) {
-				// A successor at the same address is the same instance to Admin.
-				this.shown.values().removeIf((known) -> known.instance.getUri().equals(member.getUri()));
-				this.shown.put(member.getMember(), new Shown(member));
+				fresh.put(member.getUri(), new Shown(member));
 			}
 		}
+		// A successor at the same address is the same instance to Admin.
+		this.shown.values().removeIf((known) -> fresh.containsKey(known.uri));
+		fresh.values().forEach((each) -> this.shown.put(each.instance.getMember(), each));
 	}
 
 	/** Returns the members that Admin has been given and that do not answer. */
-	private synchronized List<MemberInstance> retained() {
+	private synchronized List<MemberInstance> retained(Predicate<String> services) {
 		ClusterView view = this.node.cluster().view();
 		long nowNanos = this.node.services().nanoTime();
 		List<MemberInstance> silent = new ArrayList<>();
 		for (Iterator<Shown> each = this.shown.values().iterator(); each.hasNext();) {
 			Shown known = each.next();
+			if (!services.test(known.instance.getServiceId())) {
+				continue;
+			}
 			Member member = known.instance.getMember();
 			MemberState state = view.find(member.id()).map(MemberStatus::state).orElse(MemberState.LEFT);
 			if (state == MemberState.FAILED && known.failedNanos == null) {
@@ -142,10 +147,13 @@ final class AdminDiscoveryClient implements DiscoveryClient {
 
 		private final MemberInstance instance;
 
+		private final URI uri;
+
 		private @Nullable Long failedNanos;
 
 		private Shown(MemberInstance instance) {
 			this.instance = instance;
+			this.uri = instance.getUri();
 		}
 
 	}
