@@ -9,6 +9,7 @@ import io.gossip.MessagesMissed;
 import io.gossip.Topic;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Cut;
+import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +74,37 @@ class LargeClusterTopicsTests {
 		leave();
 		assertThat(this.heard).containsExactly("last");
 		assertThat(this.missed).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1, 1000", "50, 10" })
+	void lastMessagesThatAreTooLargeOrTooManyForGossipAreFetchedBeforeTheLeave(int count, int bytes) {
+		start(70);
+		this.world.nodes().subList(10, 70).forEach(this::listen);
+		for (int i = 0; i < count; i++) {
+			topic(this.publisher, "prices").publish("x".repeat(bytes));
+		}
+		leave();
+		assertThat(this.missed).isEmpty();
+		assertThat(this.heard).hasSize(61 * count);
+	}
+
+	@Test
+	void aLateConfirmationOfACacheHidesNoLossOnAGossipedTopic() {
+		start(70);
+		this.world.link(this.subscriber, this.publisher, LinkSettings.ofLatency(Duration.ofMillis(150)));
+		for (int i = 0; i < 100; i++) {
+			topic(this.publisher, "prices").publish("x".repeat(30_000));
+		}
+		this.publisher.gossipNode()
+			.services()
+			.reservedTopic("cache.users", Codec.string(), (member) -> member.id().equals(this.subscriber.id()))
+			.publish("key");
+		// The first summary is sent after half a second.
+		this.world.run(Duration.ofMillis(510));
+		leave();
+		assertThat(this.heard.size()).isLessThan(100);
+		assertThat(this.missed).containsExactly("prices GONE");
 	}
 
 	@Test

@@ -251,14 +251,26 @@ final class Publisher {
 		return this.finished;
 	}
 
-	/** Comes a tick after the last messages, which may have used up the rate limit. */
+	/**
+	 * Comes a tick after the last messages, which may have used up the rate limit, or
+	 * once subscribers have had the time to fetch those that gossip could not carry.
+	 */
 	private void gossipLeaveNotice() {
+		long nowNanos = this.scheduler.nanoTime();
+		List<Feed> recent = this.feeds.values()
+			.stream()
+			.filter((feed) -> feed.isGossiped && nowNanos - feed.publishedNanos < 2 * TICK_NANOS)
+			.toList();
+		if (!recent.isEmpty()) {
+			recent.stream().filter((feed) -> feed.isReminderDue(nowNanos)).forEach((feed) -> remind(nowNanos, feed));
+			return;
+		}
 		this.isNoticeDue = false;
 		byte[] notice = new LeaveNotice(this.feeds.values()
 			.stream()
 			.map((feed) -> new LeaveNotice.Entry(feed.channel.name().hashCode(), feed.history.next(),
 					feed.publishedNanos))
-			.toList()).encode(this.scheduler.nanoTime());
+			.toList()).encode(nowNanos);
 		if (fitsBroadcast(LeaveNotice.TOPIC, notice)) {
 			this.messenger.broadcast(LeaveNotice.TOPIC, notice);
 		}
@@ -330,7 +342,9 @@ final class Publisher {
 	private void sendSummary(Member member, Receiver receiver) {
 		Map<String, Long> numbers = new TreeMap<>();
 		this.feeds.forEach((name, feed) -> {
-			if (feed.version > receiver.confirmedVersion && feed.channel.concerns(member)) {
+			// The last summary lists all topics, because a confirmation need not cover
+			// gossiped ones.
+			if ((this.isLeaving || feed.version > receiver.confirmedVersion) && feed.channel.concerns(member)) {
 				numbers.put(name, feed.history.next());
 			}
 		});
