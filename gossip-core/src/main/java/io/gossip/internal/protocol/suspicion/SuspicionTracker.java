@@ -32,7 +32,7 @@ public final class SuspicionTracker {
 	 */
 	private static final int WITNESS_QUESTIONS_MAX = 8;
 
-	/** About this many members ask the suspect itself at each step of a suspicion. */
+	/** About this many members send a suspect the early ping. */
 	private static final int ASKERS = 64;
 
 	/**
@@ -233,7 +233,7 @@ public final class SuspicionTracker {
 			return Verdict.WAITS;
 		}
 		if (nextQuestionNanos(nowNanos, slot) - nowNanos > 0) {
-			askSuspect(slot);
+			pingEarly(slot);
 			plan(nowNanos, slot);
 			return Verdict.WAITS;
 		}
@@ -241,7 +241,7 @@ public final class SuspicionTracker {
 				&& this.suspicions.asks(slot) < WITNESS_QUESTIONS_MAX && this.peers.askWitness(nowNanos, slot);
 		if (hasAskedWitness || this.suspicions.asks(slot) < WITNESS_ANSWERS) {
 			this.suspicions.countAsk(slot);
-			askSuspect(slot);
+			this.peers.askDoubted(slot);
 			long answered = nowNanos + this.suspicionTimes.witnessNanos();
 			long planned = nextQuestionNanos(nowNanos, slot);
 			this.deadlines.set(slot, (planned - answered > 0) ? planned : answered);
@@ -263,13 +263,14 @@ public final class SuspicionTracker {
 	}
 
 	/**
-	 * A suspect that wakes up answers every ping at once, so in a large cluster only the
-	 * accuser and a random sample ask it. The others learn the answer from its refutation
-	 * or from witnesses.
+	 * A suspect that wakes up answers every ping at once, so in a large cluster only a
+	 * random sample sends this one. The pings before a verdict are never skipped, because
+	 * a node that few members hear gets no answers from witnesses, and few nodes get that
+	 * far.
 	 */
-	private void askSuspect(int slot) {
+	private void pingEarly(int slot) {
 		int members = this.table.sizeIn();
-		if (members <= ASKERS || accuser(slot) == this.node.selfId() || this.node.random().nextInt(members) < ASKERS) {
+		if (members <= ASKERS || this.node.random().nextInt(members) < ASKERS) {
 			this.peers.askDoubted(slot);
 		}
 	}
