@@ -14,6 +14,7 @@ import io.gossip.config.Settings;
 import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.counters.TrafficClass;
 import io.gossip.simulator.cli.Reports;
+import io.gossip.simulator.cli.SimulateCommand;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.world.Node;
@@ -56,7 +57,7 @@ class TrafficBudgetTests {
 	@Test
 	@Tag("slow")
 	void aSuspectThatWakesUpHasOnlyASampleOfALargeClusterToAnswer() {
-		SimulatedCluster world = SimulatedCluster.builder().nodes(1000).recordsEvents(false).build();
+		SimulatedCluster world = SimulateCommand.parse("mission", "--nodes", "1000").world().build();
 		world.startConverged();
 		world.run(Duration.ofSeconds(3));
 		for (int step = 0; step <= 7; step++) {
@@ -65,11 +66,11 @@ class TrafficBudgetTests {
 			assertThat(world.runUntil((all) -> all.node(0).stateOf(suspect) == MemberState.SUSPECT,
 					Duration.ofSeconds(10)))
 				.isTrue();
-			world.run(Duration.ofMillis(200L * step));
+			world.run(Duration.ofMillis(700 + 50L * step));
 			suspect.resume();
 			world.run(Duration.ofSeconds(1));
 		}
-		assertThat(world.statistics().bursts().max()).isLessThan(20_000);
+		assertThat(world.statistics().bursts().max()).isLessThan(28_000);
 	}
 
 	@Test

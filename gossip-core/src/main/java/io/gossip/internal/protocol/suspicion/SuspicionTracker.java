@@ -264,9 +264,9 @@ public final class SuspicionTracker {
 
 	/**
 	 * A suspect that wakes up answers every ping at once, so in a large cluster only a
-	 * random sample sends this one. The pings before a verdict are never skipped, because
-	 * a node that few members hear gets no answers from witnesses, and few nodes get that
-	 * far.
+	 * random sample sends this one. Few nodes get as far as the pings before a verdict.
+	 * Those are never skipped, because a node that few members hear gets no answers from
+	 * witnesses.
 	 */
 	private void pingEarly(int slot) {
 		int members = this.table.sizeIn();

@@ -145,9 +145,8 @@ public final class PacketDecoder {
 	}
 
 	/**
-	 * Returns whether the validated packet has a JOIN, but not the record of its sender.
-	 * Only a request for one share may lack it, so the caller must drop such a packet.
-	 * Each message in it is well formed.
+	 * Returns whether the validated packet has a JOIN that lacks the required record of
+	 * its sender, so that the caller must drop it. A request for one share needs none.
 	 */
 	public boolean isJoinWithoutRecord() {
 		return this.isJoinWithoutRecord;
