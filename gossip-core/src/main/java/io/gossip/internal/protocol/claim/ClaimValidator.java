@@ -197,7 +197,9 @@ public final class ClaimValidator {
 				|| incarnation != this.table.incarnation(slot)) {
 			return;
 		}
-		if (!this.held.reclaim(this.packet.nowNanos, slot)) {
+		// While a failure spreads, the suspicion that led to it still reaches many nodes.
+		if (!this.held.reclaim(this.packet.nowNanos, slot)
+				&& (claimed == MemberState.ALIVE || this.peers.isChosenToPing())) {
 			this.peers.askToRefute(this.packet.nowNanos, slot);
 		}
 	}

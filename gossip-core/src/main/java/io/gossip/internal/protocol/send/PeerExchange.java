@@ -47,6 +47,9 @@ public final class PeerExchange {
 	 */
 	private static final int SMALL_MEMBERS_MAX = 3;
 
+	/** About this many members ping a suspect when all have the same reason to. */
+	private static final int ASKERS = 64;
+
 	private final NodeContext node;
 
 	private final MembershipTable table;
@@ -362,6 +365,15 @@ public final class PeerExchange {
 		}
 		this.outbox.send(this.table.member(this.witness[0]).address(), TrafficClass.PROBE);
 		return true;
+	}
+
+	/**
+	 * Decides at random whether this node sends a ping that every node has a reason to
+	 * send, because a suspect that wakes up answers all of them at once.
+	 */
+	public boolean isChosenToPing() {
+		int members = this.table.sizeIn();
+		return members <= ASKERS || this.node.random().nextInt(members) < ASKERS;
 	}
 
 	/**

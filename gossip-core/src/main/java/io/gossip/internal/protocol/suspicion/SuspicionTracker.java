@@ -32,9 +32,6 @@ public final class SuspicionTracker {
 	 */
 	private static final int WITNESS_QUESTIONS_MAX = 8;
 
-	/** About this many members send a suspect the early ping. */
-	private static final int ASKERS = 64;
-
 	/**
 	 * While a zone is unreachable, the suspicions of its members end this long after the
 	 * timeout of the zone (the setting {@code zone-unreachable-timeout}), so that the
@@ -233,7 +230,7 @@ public final class SuspicionTracker {
 			return Verdict.WAITS;
 		}
 		if (nextQuestionNanos(nowNanos, slot) - nowNanos > 0) {
-			pingEarly(slot);
+			askEarly(nowNanos, slot);
 			plan(nowNanos, slot);
 			return Verdict.WAITS;
 		}
@@ -263,15 +260,16 @@ public final class SuspicionTracker {
 	}
 
 	/**
-	 * A suspect that wakes up answers every ping at once, so in a large cluster only a
-	 * random sample sends this one. Few nodes get as far as the pings before a verdict.
-	 * Those are never skipped, because a node that few members hear gets no answers from
-	 * witnesses.
+	 * Finds out whether this node has missed a refutation. Unlike this one, the pings
+	 * before a verdict are not sampled, because few nodes get that far, and a node that
+	 * few members hear gets no answers from witnesses.
 	 */
-	private void pingEarly(int slot) {
-		int members = this.table.sizeIn();
-		if (members <= ASKERS || this.node.random().nextInt(members) < ASKERS) {
+	private void askEarly(long nowNanos, int slot) {
+		if (this.peers.isChosenToPing()) {
 			this.peers.askDoubted(slot);
+		}
+		else {
+			this.peers.askWitness(nowNanos, slot);
 		}
 	}
 
