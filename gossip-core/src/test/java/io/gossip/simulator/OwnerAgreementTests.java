@@ -29,7 +29,7 @@ class OwnerAgreementTests {
 			world.run(Duration.ofSeconds(1));
 			for (Node each : world.nodes()) {
 				if (each.isRunning()) {
-					NodeId owner = KeyOwner.among(each.view(), "report", (member) -> true).orElseThrow().id();
+					NodeId owner = KeyOwner.among(each.view().members(), "report").orElseThrow().id();
 					NodeId known = owners.putIfAbsent(each.view().hash(), owner);
 					assertThat(owner).isEqualTo((known != null) ? known : owner);
 					comparisons += (known != null) ? 1 : 0;

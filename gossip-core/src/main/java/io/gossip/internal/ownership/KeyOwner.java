@@ -4,7 +4,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 import io.gossip.ClusterView;
 import io.gossip.Member;
@@ -27,15 +26,16 @@ public final class KeyOwner {
 	 * metadata tells, and regardless of any handover.
 	 */
 	public static Optional<Member> of(ClusterView view, String key, String service) {
-		List<MemberStatus> instances = view
-			.membersOf(Objects.requireNonNull(Names.normalizeService(service), "service"));
-		return among(ClusterView.of(instances.toArray(MemberStatus[]::new)), Key.of(key).name(),
-				(member) -> view.isAvailable(member) && Role.of(member) == Role.KEYS);
+		return among(view.membersOf(Objects.requireNonNull(Names.normalizeService(service), "service"))
+			.stream()
+			.map(MemberStatus::member)
+			.filter((member) -> view.isAvailable(member) && Role.of(member) == Role.KEYS)
+			.toList(), Key.of(key).name());
 	}
 
-	/** Returns the member with the highest score among those that pass a test. */
-	public static Optional<Member> among(ClusterView view, String key, Predicate<Member> candidates) {
-		return view.members().stream().filter(candidates).max(ranking(key));
+	/** Returns the candidate with the highest score. */
+	public static Optional<Member> among(List<Member> candidates, String key) {
+		return candidates.stream().max(ranking(key));
 	}
 
 	/** Orders members by their score for a key. The lower identity wins a tie. */

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import io.gossip.ClusterView;
@@ -24,8 +23,6 @@ class KeyOwnerTests {
 
 	private static final int KEYS = 100_000;
 
-	private static final Predicate<Member> ANY = (member) -> true;
-
 	private static ClusterView view(List<Member> members) {
 		return view(members, MemberState.ALIVE);
 	}
@@ -41,7 +38,7 @@ class KeyOwnerTests {
 	}
 
 	private static Member owner(ClusterView view, int key) {
-		return KeyOwner.among(view, "key-" + key, ANY).orElseThrow();
+		return KeyOwner.among(view.members(), "key-" + key).orElseThrow();
 	}
 
 	@Tag("slow")
@@ -80,10 +77,11 @@ class KeyOwnerTests {
 
 	@Test
 	void aFailedMemberOwnsNothingAndAnEmptyViewHasNoOwner() {
-		Member only = members(1).get(0);
-		assertThat(KeyOwner.among(view(List.of(only)), "a", ANY)).contains(only);
-		assertThat(KeyOwner.among(ClusterView.of(new MemberStatus(only, MemberState.FAILED, 1)), "a", ANY)).isEmpty();
-		assertThat(KeyOwner.among(ClusterView.of(), "a", ANY)).isEmpty();
+		Member only = Member.of("a", "10.0.0.7:1",
+				Map.of(ServiceMetadata.SERVICE, "orders", ServiceMetadata.OWNERSHIP, "keys"));
+		assertThat(KeyOwner.of(view(List.of(only)), "a", "orders")).contains(only);
+		assertThat(KeyOwner.of(ClusterView.of(new MemberStatus(only, MemberState.FAILED, 1)), "a", "orders")).isEmpty();
+		assertThat(KeyOwner.of(ClusterView.of(), "a", "orders")).isEmpty();
 	}
 
 	@Test
