@@ -54,7 +54,8 @@ public final class GossipMetrics implements MeterBinder {
 	private static final Set<DropReason> ALERTED = Set.of(DropReason.WRONG_CLUSTER, DropReason.MEMBERS_LIMIT,
 			DropReason.TOMBSTONES_LIMIT, DropReason.SUSPICIONS_LIMIT, DropReason.ZONES_LIMIT,
 			DropReason.MESSAGE_QUEUE_FULL, DropReason.MESSAGE_RATE_LIMIT, DropReason.MESSAGE_STALE,
-			DropReason.CALLS_LIMIT, DropReason.SEND_FAILED, DropReason.SEND_QUEUE_FULL, DropReason.STATE_WRITE_FAILED);
+			DropReason.MESSAGE_LOST, DropReason.CALLS_LIMIT, DropReason.SEND_FAILED, DropReason.SEND_QUEUE_FULL,
+			DropReason.STATE_WRITE_FAILED);
 
 	/**
 	 * The histogram buckets for the round trips of probes. The last one is the default

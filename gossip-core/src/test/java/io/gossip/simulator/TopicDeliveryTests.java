@@ -213,6 +213,44 @@ class TopicDeliveryTests {
 		assertThat(this.missed).filteredOn((each) -> each.cause() != MessagesMissed.Cause.PARTITION)
 			.containsExactly(new MessagesMissed("prices", MessagesMissed.Cause.LOST, member(1)));
 		assertThat(this.heard).hasSizeBetween(250, 256).isEqualTo(numbers(400).subList(400 - this.heard.size(), 400));
+		assertThat(lost()).isEqualTo(400 - this.heard.size());
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "30000, false", "3000, true" })
+	void whatASlowListenerLosesIsCountedAndCausesAWarning(int count, boolean publisherLeaves) {
+		start(3, 0);
+		topic(0).subscribe((message) -> {
+			if (this.heard.size() == 1) {
+				block(40);
+			}
+		});
+		numbers(count).forEach((number) -> topic(1).publish(number + " ".repeat(1000)));
+		if (publisherLeaves) {
+			this.world.node(1).leave();
+		}
+		run(60);
+		assertThat(lost()).isPositive().isEqualTo(count - this.heard.size());
+		assertThat(this.world.node(0).gossipNode().diagnostics().status().warnings()).singleElement()
+			.asString()
+			.startsWith("Messages of topic 'prices' from node-1 are lost");
+	}
+
+	@Test
+	void aLossThatMerelyCannotBeRuledOutIsNotCounted() {
+		start(3, 0);
+		topic(1).publish("tea");
+		run(1);
+		this.world.node(1).crash();
+		run(10);
+		this.world.node(1).restart();
+		run(60);
+		assertThat(this.missed).extracting(MessagesMissed::cause).contains(MessagesMissed.Cause.GONE);
+		assertThat(lost()).isZero();
+	}
+
+	private long lost() {
+		return this.world.node(0).gossipNode().diagnostics().status().drops().getOrDefault("message-lost", 0L);
 	}
 
 	@Test

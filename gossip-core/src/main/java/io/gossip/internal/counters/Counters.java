@@ -47,7 +47,11 @@ public final class Counters {
 
 	/** Counts an input that was dropped, or work that was skipped, on any thread. */
 	public void countDrop(DropReason reason) {
-		if (this.drops.incrementAndGet(reason.ordinal()) == 1) {
+		countDrops(reason, 1);
+	}
+
+	public void countDrops(DropReason reason, long count) {
+		if (this.drops.getAndAdd(reason.ordinal(), count) == 0) {
 			for (Listener listener : this.listeners) {
 				listener.onFirstDrop(reason);
 			}

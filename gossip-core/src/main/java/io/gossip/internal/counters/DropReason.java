@@ -225,6 +225,9 @@ public enum DropReason {
 	 */
 	MESSAGE_QUEUE_FULL,
 
+	/** A published message is known to exist, but this node can no longer fetch it. */
+	MESSAGE_LOST,
+
 	/**
 	 * A call of the application, such as {@code publishAsync}, was refused, because too
 	 * many wait for the node or for their receivers.

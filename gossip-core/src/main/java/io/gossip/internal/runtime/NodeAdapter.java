@@ -8,9 +8,11 @@ import io.gossip.ClusterView;
 import io.gossip.Member;
 import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.gauges.NodeGauges;
 import io.gossip.internal.protocol.gauges.SharedReadings;
 import io.gossip.internal.protocol.wire.MessageBody;
+import io.gossip.internal.support.Warning;
 import io.gossip.internal.topics.Messenger;
 import io.gossip.internal.topics.NodeTopics;
 import io.gossip.internal.values.NodeValues;
@@ -60,6 +62,20 @@ record NodeAdapter(NodeRuntime node) implements Messenger, NodeValues.Node, Node
 		// A task of its own, because topics also send in the middle of a step.
 		return this.node.components.calls()
 			.submit((written) -> run.driver.send("send to " + receiver, receiver.id(), body, written));
+	}
+
+	@Override
+	public void reportLost(String topic, Member publisher, long count) {
+		this.node.components.counters().countDrops(DropReason.MESSAGE_LOST, count);
+		// The library's own subscribers recover by themselves, as a cache does by
+		// clearing.
+		if (!topic.startsWith(NodeTopics.RESERVED)) {
+			this.node.components.warnings()
+				.raise(Warning.MESSAGES_LOST, topic,
+						"Messages of topic '" + topic + "' from " + publisher.name()
+								+ " are lost, because this node did not fetch them in time. Check whether its listeners"
+								+ " keep up with the publisher, and whether it was paused or cut off.");
+		}
 	}
 
 	@Override

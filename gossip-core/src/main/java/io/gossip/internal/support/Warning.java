@@ -124,6 +124,9 @@ public enum Warning {
 	/** A listener holds up the events behind it. */
 	LISTENER_BLOCKED(null),
 
+	/** Messages of one of the application's topics are known to be lost. */
+	MESSAGES_LOST(Duration.ofMinutes(2)),
+
 	/** Events are being merged, because the listeners are too slow. */
 	EVENTS_MERGED(Duration.ofMinutes(2)),
 

@@ -112,6 +112,9 @@ final class Inbox {
 		this.isFetching = false;
 		this.replayEnd = Math.max(this.replayEnd, replay.to());
 		this.known = Math.max(this.known, replay.to());
+		if (replay.isLost()) {
+			reportLost(replay.from() - this.next);
+		}
 		skipTo(replay.from(), replay.isLost());
 		proceed(false);
 	}
@@ -159,6 +162,20 @@ final class Inbox {
 		}
 	}
 
+	/**
+	 * Until this inbox has a position, the messages that it lacks may all be from before
+	 * this node listened.
+	 */
+	private long missingBelow(long number) {
+		return (this.next > 0) ? number - this.next : this.early.headMap(number).size();
+	}
+
+	private void reportLost(long count) {
+		if (count > 0) {
+			this.messenger.reportLost(this.channel.name(), this.publisher, count);
+		}
+	}
+
 	private byte[] remove(long number) {
 		byte[] payload = Objects.requireNonNull(this.early.remove(number));
 		this.earlyBytes -= History.ENTRY_BYTES + payload.length;
@@ -196,7 +213,9 @@ final class Inbox {
 				fetch();
 			}
 			else {
-				skipTo(this.early.isEmpty() ? this.known : this.early.firstKey(), true);
+				long number = this.early.isEmpty() ? this.known : this.early.firstKey();
+				reportLost(missingBelow(number));
+				skipTo(number, true);
 			}
 		}
 		proceed(false);
@@ -208,6 +227,14 @@ final class Inbox {
 		var unused = this.messenger.send(this.publisher, null, new Control.Fetch(this.channel.name(), startId(),
 				this.next, this.sinceNanos, Math.max(this.next, this.known))
 			.encode());
+	}
+
+	/** Gives up the messages that the publisher has taken with it. */
+	void onPublisherEnded() {
+		if (!this.isClosed) {
+			reportLost(missingBelow(this.known));
+		}
+		close();
 	}
 
 	/** Stops fetching. */

@@ -36,4 +36,7 @@ public interface Messenger {
 	 */
 	CompletableFuture<Void> send(Member receiver, @Nullable String topic, byte[] payload);
 
+	/** Tells the operator of published messages that this node is known to have lost. */
+	void reportLost(String topic, Member publisher, long count);
+
 }

@@ -121,7 +121,7 @@ final class TopicChannel extends ListenerQueue<Object> {
 		Source source = Source.of(publisher);
 		Inbox inbox = this.inboxes.get(source);
 		if (inbox != null) {
-			inbox.close();
+			inbox.onPublisherEnded();
 			this.scheduler.schedule(History.AGE_NANOS_MAX, () -> {
 				if (inbox.isClosed()) {
 					this.inboxes.remove(source, inbox);
