@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
@@ -65,7 +66,9 @@ final class CacheChannel {
 
 	private final Map<ClearCause, Long> clears = new ConcurrentHashMap<>();
 
-	/** Keeps an application that clears all the time from flooding the log. */
+	private final LongAdder keysReceived = new LongAdder();
+
+	/** Keeps a cause that recurs all the time from flooding the log. */
 	private final Map<ClearCause, Long> quietUntilNanos = new ConcurrentHashMap<>();
 
 	private final AtomicBoolean isClearDue = new AtomicBoolean();
@@ -138,6 +141,18 @@ final class CacheChannel {
 		return this.clears.getOrDefault(cause, 0L);
 	}
 
+	long keysSent() {
+		return this.sender.keysSent();
+	}
+
+	long keysReceived() {
+		return this.keysReceived.sum();
+	}
+
+	boolean isListedBy(Member member) {
+		return this.ids.stream().anyMatch((id) -> lists(member, id));
+	}
+
 	/** Returns the place for the caches of one more manager. */
 	CacheTargets connect() {
 		CacheTargets targets = new CacheTargets(this);
@@ -192,8 +207,7 @@ final class CacheChannel {
 		return cluster.view()
 			.members()
 			.stream()
-			.anyMatch((member) -> !member.equals(cluster.localMember())
-					&& this.ids.stream().anyMatch((id) -> lists(member, id)));
+			.anyMatch((member) -> !member.equals(cluster.localMember()) && isListedBy(member));
 	}
 
 	void flush() {
@@ -204,6 +218,7 @@ final class CacheChannel {
 	}
 
 	private void apply(Invalidation invalidation, Member origin) {
+		this.keysReceived.add(invalidation.keys().size());
 		if (invalidation.clear() != null) {
 			clear(invalidation.clear(), origin);
 		}
@@ -250,7 +265,7 @@ final class CacheChannel {
 		if (!isRepetition) {
 			this.quietUntilNanos.put(cause, nowNanos + SPREAD_NANOS);
 		}
-		LOGGER.atLevel(isRepetition ? Level.DEBUG : Level.INFO)
+		LOGGER.atLevel((isRepetition || cause == ClearCause.REQUESTED) ? Level.DEBUG : Level.INFO)
 			.log("Clearing the cache '{}', because {} (cause={}, count={}{})", this.name, cause.explanation(),
 					cause.tag(), count, (origin != null) ? ", member=" + origin.name() : "");
 	}

@@ -89,13 +89,14 @@ record CacheSetupCheck(ConfigurableListableBeanFactory beans, CacheDecorator dec
 				aspects.forEach((aspect) -> checkAnnotations(aspect, method, type, changed));
 			}
 		}
-		logCaches(changed);
+		reportCaches(changed);
 	}
 
 	/** An unlisted cache is no reason for a warning, because it may be on a server. */
-	private void logCaches(Set<String> changed) {
+	private void reportCaches(Set<String> changed) {
 		List<String> shared = this.caches.channels().stream().map(CacheChannel::name).toList();
 		List<String> unshared = changed.stream().filter((name) -> !name.isEmpty() && !shared.contains(name)).toList();
+		this.caches.setUnshared(unshared);
 		LOGGER.info("Shared caches: {}{}", String.join(", ", shared),
 				unshared.isEmpty() ? "" : ". Changed by annotations, but not shared: " + String.join(", ", unshared)
 						+ ". Add those that are local to gossip.cache.names");

@@ -98,11 +98,19 @@ public final class GossipCacheAutoConfiguration {
 		MeterBinder gossipCacheMetrics(SharedCaches caches, GossipNode node) {
 			return (registry) -> {
 				for (CacheChannel channel : caches.channels()) {
+					Tags tags = GossipMetrics.clusterTag(node).and("cache", channel.name());
+					FunctionCounter.builder("gossip.cache.keys.sent", channel, CacheChannel::keysSent)
+						.description("Keys of a shared cache whose eviction this instance has published")
+						.tags(tags)
+						.register(registry);
+					FunctionCounter.builder("gossip.cache.keys.received", channel, CacheChannel::keysReceived)
+						.description("Keys of a shared cache that other instances have told this one to evict")
+						.tags(tags)
+						.register(registry);
 					for (ClearCause cause : ClearCause.values()) {
 						FunctionCounter.builder("gossip.cache.clears", channel, (each) -> each.clears(cause))
 							.description("How often a shared cache was cleared on this instance")
-							.tags("cache", channel.name(), "cause", cause.tag())
-							.tags(GossipMetrics.clusterTag(node))
+							.tags(tags.and("cause", cause.tag()))
 							.register(registry);
 					}
 				}

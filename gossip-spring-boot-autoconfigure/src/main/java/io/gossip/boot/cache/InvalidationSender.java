@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 
 import io.gossip.Topic;
@@ -57,6 +58,8 @@ final class InvalidationSender {
 	private boolean isPausing;
 
 	private final AtomicInteger retries = new AtomicInteger();
+
+	private final LongAdder keysSent = new LongAdder();
 
 	/**
 	 * Creates a sender.
@@ -146,15 +149,22 @@ final class InvalidationSender {
 
 	private void publish(Invalidation message) {
 		for (Topic<Invalidation> topic : this.topics) {
-			var unused = topic.publishAsync(message).exceptionally((failure) -> {
-				// The node is not a member at the moment.
-				if (this.onUnsent.getAsBoolean()) {
+			var unused = topic.publishAsync(message).whenComplete((nothing, failure) -> {
+				if (failure == null) {
+					this.keysSent.add(topic.equals(this.topics.get(0)) ? message.keys().size() : 0);
+				}
+				else if (this.onUnsent.getAsBoolean()) {
+					// The node is not a member at the moment.
 					this.retries.incrementAndGet();
 					this.timer.schedule(RETRY_DELAY, () -> retry(message));
 				}
-				return null;
 			});
 		}
+	}
+
+	/** Counts a key once, however many topics and instances it has gone to. */
+	long keysSent() {
+		return this.keysSent.sum();
 	}
 
 	/** Returns whether a message waits for another attempt. */

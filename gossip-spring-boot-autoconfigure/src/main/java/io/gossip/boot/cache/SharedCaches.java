@@ -2,16 +2,22 @@ package io.gossip.boot.cache;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
+import io.gossip.ClusterView;
+import io.gossip.Internal;
+import io.gossip.Member;
+import io.gossip.MemberStatus;
 import io.gossip.ServiceMetadata;
 import io.gossip.boot.autoconfigure.GossipProperties;
 import io.gossip.boot.autoconfigure.NodeParticipant;
 import io.gossip.config.InvalidSettingException;
+import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +25,13 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.cache.Cache;
 
-/** The channels of the caches that this context shares with the other instances. */
-final class SharedCaches implements NodeParticipant, DisposableBean {
+/**
+ * The channels of the caches that this context shares with the other instances.
+ *
+ * @hidden
+ */
+@Internal
+public final class SharedCaches implements NodeParticipant, DisposableBean {
 
 	/** Each cache takes 13 bytes of the node's metadata, or 26 across services. */
 	private static final int CACHES_MAX = 128;
@@ -34,9 +45,14 @@ final class SharedCaches implements NodeParticipant, DisposableBean {
 
 	private final boolean hasNamedManagers;
 
+	private final String service;
+
+	private volatile List<String> unshared = List.of();
+
 	/** Opens the channels, and tells the others which invalidations this node wants. */
 	SharedCaches(GossipNode node, GossipProperties.Cache properties, BooleanSupplier isClosing) {
 		this.services = node.services();
+		this.service = node.config().find(Settings.SERVICE).orElse("").toLowerCase(Locale.ROOT);
 		this.hasNamedManagers = !properties.managers().isEmpty();
 		refusePatterns("cache.names", properties.names());
 		refusePatterns("cache.cross-service", properties.crossService());
@@ -65,6 +81,18 @@ final class SharedCaches implements NodeParticipant, DisposableBean {
 
 	Collection<CacheChannel> channels() {
 		return this.channels.values();
+	}
+
+	void setUnshared(List<String> names) {
+		this.unshared = names;
+	}
+
+	/** Describes the caches, and which instances of this service list them in a view. */
+	public CachesDescriptor describe(ClusterView view) {
+		List<Member> instances = view.membersOf(this.service).stream().map(MemberStatus::member).toList();
+		return new CachesDescriptor(
+				channels().stream().map((channel) -> CachesDescriptor.Shared.of(channel, instances)).toList(),
+				this.unshared);
 	}
 
 	/** Returns the channel of a cache, or null if it is not listed. */

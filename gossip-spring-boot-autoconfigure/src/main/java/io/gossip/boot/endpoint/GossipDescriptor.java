@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 
+import io.gossip.boot.cache.CachesDescriptor;
 import io.gossip.diagnostics.SecurityStatus;
 import org.jspecify.annotations.Nullable;
 
@@ -31,6 +32,7 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * @param spread how long updates took to reach this node, or null if there were none
  * @param views which members hold which view, the view of this node first
  * @param jobs the scheduled jobs of this node's service
+ * @param caches the caches of this instance
  * @param ownership the owners of the keys that this application uses
  * @param values who set the cluster values that changed last, newest first
  * @param events recent events, newest first; null if the client already has this version
@@ -41,7 +43,7 @@ record GossipDescriptor(Instant time, String version, NodeDescriptor node, Strin
 		@Nullable List<MemberDescriptor> members, List<ZoneDescriptor> zones, StatusDescriptor status,
 		QueuesDescriptor queues, List<BudgetDescriptor> budgets, SecurityStatus security,
 		List<SentinelDescriptor> sentinels, @Nullable SpreadDescriptor spread, List<ViewDescriptor> views,
-		List<JobDescriptor> jobs, OwnershipDescriptor ownership, List<ValueDescriptor> values,
+		List<JobDescriptor> jobs, CachesDescriptor caches, OwnershipDescriptor ownership, List<ValueDescriptor> values,
 		@Nullable List<EventDescriptor> events,
 		@Nullable Map<String, String> settings) implements OperationResponseBody {
 }

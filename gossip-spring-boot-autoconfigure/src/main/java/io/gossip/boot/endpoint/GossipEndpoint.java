@@ -1,5 +1,6 @@
 package io.gossip.boot.endpoint;
 
+import java.security.Principal;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -20,6 +21,8 @@ import io.gossip.NodeId;
 import io.gossip.NodePhase;
 import io.gossip.boot.autoconfigure.EffectiveSettings;
 import io.gossip.boot.autoconfigure.GossipLifecycle;
+import io.gossip.boot.cache.CachesDescriptor;
+import io.gossip.boot.cache.SharedCaches;
 import io.gossip.boot.discovery.CallTargets;
 import io.gossip.boot.discovery.CallTargets.CallStatus;
 import io.gossip.config.GossipConfig;
@@ -35,6 +38,7 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
@@ -73,13 +77,16 @@ class GossipEndpoint {
 
 	private final CallTargets targets;
 
+	private final @Nullable SharedCaches caches;
+
 	GossipEndpoint(GossipNode node, RecentEvents events, GossipLifecycle lifecycle, EffectiveSettings settings,
-			CallTargets targets) {
+			CallTargets targets, @Nullable SharedCaches caches) {
 		this.node = node;
 		this.events = events;
 		this.lifecycle = lifecycle;
 		this.settings = settings;
 		this.targets = targets;
+		this.caches = caches;
 	}
 
 	/**
@@ -106,6 +113,7 @@ class GossipEndpoint {
 				diagnostics.sentinels().stream().map((each) -> SentinelDescriptor.of(each, view.hash())).toList(),
 				SpreadDescriptor.of(observations), ViewDescriptor.of(view, observations),
 				diagnostics.jobs().stream().map(JobDescriptor::of).toList(),
+				(this.caches != null) ? this.caches.describe(view) : CachesDescriptor.NONE,
 				OwnershipDescriptor.of(diagnostics.ownership()), ValueDescriptor.latestOf(this.node.cluster().values()),
 				isKnown ? null : this.events.newestFirst(), isKnown ? null : this.settings.all());
 	}
@@ -157,18 +165,32 @@ class GossipEndpoint {
 	 * @param job the name of the job to run
 	 */
 	@WriteOperation
-	public WebEndpointResponse<Object> change(Action action, @Nullable String job) {
+	public WebEndpointResponse<Object> change(SecurityContext context, Action action, @Nullable String job) {
 		switch (action) {
 			case LEAVE -> {
-				LOGGER.info("Leaving the cluster, as requested through the Actuator endpoint 'gossip'");
+				log(context, "this node to leave the cluster");
 				this.lifecycle.leave();
 			}
-			case REJOIN -> this.lifecycle.rejoin();
+			case REJOIN -> {
+				log(context, "this node to rejoin the cluster");
+				this.lifecycle.rejoin();
+			}
 			case RUN -> {
-				return run(job);
+				WebEndpointResponse<Object> response = run(job);
+				// A request that the owner has not confirmed may still arrive.
+				if (response.getStatus() != WebEndpointResponse.STATUS_BAD_REQUEST) {
+					log(context, "for a run of the job '" + job + "'");
+				}
+				return response;
 			}
 		}
 		return new WebEndpointResponse<>(describeNode(this.node.cluster().view()));
+	}
+
+	private static void log(SecurityContext context, String request) {
+		Principal principal = context.getPrincipal();
+		LOGGER.info("The user '{}' has asked {} through the endpoint",
+				(principal != null) ? principal.getName() : "anonymous", request);
 	}
 
 	private WebEndpointResponse<Object> run(@Nullable String job) {

@@ -5,6 +5,7 @@ import io.gossip.boot.autoconfigure.EffectiveSettings;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.GossipLifecycle;
 import io.gossip.boot.autoconfigure.GossipProperties;
+import io.gossip.boot.cache.SharedCaches;
 import io.gossip.boot.discovery.CallTargets;
 import io.gossip.config.GossipConfig;
 import io.gossip.node.GossipNode;
@@ -83,9 +84,11 @@ public final class GossipEndpointAutoConfiguration {
 		@Bean
 		@ConditionalOnMissingBean
 		GossipEndpoint gossipEndpoint(GossipNode node, RecentEvents events, GossipLifecycle lifecycle,
-				EffectiveSettings settings, ObjectProvider<CallTargets> targets, ObjectProvider<CallFilter> filters) {
+				EffectiveSettings settings, ObjectProvider<CallTargets> targets, ObjectProvider<CallFilter> filters,
+				ObjectProvider<SharedCaches> caches) {
 			return new GossipEndpoint(node, events, lifecycle, settings,
-					targets.getIfAvailable(() -> CallTargets.withoutDiscovery(node, CallFilter.allOf(filters))));
+					targets.getIfAvailable(() -> CallTargets.withoutDiscovery(node, CallFilter.allOf(filters))),
+					caches.getIfAvailable());
 		}
 
 		@Bean

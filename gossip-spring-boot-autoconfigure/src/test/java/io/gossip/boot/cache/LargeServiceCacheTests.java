@@ -29,7 +29,7 @@ class LargeServiceCacheTests {
 		this.world = Simulation.builder()
 			.nodes(130)
 			.recordsEvents(false)
-			.configure((node, config) -> config.set(Settings.SERVICE, "shop")
+			.configure((node, config) -> config.set(Settings.SERVICE, (node.index() < 5) ? "billing" : "Shop")
 				.set(AdvancedSettings.MAX_CONNECTIONS, connections))
 			.build();
 		this.world.startConverged();
@@ -68,6 +68,14 @@ class LargeServiceCacheTests {
 		run(5);
 		assertThat(this.instances)
 			.allMatch((each) -> each.clears(each.prices).isEmpty() && each.clears(each.users).isEmpty());
+	}
+
+	@Test
+	void allInstancesOfTheServiceAreCountedAndTenThatDoNotListACacheAreNamed() {
+		start(3, 256);
+		CachesDescriptor.Shared prices = this.instances.get(0).describe().shared().get(0);
+		assertThat(prices).extracting("name", "listedBy", "instances").containsExactly("prices", 3, 125);
+		assertThat(prices.notListedBy()).hasSize(10).doesNotContain("node-0", "node-10");
 	}
 
 	@Test

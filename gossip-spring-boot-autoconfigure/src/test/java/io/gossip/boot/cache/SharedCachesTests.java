@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.gossip.GossipCluster;
+import io.gossip.boot.autoconfigure.GossipLifecycle;
 import io.gossip.boot.autoconfigure.SimulatedApplications;
 import io.gossip.boot.autoconfigure.TestNode;
 import io.gossip.config.InvalidSettingException;
@@ -163,7 +165,7 @@ class SharedCachesTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void aClearIsLoggedAndCountedByCause(CapturedOutput output) {
+	void aClearIsCountedByCauseAndLoggedUnlessTheApplicationHasRequestedIt(CapturedOutput output) {
 		MeterRegistry registry = new SimpleMeterRegistry();
 		this.three.getBean("gossipCacheMetrics", MeterBinder.class).bindTo(registry);
 		LoggingSystem.get(getClass().getClassLoader()).setLogLevel("io.gossip.cache", LogLevel.INFO);
@@ -174,7 +176,30 @@ class SharedCachesTests {
 			.tags("cache", "prices", "cause", "requested")
 			.functionCounter()
 			.count()).isOne();
-		assertThat(output).contains("Clearing the cache 'prices'", "cause=requested, count=1, member=node-0");
+		assertThat(output).doesNotContain("Clearing the cache");
+		this.applications.world().node(0).crash();
+		this.applications.run(10);
+		assertThat(output).contains("Clearing the cache 'prices'", "cause=gone, count=1, member=node-0");
+	}
+
+	@Test
+	void aKeyCountsOnceAlthoughItGoesToTwoTopicsAndNotWhileItCannotBeSent() {
+		ConfigurableApplicationContext sender = this.applications.start(Shop.class,
+				"--gossip.cache.cross-service=prices");
+		prices(sender).change("tea", 2);
+		this.applications.run(1);
+		sender.getBean(GossipLifecycle.class).leave();
+		prices(sender).change("coffee", 2);
+		this.applications.run(5);
+		assertThat(describe(sender)).extracting("keysSent", "keysReceived").containsExactly(1L, 0L);
+		assertThat(describe(this.two)).extracting("keysSent", "keysReceived").containsExactly(0L, 1L);
+	}
+
+	private static CachesDescriptor.Shared describe(ConfigurableApplicationContext context) {
+		return context.getBean(SharedCaches.class)
+			.describe(context.getBean(GossipCluster.class).view())
+			.shared()
+			.get(0);
 	}
 
 	@Test

@@ -85,7 +85,7 @@ class GossipEndpointIT {
 			JsonNode json = JsonMapper.shared().readTree(response.body());
 			assertThat(json.propertyNames()).containsExactlyInAnyOrder("time", "version", "node", "cluster", "viewHash",
 					"members", "zones", "status", "queues", "budgets", "security", "sentinels", "spread", "views",
-					"jobs", "ownership", "values", "events", "settings");
+					"jobs", "caches", "ownership", "values", "events", "settings");
 			assertThat(json.get("security").get("encrypted").asBoolean()).isFalse();
 			assertThat(json.get("cluster").asString()).isEqualTo("blue");
 			assertThat(json.get("viewHash").asString()).matches("[0-9]{7}");
@@ -164,8 +164,9 @@ class GossipEndpointIT {
 			assertThat(left.statusCode()).as(left.body()).isEqualTo(200);
 			assertThat(JsonMapper.shared().readTree(left.body()).get("phase").asString()).isEqualTo("LEFT");
 			TestNode.await("LEFT", () -> TestNode.cluster(one).view().count(MemberState.LEFT) == 1);
-			assertThat(output).containsOnlyOnce("Leaving the cluster, as requested through the Actuator endpoint");
 			assertThat(post(two, "rejoin").statusCode()).isEqualTo(200);
+			assertThat(output).containsOnlyOnce("The user 'anonymous' has asked this node to leave")
+				.containsOnlyOnce("The user 'anonymous' has asked this node to rejoin");
 			TestNode.awaitAlive(one, 2);
 			TestNode.awaitAlive(two, 2);
 			assertThat(post(two, "dance").statusCode()).isEqualTo(400);
@@ -173,7 +174,8 @@ class GossipEndpointIT {
 	}
 
 	@Test
-	void aJobCanBeRunThroughAnInstanceThatDoesNotOwnIt() throws Exception {
+	@ExtendWith(OutputCaptureExtension.class)
+	void aJobCanBeRunThroughAnInstanceThatDoesNotOwnIt(CapturedOutput output) throws Exception {
 		try (ConfigurableApplicationContext one = TestNode.run(Nothing.class, "--gossip.node.name=one")) {
 			List<Instant> runs = new CopyOnWriteArrayList<>();
 			TestNode.cluster(one).jobs().scheduleAtFixedRate("report", Duration.ofDays(1), runs::add);
@@ -188,6 +190,8 @@ class GossipEndpointIT {
 				assertAnswer(run(two, "unowned"), 503, "has no owner");
 				assertAnswer(run(two, "other"), 400, "no job named 'other'");
 				assertAnswer(post(two, "run"), 400, "must name the job");
+				assertThat(output).contains("The user 'anonymous' has asked for a run of the job 'report'")
+					.doesNotContain("the job 'other'");
 			}
 		}
 	}

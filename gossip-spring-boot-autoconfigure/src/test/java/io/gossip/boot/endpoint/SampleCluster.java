@@ -11,12 +11,15 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 import io.gossip.MemberState;
 import io.gossip.NodeId;
 import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
+import io.gossip.boot.cache.CachesDescriptor;
 import io.gossip.boot.discovery.Availability;
+import io.gossip.diagnostics.JobStatus.Outcome;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -43,6 +46,10 @@ final class SampleCluster {
 	private final List<EventDescriptor> events = new ArrayList<>();
 
 	private final List<ValueDescriptor> values = new ArrayList<>();
+
+	private final List<JobDescriptor> jobs = new ArrayList<>();
+
+	private CachesDescriptor caches = CachesDescriptor.NONE;
 
 	private String unreachable = "none";
 
@@ -100,6 +107,48 @@ final class SampleCluster {
 		cluster.event("Updated", 1, 3000, null, "draining");
 		cluster.values
 			.add(new ValueDescriptor("new-checkout", "on", cluster.members.get(1).name(), NOW.minusSeconds(70)));
+		return cluster.describe(0);
+	}
+
+	/** Three healthy instances, of which one does not list a cache. */
+	static GossipDescriptor withCaches() {
+		return service("orders-", List.of());
+	}
+
+	/** The same with seven jobs. */
+	static GossipDescriptor withJobs() {
+		return service("orders-", List.of("Invoices.send", "Outbox.poll", "Carts.expire",
+				"CleanUpJob.deleteExpiredOrders", "Rates.download", "Reminders.send", "Sitemap.build"));
+	}
+
+	/** The same with the names of pods, and fifteen jobs with long names. */
+	static GossipDescriptor withLongJobNames() {
+		return service("subscription-service-7d9f8b6c5d-x2k1",
+				IntStream.range(0, 15)
+					.mapToObj((i) -> "SubscriptionRenewalScheduler.sendRemindersForExpiringPlans" + (15 - i))
+					.toList());
+	}
+
+	/** The first job has failed, and the second hangs. */
+	private static GossipDescriptor service(String prefix, List<String> jobs) {
+		SampleCluster cluster = new SampleCluster("shop");
+		for (int i = 0; i < 3; i++) {
+			cluster.add(prefix + (i + 1), "", "orders", Duration.ofHours(2));
+		}
+		cluster.restart(2, 960_000);
+		for (int i = 0; i < jobs.size(); i++) {
+			boolean hangs = i == 1;
+			Instant start = NOW.minusSeconds(180 + 300L * i);
+			JobDescriptor.Run run = new JobDescriptor.Run(start, start, hangs ? null : cluster.random.nextLong(3000),
+					prefix + (1 + i % 2), hangs ? Outcome.RUNNING : (i == 0) ? Outcome.FAILED : Outcome.SUCCEEDED);
+			cluster.jobs.add(new JobDescriptor(jobs.get(i), (i % 3 == 2) ? prefix + 3 : run.instance(), false, run,
+					start.plusSeconds(hangs ? 60 : 3600L * (i + 1)), hangs ? 420_000 : 0));
+		}
+		cluster.caches = new CachesDescriptor(
+				List.of(new CachesDescriptor.Shared("prices", 3, 3, List.of(), Map.of("requested", 2L), 1204, 2377),
+						new CachesDescriptor.Shared("products", 3, 3, List.of(), Map.of(), 86, 190),
+						new CachesDescriptor.Shared("users", 3, 2, List.of(prefix + 3), Map.of(), 12, 9)),
+				List.of("carts"));
 		return cluster.describe(0);
 	}
 
@@ -206,8 +255,8 @@ final class SampleCluster {
 				new NodeDescriptor(NodePhase.JOINED, node.id(), node.name(), node.address(), node.zone(),
 						node.startId(), 1L),
 				this.name, "4821093", this.members, zones(node.zone()), status, null, List.of(), null, List.of(),
-				new SpreadDescriptor(31, 118), List.of(new ViewDescriptor("4821093", heard(node))), List.of(),
-				new OwnershipDescriptor(null, null, List.of()), this.values, this.events, null);
+				new SpreadDescriptor(31, 118), List.of(new ViewDescriptor("4821093", heard(node))), this.jobs,
+				this.caches, new OwnershipDescriptor(null, null, List.of()), this.values, this.events, null);
 	}
 
 	private Map<String, Long> heard(MemberDescriptor node) {

@@ -17,11 +17,14 @@ import io.gossip.config.Preset;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.http.client.HttpClientSettings;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.openfeign.FeignClientBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.http.HttpHeaders;
@@ -92,7 +95,8 @@ class OperationsTests {
 	}
 
 	@Test
-	void theProtectedEndpointsAdmitProbesAndTakeOnlyJsonFromAnOperator() {
+	@ExtendWith(OutputCaptureExtension.class)
+	void theProtectedEndpointsAdmitProbesAndTakeOnlyJsonFromAnOperator(CapturedOutput output) {
 		try (ConfigurableApplicationContext context = run("flags,documented-security", "--spring.security.user.password=secret",
 				"--spring.security.user.roles=CLUSTER_OPERATOR", "--management.endpoint.gossip.access=unrestricted")) {
 			assertThat(actuator(context).get().uri("/health/liveness").retrieve().body(String.class)).contains("UP");
@@ -110,6 +114,7 @@ class OperationsTests {
 				.exchange((request, response) -> response.getStatusCode().value());
 			assertThat(withoutBody).isEqualTo(415);
 			assertThat(status.apply(MediaType.APPLICATION_JSON)).isBetween(200, 204);
+			assertThat(output).containsOnlyOnce("The user 'user' has asked this node to leave");
 		}
 	}
 
