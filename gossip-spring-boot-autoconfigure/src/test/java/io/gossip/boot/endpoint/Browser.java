@@ -176,6 +176,13 @@ final class Browser implements AutoCloseable, WebSocket.Listener {
 		TestNode.await("'" + text + "' in " + selector, () -> text(selector).contains(text));
 	}
 
+	/** Waits until the page offers a view, and opens it. */
+	void choose(String view) {
+		String button = "document.querySelector('#choice [data-view=" + view + "]:not([hidden])')";
+		TestNode.await("the view " + view, () -> evaluate("!!" + button).asBoolean());
+		evaluate(button + ".click()");
+	}
+
 	/** Saves what the tab shows. */
 	void save(Path file, boolean isWholePage) {
 		String data = call("Page.captureScreenshot", Map.of("format", "png", "captureBeyondViewport", isWholePage))

@@ -18,6 +18,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -82,11 +86,7 @@ class GossipPageInBrowserIT {
 		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.node.name=one")) {
 			TestNode.cluster(one).ownership().watch("importer");
 			TestNode.cluster(one).ownership().watch("clean-up");
-			TestNode.cluster(one).jobs().scheduleAtFixedRate("Reports.send", Duration.ofHours(24), (time) -> {
-			});
 			open(one);
-			browser.await("#side", "Scheduled jobsReports.sendowned by onesucceeded ");
-			browser.await("#side", " on onenext in 24 h");
 			browser.await("#side", "Who owns whatclean-uponeimporterone");
 			TestNode.cluster(one).values().put("checkout.flow", "new");
 			browser.await("#side", "Who set whatcheckout.flow = ");
@@ -108,14 +108,11 @@ class GossipPageInBrowserIT {
 			}
 			TestNode.run(Object.class, TestNode.seed(one), "--spring.application.name=recommendations").close();
 			open(one);
-			browser.await("#side", "Outbox.poll5waits for its initial delay");
+			browser.choose("jobs");
+			browser.await("#jobs", "Outbox.poll5waits for its initial delay");
 			browser.await("#side", "recommendations@");
 			browser.save(SCREENS.resolve("live-jobs.png"), false);
-			assertThat(browser.evaluate("""
-					[...document.querySelectorAll('#side h2')].slice(0, 2)
-						.filter((each) => each.getBoundingClientRect().bottom < innerHeight)
-						.map((each) => each.textContent).join()""").asString())
-				.isEqualTo("Scheduled jobs,What happened");
+			assertThat(browser.text("#side")).startsWith("6 jobs: none failed or overdueWhat happened");
 			assertThat(browser.evaluate("""
 					Math.max(...[...document.querySelectorAll('#side *')].flatMap((each) => [...each.childNodes])
 						.filter((node) => /127.0.0.1:[0-9]+$/.test(node.data)).map((node) => {
@@ -124,6 +121,39 @@ class GossipPageInBrowserIT {
 							range.setEnd(node, node.length);
 							return range.getClientRects().length;
 						}))""").asInt()).as("the most lines of an address").isOne();
+		}
+	}
+
+	@Test
+	void anInstanceThatDoesNotShareACacheAndAFailingJobAreShown() throws Exception {
+		String names = "--gossip.cache.names=prices";
+		try (ConfigurableApplicationContext one = TestNode.web(Caching.class, names, "--gossip.node.name=one");
+				ConfigurableApplicationContext two = TestNode.run(Caching.class, names, TestNode.seed(one));
+				ConfigurableApplicationContext three = TestNode.run(Caching.class, TestNode.seed(one),
+						"--gossip.node.name=three")) {
+			TestNode.awaitAlive(three, 3);
+			open(one);
+			browser.choose("caches");
+			two.getBean(Caching.class).change("a-secret-key");
+			browser.await("#caches [data-column='Keys received']", "1");
+			browser.await("#caches", "prices2 of 3 instancesnot by three");
+			browser.await("#headline", "All 3 members are well");
+			assertThat(browser.text("#caches")).contains("not sharedcarts");
+			assertThat(TestNode.get(one, "/actuator/gossip").body()).doesNotContain("a-secret-key");
+			two.getBean(CacheManager.class).getCache("prices").clear();
+			browser.await("#caches", "requested: 1");
+
+			TestNode.cluster(one).jobs().scheduleAtFixedRate("Archive.run", Duration.ofDays(1), (time) -> {
+			});
+			TestNode.cluster(one).jobs().scheduleAtFixedRate("Reports.send", Duration.ofDays(1), (time) -> {
+				throw new IllegalStateException("planted");
+			});
+			browser.choose("jobs");
+			browser.await("#headline", "1 job failedReports.send: see Jobs.");
+			browser.await("#jobs tr + tr", "Archive.runonesucceeded");
+			assertThat(browser.text("#jobs tbody tr")).startsWith("Reports.sendone failed").endsWith("in 24 h");
+			assertThat(browser.text("#side")).startsWith("2 jobs: 1 failed");
+			assertThat(browser.errors()).isEmpty();
 		}
 	}
 
@@ -210,6 +240,22 @@ class GossipPageInBrowserIT {
 			one.getBean(AtomicBoolean.class).set(true);
 			browser.await("#headline", "Your login has expired");
 		}
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@Import(Web.class)
+	@EnableCaching
+	static class Caching {
+
+		@Bean
+		static CacheManager cacheManager() {
+			return new CaffeineCacheManager();
+		}
+
+		@CacheEvict({ "prices", "carts" })
+		public void change(String key) {
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)

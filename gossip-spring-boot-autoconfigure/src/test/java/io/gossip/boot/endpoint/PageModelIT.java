@@ -21,8 +21,8 @@ class PageModelIT {
 	/** Reads the answer about twelve members, and can change members before that. */
 	private static final String PRELUDE = """
 			(async () => {
-				const { figures, matches, read } = await import('./gossip/page/model.js');
-				const { happened } = await import('./gossip/page/side.js');
+				const { figures, look, matches, read } = await import('./gossip/page/model.js');
+				const { jobs } = await import('./gossip/page/sheets.js');
 				const { times } = await import('./gossip/page/times.js');
 				const { tiles } = await import('./gossip/page/tiles.js');
 				const { card } = await import('./gossip/page/shapes.js');
@@ -104,7 +104,7 @@ class PageModelIT {
 				const member = read(answer).members.find((each) => each.tcpFails);
 				const shape = card({ member, x: 0, y: 0, w: 240, h: 80 }, '', {});
 				return `${shape.classList[1]}: ${texts(shape).at(-1)}`;
-				""")).isEqualTo("suspect: TCP fails");
+				""")).isEqualTo("trouble: TCP fails");
 	}
 
 	@Test
@@ -139,27 +139,46 @@ class PageModelIT {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "orders-1, 0, All 12 members are well",
-			"'', 5000, All 12 members are well|has no owner|overdue by 5 s",
-			"orders-1, 120000, All 12 members are well|overdue by 2 min",
-			"'', 120000, 1 job is overdue|has no owner|overdue by 2 min" })
-	void aJobThatIsOverdueOrHasNoOwnerIsAProblem(String owner, int overdueMillis, String headlineAndProblems) {
-		assertThat(evaluate("""
-				allAlive();
-				answer.jobs = [{ name: 'Nightly.run', owner: '%s', nextTime: answer.time, overdueMillis: %d }];
-				const cluster = read(answer);
-				const problems = happened(cluster).flat(9).filter(Boolean)
-					.flatMap((each) => [...each.querySelectorAll('.problem')]);
-				return [cluster.facts[0].title, ...problems.map((each) => each.textContent.trim())].join('|');
-				""".formatted(owner, overdueMillis))).isEqualTo(headlineAndProblems);
+	@CsvSource({ "SUCCEEDED, 0, All 12 members are well|Archive.run",
+			"INTERRUPTED, 0, All 12 members are well|Archive.run",
+			"RUNNING, 300000, All 12 members are well|Archive.run",
+			"RUNNING, 300001, 1 job is overdue|Nightly.run|overdue by 5 min",
+			"FAILED, 0, 1 job failed|Nightly.run|failed 9 min ago",
+			"ABANDONED, 0, 1 job failed|Nightly.run|abandoned 9 min ago" })
+	void aJobThatHasFailedOrIsOverdueIsInTheHeadlineAndComesFirst(String outcome, int overdueMillis, String expected) {
+		assertThat(evaluate(
+				"""
+						allAlive();
+						answer.jobs = [{ name: 'Archive.run', owner: 'orders-1' },
+							{ name: 'Nightly.run', owner: 'orders-1', lastRun: { outcome: '%s', startTime: ago(9) }, overdueMillis: %d }];
+						const cluster = read(answer);
+						const parts = [...jobs(cluster).querySelectorAll('tr:first-child b, .problem')];
+						return [cluster.facts[0].title, ...parts.map((each) => each.textContent.trim())].join('|');
+						"""
+					.formatted(outcome, overdueMillis)))
+			.isEqualTo(expected);
 	}
 
 	@Test
-	void aJobWithAFixedDelayCanBeOverdueWithoutANextTime() {
+	void aJobWithoutAnOwnerIsMarkedButMembersComeFirstInTheHeadline() {
 		assertThat(evaluate("""
-				answer.jobs = [{ name: 'Outbox.poll', owner: 'orders-1', overdueMillis: 120000 }];
-				return happened(read(answer)).flat(9).map((each) => each.textContent).join();
-				""")).contains("overdue by 2 min");
+				answer.jobs = [{ name: 'Outbox.poll', overdueMillis: 400000 }];
+				return read(answer).facts[0].title + jobs(read(answer)).querySelector('.problem').textContent;
+				""")).isEqualTo("payments-2 does not answer has no owner");
+	}
+
+	@Test
+	void aViewWithoutContentIsNotOffered() {
+		assertThat(evaluate("return document.getElementById('choice').innerText;"))
+			.isEqualToIgnoringWhitespace("Map Table");
+	}
+
+	@Test
+	void anEjectedMemberDoesNotLookSuspected() {
+		assertThat(evaluate("""
+				const { symbol } = look({ state: 'ALIVE', availability: 'EJECTED' });
+				return document.querySelector(`#times p .${symbol}`).closest('span').textContent.trim();
+				""")).isEqualTo("has a problem");
 	}
 
 	@Test

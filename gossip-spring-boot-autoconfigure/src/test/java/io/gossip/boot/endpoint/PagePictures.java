@@ -20,6 +20,8 @@ final class PagePictures {
 
 	private static final int HEIGHT = 800;
 
+	private static final int LOW_HEIGHT = 540;
+
 	/**
 	 * The last bits of each colour. Nobody sees them, but they take a quarter of the
 	 * bytes.
@@ -39,7 +41,18 @@ final class PagePictures {
 			draw(browser, server.add("few", SampleCluster.ofTwelve()), folder.resolve("cluster.png"));
 			draw(browser, server.add("many", SampleCluster.deadRack(2000, SampleCluster.ZONES)),
 					folder.resolve("cluster-2000.png"));
+			drawSheet(browser, server.add("jobs", SampleCluster.withJobs()), "jobs", folder);
+			drawSheet(browser, server.add("caches", SampleCluster.withCaches()), "caches", folder);
 		}
+	}
+
+	private static void drawSheet(Browser browser, String url, String view, Path folder) throws IOException {
+		Path file = folder.resolve(view + ".png");
+		browser.open(url, WIDTH, LOW_HEIGHT, false);
+		browser.choose(view);
+		browser.evaluate("document.body.style.minHeight = 0");
+		browser.save(file, false);
+		compress(file);
 	}
 
 	private static void draw(Browser browser, String url, Path file) throws IOException {

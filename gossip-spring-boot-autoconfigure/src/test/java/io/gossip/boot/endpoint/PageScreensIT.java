@@ -47,6 +47,7 @@ class PageScreensIT {
 			pages.put("default-" + size, server.add("default-" + size, SampleCluster.deployment(size, false)));
 			pages.put("pods-" + size, server.add("pods-" + size, SampleCluster.deployment(size, true)));
 		}
+		pages.put("service", server.add("service", SampleCluster.withLongJobNames()));
 		pages.put("300", server.add("300", SampleCluster.morning(300, "eu-west-1a", "eu-west-1b", "eu-west-1c")));
 		pages.put("2000", server.add("2000", SampleCluster.deadRack(2000, SampleCluster.ZONES)));
 		pages.put("2000-zone", server.add("2000-zone", SampleCluster.unreachableZone(2000, SampleCluster.ZONES)));
@@ -120,6 +121,26 @@ class PageScreensIT {
 		assertThat(browser.errors()).isEmpty();
 		assertThat(browser.requests())
 			.allMatch((request) -> pages.get(page).startsWith("http://" + request.getAuthority()));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1400, false", "1400, true", "800, false", "390, false", "390, true" })
+	void fifteenJobsWithLongNamesAndTheCachesFitAndAreAccessible(int width, boolean isDark) throws IOException {
+		open("service", width, isDark);
+		for (String view : List.of("jobs", "caches")) {
+			browser.choose(view);
+			browser.save(SCREENS.resolve(view + "-" + width + (isDark ? "-dark" : "-light") + ".png"), false);
+			assertThat(browser.evaluate("document.documentElement.scrollWidth").asInt()).isLessThanOrEqualTo(width);
+			assertThat(browser
+				.evaluate(
+						"""
+								[...document.querySelectorAll('.sheet')]
+									.reduce((sum, box) => sum + box.scrollHeight - box.clientHeight + box.scrollWidth - box.clientWidth, 0)
+								""")
+				.asInt()).as("pixels that are out of sight").isZero();
+			assertThat(seriousProblems()).isEmpty();
+		}
+		assertThat(browser.errors()).isEmpty();
 	}
 
 	/**

@@ -3,6 +3,7 @@
 import { html, icon, show } from './dom.js';
 import { find, isRing, map, next } from './map.js';
 import { figures, look, matches, read, STATES } from './model.js';
+import { caches, jobs } from './sheets.js';
 import { details, happened, others } from './side.js';
 import { ROWS, table } from './table.js';
 import { times } from './times.js';
@@ -15,8 +16,11 @@ const TIMEOUT_MILLIS = 5000;
 
 const box = (id) => document.getElementById(id);
 
+/** The views that take the place of the members, their search and their time line. */
+const SHEETS = { jobs, caches };
+
 /** What the page shows. */
-const state = { sort: 'State', rows: ROWS, query: '', places: [] };
+const state = { view: 'map', sort: 'State', rows: ROWS, query: '', places: [] };
 
 /** Asks the node. It leaves out what has not changed since the last answer. */
 async function ask() {
@@ -47,6 +51,7 @@ async function keepAsking() {
 
 function draw() {
 	const { cluster, problem } = state;
+	offerViews(cluster);
 	// Read before the page changes, or the browser would have to lay it out once more.
 	const width = box('times').clientWidth;
 	document.body.className = problem ? 'stale' : '';
@@ -68,22 +73,44 @@ function draw() {
 			html('dt', {}, text), html('dd', {}, value, of && html('small', {}, ` ${of}`)))));
 		const open = [...cluster.named.values()].find((member) => member.id === state.open);
 		show(box('side'), open ? details(cluster, open) : happened(cluster));
-		const isSmall = isRing(cluster, width);
-		show(box('times'), times(cluster, width, isSmall), html('p', {}, ['ALIVE', 'SUSPECT', 'FAILED', 'LEFT']
-			.map((each) => html('span', {}, icon(each.toLowerCase(), 14), ` ${STATES[each]}`)),
-		html('span', {}, icon('idle', 14), ' gets no calls'),
-		html('span', {}, `arrow: suspected by · ${isSmall ? 'dots' : 'strong'}: heard a moment ago`)));
-		// The members take the room that the time line leaves, so they come last.
-		drawMembers(cluster);
+		if (SHEETS[state.view]) {
+			show(box(state.view), SHEETS[state.view](cluster));
+		}
+		else {
+			drawTimes(cluster, width);
+			// The members take the room that the time line leaves, so they come last.
+			drawMembers(cluster);
+		}
 	}
+}
+
+/** Offers the views that have content, and reveals the chosen one. */
+function offerViews(cluster) {
+	const hasContent = { map: true, table: true, jobs: cluster?.jobs.length, caches: cluster?.caches.shared.length };
+	state.view = hasContent[state.view] ? state.view : 'map';
+	for (const choice of box('choice').children) {
+		const { view } = choice.dataset;
+		choice.hidden = !hasContent[view];
+		choice.setAttribute('aria-pressed', view === state.view);
+		box(view).hidden = view !== state.view;
+	}
+	box('times').hidden = state.view in SHEETS;
+	box('search').hidden = state.view in SHEETS;
+}
+
+function drawTimes(cluster, width) {
+	const isSmall = isRing(cluster, width);
+	show(box('times'), times(cluster, width, isSmall), html('p', {}, ['ALIVE', 'SUSPECT', 'FAILED', 'LEFT']
+		.map((each) => html('span', {}, icon(each.toLowerCase(), 14), ` ${STATES[each]}`)),
+	html('span', {}, icon('trouble', 14), ' has a problem'),
+	html('span', {}, icon('idle', 14), ' gets no calls'),
+	html('span', {}, `arrow: suspected by · ${isSmall ? 'dots' : 'strong'}: heard a moment ago`)));
 }
 
 function drawMembers(cluster) {
 	const found = state.query && cluster.members.filter((member) => matches(member, state.query));
-	box('map').hidden = state.isTable;
-	box('table').hidden = !state.isTable;
 	const { clientWidth: width, clientHeight: height } = box('map');
-	if (state.isTable) {
+	if (state.view === 'table') {
 		show(box('table'), table(found || cluster.members, state.sort, state.rows, state.open));
 	}
 	else if (width) {
@@ -104,7 +131,7 @@ function set(change) {
 
 function search(query) {
 	box('search').value = query;
-	set({ query: query.trim(), rows: ROWS });
+	set({ query: query.trim(), rows: ROWS, view: query && SHEETS[state.view] ? 'map' : state.view });
 }
 
 /** Says which member is below the pointer or the cursor. */
@@ -159,9 +186,7 @@ on('', 'click', ({ target }) => {
 		search(box('search').value === query ? '' : query);
 	}
 	else if (view) {
-		set({ isTable: view === 'table' });
-		document.querySelectorAll('[data-view]')
-			.forEach((each) => each.setAttribute('aria-pressed', each.dataset.view === view));
+		set({ view });
 	}
 	else if (sort || open !== undefined) {
 		set(sort ? { sort } : { open });

@@ -7,9 +7,9 @@ export const STATES = { SUSPECT: 'suspected', FAILED: 'failed', LEFT: 'left', AL
 
 /** Why a running member gets no calls, worst first: a symbol, a word, and what to say of one and of several. */
 export const REASONS = {
-	FROZEN: ['suspect', 'frozen', 'answers neither calls nor pings', 'answer neither calls nor pings'],
-	EJECTED: ['suspect', 'ejected', 'does not answer calls', 'do not answer calls'],
-	INVALID_ADDRESS: ['suspect', 'invalid address', 'has an invalid HTTP address', 'have an invalid HTTP address'],
+	FROZEN: ['trouble', 'frozen', 'answers neither calls nor pings', 'answer neither calls nor pings'],
+	EJECTED: ['trouble', 'ejected', 'does not answer calls', 'do not answer calls'],
+	INVALID_ADDRESS: ['trouble', 'invalid address', 'has an invalid HTTP address', 'have an invalid HTTP address'],
 	REVOKED: ['failed', 'revoked', 'is revoked', 'are revoked'],
 	OUT_OF_SERVICE: ['idle', 'out of service', 'is out of service', 'are out of service'],
 	NOT_READY: ['idle', 'not ready', 'is not ready', 'are not ready'],
@@ -22,7 +22,7 @@ export const REASONS = {
 export function look({ state, availability, tcpFails }) {
 	const reason = state === 'ALIVE' && REASONS[availability];
 	if (state === 'ALIVE' && !reason && tcpFails) {
-		return { symbol: 'suspect', word: 'TCP fails', rank: 2 };
+		return { symbol: 'trouble', word: 'TCP fails', rank: 2 };
 	}
 	return reason ? { symbol: reason[0], word: reason[1], rank: 2 + Object.keys(REASONS).indexOf(availability) }
 		: { symbol: state.toLowerCase(), word: STATES[state], rank: { SUSPECT: 0, FAILED: 1, LEFT: 98 }[state] ?? 99 };
@@ -31,8 +31,8 @@ export function look({ state, availability, tcpFails }) {
 /** After ten minutes, a failure is no headline any more, and a member that left is no longer on the map. */
 const RECENT_MILLIS = 600_000;
 
-/** A job that waits longer than this for an owner is not merely being handed over. */
-const OVERDUE_MILLIS = 30_000;
+/** The threshold of the alert GossipJobOverdue. */
+const OVERDUE_MILLIS = 300_000;
 
 /** The words of a search: key="whole value", key=beginning, or any text. */
 const WORDS = /([^\s=]+)=(?:("(?:\\.|[^"\\])*")|(\S*))|\S+/g;
@@ -134,12 +134,7 @@ function* facts(cluster) {
 	yield* calls.filter(({ symbol }) => symbol !== 'idle');
 	const { warnings } = cluster.status;
 	if (warnings.length) {
-		yield { symbol: 'suspect', title: `This node has ${count(warnings.length, 'warning')}`, text: warnings[0] };
-	}
-	const stuck = cluster.jobs.filter(({ owner, overdueMillis }) => !owner && overdueMillis > OVERDUE_MILLIS);
-	if (stuck.length) {
-		yield { symbol: 'suspect', title: `${count(stuck.length, 'job')} ${stuck.length === 1 ? 'is' : 'are'} overdue`,
-			text: `This node knows no owner for ${list(stuck.map(({ name }) => name))}.` };
+		yield { symbol: 'trouble', title: `This node has ${count(warnings.length, 'warning')}`, text: warnings[0] };
 	}
 	const others = members.filter((member) => member.heard?.isOther);
 	if (others.length) {
@@ -147,6 +142,21 @@ function* facts(cluster) {
 			text: 'They see other members than this node. Updates need a second or two to spread.' };
 	}
 	yield* calls.filter(({ symbol }) => symbol === 'idle');
+	yield* jobFacts(cluster);
+}
+
+export const hasFailed = ({ lastRun }) => ['FAILED', 'ABANDONED'].includes(lastRun?.outcome);
+
+export const isOverdue = ({ overdueMillis }) => overdueMillis > OVERDUE_MILLIS;
+
+/** Returns one fact about all jobs that have failed or are overdue. */
+function* jobFacts({ jobs }) {
+	const [failed, overdue] = [hasFailed, isOverdue].map((test) => jobs.filter(test).length);
+	if (failed || overdue) {
+		yield { symbol: 'trouble', title: list([failed && `${count(failed, 'job')} failed`,
+			overdue && `${count(overdue, 'job')} ${overdue === 1 ? 'is' : 'are'} overdue`].filter(Boolean)),
+		text: `${list(jobs.filter((job) => hasFailed(job) || isOverdue(job)).map(({ name }) => name), 1)}: see Jobs.` };
+	}
 }
 
 /** Returns a fact for each reason for which running members get no calls. */

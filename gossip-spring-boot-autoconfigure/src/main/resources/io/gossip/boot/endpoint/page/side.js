@@ -1,9 +1,9 @@
 // Shows what happened, or everything about one member.
 
 import { button, html, icon, svg } from './dom.js';
-import { look, services, STATES } from './model.js';
+import { hasFailed, isOverdue, look, services, STATES } from './model.js';
 import { story } from './story.js';
-import { ago, digits, span } from './words.js';
+import { ago, count, digits, span } from './words.js';
 
 const HOST_AND_PORT = /^([a-z\d][a-z\d.-]{0,252}|\[[a-f\d:]{2,39}\]):[1-9]\d{0,4}$/i;
 
@@ -33,8 +33,8 @@ export function others(cluster) {
 /** Returns the warnings of this node, its jobs, what happened, and what runs. */
 export const happened = (cluster) => [
 	cluster.status.warnings.filter((warning) => warning !== cluster.facts[0].text)
-		.map((warning) => html('p', { class: 'warning' }, icon('suspect'), warning)),
-	jobs(cluster),
+		.map((warning) => html('p', { class: 'warning' }, icon('trouble'), warning)),
+	cluster.jobs.length > 0 && jobSummary(cluster),
 	html('h2', {}, 'What happened'),
 	lines(cluster, cluster.events),
 	html('h2', {}, 'What runs'),
@@ -43,37 +43,18 @@ export const happened = (cluster) => [
 	values(cluster)
 ];
 
-/** Returns the name of an owner as a button that opens that member. */
-const ownedBy = (owner, named) => (owner ? button({ 'data-open': named.get(owner)?.id ?? '' }, owner)
-	: html('span', { class: 'dim' }, 'nobody'));
+/** Returns a name as a button that opens that member. */
+export const opener = (name, named) => button({ 'data-open': named.get(name)?.id ?? '' }, name);
 
-/** Returns the scheduled jobs of this node's service, with their owners, last runs and next times. */
-const jobs = (cluster) => cluster.jobs.length > 0 && [
-	html('h2', {}, 'Scheduled jobs'),
-	html('ul', { class: 'jobs', tabindex: 0 }, cluster.jobs.map((job) => html('li', {},
-		html('div', {}, html('b', {}, job.name),
-			job.owner ? html('small', {}, 'owned by ', ownedBy(job.owner, cluster.named)) : withoutOwner(job),
-			lastRun(job.lastRun, cluster.now), !job.awaitsInitialDelay && nextRun(job, cluster.now)))))
-];
+const ownedBy = (owner, named) => (owner ? opener(owner, named) : html('span', { class: 'dim' }, 'nobody'));
 
-const withoutOwner = (job) => (job.awaitsInitialDelay ? html('small', {}, 'waits for its initial delay')
-	: problem('has no owner'));
-
-const problem = (text, title) => html('p', { class: 'problem', title }, icon('suspect', 14), ` ${text}`);
-
-function lastRun(run, now) {
-	if (!run) {
-		return html('small', {}, 'has not run yet');
-	}
-	const age = now - Date.parse(run.startTime);
-	const text = run.outcome === 'RUNNING' ? `running for ${span(Math.max(0, age))}`
-		: `${run.outcome.toLowerCase()} ${ago(age - (run.durationMillis ?? 0))}`;
-	return html('small', { title: `scheduled for ${run.scheduledTime}` }, `${text} on ${run.instance}`);
+/** Returns one line about the jobs, which opens their view. */
+function jobSummary({ jobs }) {
+	const problems = Object.entries({ failed: jobs.filter(hasFailed), overdue: jobs.filter(isOverdue) })
+		.filter(([, some]) => some.length).map(([word, some]) => `${digits(some.length)} ${word}`).join(', ');
+	return button({ 'data-view': 'jobs', class: 'summary' }, html('b', {}, count(jobs.length, 'job')), ': ',
+		html('span', { class: problems && 'problem' }, problems || 'none failed or overdue'));
 }
-
-const nextRun = ({ nextTime, overdueMillis }, now) => (overdueMillis >= 1000
-	? problem(`overdue by ${span(overdueMillis)}`, nextTime)
-	: nextTime && html('small', { title: nextTime }, `next in ${span(Math.max(0, Date.parse(nextTime) - now))}`));
 
 /** Returns the keys that this application uses, with their owners. */
 const owners = ({ ownership: { keys, obstacle }, named }) => keys.length > 0 && [
@@ -128,8 +109,7 @@ export function details(cluster, member) {
 	const facts = {
 		state: [icon(state.toLowerCase(), 14), ` ${STATES[state]} for ${span(sinceMillis ?? 0)}`],
 		calls: calls(member),
-		'suspected by': accusers.length > 0 && accusers.map((name, i) => [i > 0 && ', ',
-			button({ 'data-open': cluster.named.get(name)?.id ?? '' }, name)]),
+		'suspected by': accusers.length > 0 && accusers.map((name, i) => [i > 0 && ', ', opener(name, cluster.named)]),
 		view: heard && (heard.isOther ? `${heard.view}, not ${cluster.viewHash} as here` : 'the same as on this node'),
 		heard: heard && ago(heard.millis), zone, address, incarnation: String(incarnation)
 	};

@@ -23,9 +23,9 @@ export function span(millis, decimals = 0) {
 /** Returns "now" or "23 s ago". */
 export const ago = (millis) => (millis < 1500 ? 'now' : `${span(millis)} ago`);
 
-/** Returns "a", "a and b" or "a, b and 7 more". */
-export function list(names) {
-	const shown = names.slice(0, names.length > 3 ? 2 : -1);
-	const last = names.length > 3 ? `${digits(names.length - 2)} more` : names.at(-1);
+/** Returns "a", "a and b" or, beyond the most names that there is room for, "a, b and 7 more". */
+export function list(names, most = 3) {
+	const shown = names.slice(0, names.length > most ? Math.max(most - 1, 1) : -1);
+	const last = names.length > most ? `${digits(names.length - shown.length)} more` : names.at(-1);
 	return shown.length ? `${shown.join(', ')} and ${last}` : last;
 }
