@@ -97,7 +97,10 @@ class MonitoringIT {
 		assertThat(shown).hasSizeGreaterThanOrEqualTo(20);
 		JsonNode dashboard = JsonMapper.shared().readTree(DASHBOARD);
 		assertThat(dashboard.path("title").asString()).isEqualTo("Gossip");
-		for (JsonNode panel : dashboard.path("panels")) {
+		for (JsonNode panel : dashboard.path("panels")
+			.valueStream()
+			.flatMap((each) -> each.has("panels") ? each.get("panels").valueStream() : Stream.of(each))
+			.toList()) {
 			assertThat(panel.path("targets").size()).as(panel.path("title").asString()).isPositive();
 			assertThat(panel.path("targets").valueStream().map((target) -> target.path("expr").asString()))
 				.allSatisfy((expression) -> assertThat(expression)
