@@ -7,7 +7,7 @@ def documents = [readme]
 }
 // Each block belongs to one project, which is guides unless its document is listed here or it concerns Hibernate or Redis.
 def projects = ["websocket-messages.md": "recipes", "configuration-refresh.md": "recipes", "spring-boot-3.md": "spring-boot-3",
-		"hibernate-cache.md": "hibernate"]
+		"hibernate-cache.md": "hibernate", "from-one-instance.md": "second-instance"]
 def projectOf = { document, text ->
 	(document == readme) ? "readme" : text.contains("hibernate.") ? "hibernate" :
 			(text =~ /RedisCache|this\.remote/) ? "redis" : projects.getOrDefault(document.name, "guides")

@@ -1,0 +1,1 @@
+evaluate(new File(root, "gossip-spring-boot-starter/src/it/code-blocks.groovy"))

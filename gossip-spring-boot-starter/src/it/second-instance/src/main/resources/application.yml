@@ -1,0 +1,2 @@
+# docs: initialize-schema
+# docs: spring.cache.type
