@@ -39,8 +39,8 @@ public final class SimulationBuilder {
 	 * Sets how many of the first nodes act as seeds, through which the others join. There
 	 * must be at least one, and the default is 3.
 	 */
-	public SimulationBuilder seeds(int count) {
-		this.builder.seeds(count);
+	public SimulationBuilder seedNodes(int count) {
+		this.builder.seedNodes(count);
 		return this;
 	}
 

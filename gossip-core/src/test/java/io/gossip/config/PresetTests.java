@@ -104,7 +104,7 @@ class PresetTests {
 	@ParameterizedTest
 	@CsvSource({ "2, 0", "2, 1", "3, 0", "3, 2" })
 	void aLocalClusterToleratesAPauseOfTenMinutes(int nodes, int paused) {
-		SimulatedCluster world = joined(Preset.LOCAL, SimulatedCluster.builder().nodes(nodes).seeds(1));
+		SimulatedCluster world = joined(Preset.LOCAL, SimulatedCluster.builder().nodes(nodes).seedNodes(1));
 		world.node(paused).pause(Duration.ofMinutes(10));
 		world.run(Duration.ofMinutes(11));
 		assertThat(world.statistics().failures()).isZero();
@@ -115,7 +115,8 @@ class PresetTests {
 	@CsvSource({ "2, 0", "2, 1", "3, 0", "3, 2" })
 	void aLocalClusterDetectsAKilledProcessWithinSeconds(int nodes, int killed) {
 		for (long seed = 1; seed <= 10; seed++) {
-			SimulatedCluster world = joined(Preset.LOCAL, SimulatedCluster.builder().nodes(nodes).seeds(1).seed(seed));
+			SimulatedCluster world = joined(Preset.LOCAL,
+					SimulatedCluster.builder().nodes(nodes).seedNodes(1).seed(seed));
 			Node victim = world.node(killed);
 			victim.crash();
 			assertThat(world.runUntil((now) -> isFailedEverywhere(now, victim), Duration.ofSeconds(10))).isTrue();
@@ -133,7 +134,7 @@ class PresetTests {
 	private static Duration untilARestartedSeedIsFound(Preset preset) {
 		Duration sum = Duration.ZERO;
 		for (long seed = 1; seed <= 60; seed++) {
-			SimulatedCluster world = joined(preset, SimulatedCluster.builder().nodes(2).seeds(1).seed(seed));
+			SimulatedCluster world = joined(preset, SimulatedCluster.builder().nodes(2).seedNodes(1).seed(seed));
 			world.node(0).crash();
 			world.run(Duration.ofMinutes(5));
 			world.node(0).start();

@@ -77,7 +77,7 @@ final class Experiment {
 			.seed(seed)
 			.nodes(this.services.size())
 			.zones(this.plan.zones())
-			.seeds(this.plan.seeds())
+			.seedNodes(this.plan.seeds())
 			.config(this.plan.config())
 			.withinZone(LinkProfile.ofLatency(Duration.ofMillis(1)).withLoss(this.plan.loss()))
 			.betweenZones(LinkProfile.ofLatency(Duration.ofMillis(3)).withLoss(this.plan.loss()))

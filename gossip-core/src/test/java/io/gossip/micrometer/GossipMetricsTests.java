@@ -109,7 +109,7 @@ class GossipMetricsTests {
 
 	@Test
 	void aNodeThatCannotJoinHasTheMeterWithItsName() {
-		Simulation world = Simulation.builder().seeds(1).build();
+		Simulation world = Simulation.builder().seedNodes(1).build();
 		GossipNode lonely = world.node(1).gossipNode();
 		new GossipMetrics(lonely).bindTo(this.registry);
 		lonely.start();

@@ -17,7 +17,7 @@ class SimulatedNodeContractTests extends MultiNodeContract {
 
 	private UnaryOperator<GossipConfig.Builder> settings = UnaryOperator.identity();
 
-	private final Simulation world = Simulation.builder().nodes(3).seeds(1).configure((node, config) -> {
+	private final Simulation world = Simulation.builder().nodes(3).seedNodes(1).configure((node, config) -> {
 		var unused = this.settings.apply(config);
 	}).build();
 

@@ -77,7 +77,7 @@ class DetectorFaultsTests {
 	}
 
 	private static boolean isToldOfAnEndedProcess(long seed) {
-		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(4).seeds(2).seed(seed));
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(4).seedNodes(2).seed(seed));
 		world.run(Duration.ofSeconds(60));
 		Node sleeper = world.node((int) seed % 2 * 2);
 		Node restarted = world.node(1);

@@ -166,7 +166,7 @@ class LifeSettingsTests {
 	private static int attempts(UnaryOperator<GossipConfig.Builder> change, Duration within) {
 		SimulatedCluster world = SimulatedCluster.builder()
 			.nodes(2)
-			.seeds(1)
+			.seedNodes(1)
 			.config(change.apply(GossipConfig.builder()).build())
 			.build();
 		world.isolate(world.node(1));

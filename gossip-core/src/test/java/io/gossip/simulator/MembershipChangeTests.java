@@ -39,7 +39,12 @@ class MembershipChangeTests {
 
 	@Test
 	void twoHundredNodesJoinThroughOneSeed() {
-		SimulatedCluster world = SimulatedCluster.builder().nodes(200).seeds(1).zones(3).recordsEvents(false).build();
+		SimulatedCluster world = SimulatedCluster.builder()
+			.nodes(200)
+			.seedNodes(1)
+			.zones(3)
+			.recordsEvents(false)
+			.build();
 		world.startAll();
 		world.run(Duration.ofSeconds(1));
 		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofSeconds(60))).isTrue();
@@ -49,7 +54,7 @@ class MembershipChangeTests {
 
 	@Test
 	void aNodeWithoutARunningSeedRetriesUntilOneStarts() {
-		SimulatedCluster world = SimulatedCluster.builder().nodes(2).seeds(1).build();
+		SimulatedCluster world = SimulatedCluster.builder().nodes(2).seedNodes(1).build();
 		world.node(1).start();
 		world.run(Duration.ofMinutes(5));
 		assertThat(world.node(1).phase()).isEqualTo(NodePhase.JOINING);

@@ -86,7 +86,7 @@ class OrdinaryClusterTests {
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void aNodeThatMissesTwoRestartsOfAMemberLearnsItsLatestInstance(long seed) {
-		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(11).seeds(2).seed(seed));
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(11).seedNodes(2).seed(seed));
 		Node sleeper = world.node(9);
 		sleeper.pause();
 		world.isolate(sleeper);
@@ -185,7 +185,7 @@ class OrdinaryClusterTests {
 		if (hasKey) {
 			config.set(Settings.KEY, "AwoRGB8mLTQ7QklQV15lbHN6gYiPlp2kq7K5wMfO1dw=");
 		}
-		SimulatedCluster world = SimulatedCluster.builder().nodes(nodes).seeds(4).config(config.build()).build();
+		SimulatedCluster world = SimulatedCluster.builder().nodes(nodes).seedNodes(4).config(config.build()).build();
 		world.blockUdp((from, to) -> blocksUdp);
 		Cut cut = world.partition((node) -> 1 + node.index() % 2);
 		world.startAll();

@@ -53,7 +53,7 @@ class ProtocolUpgradeTests {
 	private void create(boolean isEncrypted, String... versions) {
 		SimulatedClusterBuilder builder = SimulatedCluster.builder()
 			.nodes(versions.length)
-			.seeds(1)
+			.seedNodes(1)
 			.recordsEvents(true);
 		if (isEncrypted) {
 			builder.encryptsDatagrams(true);

@@ -217,7 +217,7 @@ class RealNetworksTests {
 
 	@Test
 	void twoPartsOfAClusterThatHaveStartedApartMergeWithoutAWarning() {
-		create(SimulatedCluster.builder().nodes(6).seeds(6));
+		create(SimulatedCluster.builder().nodes(6).seedNodes(6));
 		Cut partition = this.world.partitionHalves();
 		this.world.startAll();
 		this.world.run(Duration.ofMinutes(5));
@@ -255,7 +255,7 @@ class RealNetworksTests {
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3, 4, 5, 6 })
 	void aMemberThatRestartsElsewhereIsFoundThereAlthoughItsSeedMissedItsLastUpdate(long seed) {
-		SimulatedCluster bare = Worlds.up(SimulatedCluster.builder().nodes(6).seeds(1).seed(seed));
+		SimulatedCluster bare = Worlds.up(SimulatedCluster.builder().nodes(6).seedNodes(1).seed(seed));
 		Node moving = bare.node(5);
 		Cut deaf = bare.partitionPairs((from, to) -> to == bare.node(0));
 		moving.replaceMetadata(Map.of("ready", "false"));

@@ -152,7 +152,7 @@ class ToleratedPauseTests {
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void oneOfTwoNodesDoesNotFailOnceItHasRestarted(long seed) {
-		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(2).seeds(1).seed(seed));
+		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(2).seedNodes(1).seed(seed));
 		for (int i = 0; i < 10; i++) {
 			Node node = world.node(i % 2);
 			node.vanish();

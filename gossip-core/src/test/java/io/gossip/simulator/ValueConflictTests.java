@@ -29,7 +29,7 @@ class ValueConflictTests {
 
 	private final SimulatedCluster world = SimulatedCluster.builder()
 		.nodes(3)
-		.seeds(1)
+		.seedNodes(1)
 		.config(GossipConfig.builder().set(AdvancedSettings.RETENTION, RETENTION).build())
 		.build();
 

@@ -25,7 +25,7 @@ public final class KeyOwner {
 	 * Returns the instance of a service to which a key is assigned, as far as the
 	 * metadata tells, and regardless of any handover.
 	 */
-	public static Optional<Member> of(ClusterView view, String key, String service) {
+	public static Optional<Member> of(ClusterView view, String service, String key) {
 		return among(view.membersOf(Objects.requireNonNull(Names.normalizeService(service), "service"))
 			.stream()
 			.map(MemberStatus::member)

@@ -91,7 +91,7 @@ public final class SimulatedClusterBuilder {
 	 * Sets how many of the first nodes act as seeds, through which the others join. There
 	 * must be at least one, and the default is 3.
 	 */
-	public SimulatedClusterBuilder seeds(int count) {
+	public SimulatedClusterBuilder seedNodes(int count) {
 		this.seeds = atLeastOne("seeds", count);
 		return this;
 	}

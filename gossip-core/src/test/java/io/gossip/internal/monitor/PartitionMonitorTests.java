@@ -24,7 +24,7 @@ class PartitionMonitorTests {
 	private SimulatedCluster world;
 
 	private void start(int nodes, int zones, long seed) {
-		this.world = SimulatedCluster.builder().nodes(nodes).zones(zones).seeds(1).seed(seed).build();
+		this.world = SimulatedCluster.builder().nodes(nodes).zones(zones).seedNodes(1).seed(seed).build();
 		this.world.nodes().forEach((node) -> node.cluster().subscribe(MemberEvent.Failed.class, this.failures::add));
 		this.world.startAll();
 		run(30);

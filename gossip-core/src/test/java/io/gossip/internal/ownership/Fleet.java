@@ -41,7 +41,7 @@ final class Fleet {
 
 	Fleet(BiConsumer<SimulatedNode, GossipConfig.Builder> settings, Consumer<SimulatedNode> application) {
 		this.application = application;
-		this.world = Simulation.builder().nodes(1).seeds(1).recordsEvents(true).configure((node, config) -> {
+		this.world = Simulation.builder().nodes(1).seedNodes(1).recordsEvents(true).configure((node, config) -> {
 			config.set(Settings.SERVICE, (node.index() == GATEWAY) ? "gateway" : "orders");
 			if (node.index() != GATEWAY) {
 				settings.accept(node, config);

@@ -79,9 +79,9 @@ class KeyOwnerTests {
 	void aFailedMemberOwnsNothingAndAnEmptyViewHasNoOwner() {
 		Member only = Member.of("a", "10.0.0.7:1",
 				Map.of(ServiceMetadata.SERVICE, "orders", ServiceMetadata.OWNERSHIP, "keys"));
-		assertThat(KeyOwner.of(view(List.of(only)), "a", "orders")).contains(only);
-		assertThat(KeyOwner.of(ClusterView.of(new MemberStatus(only, MemberState.FAILED, 1)), "a", "orders")).isEmpty();
-		assertThat(KeyOwner.of(ClusterView.of(), "a", "orders")).isEmpty();
+		assertThat(KeyOwner.of(view(List.of(only)), "orders", "a")).contains(only);
+		assertThat(KeyOwner.of(ClusterView.of(new MemberStatus(only, MemberState.FAILED, 1)), "orders", "a")).isEmpty();
+		assertThat(KeyOwner.of(ClusterView.of(), "orders", "a")).isEmpty();
 	}
 
 	@Test
@@ -93,9 +93,9 @@ class KeyOwnerTests {
 						Map.of(ServiceMetadata.SERVICE, "quotes", ServiceMetadata.OWNERSHIP, "keys")),
 				Member.of("c", "10.0.0.7:3", Map.of(ServiceMetadata.SERVICE, "orders"))));
 		for (int key = 0; key < 20; key++) {
-			assertThat(KeyOwner.of(view, "key-" + key, "orders")).contains(order);
+			assertThat(KeyOwner.of(view, "orders", "key-" + key)).contains(order);
 		}
-		assertThat(KeyOwner.of(view, "a", "other")).isEmpty();
+		assertThat(KeyOwner.of(view, "other", "a")).isEmpty();
 	}
 
 }

@@ -93,7 +93,7 @@ class StartAndStopTests {
 	@CsvSource({ "20000,3000", "500,500" })
 	void silentSeedsDelayTheStartByOneAttemptOrTheJoinTimeout(long timeoutMillis, long waitMillis) {
 		Simulation world = Simulation.builder()
-			.seeds(1)
+			.seedNodes(1)
 			.config(GossipConfig.builder().set(Settings.JOIN_TIMEOUT, Duration.ofMillis(timeoutMillis)).build())
 			.build();
 		world.node(0).start();
@@ -274,7 +274,7 @@ class StartAndStopTests {
 
 	@Test
 	void aSurvivorThatHeldEverybodyAsFailedLearnsOfTheirRestartsThroughAnyOfThem() {
-		Simulation world = Simulation.builder().nodes(8).seeds(1).build();
+		Simulation world = Simulation.builder().nodes(8).seedNodes(1).build();
 		world.startConverged();
 		List<SimulatedNode> others = world.nodes().subList(0, 7);
 		others.forEach(SimulatedNode::vanish);

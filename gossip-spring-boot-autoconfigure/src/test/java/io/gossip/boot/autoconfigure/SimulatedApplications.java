@@ -45,7 +45,7 @@ public final class SimulatedApplications implements AutoCloseable {
 
 	/** Creates a cluster of four nodes from a builder with further settings. */
 	public SimulatedApplications(SimulationBuilder builder) {
-		this.world = builder.nodes(4).seeds(1).build();
+		this.world = builder.nodes(4).seedNodes(1).build();
 	}
 
 	/**

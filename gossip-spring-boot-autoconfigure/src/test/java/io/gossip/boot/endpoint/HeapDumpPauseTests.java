@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 class HeapDumpPauseTests {
 
-	private final Simulation world = Simulation.builder().nodes(3).seeds(1).build();
+	private final Simulation world = Simulation.builder().nodes(3).seedNodes(1).build();
 
 	@ParameterizedTest
 	@CsvSource({ "heapdump, 0", "threaddump, 1" })

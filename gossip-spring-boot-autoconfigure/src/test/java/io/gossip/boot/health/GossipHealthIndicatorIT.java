@@ -86,7 +86,7 @@ class GossipHealthIndicatorIT {
 	@ParameterizedTest
 	@CsvSource({ "UP, UP", "out-of-service, OUT_OF_SERVICE" })
 	void aNodeThatReachesNoSeedGetsTheIsolatedStatusAfterTheJoinTimeout(String setting, String code) {
-		Simulation world = Simulation.builder().nodes(2).seeds(1).build();
+		Simulation world = Simulation.builder().nodes(2).seedNodes(1).build();
 		GossipHealthIndicator indicator = indicator(world.node(1).gossipNode(),
 				new GossipProperties.Health(setting, "UP", 0.5, Duration.ofMinutes(1)));
 		world.node(1).start();
@@ -124,7 +124,7 @@ class GossipHealthIndicatorIT {
 
 	@Test
 	void aNodeThatHasJustBegunToJoinIsOutOfServiceUntilTheFirstAttemptIsOver() {
-		Simulation world = Simulation.builder().nodes(2).seeds(1).build();
+		Simulation world = Simulation.builder().nodes(2).seedNodes(1).build();
 		world.node(0).start();
 		world.node(0).pause();
 		GossipHealthIndicator indicator = indicator(world.node(1).gossipNode());

@@ -76,7 +76,7 @@ class HttpAddressIT {
 
 	@Test
 	void aWebServerOnLoopbackIsWithdrawnWithAWarningWhenAnotherHostJoins() {
-		Simulation world = Simulation.builder().nodes(2).seeds(1).build();
+		Simulation world = Simulation.builder().nodes(2).seedNodes(1).build();
 		GossipNode node = world.node(0).gossipNode();
 		GenericApplicationContext context = new GenericApplicationContext();
 		context.setEnvironment(new MockEnvironment().withProperty("server.address", "127.0.0.1"));

@@ -98,7 +98,7 @@ public record SimulateOptions(String scenario, int nodes, int zones, int seeds, 
 			.nodes(this.nodes)
 			.zones(this.zones)
 			.racksPerZone(RACKS_PER_ZONE)
-			.seeds(this.seeds)
+			.seedNodes(this.seeds)
 			.seed(this.seed)
 			.config(this.config)
 			.withinZone(LinkSettings.ofLatency(this.latency).withLoss(this.loss))
