@@ -19,27 +19,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** A simulated service whose instances each run the same application code. */
-final class Fleet {
+public final class Fleet {
 
-	static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
+	public static final Instant EPOCH = Instant.parse("2026-01-01T00:00:00Z");
 
-	static final Duration TIMEOUT = Duration.ofSeconds(30);
+	public static final Duration TIMEOUT = Duration.ofSeconds(30);
 
 	/** The node of another service, which is the seed and is not replaced. */
 	private static final int GATEWAY = 0;
 
-	final Simulation world;
+	public final Simulation world;
 
-	final List<SimulatedNode> instances = new ArrayList<>();
+	public final List<SimulatedNode> instances = new ArrayList<>();
 
 	private Consumer<SimulatedNode> application;
 
-	Fleet(Consumer<SimulatedNode> application) {
+	public Fleet(Consumer<SimulatedNode> application) {
 		this((node, config) -> {
 		}, application);
 	}
 
-	Fleet(BiConsumer<SimulatedNode, GossipConfig.Builder> settings, Consumer<SimulatedNode> application) {
+	public Fleet(BiConsumer<SimulatedNode, GossipConfig.Builder> settings, Consumer<SimulatedNode> application) {
 		this.application = application;
 		this.world = Simulation.builder().nodes(1).seedNodes(1).recordsEvents(true).configure((node, config) -> {
 			config.set(Settings.SERVICE, (node.index() == GATEWAY) ? "gateway" : "orders");
@@ -52,27 +52,27 @@ final class Fleet {
 		run(20);
 	}
 
-	SimulatedNode gateway() {
+	public SimulatedNode gateway() {
 		return this.world.node(GATEWAY);
 	}
 
-	SimulatedNode get(int index) {
+	public SimulatedNode get(int index) {
 		return this.instances.get(index);
 	}
 
 	/** Starts instances, and lets them settle. */
-	Fleet start(int count) {
+	public Fleet start(int count) {
 		IntStream.range(0, count).forEach((i) -> add());
 		run(10);
 		return this;
 	}
 
 	/** Makes the instances that start from now on run other code. */
-	void release(Consumer<SimulatedNode> next) {
+	public void release(Consumer<SimulatedNode> next) {
 		this.application = next;
 	}
 
-	SimulatedNode add() {
+	public SimulatedNode add() {
 		SimulatedNode node = this.world.addNode();
 		node.cluster();
 		this.application.accept(node);
@@ -82,7 +82,7 @@ final class Fleet {
 	}
 
 	/** Replaces each instance, by starting a new one and then stopping the old one. */
-	void deploy() {
+	public void deploy() {
 		for (SimulatedNode old : List.copyOf(this.instances)) {
 			add();
 			run(1);
@@ -91,41 +91,41 @@ final class Fleet {
 		}
 	}
 
-	void stop(SimulatedNode node) {
+	public void stop(SimulatedNode node) {
 		this.instances.remove(node);
 		node.leave();
 		assertThat(this.world.runUntil((now) -> !node.isRunning(), Duration.ofMinutes(1))).isTrue();
 	}
 
-	void crash(SimulatedNode node) {
+	public void crash(SimulatedNode node) {
 		this.instances.remove(node);
 		node.crash();
 	}
 
-	void run(double seconds) {
+	public void run(double seconds) {
 		this.world.run(Duration.ofMillis(Math.round(1000 * seconds)));
 	}
 
-	void runUntil(Instant time) {
+	public void runUntil(Instant time) {
 		this.world.run(Duration.between(now(), time));
 	}
 
-	Instant now() {
+	public Instant now() {
 		return EPOCH.plus(this.world.now());
 	}
 
 	/** Blocks the calling job or listener. */
-	static void block(SimulatedNode node, double seconds) {
+	public static void block(SimulatedNode node, double seconds) {
 		assertThatExceptionOfType(TimeoutException.class).isThrownBy(() -> node.gossipNode()
 			.services()
 			.await(new CompletableFuture<>(), Duration.ofMillis(Math.round(1000 * seconds))));
 	}
 
-	static List<String> warningsOf(SimulatedNode node) {
+	public static List<String> warningsOf(SimulatedNode node) {
 		return node.gossipNode().diagnostics().status().warnings();
 	}
 
-	List<String> warnings() {
+	public List<String> warnings() {
 		return this.instances.stream().flatMap((node) -> warningsOf(node).stream()).toList();
 	}
 

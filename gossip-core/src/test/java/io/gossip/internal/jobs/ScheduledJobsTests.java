@@ -1,4 +1,4 @@
-package io.gossip.internal.ownership;
+package io.gossip.internal.jobs;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -25,8 +25,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.InstanceStatus;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.JobStatus;
-import io.gossip.internal.jobs.NodeJobs;
-import io.gossip.internal.jobs.Timetable;
+import io.gossip.internal.ownership.Fleet;
 import io.gossip.micrometer.GossipMetrics;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.testing.CapturedLog;

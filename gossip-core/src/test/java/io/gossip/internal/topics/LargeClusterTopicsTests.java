@@ -1,4 +1,4 @@
-package io.gossip.simulator;
+package io.gossip.internal.topics;
 
 import java.time.Duration;
 import java.util.ArrayList;
