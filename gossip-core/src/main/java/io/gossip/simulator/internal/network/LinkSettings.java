@@ -63,15 +63,6 @@ public record LinkSettings(Duration latencyMin, Duration latencyMean, Duration l
 				Duration.ofMillis(500), 125_000_000L, Integer.MAX_VALUE);
 	}
 
-	/**
-	 * Returns a copy with the given mean latency, distributed as in {@link #ofLatency}.
-	 */
-	public LinkSettings withLatency(Duration mean) {
-		return new LinkSettings(mean.dividedBy(2), mean, mean.multipliedBy(4), this.loss, this.duplication,
-				this.reordering, this.reorderingDelay, this.replay, this.clog, this.clogDuration, this.bytesPerSecond,
-				this.largestDatagramBytes);
-	}
-
 	/** Returns a copy with the given {@link #loss()}. */
 	public LinkSettings withLoss(double newLoss) {
 		return new LinkSettings(this.latencyMin, this.latencyMean, this.latencyTail, newLoss, this.duplication,

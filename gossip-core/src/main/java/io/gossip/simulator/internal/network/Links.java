@@ -40,10 +40,6 @@ public final class Links {
 		this.byZonePair[from * this.zones + to] = new Link(profile);
 	}
 
-	LinkSettings zonePair(int from, int to) {
-		return this.byZonePair[from * this.zones + to].profile();
-	}
-
 	/**
 	 * Sets the link from one node to another, instead of the link between their zones.
 	 * {@link #ANY} stands for all nodes.

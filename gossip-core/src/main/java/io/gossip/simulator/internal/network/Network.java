@@ -39,8 +39,6 @@ public final class Network {
 	/** The partitions that let connections pass. */
 	private final List<Cut> firewalls = new ArrayList<>();
 
-	private long datagramsSent;
-
 	private long datagramsLost;
 
 	public Network(EventHeap events, PacketSlab packets, Hosts hosts, Links links, NetworkEncryption encryption,
@@ -56,14 +54,6 @@ public final class Network {
 
 	public Links links() {
 		return this.links;
-	}
-
-	SeededRandom random() {
-		return this.random;
-	}
-
-	long datagramsSent() {
-		return this.datagramsSent;
 	}
 
 	/**
@@ -120,7 +110,6 @@ public final class Network {
 	}
 
 	public void send(long nowNanos, NetworkNode from, Address to, byte[] buffer, int offset, int length) {
-		this.datagramsSent++;
 		int host = this.hosts.host(to);
 		@Nullable NetworkNode target = this.hosts.resident(host);
 		if (target == null || to.port() != Hosts.PORT) {

@@ -407,10 +407,6 @@ public final class Statistics implements Counters.Listener {
 		return total((counters) -> counters.get(Counter.SYNCS));
 	}
 
-	public long conflicts() {
-		return total((counters) -> counters.get(Counter.IDENTITY_CONFLICTS));
-	}
-
 	/** Returns the maximum number of bytes that a node sent within one second. */
 	public int bytesInOneSecondMax(int node) {
 		return this.bursts.max(node);

@@ -97,8 +97,6 @@ public final class World {
 	/** How many calls wait in {@link #runUntil}. */
 	private int waits;
 
-	private long inputsLost;
-
 	private final LivelockGuard livelockGuard = new LivelockGuard();
 
 	private BiConsumer<Node, GossipMessage> messageListener = (node, message) -> {
@@ -249,7 +247,6 @@ public final class World {
 			return;
 		}
 		if (kind == EventKind.DATAGRAM && node.inputs().size() >= DATAGRAMS_WAITING_MAX) {
-			this.inputsLost++;
 			release(packet);
 			return;
 		}
@@ -530,14 +527,6 @@ public final class World {
 		return this.eventsDone;
 	}
 
-	/**
-	 * Returns how many datagrams were dropped, because too many waited for a paused or
-	 * slow process.
-	 */
-	long inputsLost() {
-		return this.inputsLost;
-	}
-
 	public SimulationSettings settings() {
 		return this.settings;
 	}
@@ -552,10 +541,6 @@ public final class World {
 
 	public ConnectionModel connections() {
 		return this.connections;
-	}
-
-	PacketSlab packets() {
-		return this.packets;
 	}
 
 	public Statistics statistics() {
