@@ -48,14 +48,17 @@ jobs:
         with:
           init-shell: none
       - run: JAVA_21_HOME="$JAVA_HOME_21_X64" bash .ci/run
-      - name: Keep the test reports
-        if: failure()
+      - name: Keep the reports and logs
+        if: always()
         uses: actions/upload-artifact@v4
         with:
           name: reports-${{ matrix.java }}
           path: |
-            */target/surefire-reports
-            */target/failsafe-reports
+            **/target/surefire-reports
+            **/target/failsafe-reports
+            **/target/**/*.log
+            **/target/screens
+            **/target/japicmp
 
   # The README's two commands. The system tests need Linux.
   desktop:
@@ -74,11 +77,12 @@ jobs:
           java-version: 17
       - run: mvn -B -ntp verify
       - run: mvn -q spring-boot:run "-Dmaven.test.skip" "-Dspring-boot.run.arguments=--demo.exit=true"
-      - name: Keep the test reports
-        if: failure()
+      - name: Keep the reports and logs
+        if: always()
         uses: actions/upload-artifact@v4
         with:
           name: reports-${{ matrix.os }}
           path: |
-            */target/surefire-reports
-            */target/failsafe-reports
+            **/target/surefire-reports
+            **/target/failsafe-reports
+            **/target/**/*.log
