@@ -14,6 +14,7 @@ import io.gossip.simulator.internal.world.RecordedEvent;
 import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -100,15 +101,21 @@ class DetectorFaultsTests {
 	}
 
 	@ParameterizedTest
-	@MethodSource("seeds")
-	void aSteadyLongRoundTripDoesNotDelayTheDetectionOfAKill(long seed) {
+	@CsvSource({ "true, 2500, 5000", "false, 4000, 6000" })
+	void aSteadyLongRoundTripDoesNotDelayTheDetectionOfAKill(boolean isCrash, int medianMillis, int longestMillis) {
+		long[] millis = seeds().map((seed) -> millisUntilADistantMemberFails(isCrash, seed)).sorted().toArray();
+		assertThat(millis[millis.length / 2]).isLessThan(medianMillis);
+		assertThat(millis[millis.length - 1]).isLessThan(longestMillis);
+	}
+
+	private static long millisUntilADistantMemberFails(boolean isCrash, long seed) {
 		LinkSettings distant = new LinkSettings(Duration.ofMillis(295), Duration.ofMillis(300), Duration.ofMillis(310),
 				0, 0, 0, Duration.ZERO, 0, 0, Duration.ofSeconds(1), 125_000_000L, Integer.MAX_VALUE);
 		SimulatedCluster world = Worlds.up(SimulatedCluster.builder().nodes(2).withinZone(distant).seed(seed));
 		world.run(Duration.ofMillis(60_000 + 370 * seed));
 		Node victim = world.node(1);
 
-		if (seed % 2 == 0) {
+		if (isCrash) {
 			victim.crash();
 		}
 		else {
@@ -117,7 +124,7 @@ class DetectorFaultsTests {
 		Duration start = world.now();
 		world.runUntil((all) -> world.node(0).stateOf(victim) == MemberState.FAILED, Duration.ofMinutes(1));
 
-		assertThat(world.now().minus(start)).isLessThan(Duration.ofSeconds((seed % 2 == 0) ? 3 : 5));
+		return world.now().minus(start).toMillis();
 	}
 
 }

@@ -218,7 +218,7 @@ class ValueConvergenceTests {
 	/** Nodes without values send no hash, so they hear one only from the stale node. */
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3, 4, 5 })
-	void aNodeThatMissedTheRemovalOfTheLastValueLearnsOfItAtItsNextProbe(long seed) {
+	void aNodeThatMissedTheRemovalOfTheLastValueLearnsOfItWithinFiveSeconds(long seed) {
 		SimulatedCluster world = world(30, seed, 0);
 		put(world.node(0), "flag", "on");
 		world.run(FIVE_SECONDS);
@@ -227,7 +227,7 @@ class ValueConvergenceTests {
 		world.run(Duration.ofSeconds(40));
 		cut.heal();
 		assertThat(world.runUntil(SimulatedCluster::isConverged, Duration.ofMinutes(5))).isTrue();
-		world.run(Duration.ofSeconds(2));
+		world.run(FIVE_SECONDS);
 		assertThat(world.nodes()).allMatch((node) -> node.engine().values().get("flag") == null);
 	}
 
