@@ -68,7 +68,7 @@ class OwnershipEventsTests {
 	private static String keyOf(GossipCluster cluster, Member owner) {
 		return IntStream.range(0, 100)
 			.mapToObj((i) -> "key-" + i)
-			.filter((key) -> KeyOwner.of(cluster.view(), key, "application").orElseThrow().equals(owner))
+			.filter((key) -> KeyOwner.of(cluster.view(), "application", key).orElseThrow().equals(owner))
 			.findFirst()
 			.orElseThrow();
 	}

@@ -45,7 +45,7 @@ class GoldenOwnershipTests {
 				"gossip.unregistered:true", "version:2")) {
 			String[] parts = entry.split(":");
 			golden.add("may-own." + parts[0] + "." + parts[1],
-					KeyOwner.of(viewOf(parts[0], parts[1]), "job", "orders").isPresent());
+					KeyOwner.of(viewOf(parts[0], parts[1]), "orders", "job").isPresent());
 		}
 		SimulatedNode node = Simulation.builder().nodes(1).build().node(0);
 		GossipCluster cluster = node.cluster();
