@@ -69,12 +69,17 @@ public abstract class ListenerQueue<E> {
 	 * @return false if the event is lost because the queue is full
 	 */
 	public synchronized boolean publish(E event) {
-		if (this.listeners.isEmpty() && !this.isHeld) {
+		if (!isListenedTo()) {
 			return true;
 		}
 		boolean isAdded = add(this.queue, event);
 		deliverSoon();
 		return isAdded;
+	}
+
+	/** Returns whether there are listeners, or events are held for later ones. */
+	public synchronized boolean isListenedTo() {
+		return !this.listeners.isEmpty() || this.isHeld;
 	}
 
 	/** Sets whether events wait in the queue, also for listeners that are added later. */

@@ -71,10 +71,9 @@ record NodeAdapter(NodeRuntime node) implements Messenger, NodeValues.Node, Node
 		// clearing.
 		if (!topic.startsWith(NodeTopics.RESERVED)) {
 			this.node.components.warnings()
-				.raise(Warning.MESSAGES_LOST, topic,
-						"Messages of topic '" + topic + "' from " + publisher.name()
-								+ " are lost, because this node did not fetch them in time. Check whether its listeners"
-								+ " keep up with the publisher, and whether it was paused or cut off.");
+				.raise(Warning.MESSAGES_LOST, topic, "Messages of topic '" + topic + "' from " + publisher.name()
+						+ " are lost, because this node could not take them in time. Check whether its listeners"
+						+ " keep up with the publisher, and whether it was paused or cut off.");
 		}
 	}
 

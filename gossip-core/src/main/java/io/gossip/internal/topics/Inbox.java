@@ -163,15 +163,16 @@ final class Inbox {
 	}
 
 	/**
-	 * Until this inbox has a position, the messages that it lacks may all be from before
-	 * this node listened.
+	 * Counts what a publisher that is gone has certainly taken with it. Until this inbox
+	 * has a position, the messages that it lacks may all be from before this node
+	 * listened.
 	 */
 	private long missingBelow(long number) {
 		return (this.next > 0) ? number - this.next : this.early.headMap(number).size();
 	}
 
 	private void reportLost(long count) {
-		if (count > 0) {
+		if (count > 0 && this.channel.isListenedTo()) {
 			this.messenger.reportLost(this.channel.name(), this.publisher, count);
 		}
 	}
@@ -214,7 +215,11 @@ final class Inbox {
 			}
 			else {
 				long number = this.early.isEmpty() ? this.known : this.early.firstKey();
-				reportLost(missingBelow(number));
+				boolean isMember = this.messenger.view()
+					.find(this.publisher.id())
+					.filter((status) -> status.state().isIn())
+					.isPresent();
+				reportLost(isMember ? number - this.next : missingBelow(number));
 				skipTo(number, true);
 			}
 		}

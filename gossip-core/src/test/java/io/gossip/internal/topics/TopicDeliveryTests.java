@@ -249,6 +249,17 @@ class TopicDeliveryTests {
 		assertThat(lost()).isZero();
 	}
 
+	@Test
+	void theFirstMessagesOfAnUnreachablePublisherCountAsLostWhereSomebodyListens() {
+		start(6, 0);
+		this.world.partitionPairs(
+				(from, to) -> (from.index() == 1 && to.index() < 3) || (to.index() == 1 && from.index() < 3));
+		numbers(50).forEach(topic(1)::publish);
+		run(60);
+		assertThat(lost()).isEqualTo(50);
+		assertThat(this.world.node(2).gossipNode().diagnostics().status().drops()).doesNotContainKey("message-lost");
+	}
+
 	private long lost() {
 		return this.world.node(0).gossipNode().diagnostics().status().drops().getOrDefault("message-lost", 0L);
 	}
