@@ -113,6 +113,7 @@ public final class JobRunner {
 		if (run != null && run.stage() == JobRecord.Stage.RUNNING) {
 			LOGGER.info("The requested run of {}, which {} did not finish, is not repeated", job, run.runner());
 			this.host.write(run.ended(JobRecord.Stage.ABANDONED, run.time(), Duration.ZERO));
+			this.counters.countJobFailure(job.name());
 		}
 	}
 

@@ -25,6 +25,7 @@ import io.gossip.config.GossipConfig;
 import io.gossip.config.InstanceStatus;
 import io.gossip.config.Settings;
 import io.gossip.diagnostics.JobStatus;
+import io.gossip.internal.counters.Counters;
 import io.gossip.internal.ownership.Fleet;
 import io.gossip.micrometer.GossipMetrics;
 import io.gossip.simulator.SimulatedNode;
@@ -798,6 +799,7 @@ class ScheduledJobsTests {
 		this.fleet.run(20);
 		assertThat(this.runs).hasSize(1);
 		assertThat(statusAt(owner()).lastRun().outcome()).isEqualTo(JobStatus.Outcome.ABANDONED);
+		assertThat(Counters.of(owner().gossipNode().diagnostics()).jobs().get("job").failures()).hasValue(1);
 	}
 
 	@Test
