@@ -146,17 +146,15 @@ class PageModelIT {
 			"FAILED, 0, 1 job failed|Nightly.run|failed 9 min ago",
 			"ABANDONED, 0, 1 job failed|Nightly.run|abandoned 9 min ago" })
 	void aJobThatHasFailedOrIsOverdueIsInTheHeadlineAndComesFirst(String outcome, int overdueMillis, String expected) {
-		assertThat(evaluate(
-				"""
-						allAlive();
-						answer.jobs = [{ name: 'Archive.run', owner: 'orders-1' },
-							{ name: 'Nightly.run', owner: 'orders-1', lastRun: { outcome: '%s', startTime: ago(9) }, overdueMillis: %d }];
-						const cluster = read(answer);
-						const parts = [...jobs(cluster).querySelectorAll('tr:first-child b, .problem')];
-						return [cluster.facts[0].title, ...parts.map((each) => each.textContent.trim())].join('|');
-						"""
-					.formatted(outcome, overdueMillis)))
-			.isEqualTo(expected);
+		assertThat(evaluate("""
+				allAlive();
+				const lastRun = { outcome: '%s', startTime: ago(9) };
+				answer.jobs = [{ name: 'Archive.run', owner: 'orders-1' },
+					{ name: 'Nightly.run', owner: 'orders-1', lastRun, overdueMillis: %d }];
+				const cluster = read(answer);
+				const parts = [...jobs(cluster).querySelectorAll('tr:first-child b, .problem')];
+				return [cluster.facts[0].title, ...parts.map((each) => each.textContent.trim())].join('|');
+				""".formatted(outcome, overdueMillis))).isEqualTo(expected);
 	}
 
 	@Test
@@ -165,6 +163,15 @@ class PageModelIT {
 				answer.jobs = [{ name: 'Outbox.poll', overdueMillis: 400000 }];
 				return read(answer).facts[0].title + jobs(read(answer)).querySelector('.problem').textContent;
 				""")).isEqualTo("payments-2 does not answer has no owner");
+	}
+
+	@Test
+	void aNodeThatHasLeftClaimsNothingAboutItsJobs() {
+		assertThat(evaluate("""
+				answer.node.phase = 'LEFT';
+				answer.jobs = [{ name: 'Outbox.poll' }];
+				return String(read(answer).jobs.length);
+				""")).isEqualTo("0");
 	}
 
 	@Test

@@ -131,13 +131,10 @@ class PageScreensIT {
 			browser.choose(view);
 			browser.save(SCREENS.resolve(view + "-" + width + (isDark ? "-dark" : "-light") + ".png"), false);
 			assertThat(browser.evaluate("document.documentElement.scrollWidth").asInt()).isLessThanOrEqualTo(width);
-			assertThat(browser
-				.evaluate(
-						"""
-								[...document.querySelectorAll('.sheet')]
-									.reduce((sum, box) => sum + box.scrollHeight - box.clientHeight + box.scrollWidth - box.clientWidth, 0)
-								""")
-				.asInt()).as("pixels that are out of sight").isZero();
+			assertThat(browser.evaluate("""
+					[...document.querySelectorAll('.sheet')].reduce((sum, box) =>
+						sum + box.scrollHeight - box.clientHeight + box.scrollWidth - box.clientWidth, 0)
+					""").asInt()).as("pixels that are out of sight").isZero();
 			assertThat(seriousProblems()).isEmpty();
 		}
 		assertThat(browser.errors()).isEmpty();

@@ -59,6 +59,10 @@ export function read(answer) {
 	members.forEach((member) => zones.get(member.zone)?.members.push(member));
 	const cluster = { ...answer, now, members, heard, named: new Map(all.map((member) => [member.name, member])),
 		zones: [...zones.values()].filter((zone) => zone.members.length).sort((a, b) => byName(a.name, b.name)) };
+	if (!['JOINING', 'JOINED'].includes(answer.node.phase)) {
+		// Outside the cluster, a node knows neither who runs its jobs nor who shares its caches.
+		Object.assign(cluster, { jobs: [], caches: { shared: [] } });
+	}
 	const found = [...facts(cluster)];
 	return { ...cluster, facts: found.length ? found : [allIsWell(cluster)] };
 }
