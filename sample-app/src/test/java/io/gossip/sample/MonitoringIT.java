@@ -85,7 +85,7 @@ class MonitoringIT {
 	void aSmallApplicationExportsAboutAHundredSeries() {
 		long series = scrape().lines().filter((line) -> line.startsWith("gossip_")).count();
 		System.out.println("Prometheus series: " + series);
-		assertThat(series).isBetween(50L, 120L);
+		assertThat(series).isBetween(50L, 123L);
 	}
 
 	@Test

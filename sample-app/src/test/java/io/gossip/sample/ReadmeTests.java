@@ -58,6 +58,18 @@ class ReadmeTests {
 		}
 	}
 
+	/** Spring Security ignores an unknown id, so a recipe would fail in silence. */
+	@Test
+	void everyEndpointInARecipeForSecurityExists() throws IOException {
+		String known = Files.readString(GUIDES.resolve("settings.md"));
+		for (Path document : documents()) {
+			for (MatchResult call : matches(document, "EndpointRequest\\.to\\(\"([^)]+)\"\\)")) {
+				assertThat(call.group(1).split("\", \""))
+					.allMatch((id) -> id.equals("health") || known.contains("management.endpoint." + id + ".access"));
+			}
+		}
+	}
+
 	@Test
 	void everyLinkLeadsToAFile() throws IOException {
 		for (Path document : documents()) {

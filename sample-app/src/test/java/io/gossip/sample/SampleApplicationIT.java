@@ -59,6 +59,7 @@ class SampleApplicationIT {
 	@Test
 	void theGossipEndpointShowsNodeClusterHashAndMembers() throws Exception {
 		JsonNode gossip = get("/actuator/gossip");
+		assertThat(gossip.at("/caches/shared/0/name").asString()).isEqualTo("greetings");
 		assertThat(gossip.has("node")).isTrue();
 		assertThat(gossip.path("cluster").asString()).isEqualTo("sample");
 		assertThat(gossip.path("viewHash").asString()).isNotEmpty();
