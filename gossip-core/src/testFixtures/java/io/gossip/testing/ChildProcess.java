@@ -307,7 +307,7 @@ public final class ChildProcess implements AutoCloseable {
 			return this;
 		}
 
-		/** Sets the log file, which each start overwrites. The default is a temporary file. */
+		/** Sets the log file, which each start overwrites. The default is in target/processes. */
 		public Command log(Path file) {
 			this.log = Optional.of(file);
 			return this;
@@ -347,11 +347,8 @@ public final class ChildProcess implements AutoCloseable {
 		}
 
 		private Path logFile() {
-			return this.log.orElseGet(() -> {
-				Path file = unchecked(() -> Files.createTempFile("gossip-process", ".log"));
-				file.toFile().deleteOnExit();
-				return file;
-			});
+			return this.log.orElseGet(() -> unchecked(() -> Files
+				.createTempFile(Files.createDirectories(Path.of("target", "processes")), "process-", ".log")));
 		}
 
 	}
