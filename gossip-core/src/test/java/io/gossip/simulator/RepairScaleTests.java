@@ -54,7 +54,7 @@ class RepairScaleTests {
 	@ParameterizedTest
 	@MethodSource("seeds")
 	void twoThousandNodesJoinThroughOneSeed(int seed) throws IOException {
-		String command = "join --nodes 2000 --seeds 1 --metadata 60 --duration 1s";
+		String command = "join --nodes 2000 --seed-nodes 1 --metadata 60 --duration 1s";
 		String json = Reports.simulate(command + " --seed " + seed);
 		double seconds = Reports.figure(json, "joinMillis.max") / 1000;
 		double seedBytes = Reports.figure(json, "seedBytesInOneSecondMax");
@@ -80,7 +80,7 @@ class RepairScaleTests {
 	}
 
 	private static void joinThroughThreeSeeds(int nodes, int seed) throws IOException {
-		String command = "join --nodes " + nodes + " --seeds 3 --metadata 60 --duration 1s";
+		String command = "join --nodes " + nodes + " --seed-nodes 3 --metadata 60 --duration 1s";
 		String json = Reports.simulate(command + " --seed " + seed);
 		double seconds = Reports.figure(json, "joinMillis.max") / 1000;
 		double seedBytes = Reports.figure(json, "seedBytesInOneSecondMax");

@@ -60,7 +60,7 @@ public final class SimulateCommand {
 
 	private final OptionSpec zones = option("--zones=N", number(1, 64), "1", "The number of zones.");
 
-	private final OptionSpec seeds = option("--seeds=N", number(1, 1000), "3",
+	private final OptionSpec seeds = option("--seed-nodes=N", number(1, 1000), "3",
 			"The number of nodes through which the others join.");
 
 	private final OptionSpec metadata = option("--metadata=BYTES", number(0, WireLimits.METADATA_BYTES_MAX), "0",

@@ -92,7 +92,7 @@ public final class SimulatedClusterBuilder {
 	 * must be at least one, and the default is 3.
 	 */
 	public SimulatedClusterBuilder seedNodes(int count) {
-		this.seeds = atLeastOne("seeds", count);
+		this.seeds = atLeastOne("seedNodes", count);
 		return this;
 	}
 

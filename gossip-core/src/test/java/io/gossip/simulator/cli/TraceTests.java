@@ -20,7 +20,7 @@ class TraceTests {
 	@ParameterizedTest
 	@CsvSource(textBlock = """
 			b08ff401e6d004f2, flap --nodes 30 --seed 10 --duration 30s
-			eb8ca2b5a46beadd, join --nodes 60 --seeds 1 --seed 7 --duration 1s
+			eb8ca2b5a46beadd, join --nodes 60 --seed-nodes 1 --seed 7 --duration 1s
 			e51f7781fe5747f3, loss --nodes 30 --loss 0.2 --seed 8 --duration 30s
 			ae93f92954948b44, mission --nodes 45 --seed 5 --duration 30s
 			821be08d61ebd253, partition --nodes 18 --zones 3 --seed 2 --duration 20s
