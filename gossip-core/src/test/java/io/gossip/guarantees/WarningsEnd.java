@@ -16,7 +16,8 @@ final class WarningsEnd implements Guarantee {
 	/** The warnings that outlast their cause, by a part of their text. */
 	private static final Map<String, Duration> LIFETIMES = Map.of("keep suspecting this node", Duration.ofMinutes(10),
 			"repeatedly stopped answering", Duration.ofMinutes(10), "was stalled for", Duration.ofMinutes(2),
-			"times, last at", Duration.ofMinutes(10), "handles packets too late", Duration.ofMinutes(2));
+			"times, last at", Duration.ofMinutes(10), "handles packets too late", Duration.ofMinutes(2),
+			"could not take them in time", Duration.ofMinutes(2));
 
 	private final Experiment experiment;
 

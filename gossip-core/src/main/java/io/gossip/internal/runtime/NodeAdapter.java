@@ -65,11 +65,10 @@ record NodeAdapter(NodeRuntime node) implements Messenger, NodeValues.Node, Node
 	}
 
 	@Override
-	public void reportLost(String topic, Member publisher, long count) {
+	public void reportLost(String topic, Member publisher, long count, boolean isUnreachable) {
 		this.node.components.counters().countDrops(DropReason.MESSAGE_LOST, count);
-		// The library's own subscribers recover by themselves, as a cache does by
-		// clearing.
-		if (!topic.startsWith(NodeTopics.RESERVED)) {
+		// The library's own subscribers recover by themselves.
+		if (!isUnreachable && !topic.startsWith(NodeTopics.RESERVED)) {
 			this.node.components.warnings()
 				.raise(Warning.MESSAGES_LOST, topic, "Messages of topic '" + topic + "' from " + publisher.name()
 						+ " are lost, because this node could not take them in time. Check whether its listeners"

@@ -113,7 +113,7 @@ final class Inbox {
 		this.replayEnd = Math.max(this.replayEnd, replay.to());
 		this.known = Math.max(this.known, replay.to());
 		if (replay.isLost()) {
-			reportLost(replay.from() - this.next);
+			reportLost(replay.from() - this.next, false);
 		}
 		skipTo(replay.from(), replay.isLost());
 		proceed(false);
@@ -171,9 +171,9 @@ final class Inbox {
 		return (this.next > 0) ? number - this.next : this.early.headMap(number).size();
 	}
 
-	private void reportLost(long count) {
+	private void reportLost(long count, boolean isUnreachable) {
 		if (count > 0 && this.channel.isListenedTo()) {
-			this.messenger.reportLost(this.channel.name(), this.publisher, count);
+			this.messenger.reportLost(this.channel.name(), this.publisher, count, isUnreachable);
 		}
 	}
 
@@ -219,7 +219,7 @@ final class Inbox {
 					.find(this.publisher.id())
 					.filter((status) -> status.state().isIn())
 					.isPresent();
-				reportLost(isMember ? number - this.next : missingBelow(number));
+				reportLost(isMember ? number - this.next : missingBelow(number), true);
 				skipTo(number, true);
 			}
 		}
@@ -237,7 +237,7 @@ final class Inbox {
 	/** Gives up the messages that the publisher has taken with it. */
 	void onPublisherEnded() {
 		if (!this.isClosed) {
-			reportLost(missingBelow(this.known));
+			reportLost(missingBelow(this.known), false);
 		}
 		close();
 	}

@@ -36,7 +36,11 @@ public interface Messenger {
 	 */
 	CompletableFuture<Void> send(Member receiver, @Nullable String topic, byte[] payload);
 
-	/** Tells the operator of published messages that this node is known to have lost. */
-	void reportLost(String topic, Member publisher, long count);
+	/**
+	 * Counts published messages that this node is known to have lost.
+	 * @param isUnreachable whether the publisher has not answered, which has warnings of
+	 * its own. Otherwise this node has fallen behind, and warns of that.
+	 */
+	void reportLost(String topic, Member publisher, long count, boolean isUnreachable);
 
 }
