@@ -101,7 +101,7 @@ class SecondInstanceTests {
 	void theClientsOfBothInstancesGetEachEventOnce() throws Exception {
 		List<Stream<String>> clients = List.of(listen(first), listen(second));
 		List.of("tea", "rice").forEach(first.getBean(NewsController.class)::announce);
-		clients.forEach((events) -> assertThat(events.limit(2)).containsExactly("data:tea", "data:rice"));
+		clients.forEach((events) -> assertThat(events.limit(2)).containsExactly("tea", "rice"));
 	}
 
 	@Test
@@ -110,12 +110,15 @@ class SecondInstanceTests {
 			assertThat(alone.getBean(GossipNode.class).phase()).isEqualTo(NodePhase.JOINING);
 			Stream<String> events = listen(alone);
 			alone.getBean(NewsController.class).announce("tea");
-			assertThat(events.limit(1)).containsExactly("data:tea");
+			assertThat(events.limit(1)).containsExactly("tea");
 		}
 	}
 
 	private Stream<String> listen(ConfigurableApplicationContext instance) throws Exception {
-		return this.browser.send(get(instance, "/news"), BodyHandlers.ofLines()).body().filter((line) -> line.startsWith("data:"));
+		return this.browser.send(get(instance, "/news"), BodyHandlers.ofLines())
+			.body()
+			.filter((line) -> line.startsWith("data:"))
+			.map((line) -> line.substring("data:".length()).strip());
 	}
 
 }
