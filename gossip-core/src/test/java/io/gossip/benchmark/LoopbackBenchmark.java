@@ -112,8 +112,7 @@ class LoopbackBenchmark {
 			try (ChildProcess victim = startProcess(seed)) {
 				victim.ask("start 1");
 				assertThat(secondsUntilAgreement(size + 1)).isFinite();
-				// A thousand nodes on a few cores are busy with a join for seconds.
-				LoopbackCluster.pass(REST);
+				LoopbackCluster.pass(SETTLE);
 				LoopbackProcess.ask(this.processes, "excuse " + victim.ask("id"));
 			}
 			seconds.add(secondsUntilAgreement(size));
