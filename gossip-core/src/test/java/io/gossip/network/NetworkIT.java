@@ -422,7 +422,7 @@ class NetworkIT {
 		List<Lab.Host> hosts = this.lab.hosts(3);
 		this.lab.dns(Map.of("orders", hosts.subList(2, 3)));
 		List<LabNode> nodes = start(hosts.subList(0, 2), "seeds=orders");
-		nodes.forEach((node) -> node.await("attempts", "2"));
+		nodes.forEach((node) -> node.await("attempts", (attempts) -> Integer.parseInt(attempts) >= 2));
 		this.lab.dns(Map.of("orders", hosts.subList(0, 2)));
 		assertWorks(nodes);
 	}
