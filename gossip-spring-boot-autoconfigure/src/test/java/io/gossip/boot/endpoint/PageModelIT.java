@@ -148,7 +148,7 @@ class PageModelIT {
 	void aJobThatHasFailedOrIsOverdueIsInTheHeadlineAndComesFirst(String outcome, int overdueMillis, String expected) {
 		assertThat(evaluate("""
 				allAlive();
-				const lastRun = { outcome: '%s', startTime: ago(9) };
+				const lastRun = { outcome: '%s', startTime: ago(9), instance: 'orders-1' };
 				answer.jobs = [{ name: 'Archive.run', owner: 'orders-1' },
 					{ name: 'Nightly.run', owner: 'orders-1', lastRun, overdueMillis: %d }];
 				const cluster = read(answer);
