@@ -2,7 +2,6 @@ package io.gossip.internal.protocol.join;
 
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.random.RandomGenerator;
 
 import io.gossip.Address;
 import io.gossip.MemberState;
@@ -28,7 +27,7 @@ public final class Healing {
 	 * In an interval, about this many members open connections to a recently failed
 	 * member and to several seeds. The others only send a datagram, and ping one seed.
 	 */
-	private static final int SEEKERS = 16;
+	static final int SEEKERS = 16;
 
 	private final NodeContext node;
 
@@ -95,18 +94,13 @@ public final class Healing {
 		if (this.table.count(MemberState.FAILED) > 0) {
 			this.peers.askToRefute(nowNanos,
 					this.table.findFrom(this.node.random().nextInt(this.table.slots()), this::hasFailed));
-			if (isSeeker(this.table, this.node.random())) {
+			if (this.peers.isAmong(SEEKERS)) {
 				int slot = recentlyFailed(nowNanos);
 				this.unrefused.merge(this.table.member(slot).id(), false, (earlier, now) -> true);
 				this.peers.askToRefuteOnNewConnection(slot);
 			}
 		}
 		begin(nowNanos);
-	}
-
-	/** Draws whether this node is among the {@link #SEEKERS} this time. */
-	static boolean isSeeker(MembershipTable table, RandomGenerator random) {
-		return table.sizeIn() <= SEEKERS || random.nextInt(table.sizeIn()) < SEEKERS;
 	}
 
 	/**

@@ -47,7 +47,7 @@ public final class SeedSchedule {
 	/** How long DNS is assumed to keep the address of an instance that has gone. */
 	private static final int STALE_MILLIS = 120_000;
 
-	/** The number of seeds that a {@linkplain Healing#isSeeker seeker} pings at most. */
+	/** The number of seeds that a {@linkplain Healing#SEEKERS seeker} pings at most. */
 	private static final int PINGS_MAX = 8;
 
 	/**
@@ -141,7 +141,7 @@ public final class SeedSchedule {
 	}
 
 	private int drawPings() {
-		if (Healing.isSeeker(this.table, this.node.random())) {
+		if (this.peers.isAmong(Healing.SEEKERS)) {
 			return PINGS_MAX;
 		}
 		int live = this.table.sizeIn();

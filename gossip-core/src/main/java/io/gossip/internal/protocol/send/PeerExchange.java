@@ -372,8 +372,13 @@ public final class PeerExchange {
 	 * send, because a suspect that wakes up answers all of them at once.
 	 */
 	public boolean isChosenToPing() {
+		return isAmong(ASKERS);
+	}
+
+	/** Decides at random whether this node is among about that many live members. */
+	public boolean isAmong(int chosen) {
 		int members = this.table.sizeIn();
-		return members <= ASKERS || this.node.random().nextInt(members) < ASKERS;
+		return members <= chosen || this.node.random().nextInt(members) < chosen;
 	}
 
 	/**
