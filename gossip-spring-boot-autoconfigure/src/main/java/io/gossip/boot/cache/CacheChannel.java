@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,7 +22,6 @@ import io.gossip.MessagesMissed;
 import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
 import io.gossip.Topic;
-import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
 import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
@@ -80,7 +78,7 @@ final class CacheChannel {
 
 	private volatile boolean hasJoined;
 
-	CacheChannel(GossipNode node, String name, boolean isCrossService, BooleanSupplier isClosing) {
+	CacheChannel(GossipNode node, String service, String name, boolean isCrossService, BooleanSupplier isClosing) {
 		this.node = node;
 		this.services = node.services();
 		this.name = name;
@@ -92,8 +90,7 @@ final class CacheChannel {
 		});
 		this.isClosing = isClosing;
 		this.timer = this.services.newTaskQueue();
-		String service = node.config().find(Settings.SERVICE).orElse("");
-		String own = idOf("service " + service.toLowerCase(Locale.ROOT), name);
+		String own = idOf("service " + service, name);
 		String common = idOf("cluster", name);
 		// While a deployment changes the scope, the instances of a service stay in touch.
 		this.sender = new InvalidationSender(this.services, this::onUnsent,

@@ -64,7 +64,7 @@ public final class SharedCaches implements NodeParticipant, DisposableBean {
 					+ " names together with gossip.cache.cross-service, and no empty one");
 		}
 		names.forEach((name) -> this.channels.put(name,
-				new CacheChannel(node, name, properties.crossService().contains(name), isClosing)));
+				new CacheChannel(node, this.service, name, properties.crossService().contains(name), isClosing)));
 		// Other contexts may have caches on the same node.
 		this.services.updateLibraryMetadata((entries) -> channels().stream()
 			.flatMap((channel) -> channel.ids().stream())
