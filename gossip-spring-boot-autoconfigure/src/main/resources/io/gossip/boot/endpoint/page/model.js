@@ -153,13 +153,15 @@ export const hasFailed = ({ lastRun }) => ['FAILED', 'ABANDONED'].includes(lastR
 
 export const isOverdue = ({ overdueMillis }) => overdueMillis > OVERDUE_MILLIS;
 
+export const needsAttention = (job) => hasFailed(job) || isOverdue(job);
+
 /** Returns one fact about all jobs that have failed or are overdue. */
 function* jobFacts({ jobs }) {
 	const [failed, overdue] = [hasFailed, isOverdue].map((test) => jobs.filter(test).length);
 	if (failed || overdue) {
 		yield { symbol: 'trouble', title: list([failed && `${count(failed, 'job')} failed`,
 			overdue && `${count(overdue, 'job')} ${overdue === 1 ? 'is' : 'are'} overdue`].filter(Boolean)),
-		text: `${list(jobs.filter((job) => hasFailed(job) || isOverdue(job)).map(({ name }) => name), 1)}: see Jobs.` };
+		text: `${list(jobs.filter(needsAttention).map(({ name }) => name), 1)}: see Jobs.` };
 	}
 }
 

@@ -1,7 +1,7 @@
 // Shows the jobs and the caches, with one row for each.
 
 import { html, icon } from './dom.js';
-import { byName, hasFailed, isOverdue } from './model.js';
+import { byName, hasFailed, isOverdue, needsAttention } from './model.js';
 import { fit } from './shapes.js';
 import { opener } from './side.js';
 import { ago, count, digits, duration, span } from './words.js';
@@ -19,7 +19,7 @@ const dim = (text) => html('span', { class: 'dim' }, text);
 
 /** Returns the scheduled jobs of this node's service, worst first. */
 export function jobs({ jobs: all, named, now }) {
-	const rank = (job) => (hasFailed(job) || isOverdue(job) ? 0 : 1);
+	const rank = (job) => (needsAttention(job) ? 0 : 1);
 	return sheet([...all].sort((a, b) => rank(a) - rank(b) || byName(a.name, b.name)), {
 		Job: ({ name }) => html('b', {}, name.split(/(?<=\.)/).map((part) => [part, html('wbr', {})])),
 		Owner: ({ owner, awaitsInitialDelay }) => (owner ? opener(owner, named)
