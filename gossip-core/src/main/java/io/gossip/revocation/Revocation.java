@@ -27,14 +27,18 @@ public final class Revocation {
 	 * @throws IllegalArgumentException if the name of the node is blank or invalid
 	 */
 	public Revocation(String node, @Nullable Instant since, String by, String reason) {
-		if (node.isEmpty() || !Names.isValid(node)) {
-			throw new IllegalArgumentException(
-					"The name of a node must not be blank, and have " + Names.RULE + ": '" + node + "'");
-		}
+		checkName(node);
 		this.node = node;
 		this.since = since;
 		this.by = Names.clean(by);
 		this.reason = Names.clean(reason);
+	}
+
+	static void checkName(String node) {
+		if (node.isEmpty() || !Names.isValid(node)) {
+			throw new IllegalArgumentException(
+					"The name of a node must not be blank, and have " + Names.RULE + ": '" + node + "'");
+		}
 	}
 
 	/** Returns the name of the node. */

@@ -281,7 +281,7 @@ public final class Revocations implements AutoCloseable {
 	 * {@link #revoke(String, String, String)}.
 	 */
 	public void reinstate(String node) {
-		Objects.requireNonNull(node, "node");
+		Revocation.checkName(node);
 		write((list) -> list.without(node));
 	}
 

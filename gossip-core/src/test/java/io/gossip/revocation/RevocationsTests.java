@@ -34,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static io.gossip.testing.TestNodes.warningsOf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /** Who changes the list of revocations, and what follows, on a simulated cluster. */
@@ -94,6 +95,13 @@ class RevocationsTests {
 		one.reinstate("two");
 		assertThat(one.isRevoked("two")).isFalse();
 		assertThat(this.store.list().version()).isEqualTo(2);
+	}
+
+	@Test
+	void aNameWithALineBreakIsNeitherRevokedNorReinstated() {
+		Revocations one = first(RARELY);
+		assertThatIllegalArgumentException().isThrownBy(() -> one.revoke("two\nthree", ""));
+		assertThatIllegalArgumentException().isThrownBy(() -> one.reinstate("two\nthree"));
 	}
 
 	@Test
