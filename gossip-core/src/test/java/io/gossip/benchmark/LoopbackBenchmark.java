@@ -112,7 +112,8 @@ class LoopbackBenchmark {
 			try (ChildProcess victim = startProcess(seed)) {
 				victim.ask("start 1");
 				assertThat(secondsUntilAgreement(size + 1)).isFinite();
-				LoopbackCluster.pass(SETTLE);
+				// A thousand nodes on a few cores are busy with a join for seconds.
+				LoopbackCluster.pass(REST);
 				LoopbackProcess.ask(this.processes, "excuse " + victim.ask("id"));
 			}
 			seconds.add(secondsUntilAgreement(size));
