@@ -125,6 +125,23 @@ class GossipPageInBrowserIT {
 	}
 
 	@Test
+	void theChosenViewIsInTheAddressAndFollowsIt() {
+		try (ConfigurableApplicationContext one = TestNode.web(Web.class, "--gossip.node.name=one")) {
+			TestNode.cluster(one).jobs().scheduleAtFixedRate("Archive.run", Duration.ofDays(1), (time) -> {
+			});
+			open(one);
+			browser.choose("jobs");
+			String address = browser.evaluate("location.href").asString();
+			assertThat(address).endsWith("/actuator/gossip#jobs");
+			browser.open(address, 1440, 900, false);
+			browser.await("#jobs:not([hidden])", "Archive.run");
+			browser.evaluate("location.hash = 'table'");
+			browser.await("#table:not([hidden])", "one");
+			assertThat(browser.errors()).isEmpty();
+		}
+	}
+
+	@Test
 	void anInstanceThatDoesNotShareACacheAndAFailingJobAreShown() throws Exception {
 		String names = "--gossip.cache.names=prices";
 		try (ConfigurableApplicationContext one = TestNode.web(Caching.class, names, "--gossip.node.name=one");

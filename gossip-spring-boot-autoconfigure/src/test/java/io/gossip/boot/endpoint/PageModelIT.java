@@ -175,6 +175,28 @@ class PageModelIT {
 	}
 
 	@Test
+	void changesOfOwnershipAreLeftOutOfTheStory() {
+		assertThat(evaluate("""
+				const { story } = await import('./gossip/page/story.js');
+				const { id, name: member } = answer.members[1];
+				const events = [{ kind: 'Updated', change: 'ownership', id, member, time: ago(1) },
+					{ kind: 'Joined', id, member, time: ago(2) }];
+				return story(read(answer), events).map(({ what }) => what).join();
+				""")).isEqualTo("joined");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "table, Table", "jobs, Map", "constructor, Map" })
+	void aLinkOpensItsViewIfThatHasContent(String fragment, String view) {
+		browser.open(url + "#" + fragment, 1440, 900, false);
+		browser.await("#headline", "does not answer");
+		assertThat(browser.text("#choice [aria-pressed=true]")).isEqualTo(view);
+		browser.choose("map");
+		assertThat(browser.evaluate("location.href").asString()).isEqualTo(url);
+		assertThat(browser.errors()).isEmpty();
+	}
+
+	@Test
 	void aViewWithoutContentIsNotOffered() {
 		assertThat(evaluate("return document.getElementById('choice').innerText;"))
 			.isEqualToIgnoringWhitespace("Map Table");

@@ -84,10 +84,10 @@ function draw() {
 	}
 }
 
-/** Offers the views that have content, and reveals the chosen one. */
+/** Offers the views that have content, and reveals the one in the page's address, or else the map. */
 function offerViews(cluster) {
 	const hasContent = { map: true, table: true, jobs: cluster?.jobs.length, caches: cluster?.caches.shared.length };
-	state.view = hasContent[state.view] ? state.view : 'map';
+	state.view = Object.keys(hasContent).find((view) => hasContent[view] && location.hash === `#${view}`) ?? 'map';
 	for (const choice of box('choice').children) {
 		const { view } = choice.dataset;
 		choice.hidden = !hasContent[view];
@@ -129,9 +129,18 @@ function set(change) {
 	}
 }
 
+/** Puts a view into the page's address. Assigning `location.hash` would scroll to the section of that name. */
+function choose(view) {
+	history.replaceState(null, '', view === 'map' ? location.pathname + location.search : `#${view}`);
+	set({});
+}
+
 function search(query) {
 	box('search').value = query;
-	set({ query: query.trim(), rows: ROWS, view: query && SHEETS[state.view] ? 'map' : state.view });
+	set({ query: query.trim(), rows: ROWS });
+	if (query && SHEETS[state.view]) {
+		choose('map');
+	}
 }
 
 /** Says which member is below the pointer or the cursor. */
@@ -186,7 +195,7 @@ on('', 'click', ({ target }) => {
 		search(box('search').value === query ? '' : query);
 	}
 	else if (view) {
-		set({ view });
+		choose(view);
 	}
 	else if (sort || open !== undefined) {
 		set(sort ? { sort } : { open });
@@ -208,4 +217,5 @@ on('theme', 'click', () => {
 	storage['gossip.theme'] = root.theme;
 });
 addEventListener('resize', () => set({}));
+addEventListener('hashchange', () => set({}));
 keepAsking();

@@ -22,7 +22,6 @@ const KINDS = {
 	...Object.fromEntries(Object.entries(REASONS)
 		.map(([reason, [symbol, , ...words]]) => [reason.toLowerCase().replaceAll('_', '-'), [symbol, ...words]])),
 	address: ['alive', 'has moved', 'have moved'],
-	ownership: ['alive', 'changed its part in ownership', 'changed their part in ownership'],
 	certificate: ['alive', 'presented its certificate', 'presented their certificates'],
 	metadata: ['alive', 'changed its metadata', 'changed their metadata'],
 	Isolated: ['zone', 'sees no other member'],
@@ -40,11 +39,11 @@ export function entries(events) {
 		const isZone = event.kind.startsWith('Zone');
 		const entry = { kind: event.kind === 'Updated' ? event.change : event.kind, at: Date.parse(event.time), event,
 			subject: isZone ? event.change : event.member };
-		const before = last.get(event.id);
-		if (entry.kind === 'ownership' && [before?.symbol, before?.kind].some((each) => ['idle', 'ready'].includes(each))) {
-			// An instance that stops or begins to get calls does the same with its keys.
+		if (entry.kind === 'ownership') {
+			// These changes accompany every start and stop, and would crowd out the news.
 			continue;
 		}
+		const before = last.get(event.id);
 		if ((before?.kind === 'Suspected' && ['Failed', 'Recovered'].includes(entry.kind))
 			|| (before?.kind === 'not-ready' && entry.kind === 'draining' && entry.at - before.at < GAP_MILLIS)) {
 			found.delete(before);
@@ -91,4 +90,4 @@ export function story(cluster, events) {
 
 const why = (kind, event) => ({ Suspected: `${event.accuser} got no answer`, Failed: cause(event),
 	Recovered: 'It had paused, or packets were lost', ZoneUnreachable: 'None of its members answers',
-	NameConflict: event.change }[kind] ?? (['address', 'ownership', 'metadata'].includes(kind) && event.details?.join(', ')));
+	NameConflict: event.change }[kind] ?? (['address', 'metadata'].includes(kind) && event.details?.join(', ')));
