@@ -5,15 +5,17 @@ def documents = [readme]
 ["gossip-core/docs", "gossip-spring-boot-starter/docs"].each { folder ->
 	documents.addAll(new File(root, folder).listFiles().findAll { it.name.endsWith(".md") })
 }
-// Each block belongs to one project, which is guides unless its document is listed here or it concerns Hibernate or Redis.
+// Each block belongs to one project, which is guides unless its document is listed here or it concerns Hibernate, Redis or
+// the claim of a job. SQL is used only where a comment asks for it.
 def projects = ["websocket-messages.md": "recipes", "configuration-refresh.md": "recipes", "spring-boot-3.md": "spring-boot-3",
 		"hibernate-cache.md": "hibernate", "from-one-instance.md": "second-instance"]
 def projectOf = { document, text ->
 	(document == readme) ? "readme" : text.contains("hibernate.") ? "hibernate" :
+			(text =~ /job_runs|jobRuns/) ? "job-claim" :
 			(text =~ /RedisCache|this\.remote/) ? "redis" : projects.getOrDefault(document.name, "guides")
 }
 def blocks = documents.collectMany { document ->
-	(document.text =~ /(?s)```(java|xml|yaml)\n(.*?)```/).collect { [language: it[1], text: it[2]] }
+	(document.text =~ /(?s)```(java|xml|yaml|sql)\n(.*?)```/).collect { [language: it[1], text: it[2]] }
 		.findAll { projectOf(document, it.text) == basedir.name }
 } as Set
 def used = [] as Set
@@ -25,7 +27,8 @@ def block = { language, words ->
 	return found[0].text
 }
 
-def comments = [java: ~/(?m)^\s*\/\/ docs: (.*)\n/, xml: ~/(?m)^\s*<!-- docs: (.*) -->\n/, yml: ~/(?m)^# docs: (.*)\n/]
+def comments = [java: ~/(?m)^\s*\/\/ docs: (.*)\n/, xml: ~/(?m)^\s*<!-- docs: (.*) -->\n/, yml: ~/(?m)^# docs: (.*)\n/,
+		sql: ~/(?m)^-- docs: (.*)\n/]
 basedir.eachFileRecurse(groovy.io.FileType.FILES) { file ->
 	def extension = file.name.substring(file.name.lastIndexOf(".") + 1)
 	def comment = comments[extension]
@@ -41,6 +44,13 @@ basedir.eachFileRecurse(groovy.io.FileType.FILES) { file ->
 	used << it
 }
 
-def unused = blocks - used
+// A project lists in `fixtures` the shared test support that it needs.
+binding.variables.fixtures?.each { name ->
+	def copy = new File(basedir, "src/test/java/io/gossip/testing/${name}.java")
+	copy.parentFile.mkdirs()
+	copy.bytes = new File(root, "gossip-core/src/testFixtures/java/io/gossip/testing/${name}.java").bytes
+}
+
+def unused = (blocks - used).findAll { it.language != "sql" }
 assert unused.isEmpty() : "the project uses all code blocks but these:\n" + unused*.text.join("\n")
 return true
