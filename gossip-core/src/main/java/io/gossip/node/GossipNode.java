@@ -66,8 +66,11 @@ public final class GossipNode implements AutoCloseable {
 
 	private final NodeRuntime runtime;
 
-	private GossipNode(NodeRuntime runtime) {
+	private final boolean lacksRemoteSeeds;
+
+	private GossipNode(NodeRuntime runtime, boolean lacksRemoteSeeds) {
 		this.runtime = runtime;
+		this.lacksRemoteSeeds = lacksRemoteSeeds;
 	}
 
 	/** Returns a builder with the default settings and no seeds. */
@@ -81,7 +84,7 @@ public final class GossipNode implements AutoCloseable {
 	 */
 	@Internal
 	public static GossipNode of(NodeRuntime runtime) {
-		return new GossipNode(runtime);
+		return new GossipNode(runtime, false);
 	}
 
 	/** Returns the API for applications. The same object is returned across restarts. */
@@ -92,6 +95,16 @@ public final class GossipNode implements AutoCloseable {
 	/** Returns the configuration with which the node was built. */
 	public GossipConfig config() {
 		return this.runtime.config();
+	}
+
+	/**
+	 * Returns whether this node has no seeds or only loopback ones, although it is not
+	 * standalone. A provider's seeds count as remote, whatever it returns.
+	 * @hidden
+	 */
+	@Internal
+	public boolean lacksRemoteSeeds() {
+		return this.lacksRemoteSeeds;
 	}
 
 	/** Returns what the node reports for health checks and metrics. */
@@ -372,8 +385,10 @@ public final class GossipNode implements AutoCloseable {
 			EventLoopScheduler scheduler = new EventLoopScheduler("gossip-" + NodeLog.label(built),
 					(this.eventLoop != null) ? this.eventLoop.group() : null, !this.isStandalone, this.threadFactory);
 			Transport transport = this.isStandalone ? new StandaloneTransport() : sockets(scheduler, this.fixedSeeds);
+			boolean lacksRemoteSeeds = !this.isStandalone && this.fixedSeeds != null
+					&& this.fixedSeeds.stream().allMatch(ProtectedMode::isLoopbackSeed);
 			return new GossipNode(new NodeRuntime(built, this.isStandalone ? null : this.seeds, scheduler, transport,
-					GossipEngine::new, new Counters()));
+					GossipEngine::new, new Counters()), lacksRemoteSeeds);
 		}
 
 		private static Transport sockets(EventLoopScheduler scheduler, @Nullable List<String> fixedSeeds) {

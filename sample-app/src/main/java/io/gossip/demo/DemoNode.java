@@ -68,6 +68,7 @@ final class DemoNode {
 		Map<String, String> properties = new LinkedHashMap<>();
 		properties.put("spring.main.log-startup-info", "false");
 		properties.put("spring.main.banner-mode", "off");
+		properties.put("spring.main.cloud-platform", "none");
 		properties.put("logging.level.root", "warn");
 		properties.put("logging.level.io.gossip", "error");
 		properties.put("logging.pattern.console", "%clr(%d{HH:mm:ss.SSS}){faint} %clr(%-5p) %m%n%wEx{short}");

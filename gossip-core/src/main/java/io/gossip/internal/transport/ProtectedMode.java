@@ -36,7 +36,7 @@ public final class ProtectedMode {
 			throw keyNeeded("the seeds come from a SeedProvider, a bean or the database, which may name other hosts");
 		}
 		for (String seed : seeds) {
-			if (!(SeedSource.parse(seed) instanceof SeedSource.Host host && isLoopback(host.name()))) {
+			if (!isLoopbackSeed(seed)) {
 				throw keyNeeded("the seed '" + seed + "'" + NOT_LOOPBACK);
 			}
 		}
@@ -50,6 +50,11 @@ public final class ProtectedMode {
 		if (!bound.isLoopbackAddress()) {
 			throw keyNeeded("this host resolves localhost to " + bound.getHostAddress());
 		}
+	}
+
+	/** Returns whether a seed can only lead to this host. */
+	public static boolean isLoopbackSeed(String seed) {
+		return SeedSource.parse(seed) instanceof SeedSource.Host host && isLoopback(host.name());
 	}
 
 	/** Decides by the text alone, because a name may resolve differently later. */

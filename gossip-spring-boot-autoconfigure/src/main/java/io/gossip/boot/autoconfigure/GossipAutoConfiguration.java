@@ -136,6 +136,18 @@ public final class GossipAutoConfiguration {
 	}
 
 	@Bean
+	@Lazy(false)
+	@ConditionalOnMissingBean
+	@ConditionalOnSingleCandidate(GossipNode.class)
+	LoneReplicaWarning gossipLoneReplicaWarning(GossipNode node, Environment environment) {
+		LoneReplicaWarning warning = new LoneReplicaWarning(node);
+		if (LoneReplicaWarning.appliesTo(node, environment)) {
+			warning.watch();
+		}
+		return warning;
+	}
+
+	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(GossipNode.class)
 	EffectiveSettings gossipEffectiveSettings(GossipNode node, GossipProperties properties,

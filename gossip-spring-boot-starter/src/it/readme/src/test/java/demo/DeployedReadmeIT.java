@@ -1,0 +1,111 @@
+package demo;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+
+import com.jayway.jsonpath.JsonPath;
+import io.gossip.testing.ChildProcess;
+import io.gossip.testing.Lab;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Deploys the README's project in namespaces that imitate containers, one for each host.
+ * The instances that must stay quiet start first, so their time is up when the others
+ * warn.
+ */
+class DeployedReadmeIT {
+
+	private static final String WARNING = "cannot find other replicas";
+
+	private static final String KEY = "--gossip.security.key=q3Jk0b5m8VnXc2PzR7tYw1LsD9fGh4AeU6iO0xNvBjM=";
+
+	private static final String MARK = "mount -t tmpfs tmpfs /run; touch /run/.containerenv; ";
+
+	private static final String AS_PID_1 = "exec \"$@\"";
+
+	private static final String AS_CHILD = MARK + "\"$@\"; true";
+
+	private static final String AS_GRANDCHILD = MARK + "(\"$@\"; true); true";
+
+	private static Lab lab;
+
+	private static List<Lab.Host> hosts;
+
+	private static Instance developed;
+
+	private static Instance exempt;
+
+	private static Instance advised;
+
+	private static List<Instance> replicas;
+
+	@BeforeAll
+	static void deploy(@TempDir Path folder) {
+		lab = new Lab(folder);
+		hosts = lab.hosts(6);
+		lab.dns(Map.of("demo", List.of(hosts.get(2))));
+		developed = start(0, AS_GRANDCHILD);
+		exempt = start(1, AS_PID_1, "--spring.main.cloud-platform=none");
+		advised = start(2, AS_PID_1, "--gossip.seeds=demo", KEY);
+		List.of(developed, exempt, advised).forEach((each) -> each.process.awaitOutput("Started DemoApplication"));
+		replicas = List.of(start(3, AS_PID_1, "--gossip.join.required=true"),
+				start(4, AS_CHILD, KEY, "--spring.main.lazy-initialization=true"));
+		replicas.forEach((each) -> each.process.awaitOutput(WARNING));
+	}
+
+	@AfterAll
+	static void close() {
+		lab.close();
+	}
+
+	/** The environment is empty, because that of the build may name a cloud platform. */
+	private static Instance start(int host, String script, String... arguments) {
+		ChildProcess.Command command = ChildProcess.java("-jar", "target/demo-1.jar")
+			.arguments(arguments)
+			.through("env", "-i")
+			.through("unshare", "--pid", "--kill-child", "--mount-proc", "sh", "-ec", script, "sh");
+		return new Instance(hosts.get(host), hosts.get(host).start(command));
+	}
+
+	@Test
+	void theMainProcessOfAContainerWarnsOnceAndStaysUp() {
+		for (Instance replica : replicas) {
+			assertThat(replica.process.output()).containsOnlyOnce(" WARN ");
+			assertThat(replica.health()).contains(WARNING, "\"status\":\"UP\"", "\"alive\":1");
+		}
+	}
+
+	/** The alert GossipViewsDiffer rests on this. */
+	@Test
+	void replicasThatHaveNotFoundEachOtherHaveDifferentViewHashes() {
+		assertThat(replicas).map((replica) -> JsonPath.<String>read(replica.health(), "details.viewHash"))
+			.doesNotHaveDuplicates();
+	}
+
+	@Test
+	void neitherADevelopersProcessInAContainerNorAnExemptOneWarns() {
+		assertThat(developed.process.output() + exempt.process.output()).doesNotContain(" WARN ");
+	}
+
+	@Test
+	void withSeedsAndAKeyASoleReplicaIsQuietAndASecondOneFindsIt() {
+		assertThat(advised.health()).contains("\"alive\":1").doesNotContain("warnings");
+		start(5, AS_PID_1, "--gossip.seeds=demo", KEY).process.awaitOutput("2 members");
+		assertThat(advised.process.output()).doesNotContain(" WARN ");
+	}
+
+	private record Instance(Lab.Host host, ChildProcess process) {
+
+		String health() {
+			return this.host.run("curl -s --noproxy localhost localhost:8080/actuator/health/gossip");
+		}
+
+	}
+
+}
