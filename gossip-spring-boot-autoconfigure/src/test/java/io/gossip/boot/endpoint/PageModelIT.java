@@ -175,14 +175,15 @@ class PageModelIT {
 	}
 
 	@Test
-	void changesOfOwnershipAreLeftOutOfTheStory() {
+	void changesOfTheLibrarysOwnMetadataAreLeftOutOfTheStory() {
 		assertThat(evaluate("""
 				const { story } = await import('./gossip/page/story.js');
 				const { id, name: member } = answer.members[1];
-				const events = [{ kind: 'Updated', change: 'ownership', id, member, time: ago(1) },
-					{ kind: 'Joined', id, member, time: ago(2) }];
-				return story(read(answer), events).map(({ what }) => what).join();
-				""")).isEqualTo("joined");
+				const events = [['ownership', 'gossip.ownership: (none) -> standby'], ['metadata', 'version: 1 -> 2'],
+					['metadata', 'gossip.http.port: 8081 -> (none)']]
+					.map(([change, ...details], i) => ({ kind: 'Updated', change, details, id, member, time: ago(i) }));
+				return story(read(answer), events).map(({ why }) => why).join();
+				""")).isEqualTo("version: 1 -> 2");
 	}
 
 	@ParameterizedTest

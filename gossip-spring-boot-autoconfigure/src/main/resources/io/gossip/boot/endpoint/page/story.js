@@ -31,6 +31,10 @@ const KINDS = {
 	NameConflict: ['failed', 'has a duplicate']
 };
 
+/** The library's own metadata changes at every start and stop, which would crowd out the news. */
+const isInternal = ({ kind, change, details }) => kind === 'Updated'
+	&& (change === 'ownership' || (change === 'metadata' && details?.every((detail) => detail.startsWith('gossip.'))));
+
 /** Returns what happened to each member, newest first. What led to an event is part of it. */
 export function entries(events) {
 	const last = new Map();
@@ -39,8 +43,7 @@ export function entries(events) {
 		const isZone = event.kind.startsWith('Zone');
 		const entry = { kind: event.kind === 'Updated' ? event.change : event.kind, at: Date.parse(event.time), event,
 			subject: isZone ? event.change : event.member };
-		if (entry.kind === 'ownership') {
-			// These changes accompany every start and stop, and would crowd out the news.
+		if (isInternal(event)) {
 			continue;
 		}
 		const before = last.get(event.id);
