@@ -38,7 +38,8 @@ final class SnapshotQueue {
 	}
 
 	boolean tryAdd(long nowNanos, SnapshotTransfer transfer) {
-		double rate = Math.max(this.bytesPerSecond, transfer.bytesPerSecondMin);
+		double rate = transfer.isPaced() ? this.bytesPerSecond / 2
+				: Math.max(this.bytesPerSecond, transfer.bytesPerSecondMin);
 		boolean isShort = this.waitingBytes + transfer.bytes <= PATIENCE_SECONDS * rate;
 		if (!this.transfers.isEmpty() && (!isShort || this.transfers.size() >= TRANSFERS_MAX)) {
 			return false;
@@ -54,11 +55,16 @@ final class SnapshotQueue {
 	}
 
 	long waitNanos(long nowNanos) {
-		return this.allowance.waitNanos(nowNanos, 0);
+		SnapshotTransfer first = first();
+		long waitNanos = this.allowance.waitNanos(nowNanos, 0);
+		return (first != null && first.isPaced()) ? Math.min(waitNanos, first.nanosUntilDue(nowNanos)) : waitNanos;
 	}
 
 	void onSent(long nowNanos, int bytes, boolean isDone) {
-		this.allowance.take(nowNanos, bytes);
+		// A frame that could not wait adds no debt, which would stall later joiners.
+		if (this.allowance.waitNanos(nowNanos, 0) == 0) {
+			this.allowance.take(nowNanos, bytes);
+		}
 		if (isDone) {
 			this.waitingBytes -= this.transfers.remove().bytes;
 		}

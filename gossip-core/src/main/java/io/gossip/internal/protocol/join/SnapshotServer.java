@@ -59,6 +59,9 @@ public final class SnapshotServer {
 
 	private static final int FRAME_BYTES_MAX = 16 * 1024;
 
+	/** The frames of a {@linkplain SnapshotTransfer#pace paced} share are smaller. */
+	private static final int PACED_FRAME_BYTES_MAX = 4 * 1024;
+
 	/** The maximum size of a member table that is sent as a whole and not in shares. */
 	private static final long WHOLE_BYTES_MAX = 32 * 1024;
 
@@ -249,9 +252,14 @@ public final class SnapshotServer {
 		// ask it as a seed, but not those that were referred to it, because they can ask
 		// other members.
 		boolean isInformed = this.node.phase() == NodePhase.JOINED || !question.isReferred();
-		long shareBytes = bytes / share.count();
+		boolean isPaced = question.isReferred() && share.isPart() && !this.budgets.areRaised(nowNanos);
+		// A helper that has sent no snapshot yet may underestimate the records by far.
+		long shareBytes = Math.max(bytes / share.count(), isPaced ? SHARE_BYTES : 0);
 		SnapshotTransfer transfer = new SnapshotTransfer(question, share, shareBytes,
 				bytesPerSecondMin(nowNanos, shareBytes));
+		if (isPaced) {
+			transfer.pace(nowNanos, known);
+		}
 		if (!isInformed || !queue.tryAdd(nowNanos, transfer)) {
 			refer(nowNanos, question);
 		}
@@ -390,7 +398,8 @@ public final class SnapshotServer {
 			transfer.joinerTold = true;
 		}
 		int slot = transfer.cursor;
-		while (slot < this.table.slots() && packet.length() < FRAME_BYTES_MAX) {
+		int bytesMax = transfer.isPaced() ? PACED_FRAME_BYTES_MAX : FRAME_BYTES_MAX;
+		while (slot < this.table.slots() && packet.length() < bytesMax) {
 			boolean isWanted = this.table.isIn(slot) && transfer.share.includes(this.table.id(slot))
 					&& this.table.id(slot) != transfer.question.joiner();
 			if (isWanted && !this.outbox.record(nowNanos, slot)) {
@@ -404,6 +413,7 @@ public final class SnapshotServer {
 			packet.markLast();
 		}
 		transfer.sentBytes += packet.length();
+		transfer.sentNanos = nowNanos;
 		this.outbox.sendFrame(transfer.question.from(), TrafficClass.BULK);
 		return valueBytes + packet.length();
 	}

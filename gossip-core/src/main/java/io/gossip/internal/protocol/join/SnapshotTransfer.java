@@ -5,6 +5,12 @@ import io.gossip.internal.protocol.wire.SnapshotShare;
 /** The records of members that this node sends to a joiner, and how far it has got. */
 final class SnapshotTransfer {
 
+	/** Leaves time for the network within {@link MissingSnapshotParts#PATIENCE_NANOS}. */
+	private static final long PACED_GAP_NANOS_MAX = 300_000_000L;
+
+	/** Half of the time after which a joiner gives up an attempt by default. */
+	private static final long PACED_NANOS_MAX = 1_500_000_000L;
+
 	final JoinRequest question;
 
 	/** The share of the member table that the joiner gets. */
@@ -32,11 +38,42 @@ final class SnapshotTransfer {
 
 	long sentBytes;
 
+	/** When the last frame was sent, or the pacing began. */
+	long sentNanos;
+
+	private long pacedSinceNanos;
+
+	/** The number of records that a paced share should have, or 0 if it is not paced. */
+	private double expectedRecords;
+
 	SnapshotTransfer(JoinRequest question, SnapshotShare share, long bytes, double bytesPerSecondMin) {
 		this.question = question;
 		this.share = share;
 		this.bytes = bytes;
 		this.bytesPerSecondMin = bytesPerSecondMin;
+	}
+
+	/**
+	 * Makes this a paced share, which is sent in small frames and at half the rate,
+	 * because it comes on top of a helper's other traffic. Its frames have deadlines in
+	 * place of a minimum rate, since its size is only an estimate.
+	 */
+	void pace(long nowNanos, int members) {
+		this.pacedSinceNanos = nowNanos;
+		this.sentNanos = nowNanos;
+		this.expectedRecords = (double) members / this.share.count();
+	}
+
+	boolean isPaced() {
+		return this.expectedRecords > 0;
+	}
+
+	/** Returns how much longer the next frame of a paced share may wait. */
+	long nanosUntilDue(long nowNanos) {
+		double progress = Math.min(this.records / this.expectedRecords, 1);
+		long onScheduleNanos = this.pacedSinceNanos + (long) (progress * (PACED_NANOS_MAX - PACED_GAP_NANOS_MAX));
+		long waitedNanos = Math.max(nowNanos - this.sentNanos, nowNanos - onScheduleNanos);
+		return Math.max(PACED_GAP_NANOS_MAX - waitedNanos, 0);
 	}
 
 }

@@ -135,6 +135,11 @@ public final class ByteBudgets {
 		return this.boost.isForming(nowNanos);
 	}
 
+	/** Returns whether the budgets are raised, because many members have just started. */
+	public boolean areRaised(long nowNanos) {
+		return this.boost.factor(nowNanos) > 1;
+	}
+
 	/** Returns whether the cluster was forming when a budget was last used. */
 	boolean wasForming() {
 		return this.factor == StartupBoost.MOST_FACTOR;

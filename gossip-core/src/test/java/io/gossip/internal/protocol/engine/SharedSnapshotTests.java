@@ -1,5 +1,6 @@
 package io.gossip.internal.protocol.engine;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IntSummaryStatistics;
@@ -10,6 +11,7 @@ import java.util.function.Supplier;
 
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
+import io.gossip.config.AdvancedSettings;
 import io.gossip.config.Settings;
 import io.gossip.internal.counters.Counter;
 import io.gossip.internal.counters.TrafficClass;
@@ -17,6 +19,8 @@ import io.gossip.internal.protocol.UnreachableReason;
 import io.gossip.internal.protocol.wire.SnapshotShare;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -108,6 +112,40 @@ class SharedSnapshotTests {
 		this.harness.run(60 * EngineHarness.SECOND);
 		assertThat(seed.hear("join")).as("requests for the missing shares").isNotEmpty();
 		assertThat(joiner.count(Counter.JOIN_ATTEMPTS)).isZero();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "500, 512", "500, 64", "4000, 512", "4000, 64" })
+	void aHelperPacesItsShareButNeverTriesThePatienceOfTheJoiner(int metadataBytes, int kilobytesPerSecond) {
+		Node helper = this.harness.node("helper",
+				(config) -> config.set(AdvancedSettings.MAX_SNAPSHOT_TRAFFIC, kilobytesPerSecond * 1024)
+					.set(Settings.PROBE_INTERVAL, Duration.ofSeconds(30)));
+		helper.join(List.of());
+		for (int i = 0; i < 80; i++) {
+			TestPeer member = this.harness.peer("member" + i);
+			member.metadata.put("k", "v".repeat(metadataBytes));
+			member.tellByConnection(helper,
+					(packet) -> packet.record(member.member(), MemberState.ALIVE, 1, 60_000, 0));
+		}
+		// The second joiner finds the allowance used up.
+		for (String name : List.of("first", "second")) {
+			TestPeer joiner = this.harness.peer(name);
+			this.harness.sent.clear();
+			long lastNanos = this.harness.now;
+			joiner.tellByConnection(helper, (packet) -> packet.join(1, true, 1, new SnapshotShare(0, 2)));
+			this.harness.run(1510 * EngineHarness.MILLI);
+			List<EngineHarness.Packet> frames = helper.sent()
+				.stream()
+				.filter((each) -> each.tells("snapshot"))
+				.toList();
+			assertThat(frames.get(frames.size() - 1).tells("snapshot 1 true")).as("the share is complete").isTrue();
+			assertThat(frames.get(frames.size() - 1).sentNanos() - lastNanos).isGreaterThan(500 * EngineHarness.MILLI);
+			for (EngineHarness.Packet frame : frames) {
+				assertThat(frame.bytes().length).isLessThan(4096 + metadataBytes + 200);
+				assertThat(frame.sentNanos() - lastNanos).isLessThan(310 * EngineHarness.MILLI);
+				lastNanos = frame.sentNanos();
+			}
+		}
 	}
 
 	@Test
