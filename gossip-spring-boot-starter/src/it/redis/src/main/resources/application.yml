@@ -1,4 +1,4 @@
 gossip:
   cache:
-    names: prices
+    names: prices, offers
     managers: local

@@ -4,6 +4,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
@@ -17,6 +19,8 @@ import org.springframework.transaction.reactive.TransactionSynchronizationManage
  * subscription.
  */
 final class ReactiveCompletion implements TransactionSynchronization {
+
+	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.cache");
 
 	/** Those from before the subscription have already run, and run again. */
 	private final Queue<Runnable> actions = new ConcurrentLinkedQueue<>();
@@ -49,7 +53,12 @@ final class ReactiveCompletion implements TransactionSynchronization {
 		return Mono.fromRunnable(() -> {
 			this.isInTransaction = false;
 			for (Runnable action = this.actions.poll(); action != null; action = this.actions.poll()) {
-				action.run();
+				try {
+					action.run();
+				}
+				catch (RuntimeException ex) {
+					LOGGER.error("An eviction at the end of a transaction has failed", ex);
+				}
 			}
 		});
 	}

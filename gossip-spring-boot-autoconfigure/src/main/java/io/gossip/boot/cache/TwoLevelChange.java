@@ -1,5 +1,6 @@
 package io.gossip.boot.cache;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
@@ -11,7 +12,8 @@ import org.springframework.cache.support.NoOpCache;
  * One {@code @CachePut} or {@code @CacheEvict} on a cache of the application that has a
  * shared one as its local level. Both levels are evicted when the transaction ends. The
  * remote one may by then hold a value that was rolled back or loaded before the commit,
- * and all instances would reload it from there.
+ * and all instances would reload it from there. If the remote level fails, the local ones
+ * are evicted all the same.
  */
 final class TwoLevelChange extends NoOpCache {
 
@@ -33,49 +35,82 @@ final class TwoLevelChange extends NoOpCache {
 	@Override
 	public void put(Object key, @Nullable Object value) {
 		this.channel.caches().forEach((targets) -> targets.loads.invalidate(key));
-		this.cache.put(key, value);
-		atCompletion(() -> this.cache.evict(key));
+		try {
+			change(key, () -> this.cache.put(key, value));
+		}
+		finally {
+			evictAtCompletion(key);
+		}
 		if (!this.completion.test(() -> evictLocalLevels(key))) {
 			evictLocalLevels(key);
 		}
 	}
 
 	/** The local level may have got an older value meanwhile, here as well. */
-	private void evictLocalLevels(Object key) {
+	private void evictLocalLevels(@Nullable Object key) {
 		for (CacheTargets targets : this.channel.caches()) {
 			targets.loads.invalidate(key);
 			targets.all().forEach((local) -> SharedCache.remove(local, key));
 		}
-		this.channel.evicted(key);
+		if (key != null) {
+			this.channel.evicted(key);
+		}
+		else {
+			this.channel.cleared();
+		}
 	}
 
 	@Override
 	public void evict(Object key) {
-		atCompletion(() -> this.cache.evict(key));
-		this.cache.evict(key);
+		evictAtCompletion(key);
+		evictBothLevels(key);
 	}
 
 	@Override
 	public boolean evictIfPresent(Object key) {
-		atCompletion(() -> this.cache.evict(key));
-		return this.cache.evictIfPresent(key);
+		evictAtCompletion(key);
+		return changeAndGet(key, () -> this.cache.evictIfPresent(key));
 	}
 
 	@Override
 	public void clear() {
-		atCompletion(this.cache::clear);
-		this.cache.clear();
+		evictAtCompletion(null);
+		evictBothLevels(null);
 	}
 
 	@Override
 	public boolean invalidate() {
-		atCompletion(this.cache::clear);
-		return this.cache.invalidate();
+		evictAtCompletion(null);
+		return changeAndGet(null, this.cache::invalidate);
 	}
 
-	/** Does nothing outside a transaction. */
-	private void atCompletion(Runnable eviction) {
-		var unused = this.completion.test(eviction);
+	/** Does nothing outside a transaction. Here and below, null stands for all keys. */
+	private void evictAtCompletion(@Nullable Object key) {
+		var unused = this.completion.test(() -> evictBothLevels(key));
+	}
+
+	private void evictBothLevels(@Nullable Object key) {
+		change(key, (key != null) ? () -> this.cache.evict(key) : this.cache::clear);
+	}
+
+	private void change(@Nullable Object key, Runnable change) {
+		changeAndGet(key, () -> {
+			change.run();
+			return false;
+		});
+	}
+
+	/**
+	 * The remote level comes first, so a change that fails may have missed the local one.
+	 */
+	private boolean changeAndGet(@Nullable Object key, BooleanSupplier change) {
+		try {
+			return change.getAsBoolean();
+		}
+		catch (RuntimeException ex) {
+			evictLocalLevels(key);
+			throw ex;
+		}
 	}
 
 }

@@ -92,6 +92,19 @@ class ReactiveCachesTests {
 	}
 
 	@Test
+	void anActionThatFailsAtTheEndOfATransactionDoesNotSkipTheNext() {
+		ReactiveCompletion completion = new ReactiveCompletion();
+		((Mono<?>) completion.follow(this.rest.asMono())).as(this.transaction::transactional).subscribe();
+		completion.defer(() -> {
+			throw new IllegalStateException("planted");
+		});
+		completion.defer(() -> this.other.evict("tea"));
+		this.other.put("tea", 1);
+		this.rest.tryEmitEmpty();
+		assertThat(isCachedElsewhere()).isFalse();
+	}
+
+	@Test
 	void ofTwoLoadsThatOverlapAnEvictionNeitherIsKept() {
 		this.prices.find("tea", this.rest.asMono()).subscribe();
 		this.prices.find("tea", this.rest.asMono()).subscribe();

@@ -5,8 +5,11 @@ import java.util.List;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CachingConfigurer;
 import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
+import org.springframework.cache.interceptor.CacheErrorHandler;
+import org.springframework.cache.interceptor.LoggingCacheErrorHandler;
 import org.springframework.cache.support.SimpleCacheManager;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Primary;
@@ -16,7 +19,12 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 
 @SpringBootApplication(proxyBeanMethods = false)
 @EnableCaching
-class CatalogApplication {
+class CatalogApplication implements CachingConfigurer {
+
+	@Override
+	public CacheErrorHandler errorHandler() {
+		return new LoggingCacheErrorHandler();
+	}
 
 	@Bean
 	CaffeineCacheManager local() {
@@ -33,7 +41,7 @@ class CatalogApplication {
 	@Primary
 	CacheManager twoLevels(CaffeineCacheManager local, RedisCacheManager remote) {
 		SimpleCacheManager manager = new SimpleCacheManager();
-		manager.setCaches(List.of(new TwoLevelCache(local.getCache("prices"), remote.getCache("prices"))));
+		manager.setCaches(List.of(new TwoLevelCache(local.getCache("prices"), remote.getCache("prices")), local.getCache("offers")));
 		return manager;
 	}
 

@@ -1,5 +1,7 @@
 package catalog;
 
+import reactor.core.publisher.Mono;
+
 import org.springframework.cache.annotation.CacheConfig;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.CachePut;
@@ -22,6 +24,15 @@ class Prices {
 
 	@CacheEvict
 	public void evict(String item) {
+	}
+
+	@CacheEvict(beforeInvocation = true)
+	public void evictFirst(String item) {
+	}
+
+	@CacheEvict({ "prices", "offers" })
+	public Mono<Void> evictBoth(String item) {
+		return Mono.empty();
 	}
 
 	@CacheEvict(allEntries = true)

@@ -3,7 +3,10 @@ package catalog;
 import org.springframework.cache.Cache;
 import org.springframework.cache.support.NoOpCache;
 
-/** As much of a two-level cache as Spring's annotations need. */
+/**
+ * As much of a two-level cache as Spring's annotations need. Only the guide's method takes care of the local level when
+ * the remote one fails, so the others depend on the library.
+ */
 class TwoLevelCache extends NoOpCache {
 
 	private final Cache local;
@@ -32,6 +35,11 @@ class TwoLevelCache extends NoOpCache {
 	public void put(Object key, Object value) {
 		this.remote.put(key, value);
 		this.local.put(key, value);
+	}
+
+	@Override
+	public boolean evictIfPresent(Object key) {
+		return this.remote.evictIfPresent(key) | this.local.evictIfPresent(key);
 	}
 
 	@Override

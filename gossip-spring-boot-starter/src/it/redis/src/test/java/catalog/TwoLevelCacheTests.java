@@ -3,14 +3,20 @@ package catalog;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 import io.gossip.testing.ChildProcess;
+import io.r2dbc.spi.ConnectionFactories;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import support.Instances;
@@ -18,9 +24,13 @@ import support.Instances;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.r2dbc.connection.R2dbcTransactionManager;
+import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatRuntimeException;
+import static org.assertj.core.api.SoftAssertions.assertSoftly;
 import static support.Instances.await;
 
 /** Tests the recipe with a real Redis, which holds writes back so that a read overtakes a deletion every time. */
@@ -29,6 +39,9 @@ class TwoLevelCacheTests {
 	private static final int OLD = 300;
 
 	private static final int NEW = 350;
+
+	@TempDir
+	private static Path folder;
 
 	private static String port;
 
@@ -48,12 +61,18 @@ class TwoLevelCacheTests {
 		try (ServerSocket unused = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			port = String.valueOf(unused.getLocalPort());
 		}
-		server = ChildProcess.command("redis-server", "--bind", "127.0.0.1", "--port", port, "--save", "").start();
-		server.awaitOutput("Ready to accept connections");
+		startRedis();
 		instances = new Instances(CatalogApplication.class, "--spring.data.redis.url=redis://127.0.0.1:" + port);
 		reader = instances.join("catalog");
 		writer = instances.join("catalog");
 		control = instances.join("catalog", "--default-writer=true");
+	}
+
+	private static void startRedis() {
+		server = ChildProcess.command("redis-server", "--bind", "127.0.0.1", "--port", port, "--save", "")
+			.directory(folder)
+			.start();
+		server.awaitOutput("Ready to accept connections");
 	}
 
 	@AfterAll
@@ -109,6 +128,52 @@ class TwoLevelCacheTests {
 		awaitEvictions(writer);
 		assertThat(reader.getBean(Prices.class).find("tea", OLD)).isEqualTo(OLD);
 		assertThat(writer.getBean(Prices.class).find("tea", OLD)).isEqualTo(OLD);
+	}
+
+	@Test
+	void whileRedisIsDownEveryChangeEvictsTheLocalLevelsButRedisReturnsWithTheOldValue() {
+		// This instance has no connection yet, so its calls fail at once instead of waiting for their timeout.
+		try (ConfigurableApplicationContext changer = instances.join("catalog")) {
+			redis("SAVE");
+			server.stop();
+			try {
+				assertThatEveryChangeEvictsTheLocalLevels(changer);
+			}
+			finally {
+				startRedis();
+			}
+		}
+		assertThat(read()).isEqualTo(OLD);
+	}
+
+	private static void assertThatEveryChangeEvictsTheLocalLevels(ConfigurableApplicationContext changer) {
+		Prices prices = changer.getBean(Prices.class);
+		Cache twoLevels = changer.getBean(CacheManager.class).getCache("prices");
+		Cache offers = reader.getBean(CacheManager.class).getCache("offers");
+		Map<String, Runnable> changes = new LinkedHashMap<>();
+		changes.put("evict", () -> prices.evict("tea"));
+		changes.put("evict first", () -> prices.evictFirst("tea"));
+		changes.put("put", () -> prices.replace("tea", NEW));
+		changes.put("clear", prices::clear);
+		changes.put("direct", () -> assertThatRuntimeException().isThrownBy(() -> twoLevels.evict("tea")));
+		Map.copyOf(changes).forEach((name, change) -> changes.put(name + " in a transaction",
+				() -> changer.getBean(TransactionTemplate.class).executeWithoutResult((status) -> {
+					change.run();
+					// As if it had loaded the price again before the commit
+					localLevel(reader).put("tea", OLD);
+				})));
+		TransactionalOperator reactive = TransactionalOperator
+			.create(new R2dbcTransactionManager(ConnectionFactories.get("r2dbc:h2:mem:///catalog")));
+		changes.put("reactive", () -> reactive.transactional(prices.evictBoth("tea")).block());
+		offers.put("tea", OLD);
+		assertSoftly((softly) -> changes.forEach((name, change) -> {
+			List<Cache> levels = List.of(localLevel(changer), localLevel(reader));
+			levels.forEach((level) -> level.put("tea", OLD));
+			change.run();
+			awaitEvictions(changer);
+			softly.assertThat(levels).as(name).allMatch((level) -> level.get("tea") == null);
+		}));
+		await().until(() -> offers.get("tea") == null);
 	}
 
 	private static CompletableFuture<Void> beginChange(ConfigurableApplicationContext instance, boolean isClear) {
