@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import io.gossip.internal.protocol.wire.WireLimits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,8 +32,11 @@ record LeaveNotice(List<Entry> entries) {
 		return out.array();
 	}
 
-	/** Returns null if the notice is malformed. */
+	/** Returns null if the notice is malformed, or larger than gossip can carry. */
 	static @Nullable LeaveNotice decode(long nowNanos, byte[] bytes) {
+		if (bytes.length > WireLimits.BROADCAST_BYTES_MAX) {
+			return null;
+		}
 		ByteBuffer in = ByteBuffer.wrap(bytes);
 		List<Entry> entries = new ArrayList<>();
 		while (in.remaining() >= ENTRY_BYTES) {

@@ -37,8 +37,6 @@ final class Publisher {
 	/** The largest audience to which messages are sent directly, except for caches. */
 	static final int DIRECT_MAX = 64;
 
-	private static final String CACHE_PREFIX = NodeTopics.RESERVED + "cache.";
-
 	/**
 	 * A node leaves no sooner than this after its last message. A member that has joined
 	 * within this time has thus missed nothing, even if it gets no summary.
@@ -144,7 +142,7 @@ final class Publisher {
 	}
 
 	private int directMax(TopicChannel channel) {
-		return channel.name().startsWith(CACHE_PREFIX) ? this.cacheDirectMax : DIRECT_MAX;
+		return channel.isOfCache() ? this.cacheDirectMax : DIRECT_MAX;
 	}
 
 	private Receiver expectFrom(Member member, long confirmedVersion) {

@@ -68,6 +68,10 @@ final class TopicChannel extends ListenerQueue<Object> {
 		return this.name;
 	}
 
+	boolean isOfCache() {
+		return this.name.startsWith(NodeTopics.RESERVED + "cache.");
+	}
+
 	/** Returns whether a member may publish or subscribe to this topic. */
 	boolean concerns(Member member) {
 		return this.audience.test(member);
@@ -134,6 +138,12 @@ final class TopicChannel extends ListenerQueue<Object> {
 		boolean hasRoom = queued() < this.queueMax && this.queuedBytes < QUEUED_BYTES_MAX;
 		this.wasFull |= !hasRoom;
 		return hasRoom;
+	}
+
+	/** The last messages of leaving publishers may exceed the limits by one history. */
+	synchronized boolean hasReserve() {
+		return queued() - this.queueMax < History.BYTES_MAX / History.ENTRY_BYTES
+				&& this.queuedBytes - QUEUED_BYTES_MAX < History.BYTES_MAX;
 	}
 
 	/**

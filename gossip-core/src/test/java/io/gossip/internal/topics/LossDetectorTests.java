@@ -18,6 +18,8 @@ import io.gossip.internal.support.Scheduler;
 import io.gossip.internal.support.Warnings;
 import io.gossip.testing.VirtualTime;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -116,6 +118,28 @@ class LossDetectorTests {
 	@Test
 	void aSilentMemberIsReportedWhenAnotherReturnsWithoutIt() {
 		assertThat(secondsOfReports(10, silent(PUBLISHER), silent(OUTSIDER), back(OUTSIDER))).startsWith(0L, 23L, 33L);
+	}
+
+	@Test
+	void anUnreachableZoneIsReportedWheneverItsAbsenceHasDoubledUntilItReturns() {
+		assertThat(secondsOfReports(100, new NodeEvent.ZoneUnreachable(SECOND.zone()),
+				new NodeEvent.ZoneReachable(SECOND.zone()), new NodeEvent.ZoneUnreachable(new Zone("other"))))
+			.containsExactly(3L, 33L, 63L, 103L);
+	}
+
+	@Test
+	void aNodeThatHasStoppedRepeatsNothingAboutAZone() {
+		this.detector.onEvent(new NodeEvent.ZoneUnreachable(SECOND.zone()));
+		this.detector.stop();
+		assertThat(secondsOfReports(0)).containsExactly(3L);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "432, 0", "60000, 1" })
+	void aLeaveNoticeIsKeptOnlyIfGossipCouldHaveCarriedIt(int bytes, int reports) {
+		this.time.run(Duration.ofSeconds(1));
+		this.detector.onNotice(PUBLISHER, new byte[bytes]);
+		assertThat(secondsOfReports(0, new MemberEvent.Left(PUBLISHER, 1))).hasSize(reports);
 	}
 
 	@Test
