@@ -13,6 +13,8 @@ import io.gossip.NodePhase;
 import io.gossip.SharedGauge;
 import io.gossip.Topic;
 import io.gossip.config.Settings;
+import io.gossip.internal.counters.Counter;
+import io.gossip.internal.counters.DropReason;
 import io.gossip.internal.ownership.FuzzedReports;
 import io.gossip.internal.ownership.OwnershipRun;
 import io.gossip.internal.protocol.wire.MessageBody;
@@ -27,7 +29,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * A node whose application uses topics, jobs, keys, values and gauges, as a fuzz target.
  * An input is a sequence of messages in the name of another member, each with a byte for
- * its kind and one for its length. The node must neither stop nor log an error.
+ * its kind and one for its length. The node must neither stop nor log an error, and no
+ * counter may overflow.
  */
 public final class FuzzedRuntime {
 
@@ -86,10 +89,17 @@ public final class FuzzedRuntime {
 			input.get(bytes);
 			act(forger, kind, withRealIds(bytes));
 			this.world.run(Duration.ofMillis(5));
+			assertThatNoCounterIsNegative();
 		}
 		use();
 		this.world.run(Duration.ofSeconds(6));
+		assertThatNoCounterIsNegative();
 		assertThat(List.of(this.receiver, this.sender)).allMatch((node) -> node.phase() == NodePhase.JOINED);
+	}
+
+	private void assertThatNoCounterIsNegative() {
+		assertThat(Counter.values()).noneMatch((counter) -> this.receiver.counters().get(counter) < 0);
+		assertThat(DropReason.values()).noneMatch((reason) -> this.receiver.counters().drops(reason) < 0);
 	}
 
 	/** The saved inputs depend on the numbers of the kinds. */

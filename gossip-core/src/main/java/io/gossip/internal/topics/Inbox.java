@@ -4,6 +4,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 import io.gossip.Member;
 import io.gossip.MessagesMissed;
@@ -20,6 +21,9 @@ final class Inbox {
 
 	/** Messages that are known to exist are given up after this many vain fetches. */
 	private static final int FETCHES_MAX = 10;
+
+	/** The size of a gap comes from a peer, and must not make a counter overflow. */
+	private static final long LOST_MAX = 1_000_000;
 
 	private final TopicChannel channel;
 
@@ -173,7 +177,7 @@ final class Inbox {
 
 	private void reportLost(long count, boolean isUnreachable) {
 		if (count > 0 && this.channel.isListenedTo()) {
-			this.messenger.reportLost(this.channel.name(), this.publisher, count, isUnreachable);
+			this.messenger.reportLost(this.channel.name(), this.publisher, Math.min(count, LOST_MAX), isUnreachable);
 		}
 	}
 
@@ -183,11 +187,15 @@ final class Inbox {
 		return payload;
 	}
 
-	private void proceed(boolean mayFetchNow) {
-		while (this.early.containsKey(this.next) && this.channel.hasRoom()) {
+	private void deliverWhile(BooleanSupplier hasRoom) {
+		while (this.early.containsKey(this.next) && hasRoom.getAsBoolean()) {
 			this.channel.deliver(this.publisher, remove(this.next++));
 			this.fetches = 0;
 		}
+	}
+
+	private void proceed(boolean mayFetchNow) {
+		deliverWhile(this.channel::hasRoom);
 		if (this.next >= this.known) {
 			return;
 		}
@@ -232,6 +240,11 @@ final class Inbox {
 		var unused = this.messenger.send(this.publisher, null, new Control.Fetch(this.channel.name(), startId(),
 				this.next, this.sinceNanos, Math.max(this.next, this.known))
 			.encode());
+	}
+
+	/** Queues what has arrived, because its publisher cannot wait for the listeners. */
+	void onPublisherLeaving() {
+		deliverWhile(this.channel::hasReserve);
 	}
 
 	/** Gives up the messages that the publisher has taken with it. */

@@ -217,7 +217,7 @@ class TopicDeliveryTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "30000, false", "3000, true" })
+	@CsvSource({ "30000, false", "10000, true" })
 	void whatASlowListenerLosesIsCountedAndCausesAWarning(int count, boolean publisherLeaves) {
 		start(3, 0);
 		topic(0).subscribe((message) -> {
@@ -297,6 +297,34 @@ class TopicDeliveryTests {
 		run(60);
 		assertThat(this.heard).isEqualTo(numbers(5000));
 		assertThat(this.missed).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "3000, 0", "320, 60000" })
+	void aSlowListenerGetsWhatHasArrivedWhenThePublisherLeaves(int count, int bytes) {
+		start(3, 0);
+		this.world.node(0).cluster().topic("other", Codec.string()).onMissed(this.missed::add);
+		topic(0).subscribe((message) -> block((this.heard.size() == 1) ? 20 : 0.005));
+		numbers(count).forEach((number) -> topic(1).publish(number + " ".repeat(bytes)));
+		this.world.node(1).leave();
+		run(60);
+		assertThat(this.heard).hasSize(count).isEqualTo(numbers(count));
+		assertThat(this.missed).isEmpty();
+		assertThat(lost()).isZero();
+	}
+
+	@Test
+	void theReserveForLeavingPublishersIsBounded() {
+		start(4, 0);
+		topic(0).subscribe((message) -> block((this.heard.size() == 1) ? 40 : 0));
+		for (int node = 1; node <= 3; node++) {
+			Topic<String> topic = topic(node);
+			numbers(320).forEach((number) -> topic.publish(number + " ".repeat(60_000)));
+			this.world.node(node).leave();
+		}
+		run(60);
+		assertThat(this.heard).as("20 MB of messages").hasSizeBetween(320, 352);
+		assertThat(this.missed).isNotEmpty();
 	}
 
 	@Test
