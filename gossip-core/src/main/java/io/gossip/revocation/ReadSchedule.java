@@ -2,6 +2,7 @@ package io.gossip.revocation;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.random.RandomGenerator;
 
 /**
  * Plans when this node reads the list of revoked nodes again: an interval after the last
@@ -16,12 +17,17 @@ final class ReadSchedule {
 
 	private final long intervalNanos;
 
+	private final RandomGenerator random;
+
+	private boolean isBroughtForward;
+
 	private long beganNanos;
 
 	private long dueNanos;
 
 	/** Creates a schedule whose first read is due at once. */
-	ReadSchedule(Duration interval, long nowNanos) {
+	ReadSchedule(Duration interval, RandomGenerator random, long nowNanos) {
+		this.random = random;
 		this.intervalNanos = interval.toNanos();
 		this.beganNanos = nowNanos - PAUSE_NANOS_MIN;
 		this.dueNanos = nowNanos;
@@ -38,11 +44,13 @@ final class ReadSchedule {
 			return -1;
 		}
 		this.dueNanos = nowNanos + soonestNanos;
+		this.isBroughtForward = true;
 		return soonestNanos;
 	}
 
 	/**
-	 * Begins a read if it is due, and plans the next one.
+	 * Begins a read if it is due, and plans the next one. All members bring a read
+	 * forward together, so the one after that comes at a random point of the interval.
 	 * @return whether the read is due
 	 */
 	synchronized boolean begin(long nowNanos) {
@@ -50,8 +58,14 @@ final class ReadSchedule {
 			return false;
 		}
 		this.beganNanos = nowNanos;
-		this.dueNanos = nowNanos + this.intervalNanos;
+		this.dueNanos = nowNanos + (this.isBroughtForward
+				? this.random.nextLong(PAUSE_NANOS_MIN, this.intervalNanos + 1) : this.intervalNanos);
+		this.isBroughtForward = false;
 		return true;
+	}
+
+	synchronized Duration timeUntilDue(long nowNanos) {
+		return Duration.ofNanos(Math.max(0, this.dueNanos - nowNanos));
 	}
 
 }

@@ -211,7 +211,7 @@ public final class Revocations implements AutoCloseable {
 			restore();
 			this.failure = null;
 			this.firstRead = first;
-			this.schedule = new ReadSchedule(this.interval, this.services.nanoTime());
+			this.schedule = new ReadSchedule(this.interval, this.services.random(), this.services.nanoTime());
 		}
 		enforce();
 		this.reader.execute(() -> {
@@ -387,7 +387,7 @@ public final class Revocations implements AutoCloseable {
 	private void readIfDue() {
 		ReadSchedule current = this.schedule;
 		if (current != null && current.begin(this.services.nanoTime())) {
-			this.reader.schedule(this.interval, this::readIfDue);
+			this.reader.schedule(current.timeUntilDue(this.services.nanoTime()), this::readIfDue);
 			readSafely();
 		}
 	}

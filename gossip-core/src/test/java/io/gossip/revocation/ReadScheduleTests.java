@@ -1,6 +1,7 @@
 package io.gossip.revocation;
 
 import java.time.Duration;
+import java.util.SplittableRandom;
 
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +15,8 @@ class ReadScheduleTests {
 	/** A time shortly before the clock overflows. */
 	private final long startNanos = Long.MAX_VALUE - 5 * SECOND;
 
-	private final ReadSchedule schedule = new ReadSchedule(Duration.ofSeconds(10), this.startNanos);
+	private final ReadSchedule schedule = new ReadSchedule(Duration.ofSeconds(10), new SplittableRandom(1),
+			this.startNanos);
 
 	@Test
 	void readsFollowEachOtherAtTheInterval() {

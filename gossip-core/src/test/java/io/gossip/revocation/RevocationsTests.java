@@ -44,10 +44,13 @@ class RevocationsTests {
 
 	private static final Duration MAX_AGE = Duration.ofMinutes(1);
 
-	/** An interval that ends after the test, so that only hints and reports count. */
+	/**
+	 * Even a random part of this interval outlasts a test, so only hints and reports
+	 * count.
+	 */
 	private static final Consumer<GossipConfig.Builder> RARELY = (config) -> config
-		.set(Settings.REVOCATION_INTERVAL, Duration.ofHours(1))
-		.set(Settings.REVOCATION_MAX_AGE, Duration.ofHours(2));
+		.set(Settings.REVOCATION_INTERVAL, Duration.ofDays(100))
+		.set(Settings.REVOCATION_MAX_AGE, Duration.ofDays(200));
 
 	private static final Consumer<GossipConfig.Builder> SERVING = (config) -> {
 	};
@@ -188,6 +191,38 @@ class RevocationsTests {
 		cut.heal();
 		pass(60);
 		assertThat(two.isRevoked("three")).isTrue();
+	}
+
+	@Test
+	void anUnreachableZoneCausesNoReadUntilItReturns() {
+		this.world = Simulation.builder().nodes(18).zones(3).configure((node, config) -> RARELY.accept(config)).build();
+		this.world.startConverged();
+		started(0);
+		pass(40);
+		Partition cut = this.world.cutZone(2);
+		pass(300);
+		assertThat(this.world.node(0).view().unreachableZones()).hasSize(1);
+		assertThat(this.store.reads()).isOne();
+		cut.heal();
+		pass(30);
+		assertThat(this.store.reads()).isGreaterThan(1);
+	}
+
+	@Test
+	void aRevocationDoesNotSynchronizeThePeriodicReads() {
+		this.world = Simulation.builder().nodes(60).build();
+		this.world.startConverged();
+		List<Revocations> all = IntStream.range(0, 60).mapToObj(this::started).toList();
+		pass(3);
+		all.get(0).revoke("other", "");
+		pass(1);
+		assertThat(all).allMatch((each) -> each.isRevoked("other"));
+		for (int second = 0; second < 25; second++) {
+			int before = this.store.reads();
+			pass(1);
+			assertThat(this.store.reads() - before).as("reads in a second, six on average").isLessThan(25);
+			assertThat(all).allSatisfy((each) -> assertThat(each.status().age()).isLessThanOrEqualTo(INTERVAL));
+		}
 	}
 
 	@Test
