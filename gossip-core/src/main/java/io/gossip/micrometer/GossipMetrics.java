@@ -53,9 +53,8 @@ public final class GossipMetrics implements MeterBinder {
 	 */
 	private static final Set<DropReason> ALERTED = Set.of(DropReason.WRONG_CLUSTER, DropReason.MEMBERS_LIMIT,
 			DropReason.TOMBSTONES_LIMIT, DropReason.SUSPICIONS_LIMIT, DropReason.ZONES_LIMIT,
-			DropReason.MESSAGE_QUEUE_FULL, DropReason.MESSAGE_RATE_LIMIT, DropReason.MESSAGE_STALE,
-			DropReason.MESSAGE_LOST, DropReason.CALLS_LIMIT, DropReason.SEND_FAILED, DropReason.SEND_QUEUE_FULL,
-			DropReason.STATE_WRITE_FAILED);
+			DropReason.MESSAGE_QUEUE_FULL, DropReason.MESSAGE_STALE, DropReason.MESSAGE_LOST, DropReason.CALLS_LIMIT,
+			DropReason.SEND_FAILED, DropReason.SEND_QUEUE_FULL, DropReason.STATE_WRITE_FAILED);
 
 	/**
 	 * The histogram buckets for the round trips of probes. The last one is the default
@@ -334,9 +333,11 @@ public final class GossipMetrics implements MeterBinder {
 		}
 
 		private void record(List<Timer> timers, long nanos) {
+			// Ages and scheduled times come from peers, and a sum holds only 292 years.
+			long boundedNanos = Math.max(0, Math.min(nanos, TimeUnit.DAYS.toNanos(1)));
 			for (int i = 0; i < timers.size(); i++) {
 				try {
-					timers.get(i).record(Math.max(0, nanos), TimeUnit.NANOSECONDS);
+					timers.get(i).record(boundedNanos, TimeUnit.NANOSECONDS);
 				}
 				catch (RuntimeException | LinkageError ex) {
 					this.services.reportFailure("a measurement", ex);

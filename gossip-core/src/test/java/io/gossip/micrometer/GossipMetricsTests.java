@@ -65,6 +65,16 @@ class GossipMetricsTests {
 	}
 
 	@Test
+	void runsThatAPeerClaimsToBeDecadesLateDoNotOverflowTheTimer() {
+		bindAndStart();
+		this.engine.addJob("job");
+		for (int i = 0; i < 6; i++) {
+			this.engine.countJobRun("job", TimeUnit.DAYS.toNanos(56 * 365));
+		}
+		assertThat(this.registry.get("gossip.jobs.lateness").timer().totalTime(TimeUnit.DAYS)).isEqualTo(6);
+	}
+
+	@Test
 	void exactlyTheDocumentedMetersAreRegistered() {
 		bindAndStart();
 		this.node.cluster().jobs().scheduleAtFixedRate("job", Duration.ofHours(1), (time) -> {
