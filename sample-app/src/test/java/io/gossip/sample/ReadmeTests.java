@@ -64,8 +64,8 @@ class ReadmeTests {
 		String known = Files.readString(GUIDES.resolve("settings.md"));
 		for (Path document : documents()) {
 			for (MatchResult call : matches(document, "EndpointRequest\\.to\\(\"([^)]+)\"\\)")) {
-				assertThat(call.group(1).split("\", \""))
-					.allMatch((id) -> id.equals("health") || known.contains("management.endpoint." + id + ".access"));
+				assertThat(call.group(1).split("\", \"")).allMatch((id) -> id.matches("health|prometheus")
+						|| known.contains("management.endpoint." + id + ".access"));
 			}
 		}
 	}

@@ -43,7 +43,7 @@ class SecurityChains {
 			.build();
 	}
 
-	@Profile("bearer-tokens")
+	@Profile("bearer-tokens | page-password")
 	// docs: SecurityFilterChain clusterPage
 
 }

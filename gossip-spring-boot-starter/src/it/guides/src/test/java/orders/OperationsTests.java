@@ -1,5 +1,8 @@
 package orders;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -8,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import feign.Client;
@@ -118,6 +122,27 @@ class OperationsTests {
 		}
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "default-security, 200", "documented-security, 403", "'documented-security,page-password', 401" })
+	void theProbesOfTheManifestAndPrometheusGetThrough(String profiles, int pageStatus) throws IOException {
+		List<String> probes = Pattern.compile("httpGet:\\s+path: (\\S+)\\s+port: http\\b")
+			.matcher(Files.readString(Path.of("cluster.yaml")))
+			.results()
+			.map((probe) -> probe.group(1))
+			.toList();
+		try (ConfigurableApplicationContext context = run(profiles, "--management.server.port=0",
+				"--management.endpoint.health.probes.add-additional-paths=true",
+				"--management.endpoints.web.exposure.include=health,gossip,gossiptargets,prometheus",
+				"--cluster-page.password=other", "--spring.security.user.password=secret", "--spring.security.user.roles=METRICS")) {
+			assertThat(probes).hasSize(6).allMatch((path) -> status(context, "server", path, null) == 200);
+			for (String path : List.of("/actuator/prometheus", "/actuator/gossiptargets")) {
+				assertThat(status(context, "management", path, "secret")).as(path).isEqualTo(200);
+				assertThat(status(context, "management", path, null)).as(path).isEqualTo(401);
+			}
+			assertThat(status(context, "management", "/actuator/gossip", "secret")).isEqualTo(pageStatus);
+		}
+	}
+
 	@Test
 	void behindBearerTokensAPasswordOpensThePageAndNothingElse() {
 		try (ConfigurableApplicationContext context = run("bearer-tokens", "--cluster-page.password=secret")) {
@@ -179,6 +204,14 @@ class OperationsTests {
 	void aMissingSecretFailsTheStartup() {
 		assertThatException().isThrownBy(() -> run("key").close())
 			.withStackTraceContaining("nothing defines 'cluster-secret'");
+	}
+
+	private static int status(ConfigurableApplicationContext context, String server, String path, String password) {
+		return RestClient.create("http://127.0.0.1:" + context.getEnvironment().getProperty("local." + server + ".port") + path)
+			.get()
+			.accept(MediaType.ALL)
+			.headers((headers) -> Optional.ofNullable(password).ifPresent((it) -> headers.setBasicAuth("user", it)))
+			.exchange((request, response) -> response.getStatusCode().value());
 	}
 
 	private static RestClient actuator(ConfigurableApplicationContext context) {
