@@ -9,8 +9,9 @@ import java.util.Optional;
 /**
  * The readings of one shared gauge of one service, as this node knows them. In a cluster
  * of up to 100 members, these are the readings of all instances that share the gauge. In
- * a larger one, they are the ten highest and a random sample of the rest, from which the
- * methods estimate their results. This class is immutable.
+ * a larger one, they are a sample that favors the ten highest, from which the methods
+ * estimate their results. Any reading may then be missing, even in a small service, so
+ * check {@link #coverage()}. This class is immutable.
  */
 public final class Readings {
 
@@ -56,8 +57,8 @@ public final class Readings {
 	}
 
 	/**
-	 * Returns up to {@code count} of the highest readings. The top ten are drawn from the
-	 * whole service rather than from a sample, regardless of the cluster's size.
+	 * Returns up to {@code count} of the highest known readings. The top ten spread with
+	 * priority, but a higher one may be missing unless the {@link #coverage()} is 1.
 	 */
 	public List<Reading> top(int count) {
 		return this.readings.subList(0, Math.min(count, this.readings.size()));

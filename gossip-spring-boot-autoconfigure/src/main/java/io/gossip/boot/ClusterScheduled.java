@@ -16,9 +16,9 @@ import org.springframework.scheduling.support.CronExpression;
 
 /**
  * Runs a method of a bean on a schedule, like {@link Scheduled}, but only once for all
- * instances of the service. It needs exactly one of {@link #cron}, a {@link #fixedRate}
- * and a {@link #fixedDelay}, and all texts may contain placeholders. {@link ClusterJobs}
- * describes the guarantees.
+ * instances of the service that have formed a cluster. It needs exactly one of
+ * {@link #cron}, a {@link #fixedRate} and a {@link #fixedDelay}, and all texts may
+ * contain placeholders. {@link ClusterJobs} describes the guarantees.
  *
  * <p>
  * The method takes no parameter, or an {@link Instant} for the scheduled time of the run.
