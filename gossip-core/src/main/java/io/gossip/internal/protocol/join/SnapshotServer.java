@@ -252,7 +252,9 @@ public final class SnapshotServer {
 		// ask it as a seed, but not those that were referred to it, because they can ask
 		// other members.
 		boolean isInformed = this.node.phase() == NodePhase.JOINED || !question.isReferred();
-		boolean isPaced = question.isReferred() && share.isPart() && !this.budgets.areRaised(nowNanos);
+		// Few members must each send several shares in turn, so pacing would delay the
+		// join.
+		boolean isPaced = question.isReferred() && share.isPart() && known > SMALL && !this.budgets.areRaised(nowNanos);
 		// A helper that has sent no snapshot yet may underestimate the records by far.
 		long shareBytes = Math.max(bytes / share.count(), isPaced ? SHARE_BYTES : 0);
 		SnapshotTransfer transfer = new SnapshotTransfer(question, share, shareBytes,

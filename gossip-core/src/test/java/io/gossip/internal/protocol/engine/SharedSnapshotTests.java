@@ -149,6 +149,12 @@ class SharedSnapshotTests {
 	}
 
 	@Test
+	void theHelpersOfASmallClusterDoNotPaceTheirShares() {
+		assertThat(joinAClusterAtRest().subList(1, NODES)).flatMap(Node::sent)
+			.anyMatch((frame) -> frame.tells("snapshot") && frame.bytes().length > 4096 + METADATA_BYTES + 200);
+	}
+
+	@Test
 	void aMemberThatDoesNotSendItsShareIsReplacedByAnother() {
 		List<Node> nodes = atRest();
 		nodes.subList(1, 13).forEach(this.harness::crash);
