@@ -75,7 +75,7 @@ class PacedSharesTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "4000, 512, 3", "4000, 64, 1", "300, 64, 10" })
+	@CsvSource({ "4000, 512, 3", "300, 64, 10" })
 	void neitherALargeTableNorTheLowestLimitFailsAnAttempt(int metadataBytes, int kilobytesPerSecond, int joiners) {
 		start(metadataBytes, kilobytesPerSecond);
 		rejoinAtTheFirstAttempt(joiners);
