@@ -169,6 +169,7 @@ class SimulateTests {
 	void missionEndsWithWhatIsWantedAndMeasured() {
 		assertThat(run("mission --nodes 9 --duration 40s")).as(errors()).isZero();
 		assertThat(output()).startsWith("All 4 goals are reached.")
+			.contains("most bytes that a seed node sent in a second")
 			.containsPattern("  wanted +measured\n(  .+ reached\n){4}\\s*$");
 	}
 

@@ -1,12 +1,10 @@
 package io.gossip.simulator.cli.scenario;
 
 import java.util.List;
-import java.util.stream.IntStream;
 
 import io.gossip.simulator.cli.report.Change;
 import io.gossip.simulator.cli.report.Incident;
 import io.gossip.simulator.internal.SimulatedCluster;
-import io.gossip.simulator.internal.statistics.BurstMeter;
 
 /**
  * Starts all nodes within 200 ms, and measures how soon each has found all others through
@@ -35,26 +33,13 @@ final class JoinScenario extends Scenario {
 			}
 		});
 		run.comeUp();
-		measureBursts(run);
+		run.measureBursts();
 		run.settle();
 		run.figures().millis("joinMillis", start.spread());
 		run.figures().answer(Change.JOIN, List.of(start));
 		run.simulation().run(run.options().duration());
 		run.measureLoad();
 		run.rest();
-	}
-
-	/**
-	 * Records the maximum number of bytes that a node sent within a second while the
-	 * cluster formed: one maximum for the seeds, and one for the other nodes.
-	 */
-	private static void measureBursts(ScenarioRun run) {
-		BurstMeter bursts = run.simulation().statistics().bursts();
-		int seeds = Math.min(run.options().seeds(), run.options().nodes());
-		run.figures().number("seedBytesInOneSecondMax", IntStream.range(0, seeds).map(bursts::max).max().orElse(0));
-		run.figures()
-			.number("otherBytesInOneSecondMax",
-					IntStream.range(seeds, run.options().nodes()).map(bursts::max).max().orElse(0));
 	}
 
 }

@@ -61,7 +61,8 @@ final class MissionScenario extends Scenario {
 		simulation.run(duration.minus(before).minus(cutFor));
 		churn.end();
 		run.measureLoad();
-		int bytesMax = simulation.statistics().bursts().max();
+		// The goal covers the seed nodes too, except for their snapshots.
+		int bytesMax = Math.max(run.measureBursts(), simulation.statistics().talk().max());
 		run.rest();
 		measure(run, churn, heal);
 		setGoals(run, churn, heal, cutFor, bytesMax);
@@ -99,7 +100,7 @@ final class MissionScenario extends Scenario {
 		figures.goal("no member fails because it pauses for " + Durations.words(BackgroundChurn.PAUSE),
 				churn.pausesTooLong() + " of " + churn.pauses(), churn.pausesTooLong() == 0);
 		figures.goal(
-				String.format(Locale.ROOT, "no node sends more than %,d B in a second",
+				String.format(Locale.ROOT, "no node exceeds %,d B/s, besides seeds' snapshots",
 						LoadFigures.BYTES_IN_ONE_SECOND_MAX),
 				String.format(Locale.ROOT, "%,d B", bytesMax), bytesMax <= LoadFigures.BYTES_IN_ONE_SECOND_MAX);
 		long missed = figures.goals().stream().filter((goal) -> !goal.isReached()).count();

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 
 import io.gossip.MemberEvent;
 import io.gossip.config.Settings;
@@ -15,6 +16,7 @@ import io.gossip.simulator.cli.report.Report;
 import io.gossip.simulator.cli.report.StatusLine;
 import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.invariant.Validations;
+import io.gossip.simulator.internal.statistics.BurstMeter;
 import io.gossip.simulator.internal.statistics.FalsePositives;
 import io.gossip.simulator.internal.statistics.Statistics;
 import io.gossip.simulator.internal.world.Node;
@@ -154,6 +156,21 @@ public final class ScenarioRun {
 		Statistics statistics = this.simulation.statistics();
 		long nanos = this.simulation.world().nowNanos() - statistics.sinceNanos();
 		this.load = LoadFigures.of(statistics, this.simulation.nodes().size(), this.options.zones(), nanos);
+	}
+
+	/**
+	 * Records the most bytes that a node has sent within a second. The seed nodes get a
+	 * figure of their own, because they have a larger limit for snapshots.
+	 * @return the figure of the other nodes
+	 */
+	int measureBursts() {
+		BurstMeter bursts = this.simulation.statistics().bursts();
+		int nodes = this.simulation.nodes().size();
+		int seeds = Math.min(this.options.seeds(), nodes);
+		int otherBytes = IntStream.range(seeds, nodes).map(bursts::max).max().orElse(0);
+		figures().number("seedBytesInOneSecondMax", IntStream.range(0, seeds).map(bursts::max).max().orElse(0));
+		figures().number("otherBytesInOneSecondMax", otherBytes);
+		return otherBytes;
 	}
 
 	/**
