@@ -105,7 +105,7 @@ class BareApplicationIT {
 					"gossipEventPublisher", "gossipCustomNodeNotice", "gossipGaugeRegistrar", "gossipUnknownProperties",
 					"gossipEffectiveSettings", "gossipReadiness", "gossipClusterValues", "gossipGauges",
 					"gossipOwnership", "gossipNodeShutdown", "gossipTypedValues", "gossipJobs", "gossipJobRegistrar",
-					"gossipNodeStarter", "gossipDrainDelay");
+					"gossipNodeStarter", "gossipDrainDelay", "gossipLoneReplicaWarning");
 		}
 	}
 
