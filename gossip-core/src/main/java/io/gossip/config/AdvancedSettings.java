@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.gossip.Gauges;
+import io.gossip.Internal;
 
 /**
  * Tuning knobs of the protocol. Few applications need them, and unlike {@link Settings}
@@ -164,6 +165,13 @@ public final class AdvancedSettings {
 	 */
 	public static final Setting<Integer> MAX_RUMOR_TRAFFIC = add(
 			Setting.size("advanced.dissemination.max-traffic-per-second", 20 * 1024, 1 << 10, 1 << 30));
+
+	/**
+	 * The limit for broadcasts, as a multiple of {@link #MAX_RUMOR_TRAFFIC}.
+	 * @hidden
+	 */
+	@Internal
+	public static final long MESSAGES_FACTOR = 4;
 
 	/**
 	 * Fraction of the update packets that go to other zones. A small zone raises it so

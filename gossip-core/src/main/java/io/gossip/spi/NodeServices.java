@@ -32,6 +32,14 @@ import org.jspecify.annotations.Nullable;
  */
 public interface NodeServices {
 
+	/**
+	 * Begins the name of a {@linkplain #reservedTopic reserved topic} that carries the
+	 * evictions of a cache. For such a topic, the limit of connections decides how many
+	 * members get the messages directly, and an unreachable zone counts as a possible
+	 * loss.
+	 */
+	String CACHE_TOPIC_PREFIX = "cache.";
+
 	/** Returns the node's monotonic time, like {@link System#nanoTime()}. */
 	long nanoTime();
 
@@ -103,9 +111,8 @@ public interface NodeServices {
 
 	/**
 	 * Returns a topic that applications cannot reach through {@link GossipCluster#topic}.
-	 * @param name the name, to which this method adds the prefix {@code gossip.}. If it
-	 * begins with {@code cache.}, the limit of connections decides how many members get
-	 * the messages directly.
+	 * @param name the name, to which this method adds the prefix {@code gossip.}; see
+	 * also {@link #CACHE_TOPIC_PREFIX}
 	 * @param audience selects the members that use the topic by their records alone, for
 	 * example by their metadata, because its answers are remembered. Other members
 	 * neither receive its messages nor cause reports of missed messages. The predicate

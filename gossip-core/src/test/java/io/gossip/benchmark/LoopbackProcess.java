@@ -15,6 +15,7 @@ import io.gossip.NodeId;
 import io.gossip.Topic;
 import io.gossip.config.Settings;
 import io.gossip.node.GossipNode;
+import io.gossip.spi.NodeServices;
 import io.gossip.testing.ChildProcess;
 import io.gossip.testing.TestNodes;
 
@@ -104,7 +105,8 @@ final class LoopbackProcess {
 	}
 
 	private Topic<String> subscribe(GossipNode node) {
-		Topic<String> topic = node.services().reservedTopic("cache.prices", Codec.string(), (member) -> true);
+		Topic<String> topic = node.services()
+			.reservedTopic(NodeServices.CACHE_TOPIC_PREFIX + "prices", Codec.string(), (member) -> true);
 		topic.subscribe((message) -> this.received.increment());
 		topic.onMissed((report) -> this.missed.increment());
 		return topic;

@@ -15,6 +15,7 @@ import io.gossip.internal.events.Callbacks;
 import io.gossip.internal.events.ListenerQueue;
 import io.gossip.internal.protocol.GossipMessage;
 import io.gossip.internal.support.Scheduler;
+import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,7 +70,7 @@ final class TopicChannel extends ListenerQueue<Object> {
 	}
 
 	boolean isOfCache() {
-		return this.name.startsWith(NodeTopics.RESERVED + "cache.");
+		return this.name.startsWith(NodeTopics.RESERVED + NodeServices.CACHE_TOPIC_PREFIX);
 	}
 
 	/** Returns whether a member may publish or subscribe to this topic. */

@@ -11,6 +11,7 @@ import io.gossip.simulator.internal.SimulatedCluster;
 import io.gossip.simulator.internal.network.Cut;
 import io.gossip.simulator.internal.network.LinkSettings;
 import io.gossip.simulator.internal.world.Node;
+import io.gossip.spi.NodeServices;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -98,7 +99,8 @@ class LargeClusterTopicsTests {
 		}
 		this.publisher.gossipNode()
 			.services()
-			.reservedTopic("cache.users", Codec.string(), (member) -> member.id().equals(this.subscriber.id()))
+			.reservedTopic(NodeServices.CACHE_TOPIC_PREFIX + "users", Codec.string(),
+					(member) -> member.id().equals(this.subscriber.id()))
 			.publish("key");
 		// The first summary is sent after half a second.
 		this.world.run(Duration.ofMillis(510));

@@ -36,8 +36,6 @@ import org.slf4j.event.Level;
  */
 final class CacheChannel {
 
-	static final String TOPIC_PREFIX = "cache.";
-
 	private static final Logger LOGGER = LoggerFactory.getLogger("io.gossip.cache");
 
 	private static final long SPREAD_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -110,7 +108,8 @@ final class CacheChannel {
 	}
 
 	private Topic<Invalidation> open(String id, Predicate<Member> audience) {
-		Topic<Invalidation> topic = this.services.reservedTopic(TOPIC_PREFIX + id, Invalidation.CODEC, audience);
+		Topic<Invalidation> topic = this.services.reservedTopic(NodeServices.CACHE_TOPIC_PREFIX + id,
+				Invalidation.CODEC, audience);
 		boolean isFirst = this.ids.isEmpty();
 		this.ids.add(id);
 		topic.subscribe((message) -> apply(message.payload(), message.sender()));

@@ -19,14 +19,10 @@ import io.gossip.diagnostics.NodeStatus;
  */
 record BudgetDescriptor(String traffic, long bytesPerSecond, long postponed) {
 
-	/** How many times more bytes broadcasts may use than membership updates. */
-	private static final long MESSAGES_FACTOR = 4;
-
 	static List<BudgetDescriptor> of(NodeStatus status, GossipConfig config) {
-		return List.of(
-				new BudgetDescriptor("rumor", config.get(AdvancedSettings.MAX_RUMOR_TRAFFIC),
-						drops(status, "rumor-budget")),
-				new BudgetDescriptor("message", MESSAGES_FACTOR * config.get(AdvancedSettings.MAX_RUMOR_TRAFFIC),
+		int rumorBytes = config.get(AdvancedSettings.MAX_RUMOR_TRAFFIC);
+		return List.of(new BudgetDescriptor("rumor", rumorBytes, drops(status, "rumor-budget")),
+				new BudgetDescriptor("message", AdvancedSettings.MESSAGES_FACTOR * rumorBytes,
 						drops(status, "message-budget")),
 				new BudgetDescriptor("bulk", config.get(AdvancedSettings.MAX_SYNC_TRAFFIC),
 						drops(status, "bulk-budget")),

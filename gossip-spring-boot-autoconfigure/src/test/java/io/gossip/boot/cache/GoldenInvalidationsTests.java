@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import io.gossip.config.Settings;
 import io.gossip.simulator.SimulatedNode;
 import io.gossip.simulator.Simulation;
+import io.gossip.spi.NodeServices;
 import io.gossip.testing.Golden;
 import org.junit.jupiter.api.Test;
 
@@ -50,7 +51,7 @@ class GoldenInvalidationsTests {
 		new CacheInstance(node, true);
 		node.start();
 		this.golden.add("metadata", node.cluster().localMember().metadata().get("gossip.caches"));
-		this.golden.add("topic-prefix", CacheChannel.TOPIC_PREFIX);
+		this.golden.add("topic-prefix", NodeServices.CACHE_TOPIC_PREFIX);
 		this.golden.assertMatches("invalidations-v1");
 	}
 

@@ -47,7 +47,7 @@ public final class SnapshotServer {
 
 	/**
 	 * If a joiner knows more members than this, a BUSY answer names none, because the
-	 * joiner knows enough members to ask.
+	 * joiner knows enough members to ask. Shares are paced only in a larger cluster.
 	 */
 	private static final int SMALL = 64;
 

@@ -38,9 +38,6 @@ public final class ByteBudgets {
 	 */
 	private static final double BURST_DATAGRAMS_MIN = 3;
 
-	/** The budget for broadcasts, as a multiple of the budget for updates. */
-	private static final double MESSAGES_FACTOR = 4;
-
 	/** The maximum share of the budget for updates that probes can take. */
 	private static final double LENT_SHARE = 0.5;
 
@@ -91,7 +88,7 @@ public final class ByteBudgets {
 		this.bulkBytesPerSecond = config.get(AdvancedSettings.MAX_SYNC_TRAFFIC);
 		this.burstBytesMin = Math.max(BURST_BYTES_MIN,
 				BURST_DATAGRAMS_MIN * config.get(AdvancedSettings.MAX_DATAGRAM_SIZE));
-		double messageRate = MESSAGES_FACTOR * this.rumorBytesPerSecond;
+		double messageRate = (double) AdvancedSettings.MESSAGES_FACTOR * this.rumorBytesPerSecond;
 		this.rumors = new TokenBucket(this.rumorBytesPerSecond, burstBytes(this.rumorBytesPerSecond));
 		double lentRate = LENT_SHARE * this.rumorBytesPerSecond;
 		this.lent = new TokenBucket(lentRate, lentRate * BURST_SECONDS);
