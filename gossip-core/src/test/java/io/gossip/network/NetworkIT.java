@@ -69,9 +69,12 @@ class NetworkIT {
 	}
 
 	private LabNode namedNode(Lab.Host host, String name, String... settings) {
+		return new LabNode(name, host.startInteractive(nodeCommand(name, settings)));
+	}
+
+	private ChildProcess.Command nodeCommand(String name, String... settings) {
 		String security = this.isEncrypted ? "security.key=" + KEY : "security.allow-unencrypted=true";
-		return new LabNode(name, host
-			.startInteractive(java(NodeProcess.class).arguments("node.name=" + name, security).arguments(settings)));
+		return java(NodeProcess.class).arguments("node.name=" + name, security).arguments(settings);
 	}
 
 	private List<LabNode> start(List<Lab.Host> hosts, String... settings) {
@@ -371,6 +374,9 @@ class NetworkIT {
 		assertWorks(nodes);
 	}
 
+	/**
+	 * Each silent name hangs for 150 seconds, which is longer than the test waits.
+	 */
 	@Test
 	void namesThatDnsDoesNotAnswerKeepNoNodeFromJoiningThroughAnother() {
 		List<Lab.Host> hosts = this.lab.hosts(2);
@@ -378,10 +384,13 @@ class NetworkIT {
 		LabNode first = node(hosts.get(0));
 		first.await("members", "n1");
 
-		LabNode joiner = node(hosts.get(1), "seeds=a.silent.,b.silent.,orders", "join-timeout-ms=5000");
+		LabNode joiner = new LabNode("n2",
+				hosts.get(1)
+					.startInteractive(nodeCommand("n2", "seeds=a.silent.,b.silent.,orders", "join-timeout-ms=600000")
+						.environment("RES_OPTIONS", "timeout:30 attempts:5")));
 
 		assertWorks(List.of(first, joiner));
-		assertThat(joiner.log()).isEmpty();
+		assertThat(joiner.log()).noneMatch((line) -> line.contains(".silent"));
 	}
 
 	@Test
