@@ -19,6 +19,7 @@ import io.gossip.NodePhase;
 import io.gossip.ServiceMetadata;
 import io.gossip.Topic;
 import io.gossip.config.Settings;
+import io.gossip.spi.NodeServices;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,7 +72,9 @@ final class NothingStaysStale implements Guarantee {
 	@Override
 	public void observe(Instance instance) {
 		Predicate<Member> isPeer = (member) -> instance.service.equals(member.metadata().get(ServiceMetadata.SERVICE));
-		Topic<String> topic = instance.node.gossipNode().services().reservedTopic("cache", Codec.string(), isPeer);
+		Topic<String> topic = instance.node.gossipNode()
+			.services()
+			.reservedTopic(NodeServices.CACHE_TOPIC_PREFIX + "prices", Codec.string(), isPeer);
 		this.deliveries.observe(instance, topic, (missed, debt) -> true);
 		instance.cluster.subscribe(MemberEvent.class, (event) -> onEvent(instance, event));
 		instance.cluster.subscribe(NodeEvent.PhaseChanged.class, (change) -> {
