@@ -44,7 +44,9 @@ async function ask() {
 
 async function keepAsking() {
 	const name = state.answer?.node.name ?? 'This node';
-	state.problem = document.hidden ? state.problem : await ask().catch(() => ({ title: `${name} does not answer` }));
+	if (!document.hidden) {
+		state.problem = await ask().catch(() => ({ title: `${name} does not answer` }));
+	}
 	setTimeout(keepAsking, state.answer?.members.length > LARGE ? 3000 : 1000);
 	draw();
 }
@@ -156,7 +158,7 @@ function under({ clientX, clientY }) {
 	return find(state.places, clientX - left, clientY - top);
 }
 
-const on = (id, type, listener) => (id ? box(id) : document).addEventListener(type, listener);
+const on = (id, type, listener) => box(id).addEventListener(type, listener);
 
 on('map', 'pointermove', (event) => tell(under(event), event.clientX, event.clientY));
 on('map', 'pointerleave', () => tell());
@@ -175,11 +177,17 @@ on('map', 'keydown', (event) => {
 	}
 });
 on('search', 'input', ({ target }) => search(target.value));
-on('search', 'keydown', ({ key }) => key === 'Enter' && state.query
-	&& set({ open: state.cluster.members.find((member) => matches(member, state.query))?.id }));
-on('table', 'scroll', ({ target }) => target.scrollTop + target.clientHeight > target.scrollHeight - 400
-	&& set({ rows: Math.min(state.rows + ROWS, state.cluster.members.length) }));
-on('', 'keydown', (event) => {
+on('search', 'keydown', ({ key }) => {
+	if (key === 'Enter' && state.query) {
+		set({ open: state.cluster.members.find((member) => matches(member, state.query))?.id });
+	}
+});
+on('table', 'scroll', ({ target }) => {
+	if (target.scrollTop + target.clientHeight > target.scrollHeight - 400) {
+		set({ rows: Math.min(state.rows + ROWS, state.cluster.members.length) });
+	}
+});
+document.addEventListener('keydown', (event) => {
 	if (event.key === '/' && event.target !== box('search')) {
 		event.preventDefault();
 		box('search').focus();
@@ -189,7 +197,7 @@ on('', 'keydown', (event) => {
 		search('');
 	}
 });
-on('', 'click', ({ target }) => {
+document.addEventListener('click', ({ target }) => {
 	const { open, sort, find: query, view } = target.closest('button')?.dataset ?? {};
 	if (query) {
 		search(box('search').value === query ? '' : query);

@@ -21,7 +21,8 @@ export function ring({ members, views }, { width, height }, marked) {
 	const angles = members.map((_, i) => first + 2 * Math.PI * i / size);
 	const reach = (Math.min(width, height * 2.3) - w) / 2 - MARGIN;
 	const right = size === 1 ? Infinity : Math.max(0.1, ...angles.map((angle) => Math.abs(Math.cos(angle))));
-	const [top, bottom] = [Math.min, Math.max].map((end) => end(...angles.map(Math.sin)));
+	const top = Math.min(...angles.map(Math.sin));
+	const bottom = Math.max(...angles.map(Math.sin));
 	const at = (x, y) => ({ x: width / 2 + x * reach / right,
 		y: isRow ? height / 2 : MARGIN + h / 2 + (y - top) * (height - h - 2 * MARGIN) / (bottom - top) });
 	const centre = at(0, 0);

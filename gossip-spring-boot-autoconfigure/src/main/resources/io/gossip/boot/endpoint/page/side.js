@@ -100,7 +100,10 @@ function lines(cluster, events) {
 function calls(member) {
 	const reason = { AVAILABLE: '', NO_PORT: 'it has no port', ZONE_UNREACHABLE: 'its zone is unreachable' }[member.availability]
 		?? look(member).word;
-	return `${member.getsCalls ? 'yes' : 'no'}${reason && `${member.getsCalls ? ', although' : ':'} ${reason}`}`;
+	if (member.getsCalls) {
+		return reason ? `yes, although ${reason}` : 'yes';
+	}
+	return reason ? `no: ${reason}` : 'no';
 }
 
 /** Returns everything about one member, with its history. */

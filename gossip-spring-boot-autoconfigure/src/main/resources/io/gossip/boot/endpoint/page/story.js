@@ -54,12 +54,14 @@ export function entries(events) {
 		else if (['Failed', 'Left'].includes(before?.kind) && entry.kind === 'Joined') {
 			const isRestart = before.kind === 'Left' && entry.at - before.at < RESTART_MILLIS;
 			entry.kind = isRestart ? 'restart' : 'back';
-			found.delete(isRestart && before);
+			if (isRestart) {
+				found.delete(before);
+			}
 		}
 		if (!isZone) {
 			last.set(event.id, entry);
 		}
-		[entry.symbol] = KINDS[entry.kind];
+		entry.symbol = KINDS[entry.kind][0];
 		found.add(entry);
 	}
 	return [...found].reverse();
@@ -69,28 +71,48 @@ export function entries(events) {
 export function grouped(list, belongs) {
 	const groups = [];
 	for (const entry of list) {
-		const group = groups.find((each) => belongs(each, entry)) ?? groups[groups.push([]) - 1];
-		group.push(entry);
+		const group = groups.find((each) => belongs(each, entry));
+		if (group) {
+			group.push(entry);
+		}
+		else {
+			groups.push([entry]);
+		}
 	}
 	return groups;
 }
 
 /** Returns the lines of the story, newest first: a symbol, who, what, why and when. */
 export function story(cluster, events) {
-	return grouped(entries(events), (group, { kind, at, event }) => group[0].kind === kind
-		&& group[0].event.processEnded === event.processEnded && group.at(-1).at - at < GAP_MILLIS)
-		.map((group) => {
-		const [{ kind, symbol, at, event }] = group;
-		const [, one, many = one] = KINDS[kind];
-		const names = [...new Set(group.map((entry) => entry.subject))].sort();
-		const members = names.map((name) => cluster.named.get(name)).filter(Boolean);
-		return names.length === 1 ? { symbol, at, who: names[0], id: members[0]?.id, what: one, why: why(kind, event) }
-			: { symbol, at, who: count(names.length, kind.startsWith('Zone') ? 'zone' : 'member'), what: many,
-				why: list(names) + where(members) + ({ true: ': their processes have ended', false: ': they went silent' }[
-					event.processEnded] ?? '') };
-	});
+	const belongs = (group, { kind, at, event }) => group[0].kind === kind
+		&& group[0].event.processEnded === event.processEnded && group.at(-1).at - at < GAP_MILLIS;
+	return grouped(entries(events), belongs).map((group) => line(cluster, group));
 }
 
-const why = (kind, event) => ({ Suspected: `${event.accuser} got no answer`, Failed: cause(event),
-	Recovered: 'It had paused, or packets were lost', ZoneUnreachable: 'None of its members answers',
-	NameConflict: event.change }[kind] ?? (['address', 'metadata'].includes(kind) && event.details?.join(', ')));
+function line(cluster, group) {
+	const { kind, symbol, at, event } = group[0];
+	const [, one, many = one] = KINDS[kind];
+	const names = [...new Set(group.map((entry) => entry.subject))].sort();
+	const members = names.map((name) => cluster.named.get(name)).filter(Boolean);
+	if (names.length === 1) {
+		return { symbol, at, who: names[0], id: members[0]?.id, what: one, why: explain(kind, event) };
+	}
+	let why = list(names) + where(members);
+	if (typeof event.processEnded === 'boolean') {
+		why += event.processEnded ? ': their processes have ended' : ': they went silent';
+	}
+	return { symbol, at, who: count(names.length, kind.startsWith('Zone') ? 'zone' : 'member'), what: many, why };
+}
+
+function explain(kind, event) {
+	switch (kind) {
+		case 'Suspected': return `${event.accuser} got no answer`;
+		case 'Failed': return cause(event);
+		case 'Recovered': return 'It had paused, or packets were lost';
+		case 'ZoneUnreachable': return 'None of its members answers';
+		case 'NameConflict': return event.change;
+		case 'address':
+		case 'metadata': return event.details?.join(', ');
+		default: return undefined;
+	}
+}

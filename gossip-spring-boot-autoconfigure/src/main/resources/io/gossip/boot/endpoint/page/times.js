@@ -49,8 +49,8 @@ export function times(cluster, width, isSmall) {
 
 /** Returns the zones that had the last events. If there is room, others follow. */
 function busiest(zones, names) {
-	const rank = ({ name }) => (names.includes(name) ? names.indexOf(name) : Infinity);
-	const chosen = [...zones].sort((a, b) => (rank(a) > rank(b)) - (rank(a) < rank(b))).slice(0, LANES_MAX);
+	const rank = ({ name }) => (names.includes(name) ? names.indexOf(name) : names.length);
+	const chosen = [...zones].sort((a, b) => rank(a) - rank(b)).slice(0, LANES_MAX);
 	return zones.filter((zone) => chosen.includes(zone));
 }
 
@@ -71,7 +71,8 @@ function life({ events, now }, member, x, y) {
 	const changes = own.map((event) => {
 		const at = x(now - Date.parse(event.time));
 		const before = bar(at);
-		[from, state] = [at, STATE_AFTER[event.kind]];
+		from = at;
+		state = STATE_AFTER[event.kind];
 		return [before, at > x(Infinity) && symbol(state === 'alive' ? 'joined' : state, 15, at, y)];
 	});
 	return [bar(x(0)), changes.map(([before]) => before), changes.map(([, after]) => after)];
@@ -80,9 +81,11 @@ function life({ events, now }, member, x, y) {
 /** Draws what happened in a zone, failures on top. Equal symbols at one place become one with their number. */
 function marks(shown, x, y) {
 	const groups = grouped(shown, ([first], { symbol: name, age }) => first.symbol === name && x(first.age) - x(age) < 16);
-	return [
-		svg('path', { class: 'grid', d: `M${x(Infinity)} ${y}H${x(0)}` }),
-		groups.sort(([a], [b]) => (a.symbol === 'failed') - (b.symbol === 'failed')).map(({ length, 0: { symbol: name, age } }) => [symbol(name, 15, x(age), y),
-			length > 1 && svg('text', { class: 'count', x: x(age) - 10, y: y + 4 }, digits(length))])
-	];
+	const layer = (group) => (group[0].symbol === 'failed' ? 1 : 0);
+	groups.sort((a, b) => layer(a) - layer(b));
+	return [svg('path', { class: 'grid', d: `M${x(Infinity)} ${y}H${x(0)}` }), groups.map((group) => {
+		const at = x(group[0].age);
+		return [symbol(group[0].symbol, 15, at, y),
+			group.length > 1 && svg('text', { class: 'count', x: at - 10, y: y + 4 }, digits(group.length))];
+	})];
 }

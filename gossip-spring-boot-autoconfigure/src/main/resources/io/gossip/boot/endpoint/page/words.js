@@ -15,9 +15,13 @@ export const duration = (millis) => (millis >= 1000 ? span(millis, 1) : millis =
 /** Returns "8 s", "17 min", "5 h" or "3 d". */
 export function span(millis, decimals = 0) {
 	const seconds = millis / 1000;
-	return seconds < 100 && seconds !== 60 ? `${seconds.toFixed(seconds < 10 ? decimals : 0)} s`
-		: seconds < 6000 ? `${Math.round(seconds / 60)} min`
-			: seconds < 172_800 ? `${Math.round(seconds / 3600)} h` : `${Math.round(seconds / 86_400)} d`;
+	if (seconds < 100 && seconds !== 60) {
+		return `${seconds.toFixed(seconds < 10 ? decimals : 0)} s`;
+	}
+	if (seconds < 6000) {
+		return `${Math.round(seconds / 60)} min`;
+	}
+	return seconds < 172_800 ? `${Math.round(seconds / 3600)} h` : `${Math.round(seconds / 86_400)} d`;
 }
 
 /** Returns "now" or "23 s ago". */
