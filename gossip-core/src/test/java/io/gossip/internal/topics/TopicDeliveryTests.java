@@ -11,6 +11,8 @@ import io.gossip.Codec;
 import io.gossip.Member;
 import io.gossip.MessagesMissed;
 import io.gossip.Topic;
+import io.gossip.config.GossipConfig;
+import io.gossip.config.Settings;
 import io.gossip.internal.counters.Counter;
 import io.gossip.internal.counters.Counters;
 import io.gossip.simulator.internal.SimulatedCluster;
@@ -39,7 +41,12 @@ class TopicDeliveryTests {
 
 	/** Starts a cluster, in which the test listens on the first node. */
 	private void start(int nodes, double loss) {
+		start(nodes, loss, GossipConfig.defaults());
+	}
+
+	private void start(int nodes, double loss, GossipConfig config) {
 		this.world = SimulatedCluster.builder()
+			.config(config)
 			.nodes(nodes)
 			.withinZone(LinkSettings.ofLatency(Duration.ofMillis(1)).withLoss(loss))
 			.recordsEvents(false)
@@ -76,13 +83,14 @@ class TopicDeliveryTests {
 			.await(new CompletableFuture<>(), Duration.ofMillis(Math.round(1000 * seconds))));
 	}
 
+	/** TCP itself would repeat the message after an outage of less than 13 seconds. */
 	@ParameterizedTest
-	@Sweep(sample = "3", rest = "80")
-	void aFirstAndOnlyMessageThatIsLostIsFetched(int nodes) {
-		start(nodes, 0);
+	@Sweep(sample = "3, 14", rest = "80, 1.2")
+	void aFirstAndOnlyMessageThatIsLostIsFetched(int nodes, double outageSeconds) {
+		start(nodes, 0, GossipConfig.builder().set(Settings.TOLERATED_PAUSE, Duration.ofSeconds(30)).build());
 		Cut cut = this.world.isolate(this.world.node(0));
 		topic(1).publish("first");
-		run(1.2);
+		run(outageSeconds);
 		assertThat(this.heard).isEmpty();
 		cut.heal();
 		run(5);
