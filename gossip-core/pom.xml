@@ -86,6 +86,11 @@
 			<artifactId>jmh-core</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<dependency>
+			<groupId>io.netty</groupId>
+			<artifactId>netty-pkitesting</artifactId>
+			<scope>test</scope>
+		</dependency>
 	</dependencies>
 
 	<build>
