@@ -13,15 +13,60 @@ concurrency:
   group: ci-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
+# Each part of .ci/run may take three times as long as it did on two cores (see CONTRIBUTING.md). Each has a cache of its own, because
+# the parts download different things and a cache is written only once.
 jobs:
-  verify:
-    name: JDK ${{ matrix.java }}
+  build:
+    name: ${{ matrix.part }}, JDK ${{ matrix.java }}
     runs-on: ubuntu-latest
-    timeout-minutes: 45
+    timeout-minutes: ${{ matrix.minutes }}
     strategy:
       fail-fast: false
       matrix:
+        part: [tests]
         java: [17, 21, 25]
+        include:
+          - {part: tests, minutes: 36}
+          - {part: lint, java: 17, minutes: 12}
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          # The golden files are compared with the latest release tag.
+          fetch-depth: 0
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+      - uses: actions/cache@v4
+        with:
+          path: ~/.m2/repository
+          key: maven-${{ matrix.part }}-${{ hashFiles('**/pom.xml') }}
+          restore-keys: maven-${{ matrix.part }}-
+      - run: bash .ci/run ${{ matrix.part }}
+      - name: Keep the reports and logs
+        if: always()
+        uses: actions/upload-artifact@v4
+        with:
+          name: reports-${{ matrix.part }}-${{ matrix.java }}
+          if-no-files-found: ignore
+          path: |
+            **/target/surefire-reports
+            **/target/failsafe-reports
+            **/target/**/*.log
+            **/target/japicmp
+
+  privileged:
+    name: ${{ matrix.part }}, JDK ${{ matrix.java }}
+    runs-on: ubuntu-latest
+    timeout-minutes: ${{ matrix.minutes }}
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [system, examples]
+        java: [17, 21, 25]
+        include:
+          - {part: system, minutes: 42}
+          - {part: examples, minutes: 33}
     # .ci/run installs Debian's packages, and the network tests create namespaces, which takes privileges.
     container:
       image: debian:12
@@ -33,9 +78,6 @@ jobs:
           apt-get -qq install -y --no-install-recommends ca-certificates curl bzip2 git maven
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v5
-        with:
-          # The golden files are compared with the latest release tag.
-          fetch-depth: 0
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
@@ -45,20 +87,30 @@ jobs:
             ${{ matrix.java }}
       # .ci/run gets the API server of Kubernetes from conda-forge.
       - uses: mamba-org/setup-micromamba@v2
+        if: matrix.part == 'system'
         with:
           init-shell: none
-      - run: JAVA_21_HOME="$JAVA_HOME_21_X64" bash .ci/run
+      - uses: actions/cache@v4
+        with:
+          # Java ignores the HOME that the runner sets in a container. The example projects have a repository of their own.
+          path: |
+            /root/.m2/repository
+            gossip-spring-boot-starter/target/it-repository
+          key: maven-${{ matrix.part }}-${{ hashFiles('**/pom.xml') }}
+          restore-keys: maven-${{ matrix.part }}-
+      - run: JAVA_21_HOME="$JAVA_HOME_21_X64" bash .ci/run ${{ matrix.part }}
+      - name: Keep this build's jars out of the cache
+        run: rm -rf gossip-spring-boot-starter/target/it-repository/io/gossip
       - name: Keep the reports and logs
         if: always()
         uses: actions/upload-artifact@v4
         with:
-          name: reports-${{ matrix.java }}
+          name: reports-${{ matrix.part }}-${{ matrix.java }}
           path: |
             **/target/surefire-reports
             **/target/failsafe-reports
             **/target/**/*.log
             **/target/screens
-            **/target/japicmp
 
   # The README's two commands. The system tests need Linux.
   desktop:
@@ -75,6 +127,7 @@ jobs:
         with:
           distribution: temurin
           java-version: 17
+          cache: maven
       - run: mvn -B -ntp verify
       - run: mvn -q spring-boot:run "-Dmaven.test.skip" "-Dspring-boot.run.arguments=--demo.exit=true"
       - name: Keep the reports and logs
