@@ -110,10 +110,10 @@ function drawTimes(cluster, width) {
 }
 
 function drawMembers(cluster) {
-	const found = state.query && cluster.members.filter((member) => matches(member, state.query));
+	const found = state.query ? cluster.members.filter((member) => matches(member, state.query)) : undefined;
 	const { clientWidth: width, clientHeight: height } = box('map');
 	if (state.view === 'table') {
-		show(box('table'), table(found || cluster.members, state.sort, state.rows, state.open));
+		show(box('table'), table(found ?? cluster.members, state.sort, state.rows, state.open));
 	}
 	else if (width) {
 		const { picture, places } = map(cluster, { width, height: Math.max(height, 360) },

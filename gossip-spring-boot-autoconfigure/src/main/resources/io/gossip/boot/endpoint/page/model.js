@@ -82,7 +82,7 @@ function withoutReplaced(members) {
 	return members.filter((member) => !isGone(member) || last.get(member.name) === member);
 }
 
-const isRecent = ({ sinceMillis }) => !(sinceMillis > RECENT_MILLIS);
+const isRecent = ({ sinceMillis }) => (sinceMillis ?? 0) <= RECENT_MILLIS;
 
 /** Returns the name of a member's service, or an empty text. */
 export const serviceOf = ({ metadata }) => metadata['gossip.service'] ?? '';
@@ -157,10 +157,11 @@ export const needsAttention = (job) => hasFailed(job) || isOverdue(job);
 
 /** Returns one fact about all jobs that have failed or are overdue. */
 function* jobFacts({ jobs }) {
-	const [failed, overdue] = [hasFailed, isOverdue].map((test) => jobs.filter(test).length);
+	const failed = jobs.filter(hasFailed).length;
+	const overdue = jobs.filter(isOverdue).length;
 	if (failed || overdue) {
-		yield { symbol: 'trouble', title: list([failed && `${count(failed, 'job')} failed`,
-			overdue && `${count(overdue, 'job')} ${overdue === 1 ? 'is' : 'are'} overdue`].filter(Boolean)),
+		yield { symbol: 'trouble', title: list([failed > 0 && `${count(failed, 'job')} failed`,
+			overdue > 0 && `${count(overdue, 'job')} ${overdue === 1 ? 'is' : 'are'} overdue`].filter(Boolean)),
 		text: `${list(jobs.filter(needsAttention).map(({ name }) => name), 1)}: see Jobs.` };
 	}
 }

@@ -20,10 +20,10 @@ export function ring({ members, views }, { width, height }, marked) {
 	const first = isRow ? -Math.PI : isNarrow && size === 4 ? -0.75 * Math.PI : -Math.PI / 2;
 	const angles = members.map((_, i) => first + 2 * Math.PI * i / size);
 	const reach = (Math.min(width, height * 2.3) - w) / 2 - MARGIN;
-	const right = size === 1 ? Infinity : Math.max(0.1, ...angles.map((angle) => Math.abs(Math.cos(angle))));
+	const right = Math.max(0.1, ...angles.map((angle) => Math.abs(Math.cos(angle))));
 	const top = Math.min(...angles.map(Math.sin));
 	const bottom = Math.max(...angles.map(Math.sin));
-	const at = (x, y) => ({ x: width / 2 + x * reach / right,
+	const at = (x, y) => ({ x: size === 1 ? width / 2 : width / 2 + x * reach / right,
 		y: isRow ? height / 2 : MARGIN + h / 2 + (y - top) * (height - h - 2 * MARGIN) / (bottom - top) });
 	const centre = at(0, 0);
 	const places = members.map((member, i) => ({ member, w, h, ...at(Math.cos(angles[i]), Math.sin(angles[i])) }));
@@ -44,8 +44,8 @@ export function ring({ members, views }, { width, height }, marked) {
 /** Returns the hubs: one for each view, near the members that hold it. */
 function place(views, places, centre) {
 	return views.map(({ viewHash }, i) => {
-		const held = places.filter(({ member: { heard } }) => (heard?.isOther ? heard.view === viewHash : !i));
-		const mean = (axis) => held.reduce((sum, each) => sum + each[axis], 0) / held.length || centre[axis];
+		const held = places.filter(({ member: { heard } }) => (heard?.isOther ? heard.view === viewHash : i === 0));
+		const mean = (axis) => (held.length ? held.reduce((sum, each) => sum + each[axis], 0) / held.length : centre[axis]);
 		const isCentral = Math.hypot(mean('x') - centre.x, mean('y') - centre.y) < 20;
 		const near = isCentral ? { x: centre.x + 2 * i - 1, y: centre.y } : { x: mean('x'), y: mean('y') };
 		const at = toward(centre, near, views.length > 1 ? HUB * 1.5 : 0);

@@ -75,11 +75,12 @@ const values = ({ values, time }) => values.length > 0 && [
 function running({ name, versions, size }) {
 	const service = `service=${JSON.stringify(name)}`;
 	let from = 0;
-	const parts = versions.map(([, part], i) => {
+	const parts = [];
+	for (const [, part] of versions) {
+		parts.push(svg('rect', { class: parts.length ? 'calm' : 'heard', height: 6, x: `${100 * from / size}%`,
+			width: `${100 * part / size}%` }));
 		from += part;
-		return svg('rect', { class: i ? 'calm' : 'heard', height: 6, x: `${100 * (from - part) / size}%`,
-			width: `${100 * part / size}%` });
-	});
+	}
 	const names = versions.slice(0, LISTED_MAX).filter(([version]) => version).map(([version, part]) =>
 		button({ 'data-find': `${service} version=${JSON.stringify(version)}` }, version,
 			part < size && `: ${digits(part)}`));

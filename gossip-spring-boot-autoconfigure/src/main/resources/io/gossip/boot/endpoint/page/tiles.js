@@ -66,7 +66,7 @@ function pack(zones, width, room, isNamed) {
 		const h = isNamed ? Math.min(highest(columns), NAMED.highest)
 			: Math.max(size, Math.min(highest(columns), size * SQUARE.stretch));
 		const score = isNamed ? h : size;
-		if (columns && (!isNamed || h >= NAMED.h) && !(best?.score >= score)) {
+		if (columns && (!isNamed || h >= NAMED.h) && (!best || score > best.score)) {
 			best = { score, across, w, columns, cell: { isNamed, w: size, h },
 				heights: rows.map((each) => HEAD + PAD + Math.ceil(each / columns) * h) };
 		}
@@ -89,7 +89,7 @@ function drawPanel({ zone, x, y, w, h }) {
 	const name = fit(zone.name || 'no zone', w - 2 * PAD - (zone.reachable ? 38 * (bad.length || 1) : 88), 8.4);
 	const left = x + PAD + 6 + name.length * 8.4;
 	const isCounted = bad.length < 2 && left + 38 * (bad.length + 1) < x + w;
-	const next = (i) => left + 38 * (i + isCounted);
+	const next = (i) => left + 38 * (isCounted ? i + 1 : i);
 	return svg('g', { class: `panel ${zone.reachable ? '' : 'cut'}` },
 		svg('rect', { x, y, width: w, height: h, rx: 10 }), text('name', x + PAD, name),
 		zone.reachable ? [isCounted && text('dim', left, digits(size('ALIVE'))),

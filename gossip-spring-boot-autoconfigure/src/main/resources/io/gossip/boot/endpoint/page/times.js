@@ -68,14 +68,18 @@ function life({ events, now }, member, x, y) {
 	let state = { Joined: 'left', Recovered: 'suspect', none: member.state.toLowerCase() }[first] ?? 'alive';
 	let from = x(own.length ? Infinity : member.sinceMillis ?? Infinity);
 	const bar = (to) => to > from && svg('path', { class: `life ${state}`, d: `M${from} ${y}H${to}` });
-	const changes = own.map((event) => {
+	const bars = [];
+	const symbols = [];
+	for (const event of own) {
 		const at = x(now - Date.parse(event.time));
-		const before = bar(at);
+		bars.push(bar(at));
 		from = at;
 		state = STATE_AFTER[event.kind];
-		return [before, at > x(Infinity) && symbol(state === 'alive' ? 'joined' : state, 15, at, y)];
-	});
-	return [bar(x(0)), changes.map(([before]) => before), changes.map(([, after]) => after)];
+		if (at > x(Infinity)) {
+			symbols.push(symbol(state === 'alive' ? 'joined' : state, 15, at, y));
+		}
+	}
+	return [bar(x(0)), bars, symbols];
 }
 
 /** Draws what happened in a zone, failures on top. Equal symbols at one place become one with their number. */
