@@ -20,8 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests calls while instances stop. Two applications, one with and one without retries,
  * steadily call two other processes of the sample. One of them is killed with
- * {@code kill -9}, the other one shuts down gracefully. {@link CallsBenchmark} measures
- * how many calls fail.
+ * {@code kill -9}, the other one shuts down gracefully.
  */
 @Tag("system")
 class LoadUnderFailureIT {
