@@ -2,6 +2,7 @@ package io.gossip.guarantees;
 
 import java.util.stream.LongStream;
 
+import io.gossip.simulator.ScaleRuns;
 import io.gossip.testing.PinnedSeeds;
 import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Tag;
@@ -24,7 +25,7 @@ class GuaranteesTests {
 	}
 
 	static LongStream moreSeeds() {
-		return LongStream.rangeClosed(4, 40);
+		return ScaleRuns.seeds(4, 40);
 	}
 
 	@ParameterizedTest

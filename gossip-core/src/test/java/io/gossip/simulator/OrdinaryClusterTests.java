@@ -31,7 +31,7 @@ class OrdinaryClusterTests {
 	}
 
 	static LongStream moreSeeds() {
-		return LongStream.rangeClosed(9, 40);
+		return ScaleRuns.seeds(9, 40);
 	}
 
 	@ParameterizedTest

@@ -5,9 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** Chooses the seeds of the scale tests, and records their results. */
-final class ScaleRuns {
+public final class ScaleRuns {
 
 	private static final Path TABLE = Path.of("target", "scale.md");
 
@@ -19,7 +20,12 @@ final class ScaleRuns {
 	 * number.
 	 */
 	static IntStream seeds(int count) {
-		return IntStream.rangeClosed(1, Math.min(count, Integer.getInteger("scale.seeds", count)));
+		return seeds(1, count).mapToInt(Math::toIntExact);
+	}
+
+	/** Returns a range of seeds, whose number is limited in the same way. */
+	public static LongStream seeds(long first, long last) {
+		return LongStream.rangeClosed(first, last).limit(Integer.getInteger("scale.seeds", Integer.MAX_VALUE));
 	}
 
 	/**

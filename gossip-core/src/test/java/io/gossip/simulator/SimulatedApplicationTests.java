@@ -137,7 +137,7 @@ class SimulatedApplicationTests {
 	}
 
 	static LongStream moreSeeds() {
-		return LongStream.rangeClosed(5, 150);
+		return ScaleRuns.seeds(5, 150);
 	}
 
 	@ParameterizedTest

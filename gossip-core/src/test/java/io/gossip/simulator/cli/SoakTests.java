@@ -2,6 +2,7 @@ package io.gossip.simulator.cli;
 
 import java.util.stream.LongStream;
 
+import io.gossip.simulator.ScaleRuns;
 import io.gossip.simulator.cli.scenario.ScenarioRun;
 import io.gossip.simulator.cli.scenario.Scenarios;
 import io.gossip.simulator.cli.scenario.SimulateOptions;
@@ -18,11 +19,11 @@ class SoakTests {
 	}
 
 	static LongStream fortyMoreSeeds() {
-		return LongStream.rangeClosed(11, 50);
+		return ScaleRuns.seeds(11, 50);
 	}
 
 	static LongStream fiveHundredSeeds() {
-		return LongStream.rangeClosed(1001, 1500);
+		return ScaleRuns.seeds(1001, 1500);
 	}
 
 	@ParameterizedTest
