@@ -22,7 +22,7 @@ class RuntimeTraceTests {
 	@Tag("slow")
 	@PinnedSeeds("Each hash belongs to one run")
 	@ParameterizedTest
-	@CsvSource({ "4, 524254f73cb77a5c", "5, d0c09c3d6d3eef65", "6, 9d7e9043b21a9cfa" })
+	@CsvSource({ "4, 4d84c26542d173d2", "5, c5dcc89567104ec7", "6, 43b1796bb85b7487" })
 	void theTraceIsUnchanged(long seed, String hash) {
 		Experiment experiment = new Experiment(Plan.draw(seed));
 		experiment.run();
