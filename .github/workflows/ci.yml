@@ -13,7 +13,7 @@ concurrency:
   group: ci-${{ github.ref }}
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
-# Each part of .ci/run may take three times as long as it did on two cores (see CONTRIBUTING.md). Each has a cache of its own, because
+# Each part of .ci/run may take about three times as long as it needs on two cores. Each has a cache of its own, because
 # the parts download different things and a cache is written only once.
 jobs:
   build:
@@ -27,7 +27,7 @@ jobs:
         java: [17, 21, 25]
         include:
           - {part: tests, minutes: 36}
-          - {part: lint, java: 17, minutes: 12}
+          - {part: lint, java: 17, minutes: 17}
     steps:
       - uses: actions/checkout@v5
         with:
