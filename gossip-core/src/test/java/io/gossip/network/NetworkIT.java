@@ -390,7 +390,7 @@ class NetworkIT {
 						.environment("RES_OPTIONS", "timeout:30 attempts:5")));
 
 		assertWorks(List.of(first, joiner));
-		assertThat(joiner.log()).noneMatch((line) -> line.contains(".silent"));
+		assertThat(joiner.log()).isEmpty();
 	}
 
 	@Test
