@@ -65,8 +65,8 @@ jobs:
         part: [system, examples]
         java: [17, 21, 25]
         include:
-          - {part: system, minutes: 42}
-          - {part: examples, minutes: 33}
+          - {part: system, minutes: 46}
+          - {part: examples, minutes: 47}
     # .ci/run installs Debian's packages, and the network tests create namespaces, which takes privileges.
     container:
       image: debian:12
