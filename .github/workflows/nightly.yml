@@ -11,7 +11,7 @@ permissions:
 jobs:
   nightly:
     runs-on: ubuntu-latest
-    timeout-minutes: 150
+    timeout-minutes: 240
     # .ci/nightly installs Debian's packages, and the soak test creates namespaces, which takes privileges.
     container:
       image: debian:12
