@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 
 import io.gossip.Address;
+import io.gossip.Internal;
 import io.gossip.NodePhase;
 import org.jspecify.annotations.Nullable;
 
@@ -42,10 +43,18 @@ public interface NodeStatus {
 
 	/**
 	 * Returns the share, from 0 to 1, of the members heard within the last three probe
-	 * intervals whose latest view hash differs from this node's. Only hashes that arrived
-	 * after this node's last change of view count, and suspicions do not change a hash.
+	 * intervals whose latest view hash differs from this node's. A change of this node's
+	 * view discards the earlier hashes, unless hashes have recently differed while its
+	 * view was stable. Suspicions do not change a hash.
 	 */
 	double divergence();
+
+	/**
+	 * Returns whether a backlog of updates is ruled out as the cause of the divergence.
+	 * @hidden
+	 */
+	@Internal
+	boolean divergenceConfirmed();
 
 	/** Returns how many members count towards the {@link #divergence()}. */
 	int divergentPeers();

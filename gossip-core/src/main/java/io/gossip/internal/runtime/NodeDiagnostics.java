@@ -57,9 +57,9 @@ final class NodeDiagnostics implements Diagnostics, Counters.Owner {
 		EventQueue events = this.node.components.events().application();
 		Counters counters = counters();
 		return new Status(phase, isIsolated, (run != null) ? run.partitionMonitor.silentNames() : List.of(),
-				figures.joinAttempts(), figures.localHealth(), figures.divergence(), figures.divergentPeers(),
-				figures.rumorsQueued(), figures.oldestRumorAge(), figures.messagesQueued(), events.queued(),
-				events.coalesced(), this.node.components.callbacks().errorCount(),
+				figures.joinAttempts(), figures.localHealth(), figures.divergence(), figures.divergenceConfirmed(),
+				figures.divergentPeers(), figures.rumorsQueued(), figures.oldestRumorAge(), figures.messagesQueued(),
+				events.queued(), events.coalesced(), this.node.components.callbacks().errorCount(),
 				this.node.components.suspicionRate().perMinute(), counters.get(Counter.SUSPICIONS),
 				counters.get(Counter.SUSPICIONS_REFUTED), counters.get(Counter.FAILURES),
 				counters.get(Counter.FAILURES_REFUTED), drops(), (run != null) ? run.joinMonitor.duplicate() : null,
@@ -125,10 +125,11 @@ final class NodeDiagnostics implements Diagnostics, Counters.Owner {
 	}
 
 	private record Status(NodePhase phase, boolean isolated, List<String> silentTogether, int joinAttempts,
-			int localHealth, double divergence, int divergentPeers, int rumorsQueued, Duration oldestRumorAge,
-			int messagesQueued, int eventsQueued, long eventsCoalesced, long listenerErrors, int suspicionsPerMinute,
-			long suspicions, long suspicionsRefuted, long failures, long failuresRefuted, SortedMap<String, Long> drops,
-			@Nullable Address duplicate, List<String> warnings, @Nullable Throwable failure) implements NodeStatus {
+			int localHealth, double divergence, boolean divergenceConfirmed, int divergentPeers, int rumorsQueued,
+			Duration oldestRumorAge, int messagesQueued, int eventsQueued, long eventsCoalesced, long listenerErrors,
+			int suspicionsPerMinute, long suspicions, long suspicionsRefuted, long failures, long failuresRefuted,
+			SortedMap<String, Long> drops, @Nullable Address duplicate, List<String> warnings,
+			@Nullable Throwable failure) implements NodeStatus {
 	}
 
 }

@@ -44,6 +44,8 @@ final class PublishedState {
 
 	private double divergence;
 
+	private boolean divergenceConfirmed;
+
 	private int divergentPeers;
 
 	private int messagesQueued;
@@ -85,6 +87,7 @@ final class PublishedState {
 		this.messagesQueued = engine.messagesQueued();
 		this.divergentPeers = engine.divergentPeers();
 		this.divergence = (this.divergentPeers > 0) ? engine.divergence() : 0;
+		this.divergenceConfirmed = engine.isDivergenceConfirmed();
 	}
 
 	/** Shows metadata in the local member that the engine cannot take at the moment. */
@@ -126,15 +129,16 @@ final class PublishedState {
 
 	synchronized Figures figures(long nowNanos) {
 		long ageNanos = (this.rumorsQueued > 0) ? Math.max(0, nowNanos - this.oldestRumorNanos) : 0;
-		return new Figures(this.isolated, this.joinAttempts, this.localHealth, this.divergence, this.divergentPeers,
-				this.rumorsQueued, Duration.ofNanos(ageNanos), this.messagesQueued);
+		return new Figures(this.isolated, this.joinAttempts, this.localHealth, this.divergence,
+				this.divergenceConfirmed, this.divergentPeers, this.rumorsQueued, Duration.ofNanos(ageNanos),
+				this.messagesQueued);
 	}
 
 	/** The part of a {@link NodeStatus} that comes from the engine. */
-	record Figures(boolean isolated, int joinAttempts, int localHealth, double divergence, int divergentPeers,
-			int rumorsQueued, Duration oldestRumorAge, int messagesQueued) {
+	record Figures(boolean isolated, int joinAttempts, int localHealth, double divergence, boolean divergenceConfirmed,
+			int divergentPeers, int rumorsQueued, Duration oldestRumorAge, int messagesQueued) {
 
-		static final Figures NONE = new Figures(false, 0, 0, 0, 0, 0, Duration.ZERO, 0);
+		static final Figures NONE = new Figures(false, 0, 0, 0, false, 0, 0, Duration.ZERO, 0);
 
 	}
 

@@ -65,7 +65,7 @@ class GossipHealthIndicator extends AbstractHealthIndicator {
 	@Override
 	protected void doHealthCheck(Health.Builder builder) {
 		NodeStatus status = this.node.diagnostics().status();
-		boolean isDiverged = this.divergence.isLasting(status.divergence());
+		boolean isDiverged = this.divergence.isLasting(status.divergenceConfirmed() ? status.divergence() : 0);
 		decide(builder, status, isDiverged);
 		builder.withDetail("cluster", this.node.config().get(Settings.CLUSTER))
 			.withDetail("phase", lowerCase(status.phase()));

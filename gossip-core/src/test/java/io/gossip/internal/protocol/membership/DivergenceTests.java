@@ -49,6 +49,17 @@ class DivergenceTests {
 	}
 
 	@Test
+	void aDifferenceFromAStableViewSurvivesChangesForHalfAMinute() {
+		receive(100, PEER, 3, 1);
+		receive(103, PEER, 3, 1);
+		for (int second = 104; second < 200; second++) {
+			this.divergence.onOwnHash(second * SECOND, second - 1, second);
+			assertThat(this.divergence.share(second * SECOND)).isEqualTo((second < 133) ? 1 : 0);
+			receive(second, PEER, -second, second);
+		}
+	}
+
+	@Test
 	void aSenderThatIsNoLiveMemberDoesNotCount() {
 		assertThat(this.divergence.onReceived(100 * SECOND, PEER, false, 2, 1)).isFalse();
 		assertThat(this.divergence.peers(100 * SECOND)).isZero();

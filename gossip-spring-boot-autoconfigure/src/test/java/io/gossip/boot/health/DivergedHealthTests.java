@@ -1,0 +1,58 @@
+package io.gossip.boot.health;
+
+import java.time.Duration;
+
+import io.gossip.testing.Sweep;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+
+import static io.gossip.boot.health.WatchedCluster.FULL;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Tests which nodes health calls diverged, however often it is checked. */
+class DivergedHealthTests {
+
+	@ParameterizedTest
+	@Sweep(sample = "4, 9900, 0",
+			rest = { "3, 9900, 0", "12, 4900, 0", "12, 44900, 0", "12, 9900, 0.05", "4, 9900, 0.2", "12, 9900, 0.2" })
+	void aNodeStaysDivergedWhileTheClusterChangesAndRecoversSoonAfterItsRepair(int size, int changeMillis,
+			double loss) {
+		WatchedCluster cluster = WatchedCluster.withFullTable(size);
+		cluster.keepChanging(Duration.ofMillis(changeMillis), 0);
+		cluster.run(60);
+		assertThat(cluster.diverged()).isEmpty();
+		cluster.forgetVerdicts();
+		cluster.losePackets(loss);
+		cluster.run(600);
+		assertThat(cluster.verdicts(FULL)).containsExactly(true);
+		assertThat(cluster.diverged()).containsExactly(FULL);
+		cluster.node(size - 1).leave();
+		cluster.run(20);
+		cluster.forgetVerdicts();
+		cluster.run(60);
+		assertThat(cluster.verdicts(FULL)).containsExactly(false);
+	}
+
+	@Test
+	void aNodeStaysDivergedThroughABurstOfChanges() {
+		WatchedCluster cluster = WatchedCluster.withFullTable(4);
+		cluster.run(60);
+		cluster.forgetVerdicts();
+		cluster.keepChanging(Duration.ofMillis(200), 0);
+		cluster.run(25);
+		assertThat(cluster.verdicts(FULL)).containsExactly(true);
+	}
+
+	@ParameterizedTest
+	@Sweep(sample = "12, 100, 3500", rest = { "12, 33, 500", "30, 500, 3500" })
+	void aBacklogOfUpdatesMakesNobodyDivergedEvenAfterAPause(int size, int changeMillis, int bytes) {
+		WatchedCluster cluster = WatchedCluster.healthy(size);
+		cluster.keepChanging(Duration.ofMillis(changeMillis), bytes);
+		cluster.run(55);
+		cluster.node(1).pause(Duration.ofSeconds(4));
+		cluster.run(190);
+		assertThat(cluster.meanDivergence()).as("the sign of a backlog").isGreaterThan(0.05);
+		assertThat(cluster.diverged()).isEmpty();
+	}
+
+}
