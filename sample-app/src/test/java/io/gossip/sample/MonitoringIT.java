@@ -35,6 +35,8 @@ class MonitoringIT {
 
 	private static final Path RULES = Path.of("monitoring/prometheus-rules.yml");
 
+	private static final Path RULES_TEST = Path.of("monitoring/prometheus-rules-test.yml");
+
 	private static final Path DASHBOARD = Path.of("monitoring/grafana-dashboard.json");
 
 	private static final Pattern SERIES = Pattern.compile("\\bgossip_[a-z_]+");
@@ -121,10 +123,21 @@ class MonitoringIT {
 	}
 
 	@Test
+	void theTestOfTheRulesExpectsEveryAlertToFire() throws IOException {
+		String test = Files.readString(RULES_TEST);
+		assertThat(Pattern.compile("- alert: (\\w+)")
+			.matcher(Files.readString(RULES))
+			.results()
+			.map((alert) -> alert.group(1))).isNotEmpty()
+			.allMatch((alert) -> test.contains("labels: '{alertname=\"" + alert + "\"")
+					|| Pattern.compile("alertname: " + alert + "\\s+exp_alerts:\\s+-").matcher(test).find());
+	}
+
+	@Test
 	@Tag("system")
 	void theAlertsFireWhenTheyShouldAndOnlyThen() {
 		promtool("check", RULES);
-		promtool("test", Path.of("monitoring/prometheus-rules-test.yml"));
+		promtool("test", RULES_TEST);
 	}
 
 	@Test
