@@ -45,7 +45,11 @@ public final class SimulatedApplications implements AutoCloseable {
 
 	/** Creates a cluster of four nodes from a builder with further settings. */
 	public SimulatedApplications(SimulationBuilder builder) {
-		this.world = builder.nodes(4).seedNodes(1).build();
+		this(builder.nodes(4).seedNodes(1).build());
+	}
+
+	public SimulatedApplications(Simulation world) {
+		this.world = world;
 	}
 
 	/**

@@ -10,12 +10,18 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 
 import io.gossip.GossipCluster;
 import io.gossip.MemberState;
 import io.gossip.NodePhase;
 import io.gossip.boot.autoconfigure.GossipAutoConfiguration;
 import io.gossip.boot.autoconfigure.TestNode;
+import io.gossip.node.GossipNode;
+import io.gossip.spi.SharedEventLoop;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.netty.channel.DefaultEventLoop;
+import io.netty.channel.EventLoopGroup;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
@@ -126,6 +132,41 @@ class GossipEndpointIT {
 				.isEqualTo("two");
 			assertThat(health.get("status").asString()).isEqualTo("UP");
 		}
+	}
+
+	@Test
+	void aNodeWhoseNameIsTakenShowsTheOtherProcessAndCountsTheConflict() throws Exception {
+		try (ConfigurableApplicationContext seed = TestNode.run(Nothing.class);
+				ConfigurableApplicationContext first = TestNode.run(Nothing.class, TestNode.seed(seed),
+						"--gossip.node.name=same")) {
+			TestNode.awaitAlive(first, 2);
+			TestNode.awaitAlive(seed, 2);
+			try (ConfigurableApplicationContext second = TestNode.web(Web.class, TestNode.seed(seed),
+					"--gossip.node.name=same")) {
+				TestNode.awaitPhase(second, NodePhase.CONFLICT);
+				String address = TestNode.cluster(first).localMember().address().toString();
+				TestNode.await("the address",
+						() -> address.equals(second.getBean(GossipEndpoint.class).gossip(null).status().duplicate()));
+				MeterRegistry registry = second.getBean(MeterRegistry.class);
+				assertThat(registry.get("gossip.identity.conflicts").functionCounter().count()).isOne();
+				assertThat(registry.get("gossip.phase").tag("phase", "conflict").gauge().value()).isOne();
+			}
+		}
+	}
+
+	@Test
+	void aNodeWhoseThreadHasEndedShowsTheFailure() {
+		EventLoopGroup loop = new DefaultEventLoop();
+		this.runner.withPropertyValues("management.endpoints.web.exposure.include=gossip")
+			.withBean(GossipNode.class,
+					() -> GossipNode.builder().standalone().eventLoop(new SharedEventLoop(loop)).build())
+			.run((context) -> {
+				TestNode.awaitPhase(context, NodePhase.JOINED);
+				GossipEndpoint endpoint = context.getBean(GossipEndpoint.class);
+				assertThat(endpoint.gossip(null).status().failure()).isNull();
+				loop.shutdownGracefully(0, 1, TimeUnit.SECONDS).sync();
+				assertThat(endpoint.gossip(null).status().failure()).contains("thread of the node has ended");
+			});
 	}
 
 	@Test
