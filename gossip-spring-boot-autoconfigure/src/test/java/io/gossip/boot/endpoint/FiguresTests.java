@@ -217,7 +217,7 @@ class FiguresTests {
 			node(1).cluster().putMetadata("version", "v" + i);
 			run(2);
 		}
-		assertThat(meter("updates", "source", "push")).isEqualTo(pushed + 30);
+		assertThat(meter("updates", "source", "push")).as("a rumor can overtake a push").isBetween(pushed + 20, pushed + 30);
 		assertThat(timer("convergence").count()).isEqualTo(timed + 30);
 		assertThat(meter("rumors.duplicate")).isPositive();
 		assertThat(number("/spread/medianMillis")).isBetween(10.0, 100.0).isLessThan(number("/spread/slowMillis"));
