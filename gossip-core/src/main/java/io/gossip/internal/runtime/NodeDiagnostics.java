@@ -50,10 +50,11 @@ final class NodeDiagnostics implements Diagnostics, Counters.Owner {
 	public NodeStatus status() {
 		NodeRun run = this.node.lastRun();
 		NodePhase phase = this.node.phase();
-		PublishedState.Figures figures = (run != null) ? run.state.figures(this.node.components.scheduler().nanoTime())
-				: PublishedState.Figures.NONE;
-		boolean isIsolated = run != null && (phase == NodePhase.JOINING || phase == NodePhase.JOINED)
-				&& (figures.isolated() || run.startup.isIsolated());
+		// An engine that has ended no longer updates its figures.
+		boolean isActive = phase == NodePhase.JOINING || phase == NodePhase.JOINED;
+		PublishedState.Figures figures = (run != null && isActive)
+				? run.state.figures(this.node.components.scheduler().nanoTime()) : PublishedState.Figures.NONE;
+		boolean isIsolated = run != null && isActive && (figures.isolated() || run.startup.isIsolated());
 		EventQueue events = this.node.components.events().application();
 		Counters counters = counters();
 		return new Status(phase, isIsolated, (run != null) ? run.partitionMonitor.silentNames() : List.of(),

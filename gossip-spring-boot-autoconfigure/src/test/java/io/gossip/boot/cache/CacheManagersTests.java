@@ -226,6 +226,8 @@ class CacheManagersTests {
 			.asString()
 			.contains("INFO")
 			.endsWith("Shared caches: " + text);
+		assertThat(this.two.getBean(SharedCaches.class).describe(TestNode.cluster(this.two).view()).unshared())
+			.isEqualTo(Stream.of("carts", "orders", "users").filter((name) -> !names.contains(name)).toList());
 		assertThat(warnings()).isEmpty();
 	}
 

@@ -189,7 +189,8 @@ class FiguresTests {
 
 	@Test
 	void aNodeMeasuresItsOwnPauseAndRecovers() {
-		start(4, Simulation.builder());
+		start(4, with(AdvancedSettings.MAX_LOCAL_HEALTH, 6));
+		assertJson("/status", "{ maxLocalHealth: 6 }");
 		double incarnation = number("/node/incarnation");
 		node(0).pause(Duration.ofSeconds(8));
 		run(8.1);
@@ -197,10 +198,10 @@ class FiguresTests {
 		assertThat(meter("self.refutations")).isOne();
 		assertThat(number("/node/incarnation")).isGreaterThan(incarnation);
 		assertThat(meter("local.health")).isPositive().isEqualTo(number("/status/localHealth"));
-		assertThat(health()).containsEntry("localHealth", (int) meter("local.health") + " of 8");
+		assertThat(health()).containsEntry("localHealth", (int) meter("local.health") + " of 6");
 		run(60);
 		assertThat(meter("local.health")).isZero().isEqualTo(number("/status/localHealth"));
-		assertThat(health()).containsEntry("localHealth", "0 of 8");
+		assertThat(health()).containsEntry("localHealth", "0 of 6");
 	}
 
 	@Test
@@ -217,7 +218,8 @@ class FiguresTests {
 			node(1).cluster().putMetadata("version", "v" + i);
 			run(2);
 		}
-		assertThat(meter("updates", "source", "push")).as("a rumor can overtake a push").isBetween(pushed + 20, pushed + 30);
+		assertThat(meter("updates", "source", "push")).as("a rumor can overtake a push")
+			.isBetween(pushed + 20, pushed + 30);
 		assertThat(timer("convergence").count()).isEqualTo(timed + 30);
 		assertThat(meter("rumors.duplicate")).isPositive();
 		assertThat(number("/spread/medianMillis")).isBetween(10.0, 100.0).isLessThan(number("/spread/slowMillis"));
@@ -275,6 +277,7 @@ class FiguresTests {
 		run(60);
 		assertThat(number("/queues/broadcasts")).isZero();
 		assertThat(meter("messages.duplicate")).isPositive();
+		assertThat(meter("updates", "source", "anti-entropy")).isPositive();
 		for (int i = 0; i < 30; i++) {
 			this.world.addNode().start();
 		}
@@ -294,7 +297,10 @@ class FiguresTests {
 
 	@Test
 	void eventsQueueUpBehindASlowListenerAndItsExceptionIsCounted() {
-		start(4, with(AdvancedSettings.MAX_QUEUED_EVENTS, 16));
+		start(4, Simulation.builder()
+			.configure((node, config) -> config.set(AdvancedSettings.MAX_QUEUED_EVENTS, 16)
+				.set(AdvancedSettings.MAX_RUMORS, 500)
+				.set(AdvancedSettings.MAX_QUEUED_BROADCASTS, 100)));
 		List<Double> queued = new ArrayList<>();
 		node(0).cluster().subscribe(MemberEvent.Left.class, (event) -> {
 			for (int i = 1; i <= 20; i++) {
@@ -311,7 +317,7 @@ class FiguresTests {
 		assertThat(queued).containsExactly(10.0, 10.0);
 		assertThat(meters("events.queued", "listener.errors")).containsExactly(0.0, 1.0);
 		assertThat(meter("events.coalesced")).isBetween(4.0, 19.0).isEqualTo(number("/queues/eventsCoalesced"));
-		assertJson("/queues", "{ events: 0, maxEvents: 16, listenerErrors: 1 }");
+		assertJson("/queues", "{ events: 0, maxEvents: 16, listenerErrors: 1, maxRumors: 500, maxBroadcasts: 100 }");
 	}
 
 	@Test

@@ -6,6 +6,7 @@ import io.gossip.testing.Sweep;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 
+import static io.gossip.boot.health.WatchedCluster.DIVERGENCE;
 import static io.gossip.boot.health.WatchedCluster.FULL;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,6 +35,19 @@ class DivergedHealthTests {
 	}
 
 	@Test
+	void aNodeThatHasLeftDoesNotKeepItsLastFigures() {
+		WatchedCluster cluster = WatchedCluster.withFullTable(4);
+		cluster.run(61);
+		assertThat(cluster.diverged()).containsExactly(FULL);
+		cluster.node(FULL).gossipNode().leave();
+		cluster.forgetVerdicts();
+		cluster.run(60);
+		assertThat(cluster.verdicts(FULL)).containsExactly(false);
+		assertThat(cluster.scrapes(DIVERGENCE).get(FULL)).endsWith(0.0);
+		assertThat(cluster.node(FULL).gossipNode().diagnostics().status().oldestRumorAge()).isZero();
+	}
+
+	@Test
 	void aNodeStaysDivergedThroughABurstOfChanges() {
 		WatchedCluster cluster = WatchedCluster.withFullTable(4);
 		cluster.run(60);
@@ -45,13 +59,14 @@ class DivergedHealthTests {
 
 	@ParameterizedTest
 	@Sweep(sample = "12, 100, 3500", rest = { "12, 33, 500", "30, 500, 3500" })
-	void aBacklogOfUpdatesMakesNobodyDivergedEvenAfterAPause(int size, int changeMillis, int bytes) {
+	void aBacklogOfUpdatesMakesNobodyDivergedEvenIfANodeKeepsPausing(int size, int changeMillis, int bytes) {
 		WatchedCluster cluster = WatchedCluster.healthy(size);
 		cluster.keepChanging(Duration.ofMillis(changeMillis), bytes);
-		cluster.run(55);
-		cluster.node(1).pause(Duration.ofSeconds(4));
-		cluster.run(190);
-		assertThat(cluster.meanDivergence()).as("the sign of a backlog").isGreaterThan(0.05);
+		for (int i = 0; i < 10; i++) {
+			cluster.run(25);
+			cluster.node(1).pause(Duration.ofSeconds(4));
+		}
+		assertThat(cluster.mean(DIVERGENCE)).as("the sign of a backlog").isGreaterThan(0.05);
 		assertThat(cluster.diverged()).isEmpty();
 	}
 

@@ -11,10 +11,13 @@ import java.util.stream.IntStream;
 
 import io.gossip.testing.ChildProcess;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import static io.gossip.boot.health.WatchedCluster.DIVERGENCE;
+import static io.gossip.boot.health.WatchedCluster.UPDATES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Gives the meters of simulated clusters to Prometheus, which evaluates our alerts. */
@@ -47,6 +50,15 @@ class DivergenceAlertIT {
 		assertQuiet(cluster);
 	}
 
+	@Tag("system")
+	@Test
+	void theAlertAndHealthStayQuietWhileLargeUpdatesArriveSlowly() throws IOException {
+		WatchedCluster cluster = WatchedCluster.healthy(30);
+		cluster.keepChanging(Duration.ofMillis(500), 3500);
+		cluster.run(12 * 60);
+		assertQuiet(cluster);
+	}
+
 	@Tag("scale")
 	@ParameterizedTest
 	@CsvSource({ "150, 10, 500, 20", "150, 30, 500, 20", "1000, 10, 0, 6" })
@@ -56,8 +68,15 @@ class DivergenceAlertIT {
 		cluster.keepChanging(Duration.ofSeconds(1).dividedBy(changesPerSecond), bytes);
 		cluster.run(60 * minutes);
 		System.out.printf(Locale.ROOT, "%d members, %d changes a second: mean divergence %.3f, %d diverged%n", size,
-				changesPerSecond, cluster.meanDivergence(), cluster.diverged().size());
+				changesPerSecond, cluster.mean(DIVERGENCE), cluster.diverged().size());
 		assertQuiet(cluster);
+	}
+
+	private static String series(String name, List<List<Double>> scrapes) {
+		return IntStream.range(0, scrapes.size())
+			.mapToObj((node) -> "{ series: '%s{instance=\"%s\"}', values: '%s' }".formatted(name, node,
+					scrapes.get(node).stream().map(String::valueOf).collect(Collectors.joining(" "))))
+			.collect(Collectors.joining(", "));
 	}
 
 	private void assertQuiet(WatchedCluster cluster) throws IOException {
@@ -66,11 +85,9 @@ class DivergenceAlertIT {
 	}
 
 	private void assertMinutesFiring(WatchedCluster cluster, String samples) throws IOException {
-		List<List<Double>> scrapes = cluster.scrapes();
-		String series = IntStream.range(0, scrapes.size())
-			.mapToObj((node) -> "{ series: 'gossip_view_divergence{instance=\"%s\"}', values: '%s' }".formatted(node,
-					scrapes.get(node).stream().map(String::valueOf).collect(Collectors.joining(" "))))
-			.collect(Collectors.joining(", "));
+		List<List<Double>> scrapes = cluster.scrapes(DIVERGENCE);
+		String series = series("gossip_view_divergence", scrapes) + ", "
+				+ series("gossip_convergence_seconds_count", cluster.scrapes(UPDATES));
 		int interval = WatchedCluster.SCRAPE_SECONDS;
 		Files.copy(RULES, this.folder.resolve("rules.yml"));
 		Path test = Files.writeString(this.folder.resolve("test.yml"), """
@@ -80,7 +97,9 @@ class DivergenceAlertIT {
 				  - interval: %1$ss
 				    input_series: [%2$s]
 				    promql_expr_test:
-				      - expr: sum by (instance) (count_over_time(ALERTS{alertstate="firing"}[1h])) * %1$s / 60
+				      - expr: >-
+				          %1$s / 60 * sum by (instance)
+				            (count_over_time(ALERTS{alertname="GossipNodeDiverged", alertstate="firing"}[1h]))
 				        eval_time: %3$ss
 				        exp_samples: %4$s
 				""".formatted(interval, series, interval * (scrapes.get(0).size() - 1), samples));

@@ -31,6 +31,11 @@ final class WatchedCluster {
 	/** The node that has no room for the last member in {@link #withFullTable}. */
 	static final int FULL = 1;
 
+	static final String DIVERGENCE = "gossip.view.divergence";
+
+	/** A timer, whose count is scraped. */
+	static final String UPDATES = "gossip.convergence";
+
 	static final int SCRAPE_SECONDS = 15;
 
 	/**
@@ -129,13 +134,13 @@ final class WatchedCluster {
 			.toList();
 	}
 
-	/** Returns the scraped values of {@code gossip.view.divergence} for each node. */
-	List<List<Double>> scrapes() {
-		return this.watchers.stream().map((watcher) -> watcher.scrapes).toList();
+	/** Returns the scraped values of one of the two meters for each node. */
+	List<List<Double>> scrapes(String meter) {
+		return this.watchers.stream().map((watcher) -> watcher.scrapes.get(meter)).toList();
 	}
 
-	double meanDivergence() {
-		return scrapes().stream().flatMap(List::stream).mapToDouble(Double::doubleValue).average().orElseThrow();
+	double mean(String meter) {
+		return scrapes(meter).stream().flatMap(List::stream).mapToDouble(Double::doubleValue).average().orElseThrow();
 	}
 
 	void forgetVerdicts() {
@@ -152,7 +157,8 @@ final class WatchedCluster {
 
 		private final Set<Object> verdicts = new HashSet<>();
 
-		private final List<Double> scrapes = new ArrayList<>();
+		private final Map<String, List<Double>> scrapes = Map.of(DIVERGENCE, new ArrayList<>(), UPDATES,
+				new ArrayList<>());
 
 		Watcher(SimulatedNode node) {
 			this.node = node;
@@ -171,7 +177,8 @@ final class WatchedCluster {
 				}
 			});
 			if (second % SCRAPE_SECONDS == 0) {
-				this.scrapes.add(this.meters.get("gossip.view.divergence").gauge().value());
+				this.scrapes.forEach((meter, values) -> values
+					.add(this.meters.get(meter).meter().measure().iterator().next().getValue()));
 			}
 		}
 

@@ -392,6 +392,7 @@ class EngineParts implements ProbeActions {
 		this.node.report(new Finding.Stalled(stallNanos));
 		this.detector.voidRounds();
 		this.zoneProbes.onStall();
+		this.divergence.onStall(nowNanos);
 		this.snapshots.onStall(nowNanos, stallNanos);
 		this.stateClaims.extendSuspicions(stallNanos);
 	}
