@@ -71,9 +71,11 @@ public final class GossipDiscoveryAutoConfiguration {
 
 	@Bean
 	@ConditionalOnMissingBean
-	OtherRegistries gossipOtherRegistries(CallTargets targets, GossipProperties properties) {
+	OtherRegistries gossipOtherRegistries(CallTargets targets, GossipProperties properties, GossipNode node,
+			Environment environment) {
 		return new OtherRegistries(new ServiceInstances(targets),
-				Objects.requireNonNullElse(properties.discovery().order(), Ordered.LOWEST_PRECEDENCE));
+				Objects.requireNonNullElse(properties.discovery().order(), Ordered.LOWEST_PRECEDENCE),
+				new HealthCheckWarning(node.services(), environment));
 	}
 
 	@Bean

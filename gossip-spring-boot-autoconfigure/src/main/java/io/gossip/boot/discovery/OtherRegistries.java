@@ -37,12 +37,15 @@ final class OtherRegistries {
 
 	private final int order;
 
+	private final HealthCheckWarning warning;
+
 	/** The registries that have last answered for each service. */
 	private final Map<String, String> sources = new ConcurrentHashMap<>();
 
-	OtherRegistries(ServiceInstances instances, int order) {
+	OtherRegistries(ServiceInstances instances, int order, HealthCheckWarning warning) {
 		this.instances = instances;
 		this.order = order;
+		this.warning = warning;
 	}
 
 	/** Returns whether a client with this order is asked before gossip. */
@@ -62,6 +65,9 @@ final class OtherRegistries {
 	 */
 	List<ServiceInstance> withoutAnswer(String service, List<?> others) {
 		List<ServiceInstance> members = this.instances.instances(service);
+		if (!members.isEmpty()) {
+			this.warning.onMembersSupplied(service);
+		}
 		if (others.stream().allMatch(OtherRegistries::isStatic)) {
 			return members;
 		}
@@ -83,6 +89,9 @@ final class OtherRegistries {
 			.filter((member) -> !registersElsewhere(member))
 			.filter((member) -> answer.stream().noneMatch((other) -> isSameServer(member, other)))
 			.forEach(all::add);
+		if (all.size() > answer.size()) {
+			this.warning.onMembersSupplied(service);
+		}
 		log(service, (all.size() > answer.size()) ? registry + ", and gossip for those that do not register there"
 				: registry);
 		return all;
