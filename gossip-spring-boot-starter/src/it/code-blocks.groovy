@@ -12,7 +12,7 @@ def projects = ["websocket-messages.md": "recipes", "configuration-refresh.md": 
 def projectOf = { document, text ->
 	(document == readme) ? "readme" : text.contains("hibernate.") ? "hibernate" :
 			(text =~ /job_runs|jobRuns/) ? "job-claim" :
-			(text =~ /RedisCache|this\.remote/) ? "redis" : projects.getOrDefault(document.name, "guides")
+			(text =~ /RedisCache|redis:|this\.remote/) ? "redis" : projects.getOrDefault(document.name, "guides")
 }
 def blocks = documents.collectMany { document ->
 	(document.text =~ /(?s)```(java|xml|yaml|sql)\n(.*?)```/).collect { [language: it[1], text: it[2]] }

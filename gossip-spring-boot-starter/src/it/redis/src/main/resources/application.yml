@@ -2,3 +2,4 @@ gossip:
   cache:
     names: prices, offers
     managers: local
+# docs: redis:

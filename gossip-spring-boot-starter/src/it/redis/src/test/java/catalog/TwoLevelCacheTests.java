@@ -63,9 +63,11 @@ class TwoLevelCacheTests {
 		}
 		startRedis();
 		instances = new Instances(CatalogApplication.class, "--spring.data.redis.url=redis://127.0.0.1:" + port);
-		reader = instances.join("catalog");
-		writer = instances.join("catalog");
-		control = instances.join("catalog", "--default-writer=true");
+		// These must outlast the writes that the tests hold back.
+		String timeout = "--spring.data.redis.timeout=2m";
+		reader = instances.join("catalog", timeout);
+		writer = instances.join("catalog", timeout);
+		control = instances.join("catalog", timeout, "--default-writer=true");
 	}
 
 	private static void startRedis() {
@@ -144,6 +146,17 @@ class TwoLevelCacheTests {
 			}
 		}
 		assertThat(read()).isEqualTo(OLD);
+	}
+
+	@Test
+	void anEvictionGivesUpOnASilentRedisAfterTheTimeoutOfTheRecipe() {
+		try (ConfigurableApplicationContext changer = instances.join("catalog")) {
+			Cache twoLevels = changer.getBean(CacheManager.class).getCache("prices");
+			redis("CLIENT", "PAUSE", "120000", "WRITE");
+			assertThatRuntimeException().isThrownBy(() -> twoLevels.evict("tea"))
+				.withStackTraceContaining("timed out after 2 second");
+			await().until(() -> localLevel(reader).get("tea") == null);
+		}
 	}
 
 	private static void assertThatEveryChangeEvictsTheLocalLevels(ConfigurableApplicationContext changer) {
