@@ -93,7 +93,7 @@ public interface ClusterView {
 	@Internal
 	default List<MemberStatus> membersOf(String service) {
 		return all().stream()
-			.filter((status) -> status.state().isIn()
+			.filter((status) -> status.state().isLive()
 					&& ServiceMetadata.serviceOf(status.member().metadata()).equals(service))
 			.toList();
 	}

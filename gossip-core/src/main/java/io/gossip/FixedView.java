@@ -20,7 +20,7 @@ final class FixedView implements ClusterView {
 
 	@Override
 	public List<Member> members() {
-		return this.all.stream().filter((status) -> status.state().isIn()).map(MemberStatus::member).toList();
+		return this.all.stream().filter((status) -> status.state().isLive()).map(MemberStatus::member).toList();
 	}
 
 	@Override

@@ -25,7 +25,7 @@ public enum MemberState {
 	/**
 	 * Returns whether a member in this state is part of the cluster: ALIVE or SUSPECT.
 	 */
-	public boolean isIn() {
+	public boolean isLive() {
 		return this == ALIVE || this == SUSPECT;
 	}
 

@@ -16,12 +16,12 @@ public enum AntiEntropyMode {
 	PUSH_PULL;
 
 	/** Returns whether the initiator sends records. */
-	public boolean gives() {
+	public boolean pushes() {
 		return this != PULL;
 	}
 
 	/** Returns whether the initiator receives records. */
-	public boolean takes() {
+	public boolean pulls() {
 		return this != PUSH;
 	}
 

@@ -50,9 +50,9 @@ public record Observations(Map<NodeId, Duration> stateAges, Map<NodeId, List<Nod
 	 * How long membership updates took to reach this node.
 	 *
 	 * @param median the median
-	 * @param slow the 99th percentile
+	 * @param p99 the 99th percentile
 	 */
-	public record UpdateAges(Duration median, Duration slow) {
+	public record UpdateAges(Duration median, Duration p99) {
 	}
 
 }

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
  * @param previousKey the id of the previous key, or null if there is none
  * @param acceptPlaintext whether the node also accepts plaintext packets, as it must
  * while encryption is being rolled out
- * @param lacking the names of the live members that do not use {@code key} as their
- * {@code security.key} yet. The list is always empty unless there is a previous key or
- * plaintext is accepted. Once it is empty on all nodes, {@code previous-key} or
+ * @param pendingMembers the names of the live members that do not use {@code key} as
+ * their {@code security.key} yet. The list is always empty unless there is a previous key
+ * or plaintext is accepted. Once it is empty on all nodes, {@code previous-key} or
  * {@code accept-plaintext} can be removed from the settings.
  * @param sessions the number of sessions that this node tracks for replay protection,
  * where each start of another node is one session
  */
 public record SecurityStatus(boolean encrypted, @Nullable String key, @Nullable String previousKey,
-		boolean acceptPlaintext, List<String> lacking, int sessions) {
+		boolean acceptPlaintext, List<String> pendingMembers, int sessions) {
 }

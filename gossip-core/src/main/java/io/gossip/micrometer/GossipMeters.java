@@ -128,7 +128,7 @@ public enum GossipMeters implements MeterDocumentation {
 	 * Positive while a shared key is being introduced or rotated. Once it is 0 on all
 	 * nodes, they no longer need to accept the previous key or plaintext packets.
 	 */
-	SECURITY_LACKING("gossip.security.lacking", Meter.Type.GAUGE, null, "Members that do not use this node's key yet"),
+	SECURITY_PENDING("gossip.security.pending", Meter.Type.GAUGE, null, "Members that do not use this node's key yet"),
 
 	SECURITY_SESSIONS("gossip.security.sessions", Meter.Type.GAUGE, null,
 			"Sessions of other nodes that the replay protection remembers"),

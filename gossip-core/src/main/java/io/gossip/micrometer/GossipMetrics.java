@@ -218,8 +218,8 @@ public final class GossipMetrics implements MeterBinder {
 				(node) -> node.cluster().view().unreachableZones().size());
 		gauge(registry, GossipMeters.SENTINELS_DIVERGENT, Tags.empty(),
 				(node) -> node.diagnostics().sentinels().stream().filter(SentinelStatus::divergent).count());
-		gauge(registry, GossipMeters.SECURITY_LACKING, Tags.empty(),
-				(node) -> node.diagnostics().security().lacking().size());
+		gauge(registry, GossipMeters.SECURITY_PENDING, Tags.empty(),
+				(node) -> node.diagnostics().security().pendingMembers().size());
 		gauge(registry, GossipMeters.SECURITY_SESSIONS, Tags.empty(),
 				(node) -> node.diagnostics().security().sessions());
 		gauge(registry, GossipMeters.EVENTS_QUEUED, Tags.empty(), (node) -> status().eventsQueued());

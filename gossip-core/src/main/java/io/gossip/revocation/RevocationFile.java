@@ -21,7 +21,7 @@ final class RevocationFile {
 	 * The maximum size of the file in bytes: up to four for each character of the list,
 	 * and 100 for the other lines.
 	 */
-	private static final int BYTES_MAX = 4 * RevocationList.BYTES_MAX + 100;
+	private static final int BYTES_MAX = 4 * RevocationList.MAX_BYTES + 100;
 
 	private final ChecksummedFile file;
 

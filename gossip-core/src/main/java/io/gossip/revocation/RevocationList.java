@@ -25,7 +25,7 @@ public final class RevocationList {
 	 * The maximum size of the text in bytes, which is the capacity of a MySQL TEXT
 	 * column.
 	 */
-	public static final int BYTES_MAX = 65_535;
+	public static final int MAX_BYTES = 65_535;
 
 	/** The empty list of a store that has never been written to. */
 	public static final RevocationList NONE = new RevocationList(0, Collections.emptySortedMap());
@@ -84,8 +84,8 @@ public final class RevocationList {
 	 * @throws GossipException if the text is too long or has a line that is not valid
 	 */
 	public static RevocationList parse(long version, String text) {
-		if (text.length() > BYTES_MAX) {
-			throw new GossipException("The list of revocations has more than " + BYTES_MAX + " characters");
+		if (text.length() > MAX_BYTES) {
+			throw new GossipException("The list of revocations has more than " + MAX_BYTES + " characters");
 		}
 		SortedMap<String, Revocation> revocations = new TreeMap<>();
 		text.lines().filter((line) -> !line.isBlank()).forEach((line) -> {
@@ -134,9 +134,9 @@ public final class RevocationList {
 		changed.put(revocation.node(), revocation);
 		RevocationList next = new RevocationList(this.version + 1, changed);
 		int bytes = next.text().getBytes(StandardCharsets.UTF_8).length;
-		if (bytes > BYTES_MAX) {
+		if (bytes > MAX_BYTES) {
 			throw new GossipException.LimitReached("revocations",
-					"The list of revocations would have " + bytes + " bytes, and the limit is " + BYTES_MAX
+					"The list of revocations would have " + bytes + " bytes, and the limit is " + MAX_BYTES
 							+ ". Reinstate" + " nodes that do not exist any more, or give a shorter reason.");
 		}
 		return next;

@@ -31,8 +31,8 @@ public final class SimulationStatistics {
 	 * Returns the number of false positives, in which a healthy node declared another
 	 * healthy node failed.
 	 */
-	public long wrongFailures() {
-		return this.statistics.wrongFailures();
+	public long falsePositiveCount() {
+		return this.statistics.falsePositiveCount();
 	}
 
 }

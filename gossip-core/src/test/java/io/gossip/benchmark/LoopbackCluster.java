@@ -142,13 +142,13 @@ final class LoopbackCluster implements AutoCloseable {
 	/** Returns the milliseconds until all nodes see a node as a member. */
 	double untilKnown(GossipNode node, Duration limit) {
 		NodeId id = idOf(node);
-		return untilShare(1, limit, (each) -> isIn(each, id));
+		return untilShare(1, limit, (each) -> isLive(each, id));
 	}
 
 	/** Returns the milliseconds until no node sees a node as a member any more. */
 	double untilGone(GossipNode node, Duration limit) {
 		NodeId id = idOf(node);
-		return untilShare(1, limit, (each) -> !isIn(each, id));
+		return untilShare(1, limit, (each) -> !isLive(each, id));
 	}
 
 	/** Returns the milliseconds until all nodes suspect a node, or have removed it. */
@@ -179,7 +179,7 @@ final class LoopbackCluster implements AutoCloseable {
 		return (rest == NEVER) ? NEVER : watch.millis();
 	}
 
-	private static boolean isIn(GossipNode observer, NodeId id) {
+	private static boolean isLive(GossipNode observer, NodeId id) {
 		return observer.cluster()
 			.view()
 			.find(id)

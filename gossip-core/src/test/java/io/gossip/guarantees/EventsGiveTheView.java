@@ -75,7 +75,7 @@ final class EventsGiveTheView implements Guarantee {
 			Map<NodeId, String> actual = new TreeMap<>();
 			view.all()
 				.stream()
-				.filter((status) -> status.state().isIn() && !status.member().id().equals(instance.node.id()))
+				.filter((status) -> status.state().isLive() && !status.member().id().equals(instance.node.id()))
 				.forEach((status) -> actual.put(status.member().id(),
 						describe(status.member(), status.state() == MemberState.SUSPECT)));
 			if (!actual.equals(entry.getValue())) {

@@ -147,7 +147,7 @@ class NetworkIT {
 		hosts.forEach((host) -> host.filter("input", "udp dport 7946 drop"));
 		List<LabNode> nodes = united(
 				start(hosts, SEED, "security.key=" + KEY.replace('q', 'r'), "security.previous-key=" + KEY));
-		nodes.forEach((node) -> node.await("lacking", "[]"));
+		nodes.forEach((node) -> node.await("pendingMembers", "[]"));
 	}
 
 	private List<Lab.Host> hostsInTwoNetworks() {

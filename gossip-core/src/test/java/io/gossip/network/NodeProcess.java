@@ -98,7 +98,7 @@ public final class NodeProcess {
 			case "value" -> this.cluster.values().get("flag").orElse("");
 			case "gauge" -> (int) this.cluster.gauges().readings("one").sum();
 			case "owns" -> this.cluster.ownership().owns("job");
-			case "lacking" -> this.node.diagnostics().security().lacking();
+			case "pendingMembers" -> this.node.diagnostics().security().pendingMembers();
 			case "events" -> this.events;
 			case "received" -> this.received;
 			case "attempts" -> this.node.diagnostics().status().joinAttempts();

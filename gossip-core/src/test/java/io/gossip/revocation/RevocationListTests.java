@@ -61,11 +61,11 @@ class RevocationListTests {
 
 	@Test
 	void theTextHasALimit() {
-		Revocation long1 = new Revocation("long", null, "", "é".repeat(RevocationList.BYTES_MAX / 2));
+		Revocation long1 = new Revocation("long", null, "", "é".repeat(RevocationList.MAX_BYTES / 2));
 		assertThatExceptionOfType(GossipException.LimitReached.class).isThrownBy(() -> SOME.with(long1))
 			.withMessageContaining("65535");
 		assertThatExceptionOfType(GossipException.class)
-			.isThrownBy(() -> RevocationList.parse(1, "a".repeat(RevocationList.BYTES_MAX + 1)));
+			.isThrownBy(() -> RevocationList.parse(1, "a".repeat(RevocationList.MAX_BYTES + 1)));
 	}
 
 	@Test
@@ -88,7 +88,7 @@ class RevocationListTests {
 		String text = IntStream.range(10_000, 20_922)
 			.mapToObj(Integer::toString)
 			.collect(Collectors.joining("\n", "node", ""));
-		assertThat(text).hasSize(RevocationList.BYTES_MAX);
+		assertThat(text).hasSize(RevocationList.MAX_BYTES);
 		RevocationList written = RevocationList.parse(3, text);
 		RevocationFile file = new RevocationFile(this.folder, NodeId.ofName("test", "a"));
 		file.write(written);

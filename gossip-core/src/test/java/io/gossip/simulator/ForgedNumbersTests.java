@@ -82,7 +82,7 @@ class ForgedNumbersTests {
 		this.world.run(Duration.ofNanos(1));
 		Address held = this.world.node(0).view().find(this.victim.id()).orElseThrow().member().address();
 		assertThat(!held.equals(this.victim.address())).as("the forgery is believed unless it is a tombstone")
-			.isEqualTo(state.isIn());
+			.isEqualTo(state.isLive());
 		run(1);
 		if (restarts) {
 			this.victim.restart();

@@ -83,7 +83,7 @@ final class HardFaults {
 		double later = bytesPerNode(world, Duration.ofSeconds(30), (node) -> node >= slow);
 		figures.put("timesIdleAfter60s", later / idle);
 		figures.put("failedLater", (double) world.statistics().failures());
-		figures.put("healthyFailed", (double) world.statistics().wrongFailures());
+		figures.put("healthyFailed", (double) world.statistics().falsePositiveCount());
 		return figures;
 	}
 
@@ -252,7 +252,7 @@ final class HardFaults {
 		Map<String, Double> figures = new LinkedHashMap<>();
 		figures.put("timesIdle", with / idle);
 		figures.put("failures", (double) failed + world.statistics().failures());
-		figures.put("healthyFailed", (double) world.statistics().wrongFailures());
+		figures.put("healthyFailed", (double) world.statistics().falsePositiveCount());
 		return figures;
 	}
 
@@ -398,7 +398,7 @@ final class HardFaults {
 		figures.put("converged", secondsUntil(world, 60, world::isConverged));
 		world.run(SECOND.multipliedBy(10));
 		figures.put("kBMax", bytesMax(world));
-		figures.put("healthyFailed", (double) world.statistics().wrongFailures());
+		figures.put("healthyFailed", (double) world.statistics().falsePositiveCount());
 		return figures;
 	}
 

@@ -85,7 +85,7 @@ final class KeyFigures {
 
 	private static boolean isGone(Node observer, Node node) {
 		MemberState state = observer.stateOf(node);
-		return state == null || !state.isIn();
+		return state == null || !state.isLive();
 	}
 
 	/** Returns the sorted times of the trials, each of which has a cluster of its own. */

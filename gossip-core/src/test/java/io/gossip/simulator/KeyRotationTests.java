@@ -169,7 +169,7 @@ class KeyRotationTests {
 		Diagnostics observer = world.node(59).gossipNode().diagnostics();
 		world.startAll();
 		world.run(Duration.ofSeconds(5));
-		assertThat(observer.security().lacking()).containsExactly(world.node(7).name());
+		assertThat(observer.security().pendingMembers()).containsExactly(world.node(7).name());
 	}
 
 }

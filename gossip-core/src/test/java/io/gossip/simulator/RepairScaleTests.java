@@ -122,8 +122,8 @@ class RepairScaleTests {
 				"99 %% agree after %.1f s, all after %.1f s; %,d B/s in the cut, %,d B/s after the heal (50,000);"
 						+ " wrong Failed %d",
 				heal.mostSeconds(), heal.allSeconds(), heal.bytesInTheCut(), heal.bytesAfterwards(),
-				heal.wrongFailures());
-		assertThat(heal.wrongFailures()).isZero();
+				heal.falsePositiveCount());
+		assertThat(heal.falsePositiveCount()).isZero();
 		assertThat(heal.allSeconds()).isLessThanOrEqualTo((minutes == 5) ? 30 : 60);
 		assertThat(heal.mostSeconds()).isLessThanOrEqualTo((minutes == 5) ? 10 : 60);
 		assertThat(heal.bytesInTheCut()).isLessThanOrEqualTo(BYTES_MAX);

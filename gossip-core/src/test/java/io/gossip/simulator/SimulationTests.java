@@ -81,7 +81,7 @@ class SimulationTests {
 		this.world.validate();
 		assertThat(this.world.node(0).events(MemberEvent.Failed.class)).hasSize(1);
 		assertThat(this.world.statistics().failures()).isEqualTo(3);
-		assertThat(this.world.statistics().wrongFailures()).isZero();
+		assertThat(this.world.statistics().falsePositiveCount()).isZero();
 	}
 
 }

@@ -29,7 +29,7 @@ final class ZoneHeal {
 
 	private boolean isHealed;
 
-	private int wrongFailures;
+	private int falsePositiveCount;
 
 	private int bytesInTheCut;
 
@@ -112,7 +112,7 @@ final class ZoneHeal {
 	private void onFailed(Node observer, Node subject) {
 		boolean reaches = !this.isCut || (observer.zoneIndex() == 0) == (subject.zoneIndex() == 0);
 		if (subject.isRunning() && (reaches || this.isHealed)) {
-			this.wrongFailures++;
+			this.falsePositiveCount++;
 		}
 	}
 
@@ -138,8 +138,8 @@ final class ZoneHeal {
 	 * Returns the number of failure events about running members that the observer could
 	 * reach.
 	 */
-	int wrongFailures() {
-		return this.wrongFailures;
+	int falsePositiveCount() {
+		return this.falsePositiveCount;
 	}
 
 }

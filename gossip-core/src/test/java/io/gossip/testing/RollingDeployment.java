@@ -34,8 +34,8 @@ public final class RollingDeployment implements AutoCloseable {
 		for (int i = 0; i < this.size; i++) {
 			replaceOldest(settings);
 		}
-		eventually("nobody is lacking",
-				() -> this.running.stream().allMatch((node) -> node.diagnostics().security().lacking().isEmpty()));
+		eventually("nobody is pending", () -> this.running.stream()
+			.allMatch((node) -> node.diagnostics().security().pendingMembers().isEmpty()));
 	}
 
 	/**

@@ -54,7 +54,7 @@ final class ViewLeaves {
 
 	private static int[] hashesOf(ClusterView view) {
 		int[] hashes = new int[LEAVES];
-		for (MemberStatus status : view.all().stream().filter((each) -> each.state().isIn()).toList()) {
+		for (MemberStatus status : view.all().stream().filter((each) -> each.state().isLive()).toList()) {
 			long id = status.member().id().value();
 			hashes[leafOf(id)] ^= ViewHash
 				.fold(ViewHash.mix(ViewHash.part(status.member()) + status.state().ordinal()));
@@ -145,7 +145,7 @@ final class ViewLeaves {
 
 	private static @Nullable String describe(@Nullable Entry here, @Nullable Entry there, String peer) {
 		Entry known = (here != null) ? here : there;
-		if (known == null || (!isIn(here) && !isIn(there))) {
+		if (known == null || (!isLive(here) && !isLive(there))) {
 			// Ignore a member that is live on neither node. Nodes may forget failed
 			// members at different times.
 			return null;
@@ -160,8 +160,8 @@ final class ViewLeaves {
 				+ here.contentVersion + " here, and version " + there.contentVersion + " at " + peer;
 	}
 
-	private static boolean isIn(@Nullable Entry entry) {
-		return entry != null && entry.state.isIn();
+	private static boolean isLive(@Nullable Entry entry) {
+		return entry != null && entry.state.isLive();
 	}
 
 	private static String word(@Nullable Entry entry) {

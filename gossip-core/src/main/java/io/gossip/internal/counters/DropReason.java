@@ -151,7 +151,7 @@ public enum DropReason {
 	 * Flap damping tracks too many members, so the one that recovered least recently has
 	 * lost its extended timeout.
 	 */
-	RETURNS_LIMIT,
+	FLAP_DAMPING_LIMIT,
 
 	/**
 	 * A rate limit prevented this node from answering a request, or from sending a

@@ -136,11 +136,11 @@ final class EventCoalescer {
 
 		List<MemberEvent> events() {
 			List<MemberEvent> events = new ArrayList<>();
-			boolean isIn = !(this.last instanceof Failed || this.last instanceof Left);
+			boolean isLive = !(this.last instanceof Failed || this.last instanceof Left);
 			if (this.wasIn && this.closing != null) {
 				events.add(this.closing);
 			}
-			if (!isIn) {
+			if (!isLive) {
 				return events;
 			}
 			if (this.joined != null) {

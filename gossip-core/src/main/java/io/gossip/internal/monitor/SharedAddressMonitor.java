@@ -67,7 +67,7 @@ public final class SharedAddressMonitor implements RunListener {
 		Map<Address, List<Member>> byAddress = new LinkedHashMap<>();
 		for (MemberStatus status : this.node.view().all()) {
 			Member member = status.member();
-			if (status.state().isIn() || (status.state() == MemberState.FAILED
+			if (status.state().isLive() || (status.state() == MemberState.FAILED
 					&& this.node.hasHeardSince(member, nowNanos - SILENCE_NANOS))) {
 				byAddress.computeIfAbsent(member.address(), (address) -> new ArrayList<>(1)).add(member);
 			}

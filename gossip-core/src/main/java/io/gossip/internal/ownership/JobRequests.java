@@ -45,9 +45,9 @@ final class JobRequests {
 			received.complete(assignment.self());
 		}
 		else if (owner == null) {
-			throw new GossipException("Cannot run " + job
-					+ ", which has no owner. This instance cannot own it, because "
-					+ Objects.requireNonNullElse(assignment.state().obstacle(), "its initial delay has not passed"));
+			throw new GossipException(
+					"Cannot run " + job + ", which has no owner. This instance cannot own it, because " + Objects
+						.requireNonNullElse(assignment.state().ineligibleReason(), "its initial delay has not passed"));
 		}
 		else {
 			var unused = this.topic.sendAsync(owner, job.name())

@@ -272,15 +272,15 @@ final class OwnershipEligibility {
 
 		ELIGIBLE(null);
 
-		private final @Nullable String obstacle;
+		private final @Nullable String ineligibleReason;
 
-		State(@Nullable String obstacle) {
-			this.obstacle = obstacle;
+		State(@Nullable String ineligibleReason) {
+			this.ineligibleReason = ineligibleReason;
 		}
 
 		/** Returns the end of "... owns no keys, because ...", or null. */
-		@Nullable String obstacle() {
-			return this.obstacle;
+		@Nullable String ineligibleReason() {
+			return this.ineligibleReason;
 		}
 
 		/** Returns whether the node becomes a candidate only when its peers answer. */

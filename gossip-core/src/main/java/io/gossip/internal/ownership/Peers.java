@@ -76,7 +76,7 @@ final class Peers {
 			if (status != null) {
 				peer.member = status.member();
 			}
-			if (status == null || !status.state().isIn() || !isReachable(peer.member)
+			if (status == null || !status.state().isLive() || !isReachable(peer.member)
 					|| (peer.isBackup && !backups.contains(peer.member))) {
 				onGone(nowNanos, peer);
 			}

@@ -86,7 +86,7 @@ final class ReportChannel {
 	private @Nullable Member find(NodeId id, int startId) {
 		return this.node.view()
 			.find(id)
-			.filter((status) -> status.state().isIn() && status.member().startId() == startId)
+			.filter((status) -> status.state().isLive() && status.member().startId() == startId)
 			.map(MemberStatus::member)
 			.orElse(null);
 	}

@@ -34,7 +34,7 @@ final class FormerMembers implements RunListener {
 	void takeOver(FormerMembers previous) {
 		this.members.putAll(previous.members);
 		for (MemberStatus status : previous.state.view().all()) {
-			if (status.state().isIn() && !status.member().equals(previous.state.self())) {
+			if (status.state().isLive() && !status.member().equals(previous.state.self())) {
 				this.members.put(status.member().id(), status);
 			}
 		}

@@ -50,14 +50,14 @@ public record NodeKeys(List<ClusterKey> all, boolean acceptsPlaintext) {
 		List<ClusterKey> keys = this.all;
 		return new SecurityStatus(isEncrypted() || hasCertificate(), keys.isEmpty() ? null : keys.get(0).toString(),
 				(keys.size() < 2) ? null : keys.get(1).toString(), isEncrypted() && this.acceptsPlaintext,
-				lacking(view), sessions);
+				pendingMembers(view), sessions);
 	}
 
 	/**
 	 * Returns the names of the live members whose records name another key than the
 	 * first, or none.
 	 */
-	private List<String> lacking(ClusterView view) {
+	private List<String> pendingMembers(ClusterView view) {
 		return isChanging() ? view.members()
 			.stream()
 			.filter((member) -> ((MemberRecord) member).keyId() != this.all.get(0).id())

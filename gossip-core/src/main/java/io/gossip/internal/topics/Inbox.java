@@ -225,7 +225,7 @@ final class Inbox {
 				long number = this.early.isEmpty() ? this.known : this.early.firstKey();
 				boolean isMember = this.messenger.view()
 					.find(this.publisher.id())
-					.filter((status) -> status.state().isIn())
+					.filter((status) -> status.state().isLive())
 					.isPresent();
 				reportLost(isMember ? number - this.next : missingBelow(number), true);
 				skipTo(number, true);

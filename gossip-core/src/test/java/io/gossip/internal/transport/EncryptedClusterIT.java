@@ -317,7 +317,7 @@ class EncryptedClusterIT {
 		eventually("the crash is found", () -> TestNodes.holds(this.first, "third", MemberState.FAILED));
 		SecurityStatus status = this.first.diagnostics().security();
 		assertThat(status.encrypted()).isTrue();
-		assertThat(status.lacking()).isEmpty();
+		assertThat(status.pendingMembers()).isEmpty();
 		assertThat(status.sessions()).isPositive();
 		assertThat(status.toString() + this.first + this.first.config() + this.first.diagnostics().status())
 			.doesNotContain(KEY.substring(0, 10));

@@ -48,8 +48,8 @@ class KeyChangeIT {
 		deploy((old) -> old.set(Settings.KEY, KEY));
 		GossipNode changed = this.cluster
 			.replaceOldest((both) -> both.set(Settings.KEY, OTHER_KEY).set(Settings.PREVIOUS_KEY, KEY));
-		assertThat(changed.diagnostics().security().lacking()).containsExactly("node-1", "node-2");
-		assertThat(this.cluster.oldest().diagnostics().security().lacking()).as("a node that changes nothing")
+		assertThat(changed.diagnostics().security().pendingMembers()).containsExactly("node-1", "node-2");
+		assertThat(this.cluster.oldest().diagnostics().security().pendingMembers()).as("a node that changes nothing")
 			.isEmpty();
 	}
 

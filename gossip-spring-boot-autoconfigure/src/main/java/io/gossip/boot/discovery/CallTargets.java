@@ -82,7 +82,7 @@ public final class CallTargets {
 
 	private Availability inView(ClusterView current, MemberStatus status) {
 		Member member = status.member();
-		if (!status.state().isIn()) {
+		if (!status.state().isLive()) {
 			return (status.state() == MemberState.LEFT) ? Availability.LEFT : Availability.FAILED;
 		}
 		if (current.unreachableZones().contains(member.zone())) {

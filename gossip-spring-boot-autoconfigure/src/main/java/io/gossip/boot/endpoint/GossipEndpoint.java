@@ -58,7 +58,7 @@ class GossipEndpoint {
 
 	/** Current members come before those that have failed or left. */
 	private static final Comparator<MemberStatus> ORDER = Comparator
-		.<MemberStatus, Boolean>comparing((status) -> !status.state().isIn())
+		.<MemberStatus, Boolean>comparing((status) -> !status.state().isLive())
 		.thenComparing((status) -> status.member().name())
 		.thenComparing((status) -> status.member().id());
 
@@ -229,7 +229,7 @@ class GossipEndpoint {
 		if (member.equals(this.node.cluster().localMember())) {
 			return ComparisonDescriptor.failed("This is the node itself. Compare it with another member.");
 		}
-		if (!status.state().isIn()) {
+		if (!status.state().isLive()) {
 			return ComparisonDescriptor.failed(member.name() + " cannot be asked: this node sees it as "
 					+ status.state().name().toLowerCase(Locale.ROOT) + ".");
 		}

@@ -9,12 +9,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The owners of the keys that this application watches or runs jobs for.
  *
- * @param obstacle why this instance owns no key at the moment, or null if it can own keys
+ * @param ineligibleReason why this instance owns no key at the moment, or null if it can
+ * own keys
  * @param eligibleInstances how many instances of this service can own keys, or null if
  * the application has not used ownership
  * @param keys the keys, sorted
  */
-record OwnershipDescriptor(@Nullable String obstacle, @Nullable Integer eligibleInstances, List<Key> keys) {
+record OwnershipDescriptor(@Nullable String ineligibleReason, @Nullable Integer eligibleInstances, List<Key> keys) {
 
 	static OwnershipDescriptor of(OwnershipStatus status) {
 		return new OwnershipDescriptor(status.ineligibleReason(), status.eligibleInstances(),

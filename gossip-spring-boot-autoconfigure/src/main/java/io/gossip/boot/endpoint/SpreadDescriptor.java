@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
  * How long updates took to reach this node.
  *
  * @param medianMillis the median: half of the last updates took less time
- * @param slowMillis the time of slow updates: 99 % of the last updates took less
+ * @param p99Millis the time of slow updates: 99 % of the last updates took less
  */
-record SpreadDescriptor(long medianMillis, long slowMillis) {
+record SpreadDescriptor(long medianMillis, long p99Millis) {
 
 	static @Nullable SpreadDescriptor of(Observations observations) {
 		Observations.UpdateAges ages = observations.updateAges();
-		return (ages != null) ? new SpreadDescriptor(ages.median().toMillis(), ages.slow().toMillis()) : null;
+		return (ages != null) ? new SpreadDescriptor(ages.median().toMillis(), ages.p99().toMillis()) : null;
 	}
 
 }

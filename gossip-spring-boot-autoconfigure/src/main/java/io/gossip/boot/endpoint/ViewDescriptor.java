@@ -27,7 +27,7 @@ record ViewDescriptor(String viewHash, Map<String, Long> heardMillisAgo) {
 		Map<String, Map<String, Long>> views = new LinkedHashMap<>();
 		views.put(Formats.viewHash(view.hash()), new LinkedHashMap<>());
 		for (Observations.HeardView heard : observations.heard()) {
-			view.find(heard.member()).filter((status) -> status.state().isIn()).ifPresent((status) -> {
+			view.find(heard.member()).filter((status) -> status.state().isLive()).ifPresent((status) -> {
 				String hash = heard.divergent() ? Formats.viewHash(heard.viewHash()) : Formats.viewHash(view.hash());
 				views.computeIfAbsent(hash, (other) -> new LinkedHashMap<>())
 					.put(status.member().name(), heard.ago().toMillis());

@@ -171,8 +171,8 @@ class GossipHealthIndicator extends AbstractHealthIndicator {
 
 	/**
 	 * Describes how the node protects its packets. Keys are shown by their ids. While the
-	 * cluster gets its first key or changes its key, {@code lacking} names members that
-	 * do not use the new key yet.
+	 * cluster gets its first key or changes its key, {@code pendingMembers} names members
+	 * that do not use the new key yet.
 	 */
 	private void describeSecurity(Health.Builder builder) {
 		SecurityStatus security = this.node.diagnostics().security();
@@ -184,10 +184,10 @@ class GossipHealthIndicator extends AbstractHealthIndicator {
 				details.put("previousKey", security.previousKey());
 			}
 			details.put("acceptPlaintext", security.acceptPlaintext());
-			details.put("lacking", security.lacking().stream().limit(NAMES_MAX).toList());
+			details.put("pendingMembers", security.pendingMembers().stream().limit(NAMES_MAX).toList());
 		}
-		if (security.lacking().size() > NAMES_MAX) {
-			details.put("lackingNotShown", security.lacking().size() - NAMES_MAX);
+		if (security.pendingMembers().size() > NAMES_MAX) {
+			details.put("pendingMembersNotShown", security.pendingMembers().size() - NAMES_MAX);
 		}
 		builder.withDetail("security", details);
 	}

@@ -222,7 +222,7 @@ class FiguresTests {
 			.isBetween(pushed + 20, pushed + 30);
 		assertThat(timer("convergence").count()).isEqualTo(timed + 30);
 		assertThat(meter("rumors.duplicate")).isPositive();
-		assertThat(number("/spread/medianMillis")).isBetween(10.0, 100.0).isLessThan(number("/spread/slowMillis"));
+		assertThat(number("/spread/medianMillis")).isBetween(10.0, 100.0).isLessThan(number("/spread/p99Millis"));
 		assertThat(timer("probe.indirect").count()).isZero();
 		this.world.blockUdp((from, to) -> to.index() == 0);
 		run(10);
@@ -336,7 +336,7 @@ class FiguresTests {
 				"{ name: 'report', owner: null, awaitsInitialDelay: false, nextTime: '%s', overdueMillis: 90000 }",
 				due);
 		assertJson("/ownership", "{ eligibleInstances: 0 }");
-		assertThat(json("/ownership/obstacle").asString()).contains("out of service");
+		assertThat(json("/ownership/ineligibleReason").asString()).contains("out of service");
 		node(0).gossipNode().setInstanceStatus(InstanceStatus.UP);
 		run(30);
 		assertThat(meters("jobs.overdue", "jobs.runs", "jobs.failures")).containsExactly(0.0, 1.0, 1.0);
@@ -345,7 +345,7 @@ class FiguresTests {
 		assertJson("/jobs/0/lastRun",
 				"{ scheduledTime: '%s', durationMillis: 2000, instance: 'node-0', outcome: 'FAILED' }", due);
 		assertThat(time("/jobs/0/lastRun/startTime")).isBetween(due.plusSeconds(90), now());
-		assertJson("/ownership", "{ obstacle: null, eligibleInstances: 1 }");
+		assertJson("/ownership", "{ ineligibleReason: null, eligibleInstances: 1 }");
 		assertJson("/ownership/keys/0", "{ key: 'leader', owner: 'node-0' }");
 		node(0).cluster().jobs().scheduleAtFixedRate("warm-up", Duration.ofHours(1), Duration.ofHours(1), (time) -> {
 		});
@@ -360,17 +360,17 @@ class FiguresTests {
 				config.set(Settings.KEY, TestKeys.KEY).set(Settings.ACCEPT_PLAINTEXT, true);
 			}
 		}));
-		assertThat(meter("security.lacking")).isEqualTo(22);
+		assertThat(meter("security.pending")).isEqualTo(22);
 		assertThat(health().get("security")).asInstanceOf(InstanceOfAssertFactories.MAP)
 			.containsEntry("acceptPlaintext", true)
-			.containsEntry("lackingNotShown", 2);
+			.containsEntry("pendingMembersNotShown", 2);
 		assertJson("/security", "{ acceptPlaintext: true }");
 		this.world.nodes().subList(1, 23).forEach(SimulatedNode::leave);
 		run(10);
-		assertThat(meter("security.lacking")).isZero();
+		assertThat(meter("security.pending")).isZero();
 		assertThat(health().get("security")).asInstanceOf(InstanceOfAssertFactories.MAP)
-			.containsEntry("lacking", List.of())
-			.doesNotContainKey("lackingNotShown");
+			.containsEntry("pendingMembers", List.of())
+			.doesNotContainKey("pendingMembersNotShown");
 	}
 
 	@Test

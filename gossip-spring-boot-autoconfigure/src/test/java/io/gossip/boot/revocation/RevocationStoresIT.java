@@ -34,7 +34,7 @@ class RevocationStoresIT {
 		assertThat(one.replace(RevocationList.NONE, first)).isTrue();
 		assertThat(other.read()).isEqualTo(first);
 		assertThat(other.replace(RevocationList.NONE, first)).as("the first decision is made already").isFalse();
-		RevocationList second = RevocationList.parse(2, "x".repeat(RevocationList.BYTES_MAX - 4) + "\n");
+		RevocationList second = RevocationList.parse(2, "x".repeat(RevocationList.MAX_BYTES - 4) + "\n");
 		assertThat(other.replace(first, second)).isTrue();
 		assertThat(one.replace(first, second)).as("the expected version is replaced already").isFalse();
 		assertThat(one.read()).isEqualTo(second);

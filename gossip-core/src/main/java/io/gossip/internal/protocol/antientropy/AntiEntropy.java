@@ -161,11 +161,11 @@ public final class AntiEntropy {
 			if (place >= 0) {
 				this.held.set(place);
 			}
-			boolean isIn = this.table.isIn(slot);
-			if (isIn && place < 0 && peerTakes) {
+			boolean isLive = this.table.isLive(slot);
+			if (isLive && place < 0 && peerTakes) {
 				this.unlisted.add(slot);
 			}
-			else if (!isIn && place >= 0 && this.actions.isTold(slot)) {
+			else if (!isLive && place >= 0 && this.actions.isTold(slot)) {
 				this.gone.add(slot);
 			}
 		}
@@ -241,7 +241,7 @@ public final class AntiEntropy {
 	public void onVersions(long id, MemberState state, int incarnation, int startId, int contentVersion) {
 		int slot = this.table.slotOf(id);
 		if (slot == MembershipTable.NO_SLOT) {
-			if (state.isIn() && this.mode.takes()) {
+			if (state.isLive() && this.mode.pulls()) {
 				this.actions.requestRecord(id);
 			}
 			return;
@@ -254,13 +254,13 @@ public final class AntiEntropy {
 		int liveness = Precedence.compare(incarnation, state, this.table, slot);
 		// At equal versions only the content can differ, which a request by hash settles.
 		this.told.set(slot, isOther || content != 0 || liveness != 0);
-		if (this.mode.takes() && (isOther || content > 0 || liveness > 0)) {
+		if (this.mode.pulls() && (isOther || content > 0 || liveness > 0)) {
 			this.actions.requestRecord(id);
 		}
-		if ((isOther || content < 0) && this.mode.gives()) {
+		if ((isOther || content < 0) && this.mode.pushes()) {
 			this.actions.sendRecord(slot);
 		}
-		else if (liveness < 0 && this.mode.gives()) {
+		else if (liveness < 0 && this.mode.pushes()) {
 			this.actions.sendLiveness(slot);
 		}
 	}
@@ -291,9 +291,9 @@ public final class AntiEntropy {
 		if (this.wantedCount > 0 && this.actions.mayWalk()) {
 			Arrays.sort(this.wanted, 0, this.wantedCount);
 			for (int slot = 0; slot < this.table.slots(); slot++) {
-				if (this.table.isIn(slot) && !this.told.get(slot)
+				if (this.table.isLive(slot) && !this.told.get(slot)
 						&& Arrays.binarySearch(this.wanted, 0, this.wantedCount, this.tree.recordHash(slot)) >= 0) {
-					if (this.mode.gives()) {
+					if (this.mode.pushes()) {
 						this.actions.sendRecord(slot);
 					}
 					else {

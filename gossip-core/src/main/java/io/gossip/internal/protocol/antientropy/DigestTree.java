@@ -70,7 +70,7 @@ public final class DigestTree {
 		Arrays.fill(this.leaves, 0);
 		Arrays.fill(this.sizes, 0);
 		for (int slot = 0; slot < this.table.slots(); slot++) {
-			if (this.table.isIn(slot)) {
+			if (this.table.isLive(slot)) {
 				int leaf = leafOf(this.table.id(slot));
 				int hash = recordHash(slot);
 				this.leaves[leaf] ^= hash;

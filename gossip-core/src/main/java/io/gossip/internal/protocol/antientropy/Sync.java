@@ -76,7 +76,7 @@ public final class Sync implements SyncActions {
 	private final AntiEntropy antiEntropy;
 
 	/** Whether this node receives records in the syncs that it starts. */
-	private final boolean takes;
+	private final boolean pulls;
 
 	private final ReplyBatch replies = new ReplyBatch();
 
@@ -108,7 +108,7 @@ public final class Sync implements SyncActions {
 		this.outbox = outbox;
 		this.antiEntropy = new AntiEntropy(this.table, this.digest,
 				node.config().get(AdvancedSettings.ANTI_ENTROPY_MODE), node.random(), this);
-		this.takes = node.config().get(AdvancedSettings.ANTI_ENTROPY_MODE).takes();
+		this.pulls = node.config().get(AdvancedSettings.ANTI_ENTROPY_MODE).pulls();
 		this.peer = own;
 	}
 
@@ -192,9 +192,9 @@ public final class Sync implements SyncActions {
 		int size = this.digest.size(prefix, chosen);
 		int left = Math.min(size, room);
 		int slot = (size > room) ? this.node.random().nextInt(this.table.slots()) : 0;
-		packet.leaves(prefix, chosen, this.takes, left);
+		packet.leaves(prefix, chosen, this.pulls, left);
 		for (; left > 0; slot = (slot + 1) % this.table.slots()) {
-			if (this.table.isIn(slot) && DigestTree.isAmong(this.table.id(slot), prefix, chosen)) {
+			if (this.table.isLive(slot) && DigestTree.isAmong(this.table.id(slot), prefix, chosen)) {
 				packet.hash(this.digest.recordHash(slot));
 				left--;
 			}

@@ -87,7 +87,7 @@ public final class UserMessages {
 			return dropped(DropReason.NOT_READY);
 		}
 		int slot = this.table.slotOf(target);
-		if (slot == MembershipTable.NO_SLOT || slot == MembershipTable.SELF || !this.table.isIn(slot)) {
+		if (slot == MembershipTable.NO_SLOT || slot == MembershipTable.SELF || !this.table.isLive(slot)) {
 			return dropped(DropReason.UNKNOWN_MEMBER);
 		}
 		if (this.table.silent().isSilent(slot)) {

@@ -109,7 +109,7 @@ public final class ClaimValidator {
 		if (this.packet.isFrame && header.sender() == record.subject() && this.packet.from.equals(address)) {
 			return true;
 		}
-		if (!isFar(record, slot) && this.table.isIn(slot)) {
+		if (!isFar(record, slot) && this.table.isLive(slot)) {
 			// If the new address is forged, only the old one leads to somebody who can
 			// correct the record.
 			this.peers.sendCopies(this.packet.nowNanos, slot, record.decodeMember());
@@ -141,7 +141,7 @@ public final class ClaimValidator {
 	 * refutation.
 	 */
 	boolean believesFailure(PacketHeader header, int slot, MemberState claimed, int incarnation, long accuser) {
-		if (claimed != MemberState.FAILED || !this.table.isIn(slot) || (!header.isSecondHand()
+		if (claimed != MemberState.FAILED || !this.table.isLive(slot) || (!header.isSecondHand()
 				&& isHeardBySender(header.sender()) && this.claims.isFailureDue(this.packet.nowNanos, slot))) {
 			return true;
 		}
@@ -193,7 +193,7 @@ public final class ClaimValidator {
 	 * pings the member, which answers if it is alive.
 	 */
 	void onOutdated(int slot, MemberState claimed, int incarnation) {
-		if (!claimed.isIn() || this.table.state(slot) != MemberState.FAILED
+		if (!claimed.isLive() || this.table.state(slot) != MemberState.FAILED
 				|| incarnation != this.table.incarnation(slot)) {
 			return;
 		}
@@ -216,7 +216,7 @@ public final class ClaimValidator {
 			this.peers.askFor(this.packet.nowNanos, this.packet.from, this.packet.isFrame, header.sender(),
 					this.table.id(slot));
 		}
-		else if (!claimed.isIn() && this.table.isIn(slot) && this.node.lifecycle().isTakingPart()) {
+		else if (!claimed.isLive() && this.table.isLive(slot) && this.node.lifecycle().isTakingPart()) {
 			this.detector.probe(this.packet.nowNanos, slot);
 		}
 	}
@@ -227,7 +227,7 @@ public final class ClaimValidator {
 	 * from its snapshot.
 	 */
 	void onRecordOfOtherInstance(PacketHeader header, int slot, RecordCursor record) {
-		if (!record.state().isIn()) {
+		if (!record.state().isLive()) {
 			onStateOfOtherInstance(header, slot, record.state(), record.startId());
 		}
 		else if (record.subject() == header.sender()) {
@@ -239,7 +239,7 @@ public final class ClaimValidator {
 			if (!this.table.member(slot).predecessors().contains(record.startId())) {
 				this.peers.sendHeld(this.packet.nowNanos, record.address(), slot);
 			}
-			if (header.isSecondHand() && !this.table.isIn(slot)) {
+			if (header.isSecondHand() && !this.table.isLive(slot)) {
 				tellHeld(header, slot);
 			}
 		}

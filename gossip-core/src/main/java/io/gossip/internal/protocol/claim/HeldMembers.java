@@ -71,7 +71,7 @@ public final class HeldMembers {
 				boolean hasJustCrashed = this.suspicions.hasCrashed(slot) || (this.zones.hasCrashed(slot)
 						&& this.times.stateAgeMillis(nowNanos, slot) <= LATE_NANOS / 1_000_000);
 				crashes += hasJustCrashed ? 1 : 0;
-				members += (hasJustCrashed || this.table.isIn(slot)) ? 1 : 0;
+				members += (hasJustCrashed || this.table.isLive(slot)) ? 1 : 0;
 			}
 		}
 		return crashes * MEMBERS_PER_CRASH >= members;

@@ -132,14 +132,14 @@ public final class InboundClaims {
 		if (this.validator.isMisnamed(record, slot)) {
 			return;
 		}
-		if (isKnown && this.table.isIn(slot) && record.contradicts(this.table.member(slot))) {
+		if (isKnown && this.table.isLive(slot) && record.contradicts(this.table.member(slot))) {
 			this.peers.sendCopies(this.packet.nowNanos, slot, record.decodeMember());
 		}
 		if (isKnown && !this.validator.believesContent(header, record, slot)) {
 			return;
 		}
 		if (isKnown && this.validator.isFar(record, slot)) {
-			if (record.state().isIn()) {
+			if (record.state().isLive()) {
 				Address previous = this.table.member(slot).address();
 				this.recordClaims.replace(this.packet.nowNanos, slot, record, this.packet.nowNanos,
 						this.packet.nowNanos, true);
@@ -183,7 +183,7 @@ public final class InboundClaims {
 			return false;
 		}
 		boolean isForgotten = this.retention.isForgotten(record);
-		if (!record.state().isIn()) {
+		if (!record.state().isLive()) {
 			return isForgotten;
 		}
 		int ageMillis = (record.state() == MemberState.ALIVE) ? record.ageMillis() : record.contentAgeMillis();
@@ -210,7 +210,7 @@ public final class InboundClaims {
 
 	private void onOutdatedRecord(PacketHeader header, RecordCursor record, int slot) {
 		this.validator.onOutdated(slot, record.state(), record.incarnation());
-		if (header.isSecondHand() && record.state().isIn() && !this.table.isIn(slot)) {
+		if (header.isSecondHand() && record.state().isLive() && !this.table.isLive(slot)) {
 			this.validator.tellHeld(header, slot);
 		}
 		boolean isOwnRecord = record.subject() == header.sender();

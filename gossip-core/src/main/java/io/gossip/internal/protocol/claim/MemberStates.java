@@ -97,11 +97,11 @@ public final class MemberStates {
 	 * yet
 	 */
 	boolean apply(long nowNanos, int slot, MemberState after, int incarnation, long accuser) {
-		if (after == MemberState.FAILED && this.table.isIn(slot)) {
+		if (after == MemberState.FAILED && this.table.isLive(slot)) {
 			long silentSinceNanos = this.suspicions.isRunning(slot) ? this.suspicions.silentSinceNanos(slot) : nowNanos;
 			return fail(nowNanos, slot, silentSinceNanos, failure(nowNanos, slot, incarnation, accuser));
 		}
-		if (this.table.state(slot) == MemberState.FAILED && after.isIn()) {
+		if (this.table.state(slot) == MemberState.FAILED && after.isLive()) {
 			this.node.count(Counter.FAILURES_REFUTED);
 			this.table.silent().onNetworkHealed();
 		}
@@ -116,10 +116,10 @@ public final class MemberStates {
 	void replace(long nowNanos, int slot, Member successor, MemberState state, int incarnation, long accuser) {
 		Member previous = this.table.member(slot);
 		this.table.setMember(slot, successor);
-		if (this.table.isIn(slot)) {
+		if (this.table.isLive(slot)) {
 			this.node.effects().emit(new MemberEvent.Updated(successor, incarnation, previous));
 		}
-		change(nowNanos, slot, state.isIn() ? MemberState.ALIVE : state, incarnation, 0);
+		change(nowNanos, slot, state.isLive() ? MemberState.ALIVE : state, incarnation, 0);
 		if (state == MemberState.SUSPECT) {
 			change(nowNanos, slot, state, incarnation, accuser);
 		}
@@ -169,17 +169,17 @@ public final class MemberStates {
 		this.zones.settle(slot);
 		this.updates.retractState(slot);
 		this.deadlines.cancel(slot);
-		if (after.isIn()) {
+		if (after.isLive()) {
 			enterState(nowNanos, slot, before, after, accuser);
 			return;
 		}
-		if (before.isIn()) {
+		if (before.isLive()) {
 			this.rings.onOut(slot);
 		}
 		Member member = this.table.member(slot);
 		this.retention.keep(nowNanos, slot, 0);
 		this.isLastLossSilent &= after != MemberState.LEFT;
-		if (before.isIn() && after == MemberState.LEFT) {
+		if (before.isLive() && after == MemberState.LEFT) {
 			this.node.effects().emit(new MemberEvent.Left(member, incarnation));
 		}
 	}
@@ -187,7 +187,7 @@ public final class MemberStates {
 	private void enterState(long nowNanos, int slot, MemberState before, MemberState after, long accuser) {
 		Member member = this.table.member(slot);
 		int incarnation = this.table.incarnation(slot);
-		if (!before.isIn()) {
+		if (!before.isLive()) {
 			enter(slot);
 		}
 		if (after == MemberState.SUSPECT) {

@@ -74,7 +74,7 @@ public final class RecordClaims {
 			this.table.setMember(slot, decode(record));
 			this.times.contentMade(slot, contentNanos);
 		}
-		boolean wasIn = this.table.isIn(slot);
+		boolean wasIn = this.table.isLive(slot);
 		// If the content is new, do not spread the state alone. The whole record, which
 		// is spread below, contains the state.
 		int liveness = this.claims.merge(nowNanos, slot, record.state(), record.incarnation(), record.accuser(),
@@ -84,13 +84,13 @@ public final class RecordClaims {
 			boolean isChanged = !member.metadata().equals(previous.metadata())
 					|| !member.address().equals(previous.address()) || !member.zone().equals(previous.zone())
 					|| !member.name().equals(previous.name());
-			if (wasIn && this.table.isIn(slot) && isChanged) {
+			if (wasIn && this.table.isLive(slot) && isChanged) {
 				this.node.effects().emit(new MemberEvent.Updated(member, this.table.incarnation(slot), previous));
 			}
 			// If this node already held the member as failed, do not spread the record.
 			// It also contains the state, so it would tell others that the member has
 			// failed. After a partition, perhaps only this node believes that.
-			if (isNews && (this.table.isIn(slot) || liveness > 0)) {
+			if (isNews && (this.table.isLive(slot) || liveness > 0)) {
 				this.updates.tellRecord(slot, contentNanos);
 			}
 		}
@@ -104,7 +104,8 @@ public final class RecordClaims {
 	 * said about its own end.
 	 */
 	boolean isSuccessor(RecordCursor record, int slot) {
-		return record.incarnation() > this.table.incarnation(slot) && (record.state().isIn() || !this.table.isIn(slot))
+		return record.incarnation() > this.table.incarnation(slot)
+				&& (record.state().isLive() || !this.table.isLive(slot))
 				&& record.predecessors().contains(this.table.startId(slot));
 	}
 
@@ -128,19 +129,19 @@ public final class RecordClaims {
 
 	private boolean addUnknown(long nowNanos, RecordCursor record, long bornNanos, long contentNanos, boolean isNews) {
 		boolean isFull = this.table.size() >= this.node.config().get(AdvancedSettings.MAX_MEMBERS);
-		if (isFull && !(record.state().isIn() && this.retention.makeRoom(nowNanos))) {
+		if (isFull && !(record.state().isLive() && this.retention.makeRoom(nowNanos))) {
 			this.node.drop(DropReason.MEMBERS_LIMIT);
 			return false;
 		}
-		if (!record.state().isIn() && !this.retention.isAdoptable(record)) {
+		if (!record.state().isLive() && !this.retention.isAdoptable(record)) {
 			return false;
 		}
-		boolean isIn = record.state().isIn();
-		int slot = this.table.add(decode(record), isIn ? MemberState.ALIVE : record.state(), record.incarnation(),
+		boolean isLive = record.state().isLive();
+		int slot = this.table.add(decode(record), isLive ? MemberState.ALIVE : record.state(), record.incarnation(),
 				this.times.millis(nowNanos));
 		this.times.stateMade(slot, bornNanos);
 		this.times.contentMade(slot, contentNanos);
-		if (isIn) {
+		if (isLive) {
 			this.states.enter(slot);
 			this.budgets.onMember(nowNanos, contentNanos, this.table.sizeIn(), isNews);
 			if (record.state() == MemberState.SUSPECT) {

@@ -165,10 +165,10 @@ public class SelfRecord {
 		if (hasReplaced(startId, incarnation)) {
 			return false;
 		}
-		if (!claimed.isIn()) {
+		if (!claimed.isLive()) {
 			takeOver(nowNanos, startId, incarnation, contentVersion);
 		}
-		return claimed.isIn();
+		return claimed.isLive();
 	}
 
 	/** Spreads the true content under a version above that of a forged record. */

@@ -148,7 +148,7 @@ public class StateClaims {
 		int nowMillis = this.times.millis(nowNanos);
 		this.refutations.onRefuted(nowNanos);
 		if (!this.returns.onReturn(nowMillis, this.table.id(slot), this.table.startId(slot))) {
-			this.node.drop(DropReason.RETURNS_LIMIT);
+			this.node.drop(DropReason.FLAP_DAMPING_LIMIT);
 		}
 		if (this.table.state(slot) == MemberState.FAILED || this.tracker.hasExceededPause(nowNanos, slot)) {
 			this.damping.onReturn(nowMillis, this.table.id(slot), this.table.startId(slot));
@@ -170,7 +170,7 @@ public class StateClaims {
 	}
 
 	private boolean isUnsteady(int nowMillis, int slot) {
-		return slot != MembershipTable.NO_SLOT && this.table.isIn(slot)
+		return slot != MembershipTable.NO_SLOT && this.table.isLive(slot)
 				&& this.returns.isUnsteady(nowMillis, this.table.id(slot), this.table.startId(slot));
 	}
 
@@ -189,7 +189,7 @@ public class StateClaims {
 			return false;
 		}
 		int slot = this.table.slotOf(accuser);
-		return (slot != MembershipTable.NO_SLOT && !this.table.isIn(slot))
+		return (slot != MembershipTable.NO_SLOT && !this.table.isLive(slot))
 				|| !this.accusers.tryAcquire(nowNanos, accuser);
 	}
 

@@ -39,7 +39,7 @@ final class RequestedProbes {
 	 */
 	void probe(long nowNanos, long member) {
 		int slot = this.table.slotOf(member);
-		if (slot == MembershipTable.NO_SLOT || slot == MembershipTable.SELF || !this.table.isIn(slot)
+		if (slot == MembershipTable.NO_SLOT || slot == MembershipTable.SELF || !this.table.isLive(slot)
 				|| !this.node.lifecycle().isTakingPart()) {
 			return;
 		}

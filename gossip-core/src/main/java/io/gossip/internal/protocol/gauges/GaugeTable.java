@@ -53,7 +53,7 @@ final class GaugeTable {
 	}
 
 	private boolean isValid(long nowNanos, Row row) {
-		return nowNanos - row.madeNanos < this.retentionNanos && this.members.isIn(row.slot)
+		return nowNanos - row.madeNanos < this.retentionNanos && this.members.isLive(row.slot)
 				&& row.member == this.members.id(row.slot);
 	}
 

@@ -242,7 +242,7 @@ public final class SharedReadings implements ProbePiggyback {
 	}
 
 	private boolean isNews(long nowNanos, int slot, long madeNanos) {
-		if (slot == MembershipTable.NO_SLOT || slot == MembershipTable.SELF || !this.members.isIn(slot)) {
+		if (slot == MembershipTable.NO_SLOT || slot == MembershipTable.SELF || !this.members.isLive(slot)) {
 			return false;
 		}
 		GaugeTable.Row known = this.table.find(nowNanos, slot);
@@ -260,7 +260,7 @@ public final class SharedReadings implements ProbePiggyback {
 		int instances = 0;
 		int unknown = 0;
 		for (int slot = 0; slot < this.members.slots(); slot++) {
-			if (this.members.isIn(slot) && Objects.equals(Names.normalizeService(service),
+			if (this.members.isLive(slot) && Objects.equals(Names.normalizeService(service),
 					Names.normalizeService(this.members.member(slot).metadata().get(ServiceMetadata.SERVICE)))) {
 				instances++;
 				GaugeTable.Row row = this.table.find(nowNanos, slot);

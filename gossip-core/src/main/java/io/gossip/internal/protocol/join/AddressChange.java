@@ -45,7 +45,7 @@ public final class AddressChange {
 		}
 		int told = 0;
 		for (int slot = 1; slot < this.table.slots() && told < TOLD_MAX; slot++) {
-			if (this.table.isIn(slot)) {
+			if (this.table.isLive(slot)) {
 				Address theirs = this.table.member(slot).address();
 				tell(nowNanos, slot, theirs);
 				if (theirs.equals(previous.withPort(theirs.port()))) {

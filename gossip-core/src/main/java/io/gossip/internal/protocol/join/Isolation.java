@@ -171,7 +171,7 @@ public final class Isolation {
 	private void begin(long nowNanos, Search what) {
 		this.search = what;
 		this.pingSweep.begin(nowNanos, ScatteredSlots.of(this.table.slots(), this.node.random()),
-				(what == Search.SILENT) ? (slot) -> this.table.isIn(slot) && this.zones.isReachable(slot)
+				(what == Search.SILENT) ? (slot) -> this.table.isLive(slot) && this.zones.isReachable(slot)
 						: this::mayReturn);
 		this.pings = 0;
 	}
@@ -227,13 +227,13 @@ public final class Isolation {
 	 */
 	private void onNobodyHeard(long nowNanos) {
 		long beganNanos = this.pingSweep.beganNanos();
-		IntPredicate isDue = (slot) -> this.table.isIn(slot)
+		IntPredicate isDue = (slot) -> this.table.isLive(slot)
 				&& this.states.mayFail(nowNanos, slot, beganNanos + this.stepNanos);
 		if (!this.isIsolated && this.table.findFrom(MembershipTable.SELF, isDue) != MembershipTable.NO_SLOT) {
 			becomeIsolated(nowNanos);
 		}
 		for (int slot = 1; slot < this.table.slots(); slot++) {
-			if (this.table.isIn(slot)) {
+			if (this.table.isLive(slot)) {
 				deduceFailure(nowNanos, slot, beganNanos);
 			}
 		}

@@ -432,7 +432,7 @@ public final class JoinProtocol {
 	/** Records a member that a busy peer has named. */
 	public void onReferral(long id) {
 		int slot = this.table.slotOf(id);
-		if (this.waiting && slot != MembershipTable.NO_SLOT && slot != MembershipTable.SELF && this.table.isIn(slot)
+		if (this.waiting && slot != MembershipTable.NO_SLOT && slot != MembershipTable.SELF && this.table.isLive(slot)
 				&& this.referrals.size() < REFERRALS_MAX) {
 			this.referrals.add(this.table.member(slot).address());
 		}

@@ -176,9 +176,9 @@ public final class LeaveProtocol {
 			return false;
 		}
 		if (isReceipt) {
-			this.areValuesSafe |= isIn(sender);
+			this.areValuesSafe |= isLive(sender);
 		}
-		else if (isIn(sender)) {
+		else if (isLive(sender)) {
 			this.answered.add(sender);
 		}
 		if (isAcknowledgedBy(PEERS)) {
@@ -194,12 +194,12 @@ public final class LeaveProtocol {
 	 */
 	private boolean isAcknowledgedBy(int wanted) {
 		return (this.areValuesSafe || this.table.sizeIn() == 0)
-				&& this.answered.stream().filter(this::isIn).count() >= Math.min(wanted, this.table.sizeIn());
+				&& this.answered.stream().filter(this::isLive).count() >= Math.min(wanted, this.table.sizeIn());
 	}
 
-	private boolean isIn(long member) {
+	private boolean isLive(long member) {
 		int slot = this.table.slotOf(member);
-		return slot != MembershipTable.NO_SLOT && this.table.isIn(slot);
+		return slot != MembershipTable.NO_SLOT && this.table.isLive(slot);
 	}
 
 }

@@ -96,7 +96,7 @@ public final class SeedSchedule {
 		Set<Address> gone = new TreeSet<>(MembershipTable.BY_ADDRESS);
 		strangers.addAll(found.addresses());
 		for (int slot = 0; slot < this.table.slots() && !strangers.isEmpty(); slot++) {
-			if (this.table.isIn(slot)) {
+			if (this.table.isLive(slot)) {
 				strangers.remove(this.table.member(slot).address());
 			}
 			else if (this.table.isUsed(slot) && this.times.stateAgeMillis(nowNanos, slot) <= STALE_MILLIS) {

@@ -298,7 +298,7 @@ public final class SnapshotServer {
 	 */
 	private boolean compare(long nowNanos, JoinRequest question) {
 		int slot = this.table.slotOf(question.joiner());
-		boolean isKnown = slot != MembershipTable.NO_SLOT && this.table.isIn(slot);
+		boolean isKnown = slot != MembershipTable.NO_SLOT && this.table.isLive(slot);
 		if (isKnown) {
 			this.syncs.compareWith(nowNanos, this.table.member(slot).address(), question.joiner());
 		}
@@ -402,7 +402,7 @@ public final class SnapshotServer {
 		int slot = transfer.cursor;
 		int bytesMax = transfer.isPaced() ? PACED_FRAME_BYTES_MAX : FRAME_BYTES_MAX;
 		while (slot < this.table.slots() && packet.length() < bytesMax) {
-			boolean isWanted = this.table.isIn(slot) && transfer.share.includes(this.table.id(slot))
+			boolean isWanted = this.table.isLive(slot) && transfer.share.includes(this.table.id(slot))
 					&& this.table.id(slot) != transfer.question.joiner();
 			if (isWanted && !this.outbox.record(nowNanos, slot)) {
 				break;

@@ -76,7 +76,7 @@ public final class Authentications {
 	}
 
 	private boolean isMissing(int slot) {
-		return slot != MembershipTable.SELF && this.table.isUsed(slot) && this.table.isIn(slot)
+		return slot != MembershipTable.SELF && this.table.isUsed(slot) && this.table.isLive(slot)
 				&& !Objects.equals(this.instances.get(this.table.id(slot)), this.table.startId(slot))
 				&& !Collections.disjoint(this.table.member(slot).metadata().keySet(), CALLED_WITH);
 	}
@@ -98,7 +98,7 @@ public final class Authentications {
 	private void onTimer(long nowNanos) {
 		this.instances.keySet().removeIf((id) -> {
 			int slot = this.table.slotOf(id);
-			return slot == MembershipTable.NO_SLOT || !this.table.isIn(slot);
+			return slot == MembershipTable.NO_SLOT || !this.table.isLive(slot);
 		});
 		this.askedNanos.values().removeIf((asked) -> nowNanos - asked >= RETRY_NANOS);
 		int questions = 0;

@@ -341,7 +341,7 @@ public final class MembershipTable {
 	}
 
 	/** Returns whether the member in a slot is live. It returns false for a free slot. */
-	public boolean isIn(int slot) {
+	public boolean isLive(int slot) {
 		return slot < this.slots && stateCode(slot) <= MemberState.SUSPECT.ordinal();
 	}
 
@@ -460,7 +460,7 @@ public final class MembershipTable {
 	}
 
 	private long viewPart(int slot) {
-		return isIn(slot) ? ViewHash.part(member(slot)) : 0;
+		return isLive(slot) ? ViewHash.part(member(slot)) : 0;
 	}
 
 	private void changed(int slot, long viewBefore, long viewAfter) {

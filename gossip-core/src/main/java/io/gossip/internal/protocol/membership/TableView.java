@@ -79,7 +79,7 @@ final class TableView implements ClusterView {
 	public List<Member> members() {
 		List<Member> known = this.members;
 		if (known == null) {
-			known = sorted().stream().filter((status) -> status.state().isIn()).map(MemberStatus::member).toList();
+			known = sorted().stream().filter((status) -> status.state().isLive()).map(MemberStatus::member).toList();
 			this.members = known;
 		}
 		return known;
@@ -116,10 +116,12 @@ final class TableView implements ClusterView {
 			return all;
 		}
 		Set<Address> vacant = new TreeSet<>(MembershipTable.BY_ADDRESS);
-		all.stream().filter((status) -> !status.state().isIn()).forEach((gone) -> vacant.add(gone.member().address()));
+		all.stream()
+			.filter((status) -> !status.state().isLive())
+			.forEach((gone) -> vacant.add(gone.member().address()));
 		members().forEach((member) -> vacant.remove(member.address()));
 		return all.stream()
-			.filter((status) -> status.state().isIn() || vacant.contains(status.member().address()))
+			.filter((status) -> status.state().isLive() || vacant.contains(status.member().address()))
 			.toList();
 	}
 
@@ -137,7 +139,7 @@ final class TableView implements ClusterView {
 	@Override
 	public int count(MemberState state) {
 		int held = this.counts[state.ordinal()];
-		if (held == 0 || state.isIn()) {
+		if (held == 0 || state.isLive()) {
 			return held;
 		}
 		return (int) all().stream().filter((status) -> status.state() == state).count();

@@ -51,7 +51,7 @@ public final class Tombstones {
 		for (int i = 0; i < count && compared < wanted; i++) {
 			this.next = (this.next + 1) % count;
 			int slot = this.deadlines.keyAt(this.next);
-			if (this.table.isIn(slot)) {
+			if (this.table.isLive(slot)) {
 				continue;
 			}
 			compared++;

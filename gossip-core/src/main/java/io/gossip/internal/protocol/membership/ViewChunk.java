@@ -68,7 +68,7 @@ final class ViewChunk {
 	void forEachMember(LongPredicate isWanted, Consumer<Member> action) {
 		for (int i = 0; i < this.ids.length; i++) {
 			MemberStatus status = this.slots[i];
-			if (status != null && isWanted.test(this.ids[i]) && status.state().isIn()) {
+			if (status != null && isWanted.test(this.ids[i]) && status.state().isLive()) {
 				action.accept(status.member());
 			}
 		}
@@ -79,7 +79,7 @@ final class ViewChunk {
 		if (known == null) {
 			known = new TreeMap<>();
 			for (MemberStatus status : sorted()) {
-				if (status.state().isIn()) {
+				if (status.state().isLive()) {
 					known
 						.computeIfAbsent(ServiceMetadata.serviceOf(status.member().metadata()),
 								(absent) -> new ArrayList<>(1))

@@ -93,7 +93,7 @@ public final class RandomMembers {
 		while (this.size > 0) {
 			int place = this.random.nextInt(this.size);
 			int slot = this.live[place];
-			if (this.table.isIn(slot)) {
+			if (this.table.isLive(slot)) {
 				return slot;
 			}
 			removeAt(place);

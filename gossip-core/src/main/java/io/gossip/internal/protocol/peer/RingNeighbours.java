@@ -172,7 +172,7 @@ public final class RingNeighbours {
 		Arrays.fill(this.nearSuccessors, MembershipTable.NO_SLOT);
 		Arrays.fill(this.observed, MembershipTable.NO_SLOT);
 		for (int slot = 0; slot < this.table.slots(); slot++) {
-			if (this.table.isIn(slot) && this.table.id(slot) != this.selfId) {
+			if (this.table.isLive(slot) && this.table.id(slot) != this.selfId) {
 				insert(slot);
 			}
 		}

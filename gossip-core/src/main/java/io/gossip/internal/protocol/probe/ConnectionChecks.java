@@ -79,7 +79,7 @@ public final class ConnectionChecks {
 				|| this.node.phase() != NodePhase.JOINED || this.checks.size() == CHECKS_MAX) {
 			return;
 		}
-		int slot = this.table.findAt(to, (each) -> each != MembershipTable.SELF && this.table.isIn(each));
+		int slot = this.table.findAt(to, (each) -> each != MembershipTable.SELF && this.table.isLive(each));
 		if (slot != MembershipTable.NO_SLOT) {
 			// One close is normal for an idle connection, unlike a second soon after it.
 			boolean isFault = why != UnreachableReason.CLOSED || this.checks.containsKey(this.table.id(slot));
@@ -187,7 +187,7 @@ public final class ConnectionChecks {
 
 	private boolean isOver(long nowNanos, Check check) {
 		int slot = this.table.slotOf(check.member.id().value());
-		if (slot == MembershipTable.NO_SLOT || !this.table.isIn(slot)
+		if (slot == MembershipTable.NO_SLOT || !this.table.isLive(slot)
 				|| this.table.startId(slot) != check.member.startId()
 				|| !this.table.member(slot).address().equals(check.member.address())) {
 			return true;

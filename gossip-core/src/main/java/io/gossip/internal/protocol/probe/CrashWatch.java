@@ -97,7 +97,7 @@ public final class CrashWatch {
 	private int chooseAll() {
 		int count = 0;
 		for (int slot = MembershipTable.SELF + 1; slot < this.table.slots(); slot++) {
-			if (this.table.isIn(slot)) {
+			if (this.table.isLive(slot)) {
 				this.slots[count++] = slot;
 			}
 		}

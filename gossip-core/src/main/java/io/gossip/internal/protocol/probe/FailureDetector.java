@@ -487,7 +487,7 @@ public final class FailureDetector {
 
 	/** Returns whether the target is still the live process that was pinged. */
 	private boolean isStillTarget(ProbeRound round) {
-		return this.table.isIn(round.slot) && this.table.id(round.slot) == round.targetId
+		return this.table.isLive(round.slot) && this.table.id(round.slot) == round.targetId
 				&& this.table.startId(round.slot) == round.startId
 				&& this.table.member(round.slot).address().equals(round.address);
 	}

@@ -123,7 +123,7 @@ public final class PathChecks {
 		for (Map.Entry<Long, Path> entry : this.paths.entrySet()) {
 			int slot = this.table.slotOf(entry.getKey());
 			Path path = entry.getValue();
-			if (!this.table.isIn(slot)) {
+			if (!this.table.isLive(slot)) {
 				rest(nowNanos, path);
 			}
 			else if (path.dueNanos - nowNanos <= 0) {
@@ -157,7 +157,7 @@ public final class PathChecks {
 	private void addUnchecked(long nowNanos) {
 		int added = 0;
 		for (int slot = 1; slot < this.table.slots() && added < NEW_CHECKS_PER_TICK; slot++) {
-			if (this.table.isIn(slot) && !this.paths.containsKey(this.table.id(slot))) {
+			if (this.table.isLive(slot) && !this.paths.containsKey(this.table.id(slot))) {
 				this.paths.put(this.table.id(slot), new Path(nowNanos));
 				added++;
 			}

@@ -175,7 +175,7 @@ public final class Dissemination {
 		for (int i = 0; i < count; i++) {
 			written += this.outbox.sendPiggybacks(nowNanos, this.peers[i], granted);
 		}
-		int others = this.table.sizeIn() - (this.table.isIn(MembershipTable.SELF) ? 1 : 0);
+		int others = this.table.sizeIn() - (this.table.isLive(MembershipTable.SELF) ? 1 : 0);
 		if (written == 0 && count >= others) {
 			// This node has tried every other member, and none needs the remaining
 			// messages. For example, no member gets updates about itself. Delete the

@@ -57,7 +57,7 @@ public final class Tunnels {
 	public List<Member> liveMembers() {
 		return this.members.stream()
 			.map(this.table::slotOf)
-			.filter((slot) -> slot != MembershipTable.NO_SLOT && this.table.isIn(slot))
+			.filter((slot) -> slot != MembershipTable.NO_SLOT && this.table.isLive(slot))
 			.<Member>map(this.table::member)
 			.toList();
 	}

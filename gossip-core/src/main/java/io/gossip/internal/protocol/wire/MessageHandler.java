@@ -145,10 +145,10 @@ public interface MessageHandler {
 	 * the hashes of one leaf fit, the packet has only some of them.
 	 * @param prefix the number of the inner node above the leaves
 	 * @param leaves one bit for each leaf below that node, set if its hashes are included
-	 * @param takes whether the sender wants newer records from this node
+	 * @param pulls whether the sender wants newer records from this node
 	 * @param hashes the hashes, four bytes each
 	 */
-	default void onLeaves(PacketHeader header, int prefix, int leaves, boolean takes, WireReader hashes) {
+	default void onLeaves(PacketHeader header, int prefix, int leaves, boolean pulls, WireReader hashes) {
 	}
 
 	/**

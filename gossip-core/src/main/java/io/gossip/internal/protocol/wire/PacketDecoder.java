@@ -242,9 +242,9 @@ public final class PacketDecoder {
 			case LEAVES -> {
 				int prefix = reader.readByte();
 				int leaves = reader.readShort();
-				boolean takes = flag();
+				boolean pulls = flag();
 				require(prefix < WireLimits.DIGEST_WIDTH && leaves != 0 && reader.remaining() % Integer.BYTES == 0);
-				handler.onLeaves(this.header, prefix, leaves, takes, reader);
+				handler.onLeaves(this.header, prefix, leaves, pulls, reader);
 				reader.skip(reader.remaining());
 			}
 			case VERSIONS ->

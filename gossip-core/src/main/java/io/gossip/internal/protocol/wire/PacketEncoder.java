@@ -422,11 +422,11 @@ public final class PacketEncoder {
 	 * hash.
 	 * @param prefix the number of the inner node above the leaves
 	 * @param leaves one bit for each leaf below that node, set if its hashes are included
-	 * @param takes whether this node wants newer records from the receiver
+	 * @param pulls whether this node wants newer records from the receiver
 	 * @param hashes the number of hashes that follow
 	 */
-	public boolean leaves(int prefix, int leaves, boolean takes, int hashes) {
-		begin(MessageType.LEAVES).writeByte(prefix).writeShort(leaves).writeByte(takes ? 1 : 0);
+	public boolean leaves(int prefix, int leaves, boolean pulls, int hashes) {
+		begin(MessageType.LEAVES).writeByte(prefix).writeShort(leaves).writeByte(pulls ? 1 : 0);
 		return endBeforeHashes(hashes);
 	}
 

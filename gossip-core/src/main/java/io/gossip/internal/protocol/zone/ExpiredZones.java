@@ -128,7 +128,7 @@ public final class ExpiredZones {
 	 */
 	private void pingOne(long nowNanos, int zone) {
 		int member = this.table.findFrom(this.node.random().nextInt(this.table.slots()),
-				(slot) -> (this.zones.isDeduced(slot) || this.table.isIn(slot)) && this.table.zone(slot) == zone);
+				(slot) -> (this.zones.isDeduced(slot) || this.table.isLive(slot)) && this.table.zone(slot) == zone);
 		if (member != MembershipTable.NO_SLOT) {
 			this.peers.askToRefute(nowNanos, member);
 		}
@@ -141,7 +141,7 @@ public final class ExpiredZones {
 			if (!this.table.isUsed(slot) || this.table.zone(slot) != zone) {
 				continue;
 			}
-			if (isUnreachable && this.table.isIn(slot)) {
+			if (isUnreachable && this.table.isLive(slot)) {
 				budget -= this.states.deduceFailure(nowNanos, slot, this.zones.sinceNanos(zone)) ? 1 : 0;
 			}
 			else if (!isUnreachable && this.zones.isDeduced(slot)) {

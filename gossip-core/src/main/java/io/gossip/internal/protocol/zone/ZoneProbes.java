@@ -94,7 +94,7 @@ public final class ZoneProbes {
 		test.startNanos = nowNanos;
 		test.isHeardElsewhere = false;
 		test.pinged = ping(TEST_PINGS,
-				(slot) -> this.table.zone(slot) == zone && (this.table.isIn(slot) || this.zones.isDeduced(slot)));
+				(slot) -> this.table.zone(slot) == zone && (this.table.isLive(slot) || this.zones.isDeduced(slot)));
 		int own = this.table.zone(MembershipTable.SELF);
 		if (ping(CONTROL_PINGS, (slot) -> this.table.zone(slot) == own && isWell(slot)) == 0) {
 			// Ping members of other zones, even though those may be unreachable too,

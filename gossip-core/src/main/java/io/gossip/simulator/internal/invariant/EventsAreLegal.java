@@ -76,7 +76,7 @@ final class EventsAreLegal implements Invariant {
 			if (next == null) {
 				return "the member was " + this.state;
 			}
-			if (this.state.isIn() && before(event).startId() != this.startId) {
+			if (this.state.isLive() && before(event).startId() != this.startId) {
 				return "it last reported another instance";
 			}
 			if (event.member().startId() != this.startId) {
@@ -89,8 +89,8 @@ final class EventsAreLegal implements Invariant {
 
 		/** Returns the state after an event, or null if the event cannot happen now. */
 		private @Nullable MemberState after(MemberEvent event) {
-			if (event instanceof MemberEvent.Joined || !this.state.isIn()) {
-				return (event instanceof MemberEvent.Joined && !this.state.isIn()) ? MemberState.ALIVE : null;
+			if (event instanceof MemberEvent.Joined || !this.state.isLive()) {
+				return (event instanceof MemberEvent.Joined && !this.state.isLive()) ? MemberState.ALIVE : null;
 			}
 			if (event instanceof MemberEvent.Suspected) {
 				return (this.state == MemberState.ALIVE) ? MemberState.SUSPECT : null;

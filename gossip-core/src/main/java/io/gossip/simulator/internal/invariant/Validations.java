@@ -79,14 +79,14 @@ public final class Validations {
 	private static String difference(Node one, Node other) {
 		for (MemberStatus status : live(one)) {
 			MemberStatus theirs = other.view().find(status.member().id()).orElse(null);
-			if (theirs == null || !theirs.state().isIn()
+			if (theirs == null || !theirs.state().isLive()
 					|| !MemberRecord.isIdentical(theirs.member(), status.member())) {
 				return "; the first holds " + text(status) + ", the second " + text(theirs);
 			}
 		}
 		for (MemberStatus status : live(other)) {
 			MemberStatus theirs = one.view().find(status.member().id()).orElse(null);
-			if (theirs == null || !theirs.state().isIn()) {
+			if (theirs == null || !theirs.state().isLive()) {
 				return "; the first holds " + text(theirs) + ", the second " + text(status);
 			}
 		}
@@ -136,7 +136,7 @@ public final class Validations {
 			for (Node observer : group.subList(0, Math.min(group.size(), VIEWS_MAX))) {
 				for (Node subject : group) {
 					MemberState state = observer.stateOf(subject);
-					if (state == null || !state.isIn()) {
+					if (state == null || !state.isLive()) {
 						return observer.name() + " sees " + subject.name() + " as "
 								+ ((state != null) ? state : "unknown") + ", although it runs and is reachable";
 					}
@@ -179,7 +179,7 @@ public final class Validations {
 	}
 
 	private static List<MemberStatus> live(Node node) {
-		return node.view().all().stream().filter((status) -> status.state().isIn()).toList();
+		return node.view().all().stream().filter((status) -> status.state().isLive()).toList();
 	}
 
 }

@@ -359,7 +359,7 @@ public final class Statistics implements Counters.Listener {
 	 * Returns the number of false positives, in which a healthy node declared another
 	 * healthy node failed.
 	 */
-	public long wrongFailures() {
+	public long falsePositiveCount() {
 		return this.falsePositives.deathsByHealthy();
 	}
 

@@ -398,7 +398,7 @@ class LimitsTests {
 			peer.introduce(node);
 		}
 		assertThat(node.engine.count(MemberState.FAILED)).isZero();
-		assertThat(node.drops(DropReason.RETURNS_LIMIT)).isEqualTo(2);
+		assertThat(node.drops(DropReason.FLAP_DAMPING_LIMIT)).isEqualTo(2);
 	}
 
 	@Test

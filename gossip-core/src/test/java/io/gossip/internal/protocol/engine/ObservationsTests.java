@@ -82,8 +82,8 @@ class ObservationsTests {
 		this.harness.run(EngineHarness.SECOND);
 		Observations.UpdateAges ages = observations(this.nodes.get(0)).updateAges();
 		assertThat(ages).isNotNull();
-		assertThat(ages.median()).isLessThanOrEqualTo(ages.slow());
-		assertThat(ages.slow()).isLessThan(Duration.ofSeconds(2));
+		assertThat(ages.median()).isLessThanOrEqualTo(ages.p99());
+		assertThat(ages.p99()).isLessThan(Duration.ofSeconds(2));
 	}
 
 }

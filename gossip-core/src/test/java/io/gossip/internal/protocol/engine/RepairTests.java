@@ -253,14 +253,14 @@ class RepairTests {
 		peer.introduce(node);
 		List<Long> gone = new ArrayList<>();
 		for (int i = 0; i < 3000; i++) {
-			boolean isIn = i % 100 == 0;
+			boolean isLive = i % 100 == 0;
 			if (DigestTree.leafOf(id(i)) / 16 == 3) {
 				Member member = member(i, 1);
 				peer.tell(node, (packet) -> {
 					packet.markSecondHand();
-					packet.record(member, isIn ? MemberState.ALIVE : MemberState.LEFT, 1, 0, 0);
+					packet.record(member, isLive ? MemberState.ALIVE : MemberState.LEFT, 1, 0, 0);
 				});
-				if (!isIn) {
+				if (!isLive) {
 					gone.add(id(i));
 				}
 			}

@@ -26,7 +26,7 @@ class PingSweepTests {
 			table.add(TestMembers.member(id, new Zone((id <= 2) ? "near" : "far")), MemberState.ALIVE, 1, 0);
 		}
 		PingSweep sweep = new PingSweep(new MembershipState(table, times, zones, new Suspicions(8)), null);
-		sweep.begin(0, ScatteredSlots.of(table.slots(), new SplittableRandom(1)), table::isIn);
+		sweep.begin(0, ScatteredSlots.of(table.slots(), new SplittableRandom(1)), table::isLive);
 		times.heard(0, table.slotOf(2));
 		assertThat(sweep.answeredShare(0)).isEqualTo(0.25);
 

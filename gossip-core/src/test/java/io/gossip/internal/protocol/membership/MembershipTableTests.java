@@ -50,8 +50,8 @@ class MembershipTableTests {
 		int slot = table.add(before, MemberState.ALIVE, 1, 0);
 		table.setMember(slot,
 				new MemberRecord(before.id(), 1, before.name(), address, before.zone(), before.metadata(), 2, 1, 1));
-		assertThat(table.findAt(address, table::isIn)).isEqualTo(slot);
-		assertThat(table.findAt(before.address(), table::isIn)).isEqualTo(MembershipTable.NO_SLOT);
+		assertThat(table.findAt(address, table::isLive)).isEqualTo(slot);
+		assertThat(table.findAt(before.address(), table::isLive)).isEqualTo(MembershipTable.NO_SLOT);
 	}
 
 	private static void change(Random random, MembershipTable table, Map<Long, Held> model, long id,
@@ -72,7 +72,7 @@ class MembershipTableTests {
 		else if (random.nextInt(shrinking ? 2 : 6) == 0) {
 			table.remove(slot);
 			assertThat(table.isUsed(slot)).isFalse();
-			assertThat(table.isIn(slot)).isFalse();
+			assertThat(table.isLive(slot)).isFalse();
 			model.remove(id);
 		}
 		else if (random.nextBoolean()) {
@@ -100,11 +100,11 @@ class MembershipTableTests {
 			assertThat(new Held(table.member(slot), table.state(slot), table.incarnation(slot), table.startId(slot)))
 				.isEqualTo(held);
 			assertThat(MemberRecord.isIdentical(table.member(slot), held.member)).isTrue();
-			assertThat(table.isIn(slot)).isEqualTo(held.state.isIn());
+			assertThat(table.isLive(slot)).isEqualTo(held.state.isLive());
 
 			assertThat(table.findAt(held.member.address(), (each) -> each == slot)).isEqualTo(slot);
 			counts[held.state.ordinal()]++;
-			if (held.state.isIn()) {
+			if (held.state.isLive()) {
 				hash ^= ViewHash.part(held.member);
 				leaves[DigestTree.leafOf(entry.getKey())] ^= ViewHash.ofRecord((MemberRecord) held.member,
 						held.incarnation, 0);

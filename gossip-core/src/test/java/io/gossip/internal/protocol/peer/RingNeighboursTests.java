@@ -30,7 +30,7 @@ class RingNeighboursTests {
 				if (slot == MembershipTable.NO_SLOT) {
 					rings.onIn(table.add(TestMembers.member(id), MemberState.ALIVE, 1, 0));
 				}
-				else if (table.isIn(slot)) {
+				else if (table.isLive(slot)) {
 					table.setLiveness(slot, MemberState.FAILED, step, 0);
 					rings.onOut(slot);
 				}
@@ -41,7 +41,7 @@ class RingNeighboursTests {
 				if (random.nextBoolean()) {
 					RingNeighbours fresh = new RingNeighbours(table, (any) -> true, 1, 3, 8);
 					for (int other = 0; other < table.slots(); other++) {
-						if (other != self && table.isIn(other)) {
+						if (other != self && table.isLive(other)) {
 							fresh.onIn(other);
 						}
 					}
@@ -49,7 +49,7 @@ class RingNeighboursTests {
 					for (int other = 1; other < table.slots(); other++) {
 						assertThat(rings.isObserved(other)).as("seed %d step %d slot %d", seed, step, other)
 							.isEqualTo(fresh.isObserved(other));
-						assertThat(rings.isObserved(other) && !table.isIn(other)).isFalse();
+						assertThat(rings.isObserved(other) && !table.isLive(other)).isFalse();
 					}
 				}
 			}

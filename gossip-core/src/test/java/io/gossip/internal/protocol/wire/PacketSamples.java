@@ -172,8 +172,8 @@ final class PacketSamples {
 		int prefix = random.nextInt(16);
 		int leaves = 1 + random.nextInt(0xFFFF);
 		int count = random.nextInt(40);
-		boolean takes = random.nextBoolean();
-		if (!packet.leaves(prefix, leaves, takes, count)) {
+		boolean pulls = random.nextBoolean();
+		if (!packet.leaves(prefix, leaves, pulls, count)) {
 			return false;
 		}
 		StringBuilder hashes = new StringBuilder();
@@ -182,7 +182,7 @@ final class PacketSamples {
 			packet.hash(hash);
 			hashes.append(hash).append(',');
 		}
-		return note(true, expected, "leaves " + prefix + " " + leaves + " " + takes + " hashes:" + hashes);
+		return note(true, expected, "leaves " + prefix + " " + leaves + " " + pulls + " hashes:" + hashes);
 	}
 
 	private static boolean addVersions(PacketEncoder packet, RandomGenerator random, List<String> expected) {

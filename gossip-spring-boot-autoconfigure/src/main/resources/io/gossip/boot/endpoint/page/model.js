@@ -232,7 +232,7 @@ export function figures({ node, status, members, zones, spread }) {
 		{ value: digits(alive), of: alive < known && `of ${digits(known)}`, isBad: alive < known,
 			text: zones.every((zone) => zone.reachable) ? `${noun} alive` : `${noun} in reach` },
 		{ value: `${agree} %`, text: 'of the views agree', isBad: agree < 100 },
-		{ value: spread ? duration(spread.medianMillis) : '–', of: spread && `99 %: ${duration(spread.slowMillis)}`,
+		{ value: spread ? duration(spread.medianMillis) : '–', of: spread && `99 %: ${duration(spread.p99Millis)}`,
 			text: 'for updates to arrive' },
 		{ value: digits(suspicionsPerMinute), text: `suspicion${suspicionsPerMinute === 1 ? '' : 's'} a minute`,
 			isBad: suspicionsPerMinute > 0 },

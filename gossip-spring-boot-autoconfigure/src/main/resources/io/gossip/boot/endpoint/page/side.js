@@ -57,9 +57,9 @@ function jobSummary({ jobs }) {
 }
 
 /** Returns the keys that this application uses, with their owners. */
-const owners = ({ ownership: { keys, obstacle }, named }) => keys.length > 0 && [
+const owners = ({ ownership: { keys, ineligibleReason }, named }) => keys.length > 0 && [
 	html('h2', {}, 'Who owns what'),
-	obstacle && html('p', { class: 'dim' }, `This node owns no keys, because ${obstacle}.`),
+	ineligibleReason && html('p', { class: 'dim' }, `This node owns no keys, because ${ineligibleReason}.`),
 	html('ul', {}, keys.map(({ key, owner }) => html('li', {}, html('div', {}, key), ownedBy(owner, named))))
 ];
 

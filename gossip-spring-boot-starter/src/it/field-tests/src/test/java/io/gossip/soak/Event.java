@@ -154,7 +154,7 @@ sealed interface Event {
 
 	/** A response of the health indicator. */
 	record Health(long time, long end, String instance, String status, int alive, int suspected, String viewHash,
-			List<String> warnings, String key, List<String> lacking) implements Event {
+			List<String> warnings, String key, List<String> pendingMembers) implements Event {
 	}
 
 	/** An error of any logger, or a warning of the library. */

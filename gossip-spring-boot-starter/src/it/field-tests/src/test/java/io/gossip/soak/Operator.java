@@ -171,7 +171,7 @@ final class Operator {
 			Platform.SERVICES.forEach((service) -> replace(service, this.platform.instances(), true));
 			this.platform.awaitAgreement();
 			this.platform.awaitHealth("every member has the new key",
-					(health) -> !health.key().equals(oldId) && health.lacking().isEmpty());
+					(health) -> !health.key().equals(oldId) && health.pendingMembers().isEmpty());
 		}
 	}
 

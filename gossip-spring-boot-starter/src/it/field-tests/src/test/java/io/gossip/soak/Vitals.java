@@ -66,7 +66,7 @@ class Vitals extends AppenderBase<ILoggingEvent> {
 			.record(new Event.Health(start, System.currentTimeMillis(), this.instance, health.path("status").asString(),
 					details.at("/members/alive").asInt(), details.at("/members/suspect").asInt(),
 					details.path("viewHash").asString(), texts(details.path("warnings")),
-					details.at("/security/key").asString(), texts(details.at("/security/lacking"))));
+					details.at("/security/key").asString(), texts(details.at("/security/pendingMembers"))));
 	}
 
 	private static List<String> texts(JsonNode array) {
