@@ -165,7 +165,7 @@ public final class AntiEntropy {
 			if (isLive && place < 0 && peerTakes) {
 				this.unlisted.add(slot);
 			}
-			else if (!isLive && place >= 0 && this.actions.isTold(slot)) {
+			else if (!isLive && place >= 0 && this.actions.mayReport(slot)) {
 				this.gone.add(slot);
 			}
 		}

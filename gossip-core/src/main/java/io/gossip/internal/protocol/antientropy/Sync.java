@@ -33,19 +33,19 @@ public final class Sync implements SyncActions {
 	 * the budget, so that a sync finishes before another one starts. Otherwise, two nodes
 	 * could spend the whole budget on finding differences, and never repair them.
 	 */
-	private static final double LEFT_BY_DIGESTS = 0.75;
+	private static final double DIGESTS_HEADROOM = 0.75;
 
 	/**
 	 * A LEAVES message, which contains record hashes, is sent only if at least this share
 	 * of the byte budget for anti-entropy is unused.
 	 */
-	private static final double LEFT_BY_LEAVES = 0.7;
+	private static final double LEAVES_HEADROOM = 0.7;
 
 	/**
 	 * Packets that begin with VERSIONS or a HASH_REQUEST are sent only if at least this
 	 * share of the byte budget for anti-entropy is unused.
 	 */
-	private static final double LEFT_BY_VERSIONS = 0.35;
+	private static final double VERSIONS_HEADROOM = 0.35;
 
 	/**
 	 * The maximum number of table rows that this node reads per second to answer syncs. A
@@ -117,7 +117,7 @@ public final class Sync implements SyncActions {
 	 */
 	void compareWith(long now, Address to, long id) {
 		this.nowNanos = now;
-		if (!this.budgets.grantsBulk(now, LEFT_BY_DIGESTS)) {
+		if (!this.budgets.grantsBulk(now, DIGESTS_HEADROOM)) {
 			return;
 		}
 		this.packetsLeft = PACKETS_PER_STEP;
@@ -166,7 +166,7 @@ public final class Sync implements SyncActions {
 
 	@Override
 	public void sendDigest(int level, int prefix) {
-		if (!takePacket(LEFT_BY_DIGESTS)) {
+		if (!takePacket(DIGESTS_HEADROOM)) {
 			return;
 		}
 		PacketEncoder packet = salted(this.outbox.begin(this.peerId));
@@ -179,7 +179,7 @@ public final class Sync implements SyncActions {
 
 	@Override
 	public void sendLeaves(int prefix, int leaves) {
-		if (!takePacket(LEFT_BY_LEAVES)) {
+		if (!takePacket(LEAVES_HEADROOM)) {
 			return;
 		}
 		PacketEncoder packet = salted(this.outbox.begin(this.peerId));
@@ -213,7 +213,7 @@ public final class Sync implements SyncActions {
 	}
 
 	@Override
-	public boolean isTold(int slot) {
+	public boolean mayReport(int slot) {
 		return !this.zones.isDeduced(slot) || !this.zones.isExpired(this.table.zone(slot));
 	}
 
@@ -260,7 +260,7 @@ public final class Sync implements SyncActions {
 
 	@Override
 	public void sendLiveness(int slot) {
-		if (isTold(slot)) {
+		if (mayReport(slot)) {
 			collect(ReplyBatch.Kind.LIVENESS, this.table.id(slot));
 		}
 	}
@@ -279,7 +279,7 @@ public final class Sync implements SyncActions {
 		this.isOpen = false;
 		this.antiEntropy.onPacketEnd();
 		int count = this.replies.size();
-		for (int first = 0; first < count && takePacket(leftBy(this.replies.kind(first)));) {
+		for (int first = 0; first < count && takePacket(headroomFor(this.replies.kind(first)));) {
 			salted(this.outbox.beginRepair(this.peerId));
 			int next = first;
 			while (next < count && append(next)) {
@@ -299,8 +299,8 @@ public final class Sync implements SyncActions {
 		this.replies.clear();
 	}
 
-	private static double leftBy(ReplyBatch.Kind kind) {
-		return (kind == ReplyBatch.Kind.VERSIONS || kind == ReplyBatch.Kind.HASH_REQUEST) ? LEFT_BY_VERSIONS : 0;
+	private static double headroomFor(ReplyBatch.Kind kind) {
+		return (kind == ReplyBatch.Kind.VERSIONS || kind == ReplyBatch.Kind.HASH_REQUEST) ? VERSIONS_HEADROOM : 0;
 	}
 
 	private boolean append(int index) {

@@ -37,7 +37,7 @@ public interface SyncActions {
 	 * false if this node marked the member as failed only because its zone was
 	 * unreachable for too long.
 	 */
-	boolean isTold(int slot);
+	boolean mayReport(int slot);
 
 	/**
 	 * Returns how many bytes a packet to the peer has for messages, without its header.

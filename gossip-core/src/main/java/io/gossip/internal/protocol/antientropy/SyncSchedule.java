@@ -22,12 +22,12 @@ public final class SyncSchedule {
 	 * For this long after a join or the end of a partition, a differing view hash starts
 	 * a sync sooner.
 	 */
-	private static final long CLOSER_NANOS = 60_000_000_000L;
+	private static final long FAST_SYNC_NANOS = 60_000_000_000L;
 
 	/**
 	 * How long view hashes must differ before a sync starts, while syncs start sooner.
 	 */
-	private static final long CLOSER_DELAY_NANOS = 500_000_000L;
+	private static final long FAST_SYNC_DELAY_NANOS = 500_000_000L;
 
 	/**
 	 * The minimum time between two syncs that start because view hashes differ. The first
@@ -82,7 +82,7 @@ public final class SyncSchedule {
 	private long lastEqualNanos;
 
 	/** Until this time, a differing view hash starts a sync sooner. */
-	private long closerUntilNanos = Long.MIN_VALUE / 2;
+	private long fastSyncUntilNanos = Long.MIN_VALUE / 2;
 
 	public SyncSchedule(NodeContext node, MembershipTable table, Divergence divergence, RandomMembers randomMembers,
 			Sync sync) {
@@ -157,7 +157,7 @@ public final class SyncSchedule {
 				|| nowNanos - this.lastTriggerNanos < Math.min(delayNanos, PAUSE_NANOS) << doublings) {
 			return false;
 		}
-		if (this.fruitless++ == 0 && looksCloser(nowNanos) && this.timer.isArmed()) {
+		if (this.fruitless++ == 0 && isFastSync(nowNanos) && this.timer.isArmed()) {
 			// One sync repairs only a part of a large difference, and the next view hash
 			// may be seconds away.
 			this.timer.armBy(nowNanos + 2 * PAUSE_NANOS);
@@ -175,7 +175,7 @@ public final class SyncSchedule {
 	private long differsForNanos(long nowNanos) {
 		long differsNanos = this.divergence.differsForNanos(nowNanos);
 		long unequalNanos = nowNanos - this.lastEqualNanos;
-		if (looksCloser(nowNanos)) {
+		if (isFastSync(nowNanos)) {
 			return unequalNanos;
 		}
 		return isWithoutRumors() ? Math.max(differsNanos, unequalNanos) : differsNanos;
@@ -185,11 +185,11 @@ public final class SyncSchedule {
 	private long delayNanos(long nowNanos) {
 		long delayNanos = this.node.config().get(AdvancedSettings.DIVERGENCE_DELAY).toNanos()
 				/ (isWithoutRumors() ? SOONER_WITHOUT_RUMORS : 1);
-		return looksCloser(nowNanos) ? Math.min(delayNanos, CLOSER_DELAY_NANOS) : delayNanos;
+		return isFastSync(nowNanos) ? Math.min(delayNanos, FAST_SYNC_DELAY_NANOS) : delayNanos;
 	}
 
-	private boolean looksCloser(long nowNanos) {
-		return this.closerUntilNanos - nowNanos > 0;
+	private boolean isFastSync(long nowNanos) {
+		return this.fastSyncUntilNanos - nowNanos > 0;
 	}
 
 	private boolean isWithoutRumors() {
@@ -200,8 +200,8 @@ public final class SyncSchedule {
 	 * Makes syncs start sooner for a while, because this node may have missed many
 	 * updates. It has just joined, or a zone is reachable again.
 	 */
-	public void lookCloser(long nowNanos) {
-		this.closerUntilNanos = nowNanos + CLOSER_NANOS;
+	public void beginFastSync(long nowNanos) {
+		this.fastSyncUntilNanos = nowNanos + FAST_SYNC_NANOS;
 		this.lastEqualNanos = nowNanos;
 	}
 

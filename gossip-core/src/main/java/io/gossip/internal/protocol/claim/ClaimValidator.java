@@ -130,7 +130,7 @@ public final class ClaimValidator {
 	 */
 	private void askTheMember(long subject, Address address) {
 		this.node.drop(DropReason.IMPLAUSIBLE);
-		this.peers.askItself(this.packet.nowNanos, address, subject);
+		this.peers.requestRecordFromSubject(this.packet.nowNanos, address, subject);
 	}
 
 	/**
@@ -146,7 +146,7 @@ public final class ClaimValidator {
 			return true;
 		}
 		if (Precedence.compare(incarnation, claimed, this.table, slot) > 0) {
-			doubt(header, slot, incarnation, accuser);
+			verifyFailure(header, slot, incarnation, accuser);
 		}
 		return false;
 	}
@@ -161,7 +161,7 @@ public final class ClaimValidator {
 		return this.packet.isAnswer || (!isSuspect && this.detector.isHeard());
 	}
 
-	private void doubt(PacketHeader header, int slot, int incarnation, long accuser) {
+	private void verifyFailure(PacketHeader header, int slot, int incarnation, long accuser) {
 		long nowNanos = this.packet.nowNanos;
 		if (header.isSecondHand() && this.zones.defers(slot, MemberState.FAILED)) {
 			// This node cannot ask the member, because its zone is unreachable. Adopt the
@@ -169,7 +169,7 @@ public final class ClaimValidator {
 			if (incarnation > this.table.incarnation(slot)) {
 				this.held.hold(nowNanos, slot, incarnation);
 			}
-			tellHeld(header, slot);
+			replyWithKnownState(header, slot);
 			return;
 		}
 		// A suspect needs no extra packet, because each ping tells it of the suspicion.
@@ -237,16 +237,16 @@ public final class ClaimValidator {
 		}
 		else {
 			if (!this.table.member(slot).predecessors().contains(record.startId())) {
-				this.peers.sendHeld(this.packet.nowNanos, record.address(), slot);
+				this.peers.sendKnownRecord(this.packet.nowNanos, record.address(), slot);
 			}
 			if (header.isSecondHand() && !this.table.isLive(slot)) {
-				tellHeld(header, slot);
+				replyWithKnownState(header, slot);
 			}
 		}
 	}
 
 	/** Tells the sender of the packet which state this node holds for another member. */
-	void tellHeld(PacketHeader header, int slot) {
+	void replyWithKnownState(PacketHeader header, int slot) {
 		Address address = addressForAnswer(header);
 		if (address != null && slot != this.table.slotOf(header.sender())) {
 			this.sync.open(address, header.sender());

@@ -88,7 +88,7 @@ public final class HeldMembers {
 				hold(nowNanos, slot, this.table.incarnation(slot));
 			}
 		}
-		this.states.restSuspicions(zone, nowNanos + this.timeoutNanos);
+		this.states.suspendSuspicions(zone, nowNanos + this.timeoutNanos);
 	}
 
 	/** Marks all suspects of a zone as alive, because the zone is reachable again. */

@@ -145,12 +145,12 @@ public final class InboundClaims {
 						this.packet.nowNanos, true);
 				if (!previous.equals(record.address())) {
 					// If the record is forged, the real member must hear of it.
-					this.peers.sendHeld(this.packet.nowNanos, previous, slot);
+					this.peers.sendKnownRecord(this.packet.nowNanos, previous, slot);
 				}
 			}
 			return;
 		}
-		if (isKnown ? !believesRecord(header, record, slot) : isDoubted(header, record)) {
+		if (isKnown ? !believesRecord(header, record, slot) : needsVerification(header, record)) {
 			return;
 		}
 		long bornNanos = this.packet.bornNanos(header, record.ageMillis());
@@ -158,7 +158,7 @@ public final class InboundClaims {
 				|| this.recordClaims.compareContent(record, slot) > 0;
 		long contentNanos = isNewContent ? this.packet.bornNanos(header, record.contentAgeMillis()) : bornNanos;
 		boolean changed = this.recordClaims.merge(this.packet.nowNanos, record, bornNanos, contentNanos,
-				isWorthTelling(header));
+				shouldDisseminate(header));
 		// If the member is new to this node, its state may be newer than its content.
 		// Report the age of the newer one.
 		boolean isNewerState = !isKnown && bornNanos - contentNanos > 0;
@@ -178,7 +178,7 @@ public final class InboundClaims {
 	 * forgotten the member or gets no answer, it tells the peer that the member has
 	 * failed.
 	 */
-	private boolean isDoubted(PacketHeader header, RecordCursor record) {
+	private boolean needsVerification(PacketHeader header, RecordCursor record) {
 		if (header.sender() == record.subject()) {
 			return false;
 		}
@@ -191,7 +191,7 @@ public final class InboundClaims {
 			return false;
 		}
 		boolean isAsked = this.peers.askStranger(this.packet.nowNanos, record);
-		if (isForgotten || (isAsked && this.retention.isAskedInVain(this.packet.nowNanos, record.subject()))) {
+		if (isForgotten || (isAsked && this.retention.hasRequestTimedOut(this.packet.nowNanos, record.subject()))) {
 			this.validator.tellForgotten(header, record);
 		}
 		return true;
@@ -211,7 +211,7 @@ public final class InboundClaims {
 	private void onOutdatedRecord(PacketHeader header, RecordCursor record, int slot) {
 		this.validator.onOutdated(slot, record.state(), record.incarnation());
 		if (header.isSecondHand() && record.state().isLive() && !this.table.isLive(slot)) {
-			this.validator.tellHeld(header, slot);
+			this.validator.replyWithKnownState(header, slot);
 		}
 		boolean isOwnRecord = record.subject() == header.sender();
 		if (isOwnRecord && this.recordClaims.compareContent(record, slot) < 0 && !header.isCorrection()
@@ -226,7 +226,7 @@ public final class InboundClaims {
 	 * have probably missed it too. It does not do so for the records that it receives
 	 * when it joins.
 	 */
-	private boolean isWorthTelling(PacketHeader header) {
+	private boolean shouldDisseminate(PacketHeader header) {
 		return !header.isSecondHand() || (!this.packet.isSnapshot && !this.packet.isReferral);
 	}
 

@@ -174,7 +174,7 @@ public final class MemberStates {
 			return;
 		}
 		if (before.isLive()) {
-			this.rings.onOut(slot);
+			this.rings.exclude(slot);
 		}
 		Member member = this.table.member(slot);
 		this.retention.keep(nowNanos, slot, 0);
@@ -194,7 +194,7 @@ public final class MemberStates {
 			suspect(nowNanos, slot, before, accuser);
 		}
 		else if (before == MemberState.SUSPECT) {
-			this.rings.onIn(slot);
+			this.rings.include(slot);
 			this.node.count(Counter.SUSPICIONS_REFUTED);
 			this.node.effects().emit(new MemberEvent.Recovered(member, incarnation));
 		}
@@ -203,7 +203,7 @@ public final class MemberStates {
 	/** Starts to probe a member that is new or has come back, and emits the event. */
 	void enter(int slot) {
 		this.randomMembers.add(slot);
-		this.rings.onIn(slot);
+		this.rings.include(slot);
 		this.node.effects().emit(new MemberEvent.Joined(this.table.member(slot), this.table.incarnation(slot)));
 	}
 
@@ -213,7 +213,7 @@ public final class MemberStates {
 			this.tracker.tellSuspect(slot);
 		}
 		if (before != MemberState.SUSPECT) {
-			this.rings.onOut(slot);
+			this.rings.exclude(slot);
 			Member member = this.table.member(slot);
 			this.node.count(Counter.SUSPICIONS);
 			NodeId who = new NodeId((accuser != 0) ? accuser : this.node.selfId());
@@ -232,7 +232,7 @@ public final class MemberStates {
 	}
 
 	/** Marks a member as failed without telling other members. */
-	public void failHere(long nowNanos, int slot) {
+	public void failLocally(long nowNanos, int slot) {
 		apply(nowNanos, slot, MemberState.FAILED, this.table.incarnation(slot), 0);
 	}
 
@@ -254,7 +254,7 @@ public final class MemberStates {
 	}
 
 	/** Marks a suspect or failed member as alive without telling other members. */
-	public void reviveHere(long nowNanos, int slot) {
+	public void reviveLocally(long nowNanos, int slot) {
 		apply(nowNanos, slot, MemberState.ALIVE, this.table.incarnation(slot), 0);
 	}
 
@@ -275,7 +275,7 @@ public final class MemberStates {
 			return false;
 		}
 		apply(nowNanos, slot, MemberState.SUSPECT, incarnation, 0);
-		rest(slot, untilNanos);
+		suspendSuspicion(slot, untilNanos);
 		return true;
 	}
 
@@ -285,18 +285,18 @@ public final class MemberStates {
 	 * failed.
 	 * @param untilNanos when the zone will have been unreachable for too long
 	 */
-	void restSuspicions(int zone, long untilNanos) {
+	void suspendSuspicions(int zone, long untilNanos) {
 		for (int place = 0; place < this.suspicions.size(); place++) {
 			int slot = this.suspicions.slotAt(place);
 			if (this.table.zone(slot) == zone && !this.suspicions.hasCrashed(slot)) {
-				rest(slot, untilNanos);
+				suspendSuspicion(slot, untilNanos);
 			}
 		}
 	}
 
-	private void rest(int slot, long untilNanos) {
+	private void suspendSuspicion(int slot, long untilNanos) {
 		this.updates.retractState(slot);
-		this.deadlines.set(slot, untilNanos + SuspicionTracker.REST_MARGIN_NANOS);
+		this.deadlines.set(slot, untilNanos + SuspicionTracker.SUSPENSION_MARGIN_NANOS);
 	}
 
 	/** Marks all suspects of a zone as alive, because the zone is reachable again. */
@@ -305,7 +305,7 @@ public final class MemberStates {
 		for (int place = this.suspicions.size() - 1; place >= 0; place--) {
 			int slot = this.suspicions.slotAt(place);
 			if (this.table.zone(slot) == zone) {
-				reviveHere(nowNanos, slot);
+				reviveLocally(nowNanos, slot);
 			}
 		}
 	}

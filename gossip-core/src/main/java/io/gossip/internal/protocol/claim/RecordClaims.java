@@ -91,7 +91,7 @@ public final class RecordClaims {
 			// It also contains the state, so it would tell others that the member has
 			// failed. After a partition, perhaps only this node believes that.
 			if (isNews && (this.table.isLive(slot) || liveness > 0)) {
-				this.updates.tellRecord(slot, contentNanos);
+				this.updates.queueRecord(slot, contentNanos);
 			}
 		}
 		return isNewContent || liveness > 0;
@@ -112,12 +112,12 @@ public final class RecordClaims {
 	/** Replaces what the table holds about a member, without comparing versions. */
 	void replace(long nowNanos, int slot, RecordCursor record, long bornNanos, long contentNanos, boolean isNews) {
 		this.states.replace(nowNanos, slot, decode(record), record.state(), record.incarnation(), record.accuser());
-		this.budgets.onMember(nowNanos, contentNanos, this.table.sizeIn(), isNews);
+		this.budgets.onMember(nowNanos, contentNanos, this.table.liveCount(), isNews);
 		if (this.table.isUsed(slot)) {
 			this.times.stateMade(slot, bornNanos);
 			this.times.contentMade(slot, contentNanos);
 			if (isNews) {
-				this.updates.tellRecord(slot, contentNanos);
+				this.updates.queueRecord(slot, contentNanos);
 			}
 		}
 	}
@@ -143,7 +143,7 @@ public final class RecordClaims {
 		this.times.contentMade(slot, contentNanos);
 		if (isLive) {
 			this.states.enter(slot);
-			this.budgets.onMember(nowNanos, contentNanos, this.table.sizeIn(), isNews);
+			this.budgets.onMember(nowNanos, contentNanos, this.table.liveCount(), isNews);
 			if (record.state() == MemberState.SUSPECT) {
 				this.states.apply(nowNanos, slot, MemberState.SUSPECT, record.incarnation(), record.accuser());
 			}
@@ -152,7 +152,7 @@ public final class RecordClaims {
 			this.retention.keep(nowNanos, slot, record.ageMillis() * 1_000_000L);
 		}
 		if (isNews && this.table.isUsed(slot)) {
-			this.updates.tellRecord(slot, bornNanos);
+			this.updates.queueRecord(slot, bornNanos);
 		}
 		return true;
 	}

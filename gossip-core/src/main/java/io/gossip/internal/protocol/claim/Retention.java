@@ -104,7 +104,7 @@ public final class Retention {
 	 */
 	void keep(long nowNanos, int slot, long ageNanos) {
 		boolean asks = this.table.state(slot) == MemberState.LEFT && ageNanos == 0
-				&& this.node.random().nextInt(Math.max(this.table.sizeIn(), 1)) < ASKERS;
+				&& this.node.random().nextInt(Math.max(this.table.liveCount(), 1)) < ASKERS;
 		this.toAsk.set(slot, asks);
 		this.deadlines.set(slot, nowNanos + (asks ? ASKED_AFTER_NANOS : Math.max(this.retentionNanos - ageNanos, 0)));
 		if (this.tombstones.size() > this.node.config().get(AdvancedSettings.MAX_TOMBSTONES)) {
@@ -180,7 +180,7 @@ public final class Retention {
 	 * Records a question to a member that is not in the table, and returns whether an
 	 * earlier one has had no answer.
 	 */
-	boolean isAskedInVain(long nowNanos, long subject) {
+	boolean hasRequestTimedOut(long nowNanos, long subject) {
 		if (this.askedNanos.size() == STRANGERS_MAX) {
 			this.askedNanos.clear();
 		}

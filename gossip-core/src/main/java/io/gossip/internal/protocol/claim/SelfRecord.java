@@ -143,7 +143,7 @@ public class SelfRecord {
 		contentChanged(nowNanos, metadata);
 		// New metadata is not urgent, so the record waits in the queue like other
 		// updates.
-		this.updates.tellRecord(MembershipTable.SELF, nowNanos);
+		this.updates.queueRecord(MembershipTable.SELF, nowNanos);
 	}
 
 	/**
@@ -210,7 +210,7 @@ public class SelfRecord {
 		if (gone && incarnation == incarnation()) {
 			// At the same incarnation, LEFT wins over every other state, so it is enough
 			// to send LEFT again, without a higher incarnation.
-			this.updates.tellStateFirst(MembershipTable.SELF, 0, nowNanos);
+			this.updates.queueUrgentState(MembershipTable.SELF, 0, nowNanos);
 			return;
 		}
 		if (!gone && this.overload.isTooLong()) {
@@ -226,18 +226,18 @@ public class SelfRecord {
 		this.health.add(gone ? 0 : 1);
 		this.node.count(Counter.SELF_REFUTATIONS);
 		this.node.report(new Finding.Refuted(incarnation()));
-		this.updates.tellStateFirst(MembershipTable.SELF, 0, nowNanos);
+		this.updates.queueUrgentState(MembershipTable.SELF, 0, nowNanos);
 	}
 
 	/** Marks this node as LEFT in its own record, and tells the other members. */
 	public void leave(long nowNanos) {
 		setLiveness(nowNanos);
-		this.updates.tellStateFirst(MembershipTable.SELF, 0, nowNanos);
+		this.updates.queueUrgentState(MembershipTable.SELF, 0, nowNanos);
 	}
 
 	/** Spreads the whole record of this node before other updates. */
 	public void announce(long nowNanos) {
-		this.updates.tellRecordFirst(MembershipTable.SELF, nowNanos);
+		this.updates.queueUrgentRecord(MembershipTable.SELF, nowNanos);
 	}
 
 	private void setLiveness(long nowNanos) {

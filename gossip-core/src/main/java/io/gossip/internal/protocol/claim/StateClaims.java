@@ -100,7 +100,7 @@ public class StateClaims {
 			return 0;
 		}
 		if (order == 0 && claimed == MemberState.SUSPECT && this.tracker.confirm(nowNanos, slot, accuser)) {
-			this.updates.tellState(slot, accuser, bornNanos);
+			this.updates.queueState(slot, accuser, bornNanos);
 			return 1;
 		}
 		if (order > 0) {
@@ -122,13 +122,13 @@ public class StateClaims {
 				return 0;
 			}
 			if (wasSilent) {
-				tellUnsteady(this.times.millis(nowNanos), slot);
+				reportIfFlapping(this.times.millis(nowNanos), slot);
 			}
 			if (this.table.isUsed(slot)) {
 				this.times.stateMade(slot, bornNanos);
 			}
 			if (isNews && this.table.isUsed(slot)) {
-				this.updates.tellState(slot, accuser, bornNanos);
+				this.updates.queueState(slot, accuser, bornNanos);
 			}
 		}
 		return order;
@@ -159,19 +159,19 @@ public class StateClaims {
 	 * Reports which members stop answering and come back again and again, if the given
 	 * one does.
 	 */
-	private void tellUnsteady(int nowMillis, int slot) {
-		if (isUnsteady(nowMillis, slot)) {
+	private void reportIfFlapping(int nowMillis, int slot) {
+		if (isFlapping(nowMillis, slot)) {
 			this.node.report(new Finding.Flapping(this.returns.members()
 				.mapToInt(this.table::slotOf)
-				.filter((other) -> isUnsteady(nowMillis, other))
+				.filter((other) -> isFlapping(nowMillis, other))
 				.<Member>mapToObj(this.table::member)
 				.toList()));
 		}
 	}
 
-	private boolean isUnsteady(int nowMillis, int slot) {
+	private boolean isFlapping(int nowMillis, int slot) {
 		return slot != MembershipTable.NO_SLOT && this.table.isLive(slot)
-				&& this.returns.isUnsteady(nowMillis, this.table.id(slot), this.table.startId(slot));
+				&& this.returns.isFlapping(nowMillis, this.table.id(slot), this.table.startId(slot));
 	}
 
 	/** Sets the state of a member, unless it may not be declared failed yet. */
@@ -207,7 +207,7 @@ public class StateClaims {
 				|| !this.tracker.addEvidence(nowNanos, slot, silentSinceNanos, hasCrashed)) {
 			return order;
 		}
-		this.updates.tellState(slot, accuser, bornNanos);
+		this.updates.queueState(slot, accuser, bornNanos);
 		return 1;
 	}
 
@@ -283,7 +283,7 @@ public class StateClaims {
 		switch (this.tracker.verdict(nowNanos, slot, this.refutations.isHigh(nowNanos))) {
 			case FAILED ->
 				merge(nowNanos, slot, MemberState.FAILED, this.table.incarnation(slot), accuser, nowNanos, true);
-			case FAILED_HERE -> this.states.failHere(nowNanos, slot);
+			case FAILED_LOCALLY -> this.states.failLocally(nowNanos, slot);
 			case WAITS -> {
 				// The suspicion already has its next deadline.
 			}

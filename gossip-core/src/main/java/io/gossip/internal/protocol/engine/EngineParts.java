@@ -197,7 +197,7 @@ class EngineParts implements ProbeActions {
 		this.divergence = new Divergence(config.get(Settings.PROBE_INTERVAL).toNanos());
 		this.unreachableZones = membership.zones();
 		this.suspicions = membership.suspicions();
-		RandomMembers randomMembers = new RandomMembers(this.table, this::isWorthTelling, setup.random());
+		RandomMembers randomMembers = new RandomMembers(this.table, this::isGossipTarget, setup.random());
 		RingNeighbours rings = rings();
 		this.budgets = new ByteBudgets(config, setup.counters(), this.node.lifecycle());
 		PacketEncoder encoder = new PacketEncoder(setup.scratch(), this.node.clusterId());
@@ -329,7 +329,7 @@ class EngineParts implements ProbeActions {
 	}
 
 	private RingNeighbours rings() {
-		return new RingNeighbours(this.table, this::isWorthTelling, this.node.selfId(),
+		return new RingNeighbours(this.table, this::isGossipTarget, this.node.selfId(),
 				this.node.config().get(AdvancedSettings.EAGER_FANOUT), FailureDetector.OBSERVER_RINGS);
 	}
 
@@ -377,7 +377,7 @@ class EngineParts implements ProbeActions {
 	 * zones get none either. All of them get the updates with pings, or later by a sync,
 	 * which compares member tables.
 	 */
-	private boolean isWorthTelling(int slot) {
+	private boolean isGossipTarget(int slot) {
 		return this.table.state(slot) != MemberState.SUSPECT && this.unreachableZones.isReachable(slot);
 	}
 

@@ -250,7 +250,7 @@ public final class SharedReadings implements ProbePiggyback {
 	}
 
 	private boolean isSampled() {
-		return this.members.sizeIn() > COMPLETE_MAX;
+		return this.members.liveCount() > COMPLETE_MAX;
 	}
 
 	/** Returns the readings of a service's gauge that are younger than a maximum age. */

@@ -122,7 +122,7 @@ public final class Isolation {
 
 	/** Begins or ends the isolation if the last member is lost, or the first is back. */
 	public void onViewChanged(long nowNanos) {
-		boolean isAlone = this.table.sizeIn() <= 1;
+		boolean isAlone = this.table.liveCount() <= 1;
 		if (!this.isIsolated) {
 			if (isAlone && this.states.isLastLossSilent() && this.node.phase() == NodePhase.JOINED) {
 				becomeIsolated(nowNanos);
@@ -147,7 +147,7 @@ public final class Isolation {
 
 	private boolean seemsCutOff(long nowNanos) {
 		long sinceNanos = nowNanos - SILENT_INTERVALS * this.intervalNanos;
-		return (this.times.hasHeardUntil(sinceNanos) || findsMostSilent()) && this.table.sizeIn() > 1
+		return (this.times.hasHeardUntil(sinceNanos) || findsMostSilent()) && this.table.liveCount() > 1
 				&& this.peers.hasOthersToAsk() && this.node.phase() == NodePhase.JOINED
 				&& !this.node.lifecycle().hasStalledSince(sinceNanos);
 	}
@@ -159,7 +159,7 @@ public final class Isolation {
 	 */
 	public void onHeard(long nowNanos, int slot) {
 		if (mayReturn(slot)) {
-			this.states.reviveHere(nowNanos, slot);
+			this.states.reviveLocally(nowNanos, slot);
 			if (this.search != Search.RETURNED) {
 				begin(nowNanos, Search.RETURNED);
 				this.pingSweep.askSample(nowNanos);
@@ -210,7 +210,7 @@ public final class Isolation {
 		if (!this.times.hasHeardSince(beganNanos)) {
 			onNobodyHeard(nowNanos);
 			this.pingSweep.askSample(nowNanos);
-			return this.table.sizeIn() > 1;
+			return this.table.liveCount() > 1;
 		}
 		for (PingSweep.Call call : this.pingSweep.unanswered(nowNanos)) {
 			if (call.pings >= PINGS) {

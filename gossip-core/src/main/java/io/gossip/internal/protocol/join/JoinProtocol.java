@@ -100,12 +100,12 @@ public final class JoinProtocol {
 
 	private boolean waiting;
 
-	private boolean wasInCompany;
+	private boolean hadPeers;
 
 	private int attempts;
 
 	/** Whether the last attempt has failed although other members were known. */
-	private boolean hasFailedInCompany;
+	private boolean hasFailedWithPeers;
 
 	private Origin origin = Origin.NONE;
 
@@ -130,10 +130,10 @@ public final class JoinProtocol {
 	 * Replaces the seeds. If this node is alone, it asks new ones without waiting for the
 	 * end of its backoff.
 	 */
-	void seeds(long nowNanos, List<Address> fresh, boolean mayFound) {
+	void seeds(long nowNanos, List<Address> fresh, boolean mayBootstrap) {
 		boolean hasNew = this.seeds.set(fresh);
-		this.mayBeFirst = mayFound;
-		if ((hasNew || (mayFound && fresh.isEmpty())) && this.table.sizeIn() <= 1 && this.timer.isArmed()) {
+		this.mayBeFirst = mayBootstrap;
+		if ((hasNew || (mayBootstrap && fresh.isEmpty())) && this.table.liveCount() <= 1 && this.timer.isArmed()) {
 			extend(nowNanos);
 			this.timer.armBy(nowNanos);
 		}
@@ -182,7 +182,7 @@ public final class JoinProtocol {
 	 * Even a founder needs a snapshot once it meets others, who may be the older ones.
 	 */
 	private boolean needsSnapshot() {
-		return isUnjoined() || (!hasSnapshot() && this.table.sizeIn() > 1);
+		return isUnjoined() || (!hasSnapshot() && this.table.liveCount() > 1);
 	}
 
 	/**
@@ -190,8 +190,8 @@ public final class JoinProtocol {
 	 * further seeds are unlikely to do better than these.
 	 */
 	public boolean hasTriedAll() {
-		return (this.table.sizeIn() <= 1) ? this.seeds.areAllTried()
-				: this.hasFailedInCompany || this.seeds.stalled() >= SEEDS_PER_ATTEMPT;
+		return (this.table.liveCount() <= 1) ? this.seeds.areAllTried()
+				: this.hasFailedWithPeers || this.seeds.stalled() >= SEEDS_PER_ATTEMPT;
 	}
 
 	/** Begins, continues or ends an attempt. Does nothing if the join is complete. */
@@ -201,7 +201,7 @@ public final class JoinProtocol {
 			this.attempts = 0;
 			stop();
 		}
-		else if (this.seeds.isEmpty() && mayFound()) {
+		else if (this.seeds.isEmpty() && mayBootstrap()) {
 			end(Origin.FOUNDER);
 		}
 		else if (!this.waiting) {
@@ -214,7 +214,7 @@ public final class JoinProtocol {
 			askForShares(nowNanos);
 		}
 		else {
-			if (this.timesBusy > 0 && this.referrals.isEmpty() && this.table.sizeIn() > 1) {
+			if (this.timesBusy > 0 && this.referrals.isEmpty() && this.table.liveCount() > 1) {
 				// No member named by a busy peer is left, so ask a random known member.
 				onReferral(this.table.id(this.randomMembers.random()));
 			}
@@ -222,8 +222,8 @@ public final class JoinProtocol {
 		}
 	}
 
-	private boolean mayFound() {
-		return this.mayBeFirst && isUnjoined() && this.table.sizeIn() <= 1;
+	private boolean mayBootstrap() {
+		return this.mayBeFirst && isUnjoined() && this.table.liveCount() <= 1;
 	}
 
 	private void stop() {
@@ -484,11 +484,11 @@ public final class JoinProtocol {
 			return;
 		}
 		Map<Address, SeedOutcome> outcomes = this.seeds.end();
-		if (mayFound() && this.seeds.areAllTried() && outcomes.values().stream().noneMatch(SeedOutcome::isAnswer)) {
+		if (mayBootstrap() && this.seeds.areAllTried() && outcomes.values().stream().noneMatch(SeedOutcome::isAnswer)) {
 			end(Origin.FOUNDER);
 			return;
 		}
-		this.hasFailedInCompany = this.table.sizeIn() > 1;
+		this.hasFailedWithPeers = this.table.liveCount() > 1;
 		this.waiting = false;
 		this.wantsWhole = this.shares.isAny();
 		this.shares.clear();
@@ -526,7 +526,7 @@ public final class JoinProtocol {
 		// If the peer has the same view hash, this node already knows all members. The
 		// peer then sends only its record of this node, with the versions to exceed.
 		packet.viewHash(this.table.viewHash());
-		packet.join(this.sequence, isReferred, this.table.sizeIn(), share);
+		packet.join(this.sequence, isReferred, this.table.liveCount(), share);
 		// The member that sent the first share has the record, so it need not be sent
 		// again for each of the others.
 		if (!share.isPart()) {
@@ -595,13 +595,12 @@ public final class JoinProtocol {
 
 	/** Joins at once if a member has contacted this node, or if all members are lost. */
 	public void resumeIfNeeded(long nowNanos) {
-		boolean inCompany = this.table.sizeIn() > 1;
-		if (this.node.phase() == NodePhase.JOINING && inCompany && !this.wasInCompany && !this.waiting
-				&& isUnjoined()) {
+		boolean hasPeers = this.table.liveCount() > 1;
+		if (this.node.phase() == NodePhase.JOINING && hasPeers && !this.hadPeers && !this.waiting && isUnjoined()) {
 			// This node has learned of a member since the last attempt, so seeds may run.
 			this.timer.arm(nowNanos);
 		}
-		this.wasInCompany = inCompany;
+		this.hadPeers = hasPeers;
 		if (this.node.phase() == NodePhase.JOINED && needsSeed() && !this.timer.isArmed()) {
 			this.timer.arm(nowNanos);
 		}
@@ -609,7 +608,7 @@ public final class JoinProtocol {
 
 	/** Returns whether there are seeds, but no other live member is known. */
 	private boolean needsSeed() {
-		return !this.mayBeFirst && this.table.sizeIn() <= 1;
+		return !this.mayBeFirst && this.table.liveCount() <= 1;
 	}
 
 	public int attempts() {
@@ -618,7 +617,7 @@ public final class JoinProtocol {
 
 	/** Returns whether a seed may be sending a snapshot, which a ping would cut off. */
 	boolean isReceivingFrom(Address seed) {
-		return isAsking(seed) && this.table.sizeIn() > 1;
+		return isAsking(seed) && this.table.liveCount() > 1;
 	}
 
 	/** Where the members and values of this node have come from. */

@@ -193,8 +193,8 @@ public final class LeaveProtocol {
 	 * anybody.
 	 */
 	private boolean isAcknowledgedBy(int wanted) {
-		return (this.areValuesSafe || this.table.sizeIn() == 0)
-				&& this.answered.stream().filter(this::isLive).count() >= Math.min(wanted, this.table.sizeIn());
+		return (this.areValuesSafe || this.table.liveCount() == 0)
+				&& this.answered.stream().filter(this::isLive).count() >= Math.min(wanted, this.table.liveCount());
 	}
 
 	private boolean isLive(long member) {

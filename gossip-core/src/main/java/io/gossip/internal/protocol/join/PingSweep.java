@@ -105,7 +105,7 @@ final class PingSweep {
 			call.firstNanos = nowNanos;
 		}
 		this.batch.add(call);
-		this.peers.askDoubted(call.slot);
+		this.peers.pingForRefutation(call.slot);
 	}
 
 	/**

@@ -31,18 +31,18 @@ public final class SeedSchedule {
 	/**
 	 * Seeds change most within this time after the start and after the loss of a member.
 	 */
-	private static final long HURRY_NANOS = 60_000_000_000L;
+	private static final long FAST_PHASE_NANOS = 60_000_000_000L;
 
 	/** A restarted seed is found within a second, including the join. */
-	private static final long HURRIED_PAUSE_NANOS = 900_000_000L;
+	private static final long FAST_INTERVAL_NANOS = 900_000_000L;
 
 	/** In larger clusters, all members together look ten times per second. */
-	private static final long HURRIED_NANOS_PER_MEMBER = 100_000_000L;
+	private static final long FAST_INTERVAL_PER_MEMBER_NANOS = 100_000_000L;
 
-	private static final long LONELY_PAUSE_NANOS = 3_000_000_000L;
+	private static final long ALONE_INTERVAL_NANOS = 3_000_000_000L;
 
 	/** If all seeds are members, the node looks them up only after this many pauses. */
-	private static final int PAUSES_AT_REST = 6;
+	private static final int STEADY_STATE_FACTOR = 6;
 
 	/** How long DNS is assumed to keep the address of an instance that has gone. */
 	private static final int STALE_MILLIS = 120_000;
@@ -70,7 +70,7 @@ public final class SeedSchedule {
 
 	private final long pauseNanos;
 
-	private long hurryEndNanos;
+	private long fastPhaseEndNanos;
 
 	/** The number of live members after the last change of the view. */
 	private int members;
@@ -87,7 +87,7 @@ public final class SeedSchedule {
 
 	/** Notes when this node has started. */
 	public void begin(long startedNanos) {
-		this.hurryEndNanos = startedNanos + HURRY_NANOS;
+		this.fastPhaseEndNanos = startedNanos + FAST_PHASE_NANOS;
 	}
 
 	/** Handles the result of a lookup, and plans the next one. */
@@ -144,36 +144,37 @@ public final class SeedSchedule {
 		if (this.peers.isAmong(Healing.SEEKERS)) {
 			return PINGS_MAX;
 		}
-		int live = this.table.sizeIn();
+		int live = this.table.liveCount();
 		return (live <= PINGERS || this.node.random().nextInt(live) < PINGERS) ? 1 : 0;
 	}
 
-	private long pauseNanos(long nowNanos, boolean isAtRest) {
-		if (nowNanos - this.hurryEndNanos < 0) {
-			return hurriedPauseNanos();
+	private long pauseNanos(long nowNanos, boolean isSteadyState) {
+		if (nowNanos - this.fastPhaseEndNanos < 0) {
+			return fastIntervalNanos();
 		}
-		if (this.table.sizeIn() <= 1) {
-			return Math.min(LONELY_PAUSE_NANOS, this.pauseNanos);
+		if (this.table.liveCount() <= 1) {
+			return Math.min(ALONE_INTERVAL_NANOS, this.pauseNanos);
 		}
 		// The jitter separates members that have started together.
-		return this.node.jitter((isAtRest ? PAUSES_AT_REST : 1) * this.pauseNanos);
+		return this.node.jitter((isSteadyState ? STEADY_STATE_FACTOR : 1) * this.pauseNanos);
 	}
 
-	private long hurriedPauseNanos() {
-		return Math.min(this.pauseNanos, Math.max(HURRIED_PAUSE_NANOS, this.table.sizeIn() * HURRIED_NANOS_PER_MEMBER));
+	private long fastIntervalNanos() {
+		return Math.min(this.pauseNanos,
+				Math.max(FAST_INTERVAL_NANOS, this.table.liveCount() * FAST_INTERVAL_PER_MEMBER_NANOS));
 	}
 
 	/** Looks for other parts of the cluster, which seeds form if they start together. */
 	public void onJoined(long nowNanos) {
-		if (this.table.sizeIn() > 1) {
+		if (this.table.liveCount() > 1) {
 			this.timer.armBy(nowNanos);
 		}
 	}
 
 	/** Looks more often if a member has failed or has left. */
 	public void onViewChanged(long nowNanos) {
-		boolean hasShrunk = this.table.sizeIn() < this.members;
-		this.members = this.table.sizeIn();
+		boolean hasShrunk = this.table.liveCount() < this.members;
+		this.members = this.table.liveCount();
 		if (!hasShrunk || !this.node.lifecycle().isTakingPart()) {
 			return;
 		}
@@ -182,10 +183,10 @@ public final class SeedSchedule {
 			this.join.forgetSeeds();
 			this.timer.armBy(nowNanos);
 		}
-		else if (nowNanos - this.hurryEndNanos >= 0) {
-			this.timer.armBy(nowNanos + this.node.random().nextLong(hurriedPauseNanos()));
+		else if (nowNanos - this.fastPhaseEndNanos >= 0) {
+			this.timer.armBy(nowNanos + this.node.random().nextLong(fastIntervalNanos()));
 		}
-		this.hurryEndNanos = nowNanos + HURRY_NANOS;
+		this.fastPhaseEndNanos = nowNanos + FAST_PHASE_NANOS;
 	}
 
 }

@@ -182,9 +182,9 @@ public final class SnapshotServer {
 	 * report every member in an outdated snapshot as joined.
 	 */
 	public void onStall(long nowNanos, long stallNanos) {
-		if (stallNanos >= LONG_STALL_NANOS && this.table.sizeIn() > 1) {
+		if (stallNanos >= LONG_STALL_NANOS && this.table.liveCount() > 1) {
 			this.wokeNanos = nowNanos;
-			this.syncs.lookCloser(nowNanos);
+			this.syncs.beginFastSync(nowNanos);
 		}
 	}
 
@@ -237,7 +237,7 @@ public final class SnapshotServer {
 			this.outbox.sendFrame(question.from(), TrafficClass.BULK);
 			return;
 		}
-		int known = this.table.sizeIn();
+		int known = this.table.liveCount();
 		boolean lacksFew = question.members() >= known - known / MEMBERS_PER_MISSING;
 		if (lacksFew && question.isReferred() && !question.share().isPart() && compare(nowNanos, question)) {
 			// The sync soon brings the missing members. The BUSY answer makes the joiner
@@ -281,8 +281,8 @@ public final class SnapshotServer {
 	 * know too little, so the joiner gets the whole table.
 	 */
 	private SnapshotShare shareOf(long nowNanos, long bytes) {
-		boolean isAtRest = this.node.phase() == NodePhase.JOINED && !this.budgets.isForming(nowNanos);
-		if (!isAtRest || bytes <= WHOLE_BYTES_MAX) {
+		boolean isSteadyState = this.node.phase() == NodePhase.JOINED && !this.budgets.isForming(nowNanos);
+		if (!isSteadyState || bytes <= WHOLE_BYTES_MAX) {
 			return SnapshotShare.WHOLE;
 		}
 		// Choose a random share, so that joiners learn of different members. Otherwise,
@@ -342,11 +342,11 @@ public final class SnapshotServer {
 		PacketEncoder packet = this.outbox.beginFrame(question.joiner());
 		packet.markSecondHand();
 		packet.busy(question.sequence());
-		if (isHeldOtherwise(question)) {
+		if (knowsOtherInstance(question)) {
 			addJoiner(nowNanos, question);
 		}
 		if (question.members() <= SMALL) {
-			nameSome(nowNanos, question);
+			appendReferrals(nowNanos, question);
 		}
 		this.outbox.sendFrame(question.from(), TrafficClass.BULK);
 		this.referrals.take(nowNanos, packet.length());
@@ -357,12 +357,12 @@ public final class SnapshotServer {
 	 * be an earlier start of the joiner, or another process that still runs. The joiner
 	 * must find that out before it contacts other members.
 	 */
-	private boolean isHeldOtherwise(JoinRequest question) {
+	private boolean knowsOtherInstance(JoinRequest question) {
 		int slot = this.table.slotOf(question.joiner());
 		return slot != MembershipTable.NO_SLOT && this.table.startId(slot) != question.startId();
 	}
 
-	private void nameSome(long nowNanos, JoinRequest question) {
+	private void appendReferrals(long nowNanos, JoinRequest question) {
 		int joiner = this.table.slotOf(question.joiner());
 		int count = this.randomMembers.sample(this.names, NAMES, joiner);
 		for (int i = 0; i < count; i++) {

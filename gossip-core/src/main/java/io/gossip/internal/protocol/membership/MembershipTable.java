@@ -75,7 +75,7 @@ public final class MembershipTable {
 	private final ZoneIndex zoneIndex = new ZoneIndex();
 
 	/** The number of live members in each zone. The index is the zone's number. */
-	private int[] inByZone = new int[8];
+	private int[] liveByZone = new int[8];
 
 	/**
 	 * A row of three words for each slot. The first is the identity, or zero if the slot
@@ -171,7 +171,7 @@ public final class MembershipTable {
 		this.addressHashes[slot] = hashOf(member.address());
 		this.silent.onNewAddress(slot);
 		setTag(slot, this.zoneIndex.acquire(member.zone()), state.ordinal());
-		countIn(slot, 1);
+		adjustLiveCount(slot, 1);
 		insert(slot);
 		this.counts[state.ordinal()]++;
 		changed(slot, 0, viewPart(slot));
@@ -186,7 +186,7 @@ public final class MembershipTable {
 			this.silent.onRumorOfLife(slot);
 		}
 		long view = viewPart(slot);
-		countIn(slot, -1);
+		adjustLiveCount(slot, -1);
 		this.counts[stateCode(slot)]--;
 		this.counts[state.ordinal()]++;
 		if (stateCode(slot) != state.ordinal() || incarnation(slot) != incarnation) {
@@ -194,7 +194,7 @@ public final class MembershipTable {
 		}
 		this.rows[ROW * slot + VERSION] = pair(incarnation, startId(slot));
 		setTag(slot, zone(slot), state.ordinal());
-		countIn(slot, 1);
+		adjustLiveCount(slot, 1);
 		changed(slot, view, viewPart(slot));
 	}
 
@@ -207,7 +207,7 @@ public final class MembershipTable {
 	public void setMember(int slot, Member member) {
 		Address previous = member(slot).address();
 		long view = viewPart(slot);
-		countIn(slot, -1);
+		adjustLiveCount(slot, -1);
 		this.members[slot] = member;
 		this.addressHashes[slot] = hashOf(member.address());
 		this.rows[ROW * slot + VERSION] = pair(incarnation(slot), member.startId());
@@ -217,7 +217,7 @@ public final class MembershipTable {
 		}
 		int previousZone = zone(slot);
 		setTag(slot, this.zoneIndex.acquire(member.zone()), stateCode(slot));
-		countIn(slot, 1);
+		adjustLiveCount(slot, 1);
 		releaseZone(previousZone);
 		changed(slot, view, viewPart(slot));
 	}
@@ -225,7 +225,7 @@ public final class MembershipTable {
 	/** Removes a member. Its slot may be used again at once. */
 	public void remove(int slot) {
 		changed(slot, viewPart(slot), 0);
-		countIn(slot, -1);
+		adjustLiveCount(slot, -1);
 		this.counts[stateCode(slot)]--;
 		delete(slot);
 		Address address = member(slot).address();
@@ -254,9 +254,9 @@ public final class MembershipTable {
 			Zone zone = (isUsed(slot) && zone(slot) == ZoneIndex.NONE) ? member(slot).zone() : Zone.NONE;
 			if (!zone.equals(Zone.NONE) && (waiting == null || waiting.equals(zone))) {
 				waiting = zone;
-				countIn(slot, -1);
+				adjustLiveCount(slot, -1);
 				setTag(slot, this.zoneIndex.acquire(zone), stateCode(slot));
-				countIn(slot, 1);
+				adjustLiveCount(slot, 1);
 			}
 		}
 	}
@@ -331,8 +331,8 @@ public final class MembershipTable {
 	}
 
 	/** Returns the number of live members in a zone. */
-	public int sizeIn(int zone) {
-		return (zone < this.inByZone.length) ? this.inByZone[zone] : 0;
+	public int liveCount(int zone) {
+		return (zone < this.liveByZone.length) ? this.liveByZone[zone] : 0;
 	}
 
 	/** Returns the state of the member in a slot. */
@@ -390,7 +390,7 @@ public final class MembershipTable {
 	}
 
 	/** Returns the number of live members. */
-	public int sizeIn() {
+	public int liveCount() {
 		return count(MemberState.ALIVE) + count(MemberState.SUSPECT);
 	}
 
@@ -398,7 +398,7 @@ public final class MembershipTable {
 	 * Returns the number of all known members, including those that have failed or left.
 	 */
 	public int size() {
-		return sizeIn() + count(MemberState.FAILED) + count(MemberState.LEFT);
+		return liveCount() + count(MemberState.FAILED) + count(MemberState.LEFT);
 	}
 
 	/**
@@ -449,13 +449,13 @@ public final class MembershipTable {
 		this.tags[slot] = (short) (zone << ZONE_SHIFT | stateCode);
 	}
 
-	private void countIn(int slot, int difference) {
+	private void adjustLiveCount(int slot, int difference) {
 		if (stateCode(slot) <= MemberState.SUSPECT.ordinal()) {
 			int zone = zone(slot);
-			if (zone >= this.inByZone.length) {
-				this.inByZone = Arrays.copyOf(this.inByZone, ZoneIndex.ZONES_MAX + 1);
+			if (zone >= this.liveByZone.length) {
+				this.liveByZone = Arrays.copyOf(this.liveByZone, ZoneIndex.ZONES_MAX + 1);
 			}
-			this.inByZone[zone] += difference;
+			this.liveByZone[zone] += difference;
 		}
 	}
 

@@ -92,8 +92,8 @@ public final class Suspicions {
 	 * Makes a suspicion end after its minimum timeout, unless there is a sign of life
 	 * before.
 	 */
-	public void hastenToMin(int slot) {
-		get(slot).isHastened = true;
+	public void expedite(int slot) {
+		get(slot).isExpedited = true;
 	}
 
 	/**
@@ -162,13 +162,13 @@ public final class Suspicions {
 	 */
 	public long deadlineNanos(int slot, long excusedUntilNanos) {
 		Suspicion suspicion = get(slot);
-		boolean isConfirmed = suspicion.isHastened || suspicion.hasCrashed
+		boolean isConfirmed = suspicion.isExpedited || suspicion.hasCrashed
 				|| suspicion.accuserCount > suspicion.expected;
 		long timeoutNanos = isConfirmed ? suspicion.minNanos : suspicion.maxNanos;
 		if (!suspicion.hasCrashed) {
 			timeoutNanos = Math.max(timeoutNanos, excusedUntilNanos - suspicion.evidenceNanos + suspicion.minNanos);
 		}
-		return suspicion.evidenceNanos + timeoutNanos + (suspicion.isHastened ? 0 : suspicion.turnNanos);
+		return suspicion.evidenceNanos + timeoutNanos + (suspicion.isExpedited ? 0 : suspicion.turnNanos);
 	}
 
 	/** Returns when the suspicion of a member began. */
@@ -210,9 +210,9 @@ public final class Suspicions {
 
 	/**
 	 * Starts the timeout of a suspicion again, for example after a sign of life. The
-	 * evidence of a crash and {@link #hastenToMin} no longer count.
+	 * evidence of a crash and {@link #expedite} no longer count.
 	 */
-	public void putOff(int slot, long nowNanos) {
+	public void restartTimeout(int slot, long nowNanos) {
 		get(slot).restart(nowNanos);
 	}
 
@@ -316,7 +316,7 @@ public final class Suspicions {
 
 		private int answers;
 
-		private boolean isHastened;
+		private boolean isExpedited;
 
 		private long silentSinceNanos;
 
@@ -342,7 +342,7 @@ public final class Suspicions {
 			this.asks = 0;
 			this.answers = 0;
 			this.hasCrashed = false;
-			this.isHastened = false;
+			this.isExpedited = false;
 		}
 
 		private int indexOf(long accuser) {

@@ -85,14 +85,14 @@ public final class RingNeighbours {
 	}
 
 	/** Updates the neighbors, because a member became live or is no longer suspect. */
-	public void onIn(int slot) {
+	public void include(int slot) {
 		if (!this.stale) {
 			insert(slot);
 		}
 	}
 
 	/** Marks the neighbors as outdated if one of them is suspect, failed or left. */
-	public void onOut(int slot) {
+	public void exclude(int slot) {
 		for (int ring = 0; ring < this.successors.length; ring++) {
 			this.stale |= this.successors[ring] == slot || this.nearSuccessors[ring] == slot;
 		}

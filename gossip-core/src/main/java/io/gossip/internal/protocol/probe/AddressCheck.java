@@ -193,7 +193,7 @@ public final class AddressCheck {
 			this.timer.disarm();
 			this.node.report(new Finding.AddressReached());
 			if (!this.isReachedByUdp) {
-				this.paths.doubt(nowNanos, member);
+				this.paths.checkSoon(nowNanos, member);
 			}
 		}
 	}

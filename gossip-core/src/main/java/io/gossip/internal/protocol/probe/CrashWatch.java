@@ -91,7 +91,7 @@ public final class CrashWatch {
 
 	/** Finds the members to watch, and returns their number. */
 	private int choose() {
-		return (this.table.sizeIn() <= SMALL_CLUSTER) ? chooseAll() : chooseSuccessors();
+		return (this.table.liveCount() <= SMALL_CLUSTER) ? chooseAll() : chooseSuccessors();
 	}
 
 	private int chooseAll() {

@@ -68,7 +68,7 @@ public final class PathChecks {
 	}
 
 	/** Checks a member that has just been heard over TCP where UDP was expected. */
-	public void doubt(long nowNanos, long member) {
+	public void checkSoon(long nowNanos, long member) {
 		int slot = this.table.slotOf(member);
 		if (slot == MembershipTable.NO_SLOT || slot == MembershipTable.SELF || this.tunnels.isForAll()) {
 			return;
@@ -97,7 +97,7 @@ public final class PathChecks {
 			path.awaitsTcp = false;
 			if (!isFrame) {
 				this.tunnels.close(sender);
-				rest(nowNanos, path);
+				endCheck(nowNanos, path);
 			}
 		}
 		return answered == this.sequence;
@@ -124,7 +124,7 @@ public final class PathChecks {
 			int slot = this.table.slotOf(entry.getKey());
 			Path path = entry.getValue();
 			if (!this.table.isLive(slot)) {
-				rest(nowNanos, path);
+				endCheck(nowNanos, path);
 			}
 			else if (path.dueNanos - nowNanos <= 0) {
 				advance(nowNanos, slot, path);
@@ -169,11 +169,11 @@ public final class PathChecks {
 		Address address = this.table.member(slot).address();
 		if (this.tunnels.isOpen(member)) {
 			echo(address, member, false, this.sequence, false);
-			rest(nowNanos, path);
+			endCheck(nowNanos, path);
 		}
 		else if (path.awaitsTcp) {
 			if (nowNanos - path.dueNanos >= this.intervalNanos / 2) {
-				rest(nowNanos, path);
+				endCheck(nowNanos, path);
 			}
 		}
 		else if (path.misses == ECHOES) {
@@ -181,7 +181,7 @@ public final class PathChecks {
 			// Any tunneled packet makes the member check its own direction.
 			this.outbox.begin(member);
 			this.outbox.send(address, TrafficClass.PROBE);
-			rest(nowNanos, path);
+			endCheck(nowNanos, path);
 		}
 		else {
 			// Most checks end with the first echo, and then need no connection.
@@ -195,10 +195,10 @@ public final class PathChecks {
 	}
 
 	/** Ends a check. In a large cluster, two regular checks per interval remain. */
-	private void rest(long nowNanos, Path path) {
+	private void endCheck(long nowNanos, Path path) {
 		path.misses = 0;
 		path.awaitsTcp = false;
-		path.dueNanos = nowNanos + Math.max(RECHECK_INTERVALS, this.table.sizeIn() / 2) * this.intervalNanos;
+		path.dueNanos = nowNanos + Math.max(RECHECK_INTERVALS, this.table.liveCount() / 2) * this.intervalNanos;
 	}
 
 	/** Sends an echo, which is never tunneled. */

@@ -16,7 +16,7 @@ public final class MessageQueue {
 	 * If a broadcast does not fit a packet, a shorter one may still fit. After this many
 	 * that do not fit, the packet counts as full.
 	 */
-	private static final int MISFITS_MAX = 4;
+	private static final int MAX_SKIPPED = 4;
 
 	private final int capacity;
 
@@ -97,9 +97,9 @@ public final class MessageQueue {
 
 	private int drain(MessageSink sink, int sendsUpTo, int times, int sendsLimit) {
 		int count = 0;
-		int misfits = 0;
-		for (int sends = 0; sends <= sendsUpTo && misfits < MISFITS_MAX; sends++) {
-			for (int i = 0; i < size() && misfits < MISFITS_MAX; i++) {
+		int skipped = 0;
+		for (int sends = 0; sends <= sendsUpTo && skipped < MAX_SKIPPED; sends++) {
+			for (int i = 0; i < size() && skipped < MAX_SKIPPED; i++) {
 				Entry entry = this.entries.get(i);
 				if (entry.sends != sends || entry.picked) {
 					continue;
@@ -111,7 +111,7 @@ public final class MessageQueue {
 					count++;
 				}
 				else if (verdict == RumorSink.Verdict.FULL) {
-					misfits++;
+					skipped++;
 				}
 			}
 		}

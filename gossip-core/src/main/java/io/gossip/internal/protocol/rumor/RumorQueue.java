@@ -27,14 +27,14 @@ public final class RumorQueue {
 	 * If a rumor does not fit a packet, a shorter one may still fit. After this many that
 	 * do not fit, the packet counts as full for rumors of that priority.
 	 */
-	private static final int MISFITS_MAX = 4;
+	private static final int MAX_SKIPPED = 4;
 
 	/**
 	 * A rumor may be sent a few times and then replaced by a newer one about the same
 	 * member. If the replaced rumors of a member add up to more sends than this, its next
 	 * rumor queues behind the others of its priority.
 	 */
-	private static final int SENDS_IN_VAIN_MAX = 12;
+	private static final int MAX_SUPERSEDED_SENDS = 12;
 
 	private static final int KINDS = RumorKind.values().length;
 
@@ -64,7 +64,7 @@ public final class RumorQueue {
 	 * replaced by newer ones. The count starts again when a rumor has been sent often
 	 * enough.
 	 */
-	private byte[] inVain = new byte[8 * KINDS];
+	private byte[] supersededSends = new byte[8 * KINDS];
 
 	/** The rumors that were written to the current packet. */
 	private final List<Rumor> picked = new ArrayList<>();
@@ -120,7 +120,7 @@ public final class RumorQueue {
 		Rumor replaced = find(slot, kind, accuser);
 		boolean hasRoom = replaced != null || this.size < this.capacity;
 		if (replaced != null) {
-			countInVain(replaced);
+			countSupersededSends(replaced);
 			remove(replaced);
 		}
 		else if (!hasRoom && !dropMostSentBelow(priority)) {
@@ -129,9 +129,9 @@ public final class RumorQueue {
 		if (slot >= this.firstOfSlot.length) {
 			int slots = Math.max(slot + 1, 2 * this.firstOfSlot.length);
 			this.firstOfSlot = Arrays.copyOf(this.firstOfSlot, slots);
-			this.inVain = Arrays.copyOf(this.inVain, slots * KINDS);
+			this.supersededSends = Arrays.copyOf(this.supersededSends, slots * KINDS);
 		}
-		boolean isBehind = this.inVain[slot * KINDS + kind.ordinal()] > SENDS_IN_VAIN_MAX;
+		boolean isBehind = this.supersededSends[slot * KINDS + kind.ordinal()] > MAX_SUPERSEDED_SENDS;
 		add(new Rumor(slot, kind, accuser, priority, born, isBehind));
 		return hasRoom;
 	}
@@ -164,7 +164,7 @@ public final class RumorQueue {
 	public void retractLiveness(int slot) {
 		for (Rumor rumor = firstOf(slot); rumor != null; rumor = rumor.next) {
 			if (rumor.kind == RumorKind.LIVENESS) {
-				countInVain(rumor);
+				countSupersededSends(rumor);
 				remove(rumor);
 			}
 		}
@@ -176,13 +176,14 @@ public final class RumorQueue {
 			remove(rumor);
 		}
 		if (slot < this.firstOfSlot.length) {
-			Arrays.fill(this.inVain, slot * KINDS, (slot + 1) * KINDS, (byte) 0);
+			Arrays.fill(this.supersededSends, slot * KINDS, (slot + 1) * KINDS, (byte) 0);
 		}
 	}
 
-	private void countInVain(Rumor rumor) {
+	private void countSupersededSends(Rumor rumor) {
 		int cell = rumor.slot * KINDS + rumor.kind.ordinal();
-		this.inVain[cell] = (byte) Math.min(this.inVain[cell] + rumor.sends, SENDS_IN_VAIN_MAX + 1);
+		this.supersededSends[cell] = (byte) Math.min(this.supersededSends[cell] + rumor.sends,
+				MAX_SUPERSEDED_SENDS + 1);
 	}
 
 	/**
@@ -228,15 +229,15 @@ public final class RumorQueue {
 	}
 
 	private void pick(RumorSink sink, int priority, int listCount) {
-		int misfits = 0;
+		int skipped = 0;
 		int start = priority * (this.maxSends + 1);
-		for (int list = start; list < start + listCount && misfits < MISFITS_MAX; list++) {
+		for (int list = start; list < start + listCount && skipped < MAX_SKIPPED; list++) {
 			for (Rumor rumor = this.lists.get(list).first(); rumor != null; rumor = rumor.after) {
 				RumorSink.Verdict verdict = sink.accept(rumor.slot, rumor.kind, rumor.accuser, rumor.bornNanos);
 				if (verdict == RumorSink.Verdict.WRITTEN) {
 					this.picked.add(rumor);
 				}
-				else if (verdict == RumorSink.Verdict.FULL && ++misfits == MISFITS_MAX) {
+				else if (verdict == RumorSink.Verdict.FULL && ++skipped == MAX_SKIPPED) {
 					break;
 				}
 			}
@@ -246,7 +247,7 @@ public final class RumorQueue {
 	private void markSent(Rumor rumor, int times, int limit) {
 		int sends = Math.min(rumor.sends + times, this.maxSends);
 		if (sends >= limit) {
-			this.inVain[rumor.slot * KINDS + rumor.kind.ordinal()] = 0;
+			this.supersededSends[rumor.slot * KINDS + rumor.kind.ordinal()] = 0;
 			remove(rumor);
 		}
 		else {

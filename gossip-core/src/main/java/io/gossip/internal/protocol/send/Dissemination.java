@@ -117,7 +117,7 @@ public final class Dissemination {
 		if (!isAnyFresh()) {
 			return;
 		}
-		int count = punctual(Math.min(successors(), this.updates.sendsLimit()));
+		int count = removeSlowPeers(Math.min(successors(), this.updates.sendsLimit()));
 		for (int i = 0; i < piggybacks.size(); i++) {
 			Piggyback piggyback = piggybacks.get(i);
 			boolean isSent = piggyback.fresh() > 0 && piggyback.isGranted(nowNanos)
@@ -148,7 +148,7 @@ public final class Dissemination {
 	 * @param count the number of members in {@link #peers}
 	 * @return the number of members that are left
 	 */
-	private int punctual(int count) {
+	private int removeSlowPeers(int count) {
 		int left = 0;
 		for (int i = 0; i < count; i++) {
 			if (!this.isSlow.test(this.peers[i])) {
@@ -175,7 +175,7 @@ public final class Dissemination {
 		for (int i = 0; i < count; i++) {
 			written += this.outbox.sendPiggybacks(nowNanos, this.peers[i], granted);
 		}
-		int others = this.table.sizeIn() - (this.table.isLive(MembershipTable.SELF) ? 1 : 0);
+		int others = this.table.liveCount() - (this.table.isLive(MembershipTable.SELF) ? 1 : 0);
 		if (written == 0 && count >= others) {
 			// This node has tried every other member, and none needs the remaining
 			// messages. For example, no member gets updates about itself. Delete the

@@ -114,8 +114,8 @@ public final class PeerExchange {
 	}
 
 	/** Like {@link #correct}, but with the whole record, and over a connection. */
-	public void sendHeld(long nowNanos, Address to, int slot) {
-		sendHeld(nowNanos, to, slot, null);
+	public void sendKnownRecord(long nowNanos, Address to, int slot) {
+		sendKnownRecord(nowNanos, to, slot, null);
 	}
 
 	/**
@@ -125,13 +125,13 @@ public final class PeerExchange {
 	 */
 	public void sendCopies(long nowNanos, int slot, Member other) {
 		Address held = this.table.member(slot).address();
-		sendHeld(nowNanos, held, slot, other);
+		sendKnownRecord(nowNanos, held, slot, other);
 		if (!other.address().equals(held)) {
-			sendHeld(nowNanos, other.address(), slot, other);
+			sendKnownRecord(nowNanos, other.address(), slot, other);
 		}
 	}
 
-	private void sendHeld(long nowNanos, Address to, int slot, @Nullable Member other) {
+	private void sendKnownRecord(long nowNanos, Address to, int slot, @Nullable Member other) {
 		if (!this.corrections.tryAcquire(nowNanos, this.table.id(slot) ^ to.low() ^ to.port())) {
 			this.node.drop(DropReason.CORRECTIONS_LIMIT);
 			return;
@@ -186,7 +186,7 @@ public final class PeerExchange {
 	 * Answers a frame of this node itself, which a load balancer has sent back. Only the
 	 * end that has opened the connection knows which seed that was.
 	 */
-	public void tellItself(Address to) {
+	public void replyToSelf(Address to) {
 		PacketEncoder packet = this.outbox.beginFrame(0);
 		packet.markCorrection();
 		packet.ack(0);
@@ -216,7 +216,7 @@ public final class PeerExchange {
 	}
 
 	/** Asks a member for its own record over a connection. */
-	public void askItself(long nowNanos, Address address, long subject) {
+	public void requestRecordFromSubject(long nowNanos, Address address, long subject) {
 		if (mayAsk(nowNanos, ~subject)) {
 			this.outbox.begin(subject).recordRequest(subject);
 			this.outbox.sendBulk(nowNanos, address, true);
@@ -345,7 +345,7 @@ public final class PeerExchange {
 		// A deduced failure is one that this node assumed because many members fell
 		// silent at once. The table then has few live members, but the cluster may have
 		// many.
-		return this.table.sizeIn() > SMALL_MEMBERS_MAX || this.zones.isAnyDeduced();
+		return this.table.liveCount() > SMALL_MEMBERS_MAX || this.zones.isAnyDeduced();
 	}
 
 	/**
@@ -377,7 +377,7 @@ public final class PeerExchange {
 
 	/** Decides at random whether this node is among about that many live members. */
 	public boolean isAmong(int chosen) {
-		int members = this.table.sizeIn();
+		int members = this.table.liveCount();
 		return members <= chosen || this.node.random().nextInt(members) < chosen;
 	}
 
@@ -385,7 +385,7 @@ public final class PeerExchange {
 	 * Pings a member that may have failed. If it is a suspect, it may have refuted
 	 * already, and only this node may have missed that.
 	 */
-	public void askDoubted(int slot) {
+	public void pingForRefutation(int slot) {
 		sendPlainPing(slot, this.refutationSequence);
 	}
 

@@ -62,22 +62,22 @@ public final class Updates implements Piggyback, RumorSink {
 	 * @param accuser the identity of the accuser, or zero if there is none
 	 * @param bornNanos when the state changed
 	 */
-	public void tellState(int slot, long accuser, long bornNanos) {
+	public void queueState(int slot, long accuser, long bornNanos) {
 		offer(slot, RumorKind.LIVENESS, accuser, RumorPriority.STATE, bornNanos);
 	}
 
 	/** Queues an update about the state of a member, which is sent before most others. */
-	public void tellStateFirst(int slot, long accuser, long bornNanos) {
+	public void queueUrgentState(int slot, long accuser, long bornNanos) {
 		offer(slot, RumorKind.LIVENESS, accuser, RumorPriority.URGENT, bornNanos);
 	}
 
 	/** Queues an update with the record of a member. */
-	public void tellRecord(int slot, long bornNanos) {
+	public void queueRecord(int slot, long bornNanos) {
 		offer(slot, RumorKind.RECORD, 0, RumorPriority.CONTENT, bornNanos);
 	}
 
 	/** Queues an update with the record of a member, which is sent before most others. */
-	public void tellRecordFirst(int slot, long bornNanos) {
+	public void queueUrgentRecord(int slot, long bornNanos) {
 		offer(slot, RumorKind.RECORD, 0, RumorPriority.URGENT, bornNanos);
 	}
 

@@ -40,7 +40,7 @@ final class ZoneChoice implements BooleanSupplier {
 	boolean isOpen() {
 		int zone = this.table.zone(MembershipTable.SELF);
 		return this.node.config().get(AdvancedSettings.CROSS_ZONE_SHARE) == 1 || zone == ZoneIndex.NONE
-				|| this.table.sizeIn(zone) == this.table.sizeIn();
+				|| this.table.liveCount(zone) == this.table.liveCount();
 	}
 
 	/** Returns whether the next packet of updates is for a member of this node's zone. */
@@ -49,8 +49,8 @@ final class ZoneChoice implements BooleanSupplier {
 		if (isOpen()) {
 			return false;
 		}
-		int near = this.table.sizeIn(this.table.zone(MembershipTable.SELF));
-		int members = this.table.sizeIn();
+		int near = this.table.liveCount(this.table.zone(MembershipTable.SELF));
+		int members = this.table.liveCount();
 		// The probability that a packet to a random member leaves the zone.
 		double leaving = (double) (members - near) / members;
 		double enough = CROSSINGS_MIN / (near * this.updates.sendsLimit() * leaving);

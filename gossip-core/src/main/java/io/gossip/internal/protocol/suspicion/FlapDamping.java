@@ -71,7 +71,7 @@ public final class FlapDamping {
 	 * again.
 	 * @param nowMillis the current time of this node, which may overflow
 	 */
-	public boolean isUnsteady(int nowMillis, long id, int startId) {
+	public boolean isFlapping(int nowMillis, long id, int startId) {
 		return returns(nowMillis, id, startId) == RETURNS_MAX;
 	}
 

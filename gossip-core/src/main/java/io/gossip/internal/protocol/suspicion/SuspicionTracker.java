@@ -37,7 +37,7 @@ public final class SuspicionTracker {
 	 * timeout of the zone (the setting {@code zone-unreachable-timeout}), so that the
 	 * zone times out first and all its members are declared failed together.
 	 */
-	public static final long REST_MARGIN_NANOS = 60_000_000_000L;
+	public static final long SUSPENSION_MARGIN_NANOS = 60_000_000_000L;
 
 	/**
 	 * If this many members are suspected at once, this node's own network may be the
@@ -107,7 +107,7 @@ public final class SuspicionTracker {
 			this.node.drop(DropReason.SUSPICIONS_LIMIT);
 			return;
 		}
-		int members = this.table.sizeIn();
+		int members = this.table.liveCount();
 		long turnNanos = (accuser == this.node.selfId()) ? 0
 				: this.suspicionTimes.turnNanos(members, this.node.random().nextDouble());
 		this.suspicions.start(slot, nowNanos, accuser, this.suspicionTimes.confirmations(members),
@@ -123,7 +123,7 @@ public final class SuspicionTracker {
 	 * the accusers may be unable to reach it.
 	 */
 	public void tellSuspect(int slot) {
-		this.peers.askDoubted(slot);
+		this.peers.pingForRefutation(slot);
 	}
 
 	/**
@@ -164,7 +164,7 @@ public final class SuspicionTracker {
 	public void onFailedElsewhere(long nowNanos, int slot, long reporter) {
 		beginIfNoneRuns(nowNanos, slot, reporter);
 		if (this.suspicions.isRunning(slot)) {
-			this.suspicions.hastenToMin(slot);
+			this.suspicions.expedite(slot);
 			if (this.suspicions.asks(slot) == 0) {
 				plan(nowNanos, slot);
 			}
@@ -190,7 +190,7 @@ public final class SuspicionTracker {
 	 * this node.
 	 */
 	public boolean isDue(long nowNanos, int slot) {
-		int members = this.table.sizeIn();
+		int members = this.table.liveCount();
 		long leastNanos = this.suspicionTimes.minNanos(members) - this.suspicionTimes.spreadNanos(members);
 		return this.suspicions.isRunning(slot) && nowNanos - this.suspicions.evidenceNanos(slot) >= leastNanos
 				&& this.pauses.allowFailure(nowNanos, slot, this.suspicions.silentSinceNanos(slot));
@@ -222,11 +222,11 @@ public final class SuspicionTracker {
 			// has been unreachable for too long. This deadline came earlier, for example
 			// because a sign of life had restarted the suspicion.
 			long timeoutNanos = this.node.config().get(Settings.ZONE_UNREACHABLE_TIMEOUT).toNanos();
-			this.deadlines.set(slot, nowNanos + timeoutNanos + REST_MARGIN_NANOS);
+			this.deadlines.set(slot, nowNanos + timeoutNanos + SUSPENSION_MARGIN_NANOS);
 			return Verdict.WAITS;
 		}
 
-		if (putOffBy(nowNanos, slot, this.times.heardAgoNanos(nowNanos, slot))) {
+		if (restartTimeoutIfHeard(nowNanos, slot, this.times.heardAgoNanos(nowNanos, slot))) {
 			return Verdict.WAITS;
 		}
 		if (nextQuestionNanos(nowNanos, slot) - nowNanos > 0) {
@@ -238,7 +238,7 @@ public final class SuspicionTracker {
 				&& this.suspicions.asks(slot) < WITNESS_QUESTIONS_MAX && this.peers.askWitness(nowNanos, slot);
 		if (hasAskedWitness || this.suspicions.asks(slot) < WITNESS_ANSWERS) {
 			this.suspicions.countAsk(slot);
-			this.peers.askDoubted(slot);
+			this.peers.pingForRefutation(slot);
 			long answered = nowNanos + this.suspicionTimes.witnessNanos();
 			long planned = nextQuestionNanos(nowNanos, slot);
 			this.deadlines.set(slot, (planned - answered > 0) ? planned : answered);
@@ -247,15 +247,15 @@ public final class SuspicionTracker {
 		// Declare the suspect failed if it has crashed, if another member has confirmed
 		// the accusation, or if the cluster is too small for that.
 		if (this.suspicions.hasCrashed(slot) || !isUnconfirmed(slot)) {
-			return this.zones.isReachable(slot) ? Verdict.FAILED : Verdict.FAILED_HERE;
+			return this.zones.isReachable(slot) ? Verdict.FAILED : Verdict.FAILED_LOCALLY;
 		}
 		if (this.suspicions.answers(slot) == 0) {
 			// No other member can confirm. Either this node reaches no witness, or none
 			// knows the suspect, which an attacker may have invented.
-			return Verdict.FAILED_HERE;
+			return Verdict.FAILED_LOCALLY;
 		}
 		// If the suspect has failed, its other observers will confirm that.
-		putOff(slot, nowNanos);
+		restartTimeout(slot, nowNanos);
 		return Verdict.WAITS;
 	}
 
@@ -266,7 +266,7 @@ public final class SuspicionTracker {
 	 */
 	private void askEarly(long nowNanos, int slot) {
 		if (this.peers.isChosenToPing()) {
-			this.peers.askDoubted(slot);
+			this.peers.pingForRefutation(slot);
 		}
 		else {
 			this.peers.askWitness(nowNanos, slot);
@@ -278,7 +278,7 @@ public final class SuspicionTracker {
 	 * none did.
 	 */
 	public boolean isUnconfirmed(int slot) {
-		return this.suspicions.isRunning(slot) && this.suspicionTimes.confirmations(this.table.sizeIn()) > 0
+		return this.suspicions.isRunning(slot) && this.suspicionTimes.confirmations(this.table.liveCount()) > 0
 				&& this.suspicions.confirmations(slot) == 0;
 	}
 
@@ -290,22 +290,22 @@ public final class SuspicionTracker {
 	public void onWitness(long nowNanos, int slot, long heardAgoNanos) {
 		if (this.suspicions.isRunning(slot) && this.suspicions.asks(slot) > 0) {
 			this.suspicions.countAnswer(slot);
-			putOffBy(nowNanos, slot, heardAgoNanos);
+			restartTimeoutIfHeard(nowNanos, slot, heardAgoNanos);
 		}
 	}
 
-	private boolean putOffBy(long nowNanos, int slot, long heardAgoNanos) {
+	private boolean restartTimeoutIfHeard(long nowNanos, int slot, long heardAgoNanos) {
 		this.suspicions.onHeard(slot, nowNanos - heardAgoNanos);
 		long marginNanos = this.suspicions.hasCrashed(slot) ? LAST_PACKETS_NANOS : 0;
 		if (nowNanos - heardAgoNanos - this.suspicions.evidenceNanos(slot) <= marginNanos) {
 			return false;
 		}
-		putOff(slot, nowNanos);
+		restartTimeout(slot, nowNanos);
 		return true;
 	}
 
-	private void putOff(int slot, long nowNanos) {
-		this.suspicions.putOff(slot, nowNanos);
+	private void restartTimeout(int slot, long nowNanos) {
+		this.suspicions.restartTimeout(slot, nowNanos);
 		plan(nowNanos, slot);
 	}
 
@@ -368,7 +368,7 @@ public final class SuspicionTracker {
 		 * none of them could confirm it, or they ignore claims about its unreachable
 		 * zone.
 		 */
-		FAILED_HERE,
+		FAILED_LOCALLY,
 
 		/** The suspicion continues until its next deadline. */
 		WAITS

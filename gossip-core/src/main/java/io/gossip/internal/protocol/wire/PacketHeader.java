@@ -166,7 +166,7 @@ public final class PacketHeader {
 	 * Returns whether the ping in this packet comes from an observer, one of the few
 	 * members that ping this node regularly. The ACK tells an observer when to ping next.
 	 */
-	public boolean isOfProber() {
+	public boolean isFromObserver() {
 		return (this.flags & FLAG_OBSERVER) != 0;
 	}
 

@@ -110,7 +110,7 @@ public final class ExpiredZones {
 			}
 			this.zones.setExpired(zone, true);
 		}
-		if (isUnreachable && this.cursors[zone] == DONE && this.table.sizeIn(zone) > 0) {
+		if (isUnreachable && this.cursors[zone] == DONE && this.table.liveCount(zone) > 0) {
 			// Some members may tolerate a longer pause than the zone's timeout.
 			this.cursors[zone] = 0;
 		}
@@ -145,7 +145,7 @@ public final class ExpiredZones {
 				budget -= this.states.deduceFailure(nowNanos, slot, this.zones.sinceNanos(zone)) ? 1 : 0;
 			}
 			else if (!isUnreachable && this.zones.isDeduced(slot)) {
-				this.states.reviveHere(nowNanos, slot);
+				this.states.reviveLocally(nowNanos, slot);
 				budget--;
 			}
 		}

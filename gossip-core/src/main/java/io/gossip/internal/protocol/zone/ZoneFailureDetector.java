@@ -132,7 +132,7 @@ public final class ZoneFailureDetector {
 		// was unreachable.
 		this.detector.voidRounds();
 		this.held.releaseZone(nowNanos, zone);
-		this.syncs.lookCloser(nowNanos);
+		this.syncs.beginFastSync(nowNanos);
 		this.expired.onReachable(nowNanos, zone);
 	}
 

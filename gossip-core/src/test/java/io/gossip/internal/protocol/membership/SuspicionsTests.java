@@ -18,7 +18,7 @@ class SuspicionsTests {
 	void aSuspectHasTheMinimumTimeoutAfterItsExcuseUnlessItHasCrashed() {
 		Suspicions suspicions = new Suspicions(9);
 		suspicions.start(3, 100, 1, 3, 1000, 6000, 0);
-		suspicions.hastenToMin(3);
+		suspicions.expedite(3);
 		assertThat(suspicions.deadlineNanos(3, 0)).isEqualTo(1100);
 		assertThat(suspicions.deadlineNanos(3, 20_000)).isEqualTo(21_000);
 		assertThat(suspicions.addEvidence(3, 50, true)).isTrue();
@@ -32,7 +32,7 @@ class SuspicionsTests {
 		suspicions.start(3, 100, 1, 3, 1000, 6000, 0);
 		suspicions.addEvidence(3, 50, true);
 		suspicions.onHeard(3, 150);
-		suspicions.putOff(3, 200);
+		suspicions.restartTimeout(3, 200);
 		suspicions.addEvidence(3, 50, true);
 		assertThat(suspicions.hasCrashed(3)).isFalse();
 		assertThat(suspicions.silentSinceNanos(3)).isEqualTo(150);
@@ -113,7 +113,7 @@ class SuspicionsTests {
 		suspicions.start(3, 100, 7, 2, 1000, 6000, 0);
 		suspicions.countAsk(3);
 		assertThat(suspicions.asks(3)).isOne();
-		suspicions.putOff(3, 900);
+		suspicions.restartTimeout(3, 900);
 		assertThat(suspicions.asks(3)).isZero();
 		assertThat(suspicions.evidenceNanos(3)).isEqualTo(900);
 		assertThat(suspicions.deadlineNanos(3, 0)).isEqualTo(6900);
@@ -126,7 +126,7 @@ class SuspicionsTests {
 		suspicions.start(1, 10, 7, 2, 1000, 6000, 0);
 		suspicions.start(2, 20, 8, 3, 2000, 9000, 0);
 		suspicions.countAsk(2);
-		suspicions.putOff(1, 15);
+		suspicions.restartTimeout(1, 15);
 		suspicions.end(1);
 		assertThat(suspicions.asks(2)).isOne();
 		assertThat(suspicions.evidenceNanos(2)).isEqualTo(20);

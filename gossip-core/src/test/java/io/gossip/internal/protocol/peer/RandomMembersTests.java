@@ -32,7 +32,7 @@ class RandomMembersTests {
 				randomMembers.add(slot);
 			}
 			assertThat(IntStream.generate(randomMembers::any).limit(1000).distinct()).as("step %d", step)
-				.hasSize(this.table.sizeIn())
+				.hasSize(this.table.liveCount())
 				.allMatch(this.table::isLive);
 		}
 	}

@@ -28,21 +28,21 @@ class RingNeighboursTests {
 				long id = 2L + random.nextInt(25);
 				int slot = table.slotOf(id);
 				if (slot == MembershipTable.NO_SLOT) {
-					rings.onIn(table.add(TestMembers.member(id), MemberState.ALIVE, 1, 0));
+					rings.include(table.add(TestMembers.member(id), MemberState.ALIVE, 1, 0));
 				}
 				else if (table.isLive(slot)) {
 					table.setLiveness(slot, MemberState.FAILED, step, 0);
-					rings.onOut(slot);
+					rings.exclude(slot);
 				}
 				else {
 					table.setLiveness(slot, MemberState.ALIVE, step, 0);
-					rings.onIn(slot);
+					rings.include(slot);
 				}
 				if (random.nextBoolean()) {
 					RingNeighbours fresh = new RingNeighbours(table, (any) -> true, 1, 3, 8);
 					for (int other = 0; other < table.slots(); other++) {
 						if (other != self && table.isLive(other)) {
-							fresh.onIn(other);
+							fresh.include(other);
 						}
 					}
 					assertThat(successors(rings)).as("seed %d step %d", seed, step).isEqualTo(successors(fresh));
@@ -68,7 +68,7 @@ class RingNeighboursTests {
 			RingNeighbours ring = new RingNeighbours(table, (any) -> true, 1000 + i, 1, 1);
 			for (int other = 0; other < members; other++) {
 				if (other != i) {
-					ring.onIn(other);
+					ring.include(other);
 				}
 			}
 			rings.add(ring);

@@ -267,7 +267,7 @@ class RumorQueueTests {
 		private final List<Rumor> rumors = new ArrayList<>();
 
 		/** The sends of rumors that were replaced, by slot and kind. */
-		private final Map<String, Integer> inVain = new HashMap<>();
+		private final Map<String, Integer> supersededSends = new HashMap<>();
 
 		private long order;
 
@@ -301,9 +301,9 @@ class RumorQueueTests {
 			}
 			Rumor fresh = new Rumor(slot, kind, accuser, priority, born);
 			if (known != null) {
-				this.inVain.merge(fresh.key(), known.sends, Integer::sum);
+				this.supersededSends.merge(fresh.key(), known.sends, Integer::sum);
 			}
-			fresh.behind = this.inVain.getOrDefault(fresh.key(), 0) > 12;
+			fresh.behind = this.supersededSends.getOrDefault(fresh.key(), 0) > 12;
 			fresh.order = this.order++;
 			this.rumors.remove(known);
 			this.rumors.add(fresh);
@@ -313,14 +313,14 @@ class RumorQueueTests {
 		void retract(int slot) {
 			this.rumors.removeIf((rumor) -> rumor.slot == slot);
 			for (RumorKind kind : RumorKind.values()) {
-				this.inVain.remove(slot + " " + kind);
+				this.supersededSends.remove(slot + " " + kind);
 			}
 		}
 
 		void retractLiveness(int slot) {
 			for (Rumor rumor : List.copyOf(this.rumors)) {
 				if (rumor.slot == slot && rumor.kind == RumorKind.LIVENESS) {
-					this.inVain.merge(rumor.key(), rumor.sends, Integer::sum);
+					this.supersededSends.merge(rumor.key(), rumor.sends, Integer::sum);
 					this.rumors.remove(rumor);
 				}
 			}
@@ -340,7 +340,7 @@ class RumorQueueTests {
 				rumor.order = this.order++;
 				if (rumor.sends >= limit) {
 					this.rumors.remove(rumor);
-					this.inVain.remove(rumor.key());
+					this.supersededSends.remove(rumor.key());
 				}
 			}
 			return picked.stream()

@@ -33,11 +33,11 @@ class FlapDampingTests {
 	@Test
 	void aMemberIsUnsteadyAfterTheSecondReturnUntilOneIsForgotten() {
 		this.damping.onReturn(0, 7, 1);
-		assertThat(this.damping.isUnsteady(0, 7, 1)).isFalse();
+		assertThat(this.damping.isFlapping(0, 7, 1)).isFalse();
 		this.damping.onReturn(0, 7, 1);
-		assertThat(this.damping.isUnsteady(FlapDamping.FORGET_MILLIS - 1, 7, 1)).isTrue();
-		assertThat(this.damping.isUnsteady(FlapDamping.FORGET_MILLIS, 7, 1)).isFalse();
-		assertThat(this.damping.isUnsteady(0, 7, 2)).as("after a restart").isFalse();
+		assertThat(this.damping.isFlapping(FlapDamping.FORGET_MILLIS - 1, 7, 1)).isTrue();
+		assertThat(this.damping.isFlapping(FlapDamping.FORGET_MILLIS, 7, 1)).isFalse();
+		assertThat(this.damping.isFlapping(0, 7, 2)).as("after a restart").isFalse();
 	}
 
 	@Test

@@ -170,7 +170,8 @@ class GoldenPacketsTests {
 		assertThat(read("second-hand").isSecondHand()).isTrue();
 		assertThat(read("push").isPush()).isTrue();
 		assertThat(read("shift").shift()).isEqualTo(11);
-		assertThat(read("prober")).matches((header) -> header.isOfProber() && header.ring() == 5 && !header.isPush());
+		assertThat(read("prober"))
+			.matches((header) -> header.isFromObserver() && header.ring() == 5 && !header.isPush());
 		assertThat(VersionNotice.read(Golden.bytes(FILE, "version-notice"), 0)).isEqualTo(new VersionRange(2, 3));
 	}
 
