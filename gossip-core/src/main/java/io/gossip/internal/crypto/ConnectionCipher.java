@@ -18,7 +18,7 @@ public final class ConnectionCipher {
 
 	private final PacketCipher encrypting = new PacketCipher();
 
-	private final PacketCipher result = new PacketCipher();
+	private final PacketCipher decrypting = new PacketCipher();
 
 	private long encrypted;
 
@@ -53,7 +53,7 @@ public final class ConnectionCipher {
 	 */
 	public int decrypt(byte[] frame, int offset, int length, byte[] target) {
 		return (length <= OVERHEAD_BYTES) ? -1
-				: this.result.decrypt(this.decryptionKey, this.decrypted++, frame, offset, length, 0, target);
+				: this.decrypting.decrypt(this.decryptionKey, this.decrypted++, frame, offset, length, 0, target);
 	}
 
 }

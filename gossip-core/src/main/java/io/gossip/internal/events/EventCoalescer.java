@@ -86,7 +86,7 @@ final class EventCoalescer {
 	private static final class Net {
 
 		/** Whether the listeners saw the member as live before these events. */
-		private final boolean wasIn;
+		private final boolean wasLive;
 
 		/**
 		 * Whether the listeners saw the member as suspect before these events, or null if
@@ -110,7 +110,7 @@ final class EventCoalescer {
 		private MemberEvent last;
 
 		Net(MemberEvent first) {
-			this.wasIn = !(first instanceof Joined);
+			this.wasLive = !(first instanceof Joined);
 			this.last = first;
 		}
 
@@ -137,7 +137,7 @@ final class EventCoalescer {
 		List<MemberEvent> events() {
 			List<MemberEvent> events = new ArrayList<>();
 			boolean isLive = !(this.last instanceof Failed || this.last instanceof Left);
-			if (this.wasIn && this.closing != null) {
+			if (this.wasLive && this.closing != null) {
 				events.add(this.closing);
 			}
 			if (!isLive) {

@@ -57,7 +57,7 @@ public final class JoinMonitor implements RunListener {
 	private final TokenBucket unsolicited = new TokenBucket(UNSOLICITED_PER_SECOND, UNSOLICITED_PER_SECOND);
 
 	/** The seeds and members that have answered with another key, cluster or version. */
-	private final Map<Address, Warning> misfits = new HashMap<>();
+	private final Map<Address, Warning> mismatches = new HashMap<>();
 
 	private KnownSeeds seeds = KnownSeeds.NONE;
 
@@ -111,7 +111,7 @@ public final class JoinMonitor implements RunListener {
 		boolean isFirst = this.seeds.found() == null;
 		this.seeds = known;
 		if (Objects.requireNonNull(known.found()).problems().isEmpty()) {
-			List.copyOf(this.misfits.keySet()).stream().filter((peer) -> !matters(peer)).forEach(this::forget);
+			List.copyOf(this.mismatches.keySet()).stream().filter((peer) -> !matters(peer)).forEach(this::forget);
 		}
 		else if (isFirst && this.warnings.has(Warning.NOT_JOINED)) {
 			// The log so far only says that the lookup has not finished.
@@ -217,23 +217,23 @@ public final class JoinMonitor implements RunListener {
 	}
 
 	private void warnAbout(Address peer, Warning kind, String text) {
-		if (this.misfits.get(peer) != kind) {
+		if (this.mismatches.get(peer) != kind) {
 			forget(peer);
 		}
-		this.misfits.put(peer, kind);
+		this.mismatches.put(peer, kind);
 		this.warnings.raise(kind, text);
 	}
 
 	/** Ends the warning about a peer, unless it applies to another peer as well. */
 	private void forget(Address peer) {
-		Warning kind = this.misfits.remove(peer);
-		if (kind != null && !this.misfits.containsValue(kind)) {
+		Warning kind = this.mismatches.remove(peer);
+		if (kind != null && !this.mismatches.containsValue(kind)) {
 			this.warnings.clear(kind);
 		}
 	}
 
 	private boolean hasAnswer() {
-		return this.misfits.values().stream().anyMatch(this.warnings::has);
+		return this.mismatches.values().stream().anyMatch(this.warnings::has);
 	}
 
 	private String describeTimeout() {
@@ -261,7 +261,8 @@ public final class JoinMonitor implements RunListener {
 		}
 		Map<String, List<String>> byFate = new LinkedHashMap<>();
 		found.addresses()
-			.forEach((seed) -> byFate.computeIfAbsent(fateOf(seed), (fate) -> new ArrayList<>()).add(seed.toString()));
+			.forEach((seed) -> byFate.computeIfAbsent(describeOutcome(seed), (fate) -> new ArrayList<>())
+				.add(seed.toString()));
 		List<String> parts = new ArrayList<>();
 		byFate.forEach((fate, addresses) -> parts.add(Names.list(addresses, SHOWN_MAX) + " " + fate));
 		parts.addAll(found.problems());
@@ -273,8 +274,8 @@ public final class JoinMonitor implements RunListener {
 				+ String.join("; ", parts) + ".";
 	}
 
-	private String fateOf(Address seed) {
-		if (this.misfits.containsKey(seed)) {
+	private String describeOutcome(Address seed) {
+		if (this.mismatches.containsKey(seed)) {
 			return "did not match this node, as another warning explains";
 		}
 		if (this.seeds.own().contains(seed)) {

@@ -122,7 +122,7 @@ public final class NodeLog {
 	}
 
 	/** Warns that a certificate of the chain expires soon, until it is replaced. */
-	public void certificateEnds(X509Certificate certificate, boolean isIssuer) {
+	public void certificateExpiring(X509Certificate certificate, boolean isIssuer) {
 		String owner = isIssuer ? "the authority '" + certificate.getSubjectX500Principal() + "' in this node's chain"
 				: "this node";
 		this.warnings.set(Warning.CERTIFICATE_EXPIRES, "", "The certificate of " + owner + " expires on "

@@ -127,14 +127,14 @@ public record NodeCertificate(SSLContext context, List<X509Certificate> chain) {
 	/** Returns the first to expire of the certificates in the chain that do so soon. */
 	public Optional<X509Certificate> findExpiring(Instant now) {
 		return this.chain.stream()
-			.filter((each) -> endsSoon(each, now))
+			.filter((each) -> expiresSoon(each, now))
 			.min(Comparator.comparing(X509Certificate::getNotAfter));
 	}
 
 	/**
 	 * Returns whether less than a fifth of the lifetime is left, and less than 14 days.
 	 */
-	private static boolean endsSoon(X509Certificate certificate, Instant now) {
+	private static boolean expiresSoon(X509Certificate certificate, Instant now) {
 		Instant end = certificate.getNotAfter().toInstant();
 		Duration left = Duration.between(now, end);
 		Duration lifetime = Duration.between(certificate.getNotBefore().toInstant(), end);

@@ -49,7 +49,8 @@ final class CertificateWatch {
 			this.log.certificateReplaced(this.current.end());
 		}
 		this.current.findExpiring(this.clock.instant())
-			.ifPresent((expiring) -> this.log.certificateEnds(expiring, !expiring.equals(this.current.chain().get(0))));
+			.ifPresent((expiring) -> this.log.certificateExpiring(expiring,
+					!expiring.equals(this.current.chain().get(0))));
 	}
 
 	private void refresh() {

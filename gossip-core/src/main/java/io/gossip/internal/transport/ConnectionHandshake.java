@@ -75,8 +75,8 @@ final class ConnectionHandshake {
 	 * Reads the hellos of the peer, and answers them. Later bytes remain in the buffer.
 	 * @return why the connection must end, or null
 	 */
-	@Nullable Ending read(ByteBuf bytes) {
-		Ending failure = null;
+	@Nullable CloseReason read(ByteBuf bytes) {
+		CloseReason failure = null;
 		while (bytes.isReadable() && !this.isComplete && failure == null) {
 			this.received.put(bytes.readByte());
 			byte mark = this.received.get(0);
@@ -91,7 +91,7 @@ final class ConnectionHandshake {
 		return failure;
 	}
 
-	private @Nullable Ending onRequest(byte[] hello) {
+	private @Nullable CloseReason onRequest(byte[] hello) {
 		boolean isKeyed = hello[0] != PLAINTEXT;
 		if (isKeyed && !hasKey()) {
 			// While a cluster gets its first key, the peer now asks again without it.
@@ -105,10 +105,10 @@ final class ConnectionHandshake {
 		}
 		this.isComplete = Arrays.equals(hello, plaintextHello(REQUEST));
 		send(plaintextHello(this.isComplete ? ACCEPTED : DECLINED));
-		return this.isComplete ? null : Ending.OTHER_CLUSTER;
+		return this.isComplete ? null : CloseReason.OTHER_CLUSTER;
 	}
 
-	private @Nullable Ending onAnswer(byte[] hello) {
+	private @Nullable CloseReason onAnswer(byte[] hello) {
 		if (Arrays.equals(hello, this.sent)) {
 			return onJunk();
 		}
@@ -127,10 +127,10 @@ final class ConnectionHandshake {
 			return null;
 		}
 		this.security.rejected().otherCluster(this.peer);
-		return Ending.OTHER_CLUSTER;
+		return CloseReason.OTHER_CLUSTER;
 	}
 
-	private @Nullable Ending agree(byte[] hello) {
+	private @Nullable CloseReason agree(byte[] hello) {
 		if (this.sent[0] != PLAINTEXT) {
 			this.cipher = ConnectionHello.agree(this.security.keys().all(), this.isOpener ? this.sent : hello,
 					this.isOpener ? hello : this.sent, this.isOpener);
@@ -140,15 +140,15 @@ final class ConnectionHandshake {
 			return null;
 		}
 		this.security.rejected().unknownKey(this.peer, ConnectionHello.keyIds(hello), this.isOpener);
-		return Ending.UNKNOWN_KEY;
+		return CloseReason.UNKNOWN_KEY;
 	}
 
-	private Ending notEncrypted() {
+	private CloseReason notEncrypted() {
 		this.security.rejected().notEncrypted(this.peer, this.isOpener);
-		return Ending.NOT_ENCRYPTED;
+		return CloseReason.NOT_ENCRYPTED;
 	}
 
-	private Ending onJunk() {
+	private CloseReason onJunk() {
 		if (this.isOpener) {
 			this.security.rejected().noHello(this.peer);
 		}
@@ -157,7 +157,7 @@ final class ConnectionHandshake {
 			// rather than a proxy that hangs up.
 			send(plaintextHello(DECLINED));
 		}
-		return Ending.NO_HELLO;
+		return CloseReason.NO_HELLO;
 	}
 
 	private boolean hasKey() {

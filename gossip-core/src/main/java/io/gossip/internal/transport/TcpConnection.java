@@ -199,7 +199,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 		String problem = (this.peer != null && this.state != State.CLOSED) ? this.peer.findProblem() : null;
 		if (problem != null) {
 			this.security.rejected().notAdmitted(this.remote, problem);
-			end(Ending.NOT_TRUSTED);
+			end(CloseReason.NOT_TRUSTED);
 		}
 		return this.state != State.CLOSED;
 	}
@@ -321,7 +321,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	/** Handles a peer that has said over TLS that it sends no further frames. */
 	void onPeerDrained() {
 		this.endpoint.renew(this);
-		afterWrites(() -> end(Ending.UNUSED));
+		afterWrites(() -> end(CloseReason.UNUSED));
 	}
 
 	private void afterWrites(Runnable action) {
@@ -330,8 +330,8 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 		}
 	}
 
-	void end(Ending ending) {
-		this.endpoint.end(this, ending);
+	void end(CloseReason closeReason) {
+		this.endpoint.end(this, closeReason);
 	}
 
 	/**
@@ -369,7 +369,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	}
 
 	private void readHello(ByteBuf bytes) {
-		Ending failure = this.handshake.read(bytes);
+		CloseReason failure = this.handshake.read(bytes);
 		if (failure != null) {
 			end(failure);
 		}
@@ -384,7 +384,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 			this.lastUsedNanos = System.nanoTime();
 		}
 		if (!this.assembler.feed(bytes, this.endpoint.receiveScratch(), this::onFrame)) {
-			end(Ending.OVERSIZE);
+			end(CloseReason.OVERSIZE);
 		}
 	}
 
@@ -397,7 +397,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 		int decrypted = cipher.decrypt(buffer, offset, length, target);
 		if (decrypted < 0) {
 			this.security.rejected().forged(this.remote);
-			end(Ending.FORGED);
+			end(CloseReason.FORGED);
 			return false;
 		}
 		return onPacket(target, 0, decrypted);
@@ -409,7 +409,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 		}
 		if (this.peer != null && !this.peer.identity().isSender(buffer, offset, length)) {
 			this.security.rejected().misnamed(this.remote, this.peer.identity());
-			end(Ending.NOT_TRUSTED);
+			end(CloseReason.NOT_TRUSTED);
 			return false;
 		}
 		this.lastFrame = LastFrame.RECEIVED;
@@ -424,7 +424,7 @@ final class TcpConnection extends ChannelInboundHandlerAdapter {
 	 */
 	@Override
 	public void channelInactive(ChannelHandlerContext context) {
-		end((this.security.tls() != null && this.peer == null) ? Ending.SILENT : Ending.HUNG_UP);
+		end((this.security.tls() != null && this.peer == null) ? CloseReason.SILENT : CloseReason.HUNG_UP);
 	}
 
 	@Override

@@ -226,7 +226,7 @@ public final class TcpEndpoint {
 			.collect(Collectors.groupingBy(TcpConnection::host, Collectors.counting()));
 		// Of equal elements, max returns the first, which is the oldest.
 		end(Collections.max(this.strangers,
-				Comparator.comparing((stranger) -> perHost.getOrDefault(stranger.host(), 0L))), Ending.DISPLACED);
+				Comparator.comparing((stranger) -> perHost.getOrDefault(stranger.host(), 0L))), CloseReason.DISPLACED);
 	}
 
 	/**
@@ -338,7 +338,7 @@ public final class TcpEndpoint {
 
 	private void onConnected(TcpConnection connection, ChannelFuture connecting, long startedNanos) {
 		if (!connecting.isSuccess()) {
-			end(connection, Ending.ofConnecting(connecting.cause(), System.nanoTime() - startedNanos));
+			end(connection, CloseReason.ofConnecting(connecting.cause(), System.nanoTime() - startedNanos));
 		}
 		else if (connection.state() == State.CLOSED) {
 			ClosedQuietly.close(connecting.channel());
@@ -369,7 +369,7 @@ public final class TcpEndpoint {
 			}
 		}
 		if (quietest != null) {
-			end(quietest, Ending.UNUSED);
+			end(quietest, CloseReason.UNUSED);
 		}
 		else if (!this.strangers.isEmpty()) {
 			dismissStranger();
@@ -381,18 +381,18 @@ public final class TcpEndpoint {
 	 * The only way in which a connection ends. The engine is told unless it has never
 	 * heard of the connection, or has stopped using it.
 	 */
-	void end(TcpConnection connection, Ending ending) {
+	void end(TcpConnection connection, CloseReason closeReason) {
 		if (connection.state() == State.CLOSED) {
 			return;
 		}
 		boolean isInUse = this.connections.remove(connection.remote(), connection);
 		boolean isStranger = this.strangers.remove(connection);
 		this.draining.remove(connection);
-		UnreachableReason reason = (ending.reason == null && connection.unsentBytes() > 0) ? UnreachableReason.TIMEOUT
-				: ending.reason;
+		UnreachableReason reason = (closeReason.reason == null && connection.unsentBytes() > 0)
+				? UnreachableReason.TIMEOUT : closeReason.reason;
 		connection.close(this.closed);
-		if (ending.drop != null) {
-			this.inbound.onDropped(ending.drop);
+		if (closeReason.drop != null) {
+			this.inbound.onDropped(closeReason.drop);
 		}
 		if (reason != null && isInUse && !isStranger && !this.closed) {
 			this.inbound.onUnreachable(connection.remote(), connection.isInbound() ? UnreachableReason.BROKEN : reason);
@@ -467,7 +467,7 @@ public final class TcpEndpoint {
 		long idleNanos = connection.idleNanos(System.nanoTime());
 		boolean isKept = this.security.tls() != null && !connection.isInbound() && connection.isQuiet();
 		if (connection.sweep() * this.sweepNanos >= this.patienceNanos) {
-			end(connection, Ending.SILENT);
+			end(connection, CloseReason.SILENT);
 		}
 		else if (connection.outdatedSweeps() > 0 && connection.state() == State.OPEN) {
 			renew(connection);
@@ -476,7 +476,7 @@ public final class TcpEndpoint {
 			connection.keepAlive();
 		}
 		else if (idleNanos > this.idleTimeoutNanos || connection.outdatedSweeps() > OUTDATED_SWEEPS) {
-			end(connection, Ending.UNUSED);
+			end(connection, CloseReason.UNUSED);
 		}
 	}
 
@@ -509,7 +509,7 @@ public final class TcpEndpoint {
 			ClosedQuietly.close(this.server);
 		}
 		for (TcpConnection connection : all()) {
-			end(connection, Ending.UNUSED);
+			end(connection, CloseReason.UNUSED);
 		}
 	}
 

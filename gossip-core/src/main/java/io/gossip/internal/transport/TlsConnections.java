@@ -151,7 +151,7 @@ final class TlsConnections {
 			else if (event instanceof SslHandshakeCompletionEvent end && isHangUp(end.cause())) {
 				// That says nothing about a certificate or a crash: a proxy does the same
 				// if nothing runs behind it.
-				this.connection.end(Ending.SILENT);
+				this.connection.end(CloseReason.SILENT);
 			}
 			else if (event instanceof SslHandshakeCompletionEvent end) {
 				if (end.cause() instanceof NotSslRecordException && this.connection.isInbound()) {
@@ -171,7 +171,7 @@ final class TlsConnections {
 			if (this.connection.state() != TcpConnection.State.CLOSED) {
 				TlsConnections.this.rejected.notTrusted(this.connection.remote(), problem, cause,
 						!this.connection.isInbound());
-				this.connection.end(Ending.NOT_TRUSTED);
+				this.connection.end(CloseReason.NOT_TRUSTED);
 			}
 		}
 

@@ -207,12 +207,12 @@ class EndpointIT {
 	@Test
 	void allConnectionErrorsExceptARefusalCountAsTimeouts() {
 		long soon = Duration.ofMillis(1).toNanos();
-		assertThat(Ending.ofConnecting(new ConnectException("refused"), soon)).isEqualTo(Ending.REFUSED);
-		assertThat(Ending.ofConnecting(new ConnectException("timed out"), Duration.ofMinutes(2).toNanos()))
-			.isEqualTo(Ending.NOT_CONNECTED);
-		assertThat(Ending.ofConnecting(new ConnectTimeoutException(), soon)).isEqualTo(Ending.NOT_CONNECTED);
-		assertThat(Ending.ofConnecting(new NoRouteToHostException(), soon)).isEqualTo(Ending.NOT_CONNECTED);
-		assertThat(Ending.ofConnecting(new IOException(), soon)).isEqualTo(Ending.NOT_CONNECTED);
+		assertThat(CloseReason.ofConnecting(new ConnectException("refused"), soon)).isEqualTo(CloseReason.REFUSED);
+		assertThat(CloseReason.ofConnecting(new ConnectException("timed out"), Duration.ofMinutes(2).toNanos()))
+			.isEqualTo(CloseReason.NOT_CONNECTED);
+		assertThat(CloseReason.ofConnecting(new ConnectTimeoutException(), soon)).isEqualTo(CloseReason.NOT_CONNECTED);
+		assertThat(CloseReason.ofConnecting(new NoRouteToHostException(), soon)).isEqualTo(CloseReason.NOT_CONNECTED);
+		assertThat(CloseReason.ofConnecting(new IOException(), soon)).isEqualTo(CloseReason.NOT_CONNECTED);
 	}
 
 	/**

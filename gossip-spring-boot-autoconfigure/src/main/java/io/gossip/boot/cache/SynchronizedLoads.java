@@ -23,7 +23,7 @@ final class SynchronizedLoads {
 
 	private final Map<Object, Flight> flights = new ConcurrentHashMap<>();
 
-	private final AtomicLong landings = new AtomicLong();
+	private final AtomicLong completedLoads = new AtomicLong();
 
 	SynchronizedLoads(Loads loads) {
 		this.loads = loads;
@@ -38,7 +38,7 @@ final class SynchronizedLoads {
 	<T> @Nullable T get(Object key, Callable<T> loader, Supplier<Cache.@Nullable ValueWrapper> lookup,
 			BiConsumer<Loads.Load, @Nullable Object> store) {
 		while (true) {
-			long landingsBefore = this.landings.get();
+			long completedLoadsBefore = this.completedLoads.get();
 			Cache.ValueWrapper value = lookup.get();
 			if (value != null) {
 				return (T) value.get();
@@ -47,16 +47,16 @@ final class SynchronizedLoads {
 					? running : new Flight(Thread.currentThread(), this.loads.begin(new Object(), key)));
 			if (flight.thread == Thread.currentThread()) {
 				// A flight that has ended since the lookup may have brought the value.
-				return (T) fly(key, flight, loader, (this.landings.get() != landingsBefore) ? lookup : () -> null,
-						store);
+				return (T) runLoad(key, flight, loader,
+						(this.completedLoads.get() != completedLoadsBefore) ? lookup : () -> null, store);
 			}
 			// Only the cache knows whether the result is also meant for this thread,
 			// which may work for another tenant.
-			flight.landed.join();
+			flight.completed.join();
 		}
 	}
 
-	private @Nullable Object fly(Object key, Flight flight, Callable<?> loader,
+	private @Nullable Object runLoad(Object key, Flight flight, Callable<?> loader,
 			Supplier<Cache.@Nullable ValueWrapper> lookup, BiConsumer<Loads.Load, @Nullable Object> store) {
 		try {
 			Cache.ValueWrapper found = lookup.get();
@@ -69,9 +69,9 @@ final class SynchronizedLoads {
 		}
 		finally {
 			this.loads.end(flight.load);
-			this.landings.incrementAndGet();
+			this.completedLoads.incrementAndGet();
 			this.flights.remove(key, flight);
-			flight.landed.complete(null);
+			flight.completed.complete(null);
 		}
 	}
 
@@ -91,7 +91,7 @@ final class SynchronizedLoads {
 
 		private final Loads.Load load;
 
-		private final CompletableFuture<Void> landed = new CompletableFuture<>();
+		private final CompletableFuture<Void> completed = new CompletableFuture<>();
 
 		private Flight(Thread thread, Loads.Load load) {
 			this.thread = thread;

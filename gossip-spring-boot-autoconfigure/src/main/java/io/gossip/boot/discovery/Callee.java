@@ -202,7 +202,7 @@ final class Callee {
 	 * whole service has become slow. A few calls in a row may be long polls by chance, so
 	 * they must be far slower than even the slowest recent call.
 	 */
-	boolean hangsBeside(Callee other, long nowNanos) {
+	boolean isHungComparedTo(Callee other, long nowNanos) {
 		long otherNanos = Math.max(other.calls.latest, (other.waiting > 0) ? nowNanos - other.waitingNanos[0] : 0);
 		long usualNanos = Math.max(otherNanos, Math.max(this.calls.median, other.calls.median));
 		long slowestNanos = Math.max(otherNanos, Math.max(this.calls.longest, other.calls.longest));

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * After three failed calls in a row, the member is ejected: it receives only an
  * occasional trial call, which checks whether it has recovered. Spring Cloud does not
  * report the end of a cancelled call, so a member is also ejected if its calls
- * {@linkplain Callee#hangsBeside hang}. A member that is {@linkplain FreezeDetector
+ * {@linkplain Callee#isHungComparedTo hang}. A member that is {@linkplain FreezeDetector
  * frozen} is avoided even before that. No more than half of a service is ever left out,
  * because beyond that the caller's own network is the likelier culprit. The load balancer
  * integration feeds this class, and applications do not need it. It is thread-safe.
@@ -292,7 +292,7 @@ public class OutlierDetector {
 		return callee.mayHang(nowNanos) && !this.freezes.isFrozen(callee)
 				&& this.callees.values()
 					.stream()
-					.anyMatch((other) -> callee.hangsBeside(other, nowNanos) && available(other).isPresent());
+					.anyMatch((other) -> callee.isHungComparedTo(other, nowNanos) && available(other).isPresent());
 	}
 
 	private void warnOf(List<Member> members) {

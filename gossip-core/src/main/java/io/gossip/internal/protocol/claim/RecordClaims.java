@@ -74,7 +74,7 @@ public final class RecordClaims {
 			this.table.setMember(slot, decode(record));
 			this.times.contentMade(slot, contentNanos);
 		}
-		boolean wasIn = this.table.isLive(slot);
+		boolean wasLive = this.table.isLive(slot);
 		// If the content is new, do not spread the state alone. The whole record, which
 		// is spread below, contains the state.
 		int liveness = this.claims.merge(nowNanos, slot, record.state(), record.incarnation(), record.accuser(),
@@ -84,7 +84,7 @@ public final class RecordClaims {
 			boolean isChanged = !member.metadata().equals(previous.metadata())
 					|| !member.address().equals(previous.address()) || !member.zone().equals(previous.zone())
 					|| !member.name().equals(previous.name());
-			if (wasIn && this.table.isLive(slot) && isChanged) {
+			if (wasLive && this.table.isLive(slot) && isChanged) {
 				this.node.effects().emit(new MemberEvent.Updated(member, this.table.incarnation(slot), previous));
 			}
 			// If this node already held the member as failed, do not spread the record.

@@ -19,7 +19,7 @@ final class BroadcastScenario extends IncidentScenario {
 	}
 
 	@Override
-	void happen(ScenarioRun run, Node node) {
+	void inject(ScenarioRun run, Node node) {
 		run.update(node);
 		BroadcastReceipts receipts = run.receipts();
 		for (Node origin : run.some(Math.min(BROADCASTS, run.options().nodes()))) {

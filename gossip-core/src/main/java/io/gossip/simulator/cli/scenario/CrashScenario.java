@@ -15,7 +15,7 @@ final class CrashScenario extends IncidentScenario {
 	}
 
 	@Override
-	void happen(ScenarioRun run, Node node) {
+	void inject(ScenarioRun run, Node node) {
 		if (run.random().nextBoolean()) {
 			node.crash();
 		}

@@ -58,14 +58,14 @@ abstract class IncidentScenario extends Scenario {
 			begun++;
 			simulation.run(pause);
 			long giveUpNanos = simulation.world().nowNanos() + WAIT_MAX.toNanos();
-			while (!mayHappen(run)) {
+			while (!mayInject(run)) {
 				if (simulation.world().nowNanos() >= giveUpNanos) {
 					throw simulation.failure("for " + Durations.text(WAIT_MAX)
 							+ " too many nodes were down, or too many events were still spreading");
 				}
 				simulation.run(WAIT);
 			}
-			happen(run, run.anyone());
+			inject(run, run.anyone());
 		}
 		run.measureLoad();
 		run.rest();
@@ -78,7 +78,7 @@ abstract class IncidentScenario extends Scenario {
 	 * Returns whether another incident may begin. At most a tenth of the nodes may be
 	 * affected at the same time. In a cluster of fewer than ten nodes, one may be.
 	 */
-	private static boolean mayHappen(ScenarioRun run) {
+	private static boolean mayInject(ScenarioRun run) {
 		int nodes = run.options().nodes();
 		long troubled = run.simulation().nodes().stream().filter((node) -> !node.isStaying()).count();
 		return Math.max(troubled, run.spreads().active()) < Math.max(1, nodes / 10)
@@ -86,7 +86,7 @@ abstract class IncidentScenario extends Scenario {
 	}
 
 	/** Causes one incident, such as a crash, at the given node. */
-	abstract void happen(ScenarioRun run, Node node);
+	abstract void inject(ScenarioRun run, Node node);
 
 	/**
 	 * Plans the next start of a stopped node, in case some other nodes never learn that

@@ -28,7 +28,7 @@ final class JoinScenario extends Scenario {
 		Incident start = new Incident(nodes);
 		simulation.listen((observer, atNanos, event) -> {
 			int index = observer.index();
-			if (start.knownNanos(index) < 0 && simulation.statistics().membersIn(index) == nodes - 1) {
+			if (start.knownNanos(index) < 0 && simulation.statistics().livePeerCount(index) == nodes - 1) {
 				start.knows(index, atNanos);
 			}
 		});

@@ -16,7 +16,7 @@ final class LeaveScenario extends IncidentScenario {
 	}
 
 	@Override
-	void happen(ScenarioRun run, Node node) {
+	void inject(ScenarioRun run, Node node) {
 		run.spreads().excuse(node);
 		Spread news = run.spreads().watch(node, (event) -> {
 			if (event instanceof MemberEvent.Failed) {

@@ -62,7 +62,7 @@ final class MissionScenario extends Scenario {
 		churn.end();
 		run.measureLoad();
 		// The goal covers the seed nodes too, except for their snapshots.
-		int bytesMax = Math.max(run.measureBursts(), simulation.statistics().talk().max());
+		int bytesMax = Math.max(run.measureBursts(), simulation.statistics().gossipBursts().max());
 		run.rest();
 		measure(run, churn, heal);
 		setGoals(run, churn, heal, cutFor, bytesMax);

@@ -49,7 +49,7 @@ final class PropagationTracker implements SimulationListener {
 	Spread watch(Node subject, Predicate<MemberEvent> isTheNews, Runnable whenDone) {
 		BitSet missing = new BitSet(this.simulation.nodes().size());
 		for (Node node : this.simulation.nodes()) {
-			missing.set(node.index(), node != subject && isIn(node) && !isCutOff(subject, node));
+			missing.set(node.index(), node != subject && hasJoined(node) && !isCutOff(subject, node));
 		}
 		Spread spread = new Spread(subject, isTheNews, this.simulation.world().nowNanos(), missing,
 				new Incident(this.simulation.nodes().size()), whenDone);
@@ -62,7 +62,7 @@ final class PropagationTracker implements SimulationListener {
 	 * change from the member table of its seed. It then emits no event that shows when it
 	 * learned of the change, so this class does not wait for it.
 	 */
-	private static boolean isIn(Node node) {
+	private static boolean hasJoined(Node node) {
 		return node.isStaying() && node.phase() == NodePhase.JOINED;
 	}
 

@@ -15,7 +15,7 @@ final class RestartScenario extends IncidentScenario {
 	}
 
 	@Override
-	void happen(ScenarioRun run, Node node) {
+	void inject(ScenarioRun run, Node node) {
 		run.spreads().excuse(node);
 		int before = node.engine().self().startId();
 		run.spreads()

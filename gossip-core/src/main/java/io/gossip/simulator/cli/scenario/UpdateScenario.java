@@ -11,7 +11,7 @@ final class UpdateScenario extends IncidentScenario {
 	}
 
 	@Override
-	void happen(ScenarioRun run, Node node) {
+	void inject(ScenarioRun run, Node node) {
 		run.update(node);
 	}
 

@@ -70,7 +70,7 @@ public final class ViewRecorder {
 		int nodes = this.simulation.nodes().size();
 		Statistics statistics = this.simulation.statistics();
 		int unreachable = statistics.zonesUnreachable(node) * nodes / this.simulation.settings().zones();
-		int reachable = 1 + statistics.membersIn(node.index()) - unreachable;
+		int reachable = 1 + statistics.livePeerCount(node.index()) - unreachable;
 		return (reachable >= 0.9 * nodes) ? State.ALL
 				: (reachable >= 0.5 * nodes) ? State.MOST : (reachable > 1) ? State.FEW : State.ALONE;
 	}

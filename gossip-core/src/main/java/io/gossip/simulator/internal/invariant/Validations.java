@@ -40,7 +40,7 @@ public final class Validations {
 	static final Validation ONE_VIEW = Validations::oneView;
 
 	/** No running, reachable node counts as failed or is unknown. */
-	static final Validation NOBODY_WELL_IS_DEAD = Validations::nobodyWellIsDead;
+	static final Validation NO_FALSE_POSITIVES = Validations::noFalsePositives;
 
 	/** No node has many queued rumors or a running suspicion timer. */
 	public static final Validation QUEUES_ARE_SMALL = Validations::queuesAreSmall;
@@ -48,7 +48,7 @@ public final class Validations {
 	/** No node of an idle cluster sends more than twice the average. */
 	public static final Validation LOAD_IS_FLAT = Validations::loadIsFlat;
 
-	public static final List<Validation> STANDARD = List.of(ONE_VIEW, NOBODY_WELL_IS_DEAD, QUEUES_ARE_SMALL);
+	public static final List<Validation> STANDARD = List.of(ONE_VIEW, NO_FALSE_POSITIVES, QUEUES_ARE_SMALL);
 
 	private Validations() {
 	}
@@ -131,7 +131,7 @@ public final class Validations {
 		return group;
 	}
 
-	private static @Nullable String nobodyWellIsDead(World world) {
+	private static @Nullable String noFalsePositives(World world) {
 		for (List<Node> group : groups(world)) {
 			for (Node observer : group.subList(0, Math.min(group.size(), VIEWS_MAX))) {
 				for (Node subject : group) {

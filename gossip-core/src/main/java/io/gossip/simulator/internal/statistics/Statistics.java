@@ -68,9 +68,11 @@ public final class Statistics implements Counters.Listener {
 	 * Like {@link #bursts}, but without the frames of joins and anti-entropy, which
 	 * contain snapshots and large records.
 	 */
-	private final BurstMeter talk = new BurstMeter();
+	private final BurstMeter gossipBursts = new BurstMeter();
 
-	/** Like {@link #talk}, but second by second, from the start of the simulation. */
+	/**
+	 * Like {@link #gossipBursts}, but second by second, from the start of the simulation.
+	 */
 	private final Traffic traffic;
 
 	private final FalsePositives falsePositives;
@@ -118,7 +120,7 @@ public final class Statistics implements Counters.Listener {
 		}
 		Arrays.fill(this.bytesBetweenZones, 0);
 		this.bursts.reset();
-		this.talk.reset();
+		this.gossipBursts.reset();
 		this.events = 0;
 		this.suspicions = 0;
 		this.failures = 0;
@@ -153,7 +155,7 @@ public final class Statistics implements Counters.Listener {
 
 	public void starting(ObservedNode node) {
 		NodeFigures of = this.figures.get(node.index());
-		of.membersIn = 0;
+		of.livePeerCount = 0;
 		of.selfIncarnation = 0;
 		of.zonesCut = 0;
 		of.zonesUnreachable = 0;
@@ -164,11 +166,11 @@ public final class Statistics implements Counters.Listener {
 	 * events for these members.
 	 */
 	public void knowsAll(ObservedNode node, int others) {
-		this.figures.get(node.index()).membersIn = others;
+		this.figures.get(node.index()).livePeerCount = others;
 	}
 
 	public void stopping(ObservedNode node) {
-		this.figures.get(node.index()).membersIn = 0;
+		this.figures.get(node.index()).livePeerCount = 0;
 	}
 
 	/**
@@ -190,13 +192,13 @@ public final class Statistics implements Counters.Listener {
 		}
 		this.events++;
 		if (event instanceof MemberEvent.Joined) {
-			this.figures.get(observer.index()).membersIn++;
+			this.figures.get(observer.index()).livePeerCount++;
 		}
 		else if (event instanceof MemberEvent.Left) {
-			this.figures.get(observer.index()).membersIn--;
+			this.figures.get(observer.index()).livePeerCount--;
 		}
 		else if (event instanceof MemberEvent.Failed failed) {
-			this.figures.get(observer.index()).membersIn--;
+			this.figures.get(observer.index()).livePeerCount--;
 			this.failures++;
 			ObservedNode accuser = (failed.accuser() != null) ? this.byId.get(failed.accuser()) : null;
 			this.falsePositives.onFailed(observer, subject, event, (accuser != null) ? accuser : observer);
@@ -218,7 +220,7 @@ public final class Statistics implements Counters.Listener {
 		this.figures.get(node).messagesSent[trafficClass.ordinal()]++;
 		this.bursts.add(node, nowNanos, bytes);
 		if (!isFrame || trafficClass != TrafficClass.BULK) {
-			this.talk.add(node, nowNanos, bytes);
+			this.gossipBursts.add(node, nowNanos, bytes);
 			this.traffic.add(node, nowNanos, bytes);
 		}
 		NetworkNode receiver = this.hosts.resident(this.hosts.host(to));
@@ -321,8 +323,8 @@ public final class Statistics implements Counters.Listener {
 	}
 
 	/** Returns how many other members a node sees, according to its events. */
-	public int membersIn(int node) {
-		return this.figures.get(node).membersIn;
+	public int livePeerCount(int node) {
+		return this.figures.get(node).livePeerCount;
 	}
 
 	/**
@@ -376,8 +378,8 @@ public final class Statistics implements Counters.Listener {
 	 * Returns the maximum traffic of the nodes within a second, without snapshots and
 	 * large records.
 	 */
-	public BurstMeter talk() {
-		return this.talk;
+	public BurstMeter gossipBursts() {
+		return this.gossipBursts;
 	}
 
 	/**
@@ -427,7 +429,7 @@ public final class Statistics implements Counters.Listener {
 		private final long[] messagesSent = new long[CLASSES];
 
 		/** How many other members the node sees. */
-		private int membersIn;
+		private int livePeerCount;
 
 		private long selfIncarnation;
 

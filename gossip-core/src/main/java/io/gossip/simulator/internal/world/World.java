@@ -92,7 +92,7 @@ public final class World {
 	private long eventsDone;
 
 	/** The failure that ended the run. A runtime may have caught it on its way up. */
-	private @Nullable Throwable abortion;
+	private @Nullable Throwable abortCause;
 
 	/** How many calls wait in {@link #runUntil}. */
 	private int waits;
@@ -153,9 +153,9 @@ public final class World {
 		this.nowNanos = this.events.timeNanos();
 		this.eventsDone++;
 		dispatch();
-		if (this.abortion != null) {
-			Throwable failure = this.abortion;
-			this.abortion = (this.waits > 0) ? failure : null;
+		if (this.abortCause != null) {
+			Throwable failure = this.abortCause;
+			this.abortCause = (this.waits > 0) ? failure : null;
 			if (failure instanceof Error error) {
 				throw error;
 			}
@@ -176,7 +176,7 @@ public final class World {
 		}
 		catch (RuntimeException | Error ex) {
 			// The caller may be a listener, whose exceptions are only logged.
-			this.abortion = ex;
+			this.abortCause = ex;
 			throw ex;
 		}
 		finally {
@@ -506,9 +506,9 @@ public final class World {
 
 	/** Returns a failure to throw, which ends the run even if a runtime catches it. */
 	SimulationFailure abort(String violation, @Nullable Throwable cause) {
-		SimulationFailure failure = (this.abortion instanceof SimulationFailure first) ? first
+		SimulationFailure failure = (this.abortCause instanceof SimulationFailure first) ? first
 				: failure(violation, cause);
-		this.abortion = failure;
+		this.abortCause = failure;
 		return failure;
 	}
 

@@ -26,9 +26,9 @@ class RandomMembersTests {
 		Random random = new Random(1);
 		for (int step = 0; step < 100; step++) {
 			int slot = random.nextInt(30);
-			boolean wasIn = this.table.isLive(slot);
-			this.table.setLiveness(slot, wasIn ? MemberState.FAILED : MemberState.ALIVE, step, 0);
-			if (!wasIn) {
+			boolean wasLive = this.table.isLive(slot);
+			this.table.setLiveness(slot, wasLive ? MemberState.FAILED : MemberState.ALIVE, step, 0);
+			if (!wasLive) {
 				randomMembers.add(slot);
 			}
 			assertThat(IntStream.generate(randomMembers::any).limit(1000).distinct()).as("step %d", step)

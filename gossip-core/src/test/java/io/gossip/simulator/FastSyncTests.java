@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * the nodes here, and both the sync interval and the divergence delay are too long to
  * help.
  */
-class CutRepairTests {
+class FastSyncTests {
 
 	private static final Duration NEVER = Duration.ofHours(20);
 

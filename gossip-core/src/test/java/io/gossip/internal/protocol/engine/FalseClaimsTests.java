@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** False claims of a member, which the other nodes must not believe. */
-class LiesTests {
+class FalseClaimsTests {
 
 	private final EngineHarness harness = new EngineHarness(5);
 

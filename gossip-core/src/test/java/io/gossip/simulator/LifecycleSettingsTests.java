@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** The observable effect of each setting of joining, healing, leaving and the limits. */
-class LifeSettingsTests {
+class LifecycleSettingsTests {
 
 	private static final int NODES = 12;
 

@@ -8,7 +8,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class HelperTests {
+class IndirectProbeTests {
 
 	private final EngineHarness harness = new EngineHarness(61);
 

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * what the engine is told. Only {@link #HUNG_UP} and {@link #REFUSED} can be evidence of
  * a crash.
  */
-enum Ending {
+enum CloseReason {
 
 	/** The connection is idle or has been drained, or this node stops. */
 	UNUSED(null, null),
@@ -68,7 +68,7 @@ enum Ending {
 
 	final @Nullable UnreachableReason reason;
 
-	Ending(@Nullable DropReason drop, @Nullable UnreachableReason reason) {
+	CloseReason(@Nullable DropReason drop, @Nullable UnreachableReason reason) {
 		this.drop = drop;
 		this.reason = reason;
 	}
@@ -77,7 +77,7 @@ enum Ending {
 	 * Returns why connecting has failed. The kernel reports a refusal and its own timeout
 	 * with the same type of exception, so the duration tells them apart.
 	 */
-	static Ending ofConnecting(@Nullable Throwable cause, long tookNanos) {
+	static CloseReason ofConnecting(@Nullable Throwable cause, long tookNanos) {
 		if (cause instanceof ChannelException) {
 			return NO_SOCKET;
 		}
