@@ -13,7 +13,7 @@ import java.util.random.RandomGenerator;
 final class ReadSchedule {
 
 	/** The minimum time between the beginnings of two reads. */
-	static final long PAUSE_NANOS_MIN = TimeUnit.MILLISECONDS.toNanos(100);
+	static final long MIN_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
 	private final long intervalNanos;
 
@@ -29,7 +29,7 @@ final class ReadSchedule {
 	ReadSchedule(Duration interval, RandomGenerator random, long nowNanos) {
 		this.random = random;
 		this.intervalNanos = interval.toNanos();
-		this.beganNanos = nowNanos - PAUSE_NANOS_MIN;
+		this.beganNanos = nowNanos - MIN_INTERVAL_NANOS;
 		this.dueNanos = nowNanos;
 	}
 
@@ -39,7 +39,7 @@ final class ReadSchedule {
 	 * @return how long it will wait, or -1 if a read is planned before that
 	 */
 	synchronized long bringForward(long nowNanos, long delayNanos) {
-		long soonestNanos = Math.max(delayNanos, this.beganNanos + PAUSE_NANOS_MIN - nowNanos);
+		long soonestNanos = Math.max(delayNanos, this.beganNanos + MIN_INTERVAL_NANOS - nowNanos);
 		if (soonestNanos >= this.dueNanos - nowNanos) {
 			return -1;
 		}
@@ -59,7 +59,7 @@ final class ReadSchedule {
 		}
 		this.beganNanos = nowNanos;
 		this.dueNanos = nowNanos + (this.isBroughtForward
-				? this.random.nextLong(PAUSE_NANOS_MIN, this.intervalNanos + 1) : this.intervalNanos);
+				? this.random.nextLong(MIN_INTERVAL_NANOS, this.intervalNanos + 1) : this.intervalNanos);
 		this.isBroughtForward = false;
 		return true;
 	}

@@ -15,7 +15,7 @@ import org.springframework.web.client.RestClientException;
  */
 final class DemoLoad implements AutoCloseable {
 
-	private static final long PAUSE_MILLIS = 20;
+	private static final long INTERVAL_MILLIS = 20;
 
 	private static final int CALLS_MAX = 100_000;
 
@@ -59,7 +59,7 @@ final class DemoLoad implements AutoCloseable {
 			while (!this.closed) {
 				long startNanos = System.nanoTime();
 				add(new Call(caller, startNanos, call(client)));
-				Thread.sleep(PAUSE_MILLIS);
+				Thread.sleep(INTERVAL_MILLIS);
 			}
 		}
 		catch (InterruptedException ex) {

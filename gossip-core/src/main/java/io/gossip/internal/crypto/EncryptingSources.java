@@ -14,7 +14,7 @@ import java.util.Map;
  */
 public final class EncryptingSources<S> {
 
-	private static final long PAUSE_NANOS = 1_000_000_000L;
+	private static final long TIMEOUT_NANOS = 1_000_000_000L;
 
 	private final int sourcesMax;
 
@@ -40,7 +40,7 @@ public final class EncryptingSources<S> {
 	/** Returns whether to accept a plaintext datagram from a source. */
 	public boolean acceptsPlaintext(S source, long nowNanos) {
 		Long encrypted = this.encryptedNanos.isEmpty() ? null : this.encryptedNanos.get(source);
-		return encrypted == null || nowNanos - encrypted >= PAUSE_NANOS;
+		return encrypted == null || nowNanos - encrypted >= TIMEOUT_NANOS;
 	}
 
 }

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ListenerErrorLog {
 
-	private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+	private static final long MIN_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
 
 	private static final int PLACES_MAX = 64;
 
@@ -93,7 +93,7 @@ final class ListenerErrorLog {
 	private synchronized long admit(String key) {
 		Place place = this.places.computeIfAbsent(key, (any) -> new Place());
 		long nowNanos = this.clockNanos.getAsLong();
-		if (place.isLogged && nowNanos - place.loggedNanos < PAUSE_NANOS) {
+		if (place.isLogged && nowNanos - place.loggedNanos < MIN_INTERVAL_NANOS) {
 			place.unlogged++;
 			return -1;
 		}

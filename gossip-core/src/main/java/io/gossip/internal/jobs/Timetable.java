@@ -205,7 +205,7 @@ public abstract class Timetable {
 		 * No run misses a time, however long it takes, but one that hangs must be
 		 * noticed.
 		 */
-		private static final Duration PATIENCE = Duration.ofMinutes(10);
+		private static final Duration GRACE_PERIOD = Duration.ofMinutes(10);
 
 		private FixedDelay(Duration delay) {
 			super(delay);
@@ -228,7 +228,7 @@ public abstract class Timetable {
 
 		@Override
 		@Nullable Instant deadlineOf(JobRecord running, @Nullable Instant due) {
-			return next(running.started().plus(running.duration()).plus(PATIENCE));
+			return next(running.started().plus(running.duration()).plus(GRACE_PERIOD));
 		}
 
 	}

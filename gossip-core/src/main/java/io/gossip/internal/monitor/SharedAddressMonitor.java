@@ -27,7 +27,7 @@ import io.gossip.internal.support.Warnings;
  */
 public final class SharedAddressMonitor implements RunListener {
 
-	private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(2);
+	private static final long DELAY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
 	/**
 	 * Members that cannot be reached keep failing and coming back, but not this slowly.
@@ -46,7 +46,7 @@ public final class SharedAddressMonitor implements RunListener {
 
 	public SharedAddressMonitor(Scheduler scheduler, Warnings warnings, MonitoredNode node) {
 		this.scheduler = scheduler;
-		this.comparison = CoalescingTask.delayed(scheduler, PAUSE_NANOS, this::compare);
+		this.comparison = CoalescingTask.delayed(scheduler, DELAY_NANOS, this::compare);
 		this.warnings = warnings;
 		this.node = node;
 	}

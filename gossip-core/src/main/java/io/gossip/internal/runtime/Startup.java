@@ -106,7 +106,7 @@ final class Startup implements RunListener {
 		}
 		else {
 			this.lookups.search();
-			this.scheduler.schedule(SeedLookups.PATIENCE_NANOS, this::stopWaitingForNames);
+			this.scheduler.schedule(SeedLookups.TIMEOUT_NANOS, this::stopWaitingForNames);
 		}
 		long timeoutNanos = this.config.get(Settings.JOIN_TIMEOUT).toNanos();
 		this.scheduler.schedule(Math.max(0, timeoutNanos - LAST_ATTEMPT_NANOS),

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class SeedLookups {
 
 	/** After this time, a search is passed on although it has found no address yet. */
-	public static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(3);
+	public static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
 	/** How long the first search waits for further names once it has an address. */
 	private static final long FIRST_GRACE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -80,7 +80,7 @@ public final class SeedLookups {
 		Seeds found = this.resolver.resolve();
 		if (!found.isComplete()) {
 			this.scheduler.schedule(graceNanos(), this.collections::request);
-			this.scheduler.schedule(PATIENCE_NANOS, this.collections::request);
+			this.scheduler.schedule(TIMEOUT_NANOS, this.collections::request);
 		}
 		passOn(found);
 	}
@@ -106,7 +106,7 @@ public final class SeedLookups {
 	private void passOn(Seeds found) {
 		long waitedNanos = this.scheduler.nanoTime() - this.begunNanos;
 		boolean isReady = found.isComplete()
-				|| waitedNanos >= (found.addresses().isEmpty() ? PATIENCE_NANOS : graceNanos());
+				|| waitedNanos >= (found.addresses().isEmpty() ? TIMEOUT_NANOS : graceNanos());
 		if (!this.isEnded && (this.hasResult ? !found.equals(this.last) : isReady)) {
 			this.last = found;
 			this.hasResult = true;

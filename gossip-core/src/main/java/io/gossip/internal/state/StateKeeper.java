@@ -30,9 +30,9 @@ public final class StateKeeper {
 	/** What a restarted node adds to each version in the file. */
 	static final int SKIP = 64;
 
-	private static final long PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+	private static final long MIN_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-	private static final long PAUSE_AFTER_FAILURE_NANOS = TimeUnit.SECONDS.toNanos(10);
+	private static final long RETRY_DELAY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
 	private static final Duration LAST_WRITE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -195,7 +195,7 @@ public final class StateKeeper {
 		else {
 			this.warnings.clear(Warning.STATE_NOT_WRITTEN);
 		}
-		this.scheduler.schedule((failure != null) ? PAUSE_AFTER_FAILURE_NANOS : PAUSE_NANOS, this::writeNext);
+		this.scheduler.schedule((failure != null) ? RETRY_DELAY_NANOS : MIN_INTERVAL_NANOS, this::writeNext);
 	}
 
 	/** Starts the last write, and ignores later versions. */

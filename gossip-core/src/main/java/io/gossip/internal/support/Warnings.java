@@ -25,7 +25,7 @@ public final class Warnings {
 	/** A fault of a whole service can cause a warning for each of its members. */
 	private static final int SHOWN_MAX = 50;
 
-	private static final long NOTICE_PAUSE_NANOS = TimeUnit.HOURS.toNanos(1);
+	private static final long NOTICE_INTERVAL_NANOS = TimeUnit.HOURS.toNanos(1);
 
 	private final LongSupplier clockNanos;
 
@@ -130,7 +130,7 @@ public final class Warnings {
 		synchronized (this) {
 			long nowNanos = this.clockNanos.getAsLong();
 			Long lastNanos = this.noticedNanos.get(subject);
-			if (lastNanos != null && nowNanos - lastNanos < NOTICE_PAUSE_NANOS) {
+			if (lastNanos != null && nowNanos - lastNanos < NOTICE_INTERVAL_NANOS) {
 				return;
 			}
 			this.noticedNanos.put(subject, nowNanos);

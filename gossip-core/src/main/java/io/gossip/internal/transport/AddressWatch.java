@@ -27,7 +27,7 @@ final class AddressWatch {
 	private static final Logger LOGGER = LoggerFactory.getLogger(AddressWatch.class);
 
 	/** Short enough that members learn the new address before they suspect the node. */
-	private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+	private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private final Scheduler scheduler;
 
@@ -75,7 +75,7 @@ final class AddressWatch {
 	}
 
 	private void updateLater() {
-		this.scheduler.schedule(PAUSE_NANOS, () -> {
+		this.scheduler.schedule(INTERVAL_NANOS, () -> {
 			if (this.listener != null) {
 				this.scheduler.executeInBackground(() -> {
 					update();

@@ -114,7 +114,7 @@ public final class TcpEndpoint {
 	private final long sweepNanos;
 
 	/** How long a peer may owe an acknowledgement. */
-	private final long patienceNanos;
+	private final long ackTimeoutNanos;
 
 	private final Map<Address, TcpConnection> connections = new HashMap<>();
 
@@ -154,7 +154,7 @@ public final class TcpEndpoint {
 		this.idleTimeoutNanos = transport.get(AdvancedSettings.IDLE_TIMEOUT).toNanos();
 		this.sweepNanos = Math.min(this.idleTimeoutNanos / 4, SWEEP_NANOS_MAX);
 		// An answer may take as long as opening a connection, and the peer may be paused.
-		this.patienceNanos = SWEEP_NANOS_MAX + transport.get(AdvancedSettings.CONNECT_TIMEOUT).toNanos()
+		this.ackTimeoutNanos = SWEEP_NANOS_MAX + transport.get(AdvancedSettings.CONNECT_TIMEOUT).toNanos()
 				+ Math.min(transport.get(Settings.TOLERATED_PAUSE).toNanos(), this.idleTimeoutNanos);
 		this.connector = new Bootstrap().group(loop)
 			.channelFactory(sockets)
@@ -466,7 +466,7 @@ public final class TcpEndpoint {
 	private void inspect(TcpConnection connection) {
 		long idleNanos = connection.idleNanos(System.nanoTime());
 		boolean isKept = this.security.tls() != null && !connection.isInbound() && connection.isQuiet();
-		if (connection.sweep() * this.sweepNanos >= this.patienceNanos) {
+		if (connection.sweep() * this.sweepNanos >= this.ackTimeoutNanos) {
 			end(connection, CloseReason.SILENT);
 		}
 		else if (connection.outdatedSweeps() > 0 && connection.state() == State.OPEN) {

@@ -28,10 +28,10 @@ final class Callee {
 	private static final long OVERDUE_NANOS_MIN = TimeUnit.SECONDS.toNanos(3);
 
 	/** How long a member is ejected before the first call tries it again. */
-	private static final long PAUSE_NANOS_MIN = TimeUnit.SECONDS.toNanos(1);
+	private static final long MIN_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	/** The maximum time between two calls that try a member again. */
-	private static final long PAUSE_NANOS_MAX = TimeUnit.SECONDS.toNanos(10);
+	private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(10);
 
 	/**
 	 * The minimum time between two probes of a member that is silent. It may be slow, and
@@ -87,7 +87,7 @@ final class Callee {
 
 	private long lastFailureNanos;
 
-	private long pauseNanos = PAUSE_NANOS_MIN;
+	private long backoffNanos = MIN_BACKOFF_NANOS;
 
 	/** When a call may try the member again. Valid only if the member is ejected. */
 	private long retryNanos;
@@ -119,7 +119,7 @@ final class Callee {
 			countFailure(nowNanos);
 		}
 		this.isRetried = true;
-		this.retryNanos = nowNanos + this.pauseNanos;
+		this.retryNanos = nowNanos + this.backoffNanos;
 		return true;
 	}
 
@@ -156,20 +156,20 @@ final class Callee {
 		this.lastFailureNanos = nowNanos;
 		if (this.isRetried) {
 			this.isRetried = false;
-			this.pauseNanos = Math.min(2 * this.pauseNanos, PAUSE_NANOS_MAX);
+			this.backoffNanos = Math.min(2 * this.backoffNanos, MAX_BACKOFF_NANOS);
 		}
 		else if (this.failures != UNANSWERED_MAX) {
 			// Most further failures are of calls that started before the ejection.
 			return false;
 		}
-		this.retryNanos = nowNanos + this.pauseNanos;
+		this.retryNanos = nowNanos + this.backoffNanos;
 		return true;
 	}
 
 	private void forgetFailures() {
 		this.failures = 0;
 		this.isRetried = false;
-		this.pauseNanos = PAUSE_NANOS_MIN;
+		this.backoffNanos = MIN_BACKOFF_NANOS;
 	}
 
 	/** A freeze explains the unanswered calls, unless there were some before it. */

@@ -30,7 +30,7 @@ final class FreezeDetector {
 	/**
 	 * Neither a call nor a ping is overdue earlier, because busy hosts cause such delays.
 	 */
-	private static final int PATIENCE_TICKS_MIN = 2;
+	private static final int MIN_TIMEOUT_TICKS = 2;
 
 	/** The patience with a ping if nothing is known about the member's distance. */
 	private static final int UNKNOWN_DISTANCE_TICKS = 20;
@@ -166,8 +166,8 @@ final class FreezeDetector {
 		this.onResumed.accept(callee.member);
 	}
 
-	private static long patienceTicks(long nanos) {
-		return Math.max(PATIENCE_TICKS_MIN, nanos / TICK.toNanos() + 1);
+	private static long timeoutTicks(long nanos) {
+		return Math.max(MIN_TIMEOUT_TICKS, nanos / TICK.toNanos() + 1);
 	}
 
 	/** The time from the start of a call to the member's next sign of life. */
@@ -177,7 +177,7 @@ final class FreezeDetector {
 
 		private final long sinceNanos;
 
-		private final long pingPatience;
+		private final long pingTimeoutTicks;
 
 		/** The ticks since the first ping. The number is negative before that. */
 		private long ticks;
@@ -189,22 +189,22 @@ final class FreezeDetector {
 			// is not quick enough for that, a ping follows at the next tick.
 			long roundTripNanos = Math.min(callee.calls.shortest, callee.pings.shortest);
 			boolean isKnown = roundTripNanos != Long.MAX_VALUE;
-			this.pingPatience = isKnown ? patienceTicks(4 * roundTripNanos) : UNKNOWN_DISTANCE_TICKS;
+			this.pingTimeoutTicks = isKnown ? timeoutTicks(4 * roundTripNanos) : UNKNOWN_DISTANCE_TICKS;
 			// The timer may be running already, so its next tick does not count.
-			this.ticks = -1 - (isKnown ? patienceTicks(2 * callee.calls.median) : 0);
+			this.ticks = -1 - (isKnown ? timeoutTicks(2 * callee.calls.median) : 0);
 		}
 
 		/** A second ping goes out in time to make up for the loss of the first. */
 		private boolean isPingDue() {
-			long overdue = this.ticks - this.pingPatience;
+			long overdue = this.ticks - this.pingTimeoutTicks;
 			if (overdue < 0) {
-				return this.ticks == 0 || this.ticks == this.pingPatience / 2;
+				return this.ticks == 0 || this.ticks == this.pingTimeoutTicks / 2;
 			}
 			return overdue % ((overdue < LATE_REPEAT_TICKS) ? REPEAT_TICKS : LATE_REPEAT_TICKS) == 0;
 		}
 
 		private boolean isFrozen() {
-			return this.ticks >= this.pingPatience;
+			return this.ticks >= this.pingTimeoutTicks;
 		}
 
 		/** Returns whether this answer is the first since the member froze. */

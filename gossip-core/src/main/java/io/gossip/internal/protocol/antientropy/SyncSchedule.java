@@ -33,7 +33,7 @@ public final class SyncSchedule {
 	 * The minimum time between two syncs that start because view hashes differ. The first
 	 * sync may meet a peer that lacks the same updates.
 	 */
-	private static final long PAUSE_NANOS = 500_000_000L;
+	private static final long MIN_INTERVAL_NANOS = 500_000_000L;
 
 	/**
 	 * After this many syncs that have changed nothing, the pause begins to double. Two
@@ -154,13 +154,13 @@ public final class SyncSchedule {
 		}
 		int doublings = Math.min(Math.max(this.fruitless - PROMPT_SYNCS, 0), DOUBLINGS_MAX);
 		if (differsNanos < delayNanos
-				|| nowNanos - this.lastTriggerNanos < Math.min(delayNanos, PAUSE_NANOS) << doublings) {
+				|| nowNanos - this.lastTriggerNanos < Math.min(delayNanos, MIN_INTERVAL_NANOS) << doublings) {
 			return false;
 		}
 		if (this.fruitless++ == 0 && isFastSync(nowNanos) && this.timer.isArmed()) {
 			// One sync repairs only a part of a large difference, and the next view hash
 			// may be seconds away.
-			this.timer.armBy(nowNanos + 2 * PAUSE_NANOS);
+			this.timer.armBy(nowNanos + 2 * MIN_INTERVAL_NANOS);
 		}
 		this.lastTriggerNanos = nowNanos;
 		return true;

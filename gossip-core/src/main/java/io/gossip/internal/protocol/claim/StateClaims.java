@@ -139,7 +139,7 @@ public class StateClaims {
 	 * Every accusation and refutation is gossiped to all, so while the cluster is busy
 	 * with them, the members that cause them get more time.
 	 */
-	public int patience(long nowNanos, int slot) {
+	public int timeoutMultiplier(long nowNanos, int slot) {
 		return this.refutations.isHigh(nowNanos)
 				? this.returns.factor(this.times.millis(nowNanos), this.table.id(slot), this.table.startId(slot)) : 1;
 	}

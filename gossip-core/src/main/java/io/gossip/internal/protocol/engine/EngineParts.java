@@ -462,8 +462,8 @@ class EngineParts implements ProbeActions {
 	}
 
 	@Override
-	public int patience(long nowNanos, int slot) {
-		return this.stateClaims.patience(nowNanos, slot);
+	public int timeoutMultiplier(long nowNanos, int slot) {
+		return this.stateClaims.timeoutMultiplier(nowNanos, slot);
 	}
 
 	@Override

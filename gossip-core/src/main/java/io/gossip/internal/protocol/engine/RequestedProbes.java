@@ -14,7 +14,7 @@ import io.gossip.internal.protocol.send.RateLimiter;
 final class RequestedProbes {
 
 	/** The minimum time between two such probes of the same member. */
-	static final long PAUSE_NANOS = 500_000_000L;
+	static final long MIN_INTERVAL_NANOS = 500_000_000L;
 
 	/** The maximum number of such probes per second, of all members together. */
 	static final int PER_SECOND_MAX = 20;
@@ -25,7 +25,7 @@ final class RequestedProbes {
 
 	private final FailureDetector detector;
 
-	private final RateLimiter probes = new RateLimiter(PAUSE_NANOS, PER_SECOND_MAX);
+	private final RateLimiter probes = new RateLimiter(MIN_INTERVAL_NANOS, PER_SECOND_MAX);
 
 	RequestedProbes(NodeContext node, MembershipTable table, FailureDetector detector) {
 		this.node = node;

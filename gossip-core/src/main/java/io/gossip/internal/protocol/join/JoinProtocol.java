@@ -48,7 +48,7 @@ public final class JoinProtocol {
 	private static final int REFERRALS_MAX = 16;
 
 	/** The maximum pause after a busy peer. */
-	private static final long BUSY_PAUSE_NANOS = 100_000_000L;
+	private static final long BUSY_BACKOFF_NANOS = 100_000_000L;
 
 	/**
 	 * A peer that closes the connection counts as busy. After this many busy peers in an
@@ -274,7 +274,7 @@ public final class JoinProtocol {
 		long nextNanos = this.deadlineNanos;
 		if (!this.referrals.isEmpty()) {
 			ask(nowNanos, this.referrals.remove(this.node.random().nextInt(this.referrals.size())), true, wanted());
-			nextNanos = nowNanos + MissingSnapshotParts.PATIENCE_NANOS;
+			nextNanos = nowNanos + MissingSnapshotParts.TIMEOUT_NANOS;
 		}
 		else if (this.seeds.hasUnasked()) {
 			for (int left = Math.max(this.batch, 1); left > 0 && this.seeds.hasUnasked(); left--) {
@@ -421,7 +421,7 @@ public final class JoinProtocol {
 		// If all named members are busy too, ask the seeds again.
 		this.seeds.askAgain();
 		// Half of the pause is random, so that joiners do not all return at once.
-		this.timer.arm(nowNanos + (long) ((1 + this.node.random().nextDouble()) * BUSY_PAUSE_NANOS / 2));
+		this.timer.arm(nowNanos + (long) ((1 + this.node.random().nextDouble()) * BUSY_BACKOFF_NANOS / 2));
 	}
 
 	/** Returns whether this node waits for a peer's answer to its request to join. */

@@ -18,13 +18,13 @@ final class MissingSnapshotParts {
 	 * If a member that was asked for a share is silent for this long, the joiner asks
 	 * another member.
 	 */
-	static final long PATIENCE_NANOS = 500_000_000L;
+	static final long TIMEOUT_NANOS = 500_000_000L;
 
 	/**
 	 * If a member is busy or cannot be reached, the joiner waits this long before it asks
 	 * another member.
 	 */
-	private static final long PAUSE_NANOS = 100_000_000L;
+	private static final long RETRY_DELAY_NANOS = 100_000_000L;
 
 	/**
 	 * All shares of the member table, empty until the first packet tells their number.
@@ -58,7 +58,7 @@ final class MissingSnapshotParts {
 			return false;
 		}
 		Share told = this.shares.get(share.index());
-		told.dueNanos = nowNanos + PATIENCE_NANOS;
+		told.dueNanos = nowNanos + TIMEOUT_NANOS;
 		told.isTold = isLast;
 		return isLast;
 	}
@@ -71,7 +71,7 @@ final class MissingSnapshotParts {
 	void onRefused(long nowNanos, Address to) {
 		for (Share share : this.shares) {
 			if (to.equals(share.asked)) {
-				share.dueNanos = nowNanos + PAUSE_NANOS;
+				share.dueNanos = nowNanos + RETRY_DELAY_NANOS;
 			}
 		}
 	}
@@ -102,7 +102,7 @@ final class MissingSnapshotParts {
 	void onAsked(long nowNanos, SnapshotShare share, @Nullable Address whom) {
 		Share wanted = this.shares.get(share.index());
 		wanted.asked = whom;
-		wanted.dueNanos = nowNanos + ((whom != null) ? PATIENCE_NANOS : PAUSE_NANOS);
+		wanted.dueNanos = nowNanos + ((whom != null) ? TIMEOUT_NANOS : RETRY_DELAY_NANOS);
 	}
 
 	/** Returns the missing share that is due first. There must be one. */

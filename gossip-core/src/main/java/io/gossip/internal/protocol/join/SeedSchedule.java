@@ -68,7 +68,7 @@ public final class SeedSchedule {
 
 	private final Timer timer;
 
-	private final long pauseNanos;
+	private final long intervalNanos;
 
 	private long fastPhaseEndNanos;
 
@@ -82,7 +82,7 @@ public final class SeedSchedule {
 		this.join = join;
 		this.peers = peers;
 		this.timer = node.timer(Timer.Kind.SEEDS, (nowNanos) -> node.effects().lookUpSeeds());
-		this.pauseNanos = node.config().get(AdvancedSettings.HEALING_INTERVAL).toNanos();
+		this.intervalNanos = node.config().get(AdvancedSettings.HEALING_INTERVAL).toNanos();
 	}
 
 	/** Notes when this node has started. */
@@ -110,7 +110,7 @@ public final class SeedSchedule {
 				.filter((seed) -> strangers.contains(seed) && !this.join.isReceivingFrom(seed))
 				.toList());
 		}
-		this.timer.arm(nowNanos + pauseNanos(nowNanos, strangers.isEmpty() && !found.hasProblems()));
+		this.timer.arm(nowNanos + intervalNanos(nowNanos, strangers.isEmpty() && !found.hasProblems()));
 	}
 
 	/**
@@ -148,19 +148,19 @@ public final class SeedSchedule {
 		return (live <= PINGERS || this.node.random().nextInt(live) < PINGERS) ? 1 : 0;
 	}
 
-	private long pauseNanos(long nowNanos, boolean isSteadyState) {
+	private long intervalNanos(long nowNanos, boolean isSteadyState) {
 		if (nowNanos - this.fastPhaseEndNanos < 0) {
 			return fastIntervalNanos();
 		}
 		if (this.table.liveCount() <= 1) {
-			return Math.min(ALONE_INTERVAL_NANOS, this.pauseNanos);
+			return Math.min(ALONE_INTERVAL_NANOS, this.intervalNanos);
 		}
 		// The jitter separates members that have started together.
-		return this.node.jitter((isSteadyState ? STEADY_STATE_FACTOR : 1) * this.pauseNanos);
+		return this.node.jitter((isSteadyState ? STEADY_STATE_FACTOR : 1) * this.intervalNanos);
 	}
 
 	private long fastIntervalNanos() {
-		return Math.min(this.pauseNanos,
+		return Math.min(this.intervalNanos,
 				Math.max(FAST_INTERVAL_NANOS, this.table.liveCount() * FAST_INTERVAL_PER_MEMBER_NANOS));
 	}
 

@@ -20,7 +20,7 @@ final class SnapshotQueue {
 	 * it would take longer, this node refers the joiner to other members. After half a
 	 * second without an answer, a joiner asks another member, so this must be less.
 	 */
-	private static final double PATIENCE_SECONDS = 0.3;
+	private static final double MAX_WAIT_SECONDS = 0.3;
 
 	private static final int TRANSFERS_MAX = 1024;
 
@@ -40,7 +40,7 @@ final class SnapshotQueue {
 	boolean tryAdd(long nowNanos, SnapshotTransfer transfer) {
 		double rate = transfer.isPaced() ? this.bytesPerSecond / 2
 				: Math.max(this.bytesPerSecond, transfer.bytesPerSecondMin);
-		boolean isShort = this.waitingBytes + transfer.bytes <= PATIENCE_SECONDS * rate;
+		boolean isShort = this.waitingBytes + transfer.bytes <= MAX_WAIT_SECONDS * rate;
 		if (!this.transfers.isEmpty() && (!isShort || this.transfers.size() >= TRANSFERS_MAX)) {
 			return false;
 		}

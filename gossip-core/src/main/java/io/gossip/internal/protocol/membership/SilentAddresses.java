@@ -23,7 +23,7 @@ public final class SilentAddresses {
 	/** A member that loses half of all packets answers one of these 99 times in 100. */
 	private static final int ATTEMPTS_MAX = 16;
 
-	private static final long FIRST_PAUSE_NANOS = 1_000_000_000L;
+	private static final long INITIAL_BACKOFF_NANOS = 1_000_000_000L;
 
 	/** The longest pause is about twelve days. */
 	private static final int DOUBLINGS_MAX = 20;
@@ -38,7 +38,7 @@ public final class SilentAddresses {
 	private long nowNanos;
 
 	/** No pause ends later. Most of the time, this spares each packet a lookup. */
-	private long pausesEndNanos;
+	private long backoffsEndNanos;
 
 	SilentAddresses(MembershipTable table) {
 		this.table = table;
@@ -48,7 +48,7 @@ public final class SilentAddresses {
 	public void onStep(long now) {
 		this.nowNanos = now;
 		if (this.unanswered.isEmpty()) {
-			this.pausesEndNanos = now;
+			this.backoffsEndNanos = now;
 		}
 	}
 
@@ -101,7 +101,7 @@ public final class SilentAddresses {
 
 	/** Returns whether nothing may be sent to the address of a member now. */
 	public boolean isSilent(int slot) {
-		if (this.pausesEndNanos - this.nowNanos <= 0 || this.answered.get(slot)) {
+		if (this.backoffsEndNanos - this.nowNanos <= 0 || this.answered.get(slot)) {
 			return false;
 		}
 		Attempts attempts = this.unanswered.get(this.table.member(slot).address());
@@ -127,8 +127,8 @@ public final class SilentAddresses {
 		}
 		int excess = ++attempts.count - ATTEMPTS_MAX;
 		if (excess >= 0 && excess % 2 == 0) {
-			attempts.silentUntilNanos = this.nowNanos + (FIRST_PAUSE_NANOS << Math.min(excess / 2, DOUBLINGS_MAX));
-			this.pausesEndNanos += Math.max(attempts.silentUntilNanos - this.pausesEndNanos, 0);
+			attempts.silentUntilNanos = this.nowNanos + (INITIAL_BACKOFF_NANOS << Math.min(excess / 2, DOUBLINGS_MAX));
+			this.backoffsEndNanos += Math.max(attempts.silentUntilNanos - this.backoffsEndNanos, 0);
 		}
 	}
 

@@ -33,7 +33,7 @@ public final class ConnectionChecks {
 	private static final long TICK_NANOS = 2_000_000_000L;
 
 	/** A member is reported if its check has not passed within this time. */
-	private static final long PATIENCE_NANOS = 10_000_000_000L;
+	private static final long TIMEOUT_NANOS = 10_000_000_000L;
 
 	/** More than a segment even where the local link has jumbo frames. */
 	private static final int PADDING_BYTES = 10_000;
@@ -193,7 +193,7 @@ public final class ConnectionChecks {
 			return true;
 		}
 		return !check.isFailing && (this.table.state(slot) != MemberState.ALIVE || !this.zones.isReachable(slot)
-				|| (!check.isActive && nowNanos - check.sinceNanos > PATIENCE_NANOS / 2));
+				|| (!check.isActive && nowNanos - check.sinceNanos > TIMEOUT_NANOS / 2));
 	}
 
 	/**
@@ -205,14 +205,14 @@ public final class ConnectionChecks {
 			// The member has had no chance to pass yet.
 			check.sinceNanos = nowNanos;
 		}
-		long halfwayNanos = check.sinceNanos + PATIENCE_NANOS / 2;
+		long halfwayNanos = check.sinceNanos + TIMEOUT_NANOS / 2;
 		if (check.isFailing || nowNanos - halfwayNanos < 0) {
 			return;
 		}
 		int slot = this.table.slotOf(check.member.id().value());
 		if (check.relayedNanos - halfwayNanos > 0 || this.actions.hasHeardSince(nowNanos, slot, halfwayNanos)) {
 			// It has had the last tick to answer an echo.
-			check.isFailing = check.isAlive && nowNanos - check.sinceNanos >= PATIENCE_NANOS;
+			check.isFailing = check.isAlive && nowNanos - check.sinceNanos >= TIMEOUT_NANOS;
 			check.isAlive = true;
 		}
 		else {

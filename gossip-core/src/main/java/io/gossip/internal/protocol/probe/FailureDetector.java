@@ -163,7 +163,8 @@ public final class FailureDetector {
 				nowNanos + this.health.scale(this.intervalNanos), place, silentIntervals > 1);
 		round.address = this.table.member(slot).address();
 		round.startId = this.table.startId(slot);
-		round.intervalsLeft = this.history.patience(silentIntervals, this.actions.patience(nowNanos, slot));
+		round.intervalsLeft = this.history.maxSilentIntervals(silentIntervals,
+				this.actions.timeoutMultiplier(nowNanos, slot));
 		this.nextSequence += ProbeRound.PINGS_MAX;
 		round.dueNanos = nowNanos + timeoutNanos(slot);
 		this.actions.sendPing(nowNanos, slot, round.sequence, ProbePlan.ring(place));

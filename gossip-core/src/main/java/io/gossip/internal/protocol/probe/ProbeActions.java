@@ -70,6 +70,6 @@ public interface ProbeActions {
 	boolean trustsSilenceSince(long sinceNanos);
 
 	/** Returns how many times longer than usual to wait for a member, 1 or more. */
-	int patience(long nowNanos, int slot);
+	int timeoutMultiplier(long nowNanos, int slot);
 
 }

@@ -25,10 +25,10 @@ final class ProbeHistory {
 	 */
 	private static final int LOSSY_INTERVALS = 12;
 
-	/** The minimum number of intervals that {@link #patience} returns. */
+	/** The minimum number of intervals that {@link #maxSilentIntervals} returns. */
 	private static final int INTERVALS_MIN = 2;
 
-	/** The maximum number of intervals that {@link #patience} returns. */
+	/** The maximum number of intervals that {@link #maxSilentIntervals} returns. */
 	private static final int INTERVALS_MAX = 32;
 
 	/**
@@ -105,7 +105,7 @@ final class ProbeHistory {
 	 * @param usualIntervals how many intervals the lag of its answers allows
 	 * @param times a factor for a member that is often suspected wrongly
 	 */
-	int patience(int usualIntervals, int times) {
+	int maxSilentIntervals(int usualIntervals, int times) {
 		int lossyIntervals = INTERVALS_MIN + (int) (LOSSY_INTERVALS * this.lostShare * this.lostShare);
 		return Math.min(Math.max(usualIntervals, lossyIntervals) * times, INTERVALS_MAX);
 	}

@@ -74,7 +74,7 @@ public final class ByteBudgets {
 	 * updates. Until then, the queue keeps some room for them. Anti-entropy stops at
 	 * once.
 	 */
-	private final long patienceNanos;
+	private final long maxUnwritableNanos;
 
 	private boolean writable = true;
 
@@ -94,7 +94,7 @@ public final class ByteBudgets {
 		this.lent = new TokenBucket(lentRate, lentRate * BURST_SECONDS);
 		this.messages = new TokenBucket(messageRate, burstBytes(messageRate));
 		this.bulk = new TokenBucket(this.bulkBytesPerSecond, burstBytes(this.bulkBytesPerSecond));
-		this.patienceNanos = config.get(AdvancedSettings.GOSSIP_INTERVAL).toNanos();
+		this.maxUnwritableNanos = config.get(AdvancedSettings.GOSSIP_INTERVAL).toNanos();
 	}
 
 	private double burstBytes(double bytesPerSecond) {
@@ -170,7 +170,7 @@ public final class ByteBudgets {
 	}
 
 	private boolean isStuck(long nowNanos) {
-		return !this.writable && nowNanos - this.unwritableSinceNanos >= this.patienceNanos;
+		return !this.writable && nowNanos - this.unwritableSinceNanos >= this.maxUnwritableNanos;
 	}
 
 	/**

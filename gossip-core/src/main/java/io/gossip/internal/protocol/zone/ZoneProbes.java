@@ -39,7 +39,7 @@ public final class ZoneProbes {
 	private static final int CONTROL_PINGS = 4;
 
 	/** The minimum time between the starts of two tests of the same zone. */
-	private static final long TEST_PAUSE_NANOS = 1_000_000_000L;
+	private static final long MIN_TEST_INTERVAL_NANOS = 1_000_000_000L;
 
 	private final NodeContext node;
 
@@ -54,7 +54,7 @@ public final class ZoneProbes {
 	private final ZoneLastHeard lastHeard;
 
 	/** How long a test of a zone waits for answers. */
-	private final long patienceNanos;
+	private final long testTimeoutNanos;
 
 	private final int sequence;
 
@@ -72,7 +72,7 @@ public final class ZoneProbes {
 		this.peers = peers;
 		this.timer = timer;
 		this.sequence = sequence;
-		this.patienceNanos = node.config().get(AdvancedSettings.PROBE_TIMEOUT).toNanos();
+		this.testTimeoutNanos = node.config().get(AdvancedSettings.PROBE_TIMEOUT).toNanos();
 	}
 
 	/**
@@ -82,7 +82,7 @@ public final class ZoneProbes {
 	 */
 	void begin(long nowNanos, int zone) {
 		Test test = this.tests.of(zone);
-		boolean isTooSoon = test.hasBegun && nowNanos - test.startNanos < TEST_PAUSE_NANOS;
+		boolean isTooSoon = test.hasBegun && nowNanos - test.startNanos < MIN_TEST_INTERVAL_NANOS;
 		if (test.isRunning || isTooSoon) {
 			return;
 		}
@@ -101,7 +101,7 @@ public final class ZoneProbes {
 			// because this node's own zone has no other live members.
 			ping(CONTROL_PINGS, (slot) -> this.table.zone(slot) != zone && isWell(slot));
 		}
-		this.timer.armBy(nowNanos + this.patienceNanos);
+		this.timer.armBy(nowNanos + this.testTimeoutNanos);
 	}
 
 	private boolean isWell(int slot) {
@@ -148,7 +148,7 @@ public final class ZoneProbes {
 		if (!isRunning(zone)) {
 			return false;
 		}
-		long endNanos = this.tests.of(zone).startNanos + this.patienceNanos;
+		long endNanos = this.tests.of(zone).startNanos + this.testTimeoutNanos;
 		if (endNanos - nowNanos > 0) {
 			this.timer.armBy(endNanos);
 			return false;

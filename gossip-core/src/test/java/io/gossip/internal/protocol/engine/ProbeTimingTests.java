@@ -28,9 +28,9 @@ class ProbeTimingTests {
 	void withFastRoundTripsASilentMemberIsPingedOverAConnectionSooner() {
 		Node node = this.harness.node("node");
 		List<TestPeer> peers = peers(node, 5);
-		assertThat(patienceMillis(node, peers)).as("before any round trip was measured").isEqualTo(500);
+		assertThat(waitedMillis(node, peers)).as("before any round trip was measured").isEqualTo(500);
 		this.harness.run(30 * EngineHarness.SECOND);
-		assertThat(patienceMillis(node, peers)).as("with round trips of 2 ms").isEqualTo(100);
+		assertThat(waitedMillis(node, peers)).as("with round trips of 2 ms").isEqualTo(100);
 	}
 
 	@Test
@@ -43,10 +43,10 @@ class ProbeTimingTests {
 		this.harness.delivers = (packet) -> true;
 		// Lets the running probe end.
 		this.harness.run(EngineHarness.SECOND);
-		assertThat(patienceMillis(node, peers)).as("after answers over connections").isEqualTo(100);
+		assertThat(waitedMillis(node, peers)).as("after answers over connections").isEqualTo(100);
 		this.harness.latency = 75 * EngineHarness.MILLI;
 		this.harness.run(20 * EngineHarness.SECOND);
-		assertThat(patienceMillis(node, peers)).as("with round trips of 150 ms").isBetween(151L, 300L);
+		assertThat(waitedMillis(node, peers)).as("with round trips of 150 ms").isBetween(151L, 300L);
 	}
 
 	/**
@@ -207,7 +207,7 @@ class ProbeTimingTests {
 	 * Loses the next ping that travels as a datagram, and returns how many milliseconds
 	 * the node waits before it pings the same peer over a connection.
 	 */
-	private long patienceMillis(Node node, List<TestPeer> peers) {
+	private long waitedMillis(Node node, List<TestPeer> peers) {
 		List<EngineHarness.Packet> lost = new ArrayList<>();
 		this.harness.delivers = (packet) -> {
 			if (!packet.isFrame() && packet.tells("ping ")) {

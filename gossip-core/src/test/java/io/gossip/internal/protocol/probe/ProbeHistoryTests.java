@@ -10,15 +10,15 @@ class ProbeHistoryTests {
 
 	@Test
 	void aNodeWaitsLongerForAnAnswerIfMorePacketsGetLost() {
-		assertThat(this.history.patience(1, 1)).isEqualTo(2);
+		assertThat(this.history.maxSilentIntervals(1, 1)).isEqualTo(2);
 		for (int i = 0; i < 100; i++) {
 			probe(i % 2 == 0);
 		}
-		assertThat(this.history.patience(1, 1)).as("half of the pings get lost").isEqualTo(4);
+		assertThat(this.history.maxSilentIntervals(1, 1)).as("half of the pings get lost").isEqualTo(4);
 		for (int i = 0; i < 100; i++) {
 			probe(true);
 		}
-		assertThat(this.history.patience(1, 1)).as("nearly all first pings get lost").isEqualTo(13);
+		assertThat(this.history.maxSilentIntervals(1, 1)).as("nearly all first pings get lost").isEqualTo(13);
 	}
 
 	private void probe(boolean isLost) {

@@ -63,14 +63,14 @@ class EcosystemIT {
 			.ready();
 		awaitStatuses(admin, "UP", "UP");
 		crashing.process().kill();
-		await().atMost(Fleet.PATIENCE).until(() -> admin.log().contains(" failed: "));
+		await().atMost(Fleet.MAX_WAIT).until(() -> admin.log().contains(" failed: "));
 		leaving.stop();
 		awaitStatuses(admin, "OFFLINE");
 		assertThat(admin.get("/instances")).contains(crashing.uri("/actuator/health").toString());
 	}
 
 	private static void awaitStatuses(Fleet.Instance admin, String... statuses) {
-		await().atMost(Fleet.PATIENCE)
+		await().atMost(Fleet.MAX_WAIT)
 			.untilAsserted(() -> assertThat(JsonMapper.shared().readTree(admin.get("/instances")))
 				.map((instance) -> instance.at("/statusInfo/status").asString())
 				.containsExactly(statuses));
@@ -87,7 +87,7 @@ class EcosystemIT {
 	@Test
 	void aWarPublishesThePortOfItsTomcat() {
 		Fleet.Instance war = this.fleet.start("war", "quotes", Applications.War.class, Set.of(Library.GOSSIP)).ready();
-		await().atMost(Fleet.PATIENCE).until(() -> !this.fleet.cluster().view().instancesOf("quotes").isEmpty());
+		await().atMost(Fleet.MAX_WAIT).until(() -> !this.fleet.cluster().view().instancesOf("quotes").isEmpty());
 		Member member = this.fleet.cluster().view().instancesOf("quotes").get(0);
 		assertThat(member.uri()).isEqualTo(war.uri(""));
 		assertThat(member.metadata()).containsEntry(ServiceMetadata.MANAGEMENT_PATH, "/shop/actuator");

@@ -121,7 +121,7 @@ class EurekaBenchmark {
 		long endNanos = System.nanoTime() + CAP.toNanos();
 		BooleanSupplier isCalm = () -> load.count() - start > CALM
 				&& !load.since(load.count() - CALM).contains(Load.FAILED);
-		await().atMost(Fleet.PATIENCE).until(() -> isCalm.getAsBoolean() || System.nanoTime() - endNanos > 0);
+		await().atMost(Fleet.MAX_WAIT).until(() -> isCalm.getAsBoolean() || System.nanoTime() - endNanos > 0);
 		boolean goesOn = load.since(load.count() - 50).contains(Load.FAILED);
 		return String.format(Locale.ROOT, "%,d%s", Collections.frequency(load.since(start), Load.FAILED),
 				goesOn ? " and counting" : "");
@@ -130,7 +130,7 @@ class EurekaBenchmark {
 	private static String untilFirstCall(Load load, Fleet.Instance fresh) {
 		long startNanos = System.nanoTime();
 		int start = load.count();
-		await().atMost(Fleet.PATIENCE)
+		await().atMost(Fleet.MAX_WAIT)
 			.pollInterval(Duration.ofMillis(10))
 			.until(() -> load.since(start).contains(fresh.name()) || System.nanoTime() - startNanos > CAP.toNanos());
 		double seconds = (System.nanoTime() - startNanos) / 1e9;

@@ -24,7 +24,7 @@ import org.springframework.web.client.RestClient;
 /** The processes of one test, on the loopback interface, and a node as their seed. */
 final class Fleet implements AutoCloseable {
 
-	static final Duration PATIENCE = Duration.ofMinutes(3);
+	static final Duration MAX_WAIT = Duration.ofMinutes(3);
 
 	/** The settings with which Eureka reacts as quickly as it can. */
 	static final List<String> TUNED = List.of("--eureka.client.registry-fetch-interval-seconds=1",

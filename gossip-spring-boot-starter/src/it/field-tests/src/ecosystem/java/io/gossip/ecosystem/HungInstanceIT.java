@@ -69,7 +69,7 @@ class HungInstanceIT {
 			assertThat(load.next(10 * PER_SECOND).getOrDefault(Load.FAILED, 0L)).as("trial calls").isLessThan(5);
 			assertThat(ejected(caller)).hasSize(1);
 			assertThat(caller.get("/actuator/gossip")).containsOnlyOnce("\"EJECTED\"");
-			await().atMost(Fleet.PATIENCE)
+			await().atMost(Fleet.MAX_WAIT)
 				.until(() -> caller.log().contains("has not answered any call at " + this.hung.uri("")));
 
 			this.hung.recover();
@@ -97,7 +97,7 @@ class HungInstanceIT {
 			load.awaitCallees(this.callees);
 		}
 		this.hung.hang();
-		await().atMost(Fleet.PATIENCE).until(() -> {
+		await().atMost(Fleet.MAX_WAIT).until(() -> {
 			assertThat(gateway.get("/who")).startsWith("quotes-");
 			return ejected(gateway).iterator().hasNext();
 		});

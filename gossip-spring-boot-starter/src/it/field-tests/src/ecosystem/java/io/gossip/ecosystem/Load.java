@@ -48,7 +48,7 @@ final class Load implements AutoCloseable {
 	}
 
 	Load(Fleet.Instance caller, int perSecond) {
-		this(caller, perSecond, Fleet.PATIENCE);
+		this(caller, perSecond, Fleet.MAX_WAIT);
 	}
 
 	/** Begins to send requests, and closes the connection of each after a timeout. */
@@ -60,7 +60,7 @@ final class Load implements AutoCloseable {
 
 	/** Waits until a caller reaches a callee, and then sends it all further requests. */
 	void sendTo(Fleet.Instance caller) {
-		await().atMost(Fleet.PATIENCE).ignoreExceptions().until(() -> !caller.get("/who").equals(FAILED));
+		await().atMost(Fleet.MAX_WAIT).ignoreExceptions().until(() -> !caller.get("/who").equals(FAILED));
 		this.target = caller.uri("/who");
 	}
 
@@ -97,9 +97,9 @@ final class Load implements AutoCloseable {
 	 */
 	Map<String, Long> next(int requests) {
 		int start = this.sent.size();
-		await().atMost(Fleet.PATIENCE).until(() -> this.sent.size() >= start + requests);
+		await().atMost(Fleet.MAX_WAIT).until(() -> this.sent.size() >= start + requests);
 		List<CompletableFuture<String>> next = List.copyOf(this.sent).subList(start, start + requests);
-		await().atMost(Fleet.PATIENCE).until(() -> next.stream().allMatch(CompletableFuture::isDone));
+		await().atMost(Fleet.MAX_WAIT).until(() -> next.stream().allMatch(CompletableFuture::isDone));
 		return next.stream()
 			.collect(Collectors.groupingBy(CompletableFuture::join, TreeMap::new, Collectors.counting()));
 	}
@@ -107,7 +107,7 @@ final class Load implements AutoCloseable {
 	/** Waits until exactly these callees answer. */
 	void awaitCallees(List<Fleet.Instance> callees) {
 		Set<String> names = callees.stream().map(Fleet.Instance::name).collect(Collectors.toSet());
-		await().atMost(Fleet.PATIENCE).until(() -> next(50).keySet(), names::equals);
+		await().atMost(Fleet.MAX_WAIT).until(() -> next(50).keySet(), names::equals);
 	}
 
 	@Override
